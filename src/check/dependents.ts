@@ -4,17 +4,11 @@
  */
 
 import { objectsOf } from '../cluster/observe/objects.ts';
-import { templateHash } from '../k8s/api/hash.ts';
-import type { CronJob, Deployment, KubeObject, StatefulSet } from '../k8s/api/types.ts';
-import { jobOf } from '../k8s/controllers/jobs/cronjob.ts';
-import { newSetOf } from '../k8s/controllers/workloads/deployment-revision.ts';
-import { claimOf, podOf } from '../k8s/controllers/workloads/statefulset-pods.ts';
-import { wallMs } from '../kernel/kernel.ts';
+import { dependentsOf } from '../cluster/observe/workloads.ts';
 import { at, integer, namespaceOf, sameValue, text, withField } from '../lib/fields.ts';
 import type { JsonObject } from '../lib/is-record.ts';
 import type { Api } from './api.ts';
 import type { Answer, Refusal } from './verdict.ts';
-import { createdFor } from './workload-pods.ts';
 
 /** The ServiceAccount of each kind's controller. Policies see it as the user. */
 const ACCOUNTS: Readonly<Record<string, string>> = {
@@ -70,7 +64,7 @@ function podsOf(workload: JsonObject): number {
 async function createBelow(walk: Walk, owner: JsonObject): Promise<Refusal | undefined> {
   const { api, existing, warnings } = walk;
   const user = `system:serviceaccount:kube-system:${accountOf(owner)}`;
-  for (const [index, objects] of dependentsOf(walk, owner).entries()) {
+  for (const [index, objects] of dependentsOf(api.world.kernel.state, owner, walk.mostPods).entries()) {
     // An update replaces the existing pods one by one, so the first is tried without being counted.
     const isDryRun = index < (existing ?? 0);
     if (isDryRun && index > 0) continue;
@@ -87,35 +81,4 @@ async function createBelow(walk: Walk, owner: JsonObject): Promise<Refusal | und
     }
   }
   return undefined;
-}
-
-/** What the owner's controller creates, in groups: one ReplicaSet, one Job, or each pod with its claims. */
-function dependentsOf({ api, mostPods }: Walk, owner: JsonObject): readonly (readonly JsonObject[])[] {
-  const { state } = api.world.kernel;
-  const atMost = (object: JsonObject, field: string) =>
-    integer(object, 'spec', field) > mostPods ? withField(object, ['spec', field], mostPods) : object;
-  const few = atMost(atMost(owner, 'replicas'), 'parallelism') as KubeObject;
-  switch (owner['kind']) {
-    case 'Deployment':
-      return [[newSetOf({ deployment: owner as Deployment, old: [], sets: [] })]];
-    case 'CronJob':
-      return [[jobOf(owner as CronJob, wallMs(state, 'laptop'))]];
-    case 'StatefulSet': {
-      const set = few as StatefulSet;
-      const revision = `${set.metadata.name}-${templateHash(set.spec.template)}`;
-      const start = set.spec.ordinals?.start ?? 0;
-      return Array.from({ length: set.spec.replicas ?? 1 }, (_, i) => [
-        ...(set.spec.volumeClaimTemplates ?? []).map((claim) => claimOf(set, claim, start + i)),
-        { ...podOf(set, set.spec.template, revision, start + i) },
-      ]);
-    }
-    default:
-      return createdFor(few, objectsOf(state, 'nodes'))
-        .slice(0, mostPods)
-        .map((pod) => [withGeneratedName(pod, few)]);
-  }
-}
-
-function withGeneratedName({ metadata: { name: _, ...metadata }, ...pod }: KubeObject, owner: KubeObject): JsonObject {
-  return { ...pod, metadata: { ...metadata, generateName: `${owner.metadata.name}-` } };
 }

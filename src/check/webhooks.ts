@@ -1,13 +1,11 @@
 /** Admission webhooks are programs. Those that are simulated run and are called; for all others, `check` says which objects they would have seen. */
 
+import { isSimulatedContainer, runsSimulatedProgram } from '../cluster/observe/images.ts';
 import { isTrue, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
-import { registryOf } from '../cluster/programs.ts';
 import type { World } from '../cluster/world.ts';
-import type { KubeObject } from '../k8s/api/types.ts';
 import type { Webhook, WebhookConfiguration } from '../k8s/api/validation/webhook-validation.ts';
 import { at, nameOf, namespaceOf, objects, record, text, texts } from '../lib/fields.ts';
 import type { JsonObject } from '../lib/is-record.ts';
-import { commandOf, isSimulatedProgram, resolveCommand } from '../linux/containerd/command.ts';
 import type { Api } from './api.ts';
 
 export const WEBHOOK_KINDS = ['MutatingWebhookConfiguration', 'ValidatingWebhookConfiguration'];
@@ -62,10 +60,8 @@ function selects(service: unknown, pod: unknown): boolean {
 /** Whether a container of the pod, which may be invalid, runs more than a stand-in. */
 function isSimulated(pod: unknown, { spec }: World): boolean {
   return objects(pod, 'spec', 'containers').some((container) => {
-    const found = registryOf(spec.images).lookUp(text(container, 'image'));
     const line = { command: texts(container, 'command'), args: texts(container, 'args') };
-    const command = found.ok ? resolveCommand(found.image, commandOf(line, found.image)) : found;
-    return command.ok && isSimulatedProgram(command.program);
+    return isSimulatedContainer(spec, { image: text(container, 'image'), ...line });
   });
 }
 
@@ -78,11 +74,7 @@ function hasProgram({ kernel: { state } }: World, { clientConfig: { service } }:
   if (service === undefined) return false;
   const found = objectNamed(state, `service/${service.namespace}/${service.name}`);
   const pods = objectsOf(state, 'pods', service.namespace).filter((pod) => selects(found, pod) && isTrue(pod, 'Ready'));
-  const isIn = (process: string, { metadata }: KubeObject) =>
-    process.startsWith(`${metadata.namespace}/${metadata.name}/`);
-  return [...state.processes.values()].some(
-    ({ name, program }) => isSimulatedProgram(program) && pods.some((pod) => isIn(name, pod)),
-  );
+  return pods.some(({ metadata }) => runsSimulatedProgram(state, metadata.namespace, metadata.name));
 }
 
 /** Waits until the webhooks of these configurations answer, or until it is clear that they will not. */

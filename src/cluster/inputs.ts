@@ -13,7 +13,7 @@ import type { CommandResult } from '../linux/netfilter/iptables-command.ts';
 import type { RouteOutcome } from '../linux/network/network.ts';
 import { controlUnit, enableUnit, reloadUnits, type UnitVerb } from '../linux/systemd/systemd-units.ts';
 import { applyFault, type Fault } from './faults/faults.ts';
-import { tracePacket } from './observe/routing.ts';
+import { tracePacket } from './network.ts';
 import type { ClusterSpec } from './spec/spec.ts';
 import { terminal } from './terminal.ts';
 

@@ -11,7 +11,7 @@ import { SUBNET_FILE } from '../linux/cni/flannel.ts';
 import { setSysctl } from '../linux/netfilter/iptables-restore.ts';
 import { networkOf } from '../linux/network/connection-routing.ts';
 import { kubeadmFiles } from './bootstrap/files.ts';
-import { wireNetwork } from './observe/routing.ts';
+import { wireNetwork } from './network.ts';
 import { clustersOf, firstControlPlane } from './spec/hosts.ts';
 import type { ClusterSpec } from './spec/spec.ts';
 

@@ -4,11 +4,11 @@
  */
 
 import { cloneState } from '../kernel/clone.ts';
+import { isEvent, type ReplyEvent, type StreamEvent } from '../kernel/events.ts';
 import { hashPlain, hex } from '../kernel/hash.ts';
 import type { CallId } from '../kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type KernelHooks } from '../kernel/kernel.ts';
 import { createNetwork } from '../kernel/network/network.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
 import type { KernelState, Process } from '../kernel/state.ts';
 import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
 import { handshake } from '../lib/certificates/certificate.ts';
@@ -16,8 +16,8 @@ import type { Us } from '../lib/units.ts';
 import { installCopy } from './copy/install.ts';
 import { type ActiveFault, activeFaults } from './faults/active-faults.ts';
 import { applyInput, type Input, type InputResult, type LoggedInput } from './inputs.ts';
-import { isFiltered, routeConnection, wireNetwork } from './observe/routing.ts';
-import { isWorthKeeping } from './observe/trace-words.ts';
+import { isFiltered, routeConnection, wireNetwork } from './network.ts';
+import { isWorthKeeping } from './observe/trace.ts';
 import { changeMachine, installFiles, powerOn, startKubeadm } from './power.ts';
 import { programs, registryOf } from './programs.ts';
 import { savedInput } from './save/as-saved.ts';
@@ -46,8 +46,11 @@ export interface World {
   runUntil(time: Us, until?: () => boolean): void;
   /** Applies an external input now. */
   inject(input: Input): InputResult;
-  /** Calls `listener` for every reply to a call that an input opened. Returns the unsubscribe function. */
-  onAnswer(call: CallId, listener: (event: KernelEvent) => void): () => void;
+  /** Calls `listener` for the stream items and the reply of a call that an input opened. Returns the unsubscribe function. */
+  onAnswer<Body = unknown, Item = unknown>(
+    call: CallId,
+    listener: (event: AnswerEvent<Body, Item>) => void,
+  ): () => void;
   /** Saves a keyframe, which makes rewinding to this moment fast. */
   keyframe(): void;
   /** Stops saving keyframes as time passes. That saves memory and time; a rewind then runs everything again. */
@@ -75,6 +78,9 @@ export interface World {
   save(): Session;
 }
 
+/** The caller knows the types of what it has asked for. */
+export type AnswerEvent<Body = unknown, Item = unknown> = ReplyEvent<unknown, Body> | StreamEvent<unknown, Item>;
+
 export interface Crash {
   /** `cp-1/kube-scheduler`, or `input packet` if the input failed before it reached a process. */
   readonly process: string;
@@ -96,7 +102,7 @@ interface Keyframe {
 const KEYFRAME_STEPS = 10_000;
 /** Maximum number of keyframes, and of copied objects in all of them; large clusters keep fewer. */
 const MAX_KEYFRAMES = 40;
-const MAX_KEYFRAME_THINGS = 2_000_000;
+const MAX_KEYFRAME_OBJECTS = 2_000_000;
 const TRACE_ROWS = 20_000;
 /** Limit for recorded crashes: a failing process is restarted and fails again. */
 const MOST_CRASHES = 20;
@@ -149,9 +155,9 @@ export function* replayInPieces(session: Replay, until: Us = session.at): WorldI
   return world;
 }
 
-export function runAllSteps<Result>(journey: Generator<number, Result, void>): Result {
+export function runAllSteps<Result>(steps: Generator<number, Result, void>): Result {
   for (;;) {
-    const { done, value } = journey.next();
+    const { done, value } = steps.next();
     if (done === true) return value;
   }
 }
@@ -180,7 +186,7 @@ function textOf(error: unknown): string {
 
 interface Replayable extends World {
   /** Replays an input from a log. */
-  again(logged: LoggedInput): void;
+  replay(logged: LoggedInput): void;
   readonly keyframes: readonly Keyframe[];
 }
 
@@ -204,7 +210,7 @@ function* replayInputs(
     while (state.steps < logged.step && state.now <= logged.at && world.step())
       if (state.steps % PIECE_STEPS === 0) yield share();
     if (mayDiffer && (state.now > logged.at || (world.kernel.nextAt() ?? logged.at) < logged.at)) return;
-    replayable.again(logged);
+    replayable.replay(logged);
   }
   for (
     let at = world.kernel.nextAt();
@@ -245,13 +251,13 @@ function dropKeyframe(keyframes: Keyframe[]): void {
 function createWorldFrom(
   spec: ClusterSpec,
   seed: number,
-  firstOrKept: KernelState,
+  initial: KernelState,
   keptInputs: LoggedInput[],
   earlier: readonly Keyframe[] = [],
   trace: Trace = createTrace(TRACE_ROWS, isWorthKeeping),
   origin: ClusterImage | undefined = undefined,
 ): World {
-  const listeners = new Map<CallId, (event: KernelEvent) => void>();
+  const listeners = new Map<CallId, { listener(event: AnswerEvent): void }>();
   const crashes: Crash[] = [];
   const hooks: KernelHooks = {
     crashed: ({ id }, error) => crashed(id, error),
@@ -261,10 +267,10 @@ function createWorldFrom(
     published: registryOf(spec.images),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
     external: (_process: Process, event) => {
-      if (event.type === 'REPLY' || event.type === 'STREAM') listeners.get(event['call'] as CallId)?.(event);
+      if (isEvent(event, 'REPLY') || isEvent(event, 'STREAM')) listeners.get(event.call)?.listener(event);
     },
   };
-  let kernel = createKernel(firstOrKept, programs, hooks, trace);
+  let kernel = createKernel(initial, programs, hooks, trace);
   let inputs = keptInputs;
   let keyframes: Keyframe[] = [...earlier];
   let savesKeyframes = true;
@@ -281,11 +287,11 @@ function createWorldFrom(
   function takeKeyframe(): void {
     const { state, size } = cloneState(kernel.state);
     keyframes.push({ state, size, inputs: inputs.length, trace: snapshotTrace(kernel.trace) });
-    const most = Math.min(MAX_KEYFRAMES, Math.max(4, MAX_KEYFRAME_THINGS / size));
+    const most = Math.min(MAX_KEYFRAMES, Math.max(4, MAX_KEYFRAME_OBJECTS / size));
     while (keyframes.length > most) dropKeyframe(keyframes);
   }
 
-  function keep(): void {
+  function keyframeIfDue(): void {
     const last = keyframes.at(-1)!;
     const sinceThen = kernel.state.steps - last.state.steps;
     if (savesKeyframes && sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
@@ -335,7 +341,7 @@ function createWorldFrom(
     },
     step() {
       const stepped = kernel.step();
-      keep();
+      keyframeIfDue();
       return stepped;
     },
     advance(us) {
@@ -347,17 +353,17 @@ function createWorldFrom(
         if (next === undefined || next > time) break;
         kernel.step();
         if (until?.() === true) return;
-        keep();
+        keyframeIfDue();
       }
       if (time < Number.MAX_SAFE_INTEGER) kernel.runUntil(time);
     },
     inject: record,
-    again(logged) {
+    replay(logged) {
       if (kernel.state.now < logged.at) kernel.state.now = logged.at;
       record(logged.input);
     },
     onAnswer(call, listener) {
-      listeners.set(call, listener);
+      listeners.set(call, { listener });
       return () => listeners.delete(call);
     },
     keyframe: takeKeyframe,
@@ -366,14 +372,14 @@ function createWorldFrom(
     },
     rewind(time, count = inputsBefore(inputs, time)) {
       const { steps } = kernel.state;
-      const lived = inputs;
+      const past = inputs;
       reachBackTo(time);
       const isAfter = ({ state, inputs: known }: Keyframe) => state.now > time || known > count;
       while (keyframes.length > 1 && isAfter(keyframes.at(-1)!)) keyframes.pop();
       const keyframe = keyframes.at(-1)!;
       restore(keyframe);
       listeners.clear();
-      runAllSteps(replayInputs(world, lived.slice(keyframe.inputs, count), Math.max(time, keyframe.state.now), steps));
+      runAllSteps(replayInputs(world, past.slice(keyframe.inputs, count), Math.max(time, keyframe.state.now), steps));
     },
     fork: (time) => runAllSteps(world.forkInPieces(time)),
     *forkInPieces(time = kernel.state.now) {
@@ -393,9 +399,16 @@ function createWorldFrom(
       const count = inputsBefore(inputs, time);
       const earlier = keyframes.filter(({ state, inputs: known }) => state.now <= time && known <= count);
       const last = earlier.at(-1) ?? keyframes[0]!;
-      const { state, trace: said } = last;
-      const lived = inputs.slice(0, last.inputs);
-      const copy = createWorldFrom(spec, seed, cloneState(state).state, lived, earlier, copyTrace(said), origin);
+      const past = inputs.slice(0, last.inputs);
+      const copy = createWorldFrom(
+        spec,
+        seed,
+        cloneState(last.state).state,
+        past,
+        earlier,
+        copyTrace(last.trace),
+        origin,
+      );
       yield* replayInputs(copy, inputs.slice(last.inputs, count), time, steps);
       return copy;
     },
@@ -418,19 +431,24 @@ function createWorldFrom(
   return world;
 }
 
+export { deepFreeze } from '../kernel/clone.ts';
+export { wallMs } from '../kernel/hosts.ts';
 export type { CallId } from '../kernel/io.ts';
 export type { Kernel } from '../kernel/kernel.ts';
 export type { KernelEvent } from '../kernel/queue.ts';
 export type { Host, KernelState, Process } from '../kernel/state.ts';
+export type { Trace } from '../kernel/trace.ts';
 export { rememberKubeadmFiles } from './bootstrap/files.ts';
+export { watchForRest } from './copy/rest.ts';
 export { type ActiveFault, activeFaults } from './faults/active-faults.ts';
 export type { Fault } from './faults/faults.ts';
 export { describeFault, FAULTS } from './faults/faults.ts';
 export { isChange } from './input-effect.ts';
 export type { Input, InputResult, LoggedInput, Signal } from './inputs.ts';
-export { type Booted, readBootImage, writeBootImage } from './save/boot-image.ts';
+export { afterTrial, type Booted, readBootImage, TRIAL_SEED, writeBootImage } from './save/boot-image.ts';
 export type { ClusterImage } from './save/cluster-image.ts';
 export type { Session } from './save/session.ts';
+export { SIMULATOR_ID } from './save/simulator-id.ts';
 export { allHostsOf } from './spec/hosts.ts';
 export { NAMED_CLUSTERS } from './spec/named-clusters.ts';
 export { parseOwnImages } from './spec/own-images.ts';

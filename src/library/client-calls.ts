@@ -3,9 +3,7 @@
  * cluster does not depend on the speed of this machine.
  */
 
-import type { World } from '../cluster/world.ts';
-import type { CallId } from '../kernel/io.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
+import type { CallId, KernelEvent, World } from '../cluster/world.ts';
 import type { Us } from '../lib/units.ts';
 import { BROKEN, lastEventsOf } from '../serve/last-events.ts';
 import type { Asking, LiveWorld } from '../serve/live-world.ts';

@@ -1,13 +1,13 @@
 /** Reads objects from etcd for `get` and `list`, as `kubectl get -o json` prints them. */
 
-import { endOfPrefix, isTrue, objectsOf, truth } from '../cluster/observe/objects.ts';
+import { clusterStore, type EtcdEntry, entriesBelow, entryAt } from '../cluster/observe/etcd.ts';
+import { isTrue, objectsOf } from '../cluster/observe/objects.ts';
 import type { World } from '../cluster/world.ts';
+import { deepFreeze } from '../cluster/world.ts';
 import type { Kind } from '../k8s/api/kind.ts';
 import type { CustomResourceDefinition } from '../k8s/api/kinds/cluster/customresourcedefinitions.ts';
 import { allKinds, findKind } from '../k8s/api/kinds.ts';
 import { matchesSelector, parseSelector } from '../k8s/api/selector.ts';
-import { currentValue, type Mvcc, visitKeys } from '../k8s/etcd/store/mvcc.ts';
-import { deepFreeze } from '../kernel/clone.ts';
 import { didYouMean } from '../lessons/schema/did-you-mean.ts';
 import { isRecord } from '../lib/is-record.ts';
 import type { KubernetesObject } from './api.ts';
@@ -24,8 +24,9 @@ export function getObject(world: World, target: unknown, namespace = ''): Kubern
     throw new Error(`get takes a kind and a name, as in get('deployment/web', 'default'), not ${shown(target)}.`);
   checkNamespace('get', namespace);
   const kind = kindNamed('get', world, kindName);
-  const store = truth(world.kernel.state);
-  return store && objectAt(store, kind, `${prefixOf(kind, namespace || 'default')}${name}`);
+  const store = clusterStore(world.kernel.state);
+  const entry = store && entryAt(store, `${prefixOf(kind, namespace || 'default')}${name}`);
+  return entry && objectIn(entry, kind);
 }
 
 export function listObjects(
@@ -42,30 +43,23 @@ export function listObjects(
   const kind = kindNamed('list', world, kindName);
   const parsed = parseSelector(selector);
   if (!parsed.ok) throw new Error(`list: ${shown(selector)} is not a label selector: ${parsed.error}`);
-  const store = truth(world.kernel.state);
+  const store = clusterStore(world.kernel.state);
   if (store === undefined) return [];
-  const objects: KubernetesObject[] = [];
-  const prefix = prefixOf(kind, namespace);
-  visitKeys(store, prefix, endOfPrefix(prefix), ({ key }) => {
-    const object = objectAt(store, kind, key);
-    if (object !== undefined && matchesSelector(parsed.selector, object.metadata.labels)) objects.push(object);
-    return true;
-  });
-  return objects;
+  return entriesBelow(store, prefixOf(kind, namespace))
+    .map((entry) => objectIn(entry, kind))
+    .filter((object) => matchesSelector(parsed.selector, object.metadata.labels));
 }
 
 function prefixOf({ storagePrefix, namespaced }: StoredKind, namespace: string): string {
   return namespaced && namespace !== '' ? `${storagePrefix}/${namespace}/` : `${storagePrefix}/`;
 }
 
-function objectAt(store: Mvcc, { apiVersion, kind }: StoredKind, key: string): KubernetesObject | undefined {
-  const entry = currentValue(store, key);
-  if (entry === undefined) return undefined;
+function objectIn(entry: EtcdEntry, { apiVersion, kind }: StoredKind): KubernetesObject {
   const known = converted.get(entry);
   if (known !== undefined) return known;
   const value: unknown = entry.value;
   if (!isRecord(value) || !isRecord(value['metadata']))
-    throw new Error(`etcd's value of ${key} is encrypted or damaged; read it with run('kubectl get …').`);
+    throw new Error(`etcd's value of ${entry.key} is encrypted or damaged; read it with run('kubectl get …').`);
   const metadata = { ...value['metadata'], managedFields: undefined, resourceVersion: String(entry.modRevision) };
   const object: KubernetesObject = deepFreeze(JSON.parse(JSON.stringify({ apiVersion, kind, ...value, metadata })));
   converted.set(entry, object);

@@ -1,6 +1,6 @@
 /** `until`: lets time pass until a condition holds. */
 
-import { revisionOf } from '../cluster/observe/objects.ts';
+import { revisionOf } from '../cluster/observe/etcd.ts';
 import { formatGoDuration } from '../lib/time/time.ts';
 import type { Us } from '../lib/units.ts';
 import { realNowMs, realSleep } from '../node/real-time.ts';

@@ -1,4 +1,4 @@
-import type { Traced } from '../cluster/observe/trace-words.ts';
+import type { Traced } from '../cluster/observe/trace.ts';
 import type { ClusterImage, ClusterSpec, LoggedInput } from '../cluster/world.ts';
 
 /** A session as version 0.1.0 saved it. */

@@ -2,12 +2,12 @@
  * Maps a real client's certificate to a simulated one. A certificate signed by our real CA is exchanged for one of the cluster's CA with the
  * same name and groups, so that the simulated cluster itself does the TLS handshake and authentication, and checks the expiry.
  */
+
 import type { DetailedPeerCertificate, PeerCertificate, TLSSocket } from 'node:tls';
 import { load } from 'js-yaml';
 import { firstControlPlane } from '../cluster/spec/hosts.ts';
-import type { World } from '../cluster/world.ts';
+import { type World, wallMs } from '../cluster/world.ts';
 import type { ClientTls } from '../kernel/io.ts';
-import { wallMs } from '../kernel/kernel.ts';
 import { issue } from '../lib/certificates/certificate.ts';
 import type { Subject } from './certificate.ts';
 

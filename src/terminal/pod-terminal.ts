@@ -1,20 +1,9 @@
 /** Line-based terminal in a pod, for the simulated laptop: `kubectl exec -it POD -- sh`, `kubectl run -it`. */
 
-import { terminalReader } from '../apps/busybox/busybox.machine.ts';
-import type { Kubectl } from '../apps/kubectl/kubectl.machine.ts';
-import type { World } from '../cluster/world.ts';
+import { inputReaderOf } from '../cluster/observe/streams.ts';
 import type { ExecOutput, StreamInput } from '../k8s/api/protocols/cri.ts';
-import type { ApiServer } from '../k8s/apiserver/memory.ts';
-import { passedOnBy } from '../k8s/apiserver/wait.ts';
-import type { KubeletMemory } from '../k8s/kubelet/memory.ts';
 import type { CallId } from '../kernel/io.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
-import type { Process } from '../kernel/state.ts';
-import type { Terminal } from '../lib/linux/line-discipline.ts';
-import type { ContainerProcessConfig } from '../linux/container/container-process.ts';
-import type { ContainerShell } from '../linux/container/container-run.ts';
-import type { ContainerdMemory } from '../linux/containerd/containerd.machine.ts';
-import { CONTAINERD_DISK, type ContainerdDisk } from '../linux/containerd/containerd-state.ts';
 import type { Gateway } from './gateway.ts';
 
 export interface PodTerminal {
@@ -70,7 +59,7 @@ export async function openPodTerminal(
       if (end !== undefined || !world.kernel.state.calls.has(call)) return true;
       // The typed line has arrived when its echo returns, or after ECHO_US without one.
       const hasArrived = expected !== echo || heard !== '' || world.now > began + ECHO_US;
-      return hasArrived && readerOf(world, call) !== undefined;
+      return hasArrived && inputReaderOf(world.kernel.state, call) !== undefined;
     };
     if (!(await gateway.wait(isOver, given))) {
       feed({ stdin: '\x03' });
@@ -97,7 +86,7 @@ export async function openPodTerminal(
       const typed = line.replace(/[\x00-\x1f]/g, ' ');
       heard = '';
       // The tutor sends `exit` for Ctrl-D, but only shells understand it; other programs get the end of input.
-      const endsInput = typed.trim() === 'exit' && readerOf(world, call) === 'program';
+      const endsInput = typed.trim() === 'exit' && inputReaderOf(world.kernel.state, call) === 'program';
       feed({ stdin: endsInput ? '\x04' : `${typed}\r` });
       await follow(endsInput ? '' : `${typed}\n`, show, given);
       return end;
@@ -113,38 +102,3 @@ function plain(text: string): string {
 
 /** The call no longer exists, because the world was rewound to a time before it. */
 const GONE: KernelEvent = { type: 'REPLY', ok: false, error: 'http2: client connection lost' };
-
-/** What reads the terminal's input at the other end. */
-function readerOf(world: World, call: CallId): 'shell' | 'program' | undefined {
-  const { calls, processes, hosts } = world.kernel.state;
-  const memoryOf = (id: CallId) => calls.get(id)?.server?.memory;
-  const backend = passedOnBy(memoryOf(call) as Partial<ApiServer> | undefined, call);
-  const kubelet = memoryOf(backend) as Partial<KubeletMemory> | undefined;
-  const served = [...(kubelet?.served?.values() ?? [])].find((one) => one.call === backend);
-  const runtimeCall = served?.runtimeCall ?? 0;
-  const containerd = memoryOf(runtimeCall) as Partial<ContainerdMemory> | undefined;
-  const exec = [...(containerd?.execs ?? [])].find(([, one]) => one.call === runtimeCall);
-  const container = exec?.[1].container ?? containerd?.attached?.get(runtimeCall)?.container ?? '';
-  const host = hosts.get(calls.get(runtimeCall)?.server?.host ?? '');
-  const disk = host?.disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
-  const first = disk?.containers.get(container)?.process ?? '';
-  const process = processes.get(exec === undefined ? first : `${first}/exec-${exec[0]}`);
-  return readerIn(world, process);
-}
-
-function readerIn(world: World, process: Process | undefined): 'shell' | 'program' | undefined {
-  if (process === undefined) return undefined;
-  const { hosts, processes } = world.kernel.state;
-  const memory = process.memory as { readonly config?: ContainerProcessConfig };
-  const terminals = hosts.get(process.host)?.linux.get('terminals') as ReadonlyMap<string, Terminal> | undefined;
-  if (terminals?.get(memory.config?.terminal ?? '')?.hasPrompt === true) return 'program';
-  if (process.program === 'kubectl') {
-    // `kubectl exec -it` in the container: its other end reads the input.
-    const { session } = memory as Kubectl;
-    return session === undefined ? undefined : readerOf(world, session);
-  }
-  if (process.program !== 'busybox') return undefined;
-  const shell = memory as ContainerShell;
-  const inner = [...shell.tasks.values()].find(({ wait }) => wait?.k === 'process')?.wait;
-  return terminalReader(shell) ?? (inner?.k === 'process' ? readerIn(world, processes.get(inner.process)) : undefined);
-}

@@ -3,6 +3,8 @@
  * `cluster/provider.ts` implements them for a simulated cluster; tests use fake ones.
  */
 
+import type { TraceRow } from '../cluster/observe/trace.ts';
+import type { MoveView } from '../cluster/observe/transitions.ts';
 import type { Crash } from '../cluster/world.ts';
 import type { Cure } from '../lessons/cure.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
@@ -92,15 +94,6 @@ export interface ClusterView {
   readonly task?: TaskView;
 }
 
-/** A message between two components in the trace. */
-export interface TraceRow {
-  readonly atUs: number;
-  readonly from: string;
-  readonly to: string;
-  readonly what: string;
-  readonly kind: 'call' | 'event' | 'fault' | 'input' | 'note' | 'state';
-}
-
 export interface ClockView {
   readonly atUs: number;
   readonly isPaused: boolean;
@@ -133,18 +126,6 @@ export interface ChartView {
   readonly states: readonly StateView[];
   readonly current: string;
   readonly initial: string;
-}
-
-/** A state transition with its causes. */
-export interface MoveView {
-  readonly atUs: number;
-  readonly event: string;
-  /** Sender of the event; empty for the component's own timer. */
-  readonly sender: string;
-  readonly from: string;
-  readonly to: string;
-  /** The messages that led to the event, latest first, as far as they are in the trace. */
-  readonly causes: readonly TraceRow[];
 }
 
 /** A component's statechart, last transitions and memory. */

@@ -1,6 +1,6 @@
 /** Tells what a request that sent a whole object has changed in it. */
 
-import { truth } from '../cluster/observe/objects.ts';
+import { clusterStore } from '../cluster/observe/etcd.ts';
 import { deepEqual } from '../k8s/api/equal.ts';
 import type { EtcdValue } from '../k8s/api/protocols/etcd.ts';
 import { withoutEncryption } from '../k8s/client/encrypted-value.ts';
@@ -11,7 +11,7 @@ import type { Investigation } from './finding.ts';
  * @returns undefined if etcd has compacted the version before it
  */
 export function lastPatchOf({ state }: Investigation, key: string): unknown {
-  const versions = (truth(state)?.keys.get(key)?.revisions ?? []).map(({ value }) => contentOf(value));
+  const versions = (clusterStore(state)?.keys.get(key)?.revisions ?? []).map(({ value }) => contentOf(value));
   const now = versions.at(-1);
   const before = versions.findLast((version) => !deepEqual(version, now));
   return before === undefined ? undefined : difference(before, now);

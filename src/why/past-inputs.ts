@@ -4,7 +4,7 @@ import { kubeadmFiles } from '../cluster/bootstrap/files.ts';
 import { definitionOf, describeFault, type Fault } from '../cluster/faults/faults.ts';
 import { isChange } from '../cluster/input-effect.ts';
 import type { Input, LoggedInput } from '../cluster/inputs.ts';
-import { truth } from '../cluster/observe/objects.ts';
+import { clusterStore } from '../cluster/observe/etcd.ts';
 import { findKind, storageKey } from '../k8s/api/kinds.ts';
 import { parseApiPath } from '../k8s/api/path.ts';
 import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';
@@ -349,7 +349,7 @@ export function inputOnObject(
 
 /** The text of several lines that has last changed in a ConfigMap, before and after, unless etcd has compacted it. */
 function lastEditOf({ state }: Investigation, namespace: string, name: string): readonly [string, string] | undefined {
-  const revisions = truth(state)?.keys.get(`/registry/configmaps/${namespace}/${name}`)?.revisions ?? [];
+  const revisions = clusterStore(state)?.keys.get(`/registry/configmaps/${namespace}/${name}`)?.revisions ?? [];
   const [before, after] = revisions.slice(-2).map(({ value }) => (value as Pick<ConfigMap, 'data'> | undefined)?.data);
   for (const [key, text] of Object.entries(after ?? {})) {
     const old = before?.[key];

@@ -3,7 +3,7 @@
 import { APPS } from '../../src/apps/apps.ts';
 import { programsOf } from '../../src/apps/programs.ts';
 import { kubeadmFiles } from '../../src/cluster/bootstrap/files.ts';
-import { wireNetwork } from '../../src/cluster/observe/routing.ts';
+import { wireNetwork } from '../../src/cluster/network.ts';
 import { registryOf } from '../../src/cluster/programs.ts';
 import { hostsOf } from '../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../src/cluster/spec/named-clusters.ts';

@@ -1,5 +1,5 @@
 import { beforeAll, describe, expect, it } from 'vitest';
-import { traceRowsOf } from '../../src/cluster/observe/trace-words.ts';
+import { traceRowsOf } from '../../src/cluster/observe/trace.ts';
 import {
   type Booted,
   createWorld,

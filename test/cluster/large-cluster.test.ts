@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { tracePacket } from '../../src/cluster/observe/routing.ts';
+import { tracePacket } from '../../src/cluster/network.ts';
 import { createWorld, NAMED_CLUSTERS } from '../../src/cluster/world.ts';
 
 it('connects the machines of a cluster that needs several subnets', () => {

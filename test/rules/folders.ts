@@ -66,7 +66,15 @@ export const PORTABLE: readonly Folder[] = [
   {
     path: 'why',
     content: 'traces a symptom to its root cause; it examines machines and sends test requests in a copy of the world',
-    imports: [...READER, ...COMPONENT, 'linux', 'addons/addon.ts', 'addons/addons.ts', 'cluster/bootstrap'],
+    imports: [
+      ...READER,
+      ...COMPONENT,
+      'linux',
+      'addons/addon.ts',
+      'addons/addons.ts',
+      'addons/diagnosis.ts',
+      'cluster/bootstrap',
+    ],
   },
   {
     path: 'terminal',
@@ -88,20 +96,28 @@ export const PORTABLE: readonly Folder[] = [
     content: 'the tutor without a screen: statechart, texts, pictures',
     imports: [...READER, 'k8s/kubectl'],
   },
-  { path: 'ui', content: 'Ink on a full screen, and plain lines for screen readers', imports: [] },
+  { path: 'ui', content: 'Ink on a full screen, and plain lines for screen readers', imports: READER },
 ];
 
 /** Code for one platform. */
 export const HOSTED: readonly Folder[] = [
   { path: 'web', content: 'the web page, and the platform in a Web Worker', imports: ['k8s/api'] },
   { path: 'node', content: 'the platform on Node', imports: [] },
-  { path: 'check', content: 'sends manifests to a simulated API server', imports: [...READER, 'k8s/kubectl'] },
+  {
+    path: 'check',
+    content: 'sends manifests to a simulated API server, which may be a copy from a dump',
+    imports: [...READER, 'k8s/kubectl', 'cluster/copy'],
+  },
   {
     path: 'serve',
     content: 'turns HTTPS and gRPC of real clients into simulated requests',
     imports: [...READER, 'kernel/events.ts', 'kernel/io.ts', 'kernel/queue.ts', 'k8s/client'],
   },
-  { path: 'library', content: "`createCluster`, the package's entry point for tests", imports: READER },
+  {
+    path: 'library',
+    content: "`createCluster`, the package's entry point for tests; it turns a dump into a spec",
+    imports: [...READER, 'cluster/copy'],
+  },
   {
     path: 'dev',
     content: 'benchmarks and fuzzers; some run etcd alone on a kernel',

@@ -1,6 +1,9 @@
 /** A small fake cluster and lesson without a simulation, for tests of the screens. */
+
+import type { Hop } from '../../src/cluster/observe/hops.ts';
+import type { TraceRow } from '../../src/cluster/observe/trace.ts';
 import { FAULTS } from '../../src/cluster/world.ts';
-import type { Hop, TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
+import type { TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
 import { arrange } from '../../src/tutor/lessons/lesson-order.ts';
 import { plainLink, untold } from '../../src/tutor/pictures/picture.ts';
 import { createEditor } from '../../src/tutor/shell/line-editor.ts';
@@ -17,7 +20,6 @@ import type {
   LessonSummary,
   LessonView,
   NodeView,
-  TraceRow,
   WhyLineView,
   XRayView,
 } from '../../src/tutor/view.ts';
@@ -220,7 +222,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
             health: 'good' as const,
             state: 'leader',
             tabs: ['machine' as const, 'raft' as const],
-            view: { tab: 'machine' as const, charts: [{ title: '', ...xray }], ...xray, atUs: 42_000_000 },
+            view: { kind: 'machine' as const, charts: [{ title: '', ...xray }], ...xray, atUs: 42_000_000 },
           }
         : undefined,
     subjects: () => ['cp-1/etcd', 'cp-1/kube-scheduler'],

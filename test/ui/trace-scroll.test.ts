@@ -1,7 +1,7 @@
 /** Scrolling back in the trace while new rows arrive. */
 import { expect, test } from 'vitest';
+import type { TraceRow } from '../../src/cluster/observe/trace.ts';
 import { lastChange, moveTrace, traceInSight } from '../../src/tutor/cluster/trace-scroll.ts';
-import type { TraceRow } from '../../src/tutor/view.ts';
 
 /** A trace with two numbered rows per moment. */
 function createTalk(length: number) {

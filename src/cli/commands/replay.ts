@@ -1,9 +1,7 @@
 /** `replay`: runs a saved session again and prints its trace. */
 
-import { type TraceRow, traceRowsOf } from '../../cluster/observe/trace-words.ts';
-import { SIMULATOR_ID } from '../../cluster/save/simulator-id.ts';
-import { replayInPieces } from '../../cluster/world.ts';
-import { newestFirst } from '../../kernel/trace.ts';
+import { type TraceRow, traceRowsOf } from '../../cluster/observe/trace.ts';
+import { replayInPieces, SIMULATOR_ID } from '../../cluster/world.ts';
 import { parseDuration } from '../../lib/time/time.ts';
 import type { FirstSession, FirstWorld } from '../../released/simulator-0.1.0.js';
 import { inSlices } from '../../terminal/run-in-slices.ts';
@@ -86,7 +84,7 @@ async function runAgain(session: SavedSession, until: number | undefined, onShar
   const { trace, state } = world.kernel;
   return {
     rows: traceRowsOf(world, Number.MAX_SAFE_INTEGER, Number.MAX_SAFE_INTEGER),
-    isWhole: [...newestFirst(trace)].length < trace.capacity,
+    isWhole: trace.rows.length < trace.capacity,
     steps: state.steps,
     atUs: state.now,
     hash: world.hashChain(),

@@ -1,7 +1,9 @@
 /** `schedule`: explains where a pod, or each pod of a workload, would be scheduled, with the result of every filter and score plugin for every node. */
 
-import { createdFor, withReplicaSet } from '../../check/workload-pods.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
+import type { Explanation } from '../../cluster/observe/scheduler.ts';
+import { createScheduling, type Scheduling } from '../../cluster/observe/scheduler.ts';
+import { createdFor, withReplicaSet } from '../../cluster/observe/workloads.ts';
 import type { ClusterSpec } from '../../cluster/world.ts';
 import { decodeObject } from '../../k8s/api/encoding/decode.ts';
 import { SYSTEM_CLASSES } from '../../k8s/api/kinds/cluster/priorityclasses.ts';
@@ -10,13 +12,6 @@ import { invalidObject } from '../../k8s/api/status.ts';
 import type { KubeObject, Pod, PriorityClass } from '../../k8s/api/types.ts';
 import { KubectlError } from '../../k8s/kubectl/errors.ts';
 import { parseManifests } from '../../k8s/kubectl/manifest.ts';
-import {
-  defaultConfiguration,
-  resolveConfiguration,
-  type SchedulerConfiguration,
-} from '../../k8s/scheduler/configuration.ts';
-import { type Explanation, explain, snapshotOf } from '../../k8s/scheduler/explain.ts';
-import { parseConfiguration } from '../../k8s/scheduler/startup.ts';
 import { bootedWorld } from '../../lessons/start/booted-world.ts';
 import { nodeFiles } from '../../node/files.ts';
 import { readText } from '../../node/read-text.ts';
@@ -48,7 +43,7 @@ export const runSchedule: CommandRun = async (parsed, context) => {
     const given = files.flatMap(objectsIn);
     const isChecked = !parsed.switches.has('no-validate');
     const objects = (isChecked ? given.map(checked) : given).map(withReplicaSet);
-    const configuration = configurationIn(parsed.values.get('config'));
+    const explainPod = schedulingWith(parsed.values.get('config'));
     // Without nodes in the files, use the objects of a simulated cluster.
     const isWhole = objects.some(({ kind }) => kind === 'Node');
     const around = isWhole ? [] : await clusterObjects(clusterFromFlags(parsed, context));
@@ -61,7 +56,7 @@ export const runSchedule: CommandRun = async (parsed, context) => {
       if (object.kind !== 'Pod') others.push(object);
       if (object.kind !== 'Pod') return [];
       const pod = withPriority(object as Pod, others);
-      const explanation = explain(pod, snapshotOf(others), configuration);
+      const explanation = explainPod(pod, others);
       // The pods of a workload are scheduled one after another.
       if (explanation.node !== '') others.push({ ...pod, spec: { ...pod.spec, nodeName: explanation.node } });
       return [explanation];
@@ -102,12 +97,10 @@ function checked(given: KubeObject): KubeObject {
   return object;
 }
 
-function configurationIn(file: string | undefined): SchedulerConfiguration {
-  if (file === undefined) return defaultConfiguration();
-  const given = parseConfiguration(textIn(file));
-  const resolved = given.ok ? resolveConfiguration(given.value) : given;
-  if (!resolved.ok) throw new KubectlError(`${file}: ${resolved.error}`);
-  return resolved.configuration;
+function schedulingWith(configurationFile: string | undefined): Scheduling {
+  const made = createScheduling(configurationFile === undefined ? undefined : textIn(configurationFile));
+  if (!made.ok) throw new KubectlError(`${configurationFile}: ${made.error}`);
+  return made.explain;
 }
 
 async function clusterObjects(spec: ClusterSpec | string): Promise<readonly KubeObject[]> {

@@ -1,7 +1,6 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
 import { join, resolve } from 'node:path';
-import { afterTrial } from '../../cluster/copy/trial.ts';
-import { createWorld } from '../../cluster/world.ts';
+import { afterTrial, createWorld } from '../../cluster/world.ts';
 import { bootUntilReady } from '../../lessons/start/booted-world.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
 import { runInRealTime } from '../../serve/live-world.ts';

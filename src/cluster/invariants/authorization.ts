@@ -9,7 +9,7 @@ import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { attributesOf } from '../../k8s/apiserver/request.ts';
 import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { parseCertificates } from '../../lib/certificates/certificate.ts';
-import { endOfPrefix } from '../observe/objects.ts';
+import { endOfPrefix } from '../observe/etcd.ts';
 import type { OpenRequest } from './requests.ts';
 
 /** Cached RBAC decisions by user and request; cleared when a role or binding changes. */

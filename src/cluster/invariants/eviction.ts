@@ -2,7 +2,8 @@
 import { matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { Pod, PodDisruptionBudget } from '../../k8s/api/types.ts';
 import { type Mvcc, valueAt, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
-import { endOfPrefix, isOver, isTrue } from '../observe/objects.ts';
+import { endOfPrefix } from '../observe/etcd.ts';
+import { isOver, isTrue } from '../observe/objects.ts';
 import type { OpenRequest } from './requests.ts';
 
 /** Call after an eviction was granted. @returns the budget that it violates */

@@ -2,6 +2,7 @@
  * Invariant K3, checked after every event an informer receives: its cache matches etcd at the resourceVersion it reports. After a list the
  * whole cache is compared, after a watch event only the changes since the last check, to keep the check cheap.
  */
+
 import { matchesFields, parseFieldSelector } from '../../k8s/api/field-selector.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { storageRange } from '../../k8s/api/kinds.ts';
@@ -9,11 +10,12 @@ import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import type { Informer } from '../../k8s/client/informer.ts';
 import { type Mvcc, type StoredKeyValue, valueAt, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import { hasTag } from '../../kernel/events.ts';
 import type { QueueRow } from '../../kernel/queue.ts';
 import type { Process } from '../../kernel/state.ts';
 import { SECOND, type Us } from '../../lib/units.ts';
-import { endOfPrefix } from '../observe/objects.ts';
-import { watchedBy } from './caches.ts';
+import { informersOf, watchedBy } from '../observe/caches.ts';
+import { endOfPrefix } from '../observe/etcd.ts';
 import { changesBetween, type ObjectHistory } from './object-history.ts';
 
 /** State of an informer at its last check. */
@@ -43,10 +45,9 @@ export function checkInformer(
   process: Process,
   { event, at }: QueueRow,
 ): string | undefined {
-  const name = (event['tag'] as { readonly informer?: string } | undefined)?.informer;
-  if (typeof name !== 'string') return undefined;
-  const memory = process.memory as { caches?: Record<string, Informer>; informers?: Record<string, Informer> };
-  const informer = (memory.caches ?? memory.informers)?.[name];
+  if (!hasTag<{ readonly informer: string }>(event, 'informer')) return undefined;
+  const name = event.tag.informer;
+  const informer = informersOf(process).find(([each]) => each === name)?.[1];
   const revision = Number(informer?.resourceVersion);
   if (informer === undefined || !informer.synced || !(revision > 0)) return undefined;
   const id = `${process.id} ${name}`;

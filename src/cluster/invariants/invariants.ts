@@ -17,7 +17,8 @@ import type { QueueRow } from '../../kernel/queue.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
 import { ipamDisk } from '../../linux/cni/host-local.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
-import { etcdDiskOf, isOver, objectsOf, truth } from '../observe/objects.ts';
+import { clusterStore, etcdDiskOf } from '../observe/etcd.ts';
+import { isOver, objectsOf } from '../observe/objects.ts';
 import { type Rights, ROLES_AND_BINDINGS } from './authorization.ts';
 import { checkRemoval } from './deletion.ts';
 import { checkInformer, type SeenInformers } from './informers.ts';
@@ -70,7 +71,7 @@ export function checkStep(laws: InvariantState, { state, trace }: Kernel): Viola
 
 function checkStore(laws: InvariantState, state: KernelState): Violation[] {
   const violations = checkMembers(laws, state);
-  const store = truth(state);
+  const store = clusterStore(state);
   if (store === undefined || store.revision <= laws.history.revision) return violations;
   const changes = takeChanges(laws.history, store);
   if (changes.some(({ key }) => ROLES_AND_BINDINGS.test(key))) laws.rights.clear();
@@ -82,7 +83,7 @@ function checkStore(laws: InvariantState, state: KernelState): Violation[] {
 function checkReceived(laws: InvariantState, state: KernelState, process: Process, row: QueueRow): Violation[] {
   const { event, from } = row;
   if (event.type !== 'REQUEST' && event.type !== 'REPLY' && event.type !== 'STREAM') return [];
-  const store = truth(state);
+  const store = clusterStore(state);
   if (store === undefined) return [];
   if (event.type === 'REQUEST') {
     if (process.program !== 'kube-apiserver') return [];

@@ -7,7 +7,8 @@ import { scaledValue } from '../../k8s/api/int-or-percent.ts';
 import type { Deployment, KubeObject, Pod, ReplicaSet, StatefulSet } from '../../k8s/api/types.ts';
 import { DESIRED } from '../../k8s/controllers/workloads/deployment-annotations.ts';
 import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
-import { endOfPrefix, isTrue } from '../observe/objects.ts';
+import { endOfPrefix } from '../observe/etcd.ts';
+import { isTrue } from '../observe/objects.ts';
 import { oldestSeenRevision, type SeenInformers } from './informers.ts';
 import type { OpenRequest } from './requests.ts';
 

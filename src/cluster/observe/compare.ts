@@ -3,8 +3,8 @@ import { parseStorageKey } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { currentValue } from '../../k8s/etcd/store/mvcc.ts';
 import type { Host, KernelState, Process } from '../../kernel/state.ts';
+import { clusterStore } from './etcd.ts';
 import { GONE, nodeStatusText, podStatusText } from './milestones.ts';
-import { truth } from './objects.ts';
 
 export interface Difference {
   readonly kind: 'file' | 'host' | 'link' | 'object' | 'process';
@@ -126,7 +126,7 @@ function partsOf(state: KernelState): Map<string, Process> {
 }
 
 function* objects(before: KernelState, after: KernelState): Generator<Difference> {
-  const [then, now] = [truth(before), truth(after)];
+  const [then, now] = [clusterStore(before), clusterStore(after)];
   for (const key of new Set([...(then?.keys.keys() ?? []), ...(now?.keys.keys() ?? [])])) {
     const [old, fresh] = [then && currentValue(then, key), now && currentValue(now, key)];
     const isSame = old?.hash === fresh?.hash && old?.modRevision === fresh?.modRevision;

@@ -2,12 +2,14 @@
  * Interesting events: the timeline marks them, and "to the next interesting event" stops at them. All other rows of the trace only show how
  * they came about.
  */
+
 import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
 import type { KubeEvent, KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { valueAt } from '../../k8s/etcd/store/mvcc.ts';
+import { isEvent } from '../../kernel/events.ts';
 import type { KernelState } from '../../kernel/state.ts';
-import { isAfter, newestFirst, type Trace, type TraceRow } from '../../kernel/trace.ts';
-import { truth } from './objects.ts';
+import type { TraceRow } from '../../kernel/trace.ts';
+import { clusterStore } from './etcd.ts';
 
 export type MilestoneKind =
   /** A new leader: an etcd member, a scheduler or a controller manager. */
@@ -45,15 +47,16 @@ export function milestonesOf({ row, notes }: TraceRow, state: KernelState): read
       if (pod !== undefined) add('ended', `pod ${pod}`, `${container}: ${how}`);
     }
   }
-  if (row.event.type === 'EXITED' && row.to.endsWith('/systemd'))
-    add('ended', String(row.event['process']), String(row.event['signal'] ?? row.event['exitCode'] ?? ''));
+  const { event, to } = row;
+  if (isEvent(event, 'EXITED') && to.endsWith('/systemd'))
+    add('ended', event.process, String(event.signal ?? event.exitCode));
   return found;
 }
 
 /** Compares the object that etcd has just stored with its previous version. */
 function changeOf(note: string, state: KernelState): [MilestoneKind, string, string] | undefined {
   const stored = /^Revision (\d+): (put|delete) \/registry\/(pods|minions|events)\/(\S+)/.exec(note);
-  const store = stored === null ? undefined : truth(state);
+  const store = stored === null ? undefined : clusterStore(state);
   if (stored === null || store === undefined) return undefined;
   const [, revision, verb, kind, name = ''] = stored;
   const history = store.keys.get(`/registry/${kind}/${name}`);
@@ -91,30 +94,4 @@ export function nodeStatusText(object: KubeObject | undefined): string {
   const { status, spec } = object as Node;
   const isReady = status?.conditions?.some(({ type, status: is }) => type === 'Ready' && is === 'True') === true;
   return `${isReady ? 'Ready' : 'NotReady'}${spec?.unschedulable === true ? ',SchedulingDisabled' : ''}`;
-}
-
-/** Reads a trace incrementally. Rows without information drop out of the trace early. */
-export interface MilestoneReader {
-  /** New milestones since the last call, oldest first. */
-  read(trace: Trace, state: KernelState): Milestone[];
-  /** Skips to the newest row, when the earlier ones have been read or belong to another timeline. */
-  skip(trace: Trace): void;
-}
-
-export function createMilestoneReader(): MilestoneReader {
-  let last: TraceRow | undefined;
-  return {
-    read(trace, state) {
-      const fresh: TraceRow[] = [];
-      for (const row of newestFirst(trace)) {
-        if (!isAfter(row, last)) break;
-        fresh.push(row);
-      }
-      last = fresh[0] ?? last;
-      return fresh.reverse().flatMap((row) => milestonesOf(row, state));
-    },
-    skip(trace) {
-      last = newestFirst(trace).next().value ?? undefined;
-    },
-  };
 }

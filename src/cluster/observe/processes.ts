@@ -1,6 +1,7 @@
 /** The processes of all machines, with their memory typed by their program. */
 
 import type { AnyStateMachine } from 'xstate';
+import type { Kubectl } from '../../apps/kubectl/kubectl.machine.ts';
 import type { Pod } from '../../k8s/api/types.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
@@ -12,6 +13,7 @@ import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import type { Scheduler } from '../../k8s/scheduler/memory.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
+import type { ContainerShell } from '../../linux/container/container-run.ts';
 import type { ContainerdMemory } from '../../linux/containerd/containerd.machine.ts';
 import type { ShimMemory } from '../../linux/containerd/shim.machine.ts';
 import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
@@ -19,6 +21,7 @@ import type { SystemdMemory } from '../../linux/systemd/systemd.machine.ts';
 
 /** The type of each program's memory, by the program's name. */
 export interface Memories {
+  readonly busybox: ContainerShell;
   readonly containerd: ContainerdMemory;
   readonly 'containerd-shim': ShimMemory;
   readonly etcd: EtcdMemory;
@@ -27,6 +30,7 @@ export interface Memories {
   readonly 'kube-controller-manager': ControllerManager;
   readonly 'kube-proxy': KubeProxy;
   readonly 'kube-scheduler': Scheduler;
+  readonly kubectl: Kubectl;
   readonly kubelet: KubeletMemory;
   readonly systemd: SystemdMemory;
 }

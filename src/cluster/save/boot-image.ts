@@ -2,11 +2,13 @@
  * The exact state and trace of a world that has had no input yet, as text. The build writes it, so that a new process need not boot the cluster.
  * Unlike the documented image of a saved session (`image/`), only the same simulator can read it.
  */
+
 import { LEDGER } from '../../k8s/api/managed-fields/ledger.ts';
 import { pack, unpack } from '../../kernel/pack.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { restoreTrace, type Trace } from '../../kernel/trace.ts';
-import { isWorthKeeping } from '../observe/trace-words.ts';
+import { isWorthKeeping } from '../observe/trace.ts';
+import type { ClusterSpec } from '../spec/spec.ts';
 
 export interface Booted {
   readonly state: KernelState;
@@ -22,4 +24,18 @@ export function writeBootImage({ state, trace: { capacity, rows, sifted } }: Boo
 export function readBootImage(text: string): Booted {
   const { state, capacity, rows, sifted } = unpack(text, [LEDGER]) as Content;
   return { state, trace: restoreTrace({ capacity, rows, sifted, tells: isWorthKeeping }) };
+}
+
+/** The seed with which the copy of a real cluster is booted on trial. */
+export const TRIAL_SEED = 1;
+
+const trials = new WeakMap<ClusterSpec, Booted>();
+
+export function keepTrial(spec: ClusterSpec, booted: Booted): void {
+  trials.set(spec, booted);
+}
+
+/** The state at which the trial of this very spec has ended; undefined if there was none. */
+export function afterTrial(spec: ClusterSpec): Booted | undefined {
+  return trials.get(spec);
 }

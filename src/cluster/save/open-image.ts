@@ -14,7 +14,7 @@ import { handshake } from '../../lib/certificates/certificate.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../../linux/network/host.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
-import { isFiltered, routeConnection } from '../observe/routing.ts';
+import { isFiltered, routeConnection } from '../network.ts';
 import { changeMachine, startKubeadm } from '../power.ts';
 import { programs, registryOf } from '../programs.ts';
 import { allHostsOf } from '../spec/hosts.ts';

@@ -8,7 +8,7 @@ import type { Host, KernelState, Link, LogLine, Process } from '../../kernel/sta
 import type { SystemdMemory } from '../../linux/systemd/systemd.machine.ts';
 import type { ActiveFault } from '../faults/active-faults.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
-import { isEtcdDisk } from '../observe/objects.ts';
+import { isEtcdDisk } from '../observe/etcd.ts';
 import type { ClusterImage, EtcdImage, HostImage, LinkImage, UnitImage } from './cluster-image.ts';
 import { saveCountdowns } from './countdowns.ts';
 import { etcdImage } from './etcd-data.ts';

@@ -50,7 +50,7 @@ function putMany(world: World, count: number): void {
     if (!result.ok || result.call === undefined) throw new Error('nobody to ask');
     const stop = world.onAnswer(result.call, (event) => {
       stop();
-      if (event['ok'] !== true) throw new Error(String(event['error']));
+      if (event.type === 'REPLY' && !event.ok) throw new Error(event.error);
       answered++;
       if (asked < count) ask();
     });

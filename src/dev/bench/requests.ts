@@ -24,8 +24,8 @@ function administrator(world: World): (requests: readonly HttpRequest[]) => void
     for (const body of requests) {
       const result = world.inject({ type: 'request', host: 'laptop', address, body, tls });
       if (!result.ok || result.call === undefined) throw new Error('no call was opened');
-      const stop = world.onAnswer(result.call, (event) => {
-        const answer = event['body'] as HttpResponse | undefined;
+      const stop = world.onAnswer<HttpResponse>(result.call, (event) => {
+        const answer = event.type === 'REPLY' ? event.body : undefined;
         if (answer === undefined || answer.status >= 300) throw new Error(`answered ${JSON.stringify(event)}`);
         open--;
         stop();

@@ -12,7 +12,8 @@ import {
   type InvariantState,
   type Violation,
 } from '../../cluster/invariants/invariants.ts';
-import { objectsOf, truth } from '../../cluster/observe/objects.ts';
+import { clusterStore } from '../../cluster/observe/etcd.ts';
+import { objectsOf } from '../../cluster/observe/objects.ts';
 import {
   type ClusterSpec,
   createWorld,
@@ -335,7 +336,7 @@ function settle(run: Run, seconds: number): string[] {
 
 /** Revision of the newest change, ignoring heartbeats, events and the API servers' own keys. */
 function lastWrite(world: World): number {
-  const store = truth(world.kernel.state);
+  const store = clusterStore(world.kernel.state);
   if (store === undefined) return 0;
   for (let i = store.log.length - 1; i >= 0; i--) {
     const { key, modRevision } = store.log[i]!;
@@ -397,5 +398,5 @@ function replay({ world, random, violations }: Run): void {
 }
 
 function storeHash({ kernel }: World): number | undefined {
-  return truth(kernel.state)?.hash;
+  return clusterStore(kernel.state)?.hash;
 }

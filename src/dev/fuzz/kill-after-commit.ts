@@ -3,10 +3,10 @@
  * retries.
  */
 
-import { truth } from '../../cluster/observe/objects.ts';
+import { clusterStore } from '../../cluster/observe/etcd.ts';
+import { processesRunning } from '../../cluster/observe/processes.ts';
 import type { World } from '../../cluster/world.ts';
 import type { HttpRequest } from '../../k8s/api/http.ts';
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 
 export interface CommittedWrite {
   /** The API server to kill. */
@@ -20,12 +20,11 @@ export interface CommittedWrite {
  * @param revision  etcd's revision before that event
  */
 export function findCommittedWrite({ kernel: { state } }: World, revision: number): CommittedWrite | undefined {
-  const store = truth(state);
+  const store = clusterStore(state);
   if (store === undefined || store.revision <= revision) return undefined;
   const key = store.log.at(-1)?.key;
-  for (const { id, program, memory } of state.processes.values()) {
-    if (program !== 'kube-apiserver') continue;
-    for (const { change, state: phase, http, call } of (memory as ApiServer).requests.values()) {
+  for (const { id, memory } of processesRunning(state, 'kube-apiserver')) {
+    for (const { change, state: phase, http, call } of memory.requests.values()) {
       if (change === undefined || phase !== 'writing' || `${change.prefix}/${change.key}` !== key) continue;
       const isOurs = state.calls.get(call)?.caller.host === 'laptop';
       return { process: id, asked: isOurs ? http : undefined };

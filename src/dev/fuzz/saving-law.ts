@@ -115,10 +115,10 @@ function answerTo(world: World, request: HttpRequest, isCompared = (_: KubeObjec
   const call = send(world, request);
   const answers: string[] = [];
   let hasEnded = call === undefined;
-  const stop = world.onAnswer(call ?? 0, ({ type, item, body, error }) => {
-    hasEnded = type === 'REPLY';
-    if (!hasEnded) answers.push(JSON.stringify(item));
-    else answers.push(...(body === undefined ? [String(error)] : linesOf(request, body as HttpResponse, isCompared)));
+  const stop = world.onAnswer<HttpResponse>(call ?? 0, (event) => {
+    hasEnded = event.type === 'REPLY';
+    if (event.type === 'STREAM') answers.push(JSON.stringify(event.item));
+    else answers.push(...(event.body === undefined ? [String(event.error)] : linesOf(request, event.body, isCompared)));
   });
   world.runUntil(world.now + 30 * SECOND, () => hasEnded);
   stop();

@@ -1,6 +1,7 @@
 /** Requests that should be rejected or are rare: stale updates, unauthorized access, reads of compacted revisions. */
 
-import { objectsOf, truth } from '../../cluster/observe/objects.ts';
+import { clusterStore } from '../../cluster/observe/etcd.ts';
+import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { World } from '../../cluster/world.ts';
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import { allKinds, findKind } from '../../k8s/api/kinds.ts';
@@ -26,7 +27,7 @@ const LISTED = ['pods', 'nodes', 'leases', 'replicasets', 'clusterroles'] as con
 /** @returns undefined if nothing suitable exists or the action is done already */
 export function unusualRequest(world: World, random: RandomStream, kind: UnusualKind): UnusualRequest | undefined {
   const { state } = world.kernel;
-  const store = truth(state);
+  const store = clusterStore(state);
   const pick = <T>(items: readonly T[]): T | undefined => items[nextInt(random, 0, Math.max(1, items.length))];
   if (store === undefined) return undefined;
   switch (kind) {

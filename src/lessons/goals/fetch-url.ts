@@ -5,7 +5,7 @@ import type { AppResponse } from '../../lib/network/http.ts';
 import { hostsEntry, isIpv4, readResolver, searchNames } from '../../lib/network/resolver.ts';
 import type { Gateway } from '../../terminal/gateway.ts';
 
-export interface Place {
+export interface RequestOrigin {
   readonly host: string;
   /** IP of the pod, if sent from one. */
   readonly ip?: string | undefined;
@@ -18,12 +18,17 @@ export type FetchResult =
   /** `unresolved`: the name that could not be resolved. */
   | { readonly ok: false; readonly error: string; readonly unresolved?: string };
 
-export async function fetchUrl(gateway: Gateway, url: string, place: Place, timeoutMs: number): Promise<FetchResult> {
+export async function fetchUrl(
+  gateway: Gateway,
+  url: string,
+  origin: RequestOrigin,
+  timeoutMs: number,
+): Promise<FetchResult> {
   const match = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url);
   if (match === null) return { ok: false, error: `not an http:// address: ${url}` };
   const [, name = '', port = '80', path = '/'] = match;
-  const addresses = await addressesOf(gateway, name, place, timeoutMs);
-  const { host, ip } = place;
+  const addresses = await addressesOf(gateway, name, origin, timeoutMs);
+  const { host, ip } = origin;
   const body = { method: 'GET', path, headers: { host: name } };
   let result: FetchResult = { ok: false, error: `${name} has no address`, unresolved: name };
   // Clients choose any of the addresses, so each of them must answer.
@@ -36,12 +41,17 @@ export async function fetchUrl(gateway: Gateway, url: string, place: Place, time
   return result;
 }
 
-async function addressesOf(gateway: Gateway, name: string, place: Place, timeoutMs: number): Promise<string[]> {
+async function addressesOf(
+  gateway: Gateway,
+  name: string,
+  origin: RequestOrigin,
+  timeoutMs: number,
+): Promise<string[]> {
   if (isIpv4(name)) return [name];
-  const known = hostsEntry(place.read, name);
-  const resolver = readResolver(place.read);
+  const known = hostsEntry(origin.read, name);
+  const resolver = readResolver(origin.read);
   if (known !== undefined || resolver.nameserver === '') return known === undefined ? [] : [known];
-  const { host, ip } = place;
+  const { host, ip } = origin;
   for (const candidate of searchNames(name, resolver)) {
     const question = { name: candidate, type: 'A' };
     const answer = await gateway.call(`${resolver.nameserver}:53`, question, { host, ip, timeoutMs, protocol: 'udp' });

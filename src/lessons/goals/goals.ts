@@ -3,22 +3,16 @@
  * world, so that they never appear in the learner's history, logs or etcd.
  */
 
-import { etcdDiskOf, objectNamed, objectsOf, truth } from '../../cluster/observe/objects.ts';
+import { clusterStore, encryptionPrefixOf, entryAt, etcdDiskOf, etcdServersOf } from '../../cluster/observe/etcd.ts';
+import { fileOfPod, fileOn, hasRoom, parseKubeconfig, wrongReservationsOn } from '../../cluster/observe/machines.ts';
+import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import type { World } from '../../cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
-import { encryptionOf } from '../../k8s/apiserver/store/encryption.ts';
-import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
-import { NONE } from '../../k8s/etcd/raft/message.ts';
-import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
-import { currentValue } from '../../k8s/etcd/store/mvcc.ts';
-import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
-import { isFull } from '../../kernel/files/disks.ts';
-import { checkReservations } from '../../linux/cni/reservation-files.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
 import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from '../lesson.ts';
-import { type FetchResult, fetchUrl, type Place } from './fetch-url.ts';
+import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
 import { type LocalizedText, localized, type Words } from './findings.ts';
 import { isLike, isRolledOut } from './object-pattern.ts';
 
@@ -89,9 +83,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
     case 'like':
       return likenessLack(objectNamed(state, predicate.target), predicate);
     case 'answer':
-      return isAnswer(state.hosts.get(predicate.host)?.files.get(predicate.path)?.content ?? '', predicate)
-        ? undefined
-        : noDetail;
+      return isAnswer(fileOn(state, predicate.host, predicate.path) ?? '', predicate) ? undefined : noDetail;
     case 'release':
       return releaseLack(world, predicate);
     case 'process': {
@@ -111,25 +103,22 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
     }
     case 'file': {
       const { host, path, has } = predicate;
-      const isThere = state.hosts.get(host)?.files.get(path)?.content.includes(has) === true;
+      const isThere = fileOn(state, host, path)?.includes(has) === true;
       return isThere ? undefined : noDetail;
     }
     case 'log':
       return isLogged(world, predicate) ? undefined : localized((words) => words.logLacks);
     case 'room': {
       const { host, path, kilobytes } = predicate;
-      const machine = state.hosts.get(host);
-      const hasRoom = machine !== undefined && !isFull(machine, `${path}/.room`, kilobytes * 1_024);
-      return hasRoom ? undefined : localized((words) => words.full);
+      return hasRoom(state, host, path, kilobytes * 1_024) ? undefined : localized((words) => words.full);
     }
     case 'encrypted':
       return encryptionLack(world, predicate);
     case 'reservations': {
-      const machine = state.hosts.get(predicate.host);
-      if (machine === undefined) return noDetail;
-      const { leaked, unreserved } = checkReservations(machine);
-      if (unreserved.length > 0) return localized((words) => words.unreserved(unreserved.length));
-      return leaked.length > 0 ? noDetail : undefined;
+      const wrong = wrongReservationsOn(state, predicate.host);
+      if (wrong === undefined) return noDetail;
+      if (wrong.unreserved > 0) return localized((words) => words.unreserved(wrong.unreserved));
+      return wrong.leaked > 0 ? noDetail : undefined;
     }
     case 'etcdHealthy':
       return etcdLack(world, predicate.members);
@@ -146,7 +135,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       const { machine, key, equals } = predicate;
       const host = state.hosts.get(machine);
       const store = host === undefined ? undefined : etcdDiskOf(state, host)?.store.mvcc;
-      const value = store === undefined ? undefined : currentValue(store, key)?.value;
+      const value = store === undefined ? undefined : entryAt(store, key)?.value;
       const seen = value === undefined ? '' : typeof value === 'string' ? value : JSON.stringify(value);
       if (seen === equals) return undefined;
       if (equals === '') return localized((words) => words.keyPresent);
@@ -156,12 +145,10 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
 }
 
 function encryptionLack({ kernel: { state } }: World, { keys, prefix }: Extract<Predicate, { kind: 'encrypted' }>) {
-  const store = truth(state);
+  const store = clusterStore(state);
   if (store === undefined) return noDetail;
-  const values = [...store.keys.keys()].flatMap((key) =>
-    key.startsWith(keys) ? (currentValue(store, key) ?? []) : [],
-  );
-  const done = values.filter(({ value }) => encryptionOf(value)?.prefix.startsWith(prefix)).length;
+  const values = [...store.keys.keys()].flatMap((key) => (key.startsWith(keys) ? (entryAt(store, key) ?? []) : []));
+  const done = values.filter((entry) => encryptionPrefixOf(entry)?.startsWith(prefix)).length;
   return done > 0 && done === values.length ? undefined : localized((words) => words.encrypted(done, values.length));
 }
 
@@ -319,22 +306,14 @@ function releaseLack(
 }
 
 function etcdLack(world: World, members: number): LocalizedText | undefined {
-  const { state } = world.kernel;
-  let leaders = 0;
-  let running = 0;
-  const applied: number[] = [];
-  for (const process of state.processes.values()) {
-    if (process.program !== 'etcd' || process.paused || process.ownNetwork) continue;
-    const { server } = process.memory as EtcdMemory;
-    if (server === undefined || server.raft.lead === NONE) continue;
-    running++;
-    if (process.state === 'leader') leaders++;
-    applied.push(server.disk.store.appliedIndex);
-  }
-  if (leaders !== 1) return localized((words) => words.noLeader);
-  if (running < members) return localized((words) => words.members(running, members));
+  const servers = etcdServersOf(world.kernel.state).filter(
+    ({ isPaused, isInPod, leader }) => !isPaused && !isInPod && leader !== undefined,
+  );
+  if (servers.filter(({ state }) => state === 'leader').length !== 1) return localized((words) => words.noLeader);
+  if (servers.length < members) return localized((words) => words.members(servers.length, members));
+  const applied = servers.map(({ disk }) => disk.store.appliedIndex);
   // Followers apply entries slightly later than the leader.
-  const isClose = applied.length > 0 && Math.max(...applied) - Math.min(...applied) < 100;
+  const isClose = Math.max(...applied) - Math.min(...applied) < 100;
   return isClose ? undefined : localized((words) => words.catchingUp);
 }
 
@@ -343,14 +322,12 @@ function unitLack(
   { unit, members }: { unit: string; members: number },
 ): LocalizedText | undefined {
   const clusters = new Map<string, { running: number; leaders: number; size: number }>();
-  for (const process of state.processes.values()) {
-    if (process.program !== 'etcd' || process.name !== unit || process.paused) continue;
-    const { server } = process.memory as EtcdMemory;
-    if (server === undefined) continue;
+  for (const server of etcdServersOf(state)) {
+    if (server.name !== unit || server.isPaused) continue;
     const { clusterId, store } = server.disk;
     const cluster = clusters.get(clusterId) ?? { running: 0, leaders: 0, size: store.members.size };
     cluster.running++;
-    if (process.state === 'leader') cluster.leaders++;
+    if (server.state === 'leader') cluster.leaders++;
     clusters.set(clusterId, cluster);
   }
   const [biggest = { running: 0, leaders: 0, size: 0 }] = [...clusters.values()].sort((a, b) => b.running - a.running);
@@ -364,9 +341,9 @@ async function reach(
   trial: Gateway,
   { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>,
 ): Promise<Finding> {
-  const place = placeOf(trial.world, from);
-  if (place === undefined) return missing(localized((words) => words.absent(from)));
-  const answer = await fetchUrl(trial, to, place, PROBE_TIMEOUT_MS);
+  const origin = originOf(trial.world, from);
+  if (origin === undefined) return missing(localized((words) => words.absent(from)));
+  const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
   if (status === 0 && !answer.ok) return found;
   if (answer.ok && answer.status === status)
     return says === '' || answer.text.includes(says) ? found : missing(localized((words) => words.otherPage));
@@ -377,11 +354,11 @@ async function share(
   trial: Gateway,
   { from, to, says, percent }: Extract<Predicate, { kind: 'share' }>,
 ): Promise<Finding> {
-  const place = placeOf(trial.world, from);
-  if (place === undefined) return missing(localized((words) => words.absent(from)));
+  const origin = originOf(trial.world, from);
+  if (origin === undefined) return missing(localized((words) => words.absent(from)));
   let count = 0;
   for (let i = 0; i < SHARE_REQUESTS; i++) {
-    const answer = await fetchUrl(trial, to, place, PROBE_TIMEOUT_MS);
+    const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
     if (!answer.ok) return missing(localized((words) => failureWords(words, answer)));
     if (answer.text.includes(says)) count++;
   }
@@ -404,22 +381,15 @@ function shortUser(user: string): string {
 }
 
 /** Finds `pod/client`, `pod/shop/client` or a host by name. */
-function placeOf(world: World, from: string): Place | undefined {
-  const { state } = world.kernel;
-  const read = (host: string, path: string) => state.hosts.get(host)?.files.get(path)?.content;
+function originOf({ kernel: { state } }: World, from: string): RequestOrigin | undefined {
   if (!from.startsWith('pod/'))
-    return state.hosts.has(from) ? { host: from, read: (path) => read(from, path) } : undefined;
+    return state.hosts.has(from) ? { host: from, read: (path) => fileOn(state, from, path) } : undefined;
   const pod = objectNamed(state, from) as Pod | undefined;
   const host = pod?.spec.nodeName;
   const ip = pod?.status?.podIP;
-  if (host === undefined || ip === undefined || ip === '' || !state.hosts.has(host)) return undefined;
-  // Files that the kubelet creates for this pod.
-  const directory = podDirectory(pod?.metadata.uid ?? '');
-  const own = new Map([
-    ['/etc/resolv.conf', `${directory}/resolv.conf`],
-    ['/etc/hosts', pod?.spec.hostNetwork === true ? '/etc/hosts' : `${directory}/etc-hosts`],
-  ]);
-  return { host, ip, read: (path) => read(host, own.get(path) ?? path) };
+  if (pod === undefined || host === undefined || ip === undefined || ip === '' || !state.hosts.has(host))
+    return undefined;
+  return { host, ip, read: (path) => fileOfPod(state, pod, path) };
 }
 
 async function canI(gateway: Gateway, asked: Access): Promise<boolean | undefined> {
@@ -479,10 +449,9 @@ async function answers(gateway: Gateway, path: string): Promise<Finding> {
 
 /** Sends a request with the admin kubeconfig of the laptop; undefined without a response. */
 export async function asAdmin(gateway: Gateway, request: HttpRequest): Promise<HttpResponse | undefined> {
-  const text = gateway.world.kernel.state.hosts.get('laptop')?.files.get(ADMIN)?.content;
-  const config = configFromKubeconfig(text, ADMIN, 'lesson');
+  const config = parseKubeconfig(fileOn(gateway.world.kernel.state, 'laptop', ADMIN), ADMIN);
   if (!config.ok) return undefined;
-  const { server, tls } = config.config;
+  const { server, tls } = config;
   const answer = await gateway.call(server, request, { host: 'laptop', tls, timeoutMs: PROBE_TIMEOUT_MS });
   return answer.ok ? (answer.body as HttpResponse) : undefined;
 }

@@ -3,9 +3,8 @@
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import { hostsOf } from '../../cluster/spec/hosts.ts';
 import type { HostSpec } from '../../cluster/spec/spec.ts';
-import type { World } from '../../cluster/world.ts';
+import type { KernelState, World } from '../../cluster/world.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
-import type { KernelState } from '../../kernel/state.ts';
 
 const STATIC_PODS = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 const KUBELET_LOG = 'kubelet.service';

@@ -1,16 +1,17 @@
 /** Provides clusters that are ready for use: from the build's image, from an earlier boot in this process, or by booting them. */
 
-import { watchForRest } from '../../cluster/copy/rest.ts';
-import { afterTrial, TRIAL_SEED } from '../../cluster/copy/trial.ts';
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import { lacksPodNetwork } from '../../cluster/spec/spec.ts';
 import {
+  afterTrial,
   type Booted,
   type ClusterSpec,
   createWorld,
   NAMED_CLUSTERS,
   readBootImage,
+  TRIAL_SEED,
   type World,
+  watchForRest,
   worldAfterBoot,
   writeBootImage,
 } from '../../cluster/world.ts';

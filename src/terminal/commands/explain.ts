@@ -3,8 +3,8 @@
  * something that was retired. For kinds it is `kubectl explain`.
  */
 
+import type { DecisionRecord } from '../../cluster/observe/scheduler.ts';
 import { allKinds, findKind } from '../../k8s/api/kinds.ts';
-import type { DecisionRecord } from '../../k8s/scheduler/decision-record.ts';
 import { editDistance } from '../../lib/edit-distance.ts';
 import { allRetired, type Retired, retiredByTopic, retiredCalled, storyOf } from '../../why/then-and-now.ts';
 import { whyEnglish } from '../../why/words-en.ts';

@@ -1,6 +1,6 @@
 /** `trace` shows what has happened. */
 
-import { type TraceRow, traceRowsOf } from '../../cluster/observe/trace-words.ts';
+import { type TraceRow, traceRowsOf } from '../../cluster/observe/trace.ts';
 import { isAddress } from '../../lib/network/resolver.ts';
 import { traceInSpanish } from '../../why/trace-es.ts';
 import { type CommandIo, fail, type Language, type ShellCommand } from '../command.ts';

@@ -1,6 +1,6 @@
 /** The laptop or a node as the host of a shell. It reads the world directly, and changes it only by logged inputs. */
 
-import type { Signal } from '../../cluster/inputs.ts';
+import type { Signal } from '../../cluster/world.ts';
 import { loadAverages } from '../../kernel/cpu.ts';
 import { hashText, mix } from '../../kernel/hash.ts';
 import { hostnameOf, hostOf } from '../../kernel/hosts.ts';

@@ -41,8 +41,8 @@ export function* runTwin({ spec, seed, origin, inputs, step, at }: History): Gen
     if (!result.ok || result.call === undefined) continue;
     adapter.opened(result.call);
     if (hasDiverged && entersPod(input))
-      world.onAnswer(result.call, ({ type, ok, body }) => {
-        if (type === 'REPLY' && (ok !== true || (body as HttpResponse).status >= 400)) isFaithful = false;
+      world.onAnswer<HttpResponse>(result.call, (event) => {
+        if (event.type === 'REPLY' && (!event.ok || event.body.status >= 400)) isFaithful = false;
       });
   }
   yield* runTo(at, step);

@@ -1,16 +1,16 @@
 /** Creates the `ClusterView` of the screens: machines and processes from the simulation, nodes and pods from etcd's store. */
 
-import { truth } from '../../cluster/observe/objects.ts';
+import { createStoreReader } from '../../cluster/observe/changes.ts';
+import type { EtcdStore } from '../../cluster/observe/etcd.ts';
+import { clusterStore, leaseHolderOf } from '../../cluster/observe/etcd.ts';
+import { memoryOf } from '../../cluster/observe/processes.ts';
+import { hasOnlyFailed } from '../../cluster/observe/trace.ts';
+import type { KernelState, Process } from '../../cluster/world.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
 import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
-import type { KubeObject, Lease, Node, Pod } from '../../k8s/api/types.ts';
-import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
-import { currentValue, type Mvcc } from '../../k8s/etcd/store/mvcc.ts';
-import type { KernelState, Process } from '../../kernel/state.ts';
-import { completeSince, newestFirst } from '../../kernel/trace.ts';
+import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import type { TaskView } from '../task-view.ts';
 import type { ClusterView, Health, LinkView, NodeView, PartView, PodView } from '../view.ts';
-import { createStoreReader } from './store-reader.ts';
 
 /** Programs shown as parts of a machine, in display order. */
 const controlPlaneParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
@@ -45,8 +45,8 @@ export function createClusterLook(shown: () => World, taskNow: () => TaskView = 
   return () => {
     const world = shown();
     const { state } = world.kernel;
-    const store = truth(state);
-    const secondStore = secondCluster === undefined ? undefined : truth(state, secondCluster);
+    const store = clusterStore(state);
+    const secondStore = secondCluster === undefined ? undefined : clusterStore(state, secondCluster);
     const nodes = new Map(
       [...readers.nodes.read(store), ...secondReaders.nodes.read(secondStore)].map((node) => [
         node.metadata.name,
@@ -153,18 +153,15 @@ function isSameCluster(a: ClusterView, b: ClusterView): boolean {
 }
 
 /** Whether the part is the etcd leader or holds its program's leader-election lease. */
-function leads(program: string, host: string, part: PartView, store: Mvcc | undefined): boolean {
+function leads(program: string, host: string, part: PartView, store: EtcdStore | undefined): boolean {
   if (program === 'etcd') return part.state === 'leader';
   if (!store || (program !== 'kube-scheduler' && program !== 'kube-controller-manager')) return false;
-  const lease = currentValue(store, `/registry/leases/kube-system/${program}`)?.value;
-  const holder = typeof lease === 'object' ? (lease as Lease).spec?.holderIdentity : undefined;
-  return holder?.startsWith(`${host}_`) === true;
+  return leaseHolderOf(store, program)?.startsWith(`${host}_`) === true;
 }
 
 function termOf(running: ReadonlyMap<string, Process>): number {
   let term = 0;
-  for (const { program, memory } of running.values())
-    if (program === 'etcd') term = Math.max(term, (memory as EtcdMemory).server?.raft.term ?? 0);
+  for (const process of running.values()) term = Math.max(term, memoryOf(process, 'etcd')?.server?.raft.term ?? 0);
   return term;
 }
 
@@ -184,17 +181,6 @@ function linksOf({ network }: KernelState): readonly LinkView[] {
     });
   }
   return [...links.values()];
-}
-
-/** @returns the process behind `cp-1/etcd`, whichever container runs it now */
-export function processOf(state: KernelState, partId: string): Process | undefined {
-  const slash = partId.indexOf('/');
-  const host = partId.slice(0, slash);
-  const program = partId.slice(slash + 1);
-  for (const process of state.processes.values()) {
-    if (process.host === host && process.program === program && process.exitCode === undefined) return process;
-  }
-  return undefined;
 }
 
 export function partView(
@@ -219,17 +205,7 @@ function balancerHealth(isPowered: boolean, isSecret: boolean): Pick<NodeView, '
 
 /** Whether a running API server has recently answered only with errors. There is always traffic, at least from its kubelet. */
 function refuses({ kernel, now }: World, server: Process | undefined): boolean {
-  if (completeSince(kernel.trace) > now - answersUs) return false;
-  let hasFailed = false;
-  for (const { row } of newestFirst(kernel.trace)) {
-    if (row.at < now - answersUs) break;
-    if (row.from !== server?.id || row.event.type !== 'REPLY') continue;
-    const { status } = (row.event['body'] ?? {}) as { readonly status?: number };
-    if (status === undefined) continue;
-    if (status < 500) return false;
-    hasFailed = true;
-  }
-  return hasFailed;
+  return hasOnlyFailed(kernel.trace, server?.id, now - answersUs);
 }
 
 const shownParts = new Set([...controlPlaneParts, ...nodeParts, ...balancerParts]);

@@ -1,7 +1,8 @@
 /** History of a cluster: marks on the timeline, views of past moments, and other branches left by a fork. */
 
 import { compareStates } from '../../cluster/observe/compare.ts';
-import { createMilestoneReader } from '../../cluster/observe/milestones.ts';
+import { milestonesOf } from '../../cluster/observe/milestones.ts';
+import { createTraceReader } from '../../cluster/observe/trace.ts';
 import { describeFault, isChange, type World, type WorldInSteps } from '../../cluster/world.ts';
 import { watchRewinds } from '../../lessons/rewinds.ts';
 import { oneSlice } from '../../terminal/run-in-slices.ts';
@@ -54,7 +55,7 @@ export function createHistory(
   onTurn: () => void,
   earlier: readonly TypedCommand[] = [],
 ): History {
-  const reader = createMilestoneReader();
+  const reader = createTraceReader();
   /** Marks from components and the lesson; those of faults and commands are derived from the input log. */
   let told: MarkView[] = [];
   let commands: TypedCommand[] = [...earlier];
@@ -178,7 +179,10 @@ export function createHistory(
     },
     catchUp() {
       forget();
-      const fresh = [...noted, ...reader.read(world.kernel.trace, world.kernel.state)];
+      const fresh = [
+        ...noted,
+        ...reader.read(world.kernel.trace).flatMap((row) => milestonesOf(row, world.kernel.state)),
+      ];
       noted.length = 0;
       told.push(...fresh);
       if (told.length > markLimit) {

@@ -1,5 +1,5 @@
 /** The process tree of a machine, including the processes in its containers. */
-import type { KernelState, Process } from '../../kernel/state.ts';
+import type { KernelState, Process } from '../../cluster/world.ts';
 import type { ProcessView } from '../view.ts';
 import { partView } from './cluster-view.ts';
 

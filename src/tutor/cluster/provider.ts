@@ -3,13 +3,14 @@
 import { nextFaultWord } from '../../cluster/faults/choices.ts';
 import { compareStates } from '../../cluster/observe/compare.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
-import { traceRowsOf, wordsFor } from '../../cluster/observe/trace-words.ts';
+import type { TraceRow } from '../../cluster/observe/trace.ts';
+import { traceRowsOf, wordsFor } from '../../cluster/observe/trace.ts';
 import { lacksPodNetwork } from '../../cluster/spec/spec.ts';
 import { describeFault, FAULTS, type World } from '../../cluster/world.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
 import { why, whyAll } from '../../why/why.ts';
 import type { TaskView } from '../task-view.ts';
-import type { Attached, ClusterProvider, MarkView, ShellSession, TraceRow } from '../view.ts';
+import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
 import { inspect } from '../xray/inspect.ts';
 import { xrayViewOf } from '../xray/machine.ts';
 import { subjectsOf } from '../xray/subjects.ts';

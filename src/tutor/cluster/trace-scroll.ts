@@ -1,5 +1,7 @@
 /** Scrolling in the trace. The visible rows stay in place while new ones are added below. */
-import type { ClusterProvider, TraceRow } from '../view.ts';
+
+import type { TraceRow } from '../../cluster/observe/trace.ts';
+import type { ClusterProvider } from '../view.ts';
 
 /** Number of rows that can be scrolled back. */
 const reach = 2_000;

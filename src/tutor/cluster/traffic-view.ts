@@ -1,38 +1,5 @@
 /** Types of the messages that the map shows. */
-
-/** The action of a message; `text.map.hops` has the texts. */
-export type HopAct =
-  | 'acknowledge'
-  | 'answer'
-  | 'bind'
-  | 'canvass'
-  | 'create'
-  | 'delete'
-  | 'exec'
-  | 'fail'
-  | 'forward'
-  | 'isChanged'
-  | 'isGone'
-  | 'isNew'
-  | 'isStored'
-  | 'pulse'
-  | 'read'
-  | 'refuse'
-  | 'replicate'
-  | 'report'
-  | 'runtime'
-  | 'store'
-  | 'update'
-  | 'vote';
-
-/** A message between two parts, such as `laptop`, `cp-1/etcd` or `node-2/kubelet`. */
-export interface Hop {
-  readonly from: string;
-  readonly to: string;
-  readonly act: HopAct;
-  /** For example `Pod web-x` or `RunPodSandbox web-x`; the term for elections. */
-  readonly object: string;
-}
+import type { Hop } from '../../cluster/observe/hops.ts';
 
 export interface TrafficView {
   /** Messages in transit, all sent by one part at the same time. */

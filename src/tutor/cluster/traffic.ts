@@ -3,11 +3,11 @@
  * recently are highlighted.
  */
 
+import type { Hop } from '../../cluster/observe/hops.ts';
+import { hopOf, type Message, subjectOf } from '../../cluster/observe/hops.ts';
+import { createTraceReader } from '../../cluster/observe/trace.ts';
 import type { World } from '../../cluster/world.ts';
-import { peek } from '../../kernel/queue.ts';
-import { isAfter, newestFirst, type TraceRow } from '../../kernel/trace.ts';
-import { hopOf, type Message, subjectOf } from './hops.ts';
-import type { Hop, TrafficView } from './traffic-view.ts';
+import type { TrafficView } from './traffic-view.ts';
 
 export interface Traffic {
   /** @param speed  simulated seconds per real second; 0 while paused */
@@ -38,14 +38,14 @@ const subjectsKept = 8_000;
 /** @param shown  the world on screen: the current one or a past one */
 export function createTraffic(shown: () => World): Traffic {
   let { kernel } = shown();
-  let lastRead: TraceRow | undefined;
+  let reader = createTraceReader();
   let subjects = new Map<number, string>();
   let arrived: (Hop & { readonly atUs: number; readonly cause: number; readonly seq: number })[] = [];
   /** The last view, reused while nothing visible changes. */
   let last: { readonly look: string; readonly view: TrafficView } | undefined;
   /** Virtual time of the last similar message, by its `messageKey`. */
-  let said = new Map<string, number>();
-  const spoke = new Map<string, number>();
+  let lastSeenUs = new Map<string, number>();
+  const lastUsedMs = new Map<string, number>();
   let newsAtMs = 0;
   let flying: readonly Hop[] = [];
   let travelledMs = 0;
@@ -56,52 +56,46 @@ export function createTraffic(shown: () => World): Traffic {
 
   const forget = () => {
     ({ kernel } = shown());
-    lastRead = undefined;
+    reader = createTraceReader();
     subjects = new Map();
-    said = new Map();
+    lastSeenUs = new Map();
     arrived = [];
     flying = [];
     left.clear();
   };
   const isEcho = (hop: Hop, atUs: number) => {
-    const before = said.get(messageKey(hop));
+    const before = lastSeenUs.get(messageKey(hop));
     return before !== undefined && atUs - before < echoUs;
   };
-  const read = ({ row }: TraceRow) => {
+  const read = (row: Message) => {
     const hop = hopOf(row, kernel.state, subjects);
     const subject = subjectOf(row, hop, subjects);
     if (subject !== '') subjects.set(row.seq, subject);
     if (!hop) return;
     const nowMs = performance.now();
     if (hop.act === 'pulse' && nowMs - newsAtMs < quietMs) return;
-    spoke.set(`${hop.from}>${hop.to}`, nowMs);
+    lastUsedMs.set(`${hop.from}>${hop.to}`, nowMs);
     if (hop.act === 'pulse') return;
     newsAtMs = nowMs;
     // Messages with the same cause belong together; other repetitions are skipped.
     if (isEcho(hop, row.at) && arrived.at(-1)?.cause !== row.cause) return;
-    said.set(messageKey(hop), row.at);
+    lastSeenUs.set(messageKey(hop), row.at);
     arrived.push({ ...hop, atUs: row.at, cause: row.cause, seq: row.seq });
   };
   const catchUp = () => {
     if (kernel !== shown().kernel) forget();
-    const fresh: TraceRow[] = [];
-    for (const row of newestFirst(kernel.trace)) {
-      if (!isAfter(row, lastRead) || fresh.length >= lookBack) break;
-      fresh.push(row);
-    }
-    lastRead = fresh[0] ?? lastRead;
-    for (const row of fresh.reverse()) read(row);
+    for (const { row } of reader.read(kernel.trace, lookBack)) read(row);
     if (arrived.length > 2 * arrivedKept) arrived = arrived.slice(-arrivedKept);
     if (subjects.size > subjectsKept) subjects = new Map([...subjects].slice(-subjectsKept / 2));
-    if (said.size > subjectsKept) said = new Map([...said].slice(-subjectsKept / 2));
+    if (lastSeenUs.size > subjectsKept) lastSeenUs = new Map([...lastSeenUs].slice(-subjectsKept / 2));
   };
 
   /** Whether the receiver exists and is not paused. */
-  const isHeard = ({ to }: Message) => kernel.state.processes.get(to)?.paused === false;
+  const canReceive = ({ to }: Message) => kernel.state.processes.get(to)?.paused === false;
   /** Checks the next event. @returns whether it is a message to show, for which time must stop */
   const departs = () => {
-    const next = peek(kernel.state.queue);
-    if (!next || next.from === '' || left.has(next.seq) || !isHeard(next)) return false;
+    const next = kernel.state.queue.heap[0];
+    if (!next || next.from === '' || left.has(next.seq) || !canReceive(next)) return false;
     catchUp();
     const hop = hopOf(next, kernel.state, subjects);
     if (!hop || isEcho(hop, next.at)) return false;
@@ -110,7 +104,7 @@ export function createTraffic(shown: () => World): Traffic {
     if (left.size > subjectsKept) left.clear();
     flying = [];
     for (const row of kernel.state.queue.heap) {
-      if (row.cause !== next.cause || row.at - next.at > togetherUs || !isHeard(row)) continue;
+      if (row.cause !== next.cause || row.at - next.at > togetherUs || !canReceive(row)) continue;
       const other = hopOf(row, kernel.state, subjects);
       if (other?.act !== hop.act || other.from !== hop.from) continue;
       flying = [...flying, other];
@@ -125,11 +119,11 @@ export function createTraffic(shown: () => World): Traffic {
       const isFollowed = speed < 1;
       catchUp();
       const now = performance.now();
-      for (const [pair, at] of spoke) if (now - at > glowMs) spoke.delete(pair);
+      for (const [pair, at] of lastUsedMs) if (now - at > glowMs) lastUsedMs.delete(pair);
       const newest = arrived.at(-1);
       const isFlying = isFollowed && flying.length > 0;
       const progress = isFlying ? Math.min(1, travelledMs / lastsMs) : 1;
-      const busy = isFollowed ? [] : [...spoke.keys()];
+      const busy = isFollowed ? [] : [...lastUsedMs.keys()];
       const isFresh = newest !== undefined && shown().now - newest.atUs < landedUs;
       const look = [newest?.seq, isFollowed, isFresh, isFlying, progress, ...busy].join(' ');
       if (last?.look === look) return last.view;

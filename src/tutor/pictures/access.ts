@@ -1,7 +1,7 @@
 /** The chain user → binding → role → verb, by RBAC's own rules. */
 
+import { rulesAllow } from '../../cluster/observe/components.ts';
 import type { RbacSubject, RoleBindingObject } from '../../k8s/api/types.ts';
-import { ruleAllows } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Predicate } from '../../lessons/lesson.ts';
 import { type Box, plainLink, type State, untold } from './picture.ts';
 import { box, broken, good, idOf, named, type Sight } from './sight.ts';
@@ -15,14 +15,6 @@ export function accessChain(sight: Sight, asked: Extract<Predicate, { kind: 'can
   const [path = '', ...group] = asked.resource.split('.');
   const [resource = '', subresource = ''] = path.split('/');
   const request = { verb, resource, subresource, namespace, group: group.join('.') };
-  const attributes = {
-    ...request,
-    user: { name: user, groups, uid: '', extra: {} },
-    version: '',
-    name: '',
-    path: '',
-    fields: [],
-  };
   const isUser = ({ kind, name, namespace: home }: RbacSubject, { metadata }: RoleBindingObject) =>
     kind === 'ServiceAccount'
       ? name === account && (home ?? metadata.namespace) === accountNamespace
@@ -32,7 +24,7 @@ export function accessChain(sight: Sight, asked: Extract<Predicate, { kind: 'can
     const isOwn = subjects?.some((subject) => isUser(subject, binding)) === true;
     if (!isOwn && !subjects?.some(({ kind, name }) => kind === 'Group' && groups.includes(name))) return [];
     const role = named(roleRef.kind === 'Role' ? sight.all('Role', namespace) : sight.all('ClusterRole'), roleRef.name);
-    return [{ binding, role, isOwn, allows: role?.rules?.some((rule) => ruleAllows(rule, attributes)) === true }];
+    return [{ binding, role, isOwn, allows: rulesAllow(role?.rules ?? [], request) }];
   });
   const { binding, role, allows = false } = held.find((each) => each.allows) ?? held.find(({ isOwn }) => isOwn) ?? {};
   const verdict = (allows === asked.allowed ? good : broken)(allows ? words.allowed : words.forbidden);

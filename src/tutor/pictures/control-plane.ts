@@ -1,13 +1,11 @@
 /** The control plane, in which everything links to the API server, and the members of etcd. */
 
-import { etcdDiskOf } from '../../cluster/observe/objects.ts';
+import { hasUnsyncedCache } from '../../cluster/observe/components.ts';
+import { etcdDiskOf, etcdServersOf } from '../../cluster/observe/etcd.ts';
+import { memoryOf, processOf } from '../../cluster/observe/processes.ts';
+import type { Process } from '../../cluster/world.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import { hasUnsyncedInformer } from '../../k8s/apiserver/store/unreadable.ts';
-import { NONE } from '../../k8s/etcd/raft/message.ts';
-import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
-import type { Process } from '../../kernel/state.ts';
-import { partView, processOf } from '../cluster/cluster-view.ts';
+import { partView } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
 import { box, broken, good, isUnmet, type Sight, take, warning, worstOf } from './sight.ts';
@@ -34,8 +32,7 @@ function componentBox(sight: Sight, program: string, name: string): Box {
   const up = parts.filter(({ health }) => health === 'good');
   const isUnready =
     take(sight, 'podsReady', ({ selector }) => selects(selector, { component: program })).some(isUnmet) ||
-    (program === 'kube-apiserver' &&
-      running(world, program).some(({ memory }) => hasUnsyncedInformer(memory as ApiServer)));
+    (program === 'kube-apiserver' && running(world, program).some(hasUnsyncedCache));
   const id = (isSecret ? parts : [...up, ...parts])[0]?.id;
   // That the API server is not Ready is a symptom; a missing scheduler would be the cause.
   if (isSecret) return box('', name, { id, ...(isUnready && program === 'kube-apiserver' && warning(words.notReady)) });
@@ -83,7 +80,7 @@ export function watchChain(sight: Sight): Box[] {
   const { calls } = world.kernel.state;
   const watching = new Set<string>();
   for (const server of isSecret ? [] : running(world, 'kube-apiserver'))
-    for (const { call } of (server.memory as ApiServer).watchers.values()) {
+    for (const { call } of memoryOf(server, 'kube-apiserver')?.watchers.values() ?? []) {
       const caller = calls.get(call)?.caller;
       if (caller?.paused === false) watching.add(caller.program);
     }
@@ -106,17 +103,17 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
   const { words, world, isSecret } = sight;
   const { state } = world.kernel;
   const hosts = controlPlaneHosts(world);
-  const servers = running(world, 'etcd').flatMap(({ host, name, memory }) => {
-    const { server } = memory as EtcdMemory;
-    return server && (unit === undefined ? hosts.includes(host) : name === unit) ? [{ host, ...server }] : [];
-  });
-  const leader = servers.find(({ raft }) => raft.role === 'leader');
+  const servers = etcdServersOf(state).filter(
+    ({ host, name, isPaused, isInPod }) =>
+      !isPaused && !isInPod && (unit === undefined ? hosts.includes(host) : name === unit),
+  );
+  const leader = servers.find(({ role }) => role === 'leader');
   const firstHost = unit === undefined ? state.hosts.get(hosts[0] ?? '') : undefined;
   const store = (leader ?? servers[0])?.disk.store ?? (firstHost && etcdDiskOf(state, firstHost)?.store);
   // A member has no name until it has started, and kubectl knows nothing of it.
   const all = [...(store?.members.values() ?? [])].filter(({ name }) => name !== '' || !isSecret);
   const members = all.sort((a, b) => ((a.name || '~') < (b.name || '~') ? -1 : 1));
-  const following = servers.filter(({ raft }) => raft.lead !== NONE && raft.lead === leader?.disk.memberId).length;
+  const following = servers.filter((server) => leader && server.leader === leader.disk.memberId).length;
   const goals = unit === undefined ? take(sight, 'etcdHealthy') : take(sight, 'etcdUnit', (goal) => goal.unit === unit);
   const leads = unit === undefined ? take(sight, 'etcdLeader').filter(isUnmet) : [];
   const hasFile = take(sight, 'file', ({ path }) => unit === undefined && path.includes('etcd')).some(isUnmet);
@@ -139,10 +136,10 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
     if (isSecret) return box('', name, own);
     if (!server)
       return box('', name || words.newMember, { ...own, ...broken(name === '' ? words.notStarted : words.down) });
-    const { role, term, vote, lead } = server.raft;
+    const { role, term, vote } = server;
     const voted = members.find((member) => member.id === vote)?.name;
     const isWrongLeader = role === 'leader' && leads.length > 0;
-    const health = isWrongLeader ? 'warning' : lead === NONE ? 'working' : 'good';
+    const health = isWrongLeader ? 'warning' : server.leader === undefined ? 'working' : 'good';
     const detail = role !== 'follower' ? words.term(term) : voted && !leader ? words.voted(voted) : '';
     const standing: State = { health, word: isWrongLeader ? words.mustNotLead : role };
     const facts = [words.term(term), ...(voted ? [words.voted(voted)] : [])];

@@ -34,10 +34,10 @@
  */
 
 import { objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
+import { storedObject } from '../../cluster/observe/revisions.ts';
 import type { World } from '../../cluster/world.ts';
 import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
 import type { Lesson, Predicate } from '../../lessons/lesson.ts';
-import { storedObject } from '../xray/object.ts';
 import { accessChain } from './access.ts';
 import {
   apiServerBox,

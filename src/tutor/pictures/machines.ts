@@ -1,11 +1,8 @@
 /** A cluster that is being built: which components run on a machine and which are missing, and the routes between the pods' ranges. */
 
+import { hasRouteTo, isUnitStarted, podRangeOf } from '../../cluster/observe/machines.ts';
 import { isTrue } from '../../cluster/observe/objects.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
-import { filesBelow } from '../../kernel/files/disk-files.ts';
-import { CNI_DIRECTORY } from '../../linux/cni/configuration.ts';
-import { networkOf } from '../../linux/network/connection-routing.ts';
-import { unitStatus } from '../../linux/systemd/systemd-units.ts';
 import { controlPlaneHosts } from './control-plane.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
 import { box, broken, good, named, type Sight, warning } from './sight.ts';
@@ -31,7 +28,7 @@ export function machineChain(sight: Sight, host: string): Box[] {
       part(words.controllers, 'kube-controller-manager'),
       part('scheduler', 'kube-scheduler'),
     ];
-  const range = rangeOf(world, host);
+  const range = podRangeOf(world.kernel.state, host);
   return [
     label,
     part('kubelet', 'kubelet'),
@@ -44,11 +41,10 @@ export function machineChain(sight: Sight, host: string): Box[] {
 
 /** Each machine with the range of its pods, and whether it has routes to the other ranges. */
 export function podNetworkChain({ words, world, isSecret }: Sight): Box[] {
-  const machines = clusterHosts(world).map((host) => ({ host, range: rangeOf(world, host) }));
+  const machines = clusterHosts(world).map((host) => ({ host, range: podRangeOf(world.kernel.state, host) }));
   return machines.map(({ host, range }) => {
-    const { routes } = networkOf(world.kernel.state, host);
     const others = machines.filter((other) => other.host !== host && other.range !== undefined);
-    const unreached = others.filter((other) => !routes.some(({ to, via }) => to === other.range && via !== undefined));
+    const unreached = others.filter((other) => !hasRouteTo(world.kernel.state, host, other.range ?? ''));
     const state = others.some((other) => other.range === range)
       ? broken(words.sameRange)
       : unreached.length > 0
@@ -70,8 +66,7 @@ function programOn(
   if (isSecret) return untold;
   const process = processesOn(world, host).find((each) => each.program === program);
   if (process !== undefined) return { ...good(words.up), id: process.id };
-  const active = unitStatus(world.kernel, host, program)?.active ?? 'inactive';
-  return active.startsWith('inactive') ? absent(words.notStarted) : broken(words.exits);
+  return isUnitStarted(world.kernel, host, program) ? broken(words.exits) : absent(words.notStarted);
 }
 
 function podsOn({ words, world }: Sight, host: string): State {
@@ -84,11 +79,4 @@ function nodeState(sight: Sight, host: string): State {
   const node = named(sight.all('Node'), host);
   if (node === undefined) return absent(sight.words.missing);
   return isTrue(node, 'Ready') ? good('Ready') : warning('NotReady');
-}
-
-/** The subnet in the machine's CNI configuration. */
-function rangeOf({ kernel }: World, host: string): string | undefined {
-  const files = kernel.state.hosts.get(host)?.files;
-  const [path = ''] = files === undefined ? [] : filesBelow(files, CNI_DIRECTORY).sort();
-  return /"subnet": *"([^"]+)"/.exec(files?.get(path)?.content ?? '')?.[1];
 }

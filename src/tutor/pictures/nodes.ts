@@ -1,11 +1,11 @@
 /** The nodes side by side: their health, or whether a pod fits their room, taints and labels. */
 
 import { isOver, isTrue } from '../../cluster/observe/objects.ts';
+import { processOf } from '../../cluster/observe/processes.ts';
+import { demandOn } from '../../cluster/observe/scheduler.ts';
 import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
 import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
-import { amounts, podRequests } from '../../k8s/scheduler/resources.ts';
-import { processOf } from '../cluster/cluster-view.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import { box, broken, good, isUnmet, named, type Sight, take, warning, worstOf } from './sight.ts';
@@ -105,16 +105,9 @@ function obstacleOn(sight: Sight, node: Node, pod: Pod): State {
 }
 
 function shortOn(sight: Sight, node: Node, pod: Pod) {
-  const allocatable = amounts(node.status?.allocatable);
   const others = sight.all('Pod').filter((each) => each.spec.nodeName === node.metadata.name && !isOver(each));
-  const used = others.map((each) => podRequests(each));
-  const wanted = podRequests(pod);
   return resources
-    .map(({ name, format }) => ({
-      format,
-      wanted: wanted.get(name) ?? 0,
-      free: used.reduce((rest, each) => rest - (each.get(name) ?? 0), allocatable.get(name) ?? 0),
-    }))
+    .map(({ name, format }) => ({ format, ...demandOn(node, others, pod, name) }))
     .find(({ wanted: amount, free }) => amount > 0 && amount > free);
 }
 

@@ -1,9 +1,10 @@
 /** The copies of one program on the machines: as boxes, and as its statechart with the states that they are in. */
 
+import { processOf } from '../../cluster/observe/processes.ts';
+import { rowsSince } from '../../cluster/observe/trace.ts';
+import type { Process } from '../../cluster/world.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
-import type { Process } from '../../kernel/state.ts';
-import { newestFirst } from '../../kernel/trace.ts';
-import { nodeHealth, partView, processOf } from '../cluster/cluster-view.ts';
+import { nodeHealth, partView } from '../cluster/cluster-view.ts';
 import { chartViewOf, statesOf } from '../xray/machine.ts';
 import { controlPlaneHosts } from './control-plane.ts';
 import type { Box, Chart } from './picture.ts';
@@ -54,8 +55,7 @@ export function chartOf(world: World, program: string): Chart | undefined {
 /** The states that each copy has lately been in, from the trace. Copies that moved last come first. */
 function pathsOf({ kernel, now }: World, copies: readonly Process[], initial: string): Chart['paths'] {
   const paths = new Map(copies.map((copy) => [copy.id, { copy, states: [copy.state], movedAt: 0 }]));
-  for (const { row, before, after } of newestFirst(kernel.trace)) {
-    if (row.at < now - recentUs) break;
+  for (const { row, before, after } of rowsSince(kernel.trace, now - recentUs)) {
     const path = before === '' || before === after ? undefined : paths.get(row.to);
     // A restarted process has the id of the one before it.
     if (!path || row.at < path.copy.startedAt || path.states.length >= longestPath) continue;

@@ -1,14 +1,10 @@
 /** The way of a request: client → a node's rules or an Ingress or a Gateway → Service → endpoints → pods. */
 
+import { iptablesOf } from '../../cluster/observe/netfilter.ts';
 import { customObjects, objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
+import { processOf } from '../../cluster/observe/processes.ts';
 import { formatSelector, matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { KubeObject, Service } from '../../k8s/api/types.ts';
-import type { Host, KernelState } from '../../kernel/state.ts';
-import { networkOf } from '../../linux/network/connection-routing.ts';
-import { processOf } from '../cluster/cluster-view.ts';
-import { type IptablesTab, iptablesTabOf, type ServiceRules } from '../xray/iptables.ts';
-import { lastChangeOf } from '../xray/last-change.ts';
-import { memoizeLast } from '../xray/memoize-last.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import {
@@ -171,17 +167,6 @@ function isLocal({ spec }: Service): boolean {
   return spec.externalTrafficPolicy === 'Local' || spec.internalTrafficPolicy === 'Local';
 }
 
-/** The X-ray remembers the rules of only one node, and a picture may show several. */
-const rulesByHost = new WeakMap<Host, ReturnType<typeof memoizeLast<IptablesTab>>>();
-
-function rulesOf(state: KernelState, host: Host): readonly ServiceRules[] {
-  const remember = rulesByHost.get(host) ?? memoizeLast<IptablesTab>();
-  rulesByHost.set(host, remember);
-  const { tables } = networkOf(state, host.name).netfilter;
-  const chains = [...tables.values()].flatMap((table) => [...table.chains.values()]);
-  return remember([lastChangeOf(state), ...chains], () => iptablesTabOf(state, host.name)).services;
-}
-
 /** What the node's iptables rules do with a packet for the Service, compared with what the API says. */
 export function rulesBox(sight: Sight, node: string, service: Service | undefined): Box {
   const { words, isSecret, world } = sight;
@@ -190,7 +175,7 @@ export function rulesBox(sight: Sight, node: string, service: Service | undefine
   if (!host) return box(words.rules, node, broken(words.missing));
   const id = `${node}/kube-proxy`;
   if (isSecret) return box(words.rules, node, { id });
-  const all = rulesOf(state, host);
+  const all = iptablesOf(state, node).services;
   const own = service && `${service.metadata.namespace}/${service.metadata.name}`;
   const rules = all.find((each) => (own ? each.port.split(':')[0] === own : each.state === 'deleted'));
   const isProxyDown = processOf(state, id) === undefined;

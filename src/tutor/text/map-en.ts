@@ -1,4 +1,4 @@
-import type { HopAct } from '../cluster/traffic-view.ts';
+import type { HopAct } from '../../cluster/observe/hops.ts';
 
 /** Texts of the map and its messages. */
 export const mapEnglish = {

@@ -1,13 +1,12 @@
 /** Reads a component's configuration: the flags it runs with, differing flags in its manifest, and the files it uses. */
 
-import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
-import { type Kernel, wallMs } from '../../kernel/kernel.ts';
-import type { Host, Process } from '../../kernel/state.ts';
+import { parseKubeconfig } from '../../cluster/observe/machines.ts';
+import { type Host, type Kernel, type Process, wallMs } from '../../cluster/world.ts';
 import { type Certificate, parseCertificates, privateKeyIdOf } from '../../lib/certificates/certificate.ts';
 import { type Retired, retiredFlags } from '../../why/then-and-now.ts';
 
 export interface ConfigTab {
-  readonly tab: 'config';
+  readonly kind: 'config';
   /** File that defines it: a static pod's manifest or a unit file; empty if it is defined by an API object. */
   readonly source: string;
   readonly flags: readonly FlagView[];
@@ -59,7 +58,7 @@ export function configTabOf(kernel: Kernel, host: Host, program: string, process
   const nowMs = wallMs(kernel.state, host.name);
   const paths = new Set(flags.flatMap(({ value }) => value.split(',').filter((part) => part.startsWith('/'))));
   const files = [...paths].filter((path) => !isDirectory(host, path)).map((path) => fileView(path, read(path), nowMs));
-  return { tab: 'config', source, flags, files };
+  return { kind: 'config', source, flags, files };
 }
 
 function flagsOf(args: readonly string[]): Map<string, string> {
@@ -102,9 +101,9 @@ function fileView(path: string, content: string | undefined, nowMs: number): Fil
   if (certificates.length > 0) return file('certificate', '', certificates);
   if (privateKeyIdOf(content) !== undefined || content.includes('PRIVATE KEY')) return file('key');
   if (/^kind: Config$/m.test(content)) {
-    const parsed = configFromKubeconfig(content, path, '');
+    const parsed = parseKubeconfig(content, path);
     if (!parsed.ok) return file('unreadable', parsed.error);
-    const { server, tls } = parsed.config;
+    const { server, tls } = parsed;
     return file('kubeconfig', server, parseCertificates(tls.certificate ?? ''));
   }
   return file('text', content.slice(0, textLimit));

@@ -1,13 +1,13 @@
 /** Reads the Events about an object. */
+import { entriesBelow } from '../../cluster/observe/etcd.ts';
+import type { StoredObject } from '../../cluster/observe/revisions.ts';
 import { findKind, storageRange } from '../../k8s/api/kinds.ts';
 import type { KubeEvent } from '../../k8s/api/types.ts';
-import { visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { parseTime } from '../../lib/time/time.ts';
 import { EPOCH_MS } from '../../lib/units.ts';
-import type { StoredObject } from './object.ts';
 
 export interface EventsTab {
-  readonly tab: 'events';
+  readonly kind: 'events';
   /** Newest first. */
   readonly events: readonly EventView[];
 }
@@ -26,17 +26,14 @@ export function eventsTabOf({ store, kind, object }: StoredObject): EventsTab {
   const events: EventView[] = [];
   const { uid, name, namespace } = object.metadata;
   const prefix = storageRange(findKind('events')!, namespace ?? 'default');
-  visitKeys(store, prefix, `${prefix.slice(0, -1)}0`, ({ revisions }) => {
-    const newest = revisions.at(-1);
-    if (!newest || newest.version === 0) return true;
-    const event = newest.value as unknown as KubeEvent;
+  for (const { value } of entriesBelow(store, prefix)) {
+    const event = value as KubeEvent;
     const about = event.involvedObject;
     // Kubelets use the node's name as its UID.
-    if (about.kind !== kind.kind || about.name !== name || (about.uid !== uid && about.uid !== name)) return true;
-    events.push(viewOf(event));
-    return true;
-  });
-  return { tab: 'events', events: events.sort((a, b) => b.atUs - a.atUs) };
+    if (about.kind === kind.kind && about.name === name && (about.uid === uid || about.uid === name))
+      events.push(viewOf(event));
+  }
+  return { kind: 'events', events: events.sort((a, b) => b.atUs - a.atUs) };
 }
 
 function viewOf(event: KubeEvent): EventView {

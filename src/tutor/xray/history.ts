@@ -1,16 +1,16 @@
 /** Reads an object's revisions with their writers, and the manager of each field. */
 
 import type { FieldDifference } from '../../cluster/observe/compare.ts';
+import type { EtcdEntry } from '../../cluster/observe/etcd.ts';
+import type { StoredObject } from '../../cluster/observe/revisions.ts';
+import { type Writer, writersOf } from '../../cluster/observe/revisions.ts';
+import type { Trace } from '../../cluster/world.ts';
 import { pathsOf } from '../../k8s/api/managed-fields/field-set.ts';
 import { managersOf } from '../../k8s/api/managed-fields/ledger.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import type { StoredKeyValue } from '../../k8s/etcd/store/mvcc.ts';
-import type { Trace } from '../../kernel/trace.ts';
-import type { StoredObject } from './object.ts';
-import { type Writer, writersOf } from './writers.ts';
 
 export interface HistoryTab {
-  readonly tab: 'history';
+  readonly kind: 'history';
   /** Newest first. */
   readonly steps: readonly HistoryStep[];
   /** Revisions before this one were compacted; 0 if none. */
@@ -26,7 +26,7 @@ export interface HistoryStep {
 }
 
 export interface FieldsTab {
-  readonly tab: 'fields';
+  readonly kind: 'fields';
   /** Fields by manager, the most recent writer first. */
   readonly owners: readonly {
     /** As in `metadata.managedFields`; empty if no longer known. */
@@ -47,10 +47,10 @@ export function historyTabOf(found: StoredObject, trace: Trace): HistoryTab {
     };
   });
   const isCut = steps[0]?.what === 'kept';
-  return { tab: 'history', steps: steps.reverse(), compacted: isCut ? found.store.compactRevision : 0 };
+  return { kind: 'history', steps: steps.reverse(), compacted: isCut ? found.store.compactRevision : 0 };
 }
 
-function whatOf({ version }: StoredKeyValue, before: StoredKeyValue | undefined): HistoryStep['what'] {
+function whatOf({ version }: EtcdEntry, before: EtcdEntry | undefined): HistoryStep['what'] {
   if (version === 0) return 'deleted';
   if (version === 1) return 'created';
   return before ? 'changed' : 'kept';
@@ -77,7 +77,7 @@ export function fieldsTabOf(found: StoredObject, trace: Trace): FieldsTab {
     manager,
     fields: fields.sort((a, b) => b.revision - a.revision),
   }));
-  return { tab: 'fields', owners: tabs.sort((a, b) => newestOf(b.fields) - newestOf(a.fields)) };
+  return { kind: 'fields', owners: tabs.sort((a, b) => newestOf(b.fields) - newestOf(a.fields)) };
 }
 
 /** @returns the revision of each field's last change */
@@ -117,10 +117,10 @@ function headOf(path: string): string {
   return /^[^.[]+(\.[^.[]+(\[[^\]]*\])?)?/.exec(path)?.[0] ?? path;
 }
 
-const changes = new WeakMap<StoredKeyValue, readonly FieldDifference[]>();
+const changes = new WeakMap<EtcdEntry, readonly FieldDifference[]>();
 
 /** Cached differences; revisions are immutable. */
-function changesOf(before: StoredKeyValue, after: StoredKeyValue): readonly FieldDifference[] {
+function changesOf(before: EtcdEntry, after: EtcdEntry): readonly FieldDifference[] {
   let found = changes.get(after);
   if (!found) {
     found = differencesOf(before.value, after.value, '');

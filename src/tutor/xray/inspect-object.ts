@@ -1,27 +1,28 @@
 /** The X-ray tabs of an API object; pods and nodes have additional ones. */
 
+import { cachesOf, hasCaches } from '../../cluster/observe/caches.ts';
+import { lastChangeOf } from '../../cluster/observe/changes.ts';
+import { iptablesOf } from '../../cluster/observe/netfilter.ts';
+import { processesOfPod } from '../../cluster/observe/processes.ts';
+import { type StoredObject, storedObject } from '../../cluster/observe/revisions.ts';
+import { decisionsViewOf } from '../../cluster/observe/scheduler.ts';
 import type { World } from '../../cluster/world.ts';
 import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { toYaml } from '../../k8s/kubectl/output/yaml.ts';
+import { memoizeLast } from '../../lib/memoize-last.ts';
 import { type Retired, retiredIn } from '../../why/then-and-now.ts';
 import { nodeHealth, podHealth } from '../cluster/cluster-view.ts';
-import { cachesTabOf, hasCaches } from './caches.ts';
-import { decisionsTabOf } from './decisions.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';
 import type { Look, Subject } from './inspection.ts';
-import { iptablesTabOf } from './iptables.ts';
-import { lastChangeOf } from './last-change.ts';
 import { podLogOf } from './log.ts';
-import { memoizeLast } from './memoize-last.ts';
+import { podMachinesOf } from './machine.ts';
 import { nodeTabOf } from './node.ts';
-import { type StoredObject, storedObject } from './object.ts';
 import { type OwnersTab, ownersTabOf, stateOf } from './owners.ts';
-import { podMachinesOf, processesOfPod } from './pod-machines.ts';
 
 export interface YamlTab {
-  readonly tab: 'yaml';
+  readonly kind: 'yaml';
   readonly text: string;
   /** Its retired kind, annotations and fields. */
   readonly retired?: readonly Retired[];
@@ -56,9 +57,9 @@ function podSubject(world: World, pod: Pod & KubeObject, looks: readonly Look[])
   const own: Look[] = [];
   const machines = podMachinesOf(world, pod);
   if (machines) own.push(['machine', () => machines]);
-  own.push(['decisions', () => decisionsTabOf(state, undefined, `${namespace}/${name}`)]);
+  own.push(['decisions', () => decisionsViewOf(state, undefined, `${namespace}/${name}`)]);
   const caching = processesOfPod(state, pod).find(hasCaches);
-  if (caching) own.push(['caches', () => cachesTabOf(state, caching)]);
+  if (caching) own.push(['caches', () => cachesOf(state, caching)]);
   if (host) own.push(['log', () => podLogOf(host, namespace, name)]);
   return { health: podHealth(status, ready === total), state: status, looks: [...own, ...looks] };
 }
@@ -68,7 +69,7 @@ function nodeSubject(world: World, node: Node & KubeObject, looks: readonly Look
   const { name } = node.metadata;
   const host = state.hosts.get(name);
   const own: Look[] = [['node', () => nodeTabOf(state, node)]];
-  if (host?.powered === true) own.push(['iptables', () => iptablesTabOf(state, name)]);
+  if (host?.powered === true) own.push(['iptables', () => iptablesOf(state, name)]);
   return { ...nodeHealth(node, host?.powered !== false), looks: [...own, ...looks] };
 }
 
@@ -85,7 +86,7 @@ const texts = new WeakMap<KubeObject, YamlTab>();
 function yamlTabOf(object: KubeObject): YamlTab {
   let tab = texts.get(object);
   if (!tab) {
-    tab = { tab: 'yaml', text: toYaml(object), retired: retiredIn(object) };
+    tab = { kind: 'yaml', text: toYaml(object), retired: retiredIn(object) };
     texts.set(object, tab);
   }
   return tab;

@@ -1,22 +1,22 @@
 /** Entry point of the X-ray: the tabs of a part, a node or an object, and the content of one of them. */
 
+import { cachesOf, hasCaches } from '../../cluster/observe/caches.ts';
+import { iptablesOf } from '../../cluster/observe/netfilter.ts';
+import { processOf, runs } from '../../cluster/observe/processes.ts';
+import { hasQueue, queuesOf } from '../../cluster/observe/queues.ts';
+import { raftOf } from '../../cluster/observe/raft.ts';
+import { storedObject } from '../../cluster/observe/revisions.ts';
+import { decisionsViewOf } from '../../cluster/observe/scheduler.ts';
+import { watchersOf } from '../../cluster/observe/watchers.ts';
 import type { World } from '../../cluster/world.ts';
 import type { KubeObject, Node } from '../../k8s/api/types.ts';
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import { partView, processOf } from '../cluster/cluster-view.ts';
-import { cachesTabOf, hasCaches } from './caches.ts';
+import { partView } from '../cluster/cluster-view.ts';
 import { configTabOf } from './config.ts';
-import { decisionsTabOf } from './decisions.ts';
 import { objectSubject } from './inspect-object.ts';
 import type { Inspection, Look, Subject, TabId } from './inspection.ts';
-import { iptablesTabOf } from './iptables.ts';
 import { lastLogOf, partLogOf } from './log.ts';
 import { machineTabOf } from './machine.ts';
 import { nodeTabOf } from './node.ts';
-import { storedObject } from './object.ts';
-import { hasQueue, queueTabOf } from './queue.ts';
-import { raftTabOf } from './raft.ts';
-import { watchersTabOf } from './watchers.ts';
 
 /** @returns undefined if there is nothing with this id */
 export function inspect(world: World, id: string, tab?: TabId): Inspection | undefined {
@@ -39,17 +39,16 @@ function partSubject(world: World, id: string): Subject | undefined {
   const part = partView(host.name, program, process, host.powered, true);
   const looks: Look[] = [];
   if (process) looks.push(['machine', () => machineTabOf(world, process)]);
-  if (program === 'etcd') looks.push(['raft', () => raftTabOf(state, host.name)]);
-  if (process && program === 'kube-scheduler') looks.push(['decisions', () => decisionsTabOf(state, host.name)]);
-  if (program === 'kube-proxy' && host.powered) looks.push(['iptables', () => iptablesTabOf(state, host.name)]);
+  if (program === 'etcd') looks.push(['raft', () => raftOf(state, host.name)]);
+  if (process && program === 'kube-scheduler') looks.push(['decisions', () => decisionsViewOf(state, host.name)]);
+  if (program === 'kube-proxy' && host.powered) looks.push(['iptables', () => iptablesOf(state, host.name)]);
   if (program === 'kubelet') {
     const node = storedObject(state, `node/${host.name}`);
     if (node) looks.push(['node', () => nodeTabOf(state, node.object as Node & KubeObject)]);
   }
-  if (process && hasQueue(process)) looks.push(['queue', () => queueTabOf(state, process)]);
-  if (process && hasCaches(process)) looks.push(['caches', () => cachesTabOf(state, process)]);
-  if (process && program === 'kube-apiserver')
-    looks.push(['watchers', () => watchersTabOf(state, process.memory as ApiServer)]);
+  if (process && hasQueue(process)) looks.push(['queue', () => queuesOf(state, process)]);
+  if (process && hasCaches(process)) looks.push(['caches', () => cachesOf(state, process)]);
+  if (runs(process, 'kube-apiserver')) looks.push(['watchers', () => watchersOf(state, process.memory)]);
   const config: Look = ['config', () => configTabOf(kernel, host, program, process)];
   const log: Look = ['log', () => (process ? partLogOf : lastLogOf)(kernel, host, program)];
   // If the component is down, show its log first.

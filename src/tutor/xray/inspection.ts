@@ -1,37 +1,38 @@
 /** Data types of the X-ray, with one view per tab; `parts/xray` draws them. */
+
+import type { CachesView } from '../../cluster/observe/caches.ts';
+import type { IptablesView } from '../../cluster/observe/netfilter.ts';
+import type { QueuesView } from '../../cluster/observe/queues.ts';
+import type { RaftView } from '../../cluster/observe/raft.ts';
+import type { DecisionsView } from '../../cluster/observe/scheduler.ts';
+import type { WatchersView } from '../../cluster/observe/watchers.ts';
 import type { Health } from '../view.ts';
-import type { CachesTab } from './caches.ts';
 import type { ConfigTab } from './config.ts';
-import type { DecisionsTab } from './decisions.ts';
 import type { EventsTab } from './events.ts';
 import type { FieldsTab, HistoryTab } from './history.ts';
 import type { YamlTab } from './inspect-object.ts';
-import type { IptablesTab } from './iptables.ts';
 import type { LogTab } from './log.ts';
 import type { MachineTab } from './machine.ts';
 import type { NodeTab } from './node.ts';
 import type { OwnersTab } from './owners.ts';
-import type { QueueTab } from './queue.ts';
-import type { RaftTab } from './raft.ts';
-import type { WatchersTab } from './watchers.ts';
 
 export type TabView =
-  | CachesTab
+  | CachesView
   | ConfigTab
-  | DecisionsTab
+  | DecisionsView
   | EventsTab
   | FieldsTab
   | HistoryTab
-  | IptablesTab
+  | IptablesView
   | LogTab
   | MachineTab
   | NodeTab
   | OwnersTab
-  | QueueTab
-  | RaftTab
-  | WatchersTab
+  | QueuesView
+  | RaftView
+  | WatchersView
   | YamlTab;
-export type TabId = TabView['tab'];
+export type TabId = TabView['kind'];
 
 export interface Inspection {
   /** `cp-1/etcd`, `node/node-2`, `pod/default/web-…`. */

@@ -1,13 +1,12 @@
 /** Reads the log of a component or pod, as shown by `journalctl -u` or `crictl logs`. */
 
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { Host } from '../../kernel/state.ts';
-import { journal } from '../../linux/systemd/systemd-units.ts';
+import { containerLog, podLogs, unitLog } from '../../cluster/observe/logs.ts';
+import type { Host, Kernel } from '../../cluster/world.ts';
 import { syslogTime } from '../../terminal/syslog.ts';
 import { type Retired, retiredFlags } from '../../why/then-and-now.ts';
 
 export interface LogTab {
-  readonly tab: 'log';
+  readonly kind: 'log';
   /** The command that prints the same log. */
   readonly command: string;
   /** Newest last. */
@@ -25,20 +24,15 @@ export interface LogLineView {
 const linesShown = 400;
 /** Number of lines in which a component says why it ends. */
 const LAST_LINES = 20;
-const podLogs = '/var/log/pods/';
 
 export function partLogOf(kernel: Kernel, host: Host, program: string): LogTab {
-  const unit = `${program}.service`;
-  if (host.logs.has(unit)) {
-    const lines = journal(kernel, host.name, unit).slice(-linesShown);
-    const texts = lines.map(
-      ({ wallMs, identifier, text }) => `${syslogTime(wallMs)} ${host.name} ${identifier}: ${text}`,
-    );
-    return { tab: 'log', command: `journalctl -u ${program}`, lines: texts.map(viewOf) };
-  }
-  // The most recent container of this name, running or not.
-  const path = newest(host, (name) => name.startsWith(podLogs) && name.includes(`/${program}/`));
-  return { tab: 'log', command: `crictl logs ${program}`, lines: path === undefined ? [] : linesOf(host, path) };
+  const journal = unitLog(kernel, host, program);
+  if (journal === undefined)
+    return { kind: 'log', command: `crictl logs ${program}`, lines: lastLines(containerLog(host, program)) };
+  const lines = journal
+    .slice(-linesShown)
+    .map(({ wallMs, identifier, text }) => viewOf(`${syslogTime(wallMs)} ${host.name} ${identifier}: ${text}`));
+  return { kind: 'log', command: `journalctl -u ${program}`, lines };
 }
 
 /** The log of a component that is not running, with what replaced the flags that it rejects. */
@@ -50,34 +44,15 @@ export function lastLogOf(kernel: Kernel, host: Host, program: string): LogTab {
 
 /** @returns the latest log of each container of a pod */
 export function podLogOf(host: Host, namespace: string, pod: string): LogTab {
-  const start = `${podLogs}${namespace}_${pod}_`;
-  const containers = new Set(
-    [...host.logs.keys()].flatMap((name) =>
-      name.startsWith(start) ? [name.slice(start.length).split('/')[1] ?? ''] : [],
-    ),
+  const logs = podLogs(host, namespace, pod);
+  const lines = [...logs].flatMap(([container, log]) =>
+    lastLines(log).map((line) => (logs.size === 1 ? line : { ...line, text: `[${container}] ${line.text}` })),
   );
-  const lines = [...containers].flatMap((container) => {
-    const path = newest(host, (name) => name.startsWith(start) && name.includes(`/${container}/`));
-    const own = path === undefined ? [] : linesOf(host, path);
-    return containers.size === 1 ? own : own.map((line) => ({ ...line, text: `[${container}] ${line.text}` }));
-  });
-  return { tab: 'log', command: `kubectl logs ${pod} -n ${namespace}`, lines };
+  return { kind: 'log', command: `kubectl logs ${pod} -n ${namespace}`, lines };
 }
 
-function newest(host: Host, isWanted: (name: string) => boolean): string | undefined {
-  let found: string | undefined;
-  let at = -1;
-  for (const [name, lines] of host.logs) {
-    const last = lines.at(-1)?.at ?? 0;
-    if (!isWanted(name) || last < at) continue;
-    found = name;
-    at = last;
-  }
-  return found;
-}
-
-function linesOf(host: Host, path: string): LogLineView[] {
-  return (host.logs.get(path) ?? []).slice(-linesShown).map(({ text }) => viewOf(text));
+function lastLines(log: readonly { readonly text: string }[]): LogLineView[] {
+  return log.slice(-linesShown).map(({ text }) => viewOf(text));
 }
 
 /** Detects the level: klog lines start with a letter, etcd's are JSON with `level`. */

@@ -1,13 +1,15 @@
 /** Reads a component's statechart from its XState machine, its memory and its last transitions. */
+
 import type { AnyStateMachine, AnyStateNode, AnyTransitionDefinition } from 'xstate';
-import type { World } from '../../cluster/world.ts';
-import type { Process } from '../../kernel/state.ts';
-import { partView, processOf } from '../cluster/cluster-view.ts';
+import { chartsOfPod, processOf } from '../../cluster/observe/processes.ts';
+import { movesOf } from '../../cluster/observe/transitions.ts';
+import type { Process, World } from '../../cluster/world.ts';
+import type { Pod } from '../../k8s/api/types.ts';
+import { partView } from '../cluster/cluster-view.ts';
 import type { ChartView, StateView, TransitionView, XRayView } from '../view.ts';
-import { movesOf } from './moves.ts';
 
 export interface MachineTab {
-  readonly tab: 'machine';
+  readonly kind: 'machine';
   /** One chart for a component; for a pod, one per container and its own. */
   readonly charts: readonly (ChartView & { readonly title: string })[];
   readonly recent: XRayView['recent'];
@@ -34,7 +36,7 @@ export function xrayViewOf(world: World, partId: string): XRayView | undefined {
     part: partView(process.host, process.program, process, true, true),
     ...chartViewOf(machine, process.state),
     recent: movesOf(trace, process.id, state),
-    memory: memoryOf(process),
+    memory: memoryRowsOf(process),
   };
 }
 
@@ -42,12 +44,21 @@ export function machineTabOf(world: World, process: Process): MachineTab | undef
   const machine = world.kernel.programs.get(process.program)?.machine;
   if (!machine) return undefined;
   return {
-    tab: 'machine',
+    kind: 'machine',
     charts: [{ title: '', ...chartViewOf(machine, process.state) }],
     recent: movesOf(world.kernel.trace, process.id, world.kernel.state),
-    memory: memoryOf(process),
+    memory: memoryRowsOf(process),
     atUs: world.now,
   };
+}
+
+/** Containers come first, because kubectl's STATUS is usually the state of a container. @returns undefined if no kubelet runs the pod */
+export function podMachinesOf(world: World, pod: Pod): MachineTab | undefined {
+  const charts = chartsOfPod(world.kernel, pod)?.map(({ title, machine, state }) => ({
+    title,
+    ...chartViewOf(machine, state),
+  }));
+  return charts && { kind: 'machine', charts, recent: [], memory: [], atUs: world.now };
 }
 
 export function chartViewOf(machine: AnyStateMachine, current: string): ChartView {
@@ -92,7 +103,7 @@ function guardName(guard: unknown): string {
   return '';
 }
 
-function memoryOf({ memory }: Process): { key: string; value: string }[] {
+function memoryRowsOf({ memory }: Process): { key: string; value: string }[] {
   const rows: { key: string; value: string }[] = [];
   if (typeof memory === 'object' && memory !== null) {
     for (const [key, value] of Object.entries(memory)) {

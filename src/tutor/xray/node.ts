@@ -1,18 +1,18 @@
 /** Reads a node's conditions, lease, resource requests compared with its capacity, and pods. */
 
 import { isOver, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import type { KernelState } from '../../cluster/world.ts';
+import { wallMs } from '../../cluster/world.ts';
 import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
 import { formatMilli, resourceBaseUnits } from '../../k8s/api/quantity.ts';
 import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
-import { wallMs } from '../../kernel/kernel.ts';
-import type { KernelState } from '../../kernel/state.ts';
 import { parseMicroTime, parseTime } from '../../lib/time/time.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 
 export interface NodeTab {
-  readonly tab: 'node';
+  readonly kind: 'node';
   readonly conditions: readonly {
     readonly type: string;
     readonly status: string;
@@ -59,7 +59,7 @@ export function nodeTabOf(state: KernelState, node: Node & KubeObject): NodeTab 
     ?.spec?.renewTime;
   const renewedUs = parseMicroTime(renewed);
   return {
-    tab: 'node',
+    kind: 'node',
     conditions: (node.status?.conditions ?? []).map(
       ({ type, status, reason = '', message = '', lastTransitionTime }) => {
         const since = parseTime(lastTransitionTime);

@@ -1,16 +1,18 @@
 /** Reads the tree of owner references around an object, from the topmost owner down. */
+
+import type { EtcdStore } from '../../cluster/observe/etcd.ts';
+import { entriesBelow } from '../../cluster/observe/etcd.ts';
+import type { StoredObject } from '../../cluster/observe/revisions.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { allKinds, storageRange } from '../../k8s/api/kinds.ts';
 import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
 import type { KubeObject, OwnerReference, Pod } from '../../k8s/api/types.ts';
-import { type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
-import type { StoredObject } from './object.ts';
 import { subjectId } from './subjects.ts';
 
 export interface OwnersTab {
-  readonly tab: 'owners';
+  readonly kind: 'owners';
   /** In tree order: owners before their dependents. */
   readonly nodes: readonly OwnerNode[];
 }
@@ -28,7 +30,7 @@ export interface OwnerNode {
   readonly state: { readonly health: Health; readonly word: string } | undefined;
 }
 
-interface Placed {
+interface OfKind {
   readonly kind: Kind;
   readonly object: KubeObject;
 }
@@ -40,14 +42,14 @@ const deepest = 12;
 const widest = 50;
 
 export function ownersTabOf({ store, kind, object }: StoredObject): OwnersTab {
-  const all = placedObjects(store, kind.namespaced ? object.metadata.namespace : undefined);
-  const byUid = new Map(all.map((placed) => [placed.object.metadata.uid, placed]));
-  const children = new Map<string, Placed[]>();
-  for (const placed of all)
-    for (const { uid } of placed.object.metadata.ownerReferences ?? [])
-      children.set(uid, [...(children.get(uid) ?? []), placed]);
+  const all = relatedObjects(store, kind.namespaced ? object.metadata.namespace : undefined);
+  const byUid = new Map(all.map((item) => [item.object.metadata.uid, item]));
+  const children = new Map<string, OfKind[]>();
+  for (const item of all)
+    for (const { uid } of item.object.metadata.ownerReferences ?? [])
+      children.set(uid, [...(children.get(uid) ?? []), item]);
 
-  let top: Placed = { kind, object };
+  let top: OfKind = { kind, object };
   let missing: OwnerReference | undefined;
   for (let step = 0; step < deepest; step++) {
     const reference = ownerOf(top.object);
@@ -67,11 +69,11 @@ export function ownersTabOf({ store, kind, object }: StoredObject): OwnersTab {
       unlisted: 0,
       state: undefined,
     });
-  const add = (placed: Placed, depth: number, unlisted: number) => {
-    const { uid, name } = placed.object.metadata;
+  const add = (item: OfKind, depth: number, unlisted: number) => {
+    const { uid, name } = item.object.metadata;
     const isSelf = uid === object.metadata.uid;
-    const id = subjectId(placed.kind, placed.object);
-    nodes.push({ depth, id, kind: placed.kind.kind, name, isSelf, unlisted, state: stateOf(placed.object) });
+    const id = subjectId(item.kind, item.object);
+    nodes.push({ depth, id, kind: item.kind.kind, name, isSelf, unlisted, state: stateOf(item.object) });
     if (depth === deepest) return;
     const all = children.get(uid ?? '') ?? [];
     const listed = all.filter((child, at) => at < widest || child.object.metadata.uid === object.metadata.uid);
@@ -79,7 +81,7 @@ export function ownersTabOf({ store, kind, object }: StoredObject): OwnersTab {
       add(child, depth + 1, at === listed.length - 1 ? all.length - listed.length : 0);
   };
   add(top, missing ? 1 : 0, 0);
-  return { tab: 'owners', nodes };
+  return { kind: 'owners', nodes };
 }
 
 /** @returns the controlling owner if there is one, otherwise the first */
@@ -88,19 +90,12 @@ function ownerOf({ metadata }: KubeObject): OwnerReference | undefined {
 }
 
 /** @returns the objects that can be related: those in the same namespace and cluster-scoped ones */
-function placedObjects(store: Mvcc, namespace: string | undefined): Placed[] {
+function relatedObjects(store: EtcdStore, namespace: string | undefined): OfKind[] {
   return allKinds
     .filter(({ stored, plural }) => stored && !skippedKinds.test(plural))
-    .flatMap((kind) => {
-      const found: Placed[] = [];
-      const prefix = storageRange(kind, namespace);
-      visitKeys(store, prefix, `${prefix.slice(0, -1)}0`, ({ revisions }) => {
-        const newest = revisions.at(-1);
-        if (newest && newest.version > 0) found.push({ kind, object: newest.value as unknown as KubeObject });
-        return true;
-      });
-      return found;
-    });
+    .flatMap((kind) =>
+      entriesBelow(store, storageRange(kind, namespace)).map(({ value }) => ({ kind, object: value as KubeObject })),
+    );
 }
 
 /** @returns undefined if the kind has no state */

@@ -1,13 +1,13 @@
 /** Lists the ids of everything that the X-ray can open: parts (`cp-1/etcd`) and objects (`node/node-1`, `pod/default/web-…`). */
 
+import { lastChangeOf } from '../../cluster/observe/changes.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { World } from '../../cluster/world.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { allKinds } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
+import { memoizeLast } from '../../lib/memoize-last.ts';
 import { createClusterLook } from '../cluster/cluster-view.ts';
-import { lastChangeOf } from './last-change.ts';
-import { memoizeLast } from './memoize-last.ts';
 
 /** Not listed, because there are many and they are shown with the object they refer to. */
 const unlisted = /^(events|leases)$/;

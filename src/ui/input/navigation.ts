@@ -1,9 +1,10 @@
 /** Moves the selection or scrolls, in whichever view is on top. */
+
+import type { TraceRow } from '../../cluster/observe/trace.ts';
 import { moveTrace, traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { homeChoices } from '../../tutor/lessons/home-choices.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Session } from '../../tutor/session.ts';
-import type { TraceRow } from '../../tutor/view.ts';
 import { nodeOf } from '../map/close-up.ts';
 import { walk } from '../map/walk.ts';
 import { examPage } from '../parts/exam.ts';

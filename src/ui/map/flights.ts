@@ -1,6 +1,7 @@
 /** Draws messages on the map as a highlighted path with a head that moves from sender to receiver. */
 
-import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import type { Hop } from '../../cluster/observe/hops.ts';
+import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import { cellsAlong, type Point } from './canvas.ts';
 import type { Sketch } from './sketch.ts';
 

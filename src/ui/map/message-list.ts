@@ -1,6 +1,7 @@
 /** Lists the messages shown on the map as text, newest first. */
 
-import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import type { Hop } from '../../cluster/observe/hops.ts';
+import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import { formatMoment } from '../../tutor/format-time.ts';
 import { neutralise, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';

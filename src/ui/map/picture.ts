@@ -1,7 +1,8 @@
 /** Draws the whole map: control plane, nodes, and messages as symbols and text. */
 
+import type { Hop } from '../../cluster/observe/hops.ts';
 import { nodeWithStatesIn, stateIn, withStatesIn } from '../../tutor/cluster/state-words.ts';
-import type { Hop, TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { ClusterView, NodeView, ProcessView } from '../../tutor/view.ts';
 import type { Theme } from '../theme.ts';

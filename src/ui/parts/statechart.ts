@@ -1,7 +1,9 @@
 /** Draws a statechart: one line per state with its targets; the current state has a frame and all its transitions. */
+
+import type { MoveView } from '../../cluster/observe/transitions.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { ChartView, MoveView, StateView, TransitionView } from '../../tutor/view.ts';
+import type { ChartView, StateView, TransitionView } from '../../tutor/view.ts';
 import type { Theme } from '../theme.ts';
 
 /** A statechart with its last transitions, if known. */

@@ -1,9 +1,9 @@
 /** Draws the trace: messages between components, newest at the bottom. */
 
+import type { TraceRow } from '../../cluster/observe/trace.ts';
 import { formatMoment } from '../../tutor/format-time.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { TraceRow } from '../../tutor/view.ts';
 import type { Style, Theme } from '../theme.ts';
 
 const kindStyle: Readonly<Record<TraceRow['kind'], Style | undefined>> = {

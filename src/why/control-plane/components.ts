@@ -1,6 +1,7 @@
 /** Explains why a machine or a control plane component does not work. */
 
-import { etcdDiskOf, isTrue, objectNamed, objectsOf, revisionOf } from '../../cluster/observe/objects.ts';
+import { etcdDiskOf, revisionOf } from '../../cluster/observe/etcd.ts';
+import { isTrue, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import type { Node } from '../../k8s/api/types.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import type { Informer } from '../../k8s/client/informer.ts';

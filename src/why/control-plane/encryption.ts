@@ -1,6 +1,6 @@
 /** Explains objects that an API server cannot decrypt. */
 
-import { truth } from '../../cluster/observe/objects.ts';
+import { clusterStore } from '../../cluster/observe/etcd.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import { encryptionOf } from '../../k8s/apiserver/store/encryption.ts';
 import { currentValue } from '../../k8s/etcd/store/mvcc.ts';
@@ -9,7 +9,7 @@ import { inputOnFile, inputOnRestore, latest } from '../past-inputs.ts';
 
 /** @param prefix  only objects below it: `/registry/secrets` */
 export function whyUndecryptable(context: Investigation, prefix = ''): Finding | undefined {
-  const store = truth(context.state);
+  const store = clusterStore(context.state);
   const servers = processesOf(context, 'kube-apiserver').map(({ host, memory }) => ({ host, me: memory as ApiServer }));
   for (const { host, me } of servers) {
     const errors = [...(me.cache.unreadable ?? [])].find(([each]) => each.startsWith(prefix))?.[1].errors;

@@ -1,5 +1,5 @@
 /** Explains an etcd that runs on the wrong data directory, or has lost its data. */
-import { etcdDiskOf, hasCluster, isEtcdDisk, truth } from '../../cluster/observe/objects.ts';
+import { clusterStore, etcdDiskOf, hasCluster, isEtcdDisk } from '../../cluster/observe/etcd.ts';
 import { type Finding, finding, type Investigation, processesOf, remark } from '../finding.ts';
 import { inputOnDisk, inputOnFile, latest } from '../past-inputs.ts';
 import { MANIFESTS } from './static-pods.ts';
@@ -14,7 +14,7 @@ export function whyEmptyData(context: Investigation): Finding | undefined {
     const removal = inputOnDisk(context, name);
     if (path === undefined) {
       // A new member gets its data from the others, and learners start etcd clusters of their own.
-      const isOfCluster = current.store.mvcc === truth(context.state) && context.spec.machines !== 'bare';
+      const isOfCluster = current.store.mvcc === clusterStore(context.state) && context.spec.machines !== 'bare';
       if (removal !== undefined && isOfCluster) return finding((words) => words.dataLost(`${name}/etcd`), removal);
       continue;
     }

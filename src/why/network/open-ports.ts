@@ -1,6 +1,6 @@
 /** Finds components that obey strangers: they ask for no credentials, or take pods from a URL. */
 
-import { hasCluster } from '../../cluster/observe/objects.ts';
+import { hasCluster } from '../../cluster/observe/etcd.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';

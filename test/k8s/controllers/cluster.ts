@@ -5,8 +5,9 @@
 
 import { load } from 'js-yaml';
 import { kubeadmFiles } from '../../../src/cluster/bootstrap/files.ts';
-import { objectNamed, objectsOf, revisionOf } from '../../../src/cluster/observe/objects.ts';
-import { routeConnection, wireNetwork } from '../../../src/cluster/observe/routing.ts';
+import { routeConnection, wireNetwork } from '../../../src/cluster/network.ts';
+import { revisionOf } from '../../../src/cluster/observe/etcd.ts';
+import { objectNamed, objectsOf } from '../../../src/cluster/observe/objects.ts';
 import { programs } from '../../../src/cluster/programs.ts';
 import { hostsOf } from '../../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../../src/cluster/spec/named-clusters.ts';

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { wireNetwork } from '../../../src/cluster/observe/routing.ts';
+import { wireNetwork } from '../../../src/cluster/network.ts';
 import { NAMED_CLUSTERS } from '../../../src/cluster/world.ts';
 import { kubeletProgram } from '../../../src/k8s/kubelet/kubelet.machine.ts';
 import type { KubeletMemory } from '../../../src/k8s/kubelet/memory.ts';

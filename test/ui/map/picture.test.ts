@@ -1,6 +1,7 @@
 import { describe, expect, test } from 'vitest';
+import type { Hop } from '../../../src/cluster/observe/hops.ts';
 import { bigCluster, withOneChange } from '../../../src/dev/bench/fake-cluster.ts';
-import type { Hop, TrafficView } from '../../../src/tutor/cluster/traffic-view.ts';
+import type { TrafficView } from '../../../src/tutor/cluster/traffic-view.ts';
 import { cells } from '../../../src/tutor/line.ts';
 import { textFor } from '../../../src/tutor/text/language.ts';
 import type { ClusterView } from '../../../src/tutor/view.ts';

@@ -1,10 +1,10 @@
 /** Slow motion shows the messages that a command causes, from component to component. */
 import { beforeAll, expect, test } from 'vitest';
+import type { Hop, HopAct } from '../../../src/cluster/observe/hops.ts';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../src/cluster/world.ts';
 import { createGateway } from '../../../src/terminal/gateway.ts';
 import { createShell } from '../../../src/terminal/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../../../src/tutor/cluster/provider.ts';
-import type { Hop, HopAct } from '../../../src/tutor/cluster/traffic-view.ts';
 
 const bootedUs = 60_000_000;
 const passMs = 50;

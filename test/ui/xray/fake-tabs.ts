@@ -28,7 +28,7 @@ const chart = {
 
 export const fakeTabs: readonly TabView[] = [
   {
-    tab: 'machine',
+    kind: 'machine',
     atUs: 42_000_000,
     charts: [{ title: '', ...chart }],
     memory: [{ key: 'term', value: '3' }],
@@ -44,7 +44,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'raft',
+    kind: 'raft',
     members: [
       {
         name: 'cp-1',
@@ -119,7 +119,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'decisions',
+    kind: 'decisions',
     decisions: [
       {
         atUs: 41_000_000,
@@ -166,7 +166,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'queue',
+    kind: 'queue',
     atUs: 42_000_000,
     idle: ['job-controller', 'cronjob-controller'],
     items: [
@@ -191,7 +191,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'caches',
+    kind: 'caches',
     revision: 845,
     caches: [
       {
@@ -212,7 +212,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'config',
+    kind: 'config',
     source: '/etc/kubernetes/manifests/kube-apiserver.yaml',
     flags: [
       { name: '--authorization-mode', value: 'AlwaysAllow', written: 'Node,RBAC' },
@@ -230,7 +230,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'log',
+    kind: 'log',
     command: 'journalctl -u kubelet',
     lines: [
       { text: `Jan 01 09:00:41 node-1 kubelet[444]: ${evil} ${'long '.repeat(30)}`, severity: 'plain' },
@@ -241,7 +241,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'node',
+    kind: 'node',
     leaseRenewedUs: 63_000_000,
     taints: ['node.kubernetes.io/unreachable:NoSchedule'],
     conditions: [
@@ -279,7 +279,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'iptables',
+    kind: 'iptables',
     others: ['filter: -A INPUT -p tcp -m tcp --dport 80 -j DROP'],
     services: [
       {
@@ -302,19 +302,19 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'watchers',
+    kind: 'watchers',
     revision: 845,
-    listeners: [
+    clients: [
       {
         name: `kubelet@${evil}`,
         opens: 'node-1/kubelet',
-        watches: [{ what: 'pods spec.nodeName=node-1', told: 840 }],
+        watches: [{ what: 'pods spec.nodeName=node-1', sentRevision: 840 }],
       },
     ],
   },
-  { tab: 'yaml', text: `apiVersion: v1\nkind: ConfigMap\ndata:\n  evil: ${evil}\n  list:\n  - name: one\n` },
+  { kind: 'yaml', text: `apiVersion: v1\nkind: ConfigMap\ndata:\n  evil: ${evil}\n  list:\n  - name: one\n` },
   {
-    tab: 'owners',
+    kind: 'owners',
     nodes: [
       { depth: 0, id: '', kind: 'Deployment', name: 'web', isSelf: false, unlisted: 0, state: undefined },
       {
@@ -338,7 +338,7 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'history',
+    kind: 'history',
     compacted: 700,
     steps: [
       { revision: 845, what: 'deleted', writer: { atUs: 41_000_000, manager: 'kubectl', host: 'laptop' }, fields: [] },
@@ -355,14 +355,14 @@ export const fakeTabs: readonly TabView[] = [
     ],
   },
   {
-    tab: 'fields',
+    kind: 'fields',
     owners: [
       { manager: 'kube-scheduler', fields: [{ path: 'spec.nodeName', revision: 812 }] },
       { manager: '', fields: [{ path: 'spec.containers[nginx]', revision: 700 }] },
     ],
   },
   {
-    tab: 'events',
+    kind: 'events',
     events: [
       {
         atUs: 41_000_000,

@@ -7,7 +7,7 @@ import { expectGolden, onTerminal } from '../golden.ts';
 import { frameOfScene } from '../open-fake.ts';
 import { fakeTabs } from './fake-tabs.ts';
 
-const tabs = fakeTabs.slice(0, 9).map(({ tab }) => tab);
+const tabs = fakeTabs.slice(0, 9).map(({ kind }) => kind);
 
 function frame(view: TabView, width: number, height: number, language: Language): string[] {
   const id = 'pod/default/web-7d4b9c6f5-abcde';
@@ -15,7 +15,7 @@ function frame(view: TabView, width: number, height: number, language: Language)
     id,
     health: 'good' as const,
     state: 'Running',
-    tabs: tabs.includes(view.tab) ? tabs : [view.tab],
+    tabs: tabs.includes(view.kind) ? tabs : [view.kind],
     view,
   };
   const cluster = { ...fakeProvider(), inspect: () => inspection };
@@ -45,8 +45,8 @@ test('escape sequences from the cluster are made harmless, and every frame fits'
       [200, 60],
     ] as const) {
       const lines = frame(view, width, height, 'es');
-      expect([view.tab, lines.length]).toEqual([view.tab, height]);
-      for (const line of lines) expect(cells(line), `${view.tab} ${width}: ${line}`).toBeLessThanOrEqual(width);
+      expect([view.kind, lines.length]).toEqual([view.kind, height]);
+      for (const line of lines) expect(cells(line), `${view.kind} ${width}: ${line}`).toBeLessThanOrEqual(width);
       expect(lines.join('\n').replace(/\x1b\[[0-9;]*m/g, '')).not.toMatch(/[\x00-\x09\x0b-\x1f\x7f-\x9f]/);
     }
   }

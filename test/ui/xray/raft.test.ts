@@ -1,13 +1,13 @@
 import { expect, test } from 'vitest';
+import { type RaftView, raftOf } from '../../../src/cluster/observe/raft.ts';
 import { createWorld, type Fault, NAMED_CLUSTERS } from '../../../src/cluster/world.ts';
-import { type RaftTab, raftTabOf } from '../../../src/tutor/xray/raft.ts';
 
 const SECOND = 1_000_000;
 
 test('entries of a disconnected leader are shown as conflicting, and disappear after it reconnects', () => {
   const world = createWorld(NAMED_CLUSTERS.ha, 3);
   world.advance(30 * SECOND);
-  const look = () => raftTabOf(world.kernel.state, 'cp-1');
+  const look = () => raftOf(world.kernel.state, 'cp-1');
   const before = look();
   const leader = before.members.find(({ role }) => role === 'leader')!;
   expect(before.members.map(({ vote }) => vote)).toEqual([leader.name, leader.name, leader.name]);
@@ -48,13 +48,13 @@ test('the log of a powered-off member is read from its disk', () => {
   world.advance(30 * SECOND);
   world.inject({ type: 'fault', fault: { kind: 'power', host: 'cp-2' }, heal: false });
   world.advance(5 * SECOND);
-  const { members, rows } = raftTabOf(world.kernel.state, 'cp-1');
+  const { members, rows } = raftOf(world.kernel.state, 'cp-1');
   const dark = members.find(({ name }) => name === 'cp-2')!;
   expect(dark.role).toBe('down');
   expect(dark.last).toBeGreaterThan(0);
   expect(rows.at(-1)?.cells[members.indexOf(dark)]).toBeUndefined();
 });
 
-function conflicts({ rows }: RaftTab) {
+function conflicts({ rows }: RaftView) {
   return rows.filter(({ cells }) => cells.some((cell) => cell?.state === 'conflict'));
 }

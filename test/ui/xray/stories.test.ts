@@ -25,10 +25,10 @@ beforeAll(async () => {
 
 const fault = (broken: Fault, heal = false) => world.inject({ type: 'fault', fault: broken, heal });
 
-function look<Tab extends TabId>(id: string, tab: Tab): Extract<TabView, { readonly tab: Tab }> {
+function look<Tab extends TabId>(id: string, tab: Tab): Extract<TabView, { readonly kind: Tab }> {
   const view = inspect(world, id, tab)?.view;
-  if (view?.tab !== tab) throw new Error(`${id} has no tab ${tab}`);
-  return view as Extract<TabView, { readonly tab: Tab }>;
+  if (view?.kind !== tab) throw new Error(`${id} has no tab ${tab}`);
+  return view as Extract<TabView, { readonly kind: Tab }>;
 }
 
 const idOf = (start: string) => subjectsOf(world).find((id) => id.startsWith(start)) ?? '';
@@ -64,8 +64,8 @@ test('the pod of a frozen CoreDNS shows that its cache lacks a new Service', asy
 });
 
 test('an API server shows its clients and their watches', () => {
-  const { listeners } = look('cp-1/kube-apiserver', 'watchers');
-  const kubelet = listeners.find(({ name }) => name === 'kubelet@node-1');
+  const { clients } = look('cp-1/kube-apiserver', 'watchers');
+  const kubelet = clients.find(({ name }) => name === 'kubelet@node-1');
   expect(kubelet?.opens).toBe('node-1/kubelet');
   expect(kubelet?.watches.map(({ what }) => what)).toContain('pods spec.nodeName=node-1');
 });

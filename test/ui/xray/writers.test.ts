@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
+import { writersOf } from '../../../src/cluster/observe/revisions.ts';
 import { createTrace, NO_NOTES, record } from '../../../src/kernel/trace.ts';
-import { writersOf } from '../../../src/tutor/xray/writers.ts';
 
 test('a transaction without a response from etcd gives no writer', () => {
   const trace = createTrace(10);

@@ -1,14 +1,15 @@
 /** Draws one row per cache: its size, its revision and its differences from the store. */
+
+import type { CachesView, CacheView } from '../../../cluster/observe/caches.ts';
 import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { CachesTab, CacheView } from '../../../tutor/xray/caches.ts';
 import type { Theme } from '../../theme.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 
 const differencesShown = 12;
 
-export function composeCaches({ caches, revision }: CachesTab, theme: Theme, text: Text): TabLines {
+export function composeCaches({ caches, revision }: CachesView, theme: Theme, text: Text): TabLines {
   const words = text.xray.caches;
   const out = rows();
   const nameWidth = Math.min(30, Math.max(...caches.map(({ resource }) => resource.length)));

@@ -18,7 +18,7 @@ import { composeWatchers } from './watchers.ts';
 
 /** @param width  width of a line in cells */
 export function composeTab(view: TabView, width: number, theme: Theme, text: Text): TabLines {
-  switch (view.tab) {
+  switch (view.kind) {
     case 'caches':
       return composeCaches(view, theme, text);
     case 'decisions':

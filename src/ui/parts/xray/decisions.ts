@@ -1,9 +1,9 @@
 /** Draws the scheduler's decisions: a row per node, a column per filter and score, and the reason why a node was rejected. */
 
+import type { DecisionsView, DecisionView, NodeVerdict } from '../../../cluster/observe/scheduler.ts';
 import { formatMoment } from '../../../tutor/format-time.ts';
 import { cells, neutralise, toWidth, wrap } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { DecisionsTab, DecisionView, NodeVerdict } from '../../../tutor/xray/decisions.ts';
 import type { Theme } from '../../theme.ts';
 import { type Rows, rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
@@ -13,7 +13,7 @@ const fullRows = 60;
 /** Width of a score column, including the space before it. */
 const scoreWidth = 5;
 
-export function composeDecisions(tab: DecisionsTab, width: number, theme: Theme, text: Text): TabLines {
+export function composeDecisions(tab: DecisionsView, width: number, theme: Theme, text: Text): TabLines {
   const out = rows();
   if (tab.decisions.length === 0) out.add(theme.paint('dim', text.xray.decisions.none));
   let above = '';

@@ -1,12 +1,13 @@
 /** Draws the path of a packet through a node's iptables rules: Service, KUBE-SVC, KUBE-SEP, pod. */
+
+import type { EndpointRules, IptablesView, ServiceRules } from '../../../cluster/observe/netfilter.ts';
 import { neutralise } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { EndpointRules, IptablesTab, ServiceRules } from '../../../tutor/xray/iptables.ts';
 import type { Theme } from '../../theme.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 
-export function composeIptables({ services, others }: IptablesTab, theme: Theme, text: Text): TabLines {
+export function composeIptables({ services, others }: IptablesView, theme: Theme, text: Text): TabLines {
   const words = text.xray.iptables;
   const out = rows();
   if (others.length > 0) {

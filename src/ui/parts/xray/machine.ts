@@ -1,9 +1,10 @@
 /** Draws a component's statechart, its last transitions with their causes, and its memory. */
 
+import type { TraceRow } from '../../../cluster/observe/trace.ts';
+import type { MoveView } from '../../../cluster/observe/transitions.ts';
 import { formatMoment } from '../../../tutor/format-time.ts';
 import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { MoveView, TraceRow } from '../../../tutor/view.ts';
 import type { MachineTab } from '../../../tutor/xray/machine.ts';
 import type { Theme } from '../../theme.ts';
 import { composeStatechart, currentRow } from '../statechart.ts';

@@ -41,5 +41,5 @@ function wholeTab(view: Inspection['view'], width: number, theme: Theme, text: T
 }
 
 export function openIndex({ tabs, view }: Inspection): number {
-  return tabs.indexOf(view.tab);
+  return tabs.indexOf(view.kind);
 }

@@ -1,8 +1,9 @@
 /** Draws the work queues of a component, failing items first. */
+
+import type { QueueItem, QueuesView } from '../../../cluster/observe/queues.ts';
 import { neutralise, toWidth } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import type { Health } from '../../../tutor/view.ts';
-import type { QueueItem, QueueTab } from '../../../tutor/xray/queue.ts';
 import type { Theme } from '../../theme.ts';
 import { formatDuration } from './format-duration.ts';
 import { rows } from './rows.ts';
@@ -17,7 +18,7 @@ const healthOf: Readonly<Record<QueueItem['state'], Health>> = {
   again: 'off',
 };
 
-export function composeQueue({ items, idle, atUs }: QueueTab, theme: Theme, text: Text): TabLines {
+export function composeQueue({ items, idle, atUs }: QueuesView, theme: Theme, text: Text): TabLines {
   const words = text.xray.queue;
   const out = rows();
   const queueWidth = Math.min(24, Math.max(0, ...items.map(({ queue }) => queue.length)));

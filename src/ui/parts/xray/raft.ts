@@ -1,7 +1,8 @@
 /** Draws the raft logs of the etcd members: a column per member and a row per entry with its state, newest at the bottom. */
+
+import type { RaftCell, RaftMember, RaftView } from '../../../cluster/observe/raft.ts';
 import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { RaftCell, RaftMember, RaftTab } from '../../../tutor/xray/raft.ts';
 import type { Style, Theme } from '../../theme.ts';
 import type { TabLines } from './tab-lines.ts';
 
@@ -13,7 +14,7 @@ const marks: Readonly<Record<RaftCell['state'], readonly [glyph: string, style: 
   conflict: ['✗', 'bad'],
 };
 
-export function composeRaft(tab: RaftTab, theme: Theme, text: Text): TabLines {
+export function composeRaft(tab: RaftView, theme: Theme, text: Text): TabLines {
   const { members, rows } = tab;
   const words = text.xray.raft;
   const nameWidth = Math.max(...members.map(({ name }) => cells(name)), 0);

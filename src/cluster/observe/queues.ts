@@ -6,9 +6,10 @@ import type { ControllerManager } from '../../k8s/controllers/controller-manager
 import type { Scheduler } from '../../k8s/scheduler/memory.ts';
 import type { QueuedPod } from '../../k8s/scheduler/queue/scheduling-queue.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
+import { runs } from './processes.ts';
 
-export interface QueueTab {
-  readonly tab: 'queue';
+export interface QueuesView {
+  readonly kind: 'queue';
   /** Failing items first, then active, waiting and periodically rechecked ones. */
   readonly items: readonly QueueItem[];
   /** Empty queues. */
@@ -36,29 +37,24 @@ export function hasQueue({ program }: Process): boolean {
   return program === 'kube-controller-manager' || program === 'kube-scheduler' || program === 'kube-apiserver';
 }
 
-export function queueTabOf(state: KernelState, process: Process): QueueTab {
-  const { items, idle } = look(state, process);
+export function queuesOf(state: KernelState, process: Process): QueuesView {
+  const { items, idle } = readQueues(state, process);
   items.sort(
     (a, b) =>
       order.indexOf(a.state) - order.indexOf(b.state) || (a.dueUs ?? 0) - (b.dueUs ?? 0) || (a.key < b.key ? -1 : 1),
   );
-  return { tab: 'queue', items, idle, atUs: state.now };
+  return { kind: 'queue', items, idle, atUs: state.now };
 }
 
-interface Found {
+interface QueueContents {
   readonly items: QueueItem[];
   readonly idle: readonly string[];
 }
 
-function look(state: KernelState, process: Process): Found {
-  switch (process.program) {
-    case 'kube-controller-manager':
-      return workQueues(process.memory as ControllerManager, dueTimes(state, process));
-    case 'kube-scheduler':
-      return schedulingQueue(process.memory as Scheduler);
-    default:
-      return requestsOf(process.memory as ApiServer);
-  }
+function readQueues(state: KernelState, process: Process): QueueContents {
+  if (runs(process, 'kube-controller-manager')) return workQueues(process.memory, dueTimes(state, process));
+  if (runs(process, 'kube-scheduler')) return schedulingQueue(process.memory);
+  return runs(process, 'kube-apiserver') ? requestsOf(process.memory) : { items: [], idle: [] };
 }
 
 /** @returns when the timers of a process are due, by key */
@@ -70,7 +66,7 @@ function dueTimes(state: KernelState, process: Process): ReadonlyMap<string, num
   return due;
 }
 
-function workQueues(me: ControllerManager, due: ReadonlyMap<string, number>): Found {
+function workQueues(me: ControllerManager, due: ReadonlyMap<string, number>): QueueContents {
   const items: QueueItem[] = [];
   const idle: string[] = [];
   for (const [name, queue] of me.queues) {
@@ -108,7 +104,7 @@ function workQueues(me: ControllerManager, due: ReadonlyMap<string, number>): Fo
   return { items, idle };
 }
 
-function schedulingQueue({ queue, current, bindings, decisions }: Scheduler): Found {
+function schedulingQueue({ queue, current, bindings, decisions }: Scheduler): QueueContents {
   const item = (name: string, state: QueueItem['state'], pod: QueuedPod, dueUs?: number): QueueItem => ({
     queue: name,
     key: pod.info.name,
@@ -135,7 +131,7 @@ function schedulingQueue({ queue, current, bindings, decisions }: Scheduler): Fo
 }
 
 /** Active requests, without watches, which stay open. */
-function requestsOf({ requests, etcd }: ApiServer): Found {
+function requestsOf({ requests, etcd }: ApiServer): QueueContents {
   const items = [...requests.values()].map(
     ({ state, http, attempts }): QueueItem => ({
       queue: state,

@@ -1,18 +1,18 @@
 /** Reads the open watches of an API server, by client. */
 
-import { nameOf } from '../../cluster/observe/trace-words.ts';
 import { parseStorageKey } from '../../k8s/api/kinds.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
+import { nameOf } from './trace.ts';
 
-export interface WatchersTab {
-  readonly tab: 'watchers';
+export interface WatchersView {
+  readonly kind: 'watchers';
   /** Revision of the server's watch cache. */
   readonly revision: number;
-  readonly listeners: readonly Listener[];
+  readonly clients: readonly WatchClient[];
 }
 
-export interface Listener {
+export interface WatchClient {
   /** `kubelet@node-1` */
   readonly name: string;
   /** Part id to open, such as `node-1/kubelet`; empty for a client in a terminal. */
@@ -21,23 +21,23 @@ export interface Listener {
     /** `pods`, `pods spec.nodeName=node-1`. */
     readonly what: string;
     /** Revision of the last event sent to it. */
-    readonly told: number;
+    readonly sentRevision: number;
   }[];
 }
 
-export function watchersTabOf(state: KernelState, { watchers, cache }: ApiServer): WatchersTab {
-  const byCaller = new Map<Process, { what: string; told: number }[]>();
+export function watchersOf(state: KernelState, { watchers, cache }: ApiServer): WatchersView {
+  const byCaller = new Map<Process, { what: string; sentRevision: number }[]>();
   for (const { call, prefix, namespace, fields, told } of watchers.values()) {
     const caller = state.calls.get(call)?.caller;
     if (caller === undefined) continue;
     const resource = parseStorageKey(`${prefix}/x/x`)?.kind.plural ?? prefix;
     const only = fields.map(({ field, equal, value }) => `${field}${equal ? '=' : '!='}${value}`).join(',');
     const what = [resource, namespace === '' ? '' : `-n ${namespace}`, only].filter((part) => part !== '').join(' ');
-    byCaller.set(caller, [...(byCaller.get(caller) ?? []), { what, told }]);
+    byCaller.set(caller, [...(byCaller.get(caller) ?? []), { what, sentRevision: told }]);
   }
-  const listeners = [...byCaller].map(([caller, watches]): Listener => {
+  const clients = [...byCaller].map(([caller, watches]): WatchClient => {
     const opens = caller.program === 'external' ? '' : `${caller.host}/${caller.program}`;
     return { name: nameOf(caller.id, state), opens, watches };
   });
-  return { tab: 'watchers', revision: cache.revision, listeners: listeners.sort((a, b) => (a.name < b.name ? -1 : 1)) };
+  return { kind: 'watchers', revision: cache.revision, clients: clients.sort((a, b) => (a.name < b.name ? -1 : 1)) };
 }

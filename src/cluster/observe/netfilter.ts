@@ -3,19 +3,20 @@
  * API, to show stale rules.
  */
 
-import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { EndpointSlice, KubeObject, Pod, Service } from '../../k8s/api/types.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { formatCidr } from '../../lib/address.ts';
+import { memoizeLast } from '../../lib/memoize-last.ts';
 import type { Chain } from '../../linux/netfilter/iptables.ts';
 import { printRule } from '../../linux/netfilter/iptables-print.ts';
 import { chainOf, commentOf, type Rule } from '../../linux/netfilter/iptables-rule.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
-import { lastChangeOf } from './last-change.ts';
-import { memoizeLast } from './memoize-last.ts';
+import type { HostNetwork } from '../../linux/network/host.ts';
+import { lastChangeOf } from './changes.ts';
+import { objectsOf } from './objects.ts';
 
-export interface IptablesTab {
-  readonly tab: 'iptables';
+export interface IptablesView {
+  readonly kind: 'iptables';
   readonly services: readonly ServiceRules[];
   /** Rules in built-in chains that are not from Kubernetes, as printed by iptables-save. */
   readonly others: readonly string[];
@@ -45,7 +46,7 @@ export interface EndpointRules {
 }
 
 /** A service port according to the API. */
-interface Wanted {
+interface ServicePort {
   readonly address: string;
   readonly targets: ReadonlySet<string>;
 }
@@ -53,16 +54,20 @@ interface Wanted {
 type Chains = ReadonlyMap<string, Chain> | undefined;
 type Tables = ReadonlyMap<string, { readonly chains: ReadonlyMap<string, Chain> }>;
 
-const remember = memoizeLast<IptablesTab>();
+/** The last view of each machine. */
+const views = new WeakMap<HostNetwork, ReturnType<typeof memoizeLast<IptablesView>>>();
 
-export function iptablesTabOf(state: KernelState, host: string): IptablesTab {
-  const { tables } = networkOf(state, host).netfilter;
+export function iptablesOf(state: KernelState, host: string): IptablesView {
+  const network = networkOf(state, host);
+  const remember = views.get(network) ?? memoizeLast<IptablesView>();
+  views.set(network, remember);
+  const { tables } = network.netfilter;
   // Chains are immutable, so comparing references is enough.
   const chains = [...tables.values()].flatMap((table) => [...table.chains.values()]);
-  return remember([state, host, lastChangeOf(state), ...chains], () => readTables(state, tables));
+  return remember([lastChangeOf(state), ...chains], () => readTables(state, tables));
 }
 
-function readTables(state: KernelState, tables: Tables): IptablesTab {
+function readTables(state: KernelState, tables: Tables): IptablesView {
   const nat = tables.get('nat')?.chains;
   const filter = tables.get('filter')?.chains;
   const wanted = servicePorts(state);
@@ -95,13 +100,13 @@ function readTables(state: KernelState, tables: Tables): IptablesTab {
       endpoints: endpointsOf(nat, '', api, pods),
     });
   }
-  return { tab: 'iptables', services, others: otherRules(tables) };
+  return { kind: 'iptables', services, others: otherRules(tables) };
 }
 
 function endpointsOf(
   nat: Chains,
   chain: string,
-  api: Wanted | undefined,
+  api: ServicePort | undefined,
   pods: ReadonlyMap<string, string>,
 ): EndpointRules[] {
   const found: EndpointRules[] = [];
@@ -144,13 +149,13 @@ function addressOf({ destination, protocol, matches }: Rule): string {
 }
 
 /** @returns all ports of Services with an address, with their ready endpoints */
-function servicePorts(state: KernelState): ReadonlyMap<string, Wanted> {
+function servicePorts(state: KernelState): ReadonlyMap<string, ServicePort> {
   const slices = new Map<string, EndpointSlice[]>();
   for (const slice of objectsOf(state, 'endpointslices') as (EndpointSlice & KubeObject)[]) {
     const service = `${slice.metadata.namespace}/${slice.metadata.labels?.['kubernetes.io/service-name']}`;
     slices.set(service, [...(slices.get(service) ?? []), slice]);
   }
-  const ports = new Map<string, Wanted>();
+  const ports = new Map<string, ServicePort>();
   for (const { metadata, spec } of objectsOf(state, 'services') as (Service & KubeObject)[]) {
     if (!spec.clusterIP || spec.clusterIP === 'None') continue;
     const service = `${metadata.namespace}/${metadata.name}`;

@@ -5,19 +5,48 @@
 
 import { findKind } from '../../k8s/api/kinds.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
+import type { RaftMessage } from '../../k8s/etcd/raft/message.ts';
+import { isEvent } from '../../kernel/events.ts';
+import type { KernelEvent, QueueRow } from '../../kernel/queue.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { isRecord } from '../../lib/is-record.ts';
-import type { Hop, HopAct } from './traffic-view.ts';
 
-/** The common fields of queued and processed kernel events. */
-export interface Message {
-  readonly seq: number;
-  readonly at: number;
+/** The action of a message; `text.map.hops` has the texts. */
+export type HopAct =
+  | 'acknowledge'
+  | 'answer'
+  | 'bind'
+  | 'canvass'
+  | 'create'
+  | 'delete'
+  | 'exec'
+  | 'fail'
+  | 'forward'
+  | 'isChanged'
+  | 'isGone'
+  | 'isNew'
+  | 'isStored'
+  | 'pulse'
+  | 'read'
+  | 'refuse'
+  | 'replicate'
+  | 'report'
+  | 'runtime'
+  | 'store'
+  | 'update'
+  | 'vote';
+
+/** A message between two parts, such as `laptop`, `cp-1/etcd` or `node-2/kubelet`. */
+export interface Hop {
   readonly from: string;
   readonly to: string;
-  readonly cause: number;
-  readonly event: { readonly type: string; readonly [field: string]: unknown };
+  readonly act: HopAct;
+  /** For example `Pod web-x` or `RunPodSandbox web-x`; the term for elections. */
+  readonly object: string;
 }
+
+/** An event in the queue or in the trace. */
+export type Message = QueueRow;
 
 /** The object that a chain of messages is about, by message number; empty for routine messages. */
 export type Subjects = ReadonlyMap<number, string>;
@@ -49,31 +78,33 @@ export function hopOf(message: Message, state: KernelState, subjects: Subjects):
   const { event } = message;
   if (message.from === '' || message.to === '' || message.from === message.to) return undefined;
   const hop = (act: HopAct, object: string): Hop => ({
-    from: placeOf(message.from, state),
-    to: placeOf(message.to, state),
+    from: partOf(message.from, state),
+    to: partOf(message.to, state),
     act,
     object,
   });
   if (isPulse(event)) return hop('pulse', '');
   const subject = subjects.get(message.cause) ?? '';
-  const vote = raft[event.type];
-  if (vote === 'canvass' || vote === 'vote') return hop(vote, String(event['term']));
-  if (vote) return subject !== '' && !isCommitNews(event) ? hop(vote, subject) : undefined;
-  switch (event.type) {
-    case 'REQUEST':
-      return requestHop(event['body'], message, state, subject, hop);
-    case 'STREAM':
-      if (state.processes.get(message.to)?.program === 'kube-apiserver')
-        return subject === '' ? undefined : hop('isStored', subject);
-      return watchHop(event['item'], message, state, hop);
-    case 'REPLY': {
-      const isAsked = placeOf(message.to, state) === 'laptop' || /\/containerd$/.test(message.from);
-      if (subject === '' || !isAsked) return undefined;
-      if (event['ok'] === false) return hop('fail', String(event['error']));
-      return hop(isRefusal(event['body']) ? 'refuse' : 'answer', answerWords(event['body'], subject));
-    }
+  if (isRaftMessage(event)) {
+    const act = raft[event.type];
+    if (act === 'canvass' || act === 'vote') return hop(act, String(event.term));
+    // Without entries, an append message only carries the new commit index.
+    const isCommitOnly = event.type === 'MsgApp' && event.entries.length === 0;
+    return act && subject !== '' && !isCommitOnly ? hop(act, subject) : undefined;
   }
-  return undefined;
+  if (isEvent(event, 'REQUEST')) return requestHop(event.body, message, state, subject, hop);
+  if (isEvent(event, 'STREAM')) {
+    if (state.processes.get(message.to)?.program !== 'kube-apiserver') return watchHop(event.item, message, state, hop);
+    return subject === '' ? undefined : hop('isStored', subject);
+  }
+  if (!isEvent(event, 'REPLY') || subject === '') return undefined;
+  if (partOf(message.to, state) !== 'laptop' && !message.from.endsWith('/containerd')) return undefined;
+  if (!event.ok) return hop('fail', event.error);
+  return hop(isRefusal(event.body) ? 'refuse' : 'answer', answerWords(event.body, subject));
+}
+
+function isRaftMessage(event: KernelEvent): event is RaftMessage {
+  return Object.hasOwn(raft, event.type);
 }
 
 /** @returns the object of a message or of the message that caused it; the caller stores it by message number */
@@ -85,7 +116,7 @@ export function subjectOf(message: Message, hop: Hop | undefined, subjects: Subj
 }
 
 /** @returns the part id of a process (`cp-1/etcd`), `laptop`, or for a process in a container its machine */
-function placeOf(processId: string, state: KernelState): string {
+function partOf(processId: string, state: KernelState): string {
   const host = processId.slice(0, processId.indexOf('/'));
   if (host === 'laptop') return host;
   const program = state.processes.get(processId)?.program ?? processId.slice(host.length + 1);
@@ -107,7 +138,7 @@ function requestHop(
   if (program === 'containerd')
     return runtimeWork.test(method) ? hop('runtime', runtimeWords(method, body)) : undefined;
   if (typeof path !== 'string') return undefined;
-  const isLearner = placeOf(message.from, state) === 'laptop';
+  const isLearner = partOf(message.from, state) === 'laptop';
   if (program !== 'kube-apiserver') return isLearner ? hop('read', path) : undefined;
   const target = parseApiPath(path);
   if (target.type !== 'resource' || (method === 'GET' && !isLearner)) return undefined;
@@ -137,10 +168,10 @@ function watchHop(
   const isNode = /\/kubelet$/.test(message.to);
   if (state.processes.get(message.to)?.state === 'standby') return undefined;
   const events: readonly unknown[] = Array.isArray(item) ? item : [item];
-  for (const event of events) {
-    if (!isRecord(event) || !isRecord(event['object'])) continue;
-    const act = changes[String(event['type'])];
-    const { kind, metadata } = event['object'];
+  for (const change of events) {
+    if (!isRecord(change) || !isRecord(change['object'])) continue;
+    const act = changes[String(change['type'])];
+    const { kind, metadata } = change['object'];
     if (!act || !isRecord(metadata) || routine.test(String(kind)) || (act === 'isChanged' && !isNode)) continue;
     return hop(act, `${String(kind)} ${named(String(metadata['namespace'] ?? ''), String(metadata['name']))}`);
   }
@@ -148,14 +179,10 @@ function watchHop(
 }
 
 /** Whether it is a raft heartbeat or a lease renewal. */
-function isPulse({ type, body }: Message['event']): boolean {
-  if (type === 'MsgHeartbeat') return true;
-  return type === 'REQUEST' && isRecord(body) && body['method'] === 'PUT' && /\/leases\//.test(String(body['path']));
-}
-
-/** Without entries, an append message only carries the new commit index. */
-function isCommitNews(event: Message['event']): boolean {
-  return event.type === 'MsgApp' && Array.isArray(event['entries']) && event['entries'].length === 0;
+function isPulse(event: KernelEvent): boolean {
+  if (!isEvent(event, 'REQUEST')) return event.type === 'MsgHeartbeat';
+  const { body } = event;
+  return isRecord(body) && body['method'] === 'PUT' && String(body['path']).includes('/leases/');
 }
 
 function runtimeWords(method: string, body: Record<string, unknown>): string {

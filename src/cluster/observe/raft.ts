@@ -1,14 +1,15 @@
 /** Reads the raft state of all etcd members: logs, progress, leader and votes. */
 
-import { etcdDiskOf } from '../../cluster/observe/objects.ts';
 import type { TxnOp } from '../../k8s/api/protocols/etcd.ts';
 import { type ConfChange, NONE, type RaftEntry } from '../../k8s/etcd/raft/message.ts';
 import type { EtcdDisk, EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import type { Mutation, Proposal } from '../../k8s/etcd/store/mutation.ts';
-import type { KernelState, Process } from '../../kernel/state.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { etcdDiskOf } from './etcd.ts';
+import { processesRunning } from './processes.ts';
 
-export interface RaftTab {
-  readonly tab: 'raft';
+export interface RaftView {
+  readonly kind: 'raft';
   readonly members: readonly RaftMember[];
   /** By index, newest last. */
   readonly rows: readonly RaftRow[];
@@ -48,7 +49,7 @@ export interface RaftCell {
 const rowsShown = 120;
 
 /** A member's state, read from its memory if it is running, otherwise from its disk. */
-interface Read {
+interface MemberLog {
   readonly member: Omit<RaftMember, 'conflicts'>;
   readonly entries: readonly RaftEntry[];
   readonly offset: number;
@@ -56,33 +57,28 @@ interface Read {
 }
 
 /** @param host  machine of any member of the etcd cluster */
-export function raftTabOf(state: KernelState, host: string): RaftTab {
-  const processes = new Map<string, Process>();
-  for (const process of state.processes.values()) if (process.program === 'etcd') processes.set(process.host, process);
+export function raftOf(state: KernelState, host: string): RaftView {
+  const processes = new Map(processesRunning(state, 'etcd').map((process) => [process.host, process]));
   const own = etcdDiskOf(state, state.hosts.get(host)!)?.clusterId;
   const disks = [...state.hosts.values()].flatMap((one) => {
     const { name } = one;
     const disk = etcdDiskOf(state, one);
     return disk?.initialized === true && disk.clusterId === own
-      ? [{ name, disk, server: serverOf(processes.get(name)) }]
+      ? [{ name, disk, server: processes.get(name)?.memory.server }]
       : [];
   });
   const names = new Map(disks.map(({ name, disk }) => [disk.memberId, name]));
   const leader = disks
     .flatMap(({ server }) => (server?.raft.role === 'leader' ? [server.raft] : []))
     .sort((a, b) => b.term - a.term)[0];
-  const reads = disks.map(({ name, disk, server }) => readMember(name, disk, server, names, leader));
-  const last = Math.max(0, ...reads.map(({ member }) => member.last));
-  const first = Math.max(1, last - rowsShown + 1, Math.min(...reads.map(({ offset }) => offset + 1)));
-  const reference = reads.find(({ member }) => member.role === 'leader' && member.term === leader?.term);
+  const logs = disks.map(({ name, disk, server }) => readMember(name, disk, server, names, leader));
+  const last = Math.max(0, ...logs.map(({ member }) => member.last));
+  const first = Math.max(1, last - rowsShown + 1, Math.min(...logs.map(({ offset }) => offset + 1)));
+  const reference = logs.find(({ member }) => member.role === 'leader' && member.term === leader?.term);
   const rows: RaftRow[] = [];
-  for (let index = first; index <= last; index++) rows.push(rowAt(index, reads, reference));
+  for (let index = first; index <= last; index++) rows.push(rowAt(index, logs, reference));
   const conflictsOf = (at: number) => rows.filter(({ cells }) => cells[at]?.state === 'conflict').length;
-  return { tab: 'raft', members: reads.map(({ member }, at) => ({ ...member, conflicts: conflictsOf(at) })), rows };
-}
-
-function serverOf(process: Process | undefined): EtcdMemory['server'] {
-  return (process?.memory as EtcdMemory | undefined)?.server;
+  return { kind: 'raft', members: logs.map(({ member }, at) => ({ ...member, conflicts: conflictsOf(at) })), rows };
 }
 
 function readMember(
@@ -91,7 +87,7 @@ function readMember(
   server: EtcdMemory['server'],
   names: ReadonlyMap<string, string>,
   leader: NonNullable<EtcdMemory['server']>['raft'] | undefined,
-): Read {
+): MemberLog {
   const nameOf = (id: string) => (id === NONE ? '' : (names.get(id) ?? id));
   const { wal, store } = disk;
   if (server === undefined) {
@@ -141,8 +137,8 @@ function progressOf(
 }
 
 /** If members have different entries at an index, the leader's is described, or without a leader the one of the highest term. */
-function rowAt(index: number, reads: readonly Read[], reference: Read | undefined): RaftRow {
-  const entries = reads.map(({ entries: own, offset }) => own[index - offset - 1]);
+function rowAt(index: number, logs: readonly MemberLog[], reference: MemberLog | undefined): RaftRow {
+  const entries = logs.map(({ entries: own, offset }) => own[index - offset - 1]);
   const newest = entries.reduce(
     (best, entry) => (entry && (!best || entry.term > best.term) ? entry : best),
     undefined,
@@ -150,15 +146,15 @@ function rowAt(index: number, reads: readonly Read[], reference: Read | undefine
   const valid = reference?.entries[index - reference.offset - 1] ?? newest;
   return {
     index,
-    cells: reads.map((read, at) => {
+    cells: logs.map((log, at) => {
       const entry = entries[at];
-      return entry && { term: entry.term, state: stateOf(index, read, entry.term !== valid?.term) };
+      return entry && { term: entry.term, state: stateOf(index, log, entry.term !== valid?.term) };
     }),
     what: valid === undefined ? '' : entryWords(valid),
   };
 }
 
-function stateOf(index: number, { member, stable }: Read, isConflict: boolean): RaftCell['state'] {
+function stateOf(index: number, { member, stable }: MemberLog, isConflict: boolean): RaftCell['state'] {
   if (isConflict) return 'conflict';
   if (index <= member.applied) return 'applied';
   if (index <= member.committed) return 'committed';

@@ -1,10 +1,12 @@
 /**
- * Reads objects from etcd's store incrementally: only those that changed since the last read. With thousands of pods, reading all of them for every frame
- * would take most of the time.
+ * Follows the changes in etcd's store incrementally. With thousands of pods, reading all objects for every frame would take most of the time.
  */
+
 import { findKind, storageRange } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { currentValue, logPosition, type Mvcc, type StoredKeyValue, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import { logPosition, type Mvcc, type StoredKeyValue } from '../../k8s/etcd/store/mvcc.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { clusterStore, entriesBelow } from './etcd.ts';
 
 export interface StoreReader<View> {
   /** @returns the views, ordered by key; the same array if nothing has changed */
@@ -18,7 +20,6 @@ export interface StoreReader<View> {
 export function createStoreReader<View>(kindName: string, viewOf: (object: KubeObject) => View): StoreReader<View> {
   const kind = findKind(kindName);
   const prefix = kind ? storageRange(kind) : '';
-  const end = prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
   let last: StoredKeyValue | undefined;
   let seen = -1;
   let keys: string[] = [];
@@ -27,14 +28,12 @@ export function createStoreReader<View>(kindName: string, viewOf: (object: KubeO
   const readAll = (store: Mvcc) => {
     const all: View[] = [];
     keys = [];
-    visitKeys(store, prefix, end, ({ key }) => {
-      const object = objectIn(currentValue(store, key));
-      if (object) {
-        keys.push(key);
-        all.push(viewOf(object));
-      }
-      return true;
-    });
+    for (const entry of entriesBelow(store, prefix)) {
+      const object = objectIn(entry);
+      if (object === undefined) continue;
+      keys.push(entry.key);
+      all.push(viewOf(object));
+    }
     views = all;
   };
   const readSince = (store: Mvcc, position: number) => {
@@ -43,7 +42,7 @@ export function createStoreReader<View>(kindName: string, viewOf: (object: KubeO
       const change = store.log[at];
       if (!change?.key.startsWith(prefix)) continue;
       changed ??= [...views];
-      const index = placeIn(keys, change.key);
+      const index = sortedIndex(keys, change.key);
       const isKnown = keys[index] === change.key;
       const object = change.version > 0 ? objectIn(change) : undefined;
       if (object) {
@@ -83,7 +82,7 @@ function objectIn(stored: StoredKeyValue | undefined): KubeObject | undefined {
     : undefined;
 }
 
-function placeIn(keys: readonly string[], key: string): number {
+function sortedIndex(keys: readonly string[], key: string): number {
   let low = 0;
   let high = keys.length;
   while (low < high) {
@@ -92,4 +91,46 @@ function placeIn(keys: readonly string[], key: string): number {
     else high = middle;
   }
   return low;
+}
+
+/** Written all the time, without effect on the views. */
+const heartbeats = ['/registry/leases', '/registry/events', '/registry/masterleases'];
+
+interface Seen {
+  readonly state: KernelState;
+  upTo: number;
+  /** Revision of the last change, except heartbeats. */
+  changedAt: number;
+  /** The same by storage prefix: `/registry/pods`, `/registry/services/specs`. */
+  readonly byPrefix: Map<string, number>;
+}
+
+let seen: Seen | undefined;
+
+/** @returns the revision of the last change, except heartbeats */
+export function lastChangeOf(state: KernelState): number {
+  return readNewChanges(state).changedAt;
+}
+
+/** @returns the revision of the last change below `storagePrefix`; 0 if it was compacted */
+export function lastChangeIn(state: KernelState, storagePrefix: string): number {
+  return readNewChanges(state).byPrefix.get(storagePrefix) ?? 0;
+}
+
+/** Reads the changes since the last call. */
+function readNewChanges(state: KernelState): Seen {
+  if (seen?.state !== state) seen = { state, upTo: 0, changedAt: 0, byPrefix: new Map() };
+  const store = clusterStore(state);
+  if (!store || store.revision <= seen.upTo) return seen;
+  for (let at = logPosition(store, seen.upTo + 1); at < store.log.length; at++) {
+    const { key, modRevision } = store.log[at]!;
+    const second = key.indexOf('/', '/registry/'.length);
+    const third = key.indexOf('/', second + 1);
+    const prefix = key.slice(0, second);
+    seen.byPrefix.set(prefix, modRevision);
+    if (third > 0) seen.byPrefix.set(key.slice(0, third), modRevision);
+    if (!heartbeats.includes(prefix)) seen.changedAt = modRevision;
+  }
+  seen.upTo = store.revision;
+  return seen;
 }

@@ -1,9 +1,20 @@
 /** Reads the last state transitions of a process from the trace, with the chain of messages that caused each. */
 
-import { nameOf, type TraceRow, wordsFor } from '../../cluster/observe/trace-words.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { isAfter, newestFirst, type Trace, type TraceRow as TracedRow } from '../../kernel/trace.ts';
-import type { MoveView } from '../view.ts';
+import { nameOf, type TraceRow, wordsFor } from './trace.ts';
+
+/** A state transition with its causes. */
+export interface MoveView {
+  readonly atUs: number;
+  readonly event: string;
+  /** Sender of the event; empty for the component's own timer. */
+  readonly sender: string;
+  readonly from: string;
+  readonly to: string;
+  /** The messages that led to the event, latest first, as far as they are in the trace. */
+  readonly causes: readonly TraceRow[];
+}
 
 const movesShown = 30;
 const causesShown = 3;

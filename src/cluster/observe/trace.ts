@@ -3,9 +3,13 @@
  * and reads by components, which repeat forever.
  */
 
-import type { EtcdRequest, TxnRequest } from '../../k8s/api/protocols/etcd.ts';
+import type { TxnRequest } from '../../k8s/api/protocols/etcd.ts';
+import type { EtcdTag } from '../../k8s/apiserver/store/etcd-connection.ts';
+import type { EventOf, InternalEvent } from '../../kernel/events.ts';
+import { hasTag, isEvent } from '../../kernel/events.ts';
+import type { KernelEvent } from '../../kernel/queue.ts';
 import type { KernelState } from '../../kernel/state.ts';
-import { type TraceRow as KernelRow, newestFirst, type Trace } from '../../kernel/trace.ts';
+import { completeSince, isAfter, type TraceRow as KernelRow, newestFirst, type Trace } from '../../kernel/trace.ts';
 import { isRecord } from '../../lib/is-record.ts';
 
 /** One message between two components. */
@@ -45,7 +49,7 @@ const runtimeWork = /^(Run|Create|Start|Stop|Remove|Pull)/;
 const frequentStates = /^(waiting|resting|checking|serving|idle|filtering|scoring|binding|running)$/;
 
 /** Descriptions are cached, because rows never change and every frame reads thousands of them. */
-const said = new WeakMap<KernelRow, TraceRow | null>();
+const descriptions = new WeakMap<KernelRow, TraceRow | null>();
 
 /** @returns up to `count` rows worth showing, newest last. Consecutive equal rows become one, and so do equal errors wherever they are. */
 export function traceRowsOf(world: Traced, count: number, lookBack = usualLookBack): TraceRow[] {
@@ -55,10 +59,10 @@ export function traceRowsOf(world: Traced, count: number, lookBack = usualLookBa
   let repeats = 1;
   for (const kernelRow of newestFirst(world.kernel.trace)) {
     if (rows.length > count || ++looked > lookBack) break;
-    let row = said.get(kernelRow);
+    let row = descriptions.get(kernelRow);
     if (row === undefined) {
       row = wordsFor(kernelRow, world.kernel.state) ?? null;
-      said.set(kernelRow, row);
+      descriptions.set(kernelRow, row);
     }
     if (!row) continue;
     if (row.kind === 'fault') {
@@ -95,32 +99,27 @@ export function wordsFor({ row, before, after, notes }: KernelRow, state: Kernel
     what,
     kind,
   });
-  const told = notes.map(noteWords).filter((note) => note !== '');
-  if (told.length > 0) return alone('note', to, told.join('; '));
-  switch (event.type) {
-    case 'REQUEST': {
-      const what = requestWords(event['body'], from);
-      return what === '' ? undefined : { atUs: row.at, from, to, what, kind: from === 'you' ? 'input' : 'call' };
-    }
-    case 'STREAM': {
-      const what = batchWords(event['item'], row.to);
-      return what === '' ? undefined : { atUs: row.at, from, to, what, kind: 'event' };
-    }
-    case 'SPAWNED': {
-      const who = String(event['process']);
-      return isHelper(who) || after === '' ? undefined : alone('event', nameOf(who, state), 'starts');
-    }
-    case 'EXITED': {
-      const who = String(event['process']);
-      if (isHelper(who)) return undefined;
-      const code = String(event['signal'] ?? event['exitCode'] ?? '');
-      return alone(code === '0' ? 'event' : 'fault', nameOf(who, state), `ends (${code})`);
-    }
-    case 'REPLY': {
-      if (event['ok'] === false) return alone('fault', to, String(event['error']));
-      const what = to === 'you' ? answerWords(event['body']) : '';
-      if (what !== '') return { atUs: row.at, from, to, what, kind: 'event' };
-    }
+  const texts = notes.map(noteWords).filter((note) => note !== '');
+  if (texts.length > 0) return alone('note', to, texts.join('; '));
+  if (isEvent(event, 'REQUEST')) {
+    const what = requestWords(event.body, from);
+    return what === '' ? undefined : { atUs: row.at, from, to, what, kind: from === 'you' ? 'input' : 'call' };
+  }
+  if (isEvent(event, 'STREAM')) {
+    const what = batchWords(event.item, row.to);
+    return what === '' ? undefined : { atUs: row.at, from, to, what, kind: 'event' };
+  }
+  if (isSpawned(event))
+    return isHelper(event.process) || after === '' ? undefined : alone('event', nameOf(event.process, state), 'starts');
+  if (isEvent(event, 'EXITED')) {
+    if (isHelper(event.process)) return undefined;
+    const code = String(event.signal ?? event.exitCode);
+    return alone(code === '0' ? 'event' : 'fault', nameOf(event.process, state), `ends (${code})`);
+  }
+  if (isEvent(event, 'REPLY')) {
+    if (!event.ok) return alone('fault', to, event.error);
+    const what = to === 'you' ? answerWords(event.body) : '';
+    if (what !== '') return { atUs: row.at, from, to, what, kind: 'event' };
   }
   const isNews =
     !isHelper(row.to) &&
@@ -136,29 +135,32 @@ export function wordsFor({ row, before, after, notes }: KernelRow, state: Kernel
  */
 export function isWorthKeeping({ row, before, after, notes }: KernelRow): boolean {
   const { event, cause } = row;
-  if (event.type === 'SPAWNED' || event.type === 'EXITED') return !isHelper(String(event['process']));
+  if (isSpawned(event) || isEvent(event, 'EXITED')) return !isHelper(event.process);
   if (before !== after || notes.some((note) => !renewal.test(note))) return true;
-  switch (event.type) {
-    case 'REQUEST': {
-      const { method, path } = event['body'] as { readonly method?: string; readonly path?: string };
-      if (cause === 0) return true;
-      if (path === undefined) return runtimeWork.test(method ?? '');
-      return method !== 'GET' && !(method === 'PUT' && path.includes('/leases/'));
-    }
-    case 'STREAM': {
-      const { item } = event;
-      const isOnNode = isKubelet(row.to);
-      return Array.isArray(item) ? item.some((one) => isChange(one, isOnNode)) : isChange(item, isOnNode);
-    }
-    case 'REPLY': {
-      const tag = event['tag'] as { readonly for?: string; readonly call?: EtcdRequest } | undefined;
-      if (event['ok'] === false) return true;
-      if (row.to.includes('/terminal')) return answerWords(event['body']) !== '';
-      return tag?.for === 'request' && tag.call?.method === 'Txn' && !isOfLease(tag.call);
-    }
-    default:
-      return false;
+  if (isEvent(event, 'REQUEST')) return cause === 0 || isWrite(event.body);
+  if (isEvent(event, 'STREAM')) {
+    const { item } = event;
+    const isOnNode = isKubelet(row.to);
+    return Array.isArray(item) ? item.some((one) => isChange(one, isOnNode)) : isChange(item, isOnNode);
   }
+  if (!isEvent(event, 'REPLY')) return false;
+  if (!event.ok) return true;
+  if (row.to.includes('/terminal')) return answerWords(event.body) !== '';
+  if (!hasTag<EtcdTag>(event, 'for')) return false;
+  const call = event.tag.for === 'request' ? event.tag.call : undefined;
+  return call?.method === 'Txn' && !isOfLease(call);
+}
+
+/** Whether a request to an API server or a container runtime changes something other than a lease. */
+function isWrite(request: unknown): boolean {
+  if (!isRecord(request)) return false;
+  const { method, path } = request;
+  if (typeof path !== 'string') return typeof method === 'string' && runtimeWork.test(method);
+  return method !== 'GET' && !(method === 'PUT' && path.includes('/leases/'));
+}
+
+function isSpawned(event: KernelEvent): event is EventOf<InternalEvent, 'SPAWNED'> {
+  return event.type === 'SPAWNED';
 }
 
 const renewal = /^Revision \d+: put \/registry\/(master)?leases\//;
@@ -232,12 +234,12 @@ function shortPath(path: string): string {
 function batchWords(item: unknown, to: string): string {
   const events: readonly unknown[] = Array.isArray(item) ? item : [item];
   const isOnNode = isKubelet(to);
-  const told = events.filter((event) => isChange(event, isOnNode));
-  const first = told[0];
+  const changes = events.filter((event) => isChange(event, isOnNode));
+  const first = changes[0];
   if (!isRecord(first) || !isRecord(first['object'])) return '';
   const { kind, metadata } = first['object'];
   if (!isRecord(metadata) || kind === 'Lease' || kind === 'Event') return '';
-  const more = told.length > 1 ? ` +${told.length - 1}` : '';
+  const more = changes.length > 1 ? ` +${changes.length - 1}` : '';
   return `${String(first['type'])} ${String(kind ?? '')} ${objectName(metadata)}${more}`;
 }
 
@@ -258,4 +260,52 @@ function isChange(event: unknown, isOnNode: boolean): boolean {
 function isSame(later: TraceRow, row: TraceRow, repeats: number): boolean {
   const what = repeats === 1 ? later.what : later.what.slice(0, later.what.lastIndexOf(' ×'));
   return later.from === row.from && later.to === row.to && what === row.what && later.kind === row.kind;
+}
+
+/** Reads a trace incrementally. Rows without information drop out of the trace early. */
+export interface TraceReader {
+  /** The rows since the last call, oldest first; at most the newest `limit`. */
+  read(trace: Trace, limit?: number): KernelRow[];
+  /** Skips to the newest row, when the earlier ones have been read or belong to another timeline. */
+  skip(trace: Trace): void;
+}
+
+export function createTraceReader(): TraceReader {
+  let last: KernelRow | undefined;
+  return {
+    read(trace, limit = Number.POSITIVE_INFINITY) {
+      const fresh: KernelRow[] = [];
+      for (const row of newestFirst(trace)) {
+        if (!isAfter(row, last) || fresh.length >= limit) break;
+        fresh.push(row);
+      }
+      last = fresh[0] ?? last;
+      return fresh.reverse();
+    },
+    skip(trace) {
+      last = trace.rows.at(-1);
+    },
+  };
+}
+
+/** The rows at or after a time, newest first. */
+export function* rowsSince(trace: Trace, sinceUs: number): Generator<KernelRow> {
+  for (const traced of newestFirst(trace)) {
+    if (traced.row.at < sinceUs) return;
+    yield traced;
+  }
+}
+
+/** Whether a server has answered since that time, and only with 5xx. False if the trace is no longer complete that far back. */
+export function hasOnlyFailed(trace: Trace, server: string | undefined, sinceUs: number): boolean {
+  if (completeSince(trace) > sinceUs) return false;
+  let hasFailed = false;
+  for (const { row } of rowsSince(trace, sinceUs)) {
+    const { from, event } = row;
+    const status = from === server && isEvent(event, 'REPLY') && isRecord(event.body) && event.body['status'];
+    if (typeof status !== 'number') continue;
+    if (status < 500) return false;
+    hasFailed = true;
+  }
+  return hasFailed;
 }

@@ -1,10 +1,10 @@
 /** Finds where a connection to an address ends, using the hosts' routes and netfilter rules. */
 
-import { BRIDGE_CONFIG, NETWORK, type Route, setRoute } from '../../k8s/client/netlink.ts';
-import type { Kernel } from '../../kernel/kernel.ts';
-import type { Process } from '../../kernel/state.ts';
-import { contains, parseCidr, parseIp } from '../../lib/address.ts';
-import { networkOf, simulateConnection } from '../../linux/network/connection-routing.ts';
+import { BRIDGE_CONFIG, NETWORK, type Route, setRoute } from '../k8s/client/netlink.ts';
+import type { Kernel } from '../kernel/kernel.ts';
+import type { Process } from '../kernel/state.ts';
+import { contains, parseCidr, parseIp } from '../lib/address.ts';
+import { networkOf, simulateConnection } from '../linux/network/connection-routing.ts';
 import {
   addRoutes,
   BRIDGE,
@@ -15,12 +15,12 @@ import {
   peerRoute,
   subnetOf,
   UPLINK,
-} from '../../linux/network/host.ts';
-import type { RouteOutcome } from '../../linux/network/network.ts';
-import { CLOUD_IP, clustersOf, hostsOf, LAPTOP_IP } from '../spec/hosts.ts';
-import type { ClusterSpec } from '../spec/spec.ts';
+} from '../linux/network/host.ts';
+import type { RouteOutcome } from '../linux/network/network.ts';
+import { CLOUD_IP, clustersOf, hostsOf, LAPTOP_IP } from './spec/hosts.ts';
+import type { ClusterSpec } from './spec/spec.ts';
 
-export { isFiltered, routeConnection } from '../../linux/network/connection-routing.ts';
+export { isFiltered, routeConnection } from '../linux/network/connection-routing.ts';
 
 /** Traces a connection hop by hop, for display. It creates conntrack entries, as a real probe does. */
 export function tracePacket(

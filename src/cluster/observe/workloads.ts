@@ -1,7 +1,17 @@
-/** The pods and claims that the controllers would create for the workloads in a file. */
-import type { DaemonSet, Deployment, KubeObject, Node, Pod, StatefulSet } from '../k8s/api/types.ts';
-import { daemonTolerations, pinnedTo, placementOn } from '../k8s/controllers/workloads/daemonset-placement.ts';
-import { podFromTemplate } from '../k8s/controllers/workloads/pods.ts';
+/** The objects that the controllers would create for a workload, computed with their own code. */
+
+import { templateHash } from '../../k8s/api/hash.ts';
+import type { CronJob, DaemonSet, Deployment, KubeObject, Node, Pod, StatefulSet } from '../../k8s/api/types.ts';
+import { jobOf } from '../../k8s/controllers/jobs/cronjob.ts';
+import { daemonTolerations, pinnedTo, placementOn } from '../../k8s/controllers/workloads/daemonset-placement.ts';
+import { newSetOf } from '../../k8s/controllers/workloads/deployment-revision.ts';
+import { podFromTemplate } from '../../k8s/controllers/workloads/pods.ts';
+import { claimOf, podOf } from '../../k8s/controllers/workloads/statefulset-pods.ts';
+import { wallMs } from '../../kernel/kernel.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { integer, withField } from '../../lib/fields.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
+import { objectsOf } from './objects.ts';
 
 type Template = Deployment['spec']['template'];
 
@@ -72,4 +82,38 @@ function daemonPods(set: DaemonSet, objects: readonly KubeObject[]): readonly Po
       const affinity = pinnedTo(pod.spec.affinity ?? undefined, metadata.name);
       return { ...pod, spec: { ...pod.spec, affinity, tolerations: daemonTolerations(set) } };
     });
+}
+
+/** What the owner's controller creates, in groups: one ReplicaSet, one Job, or each pod with its claims. */
+export function dependentsOf(
+  state: KernelState,
+  owner: JsonObject,
+  mostPods: number,
+): readonly (readonly JsonObject[])[] {
+  const atMost = (object: JsonObject, field: string) =>
+    integer(object, 'spec', field) > mostPods ? withField(object, ['spec', field], mostPods) : object;
+  const few = atMost(atMost(owner, 'replicas'), 'parallelism') as KubeObject;
+  switch (owner['kind']) {
+    case 'Deployment':
+      return [[newSetOf({ deployment: owner as Deployment, old: [], sets: [] })]];
+    case 'CronJob':
+      return [[jobOf(owner as CronJob, wallMs(state, 'laptop'))]];
+    case 'StatefulSet': {
+      const set = few as StatefulSet;
+      const revision = `${set.metadata.name}-${templateHash(set.spec.template)}`;
+      const start = set.spec.ordinals?.start ?? 0;
+      return Array.from({ length: set.spec.replicas ?? 1 }, (_, i) => [
+        ...(set.spec.volumeClaimTemplates ?? []).map((claim) => claimOf(set, claim, start + i)),
+        { ...podOf(set, set.spec.template, revision, start + i) },
+      ]);
+    }
+    default:
+      return createdFor(few, objectsOf(state, 'nodes'))
+        .slice(0, mostPods)
+        .map((pod) => [withGeneratedName(pod, few)]);
+  }
+}
+
+function withGeneratedName({ metadata: { name: _, ...metadata }, ...pod }: KubeObject, owner: KubeObject): JsonObject {
+  return { ...pod, metadata: { ...metadata, generateName: `${owner.metadata.name}-` } };
 }

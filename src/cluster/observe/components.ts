@@ -1,0 +1,39 @@
+/** Questions about single components of the control plane, which only their own code can answer. */
+
+import type { PolicyRule } from '../../k8s/api/types.ts';
+import { ruleAllows } from '../../k8s/apiserver/authorize/rbac.ts';
+import type { Attributes } from '../../k8s/apiserver/memory.ts';
+import { NOT_SIMULATED } from '../../k8s/apiserver/start/startup.ts';
+import { hasUnsyncedInformer } from '../../k8s/apiserver/store/unreadable.ts';
+import { enabledControllers } from '../../k8s/controllers/controller-manager.machine.ts';
+import { controllers } from '../../k8s/controllers/controllers.ts';
+import type { Process } from '../../kernel/state.ts';
+import { memoryOf, runs } from './processes.ts';
+
+/** The names of the controllers that run by default, but that a controller manager's `--controllers` leaves out. */
+export function switchedOffControllers(process: Process): string[] {
+  const flags = memoryOf(process, 'kube-controller-manager')?.flags;
+  if (flags === undefined) return [];
+  const enabled = enabledControllers(flags);
+  return controllers.filter((each) => each.onlyWhenNamed !== true && !enabled.includes(each)).map(({ name }) => name);
+}
+
+/** The flags of an API server that the simulator accepts, but does not act on. */
+export function unsimulatedFlags({ args }: Process): string[] {
+  const flags = args.map((arg) => arg.replace(/=.*/s, '')).filter((flag) => NOT_SIMULATED.has(flag.slice(2)));
+  return [...new Set(flags)];
+}
+
+/** Whether it is an API server that is not ready because it cannot list a resource. */
+export function hasUnsyncedCache(process: Process): boolean {
+  return runs(process, 'kube-apiserver') && hasUnsyncedInformer(process.memory);
+}
+
+/** Whether one of a role's rules allows a request for a whole resource. */
+export function rulesAllow(
+  rules: readonly PolicyRule[],
+  request: Pick<Attributes, 'verb' | 'group' | 'resource' | 'subresource' | 'namespace'>,
+): boolean {
+  const user = { name: '', groups: [], uid: '', extra: {} };
+  return rules.some((rule) => ruleAllows(rule, { ...request, user, version: '', name: '', path: '', fields: [] }));
+}

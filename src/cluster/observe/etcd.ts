@@ -1,0 +1,130 @@
+/** Reads etcd: its members, and the store of the one that is furthest ahead. It works while components are down, because it reads the disks. */
+
+import type { Lease } from '../../k8s/api/types.ts';
+import { encryptionOf } from '../../k8s/apiserver/store/encryption.ts';
+import { NONE } from '../../k8s/etcd/raft/message.ts';
+import type { EtcdDisk } from '../../k8s/etcd/server-memory.ts';
+import { currentValue, type Mvcc, type StoredKeyValue, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import type { Host, KernelState } from '../../kernel/state.ts';
+import { memoryOf, processesRunning } from './processes.ts';
+
+/** The keys of etcd with their history. */
+export type EtcdStore = Mvcc;
+
+/** One version of a key; version 0 is its deletion. */
+export type EtcdEntry = StoredKeyValue;
+
+const CLIENT_PORT = 2379;
+
+/**
+ * The store of the most advanced member of the cluster's etcd; undefined before there is one. Ignores etcd clusters that learners start
+ * themselves. @param cluster  the name of the second cluster; without it, the first one
+ */
+export function clusterStore(state: KernelState, cluster?: string): EtcdStore | undefined {
+  let best: EtcdDisk | undefined;
+  let bestIsCluster = false;
+  for (const host of state.hosts.values()) {
+    if (host.cluster !== cluster) continue;
+    const disk = etcdDiskOf(state, host);
+    if (disk === undefined) continue;
+    const isCluster = disk.store.mvcc.keys.has('/registry/namespaces/default');
+    const isBetter =
+      isCluster === bestIsCluster ? disk.store.appliedIndex > (best?.store.appliedIndex ?? -1) : isCluster;
+    if (!isBetter) continue;
+    best = disk;
+    bestIsCluster = isCluster;
+  }
+  return best?.store.mvcc;
+}
+
+/** etcd's revision, which grows with every change of an object. */
+export function revisionOf(state: KernelState): number {
+  return clusterStore(state)?.revision ?? 0;
+}
+
+/** Data directory of an etcd member; undefined if none has run on the host. Ignores members in pods, which keep their data in volumes. */
+export function etcdDiskOf(state: KernelState, host: Host): EtcdDisk | undefined {
+  let first: EtcdDisk | undefined;
+  let later: EtcdDisk | undefined;
+  let hasSeveral = false;
+  for (const [path, disk] of host.disks) {
+    if (path.startsWith('/var/lib/kubelet/') || !isEtcdDisk(disk)) continue;
+    hasSeveral = first !== undefined;
+    first ??= disk;
+    if (hasSeveral && disk.initialized && hasCluster(disk)) later = disk;
+  }
+  if (!hasSeveral) return first;
+  // A restore often goes to a new directory. While etcd is down, the newest one that it has used for the cluster counts.
+  const server = state.listeners.get(`${host.ip}:${CLIENT_PORT}`)?.process ?? state.processes.get(`${host.name}/etcd`);
+  return memoryOf(server, 'etcd')?.server?.disk ?? later ?? first;
+}
+
+/** kubeadm writes this ConfigMap once, and no component creates it again. */
+export function hasCluster({ store }: EtcdDisk): boolean {
+  return store.mvcc.keys.has('/registry/configmaps/kube-system/kubeadm-config');
+}
+
+export function isEtcdDisk(disk: unknown): disk is EtcdDisk {
+  return typeof disk === 'object' && disk !== null && 'wal' in disk && 'store' in disk;
+}
+
+export function endOfPrefix(prefix: string): string {
+  return prefix.slice(0, -1) + String.fromCharCode(prefix.charCodeAt(prefix.length - 1) + 1);
+}
+
+/** @returns undefined if the key does not exist now */
+export function entryAt(store: EtcdStore, key: string): EtcdEntry | undefined {
+  return currentValue(store, key);
+}
+
+/** The current version of each key with this prefix, sorted by key. */
+export function entriesBelow(store: EtcdStore, prefix: string): EtcdEntry[] {
+  const entries: EtcdEntry[] = [];
+  visitKeys(store, prefix, endOfPrefix(prefix), ({ revisions }) => {
+    const newest = revisions.at(-1);
+    if (newest !== undefined && newest.version > 0) entries.push(newest);
+    return true;
+  });
+  return entries;
+}
+
+/** `k8s:enc:aescbc:v1:key1:`; undefined if the value is not encrypted. */
+export function encryptionPrefixOf({ value }: EtcdEntry): string | undefined {
+  return encryptionOf(value)?.prefix;
+}
+
+/** The `holderIdentity` of a component's lease for leader election. */
+export function leaseHolderOf(store: EtcdStore, program: string): string | undefined {
+  const lease = currentValue(store, `/registry/leases/kube-system/${program}`)?.value;
+  return typeof lease === 'object' ? ((lease as Lease).spec?.holderIdentity ?? undefined) : undefined;
+}
+
+/** An etcd process that has opened its data directory. */
+export interface EtcdServerView {
+  readonly host: string;
+  /** Name of the process: that of its systemd unit, if it has one. */
+  readonly name: string;
+  readonly isPaused: boolean;
+  /** It runs in a pod with a network of its own, so it is not the cluster's etcd. */
+  readonly isInPod: boolean;
+  /** State of its statechart. */
+  readonly state: string;
+  readonly role: 'candidate' | 'follower' | 'leader' | 'preCandidate';
+  readonly term: number;
+  /** Id of the member that it voted for in this term. */
+  readonly vote: string;
+  /** Id of the member that it follows; undefined if it knows no leader. */
+  readonly leader: string | undefined;
+  readonly disk: EtcdDisk;
+}
+
+export function etcdServersOf(state: KernelState): EtcdServerView[] {
+  return processesRunning(state, 'etcd').flatMap((process) => {
+    const { host, name, paused, ownNetwork, exitCode } = process;
+    const { server } = process.memory;
+    if (server === undefined || exitCode !== undefined) return [];
+    const { role, term, vote, lead } = server.raft;
+    const raft = { role, term, vote, leader: lead === NONE ? undefined : lead };
+    return { host, name, isPaused: paused, isInPod: ownNetwork, state: process.state, disk: server.disk, ...raft };
+  });
+}

@@ -1,0 +1,62 @@
+/** A machine's files, disks, units and pod network. */
+
+import type { Pod } from '../../k8s/api/types.ts';
+import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
+import { podDirectory } from '../../k8s/kubelet/volumes/volumes.ts';
+import { filesBelow } from '../../kernel/files/disk-files.ts';
+import { isFull } from '../../kernel/files/disks.ts';
+import type { Kernel } from '../../kernel/kernel.ts';
+import type { KernelState } from '../../kernel/state.ts';
+import { CNI_DIRECTORY } from '../../linux/cni/configuration.ts';
+import { checkReservations } from '../../linux/cni/reservation-files.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
+import { unitStatus } from '../../linux/systemd/systemd-units.ts';
+
+/** @returns undefined if there is no such machine or file */
+export function fileOn(state: KernelState, host: string, path: string): string | undefined {
+  return state.hosts.get(host)?.files.get(path)?.content;
+}
+
+/** A file that the kubelet gives a pod, such as its `/etc/resolv.conf`; for other paths, the node's. */
+export function fileOfPod(state: KernelState, { metadata, spec }: Pod, path: string): string | undefined {
+  const directory = podDirectory(metadata.uid ?? '');
+  const host = spec.nodeName ?? '';
+  if (path === '/etc/resolv.conf') return fileOn(state, host, `${directory}/resolv.conf`);
+  return fileOn(state, host, path === '/etc/hosts' && spec.hostNetwork !== true ? `${directory}/etc-hosts` : path);
+}
+
+/** The server and credentials in a kubeconfig, or why it cannot be used. */
+export function parseKubeconfig(text: string | undefined, path: string) {
+  const parsed = configFromKubeconfig(text, path, '');
+  return parsed.ok ? { ok: parsed.ok, server: parsed.config.server, tls: parsed.config.tls } : parsed;
+}
+
+/** Whether a new file of this size fits into a directory. */
+export function hasRoom(state: KernelState, host: string, directory: string, bytes: number): boolean {
+  const machine = state.hosts.get(host);
+  return machine !== undefined && !isFull(machine, `${directory}/.room`, bytes);
+}
+
+/** Whether a systemd unit has been started, and not been stopped: it runs, restarts or has failed. */
+export function isUnitStarted(kernel: Kernel, host: string, unit: string): boolean {
+  return unitStatus(kernel, host, unit)?.active.startsWith('inactive') === false;
+}
+
+/** The subnet in the machine's CNI configuration. */
+export function podRangeOf(state: KernelState, host: string): string | undefined {
+  const files = state.hosts.get(host)?.files;
+  const [path = ''] = files === undefined ? [] : filesBelow(files, CNI_DIRECTORY).sort();
+  return /"subnet": *"([^"]+)"/.exec(files?.get(path)?.content ?? '')?.[1];
+}
+
+/** Whether the machine has a route to exactly this range through another machine. */
+export function hasRouteTo(state: KernelState, host: string, range: string): boolean {
+  return networkOf(state, host).routes.some(({ to, via }) => to === range && via !== undefined);
+}
+
+/** The number of pod addresses that are reserved but not in use, and in use but not reserved. */
+export function wrongReservationsOn(state: KernelState, host: string) {
+  const machine = state.hosts.get(host);
+  const found = machine && checkReservations(machine);
+  return found && { leaked: found.leaked.length, unreserved: found.unreserved.length };
+}
