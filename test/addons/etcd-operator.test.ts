@@ -12,13 +12,13 @@ function running(text: string): Map<string, string> {
 
 describe('the next action of etcd-operator', () => {
   it.each([
-    ['a', 'a', { do: 'add' }],
-    ['a b c', 'a b c', { do: 'nothing' }],
-    ['a b c d e', 'a b c d e', { do: 'remove', member: 'a', isDead: false }],
-    ['a b', 'a b c', { do: 'remove', member: 'c', isDead: true }],
-    ['a', 'a b c', { do: 'lostQuorum' }],
-    ['a b:old c:old', 'a b c', { do: 'upgrade', member: 'b' }],
-    ['a b:old', 'a b c', { do: 'remove', member: 'c', isDead: true }],
+    ['a', 'a', { kind: 'add' }],
+    ['a b c', 'a b c', { kind: 'nothing' }],
+    ['a b c d e', 'a b c d e', { kind: 'remove', member: 'a', isDead: false }],
+    ['a b', 'a b c', { kind: 'remove', member: 'c', isDead: true }],
+    ['a', 'a b c', { kind: 'lostQuorum' }],
+    ['a b:old c:old', 'a b c', { kind: 'upgrade', member: 'b' }],
+    ['a b:old', 'a b c', { kind: 'remove', member: 'c', isDead: true }],
   ] as const)('%s run of %s', (pods, members, expected) => {
     expect(nextAction(running(pods), members.split(' '), WANTED, first)).toEqual(expected);
   });
@@ -33,17 +33,17 @@ describe('the next action of etcd-operator', () => {
         for (const member of dead) pods.delete(member);
         for (let round = 0; round < 40; round++) {
           const action = nextAction(pods, [...members], { size, version }, (of) => of[seed % of.length] ?? '');
-          if (action.do === 'nothing') break;
+          if (action.kind === 'nothing') break;
           const missing = [...members].filter((member) => !pods.has(member));
-          expect(action.do).not.toBe('lostQuorum');
-          if (missing.length > 0) expect(action).toMatchObject({ do: 'remove', isDead: true });
-          if (action.do === 'add') {
+          expect(action.kind).not.toBe('lostQuorum');
+          if (missing.length > 0) expect(action).toMatchObject({ kind: 'remove', isDead: true });
+          if (action.kind === 'add') {
             members.add(`new${round}`);
             pods = new Map([...pods, [`new${round}`, version]]);
-          } else if (action.do === 'remove') {
+          } else if (action.kind === 'remove') {
             members.delete(action.member);
             pods.delete(action.member);
-          } else if (action.do === 'upgrade') {
+          } else if (action.kind === 'upgrade') {
             pods.set(action.member, version);
           }
         }

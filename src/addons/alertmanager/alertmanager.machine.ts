@@ -99,8 +99,8 @@ function start({ context: { me, io } }: Args): void {
 
 /** If the file has errors, the present configuration stays in use. */
 function load(me: Alertmanager, io: Io): boolean {
-  const given = me.args.find((arg) => arg.startsWith('--config.file='))?.slice('--config.file='.length);
-  const file = given ?? '/etc/alertmanager/alertmanager.yml';
+  const flag = me.args.find((arg) => arg.startsWith('--config.file='))?.slice('--config.file='.length);
+  const file = flag ?? '/etc/alertmanager/alertmanager.yml';
   const about = { component: 'configuration', file };
   slog(io, 'INFO', 'coordinator.go:112', 'Loading configuration file', about);
   const found = readAlertConfig(io.readFile(file));

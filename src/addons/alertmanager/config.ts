@@ -1,6 +1,7 @@
-/** The configuration of Alertmanager: who hears of which alert. @source config/config.go of prometheus/alertmanager */
+/** The configuration of Alertmanager: which receivers get which alerts. @source config/config.go of prometheus/alertmanager */
 
 import { goQuote } from '../../lib/go-quote.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
 import { promDurationMs } from '../prometheus/promql/tokens.ts';
@@ -21,7 +22,7 @@ export interface Route {
   readonly groupIntervalMs: number;
   readonly repeatIntervalMs: number;
   readonly matchers: readonly Matcher[];
-  /** Also tries the routes after this one. */
+  /** `continue`: also try the following routes. Saved sessions contain this name. */
   readonly goesOn: boolean;
   readonly routes: readonly Route[];
 }
@@ -29,7 +30,7 @@ export interface Route {
 export interface Receiver {
   readonly name: string;
   readonly webhooks: readonly string[];
-  /** Other ways of telling people, such as `slack_configs`. */
+  /** Integrations that are not simulated, such as `slack_configs`. */
   readonly others: readonly string[];
 }
 
@@ -43,19 +44,17 @@ const IMAGE_CONFIG = `route: {receiver: web.hook, group_by: [alertname], group_w
 receivers: [{name: web.hook, webhook_configs: [{url: 'http://127.0.0.1:5001/'}]}]
 `;
 
-type Fields = Readonly<Record<string, unknown>>;
-
 export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
   const yaml = loadYaml(text);
   if (!yaml.ok) return `yaml: ${yaml.error}`;
-  const top = (yaml.value ?? {}) as Fields;
+  const top = (yaml.value ?? {}) as JsonObject;
   if (top['route'] === undefined) return 'no route provided in config';
   const receivers = list(top['receivers']).map((one): Receiver => {
     const { name, webhook_configs, ...others } = one;
     const webhooks = list(webhook_configs).map(({ url }) => String(url));
     return { name: String(name), webhooks, others: Object.keys(others) };
   });
-  const route = routeFrom(top['route'] as Fields, undefined);
+  const route = routeFrom(top['route'] as JsonObject, undefined);
   const [problem] = patternsOf(route).flatMap((pattern) => goRegexProblem(anchored(pattern)) ?? []);
   if (problem !== undefined) return problem;
   if (route.receiver === '') return 'root route must specify a default receiver';
@@ -63,8 +62,8 @@ export function readAlertConfig(text = IMAGE_CONFIG): AlertConfig | string {
   return unknown === undefined ? { route, receivers } : `undefined receiver ${goQuote(unknown)} used in route`;
 }
 
-function list(given: unknown): readonly Fields[] {
-  return Array.isArray(given) ? given : [];
+function list(value: unknown): readonly JsonObject[] {
+  return Array.isArray(value) ? value : [];
 }
 
 function receiversOf({ receiver, routes }: Route): readonly string[] {
@@ -77,21 +76,21 @@ function patternsOf({ matchers, routes }: Route): readonly string[] {
 
 const anchored = (pattern: string): string => `^(?:${pattern})$`;
 
-/** What a route does not say, it takes from the one above it. */
-function routeFrom(fields: Fields, above: Route | undefined): Route {
-  const duration = (name: string, otherwise: number) => promDurationMs(String(fields[name] ?? '')) ?? otherwise;
+/** A route inherits unset fields from its parent. */
+function routeFrom(fields: JsonObject, parent: Route | undefined): Route {
+  const duration = (name: string, defaultMs: number) => promDurationMs(String(fields[name] ?? '')) ?? defaultMs;
   const pairs = (name: string, isRegex: boolean) =>
     Object.entries((fields[name] ?? {}) as Labels).map(
       ([label, value]): Matcher => ({ name: label, value: String(value), isRegex, isEqual: true }),
     );
-  const given = Array.isArray(fields['matchers']) ? fields['matchers'].map(String) : [];
+  const matchers = Array.isArray(fields['matchers']) ? fields['matchers'].map(String) : [];
   const own: Route = {
-    receiver: String(fields['receiver'] ?? above?.receiver ?? ''),
-    groupBy: Array.isArray(fields['group_by']) ? fields['group_by'].map(String) : (above?.groupBy ?? []),
-    groupWaitMs: duration('group_wait', above?.groupWaitMs ?? 30_000),
-    groupIntervalMs: duration('group_interval', above?.groupIntervalMs ?? 300_000),
-    repeatIntervalMs: duration('repeat_interval', above?.repeatIntervalMs ?? 4 * 3_600_000),
-    matchers: [...given.flatMap(matcherFrom), ...pairs('match', false), ...pairs('match_re', true)],
+    receiver: String(fields['receiver'] ?? parent?.receiver ?? ''),
+    groupBy: Array.isArray(fields['group_by']) ? fields['group_by'].map(String) : (parent?.groupBy ?? []),
+    groupWaitMs: duration('group_wait', parent?.groupWaitMs ?? 30_000),
+    groupIntervalMs: duration('group_interval', parent?.groupIntervalMs ?? 300_000),
+    repeatIntervalMs: duration('repeat_interval', parent?.repeatIntervalMs ?? 4 * 3_600_000),
+    matchers: [...matchers.flatMap(matcherFrom), ...pairs('match', false), ...pairs('match_re', true)],
     goesOn: fields['continue'] === true,
     routes: [],
   };
@@ -112,7 +111,7 @@ export function isMatching(matchers: readonly Matcher[], labels: Labels): boolea
   });
 }
 
-/** The routes whose receivers hear of an alert. */
+/** The routes that match an alert. */
 export function routesFor(route: Route, labels: Labels): readonly Route[] {
   const found: Route[] = [];
   for (const inner of route.routes) {

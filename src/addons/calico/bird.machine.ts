@@ -29,11 +29,11 @@ import { contains, formatCidr, parseCidr, parseIp } from '../../lib/address.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import {
   BGP_PORT,
+  connectToPeers,
   GREETING_DUE,
   type GreetingDueEvent,
-  greetPeers,
   isEstablished,
-  peerAnswered,
+  onPeerConnected,
   peersOf,
   type Sessions,
 } from '../shared/bgp-sessions.ts';
@@ -168,18 +168,18 @@ function watch({ context: { me, io } }: Args): void {
   io.writeFile(`${STATE}/nodename`, me.node);
   io.listen(BGP_PORT);
   if (me.client !== undefined) informers.start(me.caches, me.client, io);
-  greetPeers(me.sessions, io, []);
+  connectToPeers(me.sessions, io, []);
 }
 
 function checkPeers({ context: { me, io } }: Args): void {
-  greetPeers(me.sessions, io, [...addressesOf(me).values()]);
+  connectToPeers(me.sessions, io, [...addressesOf(me).values()]);
   converge(me, io);
 }
 
 function work({ context, event }: ActionArgs<Bird, BirdEvent>): void {
   const { me, io } = context;
   if (event.type === 'CONNECTED') {
-    const ip = peerAnswered(me.sessions, io, event);
+    const ip = onPeerConnected(me.sessions, io, event);
     if (ip === undefined) return;
     io.log(`bird: Mesh_${ip.replaceAll('.', '_')}: State changed to up`);
     converge(me, io);

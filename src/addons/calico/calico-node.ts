@@ -15,7 +15,7 @@ import { readPeers } from './peer-states.ts';
 
 const HEALTH_PORT = 9_099;
 const CNI_DIRECTORY = '/host/etc/cni/net.d';
-/** For so long after its start, a node is ready only if all peers are connected; later one is enough. */
+/** For this long after its start, a node is ready only if all peers are connected; later one is enough. */
 const STARTING_MS = 300_000;
 
 export const calicoNodeProgram = defineEnforcer({

@@ -3,6 +3,7 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { hashText } from '../../kernel/hash.ts';
 import { addressAt, type Cidr, contains, formatCidr, type Ip, parseCidr } from '../../lib/address.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 
 export const GROUP = 'crd.projectcalico.org/v1';
 
@@ -14,7 +15,7 @@ export interface Pool {
   readonly blockSize: number;
   readonly ipip: Mode;
   readonly vxlan: Mode;
-  /** Its pods leave the cluster with the address of their node. */
+  /** `natOutgoing`: traffic from its pods to the outside gets the node's address. */
   readonly masquerades: boolean;
 }
 
@@ -24,12 +25,10 @@ export interface Block {
   readonly node: string;
 }
 
-type Fields = Readonly<Record<string, unknown>>;
-
 /** The IPv4 pools that are not disabled. */
 export function readPools(objects: Iterable<KubeObject>): readonly Pool[] {
   return [...objects].flatMap((object) => {
-    const spec = (object['spec'] ?? {}) as Fields;
+    const spec = (object['spec'] ?? {}) as JsonObject;
     const cidr = parseCidr(String(spec['cidr']));
     if (cidr?.family !== 4 || spec['disabled'] === true) return [];
     const blockSize = typeof spec['blockSize'] === 'number' ? spec['blockSize'] : 26;
@@ -64,13 +63,13 @@ export function poolOf(pools: readonly Pool[], ip: Ip): Pool | undefined {
 
 export function readBlocks(objects: Iterable<KubeObject>): readonly Block[] {
   return [...objects].flatMap((object) => {
-    const { cidr, affinity } = (object['spec'] ?? {}) as Fields;
+    const { cidr, affinity } = (object['spec'] ?? {}) as JsonObject;
     const node = /^host:(.+)$/.exec(String(affinity))?.[1];
     return node === undefined || parseCidr(String(cidr)) === undefined ? [] : [{ cidr: String(cidr), node }];
   });
 }
 
-/** Each node starts its search at another place, so that nodes rarely want the same block. */
+/** Each node starts its search at a different block, so that nodes rarely want the same block. */
 export function findFreeBlock(pools: readonly Pool[], taken: readonly Block[], node: string): string | undefined {
   const used = new Set(taken.map(({ cidr }) => cidr));
   for (const { cidr, blockSize } of pools) {

@@ -18,7 +18,7 @@ export const UPLINK = 'eth0';
 const OVERHEAD = { ipip: 20, vxlan: 50 } as const;
 const VXLAN = { id: 4_096, port: 4_789 } as const;
 
-export interface Neighbourhood {
+export interface Topology {
   readonly node: string;
   readonly pools: readonly Pool[];
   readonly blocks: readonly Block[];
@@ -31,18 +31,18 @@ export interface Neighbourhood {
 }
 
 /** MTU of the node's pods. */
-export function podMtu(links: HostLinks, { pools, mtu }: Pick<Neighbourhood, 'pools' | 'mtu'>): number {
+export function podMtu(links: HostLinks, { pools, mtu }: Pick<Topology, 'pools' | 'mtu'>): number {
   const headers = pools.map(tunnelOf).map((tunnel) => (tunnel === undefined ? 0 : OVERHEAD[tunnel]));
   return mtu === 0 ? mtuOf(links, UPLINK) - Math.max(0, ...headers) : mtu;
 }
 
-export function connectBlocks(links: HostLinks, around: Neighbourhood): void {
+export function connectBlocks(links: HostLinks, around: Topology): void {
   const { node, pools, blocks } = around;
   for (const kind of ['ipip', 'vxlan'] as const)
     if (pools.some((pool) => tunnelOf(pool) === kind)) createTunnel(links, kind, around);
     else if (links.tunnels.has(DEVICES[kind])) deleteInterface(links, DEVICES[kind]);
   const routes = blocks.flatMap((block): Route[] => {
-    // Addresses of the own block that no pod has lead nowhere, not to the default route.
+    // Blackhole routes keep unused addresses of the node's blocks from taking the default route.
     if (block.node === node) return [{ to: block.cidr, dev: '', protocol: 'bird' }];
     const route = routeTo(links, around, block);
     return route === undefined ? [] : [route];
@@ -54,7 +54,7 @@ export function connectBlocks(links: HostLinks, around: Neighbourhood): void {
 }
 
 /** BIRD learns routes from its peers; those through VXLAN tunnels come from Felix, which needs no peers. */
-function routeTo(links: HostLinks, { pools, peers, addresses }: Neighbourhood, block: Block): Route | undefined {
+function routeTo(links: HostLinks, { pools, peers, addresses }: Topology, block: Block): Route | undefined {
   const tunnel = tunnelOf(poolOf(pools, parseCidr(block.cidr)!));
   const via = tunnel === 'vxlan' ? addresses.get(block.node) : peers.get(block.node);
   if (via === undefined) return undefined;
@@ -69,7 +69,7 @@ function routeTo(links: HostLinks, { pools, peers, addresses }: Neighbourhood, b
 }
 
 /** The tunnel gets the first address of the node's block, from which the node's own packets to pods are sent. */
-function createTunnel(links: HostLinks, kind: 'ipip' | 'vxlan', around: Neighbourhood): void {
+function createTunnel(links: HostLinks, kind: 'ipip' | 'vxlan', around: Topology): void {
   const { node, blocks } = around;
   const name = DEVICES[kind];
   const own = blocks.find((block) => block.node === node);

@@ -38,7 +38,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type ContextArgs, exitCleanly, type HttpEvent } from '../shared/program.ts';
-import { type CertManagerCaches, nextSteps, type Step } from './steps.ts';
+import { type CertManagerCaches, type IssuanceStep, nextSteps } from './steps.ts';
 
 interface CertManager {
   readonly env: Readonly<Record<string, string>>;
@@ -158,7 +158,7 @@ function reconcileQueue(me: CertManager, io: Io, client: ApiClient): void {
   }
 }
 
-function runStep(me: CertManager, io: Io, client: ApiClient, step: Exclude<Step, { kind: 'later' }>): void {
+function runStep(me: CertManager, io: Io, client: ApiClient, step: Exclude<IssuanceStep, { kind: 'later' }>): void {
   if (step.kind === 'write') {
     apiRequest(client, io, step.request, 'written');
     return;

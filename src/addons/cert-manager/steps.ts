@@ -18,7 +18,7 @@ export type CertManagerCaches = InformerSet<
   'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'
 >;
 
-export interface Known {
+export interface ReconcileContext {
   readonly caches: CertManagerCaches;
   /** Private keys of certificates that are being issued, by `namespace/name`. */
   readonly keys: Map<string, string>;
@@ -28,7 +28,7 @@ export interface Known {
   random(): number;
 }
 
-export type Step =
+export type IssuanceStep =
   | { readonly kind: 'write'; readonly request: HttpRequest }
   /** Reconcile again after a delay. */
   | { readonly kind: 'later'; readonly delayMs: number }
@@ -72,25 +72,25 @@ interface RequestSpec {
 }
 
 const HOUR_MS = 3_600_000;
-const USUAL_HOURS = 90 * 24;
+const DEFAULT_HOURS = 90 * 24;
 const GROUP = '/apis/cert-manager.io/v1';
 
 const specOf = <Spec>(object: KubeObject) => object['spec'] as Spec;
 const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { readonly conditions?: readonly (Condition & { readonly lastTransitionTime?: string })[]; readonly certificate?: string; readonly ca?: string; readonly revision?: number }; // biome-ignore format: a type
-const placeOf = ({ metadata }: KubeObject) => `${metadata.namespace ?? ''}/${metadata.name}`.replace(/^\//, '');
+const keyOf = ({ metadata }: KubeObject) => `${metadata.namespace ?? ''}/${metadata.name}`.replace(/^\//, '');
 const isTrue = (object: KubeObject, type: string) => statusOf(object).conditions?.some((one) => one.type === type && one.status === 'True') === true; // biome-ignore format: one expression
 
-export function nextSteps(kind: string, object: KubeObject, known: Known): Step[] {
+export function nextSteps(kind: string, object: KubeObject, context: ReconcileContext): IssuanceStep[] {
   switch (kind) {
     case 'issuers':
     case 'clusterissuers':
-      return issuerSteps(object, known);
+      return issuerSteps(object, context);
     case 'certificates':
-      return certificateSteps(object, known);
+      return certificateSteps(object, context);
     case 'requests':
-      return requestSteps(object, known);
+      return requestSteps(object, context);
     default:
-      return ingressSteps(object, known);
+      return ingressSteps(object, context);
   }
 }
 
@@ -100,7 +100,7 @@ function event(
   reason: string,
   message: string,
   type: 'Normal' | 'Warning' = 'Normal',
-): Step {
+): IssuanceStep {
   return { kind: 'event', component, about, type, reason, message };
 }
 
@@ -109,16 +109,16 @@ function statusSteps(
   resource: string,
   object: KubeObject,
   conditions: readonly Condition[],
-  { nowMs }: Known,
+  { nowMs }: ReconcileContext,
   more: object = {},
-): Step[] {
+): IssuanceStep[] {
   const { namespace, name, generation } = object.metadata;
   const before = statusOf(object).conditions ?? [];
   const isSame = (one: Condition) => before.some((other) => other.type === one.type && other.status === one.status && other.reason === one.reason && other.message === one.message); // biome-ignore format: one expression
   if (conditions.every(isSame) && Object.keys(more).length === 0) return [];
   const changed = conditions.map((one) => {
-    const known = before.find(({ type, status }) => type === one.type && status === one.status);
-    const lastTransitionTime = known?.lastTransitionTime ?? formatTime(nowMs);
+    const previous = before.find(({ type, status }) => type === one.type && status === one.status);
+    const lastTransitionTime = previous?.lastTransitionTime ?? formatTime(nowMs);
     return {
       ...one,
       lastTransitionTime,
@@ -126,31 +126,35 @@ function statusSteps(
     };
   });
   const others = before.filter(({ type }) => !conditions.some((one) => one.type === type));
-  const place = namespace === undefined ? '' : `/namespaces/${namespace}`;
+  const scope = namespace === undefined ? '' : `/namespaces/${namespace}`;
   const body = { status: { conditions: [...others, ...changed], ...more } };
-  const path = `${GROUP}${place}/${resource}/${name}/status`;
+  const path = `${GROUP}${scope}/${resource}/${name}/status`;
   return [{ kind: 'write', request: { method: 'PATCH', path, body, contentType: 'application/merge-patch+json' } }];
 }
 
-function issuerSteps(issuer: KubeObject, known: Known): Step[] {
+function issuerSteps(issuer: KubeObject, context: ReconcileContext): IssuanceStep[] {
   const { namespace, name } = issuer.metadata;
   const spec = specOf<{ readonly selfSigned?: object; readonly ca?: { readonly secretName: string }; readonly acme?: { readonly server: string } }>(issuer); // biome-ignore format: a type
   const resource = namespace === undefined ? 'clusterissuers' : 'issuers';
   const ready = (status: 'True' | 'False', reason: string, message: string): Condition[] => [{ type: 'Ready', status, reason, message }]; // biome-ignore format: one expression
-  if (spec.selfSigned !== undefined) return statusSteps(resource, issuer, ready('True', 'IsReady', ''), known);
+  if (spec.selfSigned !== undefined) return statusSteps(resource, issuer, ready('True', 'IsReady', ''), context);
   if (spec.ca !== undefined) {
-    const secret = known.caches.secrets.objects.get(`${namespace ?? known.namespace}/${spec.ca.secretName}`);
+    const secret = context.caches.secrets.objects.get(`${namespace ?? context.namespace}/${spec.ca.secretName}`);
     const why = `Error getting keypair for CA issuer: secrets "${spec.ca.secretName}" not found`;
     const conditions = secret === undefined ? ready('False', 'ErrGetKeyPair', why) : ready('True', 'KeyPairVerified', 'Signing CA verified'); // biome-ignore format: one expression
-    return statusSteps(resource, issuer, conditions, known);
+    return statusSteps(resource, issuer, conditions, context);
   }
   // The simulated cluster has no internet, so ACME servers are unreachable.
   const host = /^https?:\/\/([^/:]+)/.exec(spec.acme?.server ?? '')?.[1] ?? name;
   const why = `Failed to register ACME account: Get "${spec.acme?.server}": dial tcp: lookup ${host}: no such host`;
-  return statusSteps(resource, issuer, ready('False', 'ErrRegisterACMEAccount', why), known);
+  return statusSteps(resource, issuer, ready('False', 'ErrRegisterACMEAccount', why), context);
 }
 
-function issuerOf({ caches }: Known, namespace: string, { kind = 'Issuer', name }: IssuerRef): KubeObject | undefined {
+function issuerOf(
+  { caches }: ReconcileContext,
+  namespace: string,
+  { kind = 'Issuer', name }: IssuerRef,
+): KubeObject | undefined {
   return kind === 'ClusterIssuer'
     ? caches.clusterissuers.objects.get(name)
     : caches.issuers.objects.get(`${namespace}/${name}`);
@@ -178,13 +182,13 @@ function renewalMs({ notBefore, notAfter }: { readonly notBefore: number; readon
   return notBefore + ((notAfter - notBefore) * 2) / 3;
 }
 
-function certificateSteps(certificate: KubeObject, known: Known): Step[] {
-  const { caches, nowMs } = known;
+function certificateSteps(certificate: KubeObject, context: ReconcileContext): IssuanceStep[] {
+  const { caches, nowMs } = context;
   const { namespace = '', name } = certificate.metadata;
   const spec = specOf<CertificateSpec>(certificate);
   const secret = caches.secrets.objects.get(`${namespace}/${spec.secretName}`);
   const why = issuingReason(spec, secret, nowMs);
-  if (why === undefined) return readySteps(certificate, secret, known);
+  if (why === undefined) return readySteps(certificate, secret, context);
   const [reason, message] = why;
   const request = caches.requests.objects.get(`${namespace}/${name}-${nextRevision(certificate)}`);
   if (request === undefined) {
@@ -197,7 +201,7 @@ function certificateSteps(certificate: KubeObject, known: Known): Step[] {
         'certificates-key-manager',
         certificate,
         'Generated',
-        `Stored new private key in temporary Secret resource "${name}-${newKeyId(known.random).slice(0, 5)}"`,
+        `Stored new private key in temporary Secret resource "${name}-${newKeyId(context.random).slice(0, 5)}"`,
       ),
       event(
         'certificates-request-manager',
@@ -205,19 +209,23 @@ function certificateSteps(certificate: KubeObject, known: Known): Step[] {
         'Requested',
         `Created new CertificateRequest resource "${name}-${nextRevision(certificate)}"`,
       ),
-      ...statusSteps('certificates', certificate, conditions, known),
-      { kind: 'write', request: newRequest(certificate, known) },
+      ...statusSteps('certificates', certificate, conditions, context),
+      { kind: 'write', request: newRequest(certificate, context) },
     ];
   }
-  return isTrue(request, 'Ready') ? storeCertificate(certificate, request, secret, known) : [];
+  return isTrue(request, 'Ready') ? storeCertificate(certificate, request, secret, context) : [];
 }
 
 /** Updates the status of a certificate whose Secret is valid. */
-function readySteps(certificate: KubeObject, secret: KubeObject | undefined, known: Known): Step[] {
+function readySteps(
+  certificate: KubeObject,
+  secret: KubeObject | undefined,
+  context: ReconcileContext,
+): IssuanceStep[] {
   const [issued] = parseCertificates(decoded(secret, 'tls.crt'));
   if (issued === undefined) return [];
   const renewal = renewalMs(issued);
-  const later: Step = { kind: 'later', delayMs: renewal - known.nowMs };
+  const later: IssuanceStep = { kind: 'later', delayMs: renewal - context.nowMs };
   const isIssuing = isTrue(certificate, 'Issuing');
   if (isTrue(certificate, 'Ready') && !isIssuing) return [later];
   const ready: Condition = { type: 'Ready', status: 'True', reason: 'Ready', message: 'Certificate is up to date and has not expired' }; // biome-ignore format: one object
@@ -227,7 +235,7 @@ function readySteps(certificate: KubeObject, secret: KubeObject | undefined, kno
     renewalTime: formatTime(renewal),
     ...(isIssuing && { revision: nextRevision(certificate) }),
   };
-  return [...statusSteps('certificates', withoutIssuing(certificate), [ready], known, status), later];
+  return [...statusSteps('certificates', withoutIssuing(certificate), [ready], context, status), later];
 }
 
 function withoutIssuing(certificate: KubeObject): KubeObject {
@@ -243,7 +251,7 @@ function nextRevision(certificate: KubeObject): number {
   return (statusOf(certificate).revision ?? 0) + 1;
 }
 
-function newRequest(certificate: KubeObject, { keys, random, namespace: own }: Known): HttpRequest {
+function newRequest(certificate: KubeObject, { keys, random, namespace: own }: ReconcileContext): HttpRequest {
   const { namespace = '', name, uid } = certificate.metadata;
   const {
     issuerRef,
@@ -254,7 +262,7 @@ function newRequest(certificate: KubeObject, { keys, random, namespace: own }: K
     duration,
   } = specOf<CertificateSpec>(certificate);
   const keyId = newKeyId(random);
-  keys.set(placeOf(certificate), keyId);
+  keys.set(keyOf(certificate), keyId);
   const csr = signingRequestPem({ subject: { cn: commonName, o: [] }, sans: [...dnsNames, ...ipAddresses], keyId });
   const owner = {
     apiVersion: 'cert-manager.io/v1',
@@ -291,12 +299,12 @@ function storeCertificate(
   certificate: KubeObject,
   request: KubeObject,
   secret: KubeObject | undefined,
-  { keys }: Known,
-): Step[] {
+  { keys }: ReconcileContext,
+): IssuanceStep[] {
   const { namespace = '', name } = certificate.metadata;
   const { secretName, issuerRef, dnsNames = [] } = specOf<CertificateSpec>(certificate);
   const { certificate: pem = '', ca = '' } = statusOf(request);
-  const keyId = keys.get(placeOf(certificate));
+  const keyId = keys.get(keyOf(certificate));
   // The private key is only in memory, so a request whose key was lost in a restart is deleted.
   if (keyId === undefined) return [{ kind: 'write', request: { method: 'DELETE', path: `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}` } }]; // biome-ignore format: one list
   const annotations = {
@@ -319,27 +327,27 @@ function storeCertificate(
   ];
 }
 
-function requestSteps(request: KubeObject, known: Known): Step[] {
+function requestSteps(request: KubeObject, context: ReconcileContext): IssuanceStep[] {
   if (isTrue(request, 'Ready')) return [];
   const { namespace = '' } = request.metadata;
   const { issuerRef } = specOf<RequestSpec>(request);
   const kind = issuerRef.kind ?? 'Issuer';
   const approved: Condition = { type: 'Approved', status: 'True', reason: 'cert-manager.io', message: 'Certificate request has been approved by cert-manager.io' }; // biome-ignore format: one object
   const pending = (message: string): Condition[] => [approved, { type: 'Ready', status: 'False', reason: 'Pending', message }]; // biome-ignore format: one list
-  const issuer = issuerOf(known, namespace, issuerRef);
+  const issuer = issuerOf(context, namespace, issuerRef);
   if (issuer === undefined) {
     const text = `Referenced "${kind}" not found: ${kind.toLowerCase()}.cert-manager.io "${issuerRef.name}" not found`;
-    const steps = statusSteps('certificaterequests', request, pending(text), known);
+    const steps = statusSteps('certificaterequests', request, pending(text), context);
     return steps.length === 0
       ? []
       : [...steps, event('certificaterequests-issuer-selfsigned', request, 'IssuerNotFound', text)];
   }
-  if (!isTrue(issuer, 'Ready')) return statusSteps('certificaterequests', request, pending('Referenced issuer does not have a Ready status condition'), known); // biome-ignore format: one line
-  const signed = sign(request, issuer, known);
+  if (!isTrue(issuer, 'Ready')) return statusSteps('certificaterequests', request, pending('Referenced issuer does not have a Ready status condition'), context); // biome-ignore format: one line
+  const signed = sign(request, issuer, context);
   if (signed === undefined) return [];
   const ready: Condition = { type: 'Ready', status: 'True', reason: 'Issued', message: 'Certificate fetched from issuer successfully' }; // biome-ignore format: one object
   return [
-    ...statusSteps('certificaterequests', request, [approved, ready], known, signed),
+    ...statusSteps('certificaterequests', request, [approved, ready], context, signed),
     event('certificaterequests-issuer-ca', request, 'CertificateIssued', ready.message),
   ];
 }
@@ -347,12 +355,12 @@ function requestSteps(request: KubeObject, known: Known): Step[] {
 function sign(
   request: KubeObject,
   issuer: KubeObject,
-  { caches, nowMs, namespace: own }: Known,
+  { caches, nowMs, namespace: own }: ReconcileContext,
 ): { certificate: string; ca: string } | undefined {
   const { request: text, isCA = false, duration } = specOf<RequestSpec>(request);
   const csr = parseSigningRequest(decodeBase64(text) ?? '');
   if (csr === undefined) return undefined;
-  const hours = Number(/^(\d+)h/.exec(duration ?? '')?.[1] ?? USUAL_HOURS);
+  const hours = Number(/^(\d+)h/.exec(duration ?? '')?.[1] ?? DEFAULT_HOURS);
   const notBefore = nowMs - (nowMs % 1_000);
   const wanted = { subject: csr.subject, keyId: csr.keyId, notBefore, notAfter: notBefore + hours * HOUR_MS, sans: csr.sans, isCa: isCA, usages: ['server auth'] as const }; // biome-ignore format: one object
   const { ca } = specOf<{ readonly ca?: { readonly secretName: string } }>(issuer);
@@ -366,7 +374,7 @@ function sign(
 }
 
 /** An annotated Ingress gets a Certificate for each of its TLS Secrets. */
-function ingressSteps(ingress: KubeObject, { caches }: Known): Step[] {
+function ingressSteps(ingress: KubeObject, { caches }: ReconcileContext): IssuanceStep[] {
   const { namespace = '', name, uid, annotations = {} } = ingress.metadata;
   const cluster = annotations['cert-manager.io/cluster-issuer'];
   const issuer = cluster ?? annotations['cert-manager.io/issuer'];
@@ -385,7 +393,7 @@ function ingressSteps(ingress: KubeObject, { caches }: Known): Step[] {
     controller: true,
     blockOwnerDeletion: true,
   };
-  return tls.flatMap(({ hosts = [], secretName = '' }): Step[] => {
+  return tls.flatMap(({ hosts = [], secretName = '' }): IssuanceStep[] => {
     if (secretName === '' || caches.certificates.objects.has(`${namespace}/${secretName}`)) return [];
     const body = {
       apiVersion: 'cert-manager.io/v1',

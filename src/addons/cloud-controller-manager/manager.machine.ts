@@ -19,10 +19,10 @@ import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.t
 import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type ContextArgs, clientConfig, type HttpEvent, leaderIdentity } from '../shared/program.ts';
 import { managerFlags } from './flags.ts';
-import { lifecycleWork, nodesInNeed, nodeWork } from './nodes.ts';
-import { ALL_ROUTES, routeWork } from './routes.ts';
-import { hostsWork, needsSync, servicesBehind, serviceWork } from './services.ts';
-import { type AllWork, type Manager, type QueueName, startWork, type Watched, workAnswered } from './work.ts';
+import { lifecycleController, nodeController, nodesToCheck } from './nodes.ts';
+import { ALL_ROUTES, routeController } from './routes.ts';
+import { hostsController, needsSync, serviceController, servicesWithStaleNodes } from './services.ts';
+import { type Controllers, type Manager, type QueueName, startWork, type Watched, workEvent } from './work.ts';
 
 interface CloudControllerManager extends Omit<Manager, 'io' | 'client' | 'flags'> {
   readonly args: readonly string[];
@@ -47,12 +47,12 @@ const informers = defineInformers<Watched>({
   services: { path: '/api/v1/services' },
 });
 
-const allWork: AllWork = {
-  nodes: nodeWork,
-  lifecycle: lifecycleWork,
-  services: serviceWork,
-  hosts: hostsWork,
-  routes: routeWork,
+const controllers: Controllers = {
+  nodes: nodeController,
+  lifecycle: lifecycleController,
+  services: serviceController,
+  hosts: hostsController,
+  routes: routeController,
 };
 
 const cloudControllerManagerMachine = setup({
@@ -164,7 +164,7 @@ function checkRoutes({ context }: Args): void {
   context.io.setTimer('routes', flagMs(manager.flags, 'route-reconciliation-period') * 1_000, { type: 'CHECK_ROUTES' });
   if (!informers.synced(manager.caches)) return;
   add(manager.queues.routes, ALL_ROUTES);
-  startWork(allWork, manager);
+  startWork(controllers, manager);
 }
 
 function setsRoutes({ flags }: Manager): boolean {
@@ -186,8 +186,8 @@ function monitor({ context }: Args): void {
   if (manager === undefined) return;
   context.io.setTimer('monitor', flagMs(manager.flags, 'node-monitor-period') * 1_000, { type: 'MONITOR' });
   if (!informers.synced(manager.caches)) return;
-  for (const name of nodesInNeed(manager)) add(manager.queues.lifecycle, name);
-  startWork(allWork, manager);
+  for (const name of nodesToCheck(manager)) add(manager.queues.lifecycle, name);
+  startWork(controllers, manager);
 }
 
 function work({ context, event }: ActionArgs<CloudControllerManager, ManagerEvent>): void {
@@ -202,11 +202,11 @@ function work({ context, event }: ActionArgs<CloudControllerManager, ManagerEven
   if (me.election !== undefined && electionEvent(me.election, manager.client, io, event)) return;
   if (Object.values(me.recorders).some((recorder) => eventRecorderEvent(recorder, event))) return;
   if (event.type === WORK_DUE) add(me.queues[event.queue], event.key);
-  else if (!workAnswered(allWork, manager, event))
+  else if (!workEvent(controllers, manager, event))
     informers.event(me.caches, manager.client, io, event, (...change) => onChange(manager, ...change));
   if (!informers.synced(me.caches)) return;
-  for (const key of servicesBehind(manager)) add(me.queues.hosts, key);
-  startWork(allWork, manager);
+  for (const key of servicesWithStaleNodes(manager)) add(me.queues.hosts, key);
+  startWork(controllers, manager);
 }
 
 function onChange(manager: Manager, ...[name, delta]: Change<Watched>): void {

@@ -8,12 +8,12 @@ import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { CloudMachine } from '../../k8s/api/protocols/cloud.ts';
 import type { Node } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { type Manager, nodeNamed, tell, type Work } from './work.ts';
+import { type Controller, type Manager, nodeNamed, record } from './work.ts';
 
 export const UNINITIALIZED = 'node.cloudprovider.kubernetes.io/uninitialized';
 const SHUTDOWN = 'node.cloudprovider.kubernetes.io/shutdown';
 
-export const nodeWork: Work = {
+export const nodeController: Controller = {
   firstRetryMs: 5,
   lastRetryMs: 1_000_000,
   failed: ({ io }, name, error) =>
@@ -50,7 +50,7 @@ export const nodeWork: Work = {
         );
       klog(manager.io, 'I', 'node_controller.go:473', `Successfully initialized node ${name} with cloud provider`);
       const node = nodeNamed(manager, name);
-      if (node !== undefined) tell(manager, 'nodes', node, 'Normal', 'Synced', 'Node synced successfully');
+      if (node !== undefined) record(manager, 'nodes', node, 'Normal', 'Synced', 'Node synced successfully');
       return 'done';
     },
   },
@@ -84,8 +84,8 @@ function initialized(node: Node, { id, type, zone, region }: CloudMachine): Node
   };
 }
 
-/** Whether the lifecycle controller must look after a node: it is not Ready, or Ready again after its machine was stopped. */
-export function needsCare({ spec, status }: Node): boolean {
+/** Whether the lifecycle controller must check a node: it is not Ready, or Ready again after its machine was stopped. */
+export function needsLifecycleCheck({ spec, status }: Node): boolean {
   return !isReady({ status }) || spec?.taints?.some(({ key }) => key === SHUTDOWN) === true;
 }
 
@@ -93,7 +93,7 @@ function isReady({ status }: Pick<Node, 'status'>): boolean {
   return status?.conditions?.find(({ type }) => type === 'Ready')?.status === 'True';
 }
 
-export const lifecycleWork: Work = {
+export const lifecycleController: Controller = {
   // The next check comes anyway.
   firstRetryMs: 5_000,
   lastRetryMs: 5_000,
@@ -122,7 +122,7 @@ export const lifecycleWork: Work = {
           'node_lifecycle_controller.go:179',
           `deleting node since it is no longer present in cloud provider: ${name}`,
         );
-        tell(manager, 'lifecycle', node, 'Normal', 'DeletingNode', why);
+        record(manager, 'lifecycle', node, 'Normal', 'DeletingNode', why);
         return { api: { method: 'DELETE', path: `/api/v1/nodes/${name}` }, next: 'written' };
       }
       const isTainted = node.spec?.taints?.some(({ key }) => key === SHUTDOWN) === true;
@@ -148,7 +148,7 @@ function taintPatch({ metadata, spec }: Node, isShutDown: boolean): HttpRequest 
   return { method: 'PATCH', path: `/api/v1/nodes/${metadata.name}`, body, contentType: 'application/merge-patch+json' };
 }
 
-/** Adds the nodes that the lifecycle controller must look after. */
-export function nodesInNeed({ caches }: Manager): string[] {
-  return [...caches.nodes.objects.values()].filter(needsCare).map(({ metadata }) => metadata.name);
+/** Names of the nodes that the lifecycle controller must check. */
+export function nodesToCheck({ caches }: Manager): string[] {
+  return [...caches.nodes.objects.values()].filter(needsLifecycleCheck).map(({ metadata }) => metadata.name);
 }

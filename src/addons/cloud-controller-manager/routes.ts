@@ -9,11 +9,11 @@ import type { Node } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { flagText } from '../../lib/flags/flag-table.ts';
-import { type Manager, type Next, tell, type Work } from './work.ts';
+import { type Controller, type Manager, type NextStep, record } from './work.ts';
 
 export const ALL_ROUTES = 'routes';
 
-export const routeWork: Work = {
+export const routeController: Controller = {
   firstRetryMs: 10_000,
   lastRetryMs: 10_000,
   failed: ({ io }, _key, error) =>
@@ -31,7 +31,7 @@ export const routeWork: Work = {
       const node = nodesWithPods(manager).find(({ status }) => !isMarked({ status }, 'False'));
       if (node === undefined) return { error: reply.error };
       const message = `Could not create route ${node.metadata.uid} ${node.spec?.podCIDR} for node ${node.metadata.name}: ${reply.error}`;
-      tell(manager, 'routes', node, 'Warning', 'FailedToCreateRoute', message);
+      record(manager, 'routes', node, 'Warning', 'FailedToCreateRoute', message);
       return isMarked(node, 'True') ? { error: reply.error } : mark(manager, node, 'True');
     },
     marked: (_manager, _key, reply) =>
@@ -44,7 +44,7 @@ function nodesWithPods({ caches }: Manager): Node[] {
 }
 
 /** One change at a time, until the table and the nodes' conditions are right. */
-function nextChange(manager: Manager, routes: readonly CloudRoute[]): Next {
+function nextChange(manager: Manager, routes: readonly CloudRoute[]): NextStep {
   const nodes = nodesWithPods(manager);
   const leadsTo = (route: CloudRoute, { metadata, spec }: Node) =>
     route.machine === metadata.name && route.cidr === spec?.podCIDR;
@@ -85,7 +85,7 @@ function isMarked({ status }: Pick<Node, 'status'>, value: 'True' | 'False'): bo
   return status?.conditions?.find(({ type }) => type === 'NetworkUnavailable')?.status === value;
 }
 
-function mark({ io }: Manager, { metadata }: Node, status: 'True' | 'False'): Next {
+function mark({ io }: Manager, { metadata }: Node, status: 'True' | 'False'): NextStep {
   const condition =
     status === 'False'
       ? networkCondition(false, 'RouteCreated', 'RouteController created a route', io.wallMs())

@@ -8,15 +8,15 @@ import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { CloudLoadBalancer } from '../../k8s/api/protocols/cloud.ts';
 import type { Service } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { type CloudStep, type Manager, type Next, serviceNamed, tell, type Work } from './work.ts';
+import { type CloudStep, type Controller, type Manager, type NextStep, record, serviceNamed } from './work.ts';
 
 const FINALIZER = 'service.kubernetes.io/load-balancer-cleanup';
 const EXCLUDED = 'node.kubernetes.io/exclude-from-external-load-balancers';
 const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
 
 export function wantsBalancer({ metadata, spec }: Service): boolean {
-  const isGoing = metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(FINALIZER) === true;
-  return spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined && !isGoing;
+  const isTerminating = metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(FINALIZER) === true;
+  return spec.type === 'LoadBalancer' && spec.loadBalancerClass === undefined && !isTerminating;
 }
 
 /** Whether a change of a Service concerns its load balancer. */
@@ -27,13 +27,13 @@ export function needsSync(service: Service, old: Service | undefined): boolean {
   return old === undefined || relevant(old) !== relevant(service);
 }
 
-export const serviceWork: Work = {
+export const serviceController: Controller = {
   firstRetryMs: 5_000,
   lastRetryMs: 300_000,
   failed(manager, key, error) {
     const service = serviceNamed(manager, key);
     const message = `Error syncing load balancer: ${error}`;
-    if (service !== undefined) tell(manager, 'services', service, 'Warning', 'SyncLoadBalancerFailed', message);
+    if (service !== undefined) record(manager, 'services', service, 'Warning', 'SyncLoadBalancerFailed', message);
     const text = `error processing service ${key} (retrying with exponential backoff): ${error}`;
     klog(manager.io, 'E', 'controller.go:302', `"Unhandled Error" err=${JSON.stringify(text)}`);
   },
@@ -48,7 +48,7 @@ export const serviceWork: Work = {
           ? { cloud: { method: 'GET', collection: 'load-balancers', name }, next: 'found' }
           : 'done';
       }
-      tell(manager, 'services', service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
+      record(manager, 'services', service, 'Normal', 'EnsuringLoadBalancer', 'Ensuring load balancer');
       if (finalizers.includes(FINALIZER)) return ensure(manager, key, service);
       return { api: patch(service, '', { metadata: { finalizers: [...finalizers, FINALIZER] } }), next: 'finalized' };
     },
@@ -60,7 +60,7 @@ export const serviceWork: Work = {
       if (!reply.ok) return { error: `failed to ensure load balancer: ${reply.error}` };
       const service = serviceNamed(manager, key);
       if (service === undefined) return 'done';
-      tell(manager, 'services', service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
+      record(manager, 'services', service, 'Normal', 'EnsuredLoadBalancer', 'Ensured load balancer');
       const { ip } = reply.body as CloudLoadBalancer;
       if (service.status?.loadBalancer?.ingress?.[0]?.ip === ip) return 'done';
       const status = { loadBalancer: { ingress: [{ ip, ipMode: 'VIP' }] } };
@@ -74,7 +74,7 @@ export const serviceWork: Work = {
       if (service === undefined) return 'done';
       if (reply.status === 404) return free(service);
       if (!reply.ok) return { error: `failed to check if load balancer exists before cleanup: ${reply.error}` };
-      tell(manager, 'services', service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
+      record(manager, 'services', service, 'Normal', 'DeletingLoadBalancer', 'Deleting load balancer');
       const name = nameOf(service);
       return { cloud: { method: 'DELETE', collection: 'load-balancers', name }, next: 'deleted' };
     },
@@ -88,7 +88,7 @@ export const serviceWork: Work = {
       if (!reply.ok && reply.status !== 404)
         return { error: `failed to remove load balancer cleanup finalizer: ${reply.error}` };
       const service = serviceNamed(manager, key) ?? (reply.body as Service);
-      if (reply.ok) tell(manager, 'services', service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
+      if (reply.ok) record(manager, 'services', service, 'Normal', 'DeletedLoadBalancer', 'Deleted load balancer');
       if (!reply.ok || service.metadata.deletionTimestamp !== undefined) return 'done';
       return { api: patch(service, '/status', { status: { loadBalancer: null } }), next: 'written' };
     },
@@ -98,7 +98,7 @@ export const serviceWork: Work = {
 function ensure(manager: Manager, key: string, service: Service): CloudStep {
   const machines = backendsOf(manager);
   const none = 'There are no available nodes for LoadBalancer';
-  if (machines.length === 0) tell(manager, 'services', service, 'Warning', 'UnAvailableLoadBalancer', none);
+  if (machines.length === 0) record(manager, 'services', service, 'Warning', 'UnAvailableLoadBalancer', none);
   manager.backends.set(key, machines);
   const { ports = [], externalTrafficPolicy, healthCheckNodePort = 0 } = service.spec;
   const body = {
@@ -109,7 +109,7 @@ function ensure(manager: Manager, key: string, service: Service): CloudStep {
   return { cloud: { method: 'PUT', collection: 'load-balancers', name: nameOf(service), body }, next: 'ensured' };
 }
 
-function free(service: Service): Next {
+function free(service: Service): NextStep {
   const finalizers = service.metadata.finalizers?.filter((name) => name !== FINALIZER) ?? [];
   return { api: patch(service, '', { metadata: { finalizers } }), next: 'freed' };
 }
@@ -138,14 +138,14 @@ function backendsOf({ caches }: Manager): string[] {
 }
 
 /** Gives a load balancer the new set of nodes. */
-export const hostsWork: Work = {
+export const hostsController: Controller = {
   firstRetryMs: 5_000,
   lastRetryMs: 300_000,
   failed(manager, key, error) {
     const service = serviceNamed(manager, key);
     const names = backendsOf(manager);
     const message = `Error updating load balancer with new hosts [${names.join(' ')}] [node names limited, total number of nodes: ${names.length}], error: ${error}`;
-    if (service !== undefined) tell(manager, 'services', service, 'Warning', 'UpdateLoadBalancerFailed', message);
+    if (service !== undefined) record(manager, 'services', service, 'Warning', 'UpdateLoadBalancerFailed', message);
   },
   steps: {
     start(manager, key) {
@@ -158,14 +158,14 @@ export const hostsWork: Work = {
       const service = serviceNamed(manager, key);
       const message = 'Updated load balancer with new hosts';
       if (service !== undefined && backendsOf(manager).length > 0)
-        tell(manager, 'services', service, 'Normal', 'UpdatedLoadBalancer', message);
+        record(manager, 'services', service, 'Normal', 'UpdatedLoadBalancer', message);
       return 'done';
     },
   },
 };
 
-/** Services whose load balancer does not know the present nodes. */
-export function servicesBehind(manager: Manager): string[] {
+/** Services whose load balancer has an outdated list of nodes. */
+export function servicesWithStaleNodes(manager: Manager): string[] {
   const now = backendsOf(manager).join();
   return [...manager.backends].filter(([, known]) => known.join() !== now).map(([key]) => key);
 }

@@ -31,7 +31,7 @@ export interface Manager {
 
 export type QueueName = 'nodes' | 'lifecycle' | 'services' | 'hosts' | 'routes';
 
-export interface Reply {
+export interface StepReply {
   readonly ok: boolean;
   readonly status: number;
   readonly body: unknown;
@@ -43,22 +43,22 @@ export interface CloudStep {
   readonly next: string;
 }
 
-export type Next =
+export type NextStep =
   | CloudStep
   | { readonly api: HttpRequest; readonly next: string }
-  /** Try again later, after longer and longer delays. */
+  /** Try again later, with exponential back-off. */
   | { readonly error: string }
   | 'done';
 
-export interface Work {
+export interface Controller {
   /** The first step is `start`. */
-  readonly steps: Readonly<Record<string, (manager: Manager, key: string, reply: Reply) => Next>>;
+  readonly steps: Readonly<Record<string, (manager: Manager, key: string, reply: StepReply) => NextStep>>;
   readonly firstRetryMs: number;
   readonly lastRetryMs: number;
   failed(manager: Manager, key: string, error: string): void;
 }
 
-export type AllWork = Readonly<Record<QueueName, Work>>;
+export type Controllers = Readonly<Record<QueueName, Controller>>;
 
 interface Tag {
   readonly queue: QueueName;
@@ -68,37 +68,42 @@ interface Tag {
 
 type SentTag = Tag & { readonly server: 'cloud' | 'api' };
 
-const NO_REPLY: Reply = { ok: true, status: 0, body: undefined, error: '' };
+const NO_REPLY: StepReply = { ok: true, status: 0, body: undefined, error: '' };
 
 /** Starts the work on all keys that are ready. */
-export function startWork(all: AllWork, manager: Manager): void {
-  for (const queue of Object.keys(all) as QueueName[])
+export function startWork(controllers: Controllers, manager: Manager): void {
+  for (const queue of Object.keys(controllers) as QueueName[])
     for (let key = take(manager.queues[queue]); key !== undefined; key = take(manager.queues[queue]))
-      continueWork(all, manager, { queue, key, step: 'start' }, NO_REPLY);
+      continueWork(controllers, manager, { queue, key, step: 'start' }, NO_REPLY);
 }
 
 /** @returns whether the event was a reply for one of the steps */
-export function workAnswered(all: AllWork, manager: Manager, event: KernelEvent): boolean {
+export function workEvent(controllers: Controllers, manager: Manager, event: KernelEvent): boolean {
   if (!hasTag<SentTag>(event, 'server') || event.type !== 'REPLY') return false;
   const { tag } = event;
   const { ok, ...reply } = tag.server === 'cloud' ? readCloudReply(event) : readReply(event);
-  continueWork(all, manager, tag, { ...NO_REPLY, ...reply, ok });
+  continueWork(controllers, manager, tag, { ...NO_REPLY, ...reply, ok });
   return true;
 }
 
-function continueWork(all: AllWork, manager: Manager, { queue: name, key, step }: Tag, reply: Reply): void {
+function continueWork(
+  controllers: Controllers,
+  manager: Manager,
+  { queue: name, key, step }: Tag,
+  reply: StepReply,
+): void {
   const { io, client, token, queues } = manager;
-  const [work, queue] = [all[name], queues[name]];
-  const outcome = work.steps[step]!(manager, key, reply);
+  const [controller, queue] = [controllers[name], queues[name]];
+  const outcome = controller.steps[step]!(manager, key, reply);
   if (outcome === 'done') {
     forget(queue, key);
     done(queue, key);
   } else if ('error' in outcome) {
-    work.failed(manager, key, outcome.error);
+    controller.failed(manager, key, outcome.error);
     const failures = queue.failures.get(key) ?? 0;
     queue.failures.set(key, failures + 1);
     done(queue, key);
-    addAfter(queue, io, key, Math.min(work.lastRetryMs, work.firstRetryMs * 2 ** failures) * 1_000);
+    addAfter(queue, io, key, Math.min(controller.lastRetryMs, controller.firstRetryMs * 2 ** failures) * 1_000);
   } else if ('cloud' in outcome)
     cloudRequest(io, token, outcome.cloud, { server: 'cloud', queue: name, key, step: outcome.next } satisfies SentTag);
   else
@@ -111,7 +116,7 @@ function continueWork(all: AllWork, manager: Manager, { queue: name, key, step }
     );
 }
 
-export function tell(
+export function record(
   { recorders, client, io }: Manager,
   queue: keyof Manager['recorders'],
   about: KubeObject,

@@ -1,5 +1,7 @@
 /**
  * The storage driver of the cloud: each volume is a disk of the cloud, which can be attached to one machine at a time, in its zone.
+ *
+ * It keeps no state: each call reads or changes the disk in the cloud, so the sidecars may repeat any call.
  * @source kubernetes-sigs/aws-ebs-csi-driver:pkg/driver/{controller,node}.go
  */
 import { CLOUD_DISKS, type CloudMachine } from '../../k8s/api/protocols/cloud.ts';
@@ -14,14 +16,14 @@ const ZONE = 'topology.disk.csi.example.org/zone';
 const TOKEN_FILE = '/etc/cloud/token';
 const GIGABYTE = 2 ** 30;
 
-function* ask(io: Io, request: CloudRequest): Steps<CloudReply> {
+function* callCloud(io: Io, request: CloudRequest): Steps<CloudReply> {
   const token = yield* atOnce(() => io.readFile(TOKEN_FILE) ?? '');
   return yield* askCloud(token.trim(), request);
 }
 
 /** Changes a disk, or creates it. */
-function* change(io: Io, name: string, body: object): Steps<{ readonly error: string } | undefined> {
-  const reply = yield* ask(io, { method: 'PUT', collection: 'disks', name, body });
+function* putDisk(io: Io, name: string, body: object): Steps<{ readonly error: string } | undefined> {
+  const reply = yield* callCloud(io, { method: 'PUT', collection: 'disks', name, body });
   return reply.ok ? undefined : { error: reply.error };
 }
 
@@ -32,7 +34,7 @@ const cloudDiskDriver: Handlers = {
   Probe: () => known({ result: {} }),
   NodeGetCapabilities: () => known({ result: { stages: false, expands: true } }),
   *NodeGetInfo(_given, { io, node }) {
-    const reply = yield* ask(io, { method: 'GET', collection: 'machines', name: node });
+    const reply = yield* callCloud(io, { method: 'GET', collection: 'machines', name: node });
     if (!reply.ok) return failure('Internal', `failed to find the zone of ${node}: ${reply.error}`);
     return { result: { nodeId: node, topology: { [ZONE]: (reply.body as CloudMachine).zone } } };
   },
@@ -40,27 +42,27 @@ const cloudDiskDriver: Handlers = {
   *CreateVolume({ name, sizeBytes, topology }, { io }) {
     const gigabytes = gigabytesOf(sizeBytes);
     const zone = topology?.[ZONE];
-    const failed = yield* change(io, name, { gigabytes, ...(zone !== undefined && { zone }) });
+    const failed = yield* putDisk(io, name, { gigabytes, ...(zone !== undefined && { zone }) });
     if (failed !== undefined) return failure('Internal', `could not create disk: ${failed.error}`);
     const details = zone === undefined ? {} : { topology: { [ZONE]: zone } };
     return { result: { volumeId: name, sizeBytes: gigabytes * GIGABYTE, ...details } };
   },
   *DeleteVolume({ volumeId }, { io }) {
-    const reply = yield* ask(io, { method: 'DELETE', collection: 'disks', name: volumeId });
+    const reply = yield* callCloud(io, { method: 'DELETE', collection: 'disks', name: volumeId });
     if (reply.ok || reply.status === 404) return { result: {} };
     return failure('Internal', `could not delete disk: ${reply.error}`);
   },
   *ControllerPublishVolume({ volumeId, nodeId }, { io }) {
-    const failed = yield* change(io, volumeId, { machine: nodeId });
+    const failed = yield* putDisk(io, volumeId, { machine: nodeId });
     if (failed !== undefined)
       return failure('Internal', `could not attach disk "${volumeId}" to machine "${nodeId}": ${failed.error}`);
     return { result: { context: {} } };
   },
   *ControllerUnpublishVolume({ volumeId, nodeId }, { io }) {
-    const found = yield* ask(io, { method: 'GET', collection: 'disks', name: volumeId });
+    const found = yield* callCloud(io, { method: 'GET', collection: 'disks', name: volumeId });
     // It may have been detached with its machine, and be attached to another one by now.
-    const isThere = found.ok && (found.body as { readonly machine: string }).machine === nodeId;
-    const failed = isThere ? yield* change(io, volumeId, { machine: '' }) : undefined;
+    const isAttachedHere = found.ok && (found.body as { readonly machine: string }).machine === nodeId;
+    const failed = isAttachedHere ? yield* putDisk(io, volumeId, { machine: '' }) : undefined;
     if (failed === undefined && (found.ok || found.status === 404)) return { result: {} };
     return failure(
       'Internal',
@@ -69,7 +71,7 @@ const cloudDiskDriver: Handlers = {
   },
   *ControllerExpandVolume({ volumeId, sizeBytes }, { io }) {
     const gigabytes = gigabytesOf(sizeBytes);
-    const failed = yield* change(io, volumeId, { gigabytes });
+    const failed = yield* putDisk(io, volumeId, { gigabytes });
     if (failed !== undefined) return failure('Internal', `could not resize disk: ${failed.error}`);
     return { result: { sizeBytes: gigabytes * GIGABYTE, needsNode: true } };
   },

@@ -29,10 +29,10 @@ import {
   parseFlags,
 } from '../../lib/flags/flag-table.ts';
 import { type ContextArgs, clientConfig, clientEvent, type HttpEvent, leaderIdentity } from '../shared/program.ts';
-import { grown, runOnce, writeStatus } from './loop.ts';
-import { askCloud, type ClusterAutoscaler, informers, log, type Running, type SentTag } from './memory.ts';
+import { onMachineCreated, runOnce, writeStatus } from './loop.ts';
+import { type ClusterAutoscaler, callCloud, informers, log, type RunningAutoscaler, type SentTag } from './memory.ts';
 import { autoscalerFlags, type Limits, readLimits } from './options.ts';
-import { type DrainEvent, deleted, drain, marked } from './removal.ts';
+import { type DrainEvent, drain, onMachineDeleted, onNodeMarked } from './removal.ts';
 
 type Ctx = Context<ClusterAutoscaler, Io>;
 type AutoscalerEvent =
@@ -141,7 +141,7 @@ function problemOf(
   return bad === undefined ? undefined : `Failed to create cloud provider: failed to parse node group spec: ${bad}`;
 }
 
-function runningOf({ me, io }: Ctx): Running | undefined {
+function runningOf({ me, io }: Ctx): RunningAutoscaler | undefined {
   const { client, flags } = me;
   return client === undefined || flags === undefined ? undefined : { me, io, client, flags };
 }
@@ -160,7 +160,7 @@ function scan({ context }: Args): void {
   context.io.setTimer('scan', flagMs(running.flags, 'scan-interval') * 1_000, { type: 'SCAN' });
   if (!informers.synced(context.me.caches) || context.me.growing !== undefined) return;
   log(running, 4, 'static_autoscaler.go:290', 'Starting main loop');
-  askCloud(running, { method: 'GET', collection: 'groups' }, { kind: 'groups' });
+  callCloud(running, { method: 'GET', collection: 'groups' }, { kind: 'groups' });
 }
 
 function onLeaderLost({ context: { io } }: Args): void {
@@ -177,7 +177,7 @@ function work({ context, event }: ActionArgs<ClusterAutoscaler, AutoscalerEvent>
   else if (event.type === 'REPLY') onReply(running, event);
 }
 
-function onReply(running: Running, event: ReplyEvent<SentTag>): void {
+function onReply(running: RunningAutoscaler, event: ReplyEvent<SentTag>): void {
   const { tag } = event;
   const { me } = running;
   const reply = tag.server === 'cloud' ? readCloudReply(event) : readReply(event);
@@ -187,19 +187,19 @@ function onReply(running: Running, event: ReplyEvent<SentTag>): void {
       log(running, 0, 'static_autoscaler.go:345', `Failed to refresh cloud provider config: ${error}`, 'E');
     } else if (tag.kind === 'groups') {
       me.groups = reply.body as CloudGroup[];
-      askCloud(running, { method: 'GET', collection: 'machines' }, { kind: 'machines' });
+      callCloud(running, { method: 'GET', collection: 'machines' }, { kind: 'machines' });
     } else {
       me.machines = reply.body as CloudMachine[];
       runOnce(running);
     }
-  } else if (tag.kind === 'growth') grown(running, error);
-  else if (tag.kind === 'marked') marked(running, tag.node, error);
-  else if (tag.kind === 'deleted') deleted(running, tag.node, error);
+  } else if (tag.kind === 'growth') onMachineCreated(running, error);
+  else if (tag.kind === 'marked') onNodeMarked(running, tag.node, error);
+  else if (tag.kind === 'deleted') onMachineDeleted(running, tag.node, error);
   else if (tag.kind === 'status' || tag.kind === 'statusWritten') onStatusReply(running, tag.kind, reply);
 }
 
 function onStatusReply(
-  running: Running,
+  running: RunningAutoscaler,
   kind: 'status' | 'statusWritten',
   reply: { readonly ok: boolean; readonly status?: number; readonly body?: unknown; readonly error?: string },
 ): void {

@@ -8,36 +8,43 @@ import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { keyOf } from '../../k8s/client/informer.ts';
 import { flagBool, flagInt, flagMs } from '../../lib/flags/flag-table.ts';
 import { formatGoDuration, parseTime } from '../../lib/time/time.ts';
-import { askApi, askCloud, log, type Running, tell } from './memory.ts';
+import { callApi, callCloud, log, type RunningAutoscaler, record } from './memory.ts';
 import { markCandidates, startRemoval } from './removal.ts';
 import { unneededNodes } from './scale-down.ts';
-import { type Growth, type Picture, planGrowth, podsToHelp, type Refused, type Say } from './scale-up.ts';
+import {
+  type ClusterSnapshot,
+  planScaleUp,
+  type Refused,
+  type ScaleUpPlan,
+  unschedulablePods,
+  type VerboseLog,
+} from './scale-up.ts';
 import { clusterOf, daemonPodsOf, type Group, templateOf } from './simulation.ts';
 import { goTime, statusText } from './status.ts';
 
-/** Pods younger than this may have companions that are not created yet. */
+/** Younger pods are ignored, because more pods of their workload may follow. */
 const NEW_POD_MS = 2_000;
 const LONG_GONE_MS = 60_000;
 
-export function runOnce(running: Running): void {
+export function runOnce(running: RunningAutoscaler): void {
   const { flags, io } = running;
-  const picture = pictureOf(running);
-  const say: Say = (level, source, text) => log(running, level, source, text);
-  removeUnregistered(running, picture, say);
-  const pods = podsToHelp(picture, pendingPods(running), say);
+  const snapshot = takeSnapshot(running);
+  const logAt: VerboseLog = (level, source, text) => log(running, level, source, text);
+  removeUnregistered(running, snapshot, logAt);
+  const pods = unschedulablePods(snapshot, pendingPods(running), logAt);
   let isGrowing = false;
   const areNew = pods.every(({ metadata }) => io.wallMs() - (parseTime(metadata.creationTimestamp) ?? 0) < NEW_POD_MS);
-  if (pods.length === 0) say(1, 'static_autoscaler.go:598', 'No unschedulable pods');
+  if (pods.length === 0) logAt(1, 'static_autoscaler.go:598', 'No unschedulable pods');
   else if (areNew)
-    say(1, 'static_autoscaler.go:611', 'Unschedulable pods are very new, waiting one iteration for more');
+    logAt(1, 'static_autoscaler.go:611', 'Unschedulable pods are very new, waiting one iteration for more');
   else
     isGrowing = grow(
       running,
-      planGrowth(picture, pods, (group) => reasonToSkip(running, group), say),
+      planScaleUp(snapshot, pods, (group) => reasonToSkip(running, group), logAt),
     );
-  if (!isGrowing && flagBool(flags, 'scale-down-enabled')) shrink(running, picture, pods.length > 0 && areNew, say);
+  if (!isGrowing && flagBool(flags, 'scale-down-enabled')) shrink(running, snapshot, pods.length > 0 && areNew, logAt);
   if (flagBool(flags, 'write-status-configmap'))
-    askApi(running, { method: 'GET', path: statusPath(running) }, { kind: 'status' });
+    callApi(running, { method: 'GET', path: statusPath(running) }, { kind: 'status' });
 }
 
 function isReady({ status }: Node): boolean {
@@ -45,13 +52,13 @@ function isReady({ status }: Node): boolean {
 }
 
 /** A node that is not ready may be about to start, until it is too old for that. */
-function hasStarted(node: Node, { io, flags }: Running): boolean {
+function hasStarted(node: Node, { io, flags }: RunningAutoscaler): boolean {
   const ageMs = io.wallMs() - (parseTime(node.metadata.creationTimestamp) ?? 0);
   return isReady(node) || ageMs > flagMs(flags, 'max-node-startup-time');
 }
 
 /** The node of a machine is found by its provider ID, which the cloud controller manager sets. */
-function pictureOf(running: Running): Picture {
+function takeSnapshot(running: RunningAutoscaler): ClusterSnapshot {
   const { me } = running;
   const { caches } = me;
   const nodes = [...caches.nodes.objects.values()];
@@ -73,27 +80,27 @@ function pictureOf(running: Running): Picture {
 }
 
 /** Deletes machines that have not joined the cluster in time, and waits before it asks for others. */
-function removeUnregistered(running: Running, { groups }: Picture, say: Say): void {
+function removeUnregistered(running: RunningAutoscaler, { groups }: ClusterSnapshot, logAt: VerboseLog): void {
   const { me, io, flags } = running;
   const nodes = [...me.caches.nodes.objects.values()];
   const absent = groups
     .flatMap(({ machines }) => machines)
     .filter(({ id }) => !nodes.some(({ spec }) => spec?.providerID === id));
   me.unregistered = new Map(absent.map(({ id }) => [id, me.unregistered.get(id) ?? io.wallMs()]));
-  if (absent.length > 0) say(1, 'static_autoscaler.go:406', `${absent.length} unregistered nodes present`);
-  const patience = flagMs(flags, 'max-node-provision-time');
+  if (absent.length > 0) logAt(1, 'static_autoscaler.go:406', `${absent.length} unregistered nodes present`);
+  const timeoutMs = flagMs(flags, 'max-node-provision-time');
   for (const { name, id, group } of absent) {
-    if (io.wallMs() - me.unregistered.get(id)! < patience) continue;
-    const text = `Nodes added to group ${group} failed to register within ${formatGoDuration(patience * 1_000)}`;
-    tell(running, me.statusMap, 'Warning', 'ScaleUpTimedOut', text);
-    say(0, 'static_autoscaler.go:790', `Marking unregistered node ${id} for removal`);
-    askCloud(running, { method: 'DELETE', collection: 'machines', name }, { kind: 'other' });
-    tell(running, me.statusMap, 'Normal', 'DeleteUnregistered', `Removed unregistered node ${id}`);
+    if (io.wallMs() - me.unregistered.get(id)! < timeoutMs) continue;
+    const text = `Nodes added to group ${group} failed to register within ${formatGoDuration(timeoutMs * 1_000)}`;
+    record(running, me.statusMap, 'Warning', 'ScaleUpTimedOut', text);
+    logAt(0, 'static_autoscaler.go:790', `Marking unregistered node ${id} for removal`);
+    callCloud(running, { method: 'DELETE', collection: 'machines', name }, { kind: 'other' });
+    record(running, me.statusMap, 'Normal', 'DeleteUnregistered', `Removed unregistered node ${id}`);
     backOff(running, group, text);
   }
 }
 
-function pendingPods({ me, flags }: Running): Pod[] {
+function pendingPods({ me, flags }: RunningAutoscaler): Pod[] {
   const cutoff = flagInt(flags, 'expendable-pods-priority-cutoff');
   return [...me.caches.pods.objects.values()].filter(
     ({ metadata, spec, status }) =>
@@ -104,7 +111,7 @@ function pendingPods({ me, flags }: Running): Pod[] {
   );
 }
 
-function reasonToSkip(running: Running, { name, machines, maximum }: Group): string | undefined {
+function reasonToSkip(running: RunningAutoscaler, { name, machines, maximum }: Group): string | undefined {
   const { me, io } = running;
   const backoff = me.backoffs.get(name);
   if (backoff !== undefined && io.wallMs() < backoff.untilMs) {
@@ -117,8 +124,8 @@ function reasonToSkip(running: Running, { name, machines, maximum }: Group): str
   return 'max node group size reached';
 }
 
-/** @returns whether machines are asked for */
-function grow(running: Running, plan: Growth | readonly Refused[]): boolean {
+/** @returns whether machines were requested */
+function grow(running: RunningAutoscaler, plan: ScaleUpPlan | readonly Refused[]): boolean {
   const { me } = running;
   if ('group' in plan) {
     const { group, newNodes, pods } = plan;
@@ -127,22 +134,22 @@ function grow(running: Running, plan: Growth | readonly Refused[]): boolean {
     log(running, 1, 'orchestrator.go:266', `Final scale-up plan: [{${name} ${before}->${after} (max: ${maximum})}]`);
     log(running, 0, 'executor.go:166', `Scale-up: setting group ${name} size to ${after}`);
     const text = `Scale-up: setting group ${name} size to ${after} instead of ${before} (max: ${maximum})`;
-    tell(running, me.statusMap, 'Normal', 'ScaledUpGroup', text);
+    record(running, me.statusMap, 'Normal', 'ScaledUpGroup', text);
     me.growing = { group: name, before, after, maximum, pods: pods.map(keyOf), left: newNodes };
-    askForMachine(running, name);
+    requestMachine(running, name);
     return true;
   }
   for (const { pod, reasons } of plan)
-    tell(running, pod, 'Normal', 'NotTriggerScaleUp', `pod didn't trigger scale-up: ${reasons}`);
+    record(running, pod, 'Normal', 'NotTriggerScaleUp', `pod didn't trigger scale-up: ${reasons}`);
   return false;
 }
 
-function askForMachine(running: Running, group: string): void {
-  askCloud(running, { method: 'POST', collection: 'machines', body: { group } }, { kind: 'growth' });
+function requestMachine(running: RunningAutoscaler, group: string): void {
+  callCloud(running, { method: 'POST', collection: 'machines', body: { group } }, { kind: 'growth' });
 }
 
 /** The cloud has created one machine, or refused it. */
-export function grown(running: Running, error: string | undefined): void {
+export function onMachineCreated(running: RunningAutoscaler, error: string | undefined): void {
   const { me, io } = running;
   const { growing } = me;
   if (growing === undefined) return;
@@ -150,7 +157,7 @@ export function grown(running: Running, error: string | undefined): void {
   const nowMs = io.wallMs();
   if (error !== undefined) {
     me.growing = undefined;
-    tell(running, me.statusMap, 'Warning', 'FailedToScaleUpGroup', `Scale-up failed for group ${group}: ${error}`);
+    record(running, me.statusMap, 'Warning', 'FailedToScaleUpGroup', `Scale-up failed for group ${group}: ${error}`);
     log(
       running,
       0,
@@ -162,20 +169,20 @@ export function grown(running: Running, error: string | undefined): void {
     return;
   }
   if (--growing.left > 0) {
-    askForMachine(running, group);
+    requestMachine(running, group);
     return;
   }
   me.growing = undefined;
   me.lastGrowthMs = nowMs;
   me.backoffs.delete(group);
   const text = `Scale-up: group ${group} size set to ${after} instead of ${before} (max: ${maximum})`;
-  tell(running, me.statusMap, 'Normal', 'ScaledUpGroup', text);
+  record(running, me.statusMap, 'Normal', 'ScaledUpGroup', text);
   const why = `pod triggered scale-up: [{${group} ${before}->${after} (max: ${maximum})}]`;
-  for (const key of pods) tell(running, me.caches.pods.objects.get(key), 'Normal', 'TriggeredScaleUp', why);
+  for (const key of pods) record(running, me.caches.pods.objects.get(key), 'Normal', 'TriggeredScaleUp', why);
 }
 
 /** Waits longer after each failure of a group. */
-function backOff({ me, io, flags }: Running, group: string, error: string): void {
+function backOff({ me, io, flags }: RunningAutoscaler, group: string, error: string): void {
   const nowMs = io.wallMs();
   const last = me.backoffs.get(group);
   const isFirst = last === undefined || nowMs - last.lastMs > flagMs(flags, 'node-group-backoff-reset-timeout');
@@ -185,51 +192,51 @@ function backOff({ me, io, flags }: Running, group: string, error: string): void
   me.backoffs.set(group, { untilMs: nowMs + delayMs, lastMs: nowMs, error });
 }
 
-function shrink(running: Running, picture: Picture, isForbidden: boolean, say: Say): void {
+function shrink(running: RunningAutoscaler, snapshot: ClusterSnapshot, isForbidden: boolean, logAt: VerboseLog): void {
   const { me, io, flags } = running;
   const nowMs = io.wallMs();
-  say(4, 'static_autoscaler.go:630', 'Calculating unneeded nodes');
+  logAt(4, 'static_autoscaler.go:630', 'Calculating unneeded nodes');
   const found = unneededNodes(
     clusterOf(
-      picture.objects.filter((object) => !isLongGone(object, nowMs)),
-      picture.started,
-      picture.groups,
+      snapshot.objects.filter((object) => !isStuckTerminating(object, nowMs)),
+      snapshot.started,
+      snapshot.groups,
     ),
-    candidatesOf(running, picture),
+    candidatesOf(running, snapshot),
     [...me.caches.budgets.objects.values()],
     flags,
-    say,
+    logAt,
   );
   me.unneeded = new Map(
     found.map(({ node: { metadata } }) => [metadata.name, me.unneeded.get(metadata.name) ?? nowMs]),
   );
   for (const [name, sinceMs] of me.unneeded)
-    say(4, 'nodes.go:126', `${name} is unneeded since ${goTime(sinceMs)} duration ${(nowMs - sinceMs) / 1_000}s`);
+    logAt(4, 'nodes.go:126', `${name} is unneeded since ${goTime(sinceMs)} duration ${(nowMs - sinceMs) / 1_000}s`);
   const isCoolingDown =
     isForbidden ||
     nowMs < me.lastGrowthMs + flagMs(flags, 'scale-down-delay-after-add') ||
     nowMs < me.lastRemovalFailureMs + flagMs(flags, 'scale-down-delay-after-failure');
   const times = `lastScaleUpTime=${goTime(me.lastGrowthMs)} lastScaleDownFailTime=${goTime(me.lastRemovalFailureMs)}`;
-  say(
+  logAt(
     4,
     'static_autoscaler.go:673',
     `Scale down status: ${times} scaleDownForbidden=${isForbidden} scaleDownInCooldown=${isCoolingDown}`,
   );
   if (isCoolingDown) return;
-  say(4, 'static_autoscaler.go:695', 'Starting scale down');
-  const sizes = new Map(picture.groups.map(({ name, machines }) => [name, machines.length]));
+  logAt(4, 'static_autoscaler.go:695', 'Starting scale down');
+  const sizes = new Map(snapshot.groups.map(({ name, machines }) => [name, machines.length]));
   for (const { group } of me.removals.values()) sizes.set(group, (sizes.get(group) ?? 0) - 1);
   for (const each of found) {
     const { name } = each.node.metadata;
     const unneededMs = nowMs - me.unneeded.get(name)!;
-    say(2, 'nodes.go:161', `${name} was unneeded for ${unneededMs / 1_000}s`);
+    logAt(2, 'nodes.go:161', `${name} was unneeded for ${unneededMs / 1_000}s`);
     const machine = me.machines.find(({ id }) => id === each.node.spec?.providerID);
-    const group = picture.groups.find((known) => known.name === machine?.group);
-    const patience = flagMs(flags, isReady(each.node) ? 'scale-down-unneeded-time' : 'scale-down-unready-time');
-    if (machine === undefined || group === undefined || unneededMs < patience) continue;
+    const group = snapshot.groups.find((known) => known.name === machine?.group);
+    const timeoutMs = flagMs(flags, isReady(each.node) ? 'scale-down-unneeded-time' : 'scale-down-unready-time');
+    if (machine === undefined || group === undefined || unneededMs < timeoutMs) continue;
     const size = sizes.get(group.name) ?? 0;
     if (size <= group.minimum) {
-      say(1, 'nodes.go:262', `Skipping ${name} - node group min size reached`);
+      logAt(1, 'nodes.go:262', `Skipping ${name} - node group min size reached`);
       continue;
     }
     sizes.set(group.name, size - 1);
@@ -239,12 +246,12 @@ function shrink(running: Running, picture: Picture, isForbidden: boolean, say: S
 }
 
 /** A pod that should have ended by now: its kubelet has gone silent. */
-function isLongGone({ kind, metadata: { deletionTimestamp } }: KubeObject, nowMs: number): boolean {
+function isStuckTerminating({ kind, metadata: { deletionTimestamp } }: KubeObject, nowMs: number): boolean {
   return kind === 'Pod' && nowMs - (parseTime(deletionTimestamp) ?? nowMs) > LONG_GONE_MS;
 }
 
 /** Nodes of groups that have more than their minimum. */
-function candidatesOf(running: Running, { groups, started }: Picture): string[] {
+function candidatesOf(running: RunningAutoscaler, { groups, started }: ClusterSnapshot): string[] {
   const nodes = [...running.me.caches.nodes.objects.values()];
   return groups.flatMap(({ machines, minimum }) =>
     nodes.flatMap(({ metadata: { name }, spec }) => {
@@ -258,16 +265,16 @@ function candidatesOf(running: Running, { groups, started }: Picture): string[] 
   );
 }
 
-function statusPath({ flags }: Running, isNew = false): string {
+function statusPath({ flags }: RunningAutoscaler, isNew = false): string {
   const { values } = flags;
   const path = `/api/v1/namespaces/${values.get('namespace')}/configmaps`;
   return isNew ? path : `${path}/${values.get('status-config-map-name')}`;
 }
 
 /** Writes the status into the ConfigMap as it was read, or into a new one. */
-export function writeStatus(running: Running): void {
+export function writeStatus(running: RunningAutoscaler): void {
   const { me, io, flags } = running;
-  const { groups } = pictureOf(running);
+  const { groups } = takeSnapshot(running);
   const nodes = [...me.caches.nodes.objects.values()];
   const countsOf = (some: readonly Node[]) => ({
     registered: some.length,
@@ -286,7 +293,7 @@ export function writeStatus(running: Running): void {
   const metadata = { ...(known?.metadata ?? { name, namespace: flags.values.get('namespace') }), annotations };
   const body = { apiVersion: 'v1', kind: 'ConfigMap', metadata, data: { status } };
   const isNew = known === undefined;
-  askApi(
+  callApi(
     running,
     { method: isNew ? 'POST' : 'PUT', path: statusPath(running, isNew), body },
     { kind: 'statusWritten' },

@@ -47,7 +47,7 @@ export interface Removal {
 }
 
 /** Machines that are requested one after the other. */
-export interface Growing {
+export interface ScaleUpProgress {
   readonly group: string;
   readonly before: number;
   readonly after: number;
@@ -69,7 +69,7 @@ export interface ClusterAutoscaler {
   readonly recorder: EventRecorder;
   groups: readonly CloudGroup[];
   machines: readonly CloudMachine[];
-  growing: Growing | undefined;
+  growing: ScaleUpProgress | undefined;
   /** Group → its last failed scale-up. */
   readonly backoffs: Map<string, Backoff>;
   /** ID of a machine without a node → since when, epoch milliseconds. */
@@ -85,7 +85,7 @@ export interface ClusterAutoscaler {
 }
 
 /** With the parts that exist once it is running. */
-export interface Running {
+export interface RunningAutoscaler {
   readonly me: ClusterAutoscaler;
   readonly io: Io;
   readonly client: ApiClient;
@@ -93,22 +93,22 @@ export interface Running {
 }
 
 /** Says which request a reply belongs to. */
-export type Asked =
+export type RequestTag =
   | { readonly kind: 'groups' | 'machines' | 'growth' | 'status' | 'statusWritten' | 'other' }
   | { readonly kind: 'marked' | 'deleted' | 'unmarked'; readonly node: string };
 
-export type SentTag = Asked & { readonly server: 'cloud' | 'api' };
+export type SentTag = RequestTag & { readonly server: 'cloud' | 'api' };
 
-export function askCloud({ me, io }: Running, request: CloudRequest, tag: Asked): void {
+export function callCloud({ me, io }: RunningAutoscaler, request: CloudRequest, tag: RequestTag): void {
   cloudRequest(io, me.env['CLOUD_TOKEN'] ?? '', request, { ...tag, server: 'cloud' } satisfies SentTag);
 }
 
-export function askApi({ client, io }: Running, request: HttpRequest, tag: Asked): void {
+export function callApi({ client, io }: RunningAutoscaler, request: HttpRequest, tag: RequestTag): void {
   apiRequest(client, io, request, { ...tag, server: 'api' } satisfies SentTag);
 }
 
 export function log(
-  { io, flags }: Running,
+  { io, flags }: RunningAutoscaler,
   level: number,
   source: string,
   text: string,
@@ -117,8 +117,8 @@ export function log(
   if (flagInt(flags, 'v') >= level) klog(io, severity, source, text);
 }
 
-export function tell(
-  { me, client, io }: Running,
+export function record(
+  { me, client, io }: RunningAutoscaler,
   about: KubeObject | undefined,
   type: 'Normal' | 'Warning',
   reason: string,

@@ -5,7 +5,7 @@
 import type { Node, Taint } from '../../k8s/api/types.ts';
 import { flagBool, flagMs } from '../../lib/flags/flag-table.ts';
 import { SECOND } from '../../lib/units.ts';
-import { type Asked, askApi, askCloud, log, type Running, tell } from './memory.ts';
+import { callApi, callCloud, log, type RequestTag, type RunningAutoscaler, record } from './memory.ts';
 import type { Unneeded } from './scale-down.ts';
 
 export type DrainEvent = { readonly type: 'DRAIN'; readonly node: string };
@@ -14,7 +14,12 @@ const TO_BE_DELETED = 'ToBeDeletedByClusterAutoscaler';
 const CANDIDATE = 'DeletionCandidateOfClusterAutoscaler';
 const EVICTION_RETRY_US = 10 * SECOND;
 
-export function startRemoval(running: Running, { node, pods }: Unneeded, group: string, machine: string): void {
+export function startRemoval(
+  running: RunningAutoscaler,
+  { node, pods }: Unneeded,
+  group: string,
+  machine: string,
+): void {
   const { me, io, flags } = running;
   const { name } = node.metadata;
   const isEmpty = pods.length === 0;
@@ -23,7 +28,7 @@ export function startRemoval(running: Running, { node, pods }: Unneeded, group: 
     ? `Scale-down: removing empty node "${name}"`
     : `Scale-down: removing node ${name}, pods to reschedule: ${names}`;
   log(running, 0, isEmpty ? 'actuator.go:159' : 'actuator.go:250', text);
-  tell(running, me.statusMap, 'Normal', isEmpty ? 'ScaleDownEmpty' : 'ScaleDown', text);
+  record(running, me.statusMap, 'Normal', isEmpty ? 'ScaleDownEmpty' : 'ScaleDown', text);
   me.removals.set(name, { machine, group, isEmpty, startedMs: io.wallMs() });
   const taint = { key: TO_BE_DELETED, value: String(Math.floor(io.wallMs() / 1_000)), effect: 'NoSchedule' };
   const isCordoned = flagBool(flags, 'cordon-node-before-terminating');
@@ -33,26 +38,26 @@ export function startRemoval(running: Running, { node, pods }: Unneeded, group: 
   });
 }
 
-export function marked(running: Running, name: string, error: string | undefined): void {
+export function onNodeMarked(running: RunningAutoscaler, name: string, error: string | undefined): void {
   const { me, io, flags } = running;
   const node = me.caches.nodes.objects.get(name);
   if (error !== undefined) {
     me.removals.delete(name);
     const message = `failed to mark the node as toBeDeleted/unschedulable: ${error}`;
-    tell(running, node, 'Warning', 'ScaleDownFailed', message);
+    record(running, node, 'Warning', 'ScaleDownFailed', message);
     return;
   }
-  tell(running, node, 'Normal', 'ScaleDown', 'marked the node as toBeDeleted/unschedulable');
+  record(running, node, 'Normal', 'ScaleDown', 'marked the node as toBeDeleted/unschedulable');
   drainAfter(running, name, flagMs(flags, 'node-delete-delay-after-taint') * 1_000);
   io.note(`the cluster autoscaler removes ${name}`);
 }
 
-function drainAfter({ io }: Running, node: string, delayUs: number): void {
+function drainAfter({ io }: RunningAutoscaler, node: string, delayUs: number): void {
   io.setTimer(`drain:${node}`, delayUs, { type: 'DRAIN', node } satisfies DrainEvent);
 }
 
 /** Evicts the pods that are left, or deletes the machine if there are none. */
-export function drain(running: Running, name: string): void {
+export function drain(running: RunningAutoscaler, name: string): void {
   const { me, io, flags } = running;
   const removal = me.removals.get(name);
   if (removal === undefined) return;
@@ -64,7 +69,7 @@ export function drain(running: Running, name: string): void {
   );
   const staying = pods.filter(({ metadata }) => metadata.deletionTimestamp === undefined);
   if (pods.length === 0)
-    askCloud(
+    callCloud(
       running,
       { method: 'DELETE', collection: 'machines', name: removal.machine },
       { kind: 'deleted', node: name },
@@ -80,13 +85,13 @@ export function drain(running: Running, name: string): void {
       const { namespace, name: pod } = metadata;
       const body = { apiVersion: 'policy/v1', kind: 'Eviction', metadata: { namespace, name: pod } };
       const path = `/api/v1/namespaces/${namespace}/pods/${pod}/eviction`;
-      askApi(running, { method: 'POST', path, body }, { kind: 'other' });
+      callApi(running, { method: 'POST', path, body }, { kind: 'other' });
     }
     drainAfter(running, name, EVICTION_RETRY_US);
   }
 }
 
-export function deleted(running: Running, name: string, error: string | undefined): void {
+export function onMachineDeleted(running: RunningAutoscaler, name: string, error: string | undefined): void {
   const { me } = running;
   const removal = me.removals.get(name);
   if (removal === undefined) return;
@@ -96,20 +101,20 @@ export function deleted(running: Running, name: string, error: string | undefine
   }
   me.removals.delete(name);
   const { isEmpty } = removal;
-  tell(running, me.caches.nodes.objects.get(name), 'Normal', 'ScaleDown', 'nodes removed by cluster autoscaler');
+  record(running, me.caches.nodes.objects.get(name), 'Normal', 'ScaleDown', 'nodes removed by cluster autoscaler');
   const text = isEmpty ? `Scale-down: empty node ${name} removed` : `Scale-down: node ${name} removed with drain`;
-  tell(running, me.statusMap, 'Normal', isEmpty ? 'ScaleDownEmpty' : 'ScaleDown', text);
+  record(running, me.statusMap, 'Normal', isEmpty ? 'ScaleDownEmpty' : 'ScaleDown', text);
 }
 
 /** The node may be used again. */
-function failed(running: Running, name: string, error: string): void {
+function failed(running: RunningAutoscaler, name: string, error: string): void {
   const { me, io } = running;
   const node = me.caches.nodes.objects.get(name);
   const isEmpty = me.removals.get(name)?.isEmpty === true;
   const what = isEmpty ? "couldn't delete empty node" : `couldn't delete node "${name}" with drain`;
   log(running, 0, 'delete_in_batch.go:201', `Scale-down: ${what}, , status error: ${error}`, 'E');
   const message = `failed to ${isEmpty ? 'delete empty' : 'drain and delete'} node: ${error}`;
-  tell(running, node, 'Warning', 'ScaleDownFailed', message);
+  record(running, node, 'Warning', 'ScaleDownFailed', message);
   me.removals.delete(name);
   me.lastRemovalFailureMs = io.wallMs();
   if (node !== undefined)
@@ -117,7 +122,7 @@ function failed(running: Running, name: string, error: string): void {
 }
 
 /** Nodes that are not needed get a taint that keeps pods away if others have room. */
-export function markCandidates(running: Running, unneeded: ReadonlyMap<string, number>, most: number): void {
+export function markCandidates(running: RunningAutoscaler, unneeded: ReadonlyMap<string, number>, most: number): void {
   let changes = 0;
   for (const node of running.me.caches.nodes.objects.values()) {
     const { name } = node.metadata;
@@ -134,8 +139,14 @@ function taintsWithout({ spec }: Node, unwanted: string): Taint[] {
   return spec?.taints?.filter(({ key }) => key !== unwanted) ?? [];
 }
 
-function writeTaints(running: Running, node: Node, taints: Taint[], unschedulable: boolean, tag: Asked): void {
+function writeTaints(
+  running: RunningAutoscaler,
+  node: Node,
+  taints: Taint[],
+  unschedulable: boolean,
+  tag: RequestTag,
+): void {
   const { unschedulable: _, ...spec } = node.spec ?? {};
   const body = { ...node, spec: { ...spec, taints, ...(unschedulable && { unschedulable }) } };
-  askApi(running, { method: 'PUT', path: `/api/v1/nodes/${node.metadata.name}`, body }, tag);
+  callApi(running, { method: 'PUT', path: `/api/v1/nodes/${node.metadata.name}`, body }, tag);
 }

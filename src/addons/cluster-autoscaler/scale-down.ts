@@ -8,8 +8,8 @@ import type { ClusterCache } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import { removePod } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import type { NodeInfo } from '../../k8s/scheduler/cache/node-info.ts';
 import { flagBool, type ParsedFlags } from '../../lib/flags/flag-table.ts';
-import type { Say } from './scale-up.ts';
-import { place } from './simulation.ts';
+import type { VerboseLog } from './scale-up.ts';
+import { schedule } from './simulation.ts';
 
 const SAFE_TO_EVICT = 'cluster-autoscaler.kubernetes.io/safe-to-evict';
 const SCALE_DOWN_DISABLED = 'cluster-autoscaler.kubernetes.io/scale-down-disabled';
@@ -30,49 +30,49 @@ export function unneededNodes(
   candidates: readonly string[],
   budgets: readonly PodDisruptionBudget[],
   flags: ParsedFlags,
-  say: Say,
+  logAt: VerboseLog,
 ): Unneeded[] {
   const gone = new Set<string>();
   return candidates.flatMap((name): Unneeded[] => {
     const info = cluster.nodes.get(name);
-    if (info === undefined || isUsed(info, say)) return [];
-    say(2, 'cluster.go:155', `Simulating node ${name} removal`);
+    if (info === undefined || isUsed(info, logAt)) return [];
+    logAt(2, 'cluster.go:155', `Simulating node ${name} removal`);
     const pods = podsToMove(info, budgets, flags);
     if (typeof pods === 'string') {
-      say(2, 'cluster.go:159', `node ${name} cannot be removed: ${pods}`);
+      logAt(2, 'cluster.go:159', `node ${name} cannot be removed: ${pods}`);
       return [];
     }
     const others = [...cluster.nodes.keys()].filter((other) => other !== name && !gone.has(other));
     const moved = pods.filter((pod) => {
       const nodeless = { ...pod, spec: { ...pod.spec, nodeName: undefined } };
       removePod(cluster, pod.metadata.uid ?? '');
-      return place(cluster, nodeless, others);
+      return schedule(cluster, nodeless, others);
     });
     if (moved.length < pods.length) {
       const why = `can reschedule only ${moved.length} out of ${pods.length} pods`;
-      say(2, 'cluster.go:175', `node ${name} is not suitable for removal: ${why}`);
+      logAt(2, 'cluster.go:175', `node ${name} is not suitable for removal: ${why}`);
       return [];
     }
-    say(2, 'cluster.go:178', `node ${name} may be removed`);
+    logAt(2, 'cluster.go:178', `node ${name} may be removed`);
     gone.add(name);
     return [{ node: info.node, pods }];
   });
 }
 
-function isUsed({ name, node, requested, allocatable }: NodeInfo, say: Say): boolean {
+function isUsed({ name, node, requested, allocatable }: NodeInfo, logAt: VerboseLog): boolean {
   if (node.metadata.annotations?.[SCALE_DOWN_DISABLED] === 'true') {
-    say(1, 'eligibility.go:107', `Skipping ${name} from delete consideration - the node is marked as no scale down`);
+    logAt(1, 'eligibility.go:107', `Skipping ${name} from delete consideration - the node is marked as no scale down`);
     return true;
   }
   const [cpu, memory] = [requested.milliCpu / allocatable.milliCpu, requested.memory / allocatable.memory];
   const [resource, share] = cpu > memory ? ['cpu', cpu] : ['memory', memory];
   const percent = `${Number((share * 100).toPrecision(6))}%`;
-  const isMuch = share >= USED_ENOUGH;
-  if (isMuch) {
+  const isAboveThreshold = share >= USED_ENOUGH;
+  if (isAboveThreshold) {
     const why = `${resource} requested (${percent} of allocatable) is above the scale-down utilization threshold`;
-    say(4, 'eligibility.go:163', `Node ${name} unremovable: ${why}`);
-  } else say(4, 'eligibility.go:167', `Node ${name} - ${resource} requested is ${percent} of allocatable`);
-  return isMuch;
+    logAt(4, 'eligibility.go:163', `Node ${name} unremovable: ${why}`);
+  } else logAt(4, 'eligibility.go:167', `Node ${name} - ${resource} requested is ${percent} of allocatable`);
+  return isAboveThreshold;
 }
 
 /** @returns the pods that must move to other nodes, or which one keeps the node */

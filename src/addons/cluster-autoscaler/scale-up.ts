@@ -5,12 +5,12 @@
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import type { ClusterCache } from '../../k8s/scheduler/cache/cluster-cache.ts';
 import { podInfoOf } from '../../k8s/scheduler/cache/node-info.ts';
-import { addTemplate, clusterOf, type Group, place, refusal } from './simulation.ts';
+import { addTemplate, clusterOf, type Group, refusal, schedule } from './simulation.ts';
 
 /** Writes a line to the log, if the verbosity `--v` is at least `level`. */
-export type Say = (level: number, source: string, text: string) => void;
+export type VerboseLog = (level: number, source: string, text: string) => void;
 
-export interface Growth {
+export interface ScaleUpPlan {
   readonly group: Group;
   readonly newNodes: number;
   readonly pods: readonly Pod[];
@@ -22,22 +22,27 @@ export interface Refused {
   readonly reasons: string;
 }
 
-export interface Picture {
+export interface ClusterSnapshot {
   readonly objects: readonly KubeObject[];
-  /** Nodes that should be ready by now. The others are on their way. */
+  /** Nodes that should be ready by now. The others are still starting. */
   readonly started: ReadonlySet<string>;
   readonly groups: readonly Group[];
 }
 
-/** The pods that fit no node, not even one that is on its way. */
-export function podsToHelp({ objects, started, groups }: Picture, pending: readonly Pod[], say: Say): Pod[] {
+/** The pods that fit no node, not even an upcoming one. */
+export function unschedulablePods(
+  { objects, started, groups }: ClusterSnapshot,
+  pending: readonly Pod[],
+  logAt: VerboseLog,
+): Pod[] {
   if (pending.length === 0) return [];
   const cluster = clusterOf(objects, started, groups);
   const nodes = [...cluster.nodes.keys()];
-  const left = pending.filter((pod) => !place(cluster, pod, nodes));
+  const left = pending.filter((pod) => !schedule(cluster, pod, nodes));
   const fitting = pending.length - left.length;
-  if (fitting > 0) say(4, 'filter_out_schedulable.go:83', `${fitting} pods marked as unschedulable can be scheduled.`);
-  else say(4, 'filter_out_schedulable.go:87', 'No schedulable pods');
+  if (fitting > 0)
+    logAt(4, 'filter_out_schedulable.go:83', `${fitting} pods marked as unschedulable can be scheduled.`);
+  else logAt(4, 'filter_out_schedulable.go:87', 'No schedulable pods');
   return left;
 }
 
@@ -45,42 +50,43 @@ export function podsToHelp({ objects, started, groups }: Picture, pending: reado
  * @param skipped  why a group cannot grow now; undefined if it can
  * @returns the group that wastes least, or why no group helps each pod
  */
-export function planGrowth(
-  picture: Picture,
+export function planScaleUp(
+  snapshot: ClusterSnapshot,
   pods: readonly Pod[],
   skipped: (group: Group) => string | undefined,
-  say: Say,
-): Growth | readonly Refused[] {
-  for (const { metadata } of pods) say(1, 'klogx.go:87', `Pod ${metadata.namespace}/${metadata.name} is unschedulable`);
+  logAt: VerboseLog,
+): ScaleUpPlan | readonly Refused[] {
+  for (const { metadata } of pods)
+    logAt(1, 'klogx.go:87', `Pod ${metadata.namespace}/${metadata.name} is unschedulable`);
   const reasons = new Map<Pod, string[]>(pods.map((pod) => [pod, []]));
-  const options: (Growth & { readonly waste: number })[] = [];
-  for (const group of picture.groups) {
+  const options: (ScaleUpPlan & { readonly waste: number })[] = [];
+  for (const group of snapshot.groups) {
     const why = skipped(group);
     if (why !== undefined) {
       for (const list of reasons.values()) list.push(why);
       continue;
     }
-    const cluster = clusterOf(picture.objects, picture.started, picture.groups);
+    const cluster = clusterOf(snapshot.objects, snapshot.started, snapshot.groups);
     const fitting = pods.filter((pod) => {
       const refused = refusalOfGroup(cluster, group, pod);
       if (refused === undefined) return true;
       reasons.get(pod)!.push(...refused);
       const { namespace, name } = pod.metadata;
       const text = `Pod ${namespace}/${name} can't be scheduled on ${group.name}, predicate checking error: ${refused.join(', ')}`;
-      say(2, 'orchestrator.go:546', text);
+      logAt(2, 'orchestrator.go:546', text);
       return false;
     });
     const option = estimate(cluster, group, fitting);
-    if (option.newNodes === 0) say(4, 'orchestrator.go:164', `No pod can fit to ${group.name}`);
+    if (option.newNodes === 0) logAt(4, 'orchestrator.go:164', `No pod can fit to ${group.name}`);
     else options.push(option);
   }
   const best = options.sort((a, b) => a.waste - b.waste)[0];
   if (best === undefined) {
-    say(1, 'orchestrator.go:181', 'No expansion options');
+    logAt(1, 'orchestrator.go:181', 'No expansion options');
     return [...reasons].map(([pod, texts]) => ({ pod, reasons: countedTexts(texts) }));
   }
-  say(1, 'orchestrator.go:201', `Best option to resize: ${best.group.name}`);
-  say(1, 'orchestrator.go:205', `Estimated ${best.newNodes} nodes needed in ${best.group.name}`);
+  logAt(1, 'orchestrator.go:201', `Best option to resize: ${best.group.name}`);
+  logAt(1, 'orchestrator.go:205', `Estimated ${best.newNodes} nodes needed in ${best.group.name}`);
   return best;
 }
 
@@ -91,18 +97,18 @@ function refusalOfGroup(cluster: ClusterCache, group: Group, pod: Pod): readonly
 }
 
 /** Fills new nodes with the largest pods first. */
-function estimate(cluster: ClusterCache, group: Group, pods: readonly Pod[]): Growth & { readonly waste: number } {
+function estimate(cluster: ClusterCache, group: Group, pods: readonly Pod[]): ScaleUpPlan & { readonly waste: number } {
   const room = group.maximum - group.machines.length;
   // The node on which the pods have been tried out is the first new one.
   const names = pods.length > 0 ? [`template-node-for-${group.name}`] : [];
   const bySize = [...pods].sort((a, b) => sizeOf(cluster, names[0]!, b) - sizeOf(cluster, names[0]!, a));
   const placed = bySize.filter((pod) => {
-    if (place(cluster, pod, names)) return true;
+    if (schedule(cluster, pod, names)) return true;
     if (names.length >= room) return false;
     const name = `template-node-for-${group.name}-${names.length}`;
     addTemplate(cluster, group, name);
     names.push(name);
-    return place(cluster, pod, [name]);
+    return schedule(cluster, pod, [name]);
   });
   const shares = names.map((name) => {
     const { requested, allocatable } = cluster.nodes.get(name)!;

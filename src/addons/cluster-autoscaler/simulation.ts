@@ -1,5 +1,5 @@
 /**
- * Tries out where pods would run, with the scheduler's own plugins, on nodes that exist and on nodes that would be created.
+ * Simulates where pods would run, with the scheduler's own plugins, on nodes that exist and on nodes that would be created.
  * @source autoscaler:cluster-autoscaler/simulator/clustersnapshot
  */
 import type { CloudGroup, CloudMachine } from '../../k8s/api/protocols/cloud.ts';
@@ -40,7 +40,7 @@ export function refusal(cluster: ClusterCache, pod: Pod, node: string): readonly
 }
 
 /** Puts the pod on the first of these nodes that can run it. @returns whether there is one */
-export function place(cluster: ClusterCache, pod: Pod, nodes: Iterable<string>): boolean {
+export function schedule(cluster: ClusterCache, pod: Pod, nodes: Iterable<string>): boolean {
   for (const name of nodes)
     if (refusal(cluster, pod, name) === undefined) {
       putPod(cluster, podInfoOf(pod), name);
@@ -59,7 +59,7 @@ export function addTemplate(cluster: ClusterCache, { template, daemonPods }: Gro
   }
 }
 
-/** The cluster with its nodes, and with those that are on their way. */
+/** The cluster with its nodes, including upcoming ones. */
 export function clusterOf(
   objects: readonly KubeObject[],
   started: ReadonlySet<string>,

@@ -36,8 +36,8 @@ interface Target {
   readonly name: string;
 }
 
-/** Number of aliases that may lead to each other. */
-const MOST_ALIASES = 8;
+/** Maximum length of a CNAME chain. */
+const MAX_ALIASES = 8;
 
 /** @param question  a lower-case name in the zone. @param depth  how many aliases have led to it */
 export function answerKubernetes(
@@ -81,8 +81,7 @@ function answerService(
     const target = (service.spec.externalName ?? '').replace(/\.$/, '');
     const alias = record(name, 'CNAME', target, zone);
     if (type === 'CNAME' || !target.endsWith(`.${zone.zone}`)) return found([alias]);
-    const { answers } =
-      depth < MOST_ALIASES ? answerKubernetes(view, { name: target, type }, zone, depth + 1) : NO_DATA;
+    const { answers } = depth < MAX_ALIASES ? answerKubernetes(view, { name: target, type }, zone, depth + 1) : NO_DATA;
     return answers.length === 0 ? NO_DATA : found([alias, ...answers]);
   }
   const fits = (portName: string | undefined, portProtocol: string | undefined) =>

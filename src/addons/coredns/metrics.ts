@@ -22,7 +22,7 @@ export function countAnswer({ answers }: DnsCounts, code: string): void {
 
 export function dnsMetrics({ questions, answers }: DnsCounts): string {
   const server = 'dns://:53';
-  const place = { view: '', zone: '.' };
+  const zone = { view: '', zone: '.' };
   return metricsText([
     gauge(
       'coredns_build_info',
@@ -32,12 +32,15 @@ export function dnsMetrics({ questions, answers }: DnsCounts): string {
     counter(
       'coredns_dns_requests_total',
       'Counter of DNS requests made per zone, protocol and family.',
-      [...questions].map(([type, value]) => ({ labels: { family: '1', proto: 'udp', server, type, ...place }, value })),
+      [...questions].map(([type, value]) => ({
+        labels: { family: '1', proto: 'udp', server, type, ...zone },
+        value,
+      })),
     ),
     counter(
       'coredns_dns_responses_total',
       'Counter of response status codes.',
-      [...answers].map(([rcode, value]) => ({ labels: { rcode, server, ...place }, value })),
+      [...answers].map(([rcode, value]) => ({ labels: { rcode, server, ...zone }, value })),
     ),
   ]);
 }

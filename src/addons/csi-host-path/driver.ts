@@ -1,5 +1,7 @@
 /**
  * csi-driver-host-path: the example driver of the CSI project. Its volumes are directories of the one node where it runs.
+ *
+ * Its only state is on the node's disk: the directories, and their sizes in `state.json`.
  * @source kubernetes-csi/csi-driver-host-path:pkg/hostpath/controllerserver.go, pkg/hostpath/nodeserver.go
  */
 import { uuidOf } from '../../k8s/api/hash.ts';

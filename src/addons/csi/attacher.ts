@@ -7,10 +7,10 @@ import type { KubeObject, PersistentVolume } from '../../k8s/api/types.ts';
 import { defineInformers } from '../../k8s/client/informer.ts';
 import { api, apiObject, csi, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
 import { formatTime } from '../../lib/time/time.ts';
-import { sidecarProgram, type Work } from './sidecar.ts';
+import { type SidecarContext, sidecarProgram } from './sidecar.ts';
 
 type Cache = 'attachments' | 'volumes' | 'nodes';
-type Attacher = Work<Cache>;
+type Attacher = SidecarContext<Cache>;
 
 interface VolumeAttachment extends KubeObject {
   readonly spec: {

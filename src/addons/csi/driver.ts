@@ -25,7 +25,7 @@ export interface DriverContext {
 
 /** The methods that a driver implements. */
 export type Handlers = {
-  readonly [M in CsiMethod]?: (given: CsiArguments<M>, context: DriverContext) => Steps<CsiReply<M>>;
+  readonly [M in CsiMethod]?: (args: CsiArguments<M>, context: DriverContext) => Steps<CsiReply<M>>;
 };
 
 /** Plain data. */
@@ -65,7 +65,7 @@ function continueTask(me: DriverMemory, handlers: Handlers, context: DriverConte
   const waiting = me.requests.get(task);
   if (waiting === undefined) return;
   const { call, request } = waiting;
-  const handler = handlers[request.method] as ((given: unknown, context: DriverContext) => Steps<CsiReply>) | undefined;
+  const handler = handlers[request.method] as ((args: unknown, context: DriverContext) => Steps<CsiReply>) | undefined;
   const { io, client } = context;
   const done =
     handler === undefined

@@ -6,10 +6,10 @@ import type { PersistentVolume, PersistentVolumeClaim, StorageClass, StringMap }
 import { referenceTo } from '../../k8s/client/event-recorder.ts';
 import { defineInformers, keyOf } from '../../k8s/client/informer.ts';
 import { type Answered, api, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
-import type { Sidecar, Work } from './sidecar.ts';
+import type { Sidecar, SidecarContext } from './sidecar.ts';
 
 type Cache = 'claims' | 'volumes' | 'classes';
-export type Provisioner = Work<Cache>;
+export type Provisioner = SidecarContext<Cache>;
 
 /** The parts of a PersistentVolume that depend on the kind of storage. */
 export interface NewVolume {
@@ -66,11 +66,11 @@ function* provision(key: string, storage: Storage, work: Provisioner): Steps<voi
   const name = `pvc-${claim.metadata.uid}`;
   if ((yield* work.get('volumes', name)) !== undefined) return;
   const what = `External provisioner is provisioning volume for claim ${JSON.stringify(key)}`;
-  yield* work.say(claim, 'Normal', 'Provisioning', what);
+  yield* work.record(claim, 'Normal', 'Provisioning', what);
   const made = yield* storage.create(claim, storageClass, name, work);
   if (!made.ok) {
     const text = `failed to provision volume with StorageClass "${className}": ${made.error}`;
-    yield* work.say(claim, 'Warning', 'ProvisioningFailed', text);
+    yield* work.record(claim, 'Warning', 'ProvisioningFailed', text);
     throw new StepsFailed(text);
   }
   const { annotations, finalizers, spec } = made.body;
@@ -95,7 +95,7 @@ function* provision(key: string, storage: Storage, work: Provisioner): Steps<voi
   };
   const saved = yield* api({ method: 'POST', path: '/api/v1/persistentvolumes', body });
   if (!saved.ok && saved.status !== 409) throw new StepsFailed(saved.error);
-  yield* work.say(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
+  yield* work.record(claim, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
 }
 
 function isOurs({ metadata, spec }: PersistentVolumeClaim, driver: string): boolean {
@@ -113,7 +113,7 @@ function* remove(name: string, storage: Storage, work: Provisioner): Steps<void>
   if (isReleased) {
     const deleted = yield* storage.remove(volume, work);
     if (!deleted.ok) {
-      yield* work.say(volume, 'Warning', 'VolumeFailedDelete', deleted.error);
+      yield* work.record(volume, 'Warning', 'VolumeFailedDelete', deleted.error);
       throw new StepsFailed(deleted.error);
     }
     if (!isDeleted) yield* api({ method: 'DELETE', path });

@@ -8,10 +8,10 @@ import type { PersistentVolume, PersistentVolumeClaim, ResourceList } from '../.
 import { defineInformers } from '../../k8s/client/informer.ts';
 import { apiObject, csi, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
 import { formatTime } from '../../lib/time/time.ts';
-import { sidecarProgram, type Work } from './sidecar.ts';
+import { type SidecarContext, sidecarProgram } from './sidecar.ts';
 
 type Cache = 'claims' | 'volumes';
-type Resizer = Work<Cache>;
+type Resizer = SidecarContext<Cache>;
 
 const MERGE = 'application/merge-patch+json';
 const PENDING = 'FileSystemResizePending';
@@ -58,12 +58,12 @@ function wantsMore(claim: PersistentVolumeClaim): boolean {
 function* resize(claim: PersistentVolumeClaim, volume: PersistentVolume, work: Resizer): Steps<void> {
   const { name } = volume.metadata;
   yield* setStatus(claim, { conditions: [yield* condition('Resizing', undefined, work)] });
-  yield* work.say(claim, 'Normal', 'Resizing', `External resizer is resizing volume ${name}`);
+  yield* work.record(claim, 'Normal', 'Resizing', `External resizer is resizing volume ${name}`);
   const volumeId = csiSourceOf(volume)?.volumeHandle ?? '';
   const grown = yield* csi(work.socket, 'ControllerExpandVolume', { volumeId, sizeBytes: requestOf(claim) });
   if (!grown.ok) {
     const error = `resize volume "${name}" by resizer "${work.driver}" failed: ${grown.error}`;
-    yield* work.say(claim, 'Warning', 'VolumeResizeFailed', error);
+    yield* work.record(claim, 'Warning', 'VolumeResizeFailed', error);
     throw new StepsFailed(error);
   }
   const storage = formatBytes(grown.body.sizeBytes);
@@ -71,11 +71,11 @@ function* resize(claim: PersistentVolumeClaim, volume: PersistentVolume, work: R
   yield* apiObject({ method: 'PATCH', path, body: { spec: { capacity: { storage } } }, contentType: MERGE });
   if (grown.body.needsNode) {
     yield* setStatus(claim, { conditions: [yield* condition(PENDING, PENDING_MESSAGE, work)] });
-    yield* work.say(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');
+    yield* work.record(claim, 'Normal', 'FileSystemResizeRequired', 'Require file system resize of volume on node');
     return;
   }
   yield* setStatus(claim, { capacity: { storage }, conditions: null });
-  yield* work.say(claim, 'Normal', 'VolumeResizeSuccessful', 'Resize volume succeeded');
+  yield* work.record(claim, 'Normal', 'VolumeResizeSuccessful', 'Resize volume succeeded');
 }
 
 function* condition(type: string, message: string | undefined, work: Resizer): Steps<object> {

@@ -74,27 +74,27 @@ export interface Sidecar<Name extends string> {
   lease(driver: string): string;
   /** Source of its Events. */
   eventSource(driver: string, identity: string): string;
-  /** Tasks that a change calls for. */
-  keysOf(cache: Name, delta: Delta, work: Work<Name>): readonly string[];
-  /** The steps of a task. An error repeats it later. */
-  sync(key: string, work: Work<Name>): Steps<void>;
+  /** The keys to enqueue after a change. */
+  keysOf(cache: Name, delta: Delta, work: SidecarContext<Name>): readonly string[];
+  /** The steps of a task. After an error it is retried. */
+  sync(key: string, work: SidecarContext<Name>): Steps<void>;
 }
 
 /** What a task can read and do. */
-export interface Work<Name extends string> {
+export interface SidecarContext<Name extends string> {
   /** Name of the driver. */
   readonly driver: string;
   /** Path of its socket. */
   readonly socket: string;
   readonly flags: ParsedFlags;
   readonly env: StringMap;
-  /** For `keysOf`, which is no task. */
+  /** For `keysOf`, which does not run in a task. */
   list(cache: Name): readonly KubeObject[];
   get<T extends KubeObject>(cache: Name, key: string): Steps<T | undefined>;
   all<T extends KubeObject>(cache: Name): Steps<readonly T[]>;
   nowMs(): Steps<number>;
   withFiles<T>(use: (io: Io) => T): Steps<T>;
-  say(about: KubeObject, type: 'Normal' | 'Warning', reason: string, message: string): Steps<void>;
+  record(about: KubeObject, type: 'Normal' | 'Warning', reason: string, message: string): Steps<void>;
   log(severity: 'I' | 'E', source: string, message: string): Steps<void>;
 }
 
@@ -226,7 +226,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     } else if (event.type === WORK_DUE) add(me.queue, event.key);
     else
       informers.event(cachesOf(me), client, io, event, (cache, delta) => {
-        for (const key of sidecar.keysOf(cache, delta, workOf(me, io))) add(me.queue, key);
+        for (const key of sidecar.keysOf(cache, delta, contextOf(me, io))) add(me.queue, key);
       });
     if (isSynced(me)) startTasks(me, io);
   }
@@ -247,7 +247,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
 
   /** Continues a task until it waits for an answer. */
   function continueTask(me: SidecarMemory, io: Io, key: string): void {
-    const outcome = runTask(me.tasks, key, () => sidecar.sync(key, workOf(me, io)), io, me.client);
+    const outcome = runTask(me.tasks, key, () => sidecar.sync(key, contextOf(me, io)), io, me.client);
     if (outcome === undefined || me.flags === undefined) return;
     if (outcome.ok) forget(me.queue, key);
     else {
@@ -261,7 +261,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
     done(me.queue, key);
   }
 
-  function workOf(me: SidecarMemory, io: Io): Work<Name> {
+  function contextOf(me: SidecarMemory, io: Io): SidecarContext<Name> {
     const caches = cachesOf(me);
     return {
       driver: me.driver,
@@ -274,7 +274,7 @@ export function sidecarProgram<Name extends string>(sidecar: Sidecar<Name>): Pro
       all: <T extends KubeObject>(cache: Name) => atOnce(() => [...caches[cache].objects.values()] as T[]),
       nowMs: () => atOnce(() => io.wallMs()),
       withFiles: (use) => atOnce(() => use(io)),
-      say: (about, type, reason, message) =>
+      record: (about, type, reason, message) =>
         atOnce(() => {
           if (me.client !== undefined)
             recordEvent(me.recorder, me.client, io, referenceTo(about), type, reason, message);

@@ -6,7 +6,7 @@
 import { defineInformers } from '../../k8s/client/informer.ts';
 import { api, csi, type Steps, StepsFailed } from '../../k8s/client/steps.ts';
 import { formatTime } from '../../lib/time/time.ts';
-import { sidecarProgram, type Work } from './sidecar.ts';
+import { type SidecarContext, sidecarProgram } from './sidecar.ts';
 import { CONTENT_FINALIZER, SNAPSHOTS, type SnapshotClass, type SnapshotContent } from './snapshot-objects.ts';
 
 type Cache = 'contents' | 'classes';
@@ -45,7 +45,7 @@ function* setStatus(content: SnapshotContent, status: object): Steps<void> {
   if (!saved.ok) throw new StepsFailed(saved.error);
 }
 
-function* take(content: SnapshotContent, work: Work<Cache>): Steps<void> {
+function* take(content: SnapshotContent, work: SidecarContext<Cache>): Steps<void> {
   const { volumeHandle: volumeId, snapshotHandle } = content.spec.source;
   if (snapshotHandle !== undefined || volumeId === undefined) {
     yield* setStatus(content, { snapshotHandle, readyToUse: true });
@@ -61,7 +61,7 @@ function* take(content: SnapshotContent, work: Work<Cache>): Steps<void> {
     const message = `Failed to check and update snapshot content: ${why}`;
     const time = formatTime(yield* work.nowMs());
     yield* setStatus(content, { readyToUse: false, error: { message, time } });
-    yield* work.say(content, 'Warning', 'SnapshotContentCheckandUpdateFailed', message);
+    yield* work.record(content, 'Warning', 'SnapshotContentCheckandUpdateFailed', message);
     throw new StepsFailed(why);
   }
   const { snapshotId, createdMs, sizeBytes } = taken.body;
@@ -74,7 +74,7 @@ function* take(content: SnapshotContent, work: Work<Cache>): Steps<void> {
   });
 }
 
-function* remove(content: SnapshotContent, { socket }: Work<Cache>): Steps<void> {
+function* remove(content: SnapshotContent, { socket }: SidecarContext<Cache>): Steps<void> {
   const { finalizers = [] } = content.metadata;
   if (!finalizers.includes(CONTENT_FINALIZER)) return;
   const snapshotId = content.status?.snapshotHandle;

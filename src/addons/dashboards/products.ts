@@ -6,7 +6,7 @@ export interface Product {
   readonly https: (args: readonly string[]) => number | undefined;
   /** Visitors without a token act with the rights of its own ServiceAccount. */
   readonly isOpen: (args: readonly string[]) => boolean;
-  /** Before the paths of the API server, to which it passes requests on. */
+  /** Path prefix under which it proxies the API server. */
   readonly api: string | undefined;
   readonly userAgent: string;
 }
@@ -15,9 +15,9 @@ function has(args: readonly string[], ...flags: readonly string[]): boolean {
   return args.some((arg) => flags.includes(arg.replace(/^--?/, '').replace(/=true$/, '')));
 }
 
-function portOf(args: readonly string[], flag: string, usual: number): number {
-  const given = args.map((arg) => arg.replace(/^--?/, '')).find((arg) => arg.startsWith(`${flag}=`));
-  return given === undefined ? usual : Number(given.slice(flag.length + 1));
+function portOf(args: readonly string[], flag: string, defaultPort: number): number {
+  const found = args.map((arg) => arg.replace(/^--?/, '')).find((arg) => arg.startsWith(`${flag}=`));
+  return found === undefined ? defaultPort : Number(found.slice(flag.length + 1));
 }
 
 export const PRODUCTS: Readonly<Record<string, Product>> = {

@@ -7,7 +7,7 @@ import type { SnapshotResponse } from '../../k8s/api/protocols/etcd-maintenance.
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
-import { type Answer, askApi, askEtcd, type OperatorContext, pathOf, place, say } from './requests.ts';
+import { callApi, callEtcd, log, type OperatorContext, objectName, pathOf, type StepReply } from './requests.ts';
 
 /** Mount path of the backup directory in the operators' pod. */
 export const BACKUPS = '/var/etcd-backup';
@@ -33,7 +33,7 @@ export const BACKUP = 'BACKUP';
 
 export function manageBackup(context: OperatorContext, object: EtcdBackup): Backup {
   const backup: Backup = { object, left: [], best: { endpoint: '', revision: 0 } };
-  if (intervalOf(backup) > 0) again(context, backup);
+  if (intervalOf(backup) > 0) scheduleNextBackup(context, backup);
   else if (object.status?.succeeded !== true && (object.status?.reason ?? '') === '') makeBackup(context, backup);
   return backup;
 }
@@ -45,25 +45,25 @@ export function makeBackup(context: OperatorContext, backup: Backup): void {
   if (storageType !== 'Directory') report(context, backup, `not simulated: backup storage ${storageType}`);
   else if (directory === undefined) report(context, backup, 'spec.directory should not be empty');
   else if (backup.left.length === 0) report(context, backup, 'spec.etcdEndpoints should not be empty');
-  else askNext(context, backup);
+  else queryNextEndpoint(context, backup);
 }
 
 /** Queries the revision of every endpoint, then requests a snapshot from the one with the highest. */
-function askNext(context: OperatorContext, backup: Backup): void {
+function queryNextEndpoint(context: OperatorContext, backup: Backup): void {
   const { left, best } = backup;
   const uid = backup.object.metadata.uid ?? '';
   const endpoint = left.shift();
   if (endpoint !== undefined) {
-    askEtcd(context, [endpoint], { method: 'Range', key: '/', serializable: true }, uid, 'revision', endpoint);
+    callEtcd(context, [endpoint], { method: 'Range', key: '/', serializable: true }, uid, 'revision', endpoint);
   } else if (best.endpoint !== '') {
-    askEtcd(context, [best.endpoint], { method: 'Snapshot' }, uid, 'snapshot');
+    callEtcd(context, [best.endpoint], { method: 'Snapshot' }, uid, 'snapshot');
   }
 }
 
-export function backupAnswered(
+export function onBackupReply(
   context: OperatorContext,
   backup: Backup,
-  { step, ok, body, error, about }: Answer,
+  { step, ok, body, error, about }: StepReply,
 ): void {
   if (step === 'revision') {
     const revision = ok ? (body as RangeResponse).header.revision : 0;
@@ -71,16 +71,16 @@ export function backupAnswered(
     const why = `create etcd client failed: failed to get etcd client with maximum kv store revision: ${error}`;
     if (backup.left.length === 0 && backup.best.endpoint === '')
       report(context, backup, `failed to save snapshot (${why})`);
-    else askNext(context, backup);
+    else queryNextEndpoint(context, backup);
   } else if (step === 'snapshot') {
-    if (ok) keep(context, backup, body as SnapshotResponse);
+    if (ok) saveSnapshot(context, backup, body as SnapshotResponse);
     else report(context, backup, `failed to save snapshot (failed to receive snapshot (${error}))`);
   } else if (step === 'reported' && !ok) {
-    say(context.io, 'warning', `failed to update status of backup CR ${backup.object.metadata.name} : (${error})`);
+    log(context.io, 'warning', `failed to update status of backup CR ${backup.object.metadata.name} : (${error})`);
   }
 }
 
-function keep(context: OperatorContext, backup: Backup, { blob, version }: SnapshotResponse): void {
+function saveSnapshot(context: OperatorContext, backup: Backup, { blob, version }: SnapshotResponse): void {
   const { io } = context;
   const { directory, backupPolicy } = backup.object.spec;
   const now = formatTime(io.wallMs());
@@ -100,16 +100,16 @@ function keep(context: OperatorContext, backup: Backup, { blob, version }: Snaps
 }
 
 function report(context: OperatorContext, backup: Backup, reason: string, news: object = {}): void {
-  const { namespace, name } = place(backup.object);
-  if (reason !== '') say(context.io, 'error', `error syncing etcd backup (${namespace}/${name}): ${reason}`);
+  const { namespace, name } = objectName(backup.object);
+  if (reason !== '') log(context.io, 'error', `error syncing etcd backup (${namespace}/${name}): ${reason}`);
   const status = reason === '' ? { succeeded: true, ...news } : { succeeded: false, reason };
   const path = pathOf('etcdbackups', namespace, name);
   const request = { method: 'PATCH', path, body: { status }, contentType: 'application/merge-patch+json' } as const;
-  askApi(context, request, backup.object.metadata.uid ?? '', 'reported');
-  if (intervalOf(backup) > 0) again(context, backup);
+  callApi(context, request, backup.object.metadata.uid ?? '', 'reported');
+  if (intervalOf(backup) > 0) scheduleNextBackup(context, backup);
 }
 
-function again({ io }: OperatorContext, backup: Backup): void {
+function scheduleNextBackup({ io }: OperatorContext, backup: Backup): void {
   const { uid = '' } = backup.object.metadata;
   io.setTimer(`backup:${uid}`, intervalOf(backup) * SECOND, { type: BACKUP, uid });
 }

@@ -22,7 +22,7 @@ import {
   versionOf,
 } from './objects.ts';
 import { nextAction } from './reconcile.ts';
-import { type Answer, askApi, askEtcd, type OperatorContext, pathOf, place, say } from './requests.ts';
+import { callApi, callEtcd, log, type OperatorContext, objectName, pathOf, type StepReply } from './requests.ts';
 
 export const RECONCILE = 'RECONCILE';
 const INTERVAL_US = 8 * SECOND;
@@ -31,15 +31,15 @@ const GRACE_SECONDS = 5;
 export function manage(context: OperatorContext, object: EtcdCluster): ManagedCluster {
   const cluster: ManagedCluster = { object, status: object.status ?? NEW, members: undefined, pods: [] };
   if (cluster.status.phase === 'Running') {
-    run(context, cluster);
+    startReconciling(context, cluster);
   } else if (cluster.status.phase === '') {
     setStatus(cluster, { phase: 'Creating' });
-    say(context.io, 'info', 'creating cluster', object);
+    log(context.io, 'info', 'creating cluster', object);
     save(context, cluster, 'creating');
   } else {
     // The operator was interrupted while creating the cluster, and the progress is unknown.
     setStatus(cluster, { phase: 'Failed', reason: 'cluster failed to be created' });
-    say(context.io, 'error', 'cluster failed to setup: cluster failed to be created', object);
+    log(context.io, 'error', 'cluster failed to setup: cluster failed to be created', object);
     save(context, cluster, 'failed');
   }
   return cluster;
@@ -48,17 +48,17 @@ export function manage(context: OperatorContext, object: EtcdCluster): ManagedCl
 /** Starts a reconcile. */
 export function reconcile(context: OperatorContext, cluster: ManagedCluster): void {
   const { object } = cluster;
-  const { namespace, name } = place(object);
+  const { namespace, name } = objectName(object);
   if (object.spec.paused === true) {
     setStatus(cluster, { controlPaused: true });
-    say(context.io, 'info', 'control is paused, skipping reconciliation', object);
-    rest(context.io, cluster);
+    log(context.io, 'info', 'control is paused, skipping reconciliation', object);
+    scheduleReconcile(context.io, cluster);
     return;
   }
   setStatus(cluster, { controlPaused: false });
   const labelSelector = Object.entries(podLabels(name)).map(([key, value]) => `${key}=${value}`);
   const query = { labelSelector: labelSelector.join() };
-  ask(context, cluster, { method: 'GET', path: pathOf('pods', namespace), query }, 'pods');
+  send(context, cluster, { method: 'GET', path: pathOf('pods', namespace), query }, 'pods');
 }
 
 /** Step → error message when it fails, which ends the reconcile. `%s` is the member. */
@@ -73,13 +73,13 @@ const FAILURES: Readonly<Record<string, string>> = {
 };
 
 /** Continues the reconcile with a reply. */
-export function answered(context: OperatorContext, cluster: ManagedCluster, answer: Answer): void {
+export function onClusterReply(context: OperatorContext, cluster: ManagedCluster, answer: StepReply): void {
   const { ok, body, error, reason, about, step } = answer;
   // The member or pod to remove may be gone already.
   const isGone = reason === 'NotFound' && step.endsWith('Removed');
   const failure = ok || isGone ? undefined : FAILURES[step];
   if (failure !== undefined) {
-    giveUp(context, cluster, `${failure.replace('%s', about)}: ${error}`);
+    failReconcile(context, cluster, `${failure.replace('%s', about)}: ${error}`);
     return;
   }
   if (ok && (step === 'creating' || step === 'saved')) cluster.object = body as EtcdCluster;
@@ -87,26 +87,26 @@ export function answered(context: OperatorContext, cluster: ManagedCluster, answ
   switch (step) {
     case 'creating':
       if (ok) startMember(context, cluster, newName(context.io, object), true);
-      else stop(context, cluster, `cluster create: failed to update cluster phase (Creating): ${error}`);
+      else failSetup(context, cluster, `cluster create: failed to update cluster phase (Creating): ${error}`);
       return;
     case 'seeded':
-      if (ok) tell(context, cluster, 'New Member Added', `New member ${about} added to cluster`);
-      if (ok) run(context, cluster);
-      else stop(context, cluster, `failed to create seed member (${about}): ${error}`);
+      if (ok) record(context, cluster, 'New Member Added', `New member ${about} added to cluster`);
+      if (ok) startReconciling(context, cluster);
+      else failSetup(context, cluster, `failed to create seed member (${about}): ${error}`);
       return;
     case 'service':
-      if (!ok && reason !== 'AlreadyExists') say(context.io, 'error', `fail to setup etcd services: ${error}`, object);
+      if (!ok && reason !== 'AlreadyExists') log(context.io, 'error', `fail to setup etcd services: ${error}`, object);
       return;
     case 'saved':
-      if (!ok) say(context.io, 'warning', `periodic update CR status failed: ${error}`, object);
-      rest(context.io, cluster);
+      if (!ok) log(context.io, 'warning', `periodic update CR status failed: ${error}`, object);
+      scheduleReconcile(context.io, cluster);
       return;
     case 'pods':
-      look(context, cluster, (body as KubeList).items as readonly Pod[]);
+      onPodsListed(context, cluster, (body as KubeList).items as readonly Pod[]);
       return;
     case 'members':
       cluster.members = new Map((body as MembersResponse).members.map(({ id, peerUrls }) => [nameIn(peerUrls), id]));
-      act(context, cluster);
+      runNextAction(context, cluster);
       return;
     case 'memberAdded':
       cluster.members = new Map([...(cluster.members ?? []), [about, (body as MemberAddResponse).member.id]]);
@@ -114,23 +114,23 @@ export function answered(context: OperatorContext, cluster: ManagedCluster, answ
       return;
     case 'memberRemoved':
       cluster.members = new Map([...(cluster.members ?? [])].filter(([name]) => name !== about));
-      tell(context, cluster, 'Member Removed', `Existing member ${about} removed from the cluster`);
+      record(context, cluster, 'Member Removed', `Existing member ${about} removed from the cluster`);
       removePod(context, cluster, about, 'podRemoved');
       return;
     case 'started':
-      say(context.io, 'info', `added member (${about})`, object);
-      tell(context, cluster, 'New Member Added', `New member ${about} added to cluster`);
+      log(context.io, 'info', `added member (${about})`, object);
+      record(context, cluster, 'New Member Added', `New member ${about} added to cluster`);
       finish(context, cluster);
       return;
     case 'podRemoved':
-      say(context.io, 'info', `removed member (${about})`, object);
+      log(context.io, 'info', `removed member (${about})`, object);
       finish(context, cluster);
       return;
     case 'upgraded': {
       const before = cluster.pods.find(({ metadata }) => metadata.name === about);
       const from = before === undefined ? '' : podVersion(before);
-      say(context.io, 'info', `finished upgrading the etcd member ${about}`, object);
-      tell(context, cluster, 'Member Upgraded', `Member ${about} upgraded from ${from} to ${versionOf(object)}`);
+      log(context.io, 'info', `finished upgrading the etcd member ${about}`, object);
+      record(context, cluster, 'Member Upgraded', `Member ${about} upgraded from ${from} to ${versionOf(object)}`);
       finish(context, cluster);
       return;
     }
@@ -138,7 +138,7 @@ export function answered(context: OperatorContext, cluster: ManagedCluster, answ
   }
 }
 
-function look(context: OperatorContext, cluster: ManagedCluster, pods: readonly Pod[]): void {
+function onPodsListed(context: OperatorContext, cluster: ManagedCluster, pods: readonly Pod[]): void {
   const { io } = context;
   const { object } = cluster;
   const own = pods.filter(
@@ -151,59 +151,59 @@ function look(context: OperatorContext, cluster: ManagedCluster, pods: readonly 
   cluster.pods = own.filter(({ status }) => status?.phase === 'Running');
   if (pending.length > 0) {
     const seen = `running ([${running.join(' ')}]), pending ([${pending.join(' ')}])`;
-    say(io, 'info', `skip reconciliation: ${seen}`, object);
-    rest(io, cluster);
+    log(io, 'info', `skip reconciliation: ${seen}`, object);
+    scheduleReconcile(io, cluster);
   } else if (running.length === 0) {
-    say(io, 'warning', 'all etcd pods are dead.', object);
-    rest(io, cluster);
+    log(io, 'warning', 'all etcd pods are dead.', object);
+    scheduleReconcile(io, cluster);
   } else if (cluster.members === undefined) {
-    askEtcd(context, addresses(object, running), { method: 'MemberList' }, uidOf(cluster), 'members');
+    callEtcd(context, addresses(object, running), { method: 'MemberList' }, uidOf(cluster), 'members');
   } else {
-    act(context, cluster);
+    runNextAction(context, cluster);
   }
 }
 
-function act(context: OperatorContext, cluster: ManagedCluster): void {
+function runNextAction(context: OperatorContext, cluster: ManagedCluster): void {
   const { io } = context;
   const { object, pods, members = new Map<string, string>() } = cluster;
   const { size } = object.spec;
-  const { namespace } = place(object);
+  const { namespace } = objectName(object);
   const names = [...members.keys()];
   const running = new Map(pods.map((pod) => [pod.metadata.name, podVersion(pod)]));
   for (const name of running.keys()) {
     if (members.has(name)) continue;
-    say(io, 'info', `removing unexpected pods: ${name}`, object);
+    log(io, 'info', `removing unexpected pods: ${name}`, object);
     removePod(context, cluster, name, 'unexpected');
   }
   const action = nextAction(
     running,
     names,
     { size, version: versionOf(object) },
-    (of) => of[below(io, of.length)] ?? '',
+    (of) => of[randomBelow(io, of.length)] ?? '',
   );
   const scaling = `Current cluster size: ${members.size}, desired cluster size: ${size}`;
-  switch (action.do) {
+  switch (action.kind) {
     case 'lostQuorum':
-      giveUp(context, cluster, 'failed to reconcile: lost quorum');
+      failReconcile(context, cluster, 'failed to reconcile: lost quorum');
       return;
     case 'add': {
       setCondition(io, cluster, 'Scaling', 'Scaling up', scaling);
       const name = newName(io, object);
       const request = { method: 'MemberAdd', peerUrls: [peerUrl(name, namespace)] } as const;
-      askEtcd(context, addresses(object, names), request, uidOf(cluster), 'memberAdded', name);
+      callEtcd(context, addresses(object, names), request, uidOf(cluster), 'memberAdded', name);
       return;
     }
     case 'remove': {
       const { member } = action;
       if (action.isDead) {
-        say(io, 'info', `removing dead member "${member}"`, object);
-        tell(context, cluster, 'Replacing Dead Member', `The dead member ${member} is being replaced`);
+        log(io, 'info', `removing dead member "${member}"`, object);
+        record(context, cluster, 'Replacing Dead Member', `The dead member ${member} is being replaced`);
       } else {
         setCondition(io, cluster, 'Scaling', 'Scaling down', scaling);
       }
       const request = { method: 'MemberRemove', id: members.get(member) ?? '0' } as const;
       const others = names.filter((name) => name !== member);
-      askEtcd(context, addresses(object, others), request, uidOf(cluster), 'memberRemoved', member);
+      callEtcd(context, addresses(object, others), request, uidOf(cluster), 'memberRemoved', member);
       return;
     }
     case 'upgrade': {
@@ -213,7 +213,7 @@ function act(context: OperatorContext, cluster: ManagedCluster): void {
       const path = pathOf('pods', namespace, action.member);
       const contentType = 'application/strategic-merge-patch+json';
       const body = upgradePatch(object);
-      ask(context, cluster, { method: 'PATCH', path, body, contentType }, 'upgraded', action.member);
+      send(context, cluster, { method: 'PATCH', path, body, contentType }, 'upgraded', action.member);
       return;
     }
     case 'nothing':
@@ -225,27 +225,27 @@ function act(context: OperatorContext, cluster: ManagedCluster): void {
 }
 
 /** Creates the Services, then starts reconciling. */
-function run(context: OperatorContext, cluster: ManagedCluster): void {
-  const { namespace, name } = place(cluster.object);
+function startReconciling(context: OperatorContext, cluster: ManagedCluster): void {
+  const { namespace, name } = objectName(cluster.object);
   for (const body of servicesOf(cluster.object)) {
-    ask(context, cluster, { method: 'POST', path: pathOf('services', namespace), body }, 'service');
+    send(context, cluster, { method: 'POST', path: pathOf('services', namespace), body }, 'service');
   }
   setStatus(cluster, { phase: 'Running', serviceName: `${name}-client`, clientPort: 2379 });
-  say(context.io, 'info', 'start running...', cluster.object);
+  log(context.io, 'info', 'start running...', cluster.object);
   save(context, cluster, 'saved');
 }
 
 function startMember(context: OperatorContext, cluster: ManagedCluster, name: string, isSeed: boolean): void {
   const { object, members } = cluster;
-  const token = isSeed ? randomLetters(16, (n) => below(context.io, n)) : undefined;
+  const token = isSeed ? randomLetters(16, (n) => randomBelow(context.io, n)) : undefined;
   const body = memberPod(object, name, isSeed ? [name] : [...(members?.keys() ?? [])], token);
-  const path = pathOf('pods', place(object).namespace);
-  ask(context, cluster, { method: 'POST', path, body }, isSeed ? 'seeded' : 'started', name);
+  const path = pathOf('pods', objectName(object).namespace);
+  send(context, cluster, { method: 'POST', path, body }, isSeed ? 'seeded' : 'started', name);
 }
 
 function removePod(context: OperatorContext, cluster: ManagedCluster, name: string, step: string): void {
-  const path = pathOf('pods', place(cluster.object).namespace, name);
-  ask(context, cluster, { method: 'DELETE', path, body: { gracePeriodSeconds: GRACE_SECONDS } }, step, name);
+  const path = pathOf('pods', objectName(cluster.object).namespace, name);
+  send(context, cluster, { method: 'DELETE', path, body: { gracePeriodSeconds: GRACE_SECONDS } }, step, name);
 }
 
 /** Ends a successful reconcile: updates the status. */
@@ -256,44 +256,44 @@ function finish(context: OperatorContext, cluster: ManagedCluster): void {
   const ready = names(cluster.pods.filter(isReady));
   const unready = names(cluster.pods.filter((pod) => !isReady(pod)));
   setStatus(cluster, { size: cluster.members?.size ?? 0, members: { ready, unready } });
-  if (semanticEqual(cluster.status, cluster.object.status)) rest(context.io, cluster);
+  if (semanticEqual(cluster.status, cluster.object.status)) scheduleReconcile(context.io, cluster);
   else save(context, cluster, 'saved');
 }
 
 /** Ends a failed reconcile: the member list must be queried from etcd again. */
-function giveUp(context: OperatorContext, cluster: ManagedCluster, error: string): void {
-  say(context.io, 'error', error, cluster.object);
+function failReconcile(context: OperatorContext, cluster: ManagedCluster, error: string): void {
+  log(context.io, 'error', error, cluster.object);
   cluster.members = undefined;
-  rest(context.io, cluster);
+  scheduleReconcile(context.io, cluster);
 }
 
-function stop(context: OperatorContext, cluster: ManagedCluster, reason: string): void {
-  say(context.io, 'error', `cluster failed to setup: ${reason}`, cluster.object);
+function failSetup(context: OperatorContext, cluster: ManagedCluster, reason: string): void {
+  log(context.io, 'error', `cluster failed to setup: ${reason}`, cluster.object);
   setStatus(cluster, { phase: 'Failed', reason });
   save(context, cluster, 'failed');
 }
 
-function rest(io: Io, cluster: ManagedCluster): void {
+function scheduleReconcile(io: Io, cluster: ManagedCluster): void {
   io.setTimer(`reconcile:${uidOf(cluster)}`, INTERVAL_US, { type: RECONCILE, uid: uidOf(cluster) });
 }
 
 function save(context: OperatorContext, cluster: ManagedCluster, step: string): void {
-  const { namespace, name } = place(cluster.object);
+  const { namespace, name } = objectName(cluster.object);
   const body = { ...cluster.object, status: cluster.status };
-  ask(context, cluster, { method: 'PUT', path: pathOf('etcdclusters', namespace, name), body }, step);
+  send(context, cluster, { method: 'PUT', path: pathOf('etcdclusters', namespace, name), body }, step);
 }
 
-function ask(
+function send(
   context: OperatorContext,
   cluster: ManagedCluster,
-  request: Parameters<typeof askApi>[1],
+  request: Parameters<typeof callApi>[1],
   step: string,
   about = '',
 ): void {
-  askApi(context, request, uidOf(cluster), step, about);
+  callApi(context, request, uidOf(cluster), step, about);
 }
 
-function tell(
+function record(
   { io, client, recorder }: OperatorContext,
   { object }: ManagedCluster,
   reason: string,
@@ -307,7 +307,7 @@ export function uidOf({ object }: ManagedCluster): string {
 }
 
 function addresses(object: EtcdCluster, members: readonly string[]): string[] {
-  return members.map((member) => clientAddress(member, place(object).namespace));
+  return members.map((member) => clientAddress(member, objectName(object).namespace));
 }
 
 /** Member name in a peer URL: `http://db-x2k4.db.default.svc:2380` → `db-x2k4`. */
@@ -316,9 +316,9 @@ function nameIn([url = '']: readonly string[]): string {
 }
 
 export function newName(io: Io, { metadata }: EtcdCluster): string {
-  return `${metadata.name}-${randomLetters(10, (n) => below(io, n))}`;
+  return `${metadata.name}-${randomLetters(10, (n) => randomBelow(io, n))}`;
 }
 
-function below(io: Io, n: number): number {
+function randomBelow(io: Io, n: number): number {
   return Math.floor(io.random() * n);
 }

@@ -80,7 +80,7 @@ export function memberPod(cluster: EtcdCluster, name: string, members: readonly 
   const { namespace = 'default' } = cluster.metadata;
   const { pod = {} } = cluster.spec;
   const { labels, annotations, antiAffinity, resources, affinity, ...placed } = pod;
-  const spread = antiAffinity === true ? { podAntiAffinity: apart(cluster.metadata.name) } : undefined;
+  const spread = antiAffinity === true ? { podAntiAffinity: antiAffinityOf(cluster.metadata.name) } : undefined;
   const where = affinity ?? spread;
   return {
     apiVersion: 'v1',
@@ -145,7 +145,7 @@ function probe(path: string) {
   return { httpGet: { path, port: PORTS.client }, failureThreshold: 3 };
 }
 
-function apart(cluster: string) {
+function antiAffinityOf(cluster: string) {
   const labelSelector = { matchLabels: podLabels(cluster) };
   return { requiredDuringSchedulingIgnoredDuringExecution: [{ labelSelector, topologyKey: 'kubernetes.io/hostname' }] };
 }

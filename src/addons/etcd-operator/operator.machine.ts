@@ -20,12 +20,12 @@ import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { type ContextArgs, clientEvent } from '../shared/program.ts';
-import { BACKUP, type Backup, backupAnswered, type EtcdBackup, makeBackup, manageBackup } from './backup.ts';
-import { answered, manage, RECONCILE, reconcile, uidOf } from './cluster.ts';
+import { BACKUP, type Backup, type EtcdBackup, makeBackup, manageBackup, onBackupReply } from './backup.ts';
+import { manage, onClusterReply, RECONCILE, reconcile, uidOf } from './cluster.ts';
 import type { ManagedCluster } from './cluster-status.ts';
 import { API_VERSION, type EtcdCluster } from './objects.ts';
-import { answerIn, type OperatorContext, say, type Tag } from './requests.ts';
-import { BACKUP_PORT, type EtcdRestore, manageRestore, type Restore, restoreAnswered, serveBackup } from './restore.ts';
+import { log, type OperatorContext, readStepReply, type Tag } from './requests.ts';
+import { BACKUP_PORT, type EtcdRestore, manageRestore, onRestoreReply, type Restore, serveBackup } from './restore.ts';
 
 /** The resource that each program manages. */
 const RESOURCES = {
@@ -72,7 +72,7 @@ const etcdOperatorMachine = setup({
     /** Exit code of the Go runtime for an unhandled signal. */
     exitOnSignal: ({ context: { io } }) => io.exit(2),
     onLeaderLost: ({ context: { io } }) => {
-      say(io, 'fatal', 'leader election lost');
+      log(io, 'fatal', 'leader election lost');
       io.exit(1);
     },
   },
@@ -119,11 +119,11 @@ function start({ context: { me, io } }: Args): void {
   const missing = ['MY_POD_NAMESPACE', 'MY_POD_NAME'].find((name) => (me.env[name] ?? '') === '');
   const config = inClusterConfig(io, me.env, me.name);
   if (missing !== undefined || !config.ok) {
-    say(io, 'fatal', missing === undefined && !config.ok ? config.error : `must set env (${missing})`);
+    log(io, 'fatal', missing === undefined && !config.ok ? config.error : `must set env (${missing})`);
     io.exit(1);
     return;
   }
-  say(io, 'info', 'etcd-operator Version: 0.9.4');
+  log(io, 'info', 'etcd-operator Version: 0.9.4');
   me.client = createApiClient(config.config);
   me.election = {
     ...createElection(me.name, me.env['MY_POD_NAME'] ?? ''),
@@ -150,13 +150,13 @@ function work({ context: { me, io }, event }: ActionArgs<EtcdOperator, OperatorE
 }
 
 function onReply(me: EtcdOperator, context: OperatorContext, event: ReplyEvent<Tag, EtcdResult>): void {
-  const answer = answerIn(context, event);
+  const answer = readStepReply(context, event);
   if (answer === undefined) return;
   const { uid } = answer;
   const [cluster, backup, restore] = [me.clusters.get(uid), me.backups.get(uid), me.restores.get(uid)];
-  if (cluster !== undefined) answered(context, cluster, answer);
-  else if (backup !== undefined) backupAnswered(context, backup, answer);
-  else if (restore !== undefined) restoreAnswered(context, restore, answer);
+  if (cluster !== undefined) onClusterReply(context, cluster, answer);
+  else if (backup !== undefined) onBackupReply(context, backup, answer);
+  else if (restore !== undefined) onRestoreReply(context, restore, answer);
 }
 
 function onChange(me: EtcdOperator, context: OperatorContext, { type, object }: Delta): void {
@@ -181,7 +181,7 @@ function clusterChanged(me: EtcdOperator, context: OperatorContext, object: Etcd
   const known = me.clusters.get(uid);
   if (object.status?.phase === 'Failed') {
     const { name } = object.metadata;
-    say(context.io, 'warning', `fail to handle event: ignore failed cluster (${name}). Please delete its CR`);
+    log(context.io, 'warning', `fail to handle event: ignore failed cluster (${name}). Please delete its CR`);
   } else if (known === undefined) {
     me.clusters.set(uid, manage(context, object));
   } else {

@@ -3,11 +3,11 @@
  * @source etcd-operator:pkg/cluster/reconcile.go
  */
 
-export type Action =
-  | { readonly do: 'nothing' | 'add' | 'lostQuorum' }
+export type ClusterAction =
+  | { readonly kind: 'nothing' | 'add' | 'lostQuorum' }
   /** `isDead`: its pod no longer exists. */
-  | { readonly do: 'remove'; readonly member: string; readonly isDead: boolean }
-  | { readonly do: 'upgrade'; readonly member: string };
+  | { readonly kind: 'remove'; readonly member: string; readonly isDead: boolean }
+  | { readonly kind: 'upgrade'; readonly member: string };
 
 /**
  * @param running  running pods with their etcd version
@@ -19,15 +19,15 @@ export function nextAction(
   members: readonly string[],
   wanted: { readonly size: number; readonly version: string },
   pick: (of: readonly string[]) => string,
-): Action {
+): ClusterAction {
   const dead = members.filter((member) => !running.has(member));
   if (dead.length > 0) {
     const quorum = Math.floor(members.length / 2) + 1;
-    if (members.length - dead.length < quorum) return { do: 'lostQuorum' };
-    return { do: 'remove', member: pick(dead), isDead: true };
+    if (members.length - dead.length < quorum) return { kind: 'lostQuorum' };
+    return { kind: 'remove', member: pick(dead), isDead: true };
   }
-  if (members.length < wanted.size) return { do: 'add' };
-  if (members.length > wanted.size) return { do: 'remove', member: pick(members), isDead: false };
+  if (members.length < wanted.size) return { kind: 'add' };
+  if (members.length > wanted.size) return { kind: 'remove', member: pick(members), isDead: false };
   const old = members.find((member) => running.get(member) !== wanted.version);
-  return old === undefined ? { do: 'nothing' } : { do: 'upgrade', member: old };
+  return old === undefined ? { kind: 'nothing' } : { kind: 'upgrade', member: old };
 }

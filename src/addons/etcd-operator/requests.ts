@@ -29,7 +29,7 @@ export interface Tag {
   readonly left?: readonly string[];
 }
 
-export interface Answer {
+export interface StepReply {
   readonly uid: string;
   readonly step: string;
   readonly about: string;
@@ -40,7 +40,7 @@ export interface Answer {
   readonly reason: string;
 }
 
-export function askApi(
+export function callApi(
   { io, client }: OperatorContext,
   request: HttpRequest,
   uid: string,
@@ -52,7 +52,7 @@ export function askApi(
 }
 
 /** @param endpoints  `host:port`, in the order in which they are tried */
-export function askEtcd(
+export function callEtcd(
   { io }: OperatorContext,
   endpoints: readonly string[],
   request: EtcdRequest,
@@ -66,7 +66,7 @@ export function askEtcd(
 }
 
 /** The reply in a REPLY event; undefined if the next endpoint is being tried. */
-export function answerIn(context: OperatorContext, event: ReplyEvent<Tag, EtcdResult>): Answer | undefined {
+export function readStepReply(context: OperatorContext, event: ReplyEvent<Tag, EtcdResult>): StepReply | undefined {
   const { uid, step, about, request, left = [] } = event.tag;
   if (request === undefined) {
     const reply = readReply(event);
@@ -75,7 +75,7 @@ export function answerIn(context: OperatorContext, event: ReplyEvent<Tag, EtcdRe
   }
   if (!event.ok) {
     if (left.length === 0) return { uid, step, about, ok: false, body: undefined, error: event.error, reason: '' };
-    askEtcd(context, left, request, uid, step, about);
+    callEtcd(context, left, request, uid, step, about);
     return undefined;
   }
   const result = event.body;
@@ -89,12 +89,12 @@ export function pathOf(resource: string, namespace: string, name = ''): string {
   return `${root}/namespaces/${namespace}/${resource}${name === '' ? '' : `/${name}`}`;
 }
 
-export function place({ metadata }: KubeObject): { readonly namespace: string; readonly name: string } {
+export function objectName({ metadata }: KubeObject): { readonly namespace: string; readonly name: string } {
   return { namespace: metadata.namespace ?? 'default', name: metadata.name };
 }
 
 /** Logs one line in the format of logrus. */
-export function say(io: Io, level: 'info' | 'warning' | 'error' | 'fatal', msg: string, about?: KubeObject): void {
+export function log(io: Io, level: 'info' | 'warning' | 'error' | 'fatal', msg: string, about?: KubeObject): void {
   const where = about === undefined ? '' : ` cluster-name=${about.metadata.name}`;
   logrus(io, level, msg, where);
 }

@@ -9,7 +9,7 @@ import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { BACKUPS } from './backup.ts';
 import { newName } from './cluster.ts';
 import { type EtcdCluster, restoredPod } from './objects.ts';
-import { type Answer, askApi, type OperatorContext, pathOf, place, say } from './requests.ts';
+import { callApi, log, type OperatorContext, objectName, pathOf, type StepReply } from './requests.ts';
 
 export interface EtcdRestore extends KubeObject {
   readonly spec: {
@@ -41,7 +41,7 @@ export function manageRestore(context: OperatorContext, object: EtcdRestore): Re
     const names = `EtcdRestore CR name(${name}) must be the same as EtcdCluster name(${etcdCluster.name})`;
     report(context, restore, `failed to handle restore CR: ${names}`);
   } else {
-    ask(context, restore, 'GET', 'etcdclusters', name, undefined, 'found');
+    send(context, restore, 'GET', 'etcdclusters', name, undefined, 'found');
   }
   return restore;
 }
@@ -55,7 +55,7 @@ const FAILURES: Readonly<Record<string, string>> = {
   resumed: 'update etcdcluster CR to spec.paused=false',
 };
 
-export function restoreAnswered(context: OperatorContext, restore: Restore, { step, ok, body, error }: Answer): void {
+export function onRestoreReply(context: OperatorContext, restore: Restore, { step, ok, body, error }: StepReply): void {
   const { name } = restore.object.metadata;
   const failure = ok ? undefined : FAILURES[step];
   if (failure !== undefined) {
@@ -65,27 +65,27 @@ export function restoreAnswered(context: OperatorContext, restore: Restore, { st
   switch (step) {
     case 'found':
       restore.cluster = body as EtcdCluster;
-      ask(context, restore, 'DELETE', 'etcdclusters', name, undefined, 'deleted');
+      send(context, restore, 'DELETE', 'etcdclusters', name, undefined, 'deleted');
       return;
     case 'deleted':
       // Delete the old Services at once: the new cluster needs the same names before the garbage collector runs.
-      ask(context, restore, 'DELETE', 'services', `${name}-client`, undefined, '');
-      ask(context, restore, 'DELETE', 'services', name, undefined, 'cleared');
+      send(context, restore, 'DELETE', 'services', `${name}-client`, undefined, '');
+      send(context, restore, 'DELETE', 'services', name, undefined, 'cleared');
       return;
     case 'cleared':
-      ask(context, restore, 'POST', 'etcdclusters', '', successor(restore), 'created');
+      send(context, restore, 'POST', 'etcdclusters', '', successor(restore), 'created');
       return;
     case 'created':
-      ask(context, restore, 'POST', 'pods', '', seedOf(context, body as EtcdCluster), 'seeded');
+      send(context, restore, 'POST', 'pods', '', seedOf(context, body as EtcdCluster), 'seeded');
       return;
     case 'seeded':
-      ask(context, restore, 'PATCH', 'etcdclusters', name, { spec: { paused: false } }, 'resumed');
+      send(context, restore, 'PATCH', 'etcdclusters', name, { spec: { paused: false } }, 'resumed');
       return;
     case 'resumed':
       report(context, restore, '');
       return;
     case 'reported':
-      if (!ok) say(context.io, 'warning', `failed to update status of restore CR ${name} : (${error})`);
+      if (!ok) log(context.io, 'warning', `failed to update status of restore CR ${name} : (${error})`);
       return;
     default:
   }
@@ -96,7 +96,7 @@ function successor({ object, cluster }: Restore): object {
   const { labels, annotations, ownerReferences } = cluster?.metadata ?? {};
   return {
     ...cluster,
-    metadata: { ...place(object), labels, annotations, ownerReferences },
+    metadata: { ...objectName(object), labels, annotations, ownerReferences },
     spec: { ...cluster?.spec, paused: true },
     status: { phase: 'Running', size: 0, members: {}, currentVersion: '', targetVersion: '' },
   };
@@ -115,25 +115,25 @@ export function serveBackup({ io }: OperatorContext, restores: Iterable<Restore>
   const file = `${BACKUPS}/${restore?.object.spec.directory?.path ?? ''}`;
   const body = restore === undefined ? undefined : io.readFile(file);
   if (body !== undefined) {
-    say(io, 'info', `serving backup for restore CR ${name}`);
+    log(io, 'info', `serving backup for restore CR ${name}`);
     return { status: 200, body };
   }
   const error =
     restore === undefined
       ? `no restore CR found for restore-name (${name})`
       : `failed to read backup file(${file}): open ${file}: no such file or directory`;
-  say(io, 'error', error);
+  log(io, 'error', error);
   return { status: 500, body: `${error}\n` };
 }
 
 function report(context: OperatorContext, restore: Restore, reason: string): void {
-  const { namespace, name } = place(restore.object);
-  if (reason !== '') say(context.io, 'error', `error syncing restore request (${namespace}/${name}): ${reason}`);
+  const { namespace, name } = objectName(restore.object);
+  if (reason !== '') log(context.io, 'error', `error syncing restore request (${namespace}/${name}): ${reason}`);
   const status = reason === '' ? { succeeded: true } : { succeeded: false, reason };
-  ask(context, restore, 'PATCH', 'etcdrestores', name, { status }, 'reported');
+  send(context, restore, 'PATCH', 'etcdrestores', name, { status }, 'reported');
 }
 
-function ask(
+function send(
   context: OperatorContext,
   { object }: Restore,
   method: 'GET' | 'POST' | 'PATCH' | 'DELETE',
@@ -142,7 +142,7 @@ function ask(
   body: unknown,
   step: string,
 ): void {
-  const path = pathOf(resource, place(object).namespace, name);
+  const path = pathOf(resource, objectName(object).namespace, name);
   const contentType = method === 'PATCH' ? 'application/merge-patch+json' : undefined;
-  askApi(context, { method, path, body, contentType }, object.metadata.uid ?? '', step);
+  callApi(context, { method, path, body, contentType }, object.metadata.uid ?? '', step);
 }

@@ -44,7 +44,7 @@ export function ingressEndpoints(ingresses: readonly Ingress[]): Endpoint[] {
   });
 }
 
-type Places = readonly { readonly ip?: string | null | undefined; readonly hostname?: string | null | undefined }[];
+type Addresses = readonly { readonly ip?: string | null | undefined; readonly hostname?: string | null | undefined }[];
 
 function listOf(metadata: ObjectMeta, annotation: string): string[] {
   const text = metadata.annotations?.[`${PREFIX}${annotation}`] ?? '';
@@ -58,7 +58,7 @@ function hostnamesOf(metadata: ObjectMeta): string[] {
   return listOf(metadata, 'hostname');
 }
 
-function targetsOf(metadata: ObjectMeta, places: Places | null | undefined): string[] {
+function targetsOf(metadata: ObjectMeta, places: Addresses | null | undefined): string[] {
   const wanted = listOf(metadata, 'target');
   return wanted.length > 0 ? wanted : (places?.flatMap(({ ip, hostname }) => ip || hostname || []) ?? []);
 }

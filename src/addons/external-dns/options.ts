@@ -88,6 +88,6 @@ function isSource(name: string): name is Source {
   return SOURCES.some((source) => source === name);
 }
 
-function enumError(allowed: readonly string[], given: string): string {
-  return `flag parsing error: enum value must be one of ${allowed.join(',')}, got '${given}'`;
+function enumError(allowed: readonly string[], value: string): string {
+  return `flag parsing error: enum value must be one of ${allowed.join(',')}, got '${value}'`;
 }

@@ -197,7 +197,7 @@ function register({ context: { me, io } }: Args): void {
   const { backend } = config;
   const note = (source: string, message: string, severity: Severity = 'I') => klog(io, severity, source, message);
   note('main.go:255', `Created subnet manager: Kubernetes Subnet Manager - ${name}`);
-  note('main.go:540', `Found network config - Backend type: ${backend.type}`);
+  note('main.go:540', `Found network config - Backend type: ${backend.kind}`);
   const uplink = findUplink(options, io);
   if (uplink === undefined) {
     const problem = 'Failed to find interface to use that matches the interfaces and/or regexes provided';
@@ -209,7 +209,7 @@ function register({ context: { me, io } }: Args): void {
   me.uplink = uplink;
   const links = hostLinks(io);
   let mac = leaseOf(node, options.prefix)?.mac ?? '';
-  if (backend.type === 'vxlan') {
+  if (backend.kind === 'vxlan') {
     const { id, port, isDirect } = backend;
     note('vxlan.go:128', `VXLAN config: VNI=${id} Port=${port} GBP=false Learning=false DirectRouting=${isDirect}`);
     mac = ensureVxlan(links, backend, uplink, mac || randomMac(io));
@@ -220,9 +220,9 @@ function register({ context: { me, io } }: Args): void {
     return;
   }
   const subnet = node.spec?.podCIDR ?? '';
-  if (backend.type === 'vxlan') addressVxlan(links, backend, subnet);
-  me.lease = { subnet, publicIp: uplink.ip, type: backend.type, mac };
-  const id = backend.type === 'vxlan' ? backend.id : 0;
+  if (backend.kind === 'vxlan') addressVxlan(links, backend, subnet);
+  me.lease = { subnet, publicIp: uplink.ip, type: backend.kind, mac };
+  const id = backend.kind === 'vxlan' ? backend.id : 0;
   const annotations = annotationsOf(me.lease, options.prefix, id);
   if (config.ipv6Network !== undefined) {
     const ip = links.ipv6Interfaces.get(uplink.device);
@@ -245,11 +245,11 @@ function registerIpv6({ prefix }: Options, backend: Backend, node: Node, uplink:
   if (subnet === undefined) return undefined;
   const links = hostLinks(io);
   let mac = leaseOf(node, prefix, 6)?.mac ?? '';
-  if (backend.type === 'vxlan') {
+  if (backend.kind === 'vxlan') {
     mac = ensureVxlan(links, backend, uplink, mac || randomMac(io));
     addressVxlan(links, backend, subnet);
   }
-  return { uplink, lease: { subnet, publicIp: uplink.ip, type: backend.type, mac } };
+  return { uplink, lease: { subnet, publicIp: uplink.ip, type: backend.kind, mac } };
 }
 
 function findUplink({ interfaces }: Options, io: Io): Uplink | undefined {
@@ -325,7 +325,7 @@ function repair({ context: { me, io } }: Args): void {
   if (config === undefined || lease === undefined) return;
   const { backend } = config;
   const links = hostLinks(io);
-  if (backend.type === 'vxlan') {
+  if (backend.kind === 'vxlan') {
     const missing = [{ uplink, lease }, me.ipv6].filter(
       (family) => family !== undefined && !hasVxlan(links, backend, family.uplink),
     );
@@ -368,16 +368,16 @@ function connectFamily(
   );
   if (JSON.stringify(before) === JSON.stringify(after)) return;
   const links = hostLinks(io);
-  if (before?.type === backend.type) removeLease(links, backend, uplink, before);
+  if (before?.type === backend.kind) removeLease(links, backend, uplink, before);
   if (after === undefined) return;
-  if (after.type !== backend.type) {
+  if (after.type !== backend.kind) {
     const type = `type=${after.type}`;
-    if (backend.type === 'vxlan')
+    if (backend.kind === 'vxlan')
       klog(io, 'W', 'vxlan_network.go:272', `ignoring non-vxlan v4Subnet(${after.subnet}) v6Subnet(::/0): ${type}`);
     else klog(io, 'W', 'route_network.go:91', `Ignoring non-host-gw subnet: ${type}`);
     return;
   }
-  if (backend.type === 'host-gw')
+  if (backend.kind === 'host-gw')
     klog(io, 'I', 'route_network.go:96', `Subnet added: ${after.subnet} via ${after.publicIp}`);
   addLease(links, backend, uplink, after);
 }

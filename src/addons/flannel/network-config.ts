@@ -1,6 +1,8 @@
 /** net-conf.json: the range of all pods, and how packets get from node to node. @source pkg/subnet/config.go, pkg/backend/vxlan/vxlan.go */
+
 import { formatCidr, parseCidr } from '../../lib/address.ts';
 import { jsonComplaint } from '../../lib/go-json.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 
 export interface NetworkConfig {
   /** Range of all pods. */
@@ -11,9 +13,9 @@ export interface NetworkConfig {
 }
 
 export type Backend =
-  | { readonly type: 'host-gw' }
+  | { readonly kind: 'host-gw' }
   | {
-      readonly type: 'vxlan';
+      readonly kind: 'vxlan';
       readonly id: number;
       /** 0: that of the kernel. */
       readonly port: number;
@@ -22,8 +24,6 @@ export type Backend =
       /** Nodes in the same network get a plain route. */
       readonly isDirect: boolean;
     };
-
-type Fields = Readonly<Record<string, unknown>>;
 
 export function readNetworkConfig(
   text: string | undefined,
@@ -50,12 +50,12 @@ export function readNetworkConfig(
   const backend = lowerCase(root['backend']);
   const type = String(backend['type'] ?? 'udp');
   const number = (name: string) => (typeof backend[name] === 'number' ? backend[name] : undefined);
-  if (type === 'host-gw') return { ...ranges, backend: { type } };
+  if (type === 'host-gw') return { ...ranges, backend: { kind: type } };
   if (type === 'vxlan')
     return {
       ...ranges,
       backend: {
-        type,
+        kind: type,
         id: number('vni') ?? 1,
         port: number('port') ?? 0,
         mtu: number('mtu'),
@@ -69,7 +69,7 @@ export function readNetworkConfig(
 }
 
 /** Go ignores the case of JSON fields. */
-function lowerCase(value: unknown): Fields {
+function lowerCase(value: unknown): JsonObject {
   if (typeof value !== 'object' || value === null) return {};
   return Object.fromEntries(Object.entries(value).map(([name, field]) => [name.toLowerCase(), field]));
 }

@@ -12,7 +12,7 @@ import { contains, isIpv6, parseCidr, parseIp } from '../../lib/address.ts';
 import type { Lease } from './leases.ts';
 import type { Backend } from './network-config.ts';
 
-type Vxlan = Extract<Backend, { type: 'vxlan' }>;
+type Vxlan = Extract<Backend, { kind: 'vxlan' }>;
 
 /** Default of the Linux kernel. The port that IANA assigned is 4789. */
 const KERNEL_PORT = 8_472;
@@ -27,7 +27,7 @@ export interface Uplink {
 
 /** MTU of pods. */
 export function podMtu(links: HostLinks, backend: Backend, { device }: Uplink): number {
-  return backend.type === 'host-gw' ? mtuOf(links, device) : (backend.mtu ?? mtuOf(links, device)) - OVERHEAD;
+  return backend.kind === 'host-gw' ? mtuOf(links, device) : (backend.mtu ?? mtuOf(links, device)) - OVERHEAD;
 }
 
 /** Creates the VXLAN interface, or keeps the one that an earlier flanneld has created. @returns its MAC address */
@@ -75,7 +75,7 @@ export function removeLease(links: HostLinks, backend: Backend, uplink: Uplink, 
 
 /** The tunnel to a node; undefined if it has a plain route. */
 function tunnelTo(links: HostLinks, backend: Backend, { ip }: Uplink, { publicIp }: Lease): VxlanTunnel | undefined {
-  if (backend.type === 'host-gw') return undefined;
+  if (backend.kind === 'host-gw') return undefined;
   const network = parseCidr(`${ip}/${isIpv6(ip) ? 64 : 24}`);
   const other = parseIp(publicIp);
   const isNeighbour = network !== undefined && other !== undefined && contains(network, other);

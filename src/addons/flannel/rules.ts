@@ -1,4 +1,4 @@
-/** iptables rules of flanneld: pods leave the cluster with their node's address, and their packets are always forwarded. @source pkg/trafficmngr/iptables/iptables.go */
+/** iptables rules of flanneld: traffic from pods to the outside is masqueraded, and their packets are always forwarded. @source pkg/trafficmngr/iptables/iptables.go */
 
 import type { Jump, NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
 import { isIpv6 } from '../../lib/address.ts';

@@ -29,15 +29,15 @@ function overlap(ingress: Ingress, others: readonly Ingress[]): string | undefin
   const isCanary = ({ metadata }: Ingress) => metadata.annotations?.[`${PREFIX}canary`] === 'true';
   const isSame = ({ metadata }: Ingress) =>
     metadata.namespace === ingress.metadata.namespace && metadata.name === ingress.metadata.name;
-  const rivals = others.filter((other) => !isSame(other) && isCanary(other) === isCanary(ingress));
-  for (const place of placesOf(ingress)) {
-    const { metadata } = rivals.find((other) => placesOf(other).some((same) => same === place)) ?? {};
-    if (metadata !== undefined) return `${place} is already defined in ingress ${metadata.namespace}/${metadata.name}`;
+  const candidates = others.filter((other) => !isSame(other) && isCanary(other) === isCanary(ingress));
+  for (const route of routesOf(ingress)) {
+    const { metadata } = candidates.find((other) => routesOf(other).some((same) => same === route)) ?? {};
+    if (metadata !== undefined) return `${route} is already defined in ingress ${metadata.namespace}/${metadata.name}`;
   }
   return undefined;
 }
 
-function placesOf({ spec }: Ingress): string[] {
+function routesOf({ spec }: Ingress): string[] {
   return (spec.rules ?? []).flatMap(({ host, http }) =>
     (http?.paths ?? []).map(({ path }) => `host "${host || '_'}" and path "${path || '/'}"`),
   );

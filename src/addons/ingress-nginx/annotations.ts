@@ -63,12 +63,12 @@ export interface RateLimit {
 }
 
 /** Annotations that a client would notice, but that are not simulated. */
-const ABSENT =
+const NOT_SIMULATED =
   /^(ssl-passthrough|mirror-target|upstream-hash-by|limit-connections|enable-modsecurity|proxy-redirect-from|proxy-cookie-\w+|\w+-snippet)$/;
 
-export function absentAnnotations({ metadata }: Ingress): string[] {
+export function unsimulatedAnnotations({ metadata }: Ingress): string[] {
   return Object.keys(metadata.annotations ?? {})
-    .filter((name) => name.startsWith(PREFIX) && ABSENT.test(name.slice(PREFIX.length)))
+    .filter((name) => name.startsWith(PREFIX) && NOT_SIMULATED.test(name.slice(PREFIX.length)))
     .map((name) => `not simulated: the annotation ${name} has no effect`);
 }
 

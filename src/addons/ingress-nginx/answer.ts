@@ -11,7 +11,7 @@ import { refusalOf } from './authentication.ts';
 import type { Location, Server, Upstream } from './configuration.ts';
 import { chooseUpstream, locationFor, rewrittenPath, serverFor } from './locations.ts';
 
-export interface Visit {
+export interface IncomingRequest {
   readonly request: AppRequest;
   readonly fromIp: string;
   readonly isSecure: boolean;
@@ -27,7 +27,7 @@ export interface Excess {
   readonly atMs: number;
 }
 
-export type Outcome =
+export type RoutingDecision =
   /** `upstream`: the backend that should have answered, for the access log; absent for requests without one. */
   | {
       readonly kind: 'answers';
@@ -44,15 +44,15 @@ export type Outcome =
 
 const SERVER = 'nginx';
 
-export function answerIngress(servers: readonly Server[], visit: Visit): Outcome {
+export function answerIngress(servers: readonly Server[], incoming: IncomingRequest): RoutingDecision {
   return withinPatternLimits(
-    () => answerFor(servers, visit),
+    () => answerFor(servers, incoming),
     (problem) => ({ kind: 'answers', response: { status: 501, body: `${problem}\n` } }),
   );
 }
 
-function answerFor(servers: readonly Server[], visit: Visit): Outcome {
-  const { request, isSecure } = visit;
+function answerFor(servers: readonly Server[], incoming: IncomingRequest): RoutingDecision {
+  const { request, isSecure } = incoming;
   const host = (lowerCaseHeaders(request.headers)['host'] ?? '').replace(/:\d+$/, '').toLowerCase();
   const main = servers.find(({ twin }) => twin === host);
   if (main !== undefined)
@@ -60,11 +60,11 @@ function answerFor(servers: readonly Server[], visit: Visit): Outcome {
   const server = serverFor(servers, host);
   const location = server && locationFor(server, request.path.split('?')[0] ?? '/');
   if (server === undefined || location === undefined) return page(404);
-  return { ...answerAt(server, location, host, visit), location };
+  return { ...answerAt(server, location, host, incoming), location };
 }
 
-function answerAt(server: Server, location: Location, host: string, visit: Visit): Outcome {
-  const { request, isSecure, fromIp } = visit;
+function answerAt(server: Server, location: Location, host: string, incoming: IncomingRequest): RoutingDecision {
+  const { request, isSecure, fromIp } = incoming;
   const headers = lowerCaseHeaders(request.headers);
   const { rules } = location;
   const wantsHttps = rules.forcesHttps || (rules.redirectsToHttps && server.hasTls);
@@ -74,25 +74,25 @@ function answerAt(server: Server, location: Location, host: string, visit: Visit
     return redirect(302, `http${isSecure ? 's' : ''}://${host}${rules.appRoot}`);
   if (request.method === 'OPTIONS' && allowedOrigin(rules.cors, headers['origin']) !== undefined)
     return { kind: 'answers', response: { status: 204, body: '' } };
-  if (exceedsRate(location, visit)) return page(503);
+  if (exceedsRate(location, incoming)) return page(503);
   if (isForbidden(location, parseIp(fromIp))) return page(403);
   const refusal = location.authentication && refusalOf(location.authentication, headers['authorization']);
   if (refusal !== undefined) return { kind: 'answers', response: refusal };
   if (rules.maxBodyBytes > 0 && (request.body?.length ?? 0) > rules.maxBodyBytes) return page(413);
-  const upstream = chooseUpstream(location, headers, visit.random);
+  const upstream = chooseUpstream(location, headers, incoming.random);
   if (upstream === undefined) return page(404);
   if (upstream.addresses.length === 0)
     return { kind: 'answers', response: nginxPage(503, SERVER), upstream: upstream.name };
   const path = rewrittenPath(location, request.path);
-  const sent = { ...request, path, headers: forwardedHeaders(visit, location, headers['host'] ?? '') };
+  const sent = { ...request, path, headers: forwardedHeaders(incoming, location, headers['host'] ?? '') };
   return { kind: 'forwards', request: sent, upstream, location };
 }
 
-function page(status: number): Outcome {
+function page(status: number): RoutingDecision {
   return { kind: 'answers', response: nginxPage(status, SERVER) };
 }
 
-function redirect(status: number, to: string): Outcome {
+function redirect(status: number, to: string): RoutingDecision {
   const response = nginxPage(status, SERVER);
   return { kind: 'answers', response: { ...response, headers: { ...response.headers, Location: to } } };
 }
@@ -104,7 +104,7 @@ function isForbidden({ rules: { allowed, denied } }: Location, ip: Ip | undefine
 }
 
 /** nginx's `limit_req … nodelay`: a leaky bucket for each client. */
-function exceedsRate({ ingress, rules }: Location, { fromIp, nowMs, excess }: Visit): boolean {
+function exceedsRate({ ingress, rules }: Location, { fromIp, nowMs, excess }: IncomingRequest): boolean {
   return rules.rateLimits.some(({ perSecond, burst }) => {
     const key = `${ingress} ${perSecond} ${fromIp}`;
     const before = excess.get(key);
@@ -122,23 +122,27 @@ function allowedOrigin(cors: Cors | undefined, origin = ''): string | undefined 
 }
 
 /** The headers that a location adds to every response. */
-export function addedHeaders({ rules, responseHeaders = {} }: Location, visit: Visit): StringMap {
-  const origin = allowedOrigin(rules.cors, lowerCaseHeaders(visit.request.headers)['origin']);
+export function addedHeaders({ rules, responseHeaders = {} }: Location, incoming: IncomingRequest): StringMap {
+  const origin = allowedOrigin(rules.cors, lowerCaseHeaders(incoming.request.headers)['origin']);
   return {
-    ...expanded(responseHeaders, visit),
+    ...expanded(responseHeaders, incoming),
     ...(origin !== undefined && { 'Access-Control-Allow-Origin': origin, ...rules.cors?.headers }),
   };
 }
 
 /** Replaces the most used variables of nginx. */
-function expanded(headers: StringMap, { nowMs, requestId, fromIp }: Visit): StringMap {
+function expanded(headers: StringMap, { nowMs, requestId, fromIp }: IncomingRequest): StringMap {
   const variables: StringMap = { msec: (nowMs / 1_000).toFixed(3), req_id: requestId, remote_addr: fromIp };
   const expand = (value: string) => value.replace(/\$\{?(\w+)\}?/g, (all, name: string) => variables[name] ?? all);
   return Object.fromEntries(Object.entries(headers).map(([name, value]) => [name, expand(value)]));
 }
 
-function forwardedHeaders(visit: Visit, { rules, requestHeaders = {} }: Location, host: string): StringMap {
-  const { request, fromIp, isSecure, requestId } = visit;
+function forwardedHeaders(
+  incoming: IncomingRequest,
+  { rules, requestHeaders = {} }: Location,
+  host: string,
+): StringMap {
+  const { request, fromIp, isSecure, requestId } = incoming;
   const scheme = isSecure ? 'https' : 'http';
   const own: StringMap = {
     Host: rules.upstreamHost || host,
@@ -151,7 +155,7 @@ function forwardedHeaders(visit: Visit, { rules, requestHeaders = {} }: Location
     'X-Forwarded-Scheme': scheme,
     'X-Scheme': scheme,
     ...(rules.forwardedPrefix !== '' && { 'X-Forwarded-Prefix': rules.forwardedPrefix }),
-    ...expanded(requestHeaders, visit),
+    ...expanded(requestHeaders, incoming),
   };
   const names = new Set(Object.keys(own).map((name) => name.toLowerCase()));
   const kept = Object.entries(request.headers ?? {}).filter(([name]) => !names.has(name.toLowerCase()));

@@ -7,6 +7,7 @@ import { decodeBase64 } from '../../lib/base64.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { PREFIX } from './annotations.ts';
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type Authentication =
   | { readonly k: 'basic'; readonly realm: string; readonly users: readonly string[] }
   /** The Secret cannot be read, so nobody gets in. */

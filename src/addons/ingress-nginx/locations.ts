@@ -34,11 +34,11 @@ function isPrefix({ path: prefix, type }: Location, path: string): boolean {
 const expression = (text: string): RegExp | undefined => validSteadyRegex(text, 'i');
 
 /** The path that the backend gets; `rewrite-target` may contain groups of the location's regular expression. */
-export function rewrittenPath({ path: pattern, rules: { rewriteTarget } }: Location, given: string): string {
-  if (rewriteTarget === '' || rewriteTarget === pattern) return given;
-  const [path = '', ...query] = given.split('?');
+export function rewrittenPath({ path: pattern, rules: { rewriteTarget } }: Location, requestPath: string): string {
+  if (rewriteTarget === '' || rewriteTarget === pattern) return requestPath;
+  const [path = '', ...query] = requestPath.split('?');
   const groups = expression(pattern)?.exec(path);
-  if (groups === undefined || groups === null) return given;
+  if (groups === undefined || groups === null) return requestPath;
   const target = rewriteTarget.replace(/\$(\d)/g, (_, digit: string) => groups[Number(digit)] ?? '');
   return [target || '/', ...query].join('?');
 }

@@ -76,7 +76,7 @@ const FLAGS: FlagTable = {
   v: { type: 'int', default: '0' },
 };
 
-/** Flags whose effect would be missed. */
+/** Flags that would change the behaviour; it warns about them. */
 const NOT_SIMULATED = [
   'default-ssl-certificate',
   'enable-ssl-passthrough',

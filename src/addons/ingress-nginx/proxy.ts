@@ -12,7 +12,7 @@ import { readReview } from '../shared/admission-answer.ts';
 import { lowerCaseHeaders } from '../shared/http.ts';
 import { type StickyCookie, stickTo, stuckTo } from '../shared/sticky-cookie.ts';
 import { ingressProblem, pathProblems, reviewed } from './admission.ts';
-import { absentAnnotations } from './annotations.ts';
+import { unsimulatedAnnotations } from './annotations.ts';
 import { addedHeaders, answerIngress, type Excess } from './answer.ts';
 import type { Location, Server } from './configuration.ts';
 import type { Options } from './options.ts';
@@ -81,7 +81,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
   const requestId = newKeyId(() => io.random()) + newKeyId(() => io.random());
 
   const isSecure = event.port === proxy.options.httpsPort;
-  const visit = {
+  const incoming = {
     request,
     fromIp,
     isSecure,
@@ -90,8 +90,8 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
     excess: me.excess,
     random: () => io.random(),
   };
-  const outcome = answerIngress(me.servers, visit);
-  const added = outcome.location === undefined ? {} : addedHeaders(outcome.location, visit);
+  const outcome = answerIngress(me.servers, incoming);
+  const added = outcome.location === undefined ? {} : addedHeaders(outcome.location, incoming);
   const errors = outcome.location && {
     statuses: outcome.location.rules.customErrors,
     address: outcome.location.errorBackend?.addresses[0],
@@ -182,13 +182,13 @@ function requestErrorPage(io: Io, client: ClientRequest, status: number, upstrea
   forward(io, { ...client, request, upstream, address, ...once });
 }
 
-function reply(io: Io, client: ClientRequest, given: AppResponse, upstream: string, address: string): void {
-  const isCustom = client.errors?.statuses.includes(given.status) === true;
+function reply(io: Io, client: ClientRequest, original: AppResponse, upstream: string, address: string): void {
+  const isCustom = client.errors?.statuses.includes(original.status) === true;
   if (isCustom && client.errors?.address !== undefined) {
-    requestErrorPage(io, client, given.status, upstream, client.errors.address);
+    requestErrorPage(io, client, original.status, upstream, client.errors.address);
     return;
   }
-  const response = isCustom ? nginxPage(404, 'nginx') : given;
+  const response = isCustom ? nginxPage(404, 'nginx') : original;
   const headers = {
     ...response.headers,
     ...(client.isSecure && { 'Strict-Transport-Security': 'max-age=31536000; includeSubDomains' }),
@@ -220,6 +220,6 @@ function review(io: Io, { body = '' }: AppRequest, { ingresses, isOwn, settings 
   else klog(io, 'E', 'main.go:96', `"invalid ingress configuration" err=${JSON.stringify(problem)} ingress="${key}"`);
   return reviewed(uid, problem, [
     ...pathProblems(object),
-    ...(isOwn(object) && problem === undefined ? absentAnnotations(object) : []),
+    ...(isOwn(object) && problem === undefined ? unsimulatedAnnotations(object) : []),
   ]);
 }

@@ -19,11 +19,11 @@ import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.t
 import { parseCidr } from '../../lib/address.ts';
 import {
   BGP_PORT,
+  connectToPeers,
   GREETING_DUE,
   type GreetingDueEvent,
-  greetPeers,
   isEstablished,
-  peerAnswered,
+  onPeerConnected,
   peersOf,
   type Sessions,
 } from '../shared/bgp-sessions.ts';
@@ -144,14 +144,14 @@ function withRange(text: string, subnet: string): string | undefined {
 }
 
 function checkPeers({ context: { me, io } }: Args): void {
-  greetPeers(me.sessions, io, [...peersOf(nodesOf(me), me.settings.node).values()]);
+  connectToPeers(me.sessions, io, [...peersOf(nodesOf(me), me.settings.node).values()]);
   updateRoutes(me, io);
 }
 
 function work({ context, event }: ActionArgs<Router, RouterEvent>): void {
   const { me, io } = context;
   if (event.type !== 'CONNECTED') clientEvent(informers, context, event);
-  else if (peerAnswered(me.sessions, io, event) !== undefined) updateRoutes(me, io);
+  else if (onPeerConnected(me.sessions, io, event) !== undefined) updateRoutes(me, io);
 }
 
 function updateRoutes(me: Router, io: Io): void {

@@ -5,6 +5,7 @@
 
 import type { StorageClass } from '../../k8s/api/types.ts';
 import { jsonComplaint } from '../../lib/go-json.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 
 /** Paths of one storage class or of all: either per node, or one shared by all nodes. */
 export interface PathConfig {
@@ -25,8 +26,6 @@ export type ConfigResult =
   | { readonly ok: true; readonly config: Config }
   | { readonly ok: false; readonly error: string };
 
-type Fields = Readonly<Record<string, unknown>>;
-
 const OTHER_NODES = 'DEFAULT_PATH_FOR_NON_LISTED_NODES';
 const DEFAULT_TIMEOUT_SECONDS = 120;
 
@@ -43,7 +42,7 @@ export function readConfig(text: string): ConfigResult {
   }
 }
 
-function configOf(data: Fields): Config {
+function configOf(data: JsonObject): Config {
   const classes = Object.entries(fieldsOf(data['storageClassConfigs'] ?? {}, 'storageClassConfigs'));
   const byClass = new Map<string, PathConfig>();
   if (classes.length === 0) byClass.set('', pathConfigOf(data));
@@ -57,7 +56,7 @@ function configOf(data: Fields): Config {
   };
 }
 
-function pathConfigOf(data: Fields): PathConfig {
+function pathConfigOf(data: JsonObject): PathConfig {
   const wrong = (problem: string) => new InvalidConfig(`StorageClass config canonicalization failed: ${problem}`);
   const pathsByNode = new Map<string, readonly string[]>();
   for (const entry of listOf(data['nodePathMap'], 'nodePathMap')) {
@@ -65,11 +64,11 @@ function pathConfigOf(data: Fields): PathConfig {
     const node = String(fields['node'] ?? '');
     if (pathsByNode.has(node)) throw wrong(`duplicate node ${node}`);
     const paths: string[] = [];
-    for (const given of listOf(fields['paths'], 'paths').map(String)) {
-      const path = given.replace(/(.)\/+$/, '$1');
-      if (!path.startsWith('/')) throw wrong(`path must start with / for path ${given} on node ${node}`);
+    for (const configured of listOf(fields['paths'], 'paths').map(String)) {
+      const path = configured.replace(/(.)\/+$/, '$1');
+      if (!path.startsWith('/')) throw wrong(`path must start with / for path ${configured} on node ${node}`);
       if (path === '/') throw wrong(`cannot use root ('/') as path on node ${node}`);
-      if (paths.includes(path)) throw wrong(`duplicate path ${given} on node ${node}`);
+      if (paths.includes(path)) throw wrong(`duplicate path ${configured} on node ${node}`);
       paths.push(path);
     }
     pathsByNode.set(node, paths);
@@ -77,8 +76,8 @@ function pathConfigOf(data: Fields): PathConfig {
   return { pathsByNode, sharedPath: String(data['sharedFileSystemPath'] ?? '') };
 }
 
-function fieldsOf(value: unknown, name: string): Fields {
-  if (typeof value === 'object' && value !== null && !Array.isArray(value)) return value as Fields;
+function fieldsOf(value: unknown, name: string): JsonObject {
+  if (isRecord(value)) return value;
   throw new InvalidConfig(`json: cannot unmarshal ${jsonType(value)} into Go struct field ${name}`);
 }
 

@@ -33,7 +33,7 @@ export function answerHealth(
   { path }: AppRequest,
 ): void {
   if (path === '/health') io.reply(call, OK);
-  else if (path === '/ready' && client !== undefined) askNext(io, client, namespace, { ready: call, check: 0 });
+  else if (path === '/ready' && client !== undefined) runCheck(io, client, namespace, { ready: call, check: 0 });
   else io.reply(call, NOT_FOUND);
 }
 
@@ -45,13 +45,13 @@ export function readyAnswered(io: Io, client: ApiClient, namespace: string, tag:
     logrus(io, 'warning', `Readiness check failed: ${error}`);
     io.reply(call, { status: 503, body: `${error}\n` });
   } else if (check + 1 < checks(namespace).length) {
-    askNext(io, client, namespace, { ready: call, check: check + 1 });
+    runCheck(io, client, namespace, { ready: call, check: check + 1 });
   } else {
     io.reply(call, { status: 200, body: 'Ready' });
   }
 }
 
-function askNext(io: Io, client: ApiClient, namespace: string, tag: ReadyTag): void {
+function runCheck(io: Io, client: ApiClient, namespace: string, tag: ReadyTag): void {
   const path = checks(namespace)[tag.check]?.[1] ?? '';
   apiRequest(client, io, { method: 'GET', path, query: { limit: '1' } }, tag);
 }

@@ -10,7 +10,7 @@ import type { Config } from './config.ts';
 
 export type HelperResult = { readonly ok: true; readonly pod: Pod } | { readonly ok: false; readonly error: string };
 
-export type Action = 'create' | 'delete';
+export type HelperAction = 'create' | 'delete';
 
 /** The directory that a helper pod creates or deletes. */
 export interface Directory {
@@ -52,7 +52,7 @@ function templateProblem({ spec }: Pod): string | undefined {
   if (container === undefined || more.length > 0) return 'helper pod template must specify exactly one container';
   const { securityContext: own } = container;
   const hasMany = (list: unknown) => Array.isArray(list) && list.length > 0;
-  const given: readonly (readonly [boolean, string])[] = [
+  const forbidden: readonly (readonly [boolean, string])[] = [
     [hasMany(spec.initContainers), 'define initContainers'],
     [hasMany(spec.ephemeralContainers), 'define ephemeralContainers'],
     [hasMany(spec.volumes), 'define custom volumes'],
@@ -75,13 +75,13 @@ function templateProblem({ spec }: Pod): string | undefined {
     [hasMany((own?.['capabilities'] as { readonly add?: unknown } | undefined)?.add), 'add capabilities'],
     [own?.['allowPrivilegeEscalation'] === true, 'set allowPrivilegeEscalation: true'],
   ];
-  const wrong = given.find(([isGiven]) => isGiven);
+  const wrong = forbidden.find(([isGiven]) => isGiven);
   return wrong && `helper pod template must not ${wrong[1]} unless ${UNSAFE} is enabled`;
 }
 
 export function helperPod(
   template: Pod,
-  action: Action,
+  action: HelperAction,
   directory: Directory,
   config: Config,
   { namespace, account, configMap }: HelperSettings,

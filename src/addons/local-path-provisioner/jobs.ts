@@ -21,7 +21,7 @@ import { addAfter, done, forget, take, type WorkQueue } from '../../k8s/client/w
 import type { Io } from '../../kernel/io.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { Config } from './config.ts';
-import { type Action, type Directory, type HelperSettings, helperPod } from './helper-pod.ts';
+import { type Directory, type HelperAction, type HelperSettings, helperPod } from './helper-pod.ts';
 import { directoryOf, PROVISIONED_BY, planVolume, volumeName } from './volume.ts';
 
 export type Watched = { claims: PersistentVolumeClaim; volumes: PersistentVolume; classes: StorageClass };
@@ -59,7 +59,7 @@ export interface Job {
   volume: PersistentVolume | undefined;
   directory: Directory | undefined;
   /** Current action of the helper pod, and how often its status was checked. */
-  action: Action;
+  action: HelperAction;
   pod: string;
   looks: number;
   saves: number;
@@ -73,10 +73,10 @@ export interface JobTag {
   readonly step: Step;
 }
 
-type Step = 'node' | 'create pod' | 'look' | 'read log' | 'delete pod' | 'save volume' | 'delete volume';
+type Step = 'node' | 'create pod' | 'poll' | 'read log' | 'delete pod' | 'save volume' | 'delete volume';
 
 export const JOB_TIMER = 'JOB_TIMER';
-export type JobTimerEvent = { readonly type: typeof JOB_TIMER; readonly job: string; readonly step: 'save' | 'look' };
+export type JobTimerEvent = { readonly type: typeof JOB_TIMER; readonly job: string; readonly step: 'save' | 'poll' };
 const BETA_PROVISIONER = 'volume.beta.kubernetes.io/storage-provisioner';
 const PROVISIONER = 'volume.kubernetes.io/storage-provisioner';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
@@ -108,14 +108,14 @@ export function jobAnswered(me: Provisioner, { job: id, step }: JobTag, reply: A
       return;
     case 'create pod':
       if (!reply.ok && reply.status !== 409) helperDone(me, job, reply.error);
-      else look(me, job);
+      else pollHelper(me, job);
       return;
-    case 'look':
-      looked(me, job, reply);
+    case 'poll':
+      onHelperStatus(me, job, reply);
       return;
     case 'read log':
-      tellHelperLog(me, job, reply);
-      ask(me, job, 'delete pod', { method: 'DELETE', path: podPath(me, job) });
+      copyHelperLog(me, job, reply);
+      callApi(me, job, 'delete pod', { method: 'DELETE', path: podPath(me, job) });
       return;
     case 'delete pod':
       if (!reply.ok) logrus(me.io, 'error', `unable to delete the helper pod: ${reply.error}`);
@@ -132,7 +132,7 @@ export function jobAnswered(me: Provisioner, { job: id, step }: JobTag, reply: A
 export function jobTimer(me: Provisioner, id: string, step: JobTimerEvent['step']): void {
   const job = me.jobs.get(id);
   if (job === undefined) return;
-  if (step === 'look') look(me, job);
+  if (step === 'poll') pollHelper(me, job);
   else save(me, job);
 }
 
@@ -154,12 +154,12 @@ function startClaim(me: Provisioner, key: string): void {
   } else if (me.caches.volumes.objects.has(volumeName(claim))) {
     end(me, job, '');
   } else if (claim.spec.volumeMode === 'Block') {
-    say(me, claim, 'Warning', 'ProvisioningFailed', `${me.name} does not support block volume provisioning`);
+    record(me, claim, 'Warning', 'ProvisioningFailed', `${me.name} does not support block volume provisioning`);
     end(me, job, '');
   } else if (node === '') {
     provision(me, job, undefined);
   } else {
-    ask(me, job, 'node', { method: 'GET', path: `/api/v1/nodes/${node}` });
+    callApi(me, job, 'node', { method: 'GET', path: `/api/v1/nodes/${node}` });
   }
 }
 
@@ -193,7 +193,7 @@ function startVolume(me: Provisioner, key: string): void {
   }
   job.directory = directory;
   if (directory.node === '') removeFrom(me, job, undefined);
-  else ask(me, job, 'node', { method: 'GET', path: `/api/v1/nodes/${directory.node}` });
+  else callApi(me, job, 'node', { method: 'GET', path: `/api/v1/nodes/${directory.node}` });
 }
 
 function newJob({ jobs }: Provisioner, kind: JobKind, key: string, about: Job['about']): Job {
@@ -223,13 +223,13 @@ function provision(me: Provisioner, job: Job, node: ApiReply | undefined): void 
   }
   if (node?.ok === false) {
     const error = node.status === 404 ? node.error : `failed to get target node: ${node.error}`;
-    say(me, claim, 'Warning', 'ProvisioningFailed', error);
+    record(me, claim, 'Warning', 'ProvisioningFailed', error);
     if (node.status === 404) chooseAnotherNode(me, job, claim);
     else fail(me, job, error);
     return;
   }
   const what = `External provisioner is provisioning volume for claim ${JSON.stringify(nameOf(claim))}`;
-  say(me, claim, 'Normal', 'Provisioning', what);
+  record(me, claim, 'Normal', 'Provisioning', what);
   const plan = planVolume(me.config, claim, storageClass, node?.body as Node | undefined, me.io.random);
   if (!plan.ok) {
     notProvisioned(me, job, plan.error);
@@ -237,7 +237,7 @@ function provision(me: Provisioner, job: Job, node: ApiReply | undefined): void 
   }
   job.volume = plan.volume;
   job.directory = plan.directory;
-  logrus(me.io, 'info', `Creating volume ${plan.directory.name} at ${placeOf(plan.directory)}`);
+  logrus(me.io, 'info', `Creating volume ${plan.directory.name} at ${describeDirectory(plan.directory)}`);
   runHelper(me, job, 'create');
 }
 
@@ -253,19 +253,19 @@ function chooseAnotherNode(me: Provisioner, job: Job, claim: PersistentVolumeCla
 function notProvisioned(me: Provisioner, job: Job, error: string): void {
   const claim = job.about as PersistentVolumeClaim;
   const text = `failed to provision volume with StorageClass "${claim.spec.storageClassName}": ${error}`;
-  say(me, claim, 'Warning', 'ProvisioningFailed', text);
+  record(me, claim, 'Warning', 'ProvisioningFailed', text);
   fail(me, job, text);
 }
 
 function save(me: Provisioner, job: Job): void {
-  ask(me, job, 'save volume', { method: 'POST', path: '/api/v1/persistentvolumes', body: job.volume });
+  callApi(me, job, 'save volume', { method: 'POST', path: '/api/v1/persistentvolumes', body: job.volume });
 }
 
 function saved(me: Provisioner, job: Job, reply: ApiReply): void {
   const { io } = me;
   const name = job.volume?.metadata.name;
   if (reply.ok || reply.status === 409) {
-    say(me, job.about, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
+    record(me, job.about, 'Normal', 'ProvisioningSucceeded', `Successfully provisioned volume ${name}`);
     end(me, job, '');
     return;
   }
@@ -280,7 +280,7 @@ function saved(me: Provisioner, job: Job, reply: ApiReply): void {
     return;
   }
   const text = `Error creating provisioned PV object for claim ${nameOf(job.about)}: ${reply.error}. Deleting the volume.`;
-  say(me, job.about, 'Warning', 'ProvisioningFailed', text);
+  record(me, job.about, 'Warning', 'ProvisioningFailed', text);
   job.error = reply.error;
   runHelper(me, job, 'delete');
 }
@@ -295,22 +295,22 @@ function removeFrom(me: Provisioner, job: Job, node: ApiReply | undefined): void
     removeObject(me, job);
     return;
   }
-  logrus(me.io, 'info', `Deleting volume ${directory.name} at ${placeOf(directory)}`);
+  logrus(me.io, 'info', `Deleting volume ${directory.name} at ${describeDirectory(directory)}`);
   runHelper(me, job, 'delete');
 }
 
 function removeObject(me: Provisioner, job: Job): void {
-  ask(me, job, 'delete volume', { method: 'DELETE', path: `/api/v1/persistentvolumes/${job.key}` });
+  callApi(me, job, 'delete volume', { method: 'DELETE', path: `/api/v1/persistentvolumes/${job.key}` });
 }
 
 function notDeleted(me: Provisioner, job: Job, error: string): void {
   const text = `failed to delete volume ${job.key}: ${error}`;
   klog(me.io, 'E', 'controller.go:1569', `"Volume deletion failed" err=${JSON.stringify(text)} PV="${job.key}"`);
-  say(me, job.about, 'Warning', 'VolumeFailedDelete', text);
+  record(me, job.about, 'Warning', 'VolumeFailedDelete', text);
   fail(me, job, text);
 }
 
-function runHelper(me: Provisioner, job: Job, action: Action): void {
+function runHelper(me: Provisioner, job: Job, action: HelperAction): void {
   const { config, template, settings, io } = me;
   if (job.directory === undefined) return;
   job.action = action;
@@ -322,33 +322,33 @@ function runHelper(me: Provisioner, job: Job, action: Action): void {
   }
   job.pod = built.pod.metadata.name;
   logrus(io, 'info', `create the helper pod ${job.pod} into ${settings.namespace}`);
-  ask(me, job, 'create pod', {
+  callApi(me, job, 'create pod', {
     method: 'POST',
     path: `/api/v1/namespaces/${settings.namespace}/pods`,
     body: built.pod,
   });
 }
 
-function look(me: Provisioner, job: Job): void {
-  ask(me, job, 'look', { method: 'GET', path: podPath(me, job) });
+function pollHelper(me: Provisioner, job: Job): void {
+  callApi(me, job, 'poll', { method: 'GET', path: podPath(me, job) });
 }
 
 /** Checks the pod every second, until it has succeeded or timed out. */
-function looked(me: Provisioner, job: Job, reply: ApiReply): void {
+function onHelperStatus(me: Provisioner, job: Job, reply: ApiReply): void {
   const { io, config } = me;
   const hasSucceeded = reply.ok && (reply.body as Pod).status?.phase === 'Succeeded';
   if (reply.ok && !hasSucceeded && ++job.looks < config.timeoutSeconds) {
-    io.setTimer(`job/${idOf(job)}`, SECOND, { type: JOB_TIMER, job: idOf(job), step: 'look' } satisfies JobTimerEvent);
+    io.setTimer(`job/${idOf(job)}`, SECOND, { type: JOB_TIMER, job: idOf(job), step: 'poll' } satisfies JobTimerEvent);
     return;
   }
   if (hasSucceeded && job.directory !== undefined)
-    logrus(io, 'info', `Volume ${job.directory.name} has been ${job.action}d on ${placeOf(job.directory)}`);
+    logrus(io, 'info', `Volume ${job.directory.name} has been ${job.action}d on ${describeDirectory(job.directory)}`);
   else job.error ||= reply.ok ? `create process timeout after ${config.timeoutSeconds} seconds` : reply.error;
   const query = { container: 'helper-pod' };
-  ask(me, job, 'read log', { method: 'GET', path: `${podPath(me, job)}/log`, query });
+  callApi(me, job, 'read log', { method: 'GET', path: `${podPath(me, job)}/log`, query });
 }
 
-function tellHelperLog({ io }: Provisioner, { pod }: Job, reply: ApiReply): void {
+function copyHelperLog({ io }: Provisioner, { pod }: Job, reply: ApiReply): void {
   if (!reply.ok) {
     logrus(io, 'error', `failed to save ${pod} logs: error in opening stream: ${reply.error}`);
     return;
@@ -416,7 +416,7 @@ function release(me: Provisioner, job: Job): void {
   done(me.queues[job.kind], job.key);
 }
 
-function ask({ client, io }: Provisioner, job: Job, step: Step, request: HttpRequest): void {
+function callApi({ client, io }: Provisioner, job: Job, step: Step, request: HttpRequest): void {
   const tag: JobTag = { job: idOf(job), step };
   apiRequest(client, io, request, tag);
 }
@@ -429,12 +429,12 @@ function nameOf({ metadata }: KubeObject): string {
   return metadata.namespace === undefined ? metadata.name : `${metadata.namespace}/${metadata.name}`;
 }
 
-function placeOf({ node, path }: Directory): string {
+function describeDirectory({ node, path }: Directory): string {
   return node === '' ? path : `${node}:${path}`;
 }
 
 /** Records an event and logs it. */
-function say(
+function record(
   { recorder, client, io }: Provisioner,
   about: KubeObject,
   type: 'Normal' | 'Warning',

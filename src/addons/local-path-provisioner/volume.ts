@@ -10,7 +10,7 @@ import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { basePath, type Config, configOfClass, isShared } from './config.ts';
 import type { Directory } from './helper-pod.ts';
 
-export type Plan =
+export type VolumePlan =
   | { readonly ok: true; readonly directory: Directory; readonly volume: PersistentVolume }
   | { readonly ok: false; readonly error: string };
 
@@ -23,8 +23,8 @@ export function planVolume(
   storageClass: StorageClass,
   node: Node | undefined,
   random: () => number,
-): Plan {
-  const failed = (error: string): Plan => ({ ok: false, error });
+): VolumePlan {
+  const failed = (error: string): VolumePlan => ({ ok: false, error });
   const paths = configOfClass(config, storageClass.metadata.name);
   if (typeof paths === 'string') return failed(paths);
   const shared = isShared(paths);

@@ -174,11 +174,11 @@ export function assign(
     return { ok: true, assignment: { ip, pool: pool.name, ...wanted } };
   };
   const poolName = annotation(service, 'address-pool');
-  const asked = annotation(service, 'loadBalancerIPs');
-  if (asked !== '' && loadBalancerIP)
+  const requested = annotation(service, 'loadBalancerIPs');
+  if (requested !== '' && loadBalancerIP)
     return refuse('service can not have both metallb.io/loadBalancerIPs and svc.Spec.LoadBalancerIP');
   if (needsIpv6(service)) return refuse('no available IPs');
-  if (asked || loadBalancerIP) return take(asked || loadBalancerIP || '');
+  if (requested || loadBalancerIP) return take(requested || loadBalancerIP || '');
   const kept = take(service.status?.loadBalancer?.ingress?.[0]?.ip ?? '');
   if (kept.ok) return kept;
   const named = pools.find(({ name }) => name === poolName);

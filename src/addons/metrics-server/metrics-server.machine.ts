@@ -56,7 +56,7 @@ interface MetricsServer {
   /** Current scrape: results so far, and the number of kubelets that have not replied. */
   readonly found: Map<string, Point>;
   open: number;
-  /** Requests waiting for an access review, and positive decisions, cached for ten seconds. */
+  /** Requests waiting for an access review, and positive decisions, cached for ten seconds. Saved sessions contain these names. */
   readonly asked: Map<number, { readonly call: CallId; readonly request: AppRequest; readonly caller: Caller }>;
   readonly allowed: Map<string, number>;
 }

@@ -53,7 +53,7 @@ const ALLOW = `-j MARK --set-xmark ${ALLOWED}`;
 type Direction = 'ingress' | 'egress';
 
 /** One direction of a policy, with the pods it selects. */
-interface Selecting {
+interface PolicyDirection {
   readonly policy: NetworkPolicy;
   readonly direction: Direction;
   readonly chain: string;
@@ -68,12 +68,12 @@ export function policyChains(
   const labels = new Map([...namespaces].map(({ metadata }) => [metadata.name, metadata.labels]));
   const select = (peer: Pick<NetworkPolicyPeer, 'podSelector' | 'namespaceSelector'>, home: string | undefined) =>
     known.filter(({ metadata }) => {
-      const isThere = peer.namespaceSelector
+      const matchesNamespace = peer.namespaceSelector
         ? matchesSelector(selectorOf(peer.namespaceSelector), labels.get(metadata.namespace ?? ''))
         : metadata.namespace === home;
-      return isThere && matchesSelector(selectorOrAll(peer.podSelector), metadata.labels);
+      return matchesNamespace && matchesSelector(selectorOrAll(peer.podSelector), metadata.labels);
     });
-  const selecting = [...policies].flatMap((policy): Selecting[] => {
+  const selecting = [...policies].flatMap((policy): PolicyDirection[] => {
     const { name, namespace } = policy.metadata;
     const selected = new Set(select({ podSelector: policy.spec.podSelector ?? {} }, namespace));
     return directionsOf(policy).map((direction) => {
@@ -143,7 +143,7 @@ function firewallOf(
   { policy: prefix, refusal }: PolicyStyle,
   family: Family,
   pod: Pod,
-  selecting: readonly Selecting[],
+  selecting: readonly PolicyDirection[],
 ): RuleLines {
   const ip = addressOf(pod, family);
   const own = selecting.filter(({ pods }) => pods.has(pod));
@@ -169,7 +169,7 @@ function addPolicy(
   style: PolicyStyle,
   family: Family,
   chains: Map<string, RuleLines>,
-  { policy, direction, chain, pods }: Selecting,
+  { policy, direction, chain, pods }: PolicyDirection,
   select: (peer: NetworkPolicyPeer, home: string | undefined) => Pod[],
 ): void {
   const isIngress = direction === 'ingress';

@@ -1,5 +1,7 @@
 /**
  * nfs-subdir-external-provisioner: gives each claim a directory in the NFS share that is mounted in its own pod.
+ *
+ * `csi/provision-controller.ts` decides when; this file only creates, archives and removes the directories.
  * @source kubernetes-sigs/nfs-subdir-external-provisioner:cmd/nfs-subdir-external-provisioner/provisioner.go
  */
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, StringMap } from '../../k8s/api/types.ts';

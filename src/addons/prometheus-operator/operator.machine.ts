@@ -44,7 +44,7 @@ import { type Options, readOptions } from './options.ts';
 import { type Plan, planAlertmanager, planPrometheus, type Watched } from './plan.ts';
 import { InvalidSettings } from './references.ts';
 import { ensure, ensureSet, warn } from './requests.ts';
-import { type Outcome, statusOf } from './status.ts';
+import { type SyncOutcome, statusOf } from './status.ts';
 
 type CachedObjects = {
   prometheuses: PrometheusObject;
@@ -79,7 +79,7 @@ interface Operator {
   readonly queue: WorkQueue;
   readonly tasks: Tasks;
   /** Results of the last reconciliations, by `prometheuses monitoring/k8s`. */
-  readonly outcomes: Map<string, Outcome>;
+  readonly outcomes: Map<string, SyncOutcome>;
 }
 
 type Ctx = Context<Operator, Io>;
@@ -340,8 +340,8 @@ function* sync(
 const NOT_SIMULATED = ['thanos', 'alertmanagerConfiguration', 'apiserverConfig', 'scrapeClasses', 'remoteWrite', 'remoteRead']; // biome-ignore format: a list
 
 function ignoredFields({ spec }: Instance): readonly string[] {
-  const given = NOT_SIMULATED.filter((name) => spec[name] !== undefined);
-  return Number(spec['shards'] ?? 1) > 1 ? [...given, 'shards'] : given;
+  const fields = NOT_SIMULATED.filter((name) => spec[name] !== undefined);
+  return Number(spec['shards'] ?? 1) > 1 ? [...fields, 'shards'] : fields;
 }
 
 /** @returns an error message if it cannot be planned */

@@ -40,7 +40,7 @@ export interface Settings {
 
 const OWNER_LABEL = 'prometheus-name';
 /** Half of what a ConfigMap can hold. */
-const MOST_BYTES = 524_288;
+const MAX_BYTES = 524_288;
 const NOTHING = 'No ServiceMonitor, PodMonitor, Probe, ScrapeConfig, and PrometheusRule have been selected.';
 
 function secret(owner: KubeObject, name: string, data: StringMap): KubeObject {
@@ -125,7 +125,7 @@ function ruleConfigMaps(
   let bytes = 0;
   for (const [file, text] of files) {
     const length = byteLength(text);
-    if (bytes + length > MOST_BYTES && bytes > 0) {
+    if (bytes + length > MAX_BYTES && bytes > 0) {
       parts.push({});
       bytes = 0;
     }
@@ -145,8 +145,8 @@ const DEFAULT_CONFIG = "route:\n  receiver: 'null'\nreceivers:\n- name: 'null'";
 export function planAlertmanager(alertmanager: AlertmanagerObject, watched: Watched, settings: Settings): Plan {
   const { metadata, spec } = alertmanager;
   const name = `alertmanager-${metadata.name}`;
-  const given = watched.find('secret', `${metadata.namespace}/${spec.configSecret || name}`)?.['data'];
-  const { 'alertmanager.yaml': encoded = '', ...others } = (given ?? {}) as StringMap;
+  const userConfig = watched.find('secret', `${metadata.namespace}/${spec.configSecret || name}`)?.['data'];
+  const { 'alertmanager.yaml': encoded = '', ...others } = (userConfig ?? {}) as StringMap;
   const text = decodeBase64(encoded) || DEFAULT_CONFIG;
   // Only a configuration to which AlertmanagerConfigs can be added is read.
   const problem = spec.alertmanagerConfigSelector === undefined ? undefined : readAlertConfig(text);

@@ -2,10 +2,10 @@
  * What a ServiceMonitor or PodMonitor becomes in Prometheus' configuration: a scrape job for each endpoint, which finds everything in its namespaces and
  * drops what the monitor does not select. @source pkg/prometheus/promcfg.go of prometheus-operator/prometheus-operator
  */
-import type { LabelSelector } from '../../k8s/api/types.ts';
-import type { Access, Endpoint, KeyReference, Monitor, PrometheusObject, Relabeling, TlsConfig } from './objects.ts';
 
-export type Fields = Readonly<Record<string, unknown>>;
+import type { LabelSelector } from '../../k8s/api/types.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
+import type { Access, Endpoint, KeyReference, Monitor, PrometheusObject, Relabeling, TlsConfig } from './objects.ts';
 
 /** Looks up what monitors refer to, in their own namespace. Throws if it does not exist. */
 export interface References {
@@ -27,7 +27,7 @@ export function scrapeConfigs(
   monitor: Monitor,
   prometheus: PrometheusObject,
   references: References,
-): readonly Fields[] {
+): readonly JsonObject[] {
   const { endpoints, podMetricsEndpoints } = monitor.spec;
   const isPods = monitor.kind === 'PodMonitor';
   return ((isPods ? podMetricsEndpoints : endpoints) ?? []).map((endpoint, i) =>
@@ -42,7 +42,7 @@ function scrapeConfig(
   isPods: boolean,
   prometheus: PrometheusObject,
   references: References,
-): Fields {
+): JsonObject {
   const { namespace = '', name } = monitor.metadata;
   const { spec } = monitor;
   const role = isPods ? 'pod' : discoveryRole(spec.serviceDiscoveryRole ?? prometheus.spec.serviceDiscoveryRole);
@@ -52,7 +52,7 @@ function scrapeConfig(
   return {
     job_name: `${isPods ? 'podMonitor' : 'serviceMonitor'}/${namespace}/${name}/${index}`,
     honor_labels: endpoint.honorLabels ?? false,
-    ...given('honor_timestamps', endpoint.honorTimestamps),
+    ...optionalField('honor_timestamps', endpoint.honorTimestamps),
     kubernetes_sd_configs: [
       {
         role,
@@ -60,13 +60,13 @@ function scrapeConfig(
         ...(spec.attachMetadata !== undefined && { attach_metadata: { node: spec.attachMetadata.node ?? false } }),
       },
     ],
-    ...given('scrape_interval', endpoint.interval || undefined),
-    ...given('scrape_timeout', endpoint.scrapeTimeout || undefined),
-    ...given('metrics_path', endpoint.path || undefined),
-    ...given('params', endpoint.params),
-    ...given('scheme', endpoint.scheme?.toLowerCase()),
-    ...given('follow_redirects', endpoint.followRedirects),
-    ...given('enable_http2', endpoint.enableHttp2),
+    ...optionalField('scrape_interval', endpoint.interval || undefined),
+    ...optionalField('scrape_timeout', endpoint.scrapeTimeout || undefined),
+    ...optionalField('metrics_path', endpoint.path || undefined),
+    ...optionalField('params', endpoint.params),
+    ...optionalField('scheme', endpoint.scheme?.toLowerCase()),
+    ...optionalField('follow_redirects', endpoint.followRedirects),
+    ...optionalField('enable_http2', endpoint.enableHttp2),
     ...accessFields(endpoint, references),
     relabel_configs: [
       { source_labels: ['job'], target_label: '__tmp_prometheus_job_name' },
@@ -77,7 +77,7 @@ function scrapeConfig(
       ...relabelFields(endpoint.relabelings),
       ...SHARDING,
     ],
-    ...given('sample_limit', spec.sampleLimit),
+    ...optionalField('sample_limit', spec.sampleLimit),
     ...(metricRelabelings.length > 0 && { metric_relabel_configs: relabelFields(metricRelabelings) }),
   };
 }
@@ -86,7 +86,7 @@ export function discoveryRole(wanted: string | undefined): 'endpoints' | 'endpoi
   return wanted === 'EndpointSlice' ? 'endpointslice' : 'endpoints';
 }
 
-function given(name: string, value: unknown): Fields {
+function optionalField(name: string, value: unknown): JsonObject {
   return value === undefined ? {} : { [name]: value };
 }
 
@@ -102,7 +102,7 @@ const copy = (label: string, target: string) => ({ source_labels: [`${META}${lab
 const RUNNING = { action: 'drop', source_labels: [`${META}pod_phase`], regex: '(Failed|Succeeded)' };
 
 /** Several shards of a Prometheus share the targets by their hash; the config-reloader replaces `$(SHARD)`. */
-const SHARDING: readonly Fields[] = [
+const SHARDING: readonly JsonObject[] = [
   {
     source_labels: ['__address__', '__tmp_hash'],
     target_label: '__tmp_hash',
@@ -114,7 +114,10 @@ const SHARDING: readonly Fields[] = [
   { source_labels: ['__tmp_hash', '__tmp_disable_sharding'], regex: '$(SHARD);|.+;.+', action: 'keep' },
 ];
 
-function selectorRules(kind: 'pod' | 'service', { matchLabels = {}, matchExpressions = [] }: LabelSelector): Fields[] {
+function selectorRules(
+  kind: 'pod' | 'service',
+  { matchLabels = {}, matchExpressions = [] }: LabelSelector,
+): JsonObject[] {
   const labels = (key: string) => [`${kind}_label_${labelName(key)}`, `${kind}_labelpresent_${labelName(key)}`];
   const exact = Object.keys(matchLabels)
     .sort()
@@ -127,14 +130,14 @@ function selectorRules(kind: 'pod' | 'service', { matchLabels = {}, matchExpress
   return [...exact, ...others];
 }
 
-function portRules(portLabel: string, { port, targetPort, portNumber }: Endpoint): Fields[] {
+function portRules(portLabel: string, { port, targetPort, portNumber }: Endpoint): JsonObject[] {
   if (port !== undefined && port !== '') return [keep([portLabel], port)];
   const other = portNumber ?? targetPort;
   if (other === undefined || other === '' || other === 0) return [];
   return [keep([typeof other === 'string' ? 'pod_container_port_name' : 'pod_container_port_number'], other)];
 }
 
-function serviceRules({ spec }: Monitor, endpoint: Endpoint, role: string): Fields[] {
+function serviceRules({ spec }: Monitor, endpoint: Endpoint, role: string): JsonObject[] {
   const kind = role === 'endpointslice' ? 'endpointslice' : 'endpoint';
   const owner = (type: string) => ({
     source_labels: [`${META}${kind}_address_target_kind`, `${META}${kind}_address_target_name`],
@@ -157,7 +160,7 @@ function serviceRules({ spec }: Monitor, endpoint: Endpoint, role: string): Fiel
   ];
 }
 
-function podRules({ spec }: Monitor, endpoint: Endpoint): Fields[] {
+function podRules({ spec }: Monitor, endpoint: Endpoint): JsonObject[] {
   return [
     ...(endpoint.filterRunning === false ? [] : [RUNNING]),
     ...selectorRules('pod', spec.selector),
@@ -168,7 +171,7 @@ function podRules({ spec }: Monitor, endpoint: Endpoint): Fields[] {
   ];
 }
 
-function labelsFrom(kind: 'pod' | 'service', labels: readonly string[]): Fields[] {
+function labelsFrom(kind: 'pod' | 'service', labels: readonly string[]): JsonObject[] {
   return labels.map((label) => ({
     ...copy(`${kind}_label_${labelName(label)}`, labelName(label)),
     regex: '(.+)',
@@ -176,7 +179,7 @@ function labelsFrom(kind: 'pod' | 'service', labels: readonly string[]): Fields[
   }));
 }
 
-function jobRules({ metadata, spec }: Monitor, isPods: boolean): Fields[] {
+function jobRules({ metadata, spec }: Monitor, isPods: boolean): JsonObject[] {
   const usual = isPods
     ? { target_label: 'job', replacement: `${metadata.namespace}/${metadata.name}` }
     : { ...copy('service_name', 'job'), replacement: CAPTURED };
@@ -185,47 +188,47 @@ function jobRules({ metadata, spec }: Monitor, isPods: boolean): Fields[] {
   return [usual, { ...label, regex: '(.+)', replacement: CAPTURED }];
 }
 
-function endpointRule({ port, targetPort }: Endpoint): Fields[] {
+function endpointRule({ port, targetPort }: Endpoint): JsonObject[] {
   const name = port || targetPort;
   return name === undefined || name === '' ? [] : [{ target_label: 'endpoint', replacement: String(name) }];
 }
 
-export function relabelFields(rules: readonly Relabeling[] = []): Fields[] {
+export function relabelFields(rules: readonly Relabeling[] = []): JsonObject[] {
   return rules.map(({ sourceLabels = [], separator, targetLabel, regex, modulus, replacement, action }) => ({
     ...(sourceLabels.length > 0 && { source_labels: sourceLabels }),
-    ...given('separator', separator),
-    ...given('target_label', targetLabel || undefined),
-    ...given('regex', regex || undefined),
-    ...given('modulus', modulus || undefined),
-    ...given('replacement', replacement),
-    ...given('action', action?.toLowerCase()),
+    ...optionalField('separator', separator),
+    ...optionalField('target_label', targetLabel || undefined),
+    ...optionalField('regex', regex || undefined),
+    ...optionalField('modulus', modulus || undefined),
+    ...optionalField('replacement', replacement),
+    ...optionalField('action', action?.toLowerCase()),
   }));
 }
 
-export function accessFields(access: Access, references: References): Fields {
+export function accessFields(access: Access, references: References): JsonObject {
   const { tlsConfig, bearerTokenFile, bearerTokenSecret, basicAuth, authorization } = access;
   const secret = (reference: KeyReference | undefined) =>
     reference === undefined ? undefined : references.text('secret', reference);
   return {
     ...(tlsConfig !== undefined && { tls_config: tlsFields(tlsConfig, references) }),
-    ...given('bearer_token_file', bearerTokenFile || undefined),
+    ...optionalField('bearer_token_file', bearerTokenFile || undefined),
     ...(bearerTokenSecret?.name && { bearer_token: secret(bearerTokenSecret) }),
     ...(basicAuth !== undefined && {
       basic_auth: {
-        ...given('username', secret(basicAuth.username)),
-        ...given('password', secret(basicAuth.password)),
+        ...optionalField('username', secret(basicAuth.username)),
+        ...optionalField('password', secret(basicAuth.password)),
       },
     }),
     ...(authorization !== undefined && {
       authorization: {
         type: authorization.type?.trim() || 'Bearer',
-        ...given('credentials', secret(authorization.credentials)),
+        ...optionalField('credentials', secret(authorization.credentials)),
       },
     }),
   };
 }
 
-function tlsFields(tls: TlsConfig, references: References): Fields {
+function tlsFields(tls: TlsConfig, references: References): JsonObject {
   const asset = ({ secret, configMap }: NonNullable<TlsConfig['ca']> = {}) =>
     secret !== undefined
       ? references.file('secret', secret)
@@ -233,10 +236,10 @@ function tlsFields(tls: TlsConfig, references: References): Fields {
         ? references.file('configMap', configMap)
         : undefined;
   return {
-    ...given('insecure_skip_verify', tls.insecureSkipVerify),
-    ...given('ca_file', asset(tls.ca) ?? (tls.caFile || undefined)),
-    ...given('cert_file', asset(tls.cert) ?? (tls.certFile || undefined)),
-    ...given('key_file', asset(tls.keySecret && { secret: tls.keySecret }) ?? (tls.keyFile || undefined)),
-    ...given('server_name', tls.serverName || undefined),
+    ...optionalField('insecure_skip_verify', tls.insecureSkipVerify),
+    ...optionalField('ca_file', asset(tls.ca) ?? (tls.caFile || undefined)),
+    ...optionalField('cert_file', asset(tls.cert) ?? (tls.certFile || undefined)),
+    ...optionalField('key_file', asset(tls.keySecret && { secret: tls.keySecret }) ?? (tls.keyFile || undefined)),
+    ...optionalField('server_name', tls.serverName || undefined),
   };
 }

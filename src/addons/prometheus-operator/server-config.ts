@@ -1,16 +1,9 @@
 import { dump } from 'js-yaml';
+import type { JsonObject } from '../../lib/is-record.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
 import type { AlertmanagerEndpoint, Monitor, PrometheusObject } from './objects.ts';
 import { InvalidSettings } from './references.ts';
-import {
-  accessFields,
-  discoveryRole,
-  type Fields,
-  keep,
-  type References,
-  relabelFields,
-  scrapeConfigs,
-} from './scrape-config.ts';
+import { accessFields, discoveryRole, keep, type References, relabelFields, scrapeConfigs } from './scrape-config.ts';
 
 const RULES_DIRECTORY = '/etc/prometheus/rules';
 const REPLICA = 'prometheus_replica';
@@ -38,7 +31,7 @@ export function serverConfig(
   const { alertmanagers } = spec.alerting ?? {};
   const yaml = loadYaml(additional || '[]');
   if (!yaml.ok) throw new InvalidSettings(`unmarshalling additional scrape configs failed: yaml: ${yaml.error}`);
-  const others = (yaml.value ?? []) as readonly Fields[];
+  const others = (yaml.value ?? []) as readonly JsonObject[];
   const config = {
     global: {
       scrape_interval: spec.scrapeInterval ?? '30s',
@@ -76,7 +69,7 @@ function alertmanagerConfig(
   endpoint: AlertmanagerEndpoint,
   { metadata, spec }: PrometheusObject,
   references: (namespace: string) => References,
-): Fields {
+): JsonObject {
   const { name, port, scheme, pathPrefix, timeout, apiVersion, relabelings } = endpoint;
   const role = discoveryRole(spec.serviceDiscoveryRole);
   const portLabel =

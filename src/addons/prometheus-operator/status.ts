@@ -5,7 +5,7 @@ import { formatTime } from '../../lib/time/time.ts';
 import type { Instance, InstanceStatus } from './objects.ts';
 
 /** Result of the last reconciliation. */
-export interface Outcome {
+export interface SyncOutcome {
   readonly ok: boolean;
   readonly reason: string;
   readonly message: string;
@@ -15,7 +15,7 @@ export function statusOf(
   instance: Instance,
   set: StatefulSet | undefined,
   pods: readonly Pod[],
-  outcome: Outcome,
+  outcome: SyncOutcome,
   nowMs: number,
 ): InstanceStatus {
   const { metadata, spec, status, kind } = instance;

@@ -211,9 +211,9 @@ function podSettings({ spec }: Instance): Readonly<Record<string, unknown>> {
 }
 
 /** The object's `containers` change those of the operator with the same name, and add others. */
-function merged(own: readonly Container[], given: readonly Container[] = []): readonly Container[] {
-  if (given.length === 0) return own;
-  const result = applyStrategicPatch('core.PodSpec', { containers: own }, { containers: given });
+function merged(own: readonly Container[], overrides: readonly Container[] = []): readonly Container[] {
+  if (overrides.length === 0) return own;
+  const result = applyStrategicPatch('core.PodSpec', { containers: own }, { containers: overrides });
   return result.ok ? (result.value as { readonly containers: readonly Container[] }).containers : own;
 }
 

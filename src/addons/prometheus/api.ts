@@ -27,11 +27,11 @@ export function answerWeb(me: Prometheus, io: Io, request: AppRequest | undefine
   const [path = '', text = ''] = request.path.split('?');
   const prefix = me.options?.prefix ?? '';
   if (!path.startsWith(prefix)) return notFound();
-  const place = path.slice(prefix.length);
+  const route = path.slice(prefix.length);
   const sent = request.method === 'POST' && typeof request.body === 'string' ? readQuery(request.body) : {};
-  if (place.startsWith('/api/v1/'))
-    return answerApi(me, io, place.slice('/api/v1/'.length), { ...readQuery(text), ...sent });
-  switch (place) {
+  if (route.startsWith('/api/v1/'))
+    return answerApi(me, io, route.slice('/api/v1/'.length), { ...readQuery(text), ...sent });
+  switch (route) {
     case '':
     case '/':
       return { status: 302, headers: { Location: `${prefix}/query` }, body: `<a href="${prefix}/query">Found</a>.\n` };
@@ -74,13 +74,13 @@ function failure(status: number, errorType: string, error: string): AppResponse 
   return jsonResponse(status, { status: 'error', errorType, error });
 }
 
-function answerApi(me: Prometheus, io: Io, place: string, query: Query): AppResponse {
-  const label = /^label\/([^/]+)\/values$/.exec(place)?.[1];
+function answerApi(me: Prometheus, io: Io, route: string, query: Query): AppResponse {
+  const label = /^label\/([^/]+)\/values$/.exec(route)?.[1];
   if (label !== undefined) return success(labelValues(me, io, label));
-  switch (place) {
+  switch (route) {
     case 'query':
     case 'query_range':
-      return answerQuery(me, io, query, place === 'query_range');
+      return answerQuery(me, io, query, route === 'query_range');
     case 'labels':
       return success([...new Set(allSeries(me, io).flatMap(Object.keys))].sort());
     case 'series':
@@ -181,7 +181,7 @@ function timeOf(text: string | undefined): number | undefined {
 }
 
 function resultData(value: Value, nowMs: number): object {
-  switch (value.type) {
+  switch (value.kind) {
     case 'vector':
       return {
         resultType: 'vector',

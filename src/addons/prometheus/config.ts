@@ -2,6 +2,7 @@
 
 import { encodeBase64 } from '../../lib/base64.ts';
 import { goQuote } from '../../lib/go-quote.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
 import { labelRegexProblem } from './promql/label-regex.ts';
 import { promDurationMs } from './promql/tokens.ts';
@@ -65,8 +66,6 @@ export type ConfigResult =
   | { readonly ok: true; readonly config: Config }
   | { readonly ok: false; readonly error: string }
   | { readonly ok: false; readonly notSimulated: string };
-
-type Fields = Readonly<Record<string, unknown>>;
 
 class ConfigError extends Error {}
 class NotSimulated extends Error {}
@@ -151,8 +150,8 @@ class Reader {
     });
   }
 
-  #scrape(given: unknown, globalMs: number, globalTimeoutMs: number): ScrapeConfig {
-    const fields = this.#fields(given, SCRAPE, 'config.ScrapeConfig');
+  #scrape(input: unknown, globalMs: number, globalTimeoutMs: number): ScrapeConfig {
+    const fields = this.#fields(input, SCRAPE, 'config.ScrapeConfig');
     const jobName = String(fields['job_name'] ?? '');
     if (jobName === '') throw new ConfigError('job_name is empty');
     const intervalMs = this.#duration(fields['scrape_interval'], globalMs);
@@ -161,7 +160,10 @@ class Reader {
       const problem = 'scrape timeout greater than scrape interval for scrape config with job name';
       throw new ConfigError(`${problem} ${goQuote(jobName)}`);
     }
-    const params = Object.entries((fields['params'] ?? {}) as Fields).map(([name, values]) => [name, strings(values)]);
+    const params = Object.entries((fields['params'] ?? {}) as JsonObject).map(([name, values]) => [
+      name,
+      strings(values),
+    ]);
     return {
       ...this.#target(fields, timeoutMs),
       jobName,
@@ -174,7 +176,7 @@ class Reader {
     };
   }
 
-  #target(fields: Fields, timeoutMs: number): TargetConfig {
+  #target(fields: JsonObject, timeoutMs: number): TargetConfig {
     const tls = this.#fields(fields['tls_config'] ?? {}, TLS);
     const { type = 'Bearer', credentials, credentials_file } = texts(fields['authorization']);
     const { username, password } = texts(fields['basic_auth']);
@@ -216,8 +218,8 @@ class Reader {
     };
   }
 
-  #discovery(given: unknown): KubernetesDiscovery {
-    const fields = this.#fields(given, KUBERNETES, 'kubernetes.plain');
+  #discovery(input: unknown): KubernetesDiscovery {
+    const fields = this.#fields(input, KUBERNETES, 'kubernetes.plain');
     if (fields['api_server'] !== undefined || fields['kubeconfig_file'] !== undefined) {
       throw new NotSimulated('api_server and kubeconfig_file in kubernetes_sd_configs');
     }
@@ -243,8 +245,8 @@ class Reader {
     };
   }
 
-  #rules(given: unknown, what: string): readonly RelabelRule[] {
-    return this.#list(given, what).map((one) => {
+  #rules(input: unknown, what: string): readonly RelabelRule[] {
+    return this.#list(input, what).map((one) => {
       const fields = this.#fields(one, RELABEL, 'relabel.plain');
       const action = String(fields['action'] ?? 'replace').toLowerCase();
       if (!isAction(action)) throw new ConfigError(`unknown relabel action ${goQuote(action)}`);
@@ -272,20 +274,20 @@ class Reader {
   }
 
   /** Refuses unknown fields, as strict decoding does. */
-  #fields(given: unknown, known: readonly string[], type = 'config.plain'): Fields {
-    if (typeof given !== 'object' || given === null || Array.isArray(given)) {
-      const shown = Array.isArray(given) ? '!!seq' : `!!str \`${String(given).slice(0, 7)}\``;
+  #fields(input: unknown, known: readonly string[], type = 'config.plain'): JsonObject {
+    if (!isRecord(input)) {
+      const shown = Array.isArray(input) ? '!!seq' : `!!str \`${String(input).slice(0, 7)}\``;
       throw new ConfigError(
-        `yaml: unmarshal errors:\n  line ${this.#lineOf(String(given))}: cannot unmarshal ${shown} into ${type}`,
+        `yaml: unmarshal errors:\n  line ${this.#lineOf(String(input))}: cannot unmarshal ${shown} into ${type}`,
       );
     }
-    const unknown = Object.keys(given).filter((name) => !known.includes(name));
+    const unknown = Object.keys(input).filter((name) => !known.includes(name));
     const other = unknown.find((name) => OTHER_DISCOVERY.test(name));
     if (other !== undefined) throw new NotSimulated(`${other} of Prometheus`);
     this.unknown.push(
       ...unknown.map((name) => `  line ${this.#lineOf(name)}: field ${name} not found in type ${type}`),
     );
-    return given as Fields;
+    return input;
   }
 
   #lineOf(name: string): number {
@@ -298,19 +300,19 @@ class Reader {
     );
   }
 
-  #list(given: unknown, what: string): readonly unknown[] {
-    if (given === undefined || given === null) return [];
-    if (!Array.isArray(given))
+  #list(input: unknown, what: string): readonly unknown[] {
+    if (input === undefined || input === null) return [];
+    if (!Array.isArray(input))
       throw new ConfigError('yaml: unmarshal errors:\n  cannot unmarshal !!map into []*config.plain');
-    if (given.some((one) => one === null)) throw new ConfigError(`empty or null ${what}`);
-    return given;
+    if (input.some((one) => one === null)) throw new ConfigError(`empty or null ${what}`);
+    return input;
   }
 
-  #duration(given: unknown, otherwise: number): number {
-    if (given === undefined) return otherwise;
-    const found = promDurationMs(String(given));
-    if (found === undefined) throw new ConfigError(`not a valid duration string: ${goQuote(String(given))}`);
-    return found === 0 ? otherwise : found;
+  #duration(input: unknown, defaultMs: number): number {
+    if (input === undefined) return defaultMs;
+    const found = promDurationMs(String(input));
+    if (found === undefined) throw new ConfigError(`not a valid duration string: ${goQuote(String(input))}`);
+    return found === 0 ? defaultMs : found;
   }
 }
 
@@ -335,12 +337,12 @@ function isAction(text: string): text is RelabelAction {
   return (RELABEL_ACTIONS as readonly string[]).includes(text);
 }
 
-function strings(given: unknown): readonly string[] {
-  return Array.isArray(given) ? given.map(String) : given === undefined || given === null ? [] : [String(given)];
+function strings(input: unknown): readonly string[] {
+  return Array.isArray(input) ? input.map(String) : input === undefined || input === null ? [] : [String(input)];
 }
 
 /** A map of texts. */
-function texts(given: unknown): Readonly<Record<string, string>> {
-  if (typeof given !== 'object' || given === null) return {};
-  return Object.fromEntries(Object.entries(given).map(([name, value]) => [name, String(value)]));
+function texts(input: unknown): Readonly<Record<string, string>> {
+  if (typeof input !== 'object' || input === null) return {};
+  return Object.fromEntries(Object.entries(input).map(([name, value]) => [name, String(value)]));
 }

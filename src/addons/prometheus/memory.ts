@@ -20,7 +20,7 @@ export interface Prometheus {
   client: ApiClient | undefined;
   /** Informers by path, started for what the configuration needs. */
   readonly caches: InformerSet<string>;
-  /** A change of the objects is waiting to be looked at. */
+  /** The caches have changed, and the targets are not updated yet. */
   isStale: boolean;
   targets: Map<string, Target>;
   dropped: { readonly job: string; readonly labels: Labels }[];

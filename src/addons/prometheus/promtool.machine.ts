@@ -6,7 +6,7 @@ import { type Pipe, writePipe } from '../../kernel/pipe.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import type { ContextArgs, HttpEvent } from '../shared/program.ts';
-import { promtool, queryAnswer, type Said, withFiles } from './promtool.ts';
+import { type PromtoolOutput, promtool, queryAnswer, withFiles } from './promtool.ts';
 
 interface Promtool {
   readonly args: readonly string[];
@@ -52,7 +52,7 @@ function onReply({ context: { me, io }, event }: ActionArgs<Promtool, HttpEvent,
   else finish(me, io, queryAnswer(`Post "${me.server}/api/v1/query": ${event.error}`));
 }
 
-function finish({ output }: Promtool, io: Io, { stdout, stderr, status }: Said): void {
+function finish({ output }: Promtool, io: Io, { stdout, stderr, status }: PromtoolOutput): void {
   for (const [stream, text] of [
     ['stdout', stdout],
     ['stderr', stderr],

@@ -10,14 +10,14 @@ import { matchesGlob } from '../../lib/regex/glob.ts';
 import { readConfig } from './config.ts';
 import { readRules } from './rules.ts';
 
-export interface Said {
+export interface PromtoolOutput {
   readonly stdout: string;
   readonly stderr: string;
   readonly status: number;
 }
 
-/** The content of a file, or the names in a directory, separated by lines. */
-export interface Wish {
+/** Asks for the content of a file, or for the names in a directory, one on each line. */
+export interface FileRequest {
   readonly kind: 'read' | 'list';
   readonly path: string;
 }
@@ -29,21 +29,21 @@ export interface Query {
   readonly form: string;
 }
 
-export type Work<Result> = Generator<Wish, Result, string | undefined>;
+export type FileSteps<Result> = Generator<FileRequest, Result, string | undefined>;
 
 const NOT_SIMULATED = 64;
 const VERSION =
   'promtool, version 3.14.0 (branch: HEAD)\n  go version:       go1.26.1\n  platform:         linux/amd64\n';
 
-function failed(problem: string, status = 1): Said {
+function failed(problem: string, status = 1): PromtoolOutput {
   return { stdout: '', stderr: `${problem}\n`, status };
 }
 
-function usage(problem: string): Said {
+function usage(problem: string): PromtoolOutput {
   return failed(`promtool: error: ${problem}, try --help`);
 }
 
-export function* promtool(args: readonly string[]): Work<Said | Query> {
+export function* promtool(args: readonly string[]): FileSteps<PromtoolOutput | Query> {
   const [command, what, ...rest] = args;
   const files = rest.filter((arg) => !arg.startsWith('-'));
   switch ([command, what].join(' ').trim()) {
@@ -67,7 +67,7 @@ export function* promtool(args: readonly string[]): Work<Said | Query> {
   return failed(`not simulated: promtool ${args.slice(0, 2).join(' ')}`, NOT_SIMULATED);
 }
 
-function queryFrom(args: readonly string[]): Said | Query {
+function queryFrom(args: readonly string[]): PromtoolOutput | Query {
   const time = args.find((arg) => arg.startsWith('--time='))?.slice('--time='.length);
   const [server, expr] = args.filter((arg) => !arg.startsWith('--'));
   if (server === undefined) return usage("required argument 'server' not provided");
@@ -76,10 +76,10 @@ function queryFrom(args: readonly string[]): Said | Query {
   return { server: (/^https?:/.test(server) ? server : `http://${server}`).replace(/\/$/, ''), form };
 }
 
-type Check = (path: string, text: string) => Work<Said>;
+type Check = (path: string, text: string) => FileSteps<PromtoolOutput>;
 
-function* checked(paths: readonly string[], check: Check): Work<Said> {
-  const all: Said[] = [];
+function* checked(paths: readonly string[], check: Check): FileSteps<PromtoolOutput> {
+  const all: PromtoolOutput[] = [];
   for (const path of paths) {
     const text = yield { kind: 'read', path };
     if (text === undefined) return usage(`path '${path}' does not exist`);
@@ -92,7 +92,7 @@ function* checked(paths: readonly string[], check: Check): Work<Said> {
   };
 }
 
-function* ruleFile(path: string, text: string): Work<Said> {
+function* ruleFile(path: string, text: string): FileSteps<PromtoolOutput> {
   const start = `Checking ${path}\n`;
   const groups = readRules(text, path, 60_000);
   const errors = groups.filter((group) => typeof group === 'string');
@@ -101,9 +101,13 @@ function* ruleFile(path: string, text: string): Work<Said> {
   return { stdout: `${start}  SUCCESS: ${count} rules found\n\n`, stderr: '', status: 0 };
 }
 
-function* config(path: string, text: string): Work<Said> {
+function* config(path: string, text: string): FileSteps<PromtoolOutput> {
   const start = `Checking ${path}\n`;
-  const fault = (problem: string): Said => ({ stdout: `${start}\n`, stderr: `  FAILED: ${problem}\n`, status: 1 });
+  const fault = (problem: string): PromtoolOutput => ({
+    stdout: `${start}\n`,
+    stderr: `  FAILED: ${problem}\n`,
+    status: 1,
+  });
   const result = readConfig(text, path);
   if (!result.ok)
     return 'notSimulated' in result
@@ -132,7 +136,7 @@ export function fileAt(io: Io, path: string): string | undefined {
 }
 
 /** Runs it with the files that a process sees. */
-export function withFiles<Result>(io: Io, work: Work<Result>): Result {
+export function withFiles<Result>(io: Io, work: FileSteps<Result>): Result {
   let step = work.next();
   while (step.done !== true) {
     const { kind, path } = step.value;
@@ -142,7 +146,7 @@ export function withFiles<Result>(io: Io, work: Work<Result>): Result {
 }
 
 /** Files whose names match a pattern of `rule_files`. */
-export function* matchingFiles(pattern: string): Work<readonly string[]> {
+export function* matchingFiles(pattern: string): FileSteps<readonly string[]> {
   const slash = pattern.lastIndexOf('/') + 1;
   const [directory, name] = [pattern.slice(0, slash), pattern.slice(slash)];
   const names = (yield { kind: 'list', path: directory || '.' }) ?? '';
@@ -168,7 +172,7 @@ interface Series {
 }
 
 /** What `promtool query instant` prints. @param body  answer of the server, or the reason why there is none */
-export function queryAnswer(body: unknown): Said {
+export function queryAnswer(body: unknown): PromtoolOutput {
   let answer: Answer;
   try {
     answer = JSON.parse(String(body)) as Answer;

@@ -144,7 +144,7 @@ export function evaluateGroup(group: RuleGroup, at: Evaluation): readonly Alert[
       rule.error = problem instanceof Error ? problem.message : String(problem);
       return [];
     }
-    const found = value.type === 'scalar' ? [{ labels: {}, value: value.value, atMs: nowMs }] : pointsOf(value);
+    const found = value.kind === 'scalar' ? [{ labels: {}, value: value.value, atMs: nowMs }] : pointsOf(value);
     if (rule.type === 'recording') {
       return found.map((point) => ({ ...point, labels: { ...point.labels, ...rule.labels, __name__: rule.name } }));
     }

@@ -34,8 +34,8 @@ const EMPTY: Layout = Object.freeze({ keys: [], labels: [] });
 
 export function addBlock(source: Source, atMs: number, layout: Layout, values: readonly number[]): void {
   source.push(Object.freeze({ atMs, layout, values }));
-  const most = Math.max(2, Math.floor(MAX_VALUES / Math.max(1, values.length)));
-  while (source.length > most || source[0]!.atMs < atMs - RETENTION_MS) source.shift();
+  const maxBlocks = Math.max(2, Math.floor(MAX_VALUES / Math.max(1, values.length)));
+  while (source.length > maxBlocks || source[0]!.atMs < atMs - RETENTION_MS) source.shift();
 }
 
 /** Ends all series of a source, as when its target disappears. */
@@ -58,9 +58,11 @@ export function samplesOf(sources: Iterable<Source>): Samples {
       return points;
     },
     between(matchers, fromMs, toMs) {
-      const found = new Map<string, Growing>();
+      const found = new Map<string, MutableSeries>();
       for (const source of all) {
-        let last: { readonly layout: Layout; readonly series: readonly (readonly [number, Growing])[] } | undefined;
+        let last:
+          | { readonly layout: Layout; readonly series: readonly (readonly [number, MutableSeries])[] }
+          | undefined;
         for (const { atMs, layout, values } of source) {
           if (atMs <= fromMs || atMs > toMs) continue;
           if (last?.layout !== layout) last = { layout, series: seriesOf(found, layout, matchers) };
@@ -75,16 +77,16 @@ export function samplesOf(sources: Iterable<Source>): Samples {
   };
 }
 
-interface Growing extends Series {
+interface MutableSeries extends Series {
   readonly times: number[];
   readonly values: number[];
 }
 
 function seriesOf(
-  found: Map<string, Growing>,
+  found: Map<string, MutableSeries>,
   layout: Layout,
   matchers: readonly Matcher[],
-): (readonly [number, Growing])[] {
+): (readonly [number, MutableSeries])[] {
   return matching(layout, matchers).map((index) => {
     const labels = layout.labels[index]!;
     const key = labelsKey(labels);

@@ -158,7 +158,7 @@ function lastLayout({ source }: Target) {
 
 const OWN_WHEN_DOWN = 3;
 
-/** All series of the target end; only `up` and its like go on. */
+/** All series of the target end; only `up` and the other metrics about the scrape continue. */
 function failed(io: Io, target: Target, error: string, seconds: number): void {
   const naming = { target: target.labels, honorLabels: false, rules: [] };
   const own = () => ({ up: 0, scrape_duration_seconds: seconds, scrape_samples_scraped: 0 });

@@ -73,11 +73,11 @@ function ladderRule(params: Readonly<Record<string, unknown>>): ScalingRule['rep
   const isNegative = ([from, replicas]: Step) => from < 0 || replicas < 0;
   const problem = wrong('cores', byCores.find(isNegative)) ?? wrong('nodes', byNodes.find(isNegative));
   if (problem !== undefined) return problem;
-  const climb = (steps: readonly Step[], amount: number) =>
+  const replicasAt = (steps: readonly Step[], amount: number) =>
     (steps.findLast(([from]) => from <= amount) ?? steps[0])?.[1] ?? 0;
   return (size) => {
     const { nodes, cores } = counted(size, params);
-    return Math.max(climb(byCores, cores), climb(byNodes, nodes));
+    return Math.max(replicasAt(byCores, cores), replicasAt(byNodes, nodes));
   };
 }
 

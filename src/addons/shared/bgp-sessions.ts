@@ -12,23 +12,23 @@ import { SECOND, type Us } from '../../lib/units.ts';
 export type Sessions = Map<string, Us>;
 
 export const BGP_PORT = 179;
-/** The timer for `greetPeers`. */
+/** The timer for `connectToPeers`. */
 export const GREETING_DUE = 'GREETING_DUE';
 export type GreetingDueEvent = { readonly type: typeof GREETING_DUE };
-/** A session ends when nothing was heard from the peer for so long. */
+/** A session ends when nothing was heard from the peer for this long. */
 const HOLD_US = 240 * SECOND;
 const INTERVAL_US = 10 * SECOND;
 const RETRY_US = SECOND;
 
 /** Opens a connection to each peer, more often while one of them does not answer. The answers arrive as CONNECTED. */
-export function greetPeers(sessions: Sessions, io: Io, peers: readonly string[]): void {
+export function connectToPeers(sessions: Sessions, io: Io, peers: readonly string[]): void {
   for (const ip of peers) io.connect(`${ip}:${BGP_PORT}`, { tag: ip, timeoutMs: 3_000 });
   const isComplete = peers.length > 0 && peers.every((ip) => isEstablished(sessions, io, ip));
   io.setTimer(GREETING_DUE, isComplete ? INTERVAL_US : RETRY_US, { type: GREETING_DUE });
 }
 
 /** @returns the peer, if its session has just been established */
-export function peerAnswered(sessions: Sessions, io: Io, event: ConnectedEvent<string>): string | undefined {
+export function onPeerConnected(sessions: Sessions, io: Io, event: ConnectedEvent<string>): string | undefined {
   if (!event.ok) return undefined;
   const ip = event.tag;
   const isNew = !isEstablished(sessions, io, ip);

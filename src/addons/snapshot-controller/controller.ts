@@ -1,5 +1,7 @@
 /**
  * snapshot-controller: creates a VolumeSnapshotContent for each VolumeSnapshot, on which the driver's csi-snapshotter acts, and reports its progress.
+ *
+ * It runs as a sidecar without a driver (`csi/sidecar.ts`), with one task for each snapshot. Finalizers keep a snapshot until its content is deleted.
  * @source kubernetes-csi/external-snapshotter:pkg/common-controller/snapshot_controller.go
  */
 import { csiSourceOf } from '../../k8s/api/protocols/csi.ts';
@@ -8,7 +10,7 @@ import type { PersistentVolume, PersistentVolumeClaim } from '../../k8s/api/type
 import { defineInformers, keyOf } from '../../k8s/client/informer.ts';
 import { api, apiObject, type Steps, StepsFailed, sleep } from '../../k8s/client/steps.ts';
 import { formatTime } from '../../lib/time/time.ts';
-import { sidecarProgram, type Work } from '../csi/sidecar.ts';
+import { type SidecarContext, sidecarProgram } from '../csi/sidecar.ts';
 import {
   CONTENT_FINALIZER,
   SNAPSHOT_FINALIZER,
@@ -19,7 +21,7 @@ import {
 } from '../csi/snapshot-objects.ts';
 
 type Cache = 'snapshots' | 'contents' | 'classes' | 'claims' | 'volumes';
-type Controller = Work<Cache>;
+type Controller = SidecarContext<Cache>;
 
 const MERGE = 'application/merge-patch+json';
 const DEFAULT_CLASS = 'snapshot.storage.kubernetes.io/is-default-class';
@@ -82,7 +84,7 @@ function* fail(snapshot: VolumeSnapshot, reason: string, message: string, work: 
   if (snapshot.status?.error?.message !== message) {
     const time = formatTime(yield* work.nowMs());
     yield* setStatus(snapshot, { readyToUse: false, error: { message, time } });
-    yield* work.say(snapshot, 'Warning', reason, message);
+    yield* work.record(snapshot, 'Warning', reason, message);
   }
   throw new StepsFailed(message);
 }
@@ -139,7 +141,7 @@ function* create(snapshot: VolumeSnapshot, name: string, work: Controller): Step
     const made = yield* api({ method: 'POST', path: `${SNAPSHOTS}/volumesnapshotcontents`, body });
     if (!made.ok && made.status !== 409) throw new StepsFailed(made.error);
     const what = `Waiting for a snapshot ${keyOf(snapshot)} to be created by the CSI driver.`;
-    yield* work.say(snapshot, 'Normal', 'CreatingSnapshot', what);
+    yield* work.record(snapshot, 'Normal', 'CreatingSnapshot', what);
     yield* setStatus(snapshot, { boundVolumeSnapshotContentName: name, readyToUse: false, error: null });
   }
 }
@@ -190,8 +192,13 @@ function* report(snapshot: VolumeSnapshot, { metadata, status = {} }: SnapshotCo
     ...(status.creationTime !== undefined && { creationTime: formatTime(status.creationTime / 1_000_000) }),
   });
   const key = keyOf(snapshot);
-  yield* work.say(snapshot, 'Normal', 'SnapshotCreated', `Snapshot ${key} was successfully created by the CSI driver.`);
-  yield* work.say(snapshot, 'Normal', 'SnapshotReady', `Snapshot ${key} is ready to use.`);
+  yield* work.record(
+    snapshot,
+    'Normal',
+    'SnapshotCreated',
+    `Snapshot ${key} was successfully created by the CSI driver.`,
+  );
+  yield* work.record(snapshot, 'Normal', 'SnapshotReady', `Snapshot ${key} is ready to use.`);
 }
 
 function* remove(snapshot: VolumeSnapshot, content: SnapshotContent | undefined): Steps<void> {

@@ -133,21 +133,23 @@ function openListener(
     );
   const problems = references.flatMap((reference) => {
     const namespace = reference.namespace ?? gateway.metadata.namespace ?? '';
-    const place = `${namespace}/${reference.name}`;
+    const target = `${namespace}/${reference.name}`;
     if (!isGranted(caches, 'Gateway', gateway, { ...reference, namespace, kind: 'Secret' }))
       return [
         condition(
           'ResolvedRefs',
           false,
           'RefNotPermitted',
-          `Cannot reference CertificateRef ${place}: missing ReferenceGrant`,
+          `Cannot reference CertificateRef ${target}: missing ReferenceGrant`,
         ),
       ];
     if (keyPair(caches, gateway, reference) !== undefined) return [];
-    const error = caches.secrets.objects.has(place)
+    const error = caches.secrets.objects.has(target)
       ? 'validating certificate'
       : `getting secret: secret "${reference.name}" not found`;
-    return [condition('ResolvedRefs', false, 'InvalidCertificateRef', `Cannot load CertificateRef ${place}: ${error}`)];
+    return [
+      condition('ResolvedRefs', false, 'InvalidCertificateRef', `Cannot load CertificateRef ${target}: ${error}`),
+    ];
   });
   return problems.length === 0
     ? made()

@@ -26,7 +26,7 @@ export interface Bucket {
   at: Us;
 }
 
-export interface Visit {
+export interface MiddlewareContext {
   readonly isTls: boolean;
   readonly fromIp: string;
   readonly now: Us;
@@ -34,7 +34,12 @@ export interface Visit {
   readonly buckets: Map<string, Bucket>;
 }
 
-type Step = (settings: Settings, request: AppRequest, visit: Visit, own: Middleware) => AppRequest | AppResponse;
+type Step = (
+  settings: Settings,
+  request: AppRequest,
+  visit: MiddlewareContext,
+  own: Middleware,
+) => AppRequest | AppResponse;
 
 const REASONS: Readonly<Record<number, string>> = {
   301: 'Moved Permanently',
@@ -196,7 +201,7 @@ function changed(headers: StringMap, change: StringMap): StringMap {
 export function applyMiddlewares(
   middlewares: readonly Middleware[],
   request: AppRequest,
-  visit: Visit,
+  visit: MiddlewareContext,
 ): AppRequest | AppResponse {
   let next = request;
   for (const middleware of middlewares) {
@@ -230,7 +235,7 @@ export function responseHeaders(
       const subdomains = isOn('stsIncludeSubdomains') ? '; includeSubDomains' : '';
       const strict = `max-age=${seconds}${subdomains}${isOn('stsPreload') ? '; preload' : ''}`;
       const frame = textOf(settings, 'customFrameOptionsValue') || (isOn('frameDeny') ? 'DENY' : '');
-      const given = {
+      const configured = {
         'X-Frame-Options': frame,
         'X-Content-Type-Options': isOn('contentTypeNosniff') ? 'nosniff' : '',
         'X-XSS-Protection': isOn('browserXssFilter') ? '1; mode=block' : '',
@@ -239,7 +244,7 @@ export function responseHeaders(
         'Content-Security-Policy': textOf(settings, 'contentSecurityPolicy'),
         'Permissions-Policy': textOf(settings, 'permissionsPolicy'),
       };
-      const set = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== ''));
+      const set = Object.fromEntries(Object.entries(configured).filter(([, value]) => value !== ''));
       return changed(all, { ...set, ...mapOf(settings, 'customResponseHeaders'), ...allowedOrigin(settings, origin) });
     }, headers);
 }

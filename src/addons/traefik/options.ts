@@ -91,13 +91,13 @@ function optionsOf(settings: Settings): Options {
   const isOn = (name: string) =>
     [...settings].some(([key, value]) => (key === name || key.startsWith(`${name}.`)) && value !== 'false');
   const names = new Set([...settings.keys()].flatMap((key) => /^entrypoints\.([^.]+)\./.exec(key)?.[1] ?? []));
-  const given = [...names].map((name) => ({
+  const configured = [...names].map((name) => ({
     name,
     port: portOf(text(`entrypoints.${name}.address`)),
     isTls: isOn(`entrypoints.${name}.http.tls`),
     redirectsTo: text(`entrypoints.${name}.http.redirections.entrypoint.to`),
   }));
-  const entryPoints = given.length > 0 ? given : [{ name: 'http', port: 80, isTls: false, redirectsTo: '' }];
+  const entryPoints = configured.length > 0 ? configured : [{ name: 'http', port: 80, isTls: false, redirectsTo: '' }];
   const isInsecure = isOn('api.insecure');
   const apiEntry = entryPoints.find(({ name }) => name === 'traefik')?.port;
   return {

@@ -217,10 +217,14 @@ export function middlewareName(parent: string, { name, namespace = parent }: Ref
   return name.includes('@') ? name : `${namespace}-${name}${PROVIDER}`;
 }
 
-type Known = ReadonlyMap<string, Middleware>;
+type MiddlewaresByName = ReadonlyMap<string, Middleware>;
 
 /** Middlewares by name. A chain keeps the names of its members. */
-function readMiddlewares({ middlewares, secrets }: RouteCaches, options: Options, fail: (line: string) => void): Known {
+function readMiddlewares(
+  { middlewares, secrets }: RouteCaches,
+  options: Options,
+  fail: (line: string) => void,
+): MiddlewaresByName {
   const known = new Map<string, Middleware>();
   for (const { metadata, spec } of middlewares.objects.values()) {
     const { name, namespace = '' } = metadata;
@@ -257,25 +261,25 @@ function usersOf(
   namespace: string,
   { secret: name }: Settings,
 ): readonly string[] | string {
-  const place = `'${namespace}/${name}'`;
+  const quotedName = `'${namespace}/${name}'`;
   const secret = secrets.get(`${namespace}/${name}`);
   if (name === undefined) return 'auth secret must be set';
-  if (secret === undefined) return `secret ${place} not found`;
+  if (secret === undefined) return `secret ${quotedName} not found`;
   const data = Object.entries(secret.data ?? {});
   const problem = 'failed to load basic auth credentials';
   if (secret.type === 'kubernetes.io/basic-auth') {
     const { username, password } = Object.fromEntries(data);
-    if (!username || !password) return `${problem}: secret ${place} must contain both username and password keys`;
+    if (!username || !password) return `${problem}: secret ${quotedName} must contain both username and password keys`;
     return [`${decodeBase64(username)}:${shaHash(decodeBase64(password) ?? '')}`];
   }
   if (data.length !== 1)
-    return `${problem}: found ${data.length} elements for secret ${place}, must be single element exactly`;
+    return `${problem}: found ${data.length} elements for secret ${quotedName}, must be single element exactly`;
   const lines = (decodeBase64(data[0]?.[1] ?? '') ?? '').split('\n').filter((line) => line !== '');
-  return lines.length === 0 ? `${problem}: secret ${place} does not contain any credentials` : lines;
+  return lines.length === 0 ? `${problem}: secret ${quotedName} does not contain any credentials` : lines;
 }
 
 /** The middlewares, with the members of chains in their place. @returns an error message if one does not work */
-function chained(names: readonly string[], known: Known, depth = 0): readonly Middleware[] | string {
+function chained(names: readonly string[], known: MiddlewaresByName, depth = 0): readonly Middleware[] | string {
   const all: Middleware[] = [];
   for (const name of names) {
     const middleware = known.get(name);

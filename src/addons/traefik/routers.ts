@@ -128,12 +128,12 @@ function hostRank({ hosts }: Router): number {
 
 export function routerFor(
   routers: readonly Router[],
-  { method, path: given, headers = {} }: AppRequest,
+  { method, path: actual, headers = {} }: AppRequest,
   entryPoint: string,
   isTls: boolean,
   fromIp = '',
 ): Router | undefined {
-  const [path = '/', query = ''] = given.split('?');
+  const [path = '/', query = ''] = actual.split('?');
   const lower = lowerCaseHeaders(headers);
   const host = (lower['host'] ?? '').replace(/:\d+$/, '');
   const parameters = Object.fromEntries(
@@ -145,8 +145,8 @@ export function routerFor(
       (router.entryPoint === undefined || router.entryPoint === entryPoint) &&
       router.isTls === isTls,
   );
-  const asked = { method, host: host.toLowerCase(), path, headers: lower, query: parameters, fromIp };
-  const own = open.find(({ own }) => own?.rule !== undefined && matchesRule(own.rule, asked));
+  const parts = { method, host: host.toLowerCase(), path, headers: lower, query: parameters, fromIp };
+  const own = open.find(({ own }) => own?.rule !== undefined && matchesRule(own.rule, parts));
   const other = open.find(
     (router) =>
       router.own === undefined &&
@@ -173,9 +173,9 @@ function matchesPath({ type, value }: PathMatch, path: string): boolean {
   return path === prefix || path.startsWith(`${prefix}/`);
 }
 
-function matches({ type, value }: NamedMatch, given: string | undefined): boolean {
-  if (given === undefined) return false;
-  return type === 'RegularExpression' ? matchesGoRegex(`^(?:${value})$`, given) : given === value;
+function matches({ type, value }: NamedMatch, actual: string | undefined): boolean {
+  if (actual === undefined) return false;
+  return type === 'RegularExpression' ? matchesGoRegex(`^(?:${value})$`, actual) : actual === value;
 }
 
 /** Smooth weighted round-robin: with weights 3 and 1, every fourth request goes to the second. */
@@ -240,8 +240,8 @@ export function filterRequest(
         path,
       } = requestRedirect;
       const isStandard = port === undefined || port === (scheme === 'https' ? 443 : 80);
-      const place = `${scheme}://${hostname}${isStandard ? '' : `:${port}`}`;
-      return { status: statusCode, location: place + changedPath(changed.path, path, match) };
+      const origin = `${scheme}://${hostname}${isStandard ? '' : `:${port}`}`;
+      return { status: statusCode, location: origin + changedPath(changed.path, path, match) };
     }
     if (urlRewrite !== undefined) {
       const { hostname, path } = urlRewrite;

@@ -3,13 +3,14 @@
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { goRegexProblem, matchesGoRegex } from '../../lib/regex/go-regex.ts';
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type Rule =
   | { readonly k: 'and' | 'or'; readonly rules: readonly Rule[] }
   | { readonly k: 'not'; readonly rule: Rule }
   | { readonly k: 'is'; readonly name: keyof typeof MATCHERS; readonly values: readonly string[] };
 
-/** What rules can ask about a request. */
-export interface Asked {
+/** The parts of a request that rules can match. */
+export interface RequestParts {
   readonly method: string;
   /** Without a port. */
   readonly host: string;
@@ -21,7 +22,7 @@ export interface Asked {
   readonly fromIp: string;
 }
 
-type Matcher = (asked: Asked, value: string, second: string | undefined) => boolean;
+type Matcher = (parts: RequestParts, value: string, second: string | undefined) => boolean;
 
 const matches = (expression: string, text: string | undefined): boolean =>
   text !== undefined && matchesGoRegex(expression, text);
@@ -51,16 +52,16 @@ const PARAMETERS: Readonly<Record<string, readonly number[]>> = {
   QueryRegexp: [1, 2],
 };
 
-export function matchesRule(rule: Rule, asked: Asked): boolean {
+export function matchesRule(rule: Rule, parts: RequestParts): boolean {
   switch (rule.k) {
     case 'and':
-      return rule.rules.every((each) => matchesRule(each, asked));
+      return rule.rules.every((each) => matchesRule(each, parts));
     case 'or':
-      return rule.rules.some((each) => matchesRule(each, asked));
+      return rule.rules.some((each) => matchesRule(each, parts));
     case 'not':
-      return !matchesRule(rule.rule, asked);
+      return !matchesRule(rule.rule, parts);
     case 'is':
-      return (MATCHERS[rule.name] as Matcher)(asked, rule.values[0] ?? '', rule.values[1]);
+      return (MATCHERS[rule.name] as Matcher)(parts, rule.values[0] ?? '', rule.values[1]);
   }
 }
 
@@ -82,12 +83,12 @@ export function parseRule(text: string): Rule | string {
     }
     return rules.length === 1 ? rules[0]! : { k, rules };
   };
-  const either = (): Rule => series('or', '||', () => series('and', '&&', one));
+  const orExpression = (): Rule => series('or', '||', () => series('and', '&&', one));
   const one = (): Rule => {
     const token = tokens[at++] ?? '';
     if (token === '!') return { k: 'not', rule: one() };
     if (token === '(') {
-      const inner = either();
+      const inner = orExpression();
       expect(')');
       return inner;
     }
@@ -102,7 +103,7 @@ export function parseRule(text: string): Rule | string {
     return call(token, values);
   };
   try {
-    const rule = either();
+    const rule = orExpression();
     if (at < tokens.length) throw new RuleError(`expected 'EOF', found '${tokens[at]}'`);
     return rule;
   } catch (error) {

@@ -16,8 +16,8 @@ export function statusUpdate({ object, status }: GatewayStatus, nowMs: number): 
   const { metadata, kind } = object;
   const complete = withTimes(status, object['status'], metadata.generation ?? 1, formatTime(nowMs));
   if (JSON.stringify(sorted(complete)) === JSON.stringify(sorted(object['status'] ?? {}))) return undefined;
-  const place = metadata.namespace === undefined ? '' : `/namespaces/${metadata.namespace}`;
-  const path = `/apis/${GATEWAY_GROUP}/v1${place}/${PLURALS[kind]}/${metadata.name}/status`;
+  const scope = metadata.namespace === undefined ? '' : `/namespaces/${metadata.namespace}`;
+  const path = `/apis/${GATEWAY_GROUP}/v1${scope}/${PLURALS[kind]}/${metadata.name}/status`;
   return { method: 'PUT', path, body: { ...object, status: complete } };
 }
 

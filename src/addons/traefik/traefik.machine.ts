@@ -352,8 +352,11 @@ function route(me: Traefik, io: Io, options: Options, point: EntryPoint, event: 
     return;
   }
   const visit = { isTls, fromIp, now: io.now, buckets: me.buckets };
-  const pass = ({ middlewares = [], filters = [] }: Router | Backend, given: AppRequest): AppRequest | AppResponse => {
-    const passed = applyMiddlewares(middlewares, given, visit);
+  const pass = (
+    { middlewares = [], filters = [] }: Router | Backend,
+    original: AppRequest,
+  ): AppRequest | AppResponse => {
+    const passed = applyMiddlewares(middlewares, original, visit);
     const filtered = 'status' in passed ? passed : filterRequest(filters, router, passed);
     return 'location' in filtered
       ? { status: filtered.status, headers: { Location: filtered.location }, body: 'Found' }

@@ -53,8 +53,8 @@ function samplesIn(text: string): string[] {
 }
 
 function shown(value: Value): string[] {
-  if (value.type === 'scalar') return [`{} ${rounded(value.value)}`];
-  const points = value.type === 'vector' ? value.points : [];
+  if (value.kind === 'scalar') return [`{} ${rounded(value.value)}`];
+  const points = value.kind === 'vector' ? value.points : [];
   return points
     .map((point) => {
       const pairs = Object.entries(point.labels).sort(([a], [b]) => (a < b ? -1 : 1));

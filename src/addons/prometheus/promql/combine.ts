@@ -22,20 +22,20 @@ const OPERATORS: Readonly<Record<string, (left: number, right: number) => number
 /** Throws an error if the series of both sides cannot be matched. */
 export function combine(expr: Binary, left: Value, right: Value, nowMs: number): Value {
   const compute = OPERATORS[expr.op] ?? (() => Number.NaN);
-  if (left.type === 'scalar' && right.type === 'scalar') {
-    return { type: 'scalar', value: compute(left.value, right.value) };
+  if (left.kind === 'scalar' && right.kind === 'scalar') {
+    return { kind: 'scalar', value: compute(left.value, right.value) };
   }
-  if (left.type === 'vector' && right.type === 'scalar') {
+  if (left.kind === 'vector' && right.kind === 'scalar') {
     return withScalar(expr, left.points, (value) => compute(value, right.value), nowMs);
   }
-  if (left.type === 'scalar' && right.type === 'vector') {
+  if (left.kind === 'scalar' && right.kind === 'vector') {
     return withScalar(expr, right.points, (value) => compute(left.value, value), nowMs);
   }
-  if (left.type !== 'vector' || right.type !== 'vector') return { type: 'vector', points: [] };
+  if (left.kind !== 'vector' || right.kind !== 'vector') return { kind: 'vector', points: [] };
   const points = SETS.has(expr.op)
     ? combineSets(expr, left.points, right.points)
     : matchSeries(expr, left.points, right.points, compute, nowMs);
-  return { type: 'vector', points };
+  return { kind: 'vector', points };
 }
 
 function withScalar(
@@ -46,7 +46,7 @@ function withScalar(
 ): Value {
   const isFilter = COMPARISONS.has(op) && !isBool;
   return {
-    type: 'vector',
+    kind: 'vector',
     points: isFilter
       ? points.filter(({ value }) => compute(value) === 1)
       : points.map(({ labels, value }) => ({ labels: withoutName(labels), value: compute(value), atMs })),

@@ -25,36 +25,36 @@ export interface Evaluation {
 }
 
 /** A query runs in one piece. Each sample is a step, and each point in time is several. */
-const MOST_QUERY_STEPS = 5_000_000;
+const MAX_QUERY_STEPS = 5_000_000;
 const STEPS_PER_TIME = 20;
 
 function spend({ work }: Evaluation, steps: number): void {
   if (work === undefined) return;
   work.steps += steps;
-  checkLimit(work.steps, MOST_QUERY_STEPS, 'steps in one query');
+  checkLimit(work.steps, MAX_QUERY_STEPS, 'steps in one query');
 }
 
 export type Value =
-  | { readonly type: 'scalar'; readonly value: number }
-  | { readonly type: 'string'; readonly value: string }
-  | { readonly type: 'vector'; readonly points: readonly Point[] }
-  | { readonly type: 'matrix'; readonly series: readonly Series[] };
+  | { readonly kind: 'scalar'; readonly value: number }
+  | { readonly kind: 'string'; readonly value: string }
+  | { readonly kind: 'vector'; readonly points: readonly Point[] }
+  | { readonly kind: 'matrix'; readonly series: readonly Series[] };
 
 /** Throws an error if the result has two series with the same labels. */
 export function evaluate(expr: Expr, at: Evaluation): Value {
   switch (expr.kind) {
     case 'number':
-      return { type: 'scalar', value: expr.value };
+      return { kind: 'scalar', value: expr.value };
     case 'string':
-      return { type: 'string', value: expr.value };
+      return { kind: 'string', value: expr.value };
     case 'selector':
-      if (expr.rangeMs !== undefined) return { type: 'matrix', series: rangeOf(expr, at).series };
+      if (expr.rangeMs !== undefined) return { kind: 'matrix', series: rangeOf(expr, at).series };
       return vector(selected(expr, at));
     case 'subquery':
-      return { type: 'matrix', series: rangeOf(expr, at).series };
+      return { kind: 'matrix', series: rangeOf(expr, at).series };
     case 'negative': {
       const value = evaluate(expr.expr, at);
-      if (value.type === 'scalar') return { type: 'scalar', value: -value.value };
+      if (value.kind === 'scalar') return { kind: 'scalar', value: -value.value };
       return vector(pointsOf(value).map((one) => ({ ...one, labels: withoutName(one.labels), value: -one.value })));
     }
     case 'aggregation':
@@ -67,11 +67,11 @@ export function evaluate(expr: Expr, at: Evaluation): Value {
 }
 
 export function pointsOf(value: Value): readonly Point[] {
-  return value.type === 'vector' ? value.points : [];
+  return value.kind === 'vector' ? value.points : [];
 }
 
 function vector(points: readonly Point[]): Value {
-  return { type: 'vector', points };
+  return { kind: 'vector', points };
 }
 
 function selected(expr: Selector, at: Evaluation): readonly Point[] {
@@ -86,7 +86,7 @@ function timeOf({ offsetMs, atMs }: Selector | Subquery, { nowMs }: Evaluation):
 
 function parameterOf(param: Expr | undefined, at: Evaluation): number | string {
   const value = param === undefined ? undefined : evaluate(param, at);
-  return value?.type === 'scalar' || value?.type === 'string' ? value.value : 0;
+  return value?.kind === 'scalar' || value?.kind === 'string' ? value.value : 0;
 }
 
 interface RangeOfSeries {
@@ -113,19 +113,19 @@ function sampled({ expr, stepMs }: Subquery, at: Evaluation, fromMs: number, toM
 
 /** The results at regular times, one series for each label set. */
 export function overRange(expr: Expr, at: Evaluation, fromMs: number, toMs: number): readonly Series[] {
-  interface Growing extends Series {
+  interface MutableSeries extends Series {
     readonly times: number[];
     readonly values: number[];
   }
-  const found = new Map<string, Growing>();
+  const found = new Map<string, MutableSeries>();
   const counting = { work: { steps: 0 }, ...at };
   for (let nowMs = fromMs; nowMs <= toMs; nowMs += at.stepMs) {
     const value = evaluate(expr, { ...counting, nowMs });
-    const points = value.type === 'scalar' ? [{ labels: {}, value: value.value }] : pointsOf(value);
+    const points = value.kind === 'scalar' ? [{ labels: {}, value: value.value }] : pointsOf(value);
     spend(counting, STEPS_PER_TIME + 4 * points.length);
     for (const point of points) {
       const key = labelsKey(point.labels);
-      const series: Growing = found.get(key) ?? { labels: point.labels, times: [], values: [] };
+      const series: MutableSeries = found.get(key) ?? { labels: point.labels, times: [], values: [] };
       series.times.push(nowMs);
       series.values.push(point.value);
       found.set(key, series);
@@ -140,9 +140,9 @@ function call({ name, args }: Extract<Expr, { kind: 'call' }>, at: Evaluation): 
   const [first, second] = args;
   switch (name) {
     case 'time':
-      return { type: 'scalar', value: at.nowMs / 1_000 };
+      return { kind: 'scalar', value: at.nowMs / 1_000 };
     case 'pi':
-      return { type: 'scalar', value: Math.PI };
+      return { kind: 'scalar', value: Math.PI };
     case 'predict_linear': {
       const seconds = Number(parameterOf(second, at));
       return eachSeries(first, at, (series) => predicted(series, at.nowMs, seconds));
@@ -154,12 +154,12 @@ function call({ name, args }: Extract<Expr, { kind: 'call' }>, at: Evaluation): 
     case 'absent':
     case 'absent_over_time': {
       const value = evaluate(first!, at);
-      const isPresent = value.type === 'matrix' ? value.series.length > 0 : pointsOf(value).length > 0;
+      const isPresent = value.kind === 'matrix' ? value.series.length > 0 : pointsOf(value).length > 0;
       return vector(isPresent ? [] : [{ labels: labelsOfAbsent(first!), value: 1, atMs: at.nowMs }]);
     }
     case 'scalar': {
       const points = pointsOf(evaluate(first!, at));
-      return { type: 'scalar', value: points.length === 1 ? points[0]!.value : Number.NaN };
+      return { kind: 'scalar', value: points.length === 1 ? points[0]!.value : Number.NaN };
     }
     case 'vector':
       return vector([{ labels: {}, value: Number(parameterOf(first, at)), atMs: at.nowMs }]);

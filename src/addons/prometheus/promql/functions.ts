@@ -33,9 +33,9 @@ const DATES: Readonly<Record<string, (time: CivilTime) => number>> = {
 };
 
 export function callVector(name: string, args: readonly Value[], nowMs: number): readonly Point[] {
-  const scalars = args.flatMap((arg) => (arg.type === 'scalar' ? [arg.value] : []));
-  const given = args.find((arg) => arg.type === 'vector');
-  const points = given?.points ?? [{ labels: {}, value: nowMs / 1_000, atMs: nowMs }];
+  const scalars = args.flatMap((arg) => (arg.kind === 'scalar' ? [arg.value] : []));
+  const vector = args.find((arg) => arg.kind === 'vector');
+  const points = vector?.points ?? [{ labels: {}, value: nowMs / 1_000, atMs: nowMs }];
   const each = (compute: (point: Point) => number): readonly Point[] =>
     points.map((point) => ({ labels: withoutName(point.labels), value: compute(point), atMs: nowMs }));
   const [perSample, date] = [PER_SAMPLE[name], DATES[name]];

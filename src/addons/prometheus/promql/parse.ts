@@ -6,7 +6,7 @@ import { checkTypes } from './check-types.ts';
 import { labelRegex, labelRegexProblem } from './label-regex.ts';
 import { SIGNATURES } from './signatures.ts';
 import { type Binary, type Expr, type Matcher, type Matching, SETS } from './syntax.ts';
-import { AGGREGATORS, described, promDurationMs, queryError, type Token, tokensOf } from './tokens.ts';
+import { AGGREGATORS, describeToken, promDurationMs, queryError, type Token, tokensOf } from './tokens.ts';
 
 const WITH_PARAMETER: ReadonlySet<string> = new Set(['bottomk', 'count_values', 'quantile', 'topk']);
 const PRECEDENCE: Readonly<Record<string, number>> = {
@@ -39,11 +39,11 @@ class Parser {
   }
 
   whole(): Expr {
-    if (this.#peek().type === 'end') throw queryError(this.#query, 0, 'no expression found in input');
+    if (this.#peek().kind === 'end') throw queryError(this.#query, 0, 'no expression found in input');
     const expr = this.#expression(1);
-    const { text, type, at } = this.#peek();
-    if (text === ')' && type === 'operator') throw queryError(this.#query, at + 1, "unexpected right parenthesis ')'");
-    if (type !== 'end') this.#unexpected();
+    const { text, kind, at } = this.#peek();
+    if (text === ')' && kind === 'operator') throw queryError(this.#query, at + 1, "unexpected right parenthesis ')'");
+    if (kind !== 'end') this.#unexpected();
     return expr;
   }
 
@@ -61,16 +61,16 @@ class Parser {
   }
 
   #skips(text: string): boolean {
-    const { type } = this.#peek();
-    if (type === 'string' || this.#peek().text.toLowerCase() !== text) return false;
+    const { kind } = this.#peek();
+    if (kind === 'string' || this.#peek().text.toLowerCase() !== text) return false;
     this.#next++;
     return true;
   }
 
   #unexpected(context = '', expected = ''): never {
     const where = context === '' ? '' : ` in ${context}`;
-    const instead = expected === '' ? '' : `, expected ${expected}`;
-    throw queryError(this.#query, this.#peek().at, `unexpected ${described(this.#peek())}${where}${instead}`);
+    const hint = expected === '' ? '' : `, expected ${expected}`;
+    throw queryError(this.#query, this.#peek().at, `unexpected ${describeToken(this.#peek())}${where}${hint}`);
   }
 
   #expression(atLeast: number): Expr {
@@ -79,7 +79,7 @@ class Parser {
       const { at } = this.#peek();
       const op = this.#peek().text.toLowerCase();
       const precedence =
-        this.#peek().type === 'operator' || this.#peek().type === 'keyword' ? (PRECEDENCE[op] ?? 0) : 0;
+        this.#peek().kind === 'operator' || this.#peek().kind === 'keyword' ? (PRECEDENCE[op] ?? 0) : 0;
       if (precedence < atLeast || precedence === 0) return left;
       this.#next++;
       const isBool = this.#skips('bool');
@@ -94,8 +94,8 @@ class Parser {
   }
 
   #unary(): Expr {
-    const { text, type, at } = this.#peek();
-    if (type !== 'operator' || (text !== '-' && text !== '+')) return this.#postfixed(this.#primary());
+    const { text, kind, at } = this.#peek();
+    if (kind !== 'operator' || (text !== '-' && text !== '+')) return this.#postfixed(this.#primary());
     this.#next++;
     const expr = this.#expression(SIGN);
     if (text === '+') return expr;
@@ -103,31 +103,31 @@ class Parser {
   }
 
   #primary(): Expr {
-    const { type, text, at } = this.#peek();
-    if (type === 'number') {
+    const { kind, text, at } = this.#peek();
+    if (kind === 'number') {
       this.#next++;
       return { kind: 'number', value: numberOf(text), at };
     }
-    if (type === 'string') {
+    if (kind === 'string') {
       this.#next++;
       return { kind: 'string', value: unquoted(text), at };
     }
     if (text === '(') return this.#inParentheses();
     if (text === '{') return this.#selector('', at);
-    if (type !== 'identifier' && type !== 'metric identifier') this.#unexpected();
+    if (kind !== 'identifier' && kind !== 'metric identifier') this.#unexpected();
     this.#next++;
     const name = text.toLowerCase();
     const follows = this.#peek().text;
     if (AGGREGATORS.has(name) && (follows === '(' || follows === 'by' || follows === 'without'))
       return this.#aggregation(name, at);
-    if (follows === '(' && type === 'identifier') return this.#call(text, at);
+    if (follows === '(' && kind === 'identifier') return this.#call(text, at);
     return this.#selector(text, at);
   }
 
   #inParentheses(): Expr {
     this.#next++;
     const expr = this.#expression(1);
-    if (this.#peek().type === 'end') this.#unclosed();
+    if (this.#peek().kind === 'end') this.#unclosed();
     if (!this.#skips(')')) this.#unexpected();
     return expr;
   }
@@ -137,10 +137,10 @@ class Parser {
     const args: Expr[] = [];
     if (this.#skips(')')) return args;
     for (;;) {
-      if (this.#peek().type === 'end') this.#unclosed();
+      if (this.#peek().kind === 'end') this.#unclosed();
       args.push(this.#expression(1));
       if (this.#skips(')')) return args;
-      if (this.#peek().type === 'end') this.#unclosed();
+      if (this.#peek().kind === 'end') this.#unclosed();
       const comma = this.#peek().at;
       if (!this.#skips(',')) this.#unexpected();
       if (this.#peek().text === ')')
@@ -185,8 +185,8 @@ class Parser {
     if (!this.#skips('(')) this.#unexpected('grouping opts', '"("');
     const names: string[] = [];
     while (!this.#skips(')')) {
-      const { type, text } = this.#peek();
-      if (type !== 'identifier' && type !== 'keyword') this.#unexpected('grouping opts', 'label');
+      const { kind, text } = this.#peek();
+      if (kind !== 'identifier' && kind !== 'keyword') this.#unexpected('grouping opts', 'label');
       names.push(text);
       this.#next++;
       if (!this.#skips(',') && this.#peek().text !== ')') this.#unexpected('grouping opts', '"," or ")"');
@@ -207,8 +207,8 @@ class Parser {
     if (this.#skips('{')) this.#matchers(matchers);
     const names = matchers.filter(({ label, op }) => label === '__name__' && op === '=');
     if (names.length > 1) {
-      const both = names.map(({ value }) => goQuote(value)).join(' or ');
-      throw queryError(this.#query, at, `metric name must not be set twice: ${both}`);
+      const alternatives = names.map(({ value }) => goQuote(value)).join(' or ');
+      throw queryError(this.#query, at, `metric name must not be set twice: ${alternatives}`);
     }
     if (matchers.every(matchesNothing)) {
       throw queryError(this.#query, at, 'vector selector must contain at least one non-empty matcher');
@@ -219,23 +219,23 @@ class Parser {
   #matchers(matchers: Matcher[]): void {
     while (!this.#skips('}')) {
       const label = this.#peek();
-      if (label.type === 'end') throw queryError(this.#query, label.at, 'unexpected end of input inside braces');
-      if (label.type !== 'identifier' && label.type !== 'keyword' && label.type !== 'string') {
+      if (label.kind === 'end') throw queryError(this.#query, label.at, 'unexpected end of input inside braces');
+      if (label.kind !== 'identifier' && label.kind !== 'keyword' && label.kind !== 'string') {
         this.#unexpected('label matching', 'identifier or "}"');
       }
       this.#next++;
       const op = this.#peek().text;
-      if (label.type === 'string' && (op === ',' || op === '}')) {
+      if (label.kind === 'string' && (op === ',' || op === '}')) {
         matchers.push({ label: '__name__', op: '=', value: unquoted(label.text) });
       } else {
         if (op !== '=' && op !== '!=' && op !== '=~' && op !== '!~')
           this.#unexpected('label matching', 'label matching operator');
         this.#next++;
-        if (this.#peek().type !== 'string') this.#unexpected('label matching', 'string');
+        if (this.#peek().kind !== 'string') this.#unexpected('label matching', 'string');
         const value = unquoted(this.#take().text);
         const problem = op.includes('~') ? labelRegexProblem(value) : undefined;
         if (problem !== undefined) throw queryError(this.#query, label.at, problem);
-        matchers.push({ label: label.type === 'string' ? unquoted(label.text) : label.text, op, value });
+        matchers.push({ label: label.kind === 'string' ? unquoted(label.text) : label.text, op, value });
       }
       if (!this.#skips(',') && this.#peek().text !== '}') this.#unexpected('label matching', '"," or "}"');
     }
@@ -244,16 +244,16 @@ class Parser {
   /** Ranges, `offset` and `@` after an expression. */
   #postfixed(expr: Expr): Expr {
     if (this.#peek().text === '[') return this.#postfixed(this.#ranged(expr));
-    if (this.#peek().type === 'keyword' && this.#skips('offset')) {
+    if (this.#peek().kind === 'keyword' && this.#skips('offset')) {
       const sign = this.#skips('-') ? -1 : 1;
       const offsetMs = sign * this.#duration('offset');
       if (expr.kind === 'selector' || expr.kind === 'subquery') return this.#postfixed({ ...expr, offsetMs });
       const kinds = 'an instant vector selector or range vector selector or a subquery';
       throw queryError(this.#query, expr.at, `offset modifier must be preceded by ${kinds}`);
     }
-    if (this.#peek().text === '@' && this.#peek().type === 'operator') {
+    if (this.#peek().text === '@' && this.#peek().kind === 'operator') {
       this.#next++;
-      if (this.#peek().type !== 'number') this.#unexpected('@', 'timestamp');
+      if (this.#peek().kind !== 'number') this.#unexpected('@', 'timestamp');
       const atMs = Number(this.#take().text) * 1_000;
       if (expr.kind === 'selector' || expr.kind === 'subquery') return this.#postfixed({ ...expr, atMs });
       const kinds = 'an instant vector selector or range vector selector or a subquery';
@@ -276,10 +276,10 @@ class Parser {
   }
 
   #duration(context: string): number {
-    const { type, text } = this.#peek();
-    if (type !== 'duration' && type !== 'number') this.#unexpected(context, 'number, duration, step(), or range()');
+    const { kind, text } = this.#peek();
+    if (kind !== 'duration' && kind !== 'number') this.#unexpected(context, 'number, duration, step(), or range()');
     this.#next++;
-    return type === 'number' ? numberOf(text) * 1_000 : (promDurationMs(text) ?? 0);
+    return kind === 'number' ? numberOf(text) * 1_000 : (promDurationMs(text) ?? 0);
   }
 }
 

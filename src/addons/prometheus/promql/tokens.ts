@@ -4,13 +4,13 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 
 export interface Token {
-  readonly type: 'identifier' | 'metric identifier' | 'string' | 'number' | 'duration' | 'keyword' | 'operator' | 'end';
+  readonly kind: 'identifier' | 'metric identifier' | 'string' | 'number' | 'duration' | 'keyword' | 'operator' | 'end';
   readonly text: string;
   /** Offset in the query. */
   readonly at: number;
 }
 
-/** A mistake in a query; its message starts with the place, as in `1:5: parse error: …`. */
+/** A mistake in a query; its message starts with the position, as in `1:5: parse error: …`. */
 export class QueryError extends Error {
   override readonly name = 'QueryError';
 }
@@ -35,7 +35,7 @@ const KEYWORDS: ReadonlySet<string> = new Set([
   ...['bool', 'by', 'group_left', 'group_right', 'ignoring', 'offset', 'on', 'without'],
 ]);
 
-const PATTERNS: readonly (readonly [Token['type'] | 'space', RegExp])[] = [
+const PATTERNS: readonly (readonly [Token['kind'] | 'space', RegExp])[] = [
   ['space', /(?:\s+|#[^\n]*)+/y],
   ['string', /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'|`[^`]*`/y],
   ['duration', /(?:\d+(?:ms|[ywdhms]))+(?![\w.])/y],
@@ -51,27 +51,27 @@ export function tokensOf(query: string): readonly Token[] {
   while (at < query.length) {
     // In `[5m:1m]` a colon separates; elsewhere it may start a name.
     const isColon = isRange && query[at] === ':';
-    const token: Found = isColon ? { type: 'operator', text: ':', at } : tokenAt(query, at);
-    if (token.type === 'operator') isRange = token.text === '[' || (isRange && token.text !== ']');
+    const token: Found = isColon ? { kind: 'operator', text: ':', at } : tokenAt(query, at);
+    if (token.kind === 'operator') isRange = token.text === '[' || (isRange && token.text !== ']');
     if (token.text === '') throw queryError(query, at, problemAt(query, at));
     at += token.text.length;
-    if (token.type !== 'space') tokens.push({ ...token, type: token.type });
+    if (token.kind !== 'space') tokens.push({ ...token, kind: token.kind });
   }
-  return [...tokens, { type: 'end', text: '', at }];
+  return [...tokens, { kind: 'end', text: '', at }];
 }
 
-type Found = Omit<Token, 'type'> & { readonly type: Token['type'] | 'space' };
+type Found = Omit<Token, 'kind'> & { readonly kind: Token['kind'] | 'space' };
 
 function tokenAt(query: string, at: number): Found {
-  for (const [type, pattern] of PATTERNS) {
+  for (const [kind, pattern] of PATTERNS) {
     pattern.lastIndex = at;
     const text = pattern.exec(query)?.[0];
     if (text === undefined) continue;
-    if (type !== 'identifier') return { type, text, at };
-    if (text.includes(':')) return { type: 'metric identifier', text, at };
-    return { type: KEYWORDS.has(text.toLowerCase()) ? 'keyword' : type, text, at };
+    if (kind !== 'identifier') return { kind, text, at };
+    if (text.includes(':')) return { kind: 'metric identifier', text, at };
+    return { kind: KEYWORDS.has(text.toLowerCase()) ? 'keyword' : kind, text, at };
   }
-  return { type: 'end', text: '', at };
+  return { kind: 'end', text: '', at };
 }
 
 function problemAt(query: string, at: number): string {
@@ -89,13 +89,13 @@ export function queryError(query: string, at: number, problem: string): QueryErr
 }
 
 /** A token as error messages name it: `identifier "up"`, `<op:==>`, `end of input`. */
-export function described({ type, text }: Token): string {
-  if (type === 'end') return 'end of input';
-  if (type === 'keyword') return SET_OPERATORS.has(text) ? `<op:${text}>` : `<${text}>`;
-  if (type === 'operator') return /^[(){}[\],:=]$/.test(text) ? goQuote(text) : `<op:${text}>`;
+export function describeToken({ kind, text }: Token): string {
+  if (kind === 'end') return 'end of input';
+  if (kind === 'keyword') return SET_OPERATORS.has(text) ? `<op:${text}>` : `<${text}>`;
+  if (kind === 'operator') return /^[(){}[\],:=]$/.test(text) ? goQuote(text) : `<op:${text}>`;
   if (AGGREGATORS.has(text)) return `<aggr:${text}>`;
-  if (type === 'identifier' || type === 'metric identifier') return `${type} ${goQuote(text)}`;
-  return `${type} ${text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text)}`;
+  if (kind === 'identifier' || kind === 'metric identifier') return `${kind} ${goQuote(text)}`;
+  return `${kind} ${text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text)}`;
 }
 
 const SET_OPERATORS: ReadonlySet<string> = new Set(['and', 'or', 'unless', 'atan2']);
