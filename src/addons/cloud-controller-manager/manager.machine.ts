@@ -10,7 +10,13 @@ import { type ApiClient, apiClientEvent, createApiClient } from '../../k8s/clien
 import { createEventRecorder, eventRecorderEvent } from '../../k8s/client/event-recorder.ts';
 import { type Change, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { createElection, type Election, electionEvent, startElection } from '../../k8s/client/leader-election.ts';
+import {
+  createElection,
+  type Election,
+  type ElectionEvent,
+  electionEvent,
+  startElection,
+} from '../../k8s/client/leader-election.ts';
 import { add, createWorkQueue, WORK_DUE, type WorkDueEvent } from '../../k8s/client/work-queue.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -36,8 +42,7 @@ type Ctx = Context<CloudControllerManager, Io>;
 type ManagerEvent =
   | HttpEvent
   | (WorkDueEvent & { readonly queue: QueueName })
-  | { readonly type: 'LEADER_ELECTED' }
-  | { readonly type: 'LEADER_LOST' }
+  | ElectionEvent
   | { readonly type: 'MONITOR' }
   | { readonly type: 'CHECK_ROUTES' };
 type Args = ContextArgs<CloudControllerManager>;

@@ -13,7 +13,7 @@ import { createApiClient, readReply } from '../../k8s/client/api-client.ts';
 import { readCloudReply } from '../../k8s/client/cloud-client.ts';
 import { createEventRecorder } from '../../k8s/client/event-recorder.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { createElection, startElection } from '../../k8s/client/leader-election.ts';
+import { createElection, type ElectionEvent, startElection } from '../../k8s/client/leader-election.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -35,12 +35,7 @@ import { autoscalerFlags, type Limits, readLimits } from './options.ts';
 import { type DrainEvent, drain, onMachineDeleted, onNodeMarked } from './removal.ts';
 
 type Ctx = Context<ClusterAutoscaler, Io>;
-type AutoscalerEvent =
-  | HttpEvent<SentTag>
-  | { readonly type: 'LEADER_ELECTED' }
-  | { readonly type: 'LEADER_LOST' }
-  | { readonly type: 'SCAN' }
-  | DrainEvent;
+type AutoscalerEvent = HttpEvent<SentTag> | ElectionEvent | { readonly type: 'SCAN' } | DrainEvent;
 type Args = ContextArgs<ClusterAutoscaler>;
 
 const NAME = 'cluster-autoscaler';

@@ -27,6 +27,7 @@ import { klog } from '../../k8s/client/klog.ts';
 import {
   createElection,
   type Election,
+  type ElectionEvent,
   electionEvent,
   renewOnTime,
   startElection,
@@ -112,12 +113,7 @@ interface SidecarMemory {
 }
 
 type Ctx = Context<SidecarMemory, Io>;
-type SidecarEvent =
-  | SystemEvent
-  | WorkDueEvent
-  | { readonly type: 'CONNECTED_TO_DRIVER' }
-  | { readonly type: 'LEADER_ELECTED' }
-  | { readonly type: 'LEADER_LOST' };
+type SidecarEvent = SystemEvent | WorkDueEvent | { readonly type: 'CONNECTED_TO_DRIVER' } | ElectionEvent;
 type Args = ContextArgs<SidecarMemory>;
 
 const COMMON: FlagTable = {

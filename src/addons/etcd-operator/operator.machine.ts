@@ -12,7 +12,7 @@ import type { EtcdResult } from '../../k8s/api/protocols/etcd.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { createEventRecorder, type EventRecorder } from '../../k8s/client/event-recorder.ts';
 import { type Delta, defineInformers, type InformerSet } from '../../k8s/client/informer.ts';
-import { createElection, type Election, startElection } from '../../k8s/client/leader-election.ts';
+import { createElection, type Election, type ElectionEvent, startElection } from '../../k8s/client/leader-election.ts';
 import type { ReplyEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -51,8 +51,7 @@ export interface EtcdOperator {
 type Ctx = Context<EtcdOperator, Io>;
 type OperatorEvent =
   | SystemEvent<Tag, AppRequest, EtcdResult>
-  | { readonly type: 'LEADER_ELECTED' }
-  | { readonly type: 'LEADER_LOST' }
+  | ElectionEvent
   | { readonly type: typeof RECONCILE | typeof BACKUP; readonly uid: string };
 type Args = ContextArgs<EtcdOperator>;
 

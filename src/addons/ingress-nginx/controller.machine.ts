@@ -17,7 +17,7 @@ import {
 import { createEventRecorder, type EventRecorder, recordEvent, referenceTo } from '../../k8s/client/event-recorder.ts';
 import { type Caches, type Change, defineInformers } from '../../k8s/client/informer.ts';
 import { klog } from '../../k8s/client/klog.ts';
-import { createElection, type Election, startElection } from '../../k8s/client/leader-election.ts';
+import { createElection, type Election, type ElectionEvent, startElection } from '../../k8s/client/leader-election.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -59,11 +59,7 @@ export interface IngressNginx extends HttpProxy {
 
 type Tag = 'pod' | 'pods' | 'status' | Forwarded;
 type Ctx = Context<IngressNginx, Io>;
-type ControllerEvent =
-  | HttpEvent<Tag>
-  | { readonly type: 'SYNC' }
-  | { readonly type: 'PUBLISH' }
-  | { readonly type: 'LEADER_ELECTED' };
+type ControllerEvent = HttpEvent<Tag> | { readonly type: 'SYNC' } | { readonly type: 'PUBLISH' } | ElectionEvent;
 type Args = ContextArgs<IngressNginx>;
 
 const informers = defineInformers<Watched>({
