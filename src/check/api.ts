@@ -1,11 +1,11 @@
 /** Sends objects to the API server of a simulated cluster, as its administrator, and returns what it answers. */
 
 import type { World } from '../cluster/world.ts';
-import { asNew } from '../k8s/kubectl/change/changes.ts';
+import { withoutResourceVersion } from '../k8s/kubectl/change/changes.ts';
 import { type CommandContext, type HttpRequest, type HttpResponse, isFailure } from '../k8s/kubectl/client.ts';
 import { pathOf, type Resource } from '../k8s/kubectl/discovery.ts';
 import { Flags } from '../k8s/kubectl/flags.ts';
-import { refusal, Session } from '../k8s/kubectl/session.ts';
+import { Session, statusErrorOf } from '../k8s/kubectl/session.ts';
 import { nameOf, namespaceOf, record, text } from '../lib/fields.ts';
 import { isRecord, type JsonObject } from '../lib/is-record.ts';
 import { connectToApi } from '../terminal/api-connection.ts';
@@ -89,7 +89,7 @@ export async function connect(world: World): Promise<Api> {
     create(object, { isDryRun, user } = {}) {
       const query = { ...STRICT, ...(isDryRun && { dryRun: 'All' }) };
       const headers = user === undefined ? {} : { 'Impersonate-User': user };
-      return send(object, (path) => ({ method: 'POST', path, query, headers, body: asNew(object) }));
+      return send(object, (path) => ({ method: 'POST', path, query, headers, body: withoutResourceVersion(object) }));
     },
     replace: (object) => send(object, (_, path) => ({ method: 'PUT', path, body: object })),
     wait: (seconds) => world.advance(seconds * 1_000_000),
@@ -100,7 +100,7 @@ export async function connect(world: World): Promise<Api> {
 function appliedOf(answer: HttpResponse): Applied {
   const { status: code, body, warnings } = answer;
   if (code < 400) return { stored: isRecord(body) ? body : {}, warnings };
-  const { reason, message, status } = refusal(answer);
+  const { reason, message, status } = statusErrorOf(answer);
   const lacksNamespace = reason === 'NotFound' && text(status, 'details', 'kind') === 'namespaces';
   const [missing] = MISSING_KINDS.find(([, words]) => message.includes(words)) ?? [];
   const hint = lacksNamespace

@@ -5,8 +5,8 @@ import { parseManifests } from '../k8s/kubectl/manifest.ts';
 import { has, list, text } from '../lib/fields.ts';
 import { isRecord } from '../lib/is-record.ts';
 import { steadyRegex } from '../lib/regex/steady-regex.ts';
-import { YamlComplaint } from '../lib/yaml/cursor.ts';
-import { MOST_YAML_BYTES, readYaml, type YamlNode } from '../lib/yaml/nodes.ts';
+import { YamlError } from '../lib/yaml/cursor.ts';
+import { MAX_YAML_BYTES, readYaml, type YamlNode } from '../lib/yaml/nodes.ts';
 import { parseYaml, toValue } from '../lib/yaml/values.ts';
 import { fileNameOf } from '../platform/path.ts';
 import { skipReason } from './skips.ts';
@@ -90,7 +90,7 @@ function read(content: string, { file, line }: Place): Found[] {
 /** A List may have any size, because each of its items is checked alone. */
 function readDocument(content: string): YamlNode {
   const isList = /^(kind|[{ ]{0,8}"kind"): *"?\w*List\b|,"kind":"\w*List"/m.test(content);
-  return readYaml(content, isList ? Number.POSITIVE_INFINITY : MOST_YAML_BYTES);
+  return readYaml(content, isList ? Number.POSITIVE_INFINITY : MAX_YAML_BYTES);
 }
 
 /** The items of a List, so that a broken one does not hide the others. */
@@ -117,7 +117,7 @@ function isKustomization(file: string, content: string): boolean {
 
 /** @returns why a document is not meant for the API server; undefined if it is, or may be */
 function notAManifest(file: string, content: string): string | undefined {
-  if (content.length > MOST_YAML_BYTES) return /\bapiVersion"?:/.test(content) ? undefined : NO_KIND;
+  if (content.length > MAX_YAML_BYTES) return /\bapiVersion"?:/.test(content) ? undefined : NO_KIND;
   const value = unlessBroken(() => parseYaml(content));
   if (value === undefined || value === null) return undefined;
   if (isKustomization(file, content))
@@ -134,7 +134,7 @@ function unlessBroken<T>(parse: () => T): T | undefined {
   try {
     return parse();
   } catch (error) {
-    if (error instanceof YamlComplaint) return undefined;
+    if (error instanceof YamlError) return undefined;
     throw error;
   }
 }

@@ -33,19 +33,19 @@ export const LETTERS = './0123456789ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqr
 
 /** MD5 in a thousand rounds, as `openssl passwd -apr1` computes it. */
 export function apacheHash(password: string, salt: string): string {
-  const [secret, grain] = [bytesOf(password), bytesOf(salt)];
+  const [secret, saltBytes] = [bytesOf(password), bytesOf(salt)];
   const join = (...parts: readonly Uint8Array[]) => Uint8Array.from(parts.flatMap((part) => [...part]));
-  const repeated = md5(join(secret, grain, secret));
+  const repeated = md5(join(secret, saltBytes, secret));
   const filling = Uint8Array.from(secret, (_, i) => repeated[i % 16] ?? 0);
   const bits: number[] = [];
   for (let rest = secret.length; rest > 0; rest >>= 1) bits.push(rest % 2 === 1 ? 0 : (secret[0] ?? 0));
-  let sum = md5(join(secret, bytesOf('$apr1$'), grain, filling, Uint8Array.from(bits)));
+  let sum = md5(join(secret, bytesOf('$apr1$'), saltBytes, filling, Uint8Array.from(bits)));
   for (let round = 0; round < 1_000; round++) {
     const isOdd = round % 2 === 1;
     sum = md5(
       join(
         isOdd ? secret : sum,
-        round % 3 === 0 ? new Uint8Array() : grain,
+        round % 3 === 0 ? new Uint8Array() : saltBytes,
         round % 7 === 0 ? new Uint8Array() : secret,
         isOdd ? sum : secret,
       ),

@@ -114,17 +114,17 @@ function isEscape(code: number): boolean {
 }
 
 /** The first part of a text, at most `most` UTF-16 units long, without splitting a surrogate pair. */
-export function pieceOf(text: string, most = 65_536): string {
-  if (text.length <= most) return text;
-  const last = text.charCodeAt(most - 1);
-  return text.slice(0, last >= 0xd800 && last < 0xdc00 ? most - 1 : most);
+export function pieceOf(text: string, maxBytes = 65_536): string {
+  if (text.length <= maxBytes) return text;
+  const last = text.charCodeAt(maxBytes - 1);
+  return text.slice(0, last >= 0xd800 && last < 0xdc00 ? maxBytes - 1 : maxBytes);
 }
 
 /** The part of a text between two byte offsets. */
 export function sliceBytes(text: string, from: number, to = Number.MAX_SAFE_INTEGER): string {
   if (!BEYOND_ASCII.test(text)) return text.slice(Math.max(0, from), Math.max(0, to));
-  const start = placeOf(text, 0, from);
-  const end = placeOf(text, start.index, to - start.bytes);
+  const start = characterBoundary(text, 0, from);
+  const end = characterBoundary(text, start.index, to - start.bytes);
   const part = text.slice(start.index, end.index);
   if (start.bytes === from && (start.bytes + end.bytes === to || end.index === text.length)) return part;
   // An offset lies inside a character.
@@ -133,14 +133,18 @@ export function sliceBytes(text: string, from: number, to = Number.MAX_SAFE_INTE
 }
 
 /** The last character that begins at most `most` bytes after `index`, and its distance in bytes. */
-function placeOf(text: string, index: number, most: number): { readonly index: number; readonly bytes: number } {
+function characterBoundary(
+  text: string,
+  index: number,
+  maxBytes: number,
+): { readonly index: number; readonly bytes: number } {
   let bytes = 0;
   let at = index;
-  while (at < text.length && bytes < most) {
+  while (at < text.length && bytes < maxBytes) {
     const code = text.charCodeAt(at);
     const isPair = code >= 0xd800 && code < 0xdc00 && isLow(text.charCodeAt(at + 1));
     const length = code < 0x80 || isEscape(code) ? 1 : code < 0x800 ? 2 : isPair ? 4 : 3;
-    if (bytes + length > most) break;
+    if (bytes + length > maxBytes) break;
     bytes += length;
     at += isPair ? 2 : 1;
   }

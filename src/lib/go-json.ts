@@ -4,25 +4,25 @@
  */
 import { utf8Bytes } from './base64.ts';
 
-export interface JsonComplaint {
+export interface JsonSyntaxError {
   readonly message: string;
   /** Bytes read, including the invalid one; 0 when the text ends too early. */
   readonly offset: number;
 }
 
 /** The error in the first JSON value of a text, or undefined. @param alone  nothing may follow the value */
-export function jsonComplaint(text: string, alone = false): JsonComplaint | undefined {
+export function jsonSyntaxError(text: string, alone = false): JsonSyntaxError | undefined {
   try {
     const end = skipSpace(text, readValue(text, skipSpace(text, 0)));
-    if (alone && end < text.length) throw new Complaint(text, end, 'after top-level value');
+    if (alone && end < text.length) throw new ScanError(text, end, 'after top-level value');
     return undefined;
   } catch (error) {
-    if (error instanceof Complaint) return { message: error.message, offset: error.offset };
+    if (error instanceof ScanError) return { message: error.message, offset: error.offset };
     throw error;
   }
 }
 
-class Complaint extends Error {
+class ScanError extends Error {
   readonly offset: number;
   constructor(text: string, at: number, where: string) {
     const code = text.codePointAt(at);
@@ -58,23 +58,23 @@ function readValue(text: string, at: number): number {
     if (character !== literal[0]) continue;
     for (let i = 1; i < literal.length; i++) {
       if (text[at + i] !== literal[i])
-        throw new Complaint(text, at + i, `in literal ${literal} (expecting '${literal[i]}')`);
+        throw new ScanError(text, at + i, `in literal ${literal} (expecting '${literal[i]}')`);
     }
     return at + literal.length;
   }
-  throw new Complaint(text, at, 'looking for beginning of value');
+  throw new ScanError(text, at, 'looking for beginning of value');
 }
 
 function readObject(text: string, from: number): number {
   let at = skipSpace(text, from + 1);
   if (text[at] === '}') return at + 1;
   for (;;) {
-    if (text[at] !== '"') throw new Complaint(text, at, 'looking for beginning of object key string');
+    if (text[at] !== '"') throw new ScanError(text, at, 'looking for beginning of object key string');
     at = skipSpace(text, readString(text, at));
-    if (text[at] !== ':') throw new Complaint(text, at, 'after object key');
+    if (text[at] !== ':') throw new ScanError(text, at, 'after object key');
     at = skipSpace(text, readValue(text, skipSpace(text, at + 1)));
     if (text[at] === '}') return at + 1;
-    if (text[at] !== ',') throw new Complaint(text, at, 'after object key:value pair');
+    if (text[at] !== ',') throw new ScanError(text, at, 'after object key:value pair');
     at = skipSpace(text, at + 1);
   }
 }
@@ -85,7 +85,7 @@ function readArray(text: string, from: number): number {
   for (;;) {
     at = skipSpace(text, readValue(text, at));
     if (text[at] === ']') return at + 1;
-    if (text[at] !== ',') throw new Complaint(text, at, 'after array element');
+    if (text[at] !== ',') throw new ScanError(text, at, 'after array element');
     at = skipSpace(text, at + 1);
   }
 }
@@ -94,22 +94,22 @@ function readString(text: string, from: number): number {
   for (let at = from + 1; ; at++) {
     const character = text[at] ?? '';
     if (character === '"') return at + 1;
-    if (character === '' || character < ' ') throw new Complaint(text, at, 'in string literal');
+    if (character === '' || character < ' ') throw new ScanError(text, at, 'in string literal');
     if (character !== '\\') continue;
     at++;
     if (text[at] === 'u') {
       for (let i = 0; i < 4; i++) {
         at++;
-        if (!/[\da-fA-F]/.test(text[at] ?? '')) throw new Complaint(text, at, 'in \\u hexadecimal character escape');
+        if (!/[\da-fA-F]/.test(text[at] ?? '')) throw new ScanError(text, at, 'in \\u hexadecimal character escape');
       }
-    } else if (!/["\\/bfnrt]/.test(text[at] ?? '')) throw new Complaint(text, at, 'in string escape code');
+    } else if (!/["\\/bfnrt]/.test(text[at] ?? '')) throw new ScanError(text, at, 'in string escape code');
   }
 }
 
 function readNumber(text: string, from: number): number {
   let at = from;
   const digits = (where: string): void => {
-    if (!/\d/.test(text[at] ?? '')) throw new Complaint(text, at, where);
+    if (!/\d/.test(text[at] ?? '')) throw new ScanError(text, at, where);
     while (/\d/.test(text[at] ?? '')) at++;
   };
   if (text[at] === '-') at++;

@@ -5,24 +5,24 @@ import { isRecord } from './is-record.ts';
 
 /** `-o json`: indented by four spaces, with sorted keys; `<`, `>` and `&` are escaped as in Go. */
 export function toJson(value: unknown, indent = 4): string {
-  return `${goEscape(written(value, indent, ''))}\n`;
+  return `${goEscape(serialize(value, indent, ''))}\n`;
 }
 
 /** One line without spaces, with sorted keys, for the jsonpath printer and last-applied annotations. */
 export function compactJson(value: unknown): string {
-  return goEscape(written(value, 0, ''));
+  return goEscape(serialize(value, 0, ''));
 }
 
 /** JSON.stringify would put integer-like keys first. */
-function written(value: unknown, indent: number, margin: string): string {
+function serialize(value: unknown, indent: number, margin: string): string {
   const parts: string[] = [];
   const inner = margin + ' '.repeat(indent);
   const isList = Array.isArray(value);
-  if (isList) for (const item of value) parts.push(written(item, indent, inner));
+  if (isList) for (const item of value) parts.push(serialize(item, indent, inner));
   else if (isRecord(value)) {
     for (const key of Object.keys(value).sort(compareText)) {
       if (value[key] === undefined) continue;
-      parts.push(`${JSON.stringify(key)}:${indent > 0 ? ' ' : ''}${written(value[key], indent, inner)}`);
+      parts.push(`${JSON.stringify(key)}:${indent > 0 ? ' ' : ''}${serialize(value[key], indent, inner)}`);
     }
   } else return JSON.stringify(value) ?? 'null';
   const [open, close] = isList ? '[]' : '{}';

@@ -10,16 +10,16 @@ export class LimitError extends Error {
 }
 
 /** @param what  the unit and the place: `steps in a template` */
-export function moreThan(most: number, what: string): LimitError {
-  return new LimitError(`more than ${figure(most)} ${what}`);
+export function limitExceeded(max: number, what: string): LimitError {
+  return new LimitError(`more than ${formatCount(max)} ${what}`);
 }
 
 /** A whole number as messages about limits write it, in every locale: `1,000,000`. */
-function figure(count: number): string {
+function formatCount(count: number): string {
   return String(count).replace(/\B(?=(\d{3})+$)/g, ',');
 }
 
 /** @throws LimitError */
-export function checkLimit(count: number | bigint, most: number, what: string): void {
-  if (count > most) throw moreThan(most, what);
+export function checkLimit(count: number | bigint, max: number, what: string): void {
+  if (count > max) throw limitExceeded(max, what);
 }

@@ -1,11 +1,11 @@
 import { type StructuredPatchHunk, structuredPatch } from 'diff';
 
 /** The search for the shortest diff takes the square of this. Beyond it, the diff replaces the whole text. */
-const MOST_CHANGED_LINES = 2_000;
+const MAX_CHANGED_LINES = 2_000;
 
 /** A unified diff of two texts, without a header. Empty when the texts are equal. */
 export function unifiedDiff(before: string, after: string, context = 3): string {
-  const patch = structuredPatch('', '', before, after, '', '', { context, maxEditLength: MOST_CHANGED_LINES });
+  const patch = structuredPatch('', '', before, after, '', '', { context, maxEditLength: MAX_CHANGED_LINES });
   const hunks = patch?.hunks ?? [replacingAll(before, after)];
   return hunks
     .map(({ oldStart, oldLines, newStart, newLines, lines }) => {

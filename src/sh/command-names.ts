@@ -1,16 +1,16 @@
 /** What the name of a command refers to: `type`, `command`, `builtin`, `enable` and `hash`. */
 
-import { BASH_BUILTIN_NAMES, builtinOptions, refuse } from './builtins/builtin-usage.ts';
-import { complain } from './complain.ts';
+import { BASH_BUILTIN_NAMES, builtinError, builtinOptions } from './builtins/builtin-usage.ts';
+import { printError } from './errors.ts';
 import { itemsOf, NO_ITEMS, setItems } from './expansion/arrays.ts';
-import { listed } from './expansion/quoting.ts';
+import { quoteForListing } from './expansion/quoting.ts';
 import { readText, stat } from './files.ts';
 import { SHELL_TOOLS, whereIs } from './interpreter/find-command.ts';
 import { pushArgv } from './interpreter/frames.ts';
 import { functionText } from './interpreter/function-text.ts';
 import { write } from './streams.ts';
-import { NO_NAMES, type Run, withEntry, withName, withoutEntry, withoutName } from './task.ts';
-import type { Simple } from './tool.ts';
+import { NO_NAMES, type ShellRun, withEntry, withName, withoutEntry, withoutName } from './task.ts';
+import type { SimpleTool } from './tool.ts';
 
 const SPECIAL: ReadonlySet<string> = new Set(
   ['.', ':', 'break', 'continue', 'eval', 'exec', 'exit', 'export', 'readonly', 'return', 'set', 'shift', 'times', 'trap', 'unset'],
@@ -23,19 +23,19 @@ export const KEYWORDS: readonly string[] = [
 
 const BASH_KEYWORDS: ReadonlySet<string> = new Set(['select', 'time', '[[', ']]', 'coproc']);
 
-export function isBuiltin({ commands, task }: Run, name: string): boolean {
+export function isBuiltin({ commands, task }: ShellRun, name: string): boolean {
   if (task.disabled?.has(name) === true) return false;
   return commands.builtins.has(name) || (task.isBash && commands.bashBuiltins.has(name)) || SHELL_TOOLS.has(name);
 }
 
 /** The files of this name in the directories of `$PATH`. */
-export function filesInPath(run: Run, name: string): string[] {
+export function filesInPath(run: ShellRun, name: string): string[] {
   const paths = (run.task.vars.get('PATH') ?? '').split(':').map((directory) => `${directory || '.'}/${name}`);
   return paths.filter((path) => stat(run, path)?.kind === 'file');
 }
 
 /** Paths of the programs of this name. The first one is what runs. */
-function programsNamed(run: Run, name: string): string[] {
+function programsNamed(run: ShellRun, name: string): string[] {
   const first = whereIs(run, name);
   const isRunnable = (path: string) => {
     const info = stat(run, path);
@@ -45,7 +45,7 @@ function programsNamed(run: Run, name: string): string[] {
   return [...new Set(first === undefined ? scripts : [first, ...scripts])].filter(isRunnable);
 }
 
-interface Meaning {
+interface CommandType {
   /** Output of `type -t`. */
   readonly kind: 'alias' | 'keyword' | 'function' | 'builtin' | 'file';
   /** Output of `type`, after "NAME is". */
@@ -55,15 +55,15 @@ interface Meaning {
 }
 
 /** All that a name refers to, in the order in which the shell looks. */
-function meaningsOf(run: Run, name: string): Meaning[] {
+function commandTypes(run: ShellRun, name: string): CommandType[] {
   const { task } = run;
   const { isBash } = task;
-  const found: Meaning[] = [];
+  const found: CommandType[] = [];
   const alias = task.aliases.get(name);
   const body = task.functions.get(name);
   if (alias !== undefined) {
     const long = isBash ? `aliased to \`${alias}'` : `an alias for ${alias}`;
-    found.push({ kind: 'alias', long, short: `alias ${name}=${listed(task, alias)}` });
+    found.push({ kind: 'alias', long, short: `alias ${name}=${quoteForListing(task, alias)}` });
   }
   if (KEYWORDS.includes(name) && (isBash || !BASH_KEYWORDS.has(name)))
     found.push({ kind: 'keyword', long: 'a shell keyword', short: name });
@@ -79,19 +79,19 @@ function meaningsOf(run: Run, name: string): Meaning[] {
   return found;
 }
 
-function reportUnknown(run: Run, name: string): void {
-  if (run.task.isBash) complain(run, `${name}: not found`);
+function reportUnknown(run: ShellRun, name: string): void {
+  if (run.task.isBash) printError(run, `${name}: not found`);
   else write(run, `${name}: not found\n`);
 }
 
-export const type: Simple = (run, args) => {
+export const type: SimpleTool = (run, args) => {
   const { isBash } = run.task;
   const options = builtinOptions(run, 'type', args, 'afptP');
   if (typeof options === 'number') return options;
   const showsPaths = options.has('p') || options.has('P');
   let status = 0;
   for (const name of options.rest) {
-    const meanings = meaningsOf(run, name).filter(({ kind }) =>
+    const meanings = commandTypes(run, name).filter(({ kind }) =>
       options.has('P') ? kind === 'file' : kind !== 'function' || !options.has('f'),
     );
     if (meanings.length === 0) {
@@ -107,20 +107,20 @@ export const type: Simple = (run, args) => {
   return status;
 };
 
-export const command: Simple = (run, args) => {
+export const command: SimpleTool = (run, args) => {
   const options = builtinOptions(run, 'command', args, 'pvV');
   if (typeof options === 'number') return options;
   if (options.rest.length === 0) return 0;
   if (!options.has('v') && !options.has('V')) {
     // Commands whose arguments are already expanded skip functions.
     const [name = '', ...others] = options.rest;
-    const isOfSystem = options.has('p') && !name.includes('/') && !isBuiltin(run, name);
-    pushArgv(run.task, [isOfSystem ? `/usr/bin/${name}` : name, ...others]);
+    const usesDefaultPath = options.has('p') && !name.includes('/') && !isBuiltin(run, name);
+    pushArgv(run.task, [usesDefaultPath ? `/usr/bin/${name}` : name, ...others]);
     return 0;
   }
   let status = run.task.isBash ? 1 : 127;
   for (const name of options.rest) {
-    const [meaning] = meaningsOf(run, name);
+    const [meaning] = commandTypes(run, name);
     if (meaning !== undefined) {
       write(run, options.has('V') ? `${name} is ${meaning.long}\n` : `${meaning.short}\n`);
       status = 0;
@@ -129,23 +129,23 @@ export const command: Simple = (run, args) => {
   return status;
 };
 
-export const builtin: Simple = (run, args) => {
+export const builtin: SimpleTool = (run, args) => {
   const options = builtinOptions(run, 'builtin', args, '');
   if (typeof options === 'number') return options;
   const [name] = options.rest;
   if (name === undefined) return 0;
-  if (!isBuiltin(run, name)) return refuse(run, `${name}: not a shell builtin`);
+  if (!isBuiltin(run, name)) return builtinError(run, `${name}: not a shell builtin`);
   pushArgv(run.task, options.rest);
   return 0;
 };
 
-export const enable: Simple = (run, args) => {
+export const enable: SimpleTool = (run, args) => {
   const { task } = run;
   const options = builtinOptions(run, 'enable', args, 'anps', 'df');
   if (typeof options === 'number') return options;
   let status = 0;
   for (const name of options.rest) {
-    if (!BASH_BUILTIN_NAMES.includes(name)) status = refuse(run, `${name}: not a shell builtin`);
+    if (!BASH_BUILTIN_NAMES.includes(name)) status = builtinError(run, `${name}: not a shell builtin`);
     else task.disabled = (options.has('n') ? withName : withoutName)(task.disabled ?? NO_NAMES, name);
   }
   for (const name of options.rest.length > 0 ? [] : BASH_BUILTIN_NAMES) {
@@ -160,7 +160,7 @@ export const enable: Simple = (run, args) => {
 const HASHED = 'BASH_CMDS';
 
 /** The table has only the names that `hash` was given: commands are looked up each time they run. */
-export const hash: Simple = (run, args) => {
+export const hash: SimpleTool = (run, args) => {
   const { task } = run;
   const options = builtinOptions(run, 'hash', args, 'rdtl', 'p');
   if (typeof options === 'number') return options;
@@ -171,7 +171,7 @@ export const hash: Simple = (run, args) => {
     if (!isKnown && (isBuiltin(run, name) || task.functions.has(name) || name.includes('/'))) continue;
     const path = isKnown ? paths.get(name) : programsNamed(run, name)[0];
     if (path === undefined) {
-      complain(run, `${name}: not found`, 'hash');
+      printError(run, `${name}: not found`, 'hash');
       status = 1;
     } else if (options.has('t')) write(run, `${options.rest.length > 1 ? `${name}\t` : ''}${path}\n`);
     else paths = options.has('d') ? withoutEntry(paths, name) : withEntry(paths, name, path);

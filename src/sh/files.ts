@@ -30,9 +30,9 @@ const DEVICES: ReadonlySet<string> = new Set(
     (name) => `/dev/${name}`,
   ),
 );
-const MOST_LINKS = 40;
+const MAX_LINKS = 40;
 /** Every access looks at all directories of its path. */
-const MOST_DIRECTORY_LEVELS = 200;
+const MAX_DIRECTORY_LEVELS = 200;
 const ROOT = { uid: 0, gid: 0, groups: [0] };
 
 /** Modification time of files from an image: 26 September 2025. */
@@ -58,7 +58,7 @@ export function realPath(run: TaskContext, given: string): string | undefined {
       rest = others;
       continue;
     }
-    if (++links > MOST_LINKS) return undefined;
+    if (++links > MAX_LINKS) return undefined;
     rest = normalPath(`${node.target.startsWith('/') ? '' : done}/${node.target}/${others.join('/')}`)
       .split('/')
       .slice(1);
@@ -91,16 +91,16 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
   if (content !== undefined)
     return { ...info(node, 'file', content, io.modifiedMs(path) || IMAGE_MS, 0o644), sizeOnDisk: io.listedSize(path) };
   if (io.isDirectory(path))
-    return info(node, 'directory', '', node?.modifiedMs || io.modifiedMs(path) || IMAGE_MS, usualMode(path));
+    return info(node, 'directory', '', node?.modifiedMs || io.modifiedMs(path) || IMAGE_MS, defaultMode(path));
   if (node?.kind === 'removed') return undefined;
-  if (run.io.isBaseDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, usualMode(path));
-  const brought = run.io.baseFile(run, path);
-  if (brought === undefined) return undefined;
-  return { ...info(node, 'file', brought.text, IMAGE_MS, brought.mode), sizeOnDisk: io.listedSize(path) };
+  if (run.io.isBaseDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, defaultMode(path));
+  const baseEntry = run.io.baseFile(run, path);
+  if (baseEntry === undefined) return undefined;
+  return { ...info(node, 'file', baseEntry.text, IMAGE_MS, baseEntry.mode), sizeOnDisk: io.listedSize(path) };
 }
 
 /** Default mode of a directory. */
-function usualMode(path: string): number {
+function defaultMode(path: string): number {
   if (path === '/tmp' || path === '/var/tmp') return 0o1777;
   return path === '/root' ? 0o700 : 0o755;
 }
@@ -202,7 +202,7 @@ export function writeFile(
     if (before !== undefined && !allows(run, before, 2)) return denied(run, path);
   }
   const problem = added === undefined || isNew ? io.writeFile(path, text, size) : io.appendFile(path, added);
-  if (problem !== undefined) return sentence(problem);
+  if (problem !== undefined) return capitalized(problem);
   if (isNew) {
     keepDirectory(run, parentOf(path));
     const mode = 0o666 & ~task.umask;
@@ -222,10 +222,10 @@ function changeProblem(run: TaskContext, call: string, path: string): string | u
 function denied({ io }: TaskContext, path: string): string {
   // Writing the existing entry again changes nothing, but fails on a read-only file system.
   const problem = io.writeNode(path, io.readNode(path));
-  return problem === undefined ? 'Permission denied' : sentence(problem);
+  return problem === undefined ? 'Permission denied' : capitalized(problem);
 }
 
-function sentence(problem: string): string {
+function capitalized(problem: string): string {
   return `${problem[0]!.toUpperCase()}${problem.slice(1)}`;
 }
 
@@ -255,19 +255,19 @@ export function listNames(run: TaskContext, given: string): string[] {
   const { io } = run;
   const path = realPath(run, given) ?? absolute(run, given);
   const written = io.listNames(path);
-  const brought = run.io
+  const baseEntry = run.io
     .baseNames(run, path)
     .filter(
       (name) =>
         !written.includes(name) && io.readNode(path === '/' ? `/${name}` : `${path}/${name}`)?.kind !== 'removed',
     );
-  return brought.length === 0 ? written : [...written, ...brought].sort();
+  return baseEntry.length === 0 ? written : [...written, ...baseEntry].sort();
 }
 
 export function makeDirectory(run: TaskContext, given: string, mode = 0o777 & ~run.task.umask): string | undefined {
   const path = absolute(run, given);
   const levels = path.split('/').length - 1;
-  checkLimit(levels, MOST_DIRECTORY_LEVELS, 'levels of directories');
+  checkLimit(levels, MAX_DIRECTORY_LEVELS, 'levels of directories');
   if (stat(run, path, false) !== undefined) return 'File exists';
   const above = stat(run, parentOf(path));
   if (above === undefined) return 'No such file or directory';
@@ -282,7 +282,7 @@ export function makeDirectory(run: TaskContext, given: string, mode = 0o777 & ~r
     target: '',
     modifiedMs: run.io.wallMs(),
   });
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 export function makeLink(run: TaskContext, target: string, given: string): string | undefined {
@@ -298,7 +298,7 @@ export function makeLink(run: TaskContext, target: string, given: string): strin
     target,
     modifiedMs: run.io.wallMs(),
   });
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 export function makeHardLink(run: TaskContext, given: string, name: string): string | undefined {
@@ -319,7 +319,7 @@ export function makeHardLink(run: TaskContext, given: string, name: string): str
   if (io.readFile(path) === undefined) io.writeFile(path, info.text);
   if (io.readNode(path) === undefined) changeNode(run, path, {});
   const problem = io.linkFile(path, realPath(run, name) ?? absolute(run, name));
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 /** Number of hard links. A directory has two, plus one for each subdirectory. */
@@ -365,7 +365,7 @@ export function makeFifo(run: TaskContext, given: string, mode = 0o666 & ~run.ta
     target: '',
     modifiedMs: run.io.wallMs(),
   });
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 /** Removes a file, a link or an empty directory. @returns an error message, or undefined */
@@ -383,7 +383,7 @@ export function remove(run: TaskContext, given: string): string | undefined {
   const isOthers = user !== undefined && user.uid !== info.uid && !hasCapability(run.me.config, 'FOWNER');
   if (above !== undefined && (above.mode & 0o1000) > 0 && isOthers) return 'Operation not permitted';
   const problem = io.remove(run, path);
-  if (problem !== undefined) return sentence(problem);
+  if (problem !== undefined) return capitalized(problem);
   keepDirectory(run, parentOf(path));
   return undefined;
 }
@@ -405,8 +405,8 @@ export function changeNode(
   const changesOwner = change.uid !== undefined || change.gid !== undefined;
   const refused = changeProblem(run, changesOwner ? 'chown' : 'chmod', path);
   if (refused !== undefined) return refused;
-  const isAble = before.isSquashed !== true && hasCapability(run.me.config, changesOwner ? 'CHOWN' : 'FOWNER');
-  if (!isAble && (changesOwner || !isOwner)) return 'Operation not permitted';
+  const isPrivileged = before.isSquashed !== true && hasCapability(run.me.config, changesOwner ? 'CHOWN' : 'FOWNER');
+  if (!isPrivileged && (changesOwner || !isOwner)) return 'Operation not permitted';
   const { mode, uid, gid, modifiedMs, kind } = before;
   const node = {
     kind: kind === 'directory' || kind === 'fifo' ? kind : 'file',
@@ -418,7 +418,7 @@ export function changeNode(
     ...change,
   } as const;
   const problem = run.io.writeNode(path, node);
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 /** Changes the owner or time of a symbolic link itself. */
@@ -434,7 +434,7 @@ export function changeLink(
   if (!changesOwner && change.modifiedMs === undefined) return undefined;
   if (changesOwner && !hasCapability(run.me.config, 'CHOWN')) return 'Operation not permitted';
   const problem = run.io.writeNode(path, { ...node, ...change });
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 export function changeTime(run: TaskContext, given: string, modifiedMs: number): string | undefined {
@@ -445,7 +445,7 @@ export function changeTime(run: TaskContext, given: string, modifiedMs: number):
   if (user !== 0 && user !== info.uid && !allows(run, info, 2)) return 'Permission denied';
   if (info.kind === 'file' && run.io.readFile(path) === undefined) run.io.writeFile(path, info.text);
   const problem = run.io.touchFile(path, modifiedMs);
-  return problem === undefined ? undefined : sentence(problem);
+  return problem === undefined ? undefined : capitalized(problem);
 }
 
 /** The open file behind a path such as `/dev/fd/63`. */

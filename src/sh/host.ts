@@ -9,9 +9,9 @@ import type { Terminal } from '../lib/linux/line-discipline.ts';
 import type { AppRequest } from '../lib/network/http.ts';
 import type { Us } from '../lib/units.ts';
 import type { ProcessRow } from './interpreter/process-list.ts';
-import type { Run, ShellError, ShellMemory, TaskContext } from './task.ts';
+import type { ShellError, ShellMemory, ShellRun, TaskContext } from './task.ts';
 import type { Tool } from './tool.ts';
-import type { Limits } from './tools/network/http-client.ts';
+import type { FetchLimits } from './tools/network/http-client.ts';
 import type { HttpAnswer } from './tools/network/http-messages.ts';
 import type { PackageDatabase } from './tools/system/package-database.ts';
 
@@ -97,10 +97,10 @@ export interface Programs {
   /** Whether the tools are GNU's or busybox's. */
   isGnu(run: TaskContext): boolean;
   /** The program that a name or a path stands for. */
-  findProgram(run: Run, name: string): Tool | undefined;
+  findProgram(run: ShellRun, name: string): Tool | undefined;
   /** Its path, as `type` and `which` print it. */
-  whereIs(run: Run, name: string): string | undefined;
-  programNames(run: Run): readonly string[];
+  whereIs(run: ShellRun, name: string): string | undefined;
+  programNames(run: ShellRun): readonly string[];
 }
 
 /** Where the first task reads and prints. */
@@ -120,9 +120,9 @@ interface Processes extends Pick<Io, 'kill'> {
   /** @returns an error message if the process cannot get the signal */
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
   /** A task has exceeded the memory limit. @returns the error that ends its script, unless the host kills it */
-  outOfMemory(run: Run): ShellError | undefined;
+  outOfMemory(run: ShellRun): ShellError | undefined;
   /** A task cannot start another one. It has to abort its command line. */
-  tooManyTasks(run: Run): void;
+  tooManyTasks(run: ShellRun): void;
   /** The first task has ended. */
   exitShell(me: ShellMemory, status: number): void;
 }
@@ -147,6 +147,6 @@ interface Web {
     ip: string,
     port: number,
     request: AppRequest,
-    options: { readonly tag: number; readonly tls: ClientTls | undefined; readonly limits: Limits | undefined },
+    options: { readonly tag: number; readonly tls: ClientTls | undefined; readonly limits: FetchLimits | undefined },
   ): CallId;
 }

@@ -1,13 +1,13 @@
 /** `umask` and `ulimit`: settings that child processes inherit. */
 
 import { builtinOptions } from './builtins/builtin-usage.ts';
-import { complain } from './complain.ts';
+import { printError } from './errors.ts';
 import { write } from './streams.ts';
-import type { Simple } from './tool.ts';
+import type { SimpleTool } from './tool.ts';
 import { changedMode } from './tools/files/permissions.ts';
 import { notSimulated } from './tools/options.ts';
 
-export const umask: Simple = (run, args) => {
+export const umask: SimpleTool = (run, args) => {
   const { task } = run;
   const options = builtinOptions(run, 'umask', args, task.isBash ? 'Sp' : 'S');
   if (typeof options === 'number') return options;
@@ -24,7 +24,7 @@ export const umask: Simple = (run, args) => {
   const problem = task.isBash ? maskProblem(given) : undefined;
   const allowed = /^[0-7]+$/.test(given) ? ~Number.parseInt(given, 8) : changedMode(0o777 & ~task.umask, given, true);
   if (problem !== undefined || allowed === undefined) {
-    complain(run, problem ?? `illegal mode: ${given}`, 'umask');
+    printError(run, problem ?? `illegal mode: ${given}`, 'umask');
     return 1;
   }
   task.umask = 0o777 & ~allowed;
@@ -44,7 +44,7 @@ function maskProblem(mask: string): string | undefined {
 
 const LIMITS: Readonly<Record<string, string>> = { n: '1048576', s: '8192', l: '8192' };
 
-export const ulimit: Simple = (run, args) => {
+export const ulimit: SimpleTool = (run, args) => {
   const options = builtinOptions(run, 'ulimit', args, 'HScdflmnstuv', 'abeikpqrxPRT');
   if (typeof options === 'number') return options;
   const [letter = 'f', ...others] = options.inOrder.map(([one]) => one).filter((one) => !'HS'.includes(one));

@@ -1,15 +1,15 @@
 /** The session of an interactive shell. */
 
-import type { Editing } from './interactive/line-editor.ts';
+import type { LineEditor } from './interactive/line-editor.ts';
 import { popFrame } from './interpreter/frames.ts';
-import type { Run, TaskContext } from './task.ts';
+import type { ShellRun, TaskContext } from './task.ts';
 
 export interface Session {
   readonly history: string[];
   /** Lines of an unfinished command. */
   text: string;
   /** Undefined while a command runs. */
-  editing: Editing | undefined;
+  editing: LineEditor | undefined;
 }
 
 export function newSession(): Session {
@@ -24,7 +24,7 @@ export function sessionOf({ task }: TaskContext): Session | undefined {
 }
 
 /** After Ctrl-C, or an error that would end a script: drops the running commands and shows the prompt again. */
-export function returnToPrompt(run: Run, status: number): void {
+export function returnToPrompt(run: ShellRun, status: number): void {
   const { task, io } = run;
   if (task.wait?.k === 'process') io.kill(task.wait.process, 'SIGTERM');
   while (task.frames.length > 1) popFrame(run);

@@ -4,14 +4,14 @@ import { pieceOf, textOf } from '../lib/bytes.ts';
 import { absolute, allows, descriptorOf, readText, realPath, stat, streamAt, writeFile } from './files.ts';
 import type { Host } from './host.ts';
 import { endOf, hasEnd } from './interpreter/pipes.ts';
-import { allocated } from './memory.ts';
+import { checkAllocation } from './memory.ts';
 import type { Pipe, ShellMemory, Stream, Task, TaskContext, Wait } from './task.ts';
 
 /** Capacity of a pipe, as in Linux. */
 export const PIPE_SIZE = 65_536;
 
 /** Only this much of a file's content is kept. The rest counts as disk usage and reads as zeros. */
-export const MOST_KEPT = 128 * 1_048_576;
+export const MAX_BUFFERED = 128 * 1_048_576;
 
 export function openFile(run: TaskContext, given: string, how: 'read' | 'write' | 'append' | 'both'): Stream | string {
   // A link can lead to an open file: `ln -s /proc/self/fd/1 access.log`.
@@ -197,7 +197,7 @@ export function write(run: TaskContext, text: string, fd = 1): void {
       io.print(me, text, stream.to);
       return;
     case 'capture':
-      stream.text = allocated(stream.text + text);
+      stream.text = checkAllocation(stream.text + text);
       return;
     case 'pipe':
       writeToPipe(run, stream.pipe, text);
@@ -207,9 +207,9 @@ export function write(run: TaskContext, text: string, fd = 1): void {
       const size = Math.max(before.length, io.fileSize(stream.path));
       const at = stream.appends ? size : stream.at;
       const end = at + text.length;
-      const isAdded = at === before.length && at === size && end <= MOST_KEPT;
+      const isAdded = at === before.length && at === size && end <= MAX_BUFFERED;
       const after =
-        end > MOST_KEPT
+        end > MAX_BUFFERED
           ? before
           : at === before.length
             ? before + text
@@ -236,7 +236,7 @@ function writeToPipe({ me, task }: TaskContext, pipe: Pipe, text: string): void 
   const frame = top?.k === 'command' ? top : undefined;
   const before = frame?.piped ?? 0;
   if (frame !== undefined) frame.piped = before + text.length;
-  if (hasEnd(me, pipe, 'read')) pipe.text = allocated(pipe.text + text);
+  if (hasEnd(me, pipe, 'read')) pipe.text = checkAllocation(pipe.text + text);
   else if (before === 0 || before + text.length > BLOCK_SIZE || pipe.isFollowed === true) breakPipe(task);
 }
 
@@ -253,7 +253,7 @@ export function writeText(run: TaskContext, path: string, text: string, size?: n
   return undefined;
 }
 
-/** Appends zeros to a file that is larger than `MOST_KEPT`, by changing only its size. */
+/** Appends zeros to a file that is larger than `MAX_BUFFERED`, by changing only its size. */
 export function growFile(run: TaskContext, file: Extract<Stream, { k: 'file' }>, bytes: number): string | undefined {
   const problem = writeFile(run, file.path, readText(run, file.path) ?? '', file.at + bytes);
   if (problem === undefined) file.at += bytes;

@@ -114,7 +114,7 @@ export type Frame =
       readonly node: PipelineNode;
       pids: readonly number[] | undefined;
       /** With `lastpipe`: the files from before the last command, while it runs in this shell; then its exit status. */
-      saved?: Files | undefined;
+      saved?: OpenFiles | undefined;
       lastStatus?: number;
       /** A pattern of one of its commands was too costly, which must not be mistaken for "no match". */
       isRefused?: true;
@@ -126,23 +126,28 @@ export type Frame =
   | {
       readonly k: 'for';
       readonly node: ForNode;
-      readonly words: Words;
+      readonly words: ExpansionState;
       values: readonly string[] | undefined;
       at: number;
     }
   | {
       readonly k: 'select';
       readonly node: SelectNode;
-      readonly words: Words;
+      readonly words: ExpansionState;
       /** Before the menu, while it reads an answer, or while the body runs. */
       stage: 'words' | 'answer' | 'body';
     }
-  | { readonly k: 'case'; readonly node: CaseNode; readonly words: Words }
-  | { readonly k: 'condition'; readonly node: ConditionalCommandNode; readonly words: Words }
+  | { readonly k: 'case'; readonly node: CaseNode; readonly words: ExpansionState }
+  | { readonly k: 'condition'; readonly node: ConditionalCommandNode; readonly words: ExpansionState }
   /** `for ((i = 0; i < 3; i++))` */
-  | { readonly k: 'count'; readonly node: CStyleForNode; readonly words: Words; stage: 'begin' | 'test' | 'step' }
+  | {
+      readonly k: 'count';
+      readonly node: CStyleForNode;
+      readonly words: ExpansionState;
+      stage: 'begin' | 'test' | 'step';
+    }
   /** `((i++))` */
-  | { readonly k: 'calculation'; readonly node: ArithmeticCommandNode; readonly words: Words }
+  | { readonly k: 'calculation'; readonly node: ArithmeticCommandNode; readonly words: ExpansionState }
   | { readonly k: 'subshell'; readonly pid: number }
   /** `time` */
   | { readonly k: 'timed'; readonly startedAt: number; readonly isPosix?: boolean }
@@ -150,8 +155,8 @@ export type Frame =
   | {
       readonly k: 'redirected';
       readonly node: Exclude<CommandNode, CoprocessNode>;
-      readonly words: Words;
-      saved: Files | undefined;
+      readonly words: ExpansionState;
+      saved: OpenFiles | undefined;
       hasRun: boolean;
     }
   | CommandFrame
@@ -159,11 +164,11 @@ export type Frame =
       readonly k: 'call';
       readonly name: string;
       readonly args: readonly string[];
-      readonly locals: Map<string, Remembered>;
+      readonly locals: Map<string, SavedVariable>;
       /** The options before `local -`. */
       options?: string;
       /** Source position of the call. */
-      readonly origin?: Origin;
+      readonly origin?: SourceOrigin;
       readonly line?: number;
       /** Traps of the caller that the function does not inherit. */
       readonly hiddenTraps?: ReadonlyMap<string, string> | undefined;
@@ -174,17 +179,17 @@ export type Frame =
   | {
       readonly k: 'source';
       readonly args: readonly string[];
-      readonly origin: Origin;
+      readonly origin: SourceOrigin;
       readonly line?: number;
       /** The file got no arguments of its own, so the effects of its `shift` and `set --` persist. */
       readonly sharesArgs?: boolean;
       hasReturned?: true;
     }
-  | { readonly k: 'eval'; readonly origin: Origin }
+  | { readonly k: 'eval'; readonly origin: SourceOrigin }
   | {
       readonly k: 'trap';
       readonly status: number;
-      readonly origin: Origin;
+      readonly origin: SourceOrigin;
       readonly line?: number;
       readonly pipeStatus?: readonly number[] | undefined;
       /** Such as `ERR`; empty for a signal. */
@@ -197,7 +202,7 @@ export type Frame =
 export type CompletionRule = readonly (readonly [letter: string, value: string])[];
 
 /** Where the running commands come from, for error messages and `$LINENO`. */
-export interface Origin {
+export interface SourceOrigin {
   /** A file name, `eval`, or empty for `-c` and standard input. */
   readonly name: string;
   /** Added to each line number. */
@@ -205,7 +210,7 @@ export interface Origin {
 }
 
 /** A bash array. */
-export interface Items {
+export interface ShellArray {
   /** `declare -A`: any text can be a key. */
   readonly isNamed: boolean;
   readonly values: ReadonlyMap<string, string>;
@@ -216,10 +221,10 @@ export interface Items {
 }
 
 /** An expanded array literal: `(x [5]=y [6]+=z)`. */
-export type Literal = readonly { readonly key?: string; readonly value: string; readonly appends?: boolean }[];
+export type ArrayLiteral = readonly { readonly key?: string; readonly value: string; readonly appends?: boolean }[];
 
 /** A running function or sourced file. */
-export interface Call {
+export interface CallSite {
   readonly name: string;
   /** The file that has its commands. */
   readonly file: string;
@@ -228,16 +233,16 @@ export interface Call {
 }
 
 /** A variable as it was before `local x` or `x=1 command`. */
-export interface Remembered {
+export interface SavedVariable {
   readonly value: string | undefined;
-  readonly items: Items | undefined;
+  readonly items: ShellArray | undefined;
   readonly kind: string | undefined;
   readonly isExported: boolean;
   readonly isReadonly: boolean;
 }
 
 /** Progress of an expansion: finished fields, index of the current word, and its memoised results. */
-export interface Words {
+export interface ExpansionState {
   /** The connection that a redirection to `/dev/tcp` is opening. */
   connecting?: { readonly pid: number; readonly heard: Extract<Stream, { k: 'capture' }> } | undefined;
   at: number;
@@ -256,22 +261,22 @@ export interface CommandFrame {
   readonly k: 'command';
   /** Undefined if the arguments were already expanded. */
   readonly node: SimpleCommandNode | undefined;
-  readonly words: Words;
+  readonly words: ExpansionState;
   stage: 'words' | 'redirections' | 'assignments' | 'run' | 'tool' | 'called';
-  saved: Files | undefined;
+  saved: OpenFiles | undefined;
   /** Variables as they were before `A=1 command`. */
-  env: Map<string, Remembered> | undefined;
+  env: Map<string, SavedVariable> | undefined;
   /** The assignments, as `set -x` prints them. */
   traced?: string[];
   /** The array literals of `declare a=(x y)`, by the index of their field, which has only the name. */
-  literals?: Map<number, { readonly items: Literal; readonly appends: boolean }>;
+  literals?: Map<number, { readonly items: ArrayLiteral; readonly appends: boolean }>;
   tool: string;
   state: ToolState | undefined;
   /** Characters that the command has written to a pipe. */
   piped?: number;
 }
 
-export type Files = readonly (Stream | undefined)[];
+export type OpenFiles = readonly (Stream | undefined)[];
 
 export interface Task {
   readonly pid: number;
@@ -285,7 +290,7 @@ export interface Task {
   /** In bash, the text of the last command that was started. */
   begun: string;
   readonly frames: Frame[];
-  files: Files;
+  files: OpenFiles;
   wait: Wait | undefined;
   status: number;
   /** Why a write failed. */
@@ -309,7 +314,7 @@ export interface Task {
   isScript: boolean;
   readonly vars: Map<string, string>;
   /** bash only. */
-  arrays: ReadonlyMap<string, Items>;
+  arrays: ReadonlyMap<string, ShellArray>;
   /** Names of arrays that no subshell shares, so that they can be changed in place. */
   ownArrays: ReadonlySet<string>;
   /** Attributes set by `declare`: integer, lower case, upper case or name reference (`i`, `l`, `u`, `n`); empty if it is only declared. */
@@ -317,9 +322,9 @@ export interface Task {
   /** These sets and maps are replaced, never changed, so that subshells can share them. */
   exported: ReadonlySet<string>;
   readonlys: ReadonlySet<string>;
-  functions: ReadonlyMap<string, FunctionDefNode & { readonly origin?: Origin }>;
+  functions: ReadonlyMap<string, FunctionDefNode & { readonly origin?: SourceOrigin }>;
   /** The calls that were running when this subshell started. */
-  outerCalls?: readonly Call[] | undefined;
+  outerCalls?: readonly CallSite[] | undefined;
   /** State of `$RANDOM` after an assignment. */
   random?: { readonly pid: number; readonly seed: number };
   aliases: ReadonlyMap<string, string>;
@@ -335,7 +340,7 @@ export interface Task {
   readonly jobs: number[];
   /** Command line, as `ps` shows it. */
   title: string;
-  origin: Origin;
+  origin: SourceOrigin;
   /** Line number of the running command. */
   line: number;
   /** bash's `PIPESTATUS`; undefined after a command without a pipe, where the status is the only item. */
@@ -352,7 +357,7 @@ export interface Job {
 }
 
 /** A request to a port on which a task listens. */
-export interface Asked {
+export interface IncomingRequest {
   readonly port: number;
   readonly call: number;
   readonly request: AppRequest;
@@ -370,7 +375,7 @@ export interface ShellMemory<Config extends ProcessConfig = ProcessConfig> {
   readonly fifos: Map<string, Pipe>;
   /** Exit statuses of programs that have their own process on the host. */
   readonly exited: Map<string, number>;
-  readonly asked: Asked[];
+  readonly asked: IncomingRequest[];
   /** Background jobs by pid, until their shell forgets them. */
   jobs?: Map<number, Job>;
   readonly first: number;
@@ -394,14 +399,14 @@ export interface TaskContext {
 }
 
 /** Context of a command, created for each event. */
-export interface Run extends TaskContext {
+export interface ShellRun extends TaskContext {
   readonly commands: Commands;
   /** Expands a word to one text. Array subscripts need it (`a[$i]`), while words themselves contain array items (`${a[i]}`). */
-  readonly expandText: (run: Run, words: Words, word: WordNode) => string;
+  readonly expandText: (run: ShellRun, words: ExpansionState, word: WordNode) => string;
 }
 
 /** Thrown by a tool that needs the whole content of a pipe; its command starts again when the pipe is complete. */
-export class Unfinished {
+export class PipeUnfinished {
   readonly pipe: Pipe;
   constructor(pipe: Pipe) {
     this.pipe = pipe;
@@ -421,7 +426,7 @@ export class ShellError extends Error {
 }
 
 /** ash counts the lines of `-c` from 0. */
-export const COMMAND_LINE: Origin = Object.freeze({ name: '', linesBefore: -1 });
+export const COMMAND_LINE: SourceOrigin = Object.freeze({ name: '', linesBefore: -1 });
 
 export const NO_ENTRIES: ReadonlyMap<string, never> = Object.freeze(new Map<string, never>());
 export const NO_NAMES: ReadonlySet<string> = Object.freeze(new Set<string>());
@@ -453,7 +458,7 @@ export function withoutName(names: ReadonlySet<string>, name: string): ReadonlyS
   return copy;
 }
 
-export function newWords(): Words {
+export function newExpansionState(): ExpansionState {
   return { at: 0, fields: [], memo: [], capture: undefined, child: 0 };
 }
 

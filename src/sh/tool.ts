@@ -1,19 +1,19 @@
 /** Interface of the commands that the shell runs. */
-import type { Run, ToolState, Wait } from './task.ts';
+import type { ShellRun, ToolState, Wait } from './task.ts';
 
 /**
  * `start` returns the exit status or a state. With a state, `go` is called until it returns the exit status; when it returns a `Wait`, the next call follows
  * once that has happened: input has arrived, time has passed or a child has ended.
  */
 export interface Tool<State extends ToolState = ToolState> {
-  start(run: Run, args: readonly string[], name: string): number | State;
-  go?(run: Run, state: State): number | Wait;
+  start(run: ShellRun, args: readonly string[], name: string): number | State;
+  go?(run: ShellRun, state: State): number | Wait;
   /** Called before Ctrl-C ends the tool, for example to print statistics. */
-  interrupt?(run: Run, state: State): void;
+  interrupt?(run: ShellRun, state: State): void;
 }
 
 /** A command that never waits. */
-export type Simple = (run: Run, args: readonly string[], name: string) => number;
+export type SimpleTool = (run: ShellRun, args: readonly string[], name: string) => number;
 
 /** The commands that a shell can run, by name. */
 export interface Commands {

@@ -4,7 +4,7 @@
  */
 
 import type { Input, InputResult, World } from '../cluster/world.ts';
-import type { Answer, Piece } from '../k8s/kubectl/connection.ts';
+import type { CallResult, ReplyChunk } from '../k8s/kubectl/connection.ts';
 import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import { wallMs } from '../kernel/kernel.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
@@ -50,9 +50,9 @@ export interface Gateway {
   /** The current world. A rewind changes this object instead of replacing it. */
   readonly world: World;
   inject(input: Input): InputResult;
-  call(address: Address, body: unknown, options: CallOptions): Promise<Answer>;
+  call(address: Address, body: unknown, options: CallOptions): Promise<CallResult>;
   /** Yields items as they arrive, then the final response. Leaving the loop cancels the call. */
-  stream(address: Address, body: unknown, options: CallOptions): AsyncGenerator<Piece, void>;
+  stream(address: Address, body: unknown, options: CallOptions): AsyncGenerator<ReplyChunk, void>;
   /** Lets virtual time pass. */
   sleep(ms: number, signal?: AbortSignal): Promise<void>;
   /** Like `sleep`, but ignores the pace. */
@@ -87,7 +87,7 @@ export interface Gateway {
 const SLICE_MS = 8;
 /** The same for a command that makes many calls, each of which is shorter than a slice. */
 const LONGEST_TURN_MS = 50;
-const ABORTED: Answer = { ok: false, error: 'interrupted' };
+const ABORTED: CallResult = { ok: false, error: 'interrupted' };
 
 /** State shared by all gateways to a world. */
 interface Shared {
@@ -210,14 +210,14 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
     return result.call ?? 'no call was opened';
   }
 
-  async function* stream(address: Address, body: unknown, options: CallOptions): AsyncGenerator<Piece, void> {
+  async function* stream(address: Address, body: unknown, options: CallOptions): AsyncGenerator<ReplyChunk, void> {
     const call = open(address, body, options);
     if (typeof call === 'string') {
       yield { end: { ok: false, error: call } };
       return;
     }
     const openedAt = world.now;
-    const queue: Piece[] = [];
+    const queue: ReplyChunk[] = [];
     let ended = false;
     const stop = world.onAnswer(call, (event) => {
       if (event.type === 'STREAM') queue.push({ item: event['item'] });
@@ -301,6 +301,6 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
   return gateway;
 }
 
-export function answerOf(event: KernelEvent): Answer {
+export function answerOf(event: KernelEvent): CallResult {
   return event['ok'] === true ? { ok: true, body: event['body'] } : { ok: false, error: String(event['error']) };
 }

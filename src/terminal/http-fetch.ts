@@ -1,19 +1,24 @@
 /** One HTTP request of an asynchronous command, such as helm. */
 import type { AppRequest } from '../lib/network/http.ts';
-import type { Limits } from '../sh/tools/network/http-client.ts';
-import { type Failure, failureOf, type HttpAnswer, type Url } from '../sh/tools/network/http-messages.ts';
+import type { FetchLimits } from '../sh/tools/network/http-client.ts';
+import { type FetchFailure, failureOf, type HttpAnswer, type Url } from '../sh/tools/network/http-messages.ts';
 import type { CommandIo } from './command.ts';
 import { exchangeFor } from './http/exchange.ts';
 import { addressFor } from './resolver.ts';
 
 export type FetchResult =
   | { readonly ok: true; readonly answer: HttpAnswer }
-  | { readonly ok: false; readonly failure: Failure['kind'] | 'resolve'; readonly error: string; readonly ip: string };
+  | {
+      readonly ok: false;
+      readonly failure: FetchFailure['kind'] | 'resolve';
+      readonly error: string;
+      readonly ip: string;
+    };
 
 export async function fetchUrl(
   io: CommandIo,
   { host: name, port, path, secure }: Url,
-  { method, headers, body, maxTimeMs = 0, connectTimeoutMs = 0 }: Omit<AppRequest, 'path'> & Partial<Limits>,
+  { method, headers, body, maxTimeMs = 0, connectTimeoutMs = 0 }: Omit<AppRequest, 'path'> & Partial<FetchLimits>,
 ): Promise<FetchResult> {
   const { gateway, host, signal } = io;
   const ip = await addressFor(io, name);

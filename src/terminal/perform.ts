@@ -1,5 +1,5 @@
 /** Connects kubectl's tasks with the shell's promises. */
-import { type Stream, type Task, Together } from '../k8s/kubectl/task.ts';
+import { Concurrent, type Stream, type Task } from '../k8s/kubectl/task.ts';
 
 /** Runs a task that waits for promises. */
 export async function perform<T>(task: Task<T>): Promise<T> {
@@ -8,7 +8,7 @@ export async function perform<T>(task: Task<T>): Promise<T> {
     const { value } = step;
     let answer: unknown;
     try {
-      answer = await (value instanceof Together ? Promise.all(value.tasks.map(perform)) : value);
+      answer = await (value instanceof Concurrent ? Promise.all(value.tasks.map(perform)) : value);
     } catch (error) {
       step = task.throw(error);
       continue;

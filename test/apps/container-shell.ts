@@ -76,9 +76,9 @@ export function typeInContainer(typed: readonly string[]): string[] {
   return typed.map((keys) => {
     let echoed = '';
     for (const one of typeKeys(terminal, keys)) {
-      if (one.k === 'echo') echoed += one.text.replaceAll('\n', '\r\n');
-      else if (one.k === 'signal') kernel.enqueue(0, BOX, { type: one.signal });
-      else kernel.enqueue(0, BOX, one.k === 'end' ? { type: 'STDIN_EOF' } : { type: 'STDIN', text: one.text });
+      if (one.kind === 'echo') echoed += one.text.replaceAll('\n', '\r\n');
+      else if (one.kind === 'signal') kernel.enqueue(0, BOX, { type: one.signal });
+      else kernel.enqueue(0, BOX, one.kind === 'end' ? { type: 'STDIN_EOF' } : { type: 'STDIN', text: one.text });
     }
     settle();
     return echoed + shown();

@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest';
 import { atOnce, newTaskMemory, RunningTask, type TaskMemory, takeFrom } from '../../src/apps/kubectl/task.ts';
 import type { Task } from '../../src/k8s/kubectl/task.ts';
-import { together } from '../../src/k8s/kubectl/task.ts';
+import { concurrently } from '../../src/k8s/kubectl/task.ts';
 
 function run(memory: TaskMemory) {
   const said: string[] = [];
@@ -20,7 +20,7 @@ function run(memory: TaskMemory) {
   function* work(): Task<string> {
     say(`file ${yield* atOnce(() => ++files)}`);
     say(`typed ${yield* takeFrom('input')}`);
-    yield* together([follow('a'), follow('b')]);
+    yield* concurrently([follow('a'), follow('b')]);
     return 'done';
   }
   task.start(work(), (result) => say(String(result)));

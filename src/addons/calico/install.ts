@@ -7,7 +7,7 @@ import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import { plainServer } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 import { calicoLog } from './log.ts';
 
 interface Install {
@@ -51,7 +51,7 @@ function install(env: Install['env'], io: Io): string | undefined {
     .replaceAll('__KUBERNETES_NODE_NAME__', env['KUBERNETES_NODE_NAME'] ?? io.host)
     .replaceAll('__KUBECONFIG_FILEPATH__', '/etc/cni/net.d/calico-kubeconfig')
     .replaceAll('__CNI_MTU__', env['CNI_MTU'] ?? '1500');
-  const complaint = jsonComplaint(text, true);
+  const complaint = jsonSyntaxError(text, true);
   if (complaint !== undefined) return `CNI config is not valid JSON: ${complaint.message}`;
   const problem =
     io.writeFile(`${CONFIGURATION}/calico-kubeconfig`, kubeconfig(env, io)) ??

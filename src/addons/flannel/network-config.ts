@@ -1,7 +1,7 @@
 /** net-conf.json: the range of all pods, and how packets get from node to node. @source pkg/subnet/config.go, pkg/backend/vxlan/vxlan.go */
 
 import { formatCidr, parseCidr } from '../../lib/address.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 import type { JsonObject } from '../../lib/is-record.ts';
 
 export interface NetworkConfig {
@@ -32,7 +32,7 @@ export function readNetworkConfig(
   const fail = (error: string) => ({ error, status: 1 });
   if (text === undefined)
     return fail(`Failed to create SubnetManager: failed to read net conf: open ${path}: no such file or directory`);
-  const complaint = jsonComplaint(text, true);
+  const complaint = jsonSyntaxError(text, true);
   if (complaint !== undefined)
     return fail(`Failed to create SubnetManager: error parsing subnet config: ${complaint.message}`);
   const root = lowerCase(JSON.parse(text));

@@ -4,7 +4,7 @@
  */
 
 import type { StorageClass } from '../../k8s/api/types.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 
 /** Paths of one storage class or of all: either per node, or one shared by all nodes. */
@@ -32,7 +32,7 @@ const DEFAULT_TIMEOUT_SECONDS = 120;
 class InvalidConfig extends Error {}
 
 export function readConfig(text: string): ConfigResult {
-  const complaint = jsonComplaint(text, true);
+  const complaint = jsonSyntaxError(text, true);
   if (complaint !== undefined) return { ok: false, error: complaint.message };
   try {
     return { ok: true, config: configOf(fieldsOf(JSON.parse(text), 'ConfigData')) };

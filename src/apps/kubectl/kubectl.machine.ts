@@ -1,6 +1,6 @@
 /** `kubectl` in a container: the same code as on the laptop, with the permissions of the pod's service account. */
 import type { ApiConnection, CommandContext, ConnectionTarget, ForwarderOutput } from '../../k8s/kubectl/client.ts';
-import { addressOf, type Caller, connectionTo, type Piece, tlsOf, toWire } from '../../k8s/kubectl/connection.ts';
+import { addressOf, type Caller, connectionTo, type ReplyChunk, tlsOf, toWire } from '../../k8s/kubectl/connection.ts';
 import { KubectlError, RawExit } from '../../k8s/kubectl/errors.ts';
 import { runKubectl } from '../../k8s/kubectl/kubectl.ts';
 import { resolvePath } from '../../k8s/kubectl/paths.ts';
@@ -175,7 +175,7 @@ function connect(me: Kubectl, own: Own, target: ConnectionTarget): ApiConnection
     call(address, body, { tls, timeoutMs, handshakeMs, takesKeys }) {
       const inbox = `call ${inboxes++}`;
       let call: CallId | undefined;
-      const pieces = inboxStream<Piece>(
+      const pieces = inboxStream<ReplyChunk>(
         inbox,
         (piece) => 'end' in piece,
         () => void own.io.cancel(call ?? 0),

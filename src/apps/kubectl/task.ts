@@ -2,7 +2,7 @@
  * Runs kubectl's generators in a simulated process. The state of a generator cannot be cloned, unlike the rest of the simulation. Therefore the
  * process's memory stores all answers the generator received, and a clone replays them without output to reach the same state.
  */
-import { type Stream, type Task, Together } from '../../k8s/kubectl/task.ts';
+import { Concurrent, type Stream, type Task } from '../../k8s/kubectl/task.ts';
 
 /** Plain data. */
 export interface TaskMemory {
@@ -104,7 +104,7 @@ export class RunningTask {
         thread.ended(step.value);
         return;
       }
-      if (step.value instanceof Together) {
+      if (step.value instanceof Concurrent) {
         this.goTogether(thread, step.value.tasks);
         return;
       }

@@ -1,7 +1,7 @@
 /** Splits the input of `mysql` and `mariadb` into statements, and prints results. */
 import { stat } from '../../sh/files.ts';
 import { hasTerminal, write } from '../../sh/streams.ts';
-import type { Run } from '../../sh/task.ts';
+import type { ShellRun } from '../../sh/task.ts';
 import { type ClientOptions, hasOption } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import { splitStatements } from '../sql/parse/tokens.ts';
@@ -48,7 +48,7 @@ export function finishedStatements(text: string): { readonly asked: readonly Ask
 
 /** @returns the exit status */
 export function show(
-  run: Run,
+  run: ShellRun,
   output: Output,
   asked: readonly Asked[],
   answers: readonly (StatementAnswer | undefined)[],
@@ -72,7 +72,7 @@ export function show(
 }
 
 function rowsText(
-  run: Run,
+  run: ShellRun,
   { options, isInteractive }: Output,
   result: Extract<Result, { k: 'rows' }>,
   isVertical: boolean,
@@ -96,7 +96,7 @@ function summary(result: Result, statement: string): string {
   return `Query OK, ${count(result.changed, 'affected')} (0.01 sec)\n${result.info === '' ? '' : `${result.info}\n`}\n`;
 }
 
-export function versionText(run: Run, name: string, isMaria: boolean): string {
+export function versionText(run: ShellRun, name: string, isMaria: boolean): string {
   const version = clientVersion(run, isMaria);
   const path = stat(run, `/usr/bin/${name}`) === undefined ? name : `/usr/bin/${name}`;
   return isMaria
@@ -104,7 +104,7 @@ export function versionText(run: Run, name: string, isMaria: boolean): string {
     : `${path}  Ver ${version} for Linux on x86_64 (MySQL Community Server - GPL)\n`;
 }
 
-export function clientVersion({ task }: Run, isMaria: boolean): string {
+export function clientVersion({ task }: ShellRun, isMaria: boolean): string {
   const text = task.vars.get(isMaria ? 'MARIADB_VERSION' : 'MYSQL_VERSION') ?? task.vars.get('APP_VERSION') ?? '';
   return /\d+\.\d+\.\d+/.exec(text)?.[0] ?? (isMaria ? '11.8.8' : '9.6.0');
 }

@@ -1,5 +1,5 @@
 /** Parses requests from plain HTTP clients, such as curl in a pod, whose headers and body are still text. */
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { type HttpRequest, readQuery } from '../api/http.ts';
 import { badRequest } from '../api/status.ts';
@@ -25,7 +25,7 @@ export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
   try {
     return { ...request, body: JSON.parse(given.body) };
   } catch {
-    const reason = jsonComplaint(given.body, true)?.message;
+    const reason = jsonSyntaxError(given.body, true)?.message;
     return { ...request, problem: badRequest(`couldn't get version/kind; json parse error: ${reason}`) };
   }
 }

@@ -23,7 +23,7 @@ import { describeCommand } from './describe/describe.ts';
 import { type FlagSpec, parseSpecs } from './flags.ts';
 import { optionsCommand } from './options.ts';
 import { pluginCommand } from './plugin.ts';
-import { apiResourcesCommand, apiVersionsCommand, clusterInfoCommand, versionCommand } from './read/cluster-facts.ts';
+import { apiResourcesCommand, apiVersionsCommand, clusterInfoCommand, versionCommand } from './read/cluster-info.ts';
 import { eventsCommand } from './read/events.ts';
 import { explainCommand } from './read/explain.ts';
 import { getCommand } from './read/get.ts';

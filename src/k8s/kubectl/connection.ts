@@ -16,9 +16,9 @@ import type {
 } from './client.ts';
 import { follow, type Stream } from './task.ts';
 
-export type Answer = { readonly ok: true; readonly body: unknown } | { readonly ok: false; readonly error: string };
+export type CallResult = { readonly ok: true; readonly body: unknown } | { readonly ok: false; readonly error: string };
 
-export type Piece = { readonly item: unknown } | { readonly end: Answer };
+export type ReplyChunk = { readonly item: unknown } | { readonly end: CallResult };
 
 export interface CallOptions {
   readonly tls: ClientTls | undefined;
@@ -31,7 +31,7 @@ export interface CallOptions {
 /** Provided by the caller: a clock and a way to send requests. */
 export interface Caller extends Pick<ApiConnection, 'now' | 'sleep'> {
   /** Yields the pieces of a reply as they arrive. */
-  call(address: Address, body: WireRequest, options: CallOptions): Stream<Piece>;
+  call(address: Address, body: WireRequest, options: CallOptions): Stream<ReplyChunk>;
   /** Whether calls can take what is typed at a terminal. */
   readonly hasTerminal?: boolean;
 }
@@ -93,7 +93,7 @@ export function connectionTo(target: ConnectionTarget, caller: Caller, userAgent
   };
 }
 
-function watchEvents(piece: Piece): readonly (WatchEvent | ConnectionFailure)[] {
+function watchEvents(piece: ReplyChunk): readonly (WatchEvent | ConnectionFailure)[] {
   if ('item' in piece) return Array.isArray(piece.item) ? piece.item : [piece.item as WatchEvent];
   const end = responseOf(piece.end);
   if ('error' in end) return end.error === INTERRUPTED ? [] : [end];
@@ -101,7 +101,7 @@ function watchEvents(piece: Piece): readonly (WatchEvent | ConnectionFailure)[] 
 }
 
 /** Flattens a stream: yields the parts of each piece one by one. */
-function eachOf<T>(pieces: Stream<Piece>, partsOf: (piece: Piece) => readonly T[]): Stream<T> {
+function eachOf<T>(pieces: Stream<ReplyChunk>, partsOf: (piece: ReplyChunk) => readonly T[]): Stream<T> {
   let parts: readonly T[] = [];
   let at = 0;
   return {
@@ -175,7 +175,7 @@ export function execRequest(
   };
 }
 
-export function responseOf(answer: Answer, timeoutMs?: number): HttpResponse | ConnectionFailure {
+export function responseOf(answer: CallResult, timeoutMs?: number): HttpResponse | ConnectionFailure {
   if (!answer.ok) {
     if (answer.error !== 'context deadline exceeded') return { error: answer.error };
     return {

@@ -5,20 +5,20 @@
  */
 
 import { list, objects, text } from '../../lib/fields.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { compactJson } from '../../lib/json-text.ts';
 import { baseName } from '../../lib/paths.ts';
 import { matchesGlob } from '../../lib/regex/glob.ts';
-import { YamlComplaint } from '../../lib/yaml/cursor.ts';
-import { MAX_DEPTH, MOST_YAML_BYTES, TOO_MUCH_YAML } from '../../lib/yaml/nodes.ts';
+import { YamlError } from '../../lib/yaml/cursor.ts';
+import { MAX_DEPTH, MAX_YAML_BYTES, YAML_TOO_LARGE } from '../../lib/yaml/nodes.ts';
 import { parseYaml } from '../../lib/yaml/values.ts';
 import { decodeObject } from '../api/encoding/decode.ts';
 import type { CommandContext } from './client.ts';
 import { KubectlError, RawExit, throwAll } from './errors.ts';
 import { resolvePath } from './paths.ts';
-import { rescue, type Task } from './task.ts';
-import { notValid } from './validation.ts';
+import { catching, type Task } from './task.ts';
+import { validationError } from './validation.ts';
 
 export interface Manifest {
   readonly object: JsonObject;
@@ -94,7 +94,7 @@ function* expand(context: CommandContext, file: string, recursive: boolean): Tas
   for (const name of yield* context.fs.list(path)) {
     const child = `${file.replace(/\/+$/, '')}/${name}`;
     if (yield* context.fs.isDirectory(resolvePath(context, child))) {
-      if (recursive) found.push(...(yield* rescue(expand(context, child, true), () => [])));
+      if (recursive) found.push(...(yield* catching(expand(context, child, true), () => [])));
     } else if (/\.(json|yaml|yml)$/.test(name)) found.push(child);
   }
   if (found.length === 0) {
@@ -123,12 +123,12 @@ export function parseManifests(content: string, source: string, validate = false
 
 /** After an object that cannot be decoded, reading continues; after a syntax error, it stops. */
 function* manifestsIn(content: string, source: string, validate: boolean): Generator<Manifest | KubectlError> {
-  if (content.length > MOST_YAML_BYTES) throw new RawExit(`${TOO_MUCH_YAML}; split ${source}`, 64);
+  if (content.length > MAX_YAML_BYTES) throw new RawExit(`${YAML_TOO_LARGE}; split ${source}`, 64);
   for (const part of documentsOf(content.replace(/^\uFEFF/, ''), source)) {
     if (part === null || part === undefined) continue;
     if (validate) {
       const problem = problemsOf(part);
-      if (problem !== '') throw notValid(source, problem);
+      if (problem !== '') throw validationError(source, problem);
     }
     try {
       yield* accept(part, source);
@@ -147,12 +147,12 @@ function* documentsOf(content: string, source: string): Generator<unknown> {
     yield* values;
     return;
   }
-  const problem = looksLikeJson ? jsonComplaint(content) : undefined;
+  const problem = looksLikeJson ? jsonSyntaxError(content) : undefined;
   for (const document of yamlDocuments(content, source)) {
     try {
       yield parseYaml(document);
     } catch (error) {
-      if (!(error instanceof YamlComplaint)) throw error;
+      if (!(error instanceof YamlError)) throw error;
       const { offset, message } = problem ?? { offset: 0, message: '' };
       const json = offset === 0 ? 'unexpected EOF' : `json: offset ${offset}: ${message}`;
       const yaml = `error converting YAML to JSON: yaml: ${error.message}`;
@@ -187,11 +187,11 @@ function* yamlDocuments(content: string, source: string): Generator<string> {
 /** @returns what client-side validation finds in one document, or '' */
 export function validationProblem(document: string): string {
   // `parseManifests` refuses it with its own message.
-  if (document.length > MOST_YAML_BYTES) return '';
+  if (document.length > MAX_YAML_BYTES) return '';
   try {
     return problemsOf(parseYaml(document));
   } catch (error) {
-    if (error instanceof YamlComplaint) return `yaml: ${error.message}`;
+    if (error instanceof YamlError) return `yaml: ${error.message}`;
     throw error;
   }
 }

@@ -11,10 +11,10 @@ import { apiVersionOf, pathOf, type Resource } from './discovery.ts';
 import { KubectlError, RawExit, StatusError, UnreachableError } from './errors.ts';
 import { checkPaths, readManifests } from './manifest.ts';
 import type { Session } from './session.ts';
-import { rescue, type Task } from './task.ts';
-import { askForSchema } from './validation.ts';
+import { catching, type Task } from './task.ts';
+import { fetchSchema } from './validation.ts';
 
-export interface Info {
+export interface ResourceInfo {
   readonly resource: Resource;
   /** Empty for cluster-scoped objects and, in lists, for all namespaces. */
   readonly namespace: string;
@@ -25,7 +25,7 @@ export interface Info {
   readonly source: string;
 }
 
-export interface Query {
+export interface ResourceQuery {
   readonly args: readonly string[];
   readonly files?: readonly string[];
   readonly recursive?: boolean;
@@ -48,7 +48,7 @@ export interface Query {
 }
 
 export interface Selection {
-  readonly infos: readonly Info[];
+  readonly infos: readonly ResourceInfo[];
   readonly errors: readonly KubectlError[];
   /** A single object was requested by name, so the output is not a List. */
   readonly single: boolean;
@@ -64,7 +64,7 @@ ${examples}
    '<resource> <name>'
    '<resource>'`;
 
-export function* select(session: Session, query: Query): Task<Selection> {
+export function* select(session: Session, query: ResourceQuery): Task<Selection> {
   const files = query.files ?? [];
   if (files.length > 0) {
     yield* checkPaths(session.context, files);
@@ -102,14 +102,14 @@ export function* select(session: Session, query: Query): Task<Selection> {
 }
 
 /** Like `select`, but throws the first error if nothing was selected. */
-export function* selectAll(session: Session, query: Query): Task<readonly Info[]> {
+export function* selectAll(session: Session, query: ResourceQuery): Task<readonly ResourceInfo[]> {
   const { infos, errors } = yield* select(session, query);
   const [first] = errors;
   if (first !== undefined && infos.length === 0) throw first;
   return infos;
 }
 
-function* expandCategories(session: Session, query: Query): Task<readonly string[]> {
+function* expandCategories(session: Session, query: ResourceQuery): Task<readonly string[]> {
   const { args, defaultType } = query;
   const [first] = args;
   if (first === undefined || args.some((arg) => arg.includes('/'))) return args;
@@ -132,7 +132,7 @@ function* mappings(session: Session, words: readonly string[]): Task<Resource[]>
   return resources;
 }
 
-function* byTuples(session: Session, query: Query, args: readonly string[]): Task<Selection> {
+function* byTuples(session: Session, query: ResourceQuery, args: readonly string[]): Task<Selection> {
   const tuples: [Resource, string][] = [];
   for (const arg of args) {
     const [word = '', name = '', more] = arg.split('/');
@@ -156,7 +156,12 @@ function* byTuples(session: Session, query: Query, args: readonly string[]): Tas
   return yield* named(session, query, tuples);
 }
 
-function* byNames(session: Session, query: Query, resource: Resource, names: readonly string[]): Task<Selection> {
+function* byNames(
+  session: Session,
+  query: ResourceQuery,
+  resource: Resource,
+  names: readonly string[],
+): Task<Selection> {
   return yield* named(
     session,
     query,
@@ -164,8 +169,12 @@ function* byNames(session: Session, query: Query, resource: Resource, names: rea
   );
 }
 
-function* named(session: Session, query: Query, tuples: readonly (readonly [Resource, string])[]): Task<Selection> {
-  const infos: Info[] = [];
+function* named(
+  session: Session,
+  query: ResourceQuery,
+  tuples: readonly (readonly [Resource, string])[],
+): Task<Selection> {
+  const infos: ResourceInfo[] = [];
   const errors: KubectlError[] = [];
   for (const [resource, name] of tuples) {
     if (resource.namespaced && query.allNamespaces === true) {
@@ -187,12 +196,12 @@ function* named(session: Session, query: Query, tuples: readonly (readonly [Reso
 
 function* fetchOne(
   session: Session,
-  query: Query,
+  query: ResourceQuery,
   resource: Resource,
   namespace: string,
   name: string,
 ): Task<JsonObject> {
-  if (query.fetch === 'none') return shell(resource, namespace, name);
+  if (query.fetch === 'none') return stubObject(resource, namespace, name);
   return yield* session.object({
     method: 'GET',
     path: pathOf(resource, namespace, name, query.subresource),
@@ -201,16 +210,16 @@ function* fetchOne(
   });
 }
 
-function shell(resource: Resource, namespace: string, name: string): JsonObject {
+function stubObject(resource: Resource, namespace: string, name: string): JsonObject {
   const metadata = namespace === '' ? { name } : { name, namespace };
   return { apiVersion: apiVersionOf(resource), kind: resource.kind, metadata };
 }
 
-function* bySelector(session: Session, query: Query, resources: readonly Resource[]): Task<Selection> {
+function* bySelector(session: Session, query: ResourceQuery, resources: readonly Resource[]): Task<Selection> {
   if (query.subresource !== undefined && query.subresource !== '') {
     throw new KubectlError('subresource cannot be used when bulk resources are specified');
   }
-  const infos: Info[] = [];
+  const infos: ResourceInfo[] = [];
   const errors: KubectlError[] = [];
   const lists: { resource: Resource; namespace: string; list: JsonObject }[] = [];
   for (const resource of resources) {
@@ -232,7 +241,12 @@ function* bySelector(session: Session, query: Query, resources: readonly Resourc
 }
 
 /** Fetches a whole list in chunks of --chunk-size. */
-export function* listAll(session: Session, query: Query, resource: Resource, namespace: string): Task<JsonObject> {
+export function* listAll(
+  session: Session,
+  query: ResourceQuery,
+  resource: Resource,
+  namespace: string,
+): Task<JsonObject> {
   const selectors: Record<string, string> = { ...query.query };
   if (query.selector !== undefined && query.selector !== '') selectors['labelSelector'] = query.selector;
   if (query.fieldSelector !== undefined && query.fieldSelector !== '') selectors['fieldSelector'] = query.fieldSelector;
@@ -262,7 +276,7 @@ export function* listAll(session: Session, query: Query, resource: Resource, nam
   }
 }
 
-function listError(error: unknown, resource: Resource, query: Query): unknown {
+function listError(error: unknown, resource: Resource, query: ResourceQuery): unknown {
   if (!(error instanceof StatusError) || !['BadRequest', 'NotFound'].includes(error.reason)) return error;
   const name = `"${resource.group}/${resource.version}, Resource=${resource.name}"`;
   const labels = query.selector ?? '';
@@ -277,10 +291,10 @@ function listError(error: unknown, resource: Resource, query: Query): unknown {
 /** Commands that validate a manifest before they send it. */
 const validating = new Set(['kubectl create', 'kubectl apply', 'kubectl replace']);
 
-function* fromFiles(session: Session, query: Query, files: readonly string[]): Task<Selection> {
+function* fromFiles(session: Session, query: ResourceQuery, files: readonly string[]): Task<Selection> {
   const validate = validating.has(session.command) && validationOf(session) !== 'Ignore';
   const manifests = yield* readManifests(session.context, files, { recursive: query.recursive === true, validate });
-  const infos: Info[] = [];
+  const infos: ResourceInfo[] = [];
   const errors: KubectlError[] = [];
   const selector = query.selector === undefined || query.selector === '' ? undefined : parseSelector(query.selector);
   if (selector !== undefined && !selector.ok) {
@@ -294,12 +308,12 @@ function* fromFiles(session: Session, query: Query, files: readonly string[]): T
     const { object, source } = manifest;
     if (selector?.ok === true && !matchesSelector(selector.selector, labelsOf(object))) continue;
     yield* collect(errors, function* () {
-      if (validate) yield* askForSchema(session, source);
-      const resource = yield* rescue(session.mappingForObject(object, source), (error: unknown) => {
+      if (validate) yield* fetchSchema(session, source);
+      const resource = yield* catching(session.mappingForObject(object, source), (error: unknown) => {
         const [, unknown] = /(no matches for kind .*)/.exec(error instanceof KubectlError ? error.message : '') ?? [];
         throw manifest.listed && unknown !== undefined ? new RawExit(`unable to recognize ${unknown}`) : error;
       });
-      const namespace = session.flags.is('local') ? namespaceOf(object) : placeOf(session, resource, object);
+      const namespace = session.flags.is('local') ? namespaceOf(object) : namespaceFor(session, resource, object);
       const name = nameOf(object);
       const placed = namespace === '' ? object : withField(object, ['metadata', 'namespace'], namespace);
       const fetched = query.latest === true ? yield* fetchOne(session, query, resource, namespace, name) : placed;
@@ -317,7 +331,7 @@ function labelsOf(object: JsonObject): Record<string, string> {
 }
 
 /** The namespace for a manifest. It may not contradict --namespace. */
-function placeOf(session: Session, resource: Resource, object: JsonObject): string {
+function namespaceFor(session: Session, resource: Resource, object: JsonObject): string {
   if (!resource.namespaced) return '';
   const own = namespaceOf(object);
   if (own === '') return session.namespace;
@@ -340,7 +354,7 @@ export function* collect(errors: KubectlError[], step: () => Task<void>): Task<v
 }
 
 /** A query from the flags that all commands with object selection share. */
-export function queryOf(session: Session, args: readonly string[]): Query {
+export function queryOf(session: Session, args: readonly string[]): ResourceQuery {
   const { flags } = session;
   return {
     args,

@@ -8,7 +8,7 @@ import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { withPluginCredentials } from './access/credentials.ts';
 import { type Kubeconfig, loadKubeconfig } from './access/kubeconfig.ts';
-import { type Choice, choose } from './access/kubeconfig-choice.ts';
+import { choose, type KubeconfigChoice } from './access/kubeconfig-choice.ts';
 import type { ApiConnection, CommandContext, HttpRequest, HttpResponse } from './client.ts';
 import { isFailure } from './client.ts';
 import {
@@ -25,7 +25,7 @@ import { Interrupted, KubectlError, StatusError, UnreachableError } from './erro
 import type { Flags } from './flags.ts';
 import { resolvePath } from './paths.ts';
 import { logPrefix, urlOf, withRequestLog } from './request-log.ts';
-import { rescue, type Task } from './task.ts';
+import { catching, type Task } from './task.ts';
 
 const sixHoursMs = 6 * 3600 * 1000;
 const aggregatedAccept =
@@ -38,12 +38,18 @@ export class Session {
   /** The command as typed: `kubectl create deployment`. */
   readonly command: string;
   readonly kubeconfig: Kubeconfig;
-  readonly choice: Choice;
+  readonly choice: KubeconfigChoice;
   readonly connection: ApiConnection;
   private known: Discovery | undefined;
   private readonly warned = new Set<string>();
 
-  private constructor(context: CommandContext, flags: Flags, command: string, kubeconfig: Kubeconfig, choice: Choice) {
+  private constructor(
+    context: CommandContext,
+    flags: Flags,
+    command: string,
+    kubeconfig: Kubeconfig,
+    choice: KubeconfigChoice,
+  ) {
     this.context = context;
     this.flags = flags;
     this.command = command;
@@ -126,7 +132,7 @@ export class Session {
   *request(request: HttpRequest): Task<unknown> {
     const answer = yield* this.raw(request);
     if (answer.status < 400) return answer.body;
-    throw refusal(answer);
+    throw statusErrorOf(answer);
   }
 
   *object(request: HttpRequest): Task<JsonObject> {
@@ -247,7 +253,7 @@ export class Session {
 
   private *writeCache(discovery: Discovery): Task<void> {
     const content = JSON.stringify({ savedAtMs: this.connection.now(), resources: discovery.resources });
-    yield* rescue(this.context.fs.writeFile(this.cachePath(), content), () => undefined);
+    yield* catching(this.context.fs.writeFile(this.cachePath(), content), () => undefined);
   }
 }
 
@@ -261,7 +267,7 @@ function isTooBusy({ status, body }: HttpResponse): boolean {
 }
 
 /** The error for a status code above 399. For plain-text responses, it has client-go's generic message. */
-export function refusal(answer: HttpResponse): StatusError {
+export function statusErrorOf(answer: HttpResponse): StatusError {
   if (isRecord(answer.body) && text(answer.body, 'kind') === 'Status') return new StatusError(answer.body);
   const body = typeof answer.body === 'string' ? answer.body : '';
   const generic: Readonly<Record<number, readonly [string, string]>> = {

@@ -42,7 +42,7 @@ function isTask<T>(value: T | Task<T>): value is Task<T> {
 }
 
 /** Yielded to run several tasks concurrently. */
-export class Together {
+export class Concurrent {
   readonly tasks: readonly Task<void>[];
   constructor(tasks: readonly Task<void>[]) {
     this.tasks = tasks;
@@ -50,12 +50,12 @@ export class Together {
 }
 
 /** The environment that runs kubectl executes these tasks concurrently. */
-export function* together(tasks: readonly Task<void>[]): Task<void> {
-  yield new Together(tasks);
+export function* concurrently(tasks: readonly Task<void>[]): Task<void> {
+  yield new Concurrent(tasks);
 }
 
 /** If the task throws, returns the result of `ifFailed` instead. */
-export function* rescue<T, R>(task: Task<T>, ifFailed: (error: unknown) => R): Task<T | R> {
+export function* catching<T, R>(task: Task<T>, ifFailed: (error: unknown) => R): Task<T | R> {
   try {
     return yield* task;
   } catch (error) {

@@ -7,11 +7,11 @@ import { KubectlError, StatusError, UnreachableError } from './errors.ts';
 import type { Session } from './session.ts';
 import type { Task } from './task.ts';
 
-const asked = new WeakSet<Session>();
+const sessionsWithSchema = new WeakSet<Session>();
 
 /** @throws KubectlError if the server cannot be reached. Sends the request once per run of kubectl. */
-export function* askForSchema(session: Session, source: string): Task<void> {
-  if (asked.has(session)) return;
+export function* fetchSchema(session: Session, source: string): Task<void> {
+  if (sessionsWithSchema.has(session)) return;
   function* problemWith(path: string): Task<string | undefined> {
     try {
       yield* session.request({ method: 'GET', path, query: { timeout: '32s' } });
@@ -22,8 +22,8 @@ export function* askForSchema(session: Session, source: string): Task<void> {
   }
   // If the v3 document cannot be fetched, kubectl tries v2 and reports the error of v2.
   const problem = (yield* problemWith('/openapi/v3')) && (yield* problemWith('/openapi/v2'));
-  if (problem !== undefined) throw notValid(source, `failed to download openapi: ${problem}`);
-  asked.add(session);
+  if (problem !== undefined) throw validationError(source, `failed to download openapi: ${problem}`);
+  sessionsWithSchema.add(session);
 }
 
 function problemOf(error: unknown): string | undefined {
@@ -32,7 +32,7 @@ function problemOf(error: unknown): string | undefined {
   return error.reason === 'Unauthorized' ? 'the server has asked for the client to provide credentials' : undefined;
 }
 
-export function notValid(source: string, problem: string): KubectlError {
+export function validationError(source: string, problem: string): KubectlError {
   const advice = 'if you choose to ignore these errors, turn validation off with --validate=false';
   return new KubectlError(`error validating "${source}": error validating data: ${problem}; ${advice}`);
 }

@@ -4,7 +4,7 @@ import { bytesOf, textOf } from '../bytes.ts';
 import { LimitError } from '../limit.ts';
 
 /** A few kilobytes can expand to gigabytes. */
-const MOST_BYTES = 128 * 2 ** 20;
+const MAX_BYTES = 128 * 2 ** 20;
 
 export function gzip(text: string, level: 1 | 2 | 3 | 4 | 5 | 6 | 7 | 8 | 9 = 6): Uint8Array {
   return gzipBytes(bytesOf(text), { level });
@@ -16,7 +16,7 @@ export function gunzip(packed: string): string | undefined {
   let size = 0;
   inflate.onData = (piece) => {
     size += piece.length;
-    if (size > MOST_BYTES) throw new LimitError(`more than ${MOST_BYTES / 2 ** 20} MiB out of a compressed file`);
+    if (size > MAX_BYTES) throw new LimitError(`more than ${MAX_BYTES / 2 ** 20} MiB out of a compressed file`);
     inflate.chunks.push(piece);
   };
   inflate.push(bytesOf(packed), true);

@@ -3,7 +3,7 @@
 import { byteLength, bytesOf, openBytes, textOf } from '../bytes.ts';
 import { steadyRegex } from '../regex/steady-regex.ts';
 
-export interface Member {
+export interface TarMember {
   readonly name: string;
   readonly kind: 'file' | 'directory' | 'link' | 'hard-link';
   /** Permissions. */
@@ -23,7 +23,7 @@ const TYPES = { file: '0', 'hard-link': '1', link: '2', directory: '5' } as cons
 export const ARCHIVE_END = '\0'.repeat(2 * BLOCK);
 
 /** The header of a member, written before its content. */
-export function memberHeader(member: Member): string {
+export function memberHeader(member: TarMember): string {
   const { name, target } = member;
   return `${longText('L', name)}${longText('K', target)}${header(TYPES[member.kind], member)}`;
 }
@@ -41,7 +41,7 @@ function longText(type: string, text: string): string {
   return `${header(type, about)}${text}\0${memberPadding(size)}`;
 }
 
-function header(type: string, member: Omit<Member, 'kind'>): string {
+function header(type: string, member: Omit<TarMember, 'kind'>): string {
   const field = (text: string, length: number) => {
     const bytes = bytesOf(text).subarray(0, length);
     return textOf(bytes) + '\0'.repeat(length - bytes.length);
@@ -60,7 +60,7 @@ function header(type: string, member: Omit<Member, 'kind'>): string {
 }
 
 /** State of reading an archive that arrives in pieces. Plain data. */
-export interface ArchiveReading {
+export interface ArchiveReader {
   /** Received but not read yet. */
   rest: string;
   /** Missing bytes of the current content, and of its padding. */
@@ -74,69 +74,69 @@ export interface ArchiveReading {
   isOver: boolean;
 }
 
-export type Found =
-  | { readonly k: 'member'; readonly member: Member }
+export type ArchiveEntry =
+  | { readonly kind: 'member'; readonly member: TarMember }
   /** Part of the last member's content. */
-  | { readonly k: 'content'; readonly text: string }
-  | { readonly k: 'member-end' }
-  | { readonly k: 'wrong' };
+  | { readonly kind: 'content'; readonly text: string }
+  | { readonly kind: 'member-end' }
+  | { readonly kind: 'invalid' };
 
-export function newReading(): ArchiveReading {
+export function newArchiveReader(): ArchiveReader {
   return { rest: '', left: 0, padding: 0, content: '', name: '', target: '', isOver: false };
 }
 
 /** Reads the next piece. */
-export function readArchivePiece(reading: ArchiveReading, text: string): Found[] {
-  const found: Found[] = [];
-  const bytes = bytesOf(reading.rest + text);
+export function readArchivePiece(reader: ArchiveReader, text: string): ArchiveEntry[] {
+  const found: ArchiveEntry[] = [];
+  const bytes = bytesOf(reader.rest + text);
   let at = 0;
-  while (!reading.isOver) {
-    if (reading.left > 0) {
-      const piece = bytes.subarray(at, at + reading.left);
+  while (!reader.isOver) {
+    if (reader.left > 0) {
+      const piece = bytes.subarray(at, at + reader.left);
       // Do not split a character whose rest has not arrived yet.
-      const length = piece.length - (piece.length < reading.left ? openBytes(piece) : 0);
+      const length = piece.length - (piece.length < reader.left ? openBytes(piece) : 0);
       if (length === 0) break;
-      takeContent(reading, textOf(piece.subarray(0, length)), found);
-      reading.left -= length;
+      takeContent(reader, textOf(piece.subarray(0, length)), found);
+      reader.left -= length;
       at += length;
-      if (reading.left > 0) continue;
+      if (reader.left > 0) continue;
     }
-    if (reading.content !== '') {
-      if (reading.content === 'file') found.push({ k: 'member-end' });
-      else if (reading.content === 'pax') readPax(reading);
-      reading.content = '';
+    if (reader.content !== '') {
+      if (reader.content === 'file') found.push({ kind: 'member-end' });
+      else if (reader.content === 'pax') readPax(reader);
+      reader.content = '';
     }
-    const padding = Math.min(reading.padding, bytes.length - at);
+    const padding = Math.min(reader.padding, bytes.length - at);
     at += padding;
-    reading.padding -= padding;
-    if (reading.padding > 0 || bytes.length - at < BLOCK) break;
+    reader.padding -= padding;
+    if (reader.padding > 0 || bytes.length - at < BLOCK) break;
     const block = bytes.subarray(at, at + BLOCK);
     at += BLOCK;
-    if (block[0] === 0) reading.isOver = true;
-    else if (!readHeader(reading, block, found)) {
-      reading.isOver = true;
-      found.push({ k: 'wrong' });
+    if (block[0] === 0) reader.isOver = true;
+    else if (!readHeader(reader, block, found)) {
+      reader.isOver = true;
+      found.push({ kind: 'invalid' });
     }
   }
-  reading.rest = reading.isOver ? '' : textOf(bytes.subarray(at));
+  reader.rest = reader.isOver ? '' : textOf(bytes.subarray(at));
   return found;
 }
 
-function takeContent(reading: ArchiveReading, text: string, found: Found[]): void {
-  if (reading.content === 'file') found.push({ k: 'content', text });
-  else if (reading.content === 'target') reading.target += text.replace(/\0.*$/s, '');
-  else reading.name += text.replace(/\0.*$/s, '');
+function takeContent(reader: ArchiveReader, text: string, found: ArchiveEntry[]): void {
+  if (reader.content === 'file') found.push({ kind: 'content', text });
+  else if (reader.content === 'target') reader.target += text.replace(/\0.*$/s, '');
+  else reader.name += text.replace(/\0.*$/s, '');
 }
 
 /** Reads a pax header (`30 path=…`), which other programs write for long names. */
-function readPax(reading: ArchiveReading): void {
-  const field = (name: string) => steadyRegex(`(?:^|\\n)\\d+ ${name}=([^\\n]*)`).exec(reading.name)?.[1] ?? '';
+function readPax(reader: ArchiveReader): void {
+  const field = (name: string) => steadyRegex(`(?:^|\\n)\\d+ ${name}=([^\\n]*)`).exec(reader.name)?.[1] ?? '';
   const [name, target] = [field('path'), field('linkpath')];
-  reading.name = name;
-  reading.target = target;
+  reader.name = name;
+  reader.target = target;
 }
 
-const KINDS: Readonly<Record<string, Member['kind']>> = {
+const KINDS: Readonly<Record<string, TarMember['kind']>> = {
   '0': 'file',
   '\0': 'file',
   '': 'file',
@@ -145,10 +145,10 @@ const KINDS: Readonly<Record<string, Member['kind']>> = {
   '2': 'link',
   '5': 'directory',
 };
-const CONTENTS: Readonly<Record<string, ArchiveReading['content']>> = { L: 'name', K: 'target', x: 'pax', g: 'pax' };
+const CONTENTS: Readonly<Record<string, ArchiveReader['content']>> = { L: 'name', K: 'target', x: 'pax', g: 'pax' };
 
 /** False when the block is not a header. */
-function readHeader(reading: ArchiveReading, block: Uint8Array, found: Found[]): boolean {
+function readHeader(reader: ArchiveReader, block: Uint8Array, found: ArchiveEntry[]): boolean {
   const field = (from: number, length: number) => textOf(block.subarray(from, from + length)).replace(/\0.*$/s, '');
   const number = (from: number, length: number) => Number.parseInt(field(from, length), 8) || 0;
   let sum = 0;
@@ -156,28 +156,28 @@ function readHeader(reading: ArchiveReading, block: Uint8Array, found: Found[]):
   if (sum !== number(148, 8)) return false;
   const size = number(124, 12);
   const type = field(156, 1);
-  reading.left = size;
-  reading.padding = memberPadding(size).length;
+  reader.left = size;
+  reader.padding = memberPadding(size).length;
   const content = CONTENTS[type];
   if (content !== undefined) {
-    reading.content = content;
+    reader.content = content;
     return true;
   }
   const kind = KINDS[type] ?? 'file';
   const prefix = field(257, 6) === 'ustar' ? field(345, 155) : '';
-  const member: Member = {
-    name: reading.name || (prefix === '' ? field(0, 100) : `${prefix}/${field(0, 100)}`),
+  const member: TarMember = {
+    name: reader.name || (prefix === '' ? field(0, 100) : `${prefix}/${field(0, 100)}`),
     kind,
     mode: number(100, 8) & 0o7777,
     uid: number(108, 8),
     gid: number(116, 8),
     size,
     modifiedMs: number(136, 12) * 1_000,
-    target: reading.target || field(157, 100),
+    target: reader.target || field(157, 100),
   };
-  reading.name = '';
-  reading.target = '';
-  reading.content = 'file';
-  found.push({ k: 'member', member });
+  reader.name = '';
+  reader.target = '';
+  reader.content = 'file';
+  found.push({ kind: 'member', member });
   return true;
 }

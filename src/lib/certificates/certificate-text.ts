@@ -168,13 +168,13 @@ export function certificatePart(option: string, certificate: Certificate, pem: s
   return found.map(([, title, text]) => `${title}\n    ${text}\n`).join('');
 }
 
-interface Verdict {
+interface VerifyResult {
   readonly code: number;
   readonly text: string;
 }
 
 /** @source openssl include/openssl/x509_vfy.h */
-function verdictOf(chain: string, roots: string, nowMs: number): Verdict {
+function verifyResult(chain: string, roots: string, nowMs: number): VerifyResult {
   const certificates = parseCertificates(chain);
   const problem = verify(chain, { roots, nowMs });
   if (problem === undefined) return { code: 0, text: 'ok' };
@@ -199,7 +199,7 @@ export function serverText(
   const [first] = certificates;
   if (first === undefined) return { out: '', err: '', code: 1 };
   const blocks = chain.match(/-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/g) ?? [];
-  const { code, text } = verdictOf(chain, roots, nowMs);
+  const { code, text } = verifyResult(chain, roots, nowMs);
   const links = certificates.map(
     (one, index) =>
       ` ${index} s:${nameText(one.subject)}\n   i:${nameText(one.issuer)}\n   a:PKEY: RSA, 2048 (bit); sigalg: sha256WithRSAEncryption\n   v:NotBefore: ${timeText(one.notBefore)}; NotAfter: ${timeText(one.notAfter)}\n${showsAll ? blocks[index] : ''}`,
@@ -207,12 +207,12 @@ export function serverText(
   const subject = nameText(first.subject);
   const early = code === 21 ? [[20, 'unable to get local issuer certificate'] as const] : [];
   const errors = [...early, ...(code === 0 ? [] : [[code, text] as const])];
-  const told = errors.map(
+  const errorLines = errors.map(
     ([number, why]) => `depth=0 ${subject}\nverify error:num=${number}:${why}\nverify return:1\n`,
   );
   return {
     code,
-    err: `${told.join('')}depth=0 ${subject}\nverify return:1\n`,
+    err: `${errorLines.join('')}depth=0 ${subject}\nverify return:1\n`,
     out: `CONNECTED(00000003)
 ---
 Certificate chain

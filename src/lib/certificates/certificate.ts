@@ -214,7 +214,7 @@ export function parseSigningRequest(pem: string): SigningRequest | undefined {
 /** Limit of the parser caches below; they help because the same few certificates are used in many handshakes. */
 const MEMO_LIMIT = 5_000;
 const parsed = new Map<string, readonly Certificate[]>();
-const soundness = new WeakMap<Certificate, boolean>();
+const signatureChecks = new WeakMap<Certificate, boolean>();
 
 /** The readable certificates of a PEM bundle, in order. */
 export function parseCertificates(pem: string): readonly Certificate[] {
@@ -266,7 +266,7 @@ export function verify(chainPem: string, options: VerifyOptions): string | undef
     if (wrong !== undefined) return wrong;
   }
   const roots = parseCertificates(options.roots);
-  const broken = brokenChain(leaf, intermediates, roots, options.nowMs, 0);
+  const broken = chainProblem(leaf, intermediates, roots, options.nowMs, 0);
   if (broken !== undefined) return broken;
   if (options.usage !== undefined && leaf.usages.length > 0 && !leaf.usages.includes(options.usage)) {
     return 'x509: certificate specifies an incompatible key usage';
@@ -304,7 +304,7 @@ export function handshake(
   return error.includes('expired') ? 'remote error: tls: expired certificate' : 'remote error: tls: bad certificate';
 }
 
-function brokenChain(
+function chainProblem(
   certificate: Certificate,
   intermediates: readonly Certificate[],
   roots: readonly Certificate[],
@@ -324,7 +324,7 @@ function brokenChain(
     late = outOfDate(authority, nowMs);
     if (late !== undefined || !authority.isCa) continue;
     if (roots.includes(authority)) return undefined;
-    if (depth < 4 && brokenChain(authority, intermediates, roots, nowMs, depth + 1) === undefined) return undefined;
+    if (depth < 4 && chainProblem(authority, intermediates, roots, nowMs, depth + 1) === undefined) return undefined;
   }
   if (late !== undefined) return late;
   const unknown = 'x509: certificate signed by unknown authority';
@@ -333,11 +333,11 @@ function brokenChain(
 
 function signedWith(certificate: Certificate, keyId: string): boolean {
   if (certificate.signedBy !== keyId) return false;
-  let sound = soundness.get(certificate);
+  let sound = signatureChecks.get(certificate);
   if (sound === undefined) {
     const { signature, ...unsigned } = certificate;
     sound = sign(JSON.stringify(unsigned), keyId) === signature;
-    soundness.set(certificate, sound);
+    signatureChecks.set(certificate, sound);
   }
   return sound;
 }

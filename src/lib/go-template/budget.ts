@@ -2,9 +2,9 @@
 import { checkLimit } from '../limit.ts';
 import { entriesOf, kindOf } from './values.ts';
 
-const MOST_TEMPLATE_STEPS = 3_000_000;
-const MOST_TEMPLATE_ITEMS = 1_000_000;
-const MOST_TEMPLATE_CHARACTERS = 16_000_000;
+const MAX_TEMPLATE_STEPS = 3_000_000;
+const MAX_TEMPLATE_ITEMS = 1_000_000;
+const MAX_TEMPLATE_CHARACTERS = 16_000_000;
 
 /** One step takes about as long as copying this much. */
 const CHARACTERS_PER_STEP = 64;
@@ -17,13 +17,13 @@ const DEEP = /^(must)?(to[A-Z]|print|deep|merge|s?quote|cat$|join|uniq|has$|with
 
 /** @returns the count, if a list may have so many items */
 export function checkedItems(count: bigint): number {
-  checkLimit(count, MOST_TEMPLATE_ITEMS, 'items in a list of a template');
+  checkLimit(count, MAX_TEMPLATE_ITEMS, 'items in a list of a template');
   return Number(count);
 }
 
 /** @returns the length, if a text may be so long */
 export function checkedLength(length: number | bigint): number {
-  checkLimit(length, MOST_TEMPLATE_CHARACTERS, 'characters in a text of a template');
+  checkLimit(length, MAX_TEMPLATE_CHARACTERS, 'characters in a text of a template');
   return Number(length);
 }
 
@@ -33,7 +33,7 @@ export class Budget {
 
   spend(steps: number): void {
     this.steps += steps;
-    checkLimit(this.steps, MOST_TEMPLATE_STEPS, 'steps in a template');
+    checkLimit(this.steps, MAX_TEMPLATE_STEPS, 'steps in a template');
   }
 
   spendOnCall(name: string, args: readonly unknown[]): void {

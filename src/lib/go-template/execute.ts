@@ -17,9 +17,9 @@ import {
   type Node,
   type Operand,
   type Pipe,
+  sourceText,
   type Template,
   type TemplateNode,
-  written,
 } from './nodes.ts';
 import {
   entriesOf,
@@ -69,7 +69,7 @@ export function executeTemplate(set: TemplateSet, name: string, data: unknown, o
 }
 
 type Signal = 'break' | 'continue' | undefined;
-type Place = Operand | Command | TemplateNode;
+type ErrorContext = Operand | Command | TemplateNode;
 
 class Execution {
   private readonly set: TemplateSet;
@@ -79,7 +79,7 @@ class Execution {
   private readonly variables: { readonly name: string; slot: Slot }[];
   private readonly output: string[];
   /** Current position, for error messages. */
-  private place: Place | undefined;
+  private place: ErrorContext | undefined;
 
   constructor(set: TemplateSet, template: Template, dot: Slot, output: string[], depth: number) {
     this.set = set;
@@ -202,7 +202,7 @@ class Execution {
       return this.fields(first, dot, args, piped);
     this.place = first;
     if (args.length > 0 || piped !== undefined)
-      return this.fail(`can't give argument to non-function ${written(first)}`);
+      return this.fail(`can't give argument to non-function ${sourceText(first)}`);
     if (first.kind === 'nil') return this.fail('nil is not a command');
     return this.operand(first, dot);
   }
@@ -281,7 +281,7 @@ class Execution {
   private call(
     name: string,
     { takes, run }: GoFunction,
-    node: Place,
+    node: ErrorContext,
     args: readonly Operand[],
     dot: Slot,
     piped: Slot | undefined,
@@ -357,9 +357,12 @@ class Execution {
     const before = source.text.slice(0, this.place.at).split('\n');
     const column = byteLength(before.at(-1) ?? '');
     const where = `${source.name}:${before.length}:${column}`;
-    throw new TemplateError(`template: ${where}: executing ${goQuote(name)} at <${written(this.place)}>: ${message}`, {
-      cause,
-    });
+    throw new TemplateError(
+      `template: ${where}: executing ${goQuote(name)} at <${sourceText(this.place)}>: ${message}`,
+      {
+        cause,
+      },
+    );
   }
 }
 

@@ -69,13 +69,13 @@ export function isEmpty({ nodes }: Template): boolean {
 }
 
 /** Source text of a node, as Go prints it in error messages. */
-export function written(node: Operand | Command | TemplateNode): string {
+export function sourceText(node: Operand | Command | TemplateNode): string {
   const dotted = (fields: readonly string[]) => fields.map((field) => `.${field}`).join('');
-  const asArgument = (arg: Operand) => (arg.kind === 'pipe' ? `(${written(arg)})` : written(arg));
+  const asArgument = (arg: Operand) => (arg.kind === 'pipe' ? `(${sourceText(arg)})` : sourceText(arg));
   switch (node.kind) {
     case 'pipe': {
       const names = node.names.length === 0 ? '' : `${node.names.join(', ')} ${node.assigns ? '=' : ':='} `;
-      return names + node.commands.map(written).join(' | ');
+      return names + node.commands.map(sourceText).join(' | ');
     }
     case 'command':
       return node.args.map(asArgument).join(' ');
@@ -90,7 +90,7 @@ export function written(node: Operand | Command | TemplateNode): string {
     case 'literal':
       return node.text;
     case 'template':
-      return `{{template ${goQuote(node.name)}${node.pipe === undefined ? '' : ` ${written(node.pipe)}`}}}`;
+      return `{{template ${goQuote(node.name)}${node.pipe === undefined ? '' : ` ${sourceText(node.pipe)}`}}}`;
     default:
       return node.kind === 'dot' ? '.' : 'nil';
   }

@@ -11,11 +11,11 @@ import {
   type Operand,
   type Pipe,
   type Source,
+  sourceText,
   type Template,
   type TemplateNode,
-  written,
 } from './nodes.ts';
-import { type Token, type TokenType, tokenName, tokensOf } from './tokens.ts';
+import { type Token, type TokenKind, tokenName, tokensOf } from './tokens.ts';
 
 export class TemplateSyntaxError extends Error {}
 
@@ -49,8 +49,8 @@ class Parser {
 
   parse(): Map<string, Template> {
     const nodes: Node[] = [];
-    while (this.peek().type !== 'end') {
-      if (this.peek().type === 'open' && this.isKeyword(this.tokenAfterOpen(), 'define')) {
+    while (this.peek().kind !== 'end') {
+      if (this.peek().kind === 'open' && this.isKeyword(this.tokenAfterOpen(), 'define')) {
         this.definition();
         continue;
       }
@@ -91,7 +91,7 @@ class Parser {
 
   private list(): [Node[], End] {
     const nodes: Node[] = [];
-    while (this.peek().type !== 'end') {
+    while (this.peek().kind !== 'end') {
       const node = this.textOrAction();
       if (typeof node === 'string') return [nodes, node];
       nodes.push(node);
@@ -101,8 +101,8 @@ class Parser {
 
   private textOrAction(): Node | End {
     const token = this.take();
-    if (token.type === 'text') return { kind: 'text', text: token.text };
-    if (token.type !== 'open') return this.unexpected(token, 'input');
+    if (token.kind === 'text') return { kind: 'text', text: token.text };
+    if (token.kind !== 'open') return this.unexpected(token, 'input');
     this.actionLine = token.line;
     const node = this.action();
     this.actionLine = 0;
@@ -111,7 +111,7 @@ class Parser {
 
   private action(): Node | End {
     const token = this.peek();
-    if (token.type !== 'keyword' || token.text === 'nil')
+    if (token.kind !== 'keyword' || token.text === 'nil')
       return { kind: 'action', pipe: this.pipe('command', 'close') };
     this.take();
     switch (token.text) {
@@ -147,7 +147,7 @@ class Parser {
     let otherwise: Node[] | undefined;
     if (end === 'else') {
       const chained = this.peek();
-      if (chained.type === 'keyword' && chained.text === kind && kind !== 'range') {
+      if (chained.kind === 'keyword' && chained.text === kind && kind !== 'range') {
         this.take();
         otherwise = [this.branch(kind)];
       } else {
@@ -163,7 +163,7 @@ class Parser {
   private template(word: 'template' | 'block'): TemplateNode {
     const token = this.take();
     const name = this.name(token, `${word} clause`);
-    const isBare = word === 'template' && this.peek().type === 'close';
+    const isBare = word === 'template' && this.peek().kind === 'close';
     if (isBare) this.take();
     const pipe = isBare ? undefined : this.pipe(`${word} clause`, 'close');
     if (word === 'block') this.define(name, this.inner('block clause'));
@@ -171,7 +171,7 @@ class Parser {
   }
 
   private name(token: Token, context: string): string {
-    return token.type === 'string' ? unquote(token.text) : this.unexpected(token, context);
+    return token.kind === 'string' ? unquote(token.text) : this.unexpected(token, context);
   }
 
   private pipe(context: string, end: 'close' | ')'): Pipe {
@@ -181,7 +181,7 @@ class Parser {
     const commands: Command[] = [];
     for (;;) {
       const token = this.peek();
-      if (token.type === end || token.text === end) {
+      if (token.kind === end || token.text === end) {
         this.take();
         break;
       }
@@ -198,11 +198,11 @@ class Parser {
 
   /** Parses `$x :=`, `$x =`, and in a range `$i, $x :=`. @returns whether it assigns existing variables */
   private declarations(names: string[], context: string): boolean {
-    while (this.peek().type === 'variable') {
+    while (this.peek().kind === 'variable') {
       const start = this.next;
       const { text } = this.take();
       const sign = this.peek();
-      if (sign.type !== 'sign' || ![':=', '=', ','].includes(sign.text)) {
+      if (sign.kind !== 'sign' || ![':=', '=', ','].includes(sign.text)) {
         this.next = start;
         return false;
       }
@@ -211,14 +211,14 @@ class Parser {
       this.variables.push(text);
       if (sign.text !== ',') return sign.text === '=';
       if (context !== 'range' || names.length > 1) this.fail(`too many declarations in ${context}`);
-      if (this.peek().type !== 'variable') this.fail('range can only initialize variables');
+      if (this.peek().kind !== 'variable') this.fail('range can only initialize variables');
     }
     return false;
   }
 
-  private startsOperand({ type, text }: Token): boolean {
+  private startsOperand({ kind, text }: Token): boolean {
     return (
-      !['sign', 'keyword', 'close', 'end', 'error', 'text', 'open'].includes(type) || text === '(' || text === 'nil'
+      !['sign', 'keyword', 'close', 'end', 'error', 'text', 'open'].includes(kind) || text === '(' || text === 'nil'
     );
   }
 
@@ -228,13 +228,13 @@ class Parser {
     for (;;) {
       if (this.startsOperand(this.peek())) args.push(this.operand());
       const token = this.tokens[this.next];
-      if (token?.type === 'space') {
+      if (token?.kind === 'space') {
         this.next++;
         continue;
       }
       const next = this.peek();
       if (next.text === '|') this.take();
-      else if (next.type !== 'close' && next.text !== ')') this.unexpected(this.take(), 'operand');
+      else if (next.kind !== 'close' && next.text !== ')') this.unexpected(this.take(), 'operand');
       break;
     }
     if (args.length === 0) this.fail('empty command');
@@ -245,18 +245,18 @@ class Parser {
     const term = this.term();
     const { at } = this.tokens[this.next] ?? { at: 0 };
     const fields: string[] = [];
-    for (let token = this.tokens[this.next]; token?.type === 'field'; token = this.tokens[this.next]) {
+    for (let token = this.tokens[this.next]; token?.kind === 'field'; token = this.tokens[this.next]) {
       fields.push(this.take().text.slice(1));
     }
     if (fields.length === 0) return term;
     if (term.kind === 'field' || term.kind === 'variable') return { ...term, at, fields: [...term.fields, ...fields] };
     if (term.kind === 'pipe' || term.kind === 'function') return { kind: 'chain', at, inner: term, fields };
-    return this.fail(`unexpected . after term ${goQuote(written(term))}`);
+    return this.fail(`unexpected . after term ${goQuote(sourceText(term))}`);
   }
 
   private term(): Operand {
-    const { type, text, at } = this.take();
-    switch (type) {
+    const { kind, text, at } = this.take();
+    switch (kind) {
       case 'word':
         if (text === 'true' || text === 'false') return { kind: 'literal', at, text, value: text === 'true' };
         if (!this.isFunction(text)) this.fail(`function ${goQuote(text)} not defined`);
@@ -283,8 +283,8 @@ class Parser {
 
   /** The next token that is not whitespace, without consuming it. */
   private peek(): Token {
-    while (this.tokens[this.next]?.type === 'space') this.next++;
-    const token = this.tokens[this.next] ?? this.tokens.at(-1) ?? { type: 'end', text: '', at: 0, line: 1 };
+    while (this.tokens[this.next]?.kind === 'space') this.next++;
+    const token = this.tokens[this.next] ?? this.tokens.at(-1) ?? { kind: 'end', text: '', at: 0, line: 1 };
     this.line = token.line;
     return token;
   }
@@ -297,20 +297,20 @@ class Parser {
 
   private tokenAfterOpen(): Token | undefined {
     const rest = this.tokens.slice(this.next + 1, this.next + 3);
-    return rest.find(({ type }) => type !== 'space');
+    return rest.find(({ kind }) => kind !== 'space');
   }
 
   private isKeyword(token: Token | undefined, text: string): boolean {
-    return token?.type === 'keyword' && token.text === text;
+    return token?.kind === 'keyword' && token.text === text;
   }
 
-  private expect(type: TokenType, context: string): void {
+  private expect(kind: TokenKind, context: string): void {
     const token = this.take();
-    if (token.type !== type) this.unexpected(token, context);
+    if (token.kind !== kind) this.unexpected(token, context);
   }
 
   private unexpected(token: Token, context: string): never {
-    if (token.type !== 'error') return this.fail(`unexpected ${tokenName(token)} in ${context}`);
+    if (token.kind !== 'error') return this.fail(`unexpected ${tokenName(token)} in ${context}`);
     const started = ` in action started at ${this.source.name}:${this.actionLine}`;
     const isElsewhere = this.actionLine !== 0 && this.actionLine !== token.line;
     const extra = token.text.endsWith(' action') ? started.slice(' in action'.length) : started;

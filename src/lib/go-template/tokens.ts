@@ -1,7 +1,7 @@
 /** Lexer for Go templates. */
 import { goQuote } from '../go-quote.ts';
 
-export type TokenType =
+export type TokenKind =
   | 'text'
   | 'open'
   | 'close'
@@ -18,7 +18,7 @@ export type TokenType =
   | 'error';
 
 export interface Token {
-  readonly type: TokenType;
+  readonly kind: TokenKind;
   readonly text: string;
   readonly at: number;
   readonly line: number;
@@ -29,7 +29,7 @@ const SPACES = /[ \t\r\n]+/y;
 const KEYWORDS = ['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'nil', 'template', 'with'];
 
 /** Tokens inside an action, tried in this order. */
-const PATTERNS: readonly (readonly [TokenType, RegExp])[] = [
+const PATTERNS: readonly (readonly [TokenKind, RegExp])[] = [
   ['space', SPACES],
   ['string', /"(?:[^"\\\n]|\\[^\n])*"|`[^`]*`/y],
   ['variable', /\$[\p{L}\p{Nd}_]*/uy],
@@ -48,15 +48,15 @@ export function tokensOf(text: string): Token[] {
   const tokens: Token[] = [];
   let at = 0;
   let line = 1;
-  const add = (type: TokenType, content: string) => {
-    if (content !== '' || type === 'end') tokens.push({ type, text: content, at, line });
+  const add = (kind: TokenKind, content: string) => {
+    if (content !== '' || kind === 'end') tokens.push({ kind, text: content, at, line });
   };
   const skip = (length: number) => {
     for (let i = text.indexOf('\n', at); i !== -1 && i < at + length; i = text.indexOf('\n', i + 1)) line++;
     at += length;
   };
   const fail = (message: string) => {
-    tokens.push({ type: 'error', text: message, at, line });
+    tokens.push({ kind: 'error', text: message, at, line });
     return tokens;
   };
   while (at < text.length) {
@@ -94,36 +94,36 @@ export function tokensOf(text: string): Token[] {
         if (close !== '}}') skip(matchAt(SPACES, text, at)?.length ?? 0);
         return undefined;
       }
-      const [type, content] = nextToken(text, at) ?? [];
-      if (type === undefined || content === undefined) return complaintAt(text, at);
+      const [kind, content] = nextToken(text, at) ?? [];
+      if (kind === undefined || content === undefined) return lexErrorAt(text, at);
       if (content === '(') depth++;
       if (content === ')' && --depth < 0) return 'unexpected right paren';
-      add(type, content);
+      add(kind, content);
       skip(content.length);
       const next = text[at] ?? '';
-      if (type === 'number' && /[\p{L}\p{Nd}_]/u.test(next)) return `bad number syntax: ${goQuote(content + next)}`;
-      if (NAMES.includes(type) && !/^[ \t\r\n.,|:)(]?$/.test(next) && !text.startsWith('}}', at))
+      if (kind === 'number' && /[\p{L}\p{Nd}_]/u.test(next)) return `bad number syntax: ${goQuote(content + next)}`;
+      if (NAMES.includes(kind) && !/^[ \t\r\n.,|:)(]?$/.test(next) && !text.startsWith('}}', at))
         return `bad character ${codePoint(text, at)}`;
     }
   }
 }
 
-const NAMES: readonly TokenType[] = ['variable', 'field', 'dot', 'word', 'keyword'];
+const NAMES: readonly TokenKind[] = ['variable', 'field', 'dot', 'word', 'keyword'];
 
 function matchAt(pattern: RegExp, text: string, at: number): string | undefined {
   pattern.lastIndex = at;
   return pattern.exec(text)?.[0];
 }
 
-function nextToken(text: string, at: number): [TokenType, string] | undefined {
-  for (const [type, pattern] of PATTERNS) {
+function nextToken(text: string, at: number): [TokenKind, string] | undefined {
+  for (const [kind, pattern] of PATTERNS) {
     const content = matchAt(pattern, text, at);
-    if (content !== undefined) return [type === 'word' && KEYWORDS.includes(content) ? 'keyword' : type, content];
+    if (content !== undefined) return [kind === 'word' && KEYWORDS.includes(content) ? 'keyword' : kind, content];
   }
   return undefined;
 }
 
-function complaintAt(text: string, at: number): string {
+function lexErrorAt(text: string, at: number): string {
   const character = text[at];
   if (character === undefined) return 'unclosed action';
   if (character === '"') return 'unterminated quoted string';
@@ -145,8 +145,8 @@ function codePoint(text: string, at: number): string {
 const trimEnd = (text: string): string => text.replace(/(?<![ \t\r\n])[ \t\r\n]+$/, '');
 
 /** Name of a token in error messages. */
-export function tokenName({ type, text }: Token): string {
-  if (type === 'end') return 'EOF';
-  if (type === 'keyword' || type === 'dot') return `<${text}>`;
+export function tokenName({ kind, text }: Token): string {
+  if (kind === 'end') return 'EOF';
+  if (kind === 'keyword' || kind === 'dot') return `<${text}>`;
   return text.length > 10 ? `${goQuote(text.slice(0, 10))}...` : goQuote(text);
 }

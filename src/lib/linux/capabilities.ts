@@ -7,7 +7,7 @@ const ALL =
   );
 
 /** @source containerd pkg/oci/spec.go defaultUnixCaps */
-const USUAL =
+const DEFAULT =
   'CHOWN DAC_OVERRIDE FSETID FOWNER MKNOD NET_RAW SETGID SETUID SETFCAP SETPCAP NET_BIND_SERVICE SYS_CHROOT KILL AUDIT_WRITE'.split(
     ' ',
   );
@@ -33,22 +33,22 @@ export function capabilitiesOf({
   const [added, dropped] = [addCapabilities, dropCapabilities].map((names) =>
     names.map((name) => name.toUpperCase().replace(/^CAP_/, '')),
   ) as [string[], string[]];
-  const start = added.includes('ALL') ? ALL : dropped.includes('ALL') ? [] : USUAL;
+  const start = added.includes('ALL') ? ALL : dropped.includes('ALL') ? [] : DEFAULT;
   return ALL.filter((name) => (start.includes(name) && !dropped.includes(name)) || added.includes(name));
 }
 
-interface Holder {
+interface Credentials {
   readonly user?: { readonly uid: number };
   readonly confinement?: { readonly capabilities?: readonly string[] };
 }
 
 /** Whether a program of this container has a capability. Only root has any. */
-export function hasCapability(holder: Holder | undefined, name: string): boolean {
-  return (holder?.user?.uid ?? 0) === 0 && (holder?.confinement?.capabilities ?? USUAL).includes(name);
+export function hasCapability(credentials: Credentials | undefined, name: string): boolean {
+  return (credentials?.user?.uid ?? 0) === 0 && (credentials?.confinement?.capabilities ?? DEFAULT).includes(name);
 }
 
 /** As in /proc/PID/status: 16 hexadecimal digits. */
-export function capabilityMask(names: readonly string[] = USUAL): string {
+export function capabilityMask(names: readonly string[] = DEFAULT): string {
   const sum = names.reduce((total, name) => total + 2 ** ALL.indexOf(name), 0);
   return sum.toString(16).padStart(16, '0');
 }

@@ -13,35 +13,35 @@ export interface Terminal {
   hasPrompt?: boolean;
 }
 
-export type Typed =
-  | { readonly k: 'echo'; readonly text: string }
-  | { readonly k: 'input'; readonly text: string }
+export type TerminalEffect =
+  | { readonly kind: 'echo'; readonly text: string }
+  | { readonly kind: 'input'; readonly text: string }
   /** Ctrl-D: end of input. */
-  | { readonly k: 'end' }
-  | { readonly k: 'signal'; readonly signal: 'SIGINT' | 'SIGQUIT' };
+  | { readonly kind: 'end' }
+  | { readonly kind: 'signal'; readonly signal: 'SIGINT' | 'SIGQUIT' };
 
 /** @source kernel:drivers/tty/n_tty.c */
-export function typeKeys(terminal: Terminal, keys: string): Typed[] {
-  const typed: Typed[] = [];
+export function typeKeys(terminal: Terminal, keys: string): TerminalEffect[] {
+  const effects: TerminalEffect[] = [];
   const echo = (text: string) => {
-    if (terminal.echoes && text !== '') typed.push({ k: 'echo', text });
+    if (terminal.echoes && text !== '') effects.push({ kind: 'echo', text });
   };
   terminal.hasPrompt = false;
-  if (terminal.mode === 'raw') return [{ k: 'input', text: keys }];
+  if (terminal.mode === 'raw') return [{ kind: 'input', text: keys }];
   for (const key of keys) {
     if (key === '\x03' || key === '\x1c') {
       echo(key === '\x03' ? '^C' : '^\\');
       terminal.line = '';
-      typed.push({ k: 'signal', signal: key === '\x03' ? 'SIGINT' : 'SIGQUIT' });
+      effects.push({ kind: 'signal', signal: key === '\x03' ? 'SIGINT' : 'SIGQUIT' });
     } else if (terminal.mode === 'keys') {
       echo(key);
-      typed.push({ k: 'input', text: key });
-    } else typeInLine(terminal, key, typed, echo);
+      effects.push({ kind: 'input', text: key });
+    } else typeInLine(terminal, key, effects, echo);
   }
-  return typed;
+  return effects;
 }
 
-function typeInLine(terminal: Terminal, key: string, typed: Typed[], echo: (text: string) => void): void {
+function typeInLine(terminal: Terminal, key: string, effects: TerminalEffect[], echo: (text: string) => void): void {
   const shorten = (length: number) => {
     const gone = [...terminal.line.slice(length)].length;
     terminal.line = terminal.line.slice(0, length);
@@ -52,11 +52,11 @@ function typeInLine(terminal: Terminal, key: string, typed: Typed[], echo: (text
     case '\r':
     case '\n':
       echo('\n');
-      typed.push({ k: 'input', text: `${line}\n` });
+      effects.push({ kind: 'input', text: `${line}\n` });
       terminal.line = '';
       return;
     case '\x04':
-      typed.push(line === '' ? { k: 'end' } : { k: 'input', text: line });
+      effects.push(line === '' ? { kind: 'end' } : { kind: 'input', text: line });
       terminal.line = '';
       return;
     case '\x7f':

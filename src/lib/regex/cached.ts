@@ -1,4 +1,4 @@
-const MOST_KEPT = 500;
+const MAX_CACHED = 500;
 
 /** Remembers what recent patterns compiled to, because callers usually apply one pattern to many texts. */
 export function cached<Compiled>(
@@ -10,7 +10,7 @@ export function cached<Compiled>(
     let compiled = known.get(pattern);
     if (compiled === undefined) {
       compiled = compile(pattern, flags);
-      if (known.size >= MOST_KEPT) known.clear();
+      if (known.size >= MAX_CACHED) known.clear();
       byFlags.set(flags, known.set(pattern, compiled));
     }
     return compiled;

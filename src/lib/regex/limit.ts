@@ -4,13 +4,13 @@ import { LimitError } from '../limit.ts';
 export class PatternLimitError extends LimitError {}
 
 /** Steps for all matches in one text: about half a second, and more for a long text. */
-export const MOST_STEPS = 30_000_000;
+export const MAX_STEPS = 30_000_000;
 export const STEPS_PER_CHARACTER = 50;
 /** Alternatives that a search keeps to try later. */
-export const MOST_OPEN_CHOICES = 16_000_000;
+export const MAX_OPEN_CHOICES = 16_000_000;
 /** Size of a pattern with its counted repetitions written out. */
-export const MOST_INSTRUCTIONS = 1_000_000;
-export const MOST_NESTED_GROUPS = 200;
+export const MAX_INSTRUCTIONS = 1_000_000;
+export const MAX_NESTED_GROUPS = 200;
 
 export function tooCostly(source: string): PatternLimitError {
   const shown = source.length > 60 ? `${source.slice(0, 60)}…` : source;

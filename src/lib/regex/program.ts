@@ -1,7 +1,7 @@
 /** Compiles a parsed regular expression to the instructions that `search.ts` runs. */
 import { cached } from './cached.ts';
-import { MOST_INSTRUCTIONS, tooCostly } from './limit.ts';
-import type { Node, Repetition, Syntax } from './syntax.ts';
+import { MAX_INSTRUCTIONS, tooCostly } from './limit.ts';
+import type { RegexNode, Repetition, Syntax } from './syntax.ts';
 
 type Op =
   /** Consumes a character that passes `test`. */
@@ -54,8 +54,8 @@ export function compile({ root, names }: Syntax, source: string): Program {
     return instruction;
   }
 
-  function emit(node: Node): void {
-    if (++size > MOST_INSTRUCTIONS) throw tooCostly(source);
+  function emit(node: RegexNode): void {
+    if (++size > MAX_INSTRUCTIONS) throw tooCostly(source);
     switch (node.kind) {
       case 'character':
       case 'anchor':
@@ -91,7 +91,7 @@ export function compile({ root, names }: Syntax, source: string): Program {
     }
   }
 
-  function emitChoice(parts: readonly Node[]): void {
+  function emitChoice(parts: readonly RegexNode[]): void {
     const jumps = parts.slice(0, -1).map((part) => {
       const split = add('split', instructions.length + 1);
       emit(part);

@@ -2,7 +2,7 @@
  * Runs a compiled regular expression on one text. It backtracks in the same order as JavaScript, but never tries a split twice at one position,
  * so its time grows with pattern × text. Back-references defeat that, and look-arounds may; a budget of steps covers both.
  */
-import { MOST_OPEN_CHOICES, MOST_STEPS, STEPS_PER_CHARACTER, tooCostly } from './limit.ts';
+import { MAX_OPEN_CHOICES, MAX_STEPS, STEPS_PER_CHARACTER, tooCostly } from './limit.ts';
 import type { Instruction, Program } from './program.ts';
 
 export interface Searchable extends Program {
@@ -13,7 +13,7 @@ export interface Searchable extends Program {
 }
 
 /** 128 MiB */
-const MOST_MARKS = 2 ** 30;
+const MAX_MARKS = 2 ** 30;
 
 export class Search {
   readonly #program: Searchable;
@@ -29,8 +29,8 @@ export class Search {
     this.#program = program;
     this.text = text;
     const marks = 2 * program.splits * (text.length + 1);
-    this.#marks = program.hasReferences || marks > MOST_MARKS ? undefined : new Uint8Array((marks >> 3) + 1);
-    this.#stepsLeft = MOST_STEPS + STEPS_PER_CHARACTER * text.length;
+    this.#marks = program.hasReferences || marks > MAX_MARKS ? undefined : new Uint8Array((marks >> 3) + 1);
+    this.#stepsLeft = MAX_STEPS + STEPS_PER_CHARACTER * text.length;
   }
 
   /**
@@ -59,7 +59,7 @@ export class Search {
     // 1 while the innermost optional round has consumed nothing.
     let isEmpty = 0;
     for (;;) {
-      if (--this.#stepsLeft < 0 || open.length > 2 * MOST_OPEN_CHOICES) throw tooCostly(this.#program.source);
+      if (--this.#stepsLeft < 0 || open.length > 2 * MAX_OPEN_CHOICES) throw tooCostly(this.#program.source);
       const now = instructions[index++]!;
       switch (now.op) {
         case 'character': {

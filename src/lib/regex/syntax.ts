@@ -1,18 +1,18 @@
 /** Parses a regular expression that JavaScript has accepted. Single characters and sets stay as text, for JavaScript to test. */
-import { MOST_NESTED_GROUPS, PatternLimitError } from './limit.ts';
+import { MAX_NESTED_GROUPS, PatternLimitError } from './limit.ts';
 
 /** `flags` are those of `i`, `m`, `s` and `u` that apply to the node. */
-export type Node =
+export type RegexNode =
   | { readonly kind: 'character' | 'anchor'; readonly source: string; readonly flags: string }
-  | { readonly kind: 'sequence' | 'choice'; readonly parts: readonly Node[] }
-  | { readonly kind: 'group'; readonly group: number; readonly body: Node }
-  | { readonly kind: 'look'; readonly isBehind: boolean; readonly isNegated: boolean; readonly body: Node }
+  | { readonly kind: 'sequence' | 'choice'; readonly parts: readonly RegexNode[] }
+  | { readonly kind: 'group'; readonly group: number; readonly body: RegexNode }
+  | { readonly kind: 'look'; readonly isBehind: boolean; readonly isNegated: boolean; readonly body: RegexNode }
   | { readonly kind: 'reference'; readonly to: number | string; readonly flags: string }
   | Repetition;
 
 export interface Repetition {
   readonly kind: 'repetition';
-  readonly body: Node;
+  readonly body: RegexNode;
   readonly least: number;
   readonly most: number;
   readonly isLazy: boolean;
@@ -21,7 +21,7 @@ export interface Repetition {
 }
 
 export interface Syntax {
-  readonly root: Node;
+  readonly root: RegexNode;
   /** The name of each group, if it has one. Group 0 is the whole match. */
   readonly names: readonly (string | undefined)[];
 }
@@ -48,7 +48,7 @@ export function parse(source: string, flags: string): Syntax {
     return found;
   }
 
-  function choice(flags: string): Node {
+  function choice(flags: string): RegexNode {
     const parts = [sequence(flags)];
     while (source[at] === '|') {
       at++;
@@ -57,13 +57,13 @@ export function parse(source: string, flags: string): Syntax {
     return parts.length === 1 ? parts[0]! : { kind: 'choice', parts };
   }
 
-  function sequence(flags: string): Node {
-    const parts: Node[] = [];
+  function sequence(flags: string): RegexNode {
+    const parts: RegexNode[] = [];
     while (at < source.length && source[at] !== '|' && source[at] !== ')') parts.push(repetition(flags));
     return parts.length === 1 ? parts[0]! : { kind: 'sequence', parts };
   }
 
-  function repetition(flags: string): Node {
+  function repetition(flags: string): RegexNode {
     const firstGroup = names.length;
     const body = atom(flags);
     const quantifier = take(QUANTIFIER);
@@ -74,7 +74,7 @@ export function parse(source: string, flags: string): Syntax {
     return { kind: 'repetition', body, least, most, isLazy: lazy === '?', groups: [firstGroup, names.length] };
   }
 
-  function atom(flags: string): Node {
+  function atom(flags: string): RegexNode {
     if (source[at] === '(') return group(flags);
     const anchor = take(ANCHOR);
     if (anchor !== null) return { kind: 'anchor', source: anchor[0], flags };
@@ -88,9 +88,9 @@ export function parse(source: string, flags: string): Syntax {
     return { kind: 'character', source: character === '\\' ? '\\\\' : character, flags };
   }
 
-  function group(flags: string): Node {
-    if (++depth > MOST_NESTED_GROUPS)
-      throw new PatternLimitError(`a pattern with more than ${MOST_NESTED_GROUPS} nested groups`);
+  function group(flags: string): RegexNode {
+    if (++depth > MAX_NESTED_GROUPS)
+      throw new PatternLimitError(`a pattern with more than ${MAX_NESTED_GROUPS} nested groups`);
     const [, behind, look, name, on, off = ''] = take(OPENING)!;
     const group = look === undefined && on === undefined ? names.push(name) - 1 : undefined;
     const body = choice([...new Set(flags + (on ?? ''))].filter((flag) => !off.includes(flag)).join(''));

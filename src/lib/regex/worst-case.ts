@@ -1,5 +1,5 @@
 /** An upper bound for the steps that a backtracking engine such as JavaScript's needs for a pattern. */
-import type { Node } from './syntax.ts';
+import type { RegexNode } from './syntax.ts';
 
 interface Cost {
   /** In how many ways the node can match at one position. What follows it is tried once for each. */
@@ -9,13 +9,13 @@ interface Cost {
 }
 
 /** For any text of at most this length. */
-export function worstCaseSteps(root: Node, length: number): number {
+export function worstCaseSteps(root: RegexNode, length: number): number {
   const { ways, steps } = costOf(root, length);
   return isAnchored(root) ? ways + steps + length : (ways + steps) * (length + 1);
 }
 
 /** Whether the pattern can only match at the start of a text. */
-export function isAnchored(node: Node): boolean {
+export function isAnchored(node: RegexNode): boolean {
   if (node.kind === 'sequence') return node.parts.length > 0 && isAnchored(node.parts[0]!);
   if (node.kind === 'choice') return node.parts.every(isAnchored);
   if (node.kind === 'group') return isAnchored(node.body);
@@ -23,7 +23,7 @@ export function isAnchored(node: Node): boolean {
 }
 
 /** @param isBackward  a look-behind matches its parts from the last to the first */
-function costOf(node: Node, length: number, isBackward = false): Cost {
+function costOf(node: RegexNode, length: number, isBackward = false): Cost {
   switch (node.kind) {
     case 'character':
     case 'anchor':

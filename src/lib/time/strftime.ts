@@ -29,10 +29,10 @@ export function formatDate(epochMs: number, format: string, zone: Zone = UTC): s
           .slice(0, Number(width) || 9);
       }
       const joined = SHORTHANDS[letter];
-      const [value, usual = 0, fill = ' '] =
+      const [value, defaultWidth = 0, fill = ' '] =
         joined === undefined ? (partOf(letter, time, epochMs, zone) ?? [all]) : [formatDate(epochMs, joined, zone)];
       const text = String(value).padStart(
-        flags.includes('-') ? 0 : Number(width) || usual,
+        flags.includes('-') ? 0 : Number(width) || defaultWidth,
         flags.includes('_') ? ' ' : flags.includes('0') ? '0' : fill,
       );
       return /[#^]/.test(flags) ? text.toUpperCase() : text;

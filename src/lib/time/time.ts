@@ -33,7 +33,7 @@ export function parseTime(text: string | null | undefined): number | undefined {
 /** Parses an RFC 3339 time to microseconds since the epoch; undefined when invalid. */
 export function parseMicroTime(text: string | null | undefined): number | undefined {
   if (text === undefined || text === null) return undefined;
-  const usual = parseUsual(text);
+  const usual = parseCommonFormat(text);
   if (usual >= 0) return usual;
   const match = RFC3339.exec(text);
   if (match === null) return undefined;
@@ -54,7 +54,7 @@ export function parseMicroTime(text: string | null | undefined): number | undefi
 }
 
 /** Fast path for the two formats that Kubernetes writes, because leases and events contain several per second. -1 for other formats. */
-function parseUsual(text: string): number {
+function parseCommonFormat(text: string): number {
   const { length } = text;
   if ((length !== 20 && length !== 27) || text.charCodeAt(length - 1) !== 90) return -1;
   const [year, month, day] = [digits(text, 0, 4), digits(text, 5, 7), digits(text, 8, 10)];

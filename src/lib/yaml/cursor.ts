@@ -5,19 +5,19 @@
 import { steadyRegex } from '../regex/steady-regex.ts';
 
 /** A syntax error with its line number; line 0 is not printed. */
-export class YamlComplaint extends Error {
+export class YamlError extends Error {
   constructor(problem: string, line: number) {
     super(line > 0 ? `line ${line}: ${problem}` : problem);
   }
 }
 
-export interface Place {
+export interface YamlPosition {
   readonly line: number;
   readonly column: number;
   readonly index: number;
 }
 
-export class YamlCursor implements Place {
+export class YamlCursor implements YamlPosition {
   protected readonly text: string;
   index = 0;
   line = 0;
@@ -48,8 +48,8 @@ export class YamlCursor implements Place {
     return this.text.slice(from, this.index);
   }
 
-  protected complaint(problem: string): YamlComplaint {
-    return new YamlComplaint(problem, this.line === 0 ? 0 : this.line + 1);
+  protected complaint(problem: string): YamlError {
+    return new YamlError(problem, this.line === 0 ? 0 : this.line + 1);
   }
 
   protected atDocumentMark(): boolean {

@@ -2,7 +2,7 @@
  * Parses a YAML document to a tree of scalars, sequences and mappings, with the errors of Go's parser: `line 3: did not find expected key`.
  * @source vendor/go.yaml.in/yaml/v2/parserc.go
  */
-import { YamlComplaint } from './cursor.ts';
+import { YamlError } from './cursor.ts';
 import { type TokenKind, YamlTokens } from './tokens.ts';
 
 export type YamlNode = (
@@ -20,19 +20,19 @@ export const MAX_DEPTH = 200;
 /** Aliases of aliases make billions of nodes out of a few lines. */
 const MAX_ALIASED_NODES = 400_000;
 /** A text is parsed in one piece. The API server accepts 3 MiB for one object, but a file may have many. */
-export const MOST_YAML_BYTES = 8 * 2 ** 20;
-export const TOO_MUCH_YAML = `not simulated: more than ${MOST_YAML_BYTES / 2 ** 20} MiB of YAML or JSON at once`;
+export const MAX_YAML_BYTES = 8 * 2 ** 20;
+export const YAML_TOO_LARGE = `not simulated: more than ${MAX_YAML_BYTES / 2 ** 20} MiB of YAML or JSON at once`;
 
 const empty: YamlNode = { kind: 'scalar', text: '', plain: true, tag: '' };
 
 /**
  * Parses the first document and ignores the text after it.
- * @throws YamlComplaint
+ * @throws YamlError
  */
-export function readYaml(text: string, mostBytes = MOST_YAML_BYTES): YamlNode {
-  if (text.length > mostBytes) throw new YamlComplaint(TOO_MUCH_YAML, 0);
+export function readYaml(text: string, mostBytes = MAX_YAML_BYTES): YamlNode {
+  if (text.length > mostBytes) throw new YamlError(YAML_TOO_LARGE, 0);
   if (/[\u0000-\u0008\u000B\u000C\u000E-\u001F\u007F-\u0084\u0086-\u009F\uFFFE\uFFFF]/.test(text)) {
-    throw new YamlComplaint('control characters are not allowed', 0);
+    throw new YamlError('control characters are not allowed', 0);
   }
   return new Reader(new YamlTokens(text)).document();
 }
@@ -55,8 +55,7 @@ class Reader {
     if (first.kind === 'directive' || first.kind === 'document start') {
       while (this.tokens.peek().kind === 'directive') this.tokens.next();
       first = this.tokens.peek();
-      if (first.kind !== 'document start')
-        throw new YamlComplaint('did not find expected <document start>', first.line);
+      if (first.kind !== 'document start') throw new YamlError('did not find expected <document start>', first.line);
       this.tokens.next();
       if (this.isNext('directive', 'document start', 'document end', 'stream end')) return empty;
     }
@@ -79,14 +78,14 @@ class Reader {
       const mark = this.tokens.next();
       if (mark.kind === 'anchor') anchor = mark.text;
       else tag = mark.text;
-      if (/^!\w+!/.test(tag)) throw new YamlComplaint('found undefined tag handle', mark.line);
+      if (/^!\w+!/.test(tag)) throw new YamlError('found undefined tag handle', mark.line);
     }
-    if (++this.depth > MAX_DEPTH) throw new YamlComplaint(`exceeded max depth of ${MAX_DEPTH}`, 0);
+    if (++this.depth > MAX_DEPTH) throw new YamlError(`exceeded max depth of ${MAX_DEPTH}`, 0);
     const content = this.content(block, indentless);
     this.depth--;
     if (content === undefined && tag === '' && anchor === '') {
       const token = this.tokens.peek();
-      throw new YamlComplaint('did not find expected node content', token.line === 0 ? line : token.line);
+      throw new YamlError('did not find expected node content', token.line === 0 ? line : token.line);
     }
     const node = tag === '' ? (content ?? empty) : { ...(content ?? empty), tag };
     if (anchor !== '') this.anchors.set(anchor, { node, size: this.nodes - before });
@@ -96,10 +95,10 @@ class Reader {
   private alias(): YamlNode {
     const { text } = this.tokens.next();
     const anchored = this.anchors.get(text);
-    if (anchored === undefined) throw new YamlComplaint(`unknown anchor '${text}' referenced`, 0);
+    if (anchored === undefined) throw new YamlError(`unknown anchor '${text}' referenced`, 0);
     this.nodes += anchored.size;
     this.aliased += anchored.size;
-    if (this.aliased > MAX_ALIASED_NODES) throw new YamlComplaint('document contains excessive aliasing', 0);
+    if (this.aliased > MAX_ALIASED_NODES) throw new YamlError('document contains excessive aliasing', 0);
     return anchored.node;
   }
 
@@ -198,7 +197,7 @@ class Reader {
 
   private close(kind: TokenKind, problem: string, opened: number): void {
     const token = this.tokens.peek();
-    if (token.kind !== kind) throw new YamlComplaint(problem, token.line === 0 ? opened : token.line);
+    if (token.kind !== kind) throw new YamlError(problem, token.line === 0 ? opened : token.line);
     this.tokens.next();
   }
 }

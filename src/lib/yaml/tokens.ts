@@ -4,7 +4,7 @@
  * @source vendor/go.yaml.in/yaml/v2/scannerc.go
  */
 
-import { folded, isBlank, isBlankOrEnd, isBreak, isWordCharacter, type Place, YamlCursor } from './cursor.ts';
+import { folded, isBlank, isBlankOrEnd, isBreak, isWordCharacter, YamlCursor, type YamlPosition } from './cursor.ts';
 
 export type TokenKind =
   | 'stream end'
@@ -38,7 +38,7 @@ export interface Token {
 }
 
 /** A token that becomes a key if a colon follows on the same line. */
-interface PossibleKey extends Place {
+interface PossibleKey extends YamlPosition {
   readonly number: number;
   readonly required: boolean;
 }
@@ -166,7 +166,7 @@ export class YamlTokens extends YamlCursor {
   }
 
   /** Starts a block collection at this column; `number` is the position of its token in the token stream. */
-  private roll(kind: TokenKind, place: Place = this, number = this.taken + this.queue.length): void {
+  private roll(kind: TokenKind, place: YamlPosition = this, number = this.taken + this.queue.length): void {
     const { line, column } = place;
     if (this.inFlow || this.indent >= column) return;
     this.indents.push(this.indent);

@@ -3,18 +3,18 @@
  * @source vendor/go.yaml.in/yaml/v2/resolve.go, decode.go
  */
 import { decodeBase64 } from '../base64.ts';
-import { YamlComplaint } from './cursor.ts';
+import { YamlError } from './cursor.ts';
 import { readYaml, type YamlNode } from './nodes.ts';
 
 /**
  * The value of the first document.
- * @throws YamlComplaint
+ * @throws YamlError
  */
 export function parseYaml(text: string): unknown {
   return toValue(readYaml(text));
 }
 
-/** @throws YamlComplaint */
+/** @throws YamlError */
 export function toValue(node: YamlNode): unknown {
   switch (node.kind) {
     case 'scalar':
@@ -30,11 +30,11 @@ export function toValue(node: YamlNode): unknown {
 function entriesOf(entries: readonly (readonly [YamlNode, YamlNode])[]): Map<string, unknown> {
   const found = new Map<string, unknown>();
   for (const [key, value] of entries) {
-    if (key.kind !== 'scalar') throw new YamlComplaint(`invalid map key: ${goSyntaxOf(key)}`, 0);
+    if (key.kind !== 'scalar') throw new YamlError(`invalid map key: ${goSyntaxOf(key)}`, 0);
     if (key.plain && key.text === '<<') {
       for (const merged of value.kind === 'sequence' ? [...value.items].reverse() : [value]) {
         if (merged.kind !== 'mapping')
-          throw new YamlComplaint('map merge requires map or sequence of maps as the value', 0);
+          throw new YamlError('map merge requires map or sequence of maps as the value', 0);
         for (const [name, each] of entriesOf(merged.entries)) found.set(name, each);
       }
     } else found.set(String(toValue(key)), toValue(value));
@@ -57,7 +57,7 @@ function scalarValue(text: string, plain: boolean, tag: string): unknown {
   const value = bareValue(text);
   const type = typeOf(value, text);
   if (wanted !== undefined && wanted !== type && !(wanted === 'float' && type === 'int')) {
-    throw new YamlComplaint(`cannot decode !!${type} \`${text}\` as a ${tag}`, 0);
+    throw new YamlError(`cannot decode !!${type} \`${text}\` as a ${tag}`, 0);
   }
   return value;
 }

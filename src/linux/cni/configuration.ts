@@ -4,7 +4,7 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 
 export const CNI_DIRECTORY = '/etc/cni/net.d';
 
@@ -34,7 +34,7 @@ export function readCniConfig(io: Io): CniConfig {
   try {
     root = fieldsOf(JSON.parse(text));
   } catch {
-    return fail(jsonComplaint(text, true)?.message ?? 'unexpected end of JSON input');
+    return fail(jsonSyntaxError(text, true)?.message ?? 'unexpected end of JSON input');
   }
   if (isList && typeof root['name'] !== 'string') return fail('no name');
   const plugins = isList ? root['plugins'] : [root];

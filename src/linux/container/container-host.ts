@@ -6,11 +6,11 @@ import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
 import type { FileNode } from '../../kernel/state.ts';
 import { SECOND } from '../../lib/units.ts';
-import { complain } from '../../sh/complain.ts';
+import { printError } from '../../sh/errors.ts';
 import { readText } from '../../sh/files.ts';
 import type { Host } from '../../sh/host.ts';
 import { exitShell } from '../../sh/interpreter/processes.ts';
-import { mustRest, runTasks } from '../../sh/interpreter/scheduler.ts';
+import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { callProblem, fileProblem } from './confinement.ts';
 import { runOutOfMemory } from './container-process.ts';
@@ -70,7 +70,7 @@ function portOn(io: Io): Omit<Host, keyof Io> {
       return undefined;
     },
     tooManyTasks(run) {
-      complain(run, "can't fork: Resource temporarily unavailable");
+      printError(run, "can't fork: Resource temporarily unavailable");
       exitShell(run, 2);
     },
     exitShell(me, status) {
@@ -89,7 +89,7 @@ export function runShell(me: ContainerShell, io: Io, commands: Commands): void {
   }
   me.pausedAt = io.now;
   const hasEnded = () => !me.tasks.has(me.first);
-  if (runTasks(me, containerHost(io), commands, () => hasEnded() || mustRest(me))) setTimers(me, io);
+  if (runTasks(me, containerHost(io), commands, () => hasEnded() || isThrottled(me))) setTimers(me, io);
   else if (!hasEnded()) rest(me, io);
 }
 

@@ -2,7 +2,7 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { Host } from '../../sh/host.ts';
-import type { Run, ShellMemory, TaskContext, ToolState, Wait } from '../../sh/task.ts';
+import type { ShellMemory, ShellRun, TaskContext, ToolState, Wait } from '../../sh/task.ts';
 import type { ContainerProcessConfig } from './container-process.ts';
 
 export type ContainerHost = Host & Io;
@@ -14,7 +14,7 @@ export interface ContainerContext extends TaskContext {
   readonly io: ContainerHost;
 }
 
-export interface ContainerRun extends Run {
+export interface ContainerRun extends ShellRun {
   readonly me: ContainerShell;
   readonly io: ContainerHost;
 }

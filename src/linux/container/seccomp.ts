@@ -1,7 +1,7 @@
 /** Seccomp profiles: which system calls the kernel refuses or logs. @source contrib/seccomp/seccomp.go WithProfile, man seccomp(2) */
 
 import type { Io } from '../../kernel/io.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
 
 interface Profile {
   readonly defaultAction?: string;
@@ -27,7 +27,7 @@ export interface SeccompFilter {
 export function profileProblem(io: Io, path: string): string | undefined {
   const text = io.readFile(path);
   if (text === undefined) return `cannot load seccomp profile "${path}": open ${path}: no such file or directory`;
-  const complaint = jsonComplaint(text)?.message;
+  const complaint = jsonSyntaxError(text)?.message;
   return complaint && `decoding seccomp profile failed "${path}": ${complaint}`;
 }
 

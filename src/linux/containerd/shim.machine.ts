@@ -309,9 +309,9 @@ function type(me: ShimMemory, io: Io, { container, exec, input }: Extract<ShimEv
     if (terminal === undefined) send({ type: 'STDIN', text: input.stdin });
     else
       for (const typed of typeKeys(terminal, input.stdin)) {
-        if (typed.k === 'input') send({ type: 'STDIN', text: typed.text });
-        else if (typed.k === 'end') send({ type: 'STDIN_EOF' });
-        else if (typed.k === 'signal') send({ type: typed.signal });
+        if (typed.kind === 'input') send({ type: 'STDIN', text: typed.text });
+        else if (typed.kind === 'end') send({ type: 'STDIN_EOF' });
+        else if (typed.kind === 'signal') send({ type: typed.signal });
         else show(me, io, container, exec, [{ stream: 'stdout', text: typed.text }]);
       }
   } else if (terminal !== undefined && (terminal.rows !== input.rows || terminal.columns !== input.columns)) {

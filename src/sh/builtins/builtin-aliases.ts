@@ -1,12 +1,12 @@
 /** `alias` and `unalias`. Aliases are replaced when a line is read: see `read-again.ts`. */
 
-import { listed } from '../expansion/quoting.ts';
+import { quoteForListing } from '../expansion/quoting.ts';
 import { write } from '../streams.ts';
-import { NO_ENTRIES, type Run, withEntry, withoutEntry } from '../task.ts';
-import type { Simple } from '../tool.ts';
-import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
+import { NO_ENTRIES, type ShellRun, withEntry, withoutEntry } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
+import { builtinError, builtinOptions, usageError } from './builtin-usage.ts';
 
-export const alias: Simple = (run, args) => {
+export const alias: SimpleTool = (run, args) => {
   const { task } = run;
   const options = task.isBash ? builtinOptions(run, 'alias', args, 'p') : undefined;
   if (typeof options === 'number') return options;
@@ -18,16 +18,19 @@ export const alias: Simple = (run, args) => {
     const name = at > 0 ? word.slice(0, at) : word;
     const known = task.aliases.get(name);
     if (at > 0 && task.isBash && /[\s/$`'"\\;&|()<>]/.test(name))
-      status = refuse(run, `\`${name}': invalid alias name`);
+      status = builtinError(run, `\`${name}': invalid alias name`);
     else if (at > 0) task.aliases = withEntry(task.aliases, name, word.slice(at + 1));
     else if (known === undefined) status = notFound(run, 'alias', name);
     else
-      write(run, `${task.isBash ? `alias ${name.startsWith('-') ? '-- ' : ''}` : ''}${name}=${listed(task, known)}\n`);
+      write(
+        run,
+        `${task.isBash ? `alias ${name.startsWith('-') ? '-- ' : ''}` : ''}${name}=${quoteForListing(task, known)}\n`,
+      );
   }
   return status;
 };
 
-export const unalias: Simple = (run, args) => {
+export const unalias: SimpleTool = (run, args) => {
   const { task } = run;
   const options = builtinOptions(run, 'unalias', args, 'a');
   if (typeof options === 'number') return options;
@@ -44,8 +47,8 @@ export const unalias: Simple = (run, args) => {
   return status;
 };
 
-function notFound(run: Run, command: string, name: string): number {
-  if (run.task.isBash) return refuse(run, `${name}: not found`);
+function notFound(run: ShellRun, command: string, name: string): number {
+  if (run.task.isBash) return builtinError(run, `${name}: not found`);
   write(run, `${command}: ${name} not found\n`, 2);
   return 1;
 }

@@ -1,16 +1,16 @@
 /** The builtins `set`, `shopt` and `getopts`. */
 
-import { listed } from '../expansion/quoting.ts';
+import { quoteForListing } from '../expansion/quoting.ts';
 import { setVariable } from '../expansion/values.ts';
 import { assignmentLines } from '../expansion/variable-text.ts';
 import { getVariable } from '../expansion/variables.ts';
 import { write } from '../streams.ts';
-import { type Run, ShellError, type Task } from '../task.ts';
-import type { Simple } from '../tool.ts';
-import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
+import { ShellError, type ShellRun, type Task } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
+import { builtinError, builtinOptions, usageError } from './builtin-usage.ts';
 import { isOn, optionLetter, optionTable, SHOPT, setOption } from './shell-options.ts';
 
-export const set: Simple = (run, args) => {
+export const set: SimpleTool = (run, args) => {
   const { task } = run;
   if (args.length === 0) listVariables(run);
   for (let at = 0; at < args.length; at++) {
@@ -25,36 +25,36 @@ export const set: Simple = (run, args) => {
     for (const letter of arg.slice(1)) {
       const name = letter === 'o' ? args[++at] : undefined;
       if (letter === 'o' && name === undefined) for (const one of longOptions(task)) showOption(run, one, true, !on);
-      else if (!(name === undefined ? turn(task, letter, on) : turnLong(task, name, on))) {
+      else if (!(name === undefined ? setShortOption(task, letter, on) : setLongOption(task, name, on))) {
         const option = `${arg.slice(0, 1)}${letter}`;
         if (!task.isBash)
           throw new ShellError(`illegal option ${option}${name === undefined ? '' : ` ${name}`}`, 2, 'set');
         return name === undefined
           ? usageError(run, 'set', `${option}: invalid option`)
-          : refuse(run, `${name}: invalid option name`, 2);
+          : builtinError(run, `${name}: invalid option name`, 2);
       }
     }
   }
   return 0;
 };
 
-function listVariables(run: Run): void {
+function listVariables(run: ShellRun): void {
   const { task } = run;
   if (task.isBash) write(run, assignmentLines(run));
   else
     for (const name of [...new Set([...task.vars.keys(), 'IFS'])].sort())
-      write(run, `${name}=${listed(task, task.vars.get(name) ?? ' \t\n')}\n`);
+      write(run, `${name}=${quoteForListing(task, task.vars.get(name) ?? ' \t\n')}\n`);
 }
 
 /** @returns false if the option does not exist */
-export function turn(task: Task, letter: string, on: boolean): boolean {
+export function setShortOption(task: Task, letter: string, on: boolean): boolean {
   const name = optionTable(task).find(([one]) => one === letter && one !== '|')?.[1];
   if (name === '') task.options = task.options.replaceAll(letter, '') + (on ? letter : '');
   else if (name !== undefined) setOption(task, name, on);
   return name !== undefined;
 }
 
-export function turnLong(task: Task, name: string, on: boolean): boolean {
+export function setLongOption(task: Task, name: string, on: boolean): boolean {
   if (optionLetter(task, name) === undefined) return false;
   setOption(task, name, on);
   return true;
@@ -65,17 +65,18 @@ function longOptions(task: Task): string[] {
 }
 
 /** Prints a row of a table, or the command that sets the option as it is. */
-function showOption(run: Run, name: string, isOfSet: boolean, asCommand: boolean): void {
+function showOption(run: ShellRun, name: string, isOfSet: boolean, asCommand: boolean): void {
   const on = isOn(run.task, name);
   if (!asCommand) write(run, `${name.padEnd(15)}${run.task.isBash ? '\t' : ' '}${on ? 'on' : 'off'}\n`);
   else write(run, isOfSet ? `set ${on ? '-' : '+'}o ${name}\n` : `shopt -${on ? 's' : 'u'} ${name}\n`);
 }
 
-export const shopt: Simple = (run, args) => {
+export const shopt: SimpleTool = (run, args) => {
   const { task } = run;
   const options = builtinOptions(run, 'shopt', args, 'pqsuo');
   if (typeof options === 'number') return options;
-  if (options.has('s') && options.has('u')) return refuse(run, 'cannot set and unset shell options simultaneously');
+  if (options.has('s') && options.has('u'))
+    return builtinError(run, 'cannot set and unset shell options simultaneously');
   const changes = options.has('s') || options.has('u');
   const known = options.has('o') ? longOptions(task) : SHOPT;
   const show = (name: string) => options.has('q') || showOption(run, name, options.has('o'), options.has('p'));
@@ -83,7 +84,8 @@ export const shopt: Simple = (run, args) => {
     for (const name of known) if (!changes || isOn(task, name) === options.has('s')) show(name);
   let status = 0;
   for (const name of options.rest) {
-    if (!known.includes(name)) status = refuse(run, `${name}: invalid ${options.has('o') ? '' : 'shell '}option name`);
+    if (!known.includes(name))
+      status = builtinError(run, `${name}: invalid ${options.has('o') ? '' : 'shell '}option name`);
     else if (changes) setOption(task, name, options.has('s'));
     else {
       show(name);
@@ -93,7 +95,7 @@ export const shopt: Simple = (run, args) => {
   return status;
 };
 
-export const getopts: Simple = (run, [letters, name, ...given]) => {
+export const getopts: SimpleTool = (run, [letters, name, ...given]) => {
   const { task } = run;
   if (letters === undefined || name === undefined) {
     return usageError(run, 'getopts', task.isBash ? '' : 'usage: getopts optstring var [arg...]');
@@ -138,7 +140,7 @@ export const getopts: Simple = (run, [letters, name, ...given]) => {
     index++;
   }
   setVariable(run, 'OPTIND', String(index));
-  if (!/^[A-Za-z_]\w*$/.test(name)) return refuse(run, `${name}: bad variable name`);
+  if (!/^[A-Za-z_]\w*$/.test(name)) return builtinError(run, `${name}: bad variable name`);
   setVariable(run, name, value);
   return 0;
 };

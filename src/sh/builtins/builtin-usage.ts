@@ -1,11 +1,11 @@
 /** The options of builtins, their usage lines, and `help`. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { matches } from '../expansion/pattern.ts';
 import { write } from '../streams.ts';
-import type { Run } from '../task.ts';
-import type { Simple } from '../tool.ts';
-import { type Options, readOptions } from '../tools/options.ts';
+import type { ShellRun } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
+import { readOptions, type ToolOptions } from '../tools/options.ts';
 
 const SOURCES =
   '[-o option] [-A action] [-G globpat] [-W wordlist] [-F function] [-C command] [-X filterpat] [-P prefix] [-S suffix]';
@@ -79,15 +79,15 @@ function synopsisOf(name: string): string {
 }
 
 /** Prints the problem, if any, and in bash the usage line. @returns the exit status */
-export function usageError(run: Run, name: string, problem = ''): number {
-  if (problem !== '') complain(run, problem, name);
+export function usageError(run: ShellRun, name: string, problem = ''): number {
+  if (problem !== '') printError(run, problem, name);
   if (run.task.isBash) write(run, `${name}: usage: ${synopsisOf(name)}\n`, 2);
   return 2;
 }
 
 /** Prints an error message of the running builtin. @returns the exit status */
-export function refuse(run: Run, message: string, status = 1): number {
-  complain(run, message);
+export function builtinError(run: ShellRun, message: string, status = 1): number {
+  printError(run, message);
   return status;
 }
 
@@ -97,12 +97,12 @@ export function refuse(run: Run, message: string, status = 1): number {
  * @returns the exit status, after an error message, if the options are invalid
  */
 export function builtinOptions(
-  run: Run,
+  run: ShellRun,
   name: string,
   args: readonly string[],
   letters: string,
   others = '',
-): Options | number {
+): ToolOptions | number {
   if (args[0] === '--help' && run.task.isBash) return help(run, [name], 'help') || 2;
   return readOptions(run, name, args, {
     letters,
@@ -113,7 +113,7 @@ export function builtinOptions(
   });
 }
 
-export const help: Simple = (run, args) => {
+export const help: SimpleTool = (run, args) => {
   const options = builtinOptions(run, 'help', args, 'dms');
   if (typeof options === 'number') return options;
   const names = options.rest.flatMap((pattern) =>
@@ -122,7 +122,10 @@ export const help: Simple = (run, args) => {
   const last = options.rest.at(-1);
   if (last === undefined) write(run, BASH_BUILTIN_NAMES.map((name) => ` ${synopsisOf(name)}\n`).join(''));
   else if (names.length === 0)
-    return refuse(run, `no help topics match \`${last}'.  Try \`help help' or \`man -k ${last}' or \`info ${last}'.`);
+    return builtinError(
+      run,
+      `no help topics match \`${last}'.  Try \`help help' or \`man -k ${last}' or \`info ${last}'.`,
+    );
   for (const name of names) {
     const purpose = `${TOPICS.get(name)?.[1]}.\n`;
     if (options.has('d')) write(run, `${name} - ${purpose}`);

@@ -1,14 +1,14 @@
 /** The table of builtins, and the small ones. */
 
 import { builtin, command, enable, hash, type } from '../command-names.ts';
-import { complain, complainAsTool } from '../complain.ts';
-import { CalculationError } from '../expansion/arithmetic.ts';
+import { printError, printToolError } from '../errors.ts';
+import { ArithmeticError } from '../expansion/arithmetic.ts';
 import { calculate } from '../expansion/values.ts';
 import { caller, evaluate, exec, exit, leaveFunction, leaveLoop, source } from '../interpreter/control-flow.ts';
 import { ulimit, umask } from '../limits.ts';
 import { write } from '../streams.ts';
 import { ShellError } from '../task.ts';
-import type { Simple, Tool } from '../tool.ts';
+import type { SimpleTool, Tool } from '../tool.ts';
 import { alias, unalias } from './builtin-aliases.ts';
 import { getopts, set, shopt } from './builtin-options.ts';
 import { help } from './builtin-usage.ts';
@@ -22,33 +22,33 @@ import { read } from './read-line.ts';
 import { evaluateTest } from './test-expression.ts';
 import { trap } from './traps.ts';
 
-const test: Simple = (run, given, name) => {
+const test: SimpleTool = (run, given, name) => {
   if (name !== 'test' && given.at(-1) !== (name === '[' ? ']' : ']]')) {
-    complainAsTool(run, `missing ${name === '[' ? ']' : ']]'}`);
+    printToolError(run, `missing ${name === '[' ? ']' : ']]'}`);
     return 2;
   }
   try {
     return evaluateTest(run, name === 'test' ? given : given.slice(0, -1)) ? 0 : 1;
   } catch (error) {
     if (!(error instanceof ShellError)) throw error;
-    complainAsTool(run, error.message);
+    printToolError(run, error.message);
     return 2;
   }
 };
 
-const let_: Simple = (run, args) => {
+const let_: SimpleTool = (run, args) => {
   const { isBash } = run.task;
   try {
     if (args.length > 0) return args.map((arg) => calculate(run, arg)).at(-1) === 0n ? 1 : 0;
-    complain(run, 'expression expected', 'let');
+    printError(run, 'expression expected', 'let');
   } catch (error) {
-    if (!(error instanceof CalculationError)) throw error;
-    complain(run, error.message, 'let');
+    if (!(error instanceof ArithmeticError)) throw error;
+    printError(run, error.message, 'let');
   }
   return isBash ? 1 : 2;
 };
 
-function simple(start: Simple): Tool {
+function simple(start: SimpleTool): Tool {
   return { start };
 }
 

@@ -13,10 +13,10 @@ import { signalList } from '../interpreter/signals.ts';
 import { runScript } from '../interpreter/statements.ts';
 import { quotedWord } from '../parse/parsed-word.ts';
 import { write } from '../streams.ts';
-import { type CompletionRule, NO_ENTRIES, type Run, withEntry, withoutEntry } from '../task.ts';
-import { type Simple, type Tool, TURN } from '../tool.ts';
-import type { Options } from '../tools/options.ts';
-import { BASH_BUILTIN_NAMES, builtinOptions, refuse, usageError } from './builtin-usage.ts';
+import { type CompletionRule, NO_ENTRIES, type ShellRun, withEntry, withoutEntry } from '../task.ts';
+import { type SimpleTool, type Tool, TURN } from '../tool.ts';
+import type { ToolOptions } from '../tools/options.ts';
+import { BASH_BUILTIN_NAMES, builtinError, builtinOptions, usageError } from './builtin-usage.ts';
 import { optionTable, SHOPT } from './shell-options.ts';
 
 const LETTERS = 'abcdefgjksuvo:A:G:W:F:X:P:S:';
@@ -28,14 +28,14 @@ const SHORT_ACTIONS: Readonly<Record<string, string>> = {
 
 const SETTINGS = ['bashdefault', 'default', 'dirnames', 'filenames', 'noquote', 'nosort', 'nospace', 'plusdirs'];
 
-type Names = (run: Run, word: string) => readonly string[];
+type Names = (run: ShellRun, word: string) => readonly string[];
 
 const files: Names = (run, word) => {
   const directory = word.slice(0, word.lastIndexOf('/') + 1);
   return listNames(run, directory || '.').map((name) => directory + name);
 };
 const directories: Names = (run, word) => files(run, word).filter((path) => stat(run, path)?.kind === 'directory');
-const firstColumn = (run: Run, path: string) => readText(run, path)?.match(/^[^:\n]+/gm) ?? [];
+const firstColumn = (run: ShellRun, path: string) => readText(run, path)?.match(/^[^:\n]+/gm) ?? [];
 
 /** In the order in which bash prints their names. */
 const ACTIONS: ReadonlyMap<string, Names> = new Map(
@@ -67,22 +67,22 @@ const ACTIONS: ReadonlyMap<string, Names> = new Map(
 );
 
 /** @returns the exit status, after an error message, if the options are invalid */
-function readRule(run: Run, name: string, args: readonly string[], letters: string): Options | number {
+function readRule(run: ShellRun, name: string, args: readonly string[], letters: string): ToolOptions | number {
   const options = builtinOptions(run, name, args, letters, 'C');
   if (typeof options === 'number') return options;
   const action = options.all('A').find((one) => !ACTIONS.has(one));
-  if (action !== undefined) return refuse(run, `${action}: invalid action name`, 2);
+  if (action !== undefined) return builtinError(run, `${action}: invalid action name`, 2);
   const setting = options.all('o').find((one) => !SETTINGS.includes(one));
-  return setting === undefined ? options : refuse(run, `${setting}: invalid option name`, 2);
+  return setting === undefined ? options : builtinError(run, `${setting}: invalid option name`, 2);
 }
 
-interface Generating {
+interface CompgenState {
   readonly rule: CompletionRule;
   readonly word: string;
   hasCalled: boolean;
 }
 
-export const compgen: Tool<Generating> = {
+export const compgen: Tool<CompgenState> = {
   start(run, args) {
     const options = readRule(run, 'compgen', args, LETTERS);
     if (typeof options === 'number') return options;
@@ -111,7 +111,7 @@ export const compgen: Tool<Generating> = {
   },
 };
 
-function candidates(run: Run, { rule, word }: Generating): string[] {
+function candidates(run: ShellRun, { rule, word }: CompgenState): string[] {
   const { G: pattern, W: list } = Object.fromEntries(rule);
   const wanted = rule.map(([letter, value]) => (letter === 'A' ? value : SHORT_ACTIONS[letter]));
   const named = [...ACTIONS].flatMap(([action, names]) => (wanted.includes(action) ? names(run, word) : []));
@@ -123,7 +123,7 @@ function candidates(run: Run, { rule, word }: Generating): string[] {
   ];
 }
 
-function wordsIn(run: Run, list: string): string[] {
+function wordsIn(run: ShellRun, list: string): string[] {
   const frame = run.task.frames.at(-1);
   const text = frame?.k === 'command' && /[$`]/.test(list) ? expandText(run, frame.words, quotedWord(list)) : list;
   const separators = run.task.vars.get('IFS') ?? ' \t\n';
@@ -136,16 +136,20 @@ function wordsIn(run: Run, list: string): string[] {
 }
 
 /** `-D`, `-E` and `-I` stand for the default rule, that of an empty line, and that of the first word. */
-function commandsIn(options: Options): readonly string[] {
+function commandsIn(options: ToolOptions): readonly string[] {
   const special = [...'DEI'].find((letter) => options.has(letter));
   return special === undefined ? options.rest : [`-${special}`];
 }
 
-function forEachRule(run: Run, names: readonly string[], visit: (name: string, rule: CompletionRule) => void): number {
+function forEachRule(
+  run: ShellRun,
+  names: readonly string[],
+  visit: (name: string, rule: CompletionRule) => void,
+): number {
   let status = 0;
   for (const name of names) {
     const rule = run.task.completions?.get(name);
-    if (rule === undefined) status = refuse(run, `${name}: no completion specification`);
+    if (rule === undefined) status = builtinError(run, `${name}: no completion specification`);
     else visit(name, rule);
   }
   return status;
@@ -161,7 +165,7 @@ function ruleText(rule: CompletionRule): string {
     .join('');
 }
 
-export const complete: Simple = (run, args) => {
+export const complete: SimpleTool = (run, args) => {
   const { task } = run;
   const options = readRule(run, 'complete', args, `${LETTERS}C:prDEI`);
   if (typeof options === 'number') return options;
@@ -179,7 +183,7 @@ export const complete: Simple = (run, args) => {
   return 0;
 };
 
-export const compopt: Simple = (run, args) => {
+export const compopt: SimpleTool = (run, args) => {
   const { task } = run;
   const options = readRule(
     run,
@@ -189,7 +193,7 @@ export const compopt: Simple = (run, args) => {
   );
   if (typeof options === 'number') return options;
   const names = commandsIn(options);
-  if (names.length === 0) return refuse(run, 'not currently executing completion function');
+  if (names.length === 0) return builtinError(run, 'not currently executing completion function');
   const changed = [...options.all('o'), ...options.all('+')];
   return forEachRule(run, names, (name, rule) => {
     const isOn = (setting: string) => rule.some(([letter, value]) => letter === 'o' && value === setting);

@@ -1,6 +1,6 @@
 /** The builtins `declare`, `typeset` and `local`. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { assignLiteral, literalIn } from '../expansion/array-literals.ts';
 import { itemsOf, setItems } from '../expansion/arrays.ts';
 import { isSpecial } from '../expansion/special-variables.ts';
@@ -16,18 +16,26 @@ import {
   isReadonly,
   localsOf,
   makeLocal,
-  referred,
+  resolveReference,
 } from '../expansion/variables.ts';
 import { functionText } from '../interpreter/function-text.ts';
 import { write } from '../streams.ts';
-import { isInFunction, type Literal, type Run, ShellError, withEntry, withName, withoutName } from '../task.ts';
-import type { Simple } from '../tool.ts';
+import {
+  type ArrayLiteral,
+  isInFunction,
+  ShellError,
+  type ShellRun,
+  withEntry,
+  withName,
+  withoutName,
+} from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
 
 /** `name`, `name=value`, `name[1]+=value` or `name=(x y)` */
 export interface Operand {
   readonly text: string;
   readonly name: string;
-  readonly value: string | Literal | undefined;
+  readonly value: string | ArrayLiteral | undefined;
   readonly appends: boolean;
 }
 
@@ -49,7 +57,7 @@ const USAGES: Readonly<Record<string, string>> = {
 
 /** @returns undefined, after an error message, if an option is not among the letters */
 export function readDeclaration(
-  run: Run,
+  run: ShellRun,
   args: readonly string[],
   command: string,
   letters: string,
@@ -60,7 +68,7 @@ export function readDeclaration(
     const wrong = given.find((letter) => !letters.includes(letter));
     if (wrong !== undefined) {
       if (!run.task.isBash) throw new ShellError(`illegal option ${sign}${wrong}`, 2, command);
-      complain(run, `${sign}${wrong}: invalid option`);
+      printError(run, `${sign}${wrong}: invalid option`);
       write(run, `${command}: usage: ${command} ${USAGES[command]}\n`, 2);
       return undefined;
     }
@@ -77,21 +85,21 @@ export function readDeclaration(
   return { on, off, operands: operands.slice(args[at] === '--' ? at + 1 : at) };
 }
 
-export function refuseName(run: Run, { name, text }: Operand, command: string): false {
+export function invalidName(run: ShellRun, { name, text }: Operand, command: string): false {
   if (!run.task.isBash) throw new ShellError(`${name}: bad variable name`, 2, command);
-  return refuse(run, `${text}: bad variable name`);
+  return declareError(run, `${text}: bad variable name`);
 }
 
-function refuse(run: Run, message: string): false {
-  complain(run, message);
+function declareError(run: ShellRun, message: string): false {
+  printError(run, message);
   return false;
 }
 
-export const local: Simple = (run, args, command) => {
+export const local: SimpleTool = (run, args, command) => {
   const { task } = run;
   if (!isInFunction(task)) {
     if (!task.isBash) throw new ShellError('not in a function', 2, command);
-    complain(run, 'not in a function');
+    printError(run, 'not in a function');
     return 1;
   }
   const named = args.filter((arg) => arg !== '-');
@@ -107,7 +115,7 @@ export const local: Simple = (run, args, command) => {
   return 0;
 };
 
-export const declare: Simple = (run, args, command) => {
+export const declare: SimpleTool = (run, args, command) => {
   const given = readDeclaration(run, args, command, 'aAcfFgiIlnprtux');
   if (given === undefined) return 2;
   const { on, operands } = given;
@@ -124,7 +132,7 @@ export const declare: Simple = (run, args, command) => {
 };
 
 /** Prints the variables that have at least one attribute from each non-empty set of letters. */
-export function showDeclarations(run: Run, ...sets: readonly string[]): void {
+export function showDeclarations(run: ShellRun, ...sets: readonly string[]): void {
   for (const name of variableNames(run.task)) {
     const attributes = [...attributesOf(run.task, name)];
     if (sets.every((letters) => letters === '' || attributes.some((letter) => letters.includes(letter))))
@@ -132,22 +140,22 @@ export function showDeclarations(run: Run, ...sets: readonly string[]): void {
   }
 }
 
-function showOperand(run: Run, { text }: Operand): boolean {
-  if (!isDeclared(run.task, text)) return refuse(run, `${text}: not found`);
+function showOperand(run: ShellRun, { text }: Operand): boolean {
+  if (!isDeclared(run.task, text)) return declareError(run, `${text}: not found`);
   write(run, `${declaration(run, text)}\n`);
   return true;
 }
 
-function declareOperand(run: Run, operand: Operand, given: Declaration, command: string): boolean {
+function declareOperand(run: ShellRun, operand: Operand, given: Declaration, command: string): boolean {
   const { task } = run;
   const { on, off } = given;
-  if (!isAssignable(operand.name)) return refuseName(run, operand, command);
+  if (!isAssignable(operand.name)) return invalidName(run, operand, command);
   const own = operand.name.replace(/\[.*/s, '');
   const isLocal = isInFunction(task) && !on.includes('g');
   if (on.includes('n') && !canRefer(run, own, operand, isLocal)) return isLocal && operand.value === own;
-  if (isLocal && isReadonly(task, own) && !isCallersLocal(run, own)) return refuse(run, `${own}: is read only`);
+  if (isLocal && isReadonly(task, own) && !isCallersLocal(run, own)) return declareError(run, `${own}: is read only`);
   if (isLocal) makeLocal(task, own);
-  const name = `${on}${off}`.includes('n') ? own : referred(task, own) || own;
+  const name = `${on}${off}`.includes('n') ? own : resolveReference(task, own) || own;
   let isDone = false;
   const change = () => {
     isDone = changeVariable(run, name, { ...operand, name: name + operand.name.slice(own.length) }, given, isLocal);
@@ -158,30 +166,37 @@ function declareOperand(run: Run, operand: Operand, given: Declaration, command:
 }
 
 /** A function may hide the readonly local variable of a caller, but not a global one. */
-function isCallersLocal({ task }: Run, name: string): boolean {
+function isCallersLocal({ task }: ShellRun, name: string): boolean {
   const isAnywhere = task.isFromFunction || task.frames.some((frame) => frame.k === 'call' && frame.locals.has(name));
   return isAnywhere && localsOf(task)?.has(name) !== true;
 }
 
 /** A local reference to its own name is not made, so that the name still means the caller's variable. */
-function canRefer(run: Run, name: string, { value }: Operand, isLocal: boolean): boolean {
+function canRefer(run: ShellRun, name: string, { value }: Operand, isLocal: boolean): boolean {
   const target = value ?? (isLocal ? undefined : run.task.vars.get(name));
   if (target === undefined) return true;
-  if (typeof target !== 'string') return refuse(run, `${name}: reference variable cannot be an array`);
-  if (!isAssignable(target)) return refuse(run, `\`${target}': invalid variable name for name reference`);
+  if (typeof target !== 'string') return declareError(run, `${name}: reference variable cannot be an array`);
+  if (!isAssignable(target)) return declareError(run, `\`${target}': invalid variable name for name reference`);
   if (target !== name) return true;
-  return refuse(
+  return declareError(
     run,
     isLocal ? `warning: ${name}: circular name reference` : `${name}: nameref variable self references not allowed`,
   );
 }
 
-function changeVariable(run: Run, name: string, operand: Operand, { on, off }: Declaration, isLocal: boolean): boolean {
+function changeVariable(
+  run: ShellRun,
+  name: string,
+  operand: Operand,
+  { on, off }: Declaration,
+  isLocal: boolean,
+): boolean {
   const { task } = run;
   const { value } = operand;
-  if (isReadonly(task, name) && (value !== undefined || off.includes('r'))) return refuse(run, `${name}: is read only`);
+  if (isReadonly(task, name) && (value !== undefined || off.includes('r')))
+    return declareError(run, `${name}: is read only`);
   if (/a/i.test(off) && task.arrays.has(name))
-    return refuse(run, `${name}: cannot destroy array variables in this way`);
+    return declareError(run, `${name}: cannot destroy array variables in this way`);
   // One conversion of case replaces another.
   const kept = (task.kinds.get(name) ?? '').replace(/[clu]/.test(on) ? /[clu]/g : /^/, '');
   const kind = [...'cilntu'].filter((letter) => (kept + on).includes(letter) && !off.includes(letter)).join('');
@@ -196,13 +211,13 @@ function changeVariable(run: Run, name: string, operand: Operand, { on, off }: D
 }
 
 /** Makes the variable an array if the options say so, and assigns the value if there is one. */
-export function assignOperand(run: Run, name: string, operand: Operand, on: string): boolean {
+export function assignOperand(run: ShellRun, name: string, operand: Operand, on: string): boolean {
   const { task } = run;
   const { value, appends } = operand;
   const isNamed = on.includes('A');
   const before = task.arrays.get(name);
   if (/a/i.test(on) && before !== undefined && before.isNamed !== isNamed)
-    return refuse(
+    return declareError(
       run,
       `${name}: cannot convert ${isNamed ? 'indexed to associative' : 'associative to indexed'} array`,
     );
@@ -217,7 +232,7 @@ export function assignOperand(run: Run, name: string, operand: Operand, on: stri
   return true;
 }
 
-function declareFunctions(run: Run, { on, operands }: Declaration): number {
+function declareFunctions(run: ShellRun, { on, operands }: Declaration): number {
   const { task } = run;
   const isAll = operands.length === 0;
   let status = 0;

@@ -1,22 +1,22 @@
 /** The current directory, and bash's stack of directories, which is stored in an array variable. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { itemsOf, listOf, setItems, valuesOf } from '../expansion/arrays.ts';
 import { absolute, allows, realPath, stat } from '../files.ts';
 import { write } from '../streams.ts';
-import { type Run, withName } from '../task.ts';
-import type { Simple } from '../tool.ts';
-import { builtinOptions, refuse, usageError } from './builtin-usage.ts';
+import { type ShellRun, withName } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
+import { builtinError, builtinOptions, usageError } from './builtin-usage.ts';
 
-export const cd: Simple = (run, args) => {
+export const cd: SimpleTool = (run, args) => {
   const { vars, isBash } = run.task;
   const options = builtinOptions(run, 'cd', args, 'LPe');
   if (typeof options === 'number') return options;
   const [given, extra] = options.rest;
-  if (isBash && extra !== undefined) return refuse(run, 'too many arguments');
+  if (isBash && extra !== undefined) return builtinError(run, 'too many arguments');
   const variable = given === '-' ? 'OLDPWD' : 'HOME';
   const target = given === undefined || given === '-' ? vars.get(variable) : given;
-  if (isBash && target === undefined) return refuse(run, `${variable} not set`);
+  if (isBash && target === undefined) return builtinError(run, `${variable} not set`);
   const found = inSearchPath(run, target ?? '.');
   const status = enter(run, found ?? target ?? '.', options.has('P') || run.task.options.includes('P'));
   if (status === 0 && (given === '-' || found !== undefined)) write(run, `${run.task.cwd}\n`);
@@ -24,21 +24,21 @@ export const cd: Simple = (run, args) => {
 };
 
 /** Looks for a directory below those of `$CDPATH`. */
-function inSearchPath(run: Run, name: string): string | undefined {
+function inSearchPath(run: ShellRun, name: string): string | undefined {
   if (/^(\/|\.\.?(\/|$)|$)/.test(name)) return undefined;
   const parents = run.task.vars.get('CDPATH')?.split(':') ?? [];
   const parent = parents.find((one) => stat(run, `${one || '.'}/${name}`)?.kind === 'directory');
   return parent ? `${parent}/${name}` : undefined;
 }
 
-function enter(run: Run, given: string, isPhysical = false): number {
+function enter(run: ShellRun, given: string, isPhysical = false): number {
   const { task } = run;
   const path = isPhysical ? (realPath(run, given) ?? given) : absolute(run, given);
   // The directory before `..` has to exist too.
   const passed = task.isBash ? /^(.*?[^./])\/\.\.(\/|$)/.exec(given)?.[1] : undefined;
   const problem = (passed === undefined ? undefined : problemOf(run, passed)) ?? problemOf(run, path);
   if (problem !== undefined) {
-    complain(run, `can't cd to ${given}: ${problem}`, task.isBash ? '' : 'cd');
+    printError(run, `can't cd to ${given}: ${problem}`, task.isBash ? '' : 'cd');
     return task.isBash ? 1 : 2;
   }
   task.vars.set('OLDPWD', task.cwd);
@@ -48,14 +48,14 @@ function enter(run: Run, given: string, isPhysical = false): number {
   return 0;
 }
 
-function problemOf(run: Run, path: string): string | undefined {
+function problemOf(run: ShellRun, path: string): string | undefined {
   const info = stat(run, path);
   if (info === undefined) return 'No such file or directory';
   if (info.kind !== 'directory') return 'Not a directory';
   return allows(run, info, 1) ? undefined : 'Permission denied';
 }
 
-export const pwd: Simple = (run, args) => {
+export const pwd: SimpleTool = (run, args) => {
   const { cwd, options: set } = run.task;
   const options = builtinOptions(run, 'pwd', args, 'LP');
   if (typeof options === 'number') return options;
@@ -75,7 +75,7 @@ interface StackRequest {
 }
 
 /** @returns the exit status, after an error message, if the arguments are invalid */
-function stackRequest(run: Run, name: string, args: readonly string[], letters: string): StackRequest | number {
+function stackRequest(run: ShellRun, name: string, args: readonly string[], letters: string): StackRequest | number {
   const stack = [run.task.cwd, ...valuesOf(itemsOf(run.task, STACK))];
   const rest: string[] = [];
   let flags = '';
@@ -85,7 +85,10 @@ function stackRequest(run: Run, name: string, args: readonly string[], letters: 
       at = arg.startsWith('+') ? Number(arg) : stack.length - 1 + Number(arg);
       if (stack[at] !== undefined) continue;
       const shown = name === 'dirs' ? arg.slice(1) : arg;
-      return refuse(run, stack.length > 1 ? `${shown}: directory stack index out of range` : 'directory stack empty');
+      return builtinError(
+        run,
+        stack.length > 1 ? `${shown}: directory stack index out of range` : 'directory stack empty',
+      );
     }
     if (!/^[-+]./.test(arg)) rest.push(arg);
     else if (arg.length === 2 && letters.includes(arg.slice(1))) flags += arg;
@@ -94,7 +97,7 @@ function stackRequest(run: Run, name: string, args: readonly string[], letters: 
   return { stack, at, flags, rest };
 }
 
-export const dirs: Simple = (run, args) => {
+export const dirs: SimpleTool = (run, args) => {
   const request = stackRequest(run, 'dirs', args, 'clpv');
   if (typeof request === 'number') return request;
   const { stack, at, flags, rest } = request;
@@ -112,33 +115,33 @@ export const dirs: Simple = (run, args) => {
 };
 
 /** Stores the stack, after going to its first directory unless the shell `stays`, and prints it. */
-function changeStack(run: Run, [first = '.', ...others]: readonly string[], stays: boolean): number {
+function changeStack(run: ShellRun, [first = '.', ...others]: readonly string[], stays: boolean): number {
   if (!stays && enter(run, first) !== 0) return 1;
   setItems(run, STACK, listOf(others));
   return dirs(run, [], 'dirs');
 }
 
-export const pushd: Simple = (run, args) => {
+export const pushd: SimpleTool = (run, args) => {
   const request = stackRequest(run, 'pushd', args, 'n');
   if (typeof request === 'number') return request;
   const { stack, at, flags, rest } = request;
   const [current = '', second, ...below] = stack;
   const stays = flags !== '';
   if (at !== undefined) return changeStack(run, [...stack.slice(at), ...stack.slice(0, at)], stays);
-  if (rest.length > 1) return refuse(run, 'too many arguments');
+  if (rest.length > 1) return builtinError(run, 'too many arguments');
   const path = rest[0] === '-' ? run.task.vars.get('OLDPWD') : rest[0];
   if (path !== undefined) return changeStack(run, stays ? [current, path, ...stack.slice(1)] : [path, ...stack], stays);
   return second === undefined
-    ? refuse(run, 'no other directory')
+    ? builtinError(run, 'no other directory')
     : changeStack(run, [second, current, ...below], stays);
 };
 
-export const popd: Simple = (run, args) => {
+export const popd: SimpleTool = (run, args) => {
   const request = stackRequest(run, 'popd', args, 'n');
   if (typeof request === 'number') return request;
   const { stack, at = 0, flags, rest } = request;
   if (rest.length > 0) return usageError(run, 'popd', `${rest[0]}: invalid argument`);
-  if (stack.length < 2) return refuse(run, 'directory stack empty');
+  if (stack.length < 2) return builtinError(run, 'directory stack empty');
   const removed = flags === '' ? at : Math.max(1, at);
   stack.splice(removed, 1);
   return changeStack(run, stack, removed > 0);

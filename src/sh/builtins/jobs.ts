@@ -1,21 +1,21 @@
 /** Signals and background jobs: `wait`, `kill`, `jobs`, `fg`. */
 
-import { complain, complainAsTool } from '../complain.ts';
+import { printError, printToolError } from '../errors.ts';
 import { processes } from '../interpreter/process-list.ts';
-import { familyOf, reap, standsForChildren } from '../interpreter/processes.ts';
+import { familyOf, onlyAwaitsChildren, reap } from '../interpreter/processes.ts';
 import { signalList, signalName, signalNumber, signalText } from '../interpreter/signals.ts';
 import { write } from '../streams.ts';
-import { type Run, ShellError, type ShellMemory, type Task, type Wait } from '../task.ts';
-import type { Simple, Tool } from '../tool.ts';
+import { ShellError, type ShellMemory, type ShellRun, type Task, type Wait } from '../task.ts';
+import type { SimpleTool, Tool } from '../tool.ts';
 
-interface Waiting {
+interface WaitState {
   readonly pids: readonly number[];
   /** `any`: the first job that ends. `all`: every job, always with exit status 0. */
   readonly kind: 'given' | 'any' | 'all';
 }
 
 /** @returns the pid, or -1 if there is no such job */
-function jobOf({ task, me }: Run, text: string): number {
+function jobOf({ task, me }: ShellRun, text: string): number {
   if (!text.startsWith('%')) return Number(text);
   const number = /^%(\d+)$/.exec(text)?.[1];
   if (number !== undefined) return task.jobs.find((pid) => numberOf(me, task, pid) === Number(number)) ?? -1;
@@ -29,7 +29,7 @@ function numberOf(me: ShellMemory, task: Task, pid: number): number {
   return me.jobs?.get(pid)?.number ?? task.jobs.indexOf(pid) + 1;
 }
 
-export const waitForJobs: Tool<Waiting> = {
+export const waitForJobs: Tool<WaitState> = {
   start(run, args) {
     const { me, task } = run;
     const words = args.filter((arg) => !arg.startsWith('-'));
@@ -38,16 +38,16 @@ export const waitForJobs: Tool<Waiting> = {
       const word = words[index]!;
       if (pid === -1 && !task.isBash) throw new ShellError(`${word}: no such job`, 2, 'wait');
       if (pid === -1) {
-        complain(run, `${word}: no such job`);
+        printError(run, `${word}: no such job`);
         return 127;
       }
       if (!Number.isInteger(pid)) {
         if (!task.isBash) throw new ShellError(`Illegal number: ${word}`, 2, 'wait');
-        complain(run, `\`${word}': not a pid or valid job spec`);
+        printError(run, `\`${word}': not a pid or valid job spec`);
         return 1;
       }
       if (me.tasks.has(pid) || me.ended.has(pid)) continue;
-      if (task.isBash) complain(run, `pid ${pid} is not a child of this shell`);
+      if (task.isBash) printError(run, `pid ${pid} is not a child of this shell`);
       return 127;
     }
     if (!args.includes('-n'))
@@ -74,19 +74,19 @@ export const waitForJobs: Tool<Waiting> = {
   },
 };
 
-function forgetJob({ me, task }: Run, pid: number): void {
+function forgetJob({ me, task }: ShellRun, pid: number): void {
   const at = task.jobs.indexOf(pid);
   if (at >= 0) task.jobs.splice(at, 1);
   me.jobs?.delete(pid);
 }
 
-export const disown: Simple = (run, args) => {
+export const disown: SimpleTool = (run, args) => {
   const words = args.filter((arg) => !arg.startsWith('-'));
   const pids = args.includes('-a')
     ? [...run.task.jobs]
     : (words.length > 0 ? words : ['%%']).map((word) => jobOf(run, word));
   if (pids.includes(-1)) {
-    complain(run, `${words[pids.indexOf(-1)] ?? 'current'}: no such job`);
+    printError(run, `${words[pids.indexOf(-1)] ?? 'current'}: no such job`);
     return 1;
   }
   if (!args.includes('-h')) for (const pid of pids) forgetJob(run, pid);
@@ -94,11 +94,11 @@ export const disown: Simple = (run, args) => {
 };
 
 /** Waits for a job. It no longer counts as one, so Ctrl-C reaches it. */
-export const foreground: Tool<Waiting> = {
+export const foreground: Tool<WaitState> = {
   start(run, [word = '%%']) {
     const pid = jobOf(run, /^\d+$/.test(word) ? `%${word}` : word);
     if (!run.task.jobs.includes(pid)) {
-      complain(run, `${word === '%%' ? 'current' : word}: no such job`);
+      printError(run, `${word === '%%' ? 'current' : word}: no such job`);
       return 1;
     }
     write(run, `${run.me.jobs?.get(pid)?.text ?? ''}\n`);
@@ -108,13 +108,13 @@ export const foreground: Tool<Waiting> = {
   go: (run, state) => waitForJobs.go!(run, state),
 };
 
-function listSignals(run: Run, args: readonly string[]): number {
+function listSignals(run: ShellRun, args: readonly string[]): number {
   if (args.length === 0) write(run, signalList(run.task.isBash));
   for (const arg of args) {
     const isNumber = /^\d+$/.test(arg);
     const name = isNumber ? signalName(String(Number(arg) % 128)) : signalName(arg);
     if (name === undefined && run.task.isBash) {
-      complain(run, `${arg}: invalid signal specification`);
+      printError(run, `${arg}: invalid signal specification`);
       return 1;
     }
     write(run, `${name === undefined ? arg : isNumber ? name : signalNumber(name)}\n`);
@@ -122,7 +122,7 @@ function listSignals(run: Run, args: readonly string[]): number {
   return 0;
 }
 
-export const kill: Simple = (run, given) => {
+export const kill: SimpleTool = (run, given) => {
   const { task } = run;
   let signal: string | undefined = 'TERM';
   let args = given;
@@ -139,13 +139,13 @@ export const kill: Simple = (run, given) => {
   }
   if (args[0] === '--') args = args.slice(1);
   if (signal === undefined) {
-    complainAsTool(run, task.isBash ? `${name}: invalid signal specification` : `bad signal name '${name}'`);
+    printToolError(run, task.isBash ? `${name}: invalid signal specification` : `bad signal name '${name}'`);
     return 1;
   }
   if (args.length === 0) {
     if (task.isBash)
       write(run, 'kill: usage: kill [-s sigspec | -n signum | -sigspec] pid | jobspec ... or kill -l [sigspec]\n', 2);
-    else complainAsTool(run, 'you need to specify whom to kill');
+    else printToolError(run, 'you need to specify whom to kill');
     return task.isBash ? 2 : 1;
   }
   let status = 0;
@@ -154,12 +154,12 @@ export const kill: Simple = (run, given) => {
 };
 
 /** @returns false, after an error message, if there is no such process */
-function sendSignal(run: Run, arg: string, signal: string): boolean {
+function sendSignal(run: ShellRun, arg: string, signal: string): boolean {
   const { me, io, task } = run;
   const pid = jobOf(run, arg);
   if (arg.startsWith('%') && pid === -1) {
     if (!task.isBash) throw new ShellError(`${arg}: no such job`, 2, 'kill');
-    complain(run, `${arg}: no such job`);
+    printError(run, `${arg}: no such job`);
     return false;
   }
   // Without job control, a shell and its children form one process group; pid 0 means the caller's own group.
@@ -175,22 +175,22 @@ function sendSignal(run: Run, arg: string, signal: string): boolean {
   const other = processes(run).find((row) => row.pid === pid && row.isTool !== 'itself');
   const problem = other === undefined ? 'No such process' : io.signalOther(run, other, signal);
   if (problem === undefined) return true;
-  complainAsTool(run, Number.isInteger(pid) ? `can't kill pid ${arg}: ${problem}` : `invalid number '${arg}'`);
+  printToolError(run, Number.isInteger(pid) ? `can't kill pid ${arg}: ${problem}` : `invalid number '${arg}'`);
   return false;
 }
 
 function receiversOf(me: ShellMemory, pid: number): Task[] {
   const task = me.tasks.get(pid);
-  if (task?.wait?.k !== 'children' || !standsForChildren(task)) return task === undefined ? [] : [task];
+  if (task?.wait?.k !== 'children' || !onlyAwaitsChildren(task)) return task === undefined ? [] : [task];
   return task.wait.pids.flatMap((child) => receiversOf(me, child));
 }
 
-export const jobs: Simple = (run, args) => {
+export const jobs: SimpleTool = (run, args) => {
   const { me, task } = run;
   const flags = args.filter((arg) => arg.startsWith('-')).join('');
   const [wrong] = /[^-lprs]/.exec(flags) ?? [];
   if (wrong !== undefined) {
-    complain(run, `illegal option -${wrong}`, 'jobs');
+    printError(run, `illegal option -${wrong}`, 'jobs');
     return 2;
   }
   // A subshell lists the jobs of its shell: `kill $(jobs -p)`.
@@ -198,7 +198,7 @@ export const jobs: Simple = (run, args) => {
   const words = args.filter((arg) => !arg.startsWith('-'));
   const named = words.map((word) => jobOf({ ...run, task: owner }, word.replace(/^\d/, '%$&')));
   if (named.includes(-1)) {
-    complain(run, `${words[named.indexOf(-1)]}: no such job`, 'jobs');
+    printError(run, `${words[named.indexOf(-1)]}: no such job`, 'jobs');
     return 1;
   }
   const chosen = (named.length > 0 ? named : owner.jobs).filter(
@@ -210,13 +210,13 @@ export const jobs: Simple = (run, args) => {
 };
 
 /** Before a prompt, a shell reports the jobs that have ended. */
-export function reportEndedJobs(run: Run): void {
+export function reportEndedJobs(run: ShellRun): void {
   const { me, task } = run;
   for (const pid of task.jobs) if (!me.tasks.has(pid)) write(run, jobLine(me, task, pid, false), 2);
   forgetEnded(run, [...task.jobs]);
 }
 
-function forgetEnded(run: Run, pids: readonly number[]): void {
+function forgetEnded(run: ShellRun, pids: readonly number[]): void {
   for (const pid of pids.filter((each) => !run.me.tasks.has(each))) {
     // A script can still `wait` for its exit status.
     if (run.task.isInteractive || !run.task.isBash) reap(run, pid);

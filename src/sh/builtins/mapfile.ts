@@ -3,9 +3,9 @@
 import { inOrder, itemsOf, NO_ITEMS, setItems } from '../expansion/arrays.ts';
 import { read, readLine } from '../streams.ts';
 import type { Tool } from '../tool.ts';
-import { builtinOptions, refuse } from './builtin-usage.ts';
+import { builtinError, builtinOptions } from './builtin-usage.ts';
 
-interface Mapping {
+interface MapfileState {
   readonly name: string;
   readonly fd: number;
   readonly delimiter: string;
@@ -18,13 +18,13 @@ interface Mapping {
   count?: number;
 }
 
-export const mapfile: Tool<Mapping> = {
+export const mapfile: Tool<MapfileState> = {
   start(run, args, name) {
     const options = builtinOptions(run, name, args, 'td:n:O:s:u:', 'Cc');
     if (typeof options === 'number') return options;
     for (const [letter, value] of options.inOrder)
       if ('nsO'.includes(letter) && !/^\d+$/.test(value))
-        return refuse(run, `${value}: invalid ${letter === 'O' ? 'array origin' : 'line count'}`);
+        return builtinError(run, `${value}: invalid ${letter === 'O' ? 'array origin' : 'line count'}`);
     const delimiter = options.get('d');
     const origin = options.get('O');
     return {

@@ -1,15 +1,15 @@
 /** The builtin `read`. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { listOf, setItems } from '../expansion/arrays.ts';
 import { setVariable } from '../expansion/values.ts';
 import { hasInput, hasTerminal, readLine, read as readPiece, write } from '../streams.ts';
-import type { Run, Wait } from '../task.ts';
+import type { ShellRun, Wait } from '../task.ts';
 import type { Tool } from '../tool.ts';
-import type { Options } from '../tools/options.ts';
+import type { ToolOptions } from '../tools/options.ts';
 import { builtinOptions } from './builtin-usage.ts';
 
-interface Reading {
+interface ReadState {
   readonly names: readonly string[];
   /** `-a`: the array that receives all words. */
   readonly list: string | undefined;
@@ -24,7 +24,7 @@ interface Reading {
   text: string;
 }
 
-export const read: Tool<Reading> = {
+export const read: Tool<ReadState> = {
   start(run, args, name) {
     const { isBash, files } = run.task;
     const values = builtinOptions(run, name, args, `rsep:n:t:u:d:${isBash ? 'a:i:N:' : ''}`);
@@ -36,7 +36,7 @@ export const read: Tool<Reading> = {
     const count = Number(given ?? 0);
     const problem = problemOf(run, values);
     if (problem !== undefined) {
-      complain(run, problem, name);
+      printError(run, problem, name);
       return isBash ? 1 : 2;
     }
     if (seconds !== undefined && Number(seconds) === 0) return hasInput(run.me, files[fd]) ? 0 : 1;
@@ -64,7 +64,7 @@ export const read: Tool<Reading> = {
     };
   },
   go(run, state) {
-    const status = readOn(run, state);
+    const status = continueRead(run, state);
     const terminal = run.io.terminal(run.me);
     if (typeof status === 'number' && terminal !== undefined) {
       terminal.mode = 'lines';
@@ -74,7 +74,7 @@ export const read: Tool<Reading> = {
   },
 };
 
-function problemOf({ task }: Run, options: Options): string | undefined {
+function problemOf({ task }: ShellRun, options: ToolOptions): string | undefined {
   const { t: seconds = '1', u: fd, n, N: count = n ?? '1' } = Object.fromEntries(options.inOrder);
   if (!/^\d*\.?\d*$/.test(seconds))
     return task.isBash ? `${seconds}: invalid timeout specification` : 'invalid timeout';
@@ -93,7 +93,7 @@ function isEscaped(text: string, at: number): boolean {
   return (at - from) % 2 === 1;
 }
 
-function readOn(run: Run, state: Reading): number | Wait {
+function continueRead(run: ShellRun, state: ReadState): number | Wait {
   const { names, list, isRaw, count, isExact, delimiter, fd, until } = state;
   const wait: Wait = until === Number.POSITIVE_INFINITY ? { k: 'input', fd } : { k: 'input', fd, until };
   const isLine = count === 0 && delimiter === '\n';
@@ -119,7 +119,7 @@ function readOn(run: Run, state: Reading): number | Wait {
   }
 }
 
-function wordsOf(run: Run, text: string, isRaw: boolean): string[] {
+function wordsOf(run: ShellRun, text: string, isRaw: boolean): string[] {
   const words: string[] = [];
   const isBlank = text.trim() === '' && firstField(run, text, isRaw, 'rest').value === '';
   for (let rest = isBlank ? '' : text; rest !== ''; ) {
@@ -130,7 +130,7 @@ function wordsOf(run: Run, text: string, isRaw: boolean): string[] {
   return words;
 }
 
-function assignFields(run: Run, names: readonly string[], text: string, isRaw: boolean, isWhole: boolean): void {
+function assignFields(run: ShellRun, names: readonly string[], text: string, isRaw: boolean, isWhole: boolean): void {
   let rest = text;
   for (const [index, name] of names.entries()) {
     const { value, left } = firstField(
@@ -146,7 +146,7 @@ function assignFields(run: Run, names: readonly string[], text: string, isRaw: b
 
 /** @param how  `word`: up to the next delimiter; `rest`: all that is left, without surrounding white space; `whole`: all, unchanged */
 function firstField(
-  run: Run,
+  run: ShellRun,
   text: string,
   isRaw: boolean,
   how: 'word' | 'rest' | 'whole' = 'word',

@@ -2,10 +2,10 @@
 
 import { matches } from '../expansion/pattern.ts';
 import { getValue } from '../expansion/values.ts';
-import { isAssignable, referred } from '../expansion/variables.ts';
+import { isAssignable, resolveReference } from '../expansion/variables.ts';
 import { allows, fileSize, isSameFile, stat } from '../files.ts';
 import { hasTerminal } from '../streams.ts';
-import { type Run, ShellError } from '../task.ts';
+import { ShellError, type ShellRun } from '../task.ts';
 import { regexOf } from '../tools/search/regex.ts';
 import { optionLetter } from './shell-options.ts';
 
@@ -18,7 +18,7 @@ const BINARY: ReadonlySet<string> = new Set(
  * @param hasPatterns  compare with patterns, as `[[` does
  * @throws ShellError if an operand is not a number or the expression is invalid
  */
-export function evaluateTest(run: Run, args: readonly string[], hasPatterns = false): boolean {
+export function evaluateTest(run: ShellRun, args: readonly string[], hasPatterns = false): boolean {
   if (args.length === 0) return false;
   const [left = '', operator = '', right = ''] = args;
   // With few arguments, POSIX defines by position which one is the operator.
@@ -40,16 +40,16 @@ export function evaluateTest(run: Run, args: readonly string[], hasPatterns = fa
   if ((args.length === 4 || (isBash && args.length === 3)) && left === '!')
     return !evaluateTest(run, args.slice(1), hasPatterns);
   let at = 0;
-  const either = (): boolean => {
-    let result = both();
+  const or = (): boolean => {
+    let result = and();
     while (args[at] === '-o') {
       at++;
-      const next = both();
+      const next = and();
       result ||= next;
     }
     return result;
   };
-  const both = (): boolean => {
+  const and = (): boolean => {
     let result = not();
     while (args[at] === '-a') {
       at++;
@@ -67,7 +67,7 @@ export function evaluateTest(run: Run, args: readonly string[], hasPatterns = fa
     const first = args[at++];
     if (first === undefined) throw new ShellError('argument expected');
     if (first === '(') {
-      const result = either();
+      const result = or();
       if (args[at++] !== ')') throw new ShellError('closing paren expected');
       return result;
     }
@@ -79,12 +79,12 @@ export function evaluateTest(run: Run, args: readonly string[], hasPatterns = fa
     if (isUnary(first) && at < args.length) return unary(run, first, args[at++]!);
     return first !== '';
   };
-  const result = either();
+  const result = or();
   if (at < args.length) throw new ShellError(isBash ? 'too many arguments' : `${args[at]}: unknown operand`);
   return result;
 }
 
-function unary(run: Run, operator: string, value: string): boolean {
+function unary(run: ShellRun, operator: string, value: string): boolean {
   switch (operator) {
     case '-n':
       return value !== '';
@@ -95,7 +95,7 @@ function unary(run: Run, operator: string, value: string): boolean {
     case '-v':
       return (isAssignable(value) || /^\d+$/.test(value)) && getValue(run, value) !== undefined;
     case '-R':
-      return referred(run.task, value) !== value;
+      return resolveReference(run.task, value) !== value;
     case '-o':
       return run.task.options.includes(optionLetter(run.task, value) || '?');
     case '-L':
@@ -141,7 +141,7 @@ function unary(run: Run, operator: string, value: string): boolean {
   }
 }
 
-function binary(run: Run, left: string, operator: string, right: string, hasPatterns: boolean): boolean {
+function binary(run: ShellRun, left: string, operator: string, right: string, hasPatterns: boolean): boolean {
   const number = (text: string) => {
     if (!/^\s*[-+]?\d+\s*$/.test(text)) throw new ShellError(`${text}: bad number`);
     if (text.length < 16) return Number(text);

@@ -1,21 +1,21 @@
 /** Sets and runs traps, and applies `set -e`. */
 
-import { complain } from '../complain.ts';
-import { listed } from '../expansion/quoting.ts';
+import { printError } from '../errors.ts';
+import { quoteForListing } from '../expansion/quoting.ts';
 import { isTested, popFrame, setLine } from '../interpreter/frames.ts';
 import { exitShell } from '../interpreter/processes.ts';
 import { signalList, signalName, signalNumber } from '../interpreter/signals.ts';
 import { runScript } from '../interpreter/statements.ts';
 import { write } from '../streams.ts';
-import { type Frame, type Run, type Task, withEntry, withoutEntry } from '../task.ts';
-import type { Simple } from '../tool.ts';
+import { type Frame, type ShellRun, type Task, withEntry, withoutEntry } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
 import { builtinOptions, usageError } from './builtin-usage.ts';
 
 /** bash's traps without a signal, each with the option that passes it on to functions. */
 const BASH_TRAPS: ReadonlyMap<string, string> = new Map(Object.entries({ DEBUG: 'T', ERR: 'E', RETURN: 'T' }));
 
 /** @param exits  the shell ends after the trap */
-export function runTrap(run: Run, action: string, name = '', exits = false): void {
+export function runTrap(run: ShellRun, action: string, name = '', exits = false): void {
   const { task } = run;
   const { status, origin, line, pipeStatus } = task;
   if (task.isBash && !task.frames.some(({ k }) => k === 'trap'))
@@ -26,7 +26,7 @@ export function runTrap(run: Run, action: string, name = '', exits = false): voi
 }
 
 /** Starts a trap, unless it is not set or already runs. @returns whether it was started */
-function startTrap(run: Run, name: string, exits = false): boolean {
+function startTrap(run: ShellRun, name: string, exits = false): boolean {
   const { traps, frames } = run.task;
   const action = traps.get(name);
   if (!action || frames.some((frame) => frame.k === 'trap' && frame.name === name)) return false;
@@ -35,7 +35,7 @@ function startTrap(run: Run, name: string, exits = false): boolean {
 }
 
 /** Applies `set -e` and the ERR trap after a failure, unless the exit status is tested. */
-export function checkFailure(run: Run): void {
+export function checkFailure(run: ShellRun): void {
   const { task } = run;
   if (task.status === 0) return;
   const ends = task.options.includes('e');
@@ -44,7 +44,7 @@ export function checkFailure(run: Run): void {
 }
 
 /** After `exit` in a function, bash's EXIT trap still sees its local variables. @returns whether the trap was started */
-export function runExitTrap(run: Run): boolean {
+export function runExitTrap(run: ShellRun): boolean {
   const { task } = run;
   const call = task.frames.findLastIndex(({ k }) => k === 'call');
   const action = task.traps.get('EXIT');
@@ -58,7 +58,7 @@ export function runExitTrap(run: Run): boolean {
 }
 
 /** Ends a function, a sourced file, `eval` or a trap. */
-export function endScope(run: Run, frame: Extract<Frame, { k: 'call' | 'source' | 'eval' | 'trap' }>): void {
+export function endScope(run: ShellRun, frame: Extract<Frame, { k: 'call' | 'source' | 'eval' | 'trap' }>): void {
   if ((frame.k === 'call' || frame.k === 'source') && frame.hasReturned !== true) {
     frame.hasReturned = true;
     if (startTrap(run, 'RETURN')) return;
@@ -76,7 +76,7 @@ export function hideTraps(task: Task): Task['traps'] | undefined {
 }
 
 /** Starts the DEBUG trap if the next step of the frame begins a command. @returns whether it was started */
-export function runDebugTrap(run: Run, frame: Frame): boolean {
+export function runDebugTrap(run: ShellRun, frame: Frame): boolean {
   const { task } = run;
   if (!task.traps.has('DEBUG')) return false;
   const progress = 'words' in frame ? frame.words : frame.k === 'pipeline' ? frame : undefined;
@@ -107,7 +107,7 @@ function commandsOf(frame: Frame): readonly { readonly line?: number | undefined
   }
 }
 
-export const trap: Simple = (run, given) => {
+export const trap: SimpleTool = (run, given) => {
   const { task } = run;
   const options = builtinOptions(run, 'trap', given, 'lp');
   if (typeof options === 'number') return options;
@@ -125,18 +125,18 @@ export const trap: Simple = (run, given) => {
   });
 };
 
-function trapName({ task }: Run, given: string): string | undefined {
+function trapName({ task }: ShellRun, given: string): string | undefined {
   const name = given.toUpperCase();
   return task.isBash && BASH_TRAPS.has(name) ? name : signalName(given);
 }
 
-function forEachTrap(run: Run, words: readonly string[], visit: (name: string) => void): number {
+function forEachTrap(run: ShellRun, words: readonly string[], visit: (name: string) => void): number {
   let status = 0;
   for (const word of words) {
     const name = trapName(run, word);
     if (name !== undefined) visit(name);
     else {
-      complain(run, `${word}: invalid signal specification`, 'trap');
+      printError(run, `${word}: invalid signal specification`, 'trap');
       status = 1;
       if (!run.task.isBash) break;
     }
@@ -144,7 +144,7 @@ function forEachTrap(run: Run, words: readonly string[], visit: (name: string) =
   return status;
 }
 
-function listTraps(run: Run, only: readonly string[] | undefined): number {
+function listTraps(run: ShellRun, only: readonly string[] | undefined): number {
   const { me, task } = run;
   // A subshell shows the traps of its shell, so that `saved=$(trap -p)` works.
   const isInherited = task.isBash && task.pid !== task.shellPid && task.traps.size === 0;
@@ -153,6 +153,6 @@ function listTraps(run: Run, only: readonly string[] | undefined): number {
   return forEachTrap(run, only ?? [...traps.keys()].sort((a, b) => order(a) - order(b)), (name) => {
     const action = traps.get(name);
     const prefix = task.isBash && signalNumber(name) > 0 ? 'SIG' : '';
-    if (action !== undefined) write(run, `trap -- ${listed(task, action)} ${prefix}${name}\n`);
+    if (action !== undefined) write(run, `trap -- ${quoteForListing(task, action)} ${prefix}${name}\n`);
   });
 }

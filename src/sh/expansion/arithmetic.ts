@@ -4,7 +4,7 @@
  */
 
 /** Has the shell's error message; the caller adds the context. */
-export class CalculationError extends Error {}
+export class ArithmeticError extends Error {}
 
 /** Variables of the shell. An array element has the name `name[key]`. */
 export interface Variables {
@@ -16,7 +16,7 @@ export interface Variables {
 }
 
 interface Token {
-  readonly k: 'number' | 'name' | 'operator' | 'end' | 'wrong';
+  readonly kind: 'number' | 'name' | 'operator' | 'end' | 'invalid';
   readonly value: string;
   readonly at: number;
   /** The value of a valid number. */
@@ -35,16 +35,16 @@ const ASSIGNMENTS: ReadonlySet<string> = new Set(
   ['=', '+=', '-=', '*=', '/=', '%=', '<<=', '>>=', '&=', '|=', '^='],
 ); // biome-ignore format: a list of names reads best as running text
 
-const DEEPEST = 50;
-const known = new Map<string, readonly Token[]>();
+const MAX_DEPTH = 50;
+const tokenCache = new Map<string, readonly Token[]>();
 
 function tokensOf(text: string, isBash: boolean): readonly Token[] {
   const name = (isBash ? 'b' : 'a') + text;
-  let tokens = known.get(name);
+  let tokens = tokenCache.get(name);
   if (tokens === undefined) {
     tokens = scan(text, isBash);
-    if (known.size > 2_000) known.clear();
-    known.set(name, tokens);
+    if (tokenCache.size > 2_000) tokenCache.clear();
+    tokenCache.set(name, tokens);
   }
   return tokens;
 }
@@ -64,18 +64,18 @@ function scan(text: string, isBash: boolean): Token[] {
     let value = number ?? word ?? operator;
     if (word !== undefined && isBash && rest[word.length] === '[') value = rest.slice(0, endOfKey(rest, word.length));
     if (value === undefined) {
-      tokens.push({ k: 'wrong', value: rest, at });
+      tokens.push({ kind: 'invalid', value: rest, at });
       break;
     }
     tokens.push({
-      k: number !== undefined ? 'number' : word !== undefined ? 'name' : 'operator',
+      kind: number !== undefined ? 'number' : word !== undefined ? 'name' : 'operator',
       value,
       at,
       number: number === undefined ? undefined : numberOf(number),
     });
     at += value.length;
   }
-  tokens.push({ k: 'end', value: '', at: text.length });
+  tokens.push({ kind: 'end', value: '', at: text.length });
   return tokens;
 }
 
@@ -83,7 +83,7 @@ function scan(text: string, isBash: boolean): Token[] {
 function operatorAt(rest: string, before: Token | undefined): string | undefined {
   const operator = OPERATORS.exec(rest)?.[0];
   const isChange = operator === '++' || operator === '--';
-  return isChange && before?.k !== 'name' && !/^..\s*[A-Za-z_]/.test(rest) ? operator[0] : operator;
+  return isChange && before?.kind !== 'name' && !/^..\s*[A-Za-z_]/.test(rest) ? operator[0] : operator;
 }
 
 function endOfKey(text: string, from: number): number {
@@ -101,8 +101,8 @@ function endOfKey(text: string, from: number): number {
 function numberOf(text: string): bigint | undefined {
   const based = /^([1-9]\d*)#([\w@]+)$/.exec(text);
   if (based === null) {
-    if (/^0[xX][\da-fA-F]+$/.test(text) || /^(0|[1-9]\d*)$/.test(text)) return cut(BigInt(text));
-    return /^0[0-7]+$/.test(text) ? cut(BigInt(`0o${text.slice(1)}`)) : undefined;
+    if (/^0[xX][\da-fA-F]+$/.test(text) || /^(0|[1-9]\d*)$/.test(text)) return toInt64(BigInt(text));
+    return /^0[0-7]+$/.test(text) ? toInt64(BigInt(`0o${text.slice(1)}`)) : undefined;
   }
   const base = Number(based[1]);
   if (base < 2 || base > 64) return undefined;
@@ -113,7 +113,7 @@ function numberOf(text: string): bigint | undefined {
     if (digit >= base) return undefined;
     value = value * BigInt(base) + BigInt(digit);
   }
-  return cut(value);
+  return toInt64(value);
 }
 
 export function evaluateText(text: string, variables: Variables, depth = 0): bigint {
@@ -125,16 +125,16 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   /** True in an operand that `&&`, `||` or `?:` skips: it must not change variables. */
   let isPassed = false;
 
-  const is = (value: string) => tokens[at]!.k === 'operator' && tokens[at]!.value === value;
+  const isOperator = (value: string) => tokens[at]!.kind === 'operator' && tokens[at]!.value === value;
   const take = (value: string) => {
-    if (!is(value)) return false;
+    if (!isOperator(value)) return false;
     at++;
     return true;
   };
   const fail = (ash: string, bash: string, from: number, to = text.length): never => {
-    if (!isBash) throw new CalculationError(ash);
+    if (!isBash) throw new ArithmeticError(ash);
     const seen = text.slice(0, to);
-    throw new CalculationError(`${seen.trimStart()}: ${bash} (error token is "${seen.slice(from).trimStart()}")`);
+    throw new ArithmeticError(`${seen.trimStart()}: ${bash} (error token is "${seen.slice(from).trimStart()}")`);
   };
   const wrong = (bash: string, token = tokens[at]!) => fail('arithmetic syntax error', bash, token.at);
   /** bash's error message about a number contains the expression only up to that number. */
@@ -159,7 +159,7 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   const numberAt = (name: string, token: Token): bigint => {
     const value = isPassed ? '0' : (variables.get(name) ?? '');
     if (/^-?(?:0|[1-9]\d{0,17})$/.test(value)) return BigInt(value);
-    if (depth > DEEPEST) wrong('expression recursion level exceeded', token);
+    if (depth > MAX_DEPTH) wrong('expression recursion level exceeded', token);
     return evaluateText(value, variables, depth + 1);
   };
   const assign = (name: string, value: bigint): bigint => {
@@ -176,7 +176,7 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   function assignment(): bigint {
     const token = tokens[at]!;
     const next = tokens[at + 1];
-    if (token.k !== 'name' || next?.k !== 'operator' || !ASSIGNMENTS.has(next.value)) return choice();
+    if (token.kind !== 'name' || next?.kind !== 'operator' || !ASSIGNMENTS.has(next.value)) return choice();
     at += 2;
     const name = keyed(token.value);
     const from = at;
@@ -191,7 +191,7 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
     const test = either();
     if (!take('?')) return test;
     const operand = (read: () => bigint) => {
-      if (isBash && (is(':') || tokens[at]!.k === 'end')) wrong('expression expected', tokens[at - 1]);
+      if (isBash && (isOperator(':') || tokens[at]!.kind === 'end')) wrong('expression expected', tokens[at - 1]);
       return read();
     };
     const yes = passing(test === 0n, () => operand(sequence));
@@ -238,17 +238,17 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   }
 
   function unary(): bigint {
-    if (tokens[at]!.k !== 'operator') return primary();
+    if (tokens[at]!.kind !== 'operator') return primary();
     const by = step();
     if (by !== 0n) {
       const token = tokens[at++]!;
-      if (token.k !== 'name') return wrong('syntax error: operand expected', token);
+      if (token.kind !== 'name') return wrong('syntax error: operand expected', token);
       const name = keyed(token.value);
-      return assign(name, cut(numberAt(name, token) + by));
+      return assign(name, toInt64(numberAt(name, token) + by));
     }
     if (take('!')) return truth(unary() === 0n);
     if (take('~')) return ~unary();
-    if (take('-')) return cut(-unary());
+    if (take('-')) return toInt64(-unary());
     if (take('+')) return unary();
     return primary();
   }
@@ -260,17 +260,17 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
       if (!take(')')) wrong("missing `)'");
       return value;
     }
-    if (token.k === 'number') {
+    if (token.kind === 'number') {
       at++;
       return token.number ?? wrongNumber(token);
     }
-    if (token.k !== 'name')
-      return wrong('syntax error: operand expected', token.k === 'end' && at > 0 ? tokens[at - 1] : token);
+    if (token.kind !== 'name')
+      return wrong('syntax error: operand expected', token.kind === 'end' && at > 0 ? tokens[at - 1] : token);
     at++;
     const name = keyed(token.value);
     const before = numberAt(name, token);
     const by = step();
-    if (by !== 0n) assign(name, cut(before + by));
+    if (by !== 0n) assign(name, toInt64(before + by));
     return before;
   }
 
@@ -282,21 +282,21 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   function apply(operator: string, left: bigint, right: bigint, from: number): bigint {
     switch (operator) {
       case '+':
-        return cut(left + right);
+        return toInt64(left + right);
       case '-':
-        return cut(left - right);
+        return toInt64(left - right);
       case '*':
-        return cut(left * right);
+        return toInt64(left * right);
       case '/':
       case '%':
         if (right === 0n && isPassed) return 0n;
         if (right === 0n) fail('divide by zero', 'division by 0', tokens[from]!.at);
-        return cut(operator === '/' ? left / right : left % right);
+        return toInt64(operator === '/' ? left / right : left % right);
       case '**':
         if (right < 0n && !isPassed) fail('exponent less than 0', 'exponent less than 0', tokens[from]!.at + 1);
         return powerOf(left, right);
       case '<<':
-        return cut(left << (right & 63n));
+        return toInt64(left << (right & 63n));
       case '>>':
         return left >> (right & 63n);
       case '&':
@@ -321,10 +321,11 @@ export function evaluateText(text: string, variables: Variables, depth = 0): big
   }
 
   const value = sequence();
-  const { k, value: rest } = tokens[at]!;
-  if (k === 'wrong') wrong('syntax error: invalid arithmetic operator');
-  if (rest === ':' && !isBash) throw new CalculationError('malformed ?: operator');
-  if (k !== 'end') wrong(ASSIGNMENTS.has(rest) ? 'attempted assignment to non-variable' : 'syntax error in expression');
+  const { kind, value: rest } = tokens[at]!;
+  if (kind === 'invalid') wrong('syntax error: invalid arithmetic operator');
+  if (rest === ':' && !isBash) throw new ArithmeticError('malformed ?: operator');
+  if (kind !== 'end')
+    wrong(ASSIGNMENTS.has(rest) ? 'attempted assignment to non-variable' : 'syntax error in expression');
   return value;
 }
 
@@ -332,13 +333,13 @@ function powerOf(base: bigint, exponent: bigint): bigint {
   let result = 1n;
   let square = base;
   for (let left = exponent; left > 0n; left >>= 1n) {
-    if ((left & 1n) === 1n) result = cut(result * square);
-    square = cut(square * square);
+    if ((left & 1n) === 1n) result = toInt64(result * square);
+    square = toInt64(square * square);
   }
   return result;
 }
 
-function cut(value: bigint): bigint {
+function toInt64(value: bigint): bigint {
   return BigInt.asIntN(64, value);
 }
 

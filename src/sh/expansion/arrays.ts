@@ -1,16 +1,16 @@
 /** Bash arrays: `a=(x y)`, `a[7]=z`, `declare -A m=([key]=value)`. */
 
 import { bytesOf } from '../../lib/bytes.ts';
-import { MOST_ITEMS, OutOfMemory } from '../memory.ts';
-import { type Items, type Run, type Task, withEntry, withName } from '../task.ts';
+import { MAX_ITEMS, OutOfMemory } from '../memory.ts';
+import { type ShellArray, type ShellRun, type Task, withEntry, withName } from '../task.ts';
 import { specialList } from './special-variables.ts';
-import { referred, refuseReadonly } from './variables.ts';
+import { resolveReference, throwIfReadonly } from './variables.ts';
 
-export const NO_ITEMS: Items = Object.freeze({ isNamed: false, values: new Map<string, string>(), next: 0 });
+export const NO_ITEMS: ShellArray = Object.freeze({ isNamed: false, values: new Map<string, string>(), next: 0 });
 
 /** A plain variable counts as an array with one item. */
-export function itemsOf(task: Task, given: string): Items {
-  const name = referred(task, given);
+export function itemsOf(task: Task, given: string): ShellArray {
+  const name = resolveReference(task, given);
   const items = task.arrays.get(name);
   if (items !== undefined) return items;
   const value = task.vars.get(name);
@@ -18,7 +18,7 @@ export function itemsOf(task: Task, given: string): Items {
   return listOf(specialList(task, name) ?? []);
 }
 
-export function listOf(values: readonly string[]): Items {
+export function listOf(values: readonly string[]): ShellArray {
   return {
     isNamed: false,
     values: new Map(values.map((value, index) => [String(index), value])),
@@ -27,14 +27,14 @@ export function listOf(values: readonly string[]): Items {
 }
 
 /** Keys in bash's order: indexes ascending, names in the order of its hash table. */
-export function keysOf({ isNamed, values }: Items): string[] {
+export function keysOf({ isNamed, values }: ShellArray): string[] {
   const keys = [...values.keys()];
   if (!isNamed) return keys;
   const places = new Map(keys.map((key) => [key, bucketOf(key)]));
   return keys.reverse().sort((a, b) => places.get(a)! - places.get(b)!);
 }
 
-export function valuesOf(items: Items): string[] {
+export function valuesOf(items: ShellArray): string[] {
   return items.isNamed ? keysOf(items).map((key) => items.values.get(key)!) : [...items.values.values()];
 }
 
@@ -46,11 +46,11 @@ function bucketOf(key: string): number {
 }
 
 /** Sets an array, replacing a plain variable of the same name. */
-export function setItems(run: Run, given: string, items: Items): void {
+export function setItems(run: ShellRun, given: string, items: ShellArray): void {
   const { task } = run;
-  const name = referred(task, given);
-  refuseReadonly(run, name);
-  if (items.values.size > MOST_ITEMS) throw new OutOfMemory();
+  const name = resolveReference(task, given);
+  throwIfReadonly(run, name);
+  if (items.values.size > MAX_ITEMS) throw new OutOfMemory();
   task.vars.delete(name);
   // Copy the values once; from then on, this shell may change them in place.
   task.arrays = withEntry(task.arrays, name, { ...items, values: new Map(items.values) });
@@ -58,9 +58,9 @@ export function setItems(run: Run, given: string, items: Items): void {
 }
 
 /** Sets an item, or removes it if the value is undefined. */
-export function putItem(run: Run, name: string, key: string, value: string | undefined): void {
+export function putItem(run: ShellRun, name: string, key: string, value: string | undefined): void {
   const { task } = run;
-  refuseReadonly(run, name);
+  throwIfReadonly(run, name);
   if (!task.ownArrays.has(name) || !task.arrays.has(name)) setItems(run, name, itemsOf(task, name));
   const { isNamed, values: shared, next, isUnset } = task.arrays.get(name)!;
   // An owned array, and the table that contains it, are not shared with a subshell.
@@ -68,14 +68,14 @@ export function putItem(run: Run, name: string, key: string, value: string | und
   const isInserted = !isNamed && value !== undefined && Number(key) < next && !values.has(key);
   if (value === undefined) values.delete(key);
   else values.set(key, value);
-  if (values.size > MOST_ITEMS) throw new OutOfMemory();
+  if (values.size > MAX_ITEMS) throw new OutOfMemory();
   if (isInserted) {
     values = inOrder(values);
     run.me.burst += values.size >> 4;
   }
   const end = isNamed ? 0 : value === undefined ? endOf(values, next) : Math.max(next, Number(key) + 1);
   if (end !== next || isInserted || isUnset === true)
-    (task.arrays as Map<string, Items>).set(name, { isNamed, values, next: end });
+    (task.arrays as Map<string, ShellArray>).set(name, { isNamed, values, next: end });
 }
 
 export function inOrder(values: ReadonlyMap<string, string>): Map<string, string> {

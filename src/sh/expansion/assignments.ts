@@ -1,18 +1,18 @@
 /** Assignments in a simple command: those before its name, and the arguments of `export`, `local` and `declare`. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import type { WordNode, WordPart } from '../parse/tree.ts';
 import { literal } from '../parse/unquoted.ts';
-import { type CommandFrame, type Literal, type Run, withName } from '../task.ts';
+import { type ArrayLiteral, type CommandFrame, type ShellRun, withName } from '../task.ts';
 import { assignLiteral, expandLiteral } from './array-literals.ts';
 import { expandFields, expandText } from './expand.ts';
 import { Expansion } from './expansion.ts';
-import { quoted, traced } from './quoting.ts';
+import { quoted, quoteForTrace } from './quoting.ts';
 import { changeItem, setVariable } from './values.ts';
-import { isReadonly, referred, remember } from './variables.ts';
+import { isReadonly, resolveReference, saveVariable } from './variables.ts';
 
 /** `a=1 b=2`. Before a command, they only last while it runs, and are exported. */
-export function assign(run: Run, frame: CommandFrame): void {
+export function assign(run: ShellRun, frame: CommandFrame): void {
   const { node, words } = frame;
   const assignments = node?.assignments ?? [];
   const isTemporary = words.fields.length > (words.fields[0] === 'exec' ? 1 : 0);
@@ -28,7 +28,7 @@ export function assign(run: Run, frame: CommandFrame): void {
     else if (expansion !== undefined) changeItem(run, name, text, append, expansion);
     else setVariable(run, name, text, append);
     if (run.task.options.includes('x')) {
-      const quote = (one: string) => traced(run.task, one);
+      const quote = (one: string) => quoteForTrace(run.task, one);
       addTrace(frame, name, append, items === undefined ? text && quote(text) : listText(items, quote));
     }
     if (words.memo.length > 0) words.memo = [];
@@ -36,20 +36,20 @@ export function assign(run: Run, frame: CommandFrame): void {
   }
 }
 
-function assignTemporarily(run: Run, frame: CommandFrame, given: string, text: string, appends: boolean): void {
+function assignTemporarily(run: ShellRun, frame: CommandFrame, given: string, text: string, appends: boolean): void {
   const { task } = run;
-  const name = referred(task, given);
-  if (name.endsWith(']')) complain(run, `${name}: bad variable name`);
-  else if (task.isBash && isReadonly(task, name)) complain(run, `${name}: is read only`);
+  const name = resolveReference(task, given);
+  if (name.endsWith(']')) printError(run, `${name}: bad variable name`);
+  else if (task.isBash && isReadonly(task, name)) printError(run, `${name}: is read only`);
   else {
     frame.env ??= new Map();
-    if (!frame.env.has(name)) frame.env.set(name, remember(task, name));
+    if (!frame.env.has(name)) frame.env.set(name, saveVariable(task, name));
     task.exported = withName(task.exported, name);
     setVariable(run, name, text, appends);
   }
 }
 
-function listText(items: Literal, quote: (text: string) => string): string {
+function listText(items: ArrayLiteral, quote: (text: string) => string): string {
   const texts = items.map(({ key, value }) => (key === undefined ? '' : `[${quote(key)}]=`) + quote(value));
   return `(${texts.join(' ')})`;
 }
@@ -61,14 +61,14 @@ function addTrace(frame: CommandFrame, name: string, appends: boolean, value: st
 const DECLARATIONS: ReadonlySet<string> = new Set(['export', 'local', 'readonly', 'declare', 'typeset']);
 
 /** Whether the command's arguments can be assignments. bash decides that before it expands the name. */
-export function isDeclaration({ task }: Run, { node, words }: CommandFrame): boolean {
+export function isDeclaration({ task }: ShellRun, { node, words }: CommandFrame): boolean {
   return (
     DECLARATIONS.has(words.fields[0] ?? '') && !(task.isBash && node?.name?.parts[0]?.type === 'ParameterExpansion')
   );
 }
 
 /** Expands an argument of such a command. An assignment is not split into fields. */
-export function expandDeclared(run: Run, frame: CommandFrame, word: WordNode): void {
+export function expandDeclared(run: ShellRun, frame: CommandFrame, word: WordNode): void {
   const { words } = frame;
   const { parts } = word;
   const [first] = parts;

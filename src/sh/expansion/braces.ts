@@ -1,7 +1,7 @@
 /** Brace expansion: `a{b,c}` and `{1..9}`. */
 
-import { moreThan } from '../../lib/limit.ts';
-import { MOST_ITEMS } from '../memory.ts';
+import { limitExceeded } from '../../lib/limit.ts';
+import { MAX_ITEMS } from '../memory.ts';
 import type { WordPart } from '../parse/tree.ts';
 
 import { joined, withTildes } from '../parse/unquoted.ts';
@@ -26,12 +26,12 @@ function combinations(parts: readonly WordPart[]): readonly (readonly WordPart[]
   const choices = brace.items.flatMap((item): readonly (readonly WordPart[])[] =>
     item.type === 'Word' ? combinations(item.word.parts) : range(item).map((value) => [{ type: 'Literal', value }]),
   );
-  if (choices.length * rest.length > MOST_ITEMS) tooMany();
+  if (choices.length * rest.length > MAX_ITEMS) tooMany();
   return choices.flatMap((choice) => rest.map((behind) => [...parts.slice(0, at), ...choice, ...behind]));
 }
 
 function tooMany(): never {
-  throw moreThan(MOST_ITEMS, 'words out of braces');
+  throw limitExceeded(MAX_ITEMS, 'words out of braces');
 }
 
 function range({
@@ -47,7 +47,7 @@ function range({
   const width = [startStr, endStr].some((text) => /^-?0\d/.test(text)) ? Math.max(startStr.length, endStr.length) : 0;
   const values: string[] = [];
   for (let value = from; by > 0 ? value <= to : value >= to; value += by) {
-    if (values.length >= MOST_ITEMS) tooMany();
+    if (values.length >= MAX_ITEMS) tooMany();
     values.push(isText ? String.fromCharCode(value) : padded(value, width));
   }
   return values;

@@ -6,9 +6,9 @@
 
 import { readText } from '../files.ts';
 import { substituteProcess } from '../interpreter/process-substitution.ts';
-import { allocated, MOST_ITEMS, OutOfMemory } from '../memory.ts';
+import { checkAllocation, MAX_ITEMS, OutOfMemory } from '../memory.ts';
 import type { ArithmeticExpressionNode, ScriptNode, WordNode, WordPart } from '../parse/tree.ts';
-import { type Run, ShellError, type Words } from '../task.ts';
+import { type ExpansionState, ShellError, type ShellRun } from '../task.ts';
 import { braces, unexpanded } from './braces.ts';
 import { expandGlob } from './glob.ts';
 import { expandParameter } from './parameters.ts';
@@ -29,10 +29,10 @@ type Mode = 'fields' | 'text' | 'pattern' | 'regex' | 'replacement';
 
 /** One expansion. It produces fields, or else one text. */
 export class Expansion {
-  readonly run: Run;
+  readonly run: ShellRun;
   readonly fields: string[] = [];
   text = '';
-  private readonly words: Words;
+  private readonly words: ExpansionState;
   private readonly mode: Mode;
   /** How many memoised results have been used. */
   private used = 0;
@@ -44,7 +44,7 @@ export class Expansion {
   /** The current double quotes contain `$@` without values, and so make no field by themselves. */
   private hasEmptyList = false;
 
-  constructor(run: Run, words: Words, mode: Mode) {
+  constructor(run: ShellRun, words: ExpansionState, mode: Mode) {
     this.run = run;
     this.words = words;
     this.mode = mode;
@@ -151,7 +151,7 @@ export class Expansion {
 
   /** Adds literal text. @param opens  it makes a field even if it is empty */
   private addText(text: string, opens: boolean): void {
-    this.text = allocated(this.text + this.escaped(text));
+    this.text = checkAllocation(this.text + this.escaped(text));
     if (this.pattern !== undefined) this.pattern += literalPattern(text);
     this.isOpen ||= opens || text !== '';
     if (text !== '') this.afterSpace = false;
@@ -174,7 +174,7 @@ export class Expansion {
   private addExpanded(text: string): void {
     if (text === '') return;
     if (this.mode !== 'fields') {
-      this.text = allocated(this.text + text);
+      this.text = checkAllocation(this.text + text);
       return;
     }
     const ifs = this.run.task.vars.get('IFS') ?? ' \t\n';
@@ -204,7 +204,7 @@ export class Expansion {
 
   private addGlob(text: string): void {
     if (this.mode === 'fields') this.pattern = (this.pattern ?? literalPattern(this.text)) + text;
-    this.text = allocated(this.text + text);
+    this.text = checkAllocation(this.text + text);
     this.isOpen = true;
     this.afterSpace = false;
   }
@@ -213,7 +213,7 @@ export class Expansion {
     const { run, fields, text, pattern } = this;
     if (pattern !== undefined) for (const name of expandGlob(run, pattern, text)) fields.push(name);
     else if (this.isOpen) fields.push(text);
-    if (fields.length > MOST_ITEMS) throw new OutOfMemory();
+    if (fields.length > MAX_ITEMS) throw new OutOfMemory();
     this.text = '';
     this.pattern = undefined;
     this.isOpen = false;
@@ -270,7 +270,7 @@ function isInBrackets(regex: string): boolean {
     .includes('[');
 }
 
-function homeOf(run: Run, user: string): string | undefined {
+function homeOf(run: ShellRun, user: string): string | undefined {
   if (run.task.isBash && (user === '+' || user === '-')) return run.task.vars.get(user === '+' ? 'PWD' : 'OLDPWD');
   const rows = (readText(run, '/etc/passwd') ?? 'root:x:0:0::/root').split('\n').map((row) => row.split(':'));
   return rows.find(([name]) => name === user)?.[5];

@@ -2,10 +2,10 @@
 import { checkLimit } from '../../lib/limit.ts';
 import { isOn } from '../builtins/shell-options.ts';
 import { listNames, stat } from '../files.ts';
-import { MOST_ITEMS } from '../memory.ts';
+import { MAX_ITEMS } from '../memory.ts';
 import { ShellError, type Task, type TaskContext } from '../task.ts';
 import { matches, parsedPattern, patternFlags } from './pattern.ts';
-import type { Piece } from './pattern-syntax.ts';
+import type { PatternPiece } from './pattern-syntax.ts';
 
 /** The fields for a word: the paths that its pattern matches, sorted, or else its text. */
 export function expandGlob(run: TaskContext, pattern: string, text: string): readonly string[] {
@@ -30,7 +30,7 @@ function partsOf(pattern: string): string[] {
 }
 
 function isPlain(part: string, flags: string): boolean {
-  return parsedPattern(part, flags).every(({ k }) => k === 'text');
+  return parsedPattern(part, flags).every(({ kind }) => kind === 'text');
 }
 
 function pathsOf(run: TaskContext, parts: readonly string[], flags: string): string[] {
@@ -47,7 +47,7 @@ function pathsOf(run: TaskContext, parts: readonly string[], flags: string): str
         ? paths.filter((path) => stat(run, path, false) !== undefined)
         : paths.filter((path) => stat(run, path)?.kind === 'directory').map((path) => `${path}/`);
     }
-    checkLimit(found.length, MOST_ITEMS, 'paths for a pattern');
+    checkLimit(found.length, MAX_ITEMS, 'paths for a pattern');
   }
   return found;
 }
@@ -70,9 +70,9 @@ function below(run: TaskContext, directory: string, withFiles: boolean): string[
   });
 }
 
-function beginsWithDot([first]: readonly Piece[]): boolean {
-  if (first?.k === 'group') return first.sign !== '!' && first.choices.some(beginsWithDot);
-  return first?.k === 'text' && first.text.startsWith('.');
+function beginsWithDot([first]: readonly PatternPiece[]): boolean {
+  if (first?.kind === 'group') return first.sign !== '!' && first.choices.some(beginsWithDot);
+  return first?.kind === 'text' && first.text.startsWith('.');
 }
 
 function showsHiddenNames(task: Task): boolean {

@@ -1,32 +1,32 @@
 /** Parameter expansion: `$name`, `${name:-word}`, `${name[@]}` and all other forms. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import type { ParameterExpansionPart, ParameterOperation } from '../parse/tree.ts';
-import { type Items, type Run, ShellError } from '../task.ts';
+import { type ShellArray, ShellError, type ShellRun } from '../task.ts';
 import { itemsOf, keysOf, valuesOf } from './arrays.ts';
 import type { Expansion } from './expansion.ts';
 import { quoted } from './quoting.ts';
 import { separator } from './special-variables.ts';
 import { badSubstitution, transformation } from './transformations.ts';
-import { itemAt, placeOf, refuseUnset, setItem, setVariable } from './values.ts';
+import { itemAt, parseVariableRef, setItem, setVariable, throwIfUnset } from './values.ts';
 import { declaration, pairsText, variableNames } from './variable-text.ts';
-import { attributesOf, getVariable, isAssignable, isDeclared, isIdentifier, referred } from './variables.ts';
+import { attributesOf, getVariable, isAssignable, isDeclared, isIdentifier, resolveReference } from './variables.ts';
 
 /** What a parameter stands for: one value, or all of `$@` or `${a[@]}`. */
-type Subject = One | All;
+type ParameterValue = ScalarValue | ListValue;
 
-interface One {
+interface ScalarValue {
   readonly name: string;
   readonly key?: string;
   readonly value: string | undefined;
   readonly sign?: undefined;
 }
 
-interface All {
+interface ListValue {
   readonly name: string;
   readonly sign: '@' | '*';
   /** Undefined for the positional parameters. */
-  readonly items: Items | undefined;
+  readonly items: ShellArray | undefined;
 }
 
 const ONLY_IN_BASH: ReadonlySet<ParameterOperation['type'] | undefined> = new Set([
@@ -58,7 +58,7 @@ export function expandParameter(expansion: Expansion, part: ParameterExpansionPa
       expandIndirect(expansion, parameter, operation.innerOp ?? null, isQuoted);
       return;
   }
-  const subject = subjectOf(expansion, parameter);
+  const subject = parameterValue(expansion, parameter);
   if (operation !== null && 'checkEmpty' in operation)
     expandFallback(expansion, subject, parameter, operation, isQuoted);
   else if (subject.sign !== undefined) expandList(expansion, subject, operation, isQuoted);
@@ -70,20 +70,20 @@ function hasValue({ run }: Expansion, name: string): boolean {
   return items === undefined ? getVariable(run, name) !== undefined : items.isUnset !== true;
 }
 
-function subjectOf(expansion: Expansion, parameter: string): Subject {
+function parameterValue(expansion: Expansion, parameter: string): ParameterValue {
   const { run } = expansion;
   if (parameter === '@' || parameter === '*') return { name: parameter, sign: parameter, items: undefined };
   // A command substitution later in the word changes the status.
   if (parameter === '?') return { name: parameter, value: expansion.once(() => String(run.task.status), '?') };
-  const name = referred(run.task, parameter);
-  if (name === '') complain(run, `warning: ${parameter}: circular name reference`);
+  const name = resolveReference(run.task, parameter);
+  if (name === '') printError(run, `warning: ${parameter}: circular name reference`);
   if (!name.endsWith(']')) return { name, value: getVariable(run, name) };
-  const place = placeOf(run, name, expansion);
+  const place = parseVariableRef(run, name, expansion);
   if (place.all === undefined) return { name: place.name, key: place.key, value: itemAt(run, place) };
   return { name: place.name, sign: place.all, items: itemsOf(run.task, place.name) };
 }
 
-function listed({ task }: Run, { items }: All): readonly string[] {
+function listed({ task }: ShellRun, { items }: ListValue): readonly string[] {
   return items === undefined ? task.args : valuesOf(items);
 }
 
@@ -95,10 +95,10 @@ function expandIndirect(
   isQuoted: boolean,
 ): void {
   const { run } = expansion;
-  const subject = subjectOf(expansion, parameter);
+  const subject = parameterValue(expansion, parameter);
   const target = subject.sign === undefined ? subject.value : listed(run, subject).join(' ') || undefined;
   if (run.task.kinds.get(parameter)?.includes('n') === true && operation === null)
-    expansion.addValue(referred(run.task, parameter), isQuoted);
+    expansion.addValue(resolveReference(run.task, parameter), isQuoted);
   else if (target === undefined) {
     if (isIdentifier(subject.name) && !isDeclared(run.task, subject.name))
       throw new ShellError(`${parameter}: invalid indirect expansion`);
@@ -111,7 +111,7 @@ function expandIndirect(
 /** `${name:-word}`, `${name:+word}`, `${name:=word}` and `${name:?word}`, also without the colon. */
 function expandFallback(
   expansion: Expansion,
-  subject: Subject,
+  subject: ParameterValue,
   parameter: string,
   operation: Extract<ParameterOperation, { checkEmpty: boolean }>,
   isQuoted: boolean,
@@ -138,7 +138,7 @@ function expandFallback(
 }
 
 /** @returns the value that the variable has then */
-function assignDefault(run: Run, subject: Subject, parameter: string, text: string): string {
+function assignDefault(run: ShellRun, subject: ParameterValue, parameter: string, text: string): string {
   const { name } = subject;
   if (!isIdentifier(name))
     throw new ShellError(run.task.isBash ? `$${name}: cannot assign in this way` : `${name}: bad variable name`);
@@ -150,14 +150,14 @@ function assignDefault(run: Run, subject: Subject, parameter: string, text: stri
 
 function expandOne(
   expansion: Expansion,
-  { name, key, value }: One,
+  { name, key, value }: ScalarValue,
   parameter: string,
   operation: ParameterOperation | null,
   isQuoted: boolean,
 ): void {
   const { task } = expansion.run;
   if (value === undefined && task.options.includes('u') && !(operation?.type === 'Length' && key !== undefined))
-    refuseUnset(task, task.isBash && /^[\d!]$/.test(parameter) ? `$${parameter}` : parameter);
+    throwIfUnset(task, task.isBash && /^[\d!]$/.test(parameter) ? `$${parameter}` : parameter);
   if (operation === null) expansion.addValue(value ?? '', isQuoted);
   else if (operation.type === 'Transform' && operation.operator === 'A') {
     const letters = attributesOf(task, name);
@@ -172,7 +172,12 @@ function expandOne(
     expansion.addValue(transformation(expansion, operation, name)(value ?? ''), isQuoted);
 }
 
-function expandList(expansion: Expansion, subject: All, operation: ParameterOperation | null, isQuoted: boolean): void {
+function expandList(
+  expansion: Expansion,
+  subject: ListValue,
+  operation: ParameterOperation | null,
+  isQuoted: boolean,
+): void {
   const { task } = expansion.run;
   const { name, items, sign } = subject;
   if (operation?.type !== 'Length') {
@@ -180,11 +185,15 @@ function expandList(expansion: Expansion, subject: All, operation: ParameterOper
     return;
   }
   const isUnset = items?.values.size === 0 && (items.isUnset === true || !isDeclared(task, name));
-  if (isUnset && task.options.includes('u')) refuseUnset(task, name);
+  if (isUnset && task.options.includes('u')) throwIfUnset(task, name);
   expansion.addValue(String(items?.values.size ?? task.args.length), isQuoted);
 }
 
-function changedValues(expansion: Expansion, subject: All, operation: ParameterOperation | null): readonly string[] {
+function changedValues(
+  expansion: Expansion,
+  subject: ListValue,
+  operation: ParameterOperation | null,
+): readonly string[] {
   const { run } = expansion;
   const { name, items } = subject;
   const values = listed(run, subject);
@@ -202,7 +211,7 @@ function changedValues(expansion: Expansion, subject: All, operation: ParameterO
 function slice(
   expansion: Expansion,
   values: readonly string[],
-  items: Items | undefined,
+  items: ShellArray | undefined,
   operation: Extract<ParameterOperation, { type: 'Substring' }>,
 ): readonly string[] {
   const all = items === undefined ? [expansion.run.task.name, ...values] : values;

@@ -2,8 +2,8 @@
  * Matches a parsed pattern without backtracking: each piece turns the positions that have been reached into the next ones.
  * That finds the shortest and the longest match at once, also for `!(…)`, which a regular expression cannot express.
  */
-import { MOST_STEPS, tooCostly } from '../../lib/regex/limit.ts';
-import type { Piece } from './pattern-syntax.ts';
+import { MAX_STEPS, tooCostly } from '../../lib/regex/limit.ts';
+import type { PatternPiece } from './pattern-syntax.ts';
 
 /** Distances from the end of the text at which the scan begins. */
 export interface Positions {
@@ -30,7 +30,7 @@ export class Scan {
   }
 
   /** Where a match that begins at one of `starts` can end. @throws PatternLimitError */
-  ends(pieces: readonly Piece[], starts: Positions): Positions {
+  ends(pieces: readonly PatternPiece[], starts: Positions): Positions {
     const step = this.isBackward ? -1 : 1;
     let reached = starts;
     for (let index = this.isBackward ? pieces.length - 1 : 0; pieces[index] !== undefined; index += step) {
@@ -38,9 +38,10 @@ export class Scan {
       const first = this.first(reached);
       if (first === undefined) break;
       this.count(1 + reached.at.length);
-      if (piece.k === 'star') reached = { at: NOWHERE.at, from: first };
-      else if (piece.k === 'text') reached = this.afterText(piece.text, reached, pieces[index + step]?.k === 'star');
-      else if (piece.k === 'one') reached = this.afterOne(piece.accepts, reached);
+      if (piece.kind === 'star') reached = { at: NOWHERE.at, from: first };
+      else if (piece.kind === 'text')
+        reached = this.afterText(piece.text, reached, pieces[index + step]?.kind === 'star');
+      else if (piece.kind === 'one') reached = this.afterOne(piece.accepts, reached);
       else reached = this.afterGroup(piece.sign, piece.choices, reached);
     }
     return reached;
@@ -90,7 +91,7 @@ export class Scan {
     return { at: ends };
   }
 
-  private afterGroup(sign: string, choices: readonly (readonly Piece[])[], starts: Positions): Positions {
+  private afterGroup(sign: string, choices: readonly (readonly PatternPiece[])[], starts: Positions): Positions {
     const once = (from: Positions) => {
       const ends = choices.flatMap((choice) => this.all(this.ends(choice, from)));
       this.count(GROUP_STEPS * (choices.length + ends.length));
@@ -124,7 +125,7 @@ export class Scan {
 
   private count(steps: number): void {
     this.steps += steps;
-    if (this.steps > MOST_STEPS) throw tooCostly(this.pattern);
+    if (this.steps > MAX_STEPS) throw tooCostly(this.pattern);
   }
 }
 

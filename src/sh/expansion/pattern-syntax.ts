@@ -1,27 +1,27 @@
 /** Parses shell patterns: `*`, `?`, `[a-z]`, and bash's groups such as `@(a|b)`. Every text is a valid pattern. */
 import { checkLimit } from '../../lib/limit.ts';
-import { MOST_NESTED_GROUPS } from '../../lib/regex/limit.ts';
+import { MAX_NESTED_GROUPS } from '../../lib/regex/limit.ts';
 
-export type Piece =
-  | { readonly k: 'text'; readonly text: string }
-  | { readonly k: 'star' }
+export type PatternPiece =
+  | { readonly kind: 'text'; readonly text: string }
+  | { readonly kind: 'star' }
   /** `?` or a bracket expression. */
-  | { readonly k: 'one'; readonly accepts: (char: string) => boolean }
+  | { readonly kind: 'one'; readonly accepts: (char: string) => boolean }
   /** `sign` is one of `@?*+!`. */
-  | { readonly k: 'group'; readonly sign: string; readonly choices: readonly (readonly Piece[])[] };
+  | { readonly kind: 'group'; readonly sign: string; readonly choices: readonly (readonly PatternPiece[])[] };
 
-interface Parsed<Value> {
+interface ParsedPattern<Value> {
   readonly value: Value;
   /** Index after its last character. */
   readonly end: number;
 }
 
 /** @param flags  `x` accepts groups; `i` makes pieces for a text in lower case */
-export function piecesOf(pattern: string, flags: string): Piece[] {
+export function piecesOf(pattern: string, flags: string): PatternPiece[] {
   const ignoresCase = flags.includes('i');
   // If one bracket is not closed, no later one is closed either.
   let canClose = true;
-  const pieces: Piece[] = [];
+  const pieces: PatternPiece[] = [];
   for (let at = 0; at < pattern.length; ) {
     const char = pattern[at]!;
     const last = pieces.at(-1);
@@ -31,22 +31,22 @@ export function piecesOf(pattern: string, flags: string): Piece[] {
     if (char === '[' && set === undefined) canClose = false;
     at = group?.end ?? set?.end ?? at + 1;
     if (group !== undefined)
-      pieces.push({ k: 'group', sign: char, choices: group.value.map((one) => piecesOf(one, flags)) });
-    else if (set !== undefined) pieces.push({ k: 'one', accepts: set.value });
-    else if (char === '?') pieces.push({ k: 'one', accepts: () => true });
-    else if (char === '*') pieces.push({ k: 'star' });
+      pieces.push({ kind: 'group', sign: char, choices: group.value.map((one) => piecesOf(one, flags)) });
+    else if (set !== undefined) pieces.push({ kind: 'one', accepts: set.value });
+    else if (char === '?') pieces.push({ kind: 'one', accepts: () => true });
+    else if (char === '*') pieces.push({ kind: 'star' });
     else {
       const plain = char === '\\' && at < pattern.length ? pattern[at++]! : char;
       const text = ignoresCase ? plain.toLowerCase() : plain;
-      if (last?.k === 'text') pieces[pieces.length - 1] = { k: 'text', text: last.text + text };
-      else pieces.push({ k: 'text', text });
+      if (last?.kind === 'text') pieces[pieces.length - 1] = { kind: 'text', text: last.text + text };
+      else pieces.push({ kind: 'text', text });
     }
   }
   return pieces;
 }
 
 /** @returns undefined if the group is not closed */
-function choicesAt(pattern: string, from: number): Parsed<string[]> | undefined {
+function choicesAt(pattern: string, from: number): ParsedPattern<string[]> | undefined {
   const value: string[] = [];
   let begin = from;
   let depth = 0;
@@ -54,7 +54,7 @@ function choicesAt(pattern: string, from: number): Parsed<string[]> | undefined 
     const char = pattern[at];
     if (char === '\\') at++;
     else if (char === '[') at = (setAt(pattern, at + 1, false)?.end ?? pattern.length) - 1;
-    else if (char === '(') checkLimit(++depth, MOST_NESTED_GROUPS, 'nested groups in a pattern');
+    else if (char === '(') checkLimit(++depth, MAX_NESTED_GROUPS, 'nested groups in a pattern');
     else if (char === ')' && depth > 0) depth--;
     else if (char === ')' || (char === '|' && depth === 0)) {
       value.push(pattern.slice(begin, at));
@@ -85,7 +85,11 @@ const CLASS_TESTS: ReadonlyMap<string, RegExp> = new Map(
 );
 
 /** A reversed range and an unknown class match nothing. @returns undefined if the bracket is not closed */
-function setAt(pattern: string, from: number, ignoresCase: boolean): Parsed<(char: string) => boolean> | undefined {
+function setAt(
+  pattern: string,
+  from: number,
+  ignoresCase: boolean,
+): ParsedPattern<(char: string) => boolean> | undefined {
   const isNot = pattern[from] === '!' || pattern[from] === '^';
   const first = isNot ? from + 1 : from;
   const tests: ((char: string) => boolean)[] = [];
@@ -108,7 +112,7 @@ function setAt(pattern: string, from: number, ignoresCase: boolean): Parsed<(cha
 }
 
 /** The code point of `a`, `\a`, `[.a.]` or `[=a=]`. */
-function memberAt(pattern: string, from: number): Parsed<number> {
+function memberAt(pattern: string, from: number): ParsedPattern<number> {
   const [all = ' ', , named, plain] = /^(?:\[([.=])(.)\1\]|\\?(.))/su.exec(pattern.slice(from, from + 6)) ?? [];
   return { value: (named ?? plain)?.codePointAt(0) ?? 0, end: from + all.length };
 }

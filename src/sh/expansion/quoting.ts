@@ -41,13 +41,13 @@ export function escaped(text: string): string {
 }
 
 /** As `set -x` prints a word. */
-export function traced({ isBash }: Task, text: string): string {
+export function quoteForTrace({ isBash }: Task, text: string): string {
   if (!isBash) return /^[-+,./0-9:@A-Z\]^_a-z]*$/.test(text) ? text : quotedByAsh(text);
   if (text === '') return "''";
   return /[\s!"$&'()*;<>?[\\\]^`{|}]|^[~#]/.test(text) ? `'${text.replaceAll("'", `'\\''`)}'` : text;
 }
 
 /** As `set`, `alias` and `export` list a value. */
-export function listed({ isBash }: Task, text: string): string {
+export function quoteForListing({ isBash }: Task, text: string): string {
   return isBash ? quoted(text) : quotedByAsh(text);
 }

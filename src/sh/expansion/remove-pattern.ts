@@ -1,10 +1,16 @@
 /** Removes or replaces what a pattern matches: `${name#pattern}`, `${name%%pattern}`, `${name/pattern/text}`. */
 
-import { allocated } from '../memory.ts';
+import { checkAllocation } from '../memory.ts';
 import { parsedPattern, scanOf } from './pattern.ts';
 import { START } from './pattern-scan.ts';
 
-export function removed(value: string, pattern: string, flags: string, isFront: boolean, isGreedy: boolean): string {
+export function removePattern(
+  value: string,
+  pattern: string,
+  flags: string,
+  isFront: boolean,
+  isGreedy: boolean,
+): string {
   const length = matchLength(value, pattern, flags, isFront, isGreedy) ?? 0;
   return isFront ? value.slice(length) : value.slice(0, value.length - length);
 }
@@ -16,7 +22,7 @@ function matchLength(value: string, pattern: string, flags: string, isFront: boo
 }
 
 /** @param replacement  texts between which the match is inserted */
-export function replaced(
+export function replacePattern(
   value: string,
   pattern: string,
   flags: string,
@@ -41,7 +47,7 @@ export function replaced(
     const from = value.length - starts[index]!;
     if (from < done || (from === value.length && value !== '')) continue;
     const end = forward.last(forward.ends(pieces, { at: [from] })) ?? from;
-    result = allocated(result + value.slice(done, from) + replacement.join(value.slice(from, end)));
+    result = checkAllocation(result + value.slice(done, from) + replacement.join(value.slice(from, end)));
     done = end;
     if (where === 'first') break;
   }

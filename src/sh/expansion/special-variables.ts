@@ -2,10 +2,10 @@
 import { SECOND } from '../../lib/units.ts';
 import { isOn, optionTable, SHOPT, shownOptions } from '../builtins/shell-options.ts';
 import { callStack } from '../interpreter/call-stack.ts';
-import { isInFunction, type Run, type Task, withName } from '../task.ts';
+import { isInFunction, type ShellRun, type Task, withName } from '../task.ts';
 
 /** `$?`, `$1`, `$RANDOM` and so on. */
-export function specialValue(run: Run, name: string): string | undefined {
+export function specialValue(run: ShellRun, name: string): string | undefined {
   const { task } = run;
   const parameter = PARAMETERS.get(name);
   if (parameter !== undefined) return parameter(task);
@@ -44,7 +44,7 @@ export function startVariables(task: Task): void {
 }
 
 /** Assigning to some variables only sets their starting value. @returns whether it is one of them */
-export function restartSpecial({ io, task }: Run, name: string, value: string): boolean {
+export function restartSpecial({ io, task }: ShellRun, name: string, value: string): boolean {
   if ((name !== 'RANDOM' && (name !== 'SECONDS' || !task.isBash)) || task.kinds.get(name) === '') return false;
   const number = Number.parseInt(value, 10) || 0;
   if (name === 'SECONDS') task.startedAt = io.now - number * SECOND;
@@ -53,7 +53,7 @@ export function restartSpecial({ io, task }: Run, name: string, value: string): 
 }
 
 /** After `RANDOM=seed`, the numbers of Park and Miller's generator, as in bash. A subshell gets other numbers. */
-function nextRandom({ io, task }: Run): number {
+function nextRandom({ io, task }: ShellRun): number {
   if (task.random?.pid !== task.pid) return Math.floor(io.random() * 32_768);
   const seed = (16_807 * (task.random.seed || 123_459_876)) % 2_147_483_647;
   task.random = { pid: task.pid, seed };
@@ -81,7 +81,7 @@ const PARAMETERS = tableOf<(task: Task) => string | undefined>({
   '-': shownOptions,
 });
 
-const COMMON = tableOf<(run: Run) => string | number>({
+const COMMON = tableOf<(run: ShellRun) => string | number>({
   IFS: () => ' \t\n',
   LINENO: ({ task }) => task.line,
   OPTIND: () => 1,
@@ -93,7 +93,7 @@ const COMMON = tableOf<(run: Run) => string | number>({
 
 const MACHINE_TYPE = 'x86_64-pc-linux-gnu';
 
-const BASH = tableOf<(run: Run) => string | number>({
+const BASH = tableOf<(run: ShellRun) => string | number>({
   _: () => '/bin/bash',
   BASH: () => '/bin/bash',
   BASHOPTS: ({ task }) => SHOPT.filter((name) => isOn(task, name)).join(':'),
@@ -131,7 +131,7 @@ const LISTS = tableOf<(task: Task) => readonly string[]>({
   PIPESTATUS: ({ pipeStatus, status }) => (pipeStatus ?? [status]).map(String),
 });
 
-function subshellLevel({ me, task }: Run): number {
+function subshellLevel({ me, task }: ShellRun): number {
   let level = 0;
   for (let one: Task | undefined = task; one !== undefined && one.pid !== task.shellPid; one = me.tasks.get(one.parent))
     level++;

@@ -9,7 +9,7 @@ import { unescaped } from '../tools/text/escapes.ts';
 import type { Expansion } from './expansion.ts';
 import { matches, patternFlags } from './pattern.ts';
 import { quoted } from './quoting.ts';
-import { removed, replaced } from './remove-pattern.ts';
+import { removePattern, replacePattern } from './remove-pattern.ts';
 import { attributesOf, hasCharacters } from './variables.ts';
 
 type Change = (value: string) => string;
@@ -29,7 +29,7 @@ export function transformation(expansion: Expansion, operation: ParameterOperati
       return withPattern(
         expansion.nested(operation.pattern, 'pattern'),
         task.isBash && hasCharacters(task),
-        (value, pattern) => removed(value, pattern, patternFlags(task), side === 'prefix', greedy),
+        (value, pattern) => removePattern(value, pattern, patternFlags(task), side === 'prefix', greedy),
       );
     }
     case 'PatternReplacement':
@@ -88,7 +88,7 @@ function replacement(expansion: Expansion, operation: Operation<'PatternReplacem
   const texts = operation.replacement === null ? [''] : replacementTexts(expansion, operation.replacement);
   const where = operation.anchor ?? (operation.all ? 'all' : 'first');
   return withPattern(given, hasCharacters(task), (value, pattern) =>
-    replaced(value, pattern, patternFlags(task, 'nocasematch'), where, texts),
+    replacePattern(value, pattern, patternFlags(task, 'nocasematch'), where, texts),
   );
 }
 

@@ -3,42 +3,42 @@
  * are expressions, and expressions assign variables.
  */
 
-import { complain } from '../complain.ts';
-import { allocated, MOST_VARIABLE_BYTES, OutOfMemory } from '../memory.ts';
+import { printError } from '../errors.ts';
+import { checkAllocation, MAX_VARIABLE_BYTES, OutOfMemory } from '../memory.ts';
 import { quotedWord, unquotedWord } from '../parse/parsed-word.ts';
 import type { WordNode } from '../parse/tree.ts';
-import { newWords, type Run, ShellError, withName } from '../task.ts';
-import { CalculationError, evaluateText, type Variables } from './arithmetic.ts';
+import { newExpansionState, ShellError, type ShellRun, withName } from '../task.ts';
+import { ArithmeticError, evaluateText, type Variables } from './arithmetic.ts';
 import { itemsOf, putItem, valuesOf } from './arrays.ts';
 import { restartSpecial } from './special-variables.ts';
-import { AssignmentError, getVariable, referred, refuseReadonly } from './variables.ts';
+import { AssignmentError, getVariable, resolveReference, throwIfReadonly } from './variables.ts';
 
 /** Value of a variable, or of an array item such as `a[3]`. */
-export function getValue(run: Run, given: string): string | undefined {
-  const name = referred(run.task, given);
+export function getValue(run: ShellRun, given: string): string | undefined {
+  const name = resolveReference(run.task, given);
   if (!name.endsWith(']')) return getVariable(run, name);
-  const place = placeOf(run, name);
+  const place = parseVariableRef(run, name);
   if (place.all === undefined) return itemAt(run, place);
   const values = valuesOf(itemsOf(run.task, place.name));
   return values.length === 0 ? undefined : values.join(' ');
 }
 
-export function itemAt(run: Run, { name, key }: Place): string | undefined {
-  if (key === '') complain(run, `${name}: bad array subscript`);
+export function itemAt(run: ShellRun, { name, key }: VariableRef): string | undefined {
+  if (key === '') printError(run, `${name}: bad array subscript`);
   return itemsOf(run.task, name).values.get(key);
 }
 
-function variablesOf(run: Run): Variables {
+function variablesOf(run: ShellRun): Variables {
   return {
     get: (name) => {
       const value = getValue(run, name);
       if (value !== undefined || !run.task.options.includes('u')) return value;
       // A missing item of an existing array counts as 0.
-      const array = referred(run.task, name.replace(/\[.*/s, ''));
+      const array = resolveReference(run.task, name.replace(/\[.*/s, ''));
       const items = run.task.arrays.get(array);
       return name.endsWith(']') && items !== undefined && items.isUnset !== true
         ? undefined
-        : refuseUnset(run.task, array);
+        : throwIfUnset(run.task, array);
     },
     set: (name, value) => setVariable(run, name, value),
     isNamed: (name) => isNamedArray(run, name),
@@ -46,25 +46,25 @@ function variablesOf(run: Run): Variables {
   };
 }
 
-export function isNamedArray({ task }: Run, name: string): boolean {
-  return task.arrays.get(referred(task, name))?.isNamed === true;
+export function isNamedArray({ task }: ShellRun, name: string): boolean {
+  return task.arrays.get(resolveReference(task, name))?.isNamed === true;
 }
 
 /** Evaluates an expression, as `let` and `test` do. @param purpose  prefix of the error message */
-export function calculate(run: Run, text: string, purpose = ''): bigint {
+export function calculate(run: ShellRun, text: string, purpose = ''): bigint {
   try {
     return evaluateText(text, variablesOf(run));
   } catch (error) {
-    throw error instanceof CalculationError ? new CalculationError(purpose + error.message) : error;
+    throw error instanceof ArithmeticError ? new ArithmeticError(purpose + error.message) : error;
   }
 }
 
 /** Error for an unset variable under `set -u`. */
-export function refuseUnset({ isBash }: Run['task'], name: string): never {
+export function throwIfUnset({ isBash }: ShellRun['task'], name: string): never {
   throw new ShellError(`${name}: ${isBash ? 'unbound variable' : 'parameter not set'}`, isBash ? 127 : 2);
 }
 
-export interface Place {
+export interface VariableRef {
   readonly name: string;
   /** `[@]` or `[*]`: all items. */
   readonly all?: '@' | '*';
@@ -79,12 +79,12 @@ interface Expander {
 }
 
 /** Parses a subscript: `name[3]`, `name[$i + 1]`, `name[@]`. */
-export function placeOf(run: Run, text: string, expander?: Expander): Place {
+export function parseVariableRef(run: ShellRun, text: string, expander?: Expander): VariableRef {
   const { task } = run;
   if (!task.isBash) throw new ShellError('syntax error: bad substitution');
   const at = text.indexOf('[');
   const inside = text.slice(at + 1, -1);
-  const name = referred(task, text.slice(0, at));
+  const name = resolveReference(task, text.slice(0, at));
   if (inside === '@' || inside === '*') return { name, all: inside, key: inside };
   if (inside === '') return { name, key: '' };
   const isNamed = task.arrays.get(name)?.isNamed === true;
@@ -92,41 +92,41 @@ export function placeOf(run: Run, text: string, expander?: Expander): Place {
   const expanded =
     word === undefined
       ? inside
-      : (expander?.nested(word, 'text') ?? run.expandText(run, { ...newWords(), cannotWait: true }, word));
+      : (expander?.nested(word, 'text') ?? run.expandText(run, { ...newExpansionState(), cannotWait: true }, word));
   if (isNamed) return { name, key: expanded };
   return { name, key: expander?.once(() => indexOf(run, name, expanded)) ?? indexOf(run, name, expanded) };
 }
 
 /** A negative index counts from the end. @returns an empty text if there is no such index */
-export function indexOf(run: Run, name: string, text: string): string {
+export function indexOf(run: ShellRun, name: string, text: string): string {
   const given = Number(calculate(run, text));
   const index = given < 0 ? itemsOf(run.task, name).next + given : given;
   return index < 0 || index >= Number.MAX_SAFE_INTEGER ? '' : String(index);
 }
 
 /** `a[1]=x`, `a[1]+=x` */
-export function changeItem(run: Run, text: string, value: string, appends = false, expander?: Expander): void {
-  const { name, key, all } = placeOf(run, text, expander);
+export function changeItem(run: ShellRun, text: string, value: string, appends = false, expander?: Expander): void {
+  const { name, key, all } = parseVariableRef(run, text, expander);
   if (name.endsWith(']')) throw new AssignmentError(`${name}: bad variable name`);
   if (key === '' || (all !== undefined && !isNamedArray(run, name)))
     throw new AssignmentError(`${text}: bad array subscript`);
   setItem(run, name, key, value, appends);
 }
 
-export function setItem(run: Run, name: string, key: string, value: string, appends = false): void {
+export function setItem(run: ShellRun, name: string, key: string, value: string, appends = false): void {
   const before = appends ? itemsOf(run.task, name).values.get(key) : undefined;
   putItem(run, name, key, converted(run, name, value, before));
 }
 
 /** Assigns to a variable, or to an array item such as `a[3]`. */
-export function setVariable(run: Run, given: string, text: string, appends = false): void {
+export function setVariable(run: ShellRun, given: string, text: string, appends = false): void {
   const { task } = run;
-  const name = referred(task, given);
+  const name = resolveReference(task, given);
   if (name === '' && given !== '') throw new AssignmentError(`warning: ${given}: circular name reference`);
   if (task.isBash && name.endsWith(']')) changeItem(run, name, text, appends);
   else if (task.arrays.has(name)) setItem(run, name, '0', text, appends);
   else {
-    refuseReadonly(run, name);
+    throwIfReadonly(run, name);
     const value = converted(run, name, text, appends ? getVariable(run, name) : undefined);
     if (restartSpecial(run, name, value)) return;
     task.vars.set(name, value);
@@ -138,18 +138,18 @@ export function setVariable(run: Run, given: string, text: string, appends = fal
 /** Smaller values cannot fill the memory before the process has to rest, so they are not counted. */
 const LARGE_VALUE = 65_536;
 
-function checkVariables({ me, task }: Run, assigned: string): void {
+function checkVariables({ me, task }: ShellRun, assigned: string): void {
   me.burst += assigned.length >> 16;
   let bytes = 0;
   for (const value of task.vars.values()) bytes += value.length;
-  if (bytes > MOST_VARIABLE_BYTES) throw new OutOfMemory();
+  if (bytes > MAX_VARIABLE_BYTES) throw new OutOfMemory();
 }
 
 /** Applies the attributes of `declare -i`, `-l`, `-u` and `-c` to a value. @param before  what `+=` adds it to */
-function converted(run: Run, name: string, value: string, before = ''): string {
+function converted(run: ShellRun, name: string, value: string, before = ''): string {
   const kind = run.task.kinds.get(name);
   if (kind?.includes('i') === true) return String(BigInt.asIntN(64, calculate(run, before) + calculate(run, value)));
-  const text = allocated(before + value);
+  const text = checkAllocation(before + value);
   if (kind === undefined) return text;
   if (kind.includes('c')) return text.slice(0, 1).toUpperCase() + text.slice(1).toLowerCase();
   return kind.includes('u') ? text.toUpperCase() : kind.includes('l') ? text.toLowerCase() : text;

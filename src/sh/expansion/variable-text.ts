@@ -1,6 +1,6 @@
 /** Variables as bash prints them, so that it can read them again. */
 
-import type { Items, Run, Task } from '../task.ts';
+import type { ShellArray, ShellRun, Task } from '../task.ts';
 import { itemsOf, keysOf } from './arrays.ts';
 import { doubleQuoted, needsQuotes, quoted } from './quoting.ts';
 import { specialNames, specialValue } from './special-variables.ts';
@@ -14,13 +14,13 @@ export function variableNames(task: Task): string[] {
 }
 
 /** As `declare -p` prints it. */
-export function declaration(run: Run, name: string): string {
+export function declaration(run: ShellRun, name: string): string {
   const value = valueText(run, name, doubleQuoted);
   return `declare -${attributesOf(run.task, name) || '-'} ${name}${value === undefined ? '' : `=${value}`}`;
 }
 
 /** As `set` and `declare` list all variables that have a value. */
-export function assignmentLines(run: Run): string {
+export function assignmentLines(run: ShellRun): string {
   const lines = variableNames(run.task).map((name) => {
     const value = valueText(run, name, (text) => (needsQuotes(text) ? quoted(text) : text));
     return value === undefined ? '' : `${name}=${value}\n`;
@@ -28,7 +28,7 @@ export function assignmentLines(run: Run): string {
   return lines.join('');
 }
 
-function valueText(run: Run, name: string, quote: (text: string) => string): string | undefined {
+function valueText(run: ShellRun, name: string, quote: (text: string) => string): string | undefined {
   const { task } = run;
   if (!/a/i.test(attributesOf(task, name))) {
     const value = task.vars.get(name) ?? specialValue(run, name);
@@ -39,7 +39,7 @@ function valueText(run: Run, name: string, quote: (text: string) => string): str
 }
 
 /** The quoted keys and values of an array. */
-export function pairsText(items: Items, pair: (key: string, value: string) => string): string {
+export function pairsText(items: ShellArray, pair: (key: string, value: string) => string): string {
   const pairs = keysOf(items).map((key) =>
     pair(needsQuotes(key) || key === '@' ? doubleQuoted(key) : key, doubleQuoted(items.values.get(key)!)),
   );

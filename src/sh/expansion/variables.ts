@@ -1,9 +1,9 @@
 /** Variables of the shell: their attributes, name references and scopes. */
 
 import {
-  type Remembered,
-  type Run,
+  type SavedVariable,
   ShellError,
+  type ShellRun,
   type Task,
   withEntry,
   withName,
@@ -15,19 +15,19 @@ import { isSpecial, SPECIAL_ATTRIBUTES, specialList, specialValue } from './spec
 /** In bash it only fails the builtin that has tried the assignment. */
 export class AssignmentError extends ShellError {}
 
-export function getVariable(run: Run, given: string): string | undefined {
+export function getVariable(run: ShellRun, given: string): string | undefined {
   const { task } = run;
-  const name = referred(task, given);
+  const name = resolveReference(task, given);
   return task.vars.get(name) ?? task.arrays.get(name)?.values.get('0') ?? specialValue(run, name);
 }
 
-const MOST_REFERENCES = 8;
+const MAX_REFERENCES = 8;
 
 /** Resolves the name references of `declare -n`. @returns a name, perhaps with a subscript; empty if they form a circle */
-export function referred({ kinds, vars }: Task, given: string): string {
+export function resolveReference({ kinds, vars }: Task, given: string): string {
   let name = given;
   for (let hops = 0; kinds.size > 0 && kinds.get(name)?.includes('n') === true && vars.has(name); hops++) {
-    if (hops === MOST_REFERENCES) return '';
+    if (hops === MAX_REFERENCES) return '';
     name = vars.get(name)!;
   }
   return name;
@@ -53,7 +53,7 @@ export function isReadonly({ readonlys, isBash }: Task, name: string): boolean {
   return readonlys.has(name) || (isBash && SPECIAL_ATTRIBUTES.get(name)?.includes('r') === true);
 }
 
-export function refuseReadonly({ task }: Run, name: string): void {
+export function throwIfReadonly({ task }: ShellRun, name: string): void {
   if (isReadonly(task, name)) throw new AssignmentError(`${name}: is read only`);
 }
 
@@ -70,7 +70,7 @@ export function attributesOf(task: Task, name: string): string {
 }
 
 /** Exports a variable, also one whose value the shell supplies. */
-export function exportVariable(run: Run, name: string): void {
+export function exportVariable(run: ShellRun, name: string): void {
   const { task } = run;
   const value = task.vars.has(name) || specialList(task, name) !== undefined ? undefined : specialValue(run, name);
   if (value !== undefined && name !== 'SECONDS' && name !== 'RANDOM') task.vars.set(name, value);
@@ -78,7 +78,7 @@ export function exportVariable(run: Run, name: string): void {
 }
 
 /** The variables that the running function has made local, as they were before. */
-export function localsOf({ frames }: Task): Map<string, Remembered> | undefined {
+export function localsOf({ frames }: Task): Map<string, SavedVariable> | undefined {
   const frame = frames.findLast(({ k }) => k === 'call');
   return frame?.k === 'call' ? frame.locals : undefined;
 }
@@ -87,13 +87,13 @@ export function localsOf({ frames }: Task): Map<string, Remembered> | undefined 
 export function makeLocal(task: Task, name: string): void {
   const locals = localsOf(task);
   if (locals?.has(name) === true) return;
-  const before = remember(task, name);
+  const before = saveVariable(task, name);
   locals?.set(name, before);
   // It keeps the value of `name=value function`.
   const caller = task.frames[task.frames.findLastIndex(({ k }) => k === 'call') - 1];
   if (caller?.k === 'command' && caller.env?.has(name) === true) return;
   if (task.isBash && task.shopt.has('localvar_inherit')) return;
-  putBack(task, name, { ...NOTHING_KNOWN, isExported: before.isExported });
+  restoreVariable(task, name, { ...NO_VARIABLE, isExported: before.isExported });
 }
 
 /** Runs `change` on the global variable, even where a local one hides it. */
@@ -103,30 +103,30 @@ export function changeGlobal(task: Task, name: string, change: () => void): void
     change();
     return;
   }
-  const local = remember(task, name);
-  putBack(task, name, outermost.locals.get(name)!);
+  const local = saveVariable(task, name);
+  restoreVariable(task, name, outermost.locals.get(name)!);
   try {
     change();
   } finally {
-    outermost.locals.set(name, remember(task, name));
-    putBack(task, name, local);
+    outermost.locals.set(name, saveVariable(task, name));
+    restoreVariable(task, name, local);
   }
 }
 
 /** In bash, unsetting a caller's local variable, or that of `name=value function`, uncovers the one before it. */
-export function unsetVariable(run: Run, name: string): void {
+export function unsetVariable(run: ShellRun, name: string): void {
   const { task } = run;
-  refuseReadonly(run, name);
+  throwIfReadonly(run, name);
   const scope = task.frames
     .map((frame) => (frame.k === 'call' ? frame.locals : frame.k === 'command' ? frame.env : undefined))
     .findLast((known) => known?.has(name));
   if (task.isBash && scope !== undefined && scope !== localsOf(task)) {
-    putBack(task, name, scope.get(name)!);
+    restoreVariable(task, name, scope.get(name)!);
     scope.delete(name);
-  } else putBack(task, name, { ...NOTHING_KNOWN, kind: isSpecial(task, name) ? '' : undefined });
+  } else restoreVariable(task, name, { ...NO_VARIABLE, kind: isSpecial(task, name) ? '' : undefined });
 }
 
-export function remember({ vars, arrays, kinds, exported, readonlys }: Task, name: string): Remembered {
+export function saveVariable({ vars, arrays, kinds, exported, readonlys }: Task, name: string): SavedVariable {
   return {
     value: vars.get(name),
     items: arrays.get(name),
@@ -136,7 +136,7 @@ export function remember({ vars, arrays, kinds, exported, readonlys }: Task, nam
   };
 }
 
-const NOTHING_KNOWN: Remembered = {
+const NO_VARIABLE: SavedVariable = {
   value: undefined,
   items: undefined,
   kind: undefined,
@@ -144,7 +144,7 @@ const NOTHING_KNOWN: Remembered = {
   isReadonly: false,
 };
 
-export function putBack(task: Task, name: string, known: Remembered): void {
+export function restoreVariable(task: Task, name: string, known: SavedVariable): void {
   const { value, items, kind, isExported, isReadonly } = known;
   if (value === undefined) task.vars.delete(name);
   else task.vars.set(name, value);

@@ -3,7 +3,7 @@
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { listNames, stat } from '../files.ts';
 import { commandNames } from '../interpreter/find-command.ts';
-import type { Run } from '../task.ts';
+import type { ShellRun } from '../task.ts';
 
 export interface Completion {
   /** The text replaces this many characters before the cursor. */
@@ -13,7 +13,7 @@ export interface Completion {
   readonly choices: readonly string[];
 }
 
-export function completeWord(run: Run, before: string): Completion {
+export function completeWord(run: ShellRun, before: string): Completion {
   const word = steadyRegex(/(?:\\.|[^\s;|&()<>"'])*$/).exec(before)![0];
   const isCommand = /(^|[;|&(])\s*$/.test(before.slice(0, before.length - word.length)) && !word.includes('/');
   const slash = word.lastIndexOf('/') + 1;

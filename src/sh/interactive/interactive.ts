@@ -5,14 +5,14 @@ import { runScript } from '../interpreter/statements.ts';
 import { isUnfinished } from '../parse/parse.ts';
 import { type Session, sessionOf } from '../session.ts';
 import { write } from '../streams.ts';
-import type { Run, TaskContext, Wait } from '../task.ts';
+import type { ShellRun, TaskContext, Wait } from '../task.ts';
 import { INPUT, TURN } from '../tool.ts';
 import { inColumns } from '../tools/files/name-columns.ts';
 import { completeWord } from './completion.ts';
-import { type Editing, firstKey, newEditing, press, redraw, type Screen } from './line-editor.ts';
+import { firstKey, type LineEditor, newLineEditor, press, redraw, type Screen } from './line-editor.ts';
 import { promptText } from './prompt.ts';
 
-export function continueSession(run: Run, session: Session): number | Wait {
+export function continueSession(run: ShellRun, session: Session): number | Wait {
   const { io, me, task } = run;
   const terminal = io.terminal(me);
   const input = task.files[0];
@@ -28,18 +28,18 @@ export function continueSession(run: Run, session: Session): number | Wait {
     input.text = input.text.slice(key.length);
     const edited = press(session.editing, key, session.history, screenOf(run, terminal));
     if (edited === undefined) continue;
-    if (edited.k === 'complete') {
+    if (edited.kind === 'complete') {
       complete(run, session.editing, terminal);
       continue;
     }
     session.editing = undefined;
     terminal.mode = 'lines';
-    if (edited.k === 'end') {
+    if (edited.kind === 'end') {
       write(run, task.isBash ? '\nexit\n' : '\n', 2);
       exitShell(run, task.status);
       return task.status;
     }
-    if (edited.k === 'interrupt') {
+    if (edited.kind === 'interrupt') {
       write(run, '^C\n', 2);
       session.text = '';
       task.status = 130;
@@ -58,7 +58,7 @@ export function continueSession(run: Run, session: Session): number | Wait {
   }
 }
 
-function prompt(run: Run, { text, history }: Session, terminal: Terminal): Editing {
+function prompt(run: ShellRun, { text, history }: Session, terminal: Terminal): LineEditor {
   const { task } = run;
   const input = task.files[0];
   // Input typed while another program ran goes to the line editor, because the shell now handles every key itself.
@@ -66,7 +66,7 @@ function prompt(run: Run, { text, history }: Session, terminal: Terminal): Editi
   terminal.line = '';
   terminal.mode = 'raw';
   terminal.echoes = true;
-  const editing = newEditing(promptText(run, text === '' ? 'PS1' : 'PS2'), history.length);
+  const editing = newLineEditor(promptText(run, text === '' ? 'PS1' : 'PS2'), history.length);
   write(run, editing.prompt, 2);
   return editing;
 }
@@ -75,7 +75,7 @@ function screenOf(run: TaskContext, { columns }: Terminal): Screen {
   return { columns, write: (text) => write(run, text, 2) };
 }
 
-function complete(run: Run, editing: Editing, terminal: Terminal): void {
+function complete(run: ShellRun, editing: LineEditor, terminal: Terminal): void {
   const { line, at } = editing;
   const { length, text, choices } = completeWord(run, line.slice(0, at));
   if (choices.length === 0) return;

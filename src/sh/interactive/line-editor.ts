@@ -1,6 +1,6 @@
 /** Line editor of the prompt, with the keys of busybox and readline. @source busybox:libbb/lineedit.c */
 
-export interface Editing {
+export interface LineEditor {
   readonly prompt: string;
   line: string;
   /** Cursor position in the line. */
@@ -11,22 +11,22 @@ export interface Editing {
   draft: string;
 }
 
-export type Edited =
-  | { readonly k: 'line'; readonly text: string }
-  | { readonly k: 'interrupt' }
-  | { readonly k: 'end' }
-  | { readonly k: 'complete' };
+export type EditResult =
+  | { readonly kind: 'line'; readonly text: string }
+  | { readonly kind: 'interrupt' }
+  | { readonly kind: 'end' }
+  | { readonly kind: 'complete' };
 
 export interface Screen {
   readonly columns: number;
   write(text: string): void;
 }
 
-const LONGEST_LINE = 4_096;
+const MAX_LINE_LENGTH = 4_096;
 /** One key: a character, or the escape sequence of a special key such as an arrow. */
 const KEY = /^(?:\x1b(?:\[[0-9;]*[A-Za-z~]|O[A-Za-z]|[a-z\x7f])|[\s\S])/u;
 
-export function newEditing(prompt: string, place: number): Editing {
+export function newLineEditor(prompt: string, place: number): LineEditor {
   return { prompt, line: '', at: 0, place, draft: '' };
 }
 
@@ -35,7 +35,12 @@ export function firstKey(keys: string): string {
 }
 
 /** @returns what the key triggers, such as running the line; undefined if editing continues */
-export function press(editing: Editing, key: string, history: readonly string[], screen: Screen): Edited | undefined {
+export function press(
+  editing: LineEditor,
+  key: string,
+  history: readonly string[],
+  screen: Screen,
+): EditResult | undefined {
   const { line, at } = editing;
   const change = (text: string, cursor: number) => {
     if (text === line && cursor === at) return;
@@ -48,15 +53,15 @@ export function press(editing: Editing, key: string, history: readonly string[],
     case '\r':
     case '\n':
       change(line, line.length);
-      return { k: 'line', text: line };
+      return { kind: 'line', text: line };
     case '\x03':
-      return { k: 'interrupt' };
+      return { kind: 'interrupt' };
     case '\x04':
-      if (line === '') return { k: 'end' };
+      if (line === '') return { kind: 'end' };
       change(line.slice(0, at) + line.slice(at + 1), at);
       return undefined;
     case '\t':
-      return { k: 'complete' };
+      return { kind: 'complete' };
     case '\x7f':
     case '\b':
       if (at > 0) change(line.slice(0, at - 1) + line.slice(at), at - 1);
@@ -121,7 +126,7 @@ export function press(editing: Editing, key: string, history: readonly string[],
       recall(editing, history, editing.place + 1, change);
       return undefined;
   }
-  if (key < ' ' || line.length >= LONGEST_LINE) return undefined;
+  if (key < ' ' || line.length >= MAX_LINE_LENGTH) return undefined;
   if (at === line.length) {
     editing.line += key;
     editing.at += key.length;
@@ -131,7 +136,7 @@ export function press(editing: Editing, key: string, history: readonly string[],
 }
 
 function recall(
-  editing: Editing,
+  editing: LineEditor,
   history: readonly string[],
   place: number,
   change: (text: string, cursor: number) => void,
@@ -144,7 +149,7 @@ function recall(
 }
 
 /** Redraws the prompt and the line. @param before  previous position of the cursor */
-export function redraw({ prompt, line, at }: Editing, before: number, { columns, write }: Screen): void {
+export function redraw({ prompt, line, at }: LineEditor, before: number, { columns, write }: Screen): void {
   const width = columns || 80;
   // Escape sequences, such as colours, have no width.
   const start = prompt.slice(prompt.lastIndexOf('\n') + 1).replace(/\x1b\[[0-9;]*[A-Za-z]/g, '').length;

@@ -3,11 +3,11 @@
 import { formatDate } from '../../lib/time/strftime.ts';
 import { getVariable } from '../expansion/variables.ts';
 import { stat } from '../files.ts';
-import type { Run } from '../task.ts';
+import type { ShellRun } from '../task.ts';
 import { homeDirectory, nameOf } from '../tools/system/accounts.ts';
 
-export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
-  const given = run.task.vars.get(name) ?? (name === 'PS2' ? '> ' : usualPrompt(run));
+export function promptText(run: ShellRun, name: 'PS1' | 'PS2'): string {
+  const given = run.task.vars.get(name) ?? (name === 'PS2' ? '> ' : defaultPrompt(run));
   const expanded = given.replace(
     /\$(?:\{(\w+)\}|(\w+|\?))/g,
     (_all, braced, plain) => getVariable(run, braced ?? plain) ?? '',
@@ -16,7 +16,7 @@ export function promptText(run: Run, name: 'PS1' | 'PS2'): string {
 }
 
 /** Replaces `\u`, `\w` and so on. @param isExpandedNext  escape the results, because the prompt is expanded afterwards */
-export function decodedPrompt(run: Run, text: string, isExpandedNext = false): string {
+export function decodedPrompt(run: ShellRun, text: string, isExpandedNext = false): string {
   const { io, me, task } = run;
   const uid = me.config?.user?.uid ?? 0;
   const home = task.vars.get('HOME') ?? homeDirectory(run);
@@ -57,7 +57,7 @@ export function decodedPrompt(run: Run, text: string, isExpandedNext = false): s
 }
 
 /** Default prompt. Debian and its derivatives set one for bash in /etc/bash.bashrc, and their `sh` is dash. */
-function usualPrompt(run: Run): string {
+function defaultPrompt(run: ShellRun): string {
   const isDebian = stat(run, '/etc/debian_version') !== undefined;
   if (!run.task.isBash) return isDebian ? '\\$ ' : '\\w \\$ ';
   return !isDebian ? '\\s-\\v\\$ ' : '\\u@\\h:\\w\\$ ';

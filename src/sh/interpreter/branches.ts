@@ -1,11 +1,11 @@
 /** Runs `if` and `case`. */
 import { expandPattern, expandText } from '../expansion/expand.ts';
 import { matches, patternFlags } from '../expansion/pattern.ts';
-import type { Frame, Run } from '../task.ts';
+import type { Frame, ShellRun } from '../task.ts';
 import { setLine } from './frames.ts';
 import { pushList } from './statements.ts';
 
-export function runIf(run: Run, frame: Extract<Frame, { k: 'if' }>): void {
+export function runIf(run: ShellRun, frame: Extract<Frame, { k: 'if' }>): void {
   const { task } = run;
   const { clauses, elseBody } = frame.node;
   if (frame.at > 0 && task.status === 0) {
@@ -24,7 +24,7 @@ export function runIf(run: Run, frame: Extract<Frame, { k: 'if' }>): void {
   else pushList(run, elseBody);
 }
 
-export function runCase(run: Run, { node, words }: Extract<Frame, { k: 'case' }>): void {
+export function runCase(run: ShellRun, { node, words }: Extract<Frame, { k: 'case' }>): void {
   const { task } = run;
   if (words.fields.length === 0) {
     setLine(task, node.line);
@@ -36,10 +36,10 @@ export function runCase(run: Run, { node, words }: Extract<Frame, { k: 'case' }>
     for (const [place, pattern] of patterns.entries()) {
       const number = index * 1_000 + place;
       if (number < words.at) continue;
-      const isIt = matches(value, expandPattern(run, words, pattern), patternFlags(task, 'nocasematch'));
+      const isMatch = matches(value, expandPattern(run, words, pattern), patternFlags(task, 'nocasematch'));
       words.memo = [];
       words.at = number + 1;
-      if (!isIt) continue;
+      if (!isMatch) continue;
       let last = index;
       while (node.items[last]?.terminator === ';&' && last + 1 < node.items.length) last++;
       // `;;&` continues with the next patterns.

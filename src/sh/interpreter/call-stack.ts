@@ -1,10 +1,10 @@
 /** The running functions and sourced files, as `FUNCNAME`, `BASH_SOURCE` and `BASH_LINENO` show them. */
-import type { Call, Origin, Task } from '../task.ts';
+import type { CallSite, SourceOrigin, Task } from '../task.ts';
 
 /** The innermost call comes first. */
-export function callStack(task: Task): readonly Call[] {
+export function callStack(task: Task): readonly CallSite[] {
   const { frames } = task;
-  const calls: Call[] = [];
+  const calls: CallSite[] = [];
   let { origin } = task;
   for (let at = frames.length - 1; at >= 0; at--) {
     const frame = frames[at]!;
@@ -16,6 +16,6 @@ export function callStack(task: Task): readonly Call[] {
   return [...calls, ...(task.outerCalls ?? (task.isScript ? [{ name: 'main', file: task.name, line: 0 }] : []))];
 }
 
-function fileOf({ isScript, isInteractive, name }: Task, origin: Origin): string {
+function fileOf({ isScript, isInteractive, name }: Task, origin: SourceOrigin): string {
   return origin.name || (isScript ? name : isInteractive ? 'main' : 'environment');
 }

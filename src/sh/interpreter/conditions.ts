@@ -2,8 +2,8 @@
 
 import { evaluateTest } from '../builtins/test-expression.ts';
 import { checkFailure } from '../builtins/traps.ts';
-import { complain, complainAsTool } from '../complain.ts';
-import { CalculationError } from '../expansion/arithmetic.ts';
+import { printError, printToolError } from '../errors.ts';
+import { ArithmeticError } from '../expansion/arithmetic.ts';
 import { listOf, setItems } from '../expansion/arrays.ts';
 import { expandFields, expandPattern, expandRegex, expandText } from '../expansion/expand.ts';
 import { Expansion } from '../expansion/expansion.ts';
@@ -11,20 +11,20 @@ import { matches, patternFlags } from '../expansion/pattern.ts';
 import { calculate } from '../expansion/values.ts';
 import { AssignmentError } from '../expansion/variables.ts';
 import type { ArithmeticExpressionNode, ConditionalExpressionNode, WordNode } from '../parse/tree.ts';
-import { type Frame, type Run, ShellError, type Words } from '../task.ts';
+import { type ExpansionState, type Frame, ShellError, type ShellRun } from '../task.ts';
 import { regexOf } from '../tools/search/regex.ts';
 import { setLine } from './frames.ts';
 import { showTrace } from './trace.ts';
 
 /** `[[ … ]]` */
-export function runCondition(run: Run, frame: Extract<Frame, { k: 'condition' }>): void {
+export function runCondition(run: ShellRun, frame: Extract<Frame, { k: 'condition' }>): void {
   const { task } = run;
   const { words, node } = frame;
   let status: number;
   if (task.isBash) {
     words.at = 0;
     setLine(task, node.line);
-    status = unlessWrong(run, '[[', () => (holds(run, words, node.expression) ? 0 : 1));
+    status = catchArithmeticError(run, '[[', () => (holds(run, words, node.expression) ? 0 : 1));
     if (task.options.includes('x')) showTrace(run, `[[ ${shownCondition(node.expression, [...words.fields])} ]]`);
   } else status = evaluateWords(run, frame);
   task.frames.pop();
@@ -33,7 +33,7 @@ export function runCondition(run: Run, frame: Extract<Frame, { k: 'condition' }>
 }
 
 /** After a command substitution, evaluation starts again; words that are already expanded are in `words.fields`. */
-function holds(run: Run, words: Words, node: ConditionalExpressionNode): boolean {
+function holds(run: ShellRun, words: ExpansionState, node: ConditionalExpressionNode): boolean {
   const known = (expand: typeof expandText, word: WordNode) => {
     const place = words.at++;
     if (words.fields.length === place) {
@@ -73,7 +73,7 @@ function holds(run: Run, words: Words, node: ConditionalExpressionNode): boolean
 /** `[[` fails with status 2 and without a message. */
 class InvalidRegex extends Error {}
 
-function matchesRegex(run: Run, text: string, source: string): boolean {
+function matchesRegex(run: ShellRun, text: string, source: string): boolean {
   let regex: RegExp;
   try {
     regex = regexOf(source, true, run.task.shopt.has('nocasematch') ? 'i' : '');
@@ -86,7 +86,7 @@ function matchesRegex(run: Run, text: string, source: string): boolean {
 }
 
 /** ash's `[[` works almost like `[`: words are split and globs expanded before the comparison. */
-function evaluateWords(run: Run, { node, words }: Extract<Frame, { k: 'condition' }>): number {
+function evaluateWords(run: ShellRun, { node, words }: Extract<Frame, { k: 'condition' }>): number {
   const { expression } = node;
   const parts = wordsOf(expression);
   for (const part of parts.slice(words.at)) {
@@ -99,7 +99,7 @@ function evaluateWords(run: Run, { node, words }: Extract<Frame, { k: 'condition
     return evaluateTest(run, words.fields, true) ? 0 : 1;
   } catch (error) {
     if (!(error instanceof ShellError)) throw error;
-    complainAsTool(run, error.message);
+    printToolError(run, error.message);
     return 2;
   }
 }
@@ -142,31 +142,35 @@ function shownCondition(node: ConditionalExpressionNode, values: string[]): stri
 }
 
 /** `((…))` */
-export function runArithmetic(run: Run, { node, words }: Extract<Frame, { k: 'calculation' }>): void {
+export function runArithmetic(run: ShellRun, { node, words }: Extract<Frame, { k: 'calculation' }>): void {
   const { task } = run;
   setLine(task, node.line);
   const text = expressionText(run, words, node.expression);
   if (task.options.includes('x')) showTrace(run, `(( ${text} ))`);
   task.frames.pop();
-  task.status = unlessWrong(run, '((', () => (calculate(run, text) === 0n ? 1 : 0));
+  task.status = catchArithmeticError(run, '((', () => (calculate(run, text) === 0n ? 1 : 0));
   checkFailure(run);
 }
 
 /** An invalid expression only fails `((` and `[[`; elsewhere it ends the line. */
-function unlessWrong(run: Run, command: string, calculated: () => number): number {
+function catchArithmeticError(run: ShellRun, command: string, calculated: () => number): number {
   try {
     return calculated();
   } catch (error) {
     if (error instanceof InvalidRegex) return 2;
-    if (error instanceof AssignmentError) complain(run, error.message);
-    else if (error instanceof CalculationError) complain(run, `${command}: ${error.message}`);
+    if (error instanceof AssignmentError) printError(run, error.message);
+    else if (error instanceof ArithmeticError) printError(run, `${command}: ${error.message}`);
     else throw error;
     return 1;
   }
 }
 
 /** The text of an expression after its variables are expanded. */
-export function expressionText(run: Run, words: Words, expression: ArithmeticExpressionNode | null): string {
+export function expressionText(
+  run: ShellRun,
+  words: ExpansionState,
+  expression: ArithmeticExpressionNode | null,
+): string {
   if (expression === null || expression.word === null) return expression?.text ?? '';
   const result = new Expansion(run, words, 'text').expressionText(expression);
   words.memo = [];

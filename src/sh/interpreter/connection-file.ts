@@ -1,6 +1,6 @@
 /** bash's `/dev/tcp/HOST/PORT`: a redirection that connects to a server, used to test ports or to talk to them without other tools. */
 
-import type { Run, Stream, Words } from '../task.ts';
+import type { ExpansionState, ShellRun, Stream } from '../task.ts';
 import { reap, spawn } from './processes.ts';
 
 /** The tool that connects, whether or not the image has `nc`. */
@@ -8,24 +8,24 @@ export const CONNECT = '/dev/tcp';
 
 const PATH = /^\/dev\/tcp\/([^/]+)\/(\d+)$/;
 
-export function isConnection({ task }: Run, path: string): boolean {
+export function isConnection({ task }: ShellRun, path: string): boolean {
   return task.isBash && PATH.test(path);
 }
 
 /** @returns the connection, an error message, or undefined while it is being opened */
-export function openConnection(run: Run, words: Words, path: string): Stream | string | undefined {
+export function openConnection(run: ShellRun, words: ExpansionState, path: string): Stream | string | undefined {
   const [, host = '', port = ''] = PATH.exec(path) ?? [];
   const nothing: Stream = { k: 'device', name: 'null' };
   if (words.connecting === undefined) {
-    const heard: Stream = { k: 'capture', text: '' };
-    const pid = spawn(run, [CONNECT, '-zv', host, port], { files: [nothing, nothing, heard] });
-    words.connecting = { pid, heard };
+    const capture: Stream = { k: 'capture', text: '' };
+    const pid = spawn(run, [CONNECT, '-zv', host, port], { files: [nothing, nothing, capture] });
+    words.connecting = { pid, heard: capture };
     run.task.wait = { k: 'children', pids: [pid] };
     return undefined;
   }
-  const { pid, heard } = words.connecting;
+  const { pid, heard: capture } = words.connecting;
   words.connecting = undefined;
-  if (reap(run, pid) !== 0) return /: ([^:\n]+)\n*$/.exec(heard.text)?.[1] ?? 'Connection refused';
+  if (reap(run, pid) !== 0) return /: ([^:\n]+)\n*$/.exec(capture.text)?.[1] ?? 'Connection refused';
   const outgoing = { text: '' };
   const incoming = { text: '' };
   spawn(run, [CONNECT, host, port], {

@@ -1,14 +1,14 @@
 /** Builtins that change the stack of the shell: `exit`, `return`, `break`, `continue`, `eval`, `source` and `exec`, and `caller`, which shows it. */
 
-import { builtinOptions, refuse, usageError } from '../builtins/builtin-usage.ts';
+import { builtinError, builtinOptions, usageError } from '../builtins/builtin-usage.ts';
 import { runExitTrap } from '../builtins/traps.ts';
 import { filesInPath } from '../command-names.ts';
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { readText, stat } from '../files.ts';
 import { sessionOf } from '../session.ts';
 import { write } from '../streams.ts';
-import { NO_NAMES, type Run, ShellError } from '../task.ts';
-import type { Simple } from '../tool.ts';
+import { NO_NAMES, ShellError, type ShellRun } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
 import { whereIs } from './find-command.ts';
 import { popFrame, pushArgv } from './frames.ts';
 import { exitShell, exportedFunctions, ignoredOnly } from './processes.ts';
@@ -16,28 +16,28 @@ import { keepRedirections } from './redirect.ts';
 import { runScript } from './statements.ts';
 
 /** The argument of `exit`, `return` or `break`. @returns undefined, after an error message, if it is no number */
-function numberIn(run: Run, name: string, args: readonly string[], usual: number): bigint | undefined {
+function numberIn(run: ShellRun, name: string, args: readonly string[], usual: number): bigint | undefined {
   const { isBash } = run.task;
   const [text, extra] = args[0] === '--' ? args.slice(1) : args;
   if (text === undefined) return BigInt(usual);
   if (!(isBash ? /^\s*[-+]?\d{1,19}\s*$/ : /^\d+$/).test(text)) {
     if (!isBash) throw new ShellError(`Illegal number: ${text}`, 2, name);
-    complain(run, `Illegal number: ${text}`);
+    printError(run, `Illegal number: ${text}`);
     return undefined;
   }
   if (isBash && extra !== undefined) throw new ShellError('too many arguments', 1, name);
   return BigInt(text);
 }
 
-function statusIn(run: Run, name: string, args: readonly string[], usual: number): number {
+function statusIn(run: ShellRun, name: string, args: readonly string[], usual: number): number {
   return Number(BigInt.asUintN(8, numberIn(run, name, args, usual) ?? 2n));
 }
 
-function unwind(run: Run, length: number): void {
+function unwind(run: ShellRun, length: number): void {
   while (run.task.frames.length > length) popFrame(run);
 }
 
-export const exit: Simple = (run, args) => {
+export const exit: SimpleTool = (run, args) => {
   const { task } = run;
   // In the EXIT trap, the default is the status from before the trap.
   const trap = task.frames.findLast((frame) => frame.k === 'trap');
@@ -48,12 +48,12 @@ export const exit: Simple = (run, args) => {
   return status;
 };
 
-export const leaveFunction: Simple = (run, args) => {
+export const leaveFunction: SimpleTool = (run, args) => {
   const { task } = run;
   const status = statusIn(run, 'return', args, task.status);
   const at = task.frames.findLastIndex(({ k }) => k === 'call' || k === 'source');
   if (at < 0 && task.isBash && !task.isFromFunction)
-    return refuse(run, "can only `return' from a function or sourced script", 2);
+    return builtinError(run, "can only `return' from a function or sourced script", 2);
   if (at < 0) exitShell(run, status);
   else unwind(run, at + 1);
   task.status = status;
@@ -62,13 +62,13 @@ export const leaveFunction: Simple = (run, args) => {
 
 const LOOPS: ReadonlySet<string> = new Set(['loop', 'for', 'select', 'count']);
 
-export const leaveLoop: Simple = (run, args, name) => {
+export const leaveLoop: SimpleTool = (run, args, name) => {
   const { task } = run;
   const call = task.frames.findLastIndex(({ k }) => k === 'call');
   const loops = task.frames.flatMap(({ k }, at) => (at > call && LOOPS.has(k) ? [at] : []));
   const [outermost] = loops;
   if (outermost === undefined)
-    return task.isBash ? refuse(run, "only meaningful in a `for', `while', or `until' loop", 0) : 0;
+    return task.isBash ? builtinError(run, "only meaningful in a `for', `while', or `until' loop", 0) : 0;
   const count = numberIn(run, name, args, 1);
   if (count === undefined) {
     exitShell(run, task.status | 128);
@@ -76,7 +76,7 @@ export const leaveLoop: Simple = (run, args, name) => {
   }
   if (count < 1n) {
     if (!task.isBash) throw new ShellError(`Illegal number: ${count}`, 2, name);
-    task.status = refuse(run, `${count}: loop count out of range`);
+    task.status = builtinError(run, `${count}: loop count out of range`);
     unwind(run, outermost);
     return 1;
   }
@@ -86,13 +86,13 @@ export const leaveLoop: Simple = (run, args, name) => {
 };
 
 /** ash takes `--` and other options as operands. */
-function operandsOf(run: Run, name: string, args: readonly string[]): readonly string[] | number {
+function operandsOf(run: ShellRun, name: string, args: readonly string[]): readonly string[] | number {
   if (!run.task.isBash) return args;
   const options = builtinOptions(run, name, args, '');
   return typeof options === 'number' ? options : options.rest;
 }
 
-export const evaluate: Simple = (run, given) => {
+export const evaluate: SimpleTool = (run, given) => {
   const { task } = run;
   const args = operandsOf(run, 'eval', given);
   if (typeof args === 'number') return args;
@@ -102,7 +102,7 @@ export const evaluate: Simple = (run, given) => {
   return task.status;
 };
 
-export const source: Simple = (run, given, name) => {
+export const source: SimpleTool = (run, given, name) => {
   const { task } = run;
   const operands = operandsOf(run, name, given);
   if (typeof operands === 'number') return operands;
@@ -114,8 +114,8 @@ export const source: Simple = (run, given, name) => {
   const text = isDirectory ? undefined : readText(run, file);
   if (text === undefined) {
     if (!task.isBash) throw new ShellError(`can't open '${path}': No such file or directory`, 2, '.');
-    if (isDirectory) return refuse(run, `${path}: is a directory`);
-    complain(run, `${path}: No such file or directory`, null);
+    if (isDirectory) return builtinError(run, `${path}: is a directory`);
+    printError(run, `${path}: No such file or directory`, null);
     return 1;
   }
   task.frames.push({
@@ -131,7 +131,7 @@ export const source: Simple = (run, given, name) => {
   return 0;
 };
 
-export const exec: Simple = (run, given) => {
+export const exec: SimpleTool = (run, given) => {
   const { task } = run;
   const options = builtinOptions(run, 'exec', given, task.isBash ? 'cla:' : 'a:');
   if (typeof options === 'number') return options;
@@ -141,7 +141,7 @@ export const exec: Simple = (run, given) => {
     return 0;
   }
   if (whereIs(run, name) === undefined && !task.functions.has(name)) {
-    complain(run, `${name}: not found`, 'exec');
+    printError(run, `${name}: not found`, 'exec');
     if (!task.isInteractive && !task.shopt.has('execfail')) exitShell(run, 127);
     return 127;
   }
@@ -155,7 +155,7 @@ export const exec: Simple = (run, given) => {
   return 0;
 };
 
-export const caller: Simple = (run, [depth]) => {
+export const caller: SimpleTool = (run, [depth]) => {
   const { task } = run;
   if (depth !== undefined && !/^\d+$/.test(depth)) return usageError(run, 'caller', `${depth}: invalid number`);
   const calls = task.frames.filter((frame) => frame.k === 'call' || frame.k === 'source').reverse();

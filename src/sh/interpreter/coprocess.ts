@@ -3,14 +3,14 @@
 import { listOf, setItems } from '../expansion/arrays.ts';
 import { setVariable } from '../expansion/values.ts';
 import type { CoprocessNode, StatementNode } from '../parse/tree.ts';
-import type { Pipe, Run } from '../task.ts';
+import type { Pipe, ShellRun } from '../task.ts';
 import { fork } from './processes.ts';
 
 /** File descriptors that bash uses for the pipes. */
 const READING = 63;
 const WRITING = 60;
 
-export function startCoprocess(run: Run, { name, command, line }: CoprocessNode): void {
+export function startCoprocess(run: ShellRun, { name, command, line }: CoprocessNode): void {
   const { task } = run;
   const statement: StatementNode = {
     type: 'Statement',

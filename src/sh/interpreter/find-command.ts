@@ -1,9 +1,9 @@
 /** Finds the command that a name stands for: a builtin, or a program of the host. */
 
 import { baseName } from '../../lib/paths.ts';
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { readText, stat } from '../files.ts';
-import type { Run } from '../task.ts';
+import type { ShellRun } from '../task.ts';
 import type { Tool } from '../tool.ts';
 import { notSimulated } from '../tools/options.ts';
 import { CONNECT } from './connection-file.ts';
@@ -13,27 +13,27 @@ import { spawn } from './processes.ts';
 export const SHELL_TOOLS: ReadonlySet<string> = new Set(['echo', 'printf', 'test', '[', '[[', 'true', 'false', 'kill']);
 
 /** @returns undefined, after the shell's error message, if there is no such command */
-export function findCommand(run: Run, name: string): Tool | undefined {
+export function findCommand(run: ShellRun, name: string): Tool | undefined {
   const { builtins, bashBuiltins, tools } = run.commands;
   const builtin = builtins.get(name) ?? (run.task.isBash ? bashBuiltins.get(name) : undefined);
   if (builtin !== undefined) return builtin;
   if (name === 'sh-inside' || name === CONNECT || SHELL_TOOLS.has(name)) return tools.get(name);
   const program = run.io.findProgram(run, name);
-  if (program === undefined) complain(run, `${name}: not found`);
+  if (program === undefined) printError(run, `${name}: not found`);
   return program;
 }
 
-export function isExecutable(run: Run, path: string): boolean {
+export function isExecutable(run: ShellRun, path: string): boolean {
   const info = stat(run, path);
   return info?.kind === 'file' && (info.mode & 0o111) !== 0;
 }
 
-export function scriptAt(run: Run, path: string): Tool {
+export function scriptAt(run: ShellRun, path: string): Tool {
   if (!isExecutable(run, path))
     return {
       start(own) {
         const isDirectory = own.task.isBash && stat(own, path)?.kind === 'directory';
-        complain(own, `${path}: ${isDirectory ? 'Is a directory' : 'Permission denied'}`);
+        printError(own, `${path}: ${isDirectory ? 'Is a directory' : 'Permission denied'}`);
         return 126;
       },
     };
@@ -55,7 +55,7 @@ function interpreterOf(script: string): string[] {
 }
 
 /** All commands that can be called without a path. */
-export function commandNames(run: Run): string[] {
+export function commandNames(run: ShellRun): string[] {
   const { task } = run;
   return [
     ...run.commands.builtins.keys(),
@@ -65,6 +65,6 @@ export function commandNames(run: Run): string[] {
   ];
 }
 
-export function whereIs(run: Run, name: string): string | undefined {
+export function whereIs(run: ShellRun, name: string): string | undefined {
   return run.io.whereIs(run, name);
 }

@@ -1,13 +1,13 @@
 /** Frames on the stack of a task. */
 
-import { putBack } from '../expansion/variables.ts';
-import { type CommandFrame, newWords, type Run, type Task, withEntry } from '../task.ts';
+import { restoreVariable } from '../expansion/variables.ts';
+import { type CommandFrame, newExpansionState, type ShellRun, type Task, withEntry } from '../task.ts';
 
 export function commandFrame(node: CommandFrame['node'], fields: string[] = []): CommandFrame {
   return {
     k: 'command',
     node,
-    words: { ...newWords(), fields },
+    words: { ...newExpansionState(), fields },
     stage: node === undefined ? 'run' : 'words',
     saved: undefined,
     env: undefined,
@@ -27,12 +27,12 @@ export function setLine(task: Task, line: number | undefined): void {
 }
 
 /** Removes the top frame and restores the variables, files and arguments that it changed. */
-export function popFrame(run: Run): void {
+export function popFrame(run: ShellRun): void {
   const { task } = run;
   const frame = task.frames.pop();
   switch (frame?.k) {
     case 'command':
-      for (const [name, before] of frame.env ?? []) putBack(task, name, before);
+      for (const [name, before] of frame.env ?? []) restoreVariable(task, name, before);
       if (frame.saved !== undefined) task.files = frame.saved;
       return;
     case 'redirected':
@@ -40,7 +40,7 @@ export function popFrame(run: Run): void {
       if (frame.saved !== undefined) task.files = frame.saved;
       return;
     case 'call':
-      for (const [name, before] of frame.locals) putBack(task, name, before);
+      for (const [name, before] of frame.locals) restoreVariable(task, name, before);
       for (const [name, action] of frame.hiddenTraps ?? [])
         if (!task.traps.has(name)) task.traps = withEntry(task.traps, name, action);
       task.args = frame.args;

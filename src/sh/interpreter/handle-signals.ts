@@ -3,7 +3,7 @@ import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { runTrap } from '../builtins/traps.ts';
 import { returnToPrompt } from '../session.ts';
 import { write } from '../streams.ts';
-import type { Run, ShellMemory, Task } from '../task.ts';
+import type { ShellMemory, ShellRun, Task } from '../task.ts';
 import { isReplaced, popFrame } from './frames.ts';
 import { endTask } from './processes.ts';
 import { finishCommand } from './run-command.ts';
@@ -26,18 +26,18 @@ function isProtected({ first, config }: ShellMemory, { pid }: Task): boolean {
 const HARMLESS: ReadonlySet<string> = new Set(['CHLD', 'CONT', 'WINCH', 'URG']);
 
 /** Whether a signal is waiting that ends the task. */
-export function isDoomed({ signals, traps }: Task): boolean {
+export function hasFatalSignal({ signals, traps }: Task): boolean {
   return signals.some((signal) => signal === 'KILL' || !(traps.has(signal) || HARMLESS.has(signal)));
 }
 
-function interruptTool(run: Run): void {
+function interruptTool(run: ShellRun): void {
   const frame = run.task.frames.at(-1);
   if (frame?.k === 'command' && frame.state !== undefined)
     run.commands.tools.get(frame.tool)?.interrupt?.(run, frame.state);
 }
 
 /** @returns whether a signal has ended the task */
-export function handleSignals(run: Run): boolean {
+export function handleSignals(run: ShellRun): boolean {
   const { me, task } = run;
   for (const signal of task.signals.splice(0)) {
     if (!canHandle(task, signal)) {

@@ -3,20 +3,20 @@ import { joinedBytes } from '../../lib/bytes.ts';
 import { SECOND } from '../../lib/units.ts';
 import { checkFailure, endScope, runDebugTrap } from '../builtins/traps.ts';
 import { write } from '../streams.ts';
-import type { Frame, Run, Words } from '../task.ts';
+import type { ExpansionState, Frame, ShellRun } from '../task.ts';
 import { runCase, runIf } from './branches.ts';
 import { runArithmetic, runCondition } from './conditions.ts';
 import { popFrame } from './frames.ts';
 import { runCountedLoop, runFor, runLoop, runSelect } from './loops.ts';
 import { runPipeline } from './pipeline.ts';
 import { reap } from './processes.ts';
-import { readAgain } from './read-again.ts';
 import { redirect } from './redirect.ts';
+import { readAgain } from './reparse.ts';
 import { runCommand } from './run-command.ts';
 import { pushCommand, pushList, pushStatement, pushWithoutRedirections } from './statements.ts';
 
 /** Adds the output of a finished command substitution to the memo of its word. */
-function settle(run: Run, words: Words): void {
+function collectSubstitution(run: ShellRun, words: ExpansionState): void {
   if (words.capture === undefined) return;
   run.task.status = reap(run, words.child, run.task.isBash ? 'silently' : 'aloud');
   words.memo.push(`s${joinedBytes(words.capture.text.replace(/(?<!\n)\n+$/, '').replaceAll('\0', ''))}`);
@@ -24,10 +24,10 @@ function settle(run: Run, words: Words): void {
 }
 
 /** Runs the next step of the top frame. */
-export function runStep(run: Run, frame: Frame): void {
+export function runStep(run: ShellRun, frame: Frame): void {
   const { task } = run;
   const { frames } = task;
-  if ('words' in frame) settle(run, frame.words);
+  if ('words' in frame) collectSubstitution(run, frame.words);
   if (task.traps.size > 0 && runDebugTrap(run, frame)) return;
   switch (frame.k) {
     case 'prompt':

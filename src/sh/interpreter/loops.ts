@@ -1,20 +1,20 @@
 /** Runs loops: `while`, `until`, `for` and bash's `select`. */
 
-import { refuse } from '../builtins/builtin-usage.ts';
+import { builtinError } from '../builtins/builtin-usage.ts';
 import { expandAll } from '../expansion/expand.ts';
-import { traced } from '../expansion/quoting.ts';
+import { quoteForTrace } from '../expansion/quoting.ts';
 import { calculate, setVariable } from '../expansion/values.ts';
 import { getVariable, isReadonly } from '../expansion/variables.ts';
 import { menuOf } from '../menu.ts';
 import { write } from '../streams.ts';
-import type { Frame, Run } from '../task.ts';
+import type { Frame, ShellRun } from '../task.ts';
 import { expressionText } from './conditions.ts';
 import { pushArgv, setLine } from './frames.ts';
 import { pushList } from './statements.ts';
 import { showTrace } from './trace.ts';
 
 /** `while` and `until` */
-export function runLoop(run: Run, frame: Extract<Frame, { k: 'loop' }>): void {
+export function runLoop(run: ShellRun, frame: Extract<Frame, { k: 'loop' }>): void {
   const { task } = run;
   if (!frame.isTesting) {
     if (frame.hasRun) frame.status = task.status;
@@ -31,14 +31,14 @@ export function runLoop(run: Run, frame: Extract<Frame, { k: 'loop' }>): void {
   }
 }
 
-export function runFor(run: Run, frame: Extract<Frame, { k: 'for' }>): void {
+export function runFor(run: ShellRun, frame: Extract<Frame, { k: 'for' }>): void {
   const { task } = run;
   const { node, words } = frame;
   setLine(task, node.line);
   if (frame.values === undefined) {
     if (!/^[A-Za-z_]\w*$/.test(node.variable)) {
       task.frames.pop();
-      task.status = refuse(run, `${node.variable}: bad variable name`);
+      task.status = builtinError(run, `${node.variable}: bad variable name`);
       return;
     }
     if (node.words !== null) expandAll(run, words, node.words);
@@ -52,10 +52,10 @@ export function runFor(run: Run, frame: Extract<Frame, { k: 'for' }>): void {
     return;
   }
   if (task.isBash && task.options.includes('x'))
-    showTrace(run, `for ${node.variable} in ${frame.values.map((one) => traced(task, one)).join(' ')}`);
+    showTrace(run, `for ${node.variable} in ${frame.values.map((one) => quoteForTrace(task, one)).join(' ')}`);
   if (task.isBash && isReadonly(task, node.variable)) {
     task.frames.pop();
-    task.status = refuse(run, `${node.variable}: is read only`);
+    task.status = builtinError(run, `${node.variable}: is read only`);
     return;
   }
   // A name reference refers to each of the words in turn.
@@ -65,7 +65,7 @@ export function runFor(run: Run, frame: Extract<Frame, { k: 'for' }>): void {
 }
 
 /** `for ((i = 0; i < 3; i++))` */
-export function runCountedLoop(run: Run, frame: Extract<Frame, { k: 'count' }>): void {
+export function runCountedLoop(run: ShellRun, frame: Extract<Frame, { k: 'count' }>): void {
   const { task } = run;
   const { node, words } = frame;
   const { init, condition, update, body, line } = node;
@@ -85,7 +85,7 @@ export function runCountedLoop(run: Run, frame: Extract<Frame, { k: 'count' }>):
 const SCREEN_WIDTH = 80;
 
 /** Prints a menu, reads an answer and runs the body, until `break` or the end of input. */
-export function runSelect(run: Run, frame: Extract<Frame, { k: 'select' }>): void {
+export function runSelect(run: ShellRun, frame: Extract<Frame, { k: 'select' }>): void {
   const { task } = run;
   const { node, words, stage } = frame;
   if (stage === 'words') {

@@ -3,13 +3,13 @@
 import { checkFailure } from '../builtins/traps.ts';
 import type { SimpleCommandNode } from '../parse/tree.ts';
 import { returnToPrompt } from '../session.ts';
-import { type Frame, type Run, type Stream, type Task, withoutEntry } from '../task.ts';
+import { type Frame, type ShellRun, type Stream, type Task, withoutEntry } from '../task.ts';
 import { setLine } from './frames.ts';
 import { exitShell, fork, reap } from './processes.ts';
 import { pushCommand } from './statements.ts';
 
 /** Each command of a pipeline is a task, and all run at the same time. */
-export function runPipeline(run: Run, frame: Extract<Frame, { k: 'pipeline' }>): void {
+export function runPipeline(run: ShellRun, frame: Extract<Frame, { k: 'pipeline' }>): void {
   const { task } = run;
   const { commands, negated } = frame.node;
   if (commands.length === 1) {
@@ -43,7 +43,7 @@ export function runPipeline(run: Run, frame: Extract<Frame, { k: 'pipeline' }>):
   else if (!negated) checkFailure(run);
 }
 
-function startCommands(run: Run, frame: Extract<Frame, { k: 'pipeline' }>): void {
+function startCommands(run: ShellRun, frame: Extract<Frame, { k: 'pipeline' }>): void {
   const { task } = run;
   const { commands, pipeStderr } = frame.node;
   const pids: number[] = [];

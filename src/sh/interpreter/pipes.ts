@@ -1,5 +1,5 @@
 /** Pipes between tasks. */
-import { type Pipe, type PipeEnd, type ShellMemory, type Stream, type TaskContext, Unfinished } from '../task.ts';
+import { type Pipe, type PipeEnd, PipeUnfinished, type ShellMemory, type Stream, type TaskContext } from '../task.ts';
 
 /** Of a connection, the pipe for this direction. */
 export function endOf(stream: Stream | undefined, end: Exclude<PipeEnd, 'both'>): Stream | undefined {
@@ -19,11 +19,11 @@ export function hasEnd(me: ShellMemory, pipe: Pipe, end: Exclude<PipeEnd, 'both'
   return false;
 }
 
-/** The whole content of a pipe, for tools that cannot read it piece by piece. @throws Unfinished while a writer has the pipe open */
+/** The whole content of a pipe, for tools that cannot read it piece by piece. @throws PipeUnfinished while a writer has the pipe open */
 export function wholeText({ me }: TaskContext, { pipe }: Extract<Stream, { k: 'pipe' }>): string {
   if (hasEnd(me, pipe, 'write')) {
     pipe.isGathered = true;
-    throw new Unfinished(pipe);
+    throw new PipeUnfinished(pipe);
   }
   return pipe.text;
 }

@@ -1,12 +1,12 @@
 /** `<(command)` and `>(command)`: a path under which a tool reads or writes the pipe of a command that runs at the same time. */
 
 import type { WordPart } from '../parse/tree.ts';
-import type { Pipe, Run, Stream } from '../task.ts';
+import type { Pipe, ShellRun, Stream } from '../task.ts';
 import { fork } from './processes.ts';
 
 /** @returns the path, such as `/dev/fd/63` */
 export function substituteProcess(
-  run: Run,
+  run: ShellRun,
   { body, direction }: Extract<WordPart, { type: 'ProcessSubstitution' }>,
 ): string {
   const { task } = run;

@@ -5,13 +5,13 @@ import type { StatementNode } from '../parse/tree.ts';
 import { write } from '../streams.ts';
 import {
   COMMAND_LINE,
-  type Files,
   isInFunction,
   NO_ENTRIES,
   NO_NAMES,
-  type Run,
+  type OpenFiles,
   ShellError,
   type ShellMemory,
+  type ShellRun,
   type Task,
   type Wait,
   withEntry,
@@ -21,7 +21,7 @@ import { callStack } from './call-stack.ts';
 import { isReplaced, isTested, popFrame, pushArgv } from './frames.ts';
 import { signalText } from './signals.ts';
 
-export const MOST_TASKS = 1_000;
+export const MAX_TASKS = 1_000;
 
 /** A child inherits ignored signals, but no trap handlers. */
 export function ignoredOnly(traps: Task['traps']): Task['traps'] {
@@ -36,9 +36,9 @@ function inheritedTraps({ traps, options }: Task): Task['traps'] {
 }
 
 /** Starts a subshell: a copy of the task that runs on its own. @returns undefined if there are too many tasks */
-export function fork(run: Run, items: readonly StatementNode[] | undefined): Task | undefined {
+export function fork(run: ShellRun, items: readonly StatementNode[] | undefined): Task | undefined {
   const { me, task } = run;
-  if (me.tasks.size >= MOST_TASKS) {
+  if (me.tasks.size >= MAX_TASKS) {
     run.io.tooManyTasks(run);
     return undefined;
   }
@@ -72,12 +72,12 @@ export function exportedFunctions({ functions, exported, isBash }: Task): Task['
 
 /** Starts a separate command, as `xargs`, `timeout` or `sh` do. It inherits only exported variables and functions. @returns its pid */
 export function spawn(
-  run: Run,
+  run: ShellRun,
   argv: readonly string[],
-  change: { readonly files?: Files; readonly env?: Map<string, string> } = {},
+  change: { readonly files?: OpenFiles; readonly env?: Map<string, string> } = {},
 ): number {
   const { me, io, task } = run;
-  if (me.tasks.size >= MOST_TASKS) throw new ShellError("can't fork: Resource temporarily unavailable");
+  if (me.tasks.size >= MAX_TASKS) throw new ShellError("can't fork: Resource temporarily unavailable");
   const pid = me.nextPid++;
   const vars = change.env ?? environmentOf(task);
   const child: Task = {
@@ -125,7 +125,7 @@ export function spawn(
 }
 
 /** Turns the task itself into a shell, instead of starting the shell as its child. On the machines, `sh` is bash too. */
-export function becomeShell(run: Run, name: string, args: readonly string[]): void {
+export function becomeShell(run: ShellRun, name: string, args: readonly string[]): void {
   const { task } = run;
   task.isBash = name === 'bash' || isOnMachine(run);
   if (!task.isBash) task.functions = NO_ENTRIES;
@@ -133,11 +133,11 @@ export function becomeShell(run: Run, name: string, args: readonly string[]): vo
 }
 
 /** @returns the exit status of a child process; with `aloud`, prints the signal that killed it, as a shell does */
-export function reap(run: Run, pid: number, how: 'aloud' | 'silently' = 'silently'): number {
+export function reap(run: ShellRun, pid: number, how: 'aloud' | 'silently' = 'silently'): number {
   const { me } = run;
   const status = me.ended.get(pid) ?? 0;
   const signal = me.killed.get(pid);
-  if (signal !== undefined && standsForChildren(run.task)) me.killed.set(run.task.pid, signal);
+  if (signal !== undefined && onlyAwaitsChildren(run.task)) me.killed.set(run.task.pid, signal);
   else if (how === 'aloud' && signal !== undefined && signalText(signal) !== '')
     write(run, `${signalText(signal)}\n`, 2);
   me.ended.delete(pid);
@@ -146,7 +146,7 @@ export function reap(run: Run, pid: number, how: 'aloud' | 'silently' = 'silentl
 }
 
 /** Whether a subshell has nothing left to do after its children. A real shell would have become the child, so signals are meant for them. */
-export function standsForChildren(task: Task): boolean {
+export function onlyAwaitsChildren(task: Task): boolean {
   const top = task.frames.at(-1);
   const isLauncher = top?.k === 'command' && top.stage === 'tool' && top.tool !== 'wait';
   return task.pid !== task.shellPid && (top?.k !== 'command' || isLauncher) && isReplaced(task);
@@ -159,14 +159,14 @@ export function familyOf({ tasks }: ShellMemory, pid: number): Task[] {
 }
 
 /** Ends the script. The EXIT trap runs afterwards, in `leave`. */
-export function exitShell(run: Run, status: number): void {
+export function exitShell(run: ShellRun, status: number): void {
   const { task } = run;
   while (task.frames.length > 0) popFrame(run);
   task.status = status;
   task.wait = undefined;
 }
 
-export function endTask(run: Run, status: number): void {
+export function endTask(run: ShellRun, status: number): void {
   const { me, io, task } = run;
   me.tasks.delete(task.pid);
   for (const job of task.jobs) {
@@ -180,6 +180,6 @@ export function endTask(run: Run, status: number): void {
 }
 
 /** The `go` of a tool that waits for one child and returns its exit status. */
-export function awaitChild(run: Run, { pid }: { readonly pid: number }): number | Wait {
+export function awaitChild(run: ShellRun, { pid }: { readonly pid: number }): number | Wait {
   return run.me.tasks.has(pid) ? { k: 'children', pids: [pid] } : reap(run, pid, 'aloud');
 }

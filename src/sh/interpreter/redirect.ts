@@ -1,12 +1,12 @@
 /** Redirections: `< file`, `2>&1`, `<<< text`. */
 
-import { complain } from '../complain.ts';
+import { printError } from '../errors.ts';
 import { expandFields, expandText } from '../expansion/expand.ts';
 import { getValue, setVariable } from '../expansion/values.ts';
 import { stat } from '../files.ts';
 import type { RedirectionNode, WordNode } from '../parse/tree.ts';
 import { openFile, partnerOf } from '../streams.ts';
-import type { Files, Run, Stream, Task, Wait, Words } from '../task.ts';
+import type { ExpansionState, OpenFiles, ShellRun, Stream, Task, Wait } from '../task.ts';
 import { isConnection, openConnection } from './connection-file.ts';
 
 /** Open files are an array, so their numbers have to stay small. */
@@ -14,8 +14,8 @@ const LAST_DESCRIPTOR = 65_535;
 
 /** Opens the files of a command. @returns false, after an error message, if one cannot be opened; undefined while it waits for the other end of a FIFO */
 export function redirect(
-  run: Run,
-  frame: { saved: Files | undefined; readonly words: Words },
+  run: ShellRun,
+  frame: { saved: OpenFiles | undefined; readonly words: ExpansionState },
   redirections: readonly RedirectionNode[],
 ): boolean | undefined {
   const { task } = run;
@@ -24,7 +24,7 @@ export function redirect(
   while (words.at < redirections.length) {
     const { operator, target, fd, fdVariable, targetText } = redirections[words.at]!;
     if (fd !== null && fd > LAST_DESCRIPTOR) {
-      complain(run, `${fd}: Bad file descriptor`, null);
+      printError(run, `${fd}: Bad file descriptor`, null);
       return false;
     }
     const before = task.files;
@@ -35,16 +35,16 @@ export function redirect(
     } else {
       const text = targetText === undefined ? expandText(run, words, target) : onlyField(run, words, target);
       if (text === undefined) {
-        complain(run, `${targetText}: ambiguous redirect`, null);
+        printError(run, `${targetText}: ambiguous redirect`, null);
         return false;
       }
       const isInput = operator === '<' || operator === '<&' || operator === '<>' || operator === '<<<';
-      const place = placeOf(run, fdVariable, fd ?? (isInput ? 0 : 1), text);
+      const place = descriptorFor(run, fdVariable, fd ?? (isInput ? 0 : 1), text);
       if (operator === '<<<') setFile(task, place, { k: 'text', text: `${text}\n`, at: 0 });
       else if ((operator === '>&' || operator === '<&') && /^(\d+-?|-)$/.test(text)) {
         const from = Number.parseInt(text, 10);
         if (text !== '-' && task.files[from] === undefined) {
-          complain(run, `${text}: Bad file descriptor`);
+          printError(run, `${text}: Bad file descriptor`);
           return false;
         }
         setFile(task, place, text === '-' ? undefined : task.files[from]);
@@ -69,7 +69,7 @@ export function redirect(
   return true;
 }
 
-function onlyField(run: Run, words: Words, word: WordNode): string | undefined {
+function onlyField(run: ShellRun, words: ExpansionState, word: WordNode): string | undefined {
   const { length } = words.fields;
   expandFields(run, words, word);
   const fields = words.fields.splice(length);
@@ -97,7 +97,7 @@ function keepFile(task: Task, depth: number, fd: number, before: Stream | undefi
   }
 }
 
-function withFile(files: Files, fd: number, stream: Stream | undefined): Files {
+function withFile(files: OpenFiles, fd: number, stream: Stream | undefined): OpenFiles {
   const changed = [...files];
   changed[fd] = stream;
   return changed;
@@ -108,30 +108,30 @@ function setFile(task: Task, place: number, stream: Stream | undefined): void {
 }
 
 /** `{name}> file` uses the first free file descriptor from 10 on and stores its number in the variable; `{name}>&-` closes it. */
-function placeOf(run: Run, variable: string | undefined, usual: number, target: string): number {
-  if (variable === undefined) return usual;
-  if (target === '-') return Number(getValue(run, variable) ?? usual);
+function descriptorFor(run: ShellRun, variable: string | undefined, defaultFd: number, target: string): number {
+  if (variable === undefined) return defaultFd;
+  if (target === '-') return Number(getValue(run, variable) ?? defaultFd);
   let place = 10;
   while (run.task.files[place] !== undefined) place++;
   setVariable(run, variable, String(place));
   return place;
 }
 
-function connect(run: Run, words: Words, path: string): Stream | undefined {
+function connect(run: ShellRun, words: ExpansionState, path: string): Stream | undefined {
   const opened = openConnection(run, words, path);
   if (typeof opened !== 'string') return opened;
-  complain(run, `connect: ${opened}`);
-  complain(run, `${path}: ${opened}`);
+  printError(run, `connect: ${opened}`);
+  printError(run, `${path}: ${opened}`);
   return undefined;
 }
 
-function openTarget(run: Run, operator: RedirectionNode['operator'], path: string): Stream | undefined {
+function openTarget(run: ShellRun, operator: RedirectionNode['operator'], path: string): Stream | undefined {
   const how = operator === '<' ? 'read' : operator === '<>' ? 'both' : operator.endsWith('>>') ? 'append' : 'write';
   const isKept =
     (operator === '>' || operator === '&>') && run.task.options.includes('C') && stat(run, path)?.kind === 'file';
   const opened = isKept ? 'File exists' : openFile(run, path, how);
   if (typeof opened !== 'string') return opened;
-  complain(run, `can't ${how === 'read' ? 'open' : 'create'} ${path}: ${opened}`);
+  printError(run, `can't ${how === 'read' ? 'open' : 'create'} ${path}: ${opened}`);
   return undefined;
 }
 

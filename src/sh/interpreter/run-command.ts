@@ -2,13 +2,13 @@
 
 import { checkFailure, hideTraps } from '../builtins/traps.ts';
 import { isBuiltin } from '../command-names.ts';
-import { complain, complainAsTool } from '../complain.ts';
+import { printError, printToolError } from '../errors.ts';
 import { assign, expandDeclared, isDeclaration } from '../expansion/assignments.ts';
 import { expandFields } from '../expansion/expand.ts';
 import { AssignmentError } from '../expansion/variables.ts';
 import type { FunctionDefNode, GroupNode, SimpleCommandNode, StatementNode } from '../parse/tree.ts';
 import { read, write } from '../streams.ts';
-import type { CommandFrame, Run } from '../task.ts';
+import type { CommandFrame, ShellRun } from '../task.ts';
 import type { Tool } from '../tool.ts';
 import { findCommand, whereIs } from './find-command.ts';
 import { popFrame, setLine } from './frames.ts';
@@ -16,7 +16,7 @@ import { redirect } from './redirect.ts';
 import { pushCommand } from './statements.ts';
 import { trace } from './trace.ts';
 
-export function runCommand(run: Run, frame: CommandFrame): void {
+export function runCommand(run: ShellRun, frame: CommandFrame): void {
   if (frame.node !== undefined && !prepare(run, frame, frame.node)) return;
   const { task } = run;
   if (frame.stage === 'called') {
@@ -29,20 +29,20 @@ export function runCommand(run: Run, frame: CommandFrame): void {
   else task.wait = outcome;
 }
 
-function advance(run: Run, frame: CommandFrame): ReturnType<typeof start> {
+function advance(run: ShellRun, frame: CommandFrame): ReturnType<typeof start> {
   try {
     return frame.stage === 'tool' ? findCommand(run, frame.tool)!.go!(run, frame.state!) : start(run, frame);
   } catch (error) {
     if (!(error instanceof AssignmentError && run.task.isBash)) throw error;
     // The message does not name the builtin.
     frame.stage = 'run';
-    complain(run, error.message);
+    printError(run, error.message);
     return 1;
   }
 }
 
 /** Expands the words, opens the files and sets the variables of a command. @returns false if it waits, has failed or consists only of these */
-function prepare(run: Run, frame: CommandFrame, node: SimpleCommandNode): boolean {
+function prepare(run: ShellRun, frame: CommandFrame, node: SimpleCommandNode): boolean {
   const { task } = run;
   const { words } = frame;
   if (frame.stage === 'words') {
@@ -79,7 +79,7 @@ function prepare(run: Run, frame: CommandFrame, node: SimpleCommandNode): boolea
   return false;
 }
 
-function expandArguments(run: Run, frame: CommandFrame, { name, args, line }: SimpleCommandNode): void {
+function expandArguments(run: ShellRun, frame: CommandFrame, { name, args, line }: SimpleCommandNode): void {
   const { task } = run;
   const { words } = frame;
   if (words.at === 0) setLine(task, line);
@@ -99,7 +99,7 @@ function expandArguments(run: Run, frame: CommandFrame, { name, args, line }: Si
 }
 
 /** Looks for a function, then a builtin, then a program in $PATH. @returns undefined if the stack has changed */
-function start(run: Run, frame: CommandFrame): ReturnType<NonNullable<Tool['go']>> | undefined {
+function start(run: ShellRun, frame: CommandFrame): ReturnType<NonNullable<Tool['go']>> | undefined {
   const { task } = run;
   const [name = '', ...args] = frame.words.fields;
   const body = frame.node === undefined ? undefined : task.functions.get(name);
@@ -123,12 +123,12 @@ function start(run: Run, frame: CommandFrame): ReturnType<NonNullable<Tool['go']
   if (task.disabled?.has(name) !== true) return startTool(run, frame, name, args);
   const program = whereIs(run, name);
   if (program !== undefined) return startTool(run, frame, program, args);
-  complain(run, `${name}: not found`);
+  printError(run, `${name}: not found`);
   return 127;
 }
 
 function startTool(
-  run: Run,
+  run: ShellRun,
   frame: CommandFrame,
   name: string,
   args: readonly string[],
@@ -136,11 +136,11 @@ function startTool(
   const tool = findCommand(run, name);
   if (tool === undefined) return 127;
   if (isForbidden(run, name)) {
-    complain(run, `${name}: Permission denied`);
+    printError(run, `${name}: Permission denied`);
     return 126;
   }
   if (isTooLong(run, name, args)) {
-    complain(run, `${name}: Argument list too long`);
+    printError(run, `${name}: Argument list too long`);
     return 126;
   }
   frame.stage = 'called';
@@ -159,7 +159,7 @@ function startTool(
 }
 
 /** Whether AppArmor keeps the shell from running a program. */
-function isForbidden(run: Run, name: string): boolean {
+function isForbidden(run: ShellRun, name: string): boolean {
   if (run.me.config?.confinement?.appArmor === undefined || run.commands.builtins.has(name)) return false;
   return run.io.fileProblem(run, whereIs(run, name) ?? name, 'x') !== undefined;
 }
@@ -176,19 +176,19 @@ function groupOf({ body, redirections }: FunctionDefNode): GroupNode {
 }
 
 /** Linux accepts 2 MB of arguments, and 128 KB for a single one. Builtins start no process, so they have no limit. */
-function isTooLong(run: Run, name: string, args: readonly string[]): boolean {
+function isTooLong(run: ShellRun, name: string, args: readonly string[]): boolean {
   let total = 0;
   for (const { length } of args) total += length > 131_071 ? 2_097_152 : length + 9;
   return total >= 2_097_152 && !isBuiltin(run, name) && name !== 'sh-inside';
 }
 
-export function finishCommand(run: Run, frame: CommandFrame, status: number): void {
+export function finishCommand(run: ShellRun, frame: CommandFrame, status: number): void {
   const { task } = run;
   if (task.frames.at(-1) !== frame) return;
   task.status = status;
   task.pipeStatus = undefined;
   if (task.writeError !== '') {
-    complainAsTool(run, `write error: ${task.writeError}`);
+    printToolError(run, `write error: ${task.writeError}`);
     task.writeError = '';
     task.status = 1;
   }

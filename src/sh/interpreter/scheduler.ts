@@ -5,8 +5,8 @@ import { PatternLimitError } from '../../lib/regex/limit.ts';
 import { isStackOverflow } from '../../lib/stack-overflow.ts';
 import { runTrap } from '../builtins/traps.ts';
 import { isBuiltin } from '../command-names.ts';
-import { complain } from '../complain.ts';
-import { CalculationError } from '../expansion/arithmetic.ts';
+import { printError } from '../errors.ts';
+import { ArithmeticError } from '../expansion/arithmetic.ts';
 import { expandText } from '../expansion/expand.ts';
 import { Substitution } from '../expansion/expansion.ts';
 import type { Host } from '../host.ts';
@@ -16,12 +16,12 @@ import { breakPipe, hasInput, isFull } from '../streams.ts';
 import {
   type CommandFrame,
   type Frame,
-  type Run,
+  PipeUnfinished,
   ShellError,
   type ShellMemory,
+  type ShellRun,
   type Stream,
   type Task,
-  Unfinished,
   withoutEntry,
 } from '../task.ts';
 import type { Commands } from '../tool.ts';
@@ -37,11 +37,11 @@ import { finishCommand } from './run-command.ts';
 const FREE_STEPS = 100_000;
 
 /** A process that runs without a pause gets fewer steps in each further second, but at least this many. */
-const FEWEST_STEPS = 1_000;
+const MIN_STEPS = 1_000;
 
 const SLICE = 500;
 
-const MOST_FRAMES = 5_000;
+const MAX_FRAMES = 5_000;
 
 /**
  * Runs the tasks until each of them waits.
@@ -81,8 +81,8 @@ function endFollowers(me: ShellMemory, io: Host): boolean {
 }
 
 /** Whether the process has used up its CPU share of this second. */
-export function mustRest({ burst, rests }: ShellMemory): boolean {
-  return burst > Math.max(FEWEST_STEPS, FREE_STEPS / (rests + 1));
+export function isThrottled({ burst, rests }: ShellMemory): boolean {
+  return burst > Math.max(MIN_STEPS, FREE_STEPS / (rests + 1));
 }
 
 function isReady(me: ShellMemory, io: Host, task: Task): boolean {
@@ -123,7 +123,7 @@ function hasHappened(me: ShellMemory, io: Host, { wait, files }: Task): boolean 
   }
 }
 
-function runTask(run: Run): void {
+function runTask(run: ShellRun): void {
   const { me, io, task } = run;
   if (task.signals.length > 0 && handleSignals(run)) return;
   if (!hasHappened(me, io, task)) return;
@@ -140,7 +140,7 @@ function runTask(run: Run): void {
     }
     me.burst++;
     try {
-      checkLimit(task.frames.length, MOST_FRAMES, 'levels of commands inside each other');
+      checkLimit(task.frames.length, MAX_FRAMES, 'levels of commands inside each other');
       runStep(run, frame);
     } catch (error) {
       failed(run, frame, error);
@@ -151,7 +151,7 @@ function runTask(run: Run): void {
 }
 
 /** Handles what a step threw: a command substitution that has to run first, a pipe that is not complete yet, or an error that ends the script. */
-function failed(run: Run, frame: Frame, error: unknown): void {
+function failed(run: ShellRun, frame: Frame, error: unknown): void {
   const { task } = run;
   if (error instanceof Substitution && 'words' in frame) {
     const capture: Stream = { k: 'capture', text: '' };
@@ -166,7 +166,7 @@ function failed(run: Run, frame: Frame, error: unknown): void {
     task.wait = { k: 'children', pids: [child.pid] };
     return;
   }
-  if (error instanceof Unfinished) {
+  if (error instanceof PipeUnfinished) {
     if (frame.k === 'command' && frame.stage === 'called') frame.stage = 'run';
     task.wait = { k: 'whole', pipe: error.pipe };
     return;
@@ -180,22 +180,23 @@ function failed(run: Run, frame: Frame, error: unknown): void {
   if (error instanceof PatternLimitError && outer?.k === 'pipeline' && outer.pids?.includes(task.pid))
     outer.isRefused = true;
   const { status, command, message } = problem;
-  complain(run, message, command);
+  printError(run, message, command);
   if (status === 64 && !(error instanceof PatternLimitError) && isToolOnMachine(run, frame)) {
     finishCommand(run, frame, status);
     return;
   }
   // `set -e` does not apply to an error in arithmetic.
   const isStrict = task.options.includes('e');
-  const isMild = task.isBash && status !== 64 && status !== 127 && (!isStrict || error instanceof CalculationError);
-  if (isMild && giveUpLine(run)) return;
+  const endsOnlyLine =
+    task.isBash && status !== 64 && status !== 127 && (!isStrict || error instanceof ArithmeticError);
+  if (endsOnlyLine && abortLine(run)) return;
   if (task.isInteractive) returnToPrompt(run, task.isBash && status !== 64 ? 1 : status);
   else if (!task.isBash || status === 64) exitShell(run, status);
   else exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
 }
 
 /** Such a tool fails alone at a limit, as it does in `notSimulated`. */
-function isToolOnMachine(run: Run, frame: Frame): frame is CommandFrame {
+function isToolOnMachine(run: ShellRun, frame: Frame): frame is CommandFrame {
   const hasStarted = frame.k === 'command' && (frame.stage === 'called' || frame.stage === 'tool');
   const [name = ''] = hasStarted ? frame.words.fields : [];
   return hasStarted && run.me.config === undefined && !isBuiltin(run, name) && !run.task.functions.has(name);
@@ -203,14 +204,14 @@ function isToolOnMachine(run: Run, frame: Frame): frame is CommandFrame {
 
 function asShellError(error: unknown): unknown {
   if (error instanceof LimitError) return new ShellError(error.message, 64);
-  return error instanceof CalculationError ? new ShellError(error.message) : error;
+  return error instanceof ArithmeticError ? new ShellError(error.message) : error;
 }
 
 /**
  * After an error other than an unset variable, bash continues with the next line of its script, of the sourced file or of `eval`.
  * @returns false if there is nothing to continue
  */
-function giveUpLine(run: Run): boolean {
+function abortLine(run: ShellRun): boolean {
   const { task } = run;
   const base = task.frames.findLastIndex(({ k }) => k === 'eval' || k === 'source') + 1;
   const frame = task.frames[base];
@@ -224,7 +225,7 @@ function giveUpLine(run: Run): boolean {
 }
 
 /** Ends the task, or runs its EXIT trap first. @returns whether the task has ended */
-function endOrRunTrap(run: Run): boolean {
+function endOrRunTrap(run: ShellRun): boolean {
   const { task } = run;
   const trap = task.traps.get('EXIT');
   if (trap !== undefined && trap !== '') {

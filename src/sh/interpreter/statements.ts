@@ -1,18 +1,18 @@
 /** Puts the statements and commands of a script on the stack. */
 
-import { complain, complainOfSyntax } from '../complain.ts';
+import { printError, printSyntaxError } from '../errors.ts';
 import { parseScript } from '../parse/parse.ts';
 import type { CommandNode, CoprocessNode, StatementNode } from '../parse/tree.ts';
 import { returnToPrompt } from '../session.ts';
 import { write } from '../streams.ts';
-import { newWords, type Run, withEntry } from '../task.ts';
+import { newExpansionState, type ShellRun, withEntry } from '../task.ts';
 import { startCoprocess } from './coprocess.ts';
 import { commandFrame, setLine } from './frames.ts';
 import { exitShell, fork } from './processes.ts';
-import { dependsOnState } from './read-again.ts';
+import { dependsOnState } from './reparse.ts';
 
 /** Parses a script and pushes it on the stack. Commands before a syntax error still run; then the shell exits with status 2. */
-export function runScript(run: Run, text: string): void {
+export function runScript(run: ShellRun, text: string): void {
   const { task } = run;
   const { statements, lines } = parseScript(text, task.isBash);
   if (statements.length > 1 || lines.some((line) => line !== null && dependsOnState(task, line)))
@@ -21,20 +21,20 @@ export function runScript(run: Run, text: string): void {
   else task.status = 0;
 }
 
-export function pushList(run: Run, items: readonly StatementNode[]): void {
+export function pushList(run: ShellRun, items: readonly StatementNode[]): void {
   const [only] = items;
   if (items.length === 1 && only !== undefined) pushStatement(run, only);
   else run.task.frames.push({ k: 'list', items: Object.freeze(items), at: 0 });
 }
 
-export function pushStatement(run: Run, statement: StatementNode): void {
+export function pushStatement(run: ShellRun, statement: StatementNode): void {
   const { task } = run;
   // `set -n` parses commands without running them.
   if (task.options.includes('n') && !task.isInteractive && statement.deferredError === undefined) return;
   const { pipelines, background, deferredError } = Object.freeze(statement);
   if (deferredError !== undefined) {
     setLine(task, statement.line);
-    complainOfSyntax(run, deferredError.message, deferredError.token);
+    printSyntaxError(run, deferredError.message, deferredError.token);
     if (deferredError.isWarning) return;
     // In bash, the error ends only the text of `eval`, `source` or a trap, whose last statement this is.
     if (task.isBash && /^(?:eval|source|trap)$/.test(task.frames.at(-1)?.k ?? '')) task.status = 2;
@@ -63,18 +63,18 @@ export function pushStatement(run: Run, statement: StatementNode): void {
 }
 
 /** Frames point to nodes of the syntax tree. Frozen nodes, with everything below them, are shared by all copies of the world. */
-export function pushCommand(run: Run, node: CommandNode): void {
+export function pushCommand(run: ShellRun, node: CommandNode): void {
   Object.freeze(node);
   if (node.type === 'Coprocess') {
     startCoprocess(run, node);
     return;
   }
   if (node.type !== 'SimpleCommand' && node.type !== 'FunctionDef' && node.redirections.length > 0)
-    run.task.frames.push({ k: 'redirected', node, words: newWords(), saved: undefined, hasRun: false });
+    run.task.frames.push({ k: 'redirected', node, words: newExpansionState(), saved: undefined, hasRun: false });
   else pushWithoutRedirections(run, node);
 }
 
-export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, CoprocessNode>): void {
+export function pushWithoutRedirections(run: ShellRun, node: Exclude<CommandNode, CoprocessNode>): void {
   const { task } = run;
   const { frames } = task;
   if (task.isBash && node.type !== 'FunctionDef') task.begun = node.sourceText ?? task.begun;
@@ -90,13 +90,13 @@ export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, Cop
       frames.push({ k: 'loop', node, isTesting: false, hasRun: false, status: 0 });
       return;
     case 'For':
-      frames.push({ k: 'for', node, words: newWords(), values: undefined, at: 0 });
+      frames.push({ k: 'for', node, words: newExpansionState(), values: undefined, at: 0 });
       return;
     case 'Select':
-      frames.push({ k: 'select', node, words: newWords(), stage: 'words' });
+      frames.push({ k: 'select', node, words: newExpansionState(), stage: 'words' });
       return;
     case 'Case':
-      frames.push({ k: 'case', node, words: newWords() });
+      frames.push({ k: 'case', node, words: newExpansionState() });
       return;
     case 'Group':
       pushList(run, node.body);
@@ -111,7 +111,7 @@ export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, Cop
     case 'FunctionDef':
       if (/[$`'"\\]/.test(node.name)) {
         setLine(task, node.line);
-        complain(run, `${node.name}: bad variable name`);
+        printError(run, `${node.name}: bad variable name`);
         task.status = 1;
         return;
       }
@@ -119,12 +119,12 @@ export function pushWithoutRedirections(run: Run, node: Exclude<CommandNode, Cop
       task.status = 0;
       return;
     case 'ConditionalCommand':
-      frames.push({ k: 'condition', node, words: newWords() });
+      frames.push({ k: 'condition', node, words: newExpansionState() });
       return;
     case 'ArithmeticCommand':
-      frames.push({ k: 'calculation', node, words: newWords() });
+      frames.push({ k: 'calculation', node, words: newExpansionState() });
       return;
     case 'CStyleFor':
-      frames.push({ k: 'count', node, words: newWords(), stage: 'begin' });
+      frames.push({ k: 'count', node, words: newExpansionState(), stage: 'begin' });
   }
 }

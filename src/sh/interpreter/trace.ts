@@ -1,11 +1,11 @@
 /** Prints commands as `set -x` does. */
 import { expandText } from '../expansion/expand.ts';
-import { traced } from '../expansion/quoting.ts';
+import { quoteForTrace } from '../expansion/quoting.ts';
 import { promptWord } from '../parse/parsed-word.ts';
 import { write } from '../streams.ts';
-import { type CommandFrame, newWords, type Run } from '../task.ts';
+import { type CommandFrame, newExpansionState, type ShellRun } from '../task.ts';
 
-export function trace(run: Run, frame: CommandFrame): void {
+export function trace(run: ShellRun, frame: CommandFrame): void {
   const { task } = run;
   const { files } = task;
   // The redirections of a command do not apply to its trace.
@@ -17,9 +17,9 @@ export function trace(run: Run, frame: CommandFrame): void {
   }
 }
 
-function traceWords(run: Run, { traced: assigned = [], words }: CommandFrame): void {
+function traceWords(run: ShellRun, { traced: assigned = [], words }: CommandFrame): void {
   const { task } = run;
-  const all = words.fields.map((field) => traced(task, field));
+  const all = words.fields.map((field) => quoteForTrace(task, field));
   if (!task.isBash) {
     showTrace(run, [...assigned, ...all].join(' '));
     return;
@@ -29,7 +29,7 @@ function traceWords(run: Run, { traced: assigned = [], words }: CommandFrame): v
 }
 
 /** Prints a line of `set -x`. The first character of `$PS4` is repeated for each level of command substitution, `eval` or trap. */
-export function showTrace(run: Run, text: string): void {
+export function showTrace(run: ShellRun, text: string): void {
   const { task } = run;
   const sign = task.vars.get('PS4') ?? '+ ';
   const depth = task.isBash ? task.depth + task.frames.filter(({ k }) => k === 'eval' || k === 'trap').length : 0;
@@ -39,9 +39,9 @@ export function showTrace(run: Run, text: string): void {
 }
 
 /** A prefix that is invalid, or that would have to wait for a command, is printed as it is. */
-function expanded(run: Run, prefix: string): string {
+function expanded(run: ShellRun, prefix: string): string {
   try {
-    return expandText(run, newWords(), promptWord(prefix));
+    return expandText(run, newExpansionState(), promptWord(prefix));
   } catch {
     return prefix;
   }

@@ -2,7 +2,7 @@
 
 import { CONTROL_BUILTINS } from './control-builtins.ts';
 import { DATE_BUILTINS } from './date-builtins.ts';
-import { apply, type Builtin, countStep, evaluate, forEach, type Item, type Scope } from './evaluator.ts';
+import { apply, type Builtin, countStep, evaluate, forEach, type PathValue, type Scope } from './evaluator.ts';
 import { format } from './format-builtins.ts';
 import { describe } from './json-output.ts';
 import { OPERATORS } from './operators.ts';
@@ -10,12 +10,18 @@ import { Parser } from './parser.ts';
 import { stepsToMake } from './paths.ts';
 import { PRELUDE } from './prelude.ts';
 import { between, matches } from './regex-builtins.ts';
-import type { Node } from './syntax.ts';
+import type { JqNode } from './syntax.ts';
 import { VALUE_BUILTINS, type ValueBuiltin } from './value-builtins.ts';
 import type { Value } from './values.ts';
 
 /** Calls `compute` with each combination of the values of the arguments; the first changes fastest. */
-function combine(compute: ValueBuiltin, input: Value, args: Node[], scope: Scope, known: Value[] = []): Iterable<Item> {
+function combine(
+  compute: ValueBuiltin,
+  input: Value,
+  args: JqNode[],
+  scope: Scope,
+  known: Value[] = [],
+): Iterable<PathValue> {
   const next = args.at(-1 - known.length);
   if (!next) {
     const value = compute(input, ...known);
@@ -64,7 +70,7 @@ export function loadBuiltins(): ReadonlyMap<string, Builtin> {
     });
   }
   let node = new Parser(PRELUDE, () => true).parse();
-  for (; node.type === 'define'; node = node.rest) {
+  for (; node.kind === 'define'; node = node.rest) {
     const { definition } = node;
     table.set(definition.name, (input, args, scope) =>
       apply(definition, { process: scope.process }, input, args, scope),

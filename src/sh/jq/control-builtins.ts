@@ -1,10 +1,10 @@
 /** Builtins that take filters, track paths, or use the process. */
 
-import { type Builtin, countStep, evaluate, type Item, lookUp, pathOf, valuesOf } from './evaluator.ts';
+import { type Builtin, countStep, evaluate, lookUp, type PathValue, pathOf, valuesOf } from './evaluator.ts';
 import { asPath, deletePaths, elementsOf, getKey, getPath, setPath, stepsToMake } from './paths.ts';
 import { fail, isTruthy, plain, type Value } from './values.ts';
 
-const MOST_DEPTH = 200_000;
+const MAX_DEPTH = 200_000;
 
 export const CONTROL_BUILTINS: Record<string, Builtin> = {
   'empty/0': () => [],
@@ -87,14 +87,14 @@ export const CONTROL_BUILTINS: Record<string, Builtin> = {
   },
   /** Uses its own stack, because `until` and `while` are built on it and go deep. */
   *'recurse/1'(input, [filter], scope) {
-    const stack: Iterator<Item>[] = [[input].values()];
+    const stack: Iterator<PathValue>[] = [[input].values()];
     for (let top = stack.at(-1); top !== undefined; top = stack.at(-1)) {
       const next = top.next();
       if (next.done) stack.pop();
       else {
         yield next.value;
         stack.push(evaluate(filter!, next.value, scope)[Symbol.iterator]());
-        if (stack.length > MOST_DEPTH) throw new RangeError();
+        if (stack.length > MAX_DEPTH) throw new RangeError();
       }
     }
   },

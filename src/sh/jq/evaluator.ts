@@ -6,16 +6,16 @@
 import { checkLimit } from '../../lib/limit.ts';
 import { abbreviate, describe } from './json-output.ts';
 import { entriesOf, getKey } from './paths.ts';
-import type { Definition, Loop, Node, Pattern } from './syntax.ts';
+import type { Definition, JqNode, Loop, Pattern } from './syntax.ts';
 import { fail, isTruthy, QueryError, type Value } from './values.ts';
 
 /** Inside `path(…)`, an item that is a part of the input also has its path. */
-export interface Item {
+export interface PathValue {
   value: Value;
   path?: Value[] | undefined;
 }
 
-export type Builtin = (input: Item, args: Node[], scope: Scope) => Iterable<Item>;
+export type Builtin = (input: PathValue, args: JqNode[], scope: Scope) => Iterable<PathValue>;
 
 /** What a program can see of the process that runs it. */
 export interface Process {
@@ -23,18 +23,18 @@ export interface Process {
   readonly nowMs: number;
   steps: number;
   /** Where the latest input ended. */
-  place(): InputPlace | undefined;
+  place(): InputPosition | undefined;
   nextInput(): Value | undefined;
   printError(text: string): void;
 }
 
-export interface InputPlace {
+export interface InputPosition {
   readonly filename: string;
   readonly line: number;
 }
 
 /** Nothing can interrupt a filter that prints nothing, so an endless one must fail eventually. */
-const MOST_STEPS = 10_000_000;
+const MAX_STEPS = 10_000_000;
 
 /** A chain of names, the innermost first. */
 export interface Scope {
@@ -61,14 +61,14 @@ export function lookUp(scope: Scope, name: string): Scope | undefined {
 
 export function countStep(process: Process, steps = 1): void {
   process.steps += steps;
-  checkLimit(process.steps, MOST_STEPS, 'steps in jq');
+  checkLimit(process.steps, MAX_STEPS, 'steps in jq');
 }
 
-export function* valuesOf(node: Node, value: Value, scope: Scope): Generator<Value> {
+export function* valuesOf(node: JqNode, value: Value, scope: Scope): Generator<Value> {
   for (const item of evaluate(node, { value }, scope)) yield item.value;
 }
 
-export function pathOf(item: Item): Value[] {
+export function pathOf(item: PathValue): Value[] {
   return item.path ?? fail(`Invalid path expression with result ${abbreviate(item.value, 29)}`);
 }
 
@@ -82,9 +82,9 @@ function* flatMap<T, U>(items: Iterable<T>, next: (item: T) => Iterable<U>): Gen
 }
 
 /** The caller must start to iterate at once, because the first result may be computed by the call. */
-export function evaluate(node: Node, input: Item, scope: Scope): Iterable<Item> {
+export function evaluate(node: JqNode, input: PathValue, scope: Scope): Iterable<PathValue> {
   countStep(scope.process);
-  switch (node.type) {
+  switch (node.kind) {
     case 'identity':
       return [input];
     case 'literal':
@@ -140,10 +140,10 @@ export function evaluate(node: Node, input: Item, scope: Scope): Iterable<Item> 
 export function apply(
   { parameters, body }: Definition,
   home: Scope,
-  input: Item,
-  args: Node[],
+  input: PathValue,
+  args: JqNode[],
   caller: Scope,
-): Iterable<Item> {
+): Iterable<PathValue> {
   const inner = parameters.reduce(
     (scope, name, i) => withFunction(scope, name, (item) => evaluate(args[i]!, item, caller)),
     home,
@@ -151,7 +151,7 @@ export function apply(
   return evaluate(body, input, inner);
 }
 
-function* attempt({ body, handler }: Node & { type: 'try' }, input: Item, scope: Scope): Generator<Item> {
+function* attempt({ body, handler }: JqNode & { kind: 'try' }, input: PathValue, scope: Scope): Generator<PathValue> {
   try {
     yield* evaluate(body, input, scope);
   } catch (error) {
@@ -160,7 +160,7 @@ function* attempt({ body, handler }: Node & { type: 'try' }, input: Item, scope:
   }
 }
 
-function* untilBreak(body: Node, input: Item, label: Scope): Generator<Item> {
+function* untilBreak(body: JqNode, input: PathValue, label: Scope): Generator<PathValue> {
   try {
     yield* evaluate(body, input, label);
   } catch (thrown) {
@@ -168,12 +168,16 @@ function* untilBreak(body: Node, input: Item, label: Scope): Generator<Item> {
   }
 }
 
-function index({ base, key, isOptional }: Node & { type: 'index' }, input: Item, scope: Scope): Iterable<Item> {
-  const select = (name?: Item) =>
-    forEach(evaluate(base, input, scope), ({ value, path }): Item[] => {
+function index(
+  { base, key, isOptional }: JqNode & { kind: 'index' },
+  input: PathValue,
+  scope: Scope,
+): Iterable<PathValue> {
+  const select = (name?: PathValue) =>
+    forEach(evaluate(base, input, scope), ({ value, path }): PathValue[] => {
       // `..` comes here for every scalar, and exceptions are slow
       if (isOptional && !name && typeof value !== 'object') return [];
-      const partOf = ([step, part]: [Value, Value]): Item => {
+      const partOf = ([step, part]: [Value, Value]): PathValue => {
         countStep(scope.process);
         return { value: part, path: path && [...path, step] };
       };
@@ -188,7 +192,12 @@ function index({ base, key, isOptional }: Node & { type: 'index' }, input: Item,
 }
 
 /** Makes one object for each combination of the keys and values. */
-function construct(entries: [Node, Node][], done: [string, Value][], input: Item, scope: Scope): Iterable<Item> {
+function construct(
+  entries: [JqNode, JqNode][],
+  done: [string, Value][],
+  input: PathValue,
+  scope: Scope,
+): Iterable<PathValue> {
   if (done.length === entries.length) return [{ value: new Map(done) }];
   const [keys, values] = entries[done.length]!;
   return forEach(evaluate(keys, input, scope), (key) =>
@@ -220,11 +229,11 @@ function withNulls(scope: Scope, pattern: Pattern): Scope {
 
 /** With `?//`, an error moves on to the next pattern, and the variables of the others are null. */
 function* bindFirstThatWorks(
-  { patterns, body }: Node & { type: 'bind' },
+  { patterns, body }: JqNode & { kind: 'bind' },
   value: Value,
-  input: Item,
+  input: PathValue,
   scope: Scope,
-): Generator<Item> {
+): Generator<PathValue> {
   const outer = patterns.reduce(withNulls, scope);
   for (const [i, pattern] of patterns.entries()) {
     try {
@@ -238,7 +247,7 @@ function* bindFirstThatWorks(
   }
 }
 
-function* loop(node: Loop, input: Item, scope: Scope): Generator<Item> {
+function* loop(node: Loop, input: PathValue, scope: Scope): Generator<PathValue> {
   for (let state of evaluate(node.start, input, scope)) {
     for (const value of valuesOf(node.source, input.value, scope)) {
       for (const inner of destructure(node.pattern, value, scope)) {

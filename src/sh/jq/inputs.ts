@@ -1,14 +1,14 @@
 /** Turns jq's files and standard input into values, piece by piece. */
 import { readText } from '../files.ts';
 import { write } from '../streams.ts';
-import type { Run, Wait } from '../task.ts';
+import type { ShellRun, Wait } from '../task.ts';
 import { closeInput, type InputFile, openInput, readPiece, whyUnreadable } from '../tools/input-file.ts';
-import type { InputPlace } from './evaluator.ts';
-import { JsonReader, newReading, type Reading } from './json-input.ts';
-import type { Options } from './options.ts';
-import { checkSize, fail, Halt, MOST_CHARACTERS, QueryError, type Value } from './values.ts';
+import type { InputPosition } from './evaluator.ts';
+import { JsonReader, type JsonReaderState, newJsonReaderState } from './json-input.ts';
+import type { JqOptions } from './options.ts';
+import { checkSize, fail, Halt, MAX_CHARACTERS, QueryError, type Value } from './values.ts';
 
-interface Input extends InputPlace {
+interface Input extends InputPosition {
   readonly value: Value;
   /** The value is the message of the parse error that ends the input. */
   readonly isError?: true;
@@ -23,25 +23,25 @@ export interface Inputs {
   file: InputFile | undefined;
   /** An unfinished line. */
   rest: string;
-  reading: Reading;
+  reading: JsonReaderState;
   pending: Input[];
   /** How many of `pending` the filter has received. */
   taken: number;
   /** Where the last of those ended. */
-  place: InputPlace | undefined;
+  place: InputPosition | undefined;
   characters: number;
   hasEnded: boolean;
   isFileMissing: boolean;
 }
 
-export function newInputs({ files, flags }: Options): Inputs {
+export function newInputs({ files, flags }: JqOptions): Inputs {
   return {
     files: files.length > 0 ? [...files] : ['-'],
     isRaw: flags.has('raw-input'),
     isSlurped: flags.has('slurp'),
     file: undefined,
     rest: '',
-    reading: newReading(),
+    reading: newJsonReaderState(),
     pending: [],
     taken: 0,
     place: undefined,
@@ -61,7 +61,7 @@ export function takeInput(inputs: Inputs): Value | undefined {
 }
 
 /** Reads one piece, and adds the values that it completes to `pending`. */
-export function readInputs(run: Run, inputs: Inputs): Wait | undefined {
+export function readInputs(run: ShellRun, inputs: Inputs): Wait | undefined {
   if (inputs.taken > 0) inputs.pending = inputs.pending.slice(inputs.taken);
   inputs.taken = 0;
   const { file } = inputs;
@@ -72,7 +72,7 @@ export function readInputs(run: Run, inputs: Inputs): Wait | undefined {
   const end = (piece ?? '').lastIndexOf('\n') + 1;
   if (piece !== undefined && end === 0) {
     inputs.rest += piece;
-    checkSize(inputs.rest.length, MOST_CHARACTERS);
+    checkSize(inputs.rest.length, MAX_CHARACTERS);
     return undefined;
   }
   const text = inputs.rest + (piece ?? '').slice(0, end);
@@ -87,12 +87,12 @@ export function readInputs(run: Run, inputs: Inputs): Wait | undefined {
   return undefined;
 }
 
-function openNext(run: Run, inputs: Inputs): undefined {
+function openNext(run: ShellRun, inputs: Inputs): undefined {
   const name = inputs.files.shift();
   inputs.hasEnded = name === undefined;
   if (name === undefined) return;
   const file = openInput(run, name);
-  inputs.reading = newReading();
+  inputs.reading = newJsonReaderState();
   if (typeof file === 'object') inputs.file = file;
   else {
     write(run, `jq: error: Could not open file ${name}: ${file}\n`, 2);
@@ -128,7 +128,7 @@ export function slurp(inputs: Inputs): void {
 }
 
 /** @throws Halt, whose message starts with `problem` */
-export function wholeFile(run: Run, file: string, problem: string): string {
+export function wholeFile(run: ShellRun, file: string, problem: string): string {
   const reason = whyUnreadable(run, file);
   if (reason !== undefined) throw new Halt(`${problem}: ${reason}\n`, 2);
   return readText(run, file) ?? '';

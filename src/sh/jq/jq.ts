@@ -4,9 +4,9 @@ import { cached } from '../../lib/regex/cached.ts';
 import { PatternLimitError } from '../../lib/regex/limit.ts';
 import { isStackOverflow } from '../../lib/stack-overflow.ts';
 import { environmentOf } from '../expansion/variables.ts';
-import { mustRest } from '../interpreter/scheduler.ts';
+import { isThrottled } from '../interpreter/scheduler.ts';
 import { isFull, write } from '../streams.ts';
-import type { Run, Wait } from '../task.ts';
+import type { ShellRun, Wait } from '../task.ts';
 import { type Tool, TURN } from '../tool.ts';
 import { notSimulated } from '../tools/options.ts';
 import { loadBuiltins } from './builtins.ts';
@@ -14,13 +14,13 @@ import { type Process, type Scope, valuesOf, withVariable } from './evaluator.ts
 import { type Inputs, newInputs, readInputs, slurp, takeInput, wholeFile } from './inputs.ts';
 import { parseJsonValues } from './json-input.ts';
 import { toJson, toText } from './json-output.ts';
-import { HELP, type Options, parseOptions } from './options.ts';
+import { HELP, type JqOptions, parseOptions } from './options.ts';
 import { Parser } from './parser.ts';
-import type { Node } from './syntax.ts';
-import { checkSize, fail, Halt, isTruthy, MOST_CHARACTERS, objectOf, QueryError, type Value } from './values.ts';
+import type { JqNode } from './syntax.ts';
+import { checkSize, fail, Halt, isTruthy, MAX_CHARACTERS, objectOf, QueryError, type Value } from './values.ts';
 
 interface Jq {
-  readonly options: Options;
+  readonly options: JqOptions;
   readonly source: string;
   /** Names of the predefined variables, separated by spaces. */
   readonly names: string;
@@ -42,7 +42,7 @@ export const jq: Tool<Jq> = {
   go: (run, state) => untilHalt(run, () => proceed(run, state)),
 };
 
-function untilHalt<Result>(run: Run, work: () => Result): Result | number {
+function untilHalt<Result>(run: ShellRun, work: () => Result): Result | number {
   try {
     return work();
   } catch (error) {
@@ -67,7 +67,7 @@ const compile = cached((source, names) => {
   return { program, readsInputs: parser.builtinsUsed.has('input/0') || parser.builtinsUsed.has('inputs/0') };
 });
 
-function begin(run: Run, options: Options): Jq | number {
+function begin(run: ShellRun, options: JqOptions): Jq | number {
   const { flags, filter = '.' } = options;
   if (flags.has('help') || flags.has('version')) {
     write(run, flags.has('help') ? HELP : 'jq-1.8.1\n');
@@ -80,7 +80,7 @@ function begin(run: Run, options: Options): Jq | number {
   return { options, source, names, variables, inputs, paused: undefined, resultStatus: 4, hasFailed: false };
 }
 
-function variablesOf(run: Run, { named, positional, fileVariables }: Options): Map<string, Value> {
+function variablesOf(run: ShellRun, { named, positional, fileVariables }: JqOptions): Map<string, Value> {
   for (const { option, name, file } of fileVariables) {
     const problem = `jq: Bad JSON in ${option} ${name} ${file}`;
     const text = wholeFile(run, file, `${problem}: Could not open ${file}`);
@@ -94,7 +94,7 @@ function variablesOf(run: Run, { named, positional, fileVariables }: Options): M
   return new Map([...predefined, ...named].map(([name, value]) => [`$${name}`, value]));
 }
 
-function proceed(run: Run, state: Jq): number | Wait {
+function proceed(run: ShellRun, state: Jq): number | Wait {
   const { inputs } = state;
   const { flags } = state.options;
   const { program, readsInputs } = compile(state.source, state.names);
@@ -108,7 +108,7 @@ function proceed(run: Run, state: Jq): number | Wait {
   if (hasNullInput) return filterInput(run, state, program, () => null) ? statusOf(state) : TURN;
   for (;;) {
     while (inputs.taken < inputs.pending.length) {
-      if (!filterInput(run, state, program, () => takeInput(inputs) ?? null) || mustGiveWay(run)) return TURN;
+      if (!filterInput(run, state, program, () => takeInput(inputs) ?? null) || mustYield(run)) return TURN;
     }
     if (inputs.hasEnded || run.task.writeError !== '') return statusOf(state);
     const wait = readInputs(run, inputs);
@@ -116,8 +116,8 @@ function proceed(run: Run, state: Jq): number | Wait {
   }
 }
 
-function mustGiveWay(run: Run): boolean {
-  return run.task.signals.length > 0 || isFull(run, run.task.files[1]) || mustRest(run.me);
+function mustYield(run: ShellRun): boolean {
+  return run.task.signals.length > 0 || isFull(run, run.task.files[1]) || isThrottled(run.me);
 }
 
 function statusOf({ inputs, hasFailed, options, resultStatus }: Jq): number {
@@ -127,7 +127,7 @@ function statusOf({ inputs, hasFailed, options, resultStatus }: Jq): number {
 }
 
 /** Runs the program on one input. After an error, jq continues with the next input. @returns false if it has paused */
-function filterInput(run: Run, state: Jq, program: Node, take: () => Value): boolean {
+function filterInput(run: ShellRun, state: Jq, program: JqNode, take: () => Value): boolean {
   const { inputs, paused } = state;
   const { taken } = inputs;
   const input = take();
@@ -173,17 +173,17 @@ class Output {
   /** Characters so far, with the skipped ones. */
   printed = 0;
   readonly skipped: number;
-  readonly #run: Run;
+  readonly #run: ShellRun;
   #text = '';
 
-  constructor(run: Run, skipped: number) {
+  constructor(run: ShellRun, skipped: number) {
     this.#run = run;
     this.skipped = skipped;
   }
 
   print(text: string, fd: 1 | 2): void {
     this.printed += text.length;
-    checkSize(this.printed, MOST_CHARACTERS);
+    checkSize(this.printed, MAX_CHARACTERS);
     if (this.printed <= this.skipped) return;
     if (fd === 1) this.#text += text;
     else {
@@ -198,7 +198,7 @@ class Output {
   }
 }
 
-function format(value: Value, { flags, indent }: Options): string {
+function format(value: Value, { flags, indent }: JqOptions): string {
   const end = flags.has('raw-output0') ? '\0' : flags.has('join-output') ? '' : '\n';
   const isRaw = end !== '\n' || flags.has('raw-output');
   if (typeof value === 'string' && isRaw && !flags.has('ascii-output')) {

@@ -6,7 +6,7 @@ import { fail, type JsonObject, QueryError, type Value } from './values.ts';
 
 const WORD = /[^ \t\r\n"[\]{}:,]+/y;
 const NUMBER = /^([-+]?)(?=\.?\d)(\d*)(?!\d)\.?(\d*)(?:e([-+]?\d+))?$/i;
-const MOST_DEPTH = 1_000;
+const MAX_DEPTH = 1_000;
 
 /** Keeps the digits of a number where printing its value would change them. */
 export function parseNumber(text: string): Value | undefined {
@@ -28,7 +28,7 @@ export function parseNumber(text: string): Value | undefined {
 }
 
 /** The state of a `JsonReader` between two pieces. */
-export interface Reading {
+export interface JsonReaderState {
   /** Line breaks before the current position. */
   line: number;
   text: string;
@@ -39,14 +39,14 @@ export interface Reading {
   last: Value | undefined;
 }
 
-export function newReading(): Reading {
+export function newJsonReaderState(): JsonReaderState {
   return { line: 0, text: '', at: 0, stack: [], last: undefined };
 }
 
 export class JsonReader {
-  private readonly state: Reading;
+  private readonly state: JsonReaderState;
 
-  constructor(state = newReading()) {
+  constructor(state = newJsonReaderState()) {
     this.state = state;
   }
 
@@ -148,7 +148,7 @@ export class JsonReader {
     this.state.at++;
     if (char === '[' || char === '{') {
       if (last !== undefined) this.reject('Expected separator between values');
-      if (stack.length > MOST_DEPTH) {
+      if (stack.length > MAX_DEPTH) {
         this.reject('Exceeds depth limit for parsing');
       }
       stack.push(char === '[' ? [] : new Map());

@@ -1,6 +1,6 @@
 /** Prints values as jq does. */
 
-import { checkSize, isLiteral, MOST_CHARACTERS, sortedKeys, typeOf, type Value } from './values.ts';
+import { checkSize, isLiteral, MAX_CHARACTERS, sortedKeys, typeOf, type Value } from './values.ts';
 
 interface JsonStyle {
   /** One level of indentation. Without it, the value is printed on one line. */
@@ -23,7 +23,7 @@ export function toJson(value: Value, { indent, sortsKeys, hasColors }: JsonStyle
   const comma = paint(',', 'object');
   let text = '';
   const append = (item: Value, margin: string): void => {
-    checkSize(text.length, MOST_CHARACTERS);
+    checkSize(text.length, MAX_CHARACTERS);
     const inner = margin + (indent ?? '');
     if (Array.isArray(item) && item.length > 0) {
       item.forEach((element, i) => {

@@ -2,7 +2,7 @@
 
 import { withEntries } from './changed-object.ts';
 import { describe } from './json-output.ts';
-import { checkSize, compare, fail, type JsonObject, MOST_CHARACTERS, plain, type Value } from './values.ts';
+import { checkSize, compare, fail, type JsonObject, MAX_CHARACTERS, plain, type Value } from './values.ts';
 
 type Operator = (left: Value, right: Value) => Value;
 
@@ -21,7 +21,7 @@ function arithmetic(verb: string, apply: (a: Value, b: Value) => Value | undefin
 const addAlike = arithmetic('added', (a, b) => {
   if (typeof a === 'number') return typeof b === 'number' ? a + b : undefined;
   if (a instanceof Map) return b instanceof Map ? withEntries(a, b) : undefined;
-  if (typeof a === 'string') return typeof b === 'string' ? joined(a, b, MOST_CHARACTERS) : undefined;
+  if (typeof a === 'string') return typeof b === 'string' ? joined(a, b, MAX_CHARACTERS) : undefined;
   return Array.isArray(a) && Array.isArray(b) ? joined(a, b) : undefined;
 });
 
@@ -56,7 +56,7 @@ export function split(text: string, separator: string): string[] {
 
 function repeat(text: string, times: number): Value {
   if (!(times >= 0)) return null;
-  checkSize(text.length * times, MOST_CHARACTERS);
+  checkSize(text.length * times, MAX_CHARACTERS);
   return text === '' ? '' : text.repeat(times);
 }
 

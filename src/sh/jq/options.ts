@@ -38,7 +38,7 @@ ${Object.entries(FLAGS)
       --rawfile NAME FILE, --slurpfile NAME FILE
 `;
 
-export interface Options {
+export interface JqOptions {
   flags: Set<Flag>;
   /** Undefined for compact output. */
   indent: string | undefined;
@@ -92,8 +92,8 @@ const VARIABLE_OPTIONS = new Map([
 ]);
 
 /** @throws Halt */
-export function parseOptions(args: readonly string[]): Options {
-  const options: Options = {
+export function parseOptions(args: readonly string[]): JqOptions {
+  const options: JqOptions = {
     flags: new Set(),
     indent: '  ',
     files: [],

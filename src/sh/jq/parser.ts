@@ -2,10 +2,10 @@
 
 import { parseJson, parseNumber } from './json-input.ts';
 import { compileError, END, KEYWORD, matchAt, type Token, tokenAt } from './lexer.ts';
-import type { Definition, Node, Pattern } from './syntax.ts';
+import type { Definition, JqNode, Pattern } from './syntax.ts';
 import { objectOf, QueryError, type Value } from './values.ts';
 
-const IDENTITY: Node = { type: 'identity' };
+const IDENTITY: JqNode = { kind: 'identity' };
 const STRING_TEXT = /(?:[^"\\]+|\\[^(])*/y;
 
 /** From the loosest to the tightest. */
@@ -19,21 +19,21 @@ const LEVELS = [
   ['*', '/', '%'],
 ];
 
-const literal = (value: Value): Node => ({ type: 'literal', value });
-const pipe = (left: Node, right: Node): Node => ({ type: 'pipe', left, right });
-const call = (name: string, ...args: Node[]): Node => ({
-  type: 'call',
+const literal = (value: Value): JqNode => ({ kind: 'literal', value });
+const pipe = (left: JqNode, right: JqNode): JqNode => ({ kind: 'pipe', left, right });
+const call = (name: string, ...args: JqNode[]): JqNode => ({
+  kind: 'call',
   name: `${name}/${args.length}`,
   args,
 });
-const choose = (condition: Node, whenTrue: Node, whenFalse: Node): Node => ({
-  type: 'if',
+const choose = (condition: JqNode, whenTrue: JqNode, whenFalse: JqNode): JqNode => ({
+  kind: 'if',
   condition,
   whenTrue,
   whenFalse,
 });
 
-function binary(operator: string, left: Node, right: Node): Node {
+function binary(operator: string, left: JqNode, right: JqNode): JqNode {
   const truth = choose(right, literal(true), literal(false));
   if (operator === 'and') return choose(left, truth, literal(false));
   if (operator === 'or') return choose(left, literal(true), truth);
@@ -41,10 +41,10 @@ function binary(operator: string, left: Node, right: Node): Node {
     return call(operator, left, right);
   }
   // The right side of other assignments sees the whole input, not the part that changes
-  const operand: Node = { type: 'variable', name: 'operand' };
+  const operand: JqNode = { kind: 'variable', name: 'operand' };
   const update = operator === '=' ? operand : call(operator.slice(0, -1), IDENTITY, operand);
   const body = call('|=', left, update);
-  return { type: 'bind', source: right, patterns: ['operand'], body };
+  return { kind: 'bind', source: right, patterns: ['operand'], body };
 }
 
 export class Parser {
@@ -65,7 +65,7 @@ export class Parser {
   }
 
   /** @throws Halt */
-  parse(): Node {
+  parse(): JqNode {
     if (/^(import|include|module)$/.test(this.token.kind)) {
       throw compileError(this.source, this.token, 'modules are not simulated');
     }
@@ -122,39 +122,39 @@ export class Parser {
     return items;
   }
 
-  private queryUntil(end: string): Node {
+  private queryUntil(end: string): JqNode {
     const query = this.query();
     this.expect(end);
     return query;
   }
 
-  private query(): Node {
+  private query(): JqNode {
     let left = this.clause();
     while (this.accept(',')) {
-      left = { type: 'comma', left, right: this.clause() };
+      left = { kind: 'comma', left, right: this.clause() };
     }
     return this.accept('|') ? pipe(left, this.query()) : left;
   }
 
   /** An expression, or a construct that introduces names for the rest of the query. */
-  private clause(): Node {
+  private clause(): JqNode {
     if (this.accept('def')) {
       const definition = this.definition();
       const rest = this.scoped([definition.name], () => (this.is(END) ? IDENTITY : this.query()));
-      return { type: 'define', definition, rest };
+      return { kind: 'define', definition, rest };
     }
     if (this.accept('label')) {
       const name = `$*label-${this.expect('BINDING').text.slice(1)}`;
       this.expect('|');
       const body = this.scoped([name], () => this.query());
-      return { type: 'label', name, body };
+      return { kind: 'label', name, body };
     }
     const source = this.expression();
     if (!this.accept('as')) return source;
     const names: string[] = [];
     const patterns = this.list('?//', '|', () => this.pattern(names));
     const body = this.scoped(names, () => this.query());
-    return { type: 'bind', source, patterns, body };
+    return { kind: 'bind', source, patterns, body };
   }
 
   private definition(): Definition {
@@ -165,9 +165,9 @@ export class Parser {
     const name = `${word}/${written.length}`;
     const parameters = written.map((each) => `${each.replace('$', '')}/0`);
     const variables = written.filter((each) => each[0] === '$');
-    const body = variables.reduceRight<Node>(
+    const body = variables.reduceRight<JqNode>(
       (inner, variable) => ({
-        type: 'bind',
+        kind: 'bind',
         source: call(variable.slice(1)),
         patterns: [variable],
         body: inner,
@@ -187,7 +187,7 @@ export class Parser {
       names.push(this.expect('BINDING').text);
       return names.at(-1)!;
     }
-    const parts: [Node, Pattern][] = [];
+    const parts: [JqNode, Pattern][] = [];
     this.list(',', '}', () => {
       const isVariable = this.is('BINDING');
       const key = isVariable ? literal(this.token.text.slice(1)) : this.key();
@@ -198,7 +198,7 @@ export class Parser {
     return parts;
   }
 
-  private expression(level = 0): Node {
+  private expression(level = 0): JqNode {
     if (level === LEVELS.length) return this.term();
     let left = this.expression(level + 1);
     while (LEVELS[level]!.includes(this.token.kind)) {
@@ -207,22 +207,22 @@ export class Parser {
     return left;
   }
 
-  private term(): Node {
+  private term(): JqNode {
     if (this.accept('-')) return pipe(this.term(), call('_negate'));
     let base = this.is('FIELD') ? IDENTITY : this.primary();
     for (;;) {
       const field = this.accept('FIELD');
       const hasDot = !field && this.accept('.');
-      let key: Node | undefined;
+      let key: JqNode | undefined;
       if (field) key = literal(field.text.slice(1));
       else if (this.accept('[')) key = this.subscript();
       else if (hasDot) key = this.string();
       else if (this.acceptQuestionMark()) {
-        base = { type: 'try', body: base };
+        base = { kind: 'try', body: base };
         continue;
       } else return base;
       base = {
-        type: 'index',
+        kind: 'index',
         base,
         key,
         isOptional: this.acceptQuestionMark(),
@@ -234,14 +234,14 @@ export class Parser {
     return this.accept('?') !== undefined;
   }
 
-  private subscript(): Node | undefined {
+  private subscript(): JqNode | undefined {
     if (this.accept(']')) return undefined;
     const start = this.is(':') ? literal(null) : this.query();
     if (this.accept(']')) return start;
     this.expect(':');
     const end = this.accept(']') ? literal(null) : this.queryUntil(']');
     return {
-      type: 'object',
+      kind: 'object',
       entries: [
         [literal('start'), start],
         [literal('end'), end],
@@ -249,7 +249,7 @@ export class Parser {
     };
   }
 
-  private primary(): Node {
+  private primary(): JqNode {
     if (this.is('QQSTRING_START') || this.is('FORMAT')) return this.string();
     const token = this.take();
     switch (token.kind) {
@@ -257,7 +257,7 @@ export class Parser {
         if (!this.is('QQSTRING_START')) return IDENTITY;
         const key = this.string();
         const isOptional = this.acceptQuestionMark();
-        return { type: 'index', base: IDENTITY, key, isOptional };
+        return { kind: 'index', base: IDENTITY, key, isOptional };
       }
       case '..':
         return call('recurse');
@@ -271,19 +271,19 @@ export class Parser {
         }
         const args = this.accept('(') ? this.list(';', ')', () => this.query()) : [];
         const name = this.resolve(`${token.text}/${args.length}`, token);
-        return { type: 'call', name, args };
+        return { kind: 'call', name, args };
       }
       case '(':
         return this.queryUntil(')');
       case '[':
-        return this.accept(']') ? literal([]) : { type: 'array', body: this.queryUntil(']') };
+        return this.accept(']') ? literal([]) : { kind: 'array', body: this.queryUntil(']') };
       case '{':
         return this.object();
       case 'if':
         return this.conditional();
       case 'try':
         return {
-          type: 'try',
+          kind: 'try',
           body: this.term(),
           handler: this.accept('catch') && this.term(),
         };
@@ -292,22 +292,22 @@ export class Parser {
         return this.loop(token.kind === 'foreach');
       case 'break': {
         const name = `$*label-${this.expect('BINDING').text.slice(1)}`;
-        return { type: 'break', name: this.resolve(name, token) };
+        return { kind: 'break', name: this.resolve(name, token) };
       }
     }
     this.token = token;
     return this.unexpected();
   }
 
-  private variable(token: Token): Node {
+  private variable(token: Token): JqNode {
     if (token.text !== '$__loc__') {
-      return { type: 'variable', name: this.resolve(token.text, token) };
+      return { kind: 'variable', name: this.resolve(token.text, token) };
     }
     const line = this.source.slice(0, token.at).split('\n').length;
     return literal(objectOf({ file: '<top-level>', line }));
   }
 
-  private conditional(): Node {
+  private conditional(): JqNode {
     const condition = this.queryUntil('then');
     const whenTrue = this.query();
     if (this.accept('elif')) return choose(condition, whenTrue, this.conditional());
@@ -316,7 +316,7 @@ export class Parser {
     return choose(condition, whenTrue, whenFalse);
   }
 
-  private loop(isForeach: boolean): Node {
+  private loop(isForeach: boolean): JqNode {
     const source = this.expression();
     this.expect('as');
     const names: string[] = [];
@@ -325,15 +325,15 @@ export class Parser {
     const start = this.queryUntil(';');
     return this.scoped(names, () => {
       const update = this.query();
-      let extract: Node | undefined;
+      let extract: JqNode | undefined;
       if (isForeach) extract = this.accept(';') ? this.query() : IDENTITY;
       this.expect(')');
-      return { type: 'loop', source, pattern, start, update, extract };
+      return { kind: 'loop', source, pattern, start, update, extract };
     });
   }
 
-  private object(): Node {
-    const entries: [Node, Node][] = [];
+  private object(): JqNode {
+    const entries: [JqNode, JqNode][] = [];
     while (!this.accept('}')) {
       const variable = this.accept('BINDING');
       const key = variable ? this.variable(variable) : this.key();
@@ -342,23 +342,23 @@ export class Parser {
         while (this.accept('|')) value = pipe(value, this.expression());
         entries.push([key, value]);
       } else if (variable) entries.push([literal(variable.text.slice(1)), key]);
-      else entries.push([key, { type: 'index', base: IDENTITY, key, isOptional: false }]);
+      else entries.push([key, { kind: 'index', base: IDENTITY, key, isOptional: false }]);
       if (!this.is('}') && !this.accept(',')) this.unexpected(", expecting '}'");
     }
-    return { type: 'object', entries };
+    return { kind: 'object', entries };
   }
 
-  private key(): Node {
+  private key(): JqNode {
     if (this.accept('(')) return this.queryUntil(')');
     return this.is('IDENT') || KEYWORD.test(this.token.kind) ? literal(this.take().text) : this.string();
   }
 
   /** A string with its interpolations, a format such as `@csv`, or a format followed by a string. */
-  private string(): Node {
+  private string(): JqNode {
     const name = this.accept('FORMAT')?.text.slice(1);
     const format = call('format', literal(name ?? 'text'));
     if (!this.is('QQSTRING_START')) return name ? format : this.unexpected();
-    let result: Node | undefined;
+    let result: JqNode | undefined;
     for (;;) {
       // The current token is the opening quote, or the parenthesis that closes an interpolation
       const at = this.token.at + 1;

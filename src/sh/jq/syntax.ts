@@ -2,40 +2,40 @@
 
 import type { Value } from './values.ts';
 
-export type Node =
-  | { type: 'identity' }
-  | { type: 'literal'; value: Value }
-  | { type: 'variable'; name: string }
+export type JqNode =
+  | { kind: 'identity' }
+  | { kind: 'literal'; value: Value }
+  | { kind: 'variable'; name: string }
   /** Without a key, it iterates. `isOptional` hides the errors of this step, but not those of `base`. */
-  | { type: 'index'; base: Node; key: Node | undefined; isOptional: boolean }
-  | { type: 'pipe' | 'comma'; left: Node; right: Node }
-  | { type: 'array'; body: Node }
-  | { type: 'object'; entries: [key: Node, value: Node][] }
-  | { type: 'if'; condition: Node; whenTrue: Node; whenFalse: Node }
-  | { type: 'try'; body: Node; handler?: Node | undefined }
+  | { kind: 'index'; base: JqNode; key: JqNode | undefined; isOptional: boolean }
+  | { kind: 'pipe' | 'comma'; left: JqNode; right: JqNode }
+  | { kind: 'array'; body: JqNode }
+  | { kind: 'object'; entries: [key: JqNode, value: JqNode][] }
+  | { kind: 'if'; condition: JqNode; whenTrue: JqNode; whenFalse: JqNode }
+  | { kind: 'try'; body: JqNode; handler?: JqNode | undefined }
   /** `name` includes the number of arguments: `map/1`. */
-  | { type: 'call'; name: string; args: Node[] }
-  | { type: 'define'; definition: Definition; rest: Node }
-  | { type: 'bind'; source: Node; patterns: Pattern[]; body: Node }
+  | { kind: 'call'; name: string; args: JqNode[] }
+  | { kind: 'define'; definition: Definition; rest: JqNode }
+  | { kind: 'bind'; source: JqNode; patterns: Pattern[]; body: JqNode }
   | Loop
-  | { type: 'label'; name: string; body: Node }
-  | { type: 'break'; name: string };
+  | { kind: 'label'; name: string; body: JqNode }
+  | { kind: 'break'; name: string };
 
 /** `foreach` has `extract`; `reduce` does not. */
 export interface Loop {
-  type: 'loop';
-  source: Node;
+  kind: 'loop';
+  source: JqNode;
   pattern: Pattern;
-  start: Node;
-  update: Node;
-  extract: Node | undefined;
+  start: JqNode;
+  update: JqNode;
+  extract: JqNode | undefined;
 }
 
 export interface Definition {
   name: string;
   parameters: string[];
-  body: Node;
+  body: JqNode;
 }
 
 /** The name of a variable, or the parts of an array or an object. */
-export type Pattern = string | [key: Node, pattern: Pattern][];
+export type Pattern = string | [key: JqNode, pattern: Pattern][];

@@ -1,6 +1,6 @@
 /** The values of jq, their order, and its errors. */
 
-import { LimitError, moreThan } from '../../lib/limit.ts';
+import { LimitError, limitExceeded } from '../../lib/limit.ts';
 
 /** A number that is printed as it was read, such as `1.0` or the 64-bit ID of an etcd member. */
 interface NumberLiteral {
@@ -34,13 +34,13 @@ export function fail(value: Value): never {
   throw new QueryError(value);
 }
 
-const MOST_ELEMENTS = 5_000_000;
-export const MOST_CHARACTERS = 64 * 1024 * 1024;
+const MAX_ELEMENTS = 5_000_000;
+export const MAX_CHARACTERS = 64 * 1024 * 1024;
 
 /** jq shares its memory with the host, so a value cannot grow without limit. */
-export function checkSize(size: number, most = MOST_ELEMENTS): void {
+export function checkSize(size: number, most = MAX_ELEMENTS): void {
   if (size <= most) return;
-  throw most === MOST_CHARACTERS ? new LimitError('more than 64 MiB in jq') : moreThan(most, 'elements in jq');
+  throw most === MAX_CHARACTERS ? new LimitError('more than 64 MiB in jq') : limitExceeded(most, 'elements in jq');
 }
 
 export function isLiteral(value: Value): value is NumberLiteral {

@@ -15,15 +15,15 @@ interface Expanded {
 }
 
 /** Aliases that multiply each other stay as they are once the text has grown by this much, or after this many levels. */
-const MOST_ADDED = 100_000;
-const MOST_LEVELS = 30;
+const MAX_ADDED = 100_000;
+const MAX_LEVELS = 30;
 
 export function withAliases(text: string, aliases: ReadonlyMap<string, string>): string {
   let expanded: Expanded = { text, origins: [] };
-  for (let level = 0; level < MOST_LEVELS; level++) {
+  for (let level = 0; level < MAX_LEVELS; level++) {
     const words = aliasesIn(expanded, aliases);
     const added = words.reduce((sum, word) => sum + (aliases.get(word.text)?.length ?? 0), 0);
-    if (words.length === 0 || expanded.text.length + added > text.length + MOST_ADDED) break;
+    if (words.length === 0 || expanded.text.length + added > text.length + MAX_ADDED) break;
     expanded = replaced(expanded, words, aliases);
   }
   return expanded.text;

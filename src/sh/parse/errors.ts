@@ -14,7 +14,7 @@ export interface SyntaxProblem {
 /** A shell stops at the first error that it reads. */
 export function firstError(source: Source): SyntaxProblem | undefined {
   const { text, isBash } = source;
-  const errors = withInner(text, source.errors.toSorted((a, b) => a.pos - b.pos).slice(0, MOST_ERRORS), 0);
+  const errors = withInner(text, source.errors.toSorted((a, b) => a.pos - b.pos).slice(0, MAX_ERRORS), 0);
   const found = errors.map((error) => ({ ...error, ...tokenOf(text, error) })).sort((a, b) => a.at - b.at);
   const [first] = found;
   if (first === undefined) return undefined;
@@ -30,7 +30,7 @@ export function firstError(source: Source): SyntaxProblem | undefined {
   const isAtQuote = isBash && quote !== undefined && !/substitution/.test(open?.message ?? '');
   const pos = isAtQuote ? (open?.pos ?? 0) : first.at;
   const words =
-    message ?? (isBash ? inWordsOfBash(first.token, quote?.[0]) : inWordsOfAsh(first.token, wanted, quote?.[1]));
+    message ?? (isBash ? bashMessage(first.token, quote?.[0]) : ashMessage(first.token, wanted, quote?.[1]));
   const sourceLine = text.slice(text.lastIndexOf('\n', pos - 1) + 1).split('\n', 1)[0] ?? '';
   return {
     pos: Math.min(first.at, open?.pos ?? first.at),
@@ -39,15 +39,15 @@ export function firstError(source: Source): SyntaxProblem | undefined {
   };
 }
 
-const MOST_ERRORS = 300;
-const MOST_LEVELS = 3;
+const MAX_ERRORS = 300;
+const MAX_LEVELS = 3;
 
 /** Of a `$(` that is never closed, unbash reports nothing else; the cause is often an error inside. */
 function withInner(text: string, errors: readonly ParseError[], level: number): readonly ParseError[] {
   const open = errors.find(({ message }) => /^unterminated \w+ substitution/.test(message));
-  if (open === undefined || level === MOST_LEVELS) return errors;
+  if (open === undefined || level === MAX_LEVELS) return errors;
   const start = open.pos + 2;
-  const inner = (parse(text.slice(start)).errors ?? []).slice(0, MOST_ERRORS);
+  const inner = (parse(text.slice(start)).errors ?? []).slice(0, MAX_ERRORS);
   return [
     ...errors,
     ...withInner(
@@ -96,7 +96,7 @@ const QUOTES: Readonly<Record<string, readonly [string, string]>> = {
   'extended glob': [')', 'unexpected "("'],
 };
 
-function inWordsOfBash(token: string, closing: string | undefined): string {
+function bashMessage(token: string, closing: string | undefined): string {
   if (closing !== undefined) return `unexpected EOF while looking for matching \`${closing}'`;
   if (token === '') return 'syntax error: unexpected end of file';
   return `syntax error near unexpected token \`${token === '\n' ? 'newline' : token}'`;
@@ -104,7 +104,7 @@ function inWordsOfBash(token: string, closing: string | undefined): string {
 
 const NAMED_BY_ASH = /^(?:[;&|(){}!]+|if|then|elif|else|fi|for|while|until|do|done|case|in|esac)$/;
 
-function inWordsOfAsh(token: string, wanted: string | undefined, open: string | undefined): string {
+function ashMessage(token: string, wanted: string | undefined, open: string | undefined): string {
   if (open !== undefined) return `syntax error: ${open}`;
   const kind = token === '' ? 'end of file' : token === '\n' ? 'newline' : /^[<>]/.test(token) ? 'redirection' : 'word';
   // Where `esac` is missing, ash expects the `)` of another pattern.

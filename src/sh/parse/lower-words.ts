@@ -8,7 +8,7 @@ import type { ArithmeticExpressionNode, ParameterOperation, ScriptNode, WordNode
 import { joined, literal, withBraces, withGlobs, withTildes } from './unquoted.ts';
 
 /** The context of a word decides which characters are special. `value` is that of an assignment; `text` has only a leading tilde. */
-type Place = 'argument' | 'pattern' | 'value' | 'text';
+type WordContext = 'argument' | 'pattern' | 'value' | 'text';
 
 /** What a backslash escapes: any character outside quotes, otherwise those of this pattern. */
 type Quoting = RegExp | undefined;
@@ -18,17 +18,17 @@ const IN_QUOTED_BRACES = /\\([$`\\"}])|\\\n/g;
 
 export const wordOf = (parts: readonly WordPart[]): WordNode => ({ type: 'Word', parts });
 
-export function lowerWord(source: Source, word: Bash.Word, place: Place): WordNode {
+export function lowerWord(source: Source, word: Bash.Word, context: WordContext): WordNode {
   if (/^[\w./=-]+$/.test(word.text)) return wordOf([literal(word.text)]);
   const parts = partsOf(source, word, undefined);
-  if (place === 'argument') return wordOf(withGlobs(withTildes(withBraces(parts), false)));
-  const expanded = withTildes(parts, place === 'value');
-  return wordOf(place === 'pattern' ? withGlobs(expanded) : expanded);
+  if (context === 'argument') return wordOf(withGlobs(withTildes(withBraces(parts), false)));
+  const expanded = withTildes(parts, context === 'value');
+  return wordOf(context === 'pattern' ? withGlobs(expanded) : expanded);
 }
 
 /** A word of `[[ ]]` or of `${…}`, in which `@(a|b)` needs no `extglob`. */
-export function lowerOperand(source: Source, word: Bash.Word, place: Place): WordNode {
-  return lowerWord({ ...source, extendedGlobs: [] }, word, place);
+export function lowerOperand(source: Source, word: Bash.Word, context: WordContext): WordNode {
+  return lowerWord({ ...source, extendedGlobs: [] }, word, context);
 }
 
 /** Errors in a here-document are reported only when it is expanded. */

@@ -6,7 +6,7 @@ import { lowerScript, lowerStatement } from './lower-commands.ts';
 import { newSource, refuseToken, type Source, TooDeep } from './source.ts';
 import type { Line, StatementNode } from './tree.ts';
 
-interface Parsed {
+interface ParsedScript {
   /** A shell reads line by line, so the lines before a syntax error are here, followed by a statement that reports it. */
   readonly statements: readonly StatementNode[];
   /** For each statement, the line that begins with it. */
@@ -14,24 +14,24 @@ interface Parsed {
   readonly isUnfinished: boolean;
 }
 
-interface Reading {
+interface ParseOptions {
   readonly firstLine: number;
   readonly hasExtglob: boolean;
 }
 
-const MOST_KEPT = 500;
-const parsed = new Map<string, Parsed>();
+const MAX_CACHED = 500;
+const parsed = new Map<string, ParsedScript>();
 
 export function parseScript(
   text: string,
   isBash: boolean,
-  reading: Reading = { firstLine: 1, hasExtglob: true },
-): Parsed {
+  reading: ParseOptions = { firstLine: 1, hasExtglob: true },
+): ParsedScript {
   const name = `${isBash} ${reading.firstLine} ${reading.hasExtglob} ${text}`;
   let result = parsed.get(name);
   if (result === undefined) {
     result = parseText(text, isBash, reading);
-    if (parsed.size >= MOST_KEPT) parsed.clear();
+    if (parsed.size >= MAX_CACHED) parsed.clear();
     parsed.set(name, result);
   }
   return result;
@@ -42,7 +42,7 @@ export function isUnfinished(text: string): boolean {
   return parseScript(text, true).isUnfinished;
 }
 
-function parseText(text: string, isBash: boolean, { firstLine, hasExtglob }: Reading): Parsed {
+function parseText(text: string, isBash: boolean, { firstLine, hasExtglob }: ParseOptions): ParsedScript {
   const ended = text.endsWith('\n') || text.endsWith('\\') ? text : `${text}\n`;
   const source = newSource(ended, firstLine, { isBash, depth: 0, lowerScript });
   try {
@@ -72,7 +72,7 @@ function inLines(
   source: Source,
   lowered: readonly { statement: Statement; node: StatementNode }[],
   lastLine: number,
-): Parsed {
+): ParsedScript {
   const { text, lineAt } = source;
   const openDocument = source.documents.find(
     ({ closing, delimiter }) => closing === undefined && delimiter !== undefined,

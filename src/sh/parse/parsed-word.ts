@@ -6,7 +6,7 @@ import { newSource, type Source, TooDeep } from './source.ts';
 import type { WordNode } from './tree.ts';
 import { literal } from './unquoted.ts';
 
-const MOST_KEPT = 1_000;
+const MAX_CACHED = 1_000;
 
 /** @param lower  returns null if the text stands for itself */
 function cached(lower: (source: Source, text: string) => WordNode | null): (text: string) => WordNode {
@@ -20,7 +20,7 @@ function cached(lower: (source: Source, text: string) => WordNode | null): (text
       if (!(error instanceof TooDeep) && !isStackOverflow(error)) throw error;
     }
     word ??= wordOf([literal(text)]);
-    if (known.size >= MOST_KEPT) known.clear();
+    if (known.size >= MAX_CACHED) known.clear();
     known.set(text, word);
     return word;
   };

@@ -36,12 +36,12 @@ export function newSource(
 }
 
 /** Trees are run, copied and saved by recursion, so their depth has a limit. */
-const DEEPEST = 100;
+const MAX_DEPTH = 100;
 
 export class TooDeep extends Error {}
 
 export function deeper(source: Source): Source {
-  if (source.depth >= DEEPEST) throw new TooDeep();
+  if (source.depth >= MAX_DEPTH) throw new TooDeep();
   return { ...source, depth: source.depth + 1 };
 }
 

@@ -55,7 +55,7 @@ function hasGlob(item: BraceItem): boolean {
   return item.type === 'Word' && item.word.parts.some(({ type }) => type === 'Glob');
 }
 
-const DEEPEST_BRACES = 100;
+const MAX_BRACE_DEPTH = 100;
 
 /** Finds `{a,b}` and `{1..9}`. Other braces are text. */
 export function withBraces(parts: readonly WordPart[]): readonly WordPart[] {
@@ -72,7 +72,7 @@ export function withBraces(parts: readonly WordPart[]): readonly WordPart[] {
     else if (sign === ',' && open.length > 1) open.at(-1)!.push([]);
     else if (sign === '}' && open.length > 1) add(closed(open.pop()!.map(joined)));
     else add([piece]);
-    if (open.length > DEEPEST_BRACES) throw new TooDeep();
+    if (open.length > MAX_BRACE_DEPTH) throw new TooDeep();
   }
   while (open.length > 1) add(open.pop()!.flatMap((choice, index) => [literal(index === 0 ? '{' : ','), ...choice]));
   return joined(open[0]![0]!);

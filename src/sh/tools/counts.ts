@@ -1,5 +1,5 @@
 /** Numbers in the options of tools. */
-import type { Run } from '../task.ts';
+import type { ShellRun } from '../task.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { fail } from './options.ts';
 
@@ -8,7 +8,7 @@ import { fail } from './options.ts';
  * @param what  its name in GNU's error message
  * @returns undefined, after an error message, if it is invalid
  */
-export function countOf(run: Run, tool: string, text: string, what = 'number'): number | undefined {
+export function countOf(run: ShellRun, tool: string, text: string, what = 'number'): number | undefined {
   const isGnu = hasCoreutils(run);
   const form = isGnu ? /^\s*([-+]?)(\d+)(?:(b)|([kKmMGT])(B|iB)?)?$/ : /^([-+]?)(\d+)(?:(b)|([kKmMgG]))?$/;
   const [, sign, digits, blocks, unit = ' ', base] = form.exec(text) ?? [];

@@ -2,17 +2,17 @@
 
 import { checkLimit, LimitError } from '../../lib/limit.ts';
 import { allows, readText, realPath, stat } from '../files.ts';
-import { mustRest } from '../interpreter/scheduler.ts';
+import { isThrottled } from '../interpreter/scheduler.ts';
 import { OutOfMemory } from '../memory.ts';
-import { close, deviceText, isFull, keepOpen, MOST_KEPT, openFile, PIPE_SIZE, partnerOf, read } from '../streams.ts';
-import type { Run, Wait } from '../task.ts';
+import { close, deviceText, isFull, keepOpen, MAX_BUFFERED, openFile, PIPE_SIZE, partnerOf, read } from '../streams.ts';
+import type { ShellRun, Wait } from '../task.ts';
 import { type Tool, TURN } from '../tool.ts';
 import { hasCoreutils, isOnMachine } from './coreutils.ts';
 import { whyUnreadable } from './input-file.ts';
 import { fail } from './options.ts';
 
 /** State of the input between two pieces. */
-export interface Reading {
+export interface InputState {
   readonly files: readonly string[];
   at: number;
   /** An unfinished line. */
@@ -32,27 +32,27 @@ export interface Filter<State extends object> {
   readonly gathers?: true;
   /** The tool prints its input. A terminal shows nothing for the zeros that fill a large file, so they are skipped. */
   readonly copies?: true;
-  begin(run: Run, args: readonly string[], name: string): number | (State & { readonly files: readonly string[] });
+  begin(run: ShellRun, args: readonly string[], name: string): number | (State & { readonly files: readonly string[] });
   /** Reports a file that cannot be read, in the tool's own words. @returns the exit status */
-  unreadable?(run: Run, state: State, file: string, why: string): number;
-  fileBegins?(run: Run, state: State, file: string): void;
+  unreadable?(run: ShellRun, state: State, file: string, why: string): number;
+  fileBegins?(run: ShellRun, state: State, file: string): void;
   /** Receives each piece of text. @returns true to skip the rest of the file */
-  piece?(run: Run, state: State, text: string, file: string): boolean | undefined;
+  piece?(run: ShellRun, state: State, text: string, file: string): boolean | undefined;
   /** Whether the tool needs lines (default: yes). */
   wantsLines?(state: State): boolean;
   /** What ends a line (default: a newline). */
   lineEnd?(state: State): string;
   /** Receives complete lines without their newlines; with `isOpen`, the last one had none. @returns true to skip the rest of the file */
-  lines?(run: Run, state: State, lines: readonly string[], file: string, isOpen: boolean): boolean | undefined;
-  fileEnds?(run: Run, state: State, file: string): void;
+  lines?(run: ShellRun, state: State, lines: readonly string[], file: string, isOpen: boolean): boolean | undefined;
+  fileEnds?(run: ShellRun, state: State, file: string): void;
   /** @returns the exit status */
-  end?(run: Run, state: State): number;
+  end?(run: ShellRun, state: State): number;
 }
 
-type Kept<State> = { readonly state: State; readonly reading: Reading; readonly name: string };
+type FilterState<State> = { readonly state: State; readonly reading: InputState; readonly name: string };
 
 export function filter<State extends object>(kind: Filter<State>): Tool {
-  const tool: Tool<Kept<State>> = {
+  const tool: Tool<FilterState<State>> = {
     start(run, args, name) {
       const state = kind.begin(run, args, name);
       if (typeof state === 'number') return state;
@@ -76,10 +76,10 @@ export function filter<State extends object>(kind: Filter<State>): Tool {
 }
 
 function readFile<State extends object>(
-  run: Run,
+  run: ShellRun,
   kind: Filter<State>,
   state: State,
-  reading: Reading,
+  reading: InputState,
   name: string,
 ): Wait | undefined {
   const file = reading.files[reading.at]!;
@@ -131,17 +131,17 @@ function readFile<State extends object>(
       if (lines.length > 0 && kind.lines(run, state, lines, file, isOpen) === true) break;
     }
     if (hasEnough || isLast) break;
-    if (endless !== undefined && (kind.gathers === true || reading.rest.length > LONGEST_LINE)) {
+    if (endless !== undefined && (kind.gathers === true || reading.rest.length > MAX_LINE_LENGTH)) {
       // The tool waits for an end that never comes, and runs out of memory.
       throw new OutOfMemory();
     }
     // Nothing limits a process on a machine, so it must not read a device for ever.
-    const isCounted = kind.gathers === true || (endless !== undefined && isOnMachine(run));
-    reading.gathered = (isCounted ? reading.gathered : 0) + (text?.length ?? 0);
-    if (Math.max(reading.rest.length, isCounted ? reading.gathered : 0) > MOST_KEPT)
+    const countsSize = kind.gathers === true || (endless !== undefined && isOnMachine(run));
+    reading.gathered = (countsSize ? reading.gathered : 0) + (text?.length ?? 0);
+    if (Math.max(reading.rest.length, countsSize ? reading.gathered : 0) > MAX_BUFFERED)
       throw new LimitError(`${name} with more than 128 MB at once`);
-    const mayGoOn = run.task.signals.length === 0 && !isFull(run, run.task.files[1]) && !mustRest(run.me);
-    if (endless === undefined && mayGoOn) continue;
+    const canContinue = run.task.signals.length === 0 && !isFull(run, run.task.files[1]) && !isThrottled(run.me);
+    if (endless === undefined && canContinue) continue;
     run.me.burst += isLarge || endless === 'zero' ? 5 : 50;
     return TURN;
   }
@@ -163,9 +163,9 @@ const OPENERS: ReadonlySet<string> = new Set([
 ]);
 
 function isReadable<State extends object>(
-  run: Run,
+  run: ShellRun,
   kind: Filter<State>,
-  reading: Reading,
+  reading: InputState,
   name: string,
   file: string,
 ): boolean {
@@ -185,17 +185,17 @@ function isReadable<State extends object>(
 }
 
 /** Whether a file is sparse: larger than its stored content. The rest reads as zeros. */
-function isSparse(run: Run, file: string): boolean {
+function isSparse(run: ShellRun, file: string): boolean {
   const size = run.io.fileSize(realPath(run, file) ?? '');
   return size > 0 && size > (readText(run, file)?.length ?? 0);
 }
 
 /** Large files are read in larger pieces, which cost less. */
 const LARGE_PIECE = 1_048_576;
-const LONGEST_LINE = 4_194_304;
+const MAX_LINE_LENGTH = 4_194_304;
 
 /** The device that it reads, if that is endless. */
-export function endlessDevice({ task }: Run, isInput: boolean, file: string): string | undefined {
+export function endlessDevice({ task }: ShellRun, isInput: boolean, file: string): string | undefined {
   const name = /^\/dev\/u?(zero|full|random)$/.exec(file)?.[1];
   if (!isInput) return name;
   const [input] = task.files;
@@ -203,16 +203,16 @@ export function endlessDevice({ task }: Run, isInput: boolean, file: string): st
 }
 
 /** A line takes much more memory than its text. */
-const MOST_LINES = 2_000_000;
+const MAX_LINES = 2_000_000;
 
 /** For tools that keep all their lines. @throws LimitError */
 export function checkLines(count: number): void {
-  checkLimit(count, MOST_LINES, 'lines at once');
+  checkLimit(count, MAX_LINES, 'lines at once');
 }
 
 /** Lines of a text, whose last newline may be missing. */
 export function linesOf(text: string, end = '\n'): string[] {
-  const lines = text.split(end, MOST_LINES + 2);
+  const lines = text.split(end, MAX_LINES + 2);
   if (lines.at(-1) === '') lines.pop();
   checkLines(lines.length);
   return lines;

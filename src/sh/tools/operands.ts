@@ -1,8 +1,8 @@
 /** The paths that a tool is given: looking them up, and walking below them. */
 import { isWithin, parentOf } from '../../lib/paths.ts';
 import { absolute, type FileInfo, listNames, realPath, stat } from '../files.ts';
-import type { Run } from '../task.ts';
-import { NO_FILE } from './files/file-words.ts';
+import type { ShellRun } from '../task.ts';
+import { NO_FILE } from './files/file-messages.ts';
 
 /** Calls `act` for each operand. @returns the highest exit status */
 export function forEach(operands: readonly string[], act: (operand: string) => number): number {
@@ -10,14 +10,14 @@ export function forEach(operands: readonly string[], act: (operand: string) => n
 }
 
 /** Looks up a path that the user gave: with a slash at its end, it must lead to a directory. */
-export function statOperand(run: Run, path: string, follows = true): FileInfo | undefined {
+export function statOperand(run: ShellRun, path: string, follows = true): FileInfo | undefined {
   if (!/\/\.?$/.test(path)) return stat(run, path, follows);
   const info = stat(run, path);
   return info?.kind === 'directory' ? info : undefined;
 }
 
 /** Why a path leads to no file. */
-export function whyMissing(run: Run, path: string): string {
+export function whyMissing(run: ShellRun, path: string): string {
   if (path === '') return NO_FILE;
   if (realPath(run, path) === undefined) return 'Too many levels of symbolic links';
   let above = absolute(run, path);
@@ -30,7 +30,7 @@ export function inside(directory: string, name: string): string {
 }
 
 /** Paths of the entries of a directory. */
-export function pathsIn(run: Run, directory: string): string[] {
+export function pathsIn(run: ShellRun, directory: string): string[] {
   return listNames(run, directory).map((name) => inside(directory, name));
 }
 
@@ -44,7 +44,7 @@ export function directoryOf(path: string): string {
 }
 
 /** Whether a path is a symbolic link to a directory that it has come through, so that following it would never end. */
-export function isLoop(run: Run, path: string): boolean {
+export function isLoop(run: ShellRun, path: string): boolean {
   const real = stat(run, path, false)?.kind === 'link' ? realPath(run, path) : undefined;
   for (let at = path; real !== undefined && at !== directoryOf(at); at = directoryOf(at))
     if (isWithin(realPath(run, directoryOf(at)) ?? '', real)) return true;

@@ -4,12 +4,12 @@ import { type Arity, type FlagError, flagErrorText, scanFlags } from '../../lib/
 import { hasUtf8Locale } from '../expansion/variables.ts';
 import { exitShell } from '../interpreter/processes.ts';
 import { write } from '../streams.ts';
-import type { Run } from '../task.ts';
+import type { ShellRun } from '../task.ts';
 import { hasCoreutils } from './coreutils.ts';
-import { inWordsOfGnu } from './gnu-words.ts';
+import { gnuMessage } from './gnu-messages.ts';
 import { realOptions } from './real-options.ts';
 
-export interface Options {
+export interface ToolOptions {
   has(letter: string): boolean;
   /** The last value given. */
   get(letter: string): string | undefined;
@@ -19,7 +19,7 @@ export interface Options {
   readonly rest: readonly string[];
 }
 
-export interface Known {
+export interface OptionTable {
   /** Letters in getopt's notation: a colon follows options that take a value, and two colons if the value is optional. */
   readonly letters: string;
   /**
@@ -34,30 +34,35 @@ export interface Known {
   /** Options end at the first other argument, because a command follows. */
   readonly stops?: boolean;
   /** Reports an unknown option, or one that lacks its value, for a tool that is neither busybox's nor GNU's. @returns the exit status */
-  readonly refuse?: (run: Run, option: string, lacksValue: boolean) => number;
+  readonly refuse?: (run: ShellRun, option: string, lacksValue: boolean) => number;
 }
 
 /** @returns the exit status, after an error message, if the options are invalid */
-export function readOptions(run: Run, tool: string, args: readonly string[], known: Known): Options | number {
+export function readOptions(
+  run: ShellRun,
+  tool: string,
+  args: readonly string[],
+  table: OptionTable,
+): ToolOptions | number {
   const found: (readonly [string, string])[] = [];
   const rest: string[] = [];
   const tokens = scanFlags('getopt', args, (name, isShort) =>
-    isShort ? arityOfLetter(known, name) : longOption(run, tool, known, name)?.arity,
+    isShort ? arityOfLetter(table, name) : longOption(run, tool, table, name)?.arity,
   );
   for (const token of tokens) {
-    if (token.kind === 'error') return reportOptionError(run, tool, known, token);
+    if (token.kind === 'error') return reportOptionError(run, tool, table, token);
     if (token.kind === 'flag') {
-      const key = token.isShort ? token.name : longOption(run, tool, known, token.name)!.key;
+      const key = token.isShort ? token.name : longOption(run, tool, table, token.name)!.key;
       found.push([key, token.value ?? '']);
     } else if (token.kind === 'operand') {
-      if (known.stops) return optionsOf(found, args.slice(token.index));
+      if (table.stops) return optionsOf(found, args.slice(token.index));
       rest.push(token.value);
     }
   }
   return optionsOf(found, rest);
 }
 
-export function optionsOf(found: Options['inOrder'], rest: readonly string[]): Options {
+export function optionsOf(found: ToolOptions['inOrder'], rest: readonly string[]): ToolOptions {
   return {
     has: (letter) => found.some(([name]) => name === letter),
     get: (letter) => found.findLast(([name]) => name === letter)?.[1],
@@ -67,7 +72,7 @@ export function optionsOf(found: Options['inOrder'], rest: readonly string[]): O
   };
 }
 
-function arityOfLetter({ letters }: Known, letter: string): Arity | undefined {
+function arityOfLetter({ letters }: OptionTable, letter: string): Arity | undefined {
   const at = letter === ':' ? -1 : letters.indexOf(letter);
   if (at < 0) return undefined;
   if (letters[at + 1] !== ':') return 'none';
@@ -75,40 +80,45 @@ function arityOfLetter({ letters }: Known, letter: string): Arity | undefined {
 }
 
 /** The long options of the real tool that a name may stand for, since it may be abbreviated. */
-function longNames(run: Run, tool: string, { long = {} }: Known, given: string): string[] {
+function longNames(run: ShellRun, tool: string, { long = {} }: OptionTable, given: string): string[] {
   const names = [...new Set([...Object.keys(long), ...realOptions(tool, hasCoreutils(run)).long])];
   if (names.includes(given)) return [given];
   return asksForHelp(run, given) ? [] : names.filter((name) => name.startsWith(given));
 }
 
-function asksForHelp(run: Run, name: string): boolean {
+function asksForHelp(run: ShellRun, name: string): boolean {
   return (name === 'help' || name === 'version') && hasCoreutils(run);
 }
 
 /** @returns undefined unless the name stands for exactly one option, and that one is simulated */
-function longOption(run: Run, tool: string, known: Known, given: string): { key: string; arity: Arity } | undefined {
-  const { long = {} } = known;
-  const [name, other] = longNames(run, tool, known, given);
+function longOption(
+  run: ShellRun,
+  tool: string,
+  table: OptionTable,
+  given: string,
+): { key: string; arity: Arity } | undefined {
+  const { long = {} } = table;
+  const [name, other] = longNames(run, tool, table, given);
   if (name === undefined || other !== undefined || !Object.hasOwn(long, name)) return undefined;
   const letter = long[name]!;
   if (/^[=?]?$/.test(letter)) return { key: name, arity: letter === '=' ? 'required' : 'optional' };
-  const needsValue = letter !== name && known.letters.includes(`${letter}:`) && !known.letters.includes(`${letter}::`);
+  const needsValue = letter !== name && table.letters.includes(`${letter}:`) && !table.letters.includes(`${letter}::`);
   return { key: letter, arity: needsValue ? 'required' : 'optional' };
 }
 
 /** Also answers GNU's `--help` and `--version`, which no table lists. @returns the exit status */
-function reportOptionError(run: Run, tool: string, known: Known, error: FlagError): number {
+function reportOptionError(run: ShellRun, tool: string, table: OptionTable, error: FlagError): number {
   const { name, isShort, arg } = error;
   const lacksValue = error.problem === 'no-value';
   const reject = (message: string) =>
-    known.refuse?.(run, isShort ? `-${name}` : arg, lacksValue) ?? usage(run, tool, message, known.status);
+    table.refuse?.(run, isShort ? `-${name}` : arg, lacksValue) ?? usage(run, tool, message, table.status);
   if (isShort) {
-    const isReal = ((known.others ?? '') + realOptions(tool, hasCoreutils(run)).letters).includes(name);
+    const isReal = ((table.others ?? '') + realOptions(tool, hasCoreutils(run)).letters).includes(name);
     return isReal && !lacksValue ? notSimulated(run, `${tool} -${name}`) : reject(flagErrorText('getopt', error));
   }
-  const [fullName, other] = longNames(run, tool, known, name);
+  const [fullName, other] = longNames(run, tool, table, name);
   if (fullName === undefined && asksForHelp(run, name)) {
-    write(run, name === 'help' ? helpOf(tool, known) : `${tool} (${packageOf(tool)}\n`);
+    write(run, name === 'help' ? helpOf(tool, table) : `${tool} (${packageOf(tool)}\n`);
     return 0;
   }
   if (other !== undefined) return reject(`option '${arg}' is ambiguous`);
@@ -116,7 +126,7 @@ function reportOptionError(run: Run, tool: string, known: Known, error: FlagErro
   return reject(flagErrorText('getopt', { ...error, name: fullName ?? name }));
 }
 
-function helpOf(tool: string, { letters, long = {} }: Known): string {
+function helpOf(tool: string, { letters, long = {} }: OptionTable): string {
   const short = [...letters.matchAll(/([^:])(:?)/g)].map(([, letter, colon]) => `-${letter}${colon ? ' VALUE' : ''}`);
   const options = [...short, ...Object.keys(long).map((name) => `--${name}`)];
   return `Usage: ${tool} [OPTION]... [ARGUMENT]...\nSimulated options: ${options.join(', ') || 'none'}\n`;
@@ -131,23 +141,23 @@ function packageOf(tool: string): string {
 }
 
 /** In a container, where errors are easily missed, it also ends the script, which would continue with a wrong result. */
-export function notSimulated(run: Run, what: string): number {
+export function notSimulated(run: ShellRun, what: string): number {
   write(run, `not simulated: ${what}\n`, 2);
   if (run.me.config !== undefined && !run.task.isInteractive) exitShell(run, 64);
   return 64;
 }
 
-export function busyboxVersion({ me }: Pick<Run, 'me'>): string {
+export function busyboxVersion({ me }: Pick<ShellRun, 'me'>): string {
   return /^1\.\d+(\.\d+)?/.exec(me.config?.tag ?? '')?.[0] ?? '1.37.0';
 }
 
-export function banner(run: Pick<Run, 'me'>): string {
+export function banner(run: Pick<ShellRun, 'me'>): string {
   const version = busyboxVersion(run);
   return `BusyBox v${version.split('.').length < 3 ? `${version}.0` : version} multi-call binary.\n`;
 }
 
 /** Prints a usage error. @returns the exit status */
-export function usage(run: Run, tool: string, problem = '', status = 1): number {
+export function usage(run: ShellRun, tool: string, problem = '', status = 1): number {
   if (hasCoreutils(run)) {
     fail(run, `${tool}: ${problem || 'missing operand'}\nTry '${tool} --help' for more information.`);
     return tool === 'ls' || tool === 'sort' || tool === 'grep' ? 2 : status;
@@ -169,14 +179,14 @@ const USAGES: Readonly<Record<string, string>> = {
   sort: '[-nrughMcszbdfiokt] [-o FILE] [-k START[.OFS][OPTS][,END[.OFS][OPTS]] [-t CHAR] [FILE]...',
 };
 
-export function fail(run: Run, message: string, status = 1): number {
-  const said = hasCoreutils(run) ? inWordsOfGnu(message, status, hasUtf8Locale(run.task)) : { message, status };
-  write(run, `${said.message}\n`, 2);
-  return said.status;
+export function fail(run: ShellRun, message: string, status = 1): number {
+  const translated = hasCoreutils(run) ? gnuMessage(message, status, hasUtf8Locale(run.task)) : { message, status };
+  write(run, `${translated.message}\n`, 2);
+  return translated.status;
 }
 
 /** The options of both dialects, plus GNU's own if the host has GNU's tools. */
-export function inDialect(run: Run, both: Known, gnu: Partial<Known>): Known {
-  if (!hasCoreutils(run)) return both;
-  return { ...both, ...gnu, letters: both.letters + (gnu.letters ?? ''), long: { ...both.long, ...gnu.long } };
+export function inDialect(run: ShellRun, common: OptionTable, gnu: Partial<OptionTable>): OptionTable {
+  if (!hasCoreutils(run)) return common;
+  return { ...common, ...gnu, letters: common.letters + (gnu.letters ?? ''), long: { ...common.long, ...gnu.long } };
 }

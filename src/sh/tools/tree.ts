@@ -3,18 +3,18 @@
 import { matches } from '../expansion/pattern.ts';
 import { allows, type FileInfo, fileSize, listNames, stat } from '../files.ts';
 import { write } from '../streams.ts';
-import type { Run } from '../task.ts';
-import type { Simple } from '../tool.ts';
-import { localeQuoted, report } from './files/file-words.ts';
+import type { ShellRun } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
+import { localeQuoted, report } from './files/file-messages.ts';
 import { modeText, typeMark } from './files/listing.ts';
 import { scaled } from './files/sizes.ts';
 import { inside } from './operands.ts';
-import { type Options, readOptions } from './options.ts';
+import { readOptions, type ToolOptions } from './options.ts';
 import { nameOf } from './system/accounts.ts';
 
-interface Drawing {
-  readonly run: Run;
-  readonly options: Options;
+interface TreeState {
+  readonly run: ShellRun;
+  readonly options: ToolOptions;
   readonly levels: number;
   readonly lines: readonly [branch: string, lastBranch: string, trunk: string, gap: string];
   directories: number;
@@ -29,7 +29,7 @@ interface Entry {
   readonly isDirectory: boolean;
 }
 
-export const tree: Simple = (run, args) => {
+export const tree: SimpleTool = (run, args) => {
   const long = { dirsfirst: '', noreport: '', charset: '=' };
   const options = readOptions(run, 'tree', args, { letters: 'adfiFL:I:P:pugshrtn', long });
   if (typeof options === 'number') return options;
@@ -38,12 +38,12 @@ export const tree: Simple = (run, args) => {
   const isUnicode = options.has('charset')
     ? /^utf-?8$/i.test(options.get('charset') ?? '')
     : localeQuoted(run, '') !== "''";
-  const lines: Drawing['lines'] = options.has('i')
+  const lines: TreeState['lines'] = options.has('i')
     ? ['', '', '', '']
     : isUnicode
       ? ['├── ', '└── ', '│\u00a0\u00a0 ', '    ']
       : ['|-- ', '`-- ', '|   ', '    '];
-  const drawing: Drawing = { run, options, levels, lines, directories: 0, files: 0 };
+  const drawing: TreeState = { run, options, levels, lines, directories: 0, files: 0 };
   let status = 0;
   for (const path of options.rest.length === 0 ? ['.'] : options.rest) {
     const info = stat(run, path);
@@ -63,7 +63,7 @@ export const tree: Simple = (run, args) => {
 };
 
 /** @returns the number of entries */
-function draw(drawing: Drawing, directory: string, indent: string, level: number): number {
+function draw(drawing: TreeState, directory: string, indent: string, level: number): number {
   const [branch, lastBranch, trunk, gap] = drawing.lines;
   const entries = entriesOf(drawing, directory);
   for (const [index, entry] of entries.entries()) {
@@ -80,7 +80,7 @@ function draw(drawing: Drawing, directory: string, indent: string, level: number
   return entries.length;
 }
 
-function entriesOf({ run, options }: Drawing, directory: string): Entry[] {
+function entriesOf({ run, options }: TreeState, directory: string): Entry[] {
   const fits = (name: string, letter: string) =>
     options.all(letter).some((patterns) => patterns.split('|').some((pattern) => matches(name, pattern)));
   const entries = listNames(run, directory).flatMap((name) => {
@@ -96,7 +96,7 @@ function entriesOf({ run, options }: Drawing, directory: string): Entry[] {
   return options.has('dirsfirst') ? entries.sort((a, b) => Number(b.isDirectory) - Number(a.isDirectory)) : entries;
 }
 
-function label({ run, options }: Drawing, { name, path, info }: Entry): string {
+function label({ run, options }: TreeState, { name, path, info }: Entry): string {
   const [value, unit] = scaled(fileSize(info), 1_024);
   const facts = [
     options.has('p') && modeText(info),
@@ -106,7 +106,7 @@ function label({ run, options }: Drawing, { name, path, info }: Entry): string {
       ? (value.toFixed(unit !== '' && value < 10 ? 1 : 0) + unit).padStart(4)
       : options.has('s') && `${fileSize(info)}`.padStart(11),
   ].filter((fact) => fact !== false);
-  const led = options.has('F') ? stat(run, path) : undefined;
-  const end = (info.kind === 'link' ? ` -> ${info.target}` : '') + (led === undefined ? '' : typeMark(led));
+  const followed = options.has('F') ? stat(run, path) : undefined;
+  const end = (info.kind === 'link' ? ` -> ${info.target}` : '') + (followed === undefined ? '' : typeMark(followed));
   return `${facts.length > 0 ? `[${facts.join(' ')}]  ` : ''}${options.has('f') ? path : name}${end}`;
 }

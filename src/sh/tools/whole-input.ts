@@ -1,13 +1,13 @@
 /** Templates for tools that read their whole input, or change each line. */
 
 import { write } from '../streams.ts';
-import type { Run } from '../task.ts';
+import type { ShellRun } from '../task.ts';
 import type { Tool } from '../tool.ts';
 import { filter } from './filter.ts';
 import { readOptions } from './options.ts';
 
 /** A tool that changes each line independently. */
-export function eachLine(tool: string, change: (line: string) => string): Tool {
+export function lineTool(tool: string, change: (line: string) => string): Tool {
   return filter<{ files: readonly string[] }>({
     begin: onlyFiles(tool),
     lines(run, _state, lines, _file, isOpen) {
@@ -18,11 +18,15 @@ export function eachLine(tool: string, change: (line: string) => string): Tool {
 }
 
 /** A tool that needs its whole input before it prints anything. */
-export function whole<State extends object>(
-  begin: (run: Run, args: readonly string[], name: string) => number | (State & { readonly files: readonly string[] }),
-  act: (run: Run, state: State, text: string, file: string) => number,
+export function wholeInputTool<State extends object>(
+  begin: (
+    run: ShellRun,
+    args: readonly string[],
+    name: string,
+  ) => number | (State & { readonly files: readonly string[] }),
+  act: (run: ShellRun, state: State, text: string, file: string) => number,
   /** Length of input that is enough. */
-  most: (state: State) => number = () => Number.POSITIVE_INFINITY,
+  maxLength: (state: State) => number = () => Number.POSITIVE_INFINITY,
 ): Tool {
   return filter<{ files: readonly string[]; inner: State; text: string; status: number }>({
     gathers: true,
@@ -32,7 +36,7 @@ export function whole<State extends object>(
     },
     piece(_run, state, text) {
       state.text += text;
-      return state.text.length >= most(state.inner);
+      return state.text.length >= maxLength(state.inner);
     },
     fileEnds(run, state, file) {
       state.status = Math.max(state.status, act(run, state.inner, state.text, file));
@@ -44,16 +48,20 @@ export function whole<State extends object>(
 
 /** Parses arguments that are only file names. */
 export function onlyFiles(tool: string) {
-  return (run: Run, args: readonly string[]) => {
+  return (run: ShellRun, args: readonly string[]) => {
     const options = readOptions(run, tool, args, { letters: '' });
     return typeof options === 'number' ? options : { files: options.rest };
   };
 }
 
 /** A tool that needs all its files before it prints anything. It does nothing if one cannot be read. */
-export function together<State extends object>(
-  begin: (run: Run, args: readonly string[], name: string) => number | (State & { readonly files: readonly string[] }),
-  act: (run: Run, state: State, texts: readonly string[]) => number,
+export function allFilesTool<State extends object>(
+  begin: (
+    run: ShellRun,
+    args: readonly string[],
+    name: string,
+  ) => number | (State & { readonly files: readonly string[] }),
+  act: (run: ShellRun, state: State, texts: readonly string[]) => number,
   missing = 1,
 ): Tool {
   return filter<{ files: readonly string[]; inner: State; texts?: string[]; text?: string }>({

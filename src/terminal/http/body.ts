@@ -7,8 +7,8 @@ import { parseApiPath } from '../../k8s/api/path.ts';
 import { badRequest, unsupportedMediaType } from '../../k8s/api/status.ts';
 import type { Status } from '../../k8s/api/types.ts';
 import { builtInKind } from '../../k8s/apiserver/resources.ts';
-import { jsonComplaint } from '../../lib/go-json.ts';
-import { YamlComplaint } from '../../lib/yaml/cursor.ts';
+import { jsonSyntaxError } from '../../lib/go-json.ts';
+import { YamlError } from '../../lib/yaml/cursor.ts';
 import { readYaml } from '../../lib/yaml/nodes.ts';
 import { toValue } from '../../lib/yaml/values.ts';
 import { repeatedFields, repeatedKeys } from './repeated-fields.ts';
@@ -91,7 +91,7 @@ function readText(bytes: Buffer, isYaml: boolean): ParsedBody | { readonly compl
     const complaints = repeated.length === 0 ? {} : { complaints: [[YAML_COMPLAINTS, ...repeated].join('\n  ')] };
     return { body: toValue(tree), ...complaints };
   } catch (error) {
-    if (!(error instanceof YamlComplaint)) throw error;
+    if (!(error instanceof YamlError)) throw error;
     return { complaint: `yaml: ${error.message}` };
   }
 }
@@ -102,7 +102,7 @@ function readJson(text: string): ParsedBody | { readonly complaint: string } {
     const body: unknown = JSON.parse(text);
     return { body, ...repeatedFields(text) };
   } catch {
-    return { complaint: jsonComplaint(text, true)?.message ?? '' };
+    return { complaint: jsonSyntaxError(text, true)?.message ?? '' };
   }
 }
 

@@ -5,7 +5,7 @@ import type { ClientTls } from '../../kernel/io.ts';
 import { joinHostPort } from '../../lib/address.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
-import type { Limits } from '../../sh/tools/network/http-client.ts';
+import type { FetchLimits } from '../../sh/tools/network/http-client.ts';
 import { answerOf, type HttpAnswer, headerOf, TCP_CONNECT_TIMEOUT_MS } from '../../sh/tools/network/http-messages.ts';
 import { isGatewayPath } from '../etcd-messages/json-gateway.ts';
 import type { Gateway } from '../gateway.ts';
@@ -21,7 +21,7 @@ export interface Sending {
   readonly request: AppRequest;
   /** Undefined for plain HTTP. */
   readonly tls: ClientTls | undefined;
-  readonly limits: Limits | undefined;
+  readonly limits: FetchLimits | undefined;
 }
 
 export interface Exchange {

@@ -8,9 +8,9 @@ import { LimitError } from '../../lib/limit.ts';
 import { environmentOf } from '../../sh/expansion/variables.ts';
 import { hasEnd } from '../../sh/interpreter/pipes.ts';
 import { familyOf, reap, spawn } from '../../sh/interpreter/processes.ts';
-import { allocated, OutOfMemory } from '../../sh/memory.ts';
+import { checkAllocation, OutOfMemory } from '../../sh/memory.ts';
 import { breakPipe, hasInput, hasTerminal, isFull, read, write } from '../../sh/streams.ts';
-import { type Files, type Run, ShellError, type Stream, type Wait } from '../../sh/task.ts';
+import { type OpenFiles, ShellError, type ShellRun, type Stream, type Wait } from '../../sh/task.ts';
 import type { Tool } from '../../sh/tool.ts';
 import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import type { Gateway } from '../gateway.ts';
@@ -58,7 +58,7 @@ async function runCommand(command: ShellCommand, args: readonly string[], io: Co
   }
 }
 
-export function commandIo(run: Run, bridge: Bridge, gateway: Gateway, signal: AbortSignal): CommandIo {
+export function commandIo(run: ShellRun, bridge: Bridge, gateway: Gateway, signal: AbortSignal): CommandIo {
   const { me, task } = run;
   const driver = bridge.driver();
   const { files: own } = task;
@@ -74,13 +74,13 @@ export function commandIo(run: Run, bridge: Bridge, gateway: Gateway, signal: Ab
   async function readStdin(): Promise<string> {
     let text = '';
     for (let piece = isPiped ? read(run) : undefined; piece !== undefined; piece = read(run)) {
-      if (piece !== null) text = allocated(text + piece);
+      if (piece !== null) text = checkAllocation(text + piece);
       else if (!(await until(() => hasInput(me, input)))) break;
     }
     return text;
   }
 
-  async function runLine(line: string, files: Files): Promise<number> {
+  async function runLine(line: string, files: OpenFiles): Promise<number> {
     if (signal.aborted) return INTERRUPTED;
     const pid = spawn(run, ['bash', '-c', line], { files });
     if (await until(() => !me.tasks.has(pid))) return reap(run, pid);

@@ -5,8 +5,8 @@
 
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Host } from '../../sh/host.ts';
-import { isDoomed } from '../../sh/interpreter/handle-signals.ts';
-import { mustRest, runTasks } from '../../sh/interpreter/scheduler.ts';
+import { hasFatalSignal } from '../../sh/interpreter/handle-signals.ts';
+import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
 import type { Frame, ShellMemory, Task, Wait } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
 import { continueFetch } from '../../sh/tools/network/http-client.ts';
@@ -50,7 +50,7 @@ export interface DriverOptions extends Pick<Driver, 'flush' | 'isForeground' | '
 
 /** Longest time that tasks may run before yielding to the event loop. */
 const LONGEST_TURN_MS = 10;
-/** With this many rests, `mustRest` pauses the tasks every 2,000 steps. */
+/** With this many rests, `isThrottled` pauses the tasks every 2,000 steps. */
 const RESTS = 49;
 /** Computing takes a little virtual time, so that a busy loop can wait for the clock, and does not stop the cluster. */
 const BUSY_STEPS = 100_000;
@@ -128,12 +128,12 @@ export function createDriver(options: DriverOptions): Driver {
       followedAt = world.now;
       for (const task of me.tasks.values()) if (task.wait?.k === 'file') task.wait = undefined;
     }
-    return runTasks(me, io, commands, () => mustRest(me));
+    return runTasks(me, io, commands, () => isThrottled(me));
   }
 
   /** Ends the commands and requests that no task waits for any more. */
   function endSurplus(): void {
-    for (const [task, call] of calls) if (isDoomed(task) || !me.tasks.has(task.pid)) call.abort();
+    for (const [task, call] of calls) if (hasFatalSignal(task) || !me.tasks.has(task.pid)) call.abort();
     for (const answer of answers) if (me.tasks.get(answer.pid)?.wait?.k !== 'fetch') answers.delete(answer);
     for (const [call, { pid, stop }] of requests) {
       if (me.tasks.get(pid)?.wait?.k === 'fetch') continue;

@@ -2,7 +2,7 @@ import { bytesOf, textOf } from '../../lib/bytes.ts';
 import { parentOf } from '../../lib/paths.ts';
 import * as files from '../../sh/files.ts';
 import { openFile, write } from '../../sh/streams.ts';
-import { type TaskContext, Unfinished } from '../../sh/task.ts';
+import { PipeUnfinished, type TaskContext } from '../../sh/task.ts';
 
 export interface FileStatus {
   readonly isFile: boolean;
@@ -26,7 +26,7 @@ export interface Surroundings {
   /** Called after every change. */
   changed(): void;
   /** Waits until no task writes to a pipe. @returns false if it was interrupted */
-  awaitWhole(unfinished: Unfinished): Promise<boolean>;
+  awaitWhole(unfinished: PipeUnfinished): Promise<boolean>;
   readStdin(): Promise<string>;
 }
 
@@ -62,7 +62,7 @@ export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin 
     try {
       return files.readText(run, path) ?? '';
     } catch (error) {
-      if (!(error instanceof Unfinished)) throw error;
+      if (!(error instanceof PipeUnfinished)) throw error;
       return (await awaitWhole(error)) ? readFile(path) : '';
     }
   }

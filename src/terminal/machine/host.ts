@@ -4,12 +4,12 @@ import type { Signal } from '../../cluster/world.ts';
 import { loadAverages } from '../../kernel/cpu.ts';
 import { hashText, mix } from '../../kernel/hash.ts';
 import { hostnameOf, hostOf } from '../../kernel/hosts.ts';
-import { moreThan } from '../../lib/limit.ts';
-import { complain } from '../../sh/complain.ts';
+import { limitExceeded } from '../../lib/limit.ts';
+import { printError } from '../../sh/errors.ts';
 import type { Host } from '../../sh/host.ts';
-import { endTask, exitShell, MOST_TASKS } from '../../sh/interpreter/processes.ts';
+import { endTask, exitShell, MAX_TASKS } from '../../sh/interpreter/processes.ts';
 import { returnToPrompt } from '../../sh/session.ts';
-import { type Run, ShellError } from '../../sh/task.ts';
+import { ShellError, type ShellRun } from '../../sh/task.ts';
 import type { Gateway } from '../gateway.ts';
 import type { MachineDisk } from './disk.ts';
 import type { Driver } from './driver.ts';
@@ -88,13 +88,13 @@ export function createHost(options: HostOptions): Host {
 }
 
 /** A fork bomb would outlive Ctrl-C. So all of its tasks end, while other jobs continue. */
-function endForkBomb(run: Run): void {
+function endForkBomb(run: ShellRun): void {
   const { me, task } = run;
   const sizes = new Map<number | undefined, number>();
   for (const { group } of me.tasks.values()) sizes.set(group, (sizes.get(group) ?? 0) + 1);
-  complain(run, moreThan(MOST_TASKS, 'processes of one shell').message);
+  printError(run, limitExceeded(MAX_TASKS, 'processes of one shell').message);
   for (const each of [...me.tasks.values()])
-    if (each.group !== undefined && (each.group === task.group || (sizes.get(each.group) ?? 0) > MOST_TASKS / 10))
+    if (each.group !== undefined && (each.group === task.group || (sizes.get(each.group) ?? 0) > MAX_TASKS / 10))
       endTask({ ...run, task: each }, 64);
   if (task.isInteractive) returnToPrompt(run, 64);
   else exitShell(run, 64);

@@ -5,7 +5,7 @@ import { REPOSITORY_LIST, SIGNING_KEY } from '../../cluster/bootstrap/package-re
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../cluster/spec/releases.ts';
 import { PACKAGE_LIST } from '../../lib/linux/packages.ts';
 import { readText } from '../../sh/files.ts';
-import type { Run } from '../../sh/task.ts';
+import type { ShellRun } from '../../sh/task.ts';
 import type { PackageDatabase } from '../../sh/tools/system/package-database.ts';
 import { DEBIAN_PACKAGES } from '../../sh/tools/system/packages.ts';
 
@@ -66,20 +66,20 @@ export const NODE_PACKAGES: PackageDatabase = {
 const sourceOf = (minor: number) => `https://pkgs.k8s.io/core:/stable:/v1.${minor}/deb `;
 
 /** Minor version of the repository in apt's sources. */
-function repositoryOf(run: Run): number | undefined {
+function repositoryOf(run: ShellRun): number | undefined {
   const text = readText(run, REPOSITORY_LIST);
   const minor = /^\s*deb .*stable:\/v1\.(\d+)\//m.exec(text ?? '')?.[1];
   return text === undefined ? minorOf(KUBERNETES_VERSION) : minor === undefined ? undefined : Number(minor);
 }
 
 /** Minor version whose packages apt knows since the last update. */
-function knownMinor(run: Run): number | undefined {
+function knownMinor(run: ShellRun): number | undefined {
   const text = readText(run, LISTS);
   return text === undefined ? repositoryOf(run) : Number(text) || undefined;
 }
 
 /** Whether the key file that apt's sources name contains the key of the repository. */
-function isSigned(run: Run): boolean {
+function isSigned(run: ShellRun): boolean {
   const list = readText(run, REPOSITORY_LIST);
   const path = /signed-by=([^\s\]]+)/.exec(list ?? '')?.[1];
   return list === undefined || (path !== undefined && readText(run, path) === SIGNING_KEY);

@@ -4,7 +4,7 @@ import { installedName, programFile } from '../../linux/container/installed-prog
 import { absolute, readText, stat } from '../../sh/files.ts';
 import type { BaseFiles, Programs } from '../../sh/host.ts';
 import { isExecutable, scriptAt } from '../../sh/interpreter/find-command.ts';
-import type { Run } from '../../sh/task.ts';
+import type { ShellRun } from '../../sh/task.ts';
 import { notSimulated } from '../../sh/tools/options.ts';
 
 /** /bin leads to the same programs, as in Debian. */
@@ -40,7 +40,7 @@ export function machinePrograms(
   };
 }
 
-function whereIs(run: Run, name: string): string | undefined {
+function whereIs(run: ShellRun, name: string): string | undefined {
   if (name.includes('/')) return stat(run, name) === undefined ? undefined : name;
   const directories = (run.task.vars.get('PATH') ?? '/usr/local/bin:/usr/bin:/bin').split(':');
   const paths = directories.map((directory) => `${directory || '.'}/${name}`);

@@ -7,7 +7,7 @@ import { pushArgv } from '../../sh/interpreter/frames.ts';
 import { exitShell, familyOf } from '../../sh/interpreter/processes.ts';
 import { runScript } from '../../sh/interpreter/statements.ts';
 import { returnToPrompt } from '../../sh/session.ts';
-import { newShellMemory, newTask, type Run, type Stream, type Task } from '../../sh/task.ts';
+import { newShellMemory, newTask, type ShellRun, type Stream, type Task } from '../../sh/task.ts';
 import { ALIASES, startEnvironment } from '../bashrc.ts';
 import { type CommandIo, INTERRUPTED, type ShellCommand } from '../command.ts';
 import type { Gateway } from '../gateway.ts';
@@ -99,7 +99,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
     },
     driver: () => driver,
   });
-  const runOf = (each: Task): Run => ({ me, io, task: each, commands, expandText });
+  const runOf = (each: Task): ShellRun => ({ me, io, task: each, commands, expandText });
   const driver = createDriver({
     gateway,
     me,
@@ -222,7 +222,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
 }
 
 /** Drops what a task was doing. Its traps run once its children among `tasks` have ended. */
-function interrupt(run: Run, tasks: readonly Task[], runsTraps: boolean): void {
+function interrupt(run: ShellRun, tasks: readonly Task[], runsTraps: boolean): void {
   const { task } = run;
   const trap = runsTraps ? task.traps.get('INT') : undefined;
   if (!runsTraps && !task.isInteractive) task.traps = new Map();

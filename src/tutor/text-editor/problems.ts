@@ -4,7 +4,7 @@ import { kindOf } from '../../k8s/api/kinds.ts';
 import { unconvertible } from '../../k8s/api/patch/patch-errors.ts';
 import { text as textAt } from '../../lib/fields.ts';
 import { isRecord } from '../../lib/is-record.ts';
-import { YamlComplaint } from '../../lib/yaml/cursor.ts';
+import { YamlError } from '../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../lib/yaml/values.ts';
 import { type YamlField, yamlFields } from './yaml-lines.ts';
 
@@ -79,7 +79,7 @@ function mistyped(fields: readonly YamlField[], body: string): YamlField | undef
     if (schema === undefined) return undefined;
     return fields.find(({ path }) => unconvertible(schema, only(object, path)) !== undefined);
   } catch (error) {
-    if (error instanceof YamlComplaint) return undefined;
+    if (error instanceof YamlError) return undefined;
     throw error;
   }
 }

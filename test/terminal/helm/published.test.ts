@@ -29,7 +29,7 @@ async function helm(...argv: readonly string[]): Promise<string> {
     now: () => 0,
     fetch: async (url) => publishedFile(url) ?? '',
     remove: async () => undefined,
-    chance: () => () => 0.5,
+    newRandom: () => () => 0.5,
   };
   const status = await runHelm(argv, context);
   return `${printed}[${status}]`;

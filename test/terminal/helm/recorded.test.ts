@@ -57,7 +57,7 @@ async function rendered(template: string): Promise<string> {
     now: () => 0,
     fetch: () => Promise.reject(new Error('nothing is downloaded')),
     remove: () => Promise.resolve(),
-    chance: () => () => 0.5,
+    newRandom: () => () => 0.5,
   };
   const code = await runHelm(['template', 'x', 'sn'], context);
   return `${out}${err.replace(/^(?=.|\n)/gm, '! ')}[${code}]\n`;

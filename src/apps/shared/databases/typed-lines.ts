@@ -2,12 +2,12 @@
 
 import type { ContainerRun } from '../../../linux/container/container-run.ts';
 import { terminalOf } from '../../../linux/container/terminal.ts';
-import { type Editing, firstKey, newEditing, press } from '../../../sh/interactive/line-editor.ts';
+import { firstKey, type LineEditor, newLineEditor, press } from '../../../sh/interactive/line-editor.ts';
 import { hasTerminal, readLine, write } from '../../../sh/streams.ts';
 
 export interface Prompt {
   readonly history: string[];
-  editing: Editing | undefined;
+  editing: LineEditor | undefined;
 }
 
 export type Typed =
@@ -33,7 +33,7 @@ export function typedLine(run: ContainerRun, prompt: Prompt, text: string): Type
     terminal.line = '';
     terminal.mode = 'raw';
     terminal.echoes = true;
-    prompt.editing = newEditing(text, prompt.history.length);
+    prompt.editing = newLineEditor(text, prompt.history.length);
     write(run, text);
   }
   for (let key = firstKey(input.text); key !== ''; key = firstKey(input.text)) {
@@ -42,13 +42,13 @@ export function typedLine(run: ContainerRun, prompt: Prompt, text: string): Type
       columns: terminal.columns,
       write: (shown) => write(run, shown),
     });
-    if (edited === undefined || edited.k === 'complete') continue;
+    if (edited === undefined || edited.kind === 'complete') continue;
     prompt.editing = undefined;
     terminal.mode = 'lines';
-    write(run, edited.k === 'interrupt' ? '^C\n' : '\n');
-    if (edited.k === 'line' && edited.text.trim() !== '' && edited.text !== prompt.history.at(-1))
+    write(run, edited.kind === 'interrupt' ? '^C\n' : '\n');
+    if (edited.kind === 'line' && edited.text.trim() !== '' && edited.text !== prompt.history.at(-1))
       prompt.history.push(edited.text);
-    return edited;
+    return edited.kind === 'line' ? { k: 'line', text: edited.text } : { k: edited.kind };
   }
   return { k: input.hasEnded ? 'end' : 'waits' };
 }

@@ -43,9 +43,9 @@ function* decide(session: Session, decision: { type: string; reason: string; mes
   for (const info of infos) {
     yield* collect(failures, function* () {
       const conditions = objects(info.object, 'status', 'conditions');
-      const contrary = decision.type === 'Approved' ? 'Denied' : 'Approved';
-      if (conditions.some((condition) => text(condition, 'type') === contrary))
-        throw new KubectlError(`certificate signing request "${info.name}" is already ${contrary}`);
+      const opposite = decision.type === 'Approved' ? 'Denied' : 'Approved';
+      if (conditions.some((condition) => text(condition, 'type') === opposite))
+        throw new KubectlError(`certificate signing request "${info.name}" is already ${opposite}`);
       const already = conditions.some((condition) => text(condition, 'type') === decision.type);
       if (already && !flags.is('force')) {
         print(info.object, word, info.resource);

@@ -163,12 +163,12 @@ function* setCluster(session: Session): Task<undefined> {
     ...(flags.changed(authority) && { [insecure]: undefined }),
     ...(yield* embedded(session, authority)),
   };
-  yield* save(session, withEntry(config, 'clusters', name, written(value)));
+  yield* save(session, withEntry(config, 'clusters', name, serializable(value)));
   session.out(`Cluster "${name}" set.\n`);
   return undefined;
 }
 
-function written(value: JsonObject): JsonObject {
+function serializable(value: JsonObject): JsonObject {
   return Object.fromEntries(Object.entries(value).filter(([, each]) => each !== undefined));
 }
 
@@ -179,8 +179,8 @@ function* setCredentials(session: Session): Task<undefined> {
   const hasToken = flags.text('token') !== '';
   const hasPassword = flags.text('username') !== '' || flags.text('password') !== '';
   if (hasToken && hasPassword) {
-    const both = '--token, --username/--password';
-    throw new KubectlError(`you cannot specify more than one authentication method at the same time: ${both}`);
+    const conflicting = '--token, --username/--password';
+    throw new KubectlError(`you cannot specify more than one authentication method at the same time: ${conflicting}`);
   }
   const user = entryOf(config, 'users', name) ?? {};
   const value: JsonObject = {
@@ -193,7 +193,7 @@ function* setCredentials(session: Session): Task<undefined> {
     'auth-provider': authProvider(session, user['auth-provider']),
     exec: execPlugin(session, user['exec']),
   };
-  yield* save(session, withEntry(config, 'users', name, written(value)));
+  yield* save(session, withEntry(config, 'users', name, serializable(value)));
   session.out(`User "${name}" set.\n`);
   return undefined;
 }
@@ -224,7 +224,7 @@ function execPlugin(session: Session, known: unknown): JsonObject | undefined {
   const kept = objects(exec, 'env').filter(({ name }) => !removed.includes(String(name)) && !(String(name) in set));
   const env = [...kept, ...Object.entries(set).map(([name, value]) => ({ name, value }))];
   const provides = 'exec-provide-cluster-info';
-  return written({
+  return serializable({
     ...exec,
     apiVersion: flags.text('exec-api-version') || exec['apiVersion'],
     args: flags.changed('exec-arg') ? flags.list('exec-arg') : args,
@@ -339,11 +339,11 @@ function changedProperty(session: Session, property: string, value: string | und
 }
 
 /** Values are strings, except for two booleans and base64 data. */
-function valueFor({ flags }: Session, field: string, written: string): string | boolean {
-  if (field.endsWith('-data') && flags.is('set-raw-bytes')) return encodeBase64(written);
-  if (field !== 'insecure-skip-tls-verify' && field !== 'disable-compression') return written;
-  if (/^(0|1|[tf]|true|false)$/i.test(written)) return /^[1t]/i.test(written);
-  throw new KubectlError(`strconv.ParseBool: parsing ${JSON.stringify(written)}: invalid syntax`);
+function valueFor({ flags }: Session, field: string, serializable: string): string | boolean {
+  if (field.endsWith('-data') && flags.is('set-raw-bytes')) return encodeBase64(serializable);
+  if (field !== 'insecure-skip-tls-verify' && field !== 'disable-compression') return serializable;
+  if (/^(0|1|[tf]|true|false)$/i.test(serializable)) return /^[1t]/i.test(serializable);
+  throw new KubectlError(`strconv.ParseBool: parsing ${JSON.stringify(serializable)}: invalid syntax`);
 }
 
 function* view(session: Session): Task<undefined> {

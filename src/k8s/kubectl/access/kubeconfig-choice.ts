@@ -15,7 +15,7 @@ import { execProblems, providerProblem, tokenOf } from './credentials.ts';
 import { inCluster } from './in-cluster.ts';
 import { type Kubeconfig, named, withPaths } from './kubeconfig.ts';
 
-export interface Choice {
+export interface KubeconfigChoice {
   readonly target: ConnectionTarget;
   readonly namespace: string;
   readonly contextName: string;
@@ -27,7 +27,7 @@ export interface Choice {
   readonly problem: KubectlError | undefined;
 }
 
-export function* choose(context: CommandContext, kubeconfig: Kubeconfig, flags: Flags): Task<Choice> {
+export function* choose(context: CommandContext, kubeconfig: Kubeconfig, flags: Flags): Task<KubeconfigChoice> {
   const { config } = kubeconfig;
   const contextName = flags.text('context') || text(config, 'current-context');
   const chosen = named(config, 'contexts', contextName, 'context');
@@ -35,7 +35,7 @@ export function* choose(context: CommandContext, kubeconfig: Kubeconfig, flags: 
   const userName = globalText(flags, 'user') || text(chosen, 'user');
   const cluster = withFlags(withPaths(kubeconfig, 'cluster', clusterName), flags, clusterFlags);
   const user = withFlags(withPaths(kubeconfig, 'user', userName), flags, userFlags);
-  const wanted = wantedUser(user, flags);
+  const wanted = impersonationHeaders(user, flags);
   const missing = new MissingParts(config, flags);
   const problems = [
     ...(contextName !== '' && chosen === undefined ? [new ContextNotFound(contextName)] : []),
@@ -62,7 +62,7 @@ export function* choose(context: CommandContext, kubeconfig: Kubeconfig, flags: 
     tlsServerName: text(cluster, 'tls-server-name') || undefined,
   };
   const problem =
-    together(problems) ??
+    aggregate(problems) ??
     missing.problem(userName) ??
     targetProblem(server, target, flags) ??
     (typeof token === 'object' ? token : providerProblem(user)) ??
@@ -91,7 +91,7 @@ function isDefault(target: ConnectionTarget, flags: Flags, wanted: Readonly<Reco
 }
 
 /** @source staging/src/k8s.io/client-go/transport/round_trippers.go */
-function wantedUser(user: JsonObject, flags: Flags): Record<string, string> {
+function impersonationHeaders(user: JsonObject, flags: Flags): Record<string, string> {
   const headers: Record<string, string> = {};
   const name = globalText(flags, 'as') || text(user, 'as');
   const uid = globalText(flags, 'as-uid') || text(user, 'as-uid');
@@ -125,7 +125,7 @@ class ContextNotFound extends KubectlError {
   }
 }
 
-function together(problems: readonly KubectlError[]): KubectlError | undefined {
+function aggregate(problems: readonly KubectlError[]): KubectlError | undefined {
   const [first] = problems;
   if (problems.length > 1)
     return new RawExit(`Error in configuration: \n${problems.map((each) => `* ${each.message}`).join('\n')}`);

@@ -69,13 +69,13 @@ export function decodingProblem(parsed: unknown): string | undefined {
 function problemIn(value: object, struct: Struct, path: string): string | undefined {
   for (const [key, each] of Object.entries(value).sort(([a], [b]) => compareText(a, b))) {
     const shape = struct.fields[key];
-    const problem = shape === undefined || each === null ? undefined : wrong(each, shape, struct, path + key);
+    const problem = shape === undefined || each === null ? undefined : typeMismatch(each, shape, struct, path + key);
     if (problem !== undefined) return problem;
   }
   return undefined;
 }
 
-function wrong(value: unknown, shape: Shape, struct: Struct, path: string): string | undefined {
+function typeMismatch(value: unknown, shape: Shape, struct: Struct, path: string): string | undefined {
   const mismatch = (type: string): string =>
     `json: cannot unmarshal ${typeName(value)} into Go struct field ${struct.name}.${path} of type ${type}`;
   if (shape === 'string') return typeof value === 'string' ? undefined : mismatch('string');

@@ -5,7 +5,7 @@
 
 import { compareText, objects, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
-import { YamlComplaint } from '../../../lib/yaml/cursor.ts';
+import { YamlError } from '../../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import type { CommandContext } from '../client.ts';
 import { KubectlError } from '../errors.ts';
@@ -63,7 +63,7 @@ function* read(context: CommandContext, path: string): Task<JsonObject> {
   try {
     parsed = content.trim() === '' ? {} : parseYaml(content);
   } catch (error) {
-    if (error instanceof YamlComplaint) throw fail(`yaml: ${error.message}`);
+    if (error instanceof YamlError) throw fail(`yaml: ${error.message}`);
     throw error;
   }
   const problem = decodingProblem(parsed);

@@ -10,12 +10,11 @@ import { pathOf } from '../discovery.ts';
 import { asOne, KubectlError, RawExit, StatusError, throwAll, usageError, withSource } from '../errors.ts';
 import { toYaml } from '../output/yaml.ts';
 import { deadlineAfter, waitDeleted } from '../read/waiting.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import {
-  asNew,
   dryRunOf,
   lastApplied,
   patchObject,
@@ -24,6 +23,7 @@ import {
   withCause,
   withLastApplied,
   withoutLastApplied,
+  withoutResourceVersion,
   writeQuery,
 } from './changes.ts';
 import { requestDeletion } from './delete.ts';
@@ -62,7 +62,7 @@ function* apply(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* applyHere(session: Session, info: Info, print: ResultPrinter): Task<void> {
+function* applyHere(session: Session, info: ResourceInfo, print: ResultPrinter): Task<void> {
   if (info.name === '') {
     const generated = text(info.object, 'metadata', 'generateName');
     if (generated !== '') throw new KubectlError(`from ${generated}: cannot use generate name with apply`);
@@ -92,7 +92,7 @@ function* applyHere(session: Session, info: Info, print: ResultPrinter): Task<vo
   print(changed ?? live, changed === undefined ? 'unchanged' : 'configured', info.resource);
 }
 
-function* liveObject(session: Session, info: Info): Task<JsonObject | undefined> {
+function* liveObject(session: Session, info: ResourceInfo): Task<JsonObject | undefined> {
   try {
     return yield* session.get(info.resource, info.namespace, info.name);
   } catch (error) {
@@ -105,13 +105,13 @@ function* liveObject(session: Session, info: Info): Task<JsonObject | undefined>
   }
 }
 
-function describeInfo(info: Info): string {
+function describeInfo(info: ResourceInfo): string {
   const { group, version, name, kind } = info.resource;
   const prefix = group === '' ? `/${version}` : `${group}/${version}`;
   return `Resource: "${prefix}, Resource=${name}", GroupVersionKind: "${prefix}, Kind=${kind}"\nName: "${info.name}", Namespace: "${info.namespace}"`;
 }
 
-function* createApplied(session: Session, info: Info, print: ResultPrinter): Task<void> {
+function* createApplied(session: Session, info: ResourceInfo, print: ResultPrinter): Task<void> {
   const object = withoutNulls(withLastApplied(withCause(session, info.object)));
   if (dryRunOf(session) === 'client') {
     print(object, 'created', info.resource);
@@ -124,7 +124,7 @@ function* createApplied(session: Session, info: Info, print: ResultPrinter): Tas
         method: 'POST',
         path,
         query: writeQuery(session, { validate: true }),
-        body: asNew(object),
+        body: withoutResourceVersion(object),
       }),
       'created',
       info.resource,
@@ -149,7 +149,7 @@ function withoutNulls(object: JsonObject): JsonObject {
 }
 
 /** The patched object; undefined if nothing changes. Retries conflicts, like the real kubectl (up to five times). */
-function* patchApplied(session: Session, info: Info, first: JsonObject): Task<JsonObject | undefined> {
+function* patchApplied(session: Session, info: ResourceInfo, first: JsonObject): Task<JsonObject | undefined> {
   const modified = withLastApplied(withCause(session, info.object));
   let live = first;
   for (let attempt = 1; ; attempt++) {
@@ -178,7 +178,7 @@ function* patchApplied(session: Session, info: Info, first: JsonObject): Task<Js
   }
 }
 
-function patchError(error: unknown, info: Info, patch: JsonObject): unknown {
+function patchError(error: unknown, info: ResourceInfo, patch: JsonObject): unknown {
   if (!(error instanceof StatusError) || error.reason === 'Invalid') return error;
   const written = JSON.stringify(patch);
   return withSource(
@@ -188,7 +188,7 @@ function patchError(error: unknown, info: Info, patch: JsonObject): unknown {
   );
 }
 
-function* replaceByForce(session: Session, info: Info, modified: JsonObject): Task<JsonObject> {
+function* replaceByForce(session: Session, info: ResourceInfo, modified: JsonObject): Task<JsonObject> {
   const options = {
     gracePeriod: session.flags.number('grace-period'),
     force: true,

@@ -101,7 +101,7 @@ const contentTypes: Readonly<Record<PatchKind, string>> = {
 export function* patchObject(
   session: Session,
   resource: Resource,
-  object: Named,
+  object: NamedObject,
   patch: {
     readonly kind: PatchKind;
     readonly body: unknown;
@@ -129,7 +129,7 @@ export function withCause(session: Session, object: JsonObject): JsonObject {
 }
 
 /** With --record, adds the `change-cause` annotation after a change that did not contain it. */
-export function* recordCause(session: Session, resource: Resource, object: Named): Task<void> {
+export function* recordCause(session: Session, resource: Resource, object: NamedObject): Task<void> {
   if (!session.flags.is('record') || dryRunOf(session) !== 'none') return;
   const body = { metadata: { annotations: { [changeCause]: causeOf(session) } } };
   yield* patchObject(session, resource, object, { kind: 'merge', body });
@@ -137,7 +137,7 @@ export function* recordCause(session: Session, resource: Resource, object: Named
 
 const causeOf = ({ command, flags }: Session): string => [command, ...flags.args, ...flags.written].join(' ');
 
-interface Named {
+interface NamedObject {
   readonly namespace: string;
   readonly name: string;
 }
@@ -149,7 +149,7 @@ export function withLastApplied(object: JsonObject): JsonObject {
 }
 
 /** The same for an object that kubectl generated: the fields keep the order of the API's structs. */
-export function withLastMade(object: JsonObject): JsonObject {
+export function withLastAppliedOfGenerated(object: JsonObject): JsonObject {
   const { kind, apiVersion, ...rest } = object;
   const made = `${JSON.stringify({ kind, apiVersion, ...rest })}\n`;
   return withField(object, ['metadata', 'annotations', lastApplied], made);
@@ -172,7 +172,7 @@ export function withoutLastApplied(object: JsonObject): JsonObject {
 }
 
 /** Removes the resourceVersion, so that an object read from a cluster can be created again. @source cli-runtime/pkg/resource/helper.go Create */
-export function asNew(object: JsonObject): JsonObject {
+export function withoutResourceVersion(object: JsonObject): JsonObject {
   const { resourceVersion, ...metadata } = record(object, 'metadata');
   return resourceVersion === undefined ? object : { ...object, metadata };
 }

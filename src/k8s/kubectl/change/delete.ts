@@ -9,10 +9,10 @@ import { kindName, pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll, withSource } from '../errors.ts';
 import { printRaw, rawTarget } from '../read/raw.ts';
 import { deadlineAfter, waitDeleted } from '../read/waiting.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, type Subcommand } from '../subcommand.ts';
-import { rescue, type Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 import { type DryRun, dryRunOf, dryRunSuffix } from './changes.ts';
 
 export interface DeleteOptions {
@@ -42,7 +42,7 @@ function* deleteObjects(session: Session): Task<undefined> {
     return undefined;
   }
   const failures = errors.filter((error) => !isIgnored(error, ignoreMissing));
-  const deleted: { info: Info; uid: string }[] = [];
+  const deleted: { info: ResourceInfo; uid: string }[] = [];
   for (const info of infos) {
     yield* collect(failures, function* () {
       if (session.explicitNamespace && !info.resource.namespaced) {
@@ -51,7 +51,7 @@ function* deleteObjects(session: Session): Task<undefined> {
       const uid =
         options.dryRun === 'client'
           ? ''
-          : yield* rescue(requestDeletion(session, info, options), (error: unknown) => {
+          : yield* catching(requestDeletion(session, info, options), (error: unknown) => {
               throw withSource(error, 'deleting', info.source);
             });
       deleted.push({ info, uid });
@@ -129,7 +129,7 @@ function cascadeOf(session: Session): string {
 /** Sends the DELETE. @returns the UID of the object */
 export function* requestDeletion(
   session: Session,
-  info: Pick<Info, 'resource' | 'namespace' | 'name'>,
+  info: Pick<ResourceInfo, 'resource' | 'namespace' | 'name'>,
   options: DeleteOptions,
 ): Task<string> {
   const body: JsonObject = {
@@ -147,7 +147,7 @@ export function* requestDeletion(
   return text(answer, 'details', 'uid') || text(answer, 'metadata', 'uid');
 }
 
-function deletedLine(session: Session, info: Info, options: DeleteOptions): string {
+function deletedLine(session: Session, info: ResourceInfo, options: DeleteOptions): string {
   const kind = kindName(info.resource);
   if (session.flags.text('output') === 'name') return `${kind}/${info.name}\n`;
   const verb = options.gracePeriod === 0 ? 'force deleted' : 'deleted';
@@ -155,7 +155,7 @@ function deletedLine(session: Session, info: Info, options: DeleteOptions): stri
   return `${kind} "${info.name}" ${verb}${place}${dryRunSuffix(options.dryRun)}\n`;
 }
 
-function* confirmed(session: Session, infos: readonly Info[]): Task<boolean> {
+function* confirmed(session: Session, infos: readonly ResourceInfo[]): Task<boolean> {
   session.out('You are about to delete the following ');
   session.out(`${infos.length} resource(s):\n`);
   for (const info of infos) session.out(`${kindName(info.resource)}/${info.name}\n`);

@@ -11,7 +11,7 @@ import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { withoutManagedFields } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
-import { type Info, queryOf, select } from '../resources.ts';
+import { queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -73,7 +73,7 @@ function directories(nowMs: number): [string, string] {
   return [`/tmp/LIVE-${number(7919)}`, `/tmp/MERGED-${number(6133)}`];
 }
 
-function* liveOf(session: Session, info: Info): Task<JsonObject | undefined> {
+function* liveOf(session: Session, info: ResourceInfo): Task<JsonObject | undefined> {
   try {
     return yield* session.get(info.resource, info.namespace, info.name);
   } catch (error) {
@@ -83,7 +83,7 @@ function* liveOf(session: Session, info: Info): Task<JsonObject | undefined> {
 }
 
 /** The server computes the result in a dry run. */
-function* mergedOf(session: Session, info: Info, live: JsonObject | undefined): Task<JsonObject> {
+function* mergedOf(session: Session, info: ResourceInfo, live: JsonObject | undefined): Task<JsonObject> {
   const query = { dryRun: 'All', fieldManager: session.flags.text('field-manager') };
   if (session.flags.is('server-side')) {
     const force = session.flags.is('force-conflicts') ? 'true' : 'false';

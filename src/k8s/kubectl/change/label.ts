@@ -7,7 +7,7 @@ import { record, text, withField } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { createMergePatch } from '../../api/patch/patch.ts';
 import { KubectlError, throwAll } from '../errors.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -18,7 +18,7 @@ interface Edit {
   readonly remove: readonly string[];
 }
 
-interface Outcome {
+interface EditResult {
   readonly object: JsonObject;
   readonly added: number;
   readonly removed: number;
@@ -83,7 +83,7 @@ function* run(
   session: Session,
   field: 'labels' | 'annotations',
   { edit, resources }: { edit: Edit; resources: string[] },
-  operation: (outcome: Outcome) => string,
+  operation: (outcome: EditResult) => string,
 ): Task<undefined> {
   const { flags } = session;
   const local = flags.is('local');
@@ -115,7 +115,7 @@ function* run(
   return undefined;
 }
 
-function listing(session: Session, info: Info, field: string, single: boolean): void {
+function listing(session: Session, info: ResourceInfo, field: string, single: boolean): void {
   const { kind, group } = info.resource;
   if (!single) session.out(`Listing ${field} for ${kind}.${group}/${info.name}:\n`);
   for (const [key, value] of Object.entries(record(info.object, 'metadata', field))) {
@@ -123,19 +123,21 @@ function listing(session: Session, info: Info, field: string, single: boolean): 
   }
 }
 
-function edited(session: Session, info: Info, field: 'labels' | 'annotations', edit: Edit): Outcome {
+function edited(session: Session, info: ResourceInfo, field: 'labels' | 'annotations', edit: Edit): EditResult {
   const current = record(info.object, 'metadata', field);
   if (field === 'labels') {
     for (const key of edit.remove) if (!(key in current)) session.out(`label "${key}" not found.\n`);
   }
   if (!session.flags.is('overwrite')) {
     const clashes = [...edit.set].filter(([key, value]) => key in current && current[key] !== value);
-    const said = clashes.map(([key]) => `'${key}' already has a value (${text(current, key)})`);
+    const messages = clashes.map(([key]) => `'${key}' already has a value (${text(current, key)})`);
     if (clashes.length > 0 && field === 'labels') {
-      throwAll(said.map((each) => new KubectlError(`${each}, and --overwrite is false`)));
+      throwAll(messages.map((each) => new KubectlError(`${each}, and --overwrite is false`)));
     }
     if (clashes.length > 0) {
-      throw new KubectlError(`--overwrite is false but found the following declared annotation(s): ${said.join('; ')}`);
+      throw new KubectlError(
+        `--overwrite is false but found the following declared annotation(s): ${messages.join('; ')}`,
+      );
     }
   }
   const next: JsonObject = { ...current };
@@ -158,7 +160,7 @@ function edited(session: Session, info: Info, field: 'labels' | 'annotations', e
   };
 }
 
-function* send(session: Session, info: Info, object: JsonObject): Task<JsonObject> {
+function* send(session: Session, info: ResourceInfo, object: JsonObject): Task<JsonObject> {
   const before =
     session.flags.text('resource-version') === ''
       ? info.object

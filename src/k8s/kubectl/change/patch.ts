@@ -4,14 +4,14 @@
  */
 
 import { sameValue } from '../../../lib/fields.ts';
-import { jsonComplaint } from '../../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../../lib/go-json.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
-import { YamlComplaint } from '../../../lib/yaml/cursor.ts';
+import { YamlError } from '../../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';
 import { resolvePath } from '../paths.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -44,8 +44,8 @@ function* patch(session: Session): Task<undefined> {
         ? applyLocally(info.resource, info.object, type, body)
         : yield* send(session, info, type, body, subresource);
       if (!client) yield* recordCause(session, info.resource, info);
-      const said = `${typeAndName(patched, info.resource)} ${sameValue(patched, info.object) ? 'patched (no change)' : 'patched'}\n`;
-      session.out(printer?.(patched, info.resource) ?? said);
+      const line = `${typeAndName(patched, info.resource)} ${sameValue(patched, info.object) ? 'patched (no change)' : 'patched'}\n`;
+      session.out(printer?.(patched, info.resource) ?? line);
     });
   }
   throwAll(failures);
@@ -53,7 +53,13 @@ function* patch(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* send(session: Session, info: Info, kind: PatchKind, body: unknown, subresource: string): Task<JsonObject> {
+function* send(
+  session: Session,
+  info: ResourceInfo,
+  kind: PatchKind,
+  body: unknown,
+  subresource: string,
+): Task<JsonObject> {
   try {
     return yield* patchObject(session, info.resource, info, { kind, body, query: writeQuery(session), subresource });
   } catch (error) {
@@ -79,14 +85,14 @@ function parsePatch(written: string): unknown {
   try {
     return isJson ? JSON.parse(written) : parseYaml(written);
   } catch (error) {
-    if (error instanceof YamlComplaint)
+    if (error instanceof YamlError)
       throw new KubectlError(`unable to parse ${JSON.stringify(written)}: yaml: ${error.message}`);
     return undefined;
   }
 }
 
 function badPatch(kind: PatchKind, written: string): StatusError {
-  const message = `${kind === 'strategic' ? '' : 'error decoding patch: '}${jsonComplaint(written, true)?.message}`;
+  const message = `${kind === 'strategic' ? '' : 'error decoding patch: '}${jsonSyntaxError(written, true)?.message}`;
   return new StatusError({
     kind: 'Status',
     apiVersion: 'v1',
@@ -98,7 +104,7 @@ function badPatch(kind: PatchKind, written: string): StatusError {
 }
 
 function badLocalPatch(kind: PatchKind, written: string): KubectlError {
-  if (kind === 'json') return new KubectlError(jsonComplaint(written)?.message ?? '');
+  if (kind === 'json') return new KubectlError(jsonSyntaxError(written)?.message ?? '');
   return new KubectlError(kind === 'merge' ? 'Invalid JSON Patch' : 'invalid JSON document');
 }
 

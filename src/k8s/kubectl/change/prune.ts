@@ -14,7 +14,7 @@ import { dryRunOf, lastApplied, type ResultPrinter } from './changes.ts';
 import { requestDeletion } from './delete.ts';
 
 /** Resources that are pruned without --prune-allowlist. */
-const usual =
+const DEFAULT_RESOURCES =
   'configmaps endpoints persistentvolumeclaims pods replicationcontrollers secrets services jobs.batch cronjobs.batch ' +
   'ingresses.networking.k8s.io daemonsets.apps deployments.apps replicasets.apps statefulsets.apps namespaces persistentvolumes';
 
@@ -34,7 +34,7 @@ export function* prunedResources(session: Session): Task<readonly Resource[] | u
   const listed = flags.list('prune-allowlist');
   const resources: Resource[] = [];
   if (listed.length === 0) {
-    for (const word of usual.split(' ')) resources.push(yield* session.mapping(word));
+    for (const word of DEFAULT_RESOURCES.split(' ')) resources.push(yield* session.mapping(word));
     return resources;
   }
   for (const written of listed) {

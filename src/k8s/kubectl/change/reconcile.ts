@@ -10,11 +10,11 @@ import { ruleOf, ruleText, uncoveredRules } from '../create/rbac-rules.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';
-import { type Info, queryOf, select } from '../resources.ts';
+import { queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
-import { rescue, type Task } from '../task.ts';
-import { asNew, dryRunOf, dryRunSuffix } from './changes.ts';
+import { catching, type Task } from '../task.ts';
+import { dryRunOf, dryRunSuffix, withoutResourceVersion } from './changes.ts';
 
 interface Plan {
   readonly object: JsonObject;
@@ -40,7 +40,7 @@ function* reconcile(session: Session): Task<undefined> {
     const isProtected =
       text(existing, 'metadata', 'annotations', 'rbac.authorization.kubernetes.io/autoupdate') === 'false';
     const isDone = isProtected || dryRunOf(session) === 'client' || plan.operation === 'none';
-    const object = isDone ? plan.object : yield* carryOut(session, info, plan);
+    const object = isDone ? plan.object : yield* applyPlan(session, info, plan);
     const ordered = inGoOrder(object);
     session.out(
       print?.(isRecord(ordered) ? ordered : object, info.resource) ??
@@ -52,7 +52,7 @@ function* reconcile(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* existingOf(session: Session, { resource, namespace, name }: Info): Task<JsonObject | undefined> {
+function* existingOf(session: Session, { resource, namespace, name }: ResourceInfo): Task<JsonObject | undefined> {
   try {
     return yield* session.get(resource, namespace, name);
   } catch (error) {
@@ -61,7 +61,7 @@ function* existingOf(session: Session, { resource, namespace, name }: Info): Tas
   }
 }
 
-function planFor(session: Session, { resource, object: wanted }: Info, existing: JsonObject | undefined): Plan {
+function planFor(session: Session, { resource, object: wanted }: ResourceInfo, existing: JsonObject | undefined): Plan {
   const isRole = resource.kind.endsWith('Role');
   const list = isRole ? 'rules' : 'subjects';
   const [expected, present] = [objects(wanted, list), objects(existing, list)];
@@ -81,8 +81,8 @@ function planFor(session: Session, { resource, object: wanted }: Info, existing:
     : without(present, expected);
   const changed: Record<string, unknown> = { ...existing, metadata: mergedMetadata(wanted, existing) };
   if (removing && missing.length + extra.length > 0) changed[list] = expected;
-  else if (missing.length > 0) changed[list] = [...present, ...missing.map(filled)];
-  if (resource.kind === 'ClusterRole') gather(changed, wanted, existing, removing);
+  else if (missing.length > 0) changed[list] = [...present, ...missing.map(withoutEmptyLists)];
+  if (resource.kind === 'ClusterRole') mergeAggregationRule(changed, wanted, existing, removing);
   const shown = (each: object): string => (isRole ? ruleText(ruleOf({ ...each })) : subjectText({ ...each }));
   return {
     object: changed,
@@ -95,7 +95,12 @@ function planFor(session: Session, { resource, object: wanted }: Info, existing:
 const has = (role: JsonObject): boolean => at(role, 'aggregationRule') !== undefined;
 
 /** Merges the aggregation rule, which selects the roles that a ClusterRole combines. */
-function gather(changed: Record<string, unknown>, wanted: JsonObject, existing: JsonObject, removing: boolean): void {
+function mergeAggregationRule(
+  changed: Record<string, unknown>,
+  wanted: JsonObject,
+  existing: JsonObject,
+  removing: boolean,
+): void {
   const [expected, present] = [wanted, existing].map((role) =>
     objects(role, 'aggregationRule', 'clusterRoleSelectors'),
   );
@@ -123,7 +128,7 @@ function without(list: readonly JsonObject[], others: readonly JsonObject[]): Js
 }
 
 /** Removes the empty lists of a rule. */
-const filled = (each: object): JsonObject =>
+const withoutEmptyLists = (each: object): JsonObject =>
   Object.fromEntries(Object.entries(each).filter(([, value]) => !Array.isArray(value) || value.length > 0));
 
 const refText = (binding: JsonObject): string =>
@@ -132,13 +137,17 @@ const refText = (binding: JsonObject): string =>
 const subjectText = (subject: JsonObject): string =>
   `{Kind:${text(subject, 'kind')} APIGroup:${text(subject, 'apiGroup')} Name:${text(subject, 'name')} Namespace:${text(subject, 'namespace')}}`;
 
-function* carryOut(session: Session, info: Info, { object, operation }: Plan): Task<JsonObject> {
+function* applyPlan(session: Session, info: ResourceInfo, { object, operation }: Plan): Task<JsonObject> {
   const { resource, namespace, name } = info;
   const path = pathOf(resource, namespace, name);
   if (operation === 'update') return yield* session.object({ method: 'PUT', path, body: object });
   if (operation === 'recreate') yield* session.request({ method: 'DELETE', path });
   if (namespace !== '') yield* ensureNamespace(session, namespace);
-  return yield* session.object({ method: 'POST', path: pathOf(resource, namespace), body: asNew(object) });
+  return yield* session.object({
+    method: 'POST',
+    path: pathOf(resource, namespace),
+    body: withoutResourceVersion(object),
+  });
 }
 
 /** Creates a missing namespace. Without permission to read or create namespaces, it continues. */
@@ -148,14 +157,14 @@ function* ensureNamespace(session: Session, name: string): Task<void> {
     if (error instanceof StatusError && ['NotFound', 'Forbidden', 'AlreadyExists'].includes(error.reason)) return false;
     throw error;
   };
-  if ((yield* rescue(session.get(resource, '', name), ignore)) !== false) return;
+  if ((yield* catching(session.get(resource, '', name), ignore)) !== false) return;
   const body = { apiVersion: 'v1', kind: 'Namespace', metadata: { name } };
-  yield* rescue(session.object({ method: 'POST', path: pathOf(resource, ''), body }), ignore);
+  yield* catching(session.object({ method: 'POST', path: pathOf(resource, ''), body }), ignore);
 }
 
 function explain(
   session: Session,
-  { resource }: Info,
+  { resource }: ResourceInfo,
   { operation, missing, extra }: Plan,
   isProtected: boolean,
 ): void {
@@ -163,11 +172,11 @@ function explain(
   const caveat = isProtected ? ', but object opted out (rbac.authorization.kubernetes.io/autoupdate: false)' : '';
   session.err(`\treconciliation required ${operation}${caveat}\n`);
   const what = resource.kind.endsWith('Role') ? 'rules' : 'subjects';
-  const tell = (title: string, lines: readonly string[]): void => {
+  const printSection = (title: string, lines: readonly string[]): void => {
     if (lines.length > 0) session.err(`\t${title}:\n${lines.map((line) => `\t\t${line}\n`).join('')}`);
   };
-  tell(`missing ${what} added`, missing);
-  tell(`extra ${what} removed`, extra);
+  printSection(`missing ${what} added`, missing);
+  printSection(`extra ${what} removed`, extra);
 }
 
 export const authReconcileCommand: Subcommand = {

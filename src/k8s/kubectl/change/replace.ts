@@ -13,17 +13,17 @@ import { withoutManagedFields } from '../output/printers.ts';
 import { toYaml } from '../output/yaml.ts';
 import { sendRaw } from '../read/raw.ts';
 import { deadlineAfter, waitDeleted } from '../read/waiting.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import { settled, type Task } from '../task.ts';
 import {
-  asNew,
   dryRunOf,
   patchObject,
   type ResultPrinter,
   resultPrinter,
   withLastApplied,
+  withoutResourceVersion,
   writeQuery,
 } from './changes.ts';
 import { requestDeletion } from './delete.ts';
@@ -40,7 +40,7 @@ function* replace(session: Session): Task<undefined> {
     yield* collect(failures, function* () {
       const object = flags.is('save-config') ? withLastApplied(info.object) : info.object;
       if (dryRunOf(session) === 'client') print(object, 'replaced', info.resource);
-      else if (flags.is('force')) print(yield* byForce(session, info, object), 'replaced', info.resource);
+      else if (flags.is('force')) print(yield* forceReplace(session, info, object), 'replaced', info.resource);
       else print(yield* put(session, info, object), 'replaced', info.resource);
     });
   }
@@ -49,7 +49,7 @@ function* replace(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* put(session: Session, info: Info, object: JsonObject): Task<JsonObject> {
+function* put(session: Session, info: ResourceInfo, object: JsonObject): Task<JsonObject> {
   const path = pathOf(info.resource, info.namespace, info.name, session.flags.text('subresource'));
   let body = object;
   if (text(object, 'metadata', 'resourceVersion') === '') {
@@ -66,7 +66,7 @@ function* put(session: Session, info: Info, object: JsonObject): Task<JsonObject
 }
 
 /** --force deletes the object and creates it again. */
-function* byForce(session: Session, info: Info, object: JsonObject): Task<JsonObject> {
+function* forceReplace(session: Session, info: ResourceInfo, object: JsonObject): Task<JsonObject> {
   const grace = session.flags.number('grace-period');
   const options = { gracePeriod: Math.max(grace, 0), force: true, cascade: 'Background', dryRun: dryRunOf(session) };
   try {
@@ -87,7 +87,7 @@ function* byForce(session: Session, info: Info, object: JsonObject): Task<JsonOb
     method: 'POST',
     path: pathOf(info.resource, info.namespace),
     query: writeQuery(session, { validate: true }),
-    body: asNew(object),
+    body: withoutResourceVersion(object),
   });
 }
 
@@ -110,7 +110,7 @@ function* edit(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* editOne(session: Session, info: Info, print: ResultPrinter): Task<void> {
+function* editOne(session: Session, info: ResourceInfo, print: ResultPrinter): Task<void> {
   const json = session.flags.text('output') === 'json';
   const shown = session.flags.is('show-managed-fields') ? info.object : withoutManagedFields(info.object);
   const name = `${qualifiedName(info.resource)} "${info.name}"`;
@@ -190,7 +190,7 @@ function parseEdited(content: string): JsonObject | string {
 
 function* send(
   session: Session,
-  info: Info,
+  info: ResourceInfo,
   before: JsonObject,
   after: JsonObject,
   print: ResultPrinter,

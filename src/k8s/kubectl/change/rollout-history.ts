@@ -10,7 +10,7 @@ import { describePodTemplate } from '../describe/containers.ts';
 import { DescribeWriter, selectorText } from '../describe/writer.ts';
 import { pathOf, type Resource } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
-import type { Info } from '../resources.ts';
+import type { ResourceInfo } from '../resources.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
 import type { PatchKind } from './changes.ts';
@@ -30,7 +30,7 @@ export interface Revision {
 }
 
 /** Sorted by revision. */
-export function* historyOf(session: Session, info: Info): Task<Revision[]> {
+export function* historyOf(session: Session, info: ResourceInfo): Task<Revision[]> {
   const found =
     info.resource.kind === 'Deployment'
       ? yield* replicaSetHistory(session, info)
@@ -38,7 +38,7 @@ export function* historyOf(session: Session, info: Info): Task<Revision[]> {
   return found.sort((a, b) => a.revision - b.revision);
 }
 
-function* replicaSetHistory(session: Session, info: Info): Task<Revision[]> {
+function* replicaSetHistory(session: Session, info: ResourceInfo): Task<Revision[]> {
   const byRevision = new Map<number, Revision>();
   for (const set of yield* ownedReplicaSets(session, info.object)) {
     const cause = text(set, 'metadata', 'annotations', changeCause);
@@ -49,7 +49,7 @@ function* replicaSetHistory(session: Session, info: Info): Task<Revision[]> {
   return [...byRevision.values()];
 }
 
-function* controllerHistory(session: Session, info: Info): Task<Revision[]> {
+function* controllerHistory(session: Session, info: ResourceInfo): Task<Revision[]> {
   if (info.resource.kind !== 'DaemonSet' && info.resource.kind !== 'StatefulSet') {
     throw new KubectlError(
       hasPodTemplate(info.resource.kind)
@@ -122,7 +122,7 @@ export interface Rollback {
 }
 
 /** The patch that restores a revision; 0 means the one before the latest. */
-export function* rollbackTarget(session: Session, info: Info, toRevision: number): Task<Rollback> {
+export function* rollbackTarget(session: Session, info: ResourceInfo, toRevision: number): Task<Rollback> {
   if (toRevision < 0) throw notFound(toRevision);
   const history = yield* historyOf(session, info);
   const deployment = info.resource.kind === 'Deployment';

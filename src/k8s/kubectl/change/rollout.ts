@@ -10,7 +10,7 @@ import { qualifiedName } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
 import { outputPrinter, typeAndName } from '../output/printers.ts';
 import { deadlineAfter, waitFor } from '../read/waiting.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -25,7 +25,7 @@ import {
 } from './rollout-history.ts';
 import { daemonSetStatus, deploymentStatus, type RolloutStatus, statefulSetStatus } from './rollout-status.ts';
 
-function* targets(session: Session, each: (info: Info) => Task<void>): Task<void> {
+function* targets(session: Session, each: (info: ResourceInfo) => Task<void>): Task<void> {
   const { flags } = session;
   if (flags.args.length === 0 && flags.list('filename').length === 0)
     throw new KubectlError('required resource not specified');
@@ -167,7 +167,7 @@ function* setPaused(session: Session, paused: boolean): Task<undefined> {
 
 function* send(
   session: Session,
-  info: Info,
+  info: ResourceInfo,
   body: JsonObject,
   kind: PatchKind,
   print: ResultPrinter,

@@ -9,11 +9,18 @@ import { parseQuantity } from '../../api/quantity.ts';
 import { apiVersionOf, builtinResource, pathOf } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
 import { deadlineAfter, waitFor } from '../read/waiting.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
-import { dryRunOf, patchObject, recordCause, resultPrinter, withLastMade, writeQuery } from './changes.ts';
+import {
+  dryRunOf,
+  patchObject,
+  recordCause,
+  resultPrinter,
+  withLastAppliedOfGenerated,
+  writeQuery,
+} from './changes.ts';
 
 function* scale(session: Session): Task<undefined> {
   const { flags } = session;
@@ -41,7 +48,7 @@ function* scale(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* scaleOne(session: Session, info: Info, replicas: number, current: number): Task<void> {
+function* scaleOne(session: Session, info: ResourceInfo, replicas: number, current: number): Task<void> {
   const version = session.flags.text('resource-version');
   const query = writeQuery(session);
   if (current === -1 && version === '') {
@@ -110,10 +117,10 @@ function* autoscale(session: Session): Task<undefined> {
 }
 
 /** If the server rejects autoscaling/v2, kubectl tries autoscaling/v1, which supports only a CPU target. */
-function* createAutoscaler(session: Session, info: Info, object: JsonObject): Task<JsonObject> {
+function* createAutoscaler(session: Session, info: ResourceInfo, object: JsonObject): Task<JsonObject> {
   const { flags } = session;
   const path = pathOf(builtinResource(object), info.namespace);
-  const body = flags.is('save-config') ? withLastMade(object) : object;
+  const body = flags.is('save-config') ? withLastAppliedOfGenerated(object) : object;
   try {
     return yield* session.object({ method: 'POST', path, query: writeQuery(session), body });
   } catch (error) {
@@ -152,7 +159,7 @@ function metric(name: string, target: JsonObject): JsonObject {
 
 function autoscalerOf(
   { flags, explicitNamespace, namespace }: Session,
-  info: Info,
+  info: ResourceInfo,
   metrics: readonly JsonObject[],
 ): JsonObject {
   const min = flags.number('min');

@@ -7,7 +7,7 @@ import { objects, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { fromFieldsV1, hasPath, toFieldsV1, union } from '../../api/managed-fields/field-set.ts';
 import { KubectlError, StatusError } from '../errors.ts';
-import type { Info } from '../resources.ts';
+import type { ResourceInfo } from '../resources.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
 import { lastApplied, patchObject, type ResultPrinter, writeQuery } from './changes.ts';
@@ -25,7 +25,7 @@ are the ways you can resolve this warning:
   stop managing the field (remove it from their configuration).
 See https://kubernetes.io/docs/reference/using-api/server-side-apply/#conflicts`;
 
-export function* applyOnServer(session: Session, info: Info, print: ResultPrinter): Task<void> {
+export function* applyOnServer(session: Session, info: ResourceInfo, print: ResultPrinter): Task<void> {
   const manager = session.flags.changed('field-manager') ? session.flags.text('field-manager') : 'kubectl';
   const query = {
     ...writeQuery(session, { validate: true }),
@@ -71,7 +71,7 @@ function ownersOfAnnotation(object: JsonObject, operation: 'Apply' | 'Update'): 
 }
 
 /** Gives the annotation its own field manager, so that the migration does not remove it. */
-function* keepAnnotation(session: Session, info: Info, applied: JsonObject): Task<JsonObject> {
+function* keepAnnotation(session: Session, info: ResourceInfo, applied: JsonObject): Task<JsonObject> {
   const value = text(applied, 'metadata', 'annotations', lastApplied);
   if (value === '' || ownersOfAnnotation(applied, 'Apply').length > 0) return applied;
   const { apiVersion, kind } = applied;
@@ -85,11 +85,11 @@ function* keepAnnotation(session: Session, info: Info, applied: JsonObject): Tas
 }
 
 /** Transfers the fields of client-side apply to the server-side manager. @returns whether anything changed */
-function* migrate(session: Session, info: Info, applied: JsonObject, manager: string): Task<boolean> {
+function* migrate(session: Session, info: ResourceInfo, applied: JsonObject, manager: string): Task<boolean> {
   const before = objects(applied, 'metadata', 'managedFields');
   let entries = before;
   for (const name of new Set(ownersOfAnnotation(applied, 'Update').map((entry) => text(entry, 'manager'))))
-    entries = handedOver(entries, name, manager);
+    entries = transferOwnership(entries, name, manager);
   if (entries === before) return false;
   const body = [
     { op: 'replace', path: '/metadata/managedFields', value: entries },
@@ -101,7 +101,7 @@ function* migrate(session: Session, info: Info, applied: JsonObject, manager: st
 }
 
 /** Managed fields after moving the fields that `from` updated to the entry that `to` applies. */
-export function handedOver(entries: readonly JsonObject[], from: string, to: string): readonly JsonObject[] {
+export function transferOwnership(entries: readonly JsonObject[], from: string, to: string): readonly JsonObject[] {
   const isOld = (entry: JsonObject) =>
     text(entry, 'manager') === from && entry['operation'] === 'Update' && text(entry, 'subresource') === '';
   const isNew = (entry: JsonObject) =>
@@ -110,6 +110,6 @@ export function handedOver(entries: readonly JsonObject[], from: string, to: str
   if (target === undefined) return entries;
   const old = entries.find((entry) => isOld(entry) && text(entry, 'apiVersion') === text(target, 'apiVersion'));
   const fields = union(fromFieldsV1(target['fieldsV1']), fromFieldsV1(old?.['fieldsV1']));
-  const heir = { ...target, manager: to, operation: 'Apply', fieldsV1: toFieldsV1(fields) };
-  return entries.flatMap((entry) => (entry === target ? [heir] : isOld(entry) ? [] : [entry]));
+  const newOwner = { ...target, manager: to, operation: 'Apply', fieldsV1: toFieldsV1(fields) };
+  return entries.flatMap((entry) => (entry === target ? [newOwner] : isOld(entry) ? [] : [entry]));
 }

@@ -8,7 +8,7 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
 import { checkVariable } from '../create/create-data.ts';
 import { KubectlError } from '../errors.ts';
-import { type Info, queryOf, selectAll } from '../resources.ts';
+import { queryOf, type ResourceInfo, selectAll } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -97,7 +97,7 @@ function* fromSource(session: Session, source: string): Task<JsonObject[]> {
     });
 }
 
-function changed(session: Session, info: Info, changes: Changes): JsonObject {
+function changed(session: Session, info: ResourceInfo, changes: Changes): JsonObject {
   const pattern = session.flags.text('containers');
   let matched = false;
   const after = withContainers(info.object, (container) => {
@@ -144,7 +144,7 @@ function* listing(session: Session, resources: readonly string[]): Task<undefine
   return undefined;
 }
 
-function* variableLine(session: Session, info: Info, variable: JsonObject): Task<string> {
+function* variableLine(session: Session, info: ResourceInfo, variable: JsonObject): Task<string> {
   const name = text(variable, 'name');
   const from = record(variable, 'valueFrom');
   if (!has(variable, 'valueFrom')) return `${name}=${text(variable, 'value')}\n`;

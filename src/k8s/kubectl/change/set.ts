@@ -9,7 +9,7 @@ import { matchesGlob } from '../../../lib/regex/glob.ts';
 import { expressionsText, labelSelectorOf, resourceList } from '../create/create-generators.ts';
 import { serviceAccount } from '../create/create-rbac.ts';
 import { KubectlError, throwAll } from '../errors.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import { settled, type Task } from '../task.ts';
@@ -22,10 +22,10 @@ export function* changeEach(
   session: Session,
   args: readonly string[],
   operation: string,
-  change: (info: Info) => JsonObject | Task<JsonObject>,
+  change: (info: ResourceInfo) => JsonObject | Task<JsonObject>,
   failure: string,
   /** Errors that `change` reported without rejecting the object. */
-  said: readonly KubectlError[] = [],
+  reported: readonly KubectlError[] = [],
 ): Task<undefined> {
   const { flags } = session;
   const local = flags.is('local');
@@ -60,12 +60,15 @@ export function* changeEach(
       }
     });
   }
-  throwAll([...said, ...failures]);
+  throwAll([...reported, ...failures]);
   return undefined;
 }
 
 /** Adds the object's name to an error of `change`. */
-function* changedBy(change: (info: Info) => JsonObject | Task<JsonObject>, info: Info): Task<JsonObject> {
+function* changedBy(
+  change: (info: ResourceInfo) => JsonObject | Task<JsonObject>,
+  info: ResourceInfo,
+): Task<JsonObject> {
   try {
     return yield* settled(change(info));
   } catch (error) {
@@ -130,8 +133,8 @@ function* setImage(session: Session): Task<undefined> {
       );
     }
   }
-  const said: KubectlError[] = [];
-  const change = ({ object }: Info): JsonObject => {
+  const reported: KubectlError[] = [];
+  const change = ({ object }: ResourceInfo): JsonObject => {
     let after = object;
     for (const [name, image] of images) {
       let found = false;
@@ -140,12 +143,12 @@ function* setImage(session: Session): Task<undefined> {
         found = true;
         return { ...container, image };
       });
-      if (!found) said.push(new KubectlError(`error: unable to find container named "${name}"`));
+      if (!found) reported.push(new KubectlError(`error: unable to find container named "${name}"`));
     }
     return after;
   };
   const failure = 'failed to patch image update to pod template: ';
-  return yield* changeEach(session, resources, 'image updated', change, failure, said);
+  return yield* changeEach(session, resources, 'image updated', change, failure, reported);
 }
 
 function* setResources(session: Session): Task<undefined> {
@@ -155,8 +158,8 @@ function* setResources(session: Session): Task<undefined> {
   if (limits === undefined && requests === undefined) {
     throw new KubectlError('you must specify an update to requests or limits (in the form of --requests/--limits)');
   }
-  const said: KubectlError[] = [];
-  const change = ({ object }: Info): JsonObject => {
+  const reported: KubectlError[] = [];
+  const change = ({ object }: ResourceInfo): JsonObject => {
     let found = false;
     const after = withContainers(object, (container) => {
       if (!matchesGlob(flags.text('containers'), text(container, 'name'))) return container;
@@ -166,18 +169,18 @@ function* setResources(session: Session): Task<undefined> {
       if (requests !== undefined) resources['requests'] = { ...record(resources, 'requests'), ...requests };
       return { ...container, resources };
     });
-    if (!found) said.push(new KubectlError(`error: unable to find container named ${flags.text('containers')}`));
+    if (!found) reported.push(new KubectlError(`error: unable to find container named ${flags.text('containers')}`));
     return after;
   };
   const failure = 'failed to patch resources update to pod template ';
-  return yield* changeEach(session, flags.args, 'resource requirements updated', change, failure, said);
+  return yield* changeEach(session, flags.args, 'resource requirements updated', change, failure, reported);
 }
 
 function* setServiceAccount(session: Session): Task<undefined> {
   const { args } = session.flags;
   const name = args.at(-1);
   if (name === undefined) throw new KubectlError('serviceaccount is required');
-  const change = ({ object }: Info): JsonObject => {
+  const change = ({ object }: ResourceInfo): JsonObject => {
     const path = podSpecPath(object);
     const named = withField(object, [...path, 'serviceAccountName'], name);
     return text(at(object, ...path), 'serviceAccount') === ''
@@ -199,7 +202,7 @@ function* setSelector(session: Session): Task<undefined> {
   const written = args.at(-1);
   if (written === undefined) throw new KubectlError('one selector is required');
   const { matchLabels, matchExpressions } = labelSelectorOf(written);
-  const change = ({ object, resource }: Info): JsonObject => {
+  const change = ({ object, resource }: ResourceInfo): JsonObject => {
     if (resource.kind !== 'Service') throw new KubectlError(`setting a selector is only supported for Services`);
     if (matchExpressions !== undefined) {
       const listed = expressionsText(matchExpressions, false);
@@ -223,7 +226,7 @@ function* setSubject(session: Session): Task<undefined> {
     throwAll(errors);
     throw new KubectlError('you must specify at least one value of user, group or serviceaccount');
   }
-  const change = ({ object, resource }: Info): JsonObject => {
+  const change = ({ object, resource }: ResourceInfo): JsonObject => {
     if (!/^(Cluster)?RoleBinding$/.test(resource.kind)) {
       throw new KubectlError('setting subjects is only supported for RoleBinding/ClusterRoleBinding');
     }

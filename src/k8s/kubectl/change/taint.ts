@@ -14,7 +14,7 @@ import type { Task } from '../task.ts';
 import { dryRunOf, patchObject, writeQuery } from './changes.ts';
 import { twoWayPatch } from './strategic.ts';
 
-interface Wanted {
+interface TaintChange {
   readonly key: string;
   readonly value: string;
   readonly effect: string;
@@ -40,8 +40,8 @@ function* taint(session: Session): Task<undefined> {
     remove.filter((other) => other.key === each.key && (other.effect === '' || other.effect === each.effect)),
   );
   if (clashing.length > 0) {
-    const said = clashing.map((each) => `${each.key}=${each.effect}`).join(', ');
-    throw new KubectlError(`can not both modify and remove the following taint(s) in the same command: ${said}`);
+    const clashText = clashing.map((each) => `${each.key}=${each.effect}`).join(', ');
+    throw new KubectlError(`can not both modify and remove the following taint(s) in the same command: ${clashText}`);
   }
   const all = flags.is('all');
   const selector = flags.text('selector');
@@ -77,9 +77,9 @@ function* taint(session: Session): Task<undefined> {
   return undefined;
 }
 
-function parseAll(session: Session, specs: readonly string[]): { add: Wanted[]; remove: Wanted[] } {
-  const add: Wanted[] = [];
-  const remove: Wanted[] = [];
+function parseAll(session: Session, specs: readonly string[]): { add: TaintChange[]; remove: TaintChange[] } {
+  const add: TaintChange[] = [];
+  const remove: TaintChange[] = [];
   const wrong = (message: string): KubectlError => usageError(session.command, message);
   for (const spec of specs) {
     if (spec.endsWith('-')) {
@@ -98,7 +98,7 @@ function parseAll(session: Session, specs: readonly string[]): { add: Wanted[]; 
   return { add, remove };
 }
 
-function parseOne(spec: string, wrong: (message: string) => KubectlError): Wanted {
+function parseOne(spec: string, wrong: (message: string) => KubectlError): TaintChange {
   const [left = '', effect, more] = spec.split(':');
   if (more !== undefined) throw wrong(`invalid taint spec: ${spec}`);
   if (effect === undefined) return { key: checkedKey(spec, spec, wrong), value: '', effect: '' };
@@ -125,12 +125,12 @@ function checkedKey(key: string, spec: string, wrong: (message: string) => Kubec
 
 function reorganize(
   node: JsonObject,
-  add: readonly Wanted[],
-  remove: readonly Wanted[],
+  add: readonly TaintChange[],
+  remove: readonly TaintChange[],
   overwrite: boolean,
 ): { operation: string; taints: JsonObject[] } {
   const existing = objects(node, 'spec', 'taints');
-  const same = (taintObject: JsonObject, wanted: Wanted): boolean =>
+  const same = (taintObject: JsonObject, wanted: TaintChange): boolean =>
     text(taintObject, 'key') === wanted.key && (wanted.effect === '' || text(taintObject, 'effect') === wanted.effect);
   const clashes = add.filter((wanted) => existing.some((each) => same(each, wanted))).map((wanted) => wanted.key);
   if (!overwrite && clashes.length > 0) {
@@ -155,7 +155,7 @@ function reorganize(
   return { operation, taints };
 }
 
-function notFound(wanted: Wanted): KubectlError {
+function notFound(wanted: TaintChange): KubectlError {
   return new KubectlError(
     wanted.effect === '' ? `taint "${wanted.key}" not found` : `taint "${wanted.key}:${wanted.effect}" not found`,
   );

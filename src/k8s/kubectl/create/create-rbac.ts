@@ -3,12 +3,12 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { CREATE_FLAGS, type ObjectGenerator, PRINT_FLAGS } from '../subcommand.ts';
-import { rescue, type Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 import { labelsIn } from './generated-parts.ts';
 
 const rbac = 'rbac.authorization.k8s.io';
 
-interface Wanted {
+interface ResourceOption {
   readonly group: string;
   readonly resource: string;
   readonly subresource: string;
@@ -19,7 +19,7 @@ function verbsOf({ flags }: Session): string[] {
   return verbs.includes('*') ? ['*'] : verbs;
 }
 
-function resourcesOf({ flags }: Session): Wanted[] {
+function resourcesOf({ flags }: Session): ResourceOption[] {
   return flags.list('resource').map((written) => {
     const slash = written.indexOf('/');
     const name = slash === -1 ? written : written.slice(0, slash);
@@ -41,7 +41,7 @@ const SPECIAL: Readonly<Record<string, readonly string[]>> = {
 };
 
 /** Rules grouped by API group, as the real command does. */
-function* rulesOf(session: Session, verbs: readonly string[], wanted: readonly Wanted[]): Task<JsonObject[]> {
+function* rulesOf(session: Session, verbs: readonly string[], wanted: readonly ResourceOption[]): Task<JsonObject[]> {
   const names = [...new Set(session.flags.list('resource-name'))];
   const byGroup = new Map<string, string[]>();
   const special = verbs.filter((verb) => SPECIAL[verb] !== undefined);
@@ -51,7 +51,7 @@ function* rulesOf(session: Session, verbs: readonly string[], wanted: readonly W
     if (resource !== '*') {
       const name = group === '' ? resource : `${resource}.${group}`;
       const inGroup = group === '' ? '' : ` in group "${group}"`;
-      const found = yield* rescue(session.mapping(name), (error: unknown) => {
+      const found = yield* catching(session.mapping(name), (error: unknown) => {
         if (special.length > 0) return undefined;
         // The real kubectl puts this error into a list, whose errors are printed without a prefix.
         throw error instanceof KubectlError ? new RawExit(`${error.message}${inGroup}`, 1) : error;
@@ -118,8 +118,8 @@ function* clusterRoleOf(session: Session, name: string): Task<JsonObject> {
   if (wanted.length === 0 && urls.length === 0)
     throw new KubectlError('one of resource or nonResourceURL must be specified');
   if (wanted.length > 0) warnOfVerbs(session, verbs);
-  const strange = urls.length === 0 ? undefined : verbs.find((verb) => !URL_VERBS.includes(verb));
-  if (strange !== undefined) throw new KubectlError(`invalid verb: '${strange}' for nonResourceURL`);
+  const invalidVerb = urls.length === 0 ? undefined : verbs.find((verb) => !URL_VERBS.includes(verb));
+  if (invalidVerb !== undefined) throw new KubectlError(`invalid verb: '${invalidVerb}' for nonResourceURL`);
   for (const url of urls) {
     if (url !== '*' && !url.startsWith('/')) throw new KubectlError('nonResourceURL should start with /');
     if (url.slice(0, -1).includes('*'))

@@ -6,13 +6,13 @@
 import { namespaceOf, text, withField } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import {
-  asNew,
   dryRunOf,
   resultPrinter,
   validationOf,
   withCause,
   withLastApplied,
-  withLastMade,
+  withLastAppliedOfGenerated,
+  withoutResourceVersion,
   writeQuery,
 } from '../change/changes.ts';
 import { builtinResource, pathOf } from '../discovery.ts';
@@ -95,7 +95,7 @@ export function* post(
       method: 'POST',
       path: pathOf(resource, namespace),
       query: writeQuery(session, { manager, validate: true }),
-      body: asNew(object),
+      body: withoutResourceVersion(object),
     });
   } catch (error) {
     throw withSource(error, 'creating', source);
@@ -122,7 +122,7 @@ function* createGenerated(session: Session, generator: ObjectGenerator): Task<un
   const clusterWide = generator.isClusterWide === true;
   const dryRun = dryRunOf(session);
   let object = !clusterWide && session.explicitNamespace ? inNamespace(named, session.namespace) : named;
-  if (flags.is('save-config')) object = withLastMade(object);
+  if (flags.is('save-config')) object = withLastAppliedOfGenerated(object);
   const print = yield* resultPrinter(session, true);
   if (dryRun !== 'client') {
     const target = clusterWide ? '' : namespaceOf(object) || session.namespace;

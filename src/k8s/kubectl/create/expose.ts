@@ -7,7 +7,7 @@ import { at, integer, objects, record, text, withField } from '../../../lib/fiel
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { dryRunOf, resultPrinter } from '../change/changes.ts';
 import { KubectlError, throwAll } from '../errors.ts';
-import { collect, type Info, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -41,7 +41,7 @@ function* expose(session: Session): Task<undefined> {
   return undefined;
 }
 
-function serviceFor(session: Session, info: Info): JsonObject {
+function serviceFor(session: Session, info: ResourceInfo): JsonObject {
   const { flags } = session;
   if (!['Service', 'Pod', 'Deployment', 'ReplicaSet', 'ReplicationController'].includes(info.resource.kind)) {
     const { kind, group } = info.resource;
@@ -98,7 +98,7 @@ function protocolOf(found: readonly Port[], port: number): string {
   return found.find((each) => each.port === port)?.protocol ?? 'TCP';
 }
 
-function selectorOf(info: Info): JsonObject {
+function selectorOf(info: ResourceInfo): JsonObject {
   const failure = (why: string): KubectlError =>
     new KubectlError(`couldn't retrieve selectors via --selector flag or introspection: ${why}`);
   const spec = record(info.object, 'spec');
@@ -119,7 +119,7 @@ function selectorOf(info: Info): JsonObject {
   return record(spec, 'selector', 'matchLabels');
 }
 
-function portsOf(info: Info): Port[] {
+function portsOf(info: ResourceInfo): Port[] {
   if (info.resource.kind === 'Service') {
     return objects(info.object, 'spec', 'ports').map((port) => ({
       port: integer(port, 'port'),

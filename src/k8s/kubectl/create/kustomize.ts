@@ -20,10 +20,10 @@ import { toYaml } from '../output/yaml.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { rescue, type Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 import { configMapOf, secretOf, withContentHash } from './create-data.ts';
 
-interface Item {
+interface BuiltResource {
   readonly object: JsonObject;
   /** All its names so far, because patches and references may use any of them. */
   readonly names: readonly string[];
@@ -108,7 +108,7 @@ const REMOTE = /^https?:|^git@|^github\.com/;
 const ON_GITHUB = /^(?:https:\/\/)?github\.com\/([^/]+\/[^/]+?)(?:\.git)?\/+([^?]+?)\/?(?:\?ref=(.+))?$/;
 
 /** The objects of a published manifest, or of a directory on GitHub. The kustomizations that are built in only list files. */
-function downloaded(context: CommandContext, url: string): Item[] {
+function downloaded(context: CommandContext, url: string): BuiltResource[] {
   const read = (file: string) => {
     const content = context.download?.(file);
     if (content === undefined) throw notSimulated('kustomizations from the Internet');
@@ -125,7 +125,7 @@ function downloaded(context: CommandContext, url: string): Item[] {
 }
 
 /** @param above  parent directories, to detect cycles */
-function* build(context: CommandContext, directory: string, above: readonly string[] = []): Task<Item[]> {
+function* build(context: CommandContext, directory: string, above: readonly string[] = []): Task<BuiltResource[]> {
   const path = resolvePath(context, directory);
   if (REMOTE.test(directory)) return downloaded(context, directory);
   if (!(yield* context.fs.exists(path)))
@@ -141,7 +141,7 @@ function* build(context: CommandContext, directory: string, above: readonly stri
   const read = function* (name: string): Task<string> {
     const full = resolvePath(here, name);
     if (!(yield* context.fs.exists(full))) throw new KubectlError(missing(full, full));
-    checkPlace(full, path);
+    checkWithinRoot(full, path);
     return yield* context.fs.readFile(full);
   };
   const spec = parseYaml(yield* read(file));
@@ -163,7 +163,7 @@ function* build(context: CommandContext, directory: string, above: readonly stri
       `Failed to read kustomization file under ${path}:\napiVersion for Kustomization should be ${VERSION}`,
     );
 
-  let items: Item[] = [];
+  let items: BuiltResource[] = [];
   for (const resource of [...texts(spec, 'resources'), ...texts(spec, 'bases')]) {
     if (REMOTE.test(resource)) {
       items.push(...downloaded(context, resource));
@@ -174,10 +174,11 @@ function* build(context: CommandContext, directory: string, above: readonly stri
       throw new KubectlError(
         `accumulating resources: accumulation err='accumulating resources from '${resource}': ${missing(found, found)}': must build at directory: not a valid directory: ${missing(found, found)}`,
       );
-    if (yield* context.fs.isDirectory(found)) items.push(...(yield* built(here, resource, found, [...above, path])));
+    if (yield* context.fs.isDirectory(found))
+      items.push(...(yield* buildResource(here, resource, found, [...above, path])));
     else if (!isWithin(found, path))
       throw new KubectlError(
-        `accumulating resources: accumulation err='accumulating resources from '${resource}': ${outside(found, path)}': must build at directory: '${found}': file is not directory`,
+        `accumulating resources: accumulation err='accumulating resources from '${resource}': ${outsideRootError(found, path)}': must build at directory: '${found}': file is not directory`,
       );
     else for (const { object } of parseManifests(yield* read(resource), resource)) items.push(itemOf(object));
   }
@@ -192,7 +193,7 @@ function* build(context: CommandContext, directory: string, above: readonly stri
       const source =
         file === ''
           ? text(entry, 'patch')
-          : yield* rescue(read(file), (error) => {
+          : yield* catching(read(file), (error) => {
               if (!(error instanceof KubectlError)) throw error;
               throw new KubectlError(
                 `trouble configuring builtin PatchTransformer with config: \`\n${toYaml(entry)}\`: failed to get the patch file from path(${file}): ${error.message}`,
@@ -211,10 +212,10 @@ function* build(context: CommandContext, directory: string, above: readonly stri
   return items;
 }
 
-const outside = (file: string, root: string) => `security; file '${file}' is not in or below '${root}'`;
+const outsideRootError = (file: string, root: string) => `security; file '${file}' is not in or below '${root}'`;
 
-function checkPlace(file: string, root: string): void {
-  if (!isWithin(file, root)) throw new KubectlError(outside(file, root));
+function checkWithinRoot(file: string, root: string): void {
+  if (!isWithin(file, root)) throw new KubectlError(outsideRootError(file, root));
 }
 
 /** Go's JSON decoder refuses numbers and booleans where a text is expected. */
@@ -237,7 +238,12 @@ function checkTexts(spec: JsonObject): void {
 }
 
 /** Builds a directory that is listed under `resources`. */
-function* built(context: CommandContext, resource: string, path: string, above: readonly string[]): Task<Item[]> {
+function* buildResource(
+  context: CommandContext,
+  resource: string,
+  path: string,
+  above: readonly string[],
+): Task<BuiltResource[]> {
   const where = `accumulating resources: accumulation err='accumulating resources from '${resource}': '${path}' must resolve to a file'`;
   const root = above.find((visited) => isWithin(visited, path));
   if (root !== undefined)
@@ -250,10 +256,10 @@ function* built(context: CommandContext, resource: string, path: string, above: 
   }
 }
 
-const itemOf = (object: JsonObject, hash = ''): Item => ({ object, names: [nameOf(object)], hash });
+const itemOf = (object: JsonObject, hash = ''): BuiltResource => ({ object, names: [nameOf(object)], hash });
 
-function* generated(context: CommandContext, spec: JsonObject): Task<Item[]> {
-  const found: Item[] = [];
+function* generated(context: CommandContext, spec: JsonObject): Task<BuiltResource[]> {
+  const found: BuiltResource[] = [];
   for (const [field, make] of [
     ['configMapGenerator', configMapOf],
     ['secretGenerator', secretOf],
@@ -264,7 +270,7 @@ function* generated(context: CommandContext, spec: JsonObject): Task<Item[]> {
       const files = texts(entry, 'files');
       checkSources(context, 'env source files', envs);
       checkSources(context, 'file sources', files);
-      const built = function* (sources: Readonly<Record<string, readonly string[]>>) {
+      const buildResource = function* (sources: Readonly<Record<string, readonly string[]>>) {
         const flags = new Flags(parseSpecs("from-literal=[] from-file=[] from-env-file=[] type='Opaque'"));
         const type = text(entry, 'type');
         for (const [name, values] of Object.entries({ ...sources, type: type === '' ? [] : [type] }))
@@ -272,18 +278,20 @@ function* generated(context: CommandContext, spec: JsonObject): Task<Item[]> {
         return yield* make({ context, flags, command: '' }, text(entry, 'name'));
       };
       // kubectl create refuses environment files together with other sources, a generator does not.
-      let object = yield* built({ 'from-literal': texts(entry, 'literals'), 'from-file': files });
-      if (envs.length > 0) object = withData(object, yield* built({ 'from-env-file': envs }));
+      let object = yield* buildResource({ 'from-literal': texts(entry, 'literals'), 'from-file': files });
+      if (envs.length > 0) object = withData(object, yield* buildResource({ 'from-env-file': envs }));
       const options = { ...record(spec, 'generatorOptions'), ...record(entry, 'options') };
       const hash =
         options['disableNameSuffixHash'] === true
           ? ''
           : nameOf(withContentHash(withField(object, ['metadata', 'name'], '')));
-      let dressed = object;
+      let decorated = object;
       for (const part of ['labels', 'annotations'])
-        dressed = merged(dressed, ['metadata', part], record(options, part));
+        decorated = merged(decorated, ['metadata', part], record(options, part));
       const namespace = text(entry, 'namespace');
-      found.push(itemOf(namespace === '' ? dressed : withField(dressed, ['metadata', 'namespace'], namespace), hash));
+      found.push(
+        itemOf(namespace === '' ? decorated : withField(decorated, ['metadata', 'namespace'], namespace), hash),
+      );
     }
   return found;
 }
@@ -292,7 +300,9 @@ function checkSources(context: CommandContext, what: string, sources: readonly s
   for (const source of sources) {
     const file = resolvePath(context, source.slice(source.indexOf('=') + 1));
     if (!isWithin(file, context.cwd))
-      throw new KubectlError(`loading KV pairs: ${what}: [${sources.join(' ')}]: ${outside(file, context.cwd)}`);
+      throw new KubectlError(
+        `loading KV pairs: ${what}: [${sources.join(' ')}]: ${outsideRootError(file, context.cwd)}`,
+      );
   }
 }
 
@@ -311,23 +321,24 @@ function patternOf(wanted: string): GoRegex {
   }
 }
 
-function patched(items: readonly Item[], patch: unknown, target: JsonObject): Item[] {
+function patched(items: readonly BuiltResource[], patch: unknown, target: JsonObject): BuiltResource[] {
   const wanted = Object.keys(target).length > 0 ? target : { kind: text(patch, 'kind'), name: nameOf(patch) };
   const selector = parseSelector(text(wanted, 'labelSelector'));
   const patterns = new Map(
     ['kind', 'name', 'group', 'version', 'namespace'].map((field) => [field, patternOf(text(wanted, field))]),
   );
-  const fits = ({ object, names }: Item) => {
+  const fits = ({ object, names }: BuiltResource) => {
     const [group = '', version = ''] = text(object, 'apiVersion').includes('/')
       ? text(object, 'apiVersion').split('/')
       : ['', text(object, 'apiVersion')];
-    const is = (field: string, values: readonly string[]) => values.some((value) => patterns.get(field)?.test(value));
+    const fieldMatches = (field: string, values: readonly string[]) =>
+      values.some((value) => patterns.get(field)?.test(value));
     return (
-      is('kind', [text(object, 'kind')]) &&
-      is('name', names) &&
-      is('group', [group]) &&
-      is('version', [version]) &&
-      is('namespace', [text(object, 'metadata', 'namespace') || 'default']) &&
+      fieldMatches('kind', [text(object, 'kind')]) &&
+      fieldMatches('name', names) &&
+      fieldMatches('group', [group]) &&
+      fieldMatches('version', [version]) &&
+      fieldMatches('namespace', [text(object, 'metadata', 'namespace') || 'default']) &&
       (!selector.ok ||
         matchesSelector(selector.selector, record(object, 'metadata', 'labels') as Record<string, string>))
     );
@@ -350,7 +361,7 @@ function patched(items: readonly Item[], patch: unknown, target: JsonObject): It
 }
 
 /** Applies labels, annotations, images and replicas. */
-function transformed({ object: given, names }: Item, spec: JsonObject): JsonObject {
+function transformed({ object: given, names }: BuiltResource, spec: JsonObject): JsonObject {
   let object = given;
   const kind = text(object, 'kind');
   const templates = [
@@ -406,7 +417,7 @@ function imageOf(image: string, images: readonly JsonObject[]): string {
 }
 
 /** Applies new names and namespaces, and updates references to them. */
-function renamed(items: readonly Item[], spec: JsonObject): Item[] {
+function renamed(items: readonly BuiltResource[], spec: JsonObject): BuiltResource[] {
   const namespace = text(spec, 'namespace');
   const names = new Map<string, string>();
   /** Previous namespaces of ServiceAccounts and Services, whose references name the namespace. */
@@ -448,8 +459,8 @@ function renamed(items: readonly Item[], spec: JsonObject): Item[] {
     }
     if (above !== 'subjects' || value['kind'] !== 'ServiceAccount') return changed;
     const home = homes.get(`ServiceAccount/${String(value['name'])}`);
-    const isOurs = ['', 'default', home].includes(text(value, 'namespace')) && home !== undefined;
-    if (!isOurs && value['name'] !== 'default') return home === undefined ? changed : value;
+    const isInHomeNamespace = ['', 'default', home].includes(text(value, 'namespace')) && home !== undefined;
+    if (!isInHomeNamespace && value['name'] !== 'default') return home === undefined ? changed : value;
     return { ...changed, namespace };
   };
   const kept = ['metadata', 'data', 'stringData', 'binaryData'];

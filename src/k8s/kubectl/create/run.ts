@@ -8,7 +8,14 @@ import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import { applyMergePatch } from '../../api/patch/patch.ts';
-import { dryRunOf, type ResultPrinter, resultPrinter, withCause, withLastMade, writeQuery } from '../change/changes.ts';
+import {
+  dryRunOf,
+  type ResultPrinter,
+  resultPrinter,
+  withCause,
+  withLastAppliedOfGenerated,
+  writeQuery,
+} from '../change/changes.ts';
 import { requestDeletion } from '../change/delete.ts';
 import { applyLocally } from '../change/strategic.ts';
 import { builtinResource, pathOf } from '../discovery.ts';
@@ -44,7 +51,7 @@ function* run(session: Session): Task<number> {
   const pod = overridden(session, podOf(session, name, args));
   const print = yield* resultPrinter(session, true);
   if (flags.is('expose')) yield* exposePod(session, name, print);
-  const created = dryRun === 'client' ? placed(session, pod) : yield* createObject(session, pod);
+  const created = dryRun === 'client' ? withNamespace(session, pod) : yield* createObject(session, pod);
   if (!attaching) {
     print(created, 'created');
     return 0;
@@ -135,12 +142,12 @@ export function overridden(session: Session, object: JsonObject): JsonObject {
   throw new KubectlError(`invalid override type: ${type}, expected one of: merge, strategic, json`);
 }
 
-function placed(session: Session, object: JsonObject): JsonObject {
+function withNamespace(session: Session, object: JsonObject): JsonObject {
   return session.explicitNamespace ? withField(object, ['metadata', 'namespace'], session.namespace) : object;
 }
 
 export function* createObject(session: Session, object: JsonObject): Task<JsonObject> {
-  const body = withCause(session, session.flags.is('save-config') ? withLastMade(object) : object);
+  const body = withCause(session, session.flags.is('save-config') ? withLastAppliedOfGenerated(object) : object);
   const namespace = text(object, 'metadata', 'namespace') || session.namespace;
   return yield* session.object({
     method: 'POST',
@@ -161,7 +168,10 @@ function* exposePod(session: Session, name: string, print: ResultPrinter): Task<
     spec: { ports: [{ protocol: 'TCP', port, targetPort: port }], selector: labels },
     status: { loadBalancer: {} },
   };
-  print(dryRunOf(session) === 'client' ? placed(session, service) : yield* createObject(session, service), 'created');
+  print(
+    dryRunOf(session) === 'client' ? withNamespace(session, service) : yield* createObject(session, service),
+    'created',
+  );
   // The real kubectl prints an additional `---` here.
   if (session.flags.text('output') === 'yaml') session.out('---\n');
 }

@@ -5,9 +5,9 @@ import { at, has, integer, objects, record, text } from '../../../lib/fields.ts'
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { humanDuration } from '../../../lib/time/time.ts';
 import { formatLabels } from '../output/table.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 
-export function describeAutoscaler(subject: Subject): void {
+export function describeAutoscaler(subject: DescribeTarget): void {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   const status = record(object, 'status');
@@ -42,7 +42,7 @@ export function describeAutoscaler(subject: Subject): void {
   w.events(subject.events);
 }
 
-function utilization({ w }: Subject, spec: JsonObject, status: JsonObject): void {
+function utilization({ w }: DescribeTarget, spec: JsonObject, status: JsonObject): void {
   if (!has(spec, 'targetCPUUtilizationPercentage')) return;
   w.field('Target CPU utilization', `${integer(spec, 'targetCPUUtilizationPercentage')}%`);
   w.field('Current CPU utilization', `${text(status, 'currentCPUUtilizationPercentage') || '<unknown>'}%`);
@@ -80,7 +80,7 @@ function metricLine(metric: JsonObject, current: JsonObject): string {
   return `${name}${described} (target value):\t${text(now, 'value') || '<unknown>'} / ${text(target, 'value')}\n`;
 }
 
-function behavior({ w }: Subject, title: string, rules: JsonObject): void {
+function behavior({ w }: DescribeTarget, title: string, rules: JsonObject): void {
   w.write(1, `${title}:\n`);
   if (has(rules, 'stabilizationWindowSeconds'))
     w.write(2, `Stabilization Window: ${integer(rules, 'stabilizationWindowSeconds')} seconds\n`);
@@ -98,7 +98,7 @@ function behavior({ w }: Subject, title: string, rules: JsonObject): void {
   }
 }
 
-export function describeSigningRequest(subject: Subject): void {
+export function describeSigningRequest(subject: DescribeTarget): void {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   heading(subject, false);

@@ -4,10 +4,10 @@ import { compareText, has, integer, nameOf, objects, record, sortedEntries, text
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatLabels } from '../output/table.ts';
 import type { Task } from '../task.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import { type DescribeWriter, selectorText } from './writer.ts';
 
-export function describeConfigMap(subject: Subject): void {
+export function describeConfigMap(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   w.metadata(object);
@@ -21,7 +21,7 @@ export function describeConfigMap(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeSecret(subject: Subject): void {
+export function describeSecret(subject: DescribeTarget): void {
   const { w, object } = subject;
   const type = text(object, 'type');
   heading(subject);
@@ -35,7 +35,7 @@ export function describeSecret(subject: Subject): void {
   }
 }
 
-export function* describeNamespace(subject: Subject): Task<void> {
+export function* describeNamespace(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);
@@ -88,7 +88,7 @@ function quotaRows(w: DescribeWriter, quota: JsonObject, level: number): void {
   }
 }
 
-export function describeQuota(subject: Subject): void {
+export function describeQuota(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   scopes(w, object, 0, ' * ');
@@ -97,7 +97,7 @@ export function describeQuota(subject: Subject): void {
   quotaRows(w, object, 0);
 }
 
-export function describeLimitRange(subject: Subject): void {
+export function describeLimitRange(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   w.row(0, 'Type', 'Resource', 'Min', 'Max', 'Default Request', 'Default Limit', 'Max Limit/Request Ratio');
@@ -115,7 +115,7 @@ function limitRows(w: DescribeWriter, range: JsonObject, prefix: string): void {
   }
 }
 
-export function describeServiceAccount(subject: Subject): void {
+export function describeServiceAccount(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   w.metadata(object);
@@ -127,7 +127,7 @@ export function describeServiceAccount(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describePriorityClass(subject: Subject): void {
+export function describePriorityClass(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.field('Value', integer(object, 'value'));
@@ -138,7 +138,7 @@ export function describePriorityClass(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeDisruptionBudget(subject: Subject): void {
+export function describeDisruptionBudget(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   if (has(object, 'spec', 'minAvailable')) w.field('Min available', text(object, 'spec', 'minAvailable'));

@@ -5,7 +5,7 @@
 
 import { nameOf } from '../../../lib/fields.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
-import { type Info, queryOf, type Selection, select } from '../resources.ts';
+import { queryOf, type ResourceInfo, type Selection, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, type Subcommand } from '../subcommand.ts';
 import { settled, type Task } from '../task.ts';
@@ -34,7 +34,7 @@ import {
 import { describeNode } from './node.ts';
 import { describePod } from './pod.ts';
 import { describeBinding, describeRole } from './rbac.ts';
-import { type Describer, Subject } from './source.ts';
+import { type Describer, DescribeTarget } from './source.ts';
 import {
   describeAttributesClass,
   describeClaim,
@@ -128,8 +128,8 @@ function* describedByPrefix(session: Session, { infos, errors }: Selection): Tas
   return matching.length > 0;
 }
 
-function* describeOne(session: Session, info: Info): Task<string> {
-  const subject = new Subject(session, info.object);
+function* describeOne(session: Session, info: ResourceInfo): Task<string> {
+  const subject = new DescribeTarget(session, info.object);
   if (session.flags.is('show-events')) yield* subject.loadEvents();
   yield* settled((describers[`${info.resource.kind}.${info.resource.group}`] ?? describeGeneric)(subject));
   return subject.w.finish();

@@ -6,7 +6,7 @@
 import { sortedEntries } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { sprint } from '../../api/json-path/json-path-eval.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import type { DescribeWriter } from './writer.ts';
 
 const skipped = [
@@ -17,7 +17,7 @@ const skipped = [
   '.metadata.annotations',
 ];
 
-export function describeGeneric(subject: Subject): void {
+export function describeGeneric(subject: DescribeTarget): void {
   heading(subject);
   subject.w.metadata(subject.object);
   content(subject.w, 0, subject.object, '');

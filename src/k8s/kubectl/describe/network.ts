@@ -16,10 +16,10 @@ import type { JsonObject } from '../../../lib/is-record.ts';
 import { civilTime } from '../../../lib/time/time.ts';
 import { KubectlError } from '../errors.ts';
 import type { Task } from '../task.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import { selectorText, timeMs } from './writer.ts';
 
-export function* describeService(subject: Subject): Task<void> {
+export function* describeService(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   const slices = yield* subject.list('endpointslices', namespaceOf(object), {
@@ -57,7 +57,7 @@ function ingressAddress(ingress: JsonObject): string {
   return has(ingress, 'ipMode') ? `${ip} (${text(ingress, 'ipMode')})` : ip;
 }
 
-function describePort({ w }: Subject, port: JsonObject, slices: readonly JsonObject[]): void {
+function describePort({ w }: DescribeTarget, port: JsonObject, slices: readonly JsonObject[]): void {
   const name = text(port, 'name') || '<unset>';
   const protocol = text(port, 'protocol');
   w.row(0, 'Port:', name, `${integer(port, 'port')}/${protocol}`);
@@ -86,7 +86,7 @@ function endpointsText(slices: readonly JsonObject[], portName: string): string 
   return found.length > 3 ? `${found.slice(0, 3).join(',')} + ${found.length - 3} more...` : found.join(',');
 }
 
-export function describeEndpoints(subject: Subject): void {
+export function describeEndpoints(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   w.metadata(object);
@@ -110,7 +110,7 @@ export function describeEndpoints(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeEndpointSlice(subject: Subject): void {
+export function describeEndpointSlice(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject);
   w.metadata(object);
@@ -138,7 +138,7 @@ export function describeEndpointSlice(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function* describeIngress(subject: Subject): Task<void> {
+export function* describeIngress(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   w.field('Name', nameOf(object));
@@ -174,7 +174,7 @@ export function* describeIngress(subject: Subject): Task<void> {
   w.events(subject.events);
 }
 
-function* backendText(subject: Subject, backend: JsonObject): Task<string> {
+function* backendText(subject: DescribeTarget, backend: JsonObject): Task<string> {
   const service = record(backend, 'service');
   if (!has(backend, 'service')) {
     const resource = record(backend, 'resource');
@@ -201,7 +201,7 @@ function* backendText(subject: Subject, backend: JsonObject): Task<string> {
   }
 }
 
-export function describeIngressClass(subject: Subject): void {
+export function describeIngressClass(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);
@@ -216,7 +216,7 @@ export function describeIngressClass(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeNetworkPolicy(subject: Subject): void {
+export function describeNetworkPolicy(subject: DescribeTarget): void {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   heading(subject);
@@ -253,7 +253,7 @@ function createdOn(time: unknown): string {
 }
 
 function policyRules(
-  { w }: Subject,
+  { w }: DescribeTarget,
   rules: readonly JsonObject[],
   peers: string,
   word: string,
@@ -296,7 +296,7 @@ function policyRules(
   });
 }
 
-export function describeServiceCidr(subject: Subject): void {
+export function describeServiceCidr(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);
@@ -307,7 +307,7 @@ export function describeServiceCidr(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeIpAddress(subject: Subject): void {
+export function describeIpAddress(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);

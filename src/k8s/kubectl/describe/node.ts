@@ -17,10 +17,10 @@ import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import { StatusError } from '../errors.ts';
 import type { Task } from '../task.ts';
 import { add, podTotals, type Totals } from '../troubleshoot/pod-resources.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import { taintText } from './writer.ts';
 
-export function* describeNode(subject: Subject): Task<void> {
+export function* describeNode(subject: DescribeTarget): Task<void> {
   const { w, object: node } = subject;
   heading(subject, false);
   w.field('Roles', rolesOf(node).join(',') || '<none>');
@@ -64,7 +64,7 @@ export function rolesOf(node: JsonObject): string[] {
   return [...roles].sort(compareText);
 }
 
-function taints({ w, object: node }: Subject): void {
+function taints({ w, object: node }: DescribeTarget): void {
   const key = (taint: JsonObject): string => `${text(taint, 'effect')},${text(taint, 'key')}`;
   const found = [...objects(node, 'spec', 'taints')].sort((a, b) => compareText(key(a), key(b)));
   w.write(0, 'Taints:\t');
@@ -74,7 +74,7 @@ function taints({ w, object: node }: Subject): void {
   });
 }
 
-function* lease(subject: Subject): Task<void> {
+function* lease(subject: DescribeTarget): Task<void> {
   const { w, object: node } = subject;
   try {
     const found = yield* subject.get('leases.coordination.k8s.io', 'kube-node-lease', nameOf(node));
@@ -89,7 +89,7 @@ function* lease(subject: Subject): Task<void> {
   }
 }
 
-function systemInfo({ w, object: node }: Subject): void {
+function systemInfo({ w, object: node }: DescribeTarget): void {
   w.write(0, 'System Info:\n');
   for (const [title, field] of [
     ['Machine ID', 'machineID'],
@@ -107,7 +107,7 @@ function systemInfo({ w, object: node }: Subject): void {
   }
 }
 
-function pods({ w, object: node }: Subject, list: readonly JsonObject[]): void {
+function pods({ w, object: node }: DescribeTarget, list: readonly JsonObject[]): void {
   const allocatable = has(node, 'status', 'allocatable')
     ? record(node, 'status', 'allocatable')
     : record(node, 'status', 'capacity');

@@ -3,11 +3,11 @@
 import { has, integer, objects, record, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { describeContainers, describeResources, describeSpread } from './containers.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import { describeVolumes } from './volumes.ts';
 import { controllerOf } from './writer.ts';
 
-export function describePod(subject: Subject): void {
+export function describePod(subject: DescribeTarget): void {
   const { w, object: pod } = subject;
   const spec = record(pod, 'spec');
   const status = record(pod, 'status');
@@ -47,11 +47,11 @@ export function describePod(subject: Subject): void {
   w.events(subject.events);
 }
 
-function optional({ w }: Subject, name: string, value: string): void {
+function optional({ w }: DescribeTarget, name: string, value: string): void {
   if (value !== '') w.field(name, value);
 }
 
-function phase({ w, object: pod }: Subject, status: JsonObject): void {
+function phase({ w, object: pod }: DescribeTarget, status: JsonObject): void {
   const current = text(status, 'phase');
   if (!has(pod, 'metadata', 'deletionTimestamp') || current === 'Failed' || current === 'Succeeded') {
     w.field('Status', current);
@@ -61,7 +61,7 @@ function phase({ w, object: pod }: Subject, status: JsonObject): void {
   w.field('Termination Grace Period', `${integer(pod, 'metadata', 'deletionGracePeriodSeconds')}s`);
 }
 
-function containers({ w, object: pod }: Subject, spec: JsonObject, status: JsonObject): void {
+function containers({ w, object: pod }: DescribeTarget, spec: JsonObject, status: JsonObject): void {
   const init = objects(spec, 'initContainers');
   if (init.length > 0)
     describeContainers(w, 'Init Containers', init, objects(status, 'initContainerStatuses'), pod, '');
@@ -72,7 +72,7 @@ function containers({ w, object: pod }: Subject, spec: JsonObject, status: JsonO
   }
 }
 
-function gates({ w }: Subject, spec: JsonObject, status: JsonObject): void {
+function gates({ w }: DescribeTarget, spec: JsonObject, status: JsonObject): void {
   const found = objects(spec, 'readinessGates');
   if (found.length === 0) return;
   w.write(0, 'Readiness Gates:\n  Type\tStatus\n');

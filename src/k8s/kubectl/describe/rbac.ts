@@ -2,9 +2,9 @@
 
 import { objects, text } from '../../../lib/fields.ts';
 import { compactRules, ruleCells } from '../create/rbac-rules.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 
-export function describeRole(subject: Subject): void {
+export function describeRole(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);
@@ -14,7 +14,7 @@ export function describeRole(subject: Subject): void {
   for (const rule of compactRules(objects(object, 'rules'))) w.row(1, ...ruleCells(rule));
 }
 
-export function describeBinding(subject: Subject): void {
+export function describeBinding(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);

@@ -8,7 +8,7 @@ import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
 import { DescribeWriter } from './writer.ts';
 
-export class Subject {
+export class DescribeTarget {
   readonly session: Session;
   readonly object: JsonObject;
   readonly w: DescribeWriter;
@@ -75,10 +75,10 @@ export class Subject {
   }
 }
 
-export type Describer = (subject: Subject) => Task<void> | void;
+export type Describer = (subject: DescribeTarget) => Task<void> | void;
 
 /** Name and, for namespaced kinds, Namespace. */
-export function heading({ w, object }: Subject, withNamespace = true): void {
+export function heading({ w, object }: DescribeTarget, withNamespace = true): void {
   w.field('Name', nameOf(object));
   if (withNamespace) w.field('Namespace', namespaceOf(object));
 }

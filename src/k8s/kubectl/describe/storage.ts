@@ -4,7 +4,7 @@ import { at, compareText, has, nameOf, namespaceOf, objects, record, text, texts
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { formatLabels } from '../output/table.ts';
 import type { Task } from '../task.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import { describeSource } from './volumes.ts';
 
 const accessModes: Readonly<Record<string, string>> = {
@@ -24,12 +24,12 @@ function className(object: JsonObject): string {
   return old || text(object, 'spec', 'storageClassName');
 }
 
-function phase({ w, object }: Subject): void {
+function phase({ w, object }: DescribeTarget): void {
   const deleted = at(object, 'metadata', 'deletionTimestamp');
   w.field('Status', deleted === undefined ? text(object, 'status', 'phase') : `Terminating (lasts ${w.age(deleted)})`);
 }
 
-export function describePersistentVolume(subject: Subject): void {
+export function describePersistentVolume(subject: DescribeTarget): void {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   heading(subject, false);
@@ -52,7 +52,7 @@ export function describePersistentVolume(subject: Subject): void {
   w.events(subject.events);
 }
 
-function nodeAffinity({ w }: Subject, spec: JsonObject): void {
+function nodeAffinity({ w }: DescribeTarget, spec: JsonObject): void {
   if (!has(spec, 'nodeAffinity', 'required')) {
     w.field('Node Affinity', '<none>');
     return;
@@ -73,7 +73,7 @@ function nodeAffinity({ w }: Subject, spec: JsonObject): void {
   });
 }
 
-export function* describeClaim(subject: Subject): Task<void> {
+export function* describeClaim(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   heading(subject);
@@ -103,7 +103,7 @@ export function* describeClaim(subject: Subject): Task<void> {
   w.events(subject.events);
 }
 
-export function describeStorageClass(subject: Subject): void {
+export function describeStorageClass(subject: DescribeTarget): void {
   const { w, object } = subject;
   const annotations = record(object, 'metadata', 'annotations');
   heading(subject, false);
@@ -130,7 +130,7 @@ export function describeStorageClass(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeAttributesClass(subject: Subject): void {
+export function describeAttributesClass(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.field('Annotations', formatLabels(record(object, 'metadata', 'annotations')));
@@ -139,7 +139,7 @@ export function describeAttributesClass(subject: Subject): void {
   w.events(subject.events);
 }
 
-export function describeStorageNode(subject: Subject): void {
+export function describeStorageNode(subject: DescribeTarget): void {
   const { w, object } = subject;
   heading(subject, false);
   w.metadata(object);

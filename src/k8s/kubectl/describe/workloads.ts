@@ -6,10 +6,10 @@ import { humanDuration } from '../../../lib/time/time.ts';
 import { findNewReplicaSet, ownedReplicaSets } from '../change/replica-sets.ts';
 import type { Task } from '../task.ts';
 import { describePodTemplate } from './containers.ts';
-import { heading, type Subject } from './source.ts';
+import { type DescribeTarget, heading } from './source.ts';
 import { controllerOf, selectorText, timeMs } from './writer.ts';
 
-export function* describeDeployment(subject: Subject): Task<void> {
+export function* describeDeployment(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   const status = (field: string): number => integer(object, 'status', field);
   heading(subject);
@@ -36,7 +36,7 @@ export function* describeDeployment(subject: Subject): Task<void> {
   w.events(subject.events);
 }
 
-function* replicaSets({ session, object, w }: Subject): Task<void> {
+function* replicaSets({ session, object, w }: DescribeTarget): Task<void> {
   const owned = yield* ownedReplicaSets(session, object);
   const current = findNewReplicaSet(object, owned);
   const old = owned.filter((each) => each !== current);
@@ -52,7 +52,7 @@ function* replicaSets({ session, object, w }: Subject): Task<void> {
   w.field('NewReplicaSet', lines(current === undefined ? [] : [current]));
 }
 
-export function* describeReplicaSet(subject: Subject): Task<void> {
+export function* describeReplicaSet(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   heading(subject);
   const controller = text(object, 'kind') === 'ReplicationController';
@@ -72,7 +72,7 @@ export function* describeReplicaSet(subject: Subject): Task<void> {
   w.events(subject.events);
 }
 
-export function* describeStatefulSet(subject: Subject): Task<void> {
+export function* describeStatefulSet(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   heading(subject);
   w.field('CreationTimestamp', w.time(at(object, 'metadata', 'creationTimestamp')));
@@ -95,7 +95,7 @@ export function* describeStatefulSet(subject: Subject): Task<void> {
   w.events(subject.events);
 }
 
-function claimTemplates({ w, object }: Subject): void {
+function claimTemplates({ w, object }: DescribeTarget): void {
   const templates = objects(object, 'spec', 'volumeClaimTemplates');
   w.write(0, templates.length === 0 ? 'Volume Claims:\t<none>\n' : 'Volume Claims:\n');
   for (const claim of templates) {
@@ -108,7 +108,7 @@ function claimTemplates({ w, object }: Subject): void {
   }
 }
 
-export function* describeDaemonSet(subject: Subject): Task<void> {
+export function* describeDaemonSet(subject: DescribeTarget): Task<void> {
   const { w, object } = subject;
   const selector = selectorText(at(object, 'spec', 'selector'));
   const status = (field: string): number => integer(object, 'status', field);
@@ -126,7 +126,7 @@ export function* describeDaemonSet(subject: Subject): Task<void> {
   w.events(subject.events);
 }
 
-export function describeJob(subject: Subject): void {
+export function describeJob(subject: DescribeTarget): void {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   const status = record(object, 'status');
@@ -165,7 +165,7 @@ function shortIndexes(indexes: string): string {
   return comma === -1 ? indexes : `${indexes.slice(0, comma + 1)}...`;
 }
 
-export function describeCronJob(subject: Subject): void {
+export function describeCronJob(subject: DescribeTarget): void {
   const { w, object } = subject;
   const spec = record(object, 'spec');
   const job = record(spec, 'jobTemplate', 'spec');

@@ -12,7 +12,7 @@ import { outputPrinter } from '../output/printers.ts';
 import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { rescue, type Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 
 /** Files for each namespace, in the order in which they are written. */
 const types = {
@@ -74,7 +74,7 @@ function* logOf(session: Session, namespace: string, pod: string, container: str
   const path = pathOf(yield* session.mapping('pods'), namespace, pod, 'log');
   const frame = (word: string): string =>
     `==== ${word} logs for container ${container} of pod ${namespace}/${pod} ====\n`;
-  const log = yield* rescue(session.request({ method: 'GET', path, query: { container } }), (error: unknown) => {
+  const log = yield* catching(session.request({ method: 'GET', path, query: { container } }), (error: unknown) => {
     if (error instanceof KubectlError) return `Request log error: ${error.message}\n`;
     throw error;
   });

@@ -9,7 +9,7 @@ import { pathOf, type Resource } from '../discovery.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { rescue, type Task } from '../task.ts';
+import { catching, type Task } from '../task.ts';
 import { explainPlain } from './explain-plain.ts';
 import { at, dereferenced, entries, properties, structOf, typeText, within } from './explain-schema.ts';
 
@@ -29,9 +29,9 @@ export function* explain(session: Session): Task<undefined> {
   const { resource, path } = yield* resolve(session, target);
   const { document, schema } = yield* schemaOf(session, resource);
   if (output === OLD) {
-    const said = explainPlain(document, resource, schema, path, flags.is('recursive'));
-    if (said === undefined) throw new KubectlError(`field "${path.at(-1) ?? ''}" does not exist`);
-    session.out(said);
+    const description = explainPlain(document, resource, schema, path, flags.is('recursive'));
+    if (description === undefined) throw new KubectlError(`field "${path.at(-1) ?? ''}" does not exist`);
+    session.out(description);
     return undefined;
   }
   const group = resource.group === '' ? '' : `GROUP:      ${resource.group}\n`;
@@ -69,20 +69,20 @@ function* resolve(session: Session, target: string): Task<{ resource: Resource; 
     if (kind !== undefined) return { resource: kind, path: words.slice(length) };
     throw new KubectlError(`couldn't find resource for "${version}, Resource=${found.name}"`);
   }
-  const resource = yield* rescue(session.mapping(words[0] ?? ''), (error: unknown) => {
+  const resource = yield* catching(session.mapping(words[0] ?? ''), (error: unknown) => {
     // The real `explain` prints this error without the prefix `error: `.
     throw error instanceof KubectlError ? new RawExit(error.message) : error;
   });
   return { resource, path: words.slice(1) };
 }
 
-interface Explained {
+interface ExplainedField {
   readonly document: JsonObject;
   readonly schema: JsonObject;
 }
 
 /** The OpenAPI document of the resource's group and version, and the schema of its kind. */
-function* schemaOf(session: Session, resource: Resource): Task<Explained> {
+function* schemaOf(session: Session, resource: Resource): Task<ExplainedField> {
   const index = yield* session.object({ method: 'GET', path: '/openapi/v3' });
   const root = pathOf({ ...resource, name: '' }, '').replace(/^\/|\/$/g, '');
   const url = text(index, 'paths', root, 'serverRelativeURL');

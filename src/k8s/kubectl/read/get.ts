@@ -14,7 +14,7 @@ import { KubectlError, throwAll, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { isTable, type TableOptions, TablePrinter } from '../output/table.ts';
 import { naturalOrder } from '../output/yaml.ts';
-import { type Info, type Query, queryOf, select } from '../resources.ts';
+import { queryOf, type ResourceInfo, type ResourceQuery, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import { follow, type Task } from '../task.ts';
@@ -79,7 +79,7 @@ function isCalicoAddressing({ group, kind }: Resource): boolean {
   return group === 'crd.projectcalico.org' && ['IPPool', 'IPAMBlock'].includes(kind);
 }
 
-function* tables(session: Session, query: Query): Task<number> {
+function* tables(session: Session, query: ResourceQuery): Task<number> {
   const { flags } = session;
   const sortBy = flags.text('sort-by');
   const { infos, errors, single } = yield* select(session, {
@@ -133,7 +133,7 @@ export function tableOptions(session: Session, resource: Resource, withKind: boo
 }
 
 /** For servers that do not support Tables, the client builds one with names and ages. */
-function asTable(info: Info, nowMs: number): JsonObject {
+function asTable(info: ResourceInfo, nowMs: number): JsonObject {
   if (isTable(info.object)) return info.object;
   const items = Array.isArray(info.object['items']) ? objects(info.object, 'items') : [info.object];
   return {
@@ -188,7 +188,7 @@ function compareKeys(a: unknown, b: unknown): number {
   return naturalOrder(String(a), String(b));
 }
 
-function* generic(session: Session, query: Query): Task<number> {
+function* generic(session: Session, query: ResourceQuery): Task<number> {
   const { flags } = session;
   const { infos, errors, single } = yield* select(session, query);
   const ignore = flags.is('ignore-not-found');
@@ -221,7 +221,13 @@ function* watch(session: Session, asTables: boolean): Task<number> {
     );
   }
   const fetch = asTables ? 'table' : 'object';
-  const query: Query = { ...queryOf(session, flags.args), bareTypes: true, latest: true, singleType: true, fetch };
+  const query: ResourceQuery = {
+    ...queryOf(session, flags.args),
+    bareTypes: true,
+    latest: true,
+    singleType: true,
+    fetch,
+  };
   const { infos, errors, lists } = yield* select(session, query);
   const failures = errors.filter(
     (error) => !(flags.is('ignore-not-found') && 'isNotFound' in error && error.isNotFound === true),
@@ -267,7 +273,7 @@ interface Following {
   readonly show: (object: JsonObject, type: string) => void;
 }
 
-function* followChanges(session: Session, query: Query, resource: Resource, what: Following): Task<void> {
+function* followChanges(session: Session, query: ResourceQuery, resource: Resource, what: Following): Task<void> {
   const selectors = [query.fieldSelector ?? '', what.name === '' ? '' : `metadata.name=${what.name}`].filter(
     (each) => each !== '',
   );

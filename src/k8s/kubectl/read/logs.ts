@@ -10,9 +10,9 @@ import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll, UnreachableError, usageError } from '../errors.ts';
 import { select } from '../resources.ts';
-import { refusal, type Session } from '../session.ts';
+import { type Session, statusErrorOf } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
-import { follow, type Task, together } from '../task.ts';
+import { concurrently, follow, type Task } from '../task.ts';
 import { containerFor, containersOf, podSelector, podsOf } from '../troubleshoot/target-pod.ts';
 
 interface Source {
@@ -32,7 +32,7 @@ export function* logs(session: Session): Task<undefined> {
     );
   }
   if (follow && sources.length > 1) {
-    yield* together(sources.map((source) => consume(session, source)));
+    yield* concurrently(sources.map((source) => consume(session, source)));
     return undefined;
   }
   for (const source of sources) yield* consume(session, source);
@@ -152,7 +152,7 @@ function* consume(session: Session, { pod, container }: Source): Task<void> {
       if (typeof chunk === 'string') print(chunk);
       else if (isFailure(chunk))
         throw new UnreachableError(chunk.error, session.connection.server, 'GET', request.path);
-      else throw refusal(chunk);
+      else throw statusErrorOf(chunk);
     });
   } catch (error) {
     if (!flags.is('ignore-errors') || !(error instanceof KubectlError)) throw error;

@@ -38,7 +38,7 @@ export function printRaw(session: Session, body: unknown): void {
 export function rawText(body: unknown): string {
   if (typeof body === 'string' || body === undefined) return body ?? '';
   if (!isRecord(body)) return JSON.stringify(body);
-  const isForPeople = 'gitVersion' in body || Array.isArray(body['paths']);
-  const json = escaped(JSON.stringify(inGoOrder(body), undefined, isForPeople ? 2 : 0));
-  return !isForPeople && 'kind' in body ? `${json}\n` : json;
+  const isIndented = 'gitVersion' in body || Array.isArray(body['paths']);
+  const json = escaped(JSON.stringify(inGoOrder(body), undefined, isIndented ? 2 : 0));
+  return !isIndented && 'kind' in body ? `${json}\n` : json;
 }

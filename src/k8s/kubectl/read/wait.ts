@@ -9,11 +9,11 @@ import { JsonPathError, parseJsonPath, relaxedPath } from '../../api/json-path/j
 import { findResults, sprint } from '../../api/json-path/json-path-eval.ts';
 import { resultPrinter } from '../change/changes.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
-import { collect, type Info, type Query, queryOf, select } from '../resources.ts';
+import { collect, queryOf, type ResourceInfo, type ResourceQuery, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
-import { timedOut, type Verdict, waitDeleted, waitFor } from './waiting.ts';
+import { timedOut, type WaitDecision, waitDeleted, waitFor } from './waiting.ts';
 
 type Condition =
   | { readonly kind: 'delete' }
@@ -47,7 +47,7 @@ function* wait(session: Session): Task<undefined> {
 
 function* waitOne(
   session: Session,
-  info: Info,
+  info: ResourceInfo,
   condition: Condition,
   deadlineMs: number,
   once: boolean,
@@ -64,7 +64,7 @@ function* waitOne(
   }
   // All objects share one deadline.
   if (session.connection.now() >= deadlineMs) throw timedOut(waiter);
-  const verdict = (object: JsonObject | undefined): Verdict =>
+  const verdict = (object: JsonObject | undefined): WaitDecision =>
     object !== undefined && condition.check(object) ? 'done' : 'keep waiting';
   const result = yield* waitFor(session, waiter, verdict);
   if (result === 'timeout' || result === undefined) throw timedOut(waiter);
@@ -72,7 +72,7 @@ function* waitOne(
 }
 
 /** --for=create checks twice a second until the object exists. */
-function* waitCreated(session: Session, query: Query, deadlineMs: number): Task<void> {
+function* waitCreated(session: Session, query: ResourceQuery, deadlineMs: number): Task<void> {
   for (;;) {
     const { infos, errors } = yield* select(session, query);
     const other = errors.find((error) => !(error instanceof StatusError && error.isNotFound));

@@ -26,7 +26,7 @@ export function deadlineAfter(session: Session, timeoutMs: number): number {
   return session.connection.now() + (timeoutMs <= 0 ? weekMs : timeoutMs);
 }
 
-export type Verdict = 'done' | 'keep waiting';
+export type WaitDecision = 'done' | 'keep waiting';
 
 /**
  * Calls `check` with the object (undefined when it does not exist) now and after every change.
@@ -35,7 +35,7 @@ export type Verdict = 'done' | 'keep waiting';
 export function* waitFor(
   session: Session,
   waiter: Waiter,
-  check: (object: JsonObject | undefined) => Verdict,
+  check: (object: JsonObject | undefined) => WaitDecision,
 ): Task<JsonObject | undefined | 'timeout'> {
   const { connection } = session;
   for (;;) {
@@ -63,7 +63,7 @@ function* followOnce(
   session: Session,
   waiter: Waiter,
   current: JsonObject | undefined,
-  check: (object: JsonObject | undefined) => Verdict,
+  check: (object: JsonObject | undefined) => WaitDecision,
 ): Task<JsonObject | undefined | 'again' | 'timeout'> {
   const { connection } = session;
   const remainingMs = waiter.deadlineMs - connection.now();
@@ -93,7 +93,7 @@ function* followOnce(
 
 /** Waits until the object (with this UID, if given) is gone. */
 export function* waitDeleted(session: Session, waiter: Waiter, uid: string): Task<void> {
-  const gone = (object: JsonObject | undefined): Verdict =>
+  const gone = (object: JsonObject | undefined): WaitDecision =>
     object === undefined || (uid !== '' && text(object, 'metadata', 'uid') !== uid) ? 'done' : 'keep waiting';
   const result = yield* waitFor(session, waiter, gone);
   if (result === 'timeout') throw timedOut(waiter);

@@ -5,11 +5,11 @@
 
 import {
   ARCHIVE_END,
-  type Member,
   memberHeader,
   memberPadding,
-  newReading,
+  newArchiveReader,
   readArchivePiece,
+  type TarMember,
 } from '../../../lib/archive/tar.ts';
 import { byteLength } from '../../../lib/bytes.ts';
 import { isFailure } from '../client.ts';
@@ -21,7 +21,7 @@ import type { Subcommand } from '../subcommand.ts';
 import { settled, type Task } from '../task.ts';
 import { containerFor } from './target-pod.ts';
 
-interface Place {
+interface CopyLocation {
   readonly namespace: string;
   /** Empty for a path on this machine. */
   readonly pod: string;
@@ -31,7 +31,7 @@ interface Place {
 function* cp(session: Session): Task<undefined> {
   const { args } = session.flags;
   if (args.length !== 2) throw new KubectlError('source and destination are required');
-  const [from, to] = [placeOf(session, args[0] ?? ''), placeOf(session, args[1] ?? '')];
+  const [from, to] = [parseLocation(session, args[0] ?? ''), parseLocation(session, args[1] ?? '')];
   if (from.pod !== '' && to.pod !== '') throw new KubectlError('one of src or dest must be a local file specification');
   if (from.path === '' || to.path === '') throw new KubectlError('filepath can not be empty');
   if (from.pod !== '') yield* fromPod(session, from, to.path);
@@ -39,7 +39,7 @@ function* cp(session: Session): Task<undefined> {
   else throw new KubectlError('one of src or dest must be a remote file specification');
 }
 
-function placeOf(session: Session, text: string): Place {
+function parseLocation(session: Session, text: string): CopyLocation {
   const colon = text.indexOf(':');
   if (colon < 0) return { namespace: '', pod: '', path: text };
   const pieces = text.slice(0, colon).split('/');
@@ -49,7 +49,7 @@ function placeOf(session: Session, text: string): Place {
   return { namespace, pod, path: text.slice(colon + 1) };
 }
 
-function* toPod(session: Session, local: string, to: Place): Task<void> {
+function* toPod(session: Session, local: string, to: CopyLocation): Task<void> {
   const { context } = session;
   const source = resolvePath(context, local).replace(/\/+$/, '');
   if (!(yield* context.fs.exists(source))) throw new KubectlError(`${local} doesn't exist in local filesystem`);
@@ -68,7 +68,7 @@ function* toPod(session: Session, local: string, to: Place): Task<void> {
   if (exitCode !== 0) throw new RawExit(`command terminated with exit code ${exitCode}`, exitCode);
 }
 
-function* fromPod(session: Session, from: Place, local: string): Task<void> {
+function* fromPod(session: Session, from: CopyLocation, local: string): Task<void> {
   const { fs } = session.context;
   const { complaints, output, exitCode } = yield* run(session, from, ['tar', 'cf', '-', from.path]);
   session.err(complaints);
@@ -84,14 +84,14 @@ function* fromPod(session: Session, from: Place, local: string): Task<void> {
   }
 }
 
-function unpacked(archive: string): readonly (Member & { readonly content: string })[] {
-  const members: (Member & { readonly content: string })[] = [];
+function unpacked(archive: string): readonly (TarMember & { readonly content: string })[] {
+  const members: (TarMember & { readonly content: string })[] = [];
   let pieces: string[] = [];
-  let member: Member | undefined;
-  for (const found of readArchivePiece(newReading(), archive)) {
-    if (found.k === 'member') member = found.member;
-    else if (found.k === 'content') pieces.push(found.text);
-    else if (found.k === 'member-end' && member !== undefined) {
+  let member: TarMember | undefined;
+  for (const found of readArchivePiece(newArchiveReader(), archive)) {
+    if (found.kind === 'member') member = found.member;
+    else if (found.kind === 'content') pieces.push(found.text);
+    else if (found.kind === 'member-end' && member !== undefined) {
       members.push({ ...member, content: pieces.join('') });
       pieces = [];
     }
@@ -115,7 +115,7 @@ function* membersBelow(session: Session, path: string, name: string): Task<strin
   return members;
 }
 
-function* run(session: Session, { namespace, pod: name }: Place, command: readonly string[], stdin?: string) {
+function* run(session: Session, { namespace, pod: name }: CopyLocation, command: readonly string[], stdin?: string) {
   const pods = yield* session.mapping('pods');
   const pod = yield* session.get(pods, namespace, name);
   let output = '';

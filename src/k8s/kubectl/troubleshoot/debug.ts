@@ -12,7 +12,7 @@ import { isImageName } from '../create/run.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, notSimulated, throwAll } from '../errors.ts';
 import { deadlineAfter, waitFor } from '../read/waiting.ts';
-import { type Info, select } from '../resources.ts';
+import { type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -21,7 +21,7 @@ import { attachOrLog, stateOf } from './exec.ts';
 import { containersOf } from './target-pod.ts';
 
 /** The changed or created pod, and the container to attach to; '' for none. */
-interface Debugged {
+interface DebugResult {
   readonly pod: JsonObject;
   readonly container: string;
 }
@@ -62,12 +62,12 @@ function checkFlags(session: Session, targets: number, command: readonly string[
     if (!isImageName(image))
       throw new KubectlError(`invalid image name "${image}" for container "${name}": invalid reference format`);
   }
-  const aimed = flags.text('target');
-  if (aimed !== '' && flags.text('copy-to') !== '')
+  const targetContainer = flags.text('target');
+  if (targetContainer !== '' && flags.text('copy-to') !== '')
     throw new KubectlError('--target is incompatible with --copy-to. Use --share-processes instead.');
-  if (aimed !== '' && !flags.is('quiet')) {
+  if (targetContainer !== '' && !flags.is('quiet')) {
     session.out(
-      `Targeting container ${JSON.stringify(aimed)}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
+      `Targeting container ${JSON.stringify(targetContainer)}. If you don't see processes from this container it may be because the container runtime doesn't support this feature.\n`,
     );
   }
   if (flags.is('tty') && !flags.is('stdin'))
@@ -100,7 +100,7 @@ function wrongFlags({ flags }: Session, command: readonly string[]): string | un
   return image === '' || isImageName(image) ? undefined : `invalid image name "${image}": invalid reference format`;
 }
 
-function debugOne(session: Session, info: Info, command: readonly string[]): Task<Debugged> {
+function debugOne(session: Session, info: ResourceInfo, command: readonly string[]): Task<DebugResult> {
   const { kind, group, version } = info.resource;
   if (kind === 'Node') return debugNode(session, info, command);
   if (kind !== 'Pod')
@@ -108,13 +108,13 @@ function debugOne(session: Session, info: Info, command: readonly string[]): Tas
   return session.flags.text('copy-to') === '' ? debugWithin(session, info, command) : debugCopy(session, info, command);
 }
 
-function* debugWithin(session: Session, info: Info, command: readonly string[]): Task<Debugged> {
+function* debugWithin(session: Session, info: ResourceInfo, command: readonly string[]): Task<DebugResult> {
   const { flags } = session;
   const name = containerName(session, info.object);
-  const aimed = flags.text('target');
+  const targetContainer = flags.text('target');
   const container = {
     ...withProfile(debugContainer(session, name, command), flags.text('profile'), 'ephemeral'),
-    ...(aimed === '' ? {} : { targetContainerName: aimed }),
+    ...(targetContainer === '' ? {} : { targetContainerName: targetContainer }),
   };
   const present = objects(info.object, 'spec', 'ephemeralContainers');
   const after = withField(info.object, ['spec', 'ephemeralContainers'], [...present, container]);
@@ -124,7 +124,7 @@ function* debugWithin(session: Session, info: Info, command: readonly string[]):
   return { pod, container: name };
 }
 
-function* debugCopy(session: Session, info: Info, command: readonly string[]): Task<Debugged> {
+function* debugCopy(session: Session, info: ResourceInfo, command: readonly string[]): Task<DebugResult> {
   const { flags } = session;
   const { ephemeralContainers: _left, nodeName, ...spec } = record(info.object, 'spec');
   const images = new Map(pairs(flags.list('set-image')));
@@ -164,7 +164,7 @@ function* debugCopy(session: Session, info: Info, command: readonly string[]): T
   return { pod, container: name };
 }
 
-function* debugNode(session: Session, { name: node }: Info, command: readonly string[]): Task<Debugged> {
+function* debugNode(session: Session, { name: node }: ResourceInfo, command: readonly string[]): Task<DebugResult> {
   const { flags } = session;
   const container = flags.text('container') || 'debugger';
   const profile = flags.text('profile');

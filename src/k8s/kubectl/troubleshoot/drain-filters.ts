@@ -11,21 +11,21 @@ import { KubectlError, StatusError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import { settled, type Task } from '../task.ts';
 
-interface Verdict {
+interface PodDeleteStatus {
   readonly remove: boolean;
   readonly level: 'okay' | 'skip' | 'warning' | 'error';
   readonly message: string;
 }
 
-const okay: Verdict = { remove: true, level: 'okay', message: '' };
-const skip: Verdict = { remove: false, level: 'skip', message: '' };
-const warning = (remove: boolean, message: string): Verdict => ({ remove, level: 'warning', message });
-const failure = (message: string): Verdict => ({ remove: false, level: 'error', message });
+const okay: PodDeleteStatus = { remove: true, level: 'okay', message: '' };
+const skip: PodDeleteStatus = { remove: false, level: 'skip', message: '' };
+const warning = (remove: boolean, message: string): PodDeleteStatus => ({ remove, level: 'warning', message });
+const failure = (message: string): PodDeleteStatus => ({ remove: false, level: 'error', message });
 
 export class DrainList {
-  private readonly items: readonly { readonly pod: JsonObject; readonly verdict: Verdict }[];
+  private readonly items: readonly { readonly pod: JsonObject; readonly verdict: PodDeleteStatus }[];
 
-  private constructor(items: readonly { readonly pod: JsonObject; readonly verdict: Verdict }[]) {
+  private constructor(items: readonly { readonly pod: JsonObject; readonly verdict: PodDeleteStatus }[]) {
     this.items = items;
   }
 
@@ -41,8 +41,8 @@ export class DrainList {
         ...(selector === '' ? {} : { labelSelector: selector }),
       },
     });
-    const items: { pod: JsonObject; verdict: Verdict }[] = [];
-    for (const pod of objects(list, 'items')) items.push({ pod, verdict: yield* judge(session, pod) });
+    const items: { pod: JsonObject; verdict: PodDeleteStatus }[] = [];
+    for (const pod of objects(list, 'items')) items.push({ pod, verdict: yield* filterPod(session, pod) });
     return new DrainList(items);
   }
 
@@ -62,7 +62,7 @@ export class DrainList {
     );
   }
 
-  private grouped(level: Verdict['level']): [string, string[]][] {
+  private grouped(level: PodDeleteStatus['level']): [string, string[]][] {
     const groups = new Map<string, string[]>();
     for (const { pod, verdict } of this.items) {
       if (verdict.level !== level) continue;
@@ -74,7 +74,7 @@ export class DrainList {
 }
 
 /** Applies the filters in order. The first one that keeps the pod decides; otherwise the last one does. */
-function* judge(session: Session, pod: JsonObject): Task<Verdict> {
+function* filterPod(session: Session, pod: JsonObject): Task<PodDeleteStatus> {
   let verdict = okay;
   for (const filter of [skipDeleted, daemonSet, mirror, localStorage, unmanaged]) {
     verdict = yield* settled(filter(session, pod));
@@ -88,7 +88,7 @@ const finished = (pod: JsonObject): boolean => ['Succeeded', 'Failed'].includes(
 const ownerOf = (pod: JsonObject): JsonObject | undefined =>
   objects(pod, 'metadata', 'ownerReferences').find((owner) => owner['controller'] === true);
 
-function skipDeleted(session: Session, pod: JsonObject): Verdict {
+function skipDeleted(session: Session, pod: JsonObject): PodDeleteStatus {
   const seconds = session.flags.number('skip-wait-for-delete-timeout');
   const deleted = text(pod, 'metadata', 'deletionTimestamp');
   return seconds > 0 && deleted !== '' && session.connection.now() - (parseTime(deleted) ?? 0) > seconds * 1000
@@ -96,7 +96,7 @@ function skipDeleted(session: Session, pod: JsonObject): Verdict {
     : okay;
 }
 
-function* daemonSet(session: Session, pod: JsonObject): Task<Verdict> {
+function* daemonSet(session: Session, pod: JsonObject): Task<PodDeleteStatus> {
   const owner = ownerOf(pod);
   if (owner === undefined || text(owner, 'kind') !== 'DaemonSet' || finished(pod)) return okay;
   try {
@@ -110,18 +110,18 @@ function* daemonSet(session: Session, pod: JsonObject): Task<Verdict> {
     : failure('DaemonSet-managed Pods (use --ignore-daemonsets to ignore)');
 }
 
-function mirror(_session: Session, pod: JsonObject): Verdict {
+function mirror(_session: Session, pod: JsonObject): PodDeleteStatus {
   return has(pod, 'metadata', 'annotations', 'kubernetes.io/config.mirror') ? skip : okay;
 }
 
-function localStorage(session: Session, pod: JsonObject): Verdict {
+function localStorage(session: Session, pod: JsonObject): PodDeleteStatus {
   if (!objects(pod, 'spec', 'volumes').some((volume) => has(volume, 'emptyDir')) || finished(pod)) return okay;
   return session.flags.is('delete-emptydir-data')
     ? warning(true, 'deleting Pods with local storage')
     : failure('Pods with local storage (use --delete-emptydir-data to override)');
 }
 
-function unmanaged(session: Session, pod: JsonObject): Verdict {
+function unmanaged(session: Session, pod: JsonObject): PodDeleteStatus {
   if (finished(pod) || ownerOf(pod) !== undefined) return okay;
   return session.flags.is('force')
     ? warning(true, 'deleting Pods that declare no controller')

@@ -11,7 +11,7 @@ import { dryRunOf, patchObject, resultPrinter, writeQuery } from '../change/chan
 import { pathOf } from '../discovery.ts';
 import { KubectlError, lineFor, ManyErrors, RawExit, StatusError, usageError } from '../errors.ts';
 import { goDuration } from '../output/time-text.ts';
-import { type Info, selectAll } from '../resources.ts';
+import { type ResourceInfo, selectAll } from '../resources.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
@@ -27,7 +27,7 @@ function* uncordon(session: Session): Task<undefined> {
   return undefined;
 }
 
-function* nodesOf(session: Session): Task<readonly Info[]> {
+function* nodesOf(session: Session): Task<readonly ResourceInfo[]> {
   const { flags } = session;
   const verb = session.command.split(' ').at(-1) ?? '';
   const selector = flags.text('selector');
@@ -46,7 +46,7 @@ function* nodesOf(session: Session): Task<readonly Info[]> {
   throw new KubectlError(`error: expected resource of type node, got "${type}"`);
 }
 
-function* setUnschedulable(session: Session, nodes: readonly Info[], desired: boolean): Task<void> {
+function* setUnschedulable(session: Session, nodes: readonly ResourceInfo[], desired: boolean): Task<void> {
   const print = yield* resultPrinter(session);
   const word = desired ? 'cordon' : 'uncordon';
   for (const node of nodes) {
@@ -136,10 +136,10 @@ function* evictAll(session: Session, pods: readonly JsonObject[]): Task<void> {
   let leaving: PendingEviction[] = pods.map((pod) => ({ pod, nextMs: connection.now() }));
   const deleting = flags.is('disable-eviction');
   while (leaving.length > 0 && session.context.signal?.aborted !== true) {
-    const asked: PendingEviction[] = [];
-    for (const each of leaving) if (yield* advance(session, each, deleting, deadlineMs, failures)) asked.push(each);
+    const requested: PendingEviction[] = [];
+    for (const each of leaving) if (yield* advance(session, each, deleting, deadlineMs, failures)) requested.push(each);
     leaving = [];
-    for (const each of asked) {
+    for (const each of requested) {
       const stays = each.nextMs !== undefined || (yield* waitGone(session, each.pod, deleting, deadlineMs, failures));
       if (stays) leaving.push(each);
     }

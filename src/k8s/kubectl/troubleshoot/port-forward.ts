@@ -60,9 +60,9 @@ function translated(port: string, pod: JsonObject, service: JsonObject | undefin
   refuseUdp(declared, 'port', number, remote);
   const own = declared.find((each) => each['port'] === number);
   if (own === undefined) throw new KubectlError(`Service ${nameOf(service)} does not have a service port ${number}`);
-  const aim = text(service, 'spec', 'clusterIP') === 'None' ? number : own['targetPort'] || number;
-  const there = typeof aim === 'string' ? containerPort(pod, aim) : Number(aim);
-  return `${local === remote ? number : local}:${there}`;
+  const targetPort = text(service, 'spec', 'clusterIP') === 'None' ? number : own['targetPort'] || number;
+  const podPort = typeof targetPort === 'string' ? containerPort(pod, targetPort) : Number(targetPort);
+  return `${local === remote ? number : local}:${podPort}`;
 }
 
 function podPorts(pod: JsonObject): JsonObject[] {

@@ -9,12 +9,12 @@ import { goType } from '../change/set.ts';
 import { selectorText } from '../describe/writer.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
-import { type Info, type Query, select } from '../resources.ts';
+import { type ResourceInfo, type ResourceQuery, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
 
 /** The single object that a command such as exec works on. */
-export function* oneObject(session: Session, query: Query): Task<Info> {
+export function* oneObject(session: Session, query: ResourceQuery): Task<ResourceInfo> {
   const { infos, errors } = yield* select(session, { ...query, defaultType: 'pods', latest: true });
   throwAll(errors);
   const [info] = infos;
@@ -23,7 +23,7 @@ export function* oneObject(session: Session, query: Query): Task<Info> {
 }
 
 /** The pod selector of a workload or Service. @param failure  error message for kinds without pods */
-export function podSelector(info: Info, failure: string): string {
+export function podSelector(info: ResourceInfo, failure: string): string {
   const type = goType(info.object);
   const spec = record(info.object, 'spec');
   switch (info.resource.kind) {
@@ -80,7 +80,7 @@ export function isReady(pod: JsonObject): boolean {
 }
 
 /** The pod itself, or the first pod of its owner. Waits for a pod up to --pod-running-timeout. */
-export function* podFor(session: Session, info: Info): Task<JsonObject> {
+export function* podFor(session: Session, info: ResourceInfo): Task<JsonObject> {
   if (info.resource.kind === 'Pod') return info.object;
   const selector = podSelector(info, 'cannot attach to');
   const deadlineMs = session.connection.now() + session.flags.durationMs('pod-running-timeout');
@@ -92,14 +92,14 @@ export function* podFor(session: Session, info: Info): Task<JsonObject> {
   }
 }
 
-export interface ContainerPlace {
+export interface ContainerRef {
   readonly name: string;
   readonly list: 'containers' | 'initContainers' | 'ephemeralContainers';
   readonly spec: JsonObject;
 }
 
-export function containersOf(pod: JsonObject): ContainerPlace[] {
-  const places: ContainerPlace[] = [];
+export function containersOf(pod: JsonObject): ContainerRef[] {
+  const places: ContainerRef[] = [];
   for (const list of ['containers', 'ephemeralContainers', 'initContainers'] as const) {
     for (const spec of objects(pod, 'spec', list)) places.push({ name: text(spec, 'name'), list, spec });
   }

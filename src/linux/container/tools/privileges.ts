@@ -2,7 +2,7 @@
 
 import { capabilitiesIn, capabilityMask, hasCapability } from '../../../lib/linux/capabilities.ts';
 import { write } from '../../../sh/streams.ts';
-import type { Simple } from '../../../sh/tool.ts';
+import type { SimpleTool } from '../../../sh/tool.ts';
 import { hasCoreutils } from '../../../sh/tools/coreutils.ts';
 import { fail, notSimulated, usage } from '../../../sh/tools/options.ts';
 import { type AccountFile, nameOf, rowNamed } from '../../../sh/tools/system/accounts.ts';
@@ -14,7 +14,7 @@ export const capabilityList = (names: readonly string[]): string =>
   names.map((name) => `cap_${name.toLowerCase()}`).join(',');
 
 /** @source libcap progs/capsh.c */
-const capsh: Simple = (run, args) => {
+const capsh: SimpleTool = (run, args) => {
   const [first = ''] = args;
   const mask = /^--decode=(.*)$/.exec(first)?.[1];
   if (mask !== undefined) {
@@ -47,7 +47,7 @@ groups=${groups.map((id) => named(id, '/etc/group')).join(',')}
   return 0;
 };
 
-const getpcaps: Simple = (run, pids) => {
+const getpcaps: SimpleTool = (run, pids) => {
   if (pids.length === 0) return usage(run, 'getpcaps');
   const bounding = capabilitiesIn(capabilityMask(run.me.config?.confinement?.capabilities)) ?? [];
   const held = (run.me.config?.user?.uid ?? 0) === 0 ? `${capabilityList(bounding)}=ep` : '=';

@@ -5,7 +5,7 @@ import type { RawText } from '../../../lib/network/raw-text.ts';
 import { readText, stat } from '../../../sh/files.ts';
 import { reap, spawn } from '../../../sh/interpreter/processes.ts';
 import { read, write } from '../../../sh/streams.ts';
-import type { Asked, Stream } from '../../../sh/task.ts';
+import type { IncomingRequest, Stream } from '../../../sh/task.ts';
 import { INPUT, TURN } from '../../../sh/tool.ts';
 import { fail, notSimulated, readOptions, usage } from '../../../sh/tools/options.ts';
 import type { ContainerRun, ContainerTool } from '../container-run.ts';
@@ -29,7 +29,7 @@ function answerOf(text: string): AppResponse | undefined {
   return { status: Number(match[1]), headers, body: text.slice(head.length), written: text };
 }
 
-function reply({ io }: ContainerRun, { call, request }: Asked, text: string): void {
+function reply({ io }: ContainerRun, { call, request }: IncomingRequest, text: string): void {
   const answer = answerOf(text);
   const isTyped = request.written !== undefined || request.method === '';
   if (answer !== undefined) io.reply(call, answer);
@@ -43,7 +43,7 @@ interface Listening {
   /** Runs for each connection, which is its standard input and output. */
   readonly command: readonly string[];
   readonly isLasting: boolean;
-  asked: Asked | undefined;
+  asked: IncomingRequest | undefined;
   output: Extract<Stream, { k: 'capture' }> | undefined;
   pid: number;
 }
@@ -124,13 +124,13 @@ function decodePath(path: string): string {
 
 /** A script in `/cgi-bin` that answers a request. */
 interface Answering {
-  readonly asked: Asked;
+  readonly asked: IncomingRequest;
   readonly pid: number;
   readonly output: Extract<Stream, { k: 'capture' }>;
 }
 
 /** @source busybox:networking/httpd.c send_cgi_and_exit. @returns undefined if the request is not for a script */
-function startScript(run: ContainerRun, home: string, asked: Asked): Answering | undefined {
+function startScript(run: ContainerRun, home: string, asked: IncomingRequest): Answering | undefined {
   const { method, path, headers = {}, body } = asked.request;
   const [name = '', query = ''] = path.split('?');
   const file = `${home.replace(/\/$/, '')}${decodePath(name)}`;

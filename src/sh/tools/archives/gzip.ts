@@ -5,15 +5,15 @@ import { byteLength, bytesOf, sliceBytes, textOf } from '../../../lib/bytes.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { changeNode, changeTime, remove, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { NO_FILE, report } from '../files/file-words.ts';
+import { NO_FILE, report } from '../files/file-messages.ts';
 import { directoryOf, inside, pathsIn } from '../operands.ts';
 import { inDialect, readOptions } from '../options.ts';
-import { whole } from '../whole-input.ts';
+import { wholeInputTool } from '../whole-input.ts';
 
-interface Compressing {
+interface GzipState {
   readonly files: readonly string[];
   readonly reverses: boolean;
   readonly toOutput: boolean;
@@ -39,7 +39,7 @@ const WARNING = 2;
 export const isCompressed = (text: string): boolean => text.startsWith(MAGIC);
 
 export function compressor(tool: 'gzip' | 'gunzip' | 'zcat'): Tool {
-  return whole<Compressing>(
+  return wholeInputTool<GzipState>(
     (run, args) => {
       const options = readOptions(
         run,
@@ -69,7 +69,7 @@ function plainName(file: string, suffix = '.gz'): string | undefined {
 }
 
 /** Leaves out the operands that cannot be converted. */
-function choose(run: Run, name: string, { files, reverses, toOutput, flags = '', suffix }: Compressing) {
+function choose(run: ShellRun, name: string, { files, reverses, toOutput, flags = '', suffix }: GzipState) {
   const tool = hasCoreutils(run) ? 'gzip' : name;
   let status = 0;
   const warn = (gnu: string, busybox: string, code = WARNING) => {
@@ -98,7 +98,7 @@ function choose(run: Run, name: string, { files, reverses, toOutput, flags = '',
   return { files: files.flatMap((file) => take(file, true)), status };
 }
 
-function convert(run: Run, tool: string, state: Compressing, text: string, file: string): number {
+function convert(run: ShellRun, tool: string, state: GzipState, text: string, file: string): number {
   const { reverses, toOutput, flags = '', suffix } = state;
   const isStream = toOutput || file === '-';
   const passes = isStream && flags.includes('f') && !isCompressed(text);
@@ -136,9 +136,9 @@ function convert(run: Run, tool: string, state: Compressing, text: string, file:
 }
 
 function replace(
-  run: Run,
+  run: ShellRun,
   tool: string,
-  { keeps, flags = '' }: Compressing,
+  { keeps, flags = '' }: GzipState,
   file: string,
   target: string,
   text: string,
@@ -158,7 +158,7 @@ function replace(
 }
 
 /** GNU's gzip stores the name and the time of a file in the header. */
-function compressed(run: Run, flags: string, text: string, file: string): string {
+function compressed(run: ShellRun, flags: string, text: string, file: string): string {
   const bytes = gzip(
     text,
     LEVELS.findLast((level) => flags.includes(String(level))),

@@ -3,28 +3,28 @@
 import { gzip } from '../../../lib/archive/gzip.ts';
 import {
   ARCHIVE_END,
-  type Member,
   memberHeader,
   memberPadding,
-  newReading,
+  newArchiveReader,
   readArchivePiece,
+  type TarMember,
 } from '../../../lib/archive/tar.ts';
 import { byteLength, pieceOf, sliceBytes, textOf } from '../../../lib/bytes.ts';
 import { absolute, allows, listNames, readText, remove, stat } from '../../files.ts';
-import { isFull, MOST_KEPT, write, writeText } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import { isFull, MAX_BUFFERED, write, writeText } from '../../streams.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { TURN } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { NO_FILE, report } from '../files/file-words.ts';
+import { NO_FILE, report } from '../files/file-messages.ts';
 import { readWithZeros } from '../files/sizes.ts';
 import { inside, isLoop } from '../operands.ts';
-import { notSimulated, type Options } from '../options.ts';
+import { notSimulated, type ToolOptions } from '../options.ts';
 import { idOf } from '../system/accounts.ts';
 import { readGnuDate } from '../time/parse-gnu-date.ts';
 import { isCompressed } from './gzip.ts';
-import { AFTER_ERRORS, failed, fatal, matchesMember, type Selection } from './tar-words.ts';
+import { AFTER_ERRORS, failed, fatal, matchesMember, type Selection } from './tar-messages.ts';
 
-export interface Packing {
+export interface PackState {
   readonly k: 'packing';
   readonly files: readonly { readonly path: string; readonly name: string }[];
   at: number;
@@ -35,7 +35,7 @@ export interface Packing {
   /** The options among `-h`, `-P` and `--remove-files`. */
   readonly flags?: readonly string[];
   /** From `--owner`, `--group` and `--mtime`. */
-  readonly forced?: Partial<Pick<Member, 'uid' | 'gid' | 'modifiedMs'>>;
+  readonly forced?: Partial<Pick<TarMember, 'uid' | 'gid' | 'modifiedMs'>>;
   /** Output that is ready to be written. */
   text: string;
   /** Length of the members so far. */
@@ -47,7 +47,7 @@ export interface Packing {
 /** GNU's tar fills its last record of 20 blocks. */
 const RECORD_BYTES = 10_240;
 
-export function packing(run: Run, options: Options, selection: Selection): Packing | number {
+export function startPacking(run: ShellRun, options: ToolOptions, selection: Selection): PackState | number {
   if (selection.names.length === 0 && !options.has('T'))
     return failed(
       run,
@@ -60,21 +60,21 @@ export function packing(run: Run, options: Options, selection: Selection): Packi
   const before = options.has('c') ? '' : (readText(run, archive) ?? '');
   if (!options.has('c') && (options.has('z') || isCompressed(before)))
     return fatal(run, 'Cannot update compressed archives', '');
-  const members = readArchivePiece(newReading(), before).flatMap((found) =>
-    found.k === 'member' ? [found.member] : [],
+  const members = readArchivePiece(newArchiveReader(), before).flatMap((found) =>
+    found.kind === 'member' ? [found.member] : [],
   );
   const bytes = members.reduce(
     (sum, member) => sum + byteLength(memberHeader(member)) + member.size + memberPadding(member.size).length,
     0,
   );
   const { files, status } = collect(run, options, selection);
-  const isNewer = ({ path, name }: Packing['files'][number]) =>
+  const isNewer = ({ path, name }: PackState['files'][number]) =>
     !members.some(
       (member) =>
         member.name.replace(/\/$/, '') === name && member.modifiedMs + 999 >= (stat(run, path)?.modifiedMs ?? 0),
     );
   const size = files.reduce((sum, { path }) => sum + run.io.fileSize(path), 0);
-  if (size > MOST_KEPT) return notSimulated(run, 'tar with more than 128 MB at once');
+  if (size > MAX_BUFFERED) return notSimulated(run, 'tar with more than 128 MB at once');
   return {
     k: 'packing',
     files: options.has('u') ? files.filter(isNewer) : files,
@@ -91,7 +91,7 @@ export function packing(run: Run, options: Options, selection: Selection): Packi
   };
 }
 
-function forcedBy(run: Run, options: Options): NonNullable<Packing['forced']> {
+function forcedBy(run: ShellRun, options: ToolOptions): NonNullable<PackState['forced']> {
   const account = (name: string) => options.get(name)?.split(':').at(-1) ?? '';
   const [uid, gid] = [idOf(run, account('owner'), '/etc/passwd'), idOf(run, account('group'), '/etc/group')];
   const modifiedMs = options.has('mtime') ? readGnuDate(options.get('mtime') ?? '', run.io.wallMs()) : undefined;
@@ -106,11 +106,11 @@ function forcedBy(run: Run, options: Options): NonNullable<Packing['forced']> {
 const unsafeStart = (name: string) => /^(\/|\.\.\/)*/.exec(name)?.[0] ?? '';
 
 function collect(
-  run: Run,
-  options: Options,
+  run: ShellRun,
+  options: ToolOptions,
   { directory, names, excluded }: Selection,
-): Pick<Packing, 'files' | 'status'> {
-  const files: Packing['files'][number][] = [];
+): Pick<PackState, 'files' | 'status'> {
+  const files: PackState['files'][number][] = [];
   const archive = absolute(run, options.get('f') ?? '');
   const removedStarts = new Set(['']);
   let status = 0;
@@ -142,7 +142,7 @@ function collect(
   return { files, status };
 }
 
-export function pack(run: Run, state: Packing): number | Wait {
+export function pack(run: ShellRun, state: PackState): number | Wait {
   const { archive, files } = state;
   const isGathered = state.isCompressed || archive !== '-';
   for (;;) {
@@ -170,7 +170,12 @@ export function pack(run: Run, state: Packing): number | Wait {
   return state.status === 0 ? 0 : failed(run, AFTER_ERRORS, 'error exit delayed from previous errors');
 }
 
-function packed(run: Run, { archive, isVerbose, flags = [], forced }: Packing, path: string, given: string): string {
+function packed(
+  run: ShellRun,
+  { archive, isVerbose, flags = [], forced }: PackState,
+  path: string,
+  given: string,
+): string {
   const info = stat(run, path, flags.includes('h'));
   if (info === undefined) return '';
   const { kind, mode, uid, gid, modifiedMs, target } = info;

@@ -1,7 +1,7 @@
 /** `tar -x` and `-t` */
 
 import { gunzip } from '../../../lib/archive/gzip.ts';
-import { type ArchiveReading, type Member, newReading, readArchivePiece } from '../../../lib/archive/tar.ts';
+import { type ArchiveReader, newArchiveReader, readArchivePiece, type TarMember } from '../../../lib/archive/tar.ts';
 import { matches } from '../../expansion/pattern.ts';
 import {
   absolute,
@@ -15,17 +15,17 @@ import {
   stat,
 } from '../../files.ts';
 import { read, write, writeText } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { NO_FILE } from '../files/file-words.ts';
+import { NO_FILE } from '../files/file-messages.ts';
 import { makeParents } from '../files/make-files.ts';
 import { directoryOf, inside } from '../operands.ts';
-import type { Options } from '../options.ts';
+import type { ToolOptions } from '../options.ts';
 import { isCompressed } from './gzip.ts';
-import { AFTER_ERRORS, failed, fatal, matchesMember, memberLine, type Selection } from './tar-words.ts';
+import { AFTER_ERRORS, failed, fatal, matchesMember, memberLine, type Selection } from './tar-messages.ts';
 
-export interface Unpacking {
+export interface UnpackState {
   readonly k: 'unpacking';
   readonly mode: 'x' | 't';
   readonly directory: string;
@@ -37,14 +37,14 @@ export interface Unpacking {
   readonly stripped: number;
   readonly wanted: readonly string[];
   readonly excluded: readonly string[];
-  readonly reading: ArchiveReading;
+  readonly reading: ArchiveReader;
   /** A compressed archive is collected completely before it is unpacked. */
   compressed: string | undefined;
   hasBegun: boolean;
   /** Requested names that were in the archive. */
   readonly found: Set<string>;
   hasMembers: boolean;
-  member: Member | undefined;
+  member: TarMember | undefined;
   content: string[];
   status: number;
 }
@@ -62,11 +62,15 @@ const FLAGS = [
   'no-same-permissions',
 ];
 
-const has = ({ flags = [] }: Unpacking, flag: string) => flags.includes(flag);
+const has = ({ flags = [] }: UnpackState, flag: string) => flags.includes(flag);
 
-export function unpacking(run: Run, options: Options, { directory, names, excluded }: Selection): Unpacking | number {
+export function startUnpacking(
+  run: ShellRun,
+  options: ToolOptions,
+  { directory, names, excluded }: Selection,
+): UnpackState | number {
   const archive = options.get('f') ?? '-';
-  const state: Unpacking = {
+  const state: UnpackState = {
     k: 'unpacking',
     mode: options.has('t') ? 't' : 'x',
     directory,
@@ -79,7 +83,7 @@ export function unpacking(run: Run, options: Options, { directory, names, exclud
     excluded,
     found: new Set(),
     hasMembers: false,
-    reading: newReading(),
+    reading: newArchiveReader(),
     compressed: undefined,
     hasBegun: false,
     member: undefined,
@@ -102,7 +106,7 @@ export function unpacking(run: Run, options: Options, { directory, names, exclud
   return finish(run, state);
 }
 
-export function unpack(run: Run, state: Unpacking): number | Wait {
+export function unpack(run: ShellRun, state: UnpackState): number | Wait {
   for (let text = read(run); text !== undefined; text = read(run)) {
     if (text === null) return INPUT;
     take(run, state, text);
@@ -112,14 +116,14 @@ export function unpack(run: Run, state: Unpacking): number | Wait {
   return finish(run, state);
 }
 
-function take(run: Run, state: Unpacking, text: string): void {
+function take(run: ShellRun, state: UnpackState, text: string): void {
   if (!state.hasBegun && isCompressed(text)) state.compressed = '';
   state.hasBegun = true;
   if (state.compressed !== undefined) state.compressed += text;
   else if (!has(state, 'z') || !hasCoreutils(run)) takeMembers(run, state, text);
 }
 
-function finish(run: Run, state: Unpacking): number {
+function finish(run: ShellRun, state: UnpackState): number {
   const isGnu = hasCoreutils(run);
   if (state.compressed !== undefined || (isGnu && has(state, 'z'))) {
     const archive = gunzip(state.compressed ?? '');
@@ -135,17 +139,17 @@ function finish(run: Run, state: Unpacking): number {
   return state.status !== 0 && isGnu ? failed(run, AFTER_ERRORS, '') : state.status;
 }
 
-const noArchive = (run: Run) => failed(run, 'This does not look like a tar archive', 'invalid tar magic');
+const noArchive = (run: ShellRun) => failed(run, 'This does not look like a tar archive', 'invalid tar magic');
 
-function takeMembers(run: Run, state: Unpacking, text: string): void {
+function takeMembers(run: ShellRun, state: UnpackState, text: string): void {
   for (const found of readArchivePiece(state.reading, text)) {
-    if (found.k === 'wrong') state.status = noArchive(run);
-    else if (found.k === 'member') {
+    if (found.kind === 'invalid') state.status = noArchive(run);
+    else if (found.kind === 'member') {
       state.hasMembers = true;
       state.member = isWanted(run, state, found.member) ? found.member : undefined;
       if (state.member !== undefined) list(run, state, state.member);
     } else if (state.member === undefined || state.mode === 't') continue;
-    else if (found.k === 'member-end') {
+    else if (found.kind === 'member-end') {
       if (!state.toOutput) create(run, state, state.member, state.content.join(''));
       state.content = [];
     } else if (state.toOutput) write(run, found.text);
@@ -153,7 +157,7 @@ function takeMembers(run: Run, state: Unpacking, text: string): void {
   }
 }
 
-function isWanted(run: Run, state: Unpacking, { name }: Member): boolean {
+function isWanted(run: ShellRun, state: UnpackState, { name }: TarMember): boolean {
   const plain = name.replace(/\/+$/, '');
   if (state.excluded.some((pattern) => matchesMember(plain, pattern))) return false;
   const fits = (one: string) => {
@@ -166,7 +170,7 @@ function isWanted(run: Run, state: Unpacking, { name }: Member): boolean {
   return state.wanted.length === 0 || named.length > 0;
 }
 
-function list(run: Run, state: Unpacking, member: Member): void {
+function list(run: ShellRun, state: UnpackState, member: TarMember): void {
   const { mode, isVerbose, toOutput } = state;
   if (mode === 't' && isVerbose)
     write(run, memberLine(run, member, has(state, 'numeric-owner'), has(state, 'full-time')));
@@ -174,7 +178,7 @@ function list(run: Run, state: Unpacking, member: Member): void {
 }
 
 /** Where a member is unpacked; undefined if nothing is left of its name. */
-function placeOf(run: Run, state: Unpacking, name: string): string | undefined {
+function destinationOf(run: ShellRun, state: UnpackState, name: string): string | undefined {
   if (has(state, 'P') && name.startsWith('/')) return absolute(run, name);
   const parts = name
     .split('/')
@@ -183,14 +187,14 @@ function placeOf(run: Run, state: Unpacking, name: string): string | undefined {
   return parts.every((part) => part === '.') ? undefined : absolute(run, inside(state.directory, parts.join('/')));
 }
 
-function create(run: Run, state: Unpacking, member: Member, content: string): void {
+function create(run: ShellRun, state: UnpackState, member: TarMember, content: string): void {
   const { name, kind, uid, gid, modifiedMs } = member;
-  const path = placeOf(run, state, name);
+  const path = destinationOf(run, state, name);
   if (path === undefined) return;
-  const isInTheWay = kind !== 'directory' && stat(run, path, false) !== undefined;
-  if (isInTheWay && has(state, 'skip-old-files')) return;
+  const mustRemove = kind !== 'directory' && stat(run, path, false) !== undefined;
+  if (mustRemove && has(state, 'skip-old-files')) return;
   makeParents(run, directoryOf(path));
-  const why = isInTheWay && has(state, 'k') ? 'File exists' : put(run, state, member, path, content);
+  const why = mustRemove && has(state, 'k') ? 'File exists' : put(run, state, member, path, content);
   if (why !== undefined) {
     state.status = failed(
       run,
@@ -205,10 +209,18 @@ function create(run: Run, state: Unpacking, member: Member, content: string): vo
   if (!has(state, 'm')) changeTime(run, path, modifiedMs);
 }
 
-function put(run: Run, state: Unpacking, { kind, target }: Member, path: string, content: string): string | undefined {
+function put(
+  run: ShellRun,
+  state: UnpackState,
+  { kind, target }: TarMember,
+  path: string,
+  content: string,
+): string | undefined {
   if (kind === 'directory') return stat(run, path)?.kind === 'directory' ? undefined : makeDirectory(run, path);
   const other = stat(run, path, false)?.kind;
   if (other === 'link' || (other !== undefined && kind !== 'file')) remove(run, path);
   if (kind === 'file') return writeText(run, path, content);
-  return kind === 'link' ? makeLink(run, target, path) : makeHardLink(run, placeOf(run, state, target) ?? '', path);
+  return kind === 'link'
+    ? makeLink(run, target, path)
+    : makeHardLink(run, destinationOf(run, state, target) ?? '', path);
 }

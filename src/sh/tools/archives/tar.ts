@@ -1,18 +1,18 @@
 /** `tar`: its options. */
 
 import { readText, stat } from '../../files.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { NO_FILE, report } from '../files/file-words.ts';
+import { NO_FILE, report } from '../files/file-messages.ts';
 import { linesOf } from '../filter.ts';
 import { inside } from '../operands.ts';
-import { inDialect, notSimulated, type Options, readOptions, usage } from '../options.ts';
-import { type Packing, pack, packing } from './tar-pack.ts';
-import { type Unpacking, unpack, unpacking } from './tar-unpack.ts';
-import { fatal, type Selection } from './tar-words.ts';
+import { inDialect, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
+import { fatal, type Selection } from './tar-messages.ts';
+import { type PackState, pack, startPacking } from './tar-pack.ts';
+import { startUnpacking, type UnpackState, unpack } from './tar-unpack.ts';
 
-const BOTH = {
+const COMMON = {
   letters: 'cxtf:C:zvOopmkhX:T:a',
   long: {
     create: 'c', extract: 'x', list: 't', file: 'f', directory: 'C', gzip: 'z', verbose: 'v', 'to-stdout': 'O', exclude: '=', 'exclude-from': 'X',
@@ -31,9 +31,9 @@ const GNU = {
 }; // biome-ignore format: a table reads best as running text
 const VCS_NAMES = ['.git', '.gitignore', '.gitattributes', '.gitmodules', '.svn', '.hg', 'CVS'];
 
-export const tar: Tool<Packing | Unpacking> = {
+export const tar: Tool<PackState | UnpackState> = {
   start(run, args) {
-    const options = readOptions(run, 'tar', withDashes(args), inDialect(run, BOTH, GNU));
+    const options = readOptions(run, 'tar', withDashes(args), inDialect(run, COMMON, GNU));
     if (typeof options === 'number') return options;
     const modes = [...'cruxt'].filter(options.has);
     if (modes.length !== 1) return wrongMode(run, modes.length);
@@ -50,7 +50,7 @@ export const tar: Tool<Packing | Unpacking> = {
       );
     const selection = selectionOf(run, options, directory);
     if (typeof selection === 'number') return selection;
-    return isPacking ? packing(run, options, selection) : unpacking(run, options, selection);
+    return isPacking ? startPacking(run, options, selection) : startUnpacking(run, options, selection);
   },
   go: (run, state) => (state.k === 'packing' ? pack(run, state) : unpack(run, state)),
 };
@@ -63,7 +63,7 @@ function withDashes(args: readonly string[]): readonly string[] {
   return [...options, ...others];
 }
 
-function wrongMode(run: Run, count: number): number {
+function wrongMode(run: ShellRun, count: number): number {
   if (!hasCoreutils(run)) return usage(run, 'tar', count === 0 ? '' : 'only one of -cxt may be given');
   const problem =
     count === 0
@@ -74,7 +74,7 @@ function wrongMode(run: Run, count: number): number {
 }
 
 /** @returns the exit status if a list of names cannot be read */
-function selectionOf(run: Run, options: Options, directory: string): Selection | number {
+function selectionOf(run: ShellRun, options: ToolOptions, directory: string): Selection | number {
   const missing = [...options.all('T'), ...options.all('X')].find(
     (file) => file !== '-' && stat(run, file) === undefined,
   );

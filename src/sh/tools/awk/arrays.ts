@@ -6,19 +6,19 @@ import { type Awk, compare, numberOf, textOf, type Value, type Values } from './
 /** A hash table grows to the next size when it has too many entries. */
 interface HashTable {
   readonly sizes: readonly number[];
-  isCrowded(count: number, size: number): boolean;
+  needsResize(count: number, size: number): boolean;
   readonly factor: number;
 }
 
 const BUSYBOX: HashTable = {
   sizes: [61, 251, 1_021, 4_093, 16_381, 65_521],
   factor: 63,
-  isCrowded: (count, size) => count > size * 8,
+  needsResize: (count, size) => count > size * 8,
 };
 const GNU: HashTable = {
   sizes: [13, 127, 1_021, 8_191, 131_071, 1_048_573],
   factor: 65_599,
-  isCrowded: (count, size) => count >= size * 3,
+  needsResize: (count, size) => count >= size * 3,
 };
 
 export function keysOf(state: Awk, array: Values): string[] {
@@ -34,7 +34,7 @@ export function keysOf(state: Awk, array: Values): string[] {
   return [...inHashOrder(others, GNU), ...wholes];
 }
 
-function inHashOrder(keys: readonly string[], { sizes, factor, isCrowded }: HashTable): string[] {
+function inHashOrder(keys: readonly string[], { sizes, factor, needsResize }: HashTable): string[] {
   let grown = 0;
   let buckets: (readonly [key: string, hash: number])[][] = [];
   // The real tables add new entries at the start of a bucket; here they are added at the end, and the result is reversed.
@@ -45,7 +45,7 @@ function inHashOrder(keys: readonly string[], { sizes, factor, isCrowded }: Hash
   };
   const entries = () => buckets.flatMap((bucket) => bucket.reverse());
   for (const [index, key] of keys.entries()) {
-    if (isCrowded(index + 1, sizes[grown]!) && grown + 1 < sizes.length) {
+    if (needsResize(index + 1, sizes[grown]!) && grown + 1 < sizes.length) {
       const before = entries();
       buckets = [];
       grown++;

@@ -4,11 +4,11 @@ import { PatternLimitError } from '../../../lib/regex/limit.ts';
 import { environmentOf, hasUtf8Locale } from '../../expansion/variables.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { whyUnreadable } from '../input-file.ts';
-import { type Known, notSimulated, type Options, readOptions, usage } from '../options.ts';
+import { notSimulated, type OptionTable, readOptions, type ToolOptions, usage } from '../options.ts';
 import { codeOf } from './code.ts';
 import { runAwk } from './machine.ts';
 import { AwkError } from './syntax.ts';
@@ -17,17 +17,17 @@ import {
   type Awk,
   assign,
   getGlobal,
+  inputValue,
   isAssignment,
   numberOf,
   type Scope,
-  seen,
   textOf,
   type Value,
   type Values,
 } from './values.ts';
 
-const BUSYBOX: Known = { letters: 'F:v:f:e:', stops: true };
-const GNU: Known = {
+const BUSYBOX: OptionTable = { letters: 'F:v:f:e:', stops: true };
+const GNU: OptionTable = {
   ...BUSYBOX,
   long: { assign: 'v', 'field-separator': 'F', file: 'f', source: 'e', 're-interval': '', version: '' },
 };
@@ -65,20 +65,20 @@ export const awk: Tool<Awk> = {
       return runAwk(run, state);
     } catch (error) {
       if (!(error instanceof AwkError)) return atLimit(run, error);
-      write(run, `awk: ${state.isGnu ? `${gnuPlace(state)}fatal: ${error.message}` : error.inBusybox}\n`, 2);
+      write(run, `awk: ${state.isGnu ? `${gnuLocation(state)}fatal: ${error.message}` : error.inBusybox}\n`, 2);
       return state.isGnu ? 2 : 1;
     }
   },
 };
 
 /** The caller's script goes on after awk, unless a pattern was too costly: that must not be mistaken for "no match". */
-function atLimit(run: Run, error: unknown): number {
+function atLimit(run: ShellRun, error: unknown): number {
   if (error instanceof LimitError && !(error instanceof PatternLimitError)) return notSimulated(run, error.what);
   throw error;
 }
 
 /** Without `-f` and `-e`, the program is taken from `operands`. @returns the exit status if there is none */
-function programOf(run: Run, options: Options, operands: string[], isGnu: boolean): string | number {
+function programOf(run: ShellRun, options: ToolOptions, operands: string[], isGnu: boolean): string | number {
   const parts: string[] = [];
   for (const file of options.all('f')) {
     const why = file === '-' ? undefined : whyUnreadable(run, file);
@@ -96,13 +96,13 @@ function programOf(run: Run, options: Options, operands: string[], isGnu: boolea
   return parts.length > 0 ? parts.join('\n') : (operands.shift() ?? usage(run, 'awk'));
 }
 
-function newAwk(run: Run, text: string, operands: readonly string[], isGnu: boolean): Awk {
+function newAwk(run: ShellRun, text: string, operands: readonly string[], isGnu: boolean): Awk {
   const globals: Scope = new Map<string, Value | Values>([
     ['FS', ' '], ['OFS', ' '], ['ORS', '\n'], ['RS', '\n'], ['SUBSEP', '\x1c'], ['OFMT', '%.6g'], ['CONVFMT', '%.6g'], ['NR', 0], ['FNR', 0],
   ]); // biome-ignore format: a table reads best as running text
   globals.set('ARGC', operands.length + 1);
-  globals.set('ARGV', new Map(['awk', ...operands].map((arg, index) => [String(index), seen(arg)])));
-  globals.set('ENVIRON', new Map([...environmentOf(run.task)].map(([name, value]) => [name, seen(value)])));
+  globals.set('ARGV', new Map(['awk', ...operands].map((arg, index) => [String(index), inputValue(arg)])));
+  globals.set('ENVIRON', new Map([...environmentOf(run.task)].map(([name, value]) => [name, inputValue(value)])));
   return {
     text,
     isGnu,
@@ -132,7 +132,7 @@ function gnuSyntaxError({ message, line = 1, column }: AwkError, text: string, f
   return `${start}${text.split('\n')[line - 1]}\n${start}${' '.repeat(column)}^ ${message}\n`;
 }
 
-function gnuPlace(state: Awk): string {
+function gnuLocation(state: Awk): string {
   const line = codeOf(state).lines[state.at - 1];
   const number = numberOf(getGlobal(state, 'FNR'));
   const input = number > 0 ? `(FILENAME=${textOf(state, getGlobal(state, 'FILENAME'))} FNR=${number}) ` : '';

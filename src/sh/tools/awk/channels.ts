@@ -1,8 +1,8 @@
 /** The input of awk, and the files and concurrent commands that it reads and writes. */
 import { LimitError } from '../../../lib/limit.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
-import { close, keepOpen, MOST_KEPT, openFile, read } from '../../streams.ts';
-import type { Pipe, Run, Stream, Wait } from '../../task.ts';
+import { close, keepOpen, MAX_BUFFERED, openFile, read } from '../../streams.ts';
+import type { Pipe, ShellRun, Stream, Wait } from '../../task.ts';
 import { openInput } from '../input-file.ts';
 import { fail } from '../options.ts';
 import { AwkError } from './syntax.ts';
@@ -23,7 +23,7 @@ function newInput(fd: number): Input {
 }
 
 /** Starts a command connected by a pipe. */
-function start(run: Run, command: string, reads: boolean): Channel {
+function start(run: ShellRun, command: string, reads: boolean): Channel {
   const pipe: Pipe = { text: '', isGathered: true };
   const [ours, theirs]: [Stream, Stream] = reads
     ? [{ k: 'pipe', pipe, end: 'read' }, { k: 'pipe', pipe, end: 'write' }]
@@ -36,7 +36,7 @@ function start(run: Run, command: string, reads: boolean): Channel {
 }
 
 /** File descriptor for `print > file` and `print | command`. */
-export function outputTo(run: Run, state: Awk, target: string, how: '>' | '>>' | '|'): number {
+export function outputTo(run: ShellRun, state: Awk, target: string, how: '>' | '>>' | '|'): number {
   if (how !== '|' && (target === '/dev/stdout' || target === '-')) return 1;
   if (how !== '|' && target === '/dev/stderr') return 2;
   let channel = state.channels.get(target);
@@ -56,7 +56,7 @@ export function outputTo(run: Run, state: Awk, target: string, how: '>' | '>>' |
 }
 
 /** @returns undefined if the file does not exist */
-export function inputFrom(run: Run, state: Awk, source: string, isCommand: boolean): Input | undefined {
+export function inputFrom(run: ShellRun, state: Awk, source: string, isCommand: boolean): Input | undefined {
   if (!isCommand && source === '-' && state.input?.fd === 0) return state.input;
   let channel = state.channels.get(source);
   if (channel === undefined) {
@@ -72,7 +72,7 @@ export function inputFrom(run: Run, state: Awk, source: string, isCommand: boole
 }
 
 /** Closes a file or pipe and waits for its command. @returns the result of awk's `close`, or what to wait for */
-export function closeChannel(run: Run, state: Awk, name: string): number | Wait {
+export function closeChannel(run: ShellRun, state: Awk, name: string): number | Wait {
   const channel = state.channels.get(name);
   if (channel === undefined) return state.isGnu ? -1 : 0;
   if (channel.fd > 0 && run.task.files[channel.fd] !== undefined) close(run, channel.fd);
@@ -88,7 +88,7 @@ function waitStatus(status: number): number {
 }
 
 /** @returns the next record of the input: null if it has not arrived yet, undefined at the end */
-export function nextRecord(run: Run, state: Awk): string | null | undefined {
+export function nextRecord(run: ShellRun, state: Awk): string | null | undefined {
   if (state.needsFiles) takeFiles(state);
   for (;;) {
     if (state.input === undefined) {
@@ -122,7 +122,7 @@ function takeFiles(state: Awk): void {
   state.needsFiles = false;
 }
 
-function openNext(run: Run, state: Awk, name: string): void {
+function openNext(run: ShellRun, state: Awk, name: string): void {
   const file = openInput(run, name);
   if (typeof file === 'object') {
     state.input = newInput(file.fd);
@@ -134,13 +134,13 @@ function openNext(run: Run, state: Awk, name: string): void {
   else throw new AwkError(`cannot open file \`${name}' for reading: ${file}`, '');
 }
 
-export function endFile(run: Run, state: Awk): void {
+export function endFile(run: ShellRun, state: Awk): void {
   if (state.input !== undefined && state.input.fd > 0) close(run, state.input.fd);
   state.input = undefined;
 }
 
 /** @returns the next record: null if it has not arrived yet, undefined at the end of input */
-export function readRecord(run: Run, state: Awk, input: Input): string | null | undefined {
+export function readRecord(run: ShellRun, state: Awk, input: Input): string | null | undefined {
   const separator = textOf(state, getGlobal(state, 'RS'));
   for (;;) {
     const end = endOfRecord(state, input, separator);
@@ -166,7 +166,7 @@ export function readRecord(run: Run, state: Awk, input: Input): string | null | 
     if (text === null) return null;
     if (text === undefined) input.isOver = true;
     else input.rest += text;
-    if (input.rest.length > MOST_KEPT) throw new LimitError('a record of more than 128 MB');
+    if (input.rest.length > MAX_BUFFERED) throw new LimitError('a record of more than 128 MB');
   }
 }
 

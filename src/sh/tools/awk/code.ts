@@ -18,46 +18,56 @@ import {
 import type { Awk } from './values.ts';
 
 /** Where a value is stored. The number of a field or the key of an array item is on the stack. */
-export type Place =
-  | { readonly k: 'name'; readonly name: string }
-  | { readonly k: 'field' }
-  | { readonly k: 'item'; readonly name: string };
+export type Lvalue =
+  | { readonly kind: 'name'; readonly name: string }
+  | { readonly kind: 'field' }
+  | { readonly kind: 'item'; readonly name: string };
 
 type Names = readonly (string | undefined)[];
 
 export type Instruction =
-  | { readonly o: 'push'; readonly value: string | number | undefined }
-  | { readonly o: 'pop' }
+  | { readonly kind: 'push'; readonly value: string | number | undefined }
+  | { readonly kind: 'pop' }
   /** Joins `count` values to an array key. */
-  | { readonly o: 'key'; readonly count: number }
+  | { readonly kind: 'key'; readonly count: number }
   /** `keeps`: the field number or key stays on the stack, because a `store` follows. An argument may be an array. */
-  | { readonly o: 'load'; readonly place: Place; readonly keeps: boolean; readonly isArgument?: true }
-  | { readonly o: 'store'; readonly place: Place }
-  | { readonly o: 'step'; readonly place: Place; readonly by: 1 | -1; readonly isFirst: boolean }
-  | { readonly o: 'binary'; readonly operator: string }
-  | { readonly o: 'unary'; readonly operator: string }
+  | { readonly kind: 'load'; readonly lvalue: Lvalue; readonly keeps: boolean; readonly isArgument?: true }
+  | { readonly kind: 'store'; readonly lvalue: Lvalue }
+  | { readonly kind: 'step'; readonly lvalue: Lvalue; readonly by: 1 | -1; readonly isFirst: boolean }
+  | { readonly kind: 'binary'; readonly operator: string }
+  | { readonly kind: 'unary'; readonly operator: string }
   /** Without a pattern, it is taken from the stack. */
-  | { readonly o: 'match'; readonly pattern: string | undefined }
-  | { readonly o: 'has'; readonly name: string }
-  | { readonly o: 'jump'; readonly to: number }
-  | { readonly o: 'jump-if'; readonly to: number }
-  | { readonly o: 'jump-unless'; readonly to: number }
-  | { readonly o: 'call'; readonly name: string; readonly count: number; readonly arrays: readonly string[] }
-  | { readonly o: 'replace'; readonly place: Place; readonly isGlobal: boolean; readonly pattern: string | undefined }
+  | { readonly kind: 'match'; readonly pattern: string | undefined }
+  | { readonly kind: 'has'; readonly name: string }
+  | { readonly kind: 'jump'; readonly to: number }
+  | { readonly kind: 'jump-if'; readonly to: number }
+  | { readonly kind: 'jump-unless'; readonly to: number }
+  | { readonly kind: 'call'; readonly name: string; readonly count: number; readonly arrays: readonly string[] }
+  | {
+      readonly kind: 'replace';
+      readonly lvalue: Lvalue;
+      readonly isGlobal: boolean;
+      readonly pattern: string | undefined;
+    }
   /** Known arrays are passed by name instead of on the stack. `variables` are the arguments that may turn out to be arrays. */
-  | { readonly o: 'invoke'; readonly name: string; readonly arrays: Names; readonly variables: Names }
-  | { readonly o: 'return' }
-  | { readonly o: 'getline'; readonly place: Place | undefined; readonly from: 'input' | 'file' | 'command' }
-  | { readonly o: 'print'; readonly isFormatted: boolean; readonly count: number; readonly how: '' | '>' | '>>' | '|' }
-  | { readonly o: 'each'; readonly array: string }
-  | { readonly o: 'next-key'; readonly name: string; readonly end: number }
-  | { readonly o: 'end-each' }
-  | { readonly o: 'delete'; readonly name: string; readonly hasKey: boolean }
-  | { readonly o: 'leave'; readonly how: 'next' | 'nextfile' | 'exit'; readonly hasValue: boolean }
+  | { readonly kind: 'invoke'; readonly name: string; readonly arrays: Names; readonly variables: Names }
+  | { readonly kind: 'return' }
+  | { readonly kind: 'getline'; readonly lvalue: Lvalue | undefined; readonly from: 'input' | 'file' | 'command' }
+  | {
+      readonly kind: 'print';
+      readonly isFormatted: boolean;
+      readonly count: number;
+      readonly how: '' | '>' | '>>' | '|';
+    }
+  | { readonly kind: 'each'; readonly array: string }
+  | { readonly kind: 'next-key'; readonly name: string; readonly end: number }
+  | { readonly kind: 'end-each' }
+  | { readonly kind: 'delete'; readonly name: string; readonly hasKey: boolean }
+  | { readonly kind: 'leave'; readonly how: 'next' | 'nextfile' | 'exit'; readonly hasValue: boolean }
   /** Whether the range of a rule is active, and its start and end. */
-  | { readonly o: 'in-range'; readonly rule: number }
-  | { readonly o: 'set-range'; readonly rule: number; readonly isOn: boolean }
-  | { readonly o: 'end' };
+  | { readonly kind: 'in-range'; readonly rule: number }
+  | { readonly kind: 'set-range'; readonly rule: number; readonly isOn: boolean }
+  | { readonly kind: 'end' };
 
 export interface AwkCode {
   readonly code: readonly Instruction[];
@@ -84,7 +94,7 @@ function arrayParameters(functions: AwkProgram['functions']): ReadonlyMap<string
       for (const { name: called, args } of callsIn(body)) {
         const wanted = functions[called];
         for (const [index, arg] of args.entries()) {
-          const isArray = arg.k === 'name' && found.get(called)?.has(wanted?.params[index] ?? '') === true;
+          const isArray = arg.kind === 'name' && found.get(called)?.has(wanted?.params[index] ?? '') === true;
           if (!isArray || !params.includes(arg.name) || found.get(name)!.has(arg.name)) continue;
           found.get(name)!.add(arg.name);
           hasChanged = true;
@@ -94,9 +104,9 @@ function arrayParameters(functions: AwkProgram['functions']): ReadonlyMap<string
   return found;
 }
 
-function callsIn(node: unknown): Extract<Expression, { k: 'call' }>[] {
+function callsIn(node: unknown): Extract<Expression, { kind: 'call' }>[] {
   if (typeof node !== 'object' || node === null) return [];
-  const own = (node as { k?: string }).k === 'call' ? [node as Extract<Expression, { k: 'call' }>] : [];
+  const own = (node as { kind?: string }).kind === 'call' ? [node as Extract<Expression, { kind: 'call' }>] : [];
   return [...own, ...Object.values(node).flatMap(callsIn)];
 }
 
@@ -114,83 +124,83 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
     lines.push(line);
     return code.push(instruction) - 1;
   };
-  const land = (at: number, to = code.length) => {
+  const patchJump = (at: number, to = code.length) => {
     code[at] = { ...code[at]!, to } as Instruction;
   };
 
-  function address(target: Target): Place {
-    if (target.k === 'name') return target;
-    if (target.k === 'field') {
+  function address(target: Target): Lvalue {
+    if (target.kind === 'name') return target;
+    if (target.kind === 'field') {
       expression(target.of);
-      return { k: 'field' };
+      return { kind: 'field' };
     }
     keys(target.keys);
-    return { k: 'item', name: target.name };
+    return { kind: 'item', name: target.name };
   }
 
   function keys(list: readonly Expression[]): void {
     for (const key of list) expression(key);
-    emit({ o: 'key', count: list.length });
+    emit({ kind: 'key', count: list.length });
   }
 
   function expression(node: Expression): void {
-    switch (node.k) {
+    switch (node.kind) {
       case 'number':
       case 'text':
-        emit({ o: 'push', value: node.value });
+        emit({ kind: 'push', value: node.value });
         return;
       case 'regex':
-        emit({ o: 'push', value: 0 });
-        emit({ o: 'load', place: { k: 'field' }, keeps: false });
-        emit({ o: 'match', pattern: node.value });
+        emit({ kind: 'push', value: 0 });
+        emit({ kind: 'load', lvalue: { kind: 'field' }, keeps: false });
+        emit({ kind: 'match', pattern: node.value });
         return;
       case 'name':
       case 'field':
       case 'item':
-        emit({ o: 'load', place: address(node), keeps: false });
+        emit({ kind: 'load', lvalue: address(node), keeps: false });
         return;
       case 'group':
         expression(node.of);
         return;
       case 'assign': {
-        const place = address(node.to);
-        if (node.operator !== '') emit({ o: 'load', place, keeps: true });
+        const lvalue = address(node.to);
+        if (node.operator !== '') emit({ kind: 'load', lvalue, keeps: true });
         expression(node.value);
-        if (node.operator !== '') emit({ o: 'binary', operator: node.operator });
-        emit({ o: 'store', place });
+        if (node.operator !== '') emit({ kind: 'binary', operator: node.operator });
+        emit({ kind: 'store', lvalue });
         return;
       }
       case 'step':
-        emit({ o: 'step', place: address(node.to), by: node.by, isFirst: node.isFirst });
+        emit({ kind: 'step', lvalue: address(node.to), by: node.by, isFirst: node.isFirst });
         return;
       case 'choice': {
         expression(node.test);
-        const no = emit({ o: 'jump-unless', to: 0 });
+        const no = emit({ kind: 'jump-unless', to: 0 });
         expression(node.yes);
-        const end = emit({ o: 'jump', to: 0 });
-        land(no);
+        const end = emit({ kind: 'jump', to: 0 });
+        patchJump(no);
         expression(node.no);
-        land(end);
+        patchJump(end);
         return;
       }
       case 'unary':
         expression(node.of);
-        emit({ o: 'unary', operator: node.operator });
+        emit({ kind: 'unary', operator: node.operator });
         return;
       case 'in':
         keys(node.keys);
-        emit({ o: 'has', name: node.name });
+        emit({ kind: 'has', name: node.name });
         return;
       case 'binary':
         binary(node);
         return;
       case 'getline': {
-        const place = node.to === undefined ? undefined : address(node.to);
+        const lvalue = node.to === undefined ? undefined : address(node.to);
         const source = node.file ?? node.command;
         if (source !== undefined) expression(source);
         emit({
-          o: 'getline',
-          place,
+          kind: 'getline',
+          lvalue,
           from: node.file !== undefined ? 'file' : source === undefined ? 'input' : 'command',
         });
         return;
@@ -200,30 +210,30 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
     }
   }
 
-  function binary({ operator, left, right }: Extract<Expression, { k: 'binary' }>): void {
+  function binary({ operator, left, right }: Extract<Expression, { kind: 'binary' }>): void {
     expression(left);
     if (operator === '&&' || operator === '||') {
       const isAnd = operator === '&&';
-      const short = emit({ o: isAnd ? 'jump-unless' : 'jump-if', to: 0 });
+      const short = emit({ kind: isAnd ? 'jump-unless' : 'jump-if', to: 0 });
       expression(right);
-      emit({ o: 'unary', operator: '!' });
-      emit({ o: 'unary', operator: '!' });
-      const end = emit({ o: 'jump', to: 0 });
-      land(short);
-      emit({ o: 'push', value: isAnd ? 0 : 1 });
-      land(end);
+      emit({ kind: 'unary', operator: '!' });
+      emit({ kind: 'unary', operator: '!' });
+      const end = emit({ kind: 'jump', to: 0 });
+      patchJump(short);
+      emit({ kind: 'push', value: isAnd ? 0 : 1 });
+      patchJump(end);
       return;
     }
     if (operator !== '~') {
       expression(right);
-      emit({ o: 'binary', operator });
+      emit({ kind: 'binary', operator });
       return;
     }
-    if (right.k !== 'regex') expression(right);
-    emit({ o: 'match', pattern: right.k === 'regex' ? right.value : undefined });
+    if (right.kind !== 'regex') expression(right);
+    emit({ kind: 'match', pattern: right.kind === 'regex' ? right.value : undefined });
   }
 
-  function call({ name, args }: Extract<Expression, { k: 'call' }>): void {
+  function call({ name, args }: Extract<Expression, { kind: 'call' }>): void {
     const own = Object.hasOwn(functions, name) ? functions[name] : undefined;
     if (own !== undefined) {
       invoke(name, own, args);
@@ -233,17 +243,17 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       const [pattern, replacement, to] = args;
       if (pattern === undefined || replacement === undefined) return;
       // If the third argument is not assignable, an unused field takes its place.
-      const isPlace = to === undefined || isTarget(to);
-      const place: Place = to === undefined || !isPlace ? { k: 'field' } : address(to);
-      if (to === undefined) emit({ o: 'push', value: 0 });
-      else if (!isPlace) emit({ o: 'push', value: 1_000_000 });
-      if (pattern.k !== 'regex') expression(pattern);
+      const isAssignable = to === undefined || isTarget(to);
+      const lvalue: Lvalue = to === undefined || !isAssignable ? { kind: 'field' } : address(to);
+      if (to === undefined) emit({ kind: 'push', value: 0 });
+      else if (!isAssignable) emit({ kind: 'push', value: 1_000_000 });
+      if (pattern.kind !== 'regex') expression(pattern);
       expression(replacement);
       emit({
-        o: 'replace',
-        place,
+        kind: 'replace',
+        lvalue,
         isGlobal: name === 'gsub',
-        pattern: pattern.k === 'regex' ? pattern.value : undefined,
+        pattern: pattern.kind === 'regex' ? pattern.value : undefined,
       });
       return;
     }
@@ -251,40 +261,45 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
     const names: string[] = [];
     for (const [index, arg] of args.entries()) {
       const letter = letters[index];
-      if (arg.k === 'name' && (letter === 'a' || letter === 'e')) names.push(arg.name);
+      if (arg.kind === 'name' && (letter === 'a' || letter === 'e')) names.push(arg.name);
       else if (letter === 'a')
         throw new AwkError(`${name}: argument ${index + 1} is not an array`, 'Not an array', line);
       // The parentheses keep a pattern from being a one-character separator.
-      else if (arg.k === 'regex' && letter === 'r')
-        emit({ o: 'push', value: name === 'split' ? `(${arg.value})` : arg.value });
+      else if (arg.kind === 'regex' && letter === 'r')
+        emit({ kind: 'push', value: name === 'split' ? `(${arg.value})` : arg.value });
       else expression(arg);
     }
-    emit({ o: 'call', name, count: args.length - names.length, arrays: names });
+    emit({ kind: 'call', name, count: args.length - names.length, arrays: names });
   }
 
   function invoke(name: string, { params }: AwkFunction, args: readonly Expression[]): void {
     const wanted = arrays.get(name);
     const names = params.map((param, index) => {
       const arg = args[index];
-      if (wanted?.has(param) === true && arg?.k === 'name') return arg.name;
-      if (arg === undefined) emit({ o: 'push', value: undefined });
-      else if (arg.k === 'name') emit({ o: 'load', place: arg, keeps: false, isArgument: true });
+      if (wanted?.has(param) === true && arg?.kind === 'name') return arg.name;
+      if (arg === undefined) emit({ kind: 'push', value: undefined });
+      else if (arg.kind === 'name') emit({ kind: 'load', lvalue: arg, keeps: false, isArgument: true });
       else expression(arg);
       return undefined;
     });
-    emit({ o: 'invoke', name, arrays: names, variables: args.map((arg) => (arg.k === 'name' ? arg.name : undefined)) });
+    emit({
+      kind: 'invoke',
+      name,
+      arrays: names,
+      variables: args.map((arg) => (arg.kind === 'name' ? arg.name : undefined)),
+    });
   }
 
   function statement(node: Statement): void {
-    switch (node.k) {
+    switch (node.kind) {
       case 'expression':
         expression(node.of);
-        emit({ o: 'pop' });
+        emit({ kind: 'pop' });
         return;
       case 'print':
         for (const arg of node.args) expression(arg);
         if (node.to !== undefined) expression(node.to);
-        emit({ o: 'print', isFormatted: node.isFormatted, count: node.args.length, how: node.how });
+        emit({ kind: 'print', isFormatted: node.isFormatted, count: node.args.length, how: node.how });
         return;
       case 'block':
         for (const [index, inner] of node.body.entries()) {
@@ -294,35 +309,35 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
         return;
       case 'if': {
         expression(node.test);
-        const no = emit({ o: 'jump-unless', to: 0 });
+        const no = emit({ kind: 'jump-unless', to: 0 });
         statement(node.yes);
         if (node.no === undefined) {
-          land(no);
+          patchJump(no);
           return;
         }
-        const end = emit({ o: 'jump', to: 0 });
-        land(no);
+        const end = emit({ kind: 'jump', to: 0 });
+        patchJump(no);
         statement(node.no);
-        land(end);
+        patchJump(end);
         return;
       }
       case 'while':
         repeat(node);
         return;
       case 'each': {
-        emit({ o: 'each', array: node.array });
-        const top = emit({ o: 'next-key', name: node.name, end: 0 });
+        emit({ kind: 'each', array: node.array });
+        const top = emit({ kind: 'next-key', name: node.name, end: 0 });
         const loop = inLoop(() => statement(node.body));
-        for (const at of loop.continues) land(at, top);
-        emit({ o: 'jump', to: top });
-        for (const at of loop.breaks) land(at);
-        if (loop.breaks.length > 0) emit({ o: 'end-each' });
-        code[top] = { o: 'next-key', name: node.name, end: code.length };
+        for (const at of loop.continues) patchJump(at, top);
+        emit({ kind: 'jump', to: top });
+        for (const at of loop.breaks) patchJump(at);
+        if (loop.breaks.length > 0) emit({ kind: 'end-each' });
+        code[top] = { kind: 'next-key', name: node.name, end: code.length };
         return;
       }
       case 'delete':
         if (node.keys !== undefined) keys(node.keys);
-        emit({ o: 'delete', name: node.name, hasKey: node.keys !== undefined });
+        emit({ kind: 'delete', name: node.name, hasKey: node.keys !== undefined });
         return;
       case 'leave':
         leave(node);
@@ -337,38 +352,38 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
     return loop;
   }
 
-  function repeat({ test, body, isDo, step }: Extract<Statement, { k: 'while' }>): void {
-    const first = isDo ? emit({ o: 'jump', to: 0 }) : undefined;
+  function repeat({ test, body, isDo, step }: Extract<Statement, { kind: 'while' }>): void {
+    const first = isDo ? emit({ kind: 'jump', to: 0 }) : undefined;
     const top = code.length;
     expression(test);
-    const end = emit({ o: 'jump-unless', to: 0 });
-    if (first !== undefined) land(first);
+    const end = emit({ kind: 'jump-unless', to: 0 });
+    if (first !== undefined) patchJump(first);
     const loop = inLoop(() => statement(body));
-    for (const at of loop.continues) land(at);
+    for (const at of loop.continues) patchJump(at);
     if (step !== undefined) statement(step);
-    emit({ o: 'jump', to: top });
-    land(end);
-    for (const at of loop.breaks) land(at);
+    emit({ kind: 'jump', to: top });
+    patchJump(end);
+    for (const at of loop.breaks) patchJump(at);
   }
 
-  function leave({ how, value }: Extract<Statement, { k: 'leave' }>): void {
+  function leave({ how, value }: Extract<Statement, { kind: 'leave' }>): void {
     if (how === 'break' || how === 'continue') {
       const loop = loops.at(-1);
       if (loop === undefined)
         throw new AwkError(`\`${how}' is not allowed outside a loop`, `'${how}' not in a loop`, line);
-      loop[how === 'break' ? 'breaks' : 'continues'].push(emit({ o: 'jump', to: 0 }));
+      loop[how === 'break' ? 'breaks' : 'continues'].push(emit({ kind: 'jump', to: 0 }));
       return;
     }
     if (value !== undefined) expression(value);
     if (how === 'return') {
       if (!isInFunction) throw new AwkError("`return' used outside function context", 'Unexpected token', line);
-      if (value === undefined) emit({ o: 'push', value: undefined });
-      emit({ o: 'return' });
-    } else emit({ o: 'leave', how, hasValue: value !== undefined });
+      if (value === undefined) emit({ kind: 'push', value: undefined });
+      emit({ kind: 'return' });
+    } else emit({ kind: 'leave', how, hasValue: value !== undefined });
   }
 
   /** A rule without a body prints the record. */
-  const PRINT: Statement = { k: 'print', isFormatted: false, args: [], how: '', to: undefined };
+  const PRINT: Statement = { kind: 'print', isFormatted: false, args: [], how: '', to: undefined };
 
   const starts: Partial<Record<'BEGIN' | 'record' | 'END', number>> = {};
   for (const when of ['BEGIN', 'record', 'END'] as const) {
@@ -380,32 +395,32 @@ function compile({ rules, functions }: AwkProgram, isGnu: boolean): AwkCode {
       line = rule.line;
       const ends: number[] = [];
       if (from !== undefined && to !== undefined) {
-        emit({ o: 'in-range', rule: index });
-        const isIn = emit({ o: 'jump-if', to: 0 });
+        emit({ kind: 'in-range', rule: index });
+        const isIn = emit({ kind: 'jump-if', to: 0 });
         expression(from);
-        ends.push(emit({ o: 'jump-unless', to: 0 }));
-        emit({ o: 'set-range', rule: index, isOn: true });
-        land(isIn);
+        ends.push(emit({ kind: 'jump-unless', to: 0 }));
+        emit({ kind: 'set-range', rule: index, isOn: true });
+        patchJump(isIn);
         expression(to);
-        const goesOn = emit({ o: 'jump-unless', to: 0 });
-        emit({ o: 'set-range', rule: index, isOn: false });
-        land(goesOn);
+        const skipJump = emit({ kind: 'jump-unless', to: 0 });
+        emit({ kind: 'set-range', rule: index, isOn: false });
+        patchJump(skipJump);
       } else if (from !== undefined) {
         expression(from);
-        ends.push(emit({ o: 'jump-unless', to: 0 }));
+        ends.push(emit({ kind: 'jump-unless', to: 0 }));
       }
       statement(body);
-      for (const at of ends) land(at);
+      for (const at of ends) patchJump(at);
     }
-    emit({ o: 'end' });
+    emit({ kind: 'end' });
   }
   isInFunction = true;
   const entries: Record<string, { readonly at: number; readonly params: readonly string[] }> = {};
   for (const [name, { params, body }] of Object.entries(functions)) {
     entries[name] = { at: code.length, params };
     statement(body);
-    emit({ o: 'push', value: undefined });
-    emit({ o: 'return' });
+    emit({ kind: 'push', value: undefined });
+    emit({ kind: 'return' });
   }
   return { code, lines, starts, functions: entries };
 }

@@ -2,20 +2,20 @@
 import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { epochMsOf } from '../../../lib/time/time.ts';
-import { allocated } from '../../memory.ts';
-import type { Run } from '../../task.ts';
+import { checkAllocation } from '../../memory.ts';
+import type { ShellRun } from '../../task.ts';
 import { fill, sortedKeys } from './arrays.ts';
 import {
   type Awk,
   formatAll,
   getGlobal,
   ignoresCase,
+  inputValue,
   lengthOf,
   matcherFor,
   matchesOf,
   numberOf,
   operandOf,
-  seen,
   splitText,
   textOf,
   type Value,
@@ -40,16 +40,16 @@ export function replaced(
           one === '&' ? all : one.slice(1),
         );
   });
-  return { text: allocated(result ?? text), count };
+  return { text: checkAllocation(result ?? text), count };
 }
 
 /** Position of a character, counted from 1. */
-function placeOf(state: Awk, text: string, index: number): number {
+function positionOf(state: Awk, text: string, index: number): number {
   return index < 0 ? 0 : lengthOf(state, text.slice(0, index)) + 1;
 }
 
 /** `arrays` are the arguments that are arrays, and `args` the others. */
-type Builtin = (state: Awk, args: readonly Value[], arrays: readonly Values[], run: Run) => Value;
+type Builtin = (state: Awk, args: readonly Value[], arrays: readonly Values[], run: ShellRun) => Value;
 
 const number =
   (compute: (...numbers: number[]) => number): Builtin =>
@@ -95,18 +95,18 @@ export const AWK_FUNCTIONS: Readonly<Record<string, Builtin>> = {
     const [text = '', wanted = ''] = args.map((arg) =>
       ignoresCase(state) ? textOf(state, arg).toLowerCase() : textOf(state, arg),
     );
-    return wanted === '' && !state.isGnu ? 0 : placeOf(state, text, text.indexOf(wanted));
+    return wanted === '' && !state.isGnu ? 0 : positionOf(state, text, text.indexOf(wanted));
   },
   split(state, args, [array]) {
     const separator = textOf(state, args.length > 1 ? args[1] : getGlobal(state, 'FS'));
-    return fill(array!, splitText(state, textOf(state, args[0]), separator).map(seen));
+    return fill(array!, splitText(state, textOf(state, args[0]), separator).map(inputValue));
   },
   patsplit: (state, [text, pattern = getGlobal(state, 'FPAT') ?? '[^[:space:]]+'], [array]) =>
-    fill(array!, matchesOf(state, textOf(state, text), textOf(state, pattern)).map(seen)),
+    fill(array!, matchesOf(state, textOf(state, text), textOf(state, pattern)).map(inputValue)),
   match(state, [value, pattern], [groups]) {
     const text = textOf(state, value);
     const found = matcherFor(state, textOf(state, pattern), groups === undefined ? '' : 'd').find(text);
-    const start = placeOf(state, text, found?.index ?? -1);
+    const start = positionOf(state, text, found?.index ?? -1);
     state.globals.set('RSTART', start);
     state.globals.set('RLENGTH', found === null ? -1 : lengthOf(state, found[0]));
     groups?.clear();
@@ -115,8 +115,8 @@ export const AWK_FUNCTIONS: Readonly<Record<string, Builtin>> = {
       const part = text.slice(...bounds);
       const key = group + textOf(state, getGlobal(state, 'SUBSEP'));
       groups
-        ?.set(String(group), seen(part))
-        .set(`${key}start`, placeOf(state, text, bounds[0]))
+        ?.set(String(group), inputValue(part))
+        .set(`${key}start`, positionOf(state, text, bounds[0]))
         .set(`${key}length`, lengthOf(state, part));
     }
     return start;
@@ -130,9 +130,9 @@ export const AWK_FUNCTIONS: Readonly<Record<string, Builtin>> = {
         /\d/.test(letter) ? (found[Number(letter)] ?? '') : letter,
       );
     });
-    return allocated(result ?? text);
+    return checkAllocation(result ?? text);
   },
-  sprintf: (state, [format, ...values]) => allocated(formatAll(state, textOf(state, format), values)),
+  sprintf: (state, [format, ...values]) => checkAllocation(formatAll(state, textOf(state, format), values)),
   tolower: inCase((text) => text.toLowerCase()),
   toupper: inCase((text) => text.toUpperCase()),
   asort: sort(false),

@@ -2,7 +2,7 @@
 import { checkLimit } from '../../../lib/limit.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { PIPE_SIZE, write } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { TURN } from '../../tool.ts';
 import { keysOf } from './arrays.ts';
 import { closeChannel, endFile, inputFrom, nextRecord, outputTo, readRecord } from './channels.ts';
@@ -13,13 +13,13 @@ import {
   type Awk,
   formatAll,
   getGlobal,
+  inputValue,
   isTrue,
   matcherFor,
   numberOf,
   operandOf,
   operate,
   type Scope,
-  seen,
   setRecord,
   textOf,
   type Value,
@@ -28,17 +28,17 @@ import { arrayOf, isArrayName, load, store } from './variables.ts';
 
 /** Number of instructions before other tasks get their turn. */
 const SLICE = 50_000;
-const MOST_CALLS = 10_000;
+const MAX_CALLS = 10_000;
 
 interface Machine {
-  readonly run: Run;
+  readonly run: ShellRun;
   readonly state: Awk;
   readonly program: AwkCode;
   /** Output by file descriptor. It is written before anything else can see it. */
   readonly unwritten: Map<number, string>;
 }
 
-export function runAwk(run: Run, state: Awk): number | Wait {
+export function runAwk(run: ShellRun, state: Awk): number | Wait {
   const machine: Machine = { run, state, program: codeOf(state), unwritten: new Map() };
   try {
     return runSlice(machine);
@@ -106,7 +106,7 @@ function begin(machine: Machine): Wait | undefined {
 function step(machine: Machine, instruction: Instruction): Wait | undefined {
   const { run, state } = machine;
   const { stack } = state;
-  switch (instruction.o) {
+  switch (instruction.kind) {
     case 'push':
       stack.push(instruction.value);
       return undefined;
@@ -123,23 +123,23 @@ function step(machine: Machine, instruction: Instruction): Wait | undefined {
       return undefined;
     }
     case 'load': {
-      const { place, keeps } = instruction;
-      const address = place.k === 'name' ? undefined : keeps ? stack.at(-1) : stack.pop();
-      const isArray = instruction.isArgument && place.k === 'name' && isArrayName(state, place.name);
-      stack.push(isArray ? undefined : load(state, place, address));
+      const { lvalue, keeps } = instruction;
+      const address = lvalue.kind === 'name' ? undefined : keeps ? stack.at(-1) : stack.pop();
+      const isArray = instruction.isArgument && lvalue.kind === 'name' && isArrayName(state, lvalue.name);
+      stack.push(isArray ? undefined : load(state, lvalue, address));
       return undefined;
     }
     case 'store': {
       const value = stack.pop();
-      store(state, instruction.place, instruction.place.k === 'name' ? undefined : stack.pop(), value);
+      store(state, instruction.lvalue, instruction.lvalue.kind === 'name' ? undefined : stack.pop(), value);
       stack.push(value);
       return undefined;
     }
     case 'step': {
-      const { place, by, isFirst } = instruction;
-      const address = place.k === 'name' ? undefined : stack.pop();
-      const before = numberOf(load(state, place, address));
-      store(state, place, address, before + by);
+      const { lvalue, by, isFirst } = instruction;
+      const address = lvalue.kind === 'name' ? undefined : stack.pop();
+      const before = numberOf(load(state, lvalue, address));
+      store(state, lvalue, address, before + by);
       stack.push(isFirst ? before + by : before);
       return undefined;
     }
@@ -185,7 +185,7 @@ function step(machine: Machine, instruction: Instruction): Wait | undefined {
     case 'next-key': {
       const loop = state.loops.at(-1)!;
       const key = loop.keys[loop.at++];
-      if (key !== undefined) store(state, { k: 'name', name: instruction.name }, undefined, seen(key));
+      if (key !== undefined) store(state, { kind: 'name', name: instruction.name }, undefined, inputValue(key));
       else {
         state.loops.pop();
         state.at = instruction.end;
@@ -245,7 +245,7 @@ function finish(state: Awk): void {
   else if (state.stage === 'END') state.stage = 'over';
 }
 
-function leave({ run, state }: Machine, { how, hasValue }: Extract<Instruction, { o: 'leave' }>): void {
+function leave({ run, state }: Machine, { how, hasValue }: Extract<Instruction, { kind: 'leave' }>): void {
   if (hasValue) state.status = numberOf(state.stack.pop()) & 255;
   state.calls.length = 0;
   state.loops.length = 0;
@@ -256,9 +256,12 @@ function leave({ run, state }: Machine, { how, hasValue }: Extract<Instruction, 
   else if (how === 'exit') state.stage = stage === 'END' ? 'over' : 'END';
 }
 
-function invoke({ state, program }: Machine, { name, arrays, variables }: Extract<Instruction, { o: 'invoke' }>): void {
+function invoke(
+  { state, program }: Machine,
+  { name, arrays, variables }: Extract<Instruction, { kind: 'invoke' }>,
+): void {
   const { at, params } = program.functions[name]!;
-  checkLimit(state.calls.length + 1, MOST_CALLS, 'levels of nesting in awk');
+  checkLimit(state.calls.length + 1, MAX_CALLS, 'levels of nesting in awk');
   const locals: Scope = new Map();
   const values = state.stack.splice(state.stack.length - arrays.filter((array) => array === undefined).length);
   for (const [index, param] of params.entries()) {
@@ -271,17 +274,17 @@ function invoke({ state, program }: Machine, { name, arrays, variables }: Extrac
   state.at = at;
 }
 
-function replace(state: Awk, { place, isGlobal, pattern }: Extract<Instruction, { o: 'replace' }>): void {
+function replace(state: Awk, { lvalue, isGlobal, pattern }: Extract<Instruction, { kind: 'replace' }>): void {
   const { stack } = state;
   const replacement = textOf(state, stack.pop());
   const source = pattern ?? textOf(state, stack.pop());
-  const address = place.k === 'name' ? undefined : stack.pop();
-  const { text, count } = replaced(state, textOf(state, load(state, place, address)), source, replacement, isGlobal);
-  if (count > 0) store(state, place, address, text);
+  const address = lvalue.kind === 'name' ? undefined : stack.pop();
+  const { text, count } = replaced(state, textOf(state, load(state, lvalue, address)), source, replacement, isGlobal);
+  if (count > 0) store(state, lvalue, address, text);
   stack.push(count);
 }
 
-function print(machine: Machine, { isFormatted, count, how }: Extract<Instruction, { o: 'print' }>): void {
+function print(machine: Machine, { isFormatted, count, how }: Extract<Instruction, { kind: 'print' }>): void {
   const { run, state, unwritten } = machine;
   const { stack } = state;
   const target = how === '' ? '' : textOf(state, stack.pop());
@@ -296,7 +299,7 @@ function print(machine: Machine, { isFormatted, count, how }: Extract<Instructio
   if (fd === 2 || all.length > PIPE_SIZE) flush(machine);
 }
 
-function call(machine: Machine, { name, count, arrays }: Extract<Instruction, { o: 'call' }>): Wait | undefined {
+function call(machine: Machine, { name, count, arrays }: Extract<Instruction, { kind: 'call' }>): Wait | undefined {
   const { run, state } = machine;
   const { stack } = state;
   const args = stack.slice(stack.length - count);
@@ -312,7 +315,7 @@ function call(machine: Machine, { name, count, arrays }: Extract<Instruction, { 
     if (signature === undefined) throw new AwkError(`function \`${name}' not defined`, 'Call to undefined function');
     const [first] = arrays;
     const isScalar = first !== undefined && signature.includes('e') && !isArrayName(state, first);
-    if (isScalar) args.push(load(state, { k: 'name', name: first }, undefined));
+    if (isScalar) args.push(load(state, { kind: 'name', name: first }, undefined));
     result = AWK_FUNCTIONS[name]!(state, args, isScalar ? [] : arrays.map((array) => arrayOf(state, array)), run);
   }
   stack.length -= count;
@@ -320,7 +323,7 @@ function call(machine: Machine, { name, count, arrays }: Extract<Instruction, { 
   return undefined;
 }
 
-function system(run: Run, state: Awk, command: string): number | Wait {
+function system(run: ShellRun, state: Awk, command: string): number | Wait {
   if (state.child === 0) state.child = spawn(run, ['sh', '-c', command]);
   if (run.me.tasks.has(state.child)) return { k: 'children', pids: [state.child] };
   const status = reap(run, state.child);
@@ -328,7 +331,7 @@ function system(run: Run, state: Awk, command: string): number | Wait {
   return status > 128 && status < 160 && !state.isGnu ? 0 : status;
 }
 
-function getline(machine: Machine, { place, from }: Extract<Instruction, { o: 'getline' }>): Wait | undefined {
+function getline(machine: Machine, { lvalue, from }: Extract<Instruction, { kind: 'getline' }>): Wait | undefined {
   const { run, state } = machine;
   const { stack } = state;
   if (from !== 'input' && !state.channels.has(textOf(state, stack.at(-1)))) flush(machine);
@@ -338,10 +341,10 @@ function getline(machine: Machine, { place, from }: Extract<Instruction, { o: 'g
     from === 'input' ? nextRecord(run, state) : input === undefined ? undefined : readRecord(run, state, input);
   if (record === null) return { k: 'input', fd: (input ?? state.input)!.fd };
   if (from !== 'input') stack.pop();
-  const address = place === undefined || place.k === 'name' ? undefined : stack.pop();
+  const address = lvalue === undefined || lvalue.kind === 'name' ? undefined : stack.pop();
   if (record !== undefined) {
-    if (place === undefined) setRecord(state, record);
-    else store(state, place, address, seen(record));
+    if (lvalue === undefined) setRecord(state, record);
+    else store(state, lvalue, address, inputValue(record));
   }
   stack.push(record !== undefined ? 1 : from === 'file' && input === undefined ? -1 : 0);
   return undefined;

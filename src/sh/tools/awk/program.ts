@@ -25,23 +25,26 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
   const peek = () => tokens[at] ?? tokens.at(-1)!;
   const next = () => tokens[at++] ?? tokens.at(-1)!;
   const is = (value: string) =>
-    peek().value === value && (peek().k === 'symbol' || peek().k === 'name' || peek().k === 'function');
+    peek().value === value && (peek().kind === 'symbol' || peek().kind === 'name' || peek().kind === 'function');
   const take = (value: string) => {
     if (!is(value)) return false;
     at++;
     return true;
   };
   const wrong = (token = peek()): never => {
-    throw syntaxError(/^(end|newline)$/.test(token.k) ? 'unexpected newline or end of string' : 'syntax error', token);
+    throw syntaxError(
+      /^(end|newline)$/.test(token.kind) ? 'unexpected newline or end of string' : 'syntax error',
+      token,
+    );
   };
   const expect = (value: string) => {
     if (!take(value)) wrong();
   };
   const newlines = () => {
-    while (peek().k === 'newline') at++;
+    while (peek().kind === 'newline') at++;
   };
   const ends = () => {
-    while (peek().k === 'newline' || is(';')) at++;
+    while (peek().kind === 'newline' || is(';')) at++;
   };
   const list = (end: string): Expression[] => {
     const items: Expression[] = [];
@@ -64,14 +67,14 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     newlines();
     expect(':');
     newlines();
-    return { k: 'choice', test, yes, no: expression() };
+    return { kind: 'choice', test, yes, no: expression() };
   }
 
   function either(): Expression {
     let left = both();
     while (take('||')) {
       newlines();
-      left = { k: 'binary', operator: '||', left, right: both() };
+      left = { kind: 'binary', operator: '||', left, right: both() };
     }
     return left;
   }
@@ -80,16 +83,16 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     let left = membership();
     while (take('&&')) {
       newlines();
-      left = { k: 'binary', operator: '&&', left, right: membership() };
+      left = { kind: 'binary', operator: '&&', left, right: membership() };
     }
     return left;
   }
 
   function membership(): Expression {
     let left = matching();
-    while (peek().k === 'name' && is('in')) {
+    while (peek().kind === 'name' && is('in')) {
       at++;
-      left = { k: 'in', keys: [left], name: next().value };
+      left = { kind: 'in', keys: [left], name: next().value };
     }
     return left;
   }
@@ -99,8 +102,8 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     while (is('~') || (is('!') && tokens[at + 1]?.value === '~')) {
       const isNot = take('!');
       at++;
-      const match: Expression = { k: 'binary', operator: '~', left, right: comparison() };
-      left = isNot ? { k: 'unary', operator: '!', of: match } : match;
+      const match: Expression = { kind: 'binary', operator: '~', left, right: comparison() };
+      left = isNot ? { kind: 'unary', operator: '!', of: match } : match;
     }
     return left;
   }
@@ -108,37 +111,38 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
   function comparison(): Expression {
     const left = piped(joined());
     const operator = peek().value;
-    if (peek().k !== 'symbol' || !COMPARISONS.has(operator) || (operator === '>' && noGreater)) return left;
+    if (peek().kind !== 'symbol' || !COMPARISONS.has(operator) || (operator === '>' && noGreater)) return left;
     at++;
-    return { k: 'binary', operator, left, right: joined() };
+    return { kind: 'binary', operator, left, right: joined() };
   }
 
   function piped(left: Expression): Expression {
     let result = left;
     while (is('|') && tokens[at + 1]?.value === 'getline') {
       at += 2;
-      result = { k: 'getline', to: optionalTarget(), command: result };
+      result = { kind: 'getline', to: optionalTarget(), command: result };
     }
     return result;
   }
 
   function startsValue(): boolean {
-    const { k, value } = peek();
-    if (k === 'number' || k === 'text' || k === 'regex' || k === 'function') return true;
-    if (k === 'name') return !KEYWORDS.has(value);
-    return k === 'symbol' && ['$', '!', '(', '-', '+', '++', '--'].includes(value);
+    const { kind, value } = peek();
+    if (kind === 'number' || kind === 'text' || kind === 'regex' || kind === 'function') return true;
+    if (kind === 'name') return !KEYWORDS.has(value);
+    return kind === 'symbol' && ['$', '!', '(', '-', '+', '++', '--'].includes(value);
   }
 
   function joined(): Expression {
     let left = sum();
-    while (startsValue() && !is('-') && !is('+') && !is('!')) left = { k: 'binary', operator: ' ', left, right: sum() };
+    while (startsValue() && !is('-') && !is('+') && !is('!'))
+      left = { kind: 'binary', operator: ' ', left, right: sum() };
     return left;
   }
 
   function chain(operators: readonly string[], operand: () => Expression): Expression {
     let left = operand();
-    while (peek().k === 'symbol' && operators.includes(peek().value))
-      left = { k: 'binary', operator: next().value, left, right: operand() };
+    while (peek().kind === 'symbol' && operators.includes(peek().value))
+      left = { kind: 'binary', operator: next().value, left, right: operand() };
     return left;
   }
 
@@ -147,15 +151,15 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
   }
 
   function unary(): Expression {
-    for (const operator of ['!', '-', '+']) if (take(operator)) return { k: 'unary', operator, of: unary() };
+    for (const operator of ['!', '-', '+']) if (take(operator)) return { kind: 'unary', operator, of: unary() };
     return power();
   }
 
   function power(): Expression {
     let left = stepped();
-    if (isGnu && take('^')) return { k: 'binary', operator: '^', left, right: unary() };
+    if (isGnu && take('^')) return { kind: 'binary', operator: '^', left, right: unary() };
     // busybox evaluates powers from left to right.
-    while (take('^')) left = { k: 'binary', operator: '^', left, right: is('-') || is('+') ? unary() : stepped() };
+    while (take('^')) left = { kind: 'binary', operator: '^', left, right: is('-') || is('+') ? unary() : stepped() };
     return left;
   }
 
@@ -166,58 +170,59 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     ] as const) {
       if (!take(sign)) continue;
       const to = primary();
-      return isTarget(to) ? { k: 'step', by, isFirst: true, to } : wrong();
+      return isTarget(to) ? { kind: 'step', by, isFirst: true, to } : wrong();
     }
     const value = primary();
     if (!isTarget(value)) return value;
-    if (peek().k === 'symbol' && /^[-+*/%^]?=$/.test(peek().value)) {
+    if (peek().kind === 'symbol' && /^[-+*/%^]?=$/.test(peek().value)) {
       const operator = next().value.slice(0, -1);
       newlines();
-      return { k: 'assign', operator, to: value, value: expression() };
+      return { kind: 'assign', operator, to: value, value: expression() };
     }
-    if (take('++')) return { k: 'step', by: 1, isFirst: false, to: value };
-    return take('--') ? { k: 'step', by: -1, isFirst: false, to: value } : value;
+    if (take('++')) return { kind: 'step', by: 1, isFirst: false, to: value };
+    return take('--') ? { kind: 'step', by: -1, isFirst: false, to: value } : value;
   }
 
   function optionalTarget(): Target | undefined {
-    if (!is('$') && (peek().k !== 'name' || KEYWORDS.has(peek().value))) return undefined;
+    if (!is('$') && (peek().kind !== 'name' || KEYWORDS.has(peek().value))) return undefined;
     const target = primary();
     return isTarget(target) ? target : wrong();
   }
 
   function primary(): Expression {
     const token = next();
-    const { k, value } = token;
-    switch (k) {
+    const { kind, value } = token;
+    switch (kind) {
       case 'number':
-        return { k: 'number', value: /^0[0-7]+$/.test(value) ? Number.parseInt(value, 8) : Number(value) };
+        return { kind: 'number', value: /^0[0-7]+$/.test(value) ? Number.parseInt(value, 8) : Number(value) };
       case 'text':
-        return { k: 'text', value };
+        return { kind: 'text', value };
       case 'regex':
-        return { k: 'regex', value };
+        return { kind: 'regex', value };
       case 'function':
         return call(value);
       case 'name':
         if (value === 'getline') {
           const to = optionalTarget();
-          if (take('<')) return { k: 'getline', to, file: primary() };
-          return { k: 'getline', to };
+          if (take('<')) return { kind: 'getline', to, file: primary() };
+          return { kind: 'getline', to };
         }
         if (KEYWORDS.has(value)) return wrong(token);
         if (is('(') && signatureOf(value, isGnu) !== undefined) return call(value);
         if (take('[')) {
           const keys = inBrackets(() => list(']'));
           if (isGnu && is('[')) throw new LimitError('arrays of arrays in awk');
-          return { k: 'item', name: value, keys };
+          return { kind: 'item', name: value, keys };
         }
-        return value === 'length' ? { k: 'call', name: 'length', args: [] } : { k: 'name', name: value };
+        return value === 'length' ? { kind: 'call', name: 'length', args: [] } : { kind: 'name', name: value };
       case 'symbol':
-        if (value === '$') return { k: 'field', of: is('++') || is('--') ? stepped() : is('-') ? unary() : primary() };
+        if (value === '$')
+          return { kind: 'field', of: is('++') || is('--') ? stepped() : is('-') ? unary() : primary() };
         if (value === '(') {
           return inBrackets((): Expression => {
             const items = list(')');
-            if (peek().k === 'name' && take('in')) return { k: 'in', keys: items, name: next().value };
-            return items.length === 1 ? { k: 'group', of: items[0]! } : { k: 'call', name: '(', args: items };
+            if (peek().kind === 'name' && take('in')) return { kind: 'in', keys: items, name: next().value };
+            return items.length === 1 ? { kind: 'group', of: items[0]! } : { kind: 'call', name: '(', args: items };
           });
         }
         return wrong(token);
@@ -231,7 +236,8 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
     const args = inBrackets(() => list(')'));
     const signature = signatureOf(name, isGnu) ?? '*';
     const most = signature.endsWith('*') || !isGnu ? args.length : signature.replace('?', '').length;
-    if (args.length >= signature.replace(/[?*].*/, '').length && args.length <= most) return { k: 'call', name, args };
+    if (args.length >= signature.replace(/[?*].*/, '').length && args.length <= most)
+      return { kind: 'call', name, args };
     const { line, column } = tokens[at - 1]!;
     throw new AwkError(
       `${args.length} is invalid as number of arguments for ${name}`,
@@ -258,12 +264,12 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
       body.push(statement());
     }
     at++;
-    return { k: 'block', body, lines };
+    return { kind: 'block', body, lines };
   }
 
   function body(): Statement {
     newlines();
-    if (take(';')) return { k: 'block', body: [] };
+    if (take(';')) return { kind: 'block', body: [] };
     return statement();
   }
 
@@ -279,17 +285,17 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
           items.push(expression());
         }
         const [first] = items;
-        args = items.length === 1 && first?.k === 'call' && first.name === '(' ? first.args : items;
+        args = items.length === 1 && first?.kind === 'call' && first.name === '(' ? first.args : items;
       }
       noGreater = false;
       const how = (['>>', '>', '|'] as const).find((sign) => take(sign)) ?? '';
-      return { k: 'print', isFormatted, args, how, to: how === '' ? undefined : expression() };
+      return { kind: 'print', isFormatted, args, how, to: how === '' ? undefined : expression() };
     }
     if (take('delete')) {
       const name = next().value;
-      return { k: 'delete', name, keys: take('[') ? list(']') : undefined };
+      return { kind: 'delete', name, keys: take('[') ? list(']') : undefined };
     }
-    return { k: 'expression', of: expression() };
+    return { kind: 'expression', of: expression() };
   }
 
   function statement(): Statement {
@@ -301,15 +307,15 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
       const yes = body();
       const before = at;
       ends();
-      if (take('else')) return { k: 'if', test, yes, no: body() };
+      if (take('else')) return { kind: 'if', test, yes, no: body() };
       at = before;
-      return { k: 'if', test, yes, no: undefined };
+      return { kind: 'if', test, yes, no: undefined };
     }
     if (take('while')) {
       expect('(');
       const test = expression();
       expect(')');
-      return { k: 'while', test, body: body(), isDo: false };
+      return { kind: 'while', test, body: body(), isDo: false };
     }
     if (take('do')) {
       const inner = body();
@@ -318,43 +324,43 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
       expect('(');
       const test = expression();
       expect(')');
-      return { k: 'while', test, body: inner, isDo: true };
+      return { kind: 'while', test, body: inner, isDo: true };
     }
     if (take('for')) return loop();
     if (isGnu && is('switch')) throw new LimitError('switch in awk');
     const how = LEAVES.find(take);
     const value = (how === 'exit' || how === 'return') && startsValue() ? expression() : undefined;
-    const result: Statement = how === undefined ? simple() : { k: 'leave', how, value };
-    return !isGnu || peek().k === 'newline' || is(';') || is('}') ? result : wrong();
+    const result: Statement = how === undefined ? simple() : { kind: 'leave', how, value };
+    return !isGnu || peek().kind === 'newline' || is(';') || is('}') ? result : wrong();
   }
 
   function loop(): Statement {
     expect('(');
-    if (peek().k === 'name' && tokens[at + 1]?.value === 'in' && tokens[at + 3]?.value === ')') {
+    if (peek().kind === 'name' && tokens[at + 1]?.value === 'in' && tokens[at + 3]?.value === ')') {
       const name = tokens[at]!.value;
       const array = tokens[at + 2]!.value;
       at += 4;
-      return { k: 'each', name, array, body: body() };
+      return { kind: 'each', name, array, body: body() };
     }
     const first = is(';') ? undefined : simple();
     expect(';');
     newlines();
-    const test: Expression = is(';') ? { k: 'number', value: 1 } : expression();
+    const test: Expression = is(';') ? { kind: 'number', value: 1 } : expression();
     expect(';');
     newlines();
     const step = is(')') ? undefined : simple();
     expect(')');
-    const whole: Statement = { k: 'while', test, body: body(), isDo: false, step };
-    return { k: 'block', body: first === undefined ? [whole] : [first, whole] };
+    const whole: Statement = { kind: 'while', test, body: body(), isDo: false, step };
+    return { kind: 'block', body: first === undefined ? [whole] : [first, whole] };
   }
 
   const rules: Rule[] = [];
   const functions: Record<string, AwkFunction> = {};
-  for (ends(); peek().k !== 'end'; ends()) {
+  for (ends(); peek().kind !== 'end'; ends()) {
     if (take('function') || take('func')) {
       const name = next().value;
       expect('(');
-      const params = list(')').flatMap((param) => (param.k === 'name' ? [param.name] : wrong()));
+      const params = list(')').flatMap((param) => (param.kind === 'name' ? [param.name] : wrong()));
       newlines();
       const inner = block();
       functions[name] = { params, arrays: params.filter((param) => isArrayIn(inner, param)), body: inner };
@@ -383,14 +389,14 @@ export function parseAwk(text: string, isGnu: boolean): AwkProgram {
 function isArrayIn(node: unknown, name: string): boolean {
   if (typeof node !== 'object' || node === null) return false;
   const {
-    k,
+    kind,
     name: own,
     array,
     args,
-  } = node as { k?: string; name?: string; array?: string; args?: readonly Expression[] };
-  if ((k === 'item' || k === 'in' || k === 'delete') && own === name) return true;
-  if (k === 'each' && array === name) return true;
-  const letters = (k === 'call' && signatureOf(own ?? '', true)?.replace('?', '')) || '';
-  if (args?.some((arg, at) => letters[at] === 'a' && arg.k === 'name' && arg.name === name)) return true;
+  } = node as { kind?: string; name?: string; array?: string; args?: readonly Expression[] };
+  if ((kind === 'item' || kind === 'in' || kind === 'delete') && own === name) return true;
+  if (kind === 'each' && array === name) return true;
+  const letters = (kind === 'call' && signatureOf(own ?? '', true)?.replace('?', '')) || '';
+  if (args?.some((arg, at) => letters[at] === 'a' && arg.kind === 'name' && arg.name === name)) return true;
   return Object.values(node).some((part) => isArrayIn(part, name));
 }

@@ -1,52 +1,52 @@
 /** The syntax tree of awk programs, the signatures of the built-in functions, and errors. */
 
 export type Target =
-  | { readonly k: 'name'; readonly name: string }
-  | { readonly k: 'field'; readonly of: Expression }
-  | { readonly k: 'item'; readonly name: string; readonly keys: readonly Expression[] };
+  | { readonly kind: 'name'; readonly name: string }
+  | { readonly kind: 'field'; readonly of: Expression }
+  | { readonly kind: 'item'; readonly name: string; readonly keys: readonly Expression[] };
 
 export type Expression =
   | Target
-  | { readonly k: 'number'; readonly value: number }
-  | { readonly k: 'text'; readonly value: string }
-  | { readonly k: 'regex'; readonly value: string }
-  | { readonly k: 'assign'; readonly operator: string; readonly to: Target; readonly value: Expression }
-  | { readonly k: 'step'; readonly by: 1 | -1; readonly isFirst: boolean; readonly to: Target }
-  | { readonly k: 'choice'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
-  | { readonly k: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
-  | { readonly k: 'unary'; readonly operator: string; readonly of: Expression }
-  | { readonly k: 'group'; readonly of: Expression }
-  | { readonly k: 'in'; readonly keys: readonly Expression[]; readonly name: string }
-  | { readonly k: 'call'; readonly name: string; readonly args: readonly Expression[] }
+  | { readonly kind: 'number'; readonly value: number }
+  | { readonly kind: 'text'; readonly value: string }
+  | { readonly kind: 'regex'; readonly value: string }
+  | { readonly kind: 'assign'; readonly operator: string; readonly to: Target; readonly value: Expression }
+  | { readonly kind: 'step'; readonly by: 1 | -1; readonly isFirst: boolean; readonly to: Target }
+  | { readonly kind: 'choice'; readonly test: Expression; readonly yes: Expression; readonly no: Expression }
+  | { readonly kind: 'binary'; readonly operator: string; readonly left: Expression; readonly right: Expression }
+  | { readonly kind: 'unary'; readonly operator: string; readonly of: Expression }
+  | { readonly kind: 'group'; readonly of: Expression }
+  | { readonly kind: 'in'; readonly keys: readonly Expression[]; readonly name: string }
+  | { readonly kind: 'call'; readonly name: string; readonly args: readonly Expression[] }
   | {
-      readonly k: 'getline';
+      readonly kind: 'getline';
       readonly to: Target | undefined;
       readonly file?: Expression;
       readonly command?: Expression;
     };
 
 export type Statement =
-  | { readonly k: 'expression'; readonly of: Expression }
+  | { readonly kind: 'expression'; readonly of: Expression }
   | {
-      readonly k: 'print';
+      readonly kind: 'print';
       readonly isFormatted: boolean;
       readonly args: readonly Expression[];
       readonly how: '' | '>' | '>>' | '|';
       readonly to: Expression | undefined;
     }
-  | { readonly k: 'block'; readonly body: readonly Statement[]; readonly lines?: readonly number[] }
-  | { readonly k: 'if'; readonly test: Expression; readonly yes: Statement; readonly no: Statement | undefined }
+  | { readonly kind: 'block'; readonly body: readonly Statement[]; readonly lines?: readonly number[] }
+  | { readonly kind: 'if'; readonly test: Expression; readonly yes: Statement; readonly no: Statement | undefined }
   | {
-      readonly k: 'while';
+      readonly kind: 'while';
       readonly test: Expression;
       readonly body: Statement;
       readonly isDo: boolean;
       readonly step?: Statement | undefined;
     }
-  | { readonly k: 'each'; readonly name: string; readonly array: string; readonly body: Statement }
-  | { readonly k: 'delete'; readonly name: string; readonly keys: readonly Expression[] | undefined }
+  | { readonly kind: 'each'; readonly name: string; readonly array: string; readonly body: Statement }
+  | { readonly kind: 'delete'; readonly name: string; readonly keys: readonly Expression[] | undefined }
   | {
-      readonly k: 'leave';
+      readonly kind: 'leave';
       readonly how: 'next' | 'nextfile' | 'exit' | 'return' | 'break' | 'continue';
       readonly value: Expression | undefined;
     };
@@ -90,7 +90,7 @@ export function signatureOf(name: string, isGnu: boolean): string | undefined {
 }
 
 export function isTarget(value: Expression): value is Target {
-  return value.k === 'name' || value.k === 'field' || value.k === 'item';
+  return value.kind === 'name' || value.kind === 'field' || value.kind === 'item';
 }
 
 /** The message is gawk's. */

@@ -4,7 +4,7 @@ import { unescaped } from '../text/escapes.ts';
 import { AwkError } from './syntax.ts';
 
 export interface Token {
-  readonly k: 'number' | 'text' | 'regex' | 'name' | 'function' | 'symbol' | 'newline' | 'end';
+  readonly kind: 'number' | 'text' | 'regex' | 'name' | 'function' | 'symbol' | 'newline' | 'end';
   readonly value: string;
   readonly line: number;
   readonly column: number;
@@ -21,7 +21,7 @@ export function unescapeText(text: string): string {
 }
 
 const BLANK = /(?:[ \t\r]|\\\r?\n|#[^\n]*)*/y;
-const PATTERNS: readonly (readonly [Token['k'], RegExp])[] = [
+const PATTERNS: readonly (readonly [Token['kind'], RegExp])[] = [
   ['end', /$/y],
   ['newline', /\n/y],
   ['number', /0[xX][\da-fA-F]+|(?:\d+\.?\d*|\.\d+)(?:[eE][-+]?\d+)?/y],
@@ -36,7 +36,7 @@ export function scan(text: string): Token[] {
   const tokens: Token[] = [];
   let line = 1;
   let lineStart = 0;
-  for (let at = 0; tokens.at(-1)?.k !== 'end'; ) {
+  for (let at = 0; tokens.at(-1)?.kind !== 'end'; ) {
     at += matchAt(BLANK, text, at)?.[0].length ?? 0;
     for (let end = text.indexOf('\n', lineStart); end >= 0 && end < at; end = text.indexOf('\n', lineStart)) {
       line++;
@@ -44,16 +44,18 @@ export function scan(text: string): Token[] {
     }
     const place = { line, column: at - lineStart };
     const isRegex = text[at] === '/' && !endsValue(tokens.at(-1));
-    const [k, pattern] = PATTERNS.find(([kind, one]) => (kind === 'regex') === isRegex && matchAt(one, text, at)) ?? [];
-    if (isRegex && k === undefined) throw syntaxError('unterminated regexp', { line, column: place.column + 1 });
-    if (k === undefined || pattern === undefined)
+    const [kind, pattern] =
+      PATTERNS.find(([kind, one]) => (kind === 'regex') === isRegex && matchAt(one, text, at)) ?? [];
+    if (isRegex && kind === undefined) throw syntaxError('unterminated regexp', { line, column: place.column + 1 });
+    if (kind === undefined || pattern === undefined)
       throw syntaxError(text[at] === '"' ? 'unterminated string' : `invalid char '${text[at]}' in expression`, place);
     const [whole, inner = ''] = matchAt(pattern, text, at)!;
     at += whole.length;
-    if (k === 'text' || k === 'regex') tokens.push({ k, value: k === 'text' ? unescapeText(inner) : inner, ...place });
-    else if (k === 'name' && text[at] === '(' && !KEYWORDS.has(whole))
-      tokens.push({ k: 'function', value: whole, ...place });
-    else tokens.push({ k, value: whole.replace('**', '^'), ...place });
+    if (kind === 'text' || kind === 'regex')
+      tokens.push({ kind, value: kind === 'text' ? unescapeText(inner) : inner, ...place });
+    else if (kind === 'name' && text[at] === '(' && !KEYWORDS.has(whole))
+      tokens.push({ kind: 'function', value: whole, ...place });
+    else tokens.push({ kind, value: whole.replace('**', '^'), ...place });
   }
   return tokens;
 }
@@ -65,9 +67,9 @@ function matchAt(pattern: RegExp, text: string, at: number): RegExpExecArray | n
 
 /** After a value, a slash is a division, not the start of a regular expression. */
 function endsValue(token: Token | undefined): boolean {
-  if (token?.k === 'name') return !KEYWORDS.has(token.value);
-  if (token?.k === 'symbol') return [')', ']', '$', '++', '--'].includes(token.value);
-  return token !== undefined && token.k !== 'newline';
+  if (token?.kind === 'name') return !KEYWORDS.has(token.value);
+  if (token?.kind === 'symbol') return [')', ']', '$', '++', '--'].includes(token.value);
+  return token !== undefined && token.kind !== 'newline';
 }
 
 export function syntaxError(problem: string, { line, column }: Pick<Token, 'line' | 'column'>): AwkError {

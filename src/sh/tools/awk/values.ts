@@ -2,7 +2,7 @@
 
 import { byteLength, bytesOf, textOfByte } from '../../../lib/bytes.ts';
 import { cached } from '../../../lib/regex/cached.ts';
-import { allocated } from '../../memory.ts';
+import { checkAllocation } from '../../memory.ts';
 import { type Matcher, matcherOf } from '../search/matcher.ts';
 import { RegexError, regexSource } from '../search/regex.ts';
 import { formatted, general } from '../text/printf-format.ts';
@@ -78,7 +78,7 @@ export function isAssignment(arg: string): boolean {
 /** `name=value` on the command line. */
 export function assign(state: Awk, pair: string): void {
   const equals = pair.indexOf('=');
-  setGlobal(state, pair.slice(0, equals), seen(unescapeText(pair.slice(equals + 1))));
+  setGlobal(state, pair.slice(0, equals), inputValue(unescapeText(pair.slice(equals + 1))));
 }
 
 export function setGlobal(state: Awk, name: string, value: Value): void {
@@ -163,7 +163,7 @@ export function lengthOf({ hasCharacters }: Awk, text: string): number {
   return /[\ud800-\udbff]/.test(text) ? [...text].length : text.length;
 }
 
-export function seen(text: string): Value {
+export function inputValue(text: string): Value {
   if (text.charCodeAt(0) > 57) return text;
   return /^\s*[-+]?(?:\d+(?:\.\d*)?|\.\d+)(?:[eE][-+]?\d+)?\s*$/.test(text) ? { text, number: Number(text) } : text;
 }
@@ -211,10 +211,10 @@ export function rejoin(state: Awk): void {
 }
 
 export function operate(state: Awk, operator: string, left: Value, right: Value): Value {
-  const truth = (isSo: boolean) => (isSo ? 1 : 0);
+  const truth = (condition: boolean) => (condition ? 1 : 0);
   switch (operator) {
     case ' ':
-      return allocated(textOf(state, left) + textOf(state, right));
+      return checkAllocation(textOf(state, left) + textOf(state, right));
     case '+':
       return operandOf(state, left) + operandOf(state, right);
     case '-':

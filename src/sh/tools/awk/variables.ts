@@ -1,15 +1,15 @@
 /** Reads and writes the variables, array items and fields of a running awk program. */
 import { checkLimit } from '../../../lib/limit.ts';
-import { MOST_ITEMS } from '../../memory.ts';
-import type { Place } from './code.ts';
+import { MAX_ITEMS } from '../../memory.ts';
+import type { Lvalue } from './code.ts';
 import { AwkError } from './syntax.ts';
 import {
   type Awk,
   fieldsOf,
+  inputValue,
   numberOf,
   rejoin,
   type Scope,
-  seen,
   setGlobal,
   setRecord,
   textOf,
@@ -38,24 +38,24 @@ export function arrayOf(state: Awk, name: string): Values {
 }
 
 /** @param address  the number of a field, or the key of an array item */
-export function load(state: Awk, place: Place, address: Value): Value {
-  if (place.k === 'name') {
-    if (place.name === 'NF') return fieldsOf(state).length;
-    const value = scopeOf(state, place.name).get(place.name);
+export function load(state: Awk, lvalue: Lvalue, address: Value): Value {
+  if (lvalue.kind === 'name') {
+    if (lvalue.name === 'NF') return fieldsOf(state).length;
+    const value = scopeOf(state, lvalue.name).get(lvalue.name);
     if (value instanceof Map)
-      throw new AwkError(`attempt to use array \`${place.name}' in a scalar context`, 'Not a scalar');
+      throw new AwkError(`attempt to use array \`${lvalue.name}' in a scalar context`, 'Not a scalar');
     return value;
   }
-  if (place.k === 'item') {
-    const array = arrayOf(state, place.name);
+  if (lvalue.kind === 'item') {
+    const array = arrayOf(state, lvalue.name);
     const key = textOf(state, address);
     if (!array.has(key)) array.set(key, undefined);
     return array.get(key);
   }
   const index = fieldNumber(address);
-  if (index === 0) return seen(state.record);
+  if (index === 0) return inputValue(state.record);
   const field = fieldsOf(state)[index - 1];
-  return field === undefined ? (state.isGnu ? '' : undefined) : seen(field);
+  return field === undefined ? (state.isGnu ? '' : undefined) : inputValue(field);
 }
 
 function fieldNumber(address: Value): number {
@@ -64,18 +64,18 @@ function fieldNumber(address: Value): number {
   return index;
 }
 
-export function store(state: Awk, place: Place, address: Value, value: Value): void {
-  if (place.k === 'item') {
-    arrayOf(state, place.name).set(textOf(state, address), value);
+export function store(state: Awk, lvalue: Lvalue, address: Value, value: Value): void {
+  if (lvalue.kind === 'item') {
+    arrayOf(state, lvalue.name).set(textOf(state, address), value);
     return;
   }
-  if (place.k === 'name' && place.name !== 'NF') {
-    const scope = scopeOf(state, place.name);
-    if (scope === state.globals) setGlobal(state, place.name, value);
-    else scope.set(place.name, value);
+  if (lvalue.kind === 'name' && lvalue.name !== 'NF') {
+    const scope = scopeOf(state, lvalue.name);
+    if (scope === state.globals) setGlobal(state, lvalue.name, value);
+    else scope.set(lvalue.name, value);
     return;
   }
-  const index = place.k === 'name' ? -1 : fieldNumber(address);
+  const index = lvalue.kind === 'name' ? -1 : fieldNumber(address);
   if (index === 0) {
     setRecord(state, textOf(state, value));
     return;
@@ -83,7 +83,7 @@ export function store(state: Awk, place: Place, address: Value, value: Value): v
   const fields = fieldsOf(state);
   const count = index < 0 ? Math.trunc(numberOf(value)) || 0 : Math.max(fields.length, index);
   if (count < 0) throw new AwkError('NF set to negative value', 'NF set to negative value');
-  checkLimit(count, MOST_ITEMS, 'fields in awk');
+  checkLimit(count, MAX_ITEMS, 'fields in awk');
   while (fields.length < count) fields.push('');
   fields.length = count;
   if (index > 0) fields[index - 1] = textOf(state, value);

@@ -1,15 +1,15 @@
 /** `dd` */
 import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
 import { readText, stat } from '../../files.ts';
-import { mustRest } from '../../interpreter/scheduler.ts';
+import { isThrottled } from '../../interpreter/scheduler.ts';
 import { growFile, isFull, openFile, read, write } from '../../streams.ts';
-import type { Run, Stream, Wait } from '../../task.ts';
+import type { ShellRun, Stream, Wait } from '../../task.ts';
 import { INPUT, type Tool, TURN } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { notSimulated, readOptions, usage } from '../options.ts';
-import { localeQuoted, NO_FILE, report } from './file-words.ts';
+import { localeQuoted, NO_FILE, report } from './file-messages.ts';
 import { resize } from './make-files.ts';
-import { busyboxSize, MOST_STORED_ZEROS, readSize, scaled } from './sizes.ts';
+import { busyboxSize, MAX_STORED_ZEROS, readSize, scaled } from './sizes.ts';
 
 const ZEROS_AT_ONCE = 64 * 1_048_576;
 /** Write speed of a typical disk. */
@@ -24,7 +24,7 @@ const LISTS: Readonly<Record<string, readonly string[]>> = {
 };
 const NOTHING: Stream = { k: 'device', name: 'null' };
 
-interface Copying {
+interface DdState {
   readonly input: Stream;
   readonly output: Stream;
   /** The output as the user named it. */
@@ -40,7 +40,7 @@ interface Copying {
   readonly startedAt: number;
 }
 
-export const dd: Tool<Copying> = {
+export const dd: Tool<DdState> = {
   start(run, args) {
     const values = readOperands(run, args);
     if (typeof values === 'number') return values;
@@ -55,8 +55,8 @@ export const dd: Tool<Copying> = {
     };
     const input = from === undefined ? (run.task.files[0] ?? NOTHING) : openFile(run, from, 'read');
     if (typeof input === 'string') return refuse(from, input);
-    const [skipped, sought, keeps] = [bytesOf('skip', 'iflag'), bytesOf('seek', 'oflag'), has('conv', 'notrunc')];
-    const how = keeps && has('oflag', 'append') ? 'append' : keeps || sought > 0 ? 'both' : 'write';
+    const [skipped, seekBytes, keeps] = [bytesOf('skip', 'iflag'), bytesOf('seek', 'oflag'), has('conv', 'notrunc')];
+    const how = keeps && has('oflag', 'append') ? 'append' : keeps || seekBytes > 0 ? 'both' : 'write';
     const output = to === undefined ? (run.task.files[1] ?? NOTHING) : openFile(run, to, how);
     if (typeof output === 'string') return refuse(to, output);
     if (input.k === 'file')
@@ -64,8 +64,8 @@ export const dd: Tool<Copying> = {
         skipped > run.io.fileSize(input.path)
           ? skipped
           : sliceBytes(readText(run, input.path) ?? '', 0, skipped).length;
-    if (output.k === 'file' && !keeps && sought > 0) resize(run, output.path, sought);
-    if (output.k === 'file') output.at += output.appends ? run.io.fileSize(output.path) - output.at : sought;
+    if (output.k === 'file' && !keeps && seekBytes > 0) resize(run, output.path, seekBytes);
+    if (output.k === 'file') output.at += output.appends ? run.io.fileSize(output.path) - output.at : seekBytes;
     return {
       input,
       output,
@@ -98,7 +98,7 @@ function numberOf(text: string): number | undefined {
 }
 
 /** @returns the exit status if they are invalid */
-function readOperands(run: Run, args: readonly string[]): ReadonlyMap<string, string> | number {
+function readOperands(run: ShellRun, args: readonly string[]): ReadonlyMap<string, string> | number {
   const options = readOptions(run, 'dd', args, { letters: '' });
   if (typeof options === 'number') return options;
   const values = new Map<string, string>();
@@ -117,7 +117,7 @@ function readOperands(run: Run, args: readonly string[]): ReadonlyMap<string, st
 }
 
 /** @returns what to wait for, why a write failed, or undefined at the end */
-function copy(run: Run, state: Copying): Wait | string | undefined {
+function copy(run: ShellRun, state: DdState): Wait | string | undefined {
   const { input, output, letters } = state;
   if (input.k === 'device' && input.name !== 'null' && output.k === 'device' && output.name !== 'full') {
     // Copying from an endless device to another device has no result, but keeps the CPU busy.
@@ -125,7 +125,7 @@ function copy(run: Run, state: Copying): Wait | string | undefined {
     state.done += state.left;
     return undefined;
   }
-  const own: Run = { ...run, task: { ...run.task, files: [input, output, run.task.files[2]] } };
+  const own: ShellRun = { ...run, task: { ...run.task, files: [input, output, run.task.files[2]] } };
   while (state.left > 0) {
     if (output.k === 'file' && isFilling(run, state, output)) return fill(run, state, output);
     const given = read(own, 0, Math.min(state.left + state.skips, 1_048_576));
@@ -140,7 +140,7 @@ function copy(run: Run, state: Copying): Wait | string | undefined {
     state.done += size;
     state.left -= size;
     run.me.burst += 1 + (size >> 16);
-    if (mustRest(run.me) || isFull(run, output) || run.task.signals.length > 0) return TURN;
+    if (isThrottled(run.me) || isFull(run, output) || run.task.signals.length > 0) return TURN;
   }
   return undefined;
 }
@@ -148,14 +148,14 @@ function copy(run: Run, state: Copying): Wait | string | undefined {
 type OpenFile = Extract<Stream, { k: 'file' }>;
 
 /** Whether the output only has to grow: a large file from a device is stored without the rest of its content. */
-function isFilling(run: Run, { input, left, done }: Copying, output: OpenFile): boolean {
+function isFilling(run: ShellRun, { input, left, done }: DdState, output: OpenFile): boolean {
   if (input.k !== 'device' || input.name === 'null' || output.at < (stat(run, output.path)?.text.length ?? 0))
     return false;
-  return (input.name === 'zero' ? left + done : done) > MOST_STORED_ZEROS;
+  return (input.name === 'zero' ? left + done : done) > MAX_STORED_ZEROS;
 }
 
 /** Grows the output by a piece, or by as much as fits on the disk. */
-function fill(run: Run, state: Copying, output: OpenFile): Wait | string {
+function fill(run: ShellRun, state: DdState, output: OpenFile): Wait | string {
   // So far the position counted characters.
   output.at = Math.max(output.at, byteLength(readText(run, output.path) ?? ''));
   const { sizeBytes, usedBytes } = run.io.diskSpace(output.path);
@@ -167,7 +167,7 @@ function fill(run: Run, state: Copying, output: OpenFile): Wait | string {
   return { k: 'sleep', until: run.io.now + Math.ceil(size / DISK_BYTES_PER_US) };
 }
 
-function summary(run: Run, { done, block, startedAt, hidesSpeed }: Copying, hasFailed: boolean): string {
+function summary(run: ShellRun, { done, block, startedAt, hidesSpeed }: DdState, hasFailed: boolean): string {
   const whole = Math.floor(done / block);
   const written = `${whole}+${done % block > 0 ? 1 : 0}`;
   const records = `${hasFailed ? `${whole + 1}+0` : written} records in\n${written} records out\n`;

@@ -21,20 +21,20 @@ import {
   stat,
 } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { directoryOf, forEach, inside, isLoop, statOperand, whyMissing } from '../operands.ts';
-import { inDialect, type Options, readOptions, usage } from '../options.ts';
+import { inDialect, readOptions, type ToolOptions, usage } from '../options.ts';
 import { idOf } from '../system/accounts.ts';
 import { backUp, backupOf, DESTINATION_OPTIONS, type Transfer, transfersOf } from './destinations.ts';
-import { confirm, doJobs, type Jobs, newJobs } from './file-jobs.ts';
-import { localeQuoted, NO_FILE, report } from './file-words.ts';
+import { confirm, doJobs, type JobQueue, newJobs } from './file-jobs.ts';
+import { localeQuoted, NO_FILE, report } from './file-messages.ts';
 import { makeParents } from './make-files.ts';
 import { changedMode } from './permissions.ts';
 
 /** How an existing destination is treated. */
-interface Replacing {
+interface ReplacePolicy {
   readonly existing: 'replace' | 'keep' | 'ask';
   readonly onlyOlder: boolean;
   readonly backup: string | undefined;
@@ -47,7 +47,7 @@ interface Copy extends Transfer {
   readonly isFilled?: true;
 }
 
-interface Copying extends Jobs<Copy>, Replacing {
+interface CpState extends JobQueue<Copy>, ReplacePolicy {
   readonly isDeep: boolean;
   readonly follows: 'always' | 'operands' | 'never';
   readonly makes: 'copy' | 'hard link' | 'symbolic link';
@@ -63,7 +63,7 @@ const CP_OPTIONS = {
   'remove-destination': '', reflink: '?', sparse: '=',
 }; // biome-ignore format: a table reads best as running text
 
-function replacingOf(options: Options, deciding: RegExp): Replacing {
+function replacePolicy(options: ToolOptions, deciding: RegExp): ReplacePolicy {
   const [last] = options.inOrder.findLast(([name]) => deciding.test(name)) ?? [];
   const update = options.get('update');
   return {
@@ -74,10 +74,10 @@ function replacingOf(options: Options, deciding: RegExp): Replacing {
   };
 }
 
-export const cp: Tool<Copying> = {
+export const cp: Tool<CpState> = {
   start(run, args) {
-    const both = { letters: 'aRrdPLHpfilnsuvTt:', long: { recursive: 'r', archive: 'a', force: 'f' } };
-    const options = readOptions(run, 'cp', args, inDialect(run, both, { letters: 'bS:', long: CP_OPTIONS }));
+    const common = { letters: 'aRrdPLHpfilnsuvTt:', long: { recursive: 'r', archive: 'a', force: 'f' } };
+    const options = readOptions(run, 'cp', args, inDialect(run, common, { letters: 'bS:', long: CP_OPTIONS }));
     if (typeof options === 'number') return options;
     const transfers = transfersOf(run, 'cp', options);
     if (typeof transfers === 'number') return transfers;
@@ -89,7 +89,7 @@ export const cp: Tool<Copying> = {
       options.all(name).some((list) => list === '' || list === 'all' || list.split(',').includes(attribute));
     return {
       ...newJobs<Copy>(transfers),
-      ...replacingOf(options, /^[in]$/),
+      ...replacePolicy(options, /^[in]$/),
       isDeep,
       follows: links === 'L' ? 'always' : links === 'H' ? 'operands' : 'never',
       makes: options.has('l') ? 'hard link' : options.has('s') ? 'symbolic link' : 'copy',
@@ -105,7 +105,7 @@ export const cp: Tool<Copying> = {
 /** An error in the words of GNU, and of busybox if they differ. */
 type Problem = readonly [gnu: string, busybox?: string];
 
-function copyOne(run: Run, state: Copying, job: Copy): Copy[] | 'asks' {
+function copyOne(run: ShellRun, state: CpState, job: Copy): Copy[] | 'asks' {
   const { from, to } = job;
   const refuse = ([gnu, busybox]: Problem) => {
     state.status = report(run, 'cp', gnu, busybox);
@@ -147,12 +147,12 @@ function copyOne(run: Run, state: Copying, job: Copy): Copy[] | 'asks' {
   return [];
 }
 
-function unknownSource(run: Run, from: string): Problem {
+function unknownSource(run: ShellRun, from: string): Problem {
   const why = whyMissing(run, from);
   return [`cannot stat '${from}': ${why}`, `can't stat '${from}': ${why}`];
 }
 
-function clashOf(run: Run, { from, to }: Transfer, { kind }: FileInfo): Problem | undefined {
+function clashOf(run: ShellRun, { from, to }: Transfer, { kind }: FileInfo): Problem | undefined {
   const isSame =
     kind === 'link' ? absolute(run, from) === absolute(run, to) : kind !== 'device' && isSameFile(run, from, to);
   if (isSame) return [`'${from}' and '${to}' are the same file`];
@@ -164,9 +164,9 @@ function clashOf(run: Run, { from, to }: Transfer, { kind }: FileInfo): Problem 
 }
 
 function mayReplace(
-  run: Run,
+  run: ShellRun,
   tool: string,
-  state: Replacing & Jobs<Transfer>,
+  state: ReplacePolicy & JobQueue<Transfer>,
   to: string,
   source: FileInfo,
 ): boolean | 'asks' {
@@ -178,11 +178,11 @@ function mayReplace(
   return answer;
 }
 
-type Manner = Pick<Copying, 'makes' | 'kept' | 'removes' | 'isDeep'>;
+type CopyMode = Pick<CpState, 'makes' | 'kept' | 'removes' | 'isDeep'>;
 
 /** Copies anything but a directory. */
-function putFile(run: Run, manner: Manner, { from, to }: Transfer, info: FileInfo): Problem | undefined {
-  const { makes, kept, removes, isDeep } = manner;
+function putFile(run: ShellRun, copyMode: CopyMode, { from, to }: Transfer, info: FileInfo): Problem | undefined {
+  const { makes, kept, removes, isDeep } = copyMode;
   const cannot = (what: string, why: string | undefined, word = ''): Problem | undefined =>
     why === undefined ? undefined : [`cannot create ${what} '${to}': ${why}`, `can't create ${word}'${to}': ${why}`];
   if (to.endsWith('/')) return cannot('regular file', 'Not a directory');
@@ -191,8 +191,8 @@ function putFile(run: Run, manner: Manner, { from, to }: Transfer, info: FileInf
   const isContent = makes === 'copy' && info.kind !== 'link' && !(info.kind === 'fifo' && isDeep);
   const text = isContent ? (readText(run, from) ?? '') : '';
   const other = stat(run, to, false);
-  const isInTheWay = other !== undefined && (!isContent || !allows(run, other, 2));
-  if (removes === 'first' || (isInTheWay && (removes === 'if needed' || info.kind === 'link'))) remove(run, to);
+  const mustRemove = other !== undefined && (!isContent || !allows(run, other, 2));
+  if (removes === 'first' || (mustRemove && (removes === 'if needed' || info.kind === 'link'))) remove(run, to);
   if (makes === 'hard link') return cannot('hard link', makeHardLink(run, from, to), 'link ');
   if (makes === 'symbolic link' || info.kind === 'link')
     return cannot('symbolic link', makeLink(run, makes === 'copy' ? info.target : from, to), 'symlink ');
@@ -206,13 +206,13 @@ function putFile(run: Run, manner: Manner, { from, to }: Transfer, info: FileInf
   return undefined;
 }
 
-function setMode(run: Run, path: string, mode: number): void {
+function setMode(run: ShellRun, path: string, mode: number): void {
   if (stat(run, path)?.mode !== mode) changeNode(run, path, { mode });
 }
 
 /** What the user may not set is silently left as it is. */
 function keepAttributes(
-  run: Run,
+  run: ShellRun,
   path: string,
   { mode, uid, gid, modifiedMs }: FileInfo,
   kept: readonly string[],
@@ -224,20 +224,20 @@ function keepAttributes(
   if (kept.includes('timestamps')) changeTime(run, path, modifiedMs);
 }
 
-type Moving = Jobs<Transfer> & Replacing;
+type MvState = JobQueue<Transfer> & ReplacePolicy;
 
-export const mv: Tool<Moving> = {
+export const mv: Tool<MvState> = {
   start(run, args) {
     const known = inDialect(run, { letters: 'finTvt:' }, { letters: 'ubS:', long: REPLACING_OPTIONS });
     const options = readOptions(run, 'mv', args, known);
     if (typeof options === 'number') return options;
     const transfers = transfersOf(run, 'mv', options);
-    return typeof transfers === 'number' ? transfers : { ...newJobs(transfers), ...replacingOf(options, /^[fin]$/) };
+    return typeof transfers === 'number' ? transfers : { ...newJobs(transfers), ...replacePolicy(options, /^[fin]$/) };
   },
   go: (run, state) => doJobs(run, state, (job) => moveOne(run, state, job)),
 };
 
-function moveOne(run: Run, state: Moving, job: Transfer): [] | 'asks' {
+function moveOne(run: ShellRun, state: MvState, job: Transfer): [] | 'asks' {
   const { from, to } = job;
   const refuse = ([gnu, busybox]: Problem): [] => {
     state.status = report(run, 'mv', gnu, busybox);
@@ -265,7 +265,7 @@ function moveOne(run: Run, state: Moving, job: Transfer): [] | 'asks' {
 }
 
 /** Renames a path, or copies and removes it where renaming is not possible. */
-function move(run: Run, { from, to }: Transfer, info: FileInfo): Problem | undefined {
+function move(run: ShellRun, { from, to }: Transfer, info: FileInfo): Problem | undefined {
   if (moveFile(run, from, to)) return undefined;
   const problem =
     info.kind === 'directory'
@@ -276,7 +276,7 @@ function move(run: Run, { from, to }: Transfer, info: FileInfo): Problem | undef
   return why === undefined ? undefined : [`cannot remove '${from}': ${why}`, `can't remove '${from}': ${why}`];
 }
 
-function moveEntries(run: Run, { from, to }: Transfer, info: FileInfo): Problem | undefined {
+function moveEntries(run: ShellRun, { from, to }: Transfer, info: FileInfo): Problem | undefined {
   const why = stat(run, to) === undefined ? makeDirectory(run, to) : undefined;
   if (why !== undefined) return [`cannot move '${from}' to '${to}': ${why}`, `can't create directory '${to}': ${why}`];
   for (const name of listNames(run, from)) {
@@ -288,7 +288,7 @@ function moveEntries(run: Run, { from, to }: Transfer, info: FileInfo): Problem 
   return undefined;
 }
 
-export const install: Simple = (run, args) => {
+export const install: SimpleTool = (run, args) => {
   const long = {
     ...DESTINATION_OPTIONS,
     directory: 'd',
@@ -332,7 +332,7 @@ export const install: Simple = (run, args) => {
   return Math.max(...transfers.map((transfer) => installFile(run, options, transfer) || finish(transfer.to)));
 };
 
-function installFile(run: Run, options: Options, transfer: Transfer): number {
+function installFile(run: ShellRun, options: ToolOptions, transfer: Transfer): number {
   const { from, to } = transfer;
   const refuse = ([gnu, busybox]: Problem) => report(run, 'install', gnu, busybox);
   const info = statOperand(run, from);

@@ -2,11 +2,11 @@
 
 import { baseName } from '../../../lib/paths.ts';
 import { moveFile, stat } from '../../files.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { inside } from '../operands.ts';
-import { type Options, usage } from '../options.ts';
-import { NO_FILE, report } from './file-words.ts';
+import { type ToolOptions, usage } from '../options.ts';
+import { NO_FILE, report } from './file-messages.ts';
 
 export interface Transfer {
   readonly from: string;
@@ -26,7 +26,7 @@ export const DESTINATION_OPTIONS = {
  * @param follows  a symbolic link to a directory counts as a directory
  * @returns the exit status if the operands are wrong
  */
-export function transfersOf(run: Run, tool: string, options: Options, follows = true): Transfer[] | number {
+export function transfersOf(run: ShellRun, tool: string, options: ToolOptions, follows = true): Transfer[] | number {
   const sources = [...options.rest];
   const wrong = (problem: string) => usage(run, tool, hasCoreutils(run) ? problem : '');
   if (sources.length === 0) return wrong('missing file operand');
@@ -53,7 +53,7 @@ export function transfersOf(run: Run, tool: string, options: Options, follows = 
 }
 
 /** The suffix of backups, or `numbered`; undefined if none are made. */
-export function backupOf(options: Options): string | undefined {
+export function backupOf(options: ToolOptions): string | undefined {
   const control = options.get('backup');
   if (control === 'numbered' || control === 't') return 'numbered';
   if (control === 'none' || control === 'off') return undefined;
@@ -61,7 +61,7 @@ export function backupOf(options: Options): string | undefined {
 }
 
 /** Renames a file that is about to be replaced. @returns what `-v` adds to its line */
-export function backUp(run: Run, path: string, backup: string | undefined): string {
+export function backUp(run: ShellRun, path: string, backup: string | undefined): string {
   if (backup === undefined || stat(run, path, false) === undefined) return '';
   let number = 1;
   while (stat(run, `${path}.~${number}~`, false) !== undefined) number++;

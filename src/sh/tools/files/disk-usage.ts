@@ -4,26 +4,26 @@ import { baseName } from '../../../lib/paths.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { absolute, allows, fileSize, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { pathsIn, statOperand, whyMissing } from '../operands.ts';
-import { inDialect, type Options, readOptions, usage } from '../options.ts';
+import { inDialect, readOptions, type ToolOptions, usage } from '../options.ts';
+import { localeQuoted, NO_FILE, report, shellQuoted } from './file-messages.ts';
 import { type FileSystem, fileSystemOf, fileSystems, isMountPoint, spaceOf } from './file-systems.ts';
-import { localeQuoted, NO_FILE, report, shellQuoted } from './file-words.ts';
 import { allocatedBytes, busyboxSize, gnuSize, inUnit, isUnit, readSize } from './sizes.ts';
 
 const UNITS: Readonly<Record<string, string>> = { h: 'human', si: 'si', k: '1K', m: '1M', b: '1' };
 const UNIT_OPTIONS = { 'human-readable': 'h', si: '', 'block-size': 'B' };
 
 /** The last option that sets the unit counts. */
-function unitOf(options: Options): string {
+function unitOf(options: ToolOptions): string {
   const [name = 'k', value = ''] =
     options.inOrder.findLast(([each]) => each === 'B' || Object.hasOwn(UNITS, each)) ?? [];
   return UNITS[name] ?? value;
 }
 
-function sizeText(run: Run, unit: string): (bytes: number) => string {
+function sizeText(run: ShellRun, unit: string): (bytes: number) => string {
   return unit === 'human' && !hasCoreutils(run) ? busyboxSize : (bytes) => inUnit(bytes, unit);
 }
 
@@ -32,7 +32,7 @@ const DU_OPTIONS = {
   'one-file-system': 'x', 'count-links': 'l', dereference: 'L', 'dereference-args': 'D', 'no-dereference': 'P', 'separate-dirs': 'S',
 }; // biome-ignore format: a table reads best as running text
 
-export const du: Simple = (run, args) => {
+export const du: SimpleTool = (run, args) => {
   const options = readOptions(
     run,
     'du',
@@ -102,7 +102,7 @@ interface Usage extends FileSystem {
   readonly usedBytes: number;
 }
 
-export const df: Simple = (run, args) => {
+export const df: SimpleTool = (run, args) => {
   const options = readOptions(
     run,
     'df',
@@ -142,7 +142,7 @@ const shareOf = ({ sizeBytes, usedBytes }: Usage) =>
 /** Whole kilobytes, so that what is used and what is free add up. */
 const freeOf = ({ sizeBytes, usedBytes }: Usage) => Math.max(0, sizeBytes - Math.ceil(usedBytes / 1_024) * 1_024);
 
-function printBusyboxTable(run: Run, options: Options, unit: string, rows: readonly Usage[]): number {
+function printBusyboxTable(run: ShellRun, options: ToolOptions, unit: string, rows: readonly Usage[]): number {
   const shown = sizeText(run, unit);
   const print = (device: string, type: string, sizes: readonly string[], share: string, path: string) => {
     const numbers = sizes.map((size) => size.padStart(9)).join(' ');
@@ -171,7 +171,7 @@ function inodesOf(row: Usage): Usage {
 /** A negative width aligns to the left. */
 type Column = readonly [heading: string, leastWidth: number, cell: (row: Usage) => string];
 
-function printGnuTable(run: Run, options: Options, unit: string, rows: readonly Usage[]): number {
+function printGnuTable(run: ShellRun, options: ToolOptions, unit: string, rows: readonly Usage[]): number {
   const isHuman = unit === 'human' || unit === 'si';
   const isPosix = options.has('P') && !isHuman;
   const unitBytes = readSize(unit) ?? 1;

@@ -4,20 +4,20 @@ import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { absolute, type FileInfo, fileSize, linksOf } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { forEach, statOperand, whyMissing } from '../operands.ts';
 import { inDialect, readOptions, usage } from '../options.ts';
 import { nameOf } from '../system/accounts.ts';
 import { unescaped } from '../text/escapes.ts';
+import { kindText, report } from './file-messages.ts';
 import { fileSystemOf, spaceOf } from './file-systems.ts';
-import { kindText, report } from './file-words.ts';
 import { modeText } from './listing.ts';
 import { allocatedBytes, BLOCK_BYTES } from './sizes.ts';
 
 /** The value of each directive of a format. */
-export type Facts = Readonly<Record<string, () => string | number>>;
+export type Directives = Readonly<Record<string, () => string | number>>;
 
 const DEVICE = 50;
 const TYPE_BITS = { file: 0o100000, directory: 0o40000, link: 0o120000, device: 0o20000, fifo: 0o10000 };
@@ -31,7 +31,7 @@ const FILE_SYSTEM_FORMAT =
   '  File: "%n"\n    ID: %-8i Namelen: %-7l Type: %T\nBlock size: %-10s Fundamental block size: %S\nBlocks: Total: %-10b Free: %-10f Available: %a\n';
 const TERSE_FORMAT = '%n %s %b %f %u %g %D %i %h %t %T %X %Y %Z %W %o\n';
 
-function usualFormat(isGnu: boolean, isLink: boolean): string {
+function defaultFormat(isGnu: boolean, isLink: boolean): string {
   const name = !isLink ? '%n' : isGnu ? '%n -> %l' : '%N';
   const device = isGnu ? '0,%d' : '%Dh/%dd';
   const owners = 'Access: (%04a/%10A)  Uid: (%5u/%8U)   Gid: (%5g/%8G)';
@@ -39,7 +39,7 @@ function usualFormat(isGnu: boolean, isLink: boolean): string {
   return `  File: ${name}\n  Size: %-10s\tBlocks: %-10b IO Block: %-6o %F\nDevice: ${device}\tInode: %-10i  Links: %h\n${owners}\n${times}`;
 }
 
-export const statTool: Simple = (run, args) => {
+export const statTool: SimpleTool = (run, args) => {
   const long = { dereference: 'L', 'file-system': 'f', terse: 't', printf: '=' };
   const options = readOptions(run, 'stat', args, inDialect(run, { letters: 'c:Ltf', long: { format: 'c' } }, { long }));
   if (typeof options === 'number') return options;
@@ -57,8 +57,8 @@ export const statTool: Simple = (run, args) => {
         `can't ${what} '${path}': ${why}`,
       );
     }
-    const usual = options.has('t') ? TERSE_FORMAT : usualFormat(hasCoreutils(run), info.kind === 'link');
-    const facts = options.has('f') ? systemFacts(run, path) : fileFacts(run, path, info);
+    const usual = options.has('t') ? TERSE_FORMAT : defaultFormat(hasCoreutils(run), info.kind === 'link');
+    const facts = options.has('f') ? fileSystemDirectives(run, path) : fileDirectives(run, path, info);
     write(
       run,
       fill(given ?? (options.has('f') ? FILE_SYSTEM_FORMAT : usual), (letter) => facts[letter]?.() ?? '?'),
@@ -68,7 +68,7 @@ export const statTool: Simple = (run, args) => {
 };
 
 /** Keyed by the format letters of `stat`. A file has only one timestamp. */
-export function fileFacts(run: Run, path: string, info: FileInfo): Facts {
+export function fileDirectives(run: ShellRun, path: string, info: FileInfo): Directives {
   const time = () => formatDate(info.modifiedMs, '%F %T.%N +0000');
   const seconds = () => Math.floor(info.modifiedMs / 1_000);
   const name = () => (info.kind === 'link' ? `'${path}' -> '${info.target}'` : hasCoreutils(run) ? `'${path}'` : path);
@@ -82,7 +82,7 @@ export function fileFacts(run: Run, path: string, info: FileInfo): Facts {
   }; // biome-ignore format: a table reads best as running text
 }
 
-function systemFacts(run: Run, path: string): Facts {
+function fileSystemDirectives(run: ShellRun, path: string): Directives {
   const system = fileSystemOf(run, path);
   const { sizeBytes, usedBytes } = spaceOf(run, system);
   const [name, magic] = SYSTEM_TYPES[system.type] ?? ['ext2/ext3', 'ef53'];

@@ -3,15 +3,15 @@
 import { baseName, parentOf } from '../../../lib/paths.ts';
 import { absolute, makeHardLink, makeLink, realPath, remove, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { directoryOf, forEach, whyMissing } from '../operands.ts';
-import { inDialect, type Options, readOptions, usage } from '../options.ts';
+import { inDialect, readOptions, type ToolOptions, usage } from '../options.ts';
 import { backUp, backupOf, DESTINATION_OPTIONS, type Transfer, transfersOf } from './destinations.ts';
-import { localeQuoted, report, shellQuoted } from './file-words.ts';
+import { localeQuoted, report, shellQuoted } from './file-messages.ts';
 
-export const ln: Simple = (run, args) => {
+export const ln: SimpleTool = (run, args) => {
   const long = {
     ...DESTINATION_OPTIONS,
     symbolic: 's',
@@ -28,7 +28,7 @@ export const ln: Simple = (run, args) => {
   return transfers.reduce((status, transfer) => Math.max(status, link(run, options, transfer)), 0);
 };
 
-function link(run: Run, options: Options, { from, to }: Transfer): number {
+function link(run: ShellRun, options: ToolOptions, { from, to }: Transfer): number {
   const isSymbolic = options.has('s');
   const kind = stat(run, from, false)?.kind;
   if (!isSymbolic && kind === undefined)
@@ -79,16 +79,16 @@ function relativePath(directory: string, path: string): string {
 const CANONICAL_OPTIONS = { 'canonicalize-existing': 'e', 'canonicalize-missing': 'm', quiet: 'q', zero: 'z' };
 
 /** The path without symbolic links. Its last element may be missing; with `-m` any, and with `-e` none. */
-function canonical(run: Run, options: Options, path: string): string | undefined {
+function canonical(run: ShellRun, options: ToolOptions, path: string): string | undefined {
   const real = realPath(run, path);
   if (real === undefined || path === '') return undefined;
   const exists = options.has('e') ? stat(run, real) !== undefined : stat(run, parentOf(real))?.kind === 'directory';
   return exists || options.has('m') ? real : undefined;
 }
 
-const endOf = (options: Options) => (options.has('z') ? '\0' : '\n');
+const endOf = (options: ToolOptions) => (options.has('z') ? '\0' : '\n');
 
-export const readlink: Simple = (run, args) => {
+export const readlink: SimpleTool = (run, args) => {
   const long = { ...CANONICAL_OPTIONS, canonicalize: 'f', 'no-newline': 'n', silent: 's', verbose: 'v' };
   const options = readOptions(run, 'readlink', args, inDialect(run, { letters: 'fnv' }, { letters: 'emqsz', long }));
   if (typeof options === 'number') return options;
@@ -104,7 +104,7 @@ export const readlink: Simple = (run, args) => {
   });
 };
 
-export const realpath: Simple = (run, args) => {
+export const realpath: SimpleTool = (run, args) => {
   const long = { ...CANONICAL_OPTIONS, physical: 'P', strip: 's', 'no-symlinks': 's', 'relative-to': '=' };
   const options = readOptions(run, 'realpath', args, inDialect(run, { letters: '' }, { letters: 'emqszP', long }));
   if (typeof options === 'number') return options;
@@ -119,7 +119,7 @@ export const realpath: Simple = (run, args) => {
   });
 };
 
-export const basename: Simple = (run, args) => {
+export const basename: SimpleTool = (run, args) => {
   const gnu = { letters: 'z', long: { multiple: 'a', suffix: 's', zero: 'z' } };
   const options = readOptions(run, 'basename', args, inDialect(run, { letters: 'as:', stops: true }, gnu));
   if (typeof options === 'number') return options;
@@ -137,7 +137,7 @@ export const basename: Simple = (run, args) => {
   return 0;
 };
 
-export const dirname: Simple = (run, args) => {
+export const dirname: SimpleTool = (run, args) => {
   const options = readOptions(
     run,
     'dirname',

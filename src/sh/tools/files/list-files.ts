@@ -3,14 +3,14 @@
 import { matches } from '../../expansion/pattern.ts';
 import { absolute, allows, fileSize, listNames, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { inside, statOperand, whyMissing } from '../operands.ts';
-import { inDialect, type Options, readOptions } from '../options.ts';
-import { report } from './file-words.ts';
+import { inDialect, readOptions, type ToolOptions } from '../options.ts';
+import { report } from './file-messages.ts';
 import { type Entry, type Layout, layoutOf, listed, totalLine } from './list-layout.ts';
 
-const BOTH = {
+const COMMON = {
   letters: '1AaCxdLHRFplinshrSXvctuow:',
   long: { all: 'a', color: '?', 'almost-all': 'A', recursive: 'R', 'group-directories-first': '', 'full-time': '' },
 };
@@ -37,15 +37,15 @@ const ORDERS: Readonly<Record<string, (a: Entry, b: Entry) => number>> = {
 const SORT_LETTERS: Readonly<Record<string, string>> = { size: 'S', time: 't', extension: 'X', version: 'v' };
 
 interface Listing {
-  readonly run: Run;
-  readonly options: Options;
+  readonly run: ShellRun;
+  readonly options: ToolOptions;
   readonly layout: Layout;
   hasPrinted: boolean;
   status: number;
 }
 
-export const ls: Simple = (run, args) => {
-  const options = readOptions(run, 'ls', args, inDialect(run, BOTH, GNU));
+export const ls: SimpleTool = (run, args) => {
+  const options = readOptions(run, 'ls', args, inDialect(run, COMMON, GNU));
   if (typeof options === 'number') return options;
   const layout = layoutOf(run, options);
   if (typeof layout === 'number') return layout;
@@ -68,16 +68,17 @@ export const ls: Simple = (run, args) => {
 function operandAt(listing: Listing, path: string): Entry[] {
   const { run, options, layout } = listing;
   const showsLinks = layout.format === 'long' || options.has('d') || options.has('F');
-  const led = statOperand(run, path);
-  const follows = options.has('L') || options.has('H') || (!showsLinks && (led?.kind === 'directory' || !layout.isGnu));
-  const info = follows ? led : statOperand(run, path, false);
+  const followed = statOperand(run, path);
+  const follows =
+    options.has('L') || options.has('H') || (!showsLinks && (followed?.kind === 'directory' || !layout.isGnu));
+  const info = follows ? followed : statOperand(run, path, false);
   if (info !== undefined) return [{ name: path, path, info }];
   const why = whyMissing(run, path);
-  refuse(listing, `cannot access '${path}': ${why}`, `${path}: ${why}`);
+  reportError(listing, `cannot access '${path}': ${why}`, `${path}: ${why}`);
   return [];
 }
 
-function refuse(listing: Listing, gnu: string, busybox: string): void {
+function reportError(listing: Listing, gnu: string, busybox: string): void {
   report(listing.run, 'ls', gnu, busybox);
   listing.status = listing.layout.isGnu ? 2 : 1;
 }
@@ -87,9 +88,13 @@ function listDirectory(listing: Listing, { path, info }: Entry, hasTitle: boolea
   const { run, options, layout } = listing;
   const inode = options.has('L') ? run.io.inodeOf(absolute(run, path)) : 0;
   if (!allows(run, info, 4))
-    refuse(listing, `cannot open directory '${path}': Permission denied`, `can't open '${path}': Permission denied`);
+    reportError(
+      listing,
+      `cannot open directory '${path}': Permission denied`,
+      `can't open '${path}': Permission denied`,
+    );
   else if (inode > 0 && above.includes(inode))
-    refuse(listing, `${path}: not listing already-listed directory`, `${path}: Symbolic link loop`);
+    reportError(listing, `${path}: not listing already-listed directory`, `${path}: Symbolic link loop`);
   else {
     if (hasTitle) write(run, `${listing.hasPrinted ? '\n' : ''}${path}:\n`);
     listing.hasPrinted = true;
@@ -102,7 +107,7 @@ function listDirectory(listing: Listing, { path, info }: Entry, hasTitle: boolea
   }
 }
 
-function entriesOf(run: Run, options: Options, directory: string): Entry[] {
+function entriesOf(run: ShellRun, options: ToolOptions, directory: string): Entry[] {
   const showsAll = options.has('a') || options.has('f');
   const showsHidden = showsAll || options.has('A');
   const ignored = [
@@ -119,7 +124,7 @@ function entriesOf(run: Run, options: Options, directory: string): Entry[] {
     });
 }
 
-function sorted(run: Run, options: Options, entries: Entry[]): Entry[] {
+function sorted(run: ShellRun, options: ToolOptions, entries: Entry[]): Entry[] {
   const letters = options.inOrder.map(([name, value]) => (name === 'sort' ? (SORT_LETTERS[value] ?? 'U') : name));
   const order = ORDERS[letters.findLast((letter) => /^[StXvU]$/.test(letter)) ?? ''];
   entries.sort((a, b) => (order?.(a, b) || compareTexts(a.name, b.name)) * (options.has('r') ? -1 : 1));

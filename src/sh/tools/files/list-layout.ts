@@ -3,11 +3,11 @@
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { absolute, type FileInfo, fileSize, linksOf, stat } from '../../files.ts';
 import { hasTerminal } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { type Options, usage } from '../options.ts';
+import { type ToolOptions, usage } from '../options.ts';
 import { type AccountFile, nameOf } from '../system/accounts.ts';
-import { localeQuoted, report, shellQuoted } from './file-words.ts';
+import { localeQuoted, report, shellQuoted } from './file-messages.ts';
 import { modeText, typeMark } from './listing.ts';
 import { inColumns, inFittedColumns, type ShownName } from './name-columns.ts';
 import { allocatedBytes, busyboxSize, inUnit, isUnit } from './sizes.ts';
@@ -21,8 +21,8 @@ export interface Entry {
 type Format = 'long' | 'lines' | 'down' | 'across' | 'commas';
 
 export interface Layout {
-  readonly run: Run;
-  readonly options: Options;
+  readonly run: ShellRun;
+  readonly options: ToolOptions;
   readonly isGnu: boolean;
   readonly format: Format;
   readonly isColoured: boolean;
@@ -46,7 +46,7 @@ const TIME_STYLES: ReadonlyMap<string, readonly string[]> = new Map([
 const HALF_A_YEAR_MS = 15_778_476_000;
 
 /** @returns the exit status if an option has an invalid value */
-export function layoutOf(run: Run, options: Options): Layout | number {
+export function layoutOf(run: ShellRun, options: ToolOptions): Layout | number {
   const [isGnu, isShown] = [hasCoreutils(run), hasTerminal(run, 1)];
   const format = options.inOrder.reduce<Format>(
     (before, [name, value]) =>

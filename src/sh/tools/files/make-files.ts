@@ -3,20 +3,20 @@
 import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
 import { changeLink, changeNode, changeTime, fileSize, makeDirectory, makeFifo, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { forEach, inside, whyMissing } from '../operands.ts';
-import { inDialect, type Options, readOptions, usage } from '../options.ts';
+import { inDialect, readOptions, type ToolOptions, usage } from '../options.ts';
 import { readDate } from '../time/parse-date.ts';
 import { readGnuDate } from '../time/parse-gnu-date.ts';
-import { localeQuoted, NO_FILE, report } from './file-words.ts';
+import { localeQuoted, NO_FILE, report } from './file-messages.ts';
 import { changedMode } from './permissions.ts';
-import { MOST_STORED_ZEROS, readSize } from './sizes.ts';
+import { MAX_STORED_ZEROS, readSize } from './sizes.ts';
 
 /** Makes a directory and those above it, as far as they are missing. @returns the one that could not be made */
 export function makeParents(
-  run: Run,
+  run: ShellRun,
   whole: string,
   made?: (path: string) => unknown,
 ): { path: string; why: string } | undefined {
@@ -32,7 +32,7 @@ export function makeParents(
   return undefined;
 }
 
-export const mkdir: Simple = (run, args) => {
+export const mkdir: SimpleTool = (run, args) => {
   const options = readOptions(run, 'mkdir', args, { letters: 'pm:v', long: { parents: 'p', mode: 'm', verbose: 'v' } });
   if (typeof options === 'number') return options;
   if (options.rest.length === 0) return usage(run, 'mkdir');
@@ -63,7 +63,7 @@ export const mkdir: Simple = (run, args) => {
   });
 };
 
-export const mkfifo: Simple = (run, args) => {
+export const mkfifo: SimpleTool = (run, args) => {
   const options = readOptions(run, 'mkfifo', args, inDialect(run, { letters: 'm:' }, { long: { mode: 'm' } }));
   if (typeof options === 'number') return options;
   if (options.rest.length === 0) return usage(run, 'mkfifo');
@@ -75,18 +75,18 @@ export const mkfifo: Simple = (run, args) => {
 };
 
 const LETTERS = 'ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789';
-const MOST_ATTEMPTS = 100;
+const MAX_ATTEMPTS = 100;
 
-export const mktemp: Simple = (run, args) => {
+export const mktemp: SimpleTool = (run, args) => {
   const long = { directory: 'd', 'dry-run': 'u', quiet: 'q', suffix: '=', tmpdir: '?' };
   const options = readOptions(run, 'mktemp', args, inDialect(run, { letters: 'dqtup:' }, { long }));
   if (typeof options === 'number') return options;
   const isGnu = hasCoreutils(run);
   if (options.rest.length > 1) return usage(run, 'mktemp', isGnu ? 'too many templates' : '');
   const [name = isGnu ? 'tmp.XXXXXXXXXX' : 'tmp.XXXXXX'] = options.rest;
-  const isPlaced = options.rest.length === 0 || ['t', 'p', 'tmpdir'].some(options.has);
+  const usesTempDirectory = options.rest.length === 0 || ['t', 'p', 'tmpdir'].some(options.has);
   const directory = options.get('p') || options.get('tmpdir') || run.task.vars.get('TMPDIR') || '/tmp';
-  const template = isPlaced ? inside(directory, name) : name;
+  const template = usesTempDirectory ? inside(directory, name) : name;
   const end = template.lastIndexOf('X') + 1;
   if (isGnu ? !/XXX[^X/]*$/.test(name) : !name.endsWith('XXXXXX'))
     return report(run, 'mktemp', `too few X's in template ${localeQuoted(run, name)}`, `${name}: Invalid argument`);
@@ -97,7 +97,7 @@ export const mktemp: Simple = (run, args) => {
   const draw = () =>
     template.slice(0, start) + Array.from({ length: end - start }, letter).join('') + template.slice(end) + suffix;
   let path = draw();
-  for (let attempt = 1; attempt < MOST_ATTEMPTS && stat(run, path, false) !== undefined; attempt++) path = draw();
+  for (let attempt = 1; attempt < MAX_ATTEMPTS && stat(run, path, false) !== undefined; attempt++) path = draw();
   const why = options.has('u')
     ? undefined
     : options.has('d')
@@ -116,20 +116,20 @@ export const mktemp: Simple = (run, args) => {
   return why === undefined ? 0 : 1;
 };
 
-function makePrivateFile(run: Run, path: string): string | undefined {
+function makePrivateFile(run: ShellRun, path: string): string | undefined {
   const why = writeText(run, path, '');
   if (why === undefined) changeNode(run, path, { mode: 0o600 });
   return why;
 }
 
 /** Files have no access time, so `-a` alone only creates them. */
-export const touch: Simple = (run, args) => {
-  const both = { letters: 'camd:t:r:h', long: { 'no-create': 'c', date: 'd' } };
+export const touch: SimpleTool = (run, args) => {
+  const common = { letters: 'camd:t:r:h', long: { 'no-create': 'c', date: 'd' } };
   const options = readOptions(
     run,
     'touch',
     args,
-    inDialect(run, both, { letters: 'f', long: { reference: 'r', 'no-dereference': 'h' } }),
+    inDialect(run, common, { letters: 'f', long: { reference: 'r', 'no-dereference': 'h' } }),
   );
   if (typeof options === 'number') return options;
   const ms = givenTime(run, options);
@@ -149,7 +149,7 @@ export const touch: Simple = (run, args) => {
 };
 
 /** `-d` is relative to the time of the file that `-r` names. @returns undefined after an error message */
-function givenTime(run: Run, options: Options): number | undefined {
+function givenTime(run: ShellRun, options: ToolOptions): number | undefined {
   const [like, date, stamp] = [options.get('r'), options.get('d'), options.get('t')];
   const baseMs = like === undefined ? run.io.wallMs() : stat(run, like)?.modifiedMs;
   if (baseMs === undefined) {
@@ -165,13 +165,13 @@ function givenTime(run: Run, options: Options): number | undefined {
 }
 
 /** Cuts a file off, or extends it by zeros. */
-export function resize(run: Run, path: string, size: number): string | undefined {
+export function resize(run: ShellRun, path: string, size: number): string | undefined {
   const kept = sliceBytes(stat(run, path)?.text ?? '', 0, size);
   const zeros = size - byteLength(kept);
-  return zeros > MOST_STORED_ZEROS ? writeText(run, path, kept, size) : writeText(run, path, kept + '\0'.repeat(zeros));
+  return zeros > MAX_STORED_ZEROS ? writeText(run, path, kept, size) : writeText(run, path, kept + '\0'.repeat(zeros));
 }
 
-function sizeAt(run: Run, path: string): number | undefined {
+function sizeAt(run: ShellRun, path: string): number | undefined {
   const info = stat(run, path);
   return info && fileSize(info);
 }
@@ -183,7 +183,7 @@ const RESIZINGS: Readonly<Record<string, (size: number, by: number) => number>> 
   '>': Math.max,
 };
 
-export const truncate: Simple = (run, args) => {
+export const truncate: SimpleTool = (run, args) => {
   const gnu = { letters: 'r:', long: { size: 's', 'no-create': 'c', reference: 'r' } };
   const options = readOptions(run, 'truncate', args, inDialect(run, { letters: 'cs:' }, gnu));
   if (typeof options === 'number') return options;
@@ -208,7 +208,7 @@ export const truncate: Simple = (run, args) => {
   });
 };
 
-export const fallocate: Simple = (run, args) => {
+export const fallocate: SimpleTool = (run, args) => {
   const options = readOptions(
     run,
     'fallocate',

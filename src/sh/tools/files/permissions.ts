@@ -2,13 +2,13 @@
 
 import { changeLink, changeNode, type FileInfo, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { forEach, pathsIn, whyMissing } from '../operands.ts';
-import { inDialect, type Options, readOptions, usage } from '../options.ts';
+import { inDialect, readOptions, type ToolOptions, usage } from '../options.ts';
 import { idOf, nameOf, rowNamed } from '../system/accounts.ts';
-import { localeQuoted, NO_FILE, report } from './file-words.ts';
+import { localeQuoted, NO_FILE, report } from './file-messages.ts';
 import { modeText } from './listing.ts';
 
 /** The bits of a mode that belong to each class of users. */
@@ -51,9 +51,9 @@ interface Change {
 
 /** Changes every given file; with `-R`, also everything below it, except where symbolic links lead. */
 function changeFiles(
-  run: Run,
+  run: ShellRun,
   tool: string,
-  options: Options,
+  options: ToolOptions,
   paths: readonly string[],
   changeOf: (path: string, info: FileInfo) => Change,
 ): number {
@@ -77,7 +77,7 @@ function changeFiles(
 }
 
 /** Splits the operands into the wanted setting and the files. @returns the exit status if one is missing */
-function operandsOf(run: Run, tool: string, options: Options, rest: readonly string[]) {
+function operandsOf(run: ShellRun, tool: string, options: ToolOptions, rest: readonly string[]) {
   const reference = options.get('reference');
   const [setting = '', ...paths] = reference === undefined ? rest : ['', ...rest];
   if (paths.length === 0)
@@ -92,7 +92,7 @@ function operandsOf(run: Run, tool: string, options: Options, rest: readonly str
   return { setting, paths, like };
 }
 
-export const chmod: Simple = (run, args) => {
+export const chmod: SimpleTool = (run, args) => {
   // A mode such as `-x` looks like an option.
   const dashed = args.find((arg) => /^-[rwxXst]/.test(arg));
   const others = args.filter((arg) => arg !== dashed);
@@ -118,7 +118,7 @@ export const chmod: Simple = (run, args) => {
   });
 };
 
-export const chown: Simple = (run, args, name) => {
+export const chown: SimpleTool = (run, args, name) => {
   const tool = name.endsWith('chgrp') ? 'chgrp' : 'chown';
   const options = readOptions(
     run,

@@ -3,14 +3,14 @@
 import { baseName } from '../../../lib/paths.ts';
 import { absolute, type FileInfo, listNames, remove, removeEmptied, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { directoryOf, forEach, pathsIn, statOperand, whyMissing } from '../operands.ts';
 import { inDialect, readOptions, usage } from '../options.ts';
-import { confirm, doJobs, type Jobs, newJobs } from './file-jobs.ts';
+import { confirm, doJobs, type JobQueue, newJobs } from './file-jobs.ts';
+import { kindText, NO_FILE, report } from './file-messages.ts';
 import { isMountPoint } from './file-systems.ts';
-import { kindText, NO_FILE, report } from './file-words.ts';
 
 interface Removal {
   readonly path: string;
@@ -18,7 +18,7 @@ interface Removal {
   readonly failuresBefore?: number;
 }
 
-interface Removing extends Jobs<Removal> {
+interface RmState extends JobQueue<Removal> {
   readonly isDeep: boolean;
   readonly takesEmpty: boolean;
   readonly isForced: boolean;
@@ -30,7 +30,7 @@ interface Removing extends Jobs<Removal> {
   failures: number;
 }
 
-export const rm: Tool<Removing> = {
+export const rm: Tool<RmState> = {
   start(run, args) {
     const known = inDialect(
       run,
@@ -70,7 +70,7 @@ export const rm: Tool<Removing> = {
     }),
 };
 
-function removeOne(run: Run, state: Removing, { path, failuresBefore }: Removal): Removal[] | 'asks' {
+function removeOne(run: ShellRun, state: RmState, { path, failuresBefore }: Removal): Removal[] | 'asks' {
   const refuse = (gnu: string, busybox: string) => {
     state.status = report(run, 'rm', gnu, busybox);
     state.failures++;
@@ -108,16 +108,16 @@ function removeOne(run: Run, state: Removing, { path, failuresBefore }: Removal)
   return [];
 }
 
-function question(run: Run, path: string, info: FileInfo): string {
+function question(run: ShellRun, path: string, info: FileInfo): string {
   return `rm: remove ${hasCoreutils(run) || info.kind === 'directory' ? `${kindText(info)} ` : ''}'${path}'`;
 }
 
-function removeUnmounted(run: Run, path: string, removeIt = remove): string | undefined {
+function removeUnmounted(run: ShellRun, path: string, removeIt = remove): string | undefined {
   if (!isMountPoint(run, path)) return removeIt(run, path);
   return hasCoreutils(run) ? 'Device or resource busy' : 'Resource busy';
 }
 
-export const rmdir: Simple = (run, args) => {
+export const rmdir: SimpleTool = (run, args) => {
   const long = { parents: 'p', verbose: 'v', 'ignore-fail-on-non-empty': '' };
   const options = readOptions(run, 'rmdir', args, inDialect(run, { letters: 'p' }, { letters: 'v', long }));
   if (typeof options === 'number') return options;
@@ -141,7 +141,7 @@ export const rmdir: Simple = (run, args) => {
   });
 };
 
-export const unlink: Simple = (run, args) => {
+export const unlink: SimpleTool = (run, args) => {
   const options = readOptions(run, 'unlink', args, { letters: '' });
   if (typeof options === 'number') return options;
   const [path, extra] = options.rest;

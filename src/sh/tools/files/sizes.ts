@@ -1,11 +1,11 @@
 /** Sizes of files, as the tools read and print them. */
 import { type FileInfo, fileSize, readText, realPath } from '../../files.ts';
-import { MOST_KEPT } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import { MAX_BUFFERED } from '../../streams.ts';
+import type { ShellRun } from '../../task.ts';
 
 export const BLOCK_BYTES = 4_096;
 /** A file that ends with more zeros than this only has their size. */
-export const MOST_STORED_ZEROS = 1_048_576;
+export const MAX_STORED_ZEROS = 1_048_576;
 const UNITS = 'KMGTPE';
 
 /** Space that a file takes on disk. */
@@ -13,9 +13,9 @@ export function allocatedBytes(info: FileInfo): number {
   return info.kind === 'link' ? 0 : Math.ceil(fileSize(info) / BLOCK_BYTES) * BLOCK_BYTES;
 }
 
-/** The content of a file, with the zeros at its end that are not stored, as far as `MOST_KEPT`. */
-export function readWithZeros(run: Run, path: string): string | undefined {
-  return readText(run, path)?.padEnd(Math.min(MOST_KEPT, run.io.fileSize(realPath(run, path) ?? '')), '\0');
+/** The content of a file, with the zeros at its end that are not stored, as far as `MAX_BUFFERED`. */
+export function readWithZeros(run: ShellRun, path: string): string | undefined {
+  return readText(run, path)?.padEnd(Math.min(MAX_BUFFERED, run.io.fileSize(realPath(run, path) ?? '')), '\0');
 }
 
 /** Reads `512`, `4k`, `10MiB` or `G`. `MB` is a power of ten. @returns undefined if it is no size */

@@ -2,13 +2,13 @@
 import { bytesOf, textOf } from '../../../lib/bytes.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { countOf, withCountOption } from '../counts.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
-import { whole } from '../whole-input.ts';
+import { wholeInputTool } from '../whole-input.ts';
 
-interface Splitting {
+interface SplitState {
   readonly files: readonly string[];
   readonly prefix: string;
   readonly lines: number;
@@ -22,13 +22,13 @@ interface Splitting {
   readonly isVerbose?: boolean;
 }
 
-const MOST_PARTS = 10_000;
+const MAX_PARTS = 10_000;
 const GNU = {
   letters: 'l:b:a:n:d',
   long: { lines: 'l', bytes: 'b', 'suffix-length': 'a', number: 'n', 'numeric-suffixes': 'd', 'additional-suffix': '=', verbose: '' },
 }; // biome-ignore format: a table reads best as running text
 
-function begin(run: Run, args: readonly string[]): Splitting | number {
+function begin(run: ShellRun, args: readonly string[]): SplitState | number {
   const options = readOptions(
     run,
     'split',
@@ -56,7 +56,7 @@ function begin(run: Run, args: readonly string[]): Splitting | number {
   };
 }
 
-export const split = whole(begin, (run, state, text) => {
+export const split = wholeInputTool(begin, (run, state, text) => {
   const size = state.bytes === undefined ? 0 : countOf(run, 'split', state.bytes, 'number of bytes');
   if (size === undefined) return 1;
   const bytes = bytesOf(text);
@@ -72,11 +72,11 @@ export const split = whole(begin, (run, state, text) => {
   return 0;
 });
 
-function partEnds(bytes: Uint8Array, size: number, { lines, chunks }: Splitting): number[] {
+function partEnds(bytes: Uint8Array, size: number, { lines, chunks }: SplitState): number[] {
   const lineEnd = (at: number) => bytes.indexOf(10, at) + 1 || bytes.length;
   if (chunks !== undefined) {
     const count = Number(chunks.replace('l/', ''));
-    checkLimit(count, MOST_PARTS, 'files from split');
+    checkLimit(count, MAX_PARTS, 'files from split');
     const each = Math.max(1, Math.floor(bytes.length / count));
     return Array.from({ length: count }, (_, at) => {
       if (at === count - 1) return bytes.length;
@@ -85,7 +85,7 @@ function partEnds(bytes: Uint8Array, size: number, { lines, chunks }: Splitting)
   }
   const ends: number[] = [];
   for (let at = 0; at < bytes.length; ends.push(at)) {
-    checkLimit(ends.length, MOST_PARTS, 'files from split');
+    checkLimit(ends.length, MAX_PARTS, 'files from split');
     if (size > 0) at += size;
     else for (let line = 0; line < lines && at < bytes.length; line++) at = lineEnd(at);
   }
@@ -93,7 +93,7 @@ function partEnds(bytes: Uint8Array, size: number, { lines, chunks }: Splitting)
 }
 
 /** Without a given length, `zaaa` follows `yz`, so that the names stay in order. */
-function suffixOf(index: number, { first, length }: Splitting): string | undefined {
+function suffixOf(index: number, { first, length }: SplitState): string | undefined {
   const letters = first === undefined ? 'abcdefghijklmnopqrstuvwxyz' : '0123456789';
   const base = letters.length;
   let [number, width, start] = [index + (first ?? 0), length ?? 2, ''];

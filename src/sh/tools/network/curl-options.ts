@@ -6,11 +6,11 @@ import { bytesOf } from '../../../lib/bytes.ts';
 import { parseCertificates } from '../../../lib/certificates/certificate.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
 import { readText } from '../../files.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { fail, type Known, notSimulated, type Options, readOptions } from '../options.ts';
-import { LONGEST_SECONDS, rootsOf, withHeaders } from './fetching.ts';
-import type { Limits } from './http-client.ts';
+import { fail, notSimulated, type OptionTable, readOptions, type ToolOptions } from '../options.ts';
+import { MAX_SECONDS, rootsOf, withHeaders } from './fetching.ts';
+import type { FetchLimits } from './http-client.ts';
 import { fileNameOf, otherScheme, parseUrl, type Url } from './http-messages.ts';
 
 export interface Transfer {
@@ -20,7 +20,7 @@ export interface Transfer {
     readonly request: AppRequest;
     readonly tls: ClientTls;
     readonly timeoutMs?: number;
-    readonly limits?: Limits;
+    readonly limits?: FetchLimits;
     /** From `--resolve`, or empty. */
     readonly ip: string;
     /** Prints no errors. */
@@ -38,11 +38,11 @@ export interface Transfer {
 const HELP = "curl: try 'curl --help' or 'curl --manual' for more information";
 
 /** Prefixes of the real options that are not simulated. */
-const OTHERS =
+const NOT_SIMULATED =
   /^--(abstract|alt-svc|anyauth|append|aws|ca-native|capath|cert-|ciphers|config|connect-to|continue|create-file|crl|curves|digest|disa|dns-|doh-|engine|etag|expand-|expect100|fail-early|form|ftp-|happy|haproxy|hsts|http\d|ignore|interface|ipv6|junk|keepalive|key-type|libcurl|limit|list|local|location-|mail|manual|max-filesize|negotiate|netrc|next|no-|ntlm|parallel|pass|pinned|post30|preproxy|proto|proxy|quote|range|rate|raw|remote-|remove|request-target|retry-max|sasl|skip|socks|speed|ssl|stderr|styled|tcp-|time-cond|tls|tr-enc|trace|unix|url-query|variable|xattr)/;
 
 /** The options in the last row have no effect here: there are no buffers, proxies or progress meters, and one version of TLS. */
-const KNOWN: Known = {
+const OPTIONS: OptionTable = {
   letters: 'sSfIiLkvGOV4gN#Jqo:w:m:X:d:H:A:u:b:c:e:E:D:T:',
   long: {
     silent: 's', 'show-error': 'S', verbose: 'v', version: 'V', fail: 'f', 'fail-with-body': '', head: 'I', include: 'i', 'show-headers': 'i', 'dump-header': 'D', 'write-out': 'w',
@@ -55,7 +55,7 @@ const KNOWN: Known = {
   others: 'FxCKPQrRtUyYz012356jlnpBMZah:',
   status: 2,
   refuse(run, option, lacksValue) {
-    if (!lacksValue && OTHERS.test(option)) return notSimulated(run, `curl ${option}`);
+    if (!lacksValue && NOT_SIMULATED.test(option)) return notSimulated(run, `curl ${option}`);
     return fail(run, `curl: option ${option}: ${lacksValue ? 'requires parameter' : 'is unknown'}\n${HELP}`, 2);
   },
 }; // biome-ignore format: a row for each subject
@@ -64,22 +64,22 @@ const NUMBERS = ['-m', '--connect-timeout', '--retry', '--retry-delay'];
 const DATA = ['d', 'data-raw', 'data-binary', 'data-urlencode', 'json'];
 
 /** Debian's, or that of the image curlimages/curl. */
-export const curlVersion = (run: Run) => (hasCoreutils(run) ? '8.14.1' : '8.17.0');
+export const curlVersion = (run: ShellRun) => (hasCoreutils(run) ? '8.14.1' : '8.17.0');
 
 /** @returns the exit status, after an error message, if they are invalid */
-export function readCurlOptions(run: Run, args: readonly string[]): Options | number {
-  const options = readOptions(run, 'curl', args, KNOWN);
+export function readCurlOptions(run: ShellRun, args: readonly string[]): ToolOptions | number {
+  const options = readOptions(run, 'curl', args, OPTIONS);
   if (typeof options === 'number') return options;
   const wrong = NUMBERS.find((name) => {
     const value = options.get(name.replace(/^-+/, '')) ?? '0';
-    return !(value !== '' && Number(value) >= 0 && Number(value) <= LONGEST_SECONDS);
+    return !(value !== '' && Number(value) >= 0 && Number(value) <= MAX_SECONDS);
   });
   if (wrong === undefined) return options;
   return fail(run, `curl: option ${wrong}: expected a proper numerical parameter\n${HELP}`, 2);
 }
 
 /** A transfer for each URL. @returns the exit status, after an error message, if one cannot start */
-export function transfersOf(run: Run, options: Options): Transfer[] | number {
+export function transfersOf(run: ShellRun, options: ToolOptions): Transfer[] | number {
   const texts = [...options.rest, ...options.all('url')];
   if (texts.length === 0) return fail(run, `curl: (2) no URL specified\n${HELP}`, 2);
   const data = dataOf(run, options);
@@ -93,10 +93,10 @@ export function transfersOf(run: Run, options: Options): Transfer[] | number {
   for (const [i, base] of texts.entries()) {
     const text = query === undefined ? base : `${base}${base.includes('?') ? '&' : '?'}${query}`;
     const url = parseUrl(text);
-    if (url === undefined) return complain(run, quiet, urlProblem(text));
+    if (url === undefined) return curlError(run, quiet, urlProblem(text));
     const output = options.all('o')[i] ?? (options.has('O') ? fileNameOf(url) || 'curl_response' : '-');
     const problem = url.secure ? certificateProblem(run, options) : undefined;
-    if (problem !== undefined) return complain(run, quiet, problem);
+    if (problem !== undefined) return curlError(run, quiet, problem);
     const directory = options.has('output-dir') ? `${options.get('output-dir')}/` : '';
     const given: Transfer['given'] = {
       request: requestOf(run, options, url, body),
@@ -119,7 +119,7 @@ export function transfersOf(run: Run, options: Options): Transfer[] | number {
 
 export type Problem = readonly [status: number, text: string];
 
-export function complain(run: Run, isQuiet: boolean, [status, text]: Problem): number {
+export function curlError(run: ShellRun, isQuiet: boolean, [status, text]: Problem): number {
   return isQuiet ? status : fail(run, `curl: (${status}) ${text}`, status);
 }
 
@@ -141,7 +141,7 @@ function urlProblem(text: string): Problem {
 }
 
 /** Joins the values of all options that send data. @returns the exit status if a file is missing */
-function dataOf(run: Run, options: Options): string | undefined | number {
+function dataOf(run: ShellRun, options: ToolOptions): string | undefined | number {
   let data: string | undefined;
   for (const [option, given] of options.inOrder) {
     if (!DATA.includes(option) && option !== 'T') continue;
@@ -163,7 +163,7 @@ function urlEncoded(text: string): string {
   return text.replace(/[^\w.~ -]+/g, (others) => Array.from(bytesOf(others), escaped).join('')).replaceAll(' ', '+');
 }
 
-function requestOf(run: Run, options: Options, url: Url, body: string | undefined): AppRequest {
+function requestOf(run: ShellRun, options: ToolOptions, url: Url, body: string | undefined): AppRequest {
   const [user, token, referer] = [options.get('u') ?? url.user, options.get('oauth2-bearer'), options.get('e')];
   const cookies = options.all('b').filter((cookie) => cookie.includes('='));
   const type = options.has('json') ? 'application/json' : 'application/x-www-form-urlencoded';
@@ -183,9 +183,9 @@ function requestOf(run: Run, options: Options, url: Url, body: string | undefine
 }
 
 /** Without the password that may follow a colon. */
-const certificateFile = (options: Options) => options.get('E')?.replace(/(.):.*$/, '$1');
+const certificateFile = (options: ToolOptions) => options.get('E')?.replace(/(.):.*$/, '$1');
 
-function tlsOf(run: Run, options: Options): ClientTls {
+function tlsOf(run: ShellRun, options: ToolOptions): ClientTls {
   const certificate = certificateFile(options);
   return {
     insecureSkipVerify: options.has('k'),
@@ -198,7 +198,7 @@ function tlsOf(run: Run, options: Options): ClientTls {
   };
 }
 
-function certificateProblem(run: Run, options: Options): Problem | undefined {
+function certificateProblem(run: ShellRun, options: ToolOptions): Problem | undefined {
   const [roots, certificate] = [options.get('cacert'), certificateFile(options)];
   const isReadable = (path: string) => parseCertificates(readText(run, path) ?? '').length > 0;
   if (roots !== undefined && !options.has('k') && !isReadable(roots))

@@ -6,14 +6,14 @@ import type { AppRequest } from '../../../lib/network/http.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { makeDirectory, readText } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated } from '../options.ts';
 import { curlProblem } from '../tls-problems.ts';
 import { type Cookie, cookiesFor, formatJar, parseJar, withCookie } from './cookie-jar.ts';
 import {
-  complain,
+  curlError,
   curlVersion,
   givenAddress,
   type Problem,
@@ -21,14 +21,14 @@ import {
   type Transfer,
   transfersOf,
 } from './curl-options.ts';
-import { absentDownload, begin, outcomeOf } from './fetching.ts';
-import type { Fetch, Outcome } from './http-client.ts';
+import { absentDownload, beginFetch, outcomeOf } from './fetching.ts';
+import type { Fetch, FetchOutcome } from './http-client.ts';
 import { type HttpAnswer, headerOf, headerPairs, headOf, redirectOf, type Url, urlOf } from './http-messages.ts';
 
 const VARIABLES = /%\{([^}]*)\}/g;
 const TRANSIENT_STATUSES = [408, 429, 500, 502, 503, 504];
-const LONGEST_RETRY_SECONDS = 600;
-const MOST_REDIRECTS = 50;
+const MAX_RETRY_SECONDS = 600;
+const MAX_REDIRECTS = 50;
 
 interface Curl {
   /** The first one is in progress. */
@@ -65,7 +65,7 @@ export const curl: Tool<Curl> = {
       return 0;
     }
     const writeOut = (options.get('w') ?? '').replace(/^@(.+)/s, (_all, file: string) => readText(run, file) ?? '');
-    const unknown = [...writeOut.matchAll(VARIABLES)].find(([, name = '']) => !Object.hasOwn(FACTS, name));
+    const unknown = [...writeOut.matchAll(VARIABLES)].find(([, name = '']) => !Object.hasOwn(WRITE_OUT, name));
     if (unknown !== undefined) return notSimulated(run, `curl -w ${unknown[0]}`);
     const transfers = transfersOf(run, options);
     if (typeof transfers === 'number') return transfers;
@@ -109,11 +109,11 @@ export const curl: Tool<Curl> = {
       const facts = { run, fetch, answer, status, text: transfer.text, streamed: state.streamed ?? 0 };
       Object.assign(state, { fetch: undefined, heads: '', streamed: 0 });
       if (state.retried < retry.times && isTransient(retry, status, answer)) {
-        const seconds = retry.seconds || Math.min(2 ** state.retried, LONGEST_RETRY_SECONDS);
+        const seconds = retry.seconds || Math.min(2 ** state.retried, MAX_RETRY_SECONDS);
         state.retried++;
         return { k: 'sleep', until: run.io.now + Math.round(seconds * SECOND) };
       }
-      write(run, writtenOut(state.writeOut, facts));
+      write(run, writeOutText(state.writeOut, facts));
       state.retried = 0;
       state.transfers.shift();
     }
@@ -121,12 +121,12 @@ export const curl: Tool<Curl> = {
 };
 
 /** @param after  the request that was redirected */
-function send(run: Run, state: Curl, { given }: Transfer, url: Url, request: AppRequest, after?: Fetch): Fetch {
+function send(run: ShellRun, state: Curl, { given }: Transfer, url: Url, request: AppRequest, after?: Fetch): Fetch {
   const { tls, timeoutMs, limits, output, headersToo } = given;
   const stored = cookiesFor(state.cookies ?? [], siteOf({ ...url, request }), run.io.wallMs());
   const own = given.request.headers?.['Cookie'];
   const cookie = stored.length > 0 && { Cookie: [...stored, ...(own === undefined ? [] : [own])].join('; ') };
-  return begin(run, 'curl', url, {
+  return beginFetch(run, 'curl', url, {
     request: { ...request, headers: { ...request.headers, ...cookie } },
     tls,
     ...(timeoutMs !== undefined && { timeoutMs }),
@@ -150,7 +150,7 @@ function siteOf({
   return { host: named?.replace(/:\d+$/, '') ?? host, written, port, secure, path };
 }
 
-function showPieces(run: Run, state: Curl, fetch: Fetch): void {
+function showPieces(run: ShellRun, state: Curl, fetch: Fetch): void {
   if (fetch.takesPieces !== true || !fetch.pieces) return;
   write(run, fetch.pieces);
   state.streamed = (state.streamed ?? 0) + byteLength(fetch.pieces);
@@ -158,18 +158,18 @@ function showPieces(run: Run, state: Curl, fetch: Fetch): void {
 }
 
 /** Keeps the headers and cookies of an answer. @returns whether it is a redirect that is now being followed */
-function follow(run: Run, state: Curl, transfer: Transfer, fetch: Fetch, answer: HttpAnswer): boolean {
+function follow(run: ShellRun, state: Curl, transfer: Transfer, fetch: Fetch, answer: HttpAnswer): boolean {
   state.heads = (state.heads ?? '') + headOf(answer, fetch.secure);
   for (const [name, value] of headerPairs(answer))
     if (name.toLowerCase() === 'set-cookie')
       state.cookies &&= withCookie(state.cookies, value, siteOf(fetch), run.io.wallMs());
   const next = transfer.given.follows ? redirectOf(fetch, answer) : undefined;
-  if (next === undefined || fetch.redirects >= (state.mostRedirects ?? MOST_REDIRECTS)) return false;
+  if (next === undefined || fetch.redirects >= (state.mostRedirects ?? MAX_REDIRECTS)) return false;
   state.fetch = send(run, state, transfer, next.url, next.request, fetch);
   return true;
 }
 
-function verboseText(run: Run, { host, ip, port, request, secure }: Fetch, outcome: Outcome): string {
+function verboseText(run: ShellRun, { host, ip, port, request, secure }: Fetch, outcome: FetchOutcome): string {
   const trying = ip === '' ? '' : `*   Trying ${ip}:${port}...\n`;
   if (outcome.k === 'failed' && (outcome.kind === 'refused' || outcome.kind === 'unreachable'))
     return `${trying}* connect to ${ip} port ${port} from ${run.io.hostname} failed: ${outcome.text}\n`;
@@ -183,18 +183,18 @@ function verboseText(run: Run, { host, ip, port, request, secure }: Fetch, outco
 }
 
 /** Prints the result of one attempt. @returns its exit status */
-function report(run: Run, state: Curl, { given }: Transfer, fetch: Fetch, outcome: Outcome): number {
+function report(run: ShellRun, state: Curl, { given }: Transfer, fetch: Fetch, outcome: FetchOutcome): number {
   const { dumpHeader, heads = '' } = state;
   const { quiet, output } = given;
   if (dumpHeader === '-') write(run, heads);
   else if (dumpHeader !== undefined && writeText(run, dumpHeader, heads) !== undefined)
     return fail(run, `curl: Failed to open ${dumpHeader}`, 23);
-  if (outcome.k === 'failed') return complain(run, quiet, problemOf(run, state, fetch, outcome));
+  if (outcome.k === 'failed') return curlError(run, quiet, problemOf(run, state, fetch, outcome));
   if (outcome.k !== 'answered')
-    return absentDownload(run, fetch) ?? complain(run, quiet, [6, `Could not resolve host: ${fetch.host}`]);
+    return absentDownload(run, fetch) ?? curlError(run, quiet, [6, `Could not resolve host: ${fetch.host}`]);
   const { answer } = outcome;
   if (given.follows && redirectOf(fetch, answer) !== undefined)
-    return complain(run, quiet, [47, `Maximum (${fetch.redirects}) redirects followed`]);
+    return curlError(run, quiet, [47, `Maximum (${fetch.redirects}) redirects followed`]);
   const hasFailed = given.failOnError && answer.status >= 400;
   const hasBody = given.bodyToo && (!hasFailed || given.showsErrorBody);
   const text = (given.headersToo ? heads : '') + (hasBody ? answer.body : '');
@@ -202,11 +202,16 @@ function report(run: Run, state: Curl, { given }: Transfer, fetch: Fetch, outcom
     for (const { index } of output.matchAll(/(?!^)\//g)) makeDirectory(run, output.slice(0, index));
   if (output === '') write(run, text);
   else if ((text !== '' || !hasFailed) && writeText(run, output, text) !== undefined)
-    return complain(run, quiet, [23, `client returned ERROR on write of ${byteLength(text)} bytes`]);
-  return hasFailed ? complain(run, quiet, [22, `The requested URL returned error: ${answer.status}`]) : 0;
+    return curlError(run, quiet, [23, `client returned ERROR on write of ${byteLength(text)} bytes`]);
+  return hasFailed ? curlError(run, quiet, [22, `The requested URL returned error: ${answer.status}`]) : 0;
 }
 
-function problemOf(run: Run, { streamed = 0 }: Curl, fetch: Fetch, failure: Outcome & { k: 'failed' }): Problem {
+function problemOf(
+  run: ShellRun,
+  { streamed = 0 }: Curl,
+  fetch: Fetch,
+  failure: FetchOutcome & { k: 'failed' },
+): Problem {
   const { host, port, limits, tls } = fetch;
   const ms = Math.round((run.io.now - fetch.startedAt) / 1_000);
   const unconnected = `Failed to connect to ${host} port ${port} after ${ms} ms: Could not connect to server`;
@@ -240,14 +245,14 @@ function isTransient({ ifRefused, always }: Curl['retry'], status: number, answe
   return TRANSIENT_STATUSES.includes(answer?.status ?? 0);
 }
 
-function saveCookies(run: Run, { cookieJar, cookies = [] }: Curl, status: number): number {
+function saveCookies(run: ShellRun, { cookieJar, cookies = [] }: Curl, status: number): number {
   if (cookieJar === '-') write(run, formatJar(cookies));
   else if (cookieJar !== undefined) writeText(run, cookieJar, formatJar(cookies));
   return status;
 }
 
-interface Facts {
-  readonly run: Run;
+interface TransferInfo {
+  readonly run: ShellRun;
   readonly fetch: Fetch;
   readonly answer: HttpAnswer | undefined;
   readonly status: number;
@@ -256,14 +261,14 @@ interface Facts {
 }
 
 const seconds = (us: number) => (us / SECOND).toFixed(6);
-const code = ({ answer }: Facts) => String(answer?.status ?? 0).padStart(3, '0');
-const isConnected = ({ answer, fetch: { result } }: Facts) =>
+const code = ({ answer }: TransferInfo) => String(answer?.status ?? 0).padStart(3, '0');
+const isConnected = ({ answer, fetch: { result } }: TransferInfo) =>
   answer !== undefined || (result?.k === 'failed' && !/^(refused|un)/.test(result.kind));
 /** The simulation has no separate step for connecting. */
-const connected = (facts: Facts) => seconds(isConnected(facts) ? facts.fetch.sentAt - facts.fetch.startedAt : 0);
+const connected = (facts: TransferInfo) => seconds(isConnected(facts) ? facts.fetch.sentAt - facts.fetch.startedAt : 0);
 
 /** The variables of `-w`. */
-const FACTS: Readonly<Record<string, (facts: Facts) => string | number>> = {
+const WRITE_OUT: Readonly<Record<string, (facts: TransferInfo) => string | number>> = {
   content_type: ({ answer }) => (answer && headerOf(answer, 'Content-Type')) ?? '',
   exitcode: ({ status }) => status,
   http_code: code,
@@ -287,10 +292,10 @@ const FACTS: Readonly<Record<string, (facts: Facts) => string | number>> = {
   url_effective: ({ fetch }) => urlOf(fetch),
 };
 
-function writtenOut(format: string, facts: Facts): string {
+function writeOutText(format: string, facts: TransferInfo): string {
   return format
     .replaceAll('\\n', '\n')
     .replaceAll('\\t', '\t')
     .replaceAll('\\r', '\r')
-    .replace(VARIABLES, (_all, name: string) => String(FACTS[name]?.(facts) ?? ''));
+    .replace(VARIABLES, (_all, name: string) => String(WRITE_OUT[name]?.(facts) ?? ''));
 }

@@ -5,18 +5,18 @@ import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../../lib/ne
 import { hostsEntry, isAddress } from '../../../lib/network/resolver.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { fail, notSimulated } from '../options.ts';
-import { begin, outcomeOf } from './fetching.ts';
-import type { DnsSettings, Fetch, Outcome } from './http-client.ts';
+import { beginFetch, outcomeOf } from './fetching.ts';
+import type { DnsSettings, Fetch, FetchOutcome } from './http-client.ts';
 
 interface Query {
   readonly args: readonly string[];
   readonly fetch: Fetch;
 }
 
-type LookedUp = Extract<Outcome, { k: 'lookedUp' }>;
+type LookedUp = Extract<FetchOutcome, { k: 'lookedUp' }>;
 
 const TYPES: readonly DnsType[] = ['A', 'AAAA', 'CNAME', 'PTR', 'SRV', 'TXT', 'NS'];
 const OTHER_TYPES = /^(ANY|AXFR|CAA|MX|SOA)$/i;
@@ -27,10 +27,10 @@ const TRIES = 3;
 const typeOf = (word = '') => TYPES.find((type) => type === word.toUpperCase());
 
 /** An IP address causes a reverse lookup. @param server  empty for that of /etc/resolv.conf */
-function ask(run: Run, name: string, type: DnsType, server: string, dns: Partial<DnsSettings> = {}): Fetch {
+function startQuery(run: ShellRun, name: string, type: DnsType, server: string, dns: Partial<DnsSettings> = {}): Fetch {
   const [host, question] = isAddress(name) ? [`${reverseName(name)}.`, 'PTR' as const] : [name, type];
   const nameserver = hostsEntry(run.io.readFile, server) ?? server;
-  return begin(
+  return beginFetch(
     run,
     'nslookup',
     { host, written: name },
@@ -41,8 +41,8 @@ function ask(run: Run, name: string, type: DnsType, server: string, dns: Partial
 /** A tool that sends one DNS query. `show` prints the answer and returns the exit status. */
 function querying(
   tool: string,
-  start: (run: Run, args: readonly string[]) => Fetch | number,
-  show: (run: Run, query: Query, found: LookedUp) => number,
+  start: (run: ShellRun, args: readonly string[]) => Fetch | number,
+  show: (run: ShellRun, query: Query, found: LookedUp) => number,
 ): Tool<Query> {
   return {
     start(run, args) {
@@ -68,7 +68,7 @@ function querying(
   };
 }
 
-function startDig(run: Run, args: readonly string[]): Fetch | number {
+function startDig(run: ShellRun, args: readonly string[]): Fetch | number {
   let [name, server, port] = ['.', '', 53];
   let type: DnsType = 'A';
   for (let at = 0; at < args.length; at++) {
@@ -86,7 +86,11 @@ function startDig(run: Run, args: readonly string[]): Fetch | number {
   if (!(Number.isInteger(port) && port > 0 && port < 65_536)) return fail(run, "Couldn't parse port number");
   const number = (option: RegExp) => Number(args.findLast((arg) => option.test(arg))?.split('=')[1]);
   const tries = Math.min(number(/^\+tries=/) || number(/^\+retry=/) + 1 || TRIES, 100);
-  return ask(run, name, type, server, { port, tries, timeoutMs: Math.min(number(/^\+time/) || 5, 65_535) * 1_000 });
+  return startQuery(run, name, type, server, {
+    port,
+    tries,
+    timeoutMs: Math.min(number(/^\+time/) || 5, 65_535) * 1_000,
+  });
 }
 
 export const dig = querying('dig', startDig, (run, { args, fetch }, { name, answer }) => {
@@ -131,7 +135,7 @@ function sections({ name, type }: DnsQuestion, answer: DnsAnswer, id: number): s
 ${answers.length > 0 ? `\n;; ANSWER SECTION:\n${recordLines(answer)}` : ''}`;
 }
 
-function startNslookup(run: Run, args: readonly string[]): Fetch | number {
+function startNslookup(run: ShellRun, args: readonly string[]): Fetch | number {
   const [name, server = ''] = args.filter((word) => !word.startsWith('-'));
   const settings: { port?: number; timeoutMs?: number; tries?: number } = {};
   let type: DnsType = 'A';
@@ -144,7 +148,9 @@ function startNslookup(run: Run, args: readonly string[]): Fetch | number {
     else if (key === '-port' && number > 0 && number < 65_536) settings.port = number;
     else return notSimulated(run, `nslookup ${option}`);
   }
-  return name === undefined ? notSimulated(run, 'nslookup without a name') : ask(run, name, type, server, settings);
+  return name === undefined
+    ? notSimulated(run, 'nslookup without a name')
+    : startQuery(run, name, type, server, settings);
 }
 
 const LOOKUP_WORDS: Readonly<Record<string, string>> = { PTR: 'name', CNAME: 'canonical name', SRV: 'service' };
@@ -169,12 +175,12 @@ export const bindNslookup = querying('nslookup', startNslookup, (run, { fetch },
   return 0;
 });
 
-function startHost(run: Run, args: readonly string[]): Fetch | number {
+function startHost(run: ShellRun, args: readonly string[]): Fetch | number {
   const [type, words] = args[0] === '-t' ? [typeOf(args[1]), args.slice(2)] : (['A', args] as const);
   const [name, server = ''] = words;
   if (type === undefined || name === undefined || words.some((word) => word.startsWith('-')))
     return notSimulated(run, `host ${args.join(' ')}`);
-  return ask(run, name, type, server);
+  return startQuery(run, name, type, server);
 }
 
 const HOST_WORDS: Readonly<Record<string, string>> = {

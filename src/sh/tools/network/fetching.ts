@@ -1,20 +1,22 @@
 /** What the tools that use the network share: starting a request, and reading its outcome. */
 import { readText } from '../../files.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { fail, notSimulated } from '../options.ts';
-import { type Fetch, type Outcome, startFetch } from './http-client.ts';
+import { type Fetch, type FetchOutcome, startFetch } from './http-client.ts';
 import { TCP_CONNECT_TIMEOUT_MS, type Url, urlOf } from './http-messages.ts';
 
-export type Given = Partial<Omit<Fetch, 'tool' | 'host' | 'written' | 'port' | 'secure' | 'names' | 'tag' | 'result'>>;
+export type FetchOptions = Partial<
+  Omit<Fetch, 'tool' | 'host' | 'written' | 'port' | 'secure' | 'names' | 'tag' | 'result'>
+>;
 
 /** Starts a request. Extra fields of `given` are kept, so that a tool can use the request as its whole state. */
-export function begin<More extends Given>(
-  run: Run,
+export function beginFetch<More extends FetchOptions>(
+  run: ShellRun,
   tool: Fetch['tool'],
   { host, port = 0, written = host, secure = false, path = '/' }: Partial<Url> & Pick<Url, 'host'>,
   given: More,
 ): Fetch & Omit<More, keyof Fetch> {
-  const usual: Omit<Fetch, keyof Place> = {
+  const usual: Omit<Fetch, keyof FetchTarget> = {
     tls: { insecureSkipVerify: true },
     request: { method: 'GET', path, headers: { Host: host } },
     timeoutMs: TCP_CONNECT_TIMEOUT_MS,
@@ -26,42 +28,42 @@ export function begin<More extends Given>(
     startedAt: run.io.now,
     sentAt: run.io.now,
   };
-  const place: Place = { tool, host, written, port, secure, names: [], tag: run.task.pid, result: undefined };
+  const place: FetchTarget = { tool, host, written, port, secure, names: [], tag: run.task.pid, result: undefined };
   const fetch = { ...usual, ...given, ...place };
   startFetch(fetch, run.io);
   return fetch;
 }
 
-type Place = Omit<Fetch, keyof Given>;
+type FetchTarget = Omit<Fetch, keyof FetchOptions>;
 
 /** @returns undefined while the request is open */
-export function outcomeOf(run: Run, fetch: Fetch): Outcome | undefined {
+export function outcomeOf(run: ShellRun, fetch: Fetch): FetchOutcome | undefined {
   // Older versions saved the text to print instead, so the request is sent again.
   if (fetch.result !== undefined && !Object.hasOwn(fetch.result, 'k')) restart(run, fetch);
   return fetch.result;
 }
 
-export function restart(run: Run, fetch: Fetch): void {
+export function restart(run: ShellRun, fetch: Fetch): void {
   fetch.result = undefined;
   startFetch(fetch, run.io);
 }
 
 /** @returns the exit status, after a message, if the name was not resolved because the Internet is not simulated */
-export function absentDownload(run: Run, fetch: Fetch): number | undefined {
+export function absentDownload(run: ShellRun, fetch: Fetch): number | undefined {
   const absent = run.io.web?.absent(urlOf({ ...fetch, written: fetch.host }));
   return absent === undefined ? undefined : notSimulated(run, absent);
 }
 
-export const LONGEST_SECONDS = 2 ** 31 - 1;
+export const MAX_SECONDS = 2 ** 31 - 1;
 
 /** Parses a number of seconds as busybox does. @returns milliseconds; undefined after an error message */
-export function millisecondsOf(run: Run, tool: string, text = ''): number | undefined {
+export function millisecondsOf(run: ShellRun, tool: string, text = ''): number | undefined {
   if (!/^\d+$/.test(text)) {
     fail(run, `${tool}: invalid number '${text}'`);
     return undefined;
   }
-  if (Number(text) <= LONGEST_SECONDS) return Number(text) * 1_000;
-  fail(run, `${tool}: number ${text} is not in 1..${LONGEST_SECONDS} range`);
+  if (Number(text) <= MAX_SECONDS) return Number(text) * 1_000;
+  fail(run, `${tool}: number ${text} is not in 1..${MAX_SECONDS} range`);
   return undefined;
 }
 
@@ -81,7 +83,7 @@ export function withHeaders(usual: Readonly<Record<string, string>>, lines: read
 }
 
 /** Certificate authorities that a client trusts: those of the given file, else the system's, which have signed nothing in a cluster. */
-export function rootsOf(run: Run, file: string | undefined): string {
+export function rootsOf(run: ShellRun, file: string | undefined): string {
   const { vars } = run.task;
   const path = file ?? vars.get('CURL_CA_BUNDLE') ?? vars.get('SSL_CERT_FILE') ?? '/etc/ssl/certs/ca-certificates.crt';
   return readText(run, path) ?? '';

@@ -2,10 +2,10 @@
 import { isAddress } from '../../../lib/network/resolver.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { notSimulated } from '../options.ts';
-import { begin, outcomeOf } from './fetching.ts';
+import { beginFetch, outcomeOf } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
 
 interface Search {
@@ -32,7 +32,7 @@ export const getent: Tool<Search> = {
       const listed = hostRows(run).find((row) => row.includes(name ?? ''));
       if (listed !== undefined || isAddress(name)) write(run, hostLine(listed ?? [name, name]));
       else {
-        search.fetch ??= begin(run, 'getent', { host: name }, {});
+        search.fetch ??= beginFetch(run, 'getent', { host: name }, {});
         const { fetch } = search;
         const outcome = outcomeOf(run, fetch);
         if (outcome === undefined) return { k: 'fetch', fetch };
@@ -46,9 +46,9 @@ export const getent: Tool<Search> = {
   },
 };
 
-function rowsOf(run: Run, file: string): string[] {
+function rowsOf(run: ShellRun, file: string): string[] {
   return (readText(run, file) ?? '').split('\n').filter((row) => row.trim() !== '' && !row.startsWith('#'));
 }
 
-const hostRows = (run: Run) => rowsOf(run, '/etc/hosts').map((row) => row.replace(/#.*/, '').trim().split(/\s+/));
+const hostRows = (run: ShellRun) => rowsOf(run, '/etc/hosts').map((row) => row.replace(/#.*/, '').trim().split(/\s+/));
 const hostLine = ([ip = '', ...names]: readonly string[]) => `${ip.padEnd(15)} ${names.join(' ')}\n`;

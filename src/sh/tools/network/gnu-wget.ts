@@ -11,14 +11,14 @@ import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { makeDirectory, readText, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
-import { fail, type Known, notSimulated, type Options, readOptions } from '../options.ts';
+import { fail, notSimulated, type OptionTable, readOptions, type ToolOptions } from '../options.ts';
 import { gnuWgetProblem } from '../tls-problems.ts';
-import { absentDownload, begin, LONGEST_SECONDS, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
-import type { Fetch, Outcome } from './http-client.ts';
+import { absentDownload, beginFetch, MAX_SECONDS, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
+import type { Fetch, FetchOutcome } from './http-client.ts';
 import {
-  type Failure,
+  type FetchFailure,
   fileNameOf,
   type HttpAnswer,
   headerOf,
@@ -52,15 +52,15 @@ interface Wget {
 
 const VERSION = '1.25.0';
 const USAGE = "Usage: wget [OPTION]... [URL]...\n\nTry `wget --help' for more options.";
-const MOST_REDIRECTS = 20;
-const LONGEST_PAUSE_SECONDS = 10;
+const MAX_REDIRECTS = 20;
+const MAX_PAUSE_SECONDS = 10;
 const [NETWORK_FAILURE, SERVER_ERROR] = [4, 8];
 
 /** Prefixes of the real options that are not simulated. */
-const OTHERS =
+const NOT_SIMULATED =
   /^--(accept|adjust|append|ask|auth|back|base|bind|ca-dir|compress|config|content|convert|cut|debug|default|delete|dns|domains|exclude|execute|follow|force|ftp|http|ignore|include|inet6|input|keep|level|limit|load|local|max|mirror|no-|output-file|page|prefer|proxy|quota|random|recursive|referer|reject|relative|remote|restrict|retry|save|secure|span|start|trust|unlink|use|wait|warc)/;
 
-const KNOWN: Known = {
+const OPTIONS: OptionTable = {
   letters: 'qvSVcN4n:O:P:T:t:U:',
   long: {
     quiet: 'q', verbose: 'v', 'no-verbose': '', 'server-response': 'S', version: 'V', 'show-progress': '', progress: '=', spider: '', 'inet4-only': '4', 'no-proxy': '', 'no-cache': '',
@@ -70,7 +70,7 @@ const KNOWN: Known = {
   },
   others: 'hbeoadiFBwQ6xErlkKmpARDHLIX',
   refuse(run, option, lacksValue) {
-    if (!lacksValue && OTHERS.test(option)) return notSimulated(run, `wget ${option}`);
+    if (!lacksValue && NOT_SIMULATED.test(option)) return notSimulated(run, `wget ${option}`);
     const problem = option.startsWith('--') ? `unrecognized option '${option}'` : `invalid option -- '${option[1]}'`;
     return fail(run, `wget: ${lacksValue ? `option '${option}' requires an argument` : problem}\n${USAGE}`, 2);
   },
@@ -78,7 +78,7 @@ const KNOWN: Known = {
 
 export const gnuWget: Tool<Wget> = {
   start(run, args) {
-    const options = readOptions(run, 'wget', args, KNOWN);
+    const options = readOptions(run, 'wget', args, OPTIONS);
     if (typeof options === 'number') return options;
     if (options.has('V')) {
       write(run, `GNU Wget ${VERSION} built on linux-gnu.\n`);
@@ -87,7 +87,7 @@ export const gnuWget: Tool<Wget> = {
     const negated = options.all('n').find((letter) => letter !== 'v');
     if (negated !== undefined) return notSimulated(run, `wget -n${negated}`);
     const seconds = Number(options.get('T')?.replace(/s$/, '') ?? 0);
-    if (!(seconds >= 0 && seconds <= LONGEST_SECONDS))
+    if (!(seconds >= 0 && seconds <= MAX_SECONDS))
       return fail(run, `wget: --timeout: Invalid time period '${options.get('T')}'`, 2);
     const downloads = downloadsOf(run, options);
     if (typeof downloads === 'number') return downloads;
@@ -117,19 +117,19 @@ export const gnuWget: Tool<Wget> = {
       const outcome = outcomeOf(run, fetch);
       if (outcome === undefined) return { k: 'fetch', fetch };
       const next = outcome.k === 'answered' ? redirectOf(fetch, outcome.answer) : undefined;
-      say(run, state, progressText(state, fetch, outcome));
+      log(run, state, progressText(state, fetch, outcome));
       if (outcome.k === 'answered' && state.showsHeaders)
         write(run, headOf(outcome.answer).replace(/.+\n/g, '  $&').slice(0, -1), 2);
-      if (next !== undefined && fetch.redirects < MOST_REDIRECTS) {
-        say(run, state, `Location: ${urlOf({ ...next.url, request: next.request })} [following]\n`);
+      if (next !== undefined && fetch.redirects < MAX_REDIRECTS) {
+        log(run, state, `Location: ${urlOf({ ...next.url, request: next.request })} [following]\n`);
         send(run, state, next, fetch.redirects + 1);
         continue;
       }
       state.fetch = undefined;
       const status = report(run, state, download.url, fetch, outcome);
       if (outcome.k === 'failed' && isTransient(state, outcome) && ++state.tried < state.tries) {
-        say(run, state, 'Retrying.\n\n');
-        return { k: 'sleep', until: run.io.now + Math.min(state.tried, LONGEST_PAUSE_SECONDS) * SECOND };
+        log(run, state, 'Retrying.\n\n');
+        return { k: 'sleep', until: run.io.now + Math.min(state.tried, MAX_PAUSE_SECONDS) * SECOND };
       }
       state.status = status || state.status;
       state.tried = 0;
@@ -139,7 +139,7 @@ export const gnuWget: Tool<Wget> = {
   },
 };
 
-function downloadsOf(run: Run, options: Options): Wget['downloads'] | number {
+function downloadsOf(run: ShellRun, options: ToolOptions): Wget['downloads'] | number {
   if (options.rest.length === 0) return fail(run, `wget: missing URL\n${USAGE}`);
   const file = options.get('post-file');
   const body = file === undefined ? (options.get('post-data') ?? options.get('body-data')) : readText(run, file);
@@ -166,7 +166,7 @@ function downloadsOf(run: Run, options: Options): Wget['downloads'] | number {
   return downloads;
 }
 
-function tlsOf(run: Run, options: Options): ClientTls {
+function tlsOf(run: ShellRun, options: ToolOptions): ClientTls {
   const certificate = options.get('certificate');
   return {
     ca: rootsOf(run, options.get('ca-certificate')),
@@ -179,28 +179,29 @@ function tlsOf(run: Run, options: Options): ClientTls {
   };
 }
 
-const stamp = (run: Run) => formatTime(run.io.wallMs()).replace('T', ' ').slice(0, -1);
+const stamp = (run: ShellRun) => formatTime(run.io.wallMs()).replace('T', ' ').slice(0, -1);
 
-function say(run: Run, { verbosity }: Wget, text: string, brief = ''): void {
+function log(run: ShellRun, { verbosity }: Wget, text: string, brief = ''): void {
   write(run, { quiet: '', brief, verbose: text }[verbosity], 2);
 }
 
-function send(run: Run, state: Wget, { url, request }: Wget['downloads'][number], redirects: number): Fetch {
+function send(run: ShellRun, state: Wget, { url, request }: Wget['downloads'][number], redirects: number): Fetch {
   const { tls, timeoutMs } = state;
-  say(run, state, `--${stamp(run)}--  ${urlOf({ ...url, request })}\n`);
+  log(run, state, `--${stamp(run)}--  ${urlOf({ ...url, request })}\n`);
   const limits = { maxTimeMs: timeoutMs, connectTimeoutMs: 0 };
-  state.fetch = begin(run, 'wget', url, { request, tls, redirects, limits, ...(timeoutMs > 0 && { timeoutMs }) });
+  state.fetch = beginFetch(run, 'wget', url, { request, tls, redirects, limits, ...(timeoutMs > 0 && { timeoutMs }) });
   return state.fetch;
 }
 
-const isUnconnected = ({ kind }: Failure) => kind === 'refused' || kind === 'unreachable' || kind === 'unconnected';
+const isUnconnected = ({ kind }: FetchFailure) =>
+  kind === 'refused' || kind === 'unreachable' || kind === 'unconnected';
 
-function isTransient({ retriesRefused }: Wget, { kind }: Failure): boolean {
+function isTransient({ retriesRefused }: Wget, { kind }: FetchFailure): boolean {
   return kind === 'refused' ? retriesRefused : kind !== 'tls' && kind !== 'unreachable';
 }
 
 /** The steps from the name to the status of the answer. */
-function progressText({ showsHeaders }: Wget, { host, ip, port }: Fetch, outcome: Outcome): string {
+function progressText({ showsHeaders }: Wget, { host, ip, port }: Fetch, outcome: FetchOutcome): string {
   if (ip === '') return `Resolving ${host} (${host})... failed: Name or service not known.\n`;
   const named = `${host} (${host})`;
   const connecting = `${isAddress(host) ? `Connecting to ${host}` : `Resolving ${named}... ${ip}\nConnecting to ${named}|${ip}|`}:${port}... `;
@@ -213,38 +214,39 @@ function progressText({ showsHeaders }: Wget, { host, ip, port }: Fetch, outcome
 }
 
 /** @returns the exit status */
-function report(run: Run, state: Wget, url: Url, fetch: Fetch, outcome: Outcome): number {
-  const tell = (text: string, status: number, brief = text) => {
-    say(run, state, text, brief);
+function report(run: ShellRun, state: Wget, url: Url, fetch: Fetch, outcome: FetchOutcome): number {
+  const failWith = (text: string, status: number, brief = text) => {
+    log(run, state, text, brief);
     return status;
   };
   if (outcome.k === 'failed') {
-    if (outcome.kind !== 'tls') return tell('', NETWORK_FAILURE, `failed: ${outcome.text}.\n`);
+    if (outcome.kind !== 'tls') return failWith('', NETWORK_FAILURE, `failed: ${outcome.text}.\n`);
     const { status, text } = gnuWgetProblem(
       outcome.error,
       fetch.host,
       parseCertificates(fetch.tls.ca ?? '').length > 0,
     );
-    return tell(`${text}\n`, status);
+    return failWith(`${text}\n`, status);
   }
   if (outcome.k !== 'answered')
     return (
-      absentDownload(run, fetch) ?? tell(`wget: unable to resolve host address '${fetch.host}'\n`, NETWORK_FAILURE)
+      absentDownload(run, fetch) ?? failWith(`wget: unable to resolve host address '${fetch.host}'\n`, NETWORK_FAILURE)
     );
   const { answer } = outcome;
-  if (redirectOf(fetch, answer) !== undefined) return tell(`${MOST_REDIRECTS} redirections exceeded.\n`, SERVER_ERROR);
-  if (answer.status === 401) return tell('\nUsername/Password Authentication Failed.\n', 6);
+  if (redirectOf(fetch, answer) !== undefined)
+    return failWith(`${MAX_REDIRECTS} redirections exceeded.\n`, SERVER_ERROR);
+  if (answer.status === 401) return failWith('\nUsername/Password Authentication Failed.\n', 6);
   const error = `${stamp(run)} ERROR ${answer.status}: ${statusText(answer.status)}.\n`;
-  if (answer.status >= 400) return tell(`${error}\n`, SERVER_ERROR, `${urlOf(fetch)}:\n${error}`);
+  if (answer.status >= 400) return failWith(`${error}\n`, SERVER_ERROR, `${urlOf(fetch)}:\n${error}`);
   if (!state.isSpider) return save(run, state, state.output ?? freeName(run, state, url), fetch, answer);
-  return tell(
+  return failWith(
     'Remote file exists.\n\n',
     0,
     `${stamp(run)} URL: ${urlOf(fetch)} ${answer.status} ${statusText(answer.status)}\n`,
   );
 }
 
-function freeName(run: Run, { directory, replaces }: Wget, url: Url): string {
+function freeName(run: ShellRun, { directory, replaces }: Wget, url: Url): string {
   for (const { index } of directory.matchAll(/(?!^)\//g)) makeDirectory(run, directory.slice(0, index));
   const name = directory + (fileNameOf(url) || 'index.html');
   let free = name;
@@ -252,10 +254,10 @@ function freeName(run: Run, { directory, replaces }: Wget, url: Url): string {
   return free;
 }
 
-function save(run: Run, state: Wget, name: string, fetch: Fetch, answer: HttpAnswer): number {
+function save(run: ShellRun, state: Wget, name: string, fetch: Fetch, answer: HttpAnswer): number {
   const bytes = byteLength(answer.body);
   const type = headerOf(answer, 'Content-Type')?.split(';')[0] ?? 'text/plain';
-  say(run, state, `Length: ${bytes} [${type}]\nSaving to: '${name === '-' ? 'STDOUT' : name}'\n\n`);
+  log(run, state, `Length: ${bytes} [${type}]\nSaving to: '${name === '-' ? 'STDOUT' : name}'\n\n`);
   if (name === '-') write(run, answer.body);
   else {
     const isAppended = state.output !== undefined && stat(run, name)?.kind === 'file';
@@ -264,7 +266,7 @@ function save(run: Run, state: Wget, name: string, fetch: Fetch, answer: HttpAns
   }
   const size = `[${bytes}/${bytes}]`;
   const end = name === '-' ? 'written to stdout' : `'${name}' saved`;
-  say(
+  log(
     run,
     state,
     `\n${stamp(run)} - ${end} ${size}\n\n`,

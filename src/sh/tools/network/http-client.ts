@@ -9,7 +9,7 @@ import { ECHO_REPLY } from '../../../lib/network/icmp.ts';
 import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
 import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../../lib/network/resolver.ts';
 import type { Host } from '../../host.ts';
-import { answerOf, type Failure, failureOf, type HttpAnswer, pieceText, urlOf } from './http-messages.ts';
+import { answerOf, type FetchFailure, failureOf, type HttpAnswer, pieceText, urlOf } from './http-messages.ts';
 
 /** A network request in progress. Plain data, saved in session files. */
 export interface Fetch {
@@ -29,7 +29,7 @@ export interface Fetch {
   readonly opensFor?: 'nc' | 'telnet';
   readonly timeoutMs: number;
   /** The limits that the user has given. Only a host with `web` tells them apart; the others use `timeoutMs`. */
-  readonly limits?: Limits;
+  readonly limits?: FetchLimits;
   /** Number of redirects that led here. */
   readonly redirects: number;
   /** The type of record to ask for. */
@@ -51,11 +51,11 @@ export interface Fetch {
   /** The data of a streamed response so far. A tool that `takesPieces` is woken for it, and empties it. */
   pieces?: string;
   readonly takesPieces?: boolean;
-  result: Outcome | undefined;
+  result: FetchOutcome | undefined;
 }
 
 /** 0 for none. */
-export interface Limits {
+export interface FetchLimits {
   readonly maxTimeMs: number;
   readonly connectTimeoutMs: number;
 }
@@ -68,7 +68,7 @@ export interface DnsSettings {
   readonly isExact?: true;
 }
 
-export type Outcome =
+export type FetchOutcome =
   /** The answer for the first name that has records, or else for the last name. */
   | { readonly k: 'lookedUp'; readonly name: string; readonly answer: DnsAnswer }
   /** No name server has answered. */
@@ -79,7 +79,7 @@ export type Outcome =
   | { readonly k: 'answered'; readonly answer: HttpAnswer }
   /** nc: the reply as it came. */
   | { readonly k: 'heard'; readonly reply: AppResponse | RawText }
-  | ({ readonly k: 'failed' } & Failure);
+  | ({ readonly k: 'failed' } & FetchFailure);
 
 /** Address of the Internet's servers, from a range for documentation. */
 const PUBLISHER = '203.0.113.10';
@@ -102,15 +102,15 @@ export function startFetch(fetch: Fetch, io: Host): void {
   fetch.nameserver ||= resolver.nameserver;
   fetch.names.splice(0, fetch.names.length, ...searchNames(fetch.host, resolver));
   if (fetch.nameserver === '') fetch.result = { k: 'unanswered', why: 'timed out' };
-  else ask(fetch, io);
+  else sendDnsQuery(fetch, io);
 }
 
 /** Handles a REPLY, STREAM or CONNECTED event. */
 export function continueFetch(fetch: Fetch, io: Host, event: KernelEvent): void {
   if (fetch.call !== undefined && event['call'] !== fetch.call) return;
   if (event.type === 'STREAM') fetch.pieces = (fetch.pieces ?? '') + pieceText(event['item'], io.inFieldOrder);
-  else if (fetch.ip === '' && event['ok'] === true) takeAnswer(fetch, io, event['body'] as DnsAnswer);
-  else if (fetch.ip === '') askAgain(fetch, io, String(event['error']));
+  else if (fetch.ip === '' && event['ok'] === true) handleDnsAnswer(fetch, io, event['body'] as DnsAnswer);
+  else if (fetch.ip === '') retryDnsQuery(fetch, io, String(event['error']));
   else {
     const outcome = outcomeOfEvent(fetch, io, event);
     const isRejected = outcome.k === 'failed' && (outcome.kind === 'refused' || outcome.kind === 'unreachable');
@@ -129,22 +129,22 @@ export function recordsOf({ answers }: DnsAnswer, wanted: DnsType): string[] {
 
 const isWeb = ({ tool }: Fetch) => tool === 'curl' || tool === 'wget';
 
-function ask(fetch: Fetch, io: Host): void {
+function sendDnsQuery(fetch: Fetch, io: Host): void {
   const { port = 53, timeoutMs = 5_000 } = fetch.dns ?? {};
   const question = { name: fetch.names[0] ?? '', type: fetch.question };
   const options = { tag: fetch.tag, timeoutMs, protocol: 'udp' } as const;
   fetch.call = io.request(joinHostPort(fetch.nameserver, port), question, options);
 }
 
-function askAgain(fetch: Fetch, io: Host, error: string): void {
+function retryDnsQuery(fetch: Fetch, io: Host, error: string): void {
   fetch.unanswered = (fetch.unanswered ?? 0) + 1;
   if (error.includes('lookup ')) fetch.result = { k: 'unanswered', why: 'unknown server' };
   else if (error.includes('refused')) fetch.result = { k: 'unanswered', why: 'connection refused' };
-  else if (fetch.unanswered < (fetch.dns?.tries ?? 1)) ask(fetch, io);
+  else if (fetch.unanswered < (fetch.dns?.tries ?? 1)) sendDnsQuery(fetch, io);
   else fetch.result = { k: 'unanswered', why: 'timed out' };
 }
 
-function takeAnswer(fetch: Fetch, io: Host, answer: DnsAnswer): void {
+function handleDnsAnswer(fetch: Fetch, io: Host, answer: DnsAnswer): void {
   const isExact = fetch.dns?.isExact === true;
   const records = recordsOf(answer, fetch.question);
   const isEmpty = isExact ? answer.answers.length === 0 : records.length === 0;
@@ -153,11 +153,11 @@ function takeAnswer(fetch: Fetch, io: Host, answer: DnsAnswer): void {
   // A name may have only an IPv6 address.
   if (isEmpty && !isExact && fetch.question === 'A' && answer.code === 'NOERROR' && io.hasIpv6()) {
     fetch.question = 'AAAA';
-    ask(fetch, io);
+    sendDnsQuery(fetch, io);
   } else if (isEmpty && fetch.names.length > 1) {
     fetch.names.shift();
     if (fetch.tool !== 'nslookup') fetch.question = 'A';
-    ask(fetch, io);
+    sendDnsQuery(fetch, io);
   } else if (isEmpty || fetch.tool === 'nslookup') fetch.result = { k: 'lookedUp', name, answer };
   else send(fetch, io, records, name);
 }
@@ -179,7 +179,7 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
   else fetch.call = io.request(address, request, { tag, timeoutMs, ...(tls && { tls }) });
 }
 
-function outcomeOfEvent(fetch: Fetch, io: Host, event: KernelEvent): Outcome {
+function outcomeOfEvent(fetch: Fetch, io: Host, event: KernelEvent): FetchOutcome {
   const { error, certificate, tripUs, body } = event;
   if (error === ECHO_REPLY) return { k: 'echoed', tripUs: typeof tripUs === 'number' ? tripUs : io.now - fetch.sentAt };
   if (event['ok'] !== true) return { k: 'failed', ...failureOf(String(error)) };

@@ -24,7 +24,7 @@ export interface HttpAnswer {
   readonly body: string;
 }
 
-export interface Failure {
+export interface FetchFailure {
   /** `unconnected`: a timeout before the connection was accepted. `closed`: by the server, without an answer. */
   readonly kind: 'refused' | 'unreachable' | 'unconnected' | 'timeout' | 'tls' | 'closed' | 'malformed' | 'reset';
   /** Go's error message. */
@@ -57,13 +57,13 @@ export function otherScheme(text: string): string | undefined {
   return /^(?!https?:)(\w+):\/\//i.exec(text)?.[1]?.toLowerCase();
 }
 
-interface Sent {
+interface SentRequest {
   readonly secure: boolean;
   readonly written: string;
   readonly request: AppRequest | RawText;
 }
 
-export function urlOf({ secure, written, request }: Sent): string {
+export function urlOf({ secure, written, request }: SentRequest): string {
   return `http${secure ? 's' : ''}://${written}${'path' in request ? request.path : ''}`;
 }
 
@@ -73,7 +73,7 @@ export function fileNameOf({ path }: Url): string {
 }
 
 /** The target of a redirect, with the request to send there. */
-export function redirectOf(sent: Sent, answer: HttpAnswer): { url: Url; request: AppRequest } | undefined {
+export function redirectOf(sent: SentRequest, answer: HttpAnswer): { url: Url; request: AppRequest } | undefined {
   const { request: old } = sent;
   const location = headerOf(answer, 'Location');
   if (location === undefined || answer.status < 300 || answer.status >= 400 || !('method' in old)) return undefined;
@@ -120,7 +120,7 @@ export function headOf(answer: HttpAnswer, isHttp2 = false): string {
   return `${first}\n${lines.join('')}\n`;
 }
 
-const FAILURES: readonly (readonly [RegExp, Failure['kind'], string])[] = [
+const FAILURES: readonly (readonly [RegExp, FetchFailure['kind'], string])[] = [
   [/tls:|x509:/, 'tls', 'Protocol error'],
   [/refused/, 'refused', 'Connection refused'],
   [/no route|unreachable/, 'unreachable', 'No route to host'],
@@ -130,7 +130,7 @@ const FAILURES: readonly (readonly [RegExp, Failure['kind'], string])[] = [
   [/malformed HTTP/, 'malformed', 'Connection reset by peer'],
 ];
 
-export function failureOf(error: string): Failure {
+export function failureOf(error: string): FetchFailure {
   const [, kind = 'reset', text = 'Connection reset by peer'] = FAILURES.find(([words]) => words.test(error)) ?? [];
   return { kind, error, text };
 }

@@ -4,12 +4,12 @@ import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import { statusText } from '../../../lib/network/http.ts';
 import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
 import { read, write } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { notSimulated, readOptions, usage } from '../options.ts';
-import { begin, millisecondsOf, outcomeOf } from './fetching.ts';
-import type { Fetch, Outcome } from './http-client.ts';
+import { beginFetch, millisecondsOf, outcomeOf } from './fetching.ts';
+import type { Fetch, FetchOutcome } from './http-client.ts';
 import { TCP_CONNECT_TIMEOUT_MS } from './http-messages.ts';
 
 /** The program whose messages are printed. Debian has OpenBSD's nc. */
@@ -36,7 +36,7 @@ interface Conversation extends Target {
 }
 
 /** With input, it exchanges data with a server; otherwise it only tests the port. */
-function netcat(dialectOf: (run: Run) => Dialect): Tool<Probe | Conversation> {
+function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversation> {
   return {
     start(run, args) {
       const options = readOptions(run, 'nc', args, { letters: 'w:znvuq:i:p:ke:s:N4', others: 'lofb6CdUx' });
@@ -59,7 +59,7 @@ function netcat(dialectOf: (run: Run) => Dialect): Tool<Probe | Conversation> {
       const [input] = run.task.files;
       if (input !== undefined && input.k !== 'device' && !options.has('z'))
         return startConversation(run, target, false);
-      return begin(run, 'nc', target, { ...target, ...(!isBusybox && { opensFor: 'nc' as const }) });
+      return beginFetch(run, 'nc', target, { ...target, ...(!isBusybox && { opensFor: 'nc' as const }) });
     },
     go(run, state) {
       if ('isTelnet' in state) return converse(run, state, dialectOf(run));
@@ -79,64 +79,68 @@ export const telnet: Tool<Conversation> = {
     if (host === undefined || !isPort(port)) return usage(run, 'telnet');
     return startConversation(run, { host, port: Number(port), timeoutMs: TCP_CONNECT_TIMEOUT_MS, verbosity: 0 }, true);
   },
-  go: (run, talk) => converse(run, talk, 'telnet'),
+  go: (run, conversation) => converse(run, conversation, 'telnet'),
 };
 
 const isPort = (text: string) => /^\d{1,5}$/.test(text) && Number(text) < 65_536;
 
-function startConversation(run: Run, to: Target, isTelnet: boolean): Conversation {
+function startConversation(run: ShellRun, to: Target, isTelnet: boolean): Conversation {
   return { ...to, isTelnet, connection: run.io.now, input: '', hasEnded: false, isOpen: false, fetch: undefined };
 }
 
 /** A reset connection shows that the port is open. */
-function isAccepted(outcome: Outcome): boolean {
+function isAccepted(outcome: FetchOutcome): boolean {
   if (outcome.k === 'failed') return ['reset', 'closed', 'malformed', 'tls'].includes(outcome.kind);
   return outcome.k === 'connected' || outcome.k === 'heard';
 }
 
 /** Says whether the connection was opened. @returns the exit status */
 function reportOpening(
-  run: Run,
+  run: ShellRun,
   dialect: Dialect,
   { host, port, verbosity }: Target,
   ip: string,
-  outcome: Outcome,
+  outcome: FetchOutcome,
 ): number {
   const say = (level: number, text: string, status: number) => {
     if (verbosity >= level) write(run, `${text}\n`, 2);
     return status;
   };
   const failure = outcome.k === 'failed' ? outcome : undefined;
-  const isLate = failure?.kind === 'timeout' || failure?.kind === 'unconnected';
+  const isTimeout = failure?.kind === 'timeout' || failure?.kind === 'unconnected';
   const unknown = 'Name or service not known';
   if (dialect === 'bash') return isAccepted(outcome) ? 0 : say(0, `connect: ${failure?.text ?? unknown}`, 1);
   if (dialect === 'openbsd') {
     const where = host === ip ? host : `${host} (${ip})`;
     if (isAccepted(outcome)) return say(1, `Connection to ${where} ${port} port [tcp/*] succeeded!`, 0);
     if (failure === undefined) return say(0, `nc: getaddrinfo for host "${host}" port ${port}: ${unknown}`, 1);
-    const end = isLate ? 'timed out: Operation now in progress' : `failed: ${failure.text}`;
+    const end = isTimeout ? 'timed out: Operation now in progress' : `failed: ${failure.text}`;
     return say(1, `nc: connect to ${where} port ${port} (tcp) ${end}`, 1);
   }
   if (isAccepted(outcome)) return say(1, `${host} (${ip}:${port}) open`, 0);
   if (failure === undefined) return say(0, `${dialect === 'telnet' ? dialect : 'nc'}: bad address '${host}'`, 1);
-  const why = isLate ? 'Operation timed out' : failure.text;
+  const why = isTimeout ? 'Operation timed out' : failure.text;
   if (dialect === 'telnet') return say(0, `telnet: can't connect to remote host (${ip}): ${why}`, 1);
   return say(failure.kind === 'refused' ? 2 : 1, `nc: ${host} (${ip}:${port}): ${why}`, 1);
 }
 
 /** Connects, sends the available input, prints the answer, and continues until the input or the server ends. */
-function converse(run: Run, talk: Conversation, dialect: Dialect): number | Wait {
-  const { timeoutMs } = talk;
-  if (!talk.isOpen) talk.fetch ??= begin(run, 'nc', talk, { timeoutMs, opensFor: talk.isTelnet ? 'telnet' : 'nc' });
-  const { fetch } = talk;
+function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): number | Wait {
+  const { timeoutMs } = conversation;
+  if (!conversation.isOpen)
+    conversation.fetch ??= beginFetch(run, 'nc', conversation, {
+      timeoutMs,
+      opensFor: conversation.isTelnet ? 'telnet' : 'nc',
+    });
+  const { fetch } = conversation;
   if (fetch !== undefined) {
     const outcome = outcomeOf(run, fetch);
     if (outcome === undefined) return { k: 'fetch', fetch };
-    talk.fetch = undefined;
-    if (!talk.isOpen || !isAccepted(outcome)) {
-      if (reportOpening(run, dialect, talk, fetch.ip, outcome) !== 0) return 1;
-      if (talk.isTelnet) write(run, `Connected to ${talk.host}\n`);
-      talk.isOpen = true;
+    conversation.fetch = undefined;
+    if (!conversation.isOpen || !isAccepted(outcome)) {
+      if (reportOpening(run, dialect, conversation, fetch.ip, outcome) !== 0) return 1;
+      if (conversation.isTelnet) write(run, `Connected to ${conversation.host}\n`);
+      conversation.isOpen = true;
     } else {
       if (outcome.k !== 'heard') return 0;
       write(run, answerText(outcome.reply));
@@ -144,30 +148,30 @@ function converse(run: Run, talk: Conversation, dialect: Dialect): number | Wait
       if (!isRawText(outcome.reply) || outcome.reply.closes === true) return 0;
     }
   }
-  for (let text = talk.hasEnded ? undefined : read(run); text !== null; text = read(run)) {
+  for (let text = conversation.hasEnded ? undefined : read(run); text !== null; text = read(run)) {
     if (text === undefined) {
-      talk.hasEnded = true;
+      conversation.hasEnded = true;
       break;
     }
-    talk.input += talk.isTelnet ? text.replace(/\r?\n/g, '\r\n') : text;
+    conversation.input += conversation.isTelnet ? text.replace(/\r?\n/g, '\r\n') : text;
   }
-  const request = nextRequest(talk);
-  if (request === undefined) return talk.hasEnded ? 0 : INPUT;
-  talk.fetch = begin(run, 'nc', talk, { timeoutMs, request });
-  return { k: 'fetch', fetch: talk.fetch };
+  const request = nextRequest(conversation);
+  if (request === undefined) return conversation.hasEnded ? 0 : INPUT;
+  conversation.fetch = beginFetch(run, 'nc', conversation, { timeoutMs, request });
+  return { k: 'fetch', fetch: conversation.fetch };
 }
 
 /** HTTP requests are sent once they are complete; any other input is sent at once as raw text. */
-function nextRequest(talk: Conversation): AppRequest | RawText | undefined {
-  const { input, hasEnded, connection } = talk;
+function nextRequest(conversation: Conversation): AppRequest | RawText | undefined {
+  const { input, hasEnded, connection } = conversation;
   if (input === '') return undefined;
   if (!/^[A-Z]+ \S+ HTTP\/\d/.test(input)) {
-    talk.input = '';
+    conversation.input = '';
     return { text: input, connection: hasEnded ? undefined : connection };
   }
   const [head = ''] = /^[\s\S]*?\r?\n\r?\n/.exec(input) ?? [];
   if (head === '') {
-    if (hasEnded) talk.input = '';
+    if (hasEnded) conversation.input = '';
     return undefined;
   }
   const [, method = '', path = ''] = /^(\S+) (\S+)/.exec(head) ?? [];
@@ -176,7 +180,7 @@ function nextRequest(talk: Conversation): AppRequest | RawText | undefined {
   );
   const length = Number(Object.entries(headers).find(([name]) => name.toLowerCase() === 'content-length')?.[1] ?? 0);
   if (input.length < head.length + length && !hasEnded) return undefined;
-  talk.input = input.slice(head.length + length);
+  conversation.input = input.slice(head.length + length);
   const written = input.slice(0, head.length + length);
   return {
     method,

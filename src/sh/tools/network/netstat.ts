@@ -3,13 +3,13 @@ import { columns } from '../../../lib/text-columns.ts';
 import type { ListeningPort } from '../../host.ts';
 import { type ProcessRow, processes, programOf } from '../../interpreter/process-list.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { inDialect, notSimulated, readOptions } from '../options.ts';
 
 const LONG = { all: 'a', listening: 'l', numeric: 'n', tcp: 't', udp: 'u' };
 
-export const netstat: Simple = (run, args) => {
+export const netstat: SimpleTool = (run, args) => {
   const gnu = { letters: '46', long: { ...LONG, programs: 'p' } };
   const options = readOptions(run, 'netstat', args, inDialect(run, { letters: 'tulnpaW', others: 'erixw' }, gnu));
   if (typeof options === 'number') return options;
@@ -36,7 +36,7 @@ function ownerText(owner: ProcessRow | undefined): string {
   return `${owner.pid}/${/^\S+: /.test(owner.command) ? owner.command : programOf(owner.command)}`.slice(0, 19);
 }
 
-export const ss: Simple = (run, args) => {
+export const ss: SimpleTool = (run, args) => {
   const long = { ...LONG, processes: 'p', 'no-header': 'H' };
   const options = readOptions(run, 'ss', args, { letters: 'tulnpa46H', long, others: 'eimorswx' });
   if (typeof options === 'number') return options;
@@ -55,7 +55,7 @@ export const ss: Simple = (run, args) => {
 };
 
 /** The owner is undefined if its process is not visible. */
-function portsWithOwners(run: Run): (ListeningPort & { readonly owner: ProcessRow | undefined })[] {
+function portsWithOwners(run: ShellRun): (ListeningPort & { readonly owner: ProcessRow | undefined })[] {
   const visible = processes(run);
   return run.io
     .listeningPorts()

@@ -1,7 +1,7 @@
 /** The network tools of every host, each in the dialect of its system. */
 
 import { CONNECT } from '../../interpreter/connection-file.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { openssl } from '../openssl/openssl.ts';
@@ -17,7 +17,7 @@ import { ping } from './ping.ts';
 import { busyboxWget } from './wget.ts';
 
 /** Selects one of several implementations. A waiting one is recognised by its state, because an older release may have started a different one. */
-function byDialect(toStart: (run: Run) => Tool, toContinue: (state: object) => Tool): Tool {
+function byDialect(toStart: (run: ShellRun) => Tool, toContinue: (state: object) => Tool): Tool {
   return {
     start: (run, args, name) => toStart(run).start(run, args, name),
     go: (run, state) => toContinue(state).go?.(run, state) ?? 0,

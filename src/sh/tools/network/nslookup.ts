@@ -4,17 +4,17 @@ import { reverseName } from '../../../lib/address.ts';
 import type { DnsType } from '../../../lib/network/dns.ts';
 import { isIpv4 } from '../../../lib/network/resolver.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { busyboxVersion, fail, notSimulated, usage } from '../options.ts';
 import { lookupLine } from './dig.ts';
-import { begin, outcomeOf } from './fetching.ts';
-import { type Fetch, type Outcome, recordsOf } from './http-client.ts';
+import { beginFetch, outcomeOf } from './fetching.ts';
+import { type Fetch, type FetchOutcome, recordsOf } from './http-client.ts';
 
-const ask = (run: Run, host: string, question: DnsType, nameserver: string) =>
-  begin(run, 'nslookup', { host }, { question, nameserver });
+const startQuery = (run: ShellRun, host: string, question: DnsType, nameserver: string) =>
+  beginFetch(run, 'nslookup', { host }, { question, nameserver });
 
-const recordsIn = (outcome: Outcome, { question }: Fetch) =>
+const recordsIn = (outcome: FetchOutcome, { question }: Fetch) =>
   outcome.k === 'lookedUp' ? recordsOf(outcome.answer, question) : [];
 
 export const busyboxNslookup: Tool<Fetch> = {
@@ -26,7 +26,7 @@ export const busyboxNslookup: Tool<Fetch> = {
     if (unknown !== undefined) return notSimulated(run, `nslookup ${unknown}`);
     if (type !== 'A' && type !== 'AAAA' && type !== 'SRV' && type !== 'PTR' && type !== 'CNAME')
       return notSimulated(run, `nslookup -type=${type.toLowerCase()}`);
-    return host === undefined ? usage(run, 'nslookup') : ask(run, host, type, server ?? '');
+    return host === undefined ? usage(run, 'nslookup') : startQuery(run, host, type, server ?? '');
   },
   go(run, fetch) {
     const outcome = outcomeOf(run, fetch);
@@ -53,7 +53,7 @@ interface Lookup {
   readonly names: string[];
 }
 
-export function hasOldNslookup(run: Run): boolean {
+export function hasOldNslookup(run: ShellRun): boolean {
   return Number(busyboxVersion(run).split('.')[1]) < 29;
 }
 
@@ -64,7 +64,7 @@ export function hasOldNslookup(run: Run): boolean {
 export const oldNslookup: Tool<Lookup> = {
   start(run, [host, server = '']) {
     if (host === undefined) return usage(run, 'nslookup');
-    const fetch = ask(run, host, 'A', server);
+    const fetch = startQuery(run, host, 'A', server);
     return { host, server, fetch, addresses: isIpv4(host) ? [host] : undefined, names: [] };
   },
   go(run, lookup) {
@@ -77,7 +77,7 @@ export const oldNslookup: Tool<Lookup> = {
       else names.push((answers[0] ?? '').replace(/\.$/, ''));
       const next = [fetch.nameserver, ...lookup.addresses][names.length];
       if (next !== undefined) {
-        lookup.fetch = ask(run, `${reverseName(next)}.`, 'PTR', lookup.server);
+        lookup.fetch = startQuery(run, `${reverseName(next)}.`, 'PTR', lookup.server);
         continue;
       }
       write(run, `${hostText('Server:', fetch.nameserver, [fetch.nameserver], names)}\n`);

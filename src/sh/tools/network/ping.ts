@@ -3,19 +3,19 @@ import { isIpv6 } from '../../../lib/address.ts';
 import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions, usage } from '../options.ts';
-import { begin, LONGEST_SECONDS, outcomeOf, restart } from './fetching.ts';
-import type { Fetch, Outcome } from './http-client.ts';
+import { beginFetch, MAX_SECONDS, outcomeOf, restart } from './fetching.ts';
+import type { Fetch, FetchOutcome } from './http-client.ts';
 
-interface Pinging extends Fetch {
+interface PingState extends Fetch {
   /** Round-trip times in microseconds; -1 if there was no answer. */
   readonly trips: number[];
   /** 0 for no end. */
   readonly count: number;
-  readonly pace?: Pace;
+  readonly pace?: Timing;
   readonly isQuiet?: boolean;
   /** Bytes of data in a packet. Larger ones would be fragmented, so the size decides nothing else. */
   readonly size?: number;
@@ -25,21 +25,21 @@ interface Pinging extends Fetch {
   isPausing?: boolean;
 }
 
-interface Pace {
+interface Timing {
   readonly intervalUs: number;
   /** How long to wait for the last reply. */
   readonly lingerUs: number;
 }
 
-const USUAL: Pace = { intervalUs: SECOND, lingerUs: 10 * SECOND };
-const USUAL_SIZE = 56;
+const DEFAULT_TIMING: Timing = { intervalUs: SECOND, lingerUs: 10 * SECOND };
+const DEFAULT_SIZE = 56;
 const ICMP_HEADER = 8;
 const IP_HEADER = 20;
-const SHORTEST_INTERVAL_US = 2_000;
+const MIN_INTERVAL_US = 2_000;
 /** An endless ping keeps statistics for at most this many packets. */
-const MOST_TRIPS = 100_000;
+const MAX_TRIPS = 100_000;
 
-export const ping: Tool<Pinging> = {
+export const ping: Tool<PingState> = {
   start(run, args) {
     const isGnu = hasCoreutils(run);
     const options = readOptions(run, 'ping', args, {
@@ -48,7 +48,7 @@ export const ping: Tool<Pinging> = {
       status: 1 + Number(isGnu),
     });
     if (typeof options === 'number') return options;
-    const isNumber = (text: string) => /^\d*\.?\d+$/.test(text) && Number(text) <= LONGEST_SECONDS;
+    const isNumber = (text: string) => /^\d*\.?\d+$/.test(text) && Number(text) <= MAX_SECONDS;
     const [, wrong] = options.inOrder.find(([letter, value]) => 'cwWis'.includes(letter) && !isNumber(value)) ?? [];
     if (wrong !== undefined) return fail(run, `ping: invalid ${isGnu ? 'argument:' : 'number'} '${wrong}'`);
     const host = options.rest.at(-1);
@@ -60,18 +60,23 @@ export const ping: Tool<Pinging> = {
       return fail(run, 'ping: permission denied (are you root?)');
     const time = (letter: string) =>
       options.has(letter) ? Math.round(Number(options.get(letter)) * SECOND) : undefined;
-    const intervalUs = Math.max(time('i') ?? USUAL.intervalUs, SHORTEST_INTERVAL_US);
-    const pace = { intervalUs, lingerUs: time('W') ?? (options.has('w') ? intervalUs : USUAL.lingerUs) };
+    const intervalUs = Math.max(time('i') ?? DEFAULT_TIMING.intervalUs, MIN_INTERVAL_US);
+    const pace = { intervalUs, lingerUs: time('W') ?? (options.has('w') ? intervalUs : DEFAULT_TIMING.lingerUs) };
     const counts = [Math.ceil(Number(options.get('c'))), Math.ceil((time('w') ?? 0) / intervalUs)].filter((n) => n > 0);
     const count = counts.length === 0 ? 0 : Math.min(...counts);
     if (count === 0 && config !== undefined)
       return notSimulated(run, 'ping without an end from a container; -c COUNT gives it one');
-    const size = Math.floor(Number(options.get('s') ?? USUAL_SIZE));
-    return begin(run, 'ping', { host }, { trips: [], count, pace, size, isQuiet: options.has('q'), timeoutMs: 1_000 });
+    const size = Math.floor(Number(options.get('s') ?? DEFAULT_SIZE));
+    return beginFetch(
+      run,
+      'ping',
+      { host },
+      { trips: [], count, pace, size, isQuiet: options.has('q'), timeoutMs: 1_000 },
+    );
   },
   go(run, state) {
-    const { trips, count, host, pace = USUAL } = state;
-    const isLast = () => trips.length >= (count || MOST_TRIPS);
+    const { trips, count, host, pace = DEFAULT_TIMING } = state;
+    const isLast = () => trips.length >= (count || MAX_TRIPS);
     if (state.isPausing === true) {
       if (isLast()) return summarize(run, state);
       state.isPausing = false;
@@ -99,15 +104,15 @@ export const ping: Tool<Pinging> = {
 
 const ms = (us: number) => (us / 1_000).toFixed(3);
 
-function heading(run: Run, { host, ip, size = USUAL_SIZE }: Pinging): string {
+function heading(run: ShellRun, { host, ip, size = DEFAULT_SIZE }: PingState): string {
   if (!hasCoreutils(run)) return `PING ${host} (${ip}): ${size} data bytes\n`;
   return isIpv6(ip)
     ? `PING ${host}(${ip}) ${size} data bytes\n`
     : `PING ${host} (${ip}) ${size}(${size + ICMP_HEADER + IP_HEADER}) bytes of data.\n`;
 }
 
-function replyLine(run: Run, state: Pinging, outcome: Outcome): string {
-  const { host, ip, trips, size = USUAL_SIZE } = state;
+function replyLine(run: ShellRun, state: PingState, outcome: FetchOutcome): string {
+  const { host, ip, trips, size = DEFAULT_SIZE } = state;
   const time = outcome.k === 'echoed' ? `ttl=64 time=${ms(outcome.tripUs)} ms\n` : undefined;
   if (!hasCoreutils(run))
     return time === undefined ? '' : `${size + ICMP_HEADER} bytes from ${ip}: seq=${trips.length - 1} ${time}`;
@@ -121,7 +126,7 @@ function replyLine(run: Run, state: Pinging, outcome: Outcome): string {
 }
 
 /** @returns the exit status */
-function summarize(run: Run, { host, trips, errors = 0, startedAt }: Pinging): number {
+function summarize(run: ShellRun, { host, trips, errors = 0, startedAt }: PingState): number {
   const back = trips.filter((us) => us >= 0).sort((a, b) => a - b);
   const meanOf = (values: readonly number[]) => values.reduce((sum, us) => sum + us, 0) / values.length;
   const mean = meanOf(back);

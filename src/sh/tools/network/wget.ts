@@ -2,14 +2,14 @@
 import { statusText } from '../../../lib/network/http.ts';
 import { stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { fail, readOptions, usage } from '../options.ts';
 import { ALPINE_WGET_PROBLEM } from '../tls-problems.ts';
-import { begin, millisecondsOf, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
+import { beginFetch, millisecondsOf, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
 import {
-  type Failure,
+  type FetchFailure,
   fileNameOf,
   type HttpAnswer,
   headOf,
@@ -30,7 +30,7 @@ interface Download extends Fetch {
   readonly bodyToo: boolean;
 }
 
-const MOST_REDIRECTS = 20;
+const MAX_REDIRECTS = 20;
 
 export const busyboxWget: Tool<Download> = {
   start(run, args) {
@@ -55,7 +55,7 @@ export const busyboxWget: Tool<Download> = {
     const headers = withHeaders({ Host: url.host, 'User-Agent': options.get('U') ?? 'Wget' }, options.all('h'));
     const wget = stat(run, '/etc/alpine-release') === undefined ? 'busybox' : 'alpine';
     const ca = options.has('k') ? undefined : rootsOf(run, options.get('C'));
-    return begin(run, 'wget', url, {
+    return beginFetch(run, 'wget', url, {
       wget,
       tls: { ca, insecureSkipVerify: ca === undefined || wget === 'busybox' },
       quiet: options.has('q'),
@@ -73,12 +73,12 @@ export const busyboxWget: Tool<Download> = {
       if (outcome === undefined) return { k: 'fetch', fetch: download };
       if (outcome.k === 'failed') return fail(run, problemOf(download, outcome));
       if (outcome.k !== 'answered') return fail(run, `wget: bad address '${download.written}'`);
-      const next = download.redirects < MOST_REDIRECTS ? redirectOf(download, outcome.answer) : undefined;
+      const next = download.redirects < MAX_REDIRECTS ? redirectOf(download, outcome.answer) : undefined;
       if (next === undefined) return save(run, download, outcome.answer);
       const { tls, timeoutMs, redirects } = download;
       Object.assign(
         download,
-        begin(run, 'wget', next.url, { tls, timeoutMs, request: next.request, redirects: redirects + 1 }),
+        beginFetch(run, 'wget', next.url, { tls, timeoutMs, request: next.request, redirects: redirects + 1 }),
       );
     }
   },
@@ -90,17 +90,17 @@ function connecting({ wget, secure, tls, quiet, written, ip, port }: Download): 
   return `${quiet ? '' : `Connecting to ${written} (${ip}:${port})\n`}${note}`;
 }
 
-function problemOf(download: Download, { kind, text }: Failure): string {
-  const isLate = kind === 'timeout' || kind === 'unconnected';
-  if (isLate && download.timeoutMs < 30_000) return 'wget: download timed out';
+function problemOf(download: Download, { kind, text }: FetchFailure): string {
+  const isTimeout = kind === 'timeout' || kind === 'unconnected';
+  if (isTimeout && download.timeoutMs < 30_000) return 'wget: download timed out';
   if (kind === 'tls') return connecting(download) + ALPINE_WGET_PROBLEM;
   if (kind === 'closed' || kind === 'malformed' || kind === 'reset')
     return `${connecting(download)}wget: error getting response${kind === 'reset' ? `: ${text}` : ''}`;
-  const why = isLate ? 'Operation timed out' : text;
+  const why = isTimeout ? 'Operation timed out' : text;
   return `${connecting(download)}wget: can't connect to remote host (${download.ip}): ${why}`;
 }
 
-function save(run: Run, download: Download, answer: HttpAnswer): number {
+function save(run: ShellRun, download: Download, answer: HttpAnswer): number {
   const { output, quiet, headersToo, bodyToo, existing } = download;
   const { status, body } = answer;
   const say = (text: string) => write(run, quiet ? '' : text, 2);

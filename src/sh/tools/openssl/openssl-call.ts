@@ -1,14 +1,14 @@
 /** What the commands of `openssl` share: their options, which are whole words after one dash, and their input and output. */
 import { absolute, allows, readText, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import { fail, notSimulated, type Options, optionsOf } from '../options.ts';
+import type { ShellRun } from '../../task.ts';
+import { fail, notSimulated, optionsOf, type ToolOptions } from '../options.ts';
 
 export interface OpensslCall {
-  readonly run: Run;
+  readonly run: ShellRun;
   readonly command: string;
   /** By name, without the dash. */
-  readonly options: Options;
+  readonly options: ToolOptions;
   /** Standard input, if the command reads it. */
   readonly input: string;
 }
@@ -16,13 +16,18 @@ export interface OpensslCall {
 export interface OpensslCommand {
   /** Names of the options, separated by spaces. A colon follows those that take a value. */
   readonly options: string;
-  readonly readsInput?: (options: Options) => boolean;
+  readonly readsInput?: (options: ToolOptions) => boolean;
   /** @returns the exit status */
   readonly act: (call: OpensslCall) => number;
 }
 
 /** @returns the exit status, after an error message, if the options are invalid */
-export function readWordOptions(run: Run, command: string, args: readonly string[], known: string): Options | number {
+export function readWordOptions(
+  run: ShellRun,
+  command: string,
+  args: readonly string[],
+  known: string,
+): ToolOptions | number {
   const names = known.split(' ');
   const found: (readonly [string, string])[] = [];
   const rest: string[] = [];
@@ -39,11 +44,11 @@ export function readWordOptions(run: Run, command: string, args: readonly string
   return optionsOf(found, rest);
 }
 
-export function usageError(run: Run, command: string, problem?: string): number {
+export function usageError(run: ShellRun, command: string, problem?: string): number {
   return fail(run, `${problem === undefined ? '' : `${command}: ${problem}\n`}${command}: Use -help for summary.`);
 }
 
-export const withoutIn = (options: Options) => !options.has('in');
+export const withoutIn = (options: ToolOptions) => !options.has('in');
 
 /** @param what  such as `private key` @returns the exit status, after an error message, if the file cannot be read */
 export function load({ run, input }: OpensslCall, what: string, path: string | undefined): string | number {

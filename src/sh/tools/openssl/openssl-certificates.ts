@@ -24,9 +24,9 @@ import {
 import { fnv32a } from '../../../lib/fnv.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { rootsOf } from '../network/fetching.ts';
-import { fail, notSimulated, type Options } from '../options.ts';
+import { fail, notSimulated, type ToolOptions } from '../options.ts';
 import { emit, load, type OpensslCall, type OpensslCommand, usageError, withoutIn } from './openssl-call.ts';
 import {
   extensionsOf,
@@ -103,7 +103,7 @@ export const CERTIFICATE_COMMANDS: Readonly<Record<string, OpensslCommand>> = {
   x509,
 };
 
-const makesCertificate = (options: Options) => options.has('x509') || options.has('CA');
+const makesCertificate = (options: ToolOptions) => options.has('x509') || options.has('CA');
 
 /** `req -new` creates a signing request, `req -x509` a certificate, which is self-signed without `-CA`. */
 function makeRequest(call: OpensslCall): number {
@@ -261,14 +261,14 @@ function loadKey(call: OpensslCall, what: string, path: string | undefined): str
   return privateKeyIdOf(text) ?? fail(call.run, `Could not find ${what} from ${path}`);
 }
 
-function configOf(run: Run, path: string | undefined): OpensslConfig | number {
+function configOf(run: ShellRun, path: string | undefined): OpensslConfig | number {
   const text = path === undefined ? '' : readText(run, path);
   if (text === undefined) return fail(run, `Can't open "${path}" for reading, No such file or directory`);
   return readOpensslConfig(text);
 }
 
 /** Also depends on the time, because the shell of a machine may start with the same random numbers each time. */
-function newKey({ io }: Run): string {
+function newKey({ io }: ShellRun): string {
   return newKeyId(() => fnv32a(`${io.now}/${io.random()}`) / 2 ** 32);
 }
 

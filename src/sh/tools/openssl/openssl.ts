@@ -9,16 +9,16 @@ import { serverText } from '../../../lib/certificates/certificate-text.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import { readText } from '../../files.ts';
 import { read, write } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
-import { begin, outcomeOf, rootsOf } from '../network/fetching.ts';
+import { beginFetch, outcomeOf, rootsOf } from '../network/fetching.ts';
 import type { Fetch } from '../network/http-client.ts';
-import { fail, notSimulated, type Options } from '../options.ts';
+import { fail, notSimulated, type ToolOptions } from '../options.ts';
 import { emit, type OpensslCommand, readWordOptions, usageError, withoutIn } from './openssl-call.ts';
 import { CERTIFICATE_COMMANDS } from './openssl-certificates.ts';
 import { opensslPasswd } from './passwords.ts';
 
-interface Working {
+interface OpensslState {
   readonly command: string;
   readonly args: readonly string[];
   /** Standard input so far. */
@@ -26,7 +26,7 @@ interface Working {
   fetch: Fetch | undefined;
 }
 
-export const openssl: Tool<Working> = {
+export const openssl: Tool<OpensslState> = {
   start: (_run, [command = '', ...args]) => ({ command, args, text: '', fetch: undefined }),
   go(run, state) {
     const { command, args } = state;
@@ -38,14 +38,14 @@ export const openssl: Tool<Working> = {
     for (let text = known.readsInput?.(options) ? read(run) : undefined; text !== undefined; text = read(run)) {
       if (text === null) return INPUT;
       state.text += text;
-      checkLimit(state.text.length, MOST_INPUT, 'characters of input to openssl');
+      checkLimit(state.text.length, MAX_INPUT, 'characters of input to openssl');
     }
     return known.act({ run, command, options, input: state.text });
   },
 };
 
-const MOST_RANDOM_BYTES = 1_000_000;
-const MOST_INPUT = 64 * 1_048_576;
+const MAX_RANDOM_BYTES = 1_000_000;
+const MAX_INPUT = 64 * 1_048_576;
 const VERSION = 'OpenSSL 3.5.1 1 Jul 2025 (Library: OpenSSL 3.5.1 1 Jul 2025)\n';
 const DIGESTS = [
   { option: 'md5', name: 'MD5', hash: md5 },
@@ -61,7 +61,7 @@ const random: OpensslCommand = {
     const { run, options } = call;
     const count = Number(options.rest[0]);
     if (!Number.isInteger(count) || count <= 0) return usageError(run, 'rand');
-    checkLimit(count, MOST_RANDOM_BYTES, 'bytes in openssl rand');
+    checkLimit(count, MAX_RANDOM_BYTES, 'bytes in openssl rand');
     const bytes = Uint8Array.from({ length: count }, () => Math.floor(run.io.random() * 256));
     if (options.has('hex')) return emit(call, `${bytesToHex(bytes)}\n`);
     return emit(call, options.has('base64') ? inLines(bytesToBase64(bytes)) : textOf(bytes));
@@ -127,7 +127,7 @@ const CLIENT_OPTIONS =
 const ERROR_NUMBERS: Readonly<Record<string, number>> = { 'Connection refused': 111, 'No route to host': 113 };
 
 /** `s_client` prints the certificates that a server presents. */
-function showServer(run: Run, state: Working): number | Wait {
+function showServer(run: ShellRun, state: OpensslState): number | Wait {
   const options = readWordOptions(run, 's_client', state.args, CLIENT_OPTIONS);
   if (typeof options === 'number') return options;
   state.fetch ??= connect(run, options);
@@ -155,10 +155,10 @@ function showServer(run: Run, state: Working): number | Wait {
   return 0;
 }
 
-function connect(run: Run, options: Options): Fetch | undefined {
+function connect(run: ShellRun, options: ToolOptions): Fetch | undefined {
   const usual = `${options.get('host') ?? 'localhost'}:${options.get('port') ?? 4433}`;
   const [, host, port] = /^\[?(.+?)\]?:(\d{1,5})$/.exec(options.get('connect') ?? options.rest[0] ?? usual) ?? [];
   if (host === undefined) return undefined;
   const serverName = options.has('noservername') ? '' : (options.get('servername') ?? host);
-  return begin(run, 'openssl', { host, port: Number(port) }, { timeoutMs: 60_000, tls: { serverName } });
+  return beginFetch(run, 'openssl', { host, port: Number(port) }, { timeoutMs: 60_000, tls: { serverName } });
 }

@@ -2,8 +2,8 @@
 import { apacheHash, LETTERS, shaHash } from '../../../lib/apache-password.ts';
 import { readText } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
 import type { OpensslCommand } from './openssl-call.ts';
 
@@ -21,7 +21,7 @@ export const opensslPasswd: OpensslCommand = {
 };
 
 /** `htpasswd -bc FILE USER PASSWORD`, or `htpasswd -nb USER PASSWORD` to print the line. */
-export const htpasswd: Simple = (run, args) => {
+export const htpasswd: SimpleTool = (run, args) => {
   const options = readOptions(run, 'htpasswd', args, { letters: 'bcnms', others: 'iBCdpDv25r', status: 2 });
   if (typeof options === 'number') return options;
   const [file, user, password] = options.has('n') ? [undefined, ...options.rest] : options.rest;
@@ -42,6 +42,6 @@ export const htpasswd: Simple = (run, args) => {
   return 0;
 };
 
-function randomSalt({ io }: Run): string {
+function randomSalt({ io }: ShellRun): string {
   return Array.from({ length: 8 }, () => LETTERS[Math.floor(io.random() * 64)]).join('');
 }

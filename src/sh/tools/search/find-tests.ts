@@ -4,20 +4,20 @@ import { baseName } from '../../../lib/paths.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { absolute, allows, type FileInfo, fileSize, isSameFile, linksOf, listNames, stat } from '../../files.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { type Facts, fileFacts, fill } from '../files/file-status.ts';
+import { type Directives, fileDirectives, fill } from '../files/file-status.ts';
 import { modeText } from '../files/listing.ts';
 import { changedMode } from '../files/permissions.ts';
 import { allocatedBytes } from '../files/sizes.ts';
 import { directoryOf } from '../operands.ts';
 import { nameOf } from '../system/accounts.ts';
 import { unescaped } from '../text/escapes.ts';
-import type { Test } from './find-expression.ts';
+import type { FindTest } from './find-expression.ts';
 import { regexOf } from './regex.ts';
 
-export interface Found {
-  readonly run: Run;
+export interface FoundFile {
+  readonly run: ShellRun;
   readonly path: string;
   readonly depth: number;
   readonly info: FileInfo;
@@ -28,8 +28,8 @@ const SIZE_UNITS: Readonly<Record<string, number>> = { c: 1, w: 2, k: 1_024, M: 
 const [MINUTE_MS, DAY_MS] = [60_000, 86_400_000];
 
 export function holds(
-  { run, path, info }: Found,
-  { name, value, isExtended = false }: Extract<Test, { k: 'test' }>,
+  { run, path, info }: FoundFile,
+  { name, value, isExtended = false }: Extract<FindTest, { k: 'test' }>,
 ): boolean {
   const wanted = Math.abs(Number.parseFloat(value));
   const compared = (number: number) =>
@@ -114,8 +114,8 @@ function hasPermissions({ mode }: FileInfo, value: string): boolean {
 /** The format of `-ls`. */
 export const LONG_FORMAT = '%9i %6k %M %3n %-8u %-8g %8s %Tb %Te %TR %p';
 
-export function printed(found: Found, format: string): string {
-  const facts = factsOf(found);
+export function printed(found: FoundFile, format: string): string {
+  const facts = directivesOf(found);
   const { modifiedMs } = found.info;
   const fraction = `.${formatDate(modifiedMs, '%N')}0`;
   const time = (letter: string) =>
@@ -127,8 +127,8 @@ export function printed(found: Found, format: string): string {
   return fill(unescaped(format), factOf, /[ABCT].|./);
 }
 
-function factsOf({ run, path, depth, info }: Found): Facts {
-  const ofStat = fileFacts(run, path, info);
+function directivesOf({ run, path, depth, info }: FoundFile): Directives {
+  const ofStat = fileDirectives(run, path, info);
   const same = (letter: string) => () => ofStat[letter]?.() ?? '';
   const below = depth === 0 ? '' : path.split('/').slice(-depth).join('/');
   return {

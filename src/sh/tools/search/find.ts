@@ -4,16 +4,16 @@ import { baseName } from '../../../lib/paths.ts';
 import { absolute, allows, type FileInfo, remove, stat } from '../../files.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { write } from '../../streams.ts';
-import { type Run, ShellError, type Wait } from '../../task.ts';
+import { ShellError, type ShellRun, type Wait } from '../../task.ts';
 import { type Tool, TURN } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { mustPause } from '../files/file-jobs.ts';
+import { localeQuoted, report } from '../files/file-messages.ts';
 import { isMountPoint } from '../files/file-systems.ts';
-import { localeQuoted, report } from '../files/file-words.ts';
 import { directoryOf, isLoop, pathsIn, statOperand, whyMissing } from '../operands.ts';
 import { notSimulated, readOptions } from '../options.ts';
-import { ACTIONS, parseExpression, type Test, Unsimulated } from './find-expression.ts';
-import { type Found, holds, LONG_FORMAT, printed } from './find-tests.ts';
+import { ACTIONS, type FindTest, parseExpression, Unsimulated } from './find-expression.ts';
+import { type FoundFile, holds, LONG_FORMAT, printed } from './find-tests.ts';
 
 interface Visit {
   readonly path: string;
@@ -21,8 +21,8 @@ interface Visit {
   readonly depth: number;
 }
 
-interface Finding {
-  readonly test: Test;
+interface FindState {
+  readonly test: FindTest;
   readonly prints: boolean;
   readonly mostDepth: number;
   readonly leastDepth: number;
@@ -45,7 +45,7 @@ interface Finding {
 /** Thrown when a command has to end before the test can be decided. */
 class Running extends Error {}
 
-export const find: Tool<Finding> = {
+export const find: Tool<FindState> = {
   start(run, args) {
     if (args[0] === '--help' || args[0] === '--version')
       return Number(readOptions(run, 'find', args.slice(0, 1), { letters: 'HLP' }));
@@ -80,10 +80,10 @@ export const find: Tool<Finding> = {
   go(run, state): number | Wait {
     if (state.pid > 0) {
       if (run.me.tasks.has(state.pid)) return { k: 'children', pids: [state.pid] };
-      const isGood = reap(run, state.pid) === 0;
+      const hasSucceeded = reap(run, state.pid) === 0;
       // A failed command only affects the exit status with `-exec … +`.
-      if (!isGood && state.isFinishing) state.status = 1;
-      state.results.push(isGood);
+      if (!hasSucceeded && state.isFinishing) state.status = 1;
+      state.results.push(hasSucceeded);
       state.pid = 0;
     }
     while (state.current !== undefined || state.todo.length > 0) {
@@ -102,23 +102,23 @@ export const find: Tool<Finding> = {
   },
 };
 
-function infoOf(run: Run, { follows }: Finding, { path, depth }: Visit): FileInfo | undefined {
+function infoOf(run: ShellRun, { follows }: FindState, { path, depth }: Visit): FileInfo | undefined {
   const followed = follows === '-L' || (follows === '-H' && depth === 0) ? stat(run, path) : undefined;
   return followed ?? statOperand(run, path, false);
 }
 
-function complain(run: Run, state: Finding, path: string, why: string): void {
+function reportError(run: ShellRun, state: FindState, path: string, why: string): void {
   state.status = report(run, 'find', `${localeQuoted(run, path)}: ${why}`, `${path}: ${why}`);
 }
 
 /** Takes the next path. @returns undefined if it is missing, or if its entries come first */
-function open(run: Run, state: Finding): Visit | undefined {
+function open(run: ShellRun, state: FindState): Visit | undefined {
   const next = state.todo.pop();
   if (next === undefined || next.depth < 0) return next && { path: next.path, depth: -next.depth - 1 };
   const info = infoOf(run, state, next);
-  if (info === undefined && next.depth === 0) complain(run, state, next.path, whyMissing(run, next.path));
+  if (info === undefined && next.depth === 0) reportError(run, state, next.path, whyMissing(run, next.path));
   if (info?.kind === 'directory' && state.follows === '-L' && next.depth > 0 && isLoop(run, next.path)) {
-    complain(run, state, next.path, 'Too many levels of symbolic links');
+    reportError(run, state, next.path, 'Too many levels of symbolic links');
     return undefined;
   }
   if (info?.kind !== 'directory' || !state.childrenFirst) return info && next;
@@ -127,14 +127,14 @@ function open(run: Run, state: Finding): Visit | undefined {
   return undefined;
 }
 
-function descend(run: Run, state: Finding, { path, depth }: Visit, info: FileInfo): void {
+function descend(run: ShellRun, state: FindState, { path, depth }: Visit, info: FileInfo): void {
   if (depth >= state.mostDepth || (state.staysOnDevice === true && depth > 0 && isMountPoint(run, path))) return;
-  if (!allows(run, info, 4)) complain(run, state, path, 'Permission denied');
+  if (!allows(run, info, 4)) reportError(run, state, path, 'Permission denied');
   else for (const entry of pathsIn(run, path).reverse()) state.todo.push({ path: entry, depth: depth + 1 });
 }
 
-interface Judging extends Found {
-  readonly state: Finding;
+interface Evaluation extends FoundFile {
+  readonly state: FindState;
   /** Number of commands run so far for this file. When the test is evaluated again, their results are known. */
   place: number;
   isPruned: boolean;
@@ -142,45 +142,46 @@ interface Judging extends Found {
 }
 
 /** @throws Running */
-function visit(run: Run, state: Finding, current: Visit): void {
+function visit(run: ShellRun, state: FindState, current: Visit): void {
   const info = infoOf(run, state, current);
   if (info === undefined) return;
-  const judging: Judging = { ...current, run, state, info, place: 0, isPruned: false, hasQuit: false };
-  if (current.depth >= state.leastDepth && judge(judging, state.test) && state.prints && !judging.hasQuit)
+  const evaluation: Evaluation = { ...current, run, state, info, place: 0, isPruned: false, hasQuit: false };
+  if (current.depth >= state.leastDepth && evaluate(evaluation, state.test) && state.prints && !evaluation.hasQuit)
     write(run, `${current.path}\n`);
-  if (judging.hasQuit) state.todo.length = 0;
-  else if (info.kind === 'directory' && !state.childrenFirst && !judging.isPruned) descend(run, state, current, info);
+  if (evaluation.hasQuit) state.todo.length = 0;
+  else if (info.kind === 'directory' && !state.childrenFirst && !evaluation.isPruned)
+    descend(run, state, current, info);
 }
 
-function judge(judging: Judging, test: Test): boolean {
-  if (judging.hasQuit) return true;
+function evaluate(evaluation: Evaluation, test: FindTest): boolean {
+  if (evaluation.hasQuit) return true;
   switch (test.k) {
     case 'and':
-      return test.parts.every((part) => judge(judging, part));
+      return test.parts.every((part) => evaluate(evaluation, part));
     case 'or':
-      return test.parts.some((part) => judge(judging, part));
+      return test.parts.some((part) => evaluate(evaluation, part));
     case 'not':
-      return !judge(judging, test.part);
+      return !evaluate(evaluation, test.part);
     case 'exec':
-      return execute(judging, test);
+      return execute(evaluation, test);
     case 'test':
-      judging.isPruned ||= test.name === '-prune';
-      return ACTIONS.has(test.name) ? act(judging, test.name, test.value) : holds(judging, test);
+      evaluation.isPruned ||= test.name === '-prune';
+      return ACTIONS.has(test.name) ? act(evaluation, test.name, test.value) : holds(evaluation, test);
   }
 }
 
 /** When the test is evaluated again after a command, what came before that command is not repeated. */
-const isRepeated = ({ state, place }: Judging) => state.results.length > place;
+const isRepeated = ({ state, place }: Evaluation) => state.results.length > place;
 
-function execute(judging: Judging, { argv, isWhole, isLocal }: Extract<Test, { k: 'exec' }>): boolean {
-  const { run, state, path } = judging;
+function execute(evaluation: Evaluation, { argv, isWhole, isLocal }: Extract<FindTest, { k: 'exec' }>): boolean {
+  const { run, state, path } = evaluation;
   if (isWhole) {
     const paths = state.collected.get(argv.join('\0')) ?? [];
-    if (!isRepeated(judging)) paths.push(path);
+    if (!isRepeated(evaluation)) paths.push(path);
     state.collected.set(argv.join('\0'), paths);
     return true;
   }
-  const known = state.results[judging.place++];
+  const known = state.results[evaluation.place++];
   if (known !== undefined) return known;
   const name = isLocal === true ? `./${baseName(path)}` : path;
   const task = isLocal === true ? { ...run.task, cwd: absolute(run, directoryOf(path)) } : run.task;
@@ -188,13 +189,13 @@ function execute(judging: Judging, { argv, isWhole, isLocal }: Extract<Test, { k
   throw new Running();
 }
 
-function act(judging: Judging, name: string, format: string): boolean {
-  const { run, state, path, info } = judging;
-  if (isRepeated(judging)) return true;
-  if (name === '-quit') judging.hasQuit = true;
-  else if (name === '-printf') write(run, printed(judging, format));
+function act(evaluation: Evaluation, name: string, format: string): boolean {
+  const { run, state, path, info } = evaluation;
+  if (isRepeated(evaluation)) return true;
+  if (name === '-quit') evaluation.hasQuit = true;
+  else if (name === '-printf') write(run, printed(evaluation, format));
   else if (name === '-ls' && hasCoreutils(run))
-    write(run, `${printed(judging, LONG_FORMAT)}${info.kind === 'link' ? ` -> ${info.target}` : ''}\n`);
+    write(run, `${printed(evaluation, LONG_FORMAT)}${info.kind === 'link' ? ` -> ${info.target}` : ''}\n`);
   else if (name !== '-delete') write(run, `${path}${name === '-print0' ? '\0' : '\n'}`);
   else {
     const why = path === '.' ? undefined : remove(run, path);
@@ -206,7 +207,7 @@ function act(judging: Judging, name: string, format: string): boolean {
 }
 
 /** Runs the commands of `-exec … +`. */
-function finish(run: Run, state: Finding): number | Wait {
+function finish(run: ShellRun, state: FindState): number | Wait {
   state.isFinishing = true;
   for (const [key, paths] of state.collected) {
     state.collected.delete(key);

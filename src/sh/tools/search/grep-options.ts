@@ -3,15 +3,15 @@ import { quoteRegex } from '../../../lib/regex/quote.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { listNames, readText, realPath, stat } from '../../files.ts';
 import { showsColors, write } from '../../streams.ts';
-import { type Run, ShellError } from '../../task.ts';
+import { ShellError, type ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { linesOf } from '../filter.ts';
 import { whyUnreadable } from '../input-file.ts';
-import { fail, type Known, type Options, readOptions, usage } from '../options.ts';
+import { fail, type OptionTable, readOptions, type ToolOptions, usage } from '../options.ts';
 import { perlRegex, RESTART } from './perl-regex.ts';
 import { classSource, regexSource } from './regex.ts';
 
-export interface Search {
+export interface GrepState {
   readonly files: readonly string[];
   /** 2 if a file could not be read. */
   status: number;
@@ -46,8 +46,8 @@ export interface Search {
   hasPrinted?: boolean;
 }
 
-const BUSYBOX: Known = { letters: 'EFHRiwcnqvslLohrxe:f:m:A:B:C:zaI', long: { color: '?' }, status: 2 };
-const GNU: Known = {
+const BUSYBOX: OptionTable = { letters: 'EFHRiwcnqvslLohrxe:f:m:A:B:C:zaI', long: { color: '?' }, status: 2 };
+const GNU: OptionTable = {
   letters: `${BUSYBOX.letters}GPUZbyd:D:0123456789`,
   long: {
     'after-context': 'A', 'basic-regexp': 'G', 'before-context': 'B', binary: 'U', 'binary-files': '=', 'byte-offset': 'b', color: '?', colour: '?',
@@ -66,12 +66,12 @@ function problemOf(option: string, lacksValue: boolean): string {
   return `${lacksValue ? 'option requires an argument' : 'invalid option'} -- '${option.slice(1)}'`;
 }
 
-function gnuUsage(run: Run, problem: string): number {
+function gnuUsage(run: ShellRun, problem: string): number {
   write(run, `${problem}Usage: grep [OPTION]... PATTERNS [FILE]...\nTry 'grep --help' for more information.\n`, 2);
   return 2;
 }
 
-export function readSearch(run: Run, args: readonly string[], name: string): Search | number {
+export function readSearch(run: ShellRun, args: readonly string[], name: string): GrepState | number {
   const isGnu = hasCoreutils(run);
   const implied = name.endsWith('egrep') ? ['-E'] : name.endsWith('fgrep') ? ['-F'] : [];
   const options = readOptions(run, 'grep', [...implied, ...args], isGnu ? GNU : BUSYBOX);
@@ -109,13 +109,13 @@ export function readSearch(run: Run, args: readonly string[], name: string): Sea
   }
 }
 
-function flagsOf(options: Options, isGnu: boolean): string {
+function flagsOf(options: ToolOptions, isGnu: boolean): string {
   const flags = [...'cnqvslLobzZaI'].filter((letter) => options.has(letter)).join('');
   const binary = isGnu ? options.get('binary-files') : 'text';
   return flags + (binary === 'text' ? 'a' : binary === 'without-match' ? 'I' : '');
 }
 
-function amountsOf(options: Options, isGnu: boolean): Pick<Search, 'most' | 'before' | 'after' | 'separator'> {
+function amountsOf(options: ToolOptions, isGnu: boolean): Pick<GrepState, 'most' | 'before' | 'after' | 'separator'> {
   const digits = options.inOrder.map(([key]) => (/^\d$/.test(key) ? key : '')).join('');
   const [most = -1, before, after, around] = [...'mBAC'].map((letter) => {
     const text = options.get(letter) ?? (letter === 'C' && digits !== '' ? digits : undefined);
@@ -133,7 +133,7 @@ function amountsOf(options: Options, isGnu: boolean): Pick<Search, 'most' | 'bef
   };
 }
 
-function patternsOf(run: Run, options: Options): string[] {
+function patternsOf(run: ShellRun, options: ToolOptions): string[] {
   const inFiles = options.all('f').flatMap((file) => {
     const why = file === '-' ? undefined : whyUnreadable(run, file);
     if (why !== undefined) throw new ShellError(`${file}: ${why}`);
@@ -143,11 +143,11 @@ function patternsOf(run: Run, options: Options): string[] {
 }
 
 function patternOf(
-  run: Run,
+  run: ShellRun,
   patterns: readonly string[],
-  options: Options,
+  options: ToolOptions,
   isGnu: boolean,
-): Pick<Search, 'pattern' | 'regexFlags' | 'restarts'> {
+): Pick<GrepState, 'pattern' | 'regexFlags' | 'restarts'> {
   if (isGnu && [...'EFGP'].filter((letter) => options.has(letter)).length > 1)
     throw new ShellError('conflicting matchers specified');
   const caseFlag = options.has('i') || options.has('y') ? 'i' : '';
@@ -181,8 +181,8 @@ function patternOf(
 }
 
 function filesOf(
-  run: Run,
-  options: Options,
+  run: ShellRun,
+  options: ToolOptions,
   operands: readonly string[],
   isRecursive: boolean,
   isGnu: boolean,

@@ -1,14 +1,14 @@
 /** `grep`, `egrep` and `fgrep` */
 import { byteLength } from '../../../lib/bytes.ts';
-import { allocated } from '../../memory.ts';
+import { checkAllocation } from '../../memory.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { filter } from '../filter.ts';
-import { readSearch, type Search } from './grep-options.ts';
+import { type GrepState, readSearch } from './grep-options.ts';
 import { type Matcher, matcherOf } from './matcher.ts';
 
-export const grep: Tool = filter<Search>({
+export const grep: Tool = filter<GrepState>({
   begin: readSearch,
   unreadable(run, state, file, why) {
     if (!state.flags.includes('s') && !isSatisfied(state)) write(run, `grep: ${file}: ${why}\n`, 2);
@@ -28,7 +28,7 @@ export const grep: Tool = filter<Search>({
     // In a binary file, zeros end lines too, which keeps them short.
     const end = state.flags.includes('z') ? '\0' : '\n';
     const lines = (hasZeros ? text.replace(/\0+/g, end) : text).split(end);
-    lines[0] = allocated((state.rest ?? '') + lines[0]);
+    lines[0] = checkAllocation((state.rest ?? '') + lines[0]);
     state.rest = lines.pop()!;
     return search(run, state, lines, file);
   },
@@ -46,22 +46,22 @@ export const grep: Tool = filter<Search>({
   end: (_run, state) => (isSatisfied(state) ? 0 : state.status || (state.hasMatched ? 0 : 1)),
 });
 
-function wantsLines({ flags, isBinary }: Search): boolean {
+function wantsLines({ flags, isBinary }: GrepState): boolean {
   return !flags.includes('z') && isBinary !== true;
 }
 
 /** With `-q`, one match in any file is enough. */
-function isSatisfied({ flags, hasMatched }: Search): boolean {
+function isSatisfied({ flags, hasMatched }: GrepState): boolean {
   return hasMatched && flags.includes('q');
 }
 
 /** Whether the rest of the file cannot change the output. */
-function isFinished({ flags, count, most, left, isBinary }: Search): boolean {
+function isFinished({ flags, count, most, left, isBinary }: GrepState): boolean {
   if (count > 0 && (/[lLq]/.test(flags) || (isBinary === true && !flags.includes('c')))) return true;
   return count >= most && left === 0;
 }
 
-function search(run: Run, state: Search, lines: readonly string[], file: string): boolean {
+function search(run: ShellRun, state: GrepState, lines: readonly string[], file: string): boolean {
   const { flags, most, before } = state;
   const matcher = matcherOf(state.pattern, state.regexFlags ?? (flags.includes('i') ? 'is' : 's'));
   const isInverted = flags.includes('v');
@@ -91,11 +91,11 @@ function search(run: Run, state: Search, lines: readonly string[], file: string)
 }
 
 /** A selected line, after the lines of context before it. */
-function selected(state: Search, matcher: Matcher, line: string, file: string): string {
+function selected(state: GrepState, matcher: Matcher, line: string, file: string): string {
   const { kept, before, after, printedTo, separator = before + after > 0 ? '--' : null } = state;
   const first = state.at - kept.length;
-  const isApart = printedTo > 0 ? first > printedTo + 1 : state.hasPrinted === true;
-  let out = isApart && separator !== null ? `${paint(state, 'mark', separator)}\n` : '';
+  const needsSeparator = printedTo > 0 ? first > printedTo + 1 : state.hasPrinted === true;
+  let out = needsSeparator && separator !== null ? `${paint(state, 'mark', separator)}\n` : '';
   let offset = kept.reduce((at, one) => at - byteLength(one) - 1, state.offset ?? 0);
   for (const [index, one] of kept.splice(0).entries()) {
     out += shown(state, matcher, { line: one, file, number: first + index, offset, mark: '-' });
@@ -116,7 +116,7 @@ interface Line {
   readonly mark: string;
 }
 
-function shown(state: Search, matcher: Matcher, place: Line): string {
+function shown(state: GrepState, matcher: Matcher, place: Line): string {
   const { flags } = state;
   const { line, offset, mark } = place;
   const end = flags.includes('z') ? '\0' : '\n';
@@ -134,30 +134,30 @@ function shown(state: Search, matcher: Matcher, place: Line): string {
 }
 
 /** The bounds of the matches that are not empty. */
-function partsOf({ restarts = [] }: Search, matcher: Matcher, line: string): (readonly [number, number])[] {
+function partsOf({ restarts = [] }: GrepState, matcher: Matcher, line: string): (readonly [number, number])[] {
   return Array.from(matcher.all(line), ({ 0: text, index, indices }) => {
     const from = Math.max(index, ...restarts.map((group) => indices?.[group]?.[0] ?? 0));
     return [from, index + text.length] as const;
   }).filter(([from, to]) => from < to);
 }
 
-function prefix(state: Search, { file, number, mark }: Line, offset: number): string {
+function prefix(state: GrepState, { file, number, mark }: Line, offset: number): string {
   let text = state.isNamed ? paint(state, 'name', nameOf(state, file)) + afterName(state, mark) : '';
   if (state.flags.includes('n')) text += paint(state, 'number', String(number)) + paint(state, 'mark', mark);
   if (state.flags.includes('b')) text += paint(state, 'number', String(offset)) + paint(state, 'mark', mark);
   return text;
 }
 
-function nameOf({ label = '(standard input)' }: Search, file: string): string {
+function nameOf({ label = '(standard input)' }: GrepState, file: string): string {
   return file === '-' ? label : file;
 }
 
-function afterName(state: Search, mark: string): string {
+function afterName(state: GrepState, mark: string): string {
   return state.flags.includes('Z') ? '\0' : paint(state, 'mark', mark);
 }
 
 const COLORS = { match: '01;31', name: '35', number: '32', mark: '36' };
 
-function paint({ hasColors }: Search, kind: keyof typeof COLORS, text: string): string {
+function paint({ hasColors }: GrepState, kind: keyof typeof COLORS, text: string): string {
   return hasColors ? `\x1b[${COLORS[kind]}m\x1b[K${text}\x1b[m\x1b[K` : text;
 }

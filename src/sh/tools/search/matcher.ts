@@ -3,7 +3,7 @@ import { cached } from '../../../lib/regex/cached.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 
 /** Each alternative costs one more attempt for each match. */
-const MOST_ALTERNATIVES = 64;
+const MAX_ALTERNATIVES = 64;
 
 export class Matcher {
   readonly #regex: RegExp;
@@ -75,7 +75,7 @@ function variantsOf({ source, flags }: RegExp): RegExp[] {
     if (piece.startsWith('(')) starts.push([end]);
     else if (piece === ')') starts.pop();
     else if (piece === '|') {
-      if (variants.push([...starts.at(-1)!]) > MOST_ALTERNATIVES) return [];
+      if (variants.push([...starts.at(-1)!]) > MAX_ALTERNATIVES) return [];
       starts.at(-1)!.push(end);
     }
   }

@@ -56,7 +56,7 @@ export function perlRegex(pattern: string, flags: string): PerlRegex | undefined
 /** Follows `(?i)`, `(?-i)` and `(?i:…)` from piece to piece, and writes letters in both cases where case is ignored. */
 function caseFolder(isIgnoredAtFirst: boolean): (piece: string) => string {
   const groups = [isIgnoredAtFirst];
-  const both = (text: string) => text.toLowerCase() + text.toUpperCase();
+  const bothCases = (text: string) => text.toLowerCase() + text.toUpperCase();
   return (piece) => {
     const [, off, end] = /^\(\?(-?)i([:)])$/.exec(piece) ?? [];
     if (end !== undefined) {
@@ -68,9 +68,9 @@ function caseFolder(isIgnoredAtFirst: boolean): (piece: string) => string {
     if (piece.startsWith('(') && !piece.endsWith(')')) groups.push(isIgnored);
     if (piece === ')') groups.pop();
     if (!isIgnored) return piece;
-    if (/^\p{L}$/u.test(piece)) return `[${both(piece)}]`;
+    if (/^\p{L}$/u.test(piece)) return `[${bothCases(piece)}]`;
     if (!piece.startsWith('[')) return piece;
-    return piece.replace(/\\.|[a-z](?:-[a-z])?/gi, (part) => (part.startsWith('\\') ? part : both(part)));
+    return piece.replace(/\\.|[a-z](?:-[a-z])?/gi, (part) => (part.startsWith('\\') ? part : bothCases(part)));
   };
 }
 

@@ -1,28 +1,28 @@
 /** Runs the commands of a sed script. */
 import { bytesOf } from '../../../lib/bytes.ts';
 import { readText } from '../../files.ts';
-import { allocated } from '../../memory.ts';
-import { type Run, ShellError, type Wait } from '../../task.ts';
+import { checkAllocation } from '../../memory.ts';
+import { ShellError, type ShellRun, type Wait } from '../../task.ts';
 import { type Matcher, matcherOf } from './matcher.ts';
-import { type Editing, endOfLine, hasLine, put, putInFile, putPattern, takeLine } from './sed-files.ts';
+import { endOfLine, hasLine, put, putInFile, putPattern, type SedState, takeLine } from './sed-files.ts';
 import type { Address, Pattern, ReplacementPart, SedCommand, Substitution } from './sed-script.ts';
 
 /** The index of the next command after `q`. */
 export const QUIT = Number.MAX_SAFE_INTEGER;
 
-export function endCycle(state: Editing, prints: boolean): void {
+export function endCycle(state: SedState, prints: boolean): void {
   if (prints && !state.isQuiet) putPattern(state);
   putAppended(state);
   state.at = -1;
 }
 
-function putAppended(state: Editing): void {
+function putAppended(state: SedState): void {
   if (state.after !== '') put(state, state.after);
   state.after = '';
 }
 
 /** @returns what to wait for, if the command needs a line that has not arrived yet; it is then tried again */
-export function execute(run: Run, state: Editing, command: SedCommand): Wait | undefined {
+export function execute(run: ShellRun, state: SedState, command: SedCommand): Wait | undefined {
   const isSelected = state.isSelected ? !command.isNot : applies(run, state, command);
   if (typeof isSelected === 'object') return isSelected;
   if (isSelected === command.isNot) {
@@ -34,11 +34,11 @@ export function execute(run: Run, state: Editing, command: SedCommand): Wait | u
   if (typeof hasNext === 'object') return hasNext;
   state.at++;
   ACTIONS[command.name]?.(state, command, run, hasNext);
-  allocated(state.pattern);
+  checkAllocation(state.pattern);
   return undefined;
 }
 
-function matcherFor(state: Editing, pattern: Pattern): Matcher {
+function matcherFor(state: SedState, pattern: Pattern): Matcher {
   state.lastPattern = pattern ?? state.lastPattern;
   if (state.lastPattern === undefined)
     throw new ShellError(
@@ -47,8 +47,8 @@ function matcherFor(state: Editing, pattern: Pattern): Matcher {
   return matcherOf(...state.lastPattern);
 }
 
-function selects(run: Run, state: Editing, address: Address): boolean | Wait {
-  switch (address.k) {
+function selects(run: ShellRun, state: SedState, address: Address): boolean | Wait {
+  switch (address.kind) {
     case 'line':
       return state.number === address.line;
     case 'last': {
@@ -64,7 +64,7 @@ function selects(run: Run, state: Editing, address: Address): boolean | Wait {
   }
 }
 
-function applies(run: Run, state: Editing, { from, to }: SedCommand): boolean | Wait {
+function applies(run: ShellRun, state: SedState, { from, to }: SedCommand): boolean | Wait {
   if (from === undefined) return true;
   if (to === undefined) return selects(run, state, from);
   const { ranges, number, at } = state;
@@ -72,7 +72,7 @@ function applies(run: Run, state: Editing, { from, to }: SedCommand): boolean | 
   if (end === undefined || end < 0) {
     // In GNU's sed, a range also starts if an earlier command has skipped its first line.
     const isLate =
-      from.k === 'line' && number > from.line && end === undefined && (to.k !== 'line' || number <= to.line);
+      from.kind === 'line' && number > from.line && end === undefined && (to.kind !== 'line' || number <= to.line);
     const begins = (isLate && state.isGnu) || selects(run, state, from);
     if (begins !== true) return begins;
     const last = lastLineOf(to, number);
@@ -86,12 +86,12 @@ function applies(run: Run, state: Editing, { from, to }: SedCommand): boolean | 
 }
 
 function lastLineOf(to: Address, first: number): number | undefined {
-  if (to.k === 'line') return to.line;
-  if (to.k === 'more') return first + to.lines;
-  return to.k === 'multiple' ? Math.ceil(first / (to.lines || 1)) * (to.lines || 1) : undefined;
+  if (to.kind === 'line') return to.line;
+  if (to.kind === 'more') return first + to.lines;
+  return to.kind === 'multiple' ? Math.ceil(first / (to.lines || 1)) * (to.lines || 1) : undefined;
 }
 
-type Action = (state: Editing, command: SedCommand, run: Run, hasNext: boolean) => unknown;
+type Action = (state: SedState, command: SedCommand, run: ShellRun, hasNext: boolean) => unknown;
 
 const ACTIONS: Readonly<Record<string, Action>> = {
   s(state, { substitution, text }) {
@@ -122,15 +122,15 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   a(state, { text }) {
     // `$a\` only adds the newline that the last line lacks.
     state.isCut &&= text !== '' || state.isQuiet;
-    state.after = allocated(state.after + text);
+    state.after = checkAllocation(state.after + text);
   },
   c(state, { to, isNot, text }, run) {
     const isInRange = to !== undefined && !isNot && (state.ranges[state.at - 1] ?? -1) >= 0;
-    if (!isInRange || (to.k === 'last' && hasLine(run, state, !state.separate) === false)) put(state, text);
+    if (!isInRange || (to.kind === 'last' && hasLine(run, state, !state.separate) === false)) put(state, text);
     endCycle(state, false);
   },
   r(state, { text: file }, run) {
-    state.after = allocated(state.after + (state.included?.get(`r${file}`) ?? readText(run, file) ?? ''));
+    state.after = checkAllocation(state.after + (state.included?.get(`r${file}`) ?? readText(run, file) ?? ''));
     if (file.startsWith('/dev/')) state.included?.set(`r${file}`, '');
   },
   R(state, { text: file }) {
@@ -140,13 +140,13 @@ const ACTIONS: Readonly<Record<string, Action>> = {
     state.included?.set(`R${file}`, left.slice(length));
   },
   h: (state) => Object.assign(state, { hold: state.pattern }),
-  H: (state) => Object.assign(state, { hold: allocated(state.hold + endOfLine(state) + state.pattern) }),
+  H: (state) => Object.assign(state, { hold: checkAllocation(state.hold + endOfLine(state) + state.pattern) }),
   g: (state) => Object.assign(state, { pattern: state.hold }),
   G: (state) => Object.assign(state, { pattern: state.pattern + endOfLine(state) + state.hold }),
   x: (state) => Object.assign(state, { pattern: state.hold, hold: state.pattern }),
   z: (state) => Object.assign(state, { pattern: '' }),
-  n: readOn,
-  N: readOn,
+  n: appendNextLine,
+  N: appendNextLine,
   q: quit,
   Q: quit,
   b: (state, { target }) => Object.assign(state, { at: target }),
@@ -154,12 +154,12 @@ const ACTIONS: Readonly<Record<string, Action>> = {
   T: branch,
 };
 
-function firstLine(state: Editing): string {
+function firstLine(state: SedState): string {
   const end = state.pattern.indexOf(endOfLine(state));
   return end < 0 ? state.pattern + endOfLine(state) : state.pattern.slice(0, end + 1);
 }
 
-function readOn(state: Editing, { name }: SedCommand, _run: Run, hasNext: boolean): void {
+function appendNextLine(state: SedState, { name }: SedCommand, _run: ShellRun, hasNext: boolean): void {
   if (!hasNext) {
     endCycle(state, true);
     return;
@@ -169,27 +169,27 @@ function readOn(state: Editing, { name }: SedCommand, _run: Run, hasNext: boolea
   state.pattern = (name === 'N' ? state.pattern + endOfLine(state) : '') + takeLine(state);
 }
 
-function quit(state: Editing, { name, text }: SedCommand): void {
+function quit(state: SedState, { name, text }: SedCommand): void {
   if (name === 'q') endCycle(state, true);
   state.status = Number(text) & 255 || state.status;
   state.at = QUIT;
 }
 
-function branch(state: Editing, { name, target }: SedCommand): void {
+function branch(state: SedState, { name, target }: SedCommand): void {
   if (state.hasReplaced === (name === 't')) state.at = target;
   state.hasReplaced = false;
 }
 
-function substitute(state: Editing, { pattern, parts, first, isGlobal }: Substitution): boolean {
+function substitute(state: SedState, { pattern, parts, first, isGlobal }: Substitution): boolean {
   const most = isGlobal ? Number.POSITIVE_INFINITY : first;
   const result = matcherFor(state, pattern).replace(state.pattern, most, (found, count) =>
-    count < first ? undefined : filled(parts, found),
+    count < first ? undefined : expandReplacement(parts, found),
   );
   state.pattern = result ?? state.pattern;
   return result !== undefined;
 }
 
-function filled(parts: readonly ReplacementPart[], found: RegExpExecArray): string {
+function expandReplacement(parts: readonly ReplacementPart[], found: RegExpExecArray): string {
   let out = '';
   let caseOfAll = 'E';
   let caseOfNext = '';

@@ -1,14 +1,14 @@
 /** The state of sed, and its input and output. */
 import { changeNode, readText, realPath, remove, stat } from '../../files.ts';
-import { allocated } from '../../memory.ts';
+import { checkAllocation } from '../../memory.ts';
 import { close, keepOpen, openFile, readLine, write, writeText } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT } from '../../tool.ts';
 import { closeInput, type InputFile, openInput, readPiece } from '../input-file.ts';
 import { fail } from '../options.ts';
 import type { Pattern } from './sed-script.ts';
 
-export interface Editing {
+export interface SedState {
   readonly script: string;
   readonly isExtended: boolean;
   readonly isGnu?: boolean;
@@ -59,22 +59,22 @@ export interface Editing {
   status: number;
 }
 
-export function endOfLine(state: Editing): string {
+export function endOfLine(state: SedState): string {
   return state.end ?? '\n';
 }
 
-export function put(state: Editing, text: string): void {
-  state.out = allocated(state.out + (state.owesNewline ? endOfLine(state) + text : text));
+export function put(state: SedState, text: string): void {
+  state.out = checkAllocation(state.out + (state.owesNewline ? endOfLine(state) + text : text));
   state.owesNewline = false;
 }
 
-export function putPattern(state: Editing): void {
+export function putPattern(state: SedState): void {
   put(state, state.isCut ? state.pattern : state.pattern + endOfLine(state));
   state.owesNewline = state.isCut === true;
 }
 
 /** The command `w`. */
-export function putInFile(state: Editing, file: string, text: string): void {
+export function putInFile(state: SedState, file: string, text: string): void {
   if (file === '/dev/stdout' && state.inPlace === undefined) put(state, text);
   else {
     state.written ??= new Map();
@@ -83,7 +83,7 @@ export function putInFile(state: Editing, file: string, text: string): void {
 }
 
 /** A file edited in place is only written when it has been read completely. */
-export function flush(run: Run, state: Editing): void {
+export function flush(run: ShellRun, state: SedState): void {
   if (state.inPlace === undefined) {
     write(run, state.out);
     state.out = '';
@@ -99,7 +99,7 @@ export function flush(run: Run, state: Editing): void {
 }
 
 /** @returns whether another line follows, or what to wait for to know that */
-export function hasLine(run: Run, state: Editing, crossesFiles: boolean): boolean | Wait {
+export function hasLine(run: ShellRun, state: SedState, crossesFiles: boolean): boolean | Wait {
   while (state.next >= state.lines.length) {
     if (state.hasOpened) {
       flush(run, state);
@@ -117,14 +117,14 @@ export function hasLine(run: Run, state: Editing, crossesFiles: boolean): boolea
 }
 
 /** Call it after `hasLine`. */
-export function takeLine(state: Editing): string {
+export function takeLine(state: SedState): string {
   const line = state.lines[state.next++] ?? '';
   state.number++;
   state.isCut = state.isOpen && state.next === state.lines.length;
   return line;
 }
 
-function openNext(run: Run, state: Editing, file: string): void {
+function openNext(run: ShellRun, state: SedState, file: string): void {
   const input = openInput(run, file);
   if (typeof input === 'object') {
     Object.assign(state, { input, file, hasOpened: true });
@@ -144,7 +144,7 @@ function openNext(run: Run, state: Editing, file: string): void {
     );
 }
 
-function readLines(run: Run, state: Editing): Wait | undefined {
+function readLines(run: ShellRun, state: SedState): Wait | undefined {
   const { input = { name: '-', fd: 0, opening: undefined } } = state;
   const isByLine = state.isUnbuffered && input.fd === 0 && state.end === undefined;
   const text = run.task.writeError !== '' ? undefined : isByLine ? readLine(run) : readPiece(run, input);
@@ -159,20 +159,20 @@ function readLines(run: Run, state: Editing): Wait | undefined {
     return undefined;
   }
   state.lines = text.split(endOfLine(state));
-  state.lines[0] = allocated(state.rest + state.lines[0]);
+  state.lines[0] = checkAllocation(state.rest + state.lines[0]);
   state.rest = state.lines.pop()!;
   return undefined;
 }
 
 /** After `q`, the next reader of a file on standard input gets the remaining lines. */
-export function giveBack(run: Run, state: Editing): void {
+export function giveBack(run: ShellRun, state: SedState): void {
   const [stream] = run.task.files;
   if (state.file !== '-' || !state.hasOpened || (stream?.k !== 'file' && stream?.k !== 'text')) return;
   stream.at -= state.lines.slice(state.next).reduce((length, line) => length + line.length + 1, state.rest.length);
 }
 
 /** Writes the file that is edited in place. */
-export function saveFile(run: Run, state: Editing): void {
+export function saveFile(run: ShellRun, state: SedState): void {
   const { inPlace, out } = state;
   if (inPlace === undefined || state.file === '') return;
   const file = state.followsLinks ? (realPath(run, state.file) ?? state.file) : state.file;

@@ -10,13 +10,13 @@ import { RegexError, regexSource } from './regex.ts';
 export type Pattern = readonly [source: string, flags: string] | undefined;
 
 export type Address =
-  | { readonly k: 'line'; readonly line: number }
-  | { readonly k: 'last' }
-  | { readonly k: 'regex'; readonly pattern: Pattern }
+  | { readonly kind: 'line'; readonly line: number }
+  | { readonly kind: 'last' }
+  | { readonly kind: 'regex'; readonly pattern: Pattern }
   /** `+N` and `~N` as the second address. */
-  | { readonly k: 'more' | 'multiple'; readonly lines: number }
+  | { readonly kind: 'more' | 'multiple'; readonly lines: number }
   /** `FIRST~STEP` */
-  | { readonly k: 'step'; readonly first: number; readonly step: number };
+  | { readonly kind: 'step'; readonly first: number; readonly step: number };
 
 /** Text, the number of a group, or one of the letters in `\U`, `\L`, `\E`, `\u` and `\l`. */
 export type ReplacementPart = string | number | { readonly letter: string };
@@ -123,7 +123,7 @@ class Parser {
     const [from, to] = this.addresses();
     const isNot = this.take(/(?:![ \t]*)*/y) !== '';
     const name = this.character();
-    if (this.isGnu && from?.k === 'line' && from.line === 0 && to?.k !== 'regex')
+    if (this.isGnu && from?.kind === 'line' && from.line === 0 && to?.kind !== 'regex')
       this.reject('invalid usage of line address 0');
     const command: SedCommand = { from, to, isNot, name, text: '', target: 0 };
     this.operands(command);
@@ -136,7 +136,7 @@ class Parser {
     if (this.take(/,[ \t]*/y) === '') return [from];
     const relative = this.take(/[+~]\d+[ \t]*/y);
     if (relative !== '')
-      return [from, { k: relative.startsWith('+') ? 'more' : 'multiple', lines: Number(relative.slice(1)) }];
+      return [from, { kind: relative.startsWith('+') ? 'more' : 'multiple', lines: Number(relative.slice(1)) }];
     const to = this.address();
     if (to !== undefined) return [from, to];
     this.character();
@@ -147,13 +147,13 @@ class Parser {
     const numbers = this.take(/\d+(?:~\d*)?[ \t]*/y);
     if (numbers !== '') {
       const [first = 0, step = 0] = numbers.split('~').map(Number);
-      return step === 0 ? { k: 'line', line: first } : { k: 'step', first, step };
+      return step === 0 ? { kind: 'line', line: first } : { kind: 'step', first, step };
     }
-    if (this.take(/\$[ \t]*/y) !== '') return { k: 'last' };
+    if (this.take(/\$[ \t]*/y) !== '') return { kind: 'last' };
     const delimiter = this.take(/\/|\\./y).at(-1);
     if (delimiter === undefined) return undefined;
     const text = this.upTo(delimiter, true, 'address regex');
-    return { k: 'regex', pattern: this.pattern(text, this.take(/[IM \t]*/y)) };
+    return { kind: 'regex', pattern: this.pattern(text, this.take(/[IM \t]*/y)) };
   }
 
   private operands(command: SedCommand): void {

@@ -2,20 +2,20 @@
 import { byteLength } from '../../../lib/bytes.ts';
 import { readText } from '../../files.ts';
 import { openFile, write } from '../../streams.ts';
-import { type Run, ShellError, type Wait } from '../../task.ts';
+import { ShellError, type ShellRun, type Wait } from '../../task.ts';
 import { type Tool, TURN } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { whyUnreadable } from '../input-file.ts';
-import { fail, type Known, type Options, readOptions, usage } from '../options.ts';
+import { fail, type OptionTable, readOptions, type ToolOptions, usage } from '../options.ts';
 import { endCycle, execute, QUIT } from './sed-commands.ts';
-import { type Editing, flush, giveBack, hasLine, saveFile, takeLine } from './sed-files.ts';
+import { flush, giveBack, hasLine, type SedState, saveFile, takeLine } from './sed-files.ts';
 import { parseSed, type SedCommand, SedScriptError } from './sed-script.ts';
 
-const BUSYBOX: Known = {
+const BUSYBOX: OptionTable = {
   letters: 'nrEe:f:s',
   long: { 'in-place': '?', quiet: 'n', silent: 'n', expression: 'e', file: 'f', 'regexp-extended': 'E' },
 };
-const GNU: Known = {
+const GNU: OptionTable = {
   letters: `${BUSYBOX.letters}l:uz`,
   long: {
     ...BUSYBOX.long,
@@ -30,7 +30,7 @@ const GNU: Known = {
 /** Commands for one line before other tasks get their turn. */
 const SLICE = 10_000;
 
-export const sed: Tool<Editing> = {
+export const sed: Tool<SedState> = {
   start(run, args) {
     const isGnu = hasCoreutils(run);
     const options = readOptions(run, 'sed', withLongInPlace(args), isGnu ? GNU : BUSYBOX);
@@ -40,12 +40,12 @@ export const sed: Tool<Editing> = {
     if (typeof parts === 'number') return parts;
     if (options.has('in-place') && files.length === 0)
       return isGnu ? fail(run, 'sed: no input files', 4) : fail(run, 'sed: -i requires an argument');
-    const state = newEditing(parts.map(({ text }) => text).join('\n'), options, files, isGnu);
+    const state = newSedState(parts.map(({ text }) => text).join('\n'), options, files, isGnu);
     try {
       return openFiles(run, state) ?? state;
     } catch (error) {
       if (!(error instanceof SedScriptError)) throw error;
-      write(run, `sed: ${isGnu && error.at !== undefined ? placeOf(parts, error.at) : ''}${error.message}\n`, 2);
+      write(run, `sed: ${isGnu && error.at !== undefined ? errorLocation(parts, error.at) : ''}${error.message}\n`, 2);
       return 1;
     }
   },
@@ -75,7 +75,7 @@ interface ScriptPart {
 }
 
 /** Without `-e` and `-f`, the script is taken from `operands`. @returns the exit status if there is none */
-function scriptParts(run: Run, options: Options, operands: string[], isGnu: boolean): ScriptPart[] | number {
+function scriptParts(run: ShellRun, options: ToolOptions, operands: string[], isGnu: boolean): ScriptPart[] | number {
   const parts: ScriptPart[] = [];
   for (const [letter, value] of options.inOrder) {
     if (letter === 'e') parts.push({ text: value });
@@ -89,13 +89,13 @@ function scriptParts(run: Run, options: Options, operands: string[], isGnu: bool
   return text === undefined ? usage(run, 'sed') : [{ text }];
 }
 
-function cannotOpen(run: Run, file: string, why: string): number {
+function cannotOpen(run: ShellRun, file: string, why: string): number {
   write(run, `sed: couldn't open file ${file}: ${why}\n`, 2);
   return 4;
 }
 
 /** Where an error is, in GNU's words. */
-function placeOf(parts: readonly ScriptPart[], position: number): string {
+function errorLocation(parts: readonly ScriptPart[], position: number): string {
   let at = position;
   let expressions = 0;
   for (const { text, file } of parts) {
@@ -110,7 +110,7 @@ function placeOf(parts: readonly ScriptPart[], position: number): string {
   return '';
 }
 
-function newEditing(script: string, options: Options, files: string[], isGnu: boolean): Editing {
+function newSedState(script: string, options: ToolOptions, files: string[], isGnu: boolean): SedState {
   return {
     script,
     isExtended: options.has('E') || options.has('r'),
@@ -141,12 +141,12 @@ function newEditing(script: string, options: Options, files: string[], isGnu: bo
   };
 }
 
-function commandsOf({ script, isExtended, isGnu }: Editing): readonly SedCommand[] {
+function commandsOf({ script, isExtended, isGnu }: SedState): readonly SedCommand[] {
   return parseSed(script, (isExtended ? 'E' : '') + (isGnu ? 'G' : ''));
 }
 
 /** Empties the files of `w`. Pipes for `r` are read now, because waiting for one starts the tool again. @returns the exit status after an error */
-function openFiles(run: Run, state: Editing): number | undefined {
+function openFiles(run: ShellRun, state: SedState): number | undefined {
   for (const { name, text: file } of commandsOf(state)) {
     if (name === 'R' || (name === 'r' && file.startsWith('/dev/'))) {
       state.included ??= new Map();
@@ -159,7 +159,7 @@ function openFiles(run: Run, state: Editing): number | undefined {
   return undefined;
 }
 
-function edit(run: Run, state: Editing): Wait | undefined {
+function edit(run: ShellRun, state: SedState): Wait | undefined {
   const commands = commandsOf(state);
   for (let steps = 0; state.at !== QUIT; steps++) {
     if (state.at < 0) {
@@ -182,12 +182,12 @@ function edit(run: Run, state: Editing): Wait | undefined {
   return undefined;
 }
 
-function beginCycle(state: Editing, commands: readonly SedCommand[]): void {
+function beginCycle(state: SedState, commands: readonly SedCommand[]): void {
   if (state.number === 0) {
     state.ranges = {};
     if (state.isGnu) state.hold = '';
     // `0,/x/` is active before the first line, so that it can end there.
-    for (const [at, { from }] of commands.entries()) if (from?.k === 'line' && from.line === 0) state.ranges[at] = 0;
+    for (const [at, { from }] of commands.entries()) if (from?.kind === 'line' && from.line === 0) state.ranges[at] = 0;
   }
   state.pattern = takeLine(state);
   state.at = 0;

@@ -1,7 +1,7 @@
 /** Looks up users and groups in /etc/passwd and /etc/group. */
 import { readText } from '../../files.ts';
 import type { Account } from '../../host.ts';
-import type { Run, TaskContext } from '../../task.ts';
+import type { ShellRun, TaskContext } from '../../task.ts';
 
 export type AccountFile = '/etc/passwd' | '/etc/group';
 
@@ -22,14 +22,14 @@ export function nameOf(run: TaskContext, id: number, file: AccountFile): string 
 }
 
 /** @returns undefined if it is neither a known name nor a number */
-export function idOf(run: Run, name: string, file: AccountFile): number | undefined {
+export function idOf(run: ShellRun, name: string, file: AccountFile): number | undefined {
   const id = /^\d{1,10}$/.test(name) ? name : name === 'root' ? '0' : rowNamed(run, name, file)?.[2];
   return id === undefined ? undefined : Number(id);
 }
 
 export const userName = (run: TaskContext, uid: number) => nameOf(run, uid, '/etc/passwd');
 
-export function accountNamed(run: Run, name: string): Account | undefined {
+export function accountNamed(run: ShellRun, name: string): Account | undefined {
   const own = run.io.account(run);
   const row = rowsOf(run, '/etc/passwd').find((fields) => fields[0] === name || fields[2] === name);
   if (row?.[3] !== undefined) return { uid: Number(row[2]), gid: Number(row[3]) };
@@ -38,7 +38,7 @@ export function accountNamed(run: Run, name: string): Account | undefined {
 }
 
 /** @param name  of a user, or a number */
-export function userId(run: Run, name: string): number | undefined {
+export function userId(run: ShellRun, name: string): number | undefined {
   return /^\d+$/.test(name) ? Number(name) : accountNamed(run, name)?.uid;
 }
 
@@ -48,7 +48,7 @@ export function homeDirectory(run: TaskContext): string {
   return uid === 0 ? '/root' : (rowsOf(run, '/etc/passwd').find((row) => row[2] === String(uid))?.[5] ?? '/');
 }
 
-export function groupsOf(run: Run, { uid, gid, groups }: Account): readonly number[] {
+export function groupsOf(run: ShellRun, { uid, gid, groups }: Account): readonly number[] {
   if (groups !== undefined) return groups.length === 0 ? [gid] : groups;
   const name = userName(run, uid) ?? '';
   const rows = rowsOf(run, '/etc/group').filter((row) => row[3]?.split(',').includes(name));

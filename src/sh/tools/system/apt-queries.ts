@@ -3,22 +3,22 @@ import { writePackageList } from '../../../lib/linux/packages.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { hasTerminal, write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
-import { fail, notSimulated, type Options } from '../options.ts';
+import { fail, notSimulated, type ToolOptions } from '../options.ts';
 import { installedPackages, type PackageDatabase, upgradable } from './package-database.ts';
 
-function installedLike(run: Run, database: PackageDatabase, patterns: readonly string[]) {
+function installedLike(run: ShellRun, database: PackageDatabase, patterns: readonly string[]) {
   return installedPackages(run, database).filter(
     ({ name }) => patterns.length === 0 || patterns.some((pattern) => matches(name, pattern)),
   );
 }
 
 export function listPackages(
-  run: Run,
+  run: ShellRun,
   database: PackageDatabase,
   patterns: readonly string[],
-  options: Options,
+  options: ToolOptions,
 ): number {
   const newer = new Map(upgradable(run, database).map(({ name, offer }) => [name, offer?.version]));
   write(run, `Listing...${hasTerminal(run, 1) ? ' Done' : ''}\n`);
@@ -34,7 +34,7 @@ export function listPackages(
   return 0;
 }
 
-type Query = (run: Run, database: PackageDatabase, names: readonly string[]) => number;
+type Query = (run: ShellRun, database: PackageDatabase, names: readonly string[]) => number;
 
 /** A tool whose first argument is a subcommand. */
 function byVerb(verbs: Readonly<Record<string, Query>>): Tool {

@@ -3,24 +3,24 @@ import { writePackageList } from '../../../lib/linux/packages.ts';
 import { matches } from '../../expansion/pattern.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { hasTerminal, readLine, write } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
-import { fail, notSimulated, type Options, readOptions } from '../options.ts';
+import { fail, notSimulated, readOptions, type ToolOptions } from '../options.ts';
 import { listPackages } from './apt-queries.ts';
 import {
-  type Change,
-  type Index,
   installedPackages,
   isNewer,
+  type PackageChange,
   type PackageDatabase,
+  type PackageIndex,
   upgradable,
 } from './package-database.ts';
 
-interface Work {
+interface AptState {
   stage: 'update' | 'ask' | 'download' | 'unpack' | 'start';
   readonly tool: string;
   readonly isQuiet: boolean;
-  readonly changes: readonly Change[];
+  readonly changes: readonly PackageChange[];
   /** Commands that start servers, and the one that runs. */
   readonly starts: (readonly string[])[];
   child: number;
@@ -37,7 +37,7 @@ const LONG = { yes: 'y', 'assume-yes': 'y', quiet: 'q', simulate: 's', 'dry-run'
 const LISTS = '/var/lib/apt/lists';
 const LOCK = '/var/lib/dpkg/lock-frontend';
 
-export const apt: Tool<Work> = {
+export const apt: Tool<AptState> = {
   start(run, args, tool) {
     const database = run.io.packages;
     if (database === undefined) return notSimulated(run, tool);
@@ -54,7 +54,7 @@ export const apt: Tool<Work> = {
     if (typeof options === 'number') return options;
     const [verb = '', ...names] = options.rest;
     const isQuiet = options.all('q').length > 1;
-    const work: Work = { stage: 'update', tool, isQuiet, changes: [], starts: [], child: 0, until: 0 };
+    const work: AptState = { stage: 'update', tool, isQuiet, changes: [], starts: [], child: 0, until: 0 };
     if (tool === 'apt' && !hasTerminal(run, 1))
       write(run, '\nWARNING: apt does not have a stable CLI interface. Use with caution in scripts.\n\n', 2);
     if (verb === 'clean' || verb === 'autoclean') return 0;
@@ -69,7 +69,7 @@ export const apt: Tool<Work> = {
         `E: Could not open lock file ${LOCK} - open (${problem})\nE: Unable to acquire the dpkg frontend lock (${LOCK}), are you root?`,
         100,
       );
-    say(run, work, ...readingLines(run));
+    printLines(run, work, ...readingLines(run));
     const changes = verb.endsWith('upgrade') ? upgrades(run, database, work) : requested(run, database, work, options);
     if (typeof changes === 'number') return changes;
     if (verb === 'install' && !options.has('s'))
@@ -91,7 +91,7 @@ export const apt: Tool<Work> = {
     }
     if (work.stage === 'download') {
       const offers = work.changes.flatMap(({ offer }) => offer ?? []);
-      say(
+      printLines(
         run,
         work,
         ...offers.map(
@@ -108,20 +108,20 @@ export const apt: Tool<Work> = {
   },
 };
 
-function say(run: Run, { isQuiet }: Work, ...lines: string[]): void {
+function printLines(run: ShellRun, { isQuiet }: AptState, ...lines: string[]): void {
   if (!isQuiet) write(run, lines.map((line) => `${line}\n`).join(''));
 }
 
-const done = (run: Run, line: string) => `${line}...${hasTerminal(run, 1) ? ' Done' : ''}`;
+const done = (run: ShellRun, line: string) => `${line}...${hasTerminal(run, 1) ? ' Done' : ''}`;
 const size = (kilobytes: number) => (kilobytes < 10_000 ? `${kilobytes} kB` : `${(kilobytes / 1_000).toFixed(1)} MB`);
 
-function readingLines(run: Run): string[] {
+function readingLines(run: ShellRun): string[] {
   return ['Reading package lists', 'Building dependency tree', 'Reading state information'].map((line) =>
     done(run, line),
   );
 }
 
-function abort(run: Run): number {
+function abort(run: ShellRun): number {
   write(run, 'Abort.\n');
   return 1;
 }
@@ -129,12 +129,12 @@ function abort(run: Run): number {
 const noKey = (key: string) =>
   `The following signatures couldn't be verified because the public key is not available: NO_PUBKEY ${key}`;
 
-function indexLine({ name, kilobytes, unsigned }: Index, at: number): string {
+function indexLine({ name, kilobytes, unsigned }: PackageIndex, at: number): string {
   if (unsigned !== undefined) return `Err:${at + 1} ${name}\n  ${noKey(unsigned.key)}`;
   return kilobytes === undefined ? `Hit:${at + 1} ${name}` : `Get:${at + 1} ${name} [${size(kilobytes)}]`;
 }
 
-function startUpdate(run: Run, database: PackageDatabase, work: Work): Work | number {
+function startUpdate(run: ShellRun, database: PackageDatabase, work: AptState): AptState | number {
   const problem = database.lockProblem?.(run, `${LISTS}/lock`);
   if (problem !== undefined)
     return fail(
@@ -145,13 +145,13 @@ function startUpdate(run: Run, database: PackageDatabase, work: Work): Work | nu
   return { ...work, until: run.io.now + database.downloadUs };
 }
 
-function finishUpdate(run: Run, database: PackageDatabase, work: Work): number {
+function finishUpdate(run: ShellRun, database: PackageDatabase, work: AptState): number {
   const indexes = database.indexes(run);
   if (typeof indexes === 'string') return notSimulated(run, indexes);
   const kilobytes = Math.round(indexes.reduce((sum, index) => sum + (index.kilobytes ?? 0), 0));
-  say(run, work, ...indexes.map(indexLine));
-  if (kilobytes > 0) say(run, work, `Fetched ${size(kilobytes)} in 2s (${size(Math.round(kilobytes / 1.5))}/s)`);
-  say(run, work, ...readingLines(run).slice(0, work.tool === 'apt' ? undefined : 1));
+  printLines(run, work, ...indexes.map(indexLine));
+  if (kilobytes > 0) printLines(run, work, `Fetched ${size(kilobytes)} in 2s (${size(Math.round(kilobytes / 1.5))}/s)`);
+  printLines(run, work, ...readingLines(run).slice(0, work.tool === 'apt' ? undefined : 1));
   for (const { name, unsigned } of indexes)
     if (unsigned !== undefined)
       return fail(
@@ -165,14 +165,14 @@ function finishUpdate(run: Run, database: PackageDatabase, work: Work): number {
     length === 1
       ? "1 package can be upgraded. Run 'apt list --upgradable' to see it."
       : `${length} packages can be upgraded. Run 'apt list --upgradable' to see them.`;
-  if (work.tool === 'apt') say(run, work, length === 0 ? 'All packages are up to date.' : hint);
+  if (work.tool === 'apt') printLines(run, work, length === 0 ? 'All packages are up to date.' : hint);
   return 0;
 }
 
-function upgrades(run: Run, database: PackageDatabase, work: Work): Change[] {
+function upgrades(run: ShellRun, database: PackageDatabase, work: AptState): PackageChange[] {
   const all = upgradable(run, database);
-  say(run, work, done(run, 'Calculating upgrade'));
-  sayNames(
+  printLines(run, work, done(run, 'Calculating upgrade'));
+  printNames(
     run,
     work,
     'packages have been kept back',
@@ -182,10 +182,15 @@ function upgrades(run: Run, database: PackageDatabase, work: Work): Change[] {
 }
 
 /** The changes that `install`, `remove` or `purge` ask for, with words such as `kubeadm`, `kubeadm=1.36.2-1.1` or `kubeadm=1.36.2-*`. */
-function requested(run: Run, database: PackageDatabase, work: Work, options: Options): Change[] | number {
+function requested(
+  run: ShellRun,
+  database: PackageDatabase,
+  work: AptState,
+  options: ToolOptions,
+): PackageChange[] | number {
   const [verb, ...words] = options.rest;
   const installed = installedPackages(run, database);
-  const changes = new Map<string, Change>();
+  const changes = new Map<string, PackageChange>();
   for (const word of words) {
     const [given = '', pattern] = word.split('=');
     const offers = database.offers(run, given);
@@ -194,7 +199,7 @@ function requested(run: Run, database: PackageDatabase, work: Work, options: Opt
     const old = installed.find((each) => each.name === name);
     if (verb !== 'install') {
       if (database.setInstalled === undefined) return notSimulated(run, `${work.tool} ${verb}`);
-      if (old === undefined) say(run, work, `Package '${name}' is not installed, so not removed`);
+      if (old === undefined) printLines(run, work, `Package '${name}' is not installed, so not removed`);
       else changes.set(name, { name, old, offer: undefined });
       continue;
     }
@@ -204,20 +209,20 @@ function requested(run: Run, database: PackageDatabase, work: Work, options: Opt
       return fail(run, `E: Version '${pattern}' for '${name}' was not found`, 100);
     if (offer === undefined && old === undefined) return fail(run, `E: Unable to locate package ${name}`, 100);
     if (offer !== undefined && pattern?.includes('*'))
-      say(run, work, `Selected version '${offer.version}' (${offer.label} [amd64]) for '${name}'`);
+      printLines(run, work, `Selected version '${offer.version}' (${offer.label} [amd64]) for '${name}'`);
     const isCurrent =
       old !== undefined &&
       (offer === undefined ||
         (pattern === undefined ? !isNewer(offer.version, old.version) : offer.version === old.version));
-    if (isCurrent) say(run, work, `${name} is already the newest version (${old.version}).`);
+    if (isCurrent) printLines(run, work, `${name} is already the newest version (${old.version}).`);
     else if (old !== undefined || !options.has('only-upgrade')) changes.set(name, { name, old, offer });
   }
   return [...changes.values()];
 }
 
-function sayNames(run: Run, work: Work, what: string, changes: readonly Change[]): void {
+function printNames(run: ShellRun, work: AptState, what: string, changes: readonly PackageChange[]): void {
   if (changes.length > 0)
-    say(
+    printLines(
       run,
       work,
       `The following ${what}:`,
@@ -228,26 +233,26 @@ function sayNames(run: Run, work: Work, what: string, changes: readonly Change[]
     );
 }
 
-function kindOf({ old, offer }: Change): 'new' | 'removed' | 'upgraded' | 'downgraded' {
+function kindOf({ old, offer }: PackageChange): 'new' | 'removed' | 'upgraded' | 'downgraded' {
   if (old === undefined) return 'new';
   if (offer === undefined) return 'removed';
   return isNewer(old.version, offer.version) ? 'downgraded' : 'upgraded';
 }
 
 /** Prints what will happen. @returns the exit status if there is nothing more to do */
-function announce(run: Run, database: PackageDatabase, work: Work, options: Options): Work | number {
+function announce(run: ShellRun, database: PackageDatabase, work: AptState, options: ToolOptions): AptState | number {
   const { changes } = work;
   const of = (kind: ReturnType<typeof kindOf>) => changes.filter((change) => kindOf(change) === kind);
   const [added, removed, upgraded, downgraded] = [of('new'), of('removed'), of('upgraded'), of('downgraded')];
   const held = changes.filter(({ old }) => old?.isHeld);
   const left = upgradable(run, database).filter(({ name }) => !changes.some((change) => change.name === name));
-  sayNames(run, work, 'packages will be REMOVED', removed);
-  sayNames(run, work, 'NEW packages will be installed', added);
-  sayNames(run, work, 'held packages will be changed', held);
-  sayNames(run, work, 'packages will be upgraded', upgraded);
-  sayNames(run, work, 'packages will be DOWNGRADED', downgraded);
+  printNames(run, work, 'packages will be REMOVED', removed);
+  printNames(run, work, 'NEW packages will be installed', added);
+  printNames(run, work, 'held packages will be changed', held);
+  printNames(run, work, 'packages will be upgraded', upgraded);
+  printNames(run, work, 'packages will be DOWNGRADED', downgraded);
   const down = downgraded.length > 0 ? `${downgraded.length} downgraded, ` : '';
-  say(
+  printLines(
     run,
     work,
     `${upgraded.length} upgraded, ${added.length} newly installed, ${down}${removed.length} to remove and ${left.length} not upgraded.`,
@@ -261,37 +266,37 @@ function announce(run: Run, database: PackageDatabase, work: Work, options: Opti
       );
     return 0;
   }
-  const isSure = options.has('y') || work.isQuiet;
+  const assumesYes = options.has('y') || work.isQuiet;
   const lacks = (flag: string) => !options.has(flag) && !options.has('force-yes');
-  if (downgraded.length > 0 && isSure && lacks('allow-downgrades'))
+  if (downgraded.length > 0 && assumesYes && lacks('allow-downgrades'))
     return fail(run, 'E: Packages were downgraded and -y was used without --allow-downgrades.', 100);
   if (held.length > 0 && lacks('allow-change-held-packages'))
-    return isSure
+    return assumesYes
       ? fail(run, 'E: Held packages were changed and -y was used without --allow-change-held-packages.', 100)
       : abort(run);
-  const kilobytes = (some: readonly Change[]) =>
+  const kilobytes = (some: readonly PackageChange[]) =>
     some.reduce((sum, { name }) => sum + (database.offers(run, name)?.[0]?.kilobytes ?? 0), 0);
   if (removed.length > 0)
-    say(run, work, `After this operation, ${size(kilobytes(removed) * 3)} disk space will be freed.`);
+    printLines(run, work, `After this operation, ${size(kilobytes(removed) * 3)} disk space will be freed.`);
   else {
     const more = added.length === 0 ? '0 B' : size(kilobytes(added) * 3);
-    say(
+    printLines(
       run,
       work,
       `Need to get ${size(kilobytes(changes))} of archives.`,
       `After this operation, ${more} of additional disk space will be used.`,
     );
   }
-  const asks = !isSure && added.length + removed.length > 0;
+  const asks = !assumesYes && added.length + removed.length > 0;
   if (asks) write(run, 'Do you want to continue? [Y/n] ');
   return { ...work, stage: asks ? 'ask' : 'download' };
 }
 
-function unpack(run: Run, database: PackageDatabase, work: Work): void {
+function unpack(run: ShellRun, database: PackageDatabase, work: AptState): void {
   const { changes } = work;
   const installed = installedPackages(run, database);
   const kilobytes = changes.reduce((sum, { offer }) => sum + (offer?.kilobytes ?? 0), 0);
-  if (kilobytes > 0) say(run, work, `Fetched ${size(kilobytes)} in 1s (${size(kilobytes)}/s)`);
+  if (kilobytes > 0) printLines(run, work, `Fetched ${size(kilobytes)} in 1s (${size(kilobytes)}/s)`);
   if (kilobytes > 0 && !installed.some(({ name }) => name === 'apt-utils'))
     write(run, 'debconf: delaying package configuration, since apt-utils is not installed\n', 2);
   for (const [at, { name, old, offer }] of changes.entries()) {
@@ -315,7 +320,7 @@ function unpack(run: Run, database: PackageDatabase, work: Work): void {
     );
 }
 
-function startServers(run: Run, work: Work): number | Wait {
+function startServers(run: ShellRun, work: AptState): number | Wait {
   if (run.me.tasks.has(work.child)) return { k: 'children', pids: [work.child] };
   reap(run, work.child);
   const argv = work.starts.shift();

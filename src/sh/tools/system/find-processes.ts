@@ -3,15 +3,15 @@ import { kill } from '../../builtins/jobs.ts';
 import { nameOfProcess, type ProcessRow, processes, programOf } from '../../interpreter/process-list.ts';
 import { signalName } from '../../interpreter/signals.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { fail, type Options, readOptions, usage } from '../options.ts';
+import { fail, readOptions, type ToolOptions, usage } from '../options.ts';
 import { RegexError, regexOf } from '../search/regex.ts';
 import { userId } from './accounts.ts';
 
 /** All processes but the caller and the tools that wait for it, such as `sudo`, whose command lines contain the pattern too. */
-function candidates(run: Run): ProcessRow[] {
+function candidates(run: ShellRun): ProcessRow[] {
   const { me, task } = run;
   const callers = new Set<number>();
   for (let one = me.tasks.get(task.pid); one !== undefined && !callers.has(one.pid); one = me.tasks.get(one.parent))
@@ -28,7 +28,7 @@ function splitSignal(args: readonly string[]): { readonly signal: string; readon
   return { signal: args[at]?.slice(1) ?? 'TERM', rest: args.filter((_, index) => index !== at) };
 }
 
-function send(run: Run, signal: string, rows: readonly ProcessRow[]): number {
+function send(run: ShellRun, signal: string, rows: readonly ProcessRow[]): number {
   return kill(run, ['-s', signal, ...new Set(rows.map(({ owner }) => String(owner)))], 'kill');
 }
 
@@ -36,7 +36,7 @@ const LONG = {
   full: 'f', exact: 'x', newest: 'n', oldest: 'o', parent: 'P', euid: 'u', uid: 'U', count: 'c', 'ignore-case': 'i', inverse: 'v',
 }; // biome-ignore format: a table reads best as running text
 
-export const pgrep: Simple = (run, args) => {
+export const pgrep: SimpleTool = (run, args) => {
   const options = readOptions(run, 'pgrep', args, {
     letters: 'fxnovlaP:u:U:cid:',
     long: { ...LONG, 'list-name': 'l', 'list-full': 'a', delimiter: 'd' },
@@ -53,7 +53,7 @@ export const pgrep: Simple = (run, args) => {
   return found.length > 0 ? 0 : 1;
 };
 
-export const pkill: Simple = (run, args) => {
+export const pkill: SimpleTool = (run, args) => {
   const { signal, rest } = splitSignal(args);
   const options = readOptions(run, 'pkill', rest, {
     letters: 'fxnovP:u:U:cie',
@@ -69,7 +69,7 @@ export const pkill: Simple = (run, args) => {
 };
 
 /** @returns the exit status, after an error message, if the criteria are invalid */
-function matching(run: Run, tool: string, options: Options): ProcessRow[] | number {
+function matching(run: ShellRun, tool: string, options: ToolOptions): ProcessRow[] | number {
   const [pattern, extra] = options.rest;
   const parents = options.get('P')?.split(',');
   const user = options.get('u') ?? options.get('U');
@@ -101,20 +101,20 @@ function matching(run: Run, tool: string, options: Options): ProcessRow[] | numb
   return options.has('n') ? found.slice(-1) : options.has('o') ? found.slice(0, 1) : found;
 }
 
-function usageError(run: Run, tool: string, problem: string): number {
+function usageError(run: ShellRun, tool: string, problem: string): number {
   return hasCoreutils(run)
     ? fail(run, `${tool}: ${problem}\nTry \`${tool} --help' for more information.`, 2)
     : usage(run, tool);
 }
 
-function named(run: Run, names: readonly string[]): ProcessRow[] {
+function named(run: ShellRun, names: readonly string[]): ProcessRow[] {
   const wanted = names.map(programOf);
   return candidates(run).filter(
     (row) => wanted.includes(programOf(row.command)) || wanted.includes(nameOfProcess(row)),
   );
 }
 
-export const pidof: Simple = (run, args) => {
+export const pidof: SimpleTool = (run, args) => {
   const options = readOptions(run, 'pidof', args, { letters: 'sqxo:' });
   if (typeof options === 'number') return options;
   const omitted = options.all('o').flatMap((list) => list.replace('%PPID', String(run.task.pid)).split(','));
@@ -126,7 +126,7 @@ export const pidof: Simple = (run, args) => {
   return pids.length > 0 ? 0 : 1;
 };
 
-export const killall: Simple = (run, args) => {
+export const killall: SimpleTool = (run, args) => {
   const { signal: given, rest } = splitSignal(args);
   const unknown = rest.find((arg) => /^-[A-Z]{2}/.test(arg))?.slice(1);
   if (unknown !== undefined)

@@ -1,11 +1,11 @@
 /** `id` and `whoami` */
 import { write } from '../../streams.ts';
-import type { Simple } from '../../tool.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, readOptions } from '../options.ts';
 import { type AccountFile, accountNamed, groupsOf, nameOf, userName } from './accounts.ts';
 
-export const id: Simple = (run, args) => {
+export const id: SimpleTool = (run, args) => {
   const options = readOptions(run, 'id', args, {
     letters: 'ugGnr',
     long: { user: 'u', group: 'g', groups: 'G', name: 'n', real: 'r' },
@@ -30,7 +30,7 @@ export const id: Simple = (run, args) => {
   return 0;
 };
 
-export const whoami: Simple = (run) => {
+export const whoami: SimpleTool = (run) => {
   const { uid } = run.io.account(run);
   const name = userName(run, uid);
   if (name === undefined)

@@ -5,11 +5,11 @@ import { absolute, stat } from '../../files.ts';
 import { whereIs } from '../../interpreter/find-command.ts';
 import { awaitChild, spawn } from '../../interpreter/processes.ts';
 import { hasTerminal, openFile, write } from '../../streams.ts';
-import { type Run, withEntry } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import { type ShellRun, withEntry } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { textOfLines } from '../filter.ts';
-import { fail, type Options, readOptions, usage } from '../options.ts';
+import { fail, readOptions, type ToolOptions, usage } from '../options.ts';
 import { watch } from '../time/watch.ts';
 
 export interface Child {
@@ -17,14 +17,14 @@ export interface Child {
 }
 
 /** Whether the command exists. If not, prints the error message of the tool that was to start it. */
-export function canStart(run: Run, tool: string, [name = '']: readonly string[]): boolean {
+export function canStart(run: ShellRun, tool: string, [name = '']: readonly string[]): boolean {
   if (whereIs(run, name) !== undefined) return true;
   fail(run, `${tool}: ${tool === 'xargs' ? name : `can't execute '${name}'`}: No such file or directory`);
   return false;
 }
 
 /** GNU's launchers fail with status 125, to tell their own errors from the command's. */
-export const ownFailure = (run: Run) => (hasCoreutils(run) ? 125 : 1);
+export const ownFailure = (run: ShellRun) => (hasCoreutils(run) ? 125 : 1);
 
 /** A tool that starts a command, after options of its own. */
 function launcher(
@@ -46,7 +46,7 @@ function launcher(
 }
 
 /** Starts a command that survives the terminal, and does not use it. */
-function spawnDetached(run: Run, argv: readonly string[]): number {
+function spawnDetached(run: ShellRun, argv: readonly string[]): number {
   const files = [...run.task.files];
   const isAtTerminal = (fd: number) => hasTerminal(run, fd) && hasCoreutils(run);
   const log = isAtTerminal(1) ? openFile(run, 'nohup.out', 'append') : undefined;
@@ -62,7 +62,7 @@ function spawnDetached(run: Run, argv: readonly string[]): number {
   return pid;
 }
 
-function printVariables(run: Run, values: ReadonlyMap<string, string>, options: Options): number {
+function printVariables(run: ShellRun, values: ReadonlyMap<string, string>, options: ToolOptions): number {
   const lines = [...values].map(([name, value]) => `${name}=${value}`);
   write(run, textOfLines(lines, options.has('0') ? '\0' : '\n'));
   return 0;
@@ -97,7 +97,7 @@ const env: Tool<Child> = {
   go: awaitChild,
 };
 
-const printenv: Simple = (run, args) => {
+const printenv: SimpleTool = (run, args) => {
   const options = readOptions(run, 'printenv', args, { letters: '0', long: { null: '0' }, status: 2 });
   if (typeof options === 'number') return options;
   const values = environmentOf(run.task);
@@ -107,7 +107,7 @@ const printenv: Simple = (run, args) => {
   return found.length === options.rest.length ? 0 : 1;
 };
 
-const tty: Simple = (run, args) => {
+const tty: SimpleTool = (run, args) => {
   const options = readOptions(run, 'tty', args, { letters: 's', long: { silent: 's', quiet: 's' }, status: 2 });
   if (typeof options === 'number') return options;
   if (!options.has('s')) write(run, hasTerminal(run) ? '/dev/pts/0\n' : 'not a tty\n');

@@ -5,15 +5,15 @@ import { SECOND } from '../../../lib/units.ts';
 import { readText } from '../../files.ts';
 import { nameOfProcess, processes } from '../../interpreter/process-list.ts';
 import { hasTerminal, write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, readOptions } from '../options.ts';
 import { userName } from './accounts.ts';
 import { stateOf } from './ps.ts';
 
 /** In kB. */
-function memoryOf(run: Run) {
+function memoryOf(run: ShellRun) {
   const text = readText(run, '/proc/meminfo') ?? '';
   const total = Number(/MemTotal:\s+(\d+)/.exec(text)?.[1] ?? 4_030_000);
   const used = Math.min(total, Math.round(run.io.usedMemoryBytes() / 1_024));
@@ -29,7 +29,7 @@ function memoryOf(run: Run) {
   };
 }
 
-function readable(kb: number, isProcps: boolean): string {
+function humanSize(kb: number, isProcps: boolean): string {
   const power = kb >= 1_048_576 ? 2 : kb >= 1_024 ? 1 : 0;
   const count = kb / 1_024 ** power;
   if (kb === 0) return isProcps ? '0B' : '0';
@@ -38,7 +38,7 @@ function readable(kb: number, isProcps: boolean): string {
     : `${count.toFixed(1)}${'KMG'[power]}`;
 }
 
-export const free: Simple = (run, args) => {
+export const free: SimpleTool = (run, args) => {
   const isProcps = hasCoreutils(run);
   const options = readOptions(run, 'free', args, {
     letters: isProcps ? 'bkmght' : 'bkmgh',
@@ -49,7 +49,7 @@ export const free: Simple = (run, args) => {
   const unit = 1_024 ** (options.has('g') ? 2 : options.has('m') ? 1 : options.has('b') ? -1 : 0);
   const row = (name: string, cells: readonly (string | number)[]) => {
     const shown = cells.map((cell) =>
-      typeof cell === 'string' ? cell : options.has('h') ? readable(cell, isProcps) : String(Math.floor(cell / unit)),
+      typeof cell === 'string' ? cell : options.has('h') ? humanSize(cell, isProcps) : String(Math.floor(cell / unit)),
     );
     write(run, `${name.padEnd(isProcps ? 8 : 7)}${shown.map((cell) => cell.padStart(12)).join('')}\n`);
   };
@@ -60,33 +60,31 @@ export const free: Simple = (run, args) => {
   return 0;
 };
 
-const counted = (count: number, unit: string) => `${count} ${unit}${count === 1 ? '' : 's'}`;
+const plural = (count: number, unit: string) => `${count} ${unit}${count === 1 ? '' : 's'}`;
 
-function timeUp({ io }: Run): readonly [days: number, hours: number, minutes: number] {
+function timeUp({ io }: ShellRun): readonly [days: number, hours: number, minutes: number] {
   const minutes = Math.floor((io.now - io.bootedAt()) / (60 * SECOND));
   return [Math.floor(minutes / 1_440), Math.floor(minutes / 60) % 24, minutes % 60];
 }
 
-function summary(run: Run): string {
+function summary(run: ShellRun): string {
   const { io, me } = run;
   const [days, hours, minutes] = timeUp(run);
   const clock = hours > 0 ? `${String(hours).padStart(2)}:${String(minutes).padStart(2, '0')}` : `${minutes} min`;
   // Nobody logs in to a container.
-  const users = counted(me.config === undefined ? 1 : 0, 'user');
-  const up = `${days > 0 ? `${counted(days, 'day')}, ` : ''}${clock}`;
+  const users = plural(me.config === undefined ? 1 : 0, 'user');
+  const up = `${days > 0 ? `${plural(days, 'day')}, ` : ''}${clock}`;
   return `${formatDate(io.wallMs(), '%T')} up ${up},  ${users},  load average: ${io.loadAverages().join(', ')}`;
 }
 
-export const uptime: Simple = (run, args) => {
+export const uptime: SimpleTool = (run, args) => {
   const { io } = run;
   const options = readOptions(run, 'uptime', args, {
     letters: hasCoreutils(run) ? 'ps' : 's',
     long: { pretty: 'p', since: 's' },
   });
   if (typeof options === 'number') return options;
-  const parts = timeUp(run).flatMap((count, at) =>
-    count > 0 ? [counted(count, ['day', 'hour'][at] ?? 'minute')] : [],
-  );
+  const parts = timeUp(run).flatMap((count, at) => (count > 0 ? [plural(count, ['day', 'hour'][at] ?? 'minute')] : []));
   if (options.has('s'))
     write(run, `${formatDate(io.wallMs() - Math.round((io.now - io.bootedAt()) / 1_000), '%F %T')}\n`);
   else write(run, options.has('p') ? `up ${parts.join(', ') || '0 minutes'}\n` : ` ${summary(run)}\n`);
@@ -111,10 +109,10 @@ export const top: Tool<{ left: number; readonly seconds: number; until: number }
   },
 };
 
-const right = (value: string | number, width: number) => String(value).padStart(width);
-const userCell = (run: Run, uid: number) => (userName(run, uid) ?? String(uid)).slice(0, 8).padEnd(8);
+const padLeft = (value: string | number, width: number) => String(value).padStart(width);
+const userCell = (run: ShellRun, uid: number) => (userName(run, uid) ?? String(uid)).slice(0, 8).padEnd(8);
 
-function busyboxScreen(run: Run): string[] {
+function busyboxScreen(run: ShellRun): string[] {
   const { used, cached, free: unused } = memoryOf(run);
   return [
     `Mem: ${used + cached}K used, ${unused}K free, 1200K shrd, 0K buff, ${cached}K cached`,
@@ -123,19 +121,19 @@ function busyboxScreen(run: Run): string[] {
     '  PID  PPID USER     STAT   VSZ %VSZ CPU %CPU COMMAND',
     ...processes(run).map(
       (row) =>
-        `${right(row.pid, 5)} ${right(row.parent, 5)} ${userCell(run, row.uid)} ${stateOf(row)}     4400   0%   0   0% ${row.command}`,
+        `${padLeft(row.pid, 5)} ${padLeft(row.parent, 5)} ${userCell(run, row.uid)} ${stateOf(row)}     4400   0%   0   0% ${row.command}`,
     ),
   ];
 }
 
-function procpsScreen(run: Run): string[] {
+function procpsScreen(run: ShellRun): string[] {
   const { total, used, cached, free: unused, available, swap } = memoryOf(run);
   const rows = processes(run);
-  const count = (state: string) => right(rows.filter((row) => stateOf(row) === state).length, 3);
-  const mib = (kb: number) => right((kb / 1_024).toFixed(1), 8);
+  const count = (state: string) => padLeft(rows.filter((row) => stateOf(row) === state).length, 3);
+  const mib = (kb: number) => padLeft((kb / 1_024).toFixed(1), 8);
   return [
     `top - ${summary(run)}`,
-    `Tasks: ${right(rows.length, 3)} total, ${count('R')} running, ${count('S')} sleeping, ${count('T')} stopped,   0 zombie`,
+    `Tasks: ${padLeft(rows.length, 3)} total, ${count('R')} running, ${count('S')} sleeping, ${count('T')} stopped,   0 zombie`,
     '%Cpu(s):  2.0 us,  1.0 sy,  0.0 ni, 97.0 id,  0.0 wa,  0.0 hi,  0.0 si,  0.0 st',
     `MiB Mem : ${mib(total)} total, ${mib(unused)} free, ${mib(used)} used, ${mib(cached)} buff/cache`,
     `MiB Swap: ${mib(swap)} total, ${mib(swap)} free, ${mib(0)} used. ${mib(available)} avail Mem`,
@@ -143,7 +141,7 @@ function procpsScreen(run: Run): string[] {
     '    PID USER      PR  NI    VIRT    RES    SHR S  %CPU  %MEM     TIME+ COMMAND',
     ...rows.map(
       (row) =>
-        `${right(row.pid, 7)} ${userCell(run, row.uid)}  20   0    4400   1500   1200 ${stateOf(row)}   0.0   0.1   0:00.00 ${nameOfProcess(row)}`,
+        `${padLeft(row.pid, 7)} ${userCell(run, row.uid)}  20   0    4400   1500   1200 ${stateOf(row)}   0.0   0.1   0:00.00 ${nameOfProcess(row)}`,
     ),
   ];
 }

@@ -3,11 +3,11 @@
 import { stat } from '../../files.ts';
 import { isExecutable } from '../../interpreter/find-command.ts';
 import { write } from '../../streams.ts';
-import type { Simple } from '../../tool.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { forEach, inside } from '../operands.ts';
 import { inDialect, readOptions } from '../options.ts';
 
-export const which: Simple = (run, args) => {
+export const which: SimpleTool = (run, args) => {
   const options = readOptions(run, 'which', args, inDialect(run, { letters: 'a' }, { letters: 's' }));
   if (typeof options === 'number') return options;
   if (options.rest.length === 0) return 1;
@@ -25,7 +25,7 @@ export const which: Simple = (run, args) => {
 };
 
 /** There are no manuals and no sources, so it finds only programs. */
-export const whereis: Simple = (run, args) => {
+export const whereis: SimpleTool = (run, args) => {
   const options = readOptions(run, 'whereis', args, { letters: 'b', others: 'BMSflmsu' });
   if (typeof options === 'number') return options;
   for (const name of options.rest) {

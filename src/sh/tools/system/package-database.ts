@@ -2,10 +2,10 @@
 import { type InstalledPackage, PACKAGE_LIST, readPackageList } from '../../../lib/linux/packages.ts';
 import type { Us } from '../../../lib/units.ts';
 import { readText } from '../../files.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 
 /** A version of a package that can be installed. */
-export interface Offer {
+export interface AvailableVersion {
   readonly name: string;
   readonly version: string;
   /** Size of the download. */
@@ -17,7 +17,7 @@ export interface Offer {
 }
 
 /** A list that `apt-get update` downloads. */
-export interface Index {
+export interface PackageIndex {
   readonly name: string;
   /** Undefined if it has not changed. */
   readonly kilobytes: number | undefined;
@@ -29,22 +29,22 @@ export interface PackageDatabase {
   /** Virtual time of a download. */
   readonly downloadUs: Us;
   /** The installed packages. dpkg's status file adds holds and newer versions. */
-  present(run: Run): readonly InstalledPackage[];
+  present(run: ShellRun): readonly InstalledPackage[];
   /** What the downloaded lists offer, newest first. @returns undefined if the package is not simulated */
-  offers(run: Run, name: string): readonly Offer[] | undefined;
+  offers(run: ShellRun, name: string): readonly AvailableVersion[] | undefined;
   /** @returns what is not simulated, if the sources name such a thing */
-  indexes(run: Run): readonly Index[] | string;
-  saveIndexes(run: Run): void;
-  saveStatus(run: Run, text: string): void;
+  indexes(run: ShellRun): readonly PackageIndex[] | string;
+  saveIndexes(run: ShellRun): void;
+  saveStatus(run: ShellRun, text: string): void;
   /** @returns the kernel's error with its number, if the lock file cannot be written */
-  lockProblem?(run: Run, path: string): string | undefined;
+  lockProblem?(run: ShellRun, path: string): string | undefined;
   /** Adds or removes the files of a package. Without it, packages can only change their version. */
-  setInstalled?(run: Run, name: string, isInstalled: boolean): void;
+  setInstalled?(run: ShellRun, name: string, isInstalled: boolean): void;
   /** The command that starts the server of a package, as Debian does when it is installed. */
   startCommand?(name: string): readonly string[] | undefined;
 }
 
-export function installedPackages(run: Run, database: PackageDatabase): InstalledPackage[] {
+export function installedPackages(run: ShellRun, database: PackageDatabase): InstalledPackage[] {
   const listed = new Map(readPackageList(readText(run, PACKAGE_LIST) ?? '').map((each) => [each.name, each]));
   const installed = database.present(run).map((usual) => {
     const known = listed.get(usual.name);
@@ -54,16 +54,16 @@ export function installedPackages(run: Run, database: PackageDatabase): Installe
   return installed.sort((a, b) => (a.name < b.name ? -1 : 1));
 }
 
-export interface Change {
+export interface PackageChange {
   readonly name: string;
   /** Undefined for a new package. */
   readonly old: InstalledPackage | undefined;
   /** Undefined for a package that is removed. */
-  readonly offer: Offer | undefined;
+  readonly offer: AvailableVersion | undefined;
 }
 
 /** The installed packages of which apt knows a newer version. */
-export function upgradable(run: Run, database: PackageDatabase): Change[] {
+export function upgradable(run: ShellRun, database: PackageDatabase): PackageChange[] {
   return installedPackages(run, database).flatMap((old) => {
     const [offer] = database.offers(run, old.name) ?? [];
     return offer !== undefined && isNewer(offer.version, old.version) ? [{ name: old.name, old, offer }] : [];

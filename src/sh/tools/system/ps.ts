@@ -4,13 +4,13 @@ import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { nameOfProcess, type ProcessRow, processes } from '../../interpreter/process-list.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { fail, notSimulated, type Options, readOptions, usage } from '../options.ts';
+import { fail, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
 import { userId, userName } from './accounts.ts';
 
-type Cell = (row: ProcessRow, run: Run) => string | number;
+type Cell = (row: ProcessRow, run: ShellRun) => string | number;
 
 /** A negative width aligns to the left. */
 type Column = readonly [title: string, width: number, cell: Cell];
@@ -19,7 +19,7 @@ const pid: Cell = (row) => row.pid;
 const parent: Cell = (row) => row.parent;
 const user: Cell = (row, run) => userName(run, row.uid) ?? row.uid;
 const args: Cell = (row) => row.command;
-const seconds = (row: ProcessRow, { io }: Run) => Math.floor((io.now - row.startedAt) / SECOND);
+const seconds = (row: ProcessRow, { io }: ShellRun) => Math.floor((io.now - row.startedAt) / SECOND);
 const twoDigits = (count: number) => String(Math.floor(count)).padStart(2, '0');
 const started =
   (format: string): Cell =>
@@ -75,7 +75,7 @@ Usage:
 
 For more details see ps(1).`;
 
-export const ps: Simple = (run, given) => {
+export const ps: SimpleTool = (run, given) => {
   const isProcps = hasCoreutils(run);
   const options = readOptions(run, 'ps', withDashes(given), {
     letters: isProcps ? 'AaefwHlFLo:p:q:C:u:U:' : 'AaefwlTo:',
@@ -97,10 +97,10 @@ export const ps: Simple = (run, given) => {
   if (typeof options === 'number') return options;
   const columns = columnsOf(
     run,
-    options.has('o') ? options.all('o') : [isProcps ? usualFormat(options) : 'pid,user,time,args'],
+    options.has('o') ? options.all('o') : [isProcps ? defaultFormat(options) : 'pid,user,time,args'],
   );
   if (typeof columns === 'number') return columns;
-  const rows = isProcps ? chosen(run, options) : processes(run);
+  const rows = isProcps ? selectProcesses(run, options) : processes(run);
   if (typeof rows === 'number') return rows;
   const hasTitles = !['no-headers', 'no-heading', 'bsd-h'].some(options.has) && columns.some(([title]) => title !== '');
   if (hasTitles) write(run, lineOf(columns.map(([title, width]) => [title, isProcps ? width : -Math.abs(width)])));
@@ -124,7 +124,7 @@ function withDashes(words: readonly string[]): string[] {
   });
 }
 
-function usualFormat(options: Options): string {
+function defaultFormat(options: ToolOptions): string {
   if (options.has('bsd-u')) return 'user,pid,pcpu,pmem,vsz,rss,tname,stat,start_time,bsdtime,args';
   const isFull = options.has('f') || options.has('F');
   if (isFull || options.has('l')) {
@@ -140,7 +140,7 @@ function usualFormat(options: Options): string {
 }
 
 /** @param formats  such as `pid,user:12,comm=NAME` */
-function columnsOf(run: Run, formats: readonly string[]): Column[] | number {
+function columnsOf(run: ShellRun, formats: readonly string[]): Column[] | number {
   const table = hasCoreutils(run) ? PROCPS : BUSYBOX;
   const columns: Column[] = [];
   for (const word of formats.flatMap((format) => format.split(/[,\s]+/))) {
@@ -166,7 +166,7 @@ function lineOf(cells: readonly (readonly [text: string, width: number])[]): str
 }
 
 /** A process is shown if any option selects it. */
-function chosen(run: Run, options: Options): ProcessRow[] | number {
+function selectProcesses(run: ShellRun, options: ToolOptions): ProcessRow[] | number {
   const list = (...names: string[]) => names.flatMap(options.all).flatMap((text) => text.trim().split(/[,\s]+/));
   const [pids, parents, names] = [list('p', 'q'), list('ppid'), list('C')];
   const users = list('u', 'U').map((name) => userId(run, name));
@@ -176,14 +176,14 @@ function chosen(run: Run, options: Options): ProcessRow[] | number {
   const hasLists = pids.length + parents.length + names.length + users.length > 0;
   const isOfAnyUser = options.has('a') || options.has('bsd-a');
   const { uid } = run.io.account(run);
-  const isUsual = (row: ProcessRow) =>
+  const isShownByDefault = (row: ProcessRow) =>
     (isOfAnyUser || row.uid === uid) &&
     (options.has('bsd-x') || row.process === undefined || !run.io.hasTerminal(run.me));
   const rows = processes(run).filter(
     (row) =>
       options.has('e') ||
       options.has('A') ||
-      ((!hasLists || isOfAnyUser) && isUsual(row)) ||
+      ((!hasLists || isOfAnyUser) && isShownByDefault(row)) ||
       pids.includes(String(row.pid)) ||
       parents.includes(String(row.parent)) ||
       names.some((name) => name.slice(0, 15) === nameOfProcess(row)) ||

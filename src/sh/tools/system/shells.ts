@@ -1,5 +1,5 @@
 /** `sh` and `bash` as programs: their command line, and where they read their commands from. */
-import { turn, turnLong } from '../../builtins/builtin-options.ts';
+import { setLongOption, setShortOption } from '../../builtins/builtin-options.ts';
 import { SHOPT, setOption } from '../../builtins/shell-options.ts';
 import { filesInPath } from '../../command-names.ts';
 import { startVariables } from '../../expansion/special-variables.ts';
@@ -11,7 +11,7 @@ import { runScript } from '../../interpreter/statements.ts';
 import { isUnfinished } from '../../parse/parse.ts';
 import { newSession, type Session } from '../../session.ts';
 import { hasTerminal, readLine, write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
 import { fail, notSimulated } from '../options.ts';
 
@@ -90,7 +90,7 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
 const WITHOUT_EFFECT = ['--login', '--noprofile', '--norc', '--noediting'];
 
 /** Sets the options of the shell. @returns the letters that say where its commands come from, and the other arguments; or the exit status */
-function readCommandLine(run: Run, args: readonly string[]): { flags: string; rest: readonly string[] } | number {
+function readCommandLine(run: ShellRun, args: readonly string[]): { flags: string; rest: readonly string[] } | number {
   const { task } = run;
   const invalid = (option: string) =>
     fail(run, task.isBash ? `bash: ${option}: invalid option\n${USAGE}` : `sh: illegal option ${option}`, 2);
@@ -108,7 +108,7 @@ function readCommandLine(run: Run, args: readonly string[]): { flags: string; re
         return 0;
       }
       if (/^--(rcfile|init-file|restricted|debugger)$/.test(arg)) return notSimulated(run, `bash ${arg}`);
-      if (!turnLong(task, arg.slice(2), true)) return invalid(arg);
+      if (!setLongOption(task, arg.slice(2), true)) return invalid(arg);
       continue;
     }
     for (const letter of arg.slice(1)) {
@@ -118,9 +118,9 @@ function readCommandLine(run: Run, args: readonly string[]): { flags: string; re
         if (!SHOPT.includes(name)) return fail(run, `bash: line 0: ${name}: invalid shell option name`, 2);
         setOption(task, name, on);
       } else if (letter === 'o') {
-        if (!turnLong(task, name, on))
+        if (!setLongOption(task, name, on))
           return task.isBash ? fail(run, `bash: line 0: bash: ${name}: invalid option name`, 2) : invalid(`-o ${name}`);
-      } else if (!turn(task, letter, on)) return invalid(`-${letter}`);
+      } else if (!setShortOption(task, letter, on)) return invalid(`-${letter}`);
     }
   }
   return { flags, rest: args.slice(at) };
@@ -128,7 +128,7 @@ function readCommandLine(run: Run, args: readonly string[]): { flags: string; re
 
 const USAGE = 'Usage:\tbash [GNU long option] [option] ...\n\tbash [GNU long option] [option] script-file ...';
 
-function runFile(run: Run, file: string, args: readonly string[]): number {
+function runFile(run: ShellRun, file: string, args: readonly string[]): number {
   const { task } = run;
   if (task.isBash && stat(run, file)?.kind === 'directory') return fail(run, `${file}: ${file}: Is a directory`, 126);
   const script = readText(run, file) ?? readText(run, filesInPath(run, file)[0] ?? file);

@@ -3,15 +3,15 @@
 import { sysctlFiles, sysctlSettings } from '../../../lib/linux/sysctl-files.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
-import { NO_FILE, report } from '../files/file-words.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
+import { NO_FILE, report } from '../files/file-messages.ts';
 import { forEach, pathsIn } from '../operands.ts';
-import { inDialect, type Options, readOptions } from '../options.ts';
+import { inDialect, readOptions, type ToolOptions } from '../options.ts';
 
 const LONG = { all: 'a', ignore: 'e', load: '?', quiet: 'q', system: '', values: 'n', write: 'w' };
 
-export const sysctl: Simple = (run, args) => {
+export const sysctl: SimpleTool = (run, args) => {
   const known = inDialect(run, { letters: 'neqwap::' }, { long: LONG, others: 'ANXbdfor' });
   const options = readOptions(run, 'sysctl', args, known);
   if (typeof options === 'number') return options;
@@ -26,7 +26,7 @@ export const sysctl: Simple = (run, args) => {
   });
 };
 
-function loadFile(run: Run, options: Options, file: string): number {
+function loadFile(run: ShellRun, options: ToolOptions, file: string): number {
   const text = readText(run, file);
   if (text === undefined)
     return report(run, 'sysctl', `cannot open "${file}": ${NO_FILE}`, `can't open '${file}': ${NO_FILE}`);
@@ -34,7 +34,7 @@ function loadFile(run: Run, options: Options, file: string): number {
   return sysctlSettings(text).reduce((status, [name, value]) => showOrSet(run, options, name, value) || status, 0);
 }
 
-function showOrSet(run: Run, options: Options, name: string, newValue: string | undefined): number {
+function showOrSet(run: ShellRun, options: ToolOptions, name: string, newValue: string | undefined): number {
   const value = run.io.sysctl(run, name);
   if (value === undefined) {
     if (options.has('e')) return 0;

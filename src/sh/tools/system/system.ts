@@ -2,8 +2,8 @@ import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { readText } from '../../files.ts';
 import { hasTerminal, write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
 import { cat } from '../text/head-tail.ts';
@@ -17,7 +17,7 @@ import { ps } from './ps.ts';
 
 const RELEASE = '6.12.48+deb13-amd64';
 
-const uname: Simple = (run, args) => {
+const uname: SimpleTool = (run, args) => {
   const options = readOptions(run, 'uname', args, {
     letters: 'asnrvmpio',
     long: {
@@ -43,18 +43,18 @@ const uname: Simple = (run, args) => {
 };
 
 /** A container's runtime passes the name in a variable. */
-function hostName({ io, me, task }: Run): string {
+function hostName({ io, me, task }: ShellRun): string {
   return me.config === undefined ? io.hostname : (task.vars.get('HOSTNAME') ?? io.host);
 }
 
 /** The first name in the machine's line of /etc/hosts. */
-function fullName(run: Run): string {
+function fullName(run: ShellRun): string {
   const name = hostName(run);
   const lines = (readText(run, '/etc/hosts') ?? '').split('\n').map((line) => line.trim().split(/\s+/).slice(1));
   return lines.find((names) => names.includes(name))?.[0] ?? name;
 }
 
-const hostname: Simple = (run, args) => {
+const hostname: SimpleTool = (run, args) => {
   const { config } = run.me;
   const options = readOptions(run, 'hostname', args, {
     letters: hasCoreutils(run) ? 'ifsdIA' : 'ifsd',
@@ -72,7 +72,7 @@ const hostname: Simple = (run, args) => {
   return 0;
 };
 
-const dmesg: Simple = (run, args) => {
+const dmesg: SimpleTool = (run, args) => {
   const isUtilLinux = hasCoreutils(run);
   const options = readOptions(run, 'dmesg', args, {
     letters: isUtilLinux ? 'TtkPLHl:' : '',
@@ -106,14 +106,14 @@ const pager: typeof cat = {
 };
 
 /** The runtime's AppArmor profile forbids mounts even to those who have the capability. */
-function mayMount(run: Run): boolean {
+function mayMount(run: ShellRun): boolean {
   const { config } = run.me;
   const profile = config?.confinement?.appArmor;
   const isAllowed = profile === 'unconfined' || profile?.allows.some((rule) => rule.startsWith('mount')) === true;
   return isAllowed && hasCapability(config, 'SYS_ADMIN') && run.io.callProblem(run, 'mount') === undefined;
 }
 
-const mount: Simple = (run, args) => {
+const mount: SimpleTool = (run, args) => {
   if (args.length > 0)
     return mayMount(run)
       ? notSimulated(run, 'mount in a container')
@@ -123,7 +123,7 @@ const mount: Simple = (run, args) => {
 };
 
 /** A tool that only prints a text. */
-function prints(text: (run: Run) => string): Tool {
+function prints(text: (run: ShellRun) => string): Tool {
   return {
     start(run) {
       write(run, text(run));
@@ -134,7 +134,7 @@ function prints(text: (run: Run) => string): Tool {
 
 const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, what) });
 
-const stty: Simple = (run, args) => {
+const stty: SimpleTool = (run, args) => {
   const terminal = hasTerminal(run) ? run.io.terminal(run.me) : undefined;
   if (terminal === undefined) return fail(run, 'stty: standard input: Not a tty');
   const { rows, columns } = terminal;

@@ -3,7 +3,7 @@ import { checkLimit } from '../../../lib/limit.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { signalNumber } from '../../interpreter/signals.ts';
 import { keepOpen, openFile, read, write } from '../../streams.ts';
-import type { Run, Stream, Wait } from '../../task.ts';
+import type { ShellRun, Stream, Wait } from '../../task.ts';
 import { type Tool, TURN } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { linesOf } from '../filter.ts';
@@ -11,7 +11,7 @@ import { fail, readOptions, usage } from '../options.ts';
 import { unescaped } from '../text/escapes.ts';
 import { canStart } from './launchers.ts';
 
-interface Arguments {
+interface XargsState {
   readonly argv: readonly string[];
   /** Most words for one command, or with `lineSizes` most lines. */
   readonly count: number;
@@ -47,11 +47,11 @@ const GNU = {
   },
 }; // biome-ignore format: a table reads best as running text
 
-const MOST_CHARS = 131_072;
-const LONGEST_LINE = 4_194_304;
-const MOST_PROCESSES = 200;
+const MAX_CHARS = 131_072;
+const MAX_LINE_LENGTH = 4_194_304;
+const MAX_PROCESSES = 200;
 
-function start(run: Run, args: readonly string[]): Arguments | number {
+function start(run: ShellRun, args: readonly string[]): XargsState | number {
   const isGnu = hasCoreutils(run);
   const options = readOptions(run, 'xargs', args, { ...(isGnu ? GNU : BUSYBOX), stops: true });
   if (typeof options === 'number') return options;
@@ -67,13 +67,13 @@ function start(run: Run, args: readonly string[]): Arguments | number {
   const lines = options.get('L') ?? (options.has('l') ? options.get('l') || '1' : undefined);
   return {
     argv: options.rest.length === 0 ? ['echo'] : options.rest,
-    count: replaced === undefined ? Number(lines ?? options.get('n') ?? MOST_CHARS) || 1 : 1,
+    count: replaced === undefined ? Number(lines ?? options.get('n') ?? MAX_CHARS) || 1 : 1,
     replaced,
     delimiter: options.has('0') ? '\0' : options.has('d') ? (unescaped(options.get('d') ?? '')[0] ?? '\0') : undefined,
     skipsEmpty: options.has('r'),
     shows: options.has('t'),
-    mostChars: Math.min(MOST_CHARS, Number(options.get('s') ?? MOST_CHARS)),
-    mostProcesses: Math.min(MOST_PROCESSES, Number(options.get('P') ?? 1) || MOST_PROCESSES),
+    mostChars: Math.min(MAX_CHARS, Number(options.get('s') ?? MAX_CHARS)),
+    mostProcesses: Math.min(MAX_PROCESSES, Number(options.get('P') ?? 1) || MAX_PROCESSES),
     lastWord: options.get('E') || options.get('e') || undefined,
     fd: input === undefined ? 0 : keepOpen(run, input),
     text: '',
@@ -84,7 +84,7 @@ function start(run: Run, args: readonly string[]): Arguments | number {
   };
 }
 
-function go(run: Run, state: Arguments): number | Wait {
+function go(run: ShellRun, state: XargsState): number | Wait {
   const { mostProcesses = 1, fd = 0 } = state;
   state.isReading ??= state.words === undefined;
   state.words ??= [];
@@ -101,39 +101,39 @@ function go(run: Run, state: Arguments): number | Wait {
   if (text === null) return { k: 'input', fd };
   state.isReading = text !== undefined;
   state.text = state.text + (text ?? '');
-  checkLimit(state.text.length, LONGEST_LINE, 'bytes in a line for xargs');
+  checkLimit(state.text.length, MAX_LINE_LENGTH, 'bytes in a line for xargs');
   run.me.burst += (text?.length ?? 0) >> 8;
   if (text?.includes(state.delimiter ?? '\n') !== false) takeWords(run, state, state.words);
   return TURN;
 }
 
-export const xargs: Tool<Arguments> = { start, go };
+export const xargs: Tool<XargsState> = { start, go };
 
 /** @returns the commands that still run */
-function reapEnded(run: Run, state: Arguments): number[] {
+function reapEnded(run: ShellRun, state: XargsState): number[] {
   const all = state.pids ?? (state.pid > 0 ? [state.pid] : []);
   state.pids = all.filter((pid) => run.me.tasks.has(pid));
   for (const pid of all.filter((each) => !run.me.tasks.has(each))) {
     const signal = run.me.killed.get(pid);
     const status = reap(run, pid);
     if (signal !== undefined)
-      giveUp(state, fail(run, `xargs: ${state.argv[0]}: terminated by signal ${signalNumber(signal)}`, 125));
-    else if (status === 255) giveUp(state, fail(run, `xargs: ${state.argv[0]}: exited with status 255; aborting`, 124));
-    else if (status === 126) giveUp(state, status);
+      abort(state, fail(run, `xargs: ${state.argv[0]}: terminated by signal ${signalNumber(signal)}`, 125));
+    else if (status === 255) abort(state, fail(run, `xargs: ${state.argv[0]}: exited with status 255; aborting`, 124));
+    else if (status === 126) abort(state, status);
     else if (status !== 0) state.status ||= 123;
   }
   return [...state.pids];
 }
 
-function giveUp(state: Arguments, status: number): void {
+function abort(state: XargsState, status: number): void {
   state.status = status;
   state.isReading = false;
   state.words?.splice(0);
 }
 
 /** @returns 0 if the next command has to wait for more input */
-function wordsForNext(state: Arguments, words: readonly string[]): number {
-  const { count, lineSizes, isReading, mostChars = MOST_CHARS } = state;
+function wordsForNext(state: XargsState, words: readonly string[]): number {
+  const { count, lineSizes, isReading, mostChars = MAX_CHARS } = state;
   if (words.length === 0) return 0;
   if (lineSizes !== undefined)
     return lineSizes.length < count && isReading ? 0 : lineSizes.splice(0, count).reduce((a, b) => a + b, 0);
@@ -146,14 +146,14 @@ function wordsForNext(state: Arguments, words: readonly string[]): number {
   return isReading ? 0 : words.length;
 }
 
-function launch(run: Run, state: Arguments, words: readonly string[]): void {
+function launch(run: ShellRun, state: XargsState, words: readonly string[]): void {
   const { replaced, fd = 0 } = state;
   const argv =
     replaced === undefined ? [...state.argv, ...words] : state.argv.map((arg) => arg.split(replaced).join(words[0]));
   const quoted = (arg: string) => (hasCoreutils(run) && /^$|[\s!"$&()*;<>?[\\^`|]/.test(arg) ? `'${arg}'` : arg);
   if (state.shows) write(run, `${argv.map(quoted).join(' ')}\n`, 2);
   if (!canStart(run, 'xargs', argv)) {
-    giveUp(state, 127);
+    abort(state, 127);
     return;
   }
   const [input, ...outputs] = run.task.files;
@@ -167,7 +167,7 @@ const TOKEN = /((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^ \t\n'"\\]+)+)|(['"])|[ \t]?\n
 const LINE_TOKEN = /(?![ \t])((?:'[^'\n]*'|"[^"\n]*"|\\[\s\S]|[^\n'"\\]+)+)|(['"])|\n/g;
 
 /** Moves the complete lines of `text` to `words`. */
-function takeWords(run: Run, state: Arguments, words: string[]): void {
+function takeWords(run: ShellRun, state: XargsState, words: string[]): void {
   const { delimiter, lineSizes } = state;
   const end = state.isReading ? state.text.lastIndexOf(delimiter ?? '\n') + 1 : state.text.length;
   const text = state.text.slice(0, end);

@@ -1,10 +1,10 @@
 /** The parts of `bc` that scripts use: expressions, variables, bases, `if`, `print`, and the functions of `-l`. */
 import { checkLimit, LimitError } from '../../../lib/limit.ts';
 import { write } from '../../streams.ts';
-import { type Run, ShellError } from '../../task.ts';
+import { ShellError, type ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, readOptions } from '../options.ts';
-import { together } from '../whole-input.ts';
+import { allFilesTool } from '../whole-input.ts';
 import {
   applyFunction,
   combine,
@@ -21,8 +21,8 @@ const TOKEN = /"[^"]*"|[\dA-F]*\.[\dA-F]*|[\dA-F]+|[a-z_]\w*|[-+*/%^<>=!]=|&&|\|
 const LEVELS = [['||'], ['&&'], ['<', '<=', '==', '!=', '>', '>='], ['+', '-'], ['*', '/', '%']];
 const ASSIGNMENT = /^[-+*/%^]?=$/;
 const SYNTAX = 'bad expression';
-const MOST_TOKENS = 100_000;
-const MOST_DEPTH = 200;
+const MAX_TOKENS = 100_000;
+const MAX_DEPTH = 200;
 
 /** One line is parsed completely before any of it runs. */
 interface Parser {
@@ -44,14 +44,14 @@ function baseOf(parser: Parser, name: 'ibase' | 'obase'): number {
   return base;
 }
 
-function takes(parser: Parser, token: string): boolean {
-  const isThere = parser.tokens[parser.at] === token;
-  if (isThere) parser.at++;
-  return isThere;
+function accept(parser: Parser, token: string): boolean {
+  const isNext = parser.tokens[parser.at] === token;
+  if (isNext) parser.at++;
+  return isNext;
 }
 
 function nested<Result>(parser: Parser, parse: () => Result): Result {
-  checkLimit(++parser.depth, MOST_DEPTH, 'levels of nesting in bc');
+  checkLimit(++parser.depth, MAX_DEPTH, 'levels of nesting in bc');
   const result = parse();
   parser.depth--;
   return result;
@@ -59,7 +59,7 @@ function nested<Result>(parser: Parser, parse: () => Result): Result {
 
 function statements(parser: Parser): () => void {
   const all = [statement(parser)];
-  while (takes(parser, ';')) all.push(statement(parser));
+  while (accept(parser, ';')) all.push(statement(parser));
   return () => {
     for (const each of all) each();
   };
@@ -68,20 +68,20 @@ function statements(parser: Parser): () => void {
 function statement(parser: Parser): () => void {
   const { tokens, at, print } = parser;
   if (/^[;}]?$/.test(tokens[at] ?? '')) return () => {};
-  if (takes(parser, '{')) {
+  if (accept(parser, '{')) {
     const block = nested(parser, () => statements(parser));
-    if (!takes(parser, '}')) throw new LimitError('a block of several lines in bc');
+    if (!accept(parser, '}')) throw new LimitError('a block of several lines in bc');
     return block;
   }
-  if (takes(parser, 'if')) {
+  if (accept(parser, 'if')) {
     const condition = inParentheses(parser);
     const yes = nested(parser, () => statement(parser));
-    const no = takes(parser, 'else') ? nested(parser, () => statement(parser)) : undefined;
+    const no = accept(parser, 'else') ? nested(parser, () => statement(parser)) : undefined;
     return () => (condition().digits !== 0n ? yes() : no?.());
   }
-  if (takes(parser, 'print')) {
+  if (accept(parser, 'print')) {
     const items = [printed(parser, unescaped)];
-    while (takes(parser, ',')) items.push(printed(parser, unescaped));
+    while (accept(parser, ',')) items.push(printed(parser, unescaped));
     return () => print(items.map((item) => item()).join(''));
   }
   if (ASSIGNMENT.test(tokens[at + 1] ?? '')) return expression(parser);
@@ -114,14 +114,14 @@ function expression(parser: Parser, level = 0): Value {
 
 function power(parser: Parser): Value {
   const base = nested(parser, () => operand(parser));
-  if (!takes(parser, '^')) return base;
+  if (!accept(parser, '^')) return base;
   const exponent = nested(parser, () => power(parser));
   return () => combine('^', base(), exponent(), scaleOf(parser));
 }
 
 function inParentheses(parser: Parser): Value {
-  const value = takes(parser, '(') ? expression(parser) : undefined;
-  if (value === undefined || !takes(parser, ')')) throw new ShellError(SYNTAX);
+  const value = accept(parser, '(') ? expression(parser) : undefined;
+  if (value === undefined || !accept(parser, ')')) throw new ShellError(SYNTAX);
   return value;
 }
 
@@ -154,14 +154,14 @@ function operand(parser: Parser): Value {
   };
 }
 
-function calculate(run: Run, text: string, scale: number): number {
+function calculate(run: ShellRun, text: string, scale: number): number {
   const variables = new Map(Object.entries({ scale: integer(scale), ibase: integer(10), obase: integer(10) }));
   const lines = text.replaceAll('\\\n', '').split('\n');
   for (const [index, line] of lines.entries()) {
     const all: readonly string[] = line.replace(/("[^"]*")|#.*|\/\*.*?\*\//g, '$1').match(TOKEN) ?? [];
     const end = all.findIndex((token) => token === 'quit' || token === 'halt');
     const tokens = end < 0 ? all : all.slice(0, end);
-    checkLimit(tokens.length, MOST_TOKENS, 'words in a line of bc');
+    checkLimit(tokens.length, MAX_TOKENS, 'words in a line of bc');
     const parser = { tokens, at: 0, depth: 0, variables, print: (shown: string) => write(run, shown) };
     try {
       const program = statements(parser);
@@ -180,7 +180,7 @@ function calculate(run: Run, text: string, scale: number): number {
   return 0;
 }
 
-export const bc = together(
+export const bc = allFilesTool(
   (run, args) => {
     const options = readOptions(run, 'bc', args, { letters: 'lqsw', long: { mathlib: 'l', quiet: 'q' } });
     if (typeof options === 'number') return options;

@@ -6,7 +6,7 @@ import { CLASSES } from '../../expansion/pattern.ts';
 import { write } from '../../streams.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { filter } from '../filter.ts';
-import { fail, type Options, readOptions, usage } from '../options.ts';
+import { fail, readOptions, type ToolOptions, usage } from '../options.ts';
 import { unescaped } from './escapes.ts';
 
 /** Bytes of a character class in busybox's order, so that upper and lower case letters correspond. */
@@ -61,7 +61,7 @@ function bytesOfSet(text: string, wanted?: number): number[] {
   return bytes;
 }
 
-function operandProblem({ has, rest }: Options): string | undefined {
+function operandProblem({ has, rest }: ToolOptions): string | undefined {
   const [least, most] = has('d') ? (has('s') ? [2, 2] : [1, 1]) : [has('s') ? 1 : 2, 2];
   if (rest.length > most) return `extra operand '${rest[most]}'`;
   if (rest.length >= least) return undefined;

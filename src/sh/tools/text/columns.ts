@@ -3,7 +3,7 @@ import { byteLength, joinedBytes, sliceBytes } from '../../../lib/bytes.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import { stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { countOf, withCountOption } from '../counts.ts';
 import { checkLines, filter, textOfLines } from '../filter.ts';
@@ -14,7 +14,7 @@ import { unescaped } from './escapes.ts';
 type Range = readonly [from: number, to: number];
 
 const LAST = Number.MAX_SAFE_INTEGER;
-const WIDEST = 10_000;
+const MAX_WIDTH = 10_000;
 
 /** Parses lists such as `1,3-5,7-` into ranges that ascend and do not overlap. @returns GNU's message if it is invalid */
 function ranges(text: string, isFields: boolean): Range[] | string {
@@ -43,7 +43,7 @@ function gapsOf(parts: readonly Range[]): Range[] {
     .filter(([from, to]) => from <= to);
 }
 
-interface Cutting {
+interface CutState {
   readonly files: readonly string[];
   readonly by: 'f' | 'c';
   readonly parts: readonly Range[];
@@ -60,7 +60,7 @@ const GNU_CUT = {
   long: { bytes: 'b', characters: 'c', delimiter: 'd', fields: 'f', complement: '', 'only-delimited': 's', 'output-delimiter': '=', 'zero-terminated': 'z' },
 }; // biome-ignore format: a table reads best as running text
 
-function beginCut(run: Run, args: readonly string[]): Cutting | number {
+function beginCut(run: ShellRun, args: readonly string[]): CutState | number {
   const isGnu = hasCoreutils(run);
   const options = readOptions(
     run,
@@ -90,7 +90,7 @@ function beginCut(run: Run, args: readonly string[]): Cutting | number {
   };
 }
 
-export const cut = filter<Cutting>({
+export const cut = filter<CutState>({
   begin: beginCut,
   lineEnd: ({ end = '\n' }) => end,
   lines(run, { by, parts, delimiter, output, gap = '', end, onlyDelimited }, lines) {
@@ -132,7 +132,7 @@ function tabTool(tool: string, change: (blanks: string, from: number, to: number
       const stops = (options.get('t') ?? '8').split(/[, ]+/).map(Number);
       if (!stops.every((stop, at) => Number.isInteger(stop) && stop > (stops[at - 1] ?? 0)))
         return fail(run, `${tool}: ${stops[0] === 0 ? 'tab size cannot be 0' : 'tab sizes must be ascending'}`);
-      checkLimit(stops.at(-1)!, WIDEST, 'columns as a tab stop');
+      checkLimit(stops.at(-1)!, MAX_WIDTH, 'columns as a tab stop');
       const isAll = tool === 'expand' ? !options.has('i') : (options.has('a') || options.has('t')) && !options.has('f');
       return { files: options.rest, width: stops[0]!, isLeadingOnly: !isAll, ...(stops.length > 1 && { stops }) };
     },
@@ -165,7 +165,7 @@ export const unexpand = tabTool('unexpand', (blanks, from, to, tabs) => {
   return text + ' '.repeat(to - at);
 });
 
-interface Numbering {
+interface NlState {
   readonly files: readonly string[];
   /** The last number that was given. */
   at: number;
@@ -182,7 +182,7 @@ const NL_LONG = {
   'body-numbering': 'b', 'line-increment': 'i', 'number-format': 'n', 'number-separator': 's', 'starting-line-number': 'v', 'number-width': 'w',
 }; // biome-ignore format: a table reads best as running text
 
-export const nl = filter<Numbering>({
+export const nl = filter<NlState>({
   begin(run, args) {
     const options = readOptions(run, 'nl', args, { letters: 'b:i:n:s:v:w:p', long: NL_LONG });
     if (typeof options === 'number') return options;
@@ -192,7 +192,7 @@ export const nl = filter<Numbering>({
     const number = (letter: string, usual: string) => countOf(run, 'nl', options.get(letter) ?? usual);
     const [first, step, width] = [number('v', '1'), number('i', '1'), number('w', '6')];
     if (first === undefined || step === undefined || width === undefined) return 1;
-    checkLimit(width, WIDEST, 'columns for a number in nl');
+    checkLimit(width, MAX_WIDTH, 'columns for a number in nl');
     const separator = options.get('s') ?? '\t';
     return { files: options.rest, at: first - step, all: style === 'a', style, step, width, separator, format };
   },
@@ -215,7 +215,7 @@ export const nl = filter<Numbering>({
   },
 });
 
-interface Folding {
+interface FoldState {
   files: readonly string[];
   width: number;
   atSpaces: boolean;
@@ -225,7 +225,7 @@ interface Folding {
   line: string;
 }
 
-export const fold = filter<Folding>({
+export const fold = filter<FoldState>({
   begin(run, args) {
     const options = readOptions(run, 'fold', withCountOption(args, 'w'), {
       letters: 'bsw:',
@@ -270,7 +270,7 @@ export const fold = filter<Folding>({
   },
 });
 
-interface Pasting {
+interface PasteState {
   readonly files: readonly string[];
   readonly delimiters: readonly string[];
   readonly isSerial: boolean;
@@ -278,7 +278,7 @@ interface Pasting {
   readonly columns: Map<string, string[]>;
 }
 
-export const paste = filter<Pasting>({
+export const paste = filter<PasteState>({
   gathers: true,
   begin(run, args) {
     const options = readOptions(run, 'paste', args, {

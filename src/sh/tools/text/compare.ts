@@ -3,29 +3,29 @@ import { bytesOf } from '../../../lib/bytes.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { matches } from '../../expansion/pattern.ts';
-import { traced } from '../../expansion/quoting.ts';
+import { quoteForTrace } from '../../expansion/quoting.ts';
 import { allows, listNames, readText, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { countOf } from '../counts.ts';
 import { textOfLines } from '../filter.ts';
-import { fail, notSimulated, type Options, readOptions, usage } from '../options.ts';
+import { fail, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
 import { regexOf } from '../search/regex.ts';
-import { together } from '../whole-input.ts';
+import { allFilesTool } from '../whole-input.ts';
 import {
-  type Both,
-  type Change,
   changesOf,
   contextFormat,
+  type DiffChange,
   hunksOf,
   markedLines,
   normalFormat,
+  type OldAndNew,
   sideBySide,
   unifiedFormat,
   withoutMark,
-} from './differences.ts';
+} from './diff-formats.ts';
 
 const BUSYBOX_DIFF = { letters: 'uqrNbwBiaU:dsL:' };
 const GNU_DIFF = {
@@ -37,17 +37,17 @@ const GNU_DIFF = {
   },
 }; // biome-ignore format: a table reads best as running text
 
-const MOST_DEPTH = 40;
+const MAX_DEPTH = 40;
 
 interface Comparison {
-  readonly run: Run;
-  readonly options: Options;
+  readonly run: ShellRun;
+  readonly options: ToolOptions;
   readonly isGnu: boolean;
   /** The command without its files, which GNU prints above each pair of files in directories. */
   readonly title: string;
 }
 
-const diff: Simple = (run, args) => {
+const diff: SimpleTool = (run, args) => {
   const isGnu = hasCoreutils(run);
   const options = readOptions(run, 'diff', args, { ...(isGnu ? GNU_DIFF : BUSYBOX_DIFF), status: 2 });
   if (typeof options === 'number') return options;
@@ -64,7 +64,7 @@ const diff: Simple = (run, args) => {
   if (options.get('color') === 'always') return notSimulated(run, 'diff --color=always');
   checkLimit(Number(options.get('W') ?? 0), 10_000, 'columns in diff');
   const title = ['diff', ...args.filter((arg) => arg !== left && arg !== right)]
-    .map((arg) => traced(run.task, arg))
+    .map((arg) => quoteForTrace(run.task, arg))
     .join(' ');
   // A file is compared with the file of the same name in a directory.
   const inside = (path: string, other: string) =>
@@ -72,11 +72,11 @@ const diff: Simple = (run, args) => {
   return compare({ run, options, isGnu, title }, [inside(left, right), inside(right, left)], 0);
 };
 
-const isDirectory = (run: Run, path: string) => stat(run, path)?.kind === 'directory';
+const isDirectory = (run: ShellRun, path: string) => stat(run, path)?.kind === 'directory';
 const joined = (directory: string, name: string) => `${directory.replace(/\/$/, '')}/${name}`;
 const place = (path: string) => (path === '-' ? '/dev/stdin' : path);
 
-function compare(comparison: Comparison, paths: Both<string>, depth: number): number {
+function compare(comparison: Comparison, paths: OldAndNew<string>, depth: number): number {
   const { run, options } = comparison;
   const infos = paths.map((path) => stat(run, place(path)));
   const mayLack = options.has('N') && infos.some((info) => info !== undefined);
@@ -100,9 +100,9 @@ function compare(comparison: Comparison, paths: Both<string>, depth: number): nu
   return 0;
 }
 
-function compareDirectories(comparison: Comparison, [a, b]: Both<string>, depth: number): number {
+function compareDirectories(comparison: Comparison, [a, b]: OldAndNew<string>, depth: number): number {
   const { run, options } = comparison;
-  checkLimit(depth, MOST_DEPTH, 'levels of directories in diff');
+  checkLimit(depth, MAX_DEPTH, 'levels of directories in diff');
   const [left, right] = [new Set(listNames(run, a)), new Set(listNames(run, b))];
   let status = 0;
   for (const name of [...new Set([...left, ...right])].sort()) {
@@ -114,7 +114,7 @@ function compareDirectories(comparison: Comparison, [a, b]: Both<string>, depth:
   return status;
 }
 
-function compareFiles(comparison: Comparison, paths: Both<string>, depth: number): number {
+function compareFiles(comparison: Comparison, paths: OldAndNew<string>, depth: number): number {
   const { run, options, isGnu, title } = comparison;
   const [before = '', after = ''] = paths.map((path) => {
     const text = readText(run, place(path)) ?? '';
@@ -136,13 +136,13 @@ function compareFiles(comparison: Comparison, paths: Both<string>, depth: number
   return isDifferent ? 1 : 0;
 }
 
-function comparedParts(lines: readonly string[], { has }: Options): readonly string[] {
+function comparedParts(lines: readonly string[], { has }: ToolOptions): readonly string[] {
   let parts = has('i') ? lines.map((line) => line.toLowerCase().replace('\n\\ no', '\n\\ No')) : lines;
   if ([...'wbZ'].some(has)) parts = parts.map((line) => withoutMark(line).trimEnd());
   return has('w') || has('b') ? parts.map((line) => line.replace(/\s+/g, has('w') ? '' : ' ')) : parts;
 }
 
-function matters(change: Change, lines: Both<readonly string[]>, options: Options): boolean {
+function matters(change: DiffChange, lines: OldAndNew<readonly string[]>, options: ToolOptions): boolean {
   const isIgnored = (line: string) =>
     (options.has('B') && comparedParts([line], options)[0] === '') ||
     options.all('I').some((pattern) => regexOf(pattern, false).test(line));
@@ -151,13 +151,13 @@ function matters(change: Change, lines: Both<readonly string[]>, options: Option
 
 function report(
   { run, options, isGnu }: Comparison,
-  paths: Both<string>,
-  lines: Both<readonly string[]>,
-  changes: readonly Change[],
+  paths: OldAndNew<string>,
+  lines: OldAndNew<readonly string[]>,
+  changes: readonly DiffChange[],
 ): string {
   if (options.has('y'))
     return sideBySide(lines, changes, Number(options.get('W')) || 130, !options.has('suppress-common-lines'));
-  const isShown = (change: Change) => matters(change, lines, options);
+  const isShown = (change: DiffChange) => matters(change, lines, options);
   const isContext = ['c', 'C', 'context'].some(options.has);
   if (isGnu && !isContext && !['u', 'U', 'unified'].some(options.has))
     return textOfLines(normalFormat(lines, changes.filter(isShown)));
@@ -170,7 +170,7 @@ function report(
   return textOfLines([...titles, ...hunks.flatMap((hunk) => (isContext ? contextFormat : unifiedFormat)(lines, hunk))]);
 }
 
-const cmp = together(
+const cmp = allFilesTool(
   (run, args) => {
     const long = hasCoreutils(run) ? { silent: 's', quiet: 's', verbose: 'l', bytes: 'n' } : {};
     const options = readOptions(run, 'cmp', args, { letters: 'sln:', long, status: 2 });

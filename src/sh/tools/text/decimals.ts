@@ -8,16 +8,16 @@ export interface Decimal {
   readonly scale: number;
 }
 
-const MOST_DIGITS = 100_000;
+const MAX_DIGITS = 100_000;
 /** Series and roots take much longer than a product. */
-const MOST_DIGITS_OF_FUNCTION = 1_000;
+const MAX_DIGITS_OF_FUNCTION = 1_000;
 
 export const integer = (value: number | bigint | boolean): Decimal => ({ digits: BigInt(value), scale: 0 });
 const magnitude = (digits: bigint) => (digits < 0n ? -digits : digits);
 const lengthOf = ({ digits, scale }: Decimal) => Math.max(String(magnitude(digits)).length, scale);
 
 function checked(count: number): bigint {
-  checkLimit(count, MOST_DIGITS, 'digits in bc');
+  checkLimit(count, MAX_DIGITS, 'digits in bc');
   return BigInt(count);
 }
 
@@ -25,7 +25,7 @@ export function scaled({ digits, scale }: Decimal, to: number): bigint {
   return to >= scale ? digits * 10n ** checked(to - scale) : digits / 10n ** BigInt(scale - to);
 }
 
-const cut = (value: Decimal, scale: number): Decimal => ({ digits: scaled(value, scale), scale });
+const withScale = (value: Decimal, scale: number): Decimal => ({ digits: scaled(value, scale), scale });
 
 export function readDecimal(text: string, base: number): Decimal {
   const [before = '', after = ''] = text.split('.');
@@ -57,7 +57,7 @@ export function combine(operator: string, left: Decimal, right: Decimal, wanted:
     case '*': {
       checked(lengthOf(left) + lengthOf(right));
       const exact = { digits: left.digits * right.digits, scale: left.scale + right.scale };
-      return cut(exact, Math.min(exact.scale, Math.max(wanted, scale)));
+      return withScale(exact, Math.min(exact.scale, Math.max(wanted, scale)));
     }
     case '/':
       if (b === 0n) throw new ShellError('Divide by zero');
@@ -72,7 +72,7 @@ export function combine(operator: string, left: Decimal, right: Decimal, wanted:
       checked(times * lengthOf(left));
       const exact = { digits: left.digits ** BigInt(times), scale: left.scale * times };
       if (exponent < 0) return combine('/', integer(1), exact, wanted);
-      return cut(exact, Math.min(exact.scale, Math.max(wanted, left.scale)));
+      return withScale(exact, Math.min(exact.scale, Math.max(wanted, left.scale)));
     }
     default: {
       const isEqual = a === b && operator !== '!=' && operator.endsWith('=');
@@ -131,9 +131,9 @@ export function applyFunction(name: string, value: Decimal, wanted: number): Dec
   if (name === 'length' || name === 'scale') return integer(name === 'scale' ? value.scale : lengthOf(value));
   const growth = 'esc'.includes(name) ? Number(magnitude(scaled(value, 0))) : lengthOf(value);
   const scale = wanted + value.scale + growth + 20;
-  checkLimit(scale, MOST_DIGITS_OF_FUNCTION, `digits in bc's ${name}()`);
+  checkLimit(scale, MAX_DIGITS_OF_FUNCTION, `digits in bc's ${name}()`);
   if (name !== 'sqrt')
-    return cut({ digits: FUNCTIONS[name]!(scaled(value, scale), 10n ** BigInt(scale)), scale }, wanted);
+    return withScale({ digits: FUNCTIONS[name]!(scaled(value, scale), 10n ** BigInt(scale)), scale }, wanted);
   const kept = Math.max(wanted, value.scale);
   return { digits: rootOf(scaled(value, 2 * kept)), scale: kept };
 }

@@ -6,18 +6,18 @@ import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64ToBytes, bytesToBase64 } from '../../../lib/base64.ts';
 import { byteLength, bytesOf, textOf } from '../../../lib/bytes.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { withCountOption } from '../counts.ts';
 import { readWithZeros } from '../files/sizes.ts';
 import { linesOf, textOfLines } from '../filter.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
-import { onlyFiles, whole } from '../whole-input.ts';
+import { onlyFiles, wholeInputTool } from '../whole-input.ts';
 
 type Digest = (bytes: Uint8Array) => Uint8Array;
 
-interface Summing {
+interface ChecksumState {
   readonly checks: boolean;
   /** `--status`: only the exit status tells the result. */
   readonly isQuiet: boolean;
@@ -33,7 +33,7 @@ const GNU_SUM = {
 }; // biome-ignore format: a table reads best as running text
 
 function checksum(tool: string, digest: Digest): Tool {
-  return whole<Summing>(
+  return wholeInputTool<ChecksumState>(
     (run, args) => {
       const options = readOptions(run, tool, args, hasCoreutils(run) ? GNU_SUM : { letters: 'cswb' });
       if (typeof options === 'number') return options;
@@ -58,10 +58,10 @@ function checksum(tool: string, digest: Digest): Tool {
 }
 
 function checkSums(
-  run: Run,
+  run: ShellRun,
   tool: string,
   digest: Digest,
-  state: Summing,
+  state: ChecksumState,
   lines: readonly string[],
   file: string,
 ): number {
@@ -99,7 +99,7 @@ function checkSums(
   return unread + wrong + (state.isStrict === true ? malformed : 0) > 0 ? 1 : 0;
 }
 
-const base64 = whole<{ readonly decodes: boolean; readonly width: number; readonly isStrict?: boolean }>(
+const base64 = wholeInputTool<{ readonly decodes: boolean; readonly width: number; readonly isStrict?: boolean }>(
   (run, args) => {
     const long = { decode: 'd', wrap: 'w', 'ignore-garbage': 'i' };
     const options = readOptions(run, 'base64', args, { letters: 'dw:i', long });
@@ -119,7 +119,7 @@ const base64 = whole<{ readonly decodes: boolean; readonly width: number; readon
 );
 
 /** GNU prints all that comes before an error, and continues after padding. */
-function printDecoded(run: Run, text: string): number {
+function printDecoded(run: ShellRun, text: string): number {
   const isGnu = hasCoreutils(run);
   let end = 0;
   for (const [all, digits = '', padding = ''] of text.matchAll(/([A-Za-z\d+/]+)(={0,2})/gy)) {
@@ -134,7 +134,7 @@ function printDecoded(run: Run, text: string): number {
   return end === text.length ? 0 : fail(run, `base64: ${isGnu ? 'invalid' : 'truncated'} input`);
 }
 
-const cksum = whole(onlyFiles('cksum'), (run, _state, text, file) => {
+const cksum = wholeInputTool(onlyFiles('cksum'), (run, _state, text, file) => {
   const bytes = bytesOf(text);
   let crc = 0;
   const step = (byte: number) => {
@@ -147,7 +147,11 @@ const cksum = whole(onlyFiles('cksum'), (run, _state, text, file) => {
   return 0;
 });
 
-const strings = whole<{ readonly least: number; readonly radix?: number | undefined; readonly isNamed?: boolean }>(
+const strings = wholeInputTool<{
+  readonly least: number;
+  readonly radix?: number | undefined;
+  readonly isNamed?: boolean;
+}>(
   (run, args) => {
     const long = { bytes: 'n', all: 'a', radix: 't', 'print-file-name': 'f' };
     const options = readOptions(run, 'strings', withCountOption(args, 'n'), { letters: 'n:aft:oe:', long });

@@ -3,16 +3,16 @@
 import { bytesOf, textOf } from '../../../lib/bytes.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { countOf } from '../counts.ts';
 import { textOfLines } from '../filter.ts';
-import { fail, notSimulated, type Options, readOptions } from '../options.ts';
-import { whole } from '../whole-input.ts';
+import { fail, notSimulated, readOptions, type ToolOptions } from '../options.ts';
+import { wholeInputTool } from '../whole-input.ts';
 import { unescaped } from './escapes.ts';
 
-const MOST_ROWS = 500_000;
+const MAX_ROWS = 500_000;
 
 /** Rows of `width` bytes. Of several equal rows, the second is undefined (printed as `*`) and the others are omitted. */
 function rowsOf(
@@ -30,7 +30,7 @@ function rowsOf(
     last = text;
     if (!isSame || !isRepeated) rows.push([at, isSame ? undefined : row]);
     isRepeated = isSame;
-    checkLimit(rows.length, MOST_ROWS, 'rows in a dump');
+    checkLimit(rows.length, MAX_ROWS, 'rows in a dump');
   }
   return rows;
 }
@@ -57,7 +57,7 @@ function numbersOf(row: readonly number[], size: number): bigint[] {
   });
 }
 
-interface Form {
+interface OutputFormat {
   readonly kind: string;
   readonly size: number;
   /** `z`: the bytes follow as text. */
@@ -72,9 +72,9 @@ const WIDTHS: Readonly<Record<string, Readonly<Record<number, number>>>> = {
   x: { 1: 2, 2: 4, 4: 8, 8: 16 },
 };
 
-const cellWidth = ({ kind, size }: Form) => (WIDTHS[kind]?.[size] ?? 3) + 1;
+const cellWidth = ({ kind, size }: OutputFormat) => (WIDTHS[kind]?.[size] ?? 3) + 1;
 
-function cellsOf(row: readonly number[], form: Form, width: number): string {
+function cellsOf(row: readonly number[], form: OutputFormat, width: number): string {
   const { kind, size } = form;
   const shown = (value: bigint) => {
     if (kind === 'c' || kind === 'a') return kind === 'c' ? characterOf(Number(value)) : nameOf(Number(value) & 127);
@@ -90,9 +90,9 @@ function cellsOf(row: readonly number[], form: Form, width: number): string {
 
 /** Reads the options that take a number, which may be hexadecimal. @returns undefined after an error message */
 function numbersIn<Letter extends string>(
-  run: Run,
+  run: ShellRun,
   tool: string,
-  options: Options,
+  options: ToolOptions,
   usual: Record<Letter, number>,
 ): Record<Letter, number> | undefined {
   const found = { ...usual };
@@ -107,7 +107,7 @@ function numbersIn<Letter extends string>(
 }
 
 const ALL = Number.MAX_SAFE_INTEGER;
-const WIDEST_ROW = 4_096;
+const MAX_ROW_WIDTH = 4_096;
 
 function nameOf(byte: number): string {
   return ASCII_NAMES[byte] ?? (byte === 127 ? 'del' : String.fromCharCode(byte));
@@ -119,8 +119,8 @@ const SHORT: Readonly<Record<string, string>> = {
   a: 'a', b: 'o1', c: 'c', d: 'u2', D: 'u4', h: 'x2', H: 'x4', i: 'd2', I: 'd8', l: 'd8', L: 'd8', o: 'o2', O: 'o4', s: 'd2', x: 'x2', X: 'x4', B: 'o2',
 }; // biome-ignore format: a table reads best as running text
 
-function formsOf(type: string): Form[] | undefined {
-  const forms: Form[] = [];
+function formatsOf(type: string): OutputFormat[] | undefined {
+  const forms: OutputFormat[] = [];
   for (const [, kind = '', size = '', text] of type.matchAll(/([acdoux])(\d+|[CSIL])?(z)?|./g)) {
     const bytes = kind === 'a' || kind === 'c' ? 1 : (SIZES[size] ?? (size === '' ? 4 : Number(size)));
     if (kind === '' || ![1, 2, 4, 8].includes(bytes)) return undefined;
@@ -129,7 +129,7 @@ function formsOf(type: string): Form[] | undefined {
   return forms;
 }
 
-const od = whole(
+const od = wholeInputTool(
   (run, args) => {
     const isGnu = hasCoreutils(run);
     const long = {
@@ -145,14 +145,14 @@ const od = whole(
     if (typeof options === 'number') return options;
     const numbers = numbersIn(run, 'od', options, { N: ALL, j: 0, w: 16 });
     if (numbers === undefined) return 1;
-    checkLimit(numbers.w, WIDEST_ROW, 'bytes in a row of od');
+    checkLimit(numbers.w, MAX_ROW_WIDTH, 'bytes in a row of od');
     const types = options.inOrder.flatMap(([letter, value]) =>
       letter === 't' ? value : letter === 'i' && isGnu ? 'd4' : (SHORT[letter] ?? []),
     );
-    const forms: Form[] = [];
+    const forms: OutputFormat[] = [];
     for (const type of types.length === 0 ? ['o2'] : types) {
       if (type.includes('f')) return notSimulated(run, `od -t ${type}`);
-      const found = formsOf(type);
+      const found = formatsOf(type);
       if (found === undefined && type.startsWith('f')) return notSimulated(run, `od -t ${type}`);
       if (found === undefined) return fail(run, `od: invalid type string '${type}'`);
       forms.push(...found);
@@ -174,7 +174,7 @@ const od = whole(
       radix === undefined ? '' : (at + skips).toString(radix).padStart(base === 'x' ? 6 : 7, '0');
     // GNU aligns the cells of several types.
     const widest = hasCoreutils(run) ? Math.max(...forms.map((form) => cellWidth(form) / form.size)) : 0;
-    const line = (row: readonly number[], form: Form) => {
+    const line = (row: readonly number[], form: OutputFormat) => {
       const each = Math.max(widest * form.size, cellWidth(form));
       const cells = cellsOf(row, form, each);
       return form.hasText === true ? `${cells.padEnd((width / form.size) * each)}  >${printable(row)}<` : cells;
@@ -190,7 +190,7 @@ const od = whole(
   ({ most, skips }) => most + skips,
 );
 
-const DUMPS: Readonly<Record<string, readonly [form: Form, width: number]>> = {
+const DUMPS: Readonly<Record<string, readonly [form: OutputFormat, width: number]>> = {
   b: [{ kind: 'o', size: 1 }, 4],
   c: [{ kind: 'c', size: 1 }, 4],
   d: [{ kind: 'u', size: 2 }, 8],
@@ -199,7 +199,7 @@ const DUMPS: Readonly<Record<string, readonly [form: Form, width: number]>> = {
   '': [{ kind: 'x', size: 2 }, 5],
 };
 
-const hexdump = whole(
+const hexdump = wholeInputTool(
   (run, args, name) => {
     const options = readOptions(run, name, args, { letters: 'bcCdoxve:n:s:', long: { canonical: 'C' } });
     if (typeof options === 'number') return options;
@@ -250,14 +250,14 @@ function printable(bytes: readonly number[]): string {
 }
 
 /** `-e '2/1 "%02x" "\n"'`: number of repetitions, bytes per value, and format. */
-function dumpBy(run: Run, format: string, bytes: Uint8Array): number {
+function dumpBy(run: ShellRun, format: string, bytes: Uint8Array): number {
   const units = [...format.matchAll(/(?:(\d*)\/(\d+)|(\d+))?\s*"((?:[^"\\]|\\.)*)"/g)].map(([, times, size, only, text = '']) => ({
     times: Number(times || only || 1),
     size: Number(size ?? 0),
     text: unescaped(text),
   })); // biome-ignore format: one expression
   if (units.length === 0) return fail(run, `hexdump: bad format {${format}}`);
-  for (const { times } of units) checkLimit(times, WIDEST_ROW, 'repetitions in hexdump');
+  for (const { times } of units) checkLimit(times, MAX_ROW_WIDTH, 'repetitions in hexdump');
   let out = '';
   for (let at = 0; at < bytes.length; ) {
     const from = at;
@@ -289,7 +289,7 @@ function dumpBy(run: Run, format: string, bytes: Uint8Array): number {
   return 0;
 }
 
-const xxd = whole(
+const xxd = wholeInputTool(
   (run, args) => {
     const given = args.map((arg) => (/^-(ps|plain)$/.test(arg) ? '-p' : arg));
     const options = readOptions(run, 'xxd', given, {
@@ -301,7 +301,7 @@ const xxd = whole(
     const usualWidth = { p: 30, i: 12, '': 16 }[kind];
     const numbers = numbersIn(run, 'xxd', options, { g: 2, c: usualWidth, l: ALL, s: 0, o: 0 });
     if (numbers === undefined) return 1;
-    if (kind !== 'p') checkLimit(Math.max(numbers.c, numbers.g), WIDEST_ROW, 'bytes in a row of xxd');
+    if (kind !== 'p') checkLimit(Math.max(numbers.c, numbers.g), MAX_ROW_WIDTH, 'bytes in a row of xxd');
     if (options.rest.length > 1) return notSimulated(run, 'xxd with an output file');
     const width = numbers.c > 0 ? numbers.c : kind === 'p' ? ALL : usualWidth;
     const { g, l: most, s: skips, o: more } = numbers;

@@ -1,7 +1,7 @@
 /** `expr` */
 import { write } from '../../streams.ts';
 import { ShellError } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fail, usage } from '../options.ts';
 import { regexOf } from '../search/regex.ts';
@@ -64,12 +64,12 @@ function evaluateWords(args: readonly string[], isGnu: boolean): string {
 
 function combine(operator: string, left: string, right: string): string {
   const isNumber = (text: string) => /^-?\d+$/.test(text);
-  const isNothing = (text: string) => text === '' || /^-?0+$/.test(text);
+  const isFalse = (text: string) => text === '' || /^-?0+$/.test(text);
   switch (operator) {
     case '|':
-      return isNothing(left) ? (right === '' ? '0' : right) : left;
+      return isFalse(left) ? (right === '' ? '0' : right) : left;
     case '&':
-      return isNothing(left) || isNothing(right) ? '0' : left;
+      return isFalse(left) || isFalse(right) ? '0' : left;
     case ':': {
       const match = regexOf(`^${right.replace(/^\^/, '')}`, false).exec(left);
       return right.includes('\\(') ? (match?.[1] ?? '') : String(match?.[0].length ?? 0);
@@ -97,7 +97,7 @@ function combine(operator: string, left: string, right: string): string {
   return holds[operator as '='] ? '1' : '0';
 }
 
-export const expr: Simple = (run, args) => {
+export const expr: SimpleTool = (run, args) => {
   const isGnu = hasCoreutils(run);
   if (isGnu && args.length === 0) return usage(run, 'expr', '', 2);
   try {

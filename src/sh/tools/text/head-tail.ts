@@ -4,17 +4,17 @@ import { byteLength, bytesOf, sliceBytes } from '../../../lib/bytes.ts';
 import { LimitError } from '../../../lib/limit.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { absolute, readText } from '../../files.ts';
-import { MOST_KEPT, write } from '../../streams.ts';
-import type { Run, Wait } from '../../task.ts';
+import { MAX_BUFFERED, write } from '../../streams.ts';
+import type { ShellRun, Wait } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils, isOnMachine } from '../coreutils.ts';
 import { countOf, withCountOption } from '../counts.ts';
 import { endlessDevice, filter, textOfLines } from '../filter.ts';
-import { fail, type Known, readOptions } from '../options.ts';
+import { fail, type OptionTable, readOptions } from '../options.ts';
 
 const CHUNK = 16_384;
 
-interface Showing {
+interface CatState {
   files: readonly string[];
   /** Letters of the options that are on. */
   shows: string;
@@ -41,7 +41,7 @@ const GNU_CAT = {
   long: { 'show-all': 'A', 'number-nonblank': 'b', 'show-ends': 'E', number: 'n', 'squeeze-blank': 's', 'show-tabs': 'T', 'show-nonprinting': 'v' },
 }; // biome-ignore format: a table reads best as running text
 
-export const cat = filter<Showing>({
+export const cat = filter<CatState>({
   begin(run, args) {
     const options = readOptions(run, 'cat', args, hasCoreutils(run) ? GNU_CAT : { letters: 'nbuvteA' });
     if (typeof options === 'number') return options;
@@ -68,13 +68,13 @@ export const cat = filter<Showing>({
     for (const line of lines) {
       state.empty = line === '' ? state.empty + 1 : 0;
       if (shows.includes('s') && state.empty > 1) continue;
-      const isCounted = shows.includes('n') || (shows.includes('b') && line !== '');
+      const isNumbered = shows.includes('n') || (shows.includes('b') && line !== '');
       const text = shows.includes('v')
         ? visible(line, shows.includes('t'))
         : shows.includes('t')
           ? line.replaceAll('\t', '^I')
           : line;
-      out.push((isCounted ? `${String(++state.at).padStart(6)}\t` : '') + text);
+      out.push((isNumbered ? `${String(++state.at).padStart(6)}\t` : '') + text);
     }
     const end = shows.includes('e') ? '$\n' : '\n';
     if (out.length > 0) write(run, `${out.join(end)}${isOpen ? '' : end}`);
@@ -93,7 +93,7 @@ interface Part {
   isFirst: boolean;
 }
 
-function readPart(run: Run, tool: string, args: readonly string[], { letters, long }: Known) {
+function readPart(run: ShellRun, tool: string, args: readonly string[], { letters, long }: OptionTable) {
   const gnu = { lines: 'n', bytes: 'c', quiet: 'q', silent: 'q', verbose: 'v', 'zero-terminated': 'z', ...long };
   const known = hasCoreutils(run) ? { letters: `n:c:qvz${letters}`, long: gnu } : { letters: `n:c:qv${letters}` };
   const options = readOptions(run, tool, withCountOption(args, 'n', tool === 'tail' ? '-+' : '-'), known);
@@ -107,7 +107,7 @@ function readPart(run: Run, tool: string, args: readonly string[], { letters, lo
   return { part, options, sign: value[0] };
 }
 
-function heading(run: Run, state: Part, file: string): void {
+function heading(run: ShellRun, state: Part, file: string): void {
   if (state.isNamed) write(run, `${state.isFirst ? '' : '\n'}==> ${file === '-' ? 'standard input' : file} <==\n`);
   state.isFirst = false;
 }
@@ -159,7 +159,7 @@ export const head = filter<Head>({
     // Refused at once, so that the reader does not get a part of the bytes.
     if (
       state.inBytes &&
-      state.count > MOST_KEPT &&
+      state.count > MAX_BUFFERED &&
       isOnMachine(run) &&
       endlessDevice(run, file === '-', file) !== undefined
     )
@@ -249,7 +249,7 @@ export const tail: Tool<{ state: Tail; reading: object; isFollowing?: boolean }>
   go(run, kept) {
     const { state } = kept;
     const files = state.files.filter((file) => file !== '-');
-    if (kept.isFollowing === true) for (const file of files) printNews(run, state, file);
+    if (kept.isFollowing === true) for (const file of files) printAppended(run, state, file);
     else {
       const status = tailOnce.go!(run, kept);
       if (typeof status !== 'number' || files.length === 0) return status;
@@ -261,16 +261,16 @@ export const tail: Tool<{ state: Tail; reading: object; isFollowing?: boolean }>
       kept.isFollowing = true;
       for (const file of files) run.io.watchFiles(absolute(run, file));
     }
-    return nextLook(run, state);
+    return nextPoll(run, state);
   },
 };
 
-function nextLook({ me, io }: Run, { pid = 0 }: Tail): Wait | number {
+function nextPoll({ me, io }: ShellRun, { pid = 0 }: Tail): Wait | number {
   if (pid === 0) return { k: 'file' };
   return me.tasks.has(pid) ? { k: 'children', pids: [pid], until: io.now + SECOND } : 0;
 }
 
-function printNews(run: Run, state: Tail, file: string): void {
+function printAppended(run: ShellRun, state: Tail, file: string): void {
   const text = readText(run, file);
   const seen = state.seen[file];
   if (text === undefined || text.length === seen || (seen === undefined && !state.isPatient)) return;

@@ -2,23 +2,23 @@
 
 import { bytesOf, joinedBytes } from '../../../lib/bytes.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
-import { complain, complainAsTool } from '../../complain.ts';
+import { printError, printToolError } from '../../errors.ts';
 import { escaped } from '../../expansion/quoting.ts';
 import { setVariable } from '../../expansion/values.ts';
 import { hasCharacters } from '../../expansion/variables.ts';
 import { write } from '../../streams.ts';
-import type { Run, Task } from '../../task.ts';
-import type { Simple, Tool } from '../../tool.ts';
+import type { ShellRun, Task } from '../../task.ts';
+import type { SimpleTool, Tool } from '../../tool.ts';
 import { zoneOf } from '../time/date.ts';
 import { beforeEnd, type EscapeRules, unescaped } from './escapes.ts';
 import { expr } from './expr.ts';
 import { formatted } from './printf-format.ts';
 
-function unicodeOf({ task }: Run): Pick<EscapeRules, 'unicode'> {
+function unicodeOf({ task }: ShellRun): Pick<EscapeRules, 'unicode'> {
   return task.isBash ? { unicode: hasCharacters(task) ? 'characters' : 'numbers' } : {};
 }
 
-const echo: Simple = (run, args) => {
+const echo: SimpleTool = (run, args) => {
   let at = 0;
   let hasNewline = true;
   let escapes = run.task.shopt.has('xpg_echo');
@@ -35,7 +35,7 @@ const echo: Simple = (run, args) => {
 
 const DIRECTIVE = /%([-+ 0#']*)(\d+|\*)?(?:\.(\*|\d*))?([hlLzjt]*)(\([^)]*\)T|.|$)/sy;
 
-const printf: Simple = (run, given) => {
+const printf: SimpleTool = (run, given) => {
   const { isBash } = run.task;
   let args = given;
   let variable: string | undefined;
@@ -43,19 +43,19 @@ const printf: Simple = (run, given) => {
     variable = args[0].slice(2) || (args[1] ?? '');
     args = args.slice(args[0] === '-v' ? 2 : 1);
     if (!/^[A-Za-z_]\w*(\[.+\])?$/s.test(variable)) {
-      complain(run, `\`${variable}': not a valid identifier`, 'printf');
+      printError(run, `\`${variable}': not a valid identifier`, 'printf');
       return 2;
     }
   }
   if (isBash && /^-(?!-$)./s.test(args[0] ?? '')) {
-    complain(run, `${args[0]!.slice(0, 2)}: invalid option`, 'printf');
+    printError(run, `${args[0]!.slice(0, 2)}: invalid option`, 'printf');
     args = [];
   }
   if (args[0] === '--') args = args.slice(1);
   const [format, ...values] = args;
   if (format === undefined) {
     if (isBash) write(run, 'printf: usage: printf [-v var] format [arguments]\n', 2);
-    else complainAsTool(run, 'usage: printf FORMAT [ARGUMENT...]');
+    else printToolError(run, 'usage: printf FORMAT [ARGUMENT...]');
     return 2;
   }
   const { text, status } = printed(run, format, values);
@@ -65,7 +65,7 @@ const printf: Simple = (run, given) => {
 };
 
 function printed(
-  run: Run,
+  run: ShellRun,
   format: string,
   args: readonly string[],
 ): { readonly text: string; readonly status: number } {
@@ -80,8 +80,8 @@ function printed(
     const { value, problem } = readNumber(word, isWhole, run.task);
     if (problem === '') return isBash && isWhole ? inRange(run, word, BigInt(value), 'di'.includes(kind)) : value;
     status = 1;
-    if (isBash) complain(run, `${word}: ${problem}`, 'printf');
-    else complainAsTool(run, `invalid number '${word}'`);
+    if (isBash) printError(run, `${word}: ${problem}`, 'printf');
+    else printToolError(run, `invalid number '${word}'`);
     return value;
   };
   const { text: shown, isCut } = isBash ? { text: format, isCut: false } : beforeEnd(format);
@@ -136,9 +136,9 @@ function printed(
       } else {
         write(run, joinedBytes(out));
         const rest = shown.slice(start).replace(/^(%[-+ #0]*[\d*]*(?:\.[\d*]*)?)[lLhz]+/, isBash ? '$&' : '$1');
-        if (!isBash) complainAsTool(run, `${rest}: invalid format`);
+        if (!isBash) printToolError(run, `${rest}: invalid format`);
         else
-          complain(
+          printError(
             run,
             `\`${kind === '' ? rest : kind}': ${kind === '' ? 'missing' : 'invalid'} format character`,
             'printf',
@@ -154,11 +154,11 @@ function printed(
 /** In bash's format, a backslash protects quotes and question marks. */
 const withoutQuoting = (letter: string) => (`"'?`.includes(letter) ? letter : `\\${letter}`);
 
-function inRange(run: Run, word: string, value: bigint, isSigned: boolean): bigint {
+function inRange(run: ShellRun, word: string, value: bigint, isSigned: boolean): bigint {
   const most = 2n ** (isSigned ? 63n : 64n) - 1n;
   const least = isSigned ? -most - 1n : -most;
   if (value >= least && value <= most) return value;
-  complain(run, `warning: ${word}: Numerical result out of range`, 'printf');
+  printError(run, `warning: ${word}: Numerical result out of range`, 'printf');
   return isSigned && value < 0n ? least : most;
 }
 

@@ -3,9 +3,9 @@ import { byteLength, sliceBytes } from '../../../lib/bytes.ts';
 import { checkLimit } from '../../../lib/limit.ts';
 
 /** Limits for the width and the precision of a value. */
-const WIDEST = 16_000_000;
+const MAX_WIDTH = 16_000_000;
 
-const MOST_DIGITS = 100;
+const MAX_DIGITS = 100;
 
 /** Formats one value by its `%…` directive, for printf and awk. Widths count bytes, as in C. */
 export function formatted(
@@ -16,9 +16,9 @@ export function formatted(
   value: string | number | bigint,
 ): string {
   let text: string;
-  checkLimit(Math.max(width, kind === 's' ? 0 : (digits ?? 0)), WIDEST, 'characters in a field of printf');
+  checkLimit(Math.max(width, kind === 's' ? 0 : (digits ?? 0)), MAX_WIDTH, 'characters in a field of printf');
   const places = digits ?? 6;
-  if (/[efg]/i.test(kind)) checkLimit(places, MOST_DIGITS, 'decimal places in printf');
+  if (/[efg]/i.test(kind)) checkLimit(places, MAX_DIGITS, 'decimal places in printf');
   switch (kind) {
     case 's':
       text = digits === undefined ? String(value) : sliceBytes(String(value), 0, digits);

@@ -20,7 +20,7 @@ export const yes: Tool<{ text: string }> = {
 };
 
 /** Formats a number for `-f`, such as `%03g` or `node-%.0f`. */
-function shaped(format: string, value: number): string {
+function formatNumber(format: string, value: number): string {
   return format.replace(
     /%([-+ 0#]*)(\d*)(?:\.(\d+))?([efgEFG])/,
     (_all, flags: string, width: string, digits: string | undefined, kind: string) =>
@@ -78,7 +78,7 @@ export const seq: Tool<Sequence> = {
         write(run, state.at === 0 ? '' : `${out}\n`);
         return 0;
       }
-      const text = format === undefined ? value.toFixed(digits) : shaped(format, value);
+      const text = format === undefined ? value.toFixed(digits) : formatNumber(format, value);
       out +=
         (state.at === 0 ? '' : separator) +
         (value < 0 && width > 0 ? `-${text.slice(1).padStart(width - 1, '0')}` : text.padStart(width, '0'));

@@ -1,15 +1,15 @@
 /** `shuf` */
 import { checkLimit } from '../../../lib/limit.ts';
-import { MOST_ITEMS } from '../../memory.ts';
+import { MAX_ITEMS } from '../../memory.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { countOf } from '../counts.ts';
 import { linesOf, textOfLines } from '../filter.ts';
 import { fail, readOptions } from '../options.ts';
-import { whole } from '../whole-input.ts';
+import { wholeInputTool } from '../whole-input.ts';
 
-interface Shuffling {
+interface ShufState {
   readonly files: readonly string[];
   /** Lines from the arguments. */
   readonly given: readonly string[] | undefined;
@@ -24,12 +24,12 @@ const GNU = {
   long: { 'head-count': 'n', 'input-range': 'i', echo: 'e', output: 'o', 'zero-terminated': 'z', repeat: 'r' },
 };
 
-function begin(run: Run, args: readonly string[]): Shuffling | number {
+function begin(run: ShellRun, args: readonly string[]): ShufState | number {
   const options = readOptions(run, 'shuf', args, hasCoreutils(run) ? GNU : { letters: 'n:i:eo:z' });
   if (typeof options === 'number') return options;
   const count = countOf(run, 'shuf', options.get('n') ?? String(Number.MAX_SAFE_INTEGER), 'line count');
   if (count === undefined) return 1;
-  if (options.has('r')) checkLimit(count, MOST_ITEMS, 'lines from shuf -r');
+  if (options.has('r')) checkLimit(count, MAX_ITEMS, 'lines from shuf -r');
   const range = options.get('i');
   if (range !== undefined && !/^\d+-\d+$/.test(range)) return fail(run, `shuf: invalid input range: '${range}'`);
   const words = options.has('e') ? options.rest : undefined;
@@ -45,7 +45,7 @@ function begin(run: Run, args: readonly string[]): Shuffling | number {
   };
 }
 
-export const shuf = whole(begin, (run, { given, count, repeats, end, output }, text) => {
+export const shuf = wholeInputTool(begin, (run, { given, count, repeats, end, output }, text) => {
   const lines = [...(given ?? linesOf(text, end))];
   const below = (size: number) => Math.floor(run.io.random() * size);
   if (repeats === true && lines.length === 0) return fail(run, 'shuf: no lines to repeat');
@@ -70,7 +70,7 @@ const SMALL_RANGE = 100_000;
 function numbersToShuffle(range: string, count: number, random: () => number): string[] {
   const [low = 0, high = 0] = range.split('-').map(Number);
   const size = Math.max(0, high - low + 1) || 0;
-  checkLimit(Math.min(size, count), MOST_ITEMS, 'numbers in shuf');
+  checkLimit(Math.min(size, count), MAX_ITEMS, 'numbers in shuf');
   if (size <= SMALL_RANGE || size <= 2 * count) return Array.from({ length: size }, (_, at) => String(low + at));
   checkLimit(high, Number.MAX_SAFE_INTEGER, 'as the end of a range in shuf');
   const drawn = new Set<number>();

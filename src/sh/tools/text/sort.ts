@@ -1,14 +1,14 @@
 /** `sort` and `uniq` */
 import { readText } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { checkLines, filter, textOfLines } from '../filter.ts';
 import { fail, notSimulated, readOptions, usage } from '../options.ts';
 import { compareRanks, type Key, keyOf, order, type Rank, rankOf, readKey } from './sort-keys.ts';
 
-interface Sorting {
+interface SortState {
   readonly files: readonly string[];
   readonly flags: string;
   readonly keys: readonly Key[];
@@ -29,7 +29,7 @@ const SORT_WORDS = new Map(
 
 const lineEnd = ({ flags }: { readonly flags: string }) => (flags.includes('z') ? '\0' : '\n');
 
-function beginSort(run: Run, args: readonly string[]): Sorting | number {
+function beginSort(run: ShellRun, args: readonly string[]): SortState | number {
   const isGnu = hasCoreutils(run);
   const letters = `nrughcszbdfik:t:o:VMmT:S:${isGnu ? 'RC' : ''}`;
   const options = readOptions(run, 'sort', args, { letters, long: isGnu ? SORT_LONG : {}, status: 2 });
@@ -58,7 +58,7 @@ interface Ranked {
 }
 
 /** The lines with their keys, and how two of them compare by these keys. */
-function ranked(run: Run, { lines, flags, keys: given, delimiter }: Sorting) {
+function ranked(run: ShellRun, { lines, flags, keys: given, delimiter }: SortState) {
   const isGnu = hasCoreutils(run);
   const wholeLine = /[bdfghiMnRV]/.test(flags) ? [{ from: 1, fromChar: 1, to: 0, toChar: 0, flags: '' }] : [];
   const keys = (given.length > 0 ? given : wholeLine).map((key) => {
@@ -91,7 +91,7 @@ function ranked(run: Run, { lines, flags, keys: given, delimiter }: Sorting) {
   };
 }
 
-const sort = filter<Sorting>({
+const sort = filter<SortState>({
   gathers: true,
   missing: 2,
   begin: beginSort,
@@ -120,7 +120,7 @@ const sort = filter<Sorting>({
   },
 });
 
-interface Unique {
+interface UniqState {
   readonly files: readonly string[];
   readonly flags: string;
   readonly skipFields: number;
@@ -137,7 +137,7 @@ const UNIQ_LONG = {
   'check-chars': 'w',
 }; // biome-ignore format: a table reads best as running text
 
-function beginUniq(run: Run, args: readonly string[]): Unique | number {
+function beginUniq(run: ShellRun, args: readonly string[]): UniqState | number {
   const known = hasCoreutils(run) ? { letters: 'cdDuif:s:w:z', long: UNIQ_LONG } : { letters: 'cduif:s:w:z' };
   const options = readOptions(run, 'uniq', args, known);
   if (typeof options === 'number') return options;
@@ -160,7 +160,7 @@ function beginUniq(run: Run, args: readonly string[]): Unique | number {
   };
 }
 
-const uniq = filter<Unique>({
+const uniq = filter<UniqState>({
   begin: beginUniq,
   lineEnd,
   lines(run, state, lines) {
@@ -188,12 +188,12 @@ const uniq = filter<Unique>({
   },
 });
 
-function finishedGroup({ line, count, flags }: Unique): string[] {
+function finishedGroup({ line, count, flags }: UniqState): string[] {
   if (line === undefined || flags.includes('D') || flags.includes(count > 1 ? 'u' : 'd')) return [];
   return [flags.includes('c') ? `${String(count).padStart(7)} ${line}` : line];
 }
 
-function printUnique(run: Run, state: Unique, lines: readonly string[]): void {
+function printUnique(run: ShellRun, state: UniqState, lines: readonly string[]): void {
   const text = textOfLines(lines, lineEnd(state));
   if (state.output === undefined) write(run, text);
   else writeText(run, state.output, (readText(run, state.output) ?? '') + text);

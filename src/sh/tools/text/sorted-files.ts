@@ -1,31 +1,31 @@
 /** Tools that walk through two sorted files: comm, join. */
 import { checkLimit } from '../../../lib/limit.ts';
-import { MOST_ITEMS } from '../../memory.ts';
+import { MAX_ITEMS } from '../../memory.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { linesOf, textOfLines } from '../filter.ts';
-import { fail, type Options, readOptions, usage } from '../options.ts';
-import { together } from '../whole-input.ts';
+import { fail, readOptions, type ToolOptions, usage } from '../options.ts';
+import { allFilesTool } from '../whole-input.ts';
 
 /** By default, wrong order is an error only if some line is unpaired. */
-type Checking = 'always' | 'never' | 'unpaired';
+type OrderCheck = 'always' | 'never' | 'unpaired';
 
 const ORDER_OPTIONS = { 'check-order': '', 'nocheck-order': '', 'zero-terminated': 'z' };
 
-function twoFiles(run: Run, tool: string, options: Options) {
+function twoFiles(run: ShellRun, tool: string, options: ToolOptions) {
   const { rest: files } = options;
   if (files.length > 2) return usage(run, tool, `extra operand '${files[2]}'`);
   if (files.length < 2) return usage(run, tool, files.length === 1 ? `missing operand after '${files[0]}'` : '');
   const isUnchecked = options.has('nocheck-order') || !hasCoreutils(run);
-  const checking: Checking = isUnchecked ? 'never' : options.has('check-order') ? 'always' : 'unpaired';
+  const checking: OrderCheck = isUnchecked ? 'never' : options.has('check-order') ? 'always' : 'unpaired';
   return { files, checking, end: options.has('z') ? '\0' : '\n' };
 }
 
 /** Follows the two files, and notices the first line of each that is out of order. */
 function cursors(
   keys: readonly (readonly string[])[],
-  checking: Checking,
+  checking: OrderCheck,
   complain: (side: number, at: number) => void,
 ) {
   const at = [0, 0];
@@ -57,17 +57,17 @@ function cursors(
   };
 }
 
-export const comm = together(
+export const comm = allFilesTool(
   (run, args) => {
     const known = hasCoreutils(run)
       ? { letters: '123z', long: { ...ORDER_OPTIONS, 'output-delimiter': '=', total: '' } }
       : { letters: '123' };
     const options = readOptions(run, 'comm', args, known);
     if (typeof options === 'number') return options;
-    const both = twoFiles(run, 'comm', options);
-    if (typeof both === 'number') return both;
+    const operands = twoFiles(run, 'comm', options);
+    if (typeof operands === 'number') return operands;
     const shown = [0, 1, 2].filter((side) => !options.has(String(side + 1)));
-    return { ...both, shown, gap: options.get('output-delimiter') ?? '\t', hasTotal: options.has('total') };
+    return { ...operands, shown, gap: options.get('output-delimiter') ?? '\t', hasTotal: options.has('total') };
   },
   (run, { checking, end, shown, gap, hasTotal }, texts) => {
     const lines = texts.map((text) => linesOf(text, end));
@@ -87,12 +87,12 @@ export const comm = together(
   },
 );
 
-function beginJoin(run: Run, args: readonly string[]) {
+function beginJoin(run: ShellRun, args: readonly string[]) {
   const long = { ...ORDER_OPTIONS, 'ignore-case': 'i', header: '' };
   const options = readOptions(run, 'join', args, { letters: '1:2:j:t:a:v:e:o:iz', long });
   if (typeof options === 'number') return options;
-  const both = twoFiles(run, 'join', options);
-  if (typeof both === 'number') return both;
+  const operands = twoFiles(run, 'join', options);
+  if (typeof operands === 'number') return operands;
   const fields = ['1', '2'].map((side) => options.get(side) ?? options.get('j') ?? '1');
   const unpaired = [...options.all('a'), ...options.all('v')];
   const wrong = fields.find((field) => !/^[1-9]\d*$/.test(field)) ?? unpaired.find((side) => !/^[12]$/.test(side));
@@ -103,7 +103,7 @@ function beginJoin(run: Run, args: readonly string[]) {
   const separator = options.get('t')?.replace('\\0', '\0');
   if (separator !== undefined && separator.length > 1) return fail(run, `join: multi-character tab '${separator}'`);
   return {
-    ...both,
+    ...operands,
     fields: fields.map((field) => Number(field) - 1),
     unpaired,
     format,
@@ -117,7 +117,7 @@ function beginJoin(run: Run, args: readonly string[]) {
 
 type Row = readonly string[] | undefined;
 
-export const join = together(beginJoin, (run, state, texts) => {
+export const join = allFilesTool(beginJoin, (run, state, texts) => {
   const { fields, separator, headers, end } = state;
   const lines = texts.map((text) => linesOf(text, end));
   const split = (line: string) =>
@@ -134,7 +134,7 @@ export const join = together(beginJoin, (run, state, texts) => {
       ? [key, ...others(0), ...others(1)]
       : state.format.map((field) => (field === '0' ? key : pair[Number(field[0]) - 1]?.[Number(field.slice(2)) - 1]));
     out.push(cells.map((cell) => cell || state.empty).join(separator ?? ' '));
-    checkLimit(out.length, MOST_ITEMS, 'lines in join');
+    checkLimit(out.length, MAX_ITEMS, 'lines in join');
   };
   if (headers > 0 && texts.join('') !== '') print(rows[0]![0], rows[1]![0]);
   const keys = rows.map((file, side) =>

@@ -1,10 +1,10 @@
 /** `column` of util-linux. */
 import { checkLimit } from '../../../lib/limit.ts';
-import { MOST_KEPT, write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import { MAX_BUFFERED, write } from '../../streams.ts';
+import type { ShellRun } from '../../task.ts';
 import { linesOf, textOfLines } from '../filter.ts';
 import { fail, readOptions } from '../options.ts';
-import { together } from '../whole-input.ts';
+import { allFilesTool } from '../whole-input.ts';
 
 interface Layout {
   readonly files: readonly string[];
@@ -28,7 +28,7 @@ const LONG = {
   'table-right': 'R', 'table-hide': 'H', 'table-order': 'O', 'table-columns-limit': 'l', 'keep-empty-lines': 'L', 'table-name': 'n',
 }; // biome-ignore format: a table reads best as running text
 
-function begin(run: Run, args: readonly string[]): Layout | number {
+function begin(run: ShellRun, args: readonly string[]): Layout | number {
   const options = readOptions(run, 'column', args, { letters: 'ts:o:c:xN:dR:H:O:l:Ln:', long: LONG });
   if (typeof options === 'number') return options;
   const width = options.get('c') ?? '80';
@@ -52,7 +52,7 @@ function begin(run: Run, args: readonly string[]): Layout | number {
   };
 }
 
-export const column = together(begin, (run, layout, texts) => {
+export const column = allFilesTool(begin, (run, layout, texts) => {
   const lines = texts.flatMap((text) => linesOf(text)).filter((line) => layout.keepsEmpty || /\S/.test(line));
   if (lines.length === 0) return 0;
   if (layout.kind === 'table') return printTable(run, layout, lines);
@@ -74,7 +74,7 @@ function cellsOf(line: string, { separators, mostCells }: Layout): string[] {
   return isGreedy && from === line.length ? cells : [...cells, line.slice(from)];
 }
 
-function printTable(run: Run, layout: Layout, lines: readonly string[]): number {
+function printTable(run: ShellRun, layout: Layout, lines: readonly string[]): number {
   const { names, gap } = layout;
   const rows = [...(layout.showsNames ? [names] : []), ...lines.map((line) => cellsOf(line, layout))];
   const widths = names.map(() => 0);
@@ -95,7 +95,11 @@ function printTable(run: Run, layout: Layout, lines: readonly string[]): number 
     if (at === shown.at(-1) && (cell === '' || !right.includes(at))) return cell;
     return right.includes(at) ? blanks + cell : cell + blanks;
   };
-  checkLimit(rows.length * shown.reduce((sum, at) => sum + widths[at]! + gap.length, 0), MOST_KEPT, 'bytes in a table');
+  checkLimit(
+    rows.length * shown.reduce((sum, at) => sum + widths[at]! + gap.length, 0),
+    MAX_BUFFERED,
+    'bytes in a table',
+  );
   write(run, textOfLines(rows.map((row) => shown.map((at) => padded(row[at] ?? '', at)).join(gap))));
   return 0;
 }

@@ -8,7 +8,7 @@ import { hasCoreutils } from '../coreutils.ts';
 import { split } from '../files/split.ts';
 import { filter, linesOf, textOfLines } from '../filter.ts';
 import { fail, readOptions } from '../options.ts';
-import { eachLine, whole } from '../whole-input.ts';
+import { lineTool, wholeInputTool } from '../whole-input.ts';
 import { tr } from './characters.ts';
 import { cut, expand, fold, nl, paste, unexpand } from './columns.ts';
 import { cat, head, tail } from './head-tail.ts';
@@ -21,7 +21,7 @@ import { wc } from './word-count.ts';
 /** A byte that is not part of a valid character. */
 const ODD_BYTE = /[\udc80-\udcff]/u;
 
-const tac = whole<{ readonly separator?: string; readonly isBefore?: boolean }>(
+const tac = wholeInputTool<{ readonly separator?: string; readonly isBefore?: boolean }>(
   (run, args) => {
     const known = hasCoreutils(run) ? { letters: 'bs:', long: { before: 'b', separator: 's' } } : { letters: '' };
     const options = readOptions(run, 'tac', args, known);
@@ -111,7 +111,7 @@ export const TEXT_TOOLS: Readonly<Record<string, Tool>> = {
   column,
   comm,
   cut,
-  dos2unix: eachLine('dos2unix', (line) => line.replace(/\r$/, '')),
+  dos2unix: lineTool('dos2unix', (line) => line.replace(/\r$/, '')),
   envsubst,
   expand,
   fold,
@@ -120,7 +120,7 @@ export const TEXT_TOOLS: Readonly<Record<string, Tool>> = {
   nl,
   paste,
   // A line with an invalid character stays unchanged.
-  rev: eachLine('rev', (line) => (ODD_BYTE.test(line) ? line : [...line].reverse().join(''))),
+  rev: lineTool('rev', (line) => (ODD_BYTE.test(line) ? line : [...line].reverse().join(''))),
   seq,
   shuf,
   split,

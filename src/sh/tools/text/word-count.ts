@@ -2,7 +2,7 @@
 import { byteLength } from '../../../lib/bytes.ts';
 import { fileSize, stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { filter } from '../filter.ts';
 import { readOptions } from '../options.ts';
@@ -64,7 +64,7 @@ export const wc = filter<Counts>({
 });
 
 /** GNU makes room for the size of all files, and for seven digits if a size is unknown. */
-function columnWidth(run: Run, files: readonly string[]): number {
+function columnWidth(run: ShellRun, files: readonly string[]): number {
   const infos = (files.length === 0 ? ['-'] : files).flatMap(
     (file) => stat(run, file === '-' ? '/dev/fd/0' : file) ?? [],
   );
@@ -78,7 +78,7 @@ function countWords(state: Counts, text: string): void {
   state.inWord = /\S/.test(text.slice(-1));
 }
 
-function countsLine(run: Run, { shown, files, width = 9 }: Counts, counts: readonly number[], name: string): void {
+function countsLine(run: ShellRun, { shown, files, width = 9 }: Counts, counts: readonly number[], name: string): void {
   const isAlone = shown.length === 1 && files.length < 2;
   const columns = [...shown].map((kind) => String(counts[KINDS.indexOf(kind)]).padStart(isAlone ? 0 : width));
   write(run, `${columns.join(' ')}${files.length === 0 ? '' : ` ${name}`}\n`);

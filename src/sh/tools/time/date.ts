@@ -5,10 +5,10 @@ import { localZone, type ZoneAt } from '../../../lib/time/local-time.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { stat } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
-import type { Simple } from '../../tool.ts';
+import type { ShellRun } from '../../task.ts';
+import type { SimpleTool } from '../../tool.ts';
 import { hasCoreutils, isOnMachine } from '../coreutils.ts';
-import { fail, notSimulated, type Options, readOptions, usage } from '../options.ts';
+import { fail, notSimulated, readOptions, type ToolOptions, usage } from '../options.ts';
 import { readDate, readDateBy } from './parse-date.ts';
 import { readGnuDate } from './parse-gnu-date.ts';
 
@@ -19,12 +19,12 @@ const BUSYBOX = { letters: 'ud:r:Rs:I::D:', long: LONG };
 const ISO_FORMATS = { date: '%F', hours: '%FT%H%:z', minutes: '%FT%R%:z', seconds: '%FT%T%:z', ns: '%FT%T,%N%:z' };
 const RFC_FORMATS = { date: '%F', seconds: '%F %T%:z', ns: '%F %T.%N%:z' };
 
-export function zoneOf(run: Run): ZoneAt {
+export function zoneOf(run: ShellRun): ZoneAt {
   const { vars, exported } = run.task;
   return localZone(exported.has('TZ') ? vars.get('TZ') : undefined, hasCoreutils(run));
 }
 
-export const date: Simple = (run, args) => {
+export const date: SimpleTool = (run, args) => {
   const isGnu = hasCoreutils(run);
   const options = readOptions(run, 'date', args, isGnu ? GNU : BUSYBOX);
   if (typeof options === 'number') return options;
@@ -47,7 +47,7 @@ export const date: Simple = (run, args) => {
   return 0;
 };
 
-function formatOf(options: Options): string | undefined {
+function formatOf(options: ToolOptions): string | undefined {
   const given = options.rest.find((arg) => arg.startsWith('+'));
   if (given !== undefined) return given.slice(1);
   if (options.has('R')) return '%a, %d %b %Y %T %z';
@@ -56,7 +56,7 @@ function formatOf(options: Options): string | undefined {
   return Object.entries(options.has('I') ? ISO_FORMATS : RFC_FORMATS).find(([name]) => name.startsWith(precision))?.[1];
 }
 
-function readGiven(run: Run, text: string, form: string | undefined, zoneAt: ZoneAt): number | undefined {
+function readGiven(run: ShellRun, text: string, form: string | undefined, zoneAt: ZoneAt): number | undefined {
   const now = run.io.wallMs();
   if (hasCoreutils(run)) return readGnuDate(text, now, zoneAt);
   const { offsetMs } = zoneAt(now);
@@ -64,7 +64,7 @@ function readGiven(run: Run, text: string, form: string | undefined, zoneAt: Zon
   return local === undefined || text.startsWith('@') ? local : local - offsetMs;
 }
 
-function setClock(run: Run): number {
+function setClock(run: ShellRun): number {
   const isAllowed = hasCapability(run.me.config, 'SYS_TIME') && run.io.callProblem(run, 'clock_settime') === undefined;
   if (isOnMachine(run) || isAllowed) return notSimulated(run, 'date -s; use fault inject clock-skew');
   return fail(run, `date: ${hasCoreutils(run) ? 'cannot' : "can't"} set date: Operation not permitted`);

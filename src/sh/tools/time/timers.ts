@@ -5,7 +5,7 @@ import { SECOND } from '../../../lib/units.ts';
 import { awaitChild, familyOf, reap, spawn } from '../../interpreter/processes.ts';
 import { signalName } from '../../interpreter/signals.ts';
 import { keepOpen, openFile, write } from '../../streams.ts';
-import type { Run, Stream } from '../../task.ts';
+import type { ShellRun, Stream } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils, isOnMachine } from '../coreutils.ts';
 import { fail, readOptions, usage } from '../options.ts';
@@ -26,7 +26,7 @@ interface Timeout extends Child {
 }
 
 /** In microseconds. The machines also take the durations of `advance`, such as `1m30s` and `500ms`. */
-function durationOf(run: Run, text: string): number | undefined {
+function durationOf(run: ShellRun, text: string): number | undefined {
   const match = /^((?:\d+(?:\.\d*)?|\.\d+)(?:e[-+]?\d+)?)([smhd]?)$/.exec(text);
   if (match === null) return isOnMachine(run) ? parseDuration(text) : undefined;
   return Math.round(Number(match[1]) * SECOND * ({ s: 1, m: 60, h: 3_600, d: 86_400 }[match[2] ?? ''] ?? 1));
@@ -97,7 +97,7 @@ const sleep: Tool<{ readonly until: number }> = {
   },
 };
 
-interface Timing extends Child {
+interface TimeState extends Child {
   readonly startedAt: number;
   readonly isPosix: boolean;
   readonly format?: string | undefined;
@@ -109,7 +109,7 @@ const GNU_TIME =
   '%Uuser %Ssystem %Eelapsed %PCPU (0avgtext+0avgdata %Mmaxresident)k\n0inputs+0outputs (0major+0minor)pagefaults 0swaps';
 
 /** The program, not the keyword of the shell. Commands use no CPU time here. */
-const time: Tool<Timing> = {
+const time: Tool<TimeState> = {
   start(run, args) {
     const long = { portability: 'p', format: 'f', output: 'o', append: 'a' };
     const options = readOptions(run, 'time', args, { letters: 'pf:o:a', long, others: 'vq', stops: true });

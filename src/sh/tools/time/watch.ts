@@ -4,12 +4,12 @@ import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { reap, spawn } from '../../interpreter/processes.ts';
 import { write } from '../../streams.ts';
-import type { Run, Stream, Wait } from '../../task.ts';
+import type { ShellRun, Stream, Wait } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { hasCoreutils, isOnMachine } from '../coreutils.ts';
 import { fail, readOptions, usage } from '../options.ts';
 
-interface Watching {
+interface WatchState {
   readonly seconds: number;
   readonly command: string;
   /** `-x`: the command runs without a shell. */
@@ -30,7 +30,7 @@ const PROCPS = {
 
 const CLEAR = '\x1b[H\x1b[J';
 
-export const watch: Tool<Watching> = {
+export const watch: Tool<WatchState> = {
   start(run, args) {
     const options = readOptions(run, 'watch', args, {
       ...(hasCoreutils(run) ? PROCPS : { letters: 'n:t' }),
@@ -58,7 +58,7 @@ export const watch: Tool<Watching> = {
   },
 };
 
-function startCommand(run: Run, state: Watching): void {
+function startCommand(run: ShellRun, state: WatchState): void {
   const argv = state.argv ?? [isOnMachine(run) ? 'bash' : 'sh', '-c', state.command];
   if (hasCoreutils(run)) {
     state.output = { k: 'capture', text: '' };
@@ -70,7 +70,7 @@ function startCommand(run: Run, state: Watching): void {
   state.pid = spawn(run, argv);
 }
 
-function showResult(run: Run, state: Watching): Wait | number {
+function showResult(run: ShellRun, state: WatchState): Wait | number {
   const { io, task } = run;
   const { output, before, seconds } = state;
   const status = reap(run, state.pid);

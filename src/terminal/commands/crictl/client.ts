@@ -10,7 +10,7 @@ import {
   type CriResult,
   type Sandbox,
 } from '../../../k8s/api/protocols/cri.ts';
-import type { Answer } from '../../../k8s/kubectl/connection.ts';
+import type { CallResult } from '../../../k8s/kubectl/connection.ts';
 import { columns } from '../../../lib/text-columns.ts';
 import type { CommandIo } from '../../command.ts';
 
@@ -24,7 +24,7 @@ export async function ask<M extends CriMethod>(
   hear?: (item: unknown) => void,
 ): Promise<CriMethods[M]['response']> {
   const options = { host: io.host, timeoutMs: hear === undefined ? 120_000 : 0, signal: io.signal };
-  let answer: Answer = { ok: false, error: 'EOF' };
+  let answer: CallResult = { ok: false, error: 'EOF' };
   for await (const piece of io.gateway.stream(`127.0.0.1:${CRI_PORT}`, request, options)) {
     if ('end' in piece) answer = piece.end;
     else hear?.(piece.item);

@@ -48,7 +48,7 @@ const DEPENDENCY = 'name version repository condition tags enabled import-values
 const sanitized = (value: string): string => value.replace(/\s/g, ' ').replace(/[^\p{L}\p{M}\p{N}\p{P}\p{S} ]/gu, '');
 
 /** Selects fields and converts numbers to strings, as in `appVersion: 1.0`. */
-function known(fields: string, object: JsonObject): JsonObject {
+function pickFields(fields: string, object: JsonObject): JsonObject {
   const entries = fields.split(' ').flatMap((name) => {
     const value = object[name];
     if (name === 'repository') return [[name, text(object, name)] as const];
@@ -185,13 +185,13 @@ function attempt<T>(what: string, make: () => T): T {
 /** @throws HelmError if Chart.yaml is invalid */
 function readMetadata(data: string): JsonObject {
   const read = attempt('cannot load Chart.yaml', () => readYamlMap(data));
-  const metadata = known(FIELDS, { ...read, apiVersion: text(read, 'apiVersion') || 'v1' });
+  const metadata = pickFields(FIELDS, { ...read, apiVersion: text(read, 'apiVersion') || 'v1' });
   if (isRecord(metadata['annotations'])) {
     const annotations = Object.entries(metadata['annotations']).map(([key, value]) => [key, String(value)]);
     metadata['annotations'] = plainData(Object.fromEntries(annotations));
   }
   const listed = (name: string, fields: string) => {
-    if (metadata[name] !== undefined) metadata[name] = objects(metadata, name).map((each) => known(fields, each));
+    if (metadata[name] !== undefined) metadata[name] = objects(metadata, name).map((each) => pickFields(fields, each));
   };
   listed('maintainers', 'name email url');
   listed('dependencies', DEPENDENCY);

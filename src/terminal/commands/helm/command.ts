@@ -29,7 +29,7 @@ function helmContext(io: CommandIo): HelmContext {
     fetch: (url) => download(io, url),
     remove: (path) => io.fs.rm(path, { force: true }),
     // Random numbers of the laptop, separate from the cluster's, so that typed commands do not change what the cluster does.
-    chance: () => {
+    newRandom: () => {
       let n = 0;
       return () => mix(fnv32a(String(seed)), n++) / 2 ** 32;
     },

@@ -1,11 +1,11 @@
 /** Completion for helm: commands, flags, releases. */
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { parseSpecs } from '../../../k8s/kubectl/flags.ts';
-import { commands, commandsBelow, GLOBAL_FLAGS } from './command-facts.ts';
+import { commands, commandsBelow, GLOBAL_FLAGS } from './command-table.ts';
 import { HelmError } from './errors.ts';
 import { findCommand, flagsOf } from './helm.ts';
 import { Storage } from './releases/storage.ts';
-import { type HelmContext, Run } from './run.ts';
+import { type HelmContext, HelmRun } from './run.ts';
 
 const TAKES_RELEASE = /^(get .*|history|rollback|status|test|uninstall|upgrade)$/;
 
@@ -27,7 +27,7 @@ export async function complete(argv: readonly string[], context: HelmContext): P
   try {
     const flags = flagsOf(path, rest);
     if (flags.args.length > 0 && path !== 'uninstall') return [];
-    const run = await Run.open(context, flags, path);
+    const run = await HelmRun.open(context, flags, path);
     const releases = await new Storage(await run.session(), run.namespace).list();
     return matching([...new Set(releases.map(({ name }) => name))]);
   } catch (error) {

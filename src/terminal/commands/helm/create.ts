@@ -5,10 +5,10 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { perform } from '../../perform.ts';
 import { HelmError } from './errors.ts';
-import type { Run } from './run.ts';
+import type { HelmRun } from './run.ts';
 import { starterChart } from './starter-chart.ts';
 
-export async function create(run: Run): Promise<void> {
+export async function create(run: HelmRun): Promise<void> {
   const [path = ''] = run.flags.args;
   run.out(`Creating ${path}\n`);
   const name = baseName(path);

@@ -6,7 +6,7 @@ import { didYouMean } from '../../../k8s/kubectl/did-you-mean.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS, isAbsent } from './command-facts.ts';
+import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS, isAbsent } from './command-table.ts';
 import { create } from './create.ts';
 import { HelmError, messageOf, NotSimulated } from './errors.ts';
 import { helpFor, topicOf, usageOf } from './help.ts';
@@ -20,12 +20,12 @@ import { upgrade } from './releases/upgrade.ts';
 import { pack, pull } from './repositories/pull.ts';
 import { repo } from './repositories/repositories.ts';
 import { search } from './repositories/search.ts';
-import { type HelmContext, Run } from './run.ts';
+import { type HelmContext, HelmRun } from './run.ts';
 import { lint, show } from './show.ts';
 import { template } from './template.ts';
 import { HELM_VERSION } from './templates/template-data.ts';
 
-type Handler = (run: Run) => Promise<void>;
+type Handler = (run: HelmRun) => Promise<void>;
 
 const handlers: Readonly<Record<string, Handler>> = {
   create,
@@ -129,7 +129,7 @@ async function dispatch(argv: readonly string[], context: HelmContext): Promise<
   }
   const handler = handlers[path] ?? handlers[path.split(' ')[0] ?? ''];
   if (handler === undefined) throw new NotSimulated(`helm ${path}`);
-  await handler(await Run.open(context, flags, path));
+  await handler(await HelmRun.open(context, flags, path));
 }
 
 /** @throws KubectlError with pflag's message */
@@ -144,10 +144,10 @@ function checkFlags(context: HelmContext, flags: Flags): void {
   const [output, wait] = [flags.text('output'), flags.text('wait')];
   if (wait === 'legacy') throw new NotSimulated('helm --wait=legacy');
   if (!['', 'table', 'json', 'yaml'].includes(output)) throw refuse('-o, --output', output, 'invalid format type');
-  const meant = { true: 'watcher', false: 'hookOnly' }[wait];
-  if (meant !== undefined)
+  const strategy = { true: 'watcher', false: 'hookOnly' }[wait];
+  if (strategy !== undefined)
     context.stderr(
-      `level=WARN msg="--wait=${wait} is deprecated (boolean value) and can be replaced with --wait=${meant}"\n`,
+      `level=WARN msg="--wait=${wait} is deprecated (boolean value) and can be replaced with --wait=${strategy}"\n`,
     );
   else if (!['', 'watcher', 'legacy', 'hookOnly'].includes(wait))
     throw refuse('--wait', wait, `invalid wait input ${goQuote(wait)}. Valid inputs are watcher, hookOnly, and legacy`);
@@ -190,7 +190,7 @@ function takesNext(word: string, path: string): boolean {
   return spec !== undefined && spec.kind !== 'switch' && !Object.hasOwn(ALONE, spec.name);
 }
 
-async function version(run: Run): Promise<void> {
+async function version(run: HelmRun): Promise<void> {
   const commit = '05fa37973dc9e42b76e1d2883494c87174b6074f';
   run.out(
     run.flags.is('short')
@@ -199,7 +199,7 @@ async function version(run: Run): Promise<void> {
   );
 }
 
-async function environment(run: Run): Promise<void> {
+async function environment(run: HelmRun): Promise<void> {
   const home = run.context.env['HOME'] ?? '/root';
   const values: Readonly<Record<string, string>> = {
     HELM_BIN: 'helm',

@@ -1,6 +1,6 @@
 /** Output of `--help` in helm's layout. */
 import { type FlagSpec, parseSpecs } from '../../../k8s/kubectl/flags.ts';
-import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS } from './command-facts.ts';
+import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS } from './command-table.ts';
 
 const TYPES = { switch: '', text: ' string', list: ' strings', number: ' int', duration: ' duration' } as const;
 

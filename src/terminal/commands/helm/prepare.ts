@@ -8,23 +8,23 @@ import { baseName } from '../../../lib/paths.ts';
 import { type Chart, definitionsOf } from './chart.ts';
 import { HelmError, messageOf } from './errors.ts';
 import type { Values } from './merge-maps.ts';
-import { Cluster, type Item } from './releases/cluster.ts';
+import { Cluster, type ReleaseObject } from './releases/cluster.ts';
 import { waitUntil } from './releases/readiness.ts';
 import type { Hook } from './releases/release.ts';
 import { Storage } from './releases/storage.ts';
 import { givenValues, installableChart } from './repositories/chart-source.ts';
 import { processDependencies } from './repositories/dependencies.ts';
 import { renderChart } from './resources-of-chart.ts';
-import type { Run } from './run.ts';
+import type { HelmRun } from './run.ts';
 import { checkSchemas } from './schema.ts';
-import { type Capabilities, madeUpCapabilities } from './templates/template-data.ts';
+import { type Capabilities, defaultCapabilities } from './templates/template-data.ts';
 
 import { Coalescing } from './values.ts';
 
 export type DryRun = 'none' | 'client' | 'server';
 
 /** Reads the spellings of `--dry-run`. */
-export function dryRunOf(run: Run, isTemplate = false): DryRun {
+export function dryRunOf(run: HelmRun, isTemplate = false): DryRun {
   const value = run.flags.is('validate') ? 'server' : run.flags.text('dry-run');
   const bad = (valid: string) => new HelmError(`invalid dry-run value (${goQuote(value)}). Must be ${valid}`);
   if (value === 'unset') {
@@ -36,9 +36,9 @@ export function dryRunOf(run: Run, isTemplate = false): DryRun {
   if (isTemplate && (isFalse || value === 'none')) throw bad('"server" or "client"');
   if (value === 'none') return value;
   if (!isFalse && !/^(1|t|T|true|TRUE|True)$/.test(value)) throw bad('"none", "server", or "client"');
-  const meant = isFalse ? 'none' : 'client';
-  run.log('WARN', `boolean '--dry-run=${value}' flag is deprecated and must be replaced with '--dry-run=${meant}'`);
-  return meant;
+  const strategy = isFalse ? 'none' : 'client';
+  run.log('WARN', `boolean '--dry-run=${value}' flag is deprecated and must be replaced with '--dry-run=${strategy}'`);
+  return strategy;
 }
 
 const NAME = /^[a-z0-9]([-a-z0-9]*[a-z0-9])?(\.[a-z0-9]([-a-z0-9]*[a-z0-9])?)*$/;
@@ -51,7 +51,7 @@ export function nameProblem(name: string): string | undefined {
 }
 
 /** Name of the release and of the chart, from arguments and flags. */
-function nameAndChart({ flags, context }: Run, fallback: string): [name: string, chart: string] {
+function nameAndChart({ flags, context }: HelmRun, fallback: string): [name: string, chart: string] {
   const [first = '', second, ...rest] = flags.args;
   if (rest.length > 0) throw new HelmError(`expected at most two arguments, unexpected arguments: ${rest.join(', ')}`);
   if (second !== undefined) {
@@ -77,7 +77,7 @@ export interface Prepared {
   readonly dryRun: DryRun;
 }
 
-export interface Purpose {
+export interface InstallPurpose {
   /** Default name of the release. */
   readonly name: string;
   readonly isTemplate?: boolean;
@@ -85,7 +85,7 @@ export interface Purpose {
   readonly replaces?: boolean;
 }
 
-export async function prepareInstall(run: Run, purpose: Purpose): Promise<Prepared> {
+export async function prepareInstall(run: HelmRun, purpose: InstallPurpose): Promise<Prepared> {
   const { flags } = run;
   const { name: fallback, isTemplate = false, replaces = flags.is('replace') } = purpose;
   const dryRun = dryRunOf(run, isTemplate);
@@ -104,12 +104,12 @@ export async function prepareInstall(run: Run, purpose: Purpose): Promise<Prepar
   if (cluster !== undefined && !flags.is('skip-crds')) await installDefinitions(run, cluster, chart, dryRun);
   const capabilities = await (cluster?.capabilities() ?? givenCapabilities(run));
   const release = { name, namespace: run.namespace, revision: 1, isUpgrade: flags.is('is-upgrade') };
-  const rendered = await fillIn(run, { chart, values, release, capabilities, cluster });
+  const rendered = await renderRelease(run, { chart, values, release, capabilities, cluster });
   return { ...rendered, name, chart, values, cluster, dryRun };
 }
 
 /** Checks that the name is valid and, if there is a cluster, not in use. */
-async function checkName(run: Run, name: string, cluster: Cluster | undefined, replaces: boolean): Promise<void> {
+async function checkName(run: HelmRun, name: string, cluster: Cluster | undefined, replaces: boolean): Promise<void> {
   const fail = (problem: string) => {
     run.log('ERROR', 'release name check failed', { error: problem });
     return new HelmError(`release name check failed: ${problem}`);
@@ -123,18 +123,18 @@ async function checkName(run: Run, name: string, cluster: Cluster | undefined, r
 }
 
 /** Capabilities from flags and defaults, without contacting the cluster. */
-function givenCapabilities({ flags }: Run): Capabilities {
+function givenCapabilities({ flags }: HelmRun): Capabilities {
   const version = flags.text('kube-version');
-  return madeUpCapabilities(version === '' ? undefined : `v${version.replace(/^v/, '')}`, flags.list('api-versions'));
+  return defaultCapabilities(version === '' ? undefined : `v${version.replace(/^v/, '')}`, flags.list('api-versions'));
 }
 
-export function hidingProblem(run: Run): HelmError {
+export function hidingProblem(run: HelmRun): HelmError {
   const problem = 'hiding Kubernetes secrets requires a dry-run mode';
   if (run.command !== 'upgrade') run.log('ERROR', problem);
   return new HelmError(problem);
 }
 
-interface Filling {
+interface RenderInput {
   readonly chart: Chart;
   readonly values: Values;
   readonly release: { name: string; namespace: string; revision: number; isUpgrade: boolean };
@@ -142,14 +142,14 @@ interface Filling {
   readonly cluster: Cluster | undefined;
 }
 
-export function fillIn(run: Run, { chart, values, release, capabilities, cluster }: Filling) {
+export function renderRelease(run: HelmRun, { chart, values, release, capabilities, cluster }: RenderInput) {
   const computed = new Coalescing(run.warn).chart(chart, values);
   if (!run.flags.is('skip-schema-validation')) checkSchemas(chart, computed);
   const lookup = cluster === undefined ? undefined : cluster.lookUp.bind(cluster);
   return renderChart(run, { chart, values: computed, release, capabilities, lookup });
 }
 
-export async function reachable(run: Run): Promise<Cluster> {
+export async function reachable(run: HelmRun): Promise<Cluster> {
   try {
     return new Cluster(await run.session(), run.namespace);
   } catch (error) {
@@ -160,14 +160,14 @@ export async function reachable(run: Run): Promise<Cluster> {
 }
 
 /** Installs CRDs before the other objects, which may use them. */
-async function installDefinitions(run: Run, cluster: Cluster, chart: Chart, dryRun: DryRun): Promise<void> {
+async function installDefinitions(run: HelmRun, cluster: Cluster, chart: Chart, dryRun: DryRun): Promise<void> {
   const definitions = definitionsOf(chart);
   if (definitions.length === 0) return;
   if (dryRun !== 'none') {
     run.log('WARN', 'This chart or one of its subcharts contains CRDs. Rendering may fail or contain inaccuracies.');
     return;
   }
-  const made: Item[] = [];
+  const made: ReleaseObject[] = [];
   for (const { name, data } of definitions) {
     try {
       const items = await cluster.build(data, false);

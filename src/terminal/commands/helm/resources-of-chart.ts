@@ -8,9 +8,9 @@ import { HelmError, NotSimulated } from './errors.ts';
 import type { Values } from './merge-maps.ts';
 import { sortManifests } from './releases/manifests.ts';
 import type { Hook } from './releases/release.ts';
-import type { Run } from './run.ts';
+import type { HelmRun } from './run.ts';
 import { type RenderOptions, renderTemplates } from './templates/render.ts';
-import { type Capabilities, type ReleaseFacts, templatesOf } from './templates/template-data.ts';
+import { type Capabilities, type ReleaseData, templatesOf } from './templates/template-data.ts';
 
 import { copyOf } from './values.ts';
 
@@ -24,7 +24,7 @@ export interface RenderRequest {
   readonly chart: Chart;
   /** Values of the chart including its subcharts. */
   readonly values: Values;
-  readonly release: ReleaseFacts;
+  readonly release: ReleaseData;
   readonly capabilities: Capabilities;
   readonly lookup: RenderOptions['lookup'];
 }
@@ -41,7 +41,7 @@ export class BadChart extends HelmError {
 }
 
 /** @throws BadChart */
-export async function renderChart(run: Run, request: RenderRequest): Promise<Rendered> {
+export async function renderChart(run: HelmRun, request: RenderRequest): Promise<Rendered> {
   const { chart, values, release, capabilities, lookup } = request;
   const wanted = text(chart.metadata, 'kubeVersion');
   if (wanted !== '' && !isInRange(wanted, capabilities.version))
@@ -50,7 +50,7 @@ export async function renderChart(run: Run, request: RenderRequest): Promise<Ren
       '',
     );
   const files = await renderTemplates(() => templatesOf(chart, copyOf(values), release, capabilities), {
-    surroundings: () => run.surroundings(),
+    environment: () => run.environment(),
     lookup,
   }).catch((error: unknown) => {
     throw error instanceof HelmError && !(error instanceof NotSimulated) ? new BadChart(error.message, '') : error;

@@ -8,7 +8,7 @@ import { Session } from '../../../k8s/kubectl/session.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { perform } from '../../perform.ts';
 import { HelmError, messageOf } from './errors.ts';
-import type { Surroundings } from './templates/format-functions.ts';
+import type { TemplateEnvironment } from './templates/format-functions.ts';
 import type { Warn } from './values.ts';
 
 /** kubectl's context, with what helm needs in addition. */
@@ -20,7 +20,7 @@ export interface HelmContext extends CommandContext {
   /** Removes a file, if there is one. */
   remove(path: string): Promise<void>;
   /** Creates a generator of random numbers, 0…1; each call returns the same sequence. */
-  chance(): () => number;
+  newRandom(): () => number;
 }
 
 /** kubectl's flags by the equivalent flags of helm. */
@@ -37,7 +37,7 @@ const SAME: Readonly<Record<string, string>> = {
   'kube-token': 'token',
 };
 
-export class Run {
+export class HelmRun {
   readonly context: HelmContext;
   readonly flags: Flags;
   readonly command: string;
@@ -54,7 +54,7 @@ export class Run {
     this.namespace = namespace;
   }
 
-  static async open(context: HelmContext, flags: Flags, command: string): Promise<Run> {
+  static async open(context: HelmContext, flags: Flags, command: string): Promise<HelmRun> {
     const words = flags.written.flatMap((word) => {
       const [, name = '', value = ''] = /^--([^=]*)=(.*)$/s.exec(word) ?? [];
       const same = SAME[name];
@@ -64,7 +64,7 @@ export class Run {
     if (given !== undefined && given !== '') words.unshift(`--namespace=${given}`);
     const clusterFlags = parseFlags(parseSpecs(globalFlags), words);
     const namespace = clusterFlags.text('namespace') || (await namespaceOf(context, clusterFlags));
-    return new Run(context, flags, command, clusterFlags, namespace);
+    return new HelmRun(context, flags, command, clusterFlags, namespace);
   }
 
   out(text: string): void {
@@ -99,8 +99,8 @@ export class Run {
     return this.opened;
   }
 
-  surroundings(): Surroundings {
-    return { nowMs: this.context.now(), random: this.context.chance() };
+  environment(): TemplateEnvironment {
+    return { nowMs: this.context.now(), random: this.context.newRandom() };
   }
 
   /** Current time as in Go's JSON. */

@@ -37,11 +37,11 @@ export function schemaProblems(chart: Chart, values: Values): string {
 export function valuesProblem(source: string, values: Values): string {
   const schema: unknown = JSON.parse(source);
   const problems = new Checker(schema).check(schema, plainData(values), '');
-  return problems.length === 0 ? '' : `${problems.map((each) => written(each, '')).join('\n')}\n`;
+  return problems.length === 0 ? '' : `${problems.map((each) => problemText(each, '')).join('\n')}\n`;
 }
 
-function written({ at, message, causes }: Problem, indent: string): string {
-  return [`${indent}- at '${at}': ${message}`, ...causes.map((each) => written(each, `${indent}  `))].join('\n');
+function problemText({ at, message, causes }: Problem, indent: string): string {
+  return [`${indent}- at '${at}': ${message}`, ...causes.map((each) => problemText(each, `${indent}  `))].join('\n');
 }
 
 function matches(pattern: string, value: string): boolean {
@@ -85,8 +85,8 @@ class Checker {
     if (!isRecord(schema)) return [];
     const types = typeof schema['type'] === 'string' ? [schema['type']] : texts(schema, 'type');
     const type = typeOf(value);
-    const isFitting = types.some((each) => each === type || (each === 'integer' && Number.isInteger(value)));
-    if (types.length > 0 && !isFitting) return [single(at, `got ${type}, want ${types.join(' or ')}`)];
+    const hasType = types.some((each) => each === type || (each === 'integer' && Number.isInteger(value)));
+    if (types.length > 0 && !hasType) return [single(at, `got ${type}, want ${types.join(' or ')}`)];
     return [
       ...this.referred(schema, value, at),
       ...this.scalar(schema, value, at),

@@ -2,29 +2,29 @@
  * `--set a.b=1,list[0].name=x,tags={a,b}`: lines that set values.
  * @source helm pkg/strvals/parser.go
  */
-import { jsonComplaint } from '../../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../../lib/go-json.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { Int64 } from '../../../lib/go-template/values.ts';
 import { isTable, type Values } from './merge-maps.ts';
 
 /** Type of a value: number or text by its look, always text, JSON, the contents of a file, or literal text. */
-export type Reading = 'typed' | 'string' | 'json' | 'file' | 'literal';
+export type ValueType = 'typed' | 'string' | 'json' | 'file' | 'literal';
 
 const MAX_INDEX = 65_536;
 const MAX_DEPTH = 30;
 
 /** @throws Error with helm's message */
-export function setValues(line: string, values: Values, reading: Reading, readFile = (_path: string) => ''): void {
-  new Line(line, reading, readFile).into(values);
+export function setValues(line: string, values: Values, reading: ValueType, readFile = (_path: string) => ''): void {
+  new SetParser(line, reading, readFile).into(values);
 }
 
-class Line {
+class SetParser {
   private readonly text: string;
-  private readonly reading: Reading;
+  private readonly reading: ValueType;
   private readonly readFile: (path: string) => string;
   private at = 0;
 
-  constructor(text: string, reading: Reading, readFile: (path: string) => string) {
+  constructor(text: string, reading: ValueType, readFile: (path: string) => string) {
     this.text = text;
     this.reading = reading;
     this.readFile = readFile;
@@ -132,14 +132,14 @@ class Line {
     }
     for (let end = rest.length; end > 0; end--) {
       const value = rest.slice(0, end);
-      if (!/^\s*(,|$)/.test(rest.slice(end)) || jsonComplaint(value) !== undefined) continue;
+      if (!/^\s*(,|$)/.test(rest.slice(end)) || jsonSyntaxError(value) !== undefined) continue;
       try {
         const parsed: unknown = JSON.parse(value);
         this.at += end + (/^\s*,?/.exec(rest.slice(end)) ?? [''])[0].length;
         return parsed;
       } catch {}
     }
-    throw new Error(jsonComplaint(rest)?.message ?? 'invalid JSON');
+    throw new Error(jsonSyntaxError(rest)?.message ?? 'invalid JSON');
   }
 
   private read(text: string): unknown {

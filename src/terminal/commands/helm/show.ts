@@ -14,14 +14,14 @@ import { HelmError, messageOf, NotSimulated } from './errors.ts';
 import { mergeMaps, type Values } from './merge-maps.ts';
 import { givenValues, readChart } from './repositories/chart-source.ts';
 import { processDependencies } from './repositories/dependencies.ts';
-import type { Run } from './run.ts';
+import type { HelmRun } from './run.ts';
 import { checkSchemas, valuesProblem } from './schema.ts';
 import { readYaml, readYamlMap } from './templates/format-functions.ts';
 import { renderTemplates } from './templates/render.ts';
-import { madeUpCapabilities, templatesOf } from './templates/template-data.ts';
+import { defaultCapabilities, templatesOf } from './templates/template-data.ts';
 import { Coalescing, copyOf } from './values.ts';
 
-export async function show(run: Run): Promise<void> {
+export async function show(run: HelmRun): Promise<void> {
   const [name = ''] = run.flags.args;
   const what = run.command.slice('show '.length);
   const chart = await readChart(run, name);
@@ -39,12 +39,12 @@ export async function show(run: Run): Promise<void> {
 
 type Severity = 'INFO' | 'WARNING' | 'ERROR';
 
-interface Remark {
+interface LintMessage {
   readonly severity: Severity;
   readonly text: string;
 }
 
-export async function lint(run: Run): Promise<void> {
+export async function lint(run: HelmRun): Promise<void> {
   const { flags } = run;
   const paths = flags.args.length === 0 ? ['.'] : flags.args;
   const given = await givenValues(run);
@@ -59,10 +59,10 @@ export async function lint(run: Run): Promise<void> {
       failed++;
       continue;
     }
-    const remarks = await remarksOn(run, path, directory, given);
-    const isFine = remarks.every(({ severity }) => severity === 'INFO');
-    if (isFine && flags.is('quiet')) continue;
-    hasRemarks ||= !isFine;
+    const remarks = await lintChart(run, path, directory, given);
+    const hasPassed = remarks.every(({ severity }) => severity === 'INFO');
+    if (hasPassed && flags.is('quiet')) continue;
+    hasRemarks ||= !hasPassed;
     run.out(`==> Linting ${path}\n`);
     for (const { severity, text: remark } of remarks)
       if (severity !== 'INFO' || !flags.is('quiet')) run.out(`[${severity}] ${remark}\n`);
@@ -75,9 +75,9 @@ export async function lint(run: Run): Promise<void> {
   if (hasRemarks || !flags.is('quiet')) run.out(`${summary}\n`);
 }
 
-async function remarksOn(run: Run, path: string, directory: string, given: Values): Promise<Remark[]> {
+async function lintChart(run: HelmRun, path: string, directory: string, given: Values): Promise<LintMessage[]> {
   const { fs } = run.context;
-  const remarks: Remark[] = [];
+  const remarks: LintMessage[] = [];
   const say = (severity: Severity, about: string, problem: string) =>
     remarks.push({ severity, text: `${about}: ${problem}` });
   try {
@@ -136,7 +136,7 @@ function lintMetadata(metadata: Values, say: (severity: Severity, problem: strin
 }
 
 async function lintTemplates(
-  run: Run,
+  run: HelmRun,
   chart: Chart,
   given: Values,
   say: (severity: Severity, about: string, problem: string) => void,
@@ -149,9 +149,9 @@ async function lintTemplates(
     if (!run.flags.is('skip-schema-validation')) checkSchemas(dependencies, values);
     const release = { name: 'test-release', namespace: run.namespace, revision: 0, isUpgrade: false };
     const version = run.flags.text('kube-version');
-    const capabilities = madeUpCapabilities(version === '' ? undefined : `v${version.replace(/^v/, '')}`);
+    const capabilities = defaultCapabilities(version === '' ? undefined : `v${version.replace(/^v/, '')}`);
     files = await renderTemplates(() => templatesOf(dependencies, copyOf(values), release, capabilities), {
-      surroundings: () => run.surroundings(),
+      environment: () => run.environment(),
       warn: run.warn,
     });
   } catch (error) {

@@ -10,9 +10,9 @@ import { HelmError } from './errors.ts';
 import { prepareInstall } from './prepare.ts';
 import { splitManifests } from './releases/manifests.ts';
 import { BadChart } from './resources-of-chart.ts';
-import type { Run } from './run.ts';
+import type { HelmRun } from './run.ts';
 
-export async function template(run: Run): Promise<void> {
+export async function template(run: HelmRun): Promise<void> {
   const { flags } = run;
   let rendered: Awaited<ReturnType<typeof prepareInstall>>;
   try {
@@ -41,7 +41,7 @@ export async function template(run: Run): Promise<void> {
 }
 
 /** `--output-dir`: writes one file per template, with the chart's paths. */
-async function writeFiles(run: Run, text: string, below: string): Promise<void> {
+async function writeFiles(run: HelmRun, text: string, below: string): Promise<void> {
   const files = new Map<string, string>();
   for (const document of splitManifests(text)) {
     const target = `${run.flags.text('output-dir')}/${below}${/^# Source: (.*)/.exec(document)?.[1] ?? ''}`;

@@ -2,7 +2,7 @@
 
 import { KubectlError, RawExit } from '../../../k8s/kubectl/errors.ts';
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
-import { clientVersionOf } from '../../../k8s/kubectl/read/cluster-facts.ts';
+import { clientVersionOf } from '../../../k8s/kubectl/read/cluster-info.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
 import { certsCommand } from './certs.ts';
 import { commandHelp } from './command-help.ts';

@@ -3,7 +3,7 @@
  * @source helm pkg/kube/client.go, pkg/action/validate.go
  */
 import { patchObject } from '../../../../k8s/kubectl/change/changes.ts';
-import { handedOver } from '../../../../k8s/kubectl/change/server-side-apply.ts';
+import { transferOwnership } from '../../../../k8s/kubectl/change/server-side-apply.ts';
 import { threeWayPatch } from '../../../../k8s/kubectl/change/strategic.ts';
 import { apiVersionOf, pathOf, type Resource, splitApiVersion } from '../../../../k8s/kubectl/discovery.ts';
 import { StatusError } from '../../../../k8s/kubectl/errors.ts';
@@ -15,10 +15,10 @@ import { goQuote } from '../../../../lib/go-quote.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
 import { perform } from '../../../perform.ts';
 import { HelmError, messageOf } from '../errors.ts';
-import type { Wanted } from '../templates/render.ts';
+import type { LookupKey } from '../templates/render.ts';
 import type { Capabilities } from '../templates/template-data.ts';
 
-export interface Item {
+export interface ReleaseObject {
   readonly resource: Resource;
   /** '' for cluster-scoped objects. */
   readonly namespace: string;
@@ -53,7 +53,7 @@ export class Cluster {
   }
 
   /** `lookup` in a template: returns an object, a list, or an empty object. */
-  async lookUp([apiVersion, kind, namespace, name]: Wanted): Promise<JsonObject> {
+  async lookUp([apiVersion, kind, namespace, name]: LookupKey): Promise<JsonObject> {
     const resource = await perform(this.session.mappingForKind(apiVersion, kind));
     if (resource === undefined) {
       const { resources } = await perform(this.session.discovery());
@@ -71,9 +71,9 @@ export class Cluster {
   }
 
   /** Parses manifests and finds the API resource of each object. @throws HelmError */
-  async build(manifest: string, validate: boolean): Promise<Item[]> {
+  async build(manifest: string, validate: boolean): Promise<ReleaseObject[]> {
     try {
-      const items: Item[] = [];
+      const items: ReleaseObject[] = [];
       for (const { object } of parseManifests(manifest, '', validate)) {
         const resource = await perform(this.session.mappingForObject(object, ''));
         const namespace = resource.namespaced ? namespaceOf(object) || this.namespace : '';
@@ -87,7 +87,7 @@ export class Cluster {
   }
 
   /** The existing object of the same name, or undefined. */
-  async find({ resource, namespace, name }: Item): Promise<JsonObject | undefined> {
+  async find({ resource, namespace, name }: ReleaseObject): Promise<JsonObject | undefined> {
     try {
       return await perform(this.session.get(resource, namespace, name));
     } catch (error) {
@@ -101,8 +101,11 @@ export class Cluster {
    * @param release  undefined: adopt objects of any owner (`--take-ownership`)
    * @throws HelmError if an object belongs to another release or to none
    */
-  async adoptable(items: readonly Item[], release: { name: string; namespace: string } | undefined): Promise<Item[]> {
-    const found: Item[] = [];
+  async adoptable(
+    items: readonly ReleaseObject[],
+    release: { name: string; namespace: string } | undefined,
+  ): Promise<ReleaseObject[]> {
+    const found: ReleaseObject[] = [];
     for (const item of items) {
       const isGenerated = text(item.object, 'metadata', 'generateName') !== '';
       if (isGenerated && item.name !== '')
@@ -119,7 +122,7 @@ export class Cluster {
   }
 
   /** Creates objects in the given order. A failure does not stop the creation of the others. @throws HelmError */
-  async create(items: readonly Item[], { onServer }: Pick<ApplyOptions, 'onServer'>): Promise<void> {
+  async create(items: readonly ReleaseObject[], { onServer }: Pick<ApplyOptions, 'onServer'>): Promise<void> {
     const errors: string[] = [];
     for (const item of items) {
       await (onServer ? this.apply(item, false) : this.post(item)).catch((error: unknown) => {
@@ -129,12 +132,12 @@ export class Cluster {
     if (errors.length > 0) throw new HelmError(errors.join('\n'));
   }
 
-  private async post({ resource, namespace, object }: Item): Promise<void> {
+  private async post({ resource, namespace, object }: ReleaseObject): Promise<void> {
     const query = { fieldManager: 'helm' };
     await perform(this.session.request({ method: 'POST', path: pathOf(resource, namespace), query, body: object }));
   }
 
-  private async apply(item: Item, force: boolean): Promise<void> {
+  private async apply(item: ReleaseObject, force: boolean): Promise<void> {
     const query = { fieldManager: 'helm', fieldValidation: 'Strict', force: String(force) };
     try {
       await perform(patchObject(this.session, item.resource, item, { kind: 'apply', body: item.object, query }));
@@ -152,12 +155,12 @@ export class Cluster {
    * @throws UpdateError
    */
   async update(
-    before: readonly Item[],
-    after: readonly Item[],
+    before: readonly ReleaseObject[],
+    after: readonly ReleaseObject[],
     options: ApplyOptions,
     fromClient: boolean,
-  ): Promise<Item[]> {
-    const created: Item[] = [];
+  ): Promise<ReleaseObject[]> {
+    const created: ReleaseObject[] = [];
     const errors: string[] = [];
     for (const item of after) {
       if ((await this.find(item)) === undefined) {
@@ -194,12 +197,12 @@ export class Cluster {
   }
 
   /** Transfers the fields that helm wrote by client-side updates to server-side apply. */
-  private async takeFields(item: Item): Promise<void> {
+  private async takeFields(item: ReleaseObject): Promise<void> {
     const existing = await this.find(item);
     const entries = objects(existing, 'metadata', 'managedFields');
     if (!entries.some((entry) => text(entry, 'manager') === 'helm' && entry['operation'] === 'Update')) return;
     const body = [
-      { op: 'replace', path: '/metadata/managedFields', value: handedOver(entries, 'helm', 'helm') },
+      { op: 'replace', path: '/metadata/managedFields', value: transferOwnership(entries, 'helm', 'helm') },
       { op: 'replace', path: '/metadata/resourceVersion', value: text(existing, 'metadata', 'resourceVersion') },
     ];
     await perform(
@@ -208,7 +211,7 @@ export class Cluster {
   }
 
   /** Applies the chart's changes since the last revision to the current object by a three-way merge. */
-  private async merge(original: Item, item: Item): Promise<void> {
+  private async merge(original: ReleaseObject, item: ReleaseObject): Promise<void> {
     const patch = threeWayPatch(item.resource, original.object, item.object, (await this.find(item)) ?? {});
     if (Object.keys(patch.body).length === 0) return;
     try {
@@ -219,7 +222,10 @@ export class Cluster {
   }
 
   /** Deletes objects; missing ones are ignored. @throws HelmError */
-  async delete(items: readonly Item[], propagationPolicy: 'Background' | 'Foreground' | 'Orphan'): Promise<void> {
+  async delete(
+    items: readonly ReleaseObject[],
+    propagationPolicy: 'Background' | 'Foreground' | 'Orphan',
+  ): Promise<void> {
     const errors: string[] = [];
     for (const { resource, namespace, name } of items) {
       const body = { kind: 'DeleteOptions', apiVersion: 'v1', propagationPolicy };
@@ -235,23 +241,23 @@ export class Cluster {
 
 /** A failed update, with the objects that it had created. */
 export class UpdateError extends HelmError {
-  readonly created: readonly Item[];
-  constructor(message: string, created: readonly Item[]) {
+  readonly created: readonly ReleaseObject[];
+  constructor(message: string, created: readonly ReleaseObject[]) {
     super(message);
     this.created = created;
   }
 }
 
-export const isSame = (a: Item, b: Item): boolean =>
+export const isSame = (a: ReleaseObject, b: ReleaseObject): boolean =>
   a.name === b.name &&
   a.namespace === b.namespace &&
   a.resource.kind === b.resource.kind &&
   a.resource.group === b.resource.group;
 
 /** `apps/v1, Kind=Deployment` */
-const kindOf = ({ resource }: Item): string => `${resource.group}/${resource.version}, Kind=${resource.kind}`;
+const kindOf = ({ resource }: ReleaseObject): string => `${resource.group}/${resource.version}, Kind=${resource.kind}`;
 
-const described = ({ resource, name, namespace }: Item): string =>
+const described = ({ resource, name, namespace }: ReleaseObject): string =>
   `${resource.kind} ${goQuote(name)} in namespace ${goQuote(namespace)}`;
 
 function ownershipProblem(object: JsonObject, { name, namespace }: { name: string; namespace: string }): string {
@@ -275,7 +281,7 @@ function ownershipProblem(object: JsonObject, { name, namespace }: { name: strin
 }
 
 /** Adds the labels and annotations that mark objects as part of the release. */
-export function owned(items: readonly Item[], release: { name: string; namespace: string }): Item[] {
+export function owned(items: readonly ReleaseObject[], release: { name: string; namespace: string }): ReleaseObject[] {
   return items.map((item) => {
     const labels = { ...record(item.object, 'metadata', 'labels'), [MANAGED_BY]: 'Helm' };
     const annotations = {

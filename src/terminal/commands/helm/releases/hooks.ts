@@ -4,7 +4,7 @@
  */
 import { compareText } from '../../../../lib/fields.ts';
 import { HelmError, messageOf } from '../errors.ts';
-import type { Cluster, Item } from './cluster.ts';
+import type { Cluster, ReleaseObject } from './cluster.ts';
 import { waitUntil } from './readiness.ts';
 import type { Hook, Release } from './release.ts';
 import type { Storage } from './storage.ts';
@@ -20,7 +20,7 @@ export interface HookOptions {
 }
 
 /** Deletes hooks by their deletion policy, after all have run or one has failed. */
-export type Aftermath = () => Promise<void>;
+export type Cleanup = () => Promise<void>;
 
 export const byWeight = (a: Hook, b: Hook): number => (a.weight ?? 0) - (b.weight ?? 0) || compareText(a.name, b.name);
 
@@ -32,8 +32,8 @@ export async function runHooks(
   event: HookEvent,
   options: HookOptions,
 ): Promise<void> {
-  const { problem, aftermath } = await startHooks(cluster, storage, release, event, options);
-  await aftermath();
+  const { problem, cleanUp } = await startHooks(cluster, storage, release, event, options);
+  await cleanUp();
   if (problem !== undefined) throw problem;
 }
 
@@ -44,7 +44,7 @@ export async function startHooks(
   release: Release,
   event: HookEvent,
   options: HookOptions,
-): Promise<{ readonly problem: HelmError | undefined; readonly aftermath: Aftermath }> {
+): Promise<{ readonly problem: HelmError | undefined; readonly cleanUp: Cleanup }> {
   const { timeoutMs, onServer, waits, timestamp } = options;
   const hooks = release.hooks.filter(({ events }) => events.includes(event)).sort(byWeight);
   const remove = async (hook: Hook, policy: string): Promise<void> => {
@@ -53,13 +53,13 @@ export async function startHooks(
     await cluster.delete(items, 'Background');
     if (waits) await waitUntil(cluster, items, timeoutMs, 'gone');
   };
-  const stop = (problem: unknown, aftermath: Aftermath = async () => {}) => ({
+  const stop = (problem: unknown, cleanUp: Cleanup = async () => {}) => ({
     problem: problem instanceof HelmError ? problem : new HelmError(messageOf(problem)),
-    aftermath,
+    cleanUp,
   });
   for (const [i, hook] of hooks.entries()) {
     hook.delete_policies = (hook.delete_policies?.length ?? 0) > 0 ? hook.delete_policies : ['before-hook-creation'];
-    let items: readonly Item[];
+    let items: readonly ReleaseObject[];
     try {
       await remove(hook, 'before-hook-creation');
       items = await cluster.build(hook.manifest, true).catch((error: unknown) => {
@@ -93,7 +93,7 @@ export async function startHooks(
   }
   return {
     problem: undefined,
-    aftermath: async () => {
+    cleanUp: async () => {
       for (const hook of [...hooks].reverse()) await remove(hook, 'hook-succeeded');
     },
   };

@@ -4,16 +4,16 @@
  */
 import { goQuote } from '../../../../lib/go-quote.ts';
 import { HelmError, messageOf } from '../errors.ts';
-import { type Prepared, type Purpose, prepareInstall } from '../prepare.ts';
-import type { Run } from '../run.ts';
-import { type Cluster, type Item, owned } from './cluster.ts';
+import { type InstallPurpose, type Prepared, prepareInstall } from '../prepare.ts';
+import type { HelmRun } from '../run.ts';
+import { type Cluster, owned, type ReleaseObject } from './cluster.ts';
 import type { Release } from './release.ts';
-import { adoptable, hooksAt, labelsOf, settle, succeed } from './steps.ts';
+import { adoptable, hooksAt, labelsOf, succeed, waitIfRequested } from './steps.ts';
 import { NOT_FOUND, Storage } from './storage.ts';
 import { uninstallRelease } from './uninstall.ts';
 
 /** @returns the release with its status */
-export async function install(run: Run, purpose: Purpose = { name: '' }): Promise<Release> {
+export async function install(run: HelmRun, purpose: InstallPurpose = { name: '' }): Promise<Release> {
   const { flags } = run;
   const prepared = await prepareInstall(run, purpose);
   const { cluster, dryRun } = prepared;
@@ -27,11 +27,13 @@ export async function install(run: Run, purpose: Purpose = { name: '' }): Promis
   const storage = new Storage(cluster.session, run.namespace);
   if (purpose.replaces ?? flags.is('replace')) await replaceLast(storage, release);
   await storage.create(release);
-  await apply(run, cluster, release, plan).catch((error: unknown) => giveUp(run, cluster, release, messageOf(error)));
+  await apply(run, cluster, release, plan).catch((error: unknown) =>
+    failInstall(run, cluster, release, messageOf(error)),
+  );
   return succeed(run, storage, release, 'Install complete');
 }
 
-function firstRelease(run: Run, { name, notes, chart, values, manifest, hooks }: Prepared): Release {
+function firstRelease(run: HelmRun, { name, notes, chart, values, manifest, hooks }: Prepared): Release {
   const at = run.timestamp();
   return {
     name,
@@ -54,12 +56,12 @@ function firstRelease(run: Run, { name, notes, chart, values, manifest, hooks }:
 }
 
 interface Plan {
-  readonly items: readonly Item[];
+  readonly items: readonly ReleaseObject[];
   /** Existing objects that the release adopts. */
-  readonly adopted: readonly Item[];
+  readonly adopted: readonly ReleaseObject[];
 }
 
-async function planOf(run: Run, cluster: Cluster, release: Release): Promise<Plan> {
+async function planOf(run: HelmRun, cluster: Cluster, release: Release): Promise<Plan> {
   const isChecked = !run.flags.is('disable-openapi-validation');
   const built = await cluster.build(release.manifest, isChecked).catch((error: unknown) => {
     throw new HelmError(`unable to build kubernetes objects from release manifest: ${messageOf(error)}`);
@@ -68,16 +70,16 @@ async function planOf(run: Run, cluster: Cluster, release: Release): Promise<Pla
   return { items, adopted: await adoptable(run, cluster, items, release, 'install') };
 }
 
-async function apply(run: Run, cluster: Cluster, release: Release, { items, adopted }: Plan): Promise<void> {
+async function apply(run: HelmRun, cluster: Cluster, release: Release, { items, adopted }: Plan): Promise<void> {
   const onServer = release.apply_method === 'ssa';
   await hooksAt(run, cluster, release, 'pre-install', 'failed pre-install: ');
   if (adopted.length === 0) await cluster.create(items, { onServer });
   else await cluster.update(adopted, items, { onServer, force: run.flags.is('force-conflicts') }, true);
-  await settle(run, cluster, items);
+  await waitIfRequested(run, cluster, items);
   await hooksAt(run, cluster, release, 'post-install', 'failed post-install: ');
 }
 
-async function giveUp(run: Run, cluster: Cluster, release: Release, problem: string): Promise<never> {
+async function failInstall(run: HelmRun, cluster: Cluster, release: Release, problem: string): Promise<never> {
   const { name, info } = release;
   info.status = 'failed';
   info.description = `Release ${goQuote(name)} failed: ${problem}`;

@@ -34,9 +34,9 @@ const EVENTS = ['install', 'delete', 'upgrade', 'rollback'].flatMap((event) => [
 /** Sorts by kind in the given order; unknown kinds come last, by name. Objects of the same kind keep their order. */
 export function sortByKind<T extends { readonly kind: string }>(
   items: readonly T[],
-  way: 'install' | 'uninstall',
+  purpose: 'install' | 'uninstall',
 ): T[] {
-  const order = way === 'install' ? INSTALL : UNINSTALL;
+  const order = purpose === 'install' ? INSTALL : UNINSTALL;
   const place = (kind: string) => (order.includes(kind) ? order.indexOf(kind) : order.length);
   return [...items].sort((a, b) => {
     const difference = place(a.kind) - place(b.kind);

@@ -3,12 +3,12 @@
  * @source fluxcd/cli-utils pkg/kstatus/status, helm internal/statusreaders, pkg/kube/statuswait.go
  */
 
-import { type Verdict, waitFor } from '../../../../k8s/kubectl/read/waiting.ts';
+import { type WaitDecision, waitFor } from '../../../../k8s/kubectl/read/waiting.ts';
 import { at, has, integer, objects, text } from '../../../../lib/fields.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
 import { perform } from '../../../perform.ts';
 import { HelmError } from '../errors.ts';
-import type { Cluster, Item } from './cluster.ts';
+import type { Cluster, ReleaseObject } from './cluster.ts';
 
 export interface Readiness {
   readonly status: 'Current' | 'InProgress' | 'Failed' | 'Terminating' | 'NotFound';
@@ -16,13 +16,13 @@ export interface Readiness {
 }
 
 /** What to wait for: hooks must complete; jobs of a release only with `--wait-for-jobs`. */
-export type Patience = 'hooks' | 'jobs' | 'objects';
+export type WaitScope = 'hooks' | 'jobs' | 'objects';
 
 const current = (message: string): Readiness => ({ status: 'Current', message });
 const waiting = (message: string): Readiness => ({ status: 'InProgress', message });
 const failed = (message: string): Readiness => ({ status: 'Failed', message });
 
-export function readinessOf(object: JsonObject | undefined, patience: Patience, nowMs: number): Readiness {
+export function readinessOf(object: JsonObject | undefined, scope: WaitScope, nowMs: number): Readiness {
   if (object === undefined) return { status: 'NotFound', message: 'Resource not found' };
   if (has(object, 'metadata', 'deletionTimestamp'))
     return { status: 'Terminating', message: 'Resource scheduled for deletion' };
@@ -34,8 +34,8 @@ export function readinessOf(object: JsonObject | undefined, patience: Patience, 
   if (has(object, 'status', 'observedGeneration') && wanted !== observed)
     return waiting(`${kind} generation is ${wanted}, but latest observed generation is ${observed}`);
   const group = text(object, 'apiVersion').replace(/\/?[^/]*$/, '');
-  if (patience !== 'objects' && kind === 'Job') return finished(object);
-  if (patience === 'hooks') return kind === 'Pod' ? podFinished(object) : current('Resource is current');
+  if (scope !== 'objects' && kind === 'Job') return finished(object);
+  if (scope === 'hooks') return kind === 'Pod' ? podFinished(object) : current('Resource is current');
   return byKind[`${group}/${kind}`]?.(object, nowMs) ?? byConditions(object);
 }
 
@@ -69,7 +69,7 @@ function podFinished(object: JsonObject): Readiness {
 
 /** Message for the first count that is too low: `Replicas: 1/3`. */
 function tooFew(counts: readonly (readonly [what: string, is: number, shall: number])[]): Readiness | undefined {
-  const found = counts.find(([, is, shall]) => is < shall);
+  const found = counts.find(([, is, desired]) => is < desired);
   return found === undefined ? undefined : waiting(`${found[0]}: ${found[1]}/${found[2]}`);
 }
 
@@ -79,18 +79,18 @@ const wantedReplicas = (object: JsonObject): number =>
 const byKind: Readonly<Record<string, (object: JsonObject, nowMs: number) => Readiness>> = {
   'apps/Deployment': (object) => {
     const count = (name: string) => integer(object, 'status', name);
-    const shall = wantedReplicas(object);
+    const desired = wantedReplicas(object);
     if (text(condition(object, 'Progressing'), 'reason') === 'ProgressDeadlineExceeded')
       return failed('Progress deadline exceeded');
     const few = tooFew([
-      ['Replicas', count('replicas'), shall],
-      ['Updated', count('updatedReplicas'), shall],
+      ['Replicas', count('replicas'), desired],
+      ['Updated', count('updatedReplicas'), desired],
     ]);
     if (few !== undefined) return few;
-    if (count('replicas') > shall) return waiting(`Pending termination: ${count('replicas') - shall}`);
+    if (count('replicas') > desired) return waiting(`Pending termination: ${count('replicas') - desired}`);
     const notReady = tooFew([
       ['Available', count('availableReplicas'), count('updatedReplicas')],
-      ['Ready', count('readyReplicas'), shall],
+      ['Ready', count('readyReplicas'), desired],
     ]);
     if (notReady !== undefined) return notReady;
     if (text(condition(object, 'Progressing'), 'reason') !== 'NewReplicaSetAvailable')
@@ -101,21 +101,21 @@ const byKind: Readonly<Record<string, (object: JsonObject, nowMs: number) => Rea
   },
   'apps/StatefulSet': (object) => {
     const count = (name: string) => integer(object, 'status', name);
-    const shall = wantedReplicas(object);
+    const desired = wantedReplicas(object);
     if (text(object, 'spec', 'updateStrategy', 'type') === 'OnDelete')
       return current('StatefulSet is using the ondelete update strategy');
     const few = tooFew([
-      ['Replicas', count('replicas'), shall],
-      ['Ready', count('readyReplicas'), shall],
+      ['Replicas', count('replicas'), desired],
+      ['Ready', count('readyReplicas'), desired],
     ]);
     if (few !== undefined) return few;
-    if (count('replicas') > shall) return waiting(`Pending termination: ${count('replicas') - shall}`);
+    if (count('replicas') > desired) return waiting(`Pending termination: ${count('replicas') - desired}`);
     const partition = integer(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition');
     if (has(object, 'spec', 'updateStrategy', 'rollingUpdate', 'partition')) {
-      const updated = tooFew([['updated', count('updatedReplicas'), shall - partition]]);
+      const updated = tooFew([['updated', count('updatedReplicas'), desired - partition]]);
       return updated ?? current(`Partition rollout complete. updated: ${count('updatedReplicas')}`);
     }
-    const outdated = tooFew([['current', count('currentReplicas'), shall]]);
+    const outdated = tooFew([['current', count('currentReplicas'), desired]]);
     if (outdated !== undefined) return outdated;
     return text(object, 'status', 'currentRevision') === text(object, 'status', 'updateRevision')
       ? current(`All replicas scheduled as expected. Replicas: ${count('replicas')}`)
@@ -123,23 +123,23 @@ const byKind: Readonly<Record<string, (object: JsonObject, nowMs: number) => Rea
   },
   'apps/DaemonSet': (object) => {
     const count = (name: string) => integer(object, 'status', name);
-    const shall = count('desiredNumberScheduled');
+    const desired = count('desiredNumberScheduled');
     if (!has(object, 'status', 'observedGeneration')) return waiting('DaemonSet status.observedGeneration not found');
     const few = tooFew([
-      ['Current', count('currentNumberScheduled'), shall],
-      ['Updated', count('updatedNumberScheduled'), shall],
-      ['Available', count('numberAvailable'), shall],
-      ['Ready', count('numberReady'), shall],
+      ['Current', count('currentNumberScheduled'), desired],
+      ['Updated', count('updatedNumberScheduled'), desired],
+      ['Available', count('numberAvailable'), desired],
+      ['Ready', count('numberReady'), desired],
     ]);
-    return few ?? current(`All replicas scheduled as expected. Replicas: ${shall}`);
+    return few ?? current(`All replicas scheduled as expected. Replicas: ${desired}`);
   },
   'apps/ReplicaSet': (object) => {
     const count = (name: string) => integer(object, 'status', name);
-    const shall = wantedReplicas(object);
+    const desired = wantedReplicas(object);
     const few = tooFew([
-      ['Labelled', count('fullyLabeledReplicas'), shall],
-      ['Available', count('availableReplicas'), shall],
-      ['Ready', count('readyReplicas'), shall],
+      ['Labelled', count('fullyLabeledReplicas'), desired],
+      ['Available', count('availableReplicas'), desired],
+      ['Ready', count('readyReplicas'), desired],
     ]);
     return few ?? current(`ReplicaSet is available. Replicas: ${count('replicas')}`);
   },
@@ -184,9 +184,9 @@ const byKind: Readonly<Record<string, (object: JsonObject, nowMs: number) => Rea
  */
 export async function waitUntil(
   cluster: Cluster,
-  items: readonly Item[],
+  items: readonly ReleaseObject[],
   timeoutMs: number,
-  wanted: Patience | 'gone',
+  wanted: WaitScope | 'gone',
 ): Promise<void> {
   const { connection } = cluster.session;
   const deadlineMs = connection.now() + (timeoutMs || 30_000);
@@ -194,7 +194,8 @@ export async function waitUntil(
     readinessOf(object, wanted === 'gone' ? 'objects' : wanted, connection.now());
   const isSettled = ({ status }: Readiness): boolean =>
     wanted === 'gone' ? status === 'NotFound' : status === 'Current' || status === 'Failed';
-  const check = (object: JsonObject | undefined): Verdict => (isSettled(stateOf(object)) ? 'done' : 'keep waiting');
+  const check = (object: JsonObject | undefined): WaitDecision =>
+    isSettled(stateOf(object)) ? 'done' : 'keep waiting';
   const watched = items.filter(({ object }) => wanted === 'gone' || at(object, 'spec', 'paused') !== true);
   let states: Readiness[] = [];
   do {

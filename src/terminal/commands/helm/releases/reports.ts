@@ -16,10 +16,10 @@ import { perform } from '../../../perform.ts';
 import type { Chart } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { nameProblem, reachable } from '../prepare.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { formatGoTime, plainData } from '../templates/format-functions.ts';
 import { Coalescing } from '../values.ts';
-import type { Cluster, Item } from './cluster.ts';
+import type { Cluster, ReleaseObject } from './cluster.ts';
 import { type Release, releaseJson } from './release.ts';
 import { NOT_FOUND, Storage } from './storage.ts';
 
@@ -27,7 +27,7 @@ import { NOT_FOUND, Storage } from './storage.ts';
 const moment = (at: string | undefined): string => formatGoTime(Date.parse(at ?? ''), 'Mon Jan _2 15:04:05 2006');
 
 /** Prints a value in the format of --output. @param asTable  formats it for the default format */
-export function printAs(run: Run, value: unknown, asTable: () => string): void {
+export function printAs(run: HelmRun, value: unknown, asTable: () => string): void {
   const format = run.flags.text('output') || 'table';
   if (format === 'json') run.out(`${goEscape(JSON.stringify(value))}\n`);
   else run.out(format === 'yaml' ? toYaml(value) : asTable());
@@ -42,7 +42,7 @@ export function columns(rows: readonly (readonly string[])[]): string {
   return `${rows.map((row) => row.map((cell, i) => fitted(cell, widths[i])).join('\t')).join('\n')}\n`;
 }
 
-export interface Detail {
+export interface ReleaseDetail {
   /** Whether to include the chart, its values, hooks and manifests. */
   readonly isWhole?: boolean;
   /** Tables of the release's objects, from `resourceTables`. */
@@ -50,7 +50,7 @@ export interface Detail {
   readonly hidesNotes?: boolean;
 }
 
-export function releaseText(run: Run, release: Release, detail: Detail = {}): string {
+export function releaseText(run: HelmRun, release: Release, detail: ReleaseDetail = {}): string {
   const { name, info, namespace, version, chart, hooks, manifest } = release;
   const { isWhole = false, resources = '', hidesNotes = run.flags.is('hide-notes') } = detail;
   const lines = [`NAME: ${name}`, `LAST DEPLOYED: ${moment(info.last_deployed)}`, `NAMESPACE: ${namespace}`];
@@ -88,7 +88,7 @@ export function userValues({ config }: Release): unknown {
   return config === undefined || Object.keys(config).length === 0 ? null : plainData(config);
 }
 
-export async function status(run: Run): Promise<void> {
+export async function status(run: HelmRun): Promise<void> {
   const cluster = await reachable(run);
   const release = await named(run, cluster);
   const items = await cluster.build(release.manifest, false);
@@ -121,7 +121,7 @@ const SELECTING = ['ReplicaSet', 'Deployment', 'StatefulSet', 'DaemonSet', 'Job'
 /** The release's objects grouped by version and kind, and their pods. */
 async function resourcesOf(
   cluster: Cluster,
-  items: readonly Item[],
+  items: readonly ReleaseObject[],
   isTable: boolean,
 ): Promise<Map<string, JsonObject[]>> {
   const found = new Map<string, JsonObject[]>();
@@ -155,7 +155,7 @@ async function resourcesOf(
 }
 
 /** The release and revision from the command line. */
-async function named(run: Run, cluster: Cluster): Promise<Release> {
+async function named(run: HelmRun, cluster: Cluster): Promise<Release> {
   const [name = ''] = run.flags.args;
   if (nameProblem(name) !== undefined) throw new HelmError(`releaseContent: Release name is invalid: ${name}`);
   return new Storage(cluster.session, run.namespace).get(name, run.flags.number('revision'));
@@ -170,11 +170,11 @@ const STATES: readonly (readonly [flag: string, states: readonly string[]])[] = 
   ['pending', ['pending-install', 'pending-upgrade', 'pending-rollback']],
 ];
 
-export async function list(run: Run): Promise<void> {
+export async function list(run: HelmRun): Promise<void> {
   const { flags } = run;
   const cluster = await reachable(run);
   const all = await new Storage(cluster.session, flags.is('all-namespaces') ? '' : run.namespace).list();
-  const found = listed(run, all);
+  const found = filterReleases(run, all);
   const offset = flags.number('offset');
   const shown = found.slice(offset, flags.number('max') > 0 ? offset + flags.number('max') : undefined);
   if (flags.is('short')) {
@@ -201,7 +201,7 @@ export async function list(run: Run): Promise<void> {
 }
 
 /** Filters and sorts releases by the flags. */
-function listed({ flags }: Run, all: readonly Release[]): Release[] {
+function filterReleases({ flags }: HelmRun, all: readonly Release[]): Release[] {
   const wanted = STATES.filter(([flag]) => flags.is(flag)).flatMap(([, states]) => states);
   const selector = parseSelector(flags.text('selector'));
   if (!selector.ok) throw new HelmError(selector.error);
@@ -234,7 +234,7 @@ const chartLabel = ({ metadata }: Chart): string => `${text(metadata, 'name')}-$
 /** `2026-11-22 12:31:34.53 +0000 UTC` */
 const goTime = (at: string): string => `${at.replace('T', ' ').replace(/Z$/, '')} +0000 UTC`;
 
-export async function history(run: Run): Promise<void> {
+export async function history(run: HelmRun): Promise<void> {
   const { flags } = run;
   const [name = ''] = flags.args;
   const cluster = await reachable(run);
@@ -264,7 +264,7 @@ const labelText = (labels: JsonObject): string =>
     .join(',');
 
 /** `helm get all`, `get values` and so on. */
-export async function get(run: Run): Promise<void> {
+export async function get(run: HelmRun): Promise<void> {
   const { flags, command } = run;
   const cluster = await reachable(run);
   const release = await named(run, cluster);

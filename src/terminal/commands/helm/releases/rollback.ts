@@ -5,13 +5,13 @@
 import { goQuote } from '../../../../lib/go-quote.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { dryRunOf, nameProblem, reachable } from '../prepare.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { type Cluster, owned, UpdateError } from './cluster.ts';
 import type { Release } from './release.ts';
-import { hooksAt, settle } from './steps.ts';
+import { hooksAt, waitIfRequested } from './steps.ts';
 import { NOT_FOUND, Storage } from './storage.ts';
 
-export async function rollback(run: Run): Promise<void> {
+export async function rollback(run: HelmRun): Promise<void> {
   const [name = '', revision = '0'] = run.flags.args;
   if (!/^[-+]?\d+$/.test(revision))
     throw new HelmError(
@@ -25,7 +25,7 @@ export async function rollback(run: Run): Promise<void> {
 }
 
 /** `--server-side`; by default, the method of the previous revision. */
-export function isOnServer({ flags }: Run, before: Release): boolean {
+export function isOnServer({ flags }: HelmRun, before: Release): boolean {
   const wanted = flags.text('server-side');
   if (!['auto', 'true', 'false'].includes(wanted))
     throw new HelmError(`invalid/unknown release server-side apply method: ${wanted}`);
@@ -33,7 +33,7 @@ export function isOnServer({ flags }: Run, before: Release): boolean {
 }
 
 /** @param wanted  revision number; 0 for the previous revision */
-export async function rollBackTo(run: Run, cluster: Cluster, name: string, wanted: number, isDry = false) {
+export async function rollBackTo(run: HelmRun, cluster: Cluster, name: string, wanted: number, isDry = false) {
   if (wanted < 0) throw new HelmError('invalid release revision');
   const storage = new Storage(cluster.session, run.namespace);
   const revisions = await storage.history(name);
@@ -54,7 +54,7 @@ export async function rollBackTo(run: Run, cluster: Cluster, name: string, wante
 }
 
 /** Creates a new revision with the contents of an old one. */
-function returnTo(run: Run, previous: Release, current: Release): Release {
+function returnTo(run: HelmRun, previous: Release, current: Release): Release {
   const { first_deployed } = current.info;
   const { notes } = previous.info;
   return {
@@ -71,7 +71,7 @@ function returnTo(run: Run, previous: Release, current: Release): Release {
   };
 }
 
-async function apply(run: Run, cluster: Cluster, current: Release, release: Release): Promise<void> {
+async function apply(run: HelmRun, cluster: Cluster, current: Release, release: Release): Promise<void> {
   const { flags } = run;
   const { name } = release;
   const storage = new Storage(cluster.session, run.namespace);
@@ -95,7 +95,7 @@ async function apply(run: Run, cluster: Cluster, current: Release, release: Rele
     if (flags.is('cleanup-on-fail') && error instanceof UpdateError) await cluster.delete(error.created, 'Background');
     throw error;
   }
-  await settle(run, cluster, after).catch(async (error: unknown) => {
+  await waitIfRequested(run, cluster, after).catch(async (error: unknown) => {
     await failWith(`Release ${goQuote(name)} failed: ${messageOf(error)}`);
     throw new HelmError(`release ${name} failed: ${messageOf(error)}`);
   });

@@ -1,15 +1,15 @@
 /** Steps that install, upgrade, rollback and uninstall share. */
 
 import { HelmError, messageOf } from '../errors.ts';
-import type { Run } from '../run.ts';
-import type { Cluster, Item } from './cluster.ts';
+import type { HelmRun } from '../run.ts';
+import type { Cluster, ReleaseObject } from './cluster.ts';
 import { type HookEvent, runHooks } from './hooks.ts';
 import { waitUntil } from './readiness.ts';
 import type { Release } from './release.ts';
 import { Storage, SYSTEM_LABELS } from './storage.ts';
 
 /** `--labels a=b,c=d` */
-export function labelsOf({ flags }: Run): Record<string, string> {
+export function labelsOf({ flags }: HelmRun): Record<string, string> {
   const labels = Object.fromEntries(
     flags.list('labels').map((pair) => [pair.split('=')[0] ?? '', pair.split('=').slice(1).join('=')]),
   );
@@ -21,13 +21,13 @@ export function labelsOf({ flags }: Run): Record<string, string> {
 }
 
 /** Whether to wait for objects: `--wait`, or a flag that implies it. */
-export function waitsOf({ flags }: Run): boolean {
+export function waitsOf({ flags }: HelmRun): boolean {
   return flags.text('wait') !== 'hookOnly' || flags.is('rollback-on-failure') || flags.is('atomic');
 }
 
 /** @param prefix  of the error message if a hook fails */
 export async function hooksAt(
-  run: Run,
+  run: HelmRun,
   cluster: Cluster,
   release: Release,
   event: HookEvent,
@@ -43,19 +43,25 @@ export async function hooksAt(
 }
 
 /** Waits for the applied objects if the flags request it. */
-export async function settle(run: Run, cluster: Cluster, items: readonly Item[]): Promise<void> {
+export async function waitIfRequested(run: HelmRun, cluster: Cluster, items: readonly ReleaseObject[]): Promise<void> {
   if (waitsOf(run)) await waitUntil(cluster, items, run.timeoutMs, run.flags.is('wait-for-jobs') ? 'jobs' : 'objects');
 }
 
 /** @throws HelmError if some of the objects exist and do not belong to the release */
-export async function adoptable(run: Run, cluster: Cluster, items: readonly Item[], release: Release, deed: string) {
+export async function adoptable(
+  run: HelmRun,
+  cluster: Cluster,
+  items: readonly ReleaseObject[],
+  release: Release,
+  action: string,
+) {
   const owner = run.flags.is('take-ownership') ? undefined : release;
   return cluster.adoptable(items, owner).catch((error: unknown) => {
-    throw new HelmError(`unable to continue with ${deed}: ${messageOf(error)}`);
+    throw new HelmError(`unable to continue with ${action}: ${messageOf(error)}`);
   });
 }
 
-export async function succeed(run: Run, storage: Storage, release: Release, description: string): Promise<Release> {
+export async function succeed(run: HelmRun, storage: Storage, release: Release, description: string): Promise<Release> {
   release.info.status = 'deployed';
   release.info.description = run.flags.text('description') || description;
   await storage.update(release);

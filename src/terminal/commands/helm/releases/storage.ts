@@ -25,12 +25,12 @@ export class Storage {
     this.path = namespace === '' ? '/api/v1/secrets' : `/api/v1/namespaces/${namespace}/secrets`;
   }
 
-  async list(labels: Readonly<Record<string, string>> = {}, doing = 'list: failed to list'): Promise<Release[]> {
+  async list(labels: Readonly<Record<string, string>> = {}, action = 'list: failed to list'): Promise<Release[]> {
     const labelSelector = Object.entries({ ...labels, owner: 'helm' })
       .map(([key, value]) => `${key}=${value}`)
       .sort()
       .join(',');
-    const found = await this.attempt(doing, { method: 'GET', path: this.path, query: { labelSelector } });
+    const found = await this.attempt(action, { method: 'GET', path: this.path, query: { labelSelector } });
     return objects(found, 'items').flatMap((secret) => releaseIn(secret) ?? []);
   }
 
@@ -108,13 +108,13 @@ export class Storage {
     };
   }
 
-  private async attempt(doing: string, request: Parameters<Session['request']>[0]): Promise<unknown> {
+  private async attempt(action: string, request: Parameters<Session['request']>[0]): Promise<unknown> {
     try {
       return await perform(this.session.request(request));
     } catch (error) {
       if (error instanceof StatusError && error.reason === 'AlreadyExists')
         throw new HelmError('release: already exists');
-      throw new HelmError(`${doing}: ${messageOf(error)}`);
+      throw new HelmError(`${action}: ${messageOf(error)}`);
     }
   }
 }

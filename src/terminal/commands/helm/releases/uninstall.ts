@@ -5,7 +5,7 @@
 import { goQuote } from '../../../../lib/go-quote.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { nameProblem, reachable } from '../prepare.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import type { Cluster } from './cluster.ts';
 import { readManifest, sortByKind, splitManifests } from './manifests.ts';
 import { waitUntil } from './readiness.ts';
@@ -14,7 +14,7 @@ import { NOT_FOUND, Storage } from './storage.ts';
 
 const CASCADES = { background: 'Background', foreground: 'Foreground', orphan: 'Orphan' } as const;
 
-export async function uninstall(run: Run): Promise<void> {
+export async function uninstall(run: HelmRun): Promise<void> {
   const cascade = run.flags.text('cascade');
   if (!Object.hasOwn(CASCADES, cascade))
     throw new HelmError(`invalid cascade value (${cascade}). Must be "background", "foreground", or "orphan"`);
@@ -28,7 +28,7 @@ export async function uninstall(run: Run): Promise<void> {
 
 /** @returns a line for each object that is kept by its resource policy */
 export async function uninstallRelease(
-  run: Run,
+  run: HelmRun,
   cluster: Cluster,
   name: string,
   { keepsHistory }: { readonly keepsHistory: boolean },

@@ -6,20 +6,20 @@ import { goQuote } from '../../../../lib/go-quote.ts';
 import type { Chart } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import type { Values } from '../merge-maps.ts';
-import { dryRunOf, fillIn, hidingProblem, nameProblem, reachable } from '../prepare.ts';
+import { dryRunOf, hidingProblem, nameProblem, reachable, renderRelease } from '../prepare.ts';
 import { givenValues, installableChart } from '../repositories/chart-source.ts';
 import { processDependencies } from '../repositories/dependencies.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { Coalescing, copyOf } from '../values.ts';
-import { type Cluster, type Item, isSame, owned, UpdateError } from './cluster.ts';
+import { type Cluster, isSame, owned, type ReleaseObject, UpdateError } from './cluster.ts';
 import { install } from './install.ts';
 import type { Release } from './release.ts';
 import { isOnServer, rollBackTo } from './rollback.ts';
-import { adoptable, hooksAt, labelsOf, settle, succeed } from './steps.ts';
+import { adoptable, hooksAt, labelsOf, succeed, waitIfRequested } from './steps.ts';
 import { Storage } from './storage.ts';
 
 /** @returns the release, and whether it was newly installed */
-export async function upgrade(run: Run): Promise<{ readonly release: Release; readonly isNew: boolean }> {
+export async function upgrade(run: HelmRun): Promise<{ readonly release: Release; readonly isNew: boolean }> {
   const { flags } = run;
   const [name = '', reference = ''] = flags.args;
   if (flags.is('install')) {
@@ -39,7 +39,7 @@ export async function upgrade(run: Run): Promise<{ readonly release: Release; re
   }
 }
 
-async function upgradeTo(run: Run, name: string, chart: Chart, given: Values): Promise<Release> {
+async function upgradeTo(run: HelmRun, name: string, chart: Chart, given: Values): Promise<Release> {
   const { flags } = run;
   const dryRun = dryRunOf(run);
   const cluster = await reachable(run);
@@ -49,7 +49,7 @@ async function upgradeTo(run: Run, name: string, chart: Chart, given: Values): P
   const { last, current } = await revisionsToLeave(storage, name);
   const values = reusedValues(run, chart, current, given);
   processDependencies(chart, values, run.warn);
-  const filled = await fillIn(run, {
+  const filled = await renderRelease(run, {
     chart,
     values,
     release: { name, namespace: current.namespace, revision: last.version + 1, isUpgrade: true },
@@ -82,7 +82,7 @@ async function revisionsToLeave(storage: Storage, name: string): Promise<{ last:
 }
 
 /** `--reuse-values`, `--reset-then-reuse-values`, or no new values: uses the values of the previous revision. */
-function reusedValues(run: Run, chart: Chart, current: Release, given: Values): Values {
+function reusedValues(run: HelmRun, chart: Chart, current: Release, given: Values): Values {
   const { flags } = run;
   const config = copyOf(current.config ?? {});
   const coalescing = new Coalescing(run.warn);
@@ -95,9 +95,9 @@ function reusedValues(run: Run, chart: Chart, current: Release, given: Values): 
   return Object.keys(given).length === 0 ? config : given;
 }
 
-type Filled = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'> & { readonly notes: string };
+type RenderedRelease = Pick<Release, 'chart' | 'config' | 'manifest' | 'hooks'> & { readonly notes: string };
 
-function nextRelease(run: Run, last: Release, current: Release, { notes, ...filled }: Filled): Release {
+function nextRelease(run: HelmRun, last: Release, current: Release, { notes, ...filled }: RenderedRelease): Release {
   const { first_deployed } = current.info;
   const labels = Object.entries({ ...last.labels, ...labelsOf(run) }).filter(([, value]) => value !== 'null');
   return {
@@ -118,11 +118,11 @@ function nextRelease(run: Run, last: Release, current: Release, { notes, ...fill
 }
 
 interface Plan {
-  readonly before: readonly Item[];
-  readonly after: readonly Item[];
+  readonly before: readonly ReleaseObject[];
+  readonly after: readonly ReleaseObject[];
 }
 
-async function planOf(run: Run, cluster: Cluster, current: Release, release: Release): Promise<Plan> {
+async function planOf(run: HelmRun, cluster: Cluster, current: Release, release: Release): Promise<Plan> {
   const isChecked = !run.flags.is('disable-openapi-validation');
   const after = owned(await cluster.build(release.manifest, isChecked), release);
   const before = await cluster.build(current.manifest, false).catch((error: unknown) => {
@@ -133,7 +133,7 @@ async function planOf(run: Run, cluster: Cluster, current: Release, release: Rel
 }
 
 async function apply(
-  run: Run,
+  run: HelmRun,
   cluster: Cluster,
   current: Release,
   release: Release,
@@ -141,13 +141,13 @@ async function apply(
 ): Promise<void> {
   const onServer = release.apply_method === 'ssa';
   const fromClient = onServer && current.apply_method !== 'ssa';
-  let created: readonly Item[] = [];
+  let created: readonly ReleaseObject[] = [];
   try {
     await hooksAt(run, cluster, release, 'pre-upgrade', 'pre-upgrade hooks failed: ');
     try {
       const options = { onServer, force: run.flags.is('force-conflicts') };
       created = await cluster.update(before, after, options, fromClient);
-      await settle(run, cluster, after);
+      await waitIfRequested(run, cluster, after);
     } catch (error) {
       if (error instanceof UpdateError) created = error.created;
       await new Storage(cluster.session, run.namespace).update(current).catch(() => undefined);
@@ -155,15 +155,15 @@ async function apply(
     }
     await hooksAt(run, cluster, release, 'post-upgrade', 'post-upgrade hooks failed: ');
   } catch (error) {
-    await giveUp(run, cluster, release, created, messageOf(error));
+    await failUpgrade(run, cluster, release, created, messageOf(error));
   }
 }
 
-async function giveUp(
-  run: Run,
+async function failUpgrade(
+  run: HelmRun,
   cluster: Cluster,
   release: Release,
-  created: readonly Item[],
+  created: readonly ReleaseObject[],
   problem: string,
 ): Promise<never> {
   const { flags } = run;

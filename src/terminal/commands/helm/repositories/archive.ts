@@ -1,7 +1,13 @@
 /** Charts packed into an archive (`shop-0.1.0.tgz`): all files below a directory with the chart's name. */
 
 import { gunzip, gzip } from '../../../../lib/archive/gzip.ts';
-import { ARCHIVE_END, memberHeader, memberPadding, newReading, readArchivePiece } from '../../../../lib/archive/tar.ts';
+import {
+  ARCHIVE_END,
+  memberHeader,
+  memberPadding,
+  newArchiveReader,
+  readArchivePiece,
+} from '../../../../lib/archive/tar.ts';
 import { byteLength, textOf } from '../../../../lib/bytes.ts';
 import type { ChartFile } from '../chart.ts';
 
@@ -19,11 +25,11 @@ export function unpackChart(content: string): ChartFile[] | undefined {
   const archive = gunzip(content);
   if (archive === undefined) return undefined;
   const files: { name: string; data: string }[] = [];
-  for (const found of readArchivePiece(newReading(), archive)) {
-    if (found.k === 'wrong') return undefined;
-    if (found.k === 'member' && found.member.kind === 'file')
+  for (const found of readArchivePiece(newArchiveReader(), archive)) {
+    if (found.kind === 'invalid') return undefined;
+    if (found.kind === 'member' && found.member.kind === 'file')
       files.push({ name: found.member.name.replace(/^[^/]*\//, ''), data: '' });
-    else if (found.k === 'content' && files.length > 0) files.at(-1)!.data += found.text;
+    else if (found.kind === 'content' && files.length > 0) files.at(-1)!.data += found.text;
   }
   return files;
 }

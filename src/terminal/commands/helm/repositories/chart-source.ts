@@ -10,13 +10,13 @@ import { perform } from '../../../perform.ts';
 import { type Chart, loadChart, packedChart, readValues } from '../chart.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { mergeMaps, type Values } from '../merge-maps.ts';
-import type { Run } from '../run.ts';
-import { type Reading, setValues } from '../set-values.ts';
+import type { HelmRun } from '../run.ts';
+import { setValues, type ValueType } from '../set-values.ts';
 import { checkDependencies } from './dependencies.ts';
 import { downloadChart } from './download.ts';
 
 /** The chart in a directory, a file, a repository or a registry. @throws HelmError if it does not exist */
-export async function readChart(run: Run, name: string): Promise<Chart> {
+export async function readChart(run: HelmRun, name: string): Promise<Chart> {
   const { context, flags } = run;
   if (flags.text('repo') === '') {
     if (await perform(context.fs.exists(resolvePath(context, name)))) return loadChart(context, name);
@@ -27,7 +27,7 @@ export async function readChart(run: Run, name: string): Promise<Chart> {
 }
 
 /** Loads a chart and checks that it can be installed and has all its dependencies. */
-export async function installableChart(run: Run, name: string): Promise<Chart> {
+export async function installableChart(run: HelmRun, name: string): Promise<Chart> {
   const chart = await readChart(run, name);
   const type = text(chart.metadata, 'type');
   if (type === 'library') throw new HelmError(`${type} charts are not installable`);
@@ -36,7 +36,7 @@ export async function installableChart(run: Run, name: string): Promise<Chart> {
   return chart;
 }
 
-const SETTERS: readonly (readonly [flag: string, reading: Reading])[] = [
+const SETTERS: readonly (readonly [flag: string, reading: ValueType])[] = [
   ['set-json', 'json'],
   ['set', 'typed'],
   ['set-string', 'string'],
@@ -45,7 +45,7 @@ const SETTERS: readonly (readonly [flag: string, reading: Reading])[] = [
 ];
 
 /** Values from `-f`, then from the `--set` flags by type; later ones override earlier ones. */
-export async function givenValues({ context, flags }: Run): Promise<Values> {
+export async function givenValues({ context, flags }: HelmRun): Promise<Values> {
   const read = async (path: string): Promise<string> => {
     if (path.trim() === '-') return perform(context.readStdin());
     if (/^https?:/.test(path)) return context.fetch(path);

@@ -9,7 +9,7 @@ import { parseRange, parseVersion } from '../../../../lib/semver.ts';
 import { perform } from '../../../perform.ts';
 import { isVersion } from '../chart.ts';
 import { HelmError, messageOf, NotSimulated } from '../errors.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { type ChartIndex, digestOf, findVersion, type IndexEntry, readIndex } from './chart-index.ts';
 import { isAbsentChart, publishedVersions } from './internet.ts';
 import { cachedIndexPath, readRepositories } from './repository-files.ts';
@@ -20,18 +20,18 @@ export interface Downloaded {
   readonly content: string;
 }
 
-export async function downloadChart(run: Run, reference: string): Promise<Downloaded> {
+export async function downloadChart(run: HelmRun, reference: string): Promise<Downloaded> {
   if (reference.startsWith('oci://')) return downloadFromRegistry(run, reference);
   const url = await urlOf(run, reference);
   return { file: url.replace(/.*\//, ''), content: await run.context.fetch(url) };
 }
 
 /** `--version`, or any prerelease with `--devel`. */
-export function wantedVersion({ flags }: Run): string {
+export function wantedVersion({ flags }: HelmRun): string {
   return flags.text('version').trim() || (flags.is('devel') ? '>0.0.0-0' : '');
 }
 
-async function urlOf(run: Run, reference: string): Promise<string> {
+async function urlOf(run: HelmRun, reference: string): Promise<string> {
   const repositoryUrl = run.flags.text('repo');
   const wanted = wantedVersion(run);
   if (repositoryUrl !== '') {
@@ -86,7 +86,7 @@ export interface DownloadedIndex {
 }
 
 /** @throws HelmError if there is no repository */
-export async function downloadIndex({ context }: Run, url: string): Promise<DownloadedIndex> {
+export async function downloadIndex({ context }: HelmRun, url: string): Promise<DownloadedIndex> {
   try {
     const content = await context.fetch(`${url.replace(/\/+$/, '')}/index.yaml`);
     return { content, index: readIndex(content) };
@@ -102,7 +102,7 @@ export async function downloadIndex({ context }: Run, url: string): Promise<Down
  * A registry has no index: the client asks for the tags of the chart and takes the newest one that fits.
  * @source helm pkg/registry/client.go, tag.go
  */
-async function downloadFromRegistry(run: Run, reference: string): Promise<Downloaded> {
+async function downloadFromRegistry(run: HelmRun, reference: string): Promise<Downloaded> {
   const [, repository = '', name = '', tag = ''] = /^(.*)\/([^/:]+)(?::(.*))?$/.exec(reference) ?? [];
   const versions = publishedVersions(repository, name);
   if (versions.length === 0) throw new NotSimulated(`the chart ${reference}`);
@@ -128,7 +128,7 @@ function newestFitting(versions: readonly string[], wanted: string): string | un
 }
 
 /** The index that `helm repo add` or `helm repo update` downloaded. */
-export async function cachedIndex(run: Run, repository: string): Promise<ChartIndex> {
+export async function cachedIndex(run: HelmRun, repository: string): Promise<ChartIndex> {
   const path = cachedIndexPath(run, repository);
   if (!(await perform(run.context.fs.exists(resolvePath(run.context, path)))))
     throw new HelmError(`no cached repo found. (try 'helm repo update'): open ${path}: no such file or directory`);

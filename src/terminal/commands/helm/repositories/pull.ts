@@ -9,17 +9,17 @@ import { text } from '../../../../lib/fields.ts';
 import { perform } from '../../../perform.ts';
 import { chartName, filesOf, isVersion, loadChart } from '../chart.ts';
 import { HelmError, NotSimulated } from '../errors.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { readYamlMap } from '../templates/format-functions.ts';
 import { packChart, unpackChart } from './archive.ts';
 import { checkDependencies } from './dependencies.ts';
 import { downloadChart } from './download.ts';
 
-export async function pull(run: Run): Promise<void> {
+export async function pull(run: HelmRun): Promise<void> {
   for (const reference of run.flags.args) await pullOne(run, reference);
 }
 
-async function pullOne(run: Run, reference: string): Promise<void> {
+async function pullOne(run: HelmRun, reference: string): Promise<void> {
   const { context, flags } = run;
   const { fs } = context;
   const { file, content } = await downloadChart(run, reference);
@@ -40,11 +40,11 @@ async function pullOne(run: Run, reference: string): Promise<void> {
     await perform(fs.writeFile(resolvePath(context, `${target}/${path}`), data));
 }
 
-export async function pack(run: Run): Promise<void> {
+export async function pack(run: HelmRun): Promise<void> {
   for (const path of run.flags.args) await packOne(run, path);
 }
 
-async function packOne(run: Run, path: string): Promise<void> {
+async function packOne(run: HelmRun, path: string): Promise<void> {
   const { context, flags } = run;
   const { fs } = context;
   const directory = resolvePath(context, path);

@@ -9,7 +9,7 @@ import { perform } from '../../../perform.ts';
 import { contentOf, packedChart } from '../chart.ts';
 import { HelmError, messageOf, NotSimulated } from '../errors.ts';
 import { columns, printAs } from '../releases/reports.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { entryOf, type IndexEntry, indexText, readIndex } from './chart-index.ts';
 import { downloadIndex } from './download.ts';
 import {
@@ -20,12 +20,12 @@ import {
   writeRepositories,
 } from './repository-files.ts';
 
-export async function repo(run: Run): Promise<void> {
+export async function repo(run: HelmRun): Promise<void> {
   const command = { add, index, list, remove, update }[run.command.slice('repo '.length)];
   await command?.(run);
 }
 
-async function add(run: Run): Promise<void> {
+async function add(run: HelmRun): Promise<void> {
   const { flags } = run;
   const [name = '', url = ''] = flags.args;
   if (name.includes('/'))
@@ -44,14 +44,14 @@ async function add(run: Run): Promise<void> {
 }
 
 /** Downloads the index of a repository and keeps it for `search` and `install`. */
-async function refresh(run: Run, { name, url }: Repository): Promise<void> {
+async function refresh(run: HelmRun, { name, url }: Repository): Promise<void> {
   const { content, index: charts } = await downloadIndex(run, url);
   const write = (path: string, text: string) => perform(run.context.fs.writeFile(resolvePath(run.context, path), text));
   await write(cachedIndexPath(run, name), content);
   await write(`${cachePath(run)}/${name}-charts.txt`, [...charts.keys()].map((chart) => `${chart}\n`).join(''));
 }
 
-async function update(run: Run): Promise<void> {
+async function update(run: HelmRun): Promise<void> {
   const known = await readRepositories(run);
   if (known.length === 0) throw new HelmError('no repositories found. You must add one before updating');
   const { args } = run.flags;
@@ -65,7 +65,7 @@ async function update(run: Run): Promise<void> {
 }
 
 /** @throws HelmError if a repository does not answer */
-export async function updateAll(run: Run, repositories: readonly Repository[]): Promise<void> {
+export async function updateAll(run: HelmRun, repositories: readonly Repository[]): Promise<void> {
   run.out('Hang tight while we grab the latest from your chart repositories...\n');
   const failed: string[] = [];
   for (const each of repositories) {
@@ -85,14 +85,14 @@ export async function updateAll(run: Run, repositories: readonly Repository[]): 
   run.out('Update Complete. ⎈Happy Helming!⎈\n');
 }
 
-async function list(run: Run): Promise<void> {
+async function list(run: HelmRun): Promise<void> {
   const known = await readRepositories(run);
   if (known.length === 0 && run.flags.text('output') === 'table')
     return run.context.stderr('no repositories to show\n');
   printAs(run, known, () => columns([['NAME', 'URL'], ...known.map(({ name, url }) => [name, url])]));
 }
 
-async function remove(run: Run): Promise<void> {
+async function remove(run: HelmRun): Promise<void> {
   for (const name of run.flags.args) {
     const known = await readRepositories(run);
     if (known.length === 0) throw new HelmError('no repositories configured');
@@ -108,7 +108,7 @@ async function remove(run: Run): Promise<void> {
 }
 
 /** Writes index.yaml for the packed charts in a directory and its subdirectories. */
-async function index(run: Run): Promise<void> {
+async function index(run: HelmRun): Promise<void> {
   const { context, flags } = run;
   const { fs } = context;
   const directory = resolvePath(context, flags.args[0] ?? '');
@@ -130,7 +130,7 @@ async function index(run: Run): Promise<void> {
   );
 }
 
-async function namesBelow(run: Run, directory: string, names: readonly string[]): Promise<string[]> {
+async function namesBelow(run: HelmRun, directory: string, names: readonly string[]): Promise<string[]> {
   const { fs } = run.context;
   const found: string[] = [];
   for (const name of names)
@@ -140,7 +140,7 @@ async function namesBelow(run: Run, directory: string, names: readonly string[])
 }
 
 /** Entries of an existing index, for `--merge`. */
-async function entriesOf(run: Run, path: string): Promise<IndexEntry[]> {
+async function entriesOf(run: HelmRun, path: string): Promise<IndexEntry[]> {
   const file = resolvePath(run.context, path);
   if (!(await perform(run.context.fs.exists(file)))) return [];
   return [...readIndex(await perform(run.context.fs.readFile(file))).values()].flat();

@@ -7,7 +7,7 @@ import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
 import { resolvePath } from '../../../../k8s/kubectl/paths.ts';
 import { objects, text } from '../../../../lib/fields.ts';
 import { perform } from '../../../perform.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { readYamlMap } from '../templates/format-functions.ts';
 
 export interface Repository {
@@ -16,27 +16,27 @@ export interface Repository {
 }
 
 /** Path from a flag, a variable, or the user's home directory. */
-function pathOf({ flags, context: { env } }: Run, flag: string, variable: string, usual: string): string {
+function pathOf({ flags, context: { env } }: HelmRun, flag: string, variable: string, usual: string): string {
   return flags.text(flag) || env[variable] || `${env['HOME'] ?? '/root'}/${usual}`;
 }
 
-const configPath = (run: Run) =>
+const configPath = (run: HelmRun) =>
   pathOf(run, 'repository-config', 'HELM_REPOSITORY_CONFIG', '.config/helm/repositories.yaml');
 
-export const cachePath = (run: Run): string =>
+export const cachePath = (run: HelmRun): string =>
   pathOf(run, 'repository-cache', 'HELM_REPOSITORY_CACHE', '.cache/helm/repository');
 
-export const cachedIndexPath = (run: Run, name: string): string => `${cachePath(run)}/${name}-index.yaml`;
+export const cachedIndexPath = (run: HelmRun, name: string): string => `${cachePath(run)}/${name}-index.yaml`;
 
 /** @returns undefined if there is no such file */
-export async function readRepositories(run: Run): Promise<readonly Repository[]> {
+export async function readRepositories(run: HelmRun): Promise<readonly Repository[]> {
   const path = resolvePath(run.context, configPath(run));
   if (!(await perform(run.context.fs.exists(path)))) return [];
   const content = readYamlMap(await perform(run.context.fs.readFile(path)));
   return objects(content, 'repositories').map((each) => ({ name: text(each, 'name'), url: text(each, 'url') }));
 }
 
-export async function writeRepositories(run: Run, repositories: readonly Repository[]): Promise<void> {
+export async function writeRepositories(run: HelmRun, repositories: readonly Repository[]): Promise<void> {
   const entry = ({ name, url }: Repository) => ({
     caFile: '',
     certFile: '',

@@ -8,30 +8,30 @@ import { goRegex } from '../../../../lib/regex/go-regex.ts';
 import { parseRange, parseVersion } from '../../../../lib/semver.ts';
 import { HelmError, messageOf } from '../errors.ts';
 import { columns, printAs } from '../releases/reports.ts';
-import type { Run } from '../run.ts';
+import type { HelmRun } from '../run.ts';
 import { type IndexEntry, versionOf } from './chart-index.ts';
 import { cachedIndex } from './download.ts';
 import { publishedCharts } from './internet.ts';
 import { readRepositories } from './repository-files.ts';
 
-interface Found {
+interface SearchResult {
   readonly name: string;
   readonly entry: IndexEntry;
   /** Which of its texts matches: its name, name with repository, description or keywords. */
   readonly score: number;
 }
 
-export async function search(run: Run): Promise<void> {
+export async function search(run: HelmRun): Promise<void> {
   await (run.command === 'search hub' ? searchHub(run) : searchRepositories(run));
 }
 
-async function searchRepositories(run: Run): Promise<void> {
+async function searchRepositories(run: HelmRun): Promise<void> {
   const { flags } = run;
   const known = await readRepositories(run);
   if (known.length === 0) throw new HelmError('no repositories configured');
   const isAllowed = rangeOf(run);
   const score = scorer(run);
-  const found: Found[] = [];
+  const found: SearchResult[] = [];
   for (const { name: repository } of known) {
     const index = await cachedIndex(run, repository).catch(() => undefined);
     if (index === undefined) {
@@ -57,7 +57,7 @@ async function searchRepositories(run: Run): Promise<void> {
   print(run, rows, ['NAME', 'CHART VERSION', 'APP VERSION', 'DESCRIPTION']);
 }
 
-function rangeOf({ flags }: Run): (version: string) => boolean {
+function rangeOf({ flags }: HelmRun): (version: string) => boolean {
   const wanted = flags.text('version') || (flags.is('devel') ? '>0.0.0-0' : '>0.0.0');
   try {
     const isAllowed = parseRange(wanted);
@@ -68,7 +68,7 @@ function rangeOf({ flags }: Run): (version: string) => boolean {
 }
 
 /** @returns a function that finds the first matching text of a chart */
-function scorer({ flags }: Run): (lines: readonly string[]) => number | undefined {
+function scorer({ flags }: HelmRun): (lines: readonly string[]) => number | undefined {
   const term = flags.args.join(' ');
   if (term === '') return () => 0;
   const pattern = flags.is('regexp') ? goRegex(term) : undefined;
@@ -81,7 +81,7 @@ function scorer({ flags }: Run): (lines: readonly string[]) => number | undefine
 }
 
 /** Searches the built-in charts, which stand for Artifact Hub. */
-async function searchHub(run: Run): Promise<void> {
+async function searchHub(run: HelmRun): Promise<void> {
   const score = scorer(run);
   const found = publishedCharts().filter(({ name, description }) => score([name, description]) !== undefined);
   const rows = found.map(({ name, repository, version, appVersion, description, url }) => ({
@@ -96,7 +96,7 @@ async function searchHub(run: Run): Promise<void> {
   print(run, rows, header);
 }
 
-function print(run: Run, rows: readonly object[], header: readonly string[]): void {
+function print(run: HelmRun, rows: readonly object[], header: readonly string[]): void {
   const { flags } = run;
   if (rows.length === 0 && flags.is('fail-on-no-result')) throw new HelmError('no results found');
   const width = flags.number('max-col-width');

@@ -9,7 +9,7 @@ import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 import { toYaml } from '../../../../k8s/kubectl/output/yaml.ts';
 import { issue, newKeyId, privateKeyPem } from '../../../../lib/certificates/certificate.ts';
 import { compareText } from '../../../../lib/fields.ts';
-import { jsonComplaint } from '../../../../lib/go-json.ts';
+import { jsonSyntaxError } from '../../../../lib/go-json.ts';
 import { checkedItems } from '../../../../lib/go-template/budget.ts';
 import type { Functions } from '../../../../lib/go-template/builtins.ts';
 import { entriesOf, GoFunction, GoStruct, Int64, kindOf, plain } from '../../../../lib/go-template/values.ts';
@@ -18,13 +18,13 @@ import { compactJson, toJson } from '../../../../lib/json-text.ts';
 import { compareVersions, parseRange, parseVersion, type Version, versionText } from '../../../../lib/semver.ts';
 import { formatDate } from '../../../../lib/time/strftime.ts';
 import { durationMs, formatGoDuration } from '../../../../lib/time/time.ts';
-import { YamlComplaint } from '../../../../lib/yaml/cursor.ts';
+import { YamlError } from '../../../../lib/yaml/cursor.ts';
 import { parseYaml } from '../../../../lib/yaml/values.ts';
 import { functionsOf, type Row } from './function-table.ts';
 import { textOf } from './text-functions.ts';
 
 /** The clock and the random numbers of template functions. */
-export interface Surroundings {
+export interface TemplateEnvironment {
   /** Milliseconds since 1970. */
   readonly nowMs: number;
   /** Random number, 0…1. */
@@ -48,7 +48,7 @@ export function readYaml(text: string): unknown {
   try {
     return parseYaml(text) ?? null;
   } catch (error) {
-    if (error instanceof YamlComplaint) throw new Error(`error converting YAML to JSON: yaml: ${error.message}`);
+    if (error instanceof YamlError) throw new Error(`error converting YAML to JSON: yaml: ${error.message}`);
     throw error;
   }
 }
@@ -73,7 +73,7 @@ function notA(type: string, value: unknown): string {
 }
 
 function readJson(text: string): unknown {
-  const problem = jsonComplaint(text);
+  const problem = jsonSyntaxError(text);
   if (problem !== undefined) throw new Error(problem.message);
   return JSON.parse(text);
 }
@@ -191,7 +191,7 @@ export function formatGoTime(atMs: number, layout: string): string {
   });
 }
 
-class Moment extends GoStruct {
+class GoTime extends GoStruct {
   readonly atMs: number;
   constructor(atMs: number) {
     const format = (layout: string) => formatGoTime(atMs, layout);
@@ -200,7 +200,7 @@ class Moment extends GoStruct {
       Unix: new GoFunction('', () => new Int64(Math.floor(atMs / 1_000))),
       UnixNano: new GoFunction('', () => new Int64(BigInt(Math.floor(atMs)) * 1_000_000n)),
       Year: new GoFunction('', () => BigInt(format('2006'))),
-      UTC: new GoFunction('', () => new Moment(atMs)),
+      UTC: new GoFunction('', () => new GoTime(atMs)),
     };
     super('time.Time', members, { text: format('2006-01-02 15:04:05 -0700 MST') });
     this.atMs = atMs;
@@ -212,7 +212,7 @@ const DIGITS = '0123456789';
 const DAY_MS = 86_400_000;
 
 /** Format functions that use this clock and these random numbers. */
-export function formatFunctions({ nowMs, random }: Surroundings): Functions {
+export function formatFunctions({ nowMs, random }: TemplateEnvironment): Functions {
   const drawn = (alphabet: string): Row => [
     'i',
     (count: bigint) =>
@@ -221,9 +221,9 @@ export function formatFunctions({ nowMs, random }: Surroundings): Functions {
       ),
   ];
   const momentOf = (value: unknown): number =>
-    value instanceof Moment ? value.atMs : kindOf(value) === 'int' ? Number(plain(value)) * 1_000 : nowMs;
+    value instanceof GoTime ? value.atMs : kindOf(value) === 'int' ? Number(plain(value)) * 1_000 : nowMs;
   const dated: Row = ['sa', (layout: string, at: unknown) => formatGoTime(momentOf(at), layout)];
-  const moved: Row = ['sa', (by: string, at: unknown) => new Moment(momentOf(at) + (durationMs(by) ?? 0))];
+  const moved: Row = ['sa', (by: string, at: unknown) => new GoTime(momentOf(at) + (durationMs(by) ?? 0))];
   /** Creates a certificate and its key, as the simulated openssl does. Self-signed without `authority`. */
   const certificate = (
     cn: string,
@@ -250,11 +250,14 @@ export function formatFunctions({ nowMs, random }: Surroundings): Functions {
       Key: privateKeyPem(keyId),
     });
   };
-  const both = (ips: readonly unknown[] | null, names: readonly unknown[] | null) => [...(names ?? []), ...(ips ?? [])];
+  const joinNames = (ips: readonly unknown[] | null, names: readonly unknown[] | null) => [
+    ...(names ?? []),
+    ...(ips ?? []),
+  ];
   return {
     ...formats,
     ...functionsOf({
-      now: ['', () => new Moment(nowMs)],
+      now: ['', () => new GoTime(nowMs)],
       date: dated,
       htmlDate: ['a', (at: unknown) => formatGoTime(momentOf(at), '2006-01-02')],
       dateInZone: ['sas', (layout: string, at: unknown) => formatGoTime(momentOf(at), layout)],
@@ -277,12 +280,13 @@ export function formatFunctions({ nowMs, random }: Surroundings): Functions {
       genCA: ['si', (cn: string, days: bigint) => certificate(cn, [], days, true)],
       genSelfSignedCert: [
         'slli',
-        (cn: string, ips: unknown[], names: unknown[], days: bigint) => certificate(cn, both(ips, names), days, false),
+        (cn: string, ips: unknown[], names: unknown[], days: bigint) =>
+          certificate(cn, joinNames(ips, names), days, false),
       ],
       genSignedCert: [
         'sllia',
         (cn: string, ips: unknown[], names: unknown[], days: bigint, ca: GoStruct) =>
-          certificate(cn, both(ips, names), days, false, ca),
+          certificate(cn, joinNames(ips, names), days, false, ca),
       ],
     }),
   };

@@ -17,19 +17,19 @@ import { isStackOverflow } from '../../../../lib/stack-overflow.ts';
 import { HelmError, messageOf, NotSimulated } from '../errors.ts';
 import type { Warn } from '../values.ts';
 import { dataFunctions } from './data-functions.ts';
-import { formatFunctions, type Surroundings } from './format-functions.ts';
+import { formatFunctions, type TemplateEnvironment } from './format-functions.ts';
 import { functionsOf } from './function-table.ts';
 import type { TemplateFile } from './template-data.ts';
 import { textFunctions } from './text-functions.ts';
 
 /** `apiVersion`, `kind`, `namespace` and `name` of an object that a template looks up. */
-export type Wanted = readonly [apiVersion: string, kind: string, namespace: string, name: string];
+export type LookupKey = readonly [apiVersion: string, kind: string, namespace: string, name: string];
 
 export interface RenderOptions {
   /** Creates a new clock and random generator for each rendering, so that a repeated rendering gives the same result. */
-  surroundings(): Surroundings;
+  environment(): TemplateEnvironment;
   /** Absent without a cluster: every lookup finds nothing. */
-  lookup?: ((wanted: Wanted) => Promise<JsonObject>) | undefined;
+  lookup?: ((wanted: LookupKey) => Promise<JsonObject>) | undefined;
   /** Set by `lint`: missing `required` values are warnings instead of errors. */
   readonly warn?: Warn;
 }
@@ -57,16 +57,16 @@ const absent = functionsOf(
 class Unavailable extends Interruption {}
 
 /** Stops the rendering at a `lookup`, because templates are synchronous; it restarts with the cluster's response. */
-class Question extends Interruption {
-  readonly wanted: Wanted;
-  constructor(wanted: Wanted) {
+class LookupNeeded extends Interruption {
+  readonly wanted: LookupKey;
+  constructor(wanted: LookupKey) {
     super();
     this.wanted = wanted;
   }
 }
 
 /** An error raised by a template through `required` or `fail`. */
-class Complaint extends Error {}
+class TemplateFailure extends Error {}
 
 /**
  * @param fill  creates the templates and their data; called again for each rendering, because templates may modify the data
@@ -77,13 +77,13 @@ export async function renderTemplates(
   fill: () => readonly TemplateFile[],
   options: RenderOptions,
 ): Promise<Map<string, string>> {
-  const answers: Answers = new Map();
+  const answers: LookupResults = new Map();
   for (;;) {
     try {
       return renderOnce(fill(), options, answers);
     } catch (error) {
       if (error instanceof Unavailable) throw new NotSimulated(error.message);
-      if (!(error instanceof Question)) throw error;
+      if (!(error instanceof LookupNeeded)) throw error;
       const { wanted } = error;
       answers.set(String(wanted), await lookUp(options, wanted));
     }
@@ -91,9 +91,9 @@ export async function renderTemplates(
 }
 
 /** Results of lookups: objects or errors. */
-type Answers = Map<string, JsonObject | Error>;
+type LookupResults = Map<string, JsonObject | Error>;
 
-async function lookUp({ lookup }: RenderOptions, wanted: Wanted): Promise<JsonObject | Error> {
+async function lookUp({ lookup }: RenderOptions, wanted: LookupKey): Promise<JsonObject | Error> {
   try {
     return (await lookup?.(wanted)) ?? {};
   } catch (error) {
@@ -105,23 +105,23 @@ const depthOf = (name: string): number => name.split('/').length;
 
 function renderOnce(
   files: readonly TemplateFile[],
-  { surroundings, lookup, warn }: RenderOptions,
-  answers: Answers,
+  { environment, lookup, warn }: RenderOptions,
+  answers: LookupResults,
 ): Map<string, string> {
   const templates = new Map<string, Template>();
   const functions: Functions = {
     ...absent,
     ...textFunctions,
     ...dataFunctions,
-    ...formatFunctions(surroundings()),
+    ...formatFunctions(environment()),
     ...functionsOf({
       getHostByName: ['s', () => ''],
       lookup: [
         'ssss',
-        (...wanted: Wanted) => {
+        (...wanted: LookupKey) => {
           if (lookup === undefined) return {};
           const answer = answers.get(String(wanted));
-          if (answer === undefined) throw new Question(wanted);
+          if (answer === undefined) throw new LookupNeeded(wanted);
           if (answer instanceof Error) throw answer;
           return answer;
         },
@@ -130,7 +130,7 @@ function renderOnce(
         'sa',
         (message: string, value: unknown) => {
           if (value !== null && value !== undefined && value !== '') return value;
-          if (warn === undefined) throw new Complaint(message);
+          if (warn === undefined) throw new TemplateFailure(message);
           warn(`missing required value${value === '' ? 's' : ''}`, { message }, 'WARN');
           return '';
         },
@@ -141,7 +141,7 @@ function renderOnce(
           // Built-in charts refuse what they cannot do.
           const absent = /^not simulated: (.*)/.exec(message)?.[1];
           if (warn === undefined && absent !== undefined) throw new Unavailable(absent);
-          if (warn === undefined) throw new Complaint(message);
+          if (warn === undefined) throw new TemplateFailure(message);
           warn('funcMap fail', { message });
           return '';
         },
@@ -232,7 +232,7 @@ function parseProblem(message: string): string {
 function problemOf(error: TemplateError): string {
   const chain: Error[] = [];
   for (let each: unknown = error; each instanceof Error; each = each.cause) chain.push(each);
-  const complaint = chain.find((each) => each instanceof Complaint);
+  const complaint = chain.find((each) => each instanceof TemplateFailure);
   if (complaint !== undefined) return `execution error at (${error.message.split(': ')[1]}): ${complaint.message}`;
   const steps = chain.map((each) => traced(each.message));
   if (steps.includes(undefined)) return error.message;

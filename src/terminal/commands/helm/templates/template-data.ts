@@ -13,7 +13,7 @@ import { matchesGoRegex } from '../../../../lib/regex/go-regex.ts';
 import { type Chart, chartName } from '../chart.ts';
 import { isTable, type Values } from '../merge-maps.ts';
 
-export interface ReleaseFacts {
+export interface ReleaseData {
   readonly name: string;
   readonly namespace: string;
   readonly revision: number;
@@ -37,7 +37,7 @@ const KNOWN =
   'resource.k8s.io/v1,v1beta2,v1beta1,v1alpha3 scheduling.k8s.io/v1alpha1,v1beta1,v1 storage.k8s.io/v1beta1,v1,v1alpha1 ' +
   'storagemigration.k8s.io/v1beta1 apiextensions.k8s.io/v1beta1,v1';
 
-export function madeUpCapabilities(version = 'v1.35.0', more: readonly string[] = []): Capabilities {
+export function defaultCapabilities(version = 'v1.35.0', more: readonly string[] = []): Capabilities {
   const known = KNOWN.split(' ').flatMap((each) => {
     const [group, versions] = each.split('/');
     return versions === undefined ? [each] : versions.split(',').map((one) => `${group}/${one}`);
@@ -112,7 +112,7 @@ export interface TemplateFile {
 export function templatesOf(
   chart: Chart,
   values: Values,
-  { name, namespace, revision, isUpgrade }: ReleaseFacts,
+  { name, namespace, revision, isUpgrade }: ReleaseData,
   capabilities: Capabilities,
 ): TemplateFile[] {
   const shared = {

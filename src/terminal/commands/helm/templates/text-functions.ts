@@ -13,13 +13,13 @@ import { quoteRegex } from '../../../../lib/regex/quote.ts';
 import { messageOf } from '../errors.ts';
 import { functionsOf, type Row } from './function-table.ts';
 
-const isThere = (value: unknown): boolean => value !== null && value !== undefined;
+const isPresent = (value: unknown): boolean => value !== null && value !== undefined;
 export const textOf = (value: unknown): string => sprint([value]);
 
 /** Go's `Sprint` of each item; a single value is treated as a list of one. */
 export function textsOf(value: unknown): string[] {
-  if (!isThere(value)) return [];
-  return Array.isArray(value) ? value.filter(isThere).map(textOf) : [textOf(value)];
+  if (!isPresent(value)) return [];
+  return Array.isArray(value) ? value.filter(isPresent).map(textOf) : [textOf(value)];
 }
 
 function repeated(count: bigint, text: string): string {
@@ -174,7 +174,7 @@ export const textFunctions = functionsOf({
     'a*',
     (...values: unknown[]) =>
       values
-        .filter(isThere)
+        .filter(isPresent)
         .map((value) => goQuote(textOf(value)))
         .join(' '),
   ],
@@ -182,11 +182,11 @@ export const textFunctions = functionsOf({
     'a*',
     (...values: unknown[]) =>
       values
-        .filter(isThere)
+        .filter(isPresent)
         .map((value) => `'${textOf(value)}'`)
         .join(' '),
   ],
-  cat: ['a*', (...values: unknown[]) => values.filter(isThere).map(textOf).join(' ')],
+  cat: ['a*', (...values: unknown[]) => values.filter(isPresent).map(textOf).join(' ')],
   indent: ['is', indented],
   nindent: ['is', (spaces: bigint, text: string) => `\n${indented(spaces, text)}`],
   replace: ['sss', (old: string, by: string, text: string) => text.replaceAll(old, () => by)],

@@ -3,19 +3,19 @@
 import { hasUtf8Locale } from '../../expansion/variables.ts';
 import type { FileInfo } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
 
 export const NO_FILE = 'No such file or directory';
 
 /** Prints an error in the words of GNU or busybox. @returns the exit status 1 */
-export function report(run: Run, tool: string, gnu: string, busybox = gnu): number {
+export function report(run: ShellRun, tool: string, gnu: string, busybox = gnu): number {
   write(run, `${tool}: ${hasCoreutils(run) ? gnu : busybox}\n`, 2);
   return 1;
 }
 
 /** Quotes a value in a message as GNU does: the quotation marks depend on the locale. */
-export function localeQuoted(run: Run, text: string): string {
+export function localeQuoted(run: ShellRun, text: string): string {
   return hasUtf8Locale(run.task) ? `‘${text}’` : `'${text}'`;
 }
 

@@ -1,17 +1,17 @@
 /** Error messages of the shell, in the wording of ash or bash. */
 import { write } from './streams.ts';
-import { isInFunction, type Run, type Task } from './task.ts';
+import { isInFunction, type ShellRun, type Task } from './task.ts';
 
 /** @param command  the builtin that ash names in this message; bash always names it, unless this is null */
-export function complain(run: Run, message: string, command: string | null = ''): void {
+export function printError(run: ShellRun, message: string, command: string | null = ''): void {
   write(run, message.startsWith('not simulated') ? `${message}\n` : `${fullMessage(run, message, command)}\n`, 2);
 }
 
 /** @param source  the line with the syntax error, which bash prints */
-export function complainOfSyntax(run: Run, message: string, source: string): void {
+export function printSyntaxError(run: ShellRun, message: string, source: string): void {
   const { task } = run;
   if (!task.isBash) {
-    complain(run, message);
+    printError(run, message);
     return;
   }
   const isEval = task.frames.at(-1)?.k === 'eval';
@@ -27,16 +27,16 @@ export function complainOfSyntax(run: Run, message: string, source: string): voi
 }
 
 /** In ash, `test` and `kill` are busybox tools, whose error messages contain neither their name nor a line number. */
-export function complainAsTool(run: Run, message: string): void {
-  if (run.task.isBash) complain(run, message);
+export function printToolError(run: ShellRun, message: string): void {
+  if (run.task.isBash) printError(run, message);
   else write(run, `sh: ${message}\n`, 2);
 }
 
-function fullMessage(run: Run, message: string, command: string | null): string {
+function fullMessage(run: ShellRun, message: string, command: string | null): string {
   const { task } = run;
   const { origin, line, isBash, name, isScript } = task;
   if (isBash) {
-    const text = inWordsOfBash(message, command === '' ? builtinOf(run) : (command ?? ''));
+    const text = bashMessage(message, command === '' ? builtinOf(run) : (command ?? ''));
     return isAtPrompt(run) ? `bash: ${text}` : `${bashName(task)}: line ${Math.max(1, line)}: ${text}`;
   }
   const from = command || origin.name;
@@ -45,7 +45,7 @@ function fullMessage(run: Run, message: string, command: string | null): string 
 }
 
 /** Whether this is an interactive shell or one of its subshells. */
-function isAtPrompt({ me, task }: Run): boolean {
+function isAtPrompt({ me, task }: ShellRun): boolean {
   return (me.tasks.get(task.shellPid) ?? task).isInteractive;
 }
 
@@ -57,7 +57,7 @@ function bashName(task: Task): string {
   return isInFunction(task) ? 'environment' : name === '' || name === 'sh' ? 'bash' : name;
 }
 
-function builtinOf({ task, commands }: Run): string {
+function builtinOf({ task, commands }: ShellRun): string {
   const frame = task.frames.at(-1);
   if (frame?.k !== 'command' || (frame.stage !== 'called' && frame.stage !== 'tool')) return '';
   const [name = ''] = frame.words.fields;
@@ -65,7 +65,7 @@ function builtinOf({ task, commands }: Run): string {
 }
 
 /** bash's wording of ash's messages. */
-const BASH_WORDS: readonly (readonly [RegExp, string])[] = [
+const BASH_MESSAGES: readonly (readonly [RegExp, string])[] = [
   [/^([^/]*): not found$/s, '$1: command not found'],
   [/^(.*): not found$/s, '$1: No such file or directory'],
   [/^can't cd to (.*)$/s, '$1'],
@@ -85,9 +85,9 @@ const BASH_WORDS: readonly (readonly [RegExp, string])[] = [
   [/^illegal option (.*)$/s, '$1: invalid option'],
 ];
 
-function inWordsOfBash(message: string, command: string): string {
-  const known = BASH_WORDS.find(([pattern]) => pattern.test(message));
+function bashMessage(message: string, command: string): string {
+  const translation = BASH_MESSAGES.find(([pattern]) => pattern.test(message));
   // Messages without an entry are the same in both shells.
-  const text = known === undefined ? message : message.replace(known[0], known[1]);
+  const text = translation === undefined ? message : message.replace(translation[0], translation[1]);
   return command === '' ? text : `${command}: ${text.replace(/: command not found$/, ': not found')}`;
 }

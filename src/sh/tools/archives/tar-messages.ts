@@ -1,11 +1,11 @@
 /** What packing and unpacking share: the choice of members, their listing, and the errors. */
 
-import type { Member } from '../../../lib/archive/tar.ts';
+import type { TarMember } from '../../../lib/archive/tar.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { matches } from '../../expansion/pattern.ts';
-import type { Run } from '../../task.ts';
+import type { ShellRun } from '../../task.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { report } from '../files/file-words.ts';
+import { report } from '../files/file-messages.ts';
 import { modeText } from '../files/listing.ts';
 import { nameOf } from '../system/accounts.ts';
 
@@ -22,19 +22,19 @@ export function matchesMember(name: string, pattern: string): boolean {
 }
 
 /** An error after which tar goes on. @returns the exit status */
-export function failed(run: Run, gnu: string, busybox: string): number {
+export function failed(run: ShellRun, gnu: string, busybox: string): number {
   report(run, 'tar', gnu, busybox);
   return hasCoreutils(run) ? 2 : 1;
 }
 
-export function fatal(run: Run, gnu: string, busybox: string): number {
+export function fatal(run: ShellRun, gnu: string, busybox: string): number {
   return failed(run, `${gnu}\ntar: Error is not recoverable: exiting now`, busybox);
 }
 
 export const AFTER_ERRORS = 'Exiting with failure status due to previous errors';
 
 /** A line of `tar -tv`. */
-export function memberLine(run: Run, member: Member, isNumeric: boolean, hasSeconds: boolean): string {
+export function memberLine(run: ShellRun, member: TarMember, isNumeric: boolean, hasSeconds: boolean): string {
   const { name, kind, mode, uid, gid, size, modifiedMs, target } = member;
   const isGnu = hasCoreutils(run);
   const shown = modeText({ kind: kind === 'hard-link' ? 'file' : kind, mode });

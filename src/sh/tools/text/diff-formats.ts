@@ -5,13 +5,13 @@ import { linesOf, textOfLines } from '../filter.ts';
 /** Lines from the first index up to the second, counted from 0. */
 type Span = readonly [from: number, to: number];
 /** A pair of values: one for the old text, one for the new text. */
-export type Both<Value> = readonly [Value, Value];
-export type Change = Both<Span>;
-type Lines = Both<readonly string[]>;
+export type OldAndNew<Value> = readonly [Value, Value];
+export type DiffChange = OldAndNew<Span>;
+type Lines = OldAndNew<readonly string[]>;
 
 const NO_NEWLINE = '\n\\ No newline at end of file';
 /** The time to find the shortest diff is quadratic in this. Beyond it, all lines between the common start and end count as changed. */
-const MOST_CHANGED_LINES = 2_000;
+const MAX_CHANGED_LINES = 2_000;
 
 /** A last line without a newline differs from the same line with one, so it includes diff's "No newline" marker. */
 export function markedLines(text: string): string[] {
@@ -22,13 +22,13 @@ export function markedLines(text: string): string[] {
 
 export const withoutMark = (line: string) => line.replace(NO_NEWLINE, '');
 
-export function changesOf(lines: Lines): Change[] {
+export function changesOf(lines: Lines): DiffChange[] {
   const [old, fresh] = [absentFrom(lines[0], lines[1]), absentFrom(lines[1], lines[0])];
   // Only lines that both texts have need a search.
   const [oldPlaces, freshPlaces] = [unmarked(old), unmarked(fresh)];
   const [a, b] = [oldPlaces.map((at) => lines[0][at]!), freshPlaces.map((at) => lines[1][at]!)];
   let [inOld, inFresh] = [0, 0];
-  for (const { added, removed, count } of diffArrays(a, b, { maxEditLength: MOST_CHANGED_LINES }) ?? coarseDiff(a, b))
+  for (const { added, removed, count } of diffArrays(a, b, { maxEditLength: MAX_CHANGED_LINES }) ?? coarseDiff(a, b))
     for (let left = count; left > 0; left--) {
       if (!added) old[oldPlaces[inOld++]!] = removed;
       if (!removed) fresh[freshPlaces[inFresh++]!] = added;
@@ -37,7 +37,7 @@ export function changesOf(lines: Lines): Change[] {
   slide(lines[1], fresh, old);
   const [oldRuns, freshRuns] = [runsOf(old), runsOf(fresh)];
   return oldRuns
-    .map((run, at): Change => [run, freshRuns[at]!])
+    .map((run, at): DiffChange => [run, freshRuns[at]!])
     .filter((change) => change.some((span) => size(span) > 0));
 }
 
@@ -95,7 +95,7 @@ function slide(lines: readonly string[], marks: boolean[], otherMarks: readonly 
 const shown = (lines: readonly string[], span: Span, sign: string) => lines.slice(...span).map((line) => sign + line);
 const firstAndLast = ([from, to]: Span) => (to - from > 1 ? `${from + 1},${to}` : String(to));
 
-export function normalFormat(lines: Lines, changes: readonly Change[]): string[] {
+export function normalFormat(lines: Lines, changes: readonly DiffChange[]): string[] {
   return changes.flatMap(([old, fresh]) => {
     const verb = size(old) === 0 ? 'a' : size(fresh) === 0 ? 'd' : 'c';
     const title = firstAndLast(old) + verb + firstAndLast(fresh);
@@ -104,13 +104,13 @@ export function normalFormat(lines: Lines, changes: readonly Change[]): string[]
 }
 
 export interface Hunk {
-  readonly spans: Change;
-  readonly changes: readonly Change[];
+  readonly spans: DiffChange;
+  readonly changes: readonly DiffChange[];
 }
 
 /** Changes whose lines of context touch belong to one hunk. */
-export function hunksOf(lines: Lines, changes: readonly Change[], context: number): Hunk[] {
-  const groups: Change[][] = [];
+export function hunksOf(lines: Lines, changes: readonly DiffChange[], context: number): Hunk[] {
+  const groups: DiffChange[][] = [];
   for (const [at, change] of changes.entries()) {
     if (at === 0 || change[0][0] - changes[at - 1]![0][1] > 2 * context) groups.push([]);
     groups.at(-1)!.push(change);
@@ -130,7 +130,7 @@ function walk(
   { spans, changes }: Hunk,
   side: 0 | 1,
   sign: string,
-  changed: (change: Change) => string[],
+  changed: (change: DiffChange) => string[],
 ) {
   const before = (at: number): Span => [
     changes[at - 1]?.[side][1] ?? spans[side][0],
@@ -159,7 +159,7 @@ export function contextFormat(lines: Lines, hunk: Hunk): string[] {
   return ['***************', `*** ${old} ****`, ...half(0, '- '), `--- ${fresh} ----`, ...half(1, '+ ')];
 }
 
-export function sideBySide(lines: Lines, changes: readonly Change[], width: number, showsCommon: boolean): string {
+export function sideBySide(lines: Lines, changes: readonly DiffChange[], width: number, showsCommon: boolean): string {
   const second = Math.floor((width + 11) / 16) * 8;
   const half = Math.max(0, Math.min(second - 3, width - second));
   const row = (left: string | undefined, sign: string, right: string | undefined) => {
@@ -176,7 +176,7 @@ export function sideBySide(lines: Lines, changes: readonly Change[], width: numb
   };
   const rows: string[] = [];
   let [a, b] = [0, 0];
-  const end: Change = [[lines[0].length, 0], [0, 0]]; // biome-ignore format: one row
+  const end: DiffChange = [[lines[0].length, 0], [0, 0]]; // biome-ignore format: one row
   for (const [old, fresh] of [...changes, end]) {
     for (; a < old[0]; a++, b++) if (showsCommon) rows.push(row(lines[0][a], '', lines[1][b]));
     while (a < old[1] && b < fresh[1]) rows.push(row(lines[0][a++], '|', lines[1][b++]));

@@ -1,7 +1,7 @@
 /** Error messages of GNU's tools that differ from busybox's. Recorded from Debian 12. */
 
 /** busybox's message, GNU's message, and GNU's exit status if that differs. */
-const WORDS: readonly (readonly [RegExp, string, number?])[] = [
+const MESSAGES: readonly (readonly [RegExp, string, number?])[] = [
   [/^(head|tail): (?:can't open ')?(.*?)'?: (No such.*|Perm.*)$/s, "$1: cannot open '$2' for reading: $3"],
   [/^sed: (?:can't open ')?(.*?)'?: (No such.*|Perm.*)$/s, "sed: can't read $1: $2", 2],
   [/^sort: (?:can't open ')?(.*?)'?: (No such.*|Perm.*)$/s, 'sort: cannot read: $1: $2', 2],
@@ -20,19 +20,19 @@ const WORDS: readonly (readonly [RegExp, string, number?])[] = [
 ]; // biome-ignore format: a table reads best as running text
 
 /** Messages whose quotation marks depend on the locale, unlike those around file names. */
-const CITING =
+const LOCALE_QUOTED =
   /^(?:(?:sleep|timeout|seq|head|tail|date|nl|base64|od|shuf|sort|split|join|cut|fold): invalid (?!option)|(?:timeout|stdbuf): failed to run|(?:env|nice|id): ')/;
 
 /** @param isUtf8  whether the locale has typographic quotation marks */
-export function inWordsOfGnu(
+export function gnuMessage(
   message: string,
   status: number,
   isUtf8: boolean,
 ): { readonly message: string; readonly status: number } {
-  const known = WORDS.find(([pattern]) => pattern.test(message));
-  const text = known === undefined ? message : message.replace(known[0], known[1]);
+  const translation = MESSAGES.find(([pattern]) => pattern.test(message));
+  const text = translation === undefined ? message : message.replace(translation[0], translation[1]);
   return {
-    message: isUtf8 && CITING.test(text) ? text.replace(/^([^'\n]*)'([^'\n]*)'/, '$1‘$2’') : text,
-    status: known?.[2] ?? status,
+    message: isUtf8 && LOCALE_QUOTED.test(text) ? text.replace(/^([^'\n]*)'([^'\n]*)'/, '$1‘$2’') : text,
+    status: translation?.[2] ?? status,
   };
 }

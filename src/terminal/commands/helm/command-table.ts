@@ -4,7 +4,7 @@
  */
 import { type FlagSpec, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 
-export interface CommandFacts {
+export interface CommandSpec {
   readonly aliases: readonly string[];
   readonly short: string;
   /** `RELEASE_NAME` */
@@ -75,7 +75,7 @@ upgrade ;; ;; 2 2 ;; [RELEASE] [CHART] ;; upgrade a release ;; ${render} cleanup
 version ;; ;; 0 0 ;; ;; print the helm version information ;; short=false template=''
 `;
 
-export const commands: ReadonlyMap<string, CommandFacts> = new Map(
+export const commands: ReadonlyMap<string, CommandSpec> = new Map(
   TABLE.trim()
     .split('\n')
     .map((line) => {
