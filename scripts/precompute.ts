@@ -3,12 +3,12 @@ import { join } from 'node:path';
 import { kubeadmFiles } from '../src/cluster/bootstrap/files.ts';
 import { createWorld, NAMED_CLUSTERS } from '../src/cluster/world.ts';
 import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
-import { formatComplaint, loadLessons } from '../src/lessons/load.ts';
+import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
 import { bootImages } from '../src/lessons/start/booted-world.ts';
 import { lessonAssets } from '../src/lessons/start/build-output.ts';
 import { nodeFiles } from '../src/node/files.ts';
-import { createClusterLook } from '../src/tutor/cluster/cluster-view.ts';
+import { createClusterReader } from '../src/tutor/cluster/cluster-view.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** @returns file contents by name; throws if a lesson has errors */
@@ -18,7 +18,7 @@ export async function precompute(root: string): Promise<Record<string, string>> 
   const complaints = [...found];
   const placement = readPlacement(nodeFiles, join(folder, 'placement'), complaints);
   loadTasks({ ...nodeFiles, lessonSources: folder }, complaints);
-  if (complaints.length > 0) throw new Error(complaints.map(formatComplaint).join('\n'));
+  if (complaints.length > 0) throw new Error(complaints.map(formatSchemaError).join('\n'));
   return {
     ...lessonAssets(lessons),
     ...(await bootImages()),
@@ -27,7 +27,7 @@ export async function precompute(root: string): Promise<Record<string, string>> 
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
     // Shown while the simulator is loading.
-    'first-cluster.json': JSON.stringify(createClusterLook(() => createWorld(NAMED_CLUSTERS.small, 1))()),
+    'first-cluster.json': JSON.stringify(createClusterReader(() => createWorld(NAMED_CLUSTERS.small, 1))()),
     descriptions: kubernetesDescriptions(root),
   };
 }

@@ -7,7 +7,7 @@ import { type ExamResult, type GradedTask, resultOf } from '../lessons/exam/resu
 import { beginSitting, gradeAll, type Sitting } from '../lessons/exam/sitting.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { InputError } from '../platform/input-error.ts';
-import { endQuestion, examWordOf, refusedAids, taskListLines, taskMarkdown } from '../tutor/exam/exam-commands.ts';
+import { disabledAids, endQuestion, examWordOf, taskListLines, taskMarkdown } from '../tutor/exam/exam-commands.ts';
 import { neutralise } from '../tutor/line.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { debriefLines, type PageLook, scoreLines } from '../ui/parts/exam-pages.ts';
@@ -48,7 +48,7 @@ export async function runPlainExam(
   const first = await host.open(0);
   const output = isJson ? process.stderr : process.stdout;
   if (first !== undefined)
-    await runInteractiveShell(first, talk, { ...host, output, replacements: refusedAids(() => text) });
+    await runInteractiveShell(first, talk, { ...host, output, replacements: disabledAids(() => text) });
   say(grading);
   const result = resultOf(sitting, await gradeAll(sitting), language);
   if (isJson) context.stdout.write(`${JSON.stringify(result, undefined, 2)}\n`);

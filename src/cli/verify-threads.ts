@@ -3,7 +3,8 @@ import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { describeWith } from '../k8s/api/encoding/description-source.ts';
 import { runTaskTrial, type TaskTrial } from '../lessons/exam/verify.ts';
-import { type Check, runTrial, type Trial } from '../lessons/verify/verify.ts';
+import type { Check } from '../lessons/verify/proving.ts';
+import { runTrial, type Trial } from '../lessons/verify/verify.ts';
 import { nodeFiles } from '../node/files.ts';
 
 const ROLE = 'verifier';

@@ -17,6 +17,7 @@ import { tracePacket } from './network.ts';
 import type { ClusterSpec } from './spec/spec.ts';
 import { terminal } from './terminal.ts';
 
+// Tagged by `type`, because saved sessions contain inputs.
 export type Input =
   /** A request from a terminal of this host, or from a pod if `ip` is set. */
   | {

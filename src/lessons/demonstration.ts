@@ -68,7 +68,7 @@ export function movesShell(line: string): boolean {
 }
 
 /** The lines that bring a new shell to where the steps of a sequence before this one have led. */
-export function wayBackTo(lesson: Lesson, index: number): string[] {
+export function shellMovesUpTo(lesson: Lesson, index: number): string[] {
   const earlier = isSequence(lesson) ? lesson.steps.slice(0, index) : [];
   return earlier.flatMap((_, at) => scriptOf(lesson, at, 'en')).filter(movesShell);
 }

@@ -97,8 +97,8 @@ export function lessonFromSession(id: string, world: World, typed: readonly Type
   };
 }
 
-function wordsOf(title: string, [summary, look, fix, debrief, where, mended]: readonly string[]): string {
-  return `# ${title}\n${summary}\n\n## look\n${look}\n\n## fix\n${fix}\n\n## debrief\n${debrief}\n\n## hint where\n${where}\n\n## goal mended\n${mended}\n`;
+function wordsOf(title: string, [summary, look, fix, debrief, where, repaired]: readonly string[]): string {
+  return `# ${title}\n${summary}\n\n## look\n${look}\n\n## fix\n${fix}\n\n## debrief\n${debrief}\n\n## hint where\n${where}\n\n## goal mended\n${repaired}\n`;
 }
 
 interface SessionAction {

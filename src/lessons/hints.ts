@@ -3,7 +3,7 @@
  * restarted the pods, but the rules are still the old ones", come first.
  */
 import type { World } from '../cluster/world.ts';
-import { check, look } from './goals/goals.ts';
+import { check, checkPassive } from './goals/goals.ts';
 import type { Hint, HintCondition, Lesson, PassivePredicate, Predicate, WeakCondition } from './lesson.ts';
 
 /** State that hint conditions can use. */
@@ -23,7 +23,7 @@ export interface Situation {
 /** The part of a situation that a simulated cluster gives. */
 export function findingIn(world: World): Pick<Situation, 'finds' | 'tries'> {
   return {
-    finds: (predicate) => look(world, predicate).met,
+    finds: (predicate) => checkPassive(world, predicate).met,
     tries: async (predicate) => (await check(world, predicate)).met,
   };
 }
@@ -65,9 +65,9 @@ export function unaskedHints({ hints }: Lesson, situation: Situation): readonly 
 export async function weakFixRemarks({ weak }: Lesson, situation: Situation): Promise<readonly string[]> {
   const left: string[] = [];
   for (const { say, when, keepsOpen } of weak) {
-    let isSo = keepsOpen === undefined;
-    for (const condition of when) isSo &&= await isTrue(condition, situation);
-    if (isSo && !left.includes(say)) left.push(say);
+    let conditionHolds = keepsOpen === undefined;
+    for (const condition of when) conditionHolds &&= await isTrue(condition, situation);
+    if (conditionHolds && !left.includes(say)) left.push(say);
   }
   return left;
 }

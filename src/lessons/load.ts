@@ -9,7 +9,7 @@ import { withIncludedText } from './schema/included-text.ts';
 import { readLessonText } from './schema/lesson-text.ts';
 import { type LessonData, readLessonYaml } from './schema/lesson-yaml.ts';
 import { plainText } from './schema/plain-text.ts';
-import type { Complaint } from './schema/yaml-place.ts';
+import type { SchemaError } from './schema/yaml-position.ts';
 import { releasedStepIds } from './step-after-edit.ts';
 
 const mostBytes = 256 * 1024;
@@ -19,7 +19,7 @@ const deepest = 3;
 export interface LoadedLessons {
   /** Sorted by track and folder name. */
   readonly lessons: readonly Lesson[];
-  readonly complaints: readonly Complaint[];
+  readonly complaints: readonly SchemaError[];
 }
 
 /**
@@ -27,7 +27,7 @@ export interface LoadedLessons {
  * @param known  lessons already loaded
  */
 export function loadLessons(files: Files, roots: readonly string[], known: readonly Lesson[] = []): LoadedLessons {
-  const complaints: Complaint[] = [];
+  const complaints: SchemaError[] = [];
   const lessons = [...known];
   for (const root of roots) {
     if (files.list(root) === undefined) {
@@ -62,7 +62,7 @@ export function loadLessons(files: Files, roots: readonly string[], known: reado
 export function loadLesson(
   files: Files,
   folder: string,
-  complaints: Complaint[],
+  complaints: SchemaError[],
   earlier: readonly Lesson[] = [],
 ): Lesson | undefined {
   const before = complaints.length;
@@ -102,7 +102,7 @@ function joined(first: LessonWorld, own: LessonWorld): LessonWorld {
 }
 
 /** Formats a complaint: `src/x.yaml:12: goals.reachable: needs …`. */
-export function formatComplaint({ file, line, field, message }: Complaint): string {
+export function formatSchemaError({ file, line, field, message }: SchemaError): string {
   return plainText(`${file}${line === 0 ? '' : `:${line}`}: ${field === '' ? '' : `${field}: `}${message}`);
 }
 
@@ -123,7 +123,7 @@ function isLesson(files: Files, folder: string): boolean {
 }
 
 /** A lesson in one language shows that one to everybody. */
-function textsIn(files: Files, folder: string, data: LessonData, complaints: Complaint[]): Lesson['texts'] {
+function textsIn(files: Files, folder: string, data: LessonData, complaints: SchemaError[]): Lesson['texts'] {
   const has = (language: LessonLanguage) => files.look(joinPath(folder, `${language}.md`)) !== undefined;
   const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
   if (has('en') && has('es')) return { en: read('en'), es: read('es') };
@@ -136,7 +136,7 @@ function textIn(
   folder: string,
   language: LessonLanguage,
   data: LessonData,
-  complaints: Complaint[],
+  complaints: SchemaError[],
 ): LessonText {
   const file = joinPath(folder, `${language}.md`);
   const text = readText(files, file, complaints);
@@ -149,7 +149,7 @@ function textIn(
   return { ...read, steps: Object.fromEntries(steps) };
 }
 
-function readBeside(files: Files, folder: string, name: string, yamlFile: string, complaints: Complaint[]): string {
+function readBeside(files: Files, folder: string, name: string, yamlFile: string, complaints: SchemaError[]): string {
   if (name === '' || name.startsWith('..') || /[\\/]/.test(name)) {
     complaints.push({
       file: yamlFile,
@@ -162,7 +162,7 @@ function readBeside(files: Files, folder: string, name: string, yamlFile: string
   return readText(files, joinPath(folder, name), complaints) ?? '';
 }
 
-function readText(files: Files, file: string, complaints: Complaint[]): string | undefined {
+function readText(files: Files, file: string, complaints: SchemaError[]): string | undefined {
   const fail = (message: string) => {
     complaints.push({ file, line: 1, field: '', message });
     return undefined;

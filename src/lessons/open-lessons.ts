@@ -30,9 +30,9 @@ export async function openLessons(files: Files, extra: readonly string[], isFres
     });
     if (heads) return { heads, lessons: () => heads.flatMap(({ id }) => lessonOf(id) ?? []), lessonOf, complaint: '' };
   }
-  const [{ loadLibrary }, { formatComplaint }] = await Promise.all([import('./library.ts'), import('./load.ts')]);
+  const [{ loadLibrary }, { formatSchemaError }] = await Promise.all([import('./library.ts'), import('./load.ts')]);
   const { lessons, complaints } = loadLibrary(files, extra);
   const heads = lessons.map(headOf);
   const lessonOf = withShortVersions((id) => lessons.find((lesson) => lesson.id === id));
-  return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatComplaint(complaints[0]) : '' };
+  return { heads, lessons: () => lessons, lessonOf, complaint: complaints[0] ? formatSchemaError(complaints[0]) : '' };
 }

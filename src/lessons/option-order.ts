@@ -2,7 +2,7 @@
 import { randomStream } from '../kernel/random.ts';
 import { shuffle } from './shuffle.ts';
 
-interface Asking {
+interface QuestionStep {
   readonly id: string;
   readonly ask?: { readonly options: readonly string[] } | undefined;
 }
@@ -11,6 +11,6 @@ interface Asking {
  * @param seed  of the lesson's cluster; the same seed, lesson and step always give the same order
  * @returns the ids of the step's options; none if it has no question
  */
-export function optionOrder(lesson: { readonly id: string }, step: Asking, seed: number): readonly string[] {
+export function optionOrder(lesson: { readonly id: string }, step: QuestionStep, seed: number): readonly string[] {
   return shuffle(step.ask?.options ?? [], randomStream(seed, `${lesson.id}/${step.id}`));
 }

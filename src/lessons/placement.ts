@@ -4,7 +4,7 @@ import { joinPath } from '../platform/path.ts';
 import { LANGUAGES, type Lesson, type LessonLanguage, type LessonText, TRACKS, type Track } from './lesson.ts';
 import { readLessonText } from './schema/lesson-text.ts';
 import { choice, fields, list, number, text } from './schema/shape.ts';
-import { type Complaint, readYaml } from './schema/yaml-place.ts';
+import { readYaml, type SchemaError } from './schema/yaml-position.ts';
 import { readBuildOutput } from './start/build-output.ts';
 
 export interface PlacementQuestion {
@@ -40,7 +40,7 @@ export function loadPlacement(files: Files): PlacementTest {
   return kept ?? readPlacement(files, joinPath(files.lessonSources ?? '.', 'placement'));
 }
 
-export function readPlacement(files: Files, folder: string, complaints: Complaint[] = []): PlacementTest {
+export function readPlacement(files: Files, folder: string, complaints: SchemaError[] = []): PlacementTest {
   const read = (name: string) => files.read(joinPath(folder, name)) ?? '';
   const root = readYaml('placement.yaml', read('placement.yaml'), complaints);
   const questions = root ? placementShape.read(root).questions : [];

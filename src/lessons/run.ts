@@ -1,8 +1,9 @@
 /** The state of one lesson in progress: steps, predictions, goals, hints. Immutable, updated with Immer. */
+
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../terminal/shell.ts';
 import { createActivity, type KeptActivity } from './goals/activity.ts';
-import { createEvidenceRecorder, oneBlank, type SavedEvidence } from './goals/evidence.ts';
+import { collapseSpaces, createEvidenceRecorder, type SavedEvidence } from './goals/evidence.ts';
 import type { LocalizedText } from './goals/findings.ts';
 import { checkGoal, type GoalFinding, sendsRequests } from './goals/goal-check.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from './goals/goal-state.ts';
@@ -15,7 +16,7 @@ import type { HintCondition, Lesson, Question } from './lesson.ts';
 import { watchRewinds } from './rewinds.ts';
 import type { Prepared } from './start/prepare.ts';
 import { releasedStepIds, stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
-import { focusOn, goalsUpTo, isSequence, isTask } from './tasks.ts';
+import { focusOn, goalsUpTo, isSequence, isTask, nextTask } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
 
@@ -49,7 +50,7 @@ export interface RunState {
 }
 
 /** Data for resuming a lesson later, without its cluster. */
-export interface KeptRun {
+export interface SavedRun {
   readonly state: RunState;
   /** Ids of the lesson's steps, to find the place again after the lesson was edited. Absent in older files. */
   readonly stepIds?: readonly string[];
@@ -57,10 +58,11 @@ export interface KeptRun {
   readonly typed: readonly string[];
   /** Absent in older files. */
   readonly activity?: KeptActivity;
+  /** Saved lessons contain this name. */
   readonly witness: SavedEvidence;
 }
 
-export interface Run {
+export interface LessonPlay {
   readonly lesson: Lesson;
   readonly prepared: Prepared;
   readonly state: RunState;
@@ -106,7 +108,7 @@ export interface Run {
    */
   lookAhead(isWanted: () => boolean): Promise<void>;
   /** The lesson's state without the cluster, as plain data. */
-  keep(): KeptRun;
+  keep(): SavedRun;
   isStepDone(): boolean;
   /** True if the lesson has goals and all of them were met. */
   isSolved(): boolean;
@@ -125,9 +127,14 @@ const idleUs = 10 * SECOND;
  * @param clock  real time, ms, so that hints become available while the cluster is paused
  * @param kept   state to resume, in its cluster
  */
-export function createRun(first: Lesson, entered: Prepared, clock = () => performance.now(), kept?: KeptRun): Run {
+export function createRun(
+  first: Lesson,
+  entered: Prepared,
+  clock = () => performance.now(),
+  kept?: SavedRun,
+): LessonPlay {
   let lesson = first;
-  let witness = createEvidenceRecorder(lesson, kept?.witness);
+  let recorder = createEvidenceRecorder(lesson, kept?.witness);
   const { world } = entered;
   const rewound = watchRewinds(world);
   const activity = createActivity(world, kept && (kept.activity ?? activityIn(kept.typed)));
@@ -137,11 +144,11 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       noticeRewind();
       const end = activity.begin(line, isFromText(lesson, line));
       const hear = (output: string) => {
-        witness.hear(output);
+        recorder.hear(output);
         write(output);
       };
       const exitCode = await entered.shell.run(line, hear, signal).finally(end);
-      witness.ran(line);
+      recorder.ran(line);
       return exitCode;
     },
   };
@@ -154,7 +161,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
   let requestedAtUs: number | undefined;
   /** Numbers of the last observation that began and of the last one that was applied; requests make them overlap. */
   const observations = { begun: 0, applied: 0 };
-  let hinted: { readonly atMs: number; readonly typed: number } | undefined;
+  let lastHint: { readonly atMs: number; readonly typed: number } | undefined;
   const typed = () => shell.history();
   let state: RunState = {
     stepIndex: 0,
@@ -172,7 +179,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     goals: {},
     ...kept?.state,
   };
-  state = fitted(state, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
+  state = adaptedTo(state, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
 
   const step = () => lesson.steps[state.stepIndex]!;
   const set = (change: (draft: Draft<RunState>) => void) => {
@@ -184,17 +191,19 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     const skipped = lesson.steps.slice(0, state.stepIndex).findLastIndex(({ goals }) => unsolved(goals).length > 0);
     return isTask(step()) || skipped < 0 ? state.stepIndex : skipped;
   };
-  const lastTask = () => focusOn(lesson, lesson.steps.findLastIndex(isTask));
+  const isOfLastTask = (goal: string) => lesson.steps.findLast(isTask)?.goals.includes(goal) === true;
   /** The goals that are checked. In a sequence, a solved task is over, except for the last. */
-  const watched = () =>
-    goalsUpTo(lesson, state.farthest).filter((goal) => goal in lastTask().goals || !state.solved.includes(goal));
+  const watched = () => {
+    const goals = goalsUpTo(lesson, state.farthest);
+    return isSequence(lesson) ? goals.filter((goal) => isOfLastTask(goal) || !state.solved.includes(goal)) : goals;
+  };
   const isMet = (goal: string) => run.state.goals[goal]?.since !== undefined;
   const situation = () => ({ given: run.state.hints, ...findingIn(world), typed: activity.typed(), isMet });
   /** Solved goals → virtual time since when. */
   const solvedAt = new Map(state.solved.map((goal) => [goal, world.now]));
-  const isAsked = () => lesson.steps.slice(0, state.farthest + 1).some(({ goals }) => goals.length > 0);
+  const hasReachedTask = () => lesson.steps.slice(0, state.farthest + 1).some(isTask);
   /** Before the task, only the learner's own changes count: the text's commands may meet the goals on the way. */
-  const isGraded = () => isAsked() || activity.hasOwnChange();
+  const isGraded = () => hasReachedTask() || activity.hasOwnChange();
 
   /** Makes the next observation a complete one. */
   const observeAgain = () => {
@@ -207,7 +216,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     const rewind = rewound();
     if (rewind === undefined) return;
     activity.forget(rewind);
-    witness.forgetDeletedPods();
+    recorder.forgetDeletedPods();
     observations.applied = ++observations.begun;
     observeAgain();
     for (const [goal, atUs] of solvedAt) if (atUs > rewind.atUs) solvedAt.delete(goal);
@@ -277,11 +286,11 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     set((draft) => {
       for (const name of ['weak', 'remarks', 'overtaken'] as const)
         if (lists[name].join() !== state[name].join()) draft[name] = [...lists[name]];
-      draft.isMirrorDeleted = !isSolved && witness.deletedPods().some((pod) => isOnlyMirror(world, pod));
+      draft.isMirrorDeleted = !isSolved && recorder.deletedPods().some((pod) => isOnlyMirror(world, pod));
     });
   };
 
-  const run: Run = {
+  const run: LessonPlay = {
     get lesson() {
       return lesson;
     },
@@ -311,7 +320,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       const { ask, id } = step();
       if (ask?.options.includes(option) !== true) return;
       // Output from before the prediction does not show its outcome.
-      if (state.answers[id] === undefined) witness.predicted(ask.shownBy, showingCommand(lesson, state.stepIndex));
+      if (state.answers[id] === undefined) recorder.predicted(ask.shownBy, showingCommand(lesson, state.stepIndex));
       set((draft) => {
         draft.answers[id] = option;
       });
@@ -320,13 +329,13 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
     hintInMs() {
       const isDone = run.isSolved() || (isSequence(lesson) && unsolved(Object.keys(run.focus().goals)).length === 0);
       if (run.isSolutionShown() || isDone || !nextHint(run.focus(), situation())) return Number.POSITIVE_INFINITY;
-      if (hinted === undefined || typed().length > hinted.typed) return 0;
-      return Math.max(0, hinted.atMs + hintPauseMs - clock());
+      if (lastHint === undefined || typed().length > lastHint.typed) return 0;
+      return Math.max(0, lastHint.atMs + hintPauseMs - clock());
     },
     hint() {
       const hint = run.hintInMs() > 0 ? undefined : nextHint(run.focus(), situation());
       if (hint === undefined) return false;
-      hinted = { atMs: clock(), typed: typed().length };
+      lastHint = { atMs: clock(), typed: typed().length };
       set((draft) => {
         draft.hints.push(hint.say);
       });
@@ -340,10 +349,10 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       });
     },
     isUnaided: () => state.hints.length === 0 && !state.isSolutionShown && state.cause === undefined,
-    seen: ({ evidence }) => witness.seen(evidence) ?? (state.cause || undefined),
-    saw: (texts) => witness.seen(texts),
-    shown: ({ shownBy }) => witness.shown(shownBy),
-    hasRun: (line) => witness.hasRun(line),
+    seen: ({ evidence }) => recorder.seen(evidence) ?? (state.cause || undefined),
+    saw: (texts) => recorder.seen(texts),
+    shown: ({ shownBy }) => recorder.shown(shownBy),
+    hasRun: (line) => recorder.hasRun(line),
     holds: (conditions) => allHold(conditions, situation()),
     hasOwnChange() {
       noticeRewind();
@@ -356,12 +365,12 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       });
     },
     rewrite(next) {
-      state = fitted(state, stepIdsOf(lesson), next);
+      state = adaptedTo(state, stepIdsOf(lesson), next);
       for (const goal of solvedAt.keys()) if (!state.solved.includes(goal)) solvedAt.delete(goal);
       observations.applied = ++observations.begun;
       requestedAtUs = undefined;
       lesson = next;
-      witness = createEvidenceRecorder(next);
+      recorder = createEvidenceRecorder(next);
     },
     async observe() {
       const before = run.state;
@@ -382,13 +391,14 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       };
       await checkGoals(false);
       // A task may be complete now: its other goals and the short cuts must be up to date.
-      const isNews = [...findings].some(([id, { met }]) => met !== isMet(id));
-      const isComplete = mayRequest(now) || (isNews && isGraded()) || (isAsked() && isUnrecorded(lesson, state));
+      const hasGoalChanged = [...findings].some(([id, { met }]) => met !== isMet(id));
+      const isComplete =
+        mayRequest(now) || (hasGoalChanged && isGraded()) || (hasReachedTask() && isUnrecorded(lesson, state));
       if (isComplete) {
         requestedAtUs = now;
         await checkGoals(true);
       }
-      const isForbidding = isGraded() && (!isSequence(lesson) || watched().some((id) => id in lastTask().goals));
+      const isForbidding = isGraded() && (!isSequence(lesson) || watched().some(isOfLastTask));
       const shortCut = isComplete && isForbidding ? await firstShortCut(world, lesson) : state.shortCut;
       if (isOutdated()) return state !== before;
       observations.applied = number;
@@ -415,7 +425,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
       stepIds: stepIdsOf(lesson),
       typed: typed(),
       activity: activity.keep(),
-      witness: witness.keep(),
+      witness: recorder.keep(),
     }),
     isStepDone() {
       const { ask, goals, id } = step();
@@ -433,7 +443,7 @@ export function createRun(first: Lesson, entered: Prepared, clock = () => perfor
  * Adapts the state to a lesson that may have been edited since. Hints that are gone stay in it, because they were help.
  * @param before  ids of the steps that the state refers to
  */
-function fitted(state: RunState, before: readonly string[] | undefined, lesson: Lesson): RunState {
+function adaptedTo(state: RunState, before: readonly string[] | undefined, lesson: Lesson): RunState {
   const ids = stepIdsOf(lesson);
   const stepIndex = stepAfterEdit(state.stepIndex, before, ids);
   const answers = Object.entries(state.answers).flatMap(([id, option]) => {
@@ -468,11 +478,11 @@ function isUnrecorded(lesson: Lesson, { goals, solved, shortCut }: RunState): bo
 /** True for a command that the steps before the first task show, or in a sequence before any task. All languages show the same commands. */
 function isFromText(lesson: Lesson, line: string): boolean {
   const { steps, texts } = lesson;
-  const told = isSequence(lesson)
+  const textSteps = isSequence(lesson)
     ? steps.filter((step) => !isTask(step))
-    : steps.slice(0, Math.max(0, steps.findIndex(isTask)));
-  const shown = told.flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? ''));
-  return shown.some((command) => oneBlank(command) === oneBlank(line));
+    : steps.slice(0, Math.max(0, nextTask(lesson, 0)));
+  const shown = textSteps.flatMap(({ id }) => commandsIn(texts.en.steps[id] ?? ''));
+  return shown.some((command) => collapseSpaces(command) === collapseSpaces(line));
 }
 
 /** Older files have only the shell's history, in which any command may have changed something. */

@@ -4,7 +4,8 @@
  */
 
 import type { Lesson, Question } from './lesson.ts';
-import type { Run } from './run.ts';
+import type { LessonPlay } from './run.ts';
+import { isTask, nextTask } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
 
 export interface Verdict {
@@ -20,7 +21,7 @@ export interface Verdict {
 }
 
 /** @returns the verdict on this step's answer; undefined without an answer, or if this cluster does not bear it out */
-export function verdictOn(run: Run, question: string): Verdict | undefined {
+export function verdictOn(run: LessonPlay, question: string): Verdict | undefined {
   const index = run.lesson.steps.findIndex(({ id }) => id === question);
   const ask = run.lesson.steps[index]?.ask;
   const chosen = run.state.answers[question];
@@ -36,7 +37,7 @@ export function verdictOn(run: Run, question: string): Verdict | undefined {
 }
 
 /** True for a prediction that the learner's repair overtook or did not test, or whose command printed something else. */
-function isVoid(run: Run, question: number): boolean {
+function isVoid(run: LessonPlay, question: number): boolean {
   const { id = '', ask } = run.lesson.steps[question] ?? {};
   if (ask === undefined || isHypothesis(ask)) return false;
   if (run.state.overtaken.includes(id)) return true;
@@ -46,9 +47,9 @@ function isVoid(run: Run, question: number): boolean {
 }
 
 /** @returns the ids of the predictions about the broken cluster whose outcome the learner has not seen yet */
-export function awaitedPredictions(run: Run): readonly string[] {
+export function awaitedPredictions(run: LessonPlay): readonly string[] {
   const { steps } = run.lesson;
-  const repair = steps.findIndex(({ goals }) => goals.length > 0);
+  const repair = nextTask(run.lesson, 0);
   return steps.flatMap(({ id, ask }, index) => {
     if (ask === undefined || isHypothesis(ask) || observedAt(run.lesson, index) >= repair) return [];
     return run.state.answers[id] !== undefined && hasShown(run, index) ? [] : [id];
@@ -56,7 +57,7 @@ export function awaitedPredictions(run: Run): readonly string[] {
 }
 
 /** @returns the verdicts on earlier answers to show on this page */
-export function verdictsAt(run: Run, index: number): readonly Verdict[] {
+export function verdictsAt(run: LessonPlay, index: number): readonly Verdict[] {
   const { steps } = run.lesson;
   return steps.slice(0, index).flatMap(({ id, ask }, from) => {
     if (ask === undefined) return [];
@@ -64,7 +65,7 @@ export function verdictsAt(run: Run, index: number): readonly Verdict[] {
     const isOut = hasShown(run, from);
     const isLast = index === steps.length - 1;
     // Without having seen the outcome, the learner gets the verdict on the next page, or with an open task on the last one.
-    const isLate = !isOut && index > at && (isLast || (index === at + 1 && steps[at]?.goals.length === 0));
+    const isLate = !isOut && index > at && (isLast || (index === at + 1 && nextTask(run.lesson, at) !== at));
     return (index === at && isOut) || isLate ? (verdictOn(run, id) ?? []) : [];
   });
 }
@@ -81,12 +82,12 @@ export function isHypothesis({ evidence }: Question): boolean {
 }
 
 /** True if the learner has seen the outcome by now. */
-export function hasShown(run: Run, question: number): boolean {
+export function hasShown(run: LessonPlay, question: number): boolean {
   const { steps } = run.lesson;
   const index = observedAt(run.lesson, question);
   const [ask, step] = [steps[question]?.ask, steps[index]];
   if (ask === undefined || step === undefined || index === steps.length - 1) return true;
-  if (step.goals.length > 0) return step.goals.every((goal) => run.state.solved.includes(goal));
+  if (isTask(step)) return step.goals.every((goal) => run.state.solved.includes(goal));
   if (isHypothesis(ask)) return run.seen(ask) !== undefined;
   if (ask.shownBy.length > 0) return run.shown(ask) !== undefined;
   const command = showingCommand(run.lesson, question);

@@ -1,8 +1,8 @@
 /** Reloads a lesson when one of its files changes, for authors. */
 import type { Files } from '../platform/files.ts';
 import type { Lesson } from './lesson.ts';
-import { formatComplaint, loadLesson } from './load.ts';
-import type { Complaint } from './schema/yaml-place.ts';
+import { formatSchemaError, loadLesson } from './load.ts';
+import type { SchemaError } from './schema/yaml-position.ts';
 
 /** Debounce, because editors write a file in several steps. */
 const settleMs = 120;
@@ -18,9 +18,9 @@ export function watchLesson(
   files.watch?.(folder, () => {
     clearTimeout(timer);
     timer = setTimeout(() => {
-      const complaints: Complaint[] = [];
+      const complaints: SchemaError[] = [];
       const lesson = loadLesson(files, folder, complaints, others);
-      onRead(lesson ?? (complaints[0] ? formatComplaint(complaints[0]) : folder));
+      onRead(lesson ?? (complaints[0] ? formatSchemaError(complaints[0]) : folder));
     }, settleMs);
   });
 }

@@ -3,15 +3,15 @@
 import { isLasting } from '../cluster/faults/faults.ts';
 import { describeFault, type Fault, type World } from '../cluster/world.ts';
 import { readFault } from '../lessons/schema/fault-shapes.ts';
-import { type Complaint, Place } from '../lessons/schema/yaml-place.ts';
+import { type SchemaError, YamlPosition } from '../lessons/schema/yaml-position.ts';
 import { isRecord } from '../lib/is-record.ts';
 import { shown } from './arguments.ts';
 
 /** @returns the fault, or a sentence that says what is wrong with it */
 export function parseFault(given: unknown): Fault | string {
   if (!isRecord(given)) return `a fault is an object such as { kind: 'power', host: 'node-1' }, not ${shown(given)}.`;
-  const complaints: Complaint[] = [];
-  const fault = readFault(new Place(given, { file: '', lines: [], complaints }));
+  const complaints: SchemaError[] = [];
+  const fault = readFault(new YamlPosition(given, { file: '', lines: [], complaints }));
   if (fault !== undefined && complaints.length === 0) return fault;
   const text = complaints.map(({ field, message }) => `${field}: ${message}`).join('; ');
   return text.endsWith('?') ? text : `${text}.`;

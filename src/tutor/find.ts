@@ -1,11 +1,11 @@
 /** State of the filter (`/`) and of the search for anything (F3). */
-import type { Whereabouts } from './machine.ts';
+import type { ActiveStates } from './machine.ts';
 import { createEditor, type Editor } from './shell/line-editor.ts';
 
 export type FilterTarget = 'glossary' | 'help' | 'lessons' | 'map' | 'menu' | 'shell' | 'trace' | 'xray';
 
 /** An open input line. `name` asks for the name of a saved moment. */
-export interface Asking {
+export interface InputLine {
   readonly kind: 'filter' | 'name' | 'palette';
   readonly editor: Editor;
   /** The line is an untouched proposal, which typing replaces. */
@@ -15,11 +15,11 @@ export interface Asking {
 }
 
 export interface FindState {
-  readonly asking: Asking | undefined;
+  readonly asking: InputLine | undefined;
   readonly filters: Readonly<Partial<Record<FilterTarget, string>>>;
 }
 
-export function withAsking(find: FindState, kind: Asking['kind'], proposed = ''): FindState {
+export function withInputLine(find: FindState, kind: InputLine['kind'], proposed = ''): FindState {
   const editor = { ...createEditor(), line: proposed, cursor: proposed.length };
   return { ...find, asking: { kind, editor, isProposal: proposed !== '', row: 0 } };
 }
@@ -29,7 +29,7 @@ export function withFilter(find: FindState, target: FilterTarget, query: string)
 }
 
 /** @returns what `/` filters in the visible view */
-export function filterTarget({ overlay, screen, window }: Whereabouts): FilterTarget {
+export function filterTarget({ overlay, screen, window }: ActiveStates): FilterTarget {
   if (window) return window;
   if (overlay === 'timeline' || overlay === 'why') return 'map';
   if (overlay && overlay !== 'editor') return overlay;

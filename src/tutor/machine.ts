@@ -340,7 +340,7 @@ export type TutorSnapshot = SnapshotFrom<typeof tutorMachine>;
 export type StepState = Exclude<Extract<TutorSnapshot['value']['screen'], { lesson: unknown }>['lesson'], 'choosing'>;
 
 /** Where the machine is, by region. */
-export interface Whereabouts {
+export interface ActiveStates {
   readonly screen: Screen;
   /** Set in a lesson that is not being presented. */
   readonly step: StepState | undefined;
@@ -350,7 +350,7 @@ export interface Whereabouts {
   readonly isLoading: boolean;
 }
 
-export function whereaboutsOf({ value: { screen, overlay, window, loading } }: TutorSnapshot): Whereabouts {
+export function activeStatesOf({ value: { screen, overlay, window, loading } }: TutorSnapshot): ActiveStates {
   const inner = typeof screen === 'string' ? undefined : screen;
   const step = inner && 'lesson' in inner ? inner.lesson : undefined;
   return {

@@ -16,12 +16,12 @@ export function holdsPhrase(text: string, query: string): boolean {
  * Returns the matching items, best first; equal matches keep their order.
  * @param lettersOf  the text of an item to search; matches at its start rank higher
  */
-export function rank<Thing>(things: readonly Thing[], query: string, lettersOf: (thing: Thing) => string): Thing[] {
+export function rank<Thing>(items: readonly Thing[], query: string, lettersOf: (item: Thing) => string): Thing[] {
   const words = wordsOf(query);
-  if (words.length === 0) return [...things];
+  if (words.length === 0) return [...items];
   const ranked: { readonly thing: Thing; readonly score: number }[] = [];
-  for (const thing of things) {
-    const letters = lettersOfText(lettersOf(thing));
+  for (const item of items) {
+    const letters = lettersOfText(lettersOf(item));
     let sum = 0;
     for (const word of words) {
       const score = scoreOf(letters(word), word);
@@ -31,9 +31,9 @@ export function rank<Thing>(things: readonly Thing[], query: string, lettersOf: 
       }
       sum += score;
     }
-    if (sum > 0) ranked.push({ thing, score: sum });
+    if (sum > 0) ranked.push({ thing: item, score: sum });
   }
-  return ranked.sort((a, b) => b.score - a.score).map(({ thing }) => thing);
+  return ranked.sort((a, b) => b.score - a.score).map(({ thing: item }) => item);
 }
 
 /** 4: at the start of the text; 3: at the start of a word; 2: inside a word; 1: initials of words; 0: no match. */

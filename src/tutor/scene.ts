@@ -1,13 +1,13 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 import type { ExamRun } from './exam/exam-state.ts';
-import type { Whereabouts } from './machine.ts';
+import type { ActiveStates } from './machine.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
 import type { TerminalState } from './shell/shell-pane.ts';
 import type { TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import type { ClusterProvider, LessonSummary, LessonView } from './view.ts';
 
-export interface TutorScene extends Whereabouts {
+export interface TutorScene extends ActiveStates {
   readonly state: TutorState;
   readonly text: Text;
   readonly cluster: ClusterProvider;
@@ -29,7 +29,7 @@ export interface TutorScene extends Whereabouts {
 }
 
 /** Whether the user sees a prompt and types in it. */
-export function isAtPrompt({ screen, overlay, window, isImprovising }: Whereabouts): boolean {
+export function isAtPrompt({ screen, overlay, window, isImprovising }: ActiveStates): boolean {
   if (overlay || window) return false;
   return screen === 'lesson' || screen === 'sandbox' || screen === 'exam' || isImprovising;
 }

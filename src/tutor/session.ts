@@ -10,10 +10,10 @@ import { type CommandId, type Commands, createCommands } from './commands/comman
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
 import { filteredScene, filterLessons } from './filtered-scene.ts';
 import { withFilter } from './find.ts';
-import { createLessonTeller } from './lesson-teller.ts';
+import { createLessonAnnouncer } from './lesson-announcer.ts';
 import { aboutArrival } from './lessons/arrival.ts';
 import { arrange, lessonAfter } from './lessons/lesson-order.ts';
-import { type Effect, type TutorEvent, type TutorSnapshot, tutorMachine, whereaboutsOf } from './machine.ts';
+import { activeStatesOf, type Effect, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
 import { literal } from './notes.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
 import type { Presenter } from './present/presenter.ts';
@@ -75,7 +75,7 @@ export interface Session {
 }
 
 /** A cluster with its shell, and the lesson that it belongs to. */
-interface Workplace {
+interface Workspace {
   readonly cluster: ClusterProvider;
   readonly shell: ShellPane;
   readonly run?: LessonRun;
@@ -94,10 +94,10 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
 
   /** The cluster of the first screen and the sandbox; it stands still while a lesson is open. */
   let home = options.openCluster();
-  let open: Workplace | undefined;
-  let sandbox: Workplace | undefined;
+  let open: Workspace | undefined;
+  let sandbox: Workspace | undefined;
   /** The last lesson stays in memory until another one is opened. */
-  let kept: (Workplace & { readonly id: string }) | undefined;
+  let kept: (Workspace & { readonly id: string }) | undefined;
   let lessons = options.lessons.list(options.language);
   let history: readonly string[] = [];
   const scenes = new WeakMap<TutorSnapshot, TutorScene>();
@@ -111,7 +111,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   const sceneOf = (snapshot: TutorSnapshot): TutorScene => {
     const { context: state } = snapshot;
     const text = textFor(state.language);
-    const where = whereaboutsOf(snapshot);
+    const where = activeStatesOf(snapshot);
     const { lesson } = state;
     return filteredScene({
       ...where,
@@ -131,10 +131,10 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   const mark = (isWanted: (lesson: LessonSummary) => boolean) =>
     session.move({ homeRow: Math.max(0, shownLessons(session.state).findIndex(isWanted)) });
 
-  const enter = (workplace: Workplace) => {
+  const enter = (workspace: Workspace) => {
     session.shell?.interrupt();
-    open = workplace;
-    const id = workplace.run?.view(session.state.language).id;
+    open = workspace;
+    const id = workspace.run?.view(session.state.language).id;
     // The placement test cannot be presented.
     const screen = id === undefined ? 'sandbox' : options.talk?.lessonOf(id) ? 'talk' : 'lesson';
     session.send({ type: 'lesson.change', lesson: undefined, pages: [0] });
@@ -143,9 +143,9 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     session.set({ isZoomed: false });
   };
   const enterLesson = (run: LessonRun) => {
-    const workplace = { run, cluster: run.cluster, shell: session.openShell(run.cluster.shell()) };
-    kept = { ...workplace, id: run.view(session.state.language).id };
-    enter(workplace);
+    const workspace = { run, cluster: run.cluster, shell: session.openShell(run.cluster.shell()) };
+    kept = { ...workspace, id: run.view(session.state.language).id };
+    enter(workspace);
     if (run.arrival !== 'new')
       session.say(aboutArrival(run, session.text(), nameOf('restart', session.state.language)));
   };
@@ -232,7 +232,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       // A step about the trace shows it from the learner's last change on.
       if (lesson?.stepIndex !== before.lesson?.stepIndex)
         session.move({ trace: lesson?.show.includes('trace') ? lastChange(session.cluster) : undefined });
-      tellNews();
+      announceNews();
     },
     begin(id) {
       if (session.scene().isLoading) return;
@@ -297,6 +297,6 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   };
   const exam = createExamSession(session, fail);
   const commands: Commands = { ...createCommands(session), ...view.commands };
-  const tellNews = createLessonTeller(session);
+  const announceNews = createLessonAnnouncer(session);
   return session;
 }

@@ -46,19 +46,19 @@ export interface StageState {
 }
 
 /** Scroll position and selected link in an X-ray tab; undefined until the user moves. */
-export interface ReadingPlace {
+export interface TabPosition {
   readonly top: number | undefined;
   readonly marked: number | undefined;
 }
 
-export const beginning: ReadingPlace = { top: undefined, marked: undefined };
+export const beginning: TabPosition = { top: undefined, marked: undefined };
 
-export interface XRayPlace {
+export interface XRayState {
   /** The selected tab; kept for the next subject if it has the same tab. */
   readonly tab: TabId | undefined;
-  readonly reading: ReadingPlace;
+  readonly reading: TabPosition;
   /** Subjects left by following a link, oldest first. */
-  readonly opened: readonly { readonly id: string; readonly tab: TabId | undefined; readonly reading: ReadingPlace }[];
+  readonly opened: readonly { readonly id: string; readonly tab: TabId | undefined; readonly reading: TabPosition }[];
 }
 
 /** What is selected and how far it is scrolled, in each view. */
@@ -69,7 +69,7 @@ export interface Positions {
   readonly partId: string;
   /** The node that the map shows in detail; empty for all nodes. */
   readonly closeUp: string;
-  readonly xray: XRayPlace;
+  readonly xray: XRayState;
   /** Undefined follows the newest rows. */
   readonly trace: TraceTop | undefined;
   /** `spanUs`: length of the visible past, undefined for all of it. `isComparing`: differences to now replace the map. */

@@ -284,7 +284,7 @@ export interface UndoneCommand {
 }
 
 /** Another branch of the history, left by a fork and paused. */
-export interface CourseView {
+export interface BranchView {
   readonly forkedAtUs: number;
   readonly endUs: number;
 }
@@ -303,7 +303,7 @@ export interface HistoryProvider {
   differences(): readonly DifferenceView[];
   /** Continues from the selected moment; the current branch is kept in `others`. */
   fork(): void;
-  readonly others: readonly CourseView[];
+  readonly others: readonly BranchView[];
   /** Switches to another branch; the current one is kept. */
   takeOther(index: number): void;
   /** Adds a mark at the current moment. */

@@ -16,9 +16,9 @@ const listedRows = 10;
 const settleMs = 1_500;
 const tableWidth = 80;
 
-export type ClusterTeller = ReturnType<typeof createClusterTeller>;
+export type ClusterAnnouncer = ReturnType<typeof createClusterAnnouncer>;
 
-export function createClusterTeller(session: () => Session, say: (...lines: readonly string[]) => void) {
+export function createClusterAnnouncer(session: () => Session, say: (...lines: readonly string[]) => void) {
   /** The cluster as last reported, and as last seen. */
   let known: { readonly of: ClusterProvider; told: ClusterView; seen: ClusterView } | undefined;
   let settledAt = 0;
@@ -37,16 +37,16 @@ export function createClusterTeller(session: () => Session, say: (...lines: read
     state.told = state.of.cluster();
     return describeChanges(before, state.told, text());
   };
-  const tellCluster = (isWhole: boolean) => {
+  const announceCluster = (isWhole: boolean) => {
     changes();
     say(...describeCluster(session().cluster.cluster(), text(), isWhole));
   };
-  const tellClock = () => {
+  const announceClock = () => {
     const { atUs, speed, isPaused } = session().cluster.clock();
     say(plain().clock(formatTime(atUs, isPaused), speed, isPaused));
   };
   /** @param asked  subject and optional tab: `cp-1/etcd`, `etcd raft`, `pod/default/web-…` */
-  const tellXRay = (asked: string) => {
+  const announceXRay = (asked: string) => {
     const { cluster } = session();
     const [name = '', wanted = ''] = asked.split(' ');
     const words = text().xray;
@@ -95,9 +95,9 @@ export function createClusterTeller(session: () => Session, say: (...lines: read
       isQuiet = !isQuiet;
       say(isQuiet ? text().words.quiet : text().words.aloud);
     },
-    describe: tellCluster,
-    clock: tellClock,
-    xray: tellXRay,
+    describe: announceCluster,
+    clock: announceClock,
+    xray: announceXRay,
     trace(word: string) {
       const rows = session()
         .cluster.trace(5_000)

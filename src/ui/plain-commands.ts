@@ -4,14 +4,14 @@ import type { Session } from '../tutor/session.ts';
 import { commandOnOffer } from '../tutor/step.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import { readWord, wordsOn } from '../tutor/words.ts';
-import type { ClusterTeller } from './plain-cluster.ts';
+import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
 import { numberedRows } from './plain-screen.ts';
 
 interface PlainView {
   readonly say: (...lines: readonly string[]) => void;
   readonly news: News;
-  readonly cluster: ClusterTeller;
+  readonly cluster: ClusterAnnouncer;
 }
 
 const homeKeys = new Map(
@@ -26,7 +26,7 @@ const homeKeys = new Map(
   }),
 );
 
-export function obeyLine(line: string, session: Session, view: PlainView): void {
+export function handleLine(line: string, session: Session, view: PlainView): void {
   const { shell } = session;
   if (line.trim() === '') view.news.forget('action');
   if (!shell) atHome(line.trim(), session, view);

@@ -9,8 +9,8 @@ import { type Remote, until } from '../tutor/remote.ts';
 import { createSession, type Session } from '../tutor/session.ts';
 import { remoteOf } from '../tutor/session-remote.ts';
 import { windowLines } from './parts/window.ts';
-import { createClusterTeller } from './plain-cluster.ts';
-import { obeyLine, plainCommands } from './plain-commands.ts';
+import { createClusterAnnouncer } from './plain-cluster.ts';
+import { handleLine, plainCommands } from './plain-commands.ts';
 import { createNews } from './plain-news.ts';
 import { plainTheme, spoken, unwrapped } from './plain-screen.ts';
 
@@ -26,7 +26,7 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
   const conversation = await options.platform.openConversation({
     onLine(line) {
       if (!isWorking) isInLine = false;
-      void inTurn(() => obeyLine(line, session, view));
+      void inTurn(() => handleLine(line, session, view));
     },
     onInterrupt: () => (session.shell?.terminal.isBusy ? session.shell.interrupt() : conversation.end()),
     onEnd() {
@@ -47,7 +47,7 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
     isInLine = true;
   };
 
-  const view = { say, news: createNews(), cluster: createClusterTeller(() => session, say) };
+  const view = { say, news: createNews(), cluster: createClusterAnnouncer(() => session, say) };
   const session: Session = createSession(
     { ...options, onQuit: () => conversation.end() },
     {

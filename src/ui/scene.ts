@@ -1,6 +1,6 @@
 /** What the terminal's screens are drawn from: the tutor's scene and a theme. */
 import { isAtPrompt, type TutorScene } from '../tutor/scene.ts';
-import type { Place } from './input/keymap.ts';
+import type { KeyContext } from './input/keymap.ts';
 import type { Theme } from './theme.ts';
 
 export interface Scene extends TutorScene {
@@ -8,7 +8,7 @@ export interface Scene extends TutorScene {
 }
 
 /** @returns the place in the keymap that applies below an open input line */
-export function placeOf(scene: TutorScene): Place {
+export function screenContextOf(scene: TutorScene): KeyContext {
   const { isImprovising, overlay, screen, window } = scene;
   if (window) return 'window';
   if (overlay) return overlay;
@@ -18,9 +18,9 @@ export function placeOf(scene: TutorScene): Place {
 }
 
 /** @returns the place in the keymap that applies now */
-export function keyPlaceOf(scene: TutorScene): Place {
+export function keyContextOf(scene: TutorScene): KeyContext {
   const { asking } = scene.state.find;
-  return asking ? (asking.kind === 'palette' ? 'palette' : 'filter') : placeOf(scene);
+  return asking ? (asking.kind === 'palette' ? 'palette' : 'filter') : screenContextOf(scene);
 }
 
 /** Whether typed text goes to the shell. */

@@ -1,5 +1,5 @@
 /** The messages between the page, which has the screen and the storage, and its Web Worker, which runs the tutor. */
-import type { FollowerReport, SpeakerPlace } from '../tutor/present/room.ts';
+import type { FollowerReport, SpeakerPosition } from '../tutor/present/room.ts';
 import type { Link } from './link.ts';
 
 export type PageLanguage = 'en' | 'es';
@@ -41,7 +41,7 @@ export type ToWorker =
   | { readonly type: 'exportProgress' | 'exportMoment' | 'shareMoment' }
   /** Exported progress or a saved moment. */
   | { readonly type: 'import'; readonly text: string }
-  | { readonly type: 'speaker'; readonly place: SpeakerPlace }
+  | { readonly type: 'speaker'; readonly place: SpeakerPosition }
   | { readonly type: 'catchUp' };
 
 export type ToPage =

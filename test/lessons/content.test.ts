@@ -2,17 +2,17 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { TRACKS } from '../../src/lessons/lesson.ts';
-import { formatComplaint } from '../../src/lessons/load.ts';
+import { formatSchemaError } from '../../src/lessons/load.ts';
 import { lessonSchema } from '../../src/lessons/schema/lesson-schema.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
-import type { Complaint } from '../../src/lessons/schema/yaml-place.ts';
+import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
 import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import { complaints, lessons } from './all-lessons.ts';
 
 describe('the lessons', () => {
   it('load without errors in both languages', () => {
-    expect(complaints.map(formatComplaint)).toEqual([]);
+    expect(complaints.map(formatSchemaError)).toEqual([]);
     expect(lessons.length).toBeGreaterThanOrEqual(9);
   });
 
@@ -55,9 +55,9 @@ it.each([2, 5])(
 
 describe('an invalid lesson file', () => {
   const complaintsAbout = (text: string): string[] => {
-    const found: Complaint[] = [];
+    const found: SchemaError[] = [];
     readLessonYaml('x/lesson.yaml', text, found);
-    return found.map(formatComplaint);
+    return found.map(formatSchemaError);
   };
 
   it('gives an error with file, line and field', () => {
@@ -116,8 +116,8 @@ it('the examples for authors are valid in both languages', () => {
   for (const name of ['AUTHORING.md', 'AUTHORING.es.md']) {
     const page = readFileSync(fileURLToPath(new URL(`../../docs/${name}`, import.meta.url)), 'utf8');
     const examples = [...page.matchAll(/^```yaml\n([\s\S]*?)^```/gm)].map(([, yaml = '']) => yaml);
-    const found: Complaint[] = [];
+    const found: SchemaError[] = [];
     readLessonYaml(name, `id: x\ntrack: proxy\nlevel: 1\nminutes: 5\nmode: fix\n${examples.join('')}`, found);
-    expect(found.map(formatComplaint)).toEqual([]);
+    expect(found.map(formatSchemaError)).toEqual([]);
   }
 });

@@ -3,7 +3,7 @@ import { describe, expect, test } from 'vitest';
 import { demonstrationOf, readingSeconds } from '../../src/lessons/demonstration.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
-import { createRun, type Run } from '../../src/lessons/run.ts';
+import { createRun, type LessonPlay } from '../../src/lessons/run.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 
@@ -15,7 +15,7 @@ const usual = ['first-rollout', 'press-enter', 'service-selector'];
 const { lessons } = loadLibrary(nodeFiles);
 const played = process.env['LESSONS'] === 'all' ? lessons : lessons.filter(({ id }) => usual.includes(id));
 
-async function play(run: Run, lines: readonly string[]): Promise<string> {
+async function play(run: LessonPlay, lines: readonly string[]): Promise<string> {
   const { shell, world } = run.prepared;
   let output = '';
   const write = (text: string) => {

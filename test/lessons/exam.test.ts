@@ -10,8 +10,8 @@ import { prepareTask } from '../../src/lessons/exam/task.ts';
 import { runTaskTrial } from '../../src/lessons/exam/verify.ts';
 import { readTask } from '../../src/lessons/exam/yaml.ts';
 import { headOf, LANGUAGES } from '../../src/lessons/lesson.ts';
-import { formatComplaint } from '../../src/lessons/load.ts';
-import type { Complaint } from '../../src/lessons/schema/yaml-place.ts';
+import { formatSchemaError } from '../../src/lessons/load.ts';
+import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { taskMarkdown } from '../../src/tutor/exam/exam-commands.ts';
@@ -20,7 +20,7 @@ import { plainTheme } from '../../src/ui/plain-screen.ts';
 import { markdownRows } from '../../src/ui/work/pages.ts';
 import { lessons } from './all-lessons.ts';
 
-const complaints: Complaint[] = [];
+const complaints: SchemaError[] = [];
 const templates = loadTasks(nodeFiles, complaints);
 const tasks = templates.map(({ draw }) => draw(1));
 const files = taskFiles(nodeFiles, nodeFiles.lessonSources ?? '');
@@ -29,7 +29,7 @@ const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + 
 
 describe('the tasks', () => {
   test('load, and name competences and lessons that exist', () => {
-    expect(complaints.map(formatComplaint)).toEqual([]);
+    expect(complaints.map(formatSchemaError)).toEqual([]);
     expect(tasks.length).toBeGreaterThanOrEqual(60);
     const ids = lessons.map(({ id }) => id);
     expect(tasks.flatMap(({ study }) => study).filter((id) => !ids.includes(id))).toEqual([]);

@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, expect, test } from 'vitest';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
-import { createRun, type Run } from '../../src/lessons/run.ts';
+import { createRun, type LessonPlay } from '../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 
@@ -20,7 +20,7 @@ beforeAll(async () => {
 }, 120_000);
 
 const begin = () => createRun(lesson, enter(start.world.fork()), () => nowMs);
-const type = (run: Run, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
+const type = (run: LessonPlay, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
 
 test('hints come one by one and never show the solution, with a pause that ends when the learner runs a command', async () => {
   const run = begin();

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import type { Lesson } from '../../src/lessons/lesson.ts';
-import { formatComplaint, loadLessons } from '../../src/lessons/load.ts';
+import { formatSchemaError, loadLessons } from '../../src/lessons/load.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { createLessonReload } from '../../src/tutor/lessons/lesson-reload.ts';
 import type { LessonView } from '../../src/tutor/view.ts';
@@ -51,7 +51,7 @@ test('links, paths outside the folder and huge files are rejected', () => {
     change(folder);
     const { lessons, complaints } = loadLessons(nodeFiles, [root]);
     expect(lessons).toEqual([]);
-    return complaints.map(formatComplaint).join('\n');
+    return complaints.map(formatSchemaError).join('\n');
   };
   const useManifest = (folder: string, name: string) => {
     const file = join(folder, 'lesson.yaml');
@@ -74,7 +74,7 @@ test('links, paths outside the folder and huge files are rejected', () => {
 });
 
 test('a missing folder is reported', () => {
-  expect(loadLessons(nodeFiles, ['/no/such/pack']).complaints.map(formatComplaint)).toEqual([
+  expect(loadLessons(nodeFiles, ['/no/such/pack']).complaints.map(formatSchemaError)).toEqual([
     '/no/such/pack: there is no such folder',
   ]);
 });
@@ -112,5 +112,5 @@ test('a lesson can continue the world of an earlier one, but of no other', () =>
     return loadLessons(nodeFiles, [root]);
   };
   expect(loadAfter(first.id).lessons[1]?.world.timeline).toEqual([...first.world.timeline, ...first.world.timeline]);
-  expect(loadAfter('next').complaints.map(formatComplaint).join()).toContain("there is no earlier lesson 'next'");
+  expect(loadAfter('next').complaints.map(formatSchemaError).join()).toContain("there is no earlier lesson 'next'");
 });

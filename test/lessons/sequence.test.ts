@@ -8,7 +8,7 @@ import { loadLibrary } from '../../src/lessons/library.ts';
 import { realLessonOf } from '../../src/lessons/real/real-lesson.ts';
 import { createRun } from '../../src/lessons/run.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
-import type { Complaint } from '../../src/lessons/schema/yaml-place.ts';
+import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import { nodeFiles } from '../../src/node/files.ts';
@@ -102,7 +102,7 @@ test('verify runs the earlier steps of any lesson whose solution needs them', as
 });
 
 test('a sequence needs a solution for each task, and each goal in one step', () => {
-  const found: Complaint[] = [];
+  const found: SchemaError[] = [];
   const steps = '[{ id: a, goals: [g], solution: [ls] }, { id: b, goals: [g] }, { id: c, solution: [ls] }]';
   const yaml = `id: x\ntrack: x\nlevel: 1\nminutes: 5\nmode: learn\nsteps: ${steps}\ngoals: { g: { exists: pod/a } }`;
   readLessonYaml('lesson.yaml', yaml, found);

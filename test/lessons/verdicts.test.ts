@@ -1,6 +1,6 @@
 /** Messages about answers, fixes and goals are true for what this learner has seen, and appear only when it can be seen. */
 import { expect, test } from 'vitest';
-import { createRun, type Run } from '../../src/lessons/run.ts';
+import { createRun, type LessonPlay } from '../../src/lessons/run.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { viewOf } from '../../src/tutor/lessons/lesson-view.ts';
 import { guardWhy } from '../../src/tutor/lessons/why-guard.ts';
@@ -13,13 +13,13 @@ async function open(id: string) {
   return { run, view };
 }
 
-const type = (run: Run, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
+const type = (run: LessonPlay, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
 
-function goTo(run: Run, step: string): void {
+function goTo(run: LessonPlay, step: string): void {
   while (run.lesson.steps[run.state.stepIndex]?.id !== step) run.next();
 }
 
-async function live(run: Run, seconds: number): Promise<void> {
+async function live(run: LessonPlay, seconds: number): Promise<void> {
   for (let second = 0; second < seconds; second++) {
     run.prepared.world.advance(1_000_000);
     await run.observe();

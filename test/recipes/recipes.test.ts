@@ -118,7 +118,7 @@ const recipes: readonly Recipe[] = [
       import { objectsOf } from './observe.ts';
       export const checkGreetings = (state) => objectsOf(state, 'nodes')
         .filter(({ metadata }) => metadata.annotations?.greeted === 'yes')
-        .map(({ metadata }) => ({ law: 'K99', detail: metadata.name + ' was greeted' }));`,
+        .map(({ metadata }) => ({ invariant: 'K99', detail: metadata.name + ' was greeted' }));`,
   },
   {
     file: 'src/sim/addons/beacon.machine.ts',

@@ -1,7 +1,7 @@
 /** The tutor's machine alone, without a session, a cluster or a screen. */
 import { describe, expect, test } from 'vitest';
 import { createActor } from 'xstate';
-import { type Effect, type StepState, type TutorEvent, tutorMachine, whereaboutsOf } from '../../src/tutor/machine.ts';
+import { activeStatesOf, type Effect, type StepState, type TutorEvent, tutorMachine } from '../../src/tutor/machine.ts';
 import { createState, type Overlay } from '../../src/tutor/state.ts';
 import type { LessonView } from '../../src/tutor/view.ts';
 import { fakeLesson, fakeQuestion } from '../ui/fake-cluster.ts';
@@ -18,7 +18,7 @@ function start() {
       for (const event of events) actor.send(event);
       return effects;
     },
-    where: () => whereaboutsOf(actor.getSnapshot()),
+    where: () => activeStatesOf(actor.getSnapshot()),
     state: () => actor.getSnapshot().context,
   };
 }

@@ -1,6 +1,6 @@
 /** `lessons`: lists all lessons and which are done. */
 import { loadLibrary } from '../../lessons/library.ts';
-import { formatComplaint } from '../../lessons/load.ts';
+import { formatSchemaError } from '../../lessons/load.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
 import { loadProgress, progressPath } from '../../tutor/saving/progress-file.ts';
 import { decideLanguage, textFor } from '../../tutor/text/language.ts';
@@ -15,7 +15,7 @@ export const runLessons = withPlainOutput(async (parsed, context) => {
     ...ownRoots(context.environment),
     ...(parsed.lists.get('lessons') ?? []),
   ]);
-  for (const complaint of complaints) complain(context, formatComplaint(complaint), exitStatus.failed);
+  for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
   const { progress } = loadProgress(files, progressPath(progressDirectory(context.environment)), { putAside: false });
   const rows = lessons.map(({ id, track, level, minutes, certs, texts }) => ({
     id,

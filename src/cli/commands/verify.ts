@@ -7,7 +7,7 @@ import type { TaskTemplate } from '../../lessons/exam/task.ts';
 import type { TaskTrial } from '../../lessons/exam/verify.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { loadLibrary } from '../../lessons/library.ts';
-import { formatComplaint } from '../../lessons/load.ts';
+import { formatSchemaError } from '../../lessons/load.ts';
 import { shortVersionOf } from '../../lessons/texts/short-version.ts';
 import { type LessonProof, type Trial, trialsOf } from '../../lessons/verify/verify.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
@@ -45,7 +45,7 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   ]);
   const complaints = [...aboutLessons];
   const known = [...lessons, ...loadTasks(context.platform.files, complaints)];
-  for (const complaint of complaints) complain(context, formatComplaint(complaint), exitStatus.failed);
+  for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
   const chosen: Subject[] = [];
   for (const id of parsed.operands) {
     const subject = known.find((candidate) => candidate.id === id);

@@ -3,11 +3,11 @@
 import { demonstrate, demonstrationOf, goalLimitUs } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
-import { createRun, type Run } from '../../lessons/run.ts';
+import { createRun, type LessonPlay } from '../../lessons/run.ts';
 import { prepare } from '../../lessons/start/prepare.ts';
 import { solutionAt } from '../../lessons/tasks.ts';
 import { nodeFiles } from '../../node/files.ts';
-import { createClusterLook } from '../../tutor/cluster/cluster-view.ts';
+import { createClusterReader } from '../../tutor/cluster/cluster-view.ts';
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
@@ -76,7 +76,7 @@ export async function playLesson(lesson: Lesson, language: Language, site?: stri
 }
 
 /** Lets time pass until the goals of the step are met. @returns false if they are not met in time */
-export async function waitUntilMet(run: Run, seconds: number): Promise<boolean> {
+export async function waitUntilMet(run: LessonPlay, seconds: number): Promise<boolean> {
   for (let second = 0; second < seconds; second++) {
     await run.observe();
     if (run.isStepDone()) return true;
@@ -86,7 +86,7 @@ export async function waitUntilMet(run: Run, seconds: number): Promise<boolean> 
 }
 
 /** @returns the prompts, commands and output */
-async function runLines({ prepared }: Run, lines: readonly string[]): Promise<string> {
+async function runLines({ prepared }: LessonPlay, lines: readonly string[]): Promise<string> {
   let shown = '';
   for (const line of lines) {
     await demonstrate(prepared, line, (output) => {
@@ -97,10 +97,10 @@ async function runLines({ prepared }: Run, lines: readonly string[]): Promise<st
   return withoutColours(neutralise(shown, true)).trimEnd();
 }
 
-function mapOf({ prepared: { world } }: Run, language: Language): Block {
+function mapOf({ prepared: { world } }: LessonPlay, language: Language): Block {
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
   const options = { ...mapSize, theme, text: textFor(language), marked: '', isLarge: false };
-  const { lines } = composePicture(createClusterLook(() => world)(), noTraffic, options);
+  const { lines } = composePicture(createClusterReader(() => world)(), noTraffic, options);
   // The last line is about messages in transit, which a still picture does not show.
   const text = lines
     .slice(0, -1)

@@ -4,7 +4,7 @@ import { nextHint, type Situation, weakFixRemarks } from '../../lessons/hints.ts
 import type { Predicate } from '../../lessons/lesson.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
 import { simulatedCommandIn } from '../../lessons/real/commands.ts';
-import { type Kubectl, lackOn } from '../../lessons/real/real-goals.ts';
+import { type Kubectl, unmetOn } from '../../lessons/real/real-goals.ts';
 import { isObservable, type RealLesson } from '../../lessons/real/real-lesson.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { ON_CLUSTER_TEXT } from '../../tutor/text/on-cluster.ts';
@@ -180,7 +180,7 @@ async function situationOf(
 ): Promise<Situation> {
   const tries = async (predicate: Predicate) =>
     isObservable(predicate, namespace) &&
-    (await lackOn(kubectl, predicate).then(
+    (await unmetOn(kubectl, predicate).then(
       (lack) => lack === undefined,
       () => false,
     ));

@@ -2,7 +2,7 @@
 import { type LocalizedText, localized } from '../../lessons/goals/findings.ts';
 import { type Checker, checkGoal } from '../../lessons/goals/goal-check.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { type Kubectl, lackOn, violationOn } from '../../lessons/real/real-goals.ts';
+import { type Kubectl, unmetOn, violationOn } from '../../lessons/real/real-goals.ts';
 
 export interface GoalWatch {
   /** Checks all goals once. Calls that overlap run one after the other. */
@@ -27,7 +27,7 @@ export function watchGoals(lesson: Lesson, kubectl: Kubectl): GoalWatch {
   // A cluster that does not answer meets no goal.
   const failure = ({ message }: Error): LocalizedText => ({ en: message, es: message });
   const check: Checker = async (predicate) => {
-    const lack = await lackOn(kubectl, predicate);
+    const lack = await unmetOn(kubectl, predicate);
     return { met: lack === undefined, detail: lack ?? localized((words) => words.nothing) };
   };
   const lackOf = async (id: string): Promise<LocalizedText | undefined> => {

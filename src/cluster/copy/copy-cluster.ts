@@ -12,7 +12,7 @@ import { SMALL } from '../spec/named-clusters.ts';
 import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../spec/releases.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { defineCustomResources } from './custom-resources.ts';
-import { all, containersOf, type Dump, everything, nameOf, note, put } from './dump.ts';
+import { all, allObjects, containersOf, type Dump, nameOf, note, put } from './dump.ts';
 import { leaveOutControlPlane } from './left-out.ts';
 import { addressesInUse, machinesOf } from './machines.ts';
 import { addMissingNodes, isApiServer } from './nodes.ts';
@@ -27,7 +27,7 @@ import { correctAddresses } from './services.ts';
 import { chooseStandIns, statusOf } from './stand-ins.ts';
 import { storeOf } from './store.ts';
 import { runSystemPods, systemAppOf } from './system-pods.ts';
-import { tryOut } from './trial.ts';
+import { bootOnTrial } from './trial.ts';
 import { standInVolumes } from './volumes.ts';
 import { disarmWebhooks } from './webhooks.ts';
 
@@ -68,7 +68,7 @@ export function copyCluster(content: string | DumpFolder, options: CopyOptions =
         errors: [`the simulation has its own machine "${taken.name}"; rename that node in the dump`],
       };
     const copy = withNotice(untold, dump, options);
-    const failing = tryOut(copy.spec);
+    const failing = bootOnTrial(copy.spec);
     if (failing === undefined)
       return {
         ok: false,
@@ -87,7 +87,7 @@ export function copyCluster(content: string | DumpFolder, options: CopyOptions =
 
 /** The spec has the notice with all names, and the result the short one. */
 function withNotice(spec: CopySpec, dump: Dump, { language = 'en' }: CopyOptions) {
-  const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: everything(dump).length };
+  const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: allObjects(dump).length };
   const notice = (isShort: boolean) => noticeOf(counts, dump.notes, language, isShort);
   return { ok: true, spec: { ...spec, copy: { ...spec.copy, notice: notice(false) } }, notice: notice(true) } as const;
 }

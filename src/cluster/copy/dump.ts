@@ -30,7 +30,7 @@ export function all<T extends KubeObject = KubeObject>(dump: Dump, type: string)
   return [...(dump.objects.get(type)?.values() ?? [])] as T[];
 }
 
-export function everything(dump: Dump): KubeObject[] {
+export function allObjects(dump: Dump): KubeObject[] {
   return [...dump.objects.values()].flatMap((objects) => [...objects.values()]);
 }
 

@@ -3,7 +3,7 @@ import { kindOf } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { has } from '../../lib/fields.ts';
 import type { HostSpec } from '../spec/spec.ts';
-import { all, type Dump, everything, nameOf, note, remove, typeOf } from './dump.ts';
+import { all, allObjects, type Dump, nameOf, note, remove, typeOf } from './dump.ts';
 
 const OWN_CONFIG_MAPS = [
   'kube-public/cluster-info',
@@ -21,7 +21,7 @@ export function leaveOutControlPlane(dump: Dump, machines: readonly HostSpec[]):
   const own = controlPlanes.flatMap(({ name }) => STATIC_PODS.map((component) => `kube-system/${component}-${name}`));
   const mirrors = all(dump, 'Pod').filter(isMirrorPod);
   for (const name of mirrors.map(nameOf)) if (!own.includes(name)) note(dump, 'staticPods', name);
-  for (const object of everything(dump))
+  for (const object of allObjects(dump))
     if (isMirrorPod(object) || isCreatedAgain(object) || isComputed(object)) remove(dump, object);
   return mirrors.filter((pod) => own.includes(nameOf(pod)));
 }

@@ -7,7 +7,7 @@ import type { Deployment, KubeObject, OwnerReference, Pod, PodTemplateSpec, Stri
 import { sameTemplate } from '../../k8s/controllers/workloads/deployment-revision.ts';
 import { controllerOf, isActive, ownerReference } from '../../k8s/controllers/workloads/pods.ts';
 import { definitionsByType } from './custom-resources.ts';
-import { addMissing, all, type Dump, everything, find, nameOf, note, put, typeOf } from './dump.ts';
+import { addMissing, all, allObjects, type Dump, find, nameOf, note, put, typeOf } from './dump.ts';
 
 const TEMPLATE_HASH = 'pod-template-hash';
 /** Labels that controllers add to each pod. */
@@ -32,7 +32,7 @@ export function addMissingOwners(dump: Dump): void {
     addMissing(dump, kind === 'ReplicaSet' ? withDeployment(dump, object, pods[0]) : object);
     note(dump, 'owners', `${kind} ${nameOf(object)}`);
   }
-  for (const object of everything(dump))
+  for (const object of allObjects(dump))
     if (object.metadata.ownerReferences !== undefined) put(dump, linked(dump, object));
 }
 

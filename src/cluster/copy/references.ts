@@ -6,9 +6,9 @@ import { objects, record, text } from '../../lib/fields.ts';
 import {
   addMissing,
   all,
+  allObjects,
   containersOf,
   type Dump,
-  everything,
   nameOf,
   note,
   type PodSource,
@@ -23,7 +23,7 @@ const SYSTEM_NAMESPACES = ['default', 'kube-node-lease', 'kube-public', 'kube-sy
 const MOST_SECRETS = 1_000;
 
 /** A ConfigMap or Secret that a pod cannot start without. */
-interface Needed {
+interface RequiredObject {
   readonly kind: 'ConfigMap' | 'Secret';
   readonly name: string;
   readonly keys: readonly string[];
@@ -43,7 +43,7 @@ export function addMissingReferences(dump: Dump, dumped: ReadonlySet<string>): v
     addMissing(dump, { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace } });
     addMissing(dump, { apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: ROOT_CA, namespace } });
   }
-  for (const name of new Set(everything(dump).flatMap(({ metadata }) => metadata.namespace ?? [])))
+  for (const name of new Set(allObjects(dump).flatMap(({ metadata }) => metadata.namespace ?? [])))
     if (!SYSTEM_NAMESPACES.includes(name)) add({ apiVersion: 'v1', kind: 'Namespace', metadata: { name } });
 }
 
@@ -66,7 +66,7 @@ function uncountedSecrets(dump: Dump, quota: KubeObject): KubeObject[] {
  * @param dumped  kinds that the dump contains
  */
 function configurationFor(sources: readonly PodSource[], dumped: ReadonlySet<string>): KubeObject[] {
-  const keysByName = new Map<string, Needed & { readonly namespace: string }>();
+  const keysByName = new Map<string, RequiredObject & { readonly namespace: string }>();
   const awaited = new Set<string>();
   for (const { namespace, spec, pod } of sources)
     for (const needed of neededBy(spec)) {
@@ -90,8 +90,12 @@ function isStuck(pod: KubeObject): boolean {
   return statuses.some((status) => text(status, 'state', 'waiting', 'reason') === 'CreateContainerConfigError');
 }
 
-function neededBy(spec: PodSpec): Needed[] {
-  const needed = (kind: Needed['kind'], reference: unknown, name = text(reference, 'name')): Needed[] => {
+function neededBy(spec: PodSpec): RequiredObject[] {
+  const needed = (
+    kind: RequiredObject['kind'],
+    reference: unknown,
+    name = text(reference, 'name'),
+  ): RequiredObject[] => {
     const keys = [reference, ...objects(reference, 'items')]
       .map((each) => text(each, 'key'))
       .filter((key) => key !== '');

@@ -57,7 +57,7 @@ export function chooseStandIns(dump: Dump, failed: ReadonlySet<string>, describe
 }
 
 /** A container of a pod or template. */
-interface Use {
+interface ContainerUse {
   readonly source: PodSource;
   readonly container: Container;
   readonly image: string;
@@ -65,7 +65,7 @@ interface Use {
   readonly status: ContainerStatus | undefined;
 }
 
-function useOf(source: PodSource, container: Container): Use {
+function useOf(source: PodSource, container: Container): ContainerUse {
   const status = source.pod && statusOf(source.pod, container.name);
   return { source, container, image: container.image ?? '', keys: standInKeys(source.namespace, container), status };
 }
@@ -76,7 +76,7 @@ export function statusOf({ status }: Pod, container: string): ContainerStatus | 
 }
 
 /** Images that the original cluster could not pull either. */
-function missingImages(uses: readonly Use[]): ReadonlySet<string> {
+function missingImages(uses: readonly ContainerUse[]): ReadonlySet<string> {
   const pulled = new Set(uses.filter(({ status }) => status?.imageID).map(({ image }) => image));
   const refused = uses.filter(({ status }) => NOT_PULLED.includes(status?.state?.waiting?.reason ?? ''));
   return new Set(refused.map(({ image }) => image).filter((image) => !pulled.has(image)));
@@ -89,7 +89,7 @@ function isInCatalogue(repository: string): boolean {
 }
 
 /** A container fails in the copy only if it failed in all of these pods. */
-function behaviourOf(uses: readonly Use[]): Omit<ContainerStandIn, 'ports'> {
+function behaviourOf(uses: readonly ContainerUse[]): Omit<ContainerStandIn, 'ports'> {
   const statuses = uses.flatMap(({ status }) => status ?? []);
   const hasWorked = ({ ready, state }: ContainerStatus) => ready || state?.terminated?.exitCode === 0;
   if (statuses.some(hasWorked)) return {};

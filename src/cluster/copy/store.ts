@@ -6,14 +6,14 @@ import { NODE_PORT_RANGE } from '../../k8s/apiserver/watch/watch-cache.ts';
 import { parseIp } from '../../lib/address.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import { definitionsByType } from './custom-resources.ts';
-import { addMissing, all, type Dump, everything, nameOf, put, typeOf } from './dump.ts';
+import { addMissing, all, allObjects, type Dump, nameOf, put, typeOf } from './dump.ts';
 import { clusterIpsOf } from './ranges.ts';
 import { DNS_INDEX, freeAddresses } from './services.ts';
 
 export function storeOf(dump: Dump, serviceRange: string): ClusterCopy['store'] {
   allocateAddresses(dump, serviceRange);
   const definitions = definitionsByType(dump);
-  const entries = everything(dump).map((object): [string, unknown] => {
+  const entries = allObjects(dump).map((object): [string, unknown] => {
     const { name, namespace } = object.metadata;
     const kind = kindOf(object.apiVersion, object.kind);
     if (kind !== undefined) return [storageKey(kind, namespace, name), object];

@@ -9,7 +9,7 @@ import { createWorld } from '../world.ts';
 import { hasControlPlane, podsThatFail, watchForRest } from './rest.ts';
 
 /** @returns the pods that do not become ready again; undefined if the control plane does not start */
-export function tryOut(spec: ClusterSpec & { readonly copy: ClusterCopy }): Pod[] | undefined {
+export function bootOnTrial(spec: ClusterSpec & { readonly copy: ClusterCopy }): Pod[] | undefined {
   const world = createWorld(spec, TRIAL_SEED);
   const isAtRest = watchForRest(spec.copy);
   do world.advance(SECOND);

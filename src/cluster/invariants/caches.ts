@@ -10,17 +10,13 @@ import {
   watchedVersions,
 } from '../observe/caches.ts';
 import { clusterStore } from '../observe/etcd.ts';
-
-interface Finding {
-  readonly law: string;
-  readonly detail: string;
-}
+import type { Violation } from './violation.ts';
 
 /** When the cluster is idle, every cache matches etcd. Skips paused processes and informers without their initial list. */
-export function checkCaches(state: KernelState): Finding[] {
+export function checkCaches(state: KernelState): Violation[] {
   const store = clusterStore(state);
-  const findings: Finding[] = [];
-  if (store === undefined) return findings;
+  const violations: Violation[] = [];
+  if (store === undefined) return violations;
   const wanted = new Map<string, WatchedVersions>();
   const informers = [...state.processes.values()].flatMap((process) =>
     informersOf(process).map(([name, informer]) => ({ process, name, informer })),
@@ -35,11 +31,11 @@ export function checkCaches(state: KernelState): Finding[] {
       wanted.set(id, stored);
     }
     for (const difference of differencesTo(stored, informer)) {
-      findings.push({ law: 'K3', detail: `${process.id}, watching ${name}: ${inWords(difference)}` });
+      violations.push({ invariant: 'K3', detail: `${process.id}, watching ${name}: ${inWords(difference)}` });
       break;
     }
   }
-  return findings;
+  return violations;
 }
 
 function inWords({ key, seen, stored }: CacheDifference): string {

@@ -2,6 +2,7 @@
  * Invariants K9 and K10, checked when an object is removed: its finalizers were removed first (K9), and the dependents that block its
  * deletion are gone (K10).
  */
+
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import type { DeleteOptions } from '../../k8s/apiserver/write/deletion.ts';
@@ -9,11 +10,7 @@ import { type Mvcc, type StoredKeyValue, valueAt, visitKeys } from '../../k8s/et
 import { endOfPrefix } from '../observe/etcd.ts';
 import { oldestSeenRevision, type SeenInformers } from './informers.ts';
 import type { OpenRequest, OpenRequests } from './requests.ts';
-
-interface Finding {
-  readonly law: string;
-  readonly detail: string;
-}
+import type { Violation } from './violation.ts';
 
 export function checkRemoval(
   seen: SeenInformers,
@@ -21,20 +18,20 @@ export function checkRemoval(
   store: Mvcc,
   { key }: StoredKeyValue,
   before: KubeObject,
-): Finding | undefined {
+): Violation | undefined {
   const { finalizers = [], deletionTimestamp, namespace = '', name } = before.metadata;
   if (finalizers === null || finalizers.length === 0) return undefined;
-  const wrong = (law: string, what: string): Finding => ({ law, detail: `${key} ${what}` });
+  const wrong = (invariant: string, what: string): Violation => ({ invariant, detail: `${key} ${what}` });
   if (deletionTimestamp === undefined) return wrong('K9', 'went at once although it had finalizers');
   const isOfCollector = finalizers.every((finalizer) => finalizer === 'foregroundDeletion' || finalizer === 'orphan');
   if (isOfCollector && [...requests.values()].some((request) => isOverridden(request, namespace, name)))
     return undefined;
   // Removing the last finalizer also removes the object.
-  const isLetGo = [...requests.values()].some(
+  const isReleased = [...requests.values()].some(
     ({ http, path }) =>
       path.name === name && path.namespace === namespace && mayRemoveFinalizer(http, path.subresource),
   );
-  if (!isLetGo) return wrong('K9', `went although nobody had taken away ${finalizers.join(' ')}`);
+  if (!isReleased) return wrong('K9', `went although nobody had taken away ${finalizers.join(' ')}`);
   if (!finalizers.includes('foregroundDeletion')) return undefined;
   const dependent = blockingDependent(seen, store, before);
   return dependent === undefined ? undefined : wrong('K10', `went before ${dependent}, which it was to outlive`);

@@ -25,13 +25,13 @@ export function wrongEviction(store: Mvcc, { path, revision }: OpenRequest): str
       modRevision,
       status: (value as unknown as PodDisruptionBudget).status ?? {},
     }));
-    const isPaid = states.some(({ modRevision, status }, i) => {
+    const isAccountedFor = states.some(({ modRevision, status }, i) => {
       const allowed = states[i - 1]?.status.disruptionsAllowed ?? 0;
       const isCharge = status.disruptedPods?.[name] !== undefined && status.disruptionsAllowed === allowed - 1;
       return modRevision > revision && isCharge && allowed > 0;
     });
-    if (!isPaid) wrong = `${budget.metadata.name} has not allowed it`;
-    return isPaid;
+    if (!isAccountedFor) wrong = `${budget.metadata.name} has not allowed it`;
+    return isAccountedFor;
   });
   return wrong;
 }

@@ -2,6 +2,7 @@
  * Invariants of an idle cluster without active faults. For K3 … K16 see invariants.ts; L1 … L5 check liveness: expected changes have happened. Slow, because
  * they read the whole state.
  */
+
 import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
 import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
@@ -9,11 +10,12 @@ import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, Node, Pod, Service } from '../../k8s/api/types.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelState } from '../../kernel/state.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { isOver, isTrue, objectsOf } from '../observe/objects.ts';
 import { checkCaches } from './caches.ts';
-import type { Violation } from './invariants.ts';
 import { checkNetfilter } from './netfilter.ts';
+import type { Violation } from './violation.ts';
 import { checkWorkloads } from './workloads.ts';
 
 export function checkQuiet({ state }: Kernel): Violation[] {
@@ -37,9 +39,11 @@ export function checkQuiet({ state }: Kernel): Violation[] {
 function checkNodes(nodes: readonly Node[]): Violation[] {
   return nodes.flatMap((node) => {
     const { name } = node.metadata;
-    if (!isTrue(node, 'Ready')) return [{ law: 'L1', detail: `node ${name} is not Ready` }];
+    if (!isTrue(node, 'Ready')) return [{ invariant: 'L1', detail: `node ${name} is not Ready` }];
     const taint = node.spec?.taints?.find(({ key }) => PROBLEM_TAINTS.has(key));
-    return taint === undefined ? [] : [{ law: 'L1', detail: `node ${name} is Ready and has the taint ${taint.key}` }];
+    return taint === undefined
+      ? []
+      : [{ invariant: 'L1', detail: `node ${name} is Ready and has the taint ${taint.key}` }];
   });
 }
 
@@ -53,7 +57,7 @@ const PROBLEM_TAINTS: ReadonlySet<string> = new Set(
 function checkPods(pods: readonly Pod[], nodes: readonly Node[]): Violation[] {
   return pods.flatMap((pod) => {
     const { namespace, name, deletionTimestamp } = pod.metadata;
-    const wrong = (what: string) => [{ law: 'L2', detail: `pod ${namespace}/${name} ${what}` }];
+    const wrong = (what: string) => [{ invariant: 'L2', detail: `pod ${namespace}/${name} ${what}` }];
     if (deletionTimestamp !== undefined) return wrong('is still being deleted');
     if (isOver(pod)) return [];
     if (pod.spec.nodeName === undefined || pod.spec.nodeName === '') {
@@ -90,7 +94,7 @@ function checkStaticPods(state: KernelState, pods: readonly Pod[]): Violation[] 
     for (const path of files.keys()) {
       const manifest = /^\/etc\/kubernetes\/manifests\/([^/]+)\.yaml$/.exec(path)?.[1];
       if (manifest === undefined || pods.some(({ metadata }) => metadata.name === `${manifest}-${host}`)) continue;
-      violations.push({ law: 'L3', detail: `there is no pod ${manifest}-${host} although ${path} is there` });
+      violations.push({ invariant: 'L3', detail: `there is no pod ${manifest}-${host} although ${path} is there` });
     }
   }
   return violations;
@@ -113,16 +117,22 @@ function checkSandboxes(state: KernelState, pods: readonly Pod[]): Violation[] {
       if (!ready) continue;
       const pod = known.get(config.uid);
       if (pod?.spec.nodeName !== host)
-        violations.push({ law: 'L4', detail: `${host} still runs a sandbox of ${config.namespace}/${config.name}` });
+        violations.push({
+          invariant: 'L4',
+          detail: `${host} still runs a sandbox of ${config.namespace}/${config.name}`,
+        });
       else if (pod.spec.hostNetwork !== true && !isOver(pod) && pod.status?.podIP !== ip)
-        violations.push({ law: 'L4', detail: `pod ${config.name} says it has ${pod.status?.podIP}, and has ${ip}` });
+        violations.push({
+          invariant: 'L4',
+          detail: `pod ${config.name} says it has ${pod.status?.podIP}, and has ${ip}`,
+        });
     }
   }
   for (const { id, log, parent } of state.processes.values()) {
     // A process that a container's program has started, such as Calico's bird, writes to the log of its parent.
     const isChild = state.processes.get(parent)?.log === log;
     if (log.startsWith('/var/log/pods/') && !running.has(id) && !isChild)
-      violations.push({ law: 'L4', detail: `${id} runs although its container has ended` });
+      violations.push({ invariant: 'L4', detail: `${id} runs although its container has ended` });
   }
   return violations;
 }
@@ -131,13 +141,16 @@ function checkSandboxes(state: KernelState, pods: readonly Pod[]): Violation[] {
 function checkLeaders(state: KernelState): Violation[] {
   const leaders = new Map<string, string[]>();
   for (const { id, memory } of state.processes.values()) {
-    const { election } = memory as { election?: { name: string; leading: boolean } | undefined };
-    if (election === undefined) continue;
-    const known = leaders.get(election.name) ?? [];
-    leaders.set(election.name, election.leading ? [...known, id] : known);
+    const election = isRecord(memory) ? memory['election'] : undefined;
+    if (!isRecord(election)) continue;
+    const name = String(election['name']);
+    const known = leaders.get(name) ?? [];
+    leaders.set(name, election['leading'] === true ? [...known, id] : known);
   }
   return [...leaders].flatMap(([name, ids]) =>
-    ids.length === 1 ? [] : [{ law: 'L5', detail: `${ids.length === 0 ? 'nobody' : ids.join(', ')} leads ${name}` }],
+    ids.length === 1
+      ? []
+      : [{ invariant: 'L5', detail: `${ids.length === 0 ? 'nobody' : ids.join(', ')} leads ${name}` }],
   );
 }
 
@@ -168,7 +181,7 @@ function checkEndpoints(state: KernelState, pods: readonly Pod[]): Violation[] {
       .map(({ addresses }) => addresses[0] ?? '');
     if (wanted.length === there.length && wanted.every((ip) => there.includes(ip))) return [];
     const detail = `Service ${namespace}/${name} should have endpoints ${wanted.sort().join(' ')}, has ${there.sort().join(' ')}`;
-    return [{ law: 'K14', detail }];
+    return [{ invariant: 'K14', detail }];
   });
 }
 
@@ -193,10 +206,10 @@ function checkOwners(state: KernelState): Violation[] {
   const violations = objects.flatMap(({ kind, metadata }) => {
     const owners = metadata.ownerReferences ?? [];
     if (owners.length === 0 || owners.some(({ uid }) => uids.has(uid))) return [];
-    return [{ law: 'K10', detail: `${kind} ${metadata.name} has lost all its owners` }];
+    return [{ invariant: 'K10', detail: `${kind} ${metadata.name} has lost all its owners` }];
   });
   for (const { kind, metadata } of [...objects, ...objectsOf(state, 'namespaces')])
     if (kind !== 'Pod' && metadata.deletionTimestamp !== undefined)
-      violations.push({ law: 'K10', detail: `${kind} ${metadata.name} is still being deleted` });
+      violations.push({ invariant: 'K10', detail: `${kind} ${metadata.name} is still being deleted` });
   return violations;
 }

@@ -19,7 +19,7 @@ import { endOfPrefix } from '../observe/etcd.ts';
 import { changesBetween, type ObjectHistory } from './object-history.ts';
 
 /** State of an informer at its last check. */
-interface Seen {
+interface InformerState {
   life: number;
   revision: number;
   readonly kind: Kind;
@@ -32,10 +32,10 @@ interface Seen {
 }
 
 /** By process and kind: `cp-1/kube-scheduler /registry/pods`. */
-export type SeenInformers = Map<string, Seen>;
+export type SeenInformers = Map<string, InformerState>;
 
 /** Upper limit for the duration of a request; slower ones have timed out. */
-const ON_ITS_WAY_US = 30 * SECOND;
+const IN_FLIGHT_US = 30 * SECOND;
 
 /** Call after an event that carried a reply or a watch event. @returns what is wrong with the informer's cache */
 export function checkInformer(
@@ -66,7 +66,7 @@ export function checkInformer(
   if (at >= known.nextAt) {
     known.before = known.next;
     known.next = revision;
-    known.nextAt = at + ON_ITS_WAY_US;
+    known.nextAt = at + IN_FLIGHT_US;
   }
   return wrong === undefined ? undefined : `${id} at version ${revision} ${wrong}`;
 }
@@ -79,7 +79,12 @@ export function oldestSeenRevision(seen: SeenInformers, process: string, name: s
   return seen.get(`${process} ${name}`)?.before ?? 0;
 }
 
-function startTracking({ path, query, extraQuery }: Informer, life: number, first: number, at: Us): Seen | undefined {
+function startTracking(
+  { path, query, extraQuery }: Informer,
+  life: number,
+  first: number,
+  at: Us,
+): InformerState | undefined {
   const target = watchedBy(path);
   if (target === undefined) return undefined;
   const { kind, namespace } = target;
@@ -89,11 +94,11 @@ function startTracking({ path, query, extraQuery }: Informer, life: number, firs
     (!labels.ok || matchesSelector(labels.selector, object.metadata.labels)) &&
     (!fields.ok || fields.selector.length === 0 || matchesFields(fields.selector, kind.selectableFields(object)));
   const range = storageRange(kind, namespace);
-  return { life, revision: 0, kind, range, isSelected, before: first, next: first, nextAt: at + ON_ITS_WAY_US };
+  return { life, revision: 0, kind, range, isSelected, before: first, next: first, nextAt: at + IN_FLIGHT_US };
 }
 
 /** After a list: no object is missing, outdated or left over. */
-function compareAll(store: Mvcc, { objects }: Informer, seen: Seen, revision: number): string | undefined {
+function compareAll(store: Mvcc, { objects }: Informer, seen: InformerState, revision: number): string | undefined {
   if (revision < store.compactRevision) return undefined;
   let wrong: string | undefined;
   let count = 0;
@@ -110,7 +115,7 @@ function compareAll(store: Mvcc, { objects }: Informer, seen: Seen, revision: nu
 function compareChanges(
   history: ObjectHistory,
   { objects }: Informer,
-  seen: Seen,
+  seen: InformerState,
   revision: number,
 ): string | undefined {
   const newest = new Map<string, StoredKeyValue>();
@@ -125,7 +130,7 @@ function compareChanges(
 
 function difference(
   objects: Informer['objects'],
-  { kind, isSelected }: Seen,
+  { kind, isSelected }: InformerState,
   storageKey: string,
   stored: StoredKeyValue | undefined,
 ): string | undefined {

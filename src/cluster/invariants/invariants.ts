@@ -1,24 +1,25 @@
 /**
  * Invariants that must hold after every step, or at any moment. Ids: R raft, E etcd, K Kubernetes. Those of an idle cluster are in
- * idle-invariants.ts. The checks never change the simulation, and those after every step cost only as much as has changed.
+ * idle.ts. The checks never change the simulation, and those after every step cost only as much as has changed.
  */
 
+import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { podRequests } from '../../k8s/api/pods/pod-resources.ts';
 import { CLOUD_FILE, readCloud } from '../../k8s/api/protocols/cloud.ts';
 import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
 import type { KubeObject, Node, Pod, Service } from '../../k8s/api/types.ts';
 import { checkEtcd, createEtcdLaws, type EtcdLaws, type EtcdMemberState } from '../../k8s/etcd/etcd-invariants.ts';
-import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import { type Mvcc, previousValue, type StoredKeyValue } from '../../k8s/etcd/store/mvcc.ts';
-import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
+import { isEvent, type ReplyEvent, type RequestEvent } from '../../kernel/events.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { QueueRow } from '../../kernel/queue.ts';
+import type { KernelEvent, QueueRow } from '../../kernel/queue.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
 import { ipamDisk } from '../../linux/cni/host-local.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { clusterStore, etcdDiskOf } from '../observe/etcd.ts';
 import { isOver, objectsOf } from '../observe/objects.ts';
+import { memoryOf } from '../observe/processes.ts';
 import { type Rights, ROLES_AND_BINDINGS } from './authorization.ts';
 import { checkRemoval } from './deletion.ts';
 import { checkInformer, type SeenInformers } from './informers.ts';
@@ -26,12 +27,8 @@ import { createObjectHistory, type ObjectHistory, takeChanges } from './object-h
 import { checkAnswer, type OpenRequests, recordRequest } from './requests.ts';
 import { checkDecision } from './rollouts.ts';
 import { checkGeneration, checkPodUpdate, checkStillDeleted } from './updates.ts';
+import type { Violation } from './violation.ts';
 import { checkVolumes } from './volumes.ts';
-
-export interface Violation {
-  readonly law: string;
-  readonly detail: string;
-}
 
 export interface InvariantState {
   readonly etcd: EtcdLaws;
@@ -60,63 +57,73 @@ export function createInvariantState(): InvariantState {
 }
 
 /** Call after every event. Checks etcd members when they received something, other components by what they received. */
-export function checkStep(laws: InvariantState, { state, trace }: Kernel): Violation[] {
+export function checkStep(tracked: InvariantState, { state, trace }: Kernel): Violation[] {
   const newest = trace.rows.at(-1)?.row;
-  if (newest === undefined || newest.seq === laws.row) return [];
-  laws.row = newest.seq;
+  if (newest === undefined || newest.seq === tracked.row) return [];
+  tracked.row = newest.seq;
   const process = state.processes.get(newest.to);
   if (process === undefined) return [];
-  return process.program === 'etcd' ? checkStore(laws, state) : checkReceived(laws, state, process, newest);
+  return process.program === 'etcd' ? checkStore(tracked, state) : checkReceived(tracked, state, process, newest);
 }
 
-function checkStore(laws: InvariantState, state: KernelState): Violation[] {
-  const violations = checkMembers(laws, state);
+function checkStore(tracked: InvariantState, state: KernelState): Violation[] {
+  const violations = checkMembers(tracked, state);
   const store = clusterStore(state);
-  if (store === undefined || store.revision <= laws.history.revision) return violations;
-  const changes = takeChanges(laws.history, store);
-  if (changes.some(({ key }) => ROLES_AND_BINDINGS.test(key))) laws.rights.clear();
-  violations.push(...checkChanges(laws, state, store, changes));
+  if (store === undefined || store.revision <= tracked.history.revision) return violations;
+  const changes = takeChanges(tracked.history, store);
+  if (changes.some(({ key }) => ROLES_AND_BINDINGS.test(key))) tracked.rights.clear();
+  violations.push(...checkChanges(tracked, state, store, changes));
   return violations;
 }
 
 /** Checks a request to an API server, or a reply or watch event from one. */
-function checkReceived(laws: InvariantState, state: KernelState, process: Process, row: QueueRow): Violation[] {
+function checkReceived(tracked: InvariantState, state: KernelState, process: Process, row: QueueRow): Violation[] {
   const { event, from } = row;
-  if (event.type !== 'REQUEST' && event.type !== 'REPLY' && event.type !== 'STREAM') return [];
+  if (!isRequest(event) && !isReply(event) && !isEvent(event, 'STREAM')) return [];
   const store = clusterStore(state);
   if (store === undefined) return [];
   if (event.type === 'REQUEST') {
     if (process.program !== 'kube-apiserver') return [];
-    const request = recordRequest(laws.requests, event, store);
+    const request = recordRequest(tracked.requests, event, store);
     if (request === undefined || !from.includes('kube-controller-manager')) return [];
-    const wrong = checkDecision(laws.informers, store, from, request);
+    const wrong = checkDecision(tracked.informers, store, from, request);
     return wrong === undefined ? [] : [wrong];
   }
-  const wrong = checkInformer(laws.informers, store, laws.history, process, row);
-  const violations = wrong === undefined ? [] : [{ law: 'K3', detail: wrong }];
-  if (event.type === 'REPLY' && event['ok'] === true)
-    violations.push(...checkAnswer(laws.requests, store, laws.rights, event));
+  const wrong = checkInformer(tracked.informers, store, tracked.history, process, row);
+  const violations = wrong === undefined ? [] : [{ invariant: 'K3', detail: wrong }];
+  if (event.type === 'REPLY' && event.ok)
+    violations.push(...checkAnswer(tracked.requests, store, tracked.rights, event.call, event.body));
   return violations;
 }
 
-function checkMembers(laws: InvariantState, state: KernelState): Violation[] {
-  findMembers(laws, state);
+/** The body is an `HttpRequest` if the receiver is an API server. */
+function isRequest(event: KernelEvent): event is RequestEvent<HttpRequest> {
+  return event.type === 'REQUEST';
+}
+
+/** The body is an `HttpResponse` if the request was recorded. */
+function isReply(event: KernelEvent): event is ReplyEvent<unknown, HttpResponse> {
+  return event.type === 'REPLY';
+}
+
+function checkMembers(tracked: InvariantState, state: KernelState): Violation[] {
+  findMembers(tracked, state);
   const views: EtcdMemberState[] = [];
   for (const host of state.hosts.values()) {
     const disk = etcdDiskOf(state, host);
     if (disk === undefined || !disk.initialized) continue;
-    const process = state.processes.get(laws.members.get(host.name) ?? '');
-    views.push({ disk, memory: process?.memory as EtcdMemory | undefined, life: process?.life ?? 0 });
+    const process = state.processes.get(tracked.members.get(host.name) ?? '');
+    views.push({ disk, memory: memoryOf(process, 'etcd'), life: process?.life ?? 0 });
   }
-  return checkEtcd(laws.etcd, views).map((text) => ({ law: text.slice(0, text.indexOf(':')), detail: text }));
+  return checkEtcd(tracked.etcd, views).map((text) => ({ invariant: text.slice(0, text.indexOf(':')), detail: text }));
 }
 
-function findMembers(laws: InvariantState, state: KernelState): void {
-  if (laws.lives === state.nextLife) return;
+function findMembers(tracked: InvariantState, state: KernelState): void {
+  if (tracked.lives === state.nextLife) return;
   for (const { host, id, program, ownNetwork } of state.processes.values()) {
-    if (program === 'etcd' && !ownNetwork) laws.members.set(host, id);
+    if (program === 'etcd' && !ownNetwork) tracked.members.set(host, id);
   }
-  laws.lives = state.nextLife;
+  tracked.lives = state.nextLife;
 }
 
 /** Invariants of every update of a stored object. */
@@ -128,7 +135,7 @@ const UPDATE_CHECKS: readonly ((key: string, before: KubeObject, after: KubeObje
 
 /** Compares an object before and after a change. */
 function checkChanges(
-  laws: InvariantState,
+  tracked: InvariantState,
   state: KernelState,
   store: Mvcc,
   changes: readonly StoredKeyValue[],
@@ -139,13 +146,15 @@ function checkChanges(
     const after = change.version > 0 ? (change.value as unknown as KubeObject) : undefined;
     if (typeof before !== 'object' || before === null || before.metadata === undefined) continue;
     if (after === undefined) {
-      const wrong = checkRemoval(laws.informers, laws.requests, store, change, before);
+      const wrong = checkRemoval(tracked.informers, tracked.requests, store, change, before);
       if (wrong !== undefined) violations.push(wrong);
       continue;
     }
     if (after.metadata?.uid !== before.metadata.uid) continue;
     const found = UPDATE_CHECKS.flatMap((check) => check(change.key, before, after));
-    violations.push(...found.filter(({ law }) => law !== 'K17' || !hasListedStalePod(state, store, change, before)));
+    violations.push(
+      ...found.filter(({ invariant }) => invariant !== 'K17' || !hasListedStalePod(state, store, change, before)),
+    );
   }
   return violations;
 }
@@ -157,7 +166,7 @@ function hasListedStalePod(
   change: StoredKeyValue,
   before: KubeObject,
 ): boolean {
-  const kubelet = processes.get(`${(before as Pod).spec.nodeName}/kubelet`)?.memory as KubeletMemory | undefined;
+  const kubelet = memoryOf(processes.get(`${(before as Pod).spec.nodeName}/kubelet`), 'kubelet');
   const worker = kubelet?.pods.get(before.metadata.uid ?? '');
   const seen = Number(worker?.pod.metadata.resourceVersion);
   return worker?.reportedVersion === 0 && seen < (previousValue(store, change)?.modRevision ?? 0);
@@ -191,7 +200,10 @@ function checkIdentities(state: KernelState): Violation[] {
       const other = running.get(name);
       if (other === undefined) running.set(name, pod);
       else if (other.config.uid !== config.uid && !isLeftOver(state, other) && !isLeftOver(state, pod))
-        violations.push({ law: 'K7', detail: `there are two of ${name}, on ${other.process.host} and on ${host}` });
+        violations.push({
+          invariant: 'K7',
+          detail: `there are two of ${name}, on ${other.process.host} and on ${host}`,
+        });
     }
   }
   return violations;
@@ -231,7 +243,12 @@ function checkCapacity(state: KernelState): Violation[] {
       const allocatable = status?.allocatable?.[resource];
       return allocatable === undefined || amount <= resourceBaseUnits(resource, allocatable)
         ? []
-        : [{ law: 'K5', detail: `the pods of ${metadata.name} ask for ${amount} ${resource}, it has ${allocatable}` }];
+        : [
+            {
+              invariant: 'K5',
+              detail: `the pods of ${metadata.name} ask for ${amount} ${resource}, it has ${allocatable}`,
+            },
+          ];
     }),
   );
 }
@@ -256,7 +273,7 @@ export function checkUnique(state: KernelState): Violation[] {
     if (cniNetworksOf(state, pod.spec.nodeName ?? '').length > 1) continue;
     const other = ips.get(ip);
     const name = `${pod.metadata.namespace}/${pod.metadata.name}`;
-    if (other !== undefined) violations.push({ law: 'K6', detail: `${name} and ${other} both have IP ${ip}` });
+    if (other !== undefined) violations.push({ invariant: 'K6', detail: `${name} and ${other} both have IP ${ip}` });
     ips.set(ip, name);
   }
   // The cloud gives each address to one machine or load balancer.
@@ -265,7 +282,7 @@ export function checkUnique(state: KernelState): Violation[] {
     const { machines, 'load-balancers': balancers } = readCloud(cloud);
     for (const { name, ip } of [...machines, ...balancers]) {
       const other = ips.get(ip);
-      if (other !== undefined) violations.push({ law: 'K6', detail: `${name} and ${other} both have IP ${ip}` });
+      if (other !== undefined) violations.push({ invariant: 'K6', detail: `${name} and ${other} both have IP ${ip}` });
       ips.set(ip, name);
     }
   }
@@ -279,7 +296,7 @@ export function checkUnique(state: KernelState): Violation[] {
     if (clusterIP !== undefined && clusterIP !== '' && clusterIP !== 'None') claims.push(`cluster IP ${clusterIP}`);
     for (const claim of claims) {
       const other = taken.get(claim);
-      if (other !== undefined) violations.push({ law: 'K6', detail: `${name} and ${other} both have ${claim}` });
+      if (other !== undefined) violations.push({ invariant: 'K6', detail: `${name} and ${other} both have ${claim}` });
       taken.set(claim, name);
     }
   }

@@ -1,23 +1,26 @@
 /** Invariant K15: a node's netfilter rules are those its kube-proxy generates from its caches, with no rules of deleted Services. */
+
 import type { RuleLines } from '../../k8s/api/protocols/netfilter.ts';
 import { isServiceChain } from '../../k8s/proxy/chain-names.ts';
-import { type KubeProxy, netfilterOf } from '../../k8s/proxy/memory.ts';
+import { netfilterOf } from '../../k8s/proxy/memory.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { newNetfilter, restoreChains, type TableName } from '../../linux/netfilter/iptables.ts';
 import { printRule } from '../../linux/netfilter/iptables-print.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
+import { runs } from '../observe/processes.ts';
+import type { Violation } from './violation.ts';
 
 /** Skips nodes whose proxy has a sync pending: the invariant holds only between syncs. */
-export function checkNetfilter(state: KernelState): { readonly law: string; readonly detail: string }[] {
-  const violations: { law: string; detail: string }[] = [];
+export function checkNetfilter(state: KernelState): Violation[] {
+  const violations: Violation[] = [];
   for (const process of state.processes.values()) {
-    if (process.program !== 'kube-proxy' || process.state !== 'running' || process.paused) continue;
-    const tables = netfilterOf(process.memory as KubeProxy);
+    if (!runs(process, 'kube-proxy') || process.state !== 'running' || process.paused) continue;
+    const tables = netfilterOf(process.memory);
     if (tables === undefined) continue;
     const wrong =
       firstDifference(state, process.host, 'filter', tables.filter) ??
       firstDifference(state, process.host, 'nat', tables.nat);
-    if (wrong !== undefined) violations.push({ law: 'K15', detail: `${process.host}: ${wrong}` });
+    if (wrong !== undefined) violations.push({ invariant: 'K15', detail: `${process.host}: ${wrong}` });
   }
   return violations;
 }

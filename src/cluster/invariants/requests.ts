@@ -5,6 +5,7 @@
  * K11: evictions respect PodDisruptionBudgets.
  * K16: only authorized clients write.
  */
+
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { kindOfResource, storageKey } from '../../k8s/api/kinds.ts';
@@ -12,10 +13,11 @@ import { parseApiPath, type ResourcePath } from '../../k8s/api/path.ts';
 import type { KubeList, KubeObject } from '../../k8s/api/types.ts';
 import { parseContinue } from '../../k8s/apiserver/read/list-options.ts';
 import { type Mvcc, type StoredKeyValue, valueAt } from '../../k8s/etcd/store/mvcc.ts';
+import type { RequestEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { notAdmitted, type Rights, wrongWriter } from './authorization.ts';
 import { wrongEviction } from './eviction.ts';
+import type { Violation } from './violation.ts';
 
 /** A request that an API server is processing. */
 export interface OpenRequest {
@@ -30,42 +32,40 @@ export interface OpenRequest {
 
 export type OpenRequests = Map<CallId, OpenRequest>;
 
-interface Finding {
-  readonly law: string;
-  readonly detail: string;
-}
-
 /** Limit for open requests: some never get a reply, and no server has this many. */
 const MAX_OPEN = 5_000;
 
 /** Records a request to an API server. */
 export function recordRequest(
   open: OpenRequests,
-  event: KernelEvent,
+  { call, body: http, clientCertificate: certificate }: RequestEvent<HttpRequest>,
   { revision, compactRevision }: Mvcc,
 ): OpenRequest | undefined {
-  const http = event['body'] as HttpRequest;
   const path = parseApiPath(http.path);
   if (path.type !== 'resource' || http.query?.['watch'] !== undefined) return undefined;
   const kind = kindOfResource(path.group, path.resource);
   if (kind === undefined || !kind.stored || path.version !== kind.version) return undefined;
-  const certificate = event['clientCertificate'] as string | undefined;
   const request = { http, path, kind, certificate, revision, compactRevision };
-  open.set(event['call'] as CallId, request);
+  open.set(call, request);
   if (open.size > MAX_OPEN) open.delete(open.keys().next().value!);
   return request;
 }
 
 /** Checks the reply of an API server. */
-export function checkAnswer(open: OpenRequests, store: Mvcc, rights: Rights, event: KernelEvent): Finding[] {
-  const request = open.get(event['call'] as CallId);
+export function checkAnswer(
+  open: OpenRequests,
+  store: Mvcc,
+  rights: Rights,
+  call: CallId,
+  { status, body }: HttpResponse,
+): Violation[] {
+  const request = open.get(call);
   if (request === undefined) return [];
-  open.delete(event['call'] as CallId);
-  const { status, body } = event['body'] as HttpResponse;
+  open.delete(call);
   const { http, path } = request;
-  const findings: Finding[] = [];
-  const find = (law: string, wrong: string | undefined) => {
-    if (wrong !== undefined) findings.push({ law, detail: `${http.method} ${http.path}: ${wrong}` });
+  const violations: Violation[] = [];
+  const find = (invariant: string, wrong: string | undefined) => {
+    if (wrong !== undefined) violations.push({ invariant, detail: `${http.method} ${http.path}: ${wrong}` });
   };
   // A create names the collection, but its reply is the object.
   const isList = path.name === '' && http.method !== 'POST';
@@ -73,16 +73,16 @@ export function checkAnswer(open: OpenRequests, store: Mvcc, rights: Rights, eve
   if (http.method === 'GET') {
     if (!isList && status === 200 && WITH_OBJECT_REPLY.has(path.subresource))
       find('K1', wrongVersion(store, request, body as KubeObject));
-    return findings;
+    return violations;
   }
-  if (status >= 300 || isDryRun(http)) return findings;
+  if (status >= 300 || isDryRun(http)) return violations;
   find('K16', wrongWriter(rights, store, request) ?? notAdmitted(request, body));
   if (path.subresource === 'eviction') find('K11', wrongEviction(store, request));
   if (!isList && WITH_OBJECT_REPLY.has(path.subresource)) {
     find('K1', wrongVersion(store, request, body as KubeObject));
     if (http.method !== 'DELETE') find('K2', lostUpdate(store, request, body as KubeObject));
   }
-  return findings;
+  return violations;
 }
 
 /** Subresources whose reply is the object or has its resourceVersion. */
@@ -109,13 +109,14 @@ function wrongVersion(store: Mvcc, { kind }: OpenRequest, { metadata }: KubeObje
 /** K1: no object in a list is newer than the list, all pages show the same revision, and a page of a compacted revision gets 410 Gone. */
 function wrongList(store: Mvcc, request: OpenRequest, status: number, body: unknown): string | undefined {
   const { query = {}, accept } = request.http;
-  const asked = parseContinue(query['continue'] ?? '')?.revision ?? 0;
-  if (status === 410 && asked >= store.compactRevision) return `version ${asked} is known and was refused`;
+  const continued = parseContinue(query['continue'] ?? '')?.revision ?? 0;
+  if (status === 410 && continued >= store.compactRevision) return `version ${continued} is known and was refused`;
   if (status !== 200 || accept === 'table') return undefined;
-  if (asked > 0 && asked < request.compactRevision) return `version ${asked} has been compacted and was shown`;
+  if (continued > 0 && continued < request.compactRevision)
+    return `version ${continued} has been compacted and was shown`;
   const { metadata, items } = body as KubeList;
   const version = Number(metadata.resourceVersion);
-  if (asked > 0 && version !== asked) return `a page of version ${version} follows one of ${asked}`;
+  if (continued > 0 && version !== continued) return `a page of version ${version} follows one of ${continued}`;
   const isPaged = query['limit'] !== undefined && version >= store.compactRevision;
   for (const item of items) {
     const own = Number(item.metadata.resourceVersion);

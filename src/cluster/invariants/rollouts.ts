@@ -3,6 +3,7 @@
  * K8: a StatefulSet creates a pod only when all pods before it are Ready.
  * K12: a Deployment's rollout respects maxSurge and maxUnavailable.
  */
+
 import { scaledValue } from '../../k8s/api/int-or-percent.ts';
 import type { Deployment, KubeObject, Pod, ReplicaSet, StatefulSet } from '../../k8s/api/types.ts';
 import { DESIRED } from '../../k8s/controllers/workloads/deployment-annotations.ts';
@@ -11,11 +12,7 @@ import { endOfPrefix } from '../observe/etcd.ts';
 import { isTrue } from '../observe/objects.ts';
 import { oldestSeenRevision, type SeenInformers } from './informers.ts';
 import type { OpenRequest } from './requests.ts';
-
-interface Finding {
-  readonly law: string;
-  readonly detail: string;
-}
+import type { Violation } from './violation.ts';
 
 const WRITES: ReadonlySet<string> = new Set(['POST', 'PUT']);
 
@@ -25,10 +22,10 @@ export function checkDecision(
   store: Mvcc,
   controllers: string,
   { http, path }: OpenRequest,
-): Finding | undefined {
+): Violation | undefined {
   if (http.method === 'POST' && path.resource === 'pods' && path.subresource === '') {
     const detail = unreadyPredecessor(store, oldestSeenRevision(seen, controllers, 'pods'), http.body as Pod);
-    return detail === undefined ? undefined : { law: 'K8', detail };
+    return detail === undefined ? undefined : { invariant: 'K8', detail };
   }
   if (!WRITES.has(http.method) || path.resource !== 'replicasets' || path.subresource !== '') return undefined;
   const since = Math.min(
@@ -36,7 +33,7 @@ export function checkDecision(
     oldestSeenRevision(seen, controllers, 'deployments'),
   );
   const detail = wrongSize(store, since, http.body as ReplicaSet);
-  return detail === undefined ? undefined : { law: 'K12', detail };
+  return detail === undefined ? undefined : { invariant: 'K12', detail };
 }
 
 /** K8: the earlier pod that was not Ready. */

@@ -6,7 +6,7 @@ import { wallMs } from '../../kernel/hosts.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { parseTime } from '../../lib/time/time.ts';
 import { objectsOf } from '../observe/objects.ts';
-import type { Violation } from './invariants.ts';
+import type { Violation } from './violation.ts';
 
 /** A node that returns needs some minutes to unmount what was detached from it by force. */
 const RECOVERY_MS = 300_000;
@@ -26,7 +26,7 @@ export function checkVolumes(state: KernelState): Violation[] {
     const volume = objectsOf(state, 'persistentvolumes').find(({ metadata }) => metadata.name === name);
     const steady = [...hosts].filter((host) => isSteady(state, host)).sort();
     if (steady.length < 2 || volume === undefined || !isExclusive(state, volume as PersistentVolume)) return [];
-    return [{ law: 'K18', detail: `${name} is mounted on ${steady.join(' and on ')}` }];
+    return [{ invariant: 'K18', detail: `${name} is mounted on ${steady.join(' and on ')}` }];
   });
 }
 

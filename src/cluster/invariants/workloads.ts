@@ -1,19 +1,16 @@
 /** Invariant K13: when the cluster is idle, every owner has the number of pods it wants, and its status is correct. */
+
 import type { DaemonSet, KubeObject, Pod, ReplicaSet, ResourceList, StatefulSet } from '../../k8s/api/types.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { isOver, isTrue, objectsOf } from '../observe/objects.ts';
-
-interface Finding {
-  readonly law: 'K13';
-  readonly detail: string;
-}
+import type { Violation } from './violation.ts';
 
 interface Count {
   readonly pods: number;
   readonly ready: number;
 }
 
-export function checkWorkloads(state: KernelState, pods: readonly Pod[]): Finding[] {
+export function checkWorkloads(state: KernelState, pods: readonly Pod[]): Violation[] {
   const owned = activeByOwner(pods);
   const of = ({ metadata }: KubeObject) => owned.get(metadata.uid ?? '') ?? [];
   const overOf = (set: KubeObject) => pods.filter((pod) => isOver(pod) && isControlledBy(pod, set)).length;
@@ -25,19 +22,19 @@ export function checkWorkloads(state: KernelState, pods: readonly Pod[]): Findin
     wanted === there.pods || (wanted > there.pods && limited.has(set.metadata.namespace))
       ? undefined
       : `${nameOf(set)} wants ${wanted} pods, there are ${there.pods}`;
-  const findings = quotas.map((quota) => quotaMismatch(quota, pods));
+  const violations = quotas.map((quota) => quotaMismatch(quota, pods));
   for (const set of replicaSets) {
     const there = countOf(of(set));
-    findings.push(wants(set, set.spec.replicas ?? 1, there));
-    findings.push(statusMismatch(set, set.status?.replicas, set.status?.readyReplicas, there));
+    violations.push(wants(set, set.spec.replicas ?? 1, there));
+    violations.push(statusMismatch(set, set.status?.replicas, set.status?.readyReplicas, there));
   }
   for (const set of objectsOf(state, 'statefulsets') as StatefulSet[]) {
     const there = countOf(of(set));
     // A pod that is not Ready may delay the creation or deletion of others.
-    if (there.ready === there.pods) findings.push(wants(set, set.spec.replicas ?? 1, there));
+    if (there.ready === there.pods) violations.push(wants(set, set.spec.replicas ?? 1, there));
     // A failed pod counts until it is replaced, which a quota may prevent.
     const existing = { ...there, pods: there.pods + overOf(set) };
-    findings.push(
+    violations.push(
       statusMismatch(set, set.status?.replicas, set.status?.readyReplicas, existing),
       generationMismatch(set),
     );
@@ -47,20 +44,20 @@ export function checkWorkloads(state: KernelState, pods: readonly Pod[]): Findin
     const { desiredNumberScheduled = 0, currentNumberScheduled, numberReady } = set.status ?? {};
     // A failed pod counts as scheduled until the controller deletes it after a back-off.
     const scheduled = { ...there, pods: there.pods + overOf(set) };
-    findings.push(wants(set, desiredNumberScheduled, scheduled));
-    findings.push(statusMismatch(set, currentNumberScheduled, numberReady, scheduled), generationMismatch(set));
+    violations.push(wants(set, desiredNumberScheduled, scheduled));
+    violations.push(statusMismatch(set, currentNumberScheduled, numberReady, scheduled), generationMismatch(set));
   }
   for (const deployment of objectsOf(state, 'deployments')) {
     const { replicas, readyReplicas } = (deployment['status'] ?? {}) as Readonly<Record<string, number>>;
     const mine = replicaSets.filter(({ metadata }) =>
       metadata.ownerReferences?.some(({ uid }) => uid === deployment.metadata.uid),
     );
-    findings.push(
+    violations.push(
       statusMismatch(deployment, replicas, readyReplicas, countOf(mine.flatMap(of))),
       generationMismatch(deployment),
     );
   }
-  return findings.flatMap((detail) => (detail === undefined ? [] : [{ law: 'K13', detail }]));
+  return violations.flatMap((detail) => (detail === undefined ? [] : [{ invariant: 'K13', detail }]));
 }
 
 function isControlledBy({ metadata }: Pod, owner: KubeObject): boolean {

@@ -1,6 +1,7 @@
 /** The processes of all machines, with their memory typed by their program. */
 
 import type { AnyStateMachine } from 'xstate';
+import type { ClusterAutoscaler } from '../../addons/cluster-autoscaler/memory.ts';
 import type { Kubectl } from '../../apps/kubectl/kubectl.machine.ts';
 import type { Pod } from '../../k8s/api/types.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
@@ -22,6 +23,7 @@ import type { SystemdMemory } from '../../linux/systemd/systemd.machine.ts';
 /** The type of each program's memory, by the program's name. */
 export interface Memories {
   readonly busybox: ContainerShell;
+  readonly 'cluster-autoscaler': ClusterAutoscaler;
   readonly containerd: ContainerdMemory;
   readonly 'containerd-shim': ShimMemory;
   readonly etcd: EtcdMemory;

@@ -57,13 +57,13 @@ export interface Writer {
 }
 
 /** The writers found so far; they are kept after the trace has dropped their rows. */
-interface Reading {
+interface WriterIndex {
   readonly trace: Trace;
   newest: TraceRow | undefined;
   readonly writers: Map<number, Writer>;
 }
 
-let reading: Reading | undefined;
+let index: WriterIndex | undefined;
 
 /**
  * Finds the writer of each revision, by matching etcd's response to a transaction with the client request that caused it. The name comes from the
@@ -71,8 +71,8 @@ let reading: Reading | undefined;
  * @returns writers by revision, back to the start of the trace at the first call
  */
 export function writersOf(trace: Trace): ReadonlyMap<number, Writer> {
-  if (reading?.trace !== trace) reading = { trace, newest: undefined, writers: new Map() };
-  const { newest: until, writers } = reading;
+  if (index?.trace !== trace) index = { trace, newest: undefined, writers: new Map() };
+  const { newest: until, writers } = index;
   /** Revisions whose client request was not found yet, by API server and call. */
   const pending = new Map<string, number>();
   let isKnown = false;
@@ -99,7 +99,7 @@ export function writersOf(trace: Trace): ReadonlyMap<number, Writer> {
       });
     }
   }
-  [reading.newest] = newestFirst(trace);
+  [index.newest] = newestFirst(trace);
   return writers;
 }
 

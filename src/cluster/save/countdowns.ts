@@ -1,12 +1,11 @@
 /** Saves the long waits of components that start again when an image is opened. Without it, each wait would begin anew. */
-import type { ClusterAutoscaler } from '../../addons/cluster-autoscaler/memory.ts';
-import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
+
 import { taintEvictionController } from '../../k8s/controllers/nodes/taint-eviction.ts';
 import { horizontalPodAutoscalerController } from '../../k8s/controllers/workloads/horizontal-pod-autoscaler.ts';
 import { clonePlain } from '../../kernel/clone.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
-import type { ContainerdMemory } from '../../linux/containerd/containerd.machine.ts';
+import { type ProcessOf, runs } from '../observe/processes.ts';
 import type { ClusterImage, CountdownsImage } from './cluster-image.ts';
 
 /** The state of each of these controllers is a map. */
@@ -29,33 +28,32 @@ export function saveCountdowns(state: KernelState): Readonly<Record<string, Coun
 
 type Part = readonly [name: keyof CountdownsImage, entries: readonly (readonly [string, unknown])[]];
 
-function countdownsOf({ program, memory }: Process): readonly Part[] {
-  if (program === 'containerd') return [['kills', [...(memory as ContainerdMemory).stopDeadlines]]];
-  if (program === 'cluster-autoscaler') return [['unneededNodes', [...(memory as ClusterAutoscaler).unneeded]]];
-  if (program !== 'kube-controller-manager') return [];
-  const { own } = memory as ControllerManager;
+function countdownsOf(process: Process): readonly Part[] {
+  if (runs(process, 'containerd')) return [['kills', [...process.memory.stopDeadlines]]];
+  if (runs(process, 'cluster-autoscaler')) return [['unneededNodes', [...process.memory.unneeded]]];
+  if (!runs(process, 'kube-controller-manager')) return [];
+  const { own } = process.memory;
   return CONTROLLERS.map(([part, name]) => [part, [...((own.get(name) as Map<string, unknown> | undefined) ?? [])]]);
 }
 
 /** Called before the first step of a process. */
 export function restoreCountdowns(kernel: Kernel, process: Process, image: ClusterImage): void {
   const saved = image.countdowns?.[clusterOf(kernel.state, process)] ?? {};
-  const { program, memory } = process;
-  if (program === 'containerd') restoreKills(kernel, process, saved, image);
-  else if (program === 'cluster-autoscaler')
-    (memory as ClusterAutoscaler).unneeded = new Map(Object.entries(saved.unneededNodes ?? {}));
-  else if (program === 'kube-controller-manager')
+  if (runs(process, 'containerd')) restoreKills(kernel, process, saved, image);
+  else if (runs(process, 'cluster-autoscaler'))
+    process.memory.unneeded = new Map(Object.entries(saved.unneededNodes ?? {}));
+  else if (runs(process, 'kube-controller-manager'))
     for (const [part, name] of CONTROLLERS)
-      (memory as ControllerManager).own.set(name, new Map(Object.entries(clonePlain(saved[part] ?? {}))));
+      process.memory.own.set(name, new Map(Object.entries(clonePlain(saved[part] ?? {}))));
 }
 
 function restoreKills(
   kernel: Kernel,
-  process: Process,
+  process: ProcessOf<'containerd'>,
   { kills = {} }: CountdownsImage,
   { hosts }: ClusterImage,
 ): void {
-  const { stops, stopDeadlines } = process.memory as ContainerdMemory;
+  const { stops, stopDeadlines } = process.memory;
   const { runtime, processes } = hosts[process.host] ?? {};
   for (const [id, atUs] of Object.entries(kills)) {
     const container = runtime?.containers[id];

@@ -1,17 +1,16 @@
 /** Saves what kubelets know of containers and cannot read anywhere. Without it, every crashing container would restart when a cluster is opened. */
 
-import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import { type ContainerWorker, containerSpec, type PodWorker } from '../../k8s/kubelet/pods/worker.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
+import { processesRunning, runs } from '../observe/processes.ts';
 import type { BackOffImage, ClusterImage } from './cluster-image.ts';
 
 type KubeletImages = Pick<ClusterImage, 'backOffs' | 'readyStatic' | 'hooks'>;
 
-export function kubeletImages({ processes }: KernelState): KubeletImages {
+export function kubeletImages(state: KernelState): KubeletImages {
   const backOffs: Record<string, BackOffImage> = {};
   const readyStatic: string[] = [];
-  const kubelets = [...processes.values()].filter(({ program }) => program === 'kubelet');
-  const pods = kubelets.flatMap(({ memory }) => [...(memory as KubeletMemory).pods.values()]);
+  const pods = processesRunning(state, 'kubelet').flatMap(({ memory }) => [...memory.pods.values()]);
   for (const { uid, isStatic, containers } of pods)
     for (const { name, ready, backOffMs, backOffAtMs, pullBackOffMs, pullBackOffAtMs, pullError } of containers) {
       const key = `${uid}/${name}`;
@@ -30,12 +29,12 @@ function unfinishedHooks({ key, pod, containers }: PodWorker): readonly string[]
   });
 }
 
-export function restoreKubelet({ memory }: Process, { backOffs = {}, readyStatic = [] }: KubeletImages): void {
+export function restoreKubelet(process: Process, { backOffs = {}, readyStatic = [] }: KubeletImages): void {
   const containers: Record<string, Partial<ContainerWorker>> = {};
   for (const [key, { restart, pull }] of Object.entries(backOffs)) {
     const [[backOffMs, backOffAtMs], [pullBackOffMs, pullBackOffAtMs, pullError]] = [restart, pull];
     containers[key] = { backOffMs, backOffAtMs, pullBackOffMs, pullBackOffAtMs, pullError };
   }
   for (const key of readyStatic) containers[key] = { ...containers[key], started: true, ready: true };
-  (memory as KubeletMemory).savedContainers = Object.freeze(containers);
+  if (runs(process, 'kubelet')) process.memory.savedContainers = Object.freeze(containers);
 }

@@ -2,6 +2,7 @@
  * Lets saved processes continue, in two steps. When its parent starts a process, it gets its memory and ports back, so it answers at once. Its
  * timers and calls wait until the whole cluster is up, because a script or a health check must not see the components that are still starting.
  */
+import { callOf } from '../../kernel/events.ts';
 import type { Kernel, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { Process } from '../../kernel/state.ts';
@@ -71,7 +72,7 @@ function restore(kernel: Kernel, process: Process, saved: Checkpoint): void {
   const host = state.hosts.get(process.host)!;
   process.state = saved.state;
   // Fields that a later version has added keep their initial values.
-  process.memory = { ...(process.memory as object), ...saved.memory };
+  process.memory = Object.assign({}, process.memory, saved.memory);
   Object.assign(process.random, saved.random);
   process.cpu.usedUs = saved.cpu.usedUs;
   process.cpu.busyUntil = saved.cpu.busyUntil;
@@ -103,7 +104,7 @@ function restoreCalls(
   return saved.calls.flatMap((call) => {
     const server = state.processes.get(call.server ?? '');
     const isServed = server !== undefined && running.get(server)?.serving.includes(call.id) === true;
-    const isAnswered = saved.events.some(({ event }) => event.type === 'REPLY' && event['call'] === call.id);
+    const isAnswered = saved.events.some(({ event }) => event.type === 'REPLY' && callOf(event) === call.id);
     if (isServed || isAnswered) calls.reconnect(process, call, isAnswered ? undefined : server);
     else calls.resend(process, call);
     return isServed || isAnswered ? [call.id] : [];
@@ -116,7 +117,7 @@ function restoreEvents(kernel: Kernel, process: Process, saved: Checkpoint, reco
     if (!reconnected.has(call)) kernel.enqueue(0, id, { type: 'CANCELLED', call }, '', life);
   for (const { at, event, from, timer } of saved.events) {
     // A stream that was requested again brings its items again.
-    if (event.type === 'STREAM' && !reconnected.has(event['call'])) continue;
+    if (event.type === 'STREAM' && !reconnected.has(callOf(event))) continue;
     if (timer !== undefined && timers.get(timer) !== WAITING) continue;
     const { seq } = kernel.enqueue(at - kernel.state.now, id, event, from, life, timer);
     if (timer !== undefined) timers.set(timer, seq);

@@ -1,5 +1,7 @@
 /** Saves the processes whose programs continue where they were (`Program.saving`). */
+
 import { ownTime } from '../../kernel/cpu.ts';
+import { callOf } from '../../kernel/events.ts';
 import type { SpawnOptions } from '../../kernel/io.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import { unreadPieces } from '../../kernel/pipe.ts';
@@ -7,12 +9,12 @@ import type { QueueRow } from '../../kernel/queue.ts';
 import type { Call, KernelState, Process } from '../../kernel/state.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { terminalOn } from '../../linux/container/terminal.ts';
-import type { ShimMemory } from '../../linux/containerd/shim.machine.ts';
+import { memoryOf } from '../observe/processes.ts';
 import { type Checkpoint, writeCheckpoint } from './checkpoint.ts';
 import type { ProcessImage } from './cluster-image.ts';
 
 /** What the kernel holds for a process in lists that all processes share. */
-interface Belongings {
+interface ProcessResources {
   readonly rows: QueueRow[];
   readonly calls: Call[];
   readonly serving: Call[];
@@ -21,21 +23,21 @@ interface Belongings {
 
 /** @returns images of processes, by host and name */
 export function saveProcesses({ state, programs }: Kernel): ReadonlyMap<string, Record<string, ProcessImage>> {
-  const belongings = new Map<string, Belongings>();
+  const resources = new Map<string, ProcessResources>();
   // A parent comes before its children.
   for (const process of state.processes.values()) {
-    belongings.get(process.parent)?.children.push(process);
-    const isStartedAgain = belongings.has(process.parent) || isStartedAtOpening(state, process);
+    resources.get(process.parent)?.children.push(process);
+    const isStartedAgain = resources.has(process.parent) || isStartedAtOpening(state, process);
     if (programs.get(process.program)?.saving !== undefined && isStartedAgain)
-      belongings.set(process.id, { rows: [...process.inbox], calls: [], serving: [], children: [] });
+      resources.set(process.id, { rows: [...process.inbox], calls: [], serving: [], children: [] });
   }
-  for (const row of state.queue.heap) belongings.get(row.to)?.rows.push(row);
+  for (const row of state.queue.heap) resources.get(row.to)?.rows.push(row);
   for (const call of state.calls.values()) {
-    if (!call.caller.hasEnded) belongings.get(call.caller.id)?.calls.push(call);
-    if (isBeingServed(call)) belongings.get(call.server!.id)?.serving.push(call);
+    if (!call.caller.hasEnded) resources.get(call.caller.id)?.calls.push(call);
+    if (isBeingServed(call)) resources.get(call.server!.id)?.serving.push(call);
   }
   const hosts = new Map<string, Record<string, ProcessImage>>();
-  for (const [id, own] of belongings) {
+  for (const [id, own] of resources) {
     const process = state.processes.get(id)!;
     const { version } = programs.get(process.program)!.saving!;
     const image = writeCheckpoint(process.program, version, checkpointOf(state, process, own));
@@ -56,12 +58,12 @@ function isBeingServed({ server, connected, isAnswered }: Call): boolean {
   return server !== undefined && !server.hasEnded && connected && !isAnswered;
 }
 
-function checkpointOf(state: KernelState, process: Process, own: Belongings): Checkpoint {
+function checkpointOf(state: KernelState, process: Process, own: ProcessResources): Checkpoint {
   const { id, args, env, config, cpu } = process;
   const host = state.hosts.get(process.host)!;
   const container = containerConfigOf(config);
   const given: Readonly<Record<string, unknown>> = { args, env, config };
-  const fields = Object.entries(process.memory as object).filter(
+  const fields = Object.entries(process.memory ?? {}).filter(
     ([name, value]) => given[name] === undefined || given[name] !== value,
   );
   const isValid = ({ life, timer, seq, event }: QueueRow) =>
@@ -69,7 +71,7 @@ function checkpointOf(state: KernelState, process: Process, own: Belongings): Ch
     (timer === undefined || process.timers.get(timer) === seq) &&
     // A request that has not arrived is sent again by its caller. So is a DNS query, which the process never sees.
     event.type !== 'REQUEST' &&
-    state.calls.get(event['call'] as number)?.lookup?.call === undefined;
+    state.calls.get(callOf(event) ?? 0)?.lookup?.call === undefined;
   return {
     state: process.state,
     memory: Object.fromEntries(fields),
@@ -108,6 +110,6 @@ function optionsOf({ name, program, args, env, log, tag, config, mounts }: Proce
 
 function extraMemory({ processes }: KernelState, { parent, tag }: Process): number {
   const shim = processes.get(parent);
-  const task = shim?.program === 'containerd-shim' ? (shim.memory as ShimMemory).tasks.get(String(tag)) : undefined;
+  const task = memoryOf(shim, 'containerd-shim')?.tasks.get(String(tag));
   return task === undefined ? 0 : task.memoryBytes - task.spec.memoryBytes;
 }

@@ -5,10 +5,10 @@ import { TMPFS } from '../../kernel/files/disks.ts';
 import { mountsOf } from '../../kernel/files/mounts.ts';
 import { EXTERNAL, type Kernel, wallMs } from '../../kernel/kernel.ts';
 import type { Host, KernelState, Link, LogLine, Process } from '../../kernel/state.ts';
-import type { SystemdMemory } from '../../linux/systemd/systemd.machine.ts';
 import type { ActiveFault } from '../faults/active-faults.ts';
 import { EDITED_OBJECTS } from '../faults/edit-object.ts';
 import { isEtcdDisk } from '../observe/etcd.ts';
+import { memoryOf } from '../observe/processes.ts';
 import type { ClusterImage, EtcdImage, HostImage, LinkImage, UnitImage } from './cluster-image.ts';
 import { saveCountdowns } from './countdowns.ts';
 import { etcdImage } from './etcd-data.ts';
@@ -102,7 +102,7 @@ function hostImage(state: KernelState, host: Host, saved: HostImage['processes']
 }
 
 function unitImages(state: KernelState, host: string): Readonly<Record<string, UnitImage>> {
-  const systemd = state.processes.get(`${host}/systemd`)?.memory as SystemdMemory | undefined;
+  const systemd = memoryOf(state.processes.get(`${host}/systemd`), 'systemd');
   const units = [...(systemd?.units.values() ?? [])];
   return Object.fromEntries(
     units.map(({ name, state: now, pid, restarts, result, exitCode, signal, sinceMs, startedAtMs }) => [

@@ -1,6 +1,6 @@
 import { serialize } from 'node:v8';
 import { type ClusterSpec, createWorld, NAMED_CLUSTERS, type World } from '../../cluster/world.ts';
-import { asAdmin, look } from '../../lessons/goals/goals.ts';
+import { asAdmin, checkPassive } from '../../lessons/goals/goals.ts';
 import { bootUntilReady } from '../../lessons/start/booted-world.ts';
 import { enter } from '../../lessons/start/prepare.ts';
 import { createGateway } from '../../terminal/gateway.ts';
@@ -20,7 +20,7 @@ const bootHa: Benchmark = {
       times.push(
         await cpuMs(() => {
           const world = createWorld(NAMED_CLUSTERS.ha, seed);
-          while (!look(world, { kind: 'nodesReady', count: 6 }).met) world.advance(SECOND / 2);
+          while (!checkPassive(world, { kind: 'nodesReady', count: 6 }).met) world.advance(SECOND / 2);
         }),
       );
     }
@@ -109,8 +109,8 @@ async function runDeployment(world: World, pods: number): Promise<void> {
   });
   if (answer?.status !== 201) throw new Error('the Deployment was not accepted');
   const goal = { kind: 'podsReady', namespace: 'default', selector: 'app=bench', count: pods } as const;
-  for (let second = 0; second < 600 && !look(world, goal).met; second += 2) world.advance(2 * SECOND);
-  if (!look(world, goal).met) throw new Error('the pods did not become ready');
+  for (let second = 0; second < 600 && !checkPassive(world, goal).met; second += 2) world.advance(2 * SECOND);
+  if (!checkPassive(world, goal).met) throw new Error('the pods did not become ready');
 }
 
 const deploy1000: Benchmark = {

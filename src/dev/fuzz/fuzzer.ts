@@ -10,8 +10,8 @@ import {
   cniNetworksOf,
   createInvariantState,
   type InvariantState,
-  type Violation,
 } from '../../cluster/invariants/invariants.ts';
+import type { Violation } from '../../cluster/invariants/violation.ts';
 import { clusterStore } from '../../cluster/observe/etcd.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import {
@@ -301,7 +301,7 @@ function watched(run: Run, until: number): void {
 }
 
 function note({ violations, world }: Run, found: readonly Violation[]): void {
-  for (const { law, detail } of found) {
+  for (const { invariant: law, detail } of found) {
     if (!violations.some((known) => known.law === law)) violations.push({ law, detail, at: world.now });
   }
 }
@@ -321,7 +321,7 @@ function settle(run: Run, seconds: number): string[] {
     note(run, checkMoment(world.kernel.state));
     wrong = missingNodes(world);
     if (wrong.length > 0) continue;
-    wrong = checkQuiet(world.kernel).map(({ law, detail }) => `${law}: ${detail}`);
+    wrong = checkQuiet(world.kernel).map(({ invariant, detail }) => `${invariant}: ${detail}`);
     if (wrong.length > 0) continue;
     if (world.now - stillSince < STILL_SECONDS * SECOND) {
       wrong = ['the cluster keeps writing although nothing happens'];

@@ -3,7 +3,7 @@
  * idle cluster of a run first gets what is easily lost: data in a program, a script that is half done, and fields with several owners.
  */
 
-import type { Violation } from '../../cluster/invariants/invariants.ts';
+import type { Violation } from '../../cluster/invariants/violation.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import { type ClusterImage, type World, worldFromImage } from '../../cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
@@ -62,7 +62,7 @@ export function checkSaving(run: World, changeImage = (json: string) => json): r
   const hasNamespace = waitFor('serviceaccounts', 1) && waitFor('configmaps', 1);
   for (const request of SET_UP) answerTo(original, request);
   if (!hasNamespace || !waitFor('pods', 2, (each) => (each as Pod).status?.phase === 'Running'))
-    return [{ law: 'S', detail: 'the pods in the namespace saved do not start' }];
+    return [{ invariant: 'S', detail: 'the pods in the namespace saved do not start' }];
   original.advance(START_US);
   answerTo(original, exec('cache', 'redis-cli', 'set', 'key', 'value'));
   const json = JSON.stringify(original.save().image);
@@ -82,7 +82,7 @@ export function checkSaving(run: World, changeImage = (json: string) => json): r
     ...onlyIn(found, expected).map((line) => `only after opening: ${line}`),
     ...lost.map((name) => `${name} is not carried over`),
   ];
-  return problems.length === 0 ? [] : [{ law: 'S', detail: problems.slice(0, 4).join('; ') }];
+  return problems.length === 0 ? [] : [{ invariant: 'S', detail: problems.slice(0, 4).join('; ') }];
 }
 
 function onlyIn(lines: readonly string[], others: readonly string[]): readonly string[] {

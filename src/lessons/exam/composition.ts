@@ -24,7 +24,7 @@ export function composeExam(
   const shuffled = shuffle(templates, random);
   const groups = curricula[certificate].map((domain, index) => {
     const own = shuffled.filter(({ certs }) => domainOf(certs, certificate)?.order === index);
-    return { domain, templates: byTurns(own, certificate), size: 0 };
+    return { domain, templates: interleaved(own, certificate), size: 0 };
   });
   // Each task goes to the domain that is furthest below its weight and still has tasks.
   for (let number = 1; number <= count; number++) {
@@ -52,7 +52,7 @@ export function composeExam(
 }
 
 /** Orders tasks so that no competence comes twice before all others have come once. */
-function byTurns(templates: readonly TaskTemplate[], certificate: Certificate): TaskTemplate[] {
+function interleaved(templates: readonly TaskTemplate[], certificate: Certificate): TaskTemplate[] {
   const competences = templates.map(({ certs }) => certs.find((cert) => cert.startsWith(`${certificate}/`)));
   const turnOf = (index: number) => competences.slice(0, index).filter((each) => each === competences[index]).length;
   return templates

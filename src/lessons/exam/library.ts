@@ -3,7 +3,7 @@ import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
 import type { LessonHead } from '../lesson.ts';
 import type { OpenedLessons } from '../open-lessons.ts';
-import type { Complaint } from '../schema/yaml-place.ts';
+import type { SchemaError } from '../schema/yaml-position.ts';
 import { readBuildOutput } from '../start/build-output.ts';
 import { isUsableAsTask, type TaskTemplate, templateOfLesson } from './task.ts';
 import { readTask, type TaskFile } from './yaml.ts';
@@ -26,7 +26,7 @@ export function openExamLibrary(
 }
 
 /** Tasks with errors are left out. */
-export function loadTasks(files: Files, complaints: Complaint[] = []): TaskTemplate[] {
+export function loadTasks(files: Files, complaints: SchemaError[] = []): TaskTemplate[] {
   const { lessonSources } = files;
   const found =
     lessonSources === undefined

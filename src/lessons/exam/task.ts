@@ -1,9 +1,11 @@
 /** A task of the practice exam: one of `lessons-content/exam` with its drawn values, or a lesson of a pack. */
+
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { ShellOptions } from '../../terminal/shell.ts';
 import type { Lesson, LessonLanguage, Predicate } from '../lesson.ts';
 import { type Prepared, prepare } from '../start/prepare.ts';
+import { isSequence } from '../tasks.ts';
 
 export interface ExamTask extends Pick<Lesson, 'id' | 'certs' | 'world' | 'goals' | 'weak' | 'forbid'> {
   /** Its size beside the other tasks of its domain. */
@@ -44,7 +46,7 @@ const FAILED_STATUS = 1;
 /** Only a repair with one task can be set without its pages. */
 export function isUsableAsTask({ goals, mode, steps }: Lesson): boolean {
   const isRepair = mode !== 'learn' && mode !== 'worked';
-  return isRepair && Object.keys(goals).length > 0 && steps.every(({ solution }) => solution === undefined);
+  return isRepair && Object.keys(goals).length > 0 && !isSequence({ steps });
 }
 
 export function templateOfLesson(lesson: Lesson): TaskTemplate {

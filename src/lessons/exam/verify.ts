@@ -3,7 +3,9 @@
 import type { World } from '../../cluster/world.ts';
 import type { Files } from '../../platform/files.ts';
 import { enter } from '../start/prepare.ts';
-import type { Check } from '../verify/verify.ts';
+import { withinLimit } from '../time-limit.ts';
+import type { Check } from '../verify/proving.ts';
+import { crashCheck, failedStart, result, withSeed } from '../verify/proving.ts';
 import { grade, unmetGoals } from './grade.ts';
 import { type ExamTask, prepareTask } from './task.ts';
 
@@ -16,58 +18,59 @@ export interface TaskTrial {
 /** How long to wait after a wrong fix, or none. */
 const WATCH_SECONDS = 120;
 /** A script that still runs after this time is interrupted, as with Ctrl-C. */
-const LONGEST_SCRIPT_US = 1_800_000_000;
+const LONGEST_SCRIPT_SECONDS = 1_800;
 
 /** @param files  see `bootedWorld` */
 export async function runTaskTrial({ task, seed }: TaskTrial, files?: Files): Promise<readonly Check[]> {
-  const checks: Check[] = [];
-  const say = (name: string, ok: boolean, problem: string) =>
-    checks.push({ name, seed, lang: '', ok, detail: ok ? '' : problem });
   let start: World;
   try {
     start = (await prepareTask(task, seed, {}, files)).world;
   } catch (problem) {
-    say('starts', false, problem instanceof Error ? problem.message : String(problem));
-    return checks;
+    return withSeed(seed, [failedStart(problem)]);
   }
   const open = await unmetGoals(start, task);
-  say('unsolved at the start', open.length > 0, 'every goal is met');
+  const results = [result('unsolved at the start', open.length > 0, 'every goal is met')];
   const { unmet } = await grade(start, task, open, WATCH_SECONDS);
   const changed = Object.keys(task.goals).filter((id) => open.includes(id) !== unmet.includes(id));
-  say('doing nothing earns nothing', changed.length === 0, `these goals change by themselves: ${changed.join(', ')}`);
+  results.push(
+    result(
+      'doing nothing earns nothing',
+      changed.length === 0,
+      `these goals change by themselves: ${changed.join(', ')}`,
+    ),
+  );
   const crashes = [...start.crashes];
   const attempt = async (script: string, patienceSeconds?: number) => {
     const world = start.fork();
-    const errors = await type(world, script);
+    const errors = await typeScript(world, script);
     crashes.push(...world.crashes);
     return { errors, ...(await grade(world, task, open, patienceSeconds)) };
   };
   for (const [index, script] of task.solutions.entries()) {
     const { credit, errors, unmet: left } = await attempt(script);
     const problem = [...left.map((id) => `${id} is not met`), ...errors].join('; ');
-    say(`solution ${index + 1} earns full credit`, credit === 1 && errors.length === 0, problem);
+    results.push(result(`solution ${index + 1} earns full credit`, credit === 1 && errors.length === 0, problem));
   }
   for (const [index, script] of task.decoys.entries()) {
     const { credit } = await attempt(script, WATCH_SECONDS);
-    say(`decoy ${index + 1} does not earn full credit`, credit < 1, script.trim().replaceAll('\n', '; '));
+    results.push(
+      result(`decoy ${index + 1} does not earn full credit`, credit < 1, script.trim().replaceAll('\n', '; ')),
+    );
   }
-  const [crash] = crashes;
-  if (crash) say('no process of the cluster fails by a bug of ours', false, `${crash.process}: ${crash.error}`);
-  return checks;
+  return withSeed(seed, [...results, ...crashCheck(crashes)]);
 }
 
 /** Types a script line by line, so that `ssh` and `exit` work as for a learner. @returns the commands that failed */
-async function type(world: World, script: string): Promise<string[]> {
+function typeScript(world: World, script: string): Promise<string[]> {
   const { gateway, shell } = enter(world);
-  const interrupt = new AbortController();
-  const cancel = gateway.alarm(world.now + LONGEST_SCRIPT_US, () => interrupt.abort());
-  const errors: string[] = [];
-  for (const line of script.trimEnd().split('\n')) {
-    const output: string[] = [];
-    const exitCode = await shell.run(line, (text) => output.push(text), interrupt.signal);
-    if (exitCode !== 0 && shell.prompt() !== '> ')
-      errors.push(`${line}: ${output.join('').trim().split('\n').at(-1)} (exit ${exitCode})`);
-  }
-  cancel();
-  return errors;
+  return withinLimit(gateway, LONGEST_SCRIPT_SECONDS, async (signal) => {
+    const errors: string[] = [];
+    for (const line of script.trimEnd().split('\n')) {
+      const output: string[] = [];
+      const exitCode = await shell.run(line, (text) => output.push(text), signal);
+      if (exitCode !== 0 && shell.prompt() !== '> ')
+        errors.push(`${line}: ${output.join('').trim().split('\n').at(-1)} (exit ${exitCode})`);
+    }
+    return errors;
+  });
 }

@@ -2,8 +2,8 @@
 
 import type { LessonLanguage } from '../lesson.ts';
 import { goal } from '../schema/predicate-shapes.ts';
-import { fields, list, named, number, optional, type Shape, seconds, text, turned } from '../schema/shape.ts';
-import { type Complaint, type Place, readYaml } from '../schema/yaml-place.ts';
+import { fields, list, mapped, named, number, optional, type Shape, seconds, text } from '../schema/shape.ts';
+import { readYaml, type SchemaError, type YamlPosition } from '../schema/yaml-position.ts';
 import type { ExamTask, TaskText } from './task.ts';
 import { withDrawnValues } from './values.ts';
 
@@ -30,7 +30,7 @@ const choices: Shape<string[]> = {
 const draw = named('The values of placeholders that are not names', choices);
 
 const replacements = (description: string) =>
-  turned(named(description, text('What replaces it')), (read, place) =>
+  mapped(named(description, text('What replaces it')), (read, place) =>
     Object.entries(read).map(([from, to]) => ({ from, to, place: place.at(from) })),
   );
 
@@ -59,7 +59,7 @@ const taskShape = fields('A task of the practice exam', {
 });
 
 /** @returns the task with the values of this seed; undefined if the file has errors */
-export function readTask(file: TaskFile, seed: number, complaints: Complaint[]): ExamTask | undefined {
+export function readTask(file: TaskFile, seed: number, complaints: SchemaError[]): ExamTask | undefined {
   const before = complaints.length;
   const template = readYaml(file.path, file.text, complaints);
   if (template === undefined) return undefined;
@@ -69,7 +69,7 @@ export function readTask(file: TaskFile, seed: number, complaints: Complaint[]):
   return complaints.length > before ? undefined : task;
 }
 
-function taskAt(root: Place, id: string, seed: number): ExamTask {
+function taskAt(root: YamlPosition, id: string, seed: number): ExamTask {
   const read = taskShape.read(root);
   const { certs, weight, study, cluster, host, namespace, solutions } = read;
   const parts = Object.entries(read.goals);

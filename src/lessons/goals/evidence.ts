@@ -72,13 +72,13 @@ export function createEvidenceRecorder(lesson: Pick<Lesson, 'steps'>, kept?: Sav
       unfinished = (lines.pop() ?? '').slice(0, longestLine);
       for (const line of lines) read(line);
     },
-    ran: (line) => commands.add(oneBlank(line)),
-    hasRun: (line) => commands.has(oneBlank(line)),
+    ran: (line) => commands.add(collapseSpaces(line)),
+    hasRun: (line) => commands.has(collapseSpaces(line)),
     seen: (texts) => find(evidence, texts),
     shown: (texts) => find(outcomes, texts),
     predicted(texts, command) {
       unfinished = '';
-      if (command !== undefined) commands.delete(oneBlank(command));
+      if (command !== undefined) commands.delete(collapseSpaces(command));
       outcomes.forget(texts);
     },
     deletedPods: () => [...deletedPods],
@@ -125,7 +125,7 @@ function createMemory(texts: readonly string[], kept: Readonly<Record<string, st
  * @returns the line, shortened to whole clauses around the text if very long; undefined if the text is not in it
  */
 function excerptWith(line: string, text: string): string | undefined {
-  const [whole, wanted] = [oneBlank(line), oneBlank(text)];
+  const [whole, wanted] = [collapseSpaces(line), collapseSpaces(text)];
   const at = whole.indexOf(wanted);
   if (at < 0 || whole.length <= excerptLength) return at < 0 ? undefined : whole;
   const end = endOfClause(whole, at + wanted.length, at + excerptLength);
@@ -160,6 +160,6 @@ function startOfClause(line: string, at: number, limit: number): number {
   return blank < 0 ? at : Math.min(at, blank + 1);
 }
 
-export function oneBlank(text: string): string {
+export function collapseSpaces(text: string): string {
   return text.replace(/\s+/g, ' ').trim();
 }

@@ -2,15 +2,15 @@
 
 import { isPassive, type Lesson, type Predicate, type WeakCondition } from '../lesson.ts';
 import { localized } from './findings.ts';
-import type { Finding } from './goals.ts';
+import type { PredicateResult } from './goals.ts';
 
-export interface GoalFinding extends Finding {
+export interface GoalFinding extends PredicateResult {
   /** Key of the remark on the weak fix that keeps the goal open. */
   readonly reason?: string | undefined;
 }
 
 /** Checks one predicate, in a simulated cluster or a real one. */
-export type Checker = (predicate: Predicate) => Promise<Finding>;
+export type Checker = (predicate: Predicate) => Promise<PredicateResult>;
 
 type Goals = Pick<Lesson, 'goals' | 'weak'>;
 

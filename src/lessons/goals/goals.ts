@@ -12,11 +12,12 @@ import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
 import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from '../lesson.ts';
+import { withinLimit } from '../time-limit.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
 import { type LocalizedText, localized, type Words } from './findings.ts';
 import { isLike, isRolledOut } from './object-pattern.ts';
 
-export interface Finding {
+export interface PredicateResult {
   readonly met: boolean;
   /** What was found instead; empty if the goal is met, or if that would give the cause away. */
   readonly detail: LocalizedText;
@@ -24,22 +25,22 @@ export interface Finding {
 
 const ADMIN = '/root/.kube/config';
 const PROBE_TIMEOUT_MS = 3_000;
-const SCRIPT_TIMEOUT_US = 30_000_000;
+const SCRIPT_TIMEOUT_SECONDS = 30;
 /** Requests that measure a share, and how far it may be off, because load balancers choose at random. */
 const SHARE_REQUESTS = 40;
 const SHARE_TOLERANCE = 10;
 
 const noDetail = localized((words) => words.nothing);
-const found: Finding = { met: true, detail: noDetail };
-const missing = (detail: LocalizedText): Finding => ({ met: false, detail });
+const found: PredicateResult = { met: true, detail: noDetail };
+const missing = (detail: LocalizedText): PredicateResult => ({ met: false, detail });
 
-export async function check(world: World, predicate: Predicate): Promise<Finding> {
-  return isPassive(predicate) ? look(world, predicate) : checkByRequest(createGateway(world.fork()), predicate);
+export async function check(world: World, predicate: Predicate): Promise<PredicateResult> {
+  return isPassive(predicate) ? checkPassive(world, predicate) : checkByRequest(createGateway(world.fork()), predicate);
 }
 
 /** @param trial  connected to a private copy of the world */
-export async function checkByRequest(trial: Gateway, predicate: Predicate): Promise<Finding> {
-  if (isPassive(predicate)) return look(trial.world, predicate);
+export async function checkByRequest(trial: Gateway, predicate: Predicate): Promise<PredicateResult> {
+  if (isPassive(predicate)) return checkPassive(trial.world, predicate);
   switch (predicate.kind) {
     case 'reach':
       return reach(trial, predicate);
@@ -48,8 +49,8 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
     case 'canI': {
       const allowed = await canI(trial, predicate);
       if (allowed === undefined) return missing(localized((words) => words.serverSilent));
-      const lack = accessLack(allowed, predicate);
-      return lack === undefined ? found : missing(lack);
+      const detail = unmetAccess(allowed, predicate);
+      return detail === undefined ? found : missing(detail);
     }
     case 'succeeds':
       return (await succeeds(trial, predicate.script)) ? found : missing(noDetail);
@@ -61,7 +62,7 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
 }
 
 /** Checks a predicate that only reads the state. */
-export function look(world: World, predicate: PassivePredicate): Finding {
+export function checkPassive(world: World, predicate: PassivePredicate): PredicateResult {
   const detail = findMissing(world, predicate);
   return detail === undefined ? found : missing(detail);
 }
@@ -71,7 +72,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
   const { state } = world.kernel;
   switch (predicate.kind) {
     case 'podsReady':
-      return podsLack(objectsOf(state, 'pods', predicate.namespace) as Pod[], predicate);
+      return unmetPods(objectsOf(state, 'pods', predicate.namespace) as Pod[], predicate);
     case 'nodesReady': {
       const ready = (objectsOf(state, 'nodes') as Node[]).filter(isReady).length;
       return ready >= predicate.count ? undefined : localized((words) => words.nodesReady(ready, predicate.count));
@@ -79,13 +80,13 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
     case 'exists':
       return objectNamed(state, predicate.target) ? undefined : localized((words) => words.absent(predicate.target));
     case 'object':
-      return fieldLack(objectNamed(state, predicate.target), predicate);
+      return unmetField(objectNamed(state, predicate.target), predicate);
     case 'like':
-      return likenessLack(objectNamed(state, predicate.target), predicate);
+      return unmetPattern(objectNamed(state, predicate.target), predicate);
     case 'answer':
       return isAnswer(fileOn(state, predicate.host, predicate.path) ?? '', predicate) ? undefined : noDetail;
     case 'release':
-      return releaseLack(world, predicate);
+      return unmetRelease(world, predicate);
     case 'process': {
       const process = state.processes.get(predicate.process);
       const isRunning = process !== undefined && !process.paused;
@@ -113,7 +114,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       return hasRoom(state, host, path, kilobytes * 1_024) ? undefined : localized((words) => words.full);
     }
     case 'encrypted':
-      return encryptionLack(world, predicate);
+      return unmetEncryption(world, predicate);
     case 'reservations': {
       const wrong = wrongReservationsOn(state, predicate.host);
       if (wrong === undefined) return noDetail;
@@ -121,7 +122,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       return wrong.leaked > 0 ? noDetail : undefined;
     }
     case 'etcdHealthy':
-      return etcdLack(world, predicate.members);
+      return unmetEtcd(world, predicate.members);
     case 'etcdLeader': {
       const { machine, leads } = predicate;
       const leaders = [...state.processes.values()].filter((one) => one.program === 'etcd' && one.state === 'leader');
@@ -130,7 +131,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
       return localized((words) => words.leads(leaders.map(({ host }) => host).join(', ')));
     }
     case 'etcdUnit':
-      return unitLack(world, predicate);
+      return unmetEtcdUnit(world, predicate);
     case 'etcdKey': {
       const { machine, key, equals } = predicate;
       const host = state.hosts.get(machine);
@@ -144,7 +145,7 @@ function findMissing(world: World, predicate: PassivePredicate): LocalizedText |
   }
 }
 
-function encryptionLack({ kernel: { state } }: World, { keys, prefix }: Extract<Predicate, { kind: 'encrypted' }>) {
+function unmetEncryption({ kernel: { state } }: World, { keys, prefix }: Extract<Predicate, { kind: 'encrypted' }>) {
   const store = clusterStore(state);
   if (store === undefined) return noDetail;
   const values = [...store.keys.keys()].flatMap((key) => (key.startsWith(keys) ? (entryAt(store, key) ?? []) : []));
@@ -196,7 +197,7 @@ export function tooMuchAccess({ as, verb, resource, namespace }: Access): Locali
   return localized((words) => words.tooMuch(shortUser(as), verb, resource, namespace));
 }
 
-export function accessLack(
+export function unmetAccess(
   isAllowed: boolean,
   wanted: Extract<Predicate, { kind: 'canI' }>,
 ): LocalizedText | undefined {
@@ -205,7 +206,7 @@ export function accessLack(
 }
 
 /** @param pods  those of the predicate's namespace */
-export function podsLack(
+export function unmetPods(
   pods: readonly Pod[],
   predicate: Extract<Predicate, { kind: 'podsReady' }>,
 ): LocalizedText | undefined {
@@ -238,7 +239,7 @@ function programOf({ image, command = [], args = [] }: Pod['spec']['containers']
   return [...(isImages ? [image] : command), ...args].join(' ');
 }
 
-export function fieldLack(
+export function unmetField(
   object: KubeObject | undefined,
   { target, path, equals, isPart }: Extract<PassivePredicate, { kind: 'object' }>,
 ): LocalizedText | undefined {
@@ -263,7 +264,7 @@ export function fieldLack(
   return noDetail;
 }
 
-function likenessLack(
+function unmetPattern(
   object: KubeObject | undefined,
   { target, pattern, ready }: Extract<Predicate, { kind: 'like' }>,
 ): LocalizedText | undefined {
@@ -281,9 +282,9 @@ function isAnswer(content: string, { words, areNames }: Extract<Predicate, { kin
 async function succeeds(trial: Gateway, script: string): Promise<boolean> {
   // Most users of this file need no shell, which is large.
   const { createShell } = await import('../../terminal/shell.ts');
-  const interrupt = new AbortController();
-  const cancel = trial.alarm(trial.world.now + SCRIPT_TIMEOUT_US, () => interrupt.abort());
-  const { exitCode } = await createShell(trial).runScript(script, { signal: interrupt.signal }).finally(cancel);
+  const { exitCode } = await withinLimit(trial, SCRIPT_TIMEOUT_SECONDS, (signal) =>
+    createShell(trial).runScript(script, { signal }),
+  );
   return exitCode === 0;
 }
 
@@ -292,7 +293,7 @@ function textOf(value: unknown): string {
 }
 
 /** Helm stores each revision of a release as a Secret with the labels name, version and status. */
-function releaseLack(
+function unmetRelease(
   { kernel: { state } }: World,
   { name, namespace, status }: Extract<PassivePredicate, { kind: 'release' }>,
 ): LocalizedText | undefined {
@@ -305,7 +306,7 @@ function releaseLack(
   return newest === status ? undefined : noDetail;
 }
 
-function etcdLack(world: World, members: number): LocalizedText | undefined {
+function unmetEtcd(world: World, members: number): LocalizedText | undefined {
   const servers = etcdServersOf(world.kernel.state).filter(
     ({ isPaused, isInPod, leader }) => !isPaused && !isInPod && leader !== undefined,
   );
@@ -317,7 +318,7 @@ function etcdLack(world: World, members: number): LocalizedText | undefined {
   return isClose ? undefined : localized((words) => words.catchingUp);
 }
 
-function unitLack(
+function unmetEtcdUnit(
   { kernel: { state } }: World,
   { unit, members }: { unit: string; members: number },
 ): LocalizedText | undefined {
@@ -340,7 +341,7 @@ function unitLack(
 async function reach(
   trial: Gateway,
   { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>,
-): Promise<Finding> {
+): Promise<PredicateResult> {
   const origin = originOf(trial.world, from);
   if (origin === undefined) return missing(localized((words) => words.absent(from)));
   const answer = await fetchUrl(trial, to, origin, PROBE_TIMEOUT_MS);
@@ -353,7 +354,7 @@ async function reach(
 async function share(
   trial: Gateway,
   { from, to, says, percent }: Extract<Predicate, { kind: 'share' }>,
-): Promise<Finding> {
+): Promise<PredicateResult> {
   const origin = originOf(trial.world, from);
   if (origin === undefined) return missing(localized((words) => words.absent(from)));
   let count = 0;
@@ -392,21 +393,21 @@ function originOf({ kernel: { state } }: World, from: string): RequestOrigin | u
   return { host, ip, read: (path) => fileOfPod(state, pod, path) };
 }
 
-async function canI(gateway: Gateway, asked: Access): Promise<boolean | undefined> {
-  const answer = await asAdmin(gateway, accessReview(asked));
+async function canI(gateway: Gateway, access: Access): Promise<boolean | undefined> {
+  const answer = await asAdmin(gateway, accessReview(access));
   if (answer === undefined || answer.status >= 400) return undefined;
   return (answer.body as { status?: { allowed?: boolean } }).status?.allowed === true;
 }
 
 /** The request that asks the API server whether it would allow something. */
-export function accessReview(asked: Access): HttpRequest {
-  const [path = '', ...domain] = asked.resource.split('.');
+export function accessReview(access: Access): HttpRequest {
+  const [path = '', ...domain] = access.resource.split('.');
   const group = domain.join('.');
   const [resource = '', subresource = ''] = path.split('/');
   const spec = {
-    user: asked.as,
-    groups: [...groupsOf(asked.as), 'system:authenticated'],
-    resourceAttributes: { verb: asked.verb, resource, subresource, group, namespace: asked.namespace },
+    user: access.as,
+    groups: [...groupsOf(access.as), 'system:authenticated'],
+    resourceAttributes: { verb: access.verb, resource, subresource, group, namespace: access.namespace },
   };
   const body = { apiVersion: 'authorization.k8s.io/v1', kind: 'SubjectAccessReview', metadata: { name: '' }, spec };
   return { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body };
@@ -422,7 +423,7 @@ function groupsOf(user: string): readonly string[] {
 }
 
 /** Creates and deletes a ConfigMap. */
-async function apiWritable(gateway: Gateway): Promise<Finding> {
+async function apiWritable(gateway: Gateway): Promise<PredicateResult> {
   const metadata = { name: 'write-probe', namespace: 'kube-public' };
   const path = '/api/v1/namespaces/kube-public/configmaps';
   const created = await asAdmin(gateway, {
@@ -440,7 +441,7 @@ async function apiWritable(gateway: Gateway): Promise<Finding> {
   return found;
 }
 
-async function answers(gateway: Gateway, path: string): Promise<Finding> {
+async function answers(gateway: Gateway, path: string): Promise<PredicateResult> {
   const answer = await asAdmin(gateway, { method: 'GET', path });
   if (answer === undefined) return missing(localized((words) => words.silent));
   if (answer.status < 400) return found;

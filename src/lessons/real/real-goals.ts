@@ -4,7 +4,7 @@ import { partsOfTarget } from '../../cluster/observe/objects.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { at, objects, text } from '../../lib/fields.ts';
 import { type LocalizedText, localized } from '../goals/findings.ts';
-import { accessLack, accessReview, fieldLack, orphanAmong, podsLack, tooMuchAccess } from '../goals/goals.ts';
+import { accessReview, orphanAmong, tooMuchAccess, unmetAccess, unmetField, unmetPods } from '../goals/goals.ts';
 import type { Forbidden, Predicate } from '../lesson.ts';
 
 /** Runs kubectl in the lesson's context and namespace. @returns its output @throws with its message if it fails */
@@ -14,22 +14,22 @@ export type Kubectl = (words: readonly string[], stdin?: string) => Promise<stri
 const FETCH = `if command -v curl >/dev/null; then curl -si -m 3 "$0"; else wget -S -T 3 -O - "$0" 2>&1; fi; true`;
 
 /** @returns what is missing; undefined if the predicate holds */
-export async function lackOn(kubectl: Kubectl, predicate: Predicate): Promise<LocalizedText | undefined> {
+export async function unmetOn(kubectl: Kubectl, predicate: Predicate): Promise<LocalizedText | undefined> {
   switch (predicate.kind) {
     case 'podsReady':
-      return podsLack(await podsOn(kubectl), predicate);
+      return unmetPods(await podsOn(kubectl), predicate);
     case 'exists':
       return (await objectOn(kubectl, predicate.target))
         ? undefined
         : localized((words) => words.absent(predicate.target));
     case 'object':
-      return fieldLack(await objectOn(kubectl, predicate.target), predicate);
+      return unmetField(await objectOn(kubectl, predicate.target), predicate);
     case 'canI':
-      return accessLack(await isAllowed(kubectl, predicate), predicate);
+      return unmetAccess(await isAllowed(kubectl, predicate), predicate);
     case 'reach':
-      return reachLack(kubectl, predicate);
+      return unmetReach(kubectl, predicate);
     case 'log':
-      return logLack(kubectl, predicate);
+      return unmetLog(kubectl, predicate);
     default:
       throw new Error(`a goal of the kind ${predicate.kind} cannot be checked with kubectl`);
   }
@@ -60,14 +60,14 @@ async function isAllowed(kubectl: Kubectl, asked: Parameters<typeof accessReview
   );
 }
 
-async function reachLack(kubectl: Kubectl, { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>) {
+async function unmetReach(kubectl: Kubectl, { from, to, status, says = '' }: Extract<Predicate, { kind: 'reach' }>) {
   const output = await kubectl(['exec', `pod/${partsOfTarget(from).name}`, '--', 'sh', '-c', FETCH, to]);
   const seen = Number(/HTTP\/[\d.]+ (\d{3})/.exec(output)?.[1] ?? 0);
   if (seen === status) return output.includes(says) ? undefined : localized((words) => words.otherPage);
   return localized((words) => (seen === 0 ? words.silent : words.answered(seen)));
 }
 
-async function logLack(kubectl: Kubectl, { pods, has, withinSeconds }: Extract<Predicate, { kind: 'log' }>) {
+async function unmetLog(kubectl: Kubectl, { pods, has, withinSeconds }: Extract<Predicate, { kind: 'log' }>) {
   const running = (await podsOn(kubectl)).filter(
     ({ metadata, status }) => `${metadata.namespace}/${metadata.name}`.startsWith(pods) && status?.phase === 'Running',
   );

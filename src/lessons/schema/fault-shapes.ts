@@ -9,6 +9,7 @@ import {
   fields,
   flag,
   list,
+  mapped,
   number,
   onlyKnown,
   optional,
@@ -17,10 +18,9 @@ import {
   type Shapes,
   seconds,
   text,
-  turned,
   variants,
 } from './shape.ts';
-import type { Place } from './yaml-place.ts';
+import type { YamlPosition } from './yaml-position.ts';
 
 const at = seconds('When, after the manifests have settled: 5s, 2m', 0);
 /** A time of day in the lesson's story. */
@@ -58,7 +58,7 @@ function shapesOf({ fields: args }: FaultDefinition): Shapes {
 }
 
 /** Reads a fault outside a lesson: `{ kind: 'power', host: 'node-1' }`. @returns undefined if there is no such kind */
-export function readFault(place: Place): Fault | undefined {
+export function readFault(place: YamlPosition): Fault | undefined {
   const kinds = FAULTS.map(({ kind }) => kind);
   const kind = choice('What breaks', kinds).read(place.at('kind'));
   if (kind !== place.fields['kind']) return undefined;
@@ -96,7 +96,7 @@ const command = fields('Somebody runs a command, or only time passes', {
 export const timelineEntry = variants<TimelineEntry>(
   'fault',
   faults,
-  turned(command, ({ at: atSeconds, clock: hourThen, run }, place) => {
+  mapped(command, ({ at: atSeconds, clock: hourThen, run }, place) => {
     if (hourThen === undefined && run === undefined) place.at('run').complain('is missing');
     return { atSeconds, clock: hourThen, run };
   }),

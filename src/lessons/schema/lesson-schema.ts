@@ -9,12 +9,12 @@ import {
   flag,
   type JsonSchema,
   list,
+  mapped,
   named,
   number,
   optional,
   seconds,
   text,
-  turned,
 } from './shape.ts';
 
 const commands = list('Commands, as a learner types them', text('A command'), 1);
@@ -25,7 +25,7 @@ const vocabulary = (description: string) =>
     terms: list('Terms of the glossary, in English', text('pod, selector')),
   });
 
-const change = turned(
+const change = mapped(
   fields('In one language or in both', {
     en: optional(text('14:02 web: new version')),
     es: optional(text('14:02 web: versión nueva')),
@@ -37,21 +37,21 @@ const change = turned(
 );
 
 const question = fields('A question; with evidence it is a hypothesis, without it a prediction', {
-  options: list('Their words stand in the texts: - **option**: …', text('An option'), 2),
-  answer: text('The right one'),
-  observeAt: optional(text('Step at which what really happened is looked at')),
+  options: list('The options. Their texts are in the Markdown files: - **option**: …', text('An option'), 2),
+  answer: text('The correct option'),
+  observeAt: optional(text('The step that shows the outcome')),
   evidence: list(
-    'What real commands print in the broken cluster and speaks for the answer; the best first',
+    'Output of commands in the broken cluster that supports the answer, the best first',
     text('Plain text of a line'),
   ),
   shownBy: list(
-    'What commands print when one can see how a prediction went; the verdict waits for one of these',
+    'Output that shows the outcome of a prediction; the verdict waits for one of these lines',
     text('Plain text of a line'),
   ),
   testedBy: optional(
-    turned(
+    mapped(
       list(
-        'A prediction about a repair gets a verdict only if all of this is so afterwards',
+        'A prediction about a repair gets a verdict only if all these conditions hold afterwards',
         conditions('A condition'),
         1,
       ),
@@ -59,9 +59,9 @@ const question = fields('A question; with evidence it is a hypothesis, without i
     ),
   ),
   also: list(
-    'Other options that are right for whoever has already seen more',
+    'Other options that are correct if the learner has already seen more',
     fields('An option', {
-      answer: text('Which one'),
+      answer: text('The option'),
       evidence: list('What the learner must have seen; one of these is enough', text('Plain text of a line'), 1),
     }),
   ),
@@ -72,8 +72,8 @@ export const lessonShape = fields('A lesson', {
   track: text(`Its chapter: a name of your own, or one of ${TRACKS.join(', ')}`),
   level: number('1 easy, 3 hard', 1, 3),
   minutes: number('How long it takes', 1, 60),
-  prerequisites: list('Lessons that help to know first', text('An id')),
-  concepts: list('What is learnt', text('Service, labels, …')),
+  prerequisites: list('Lessons to take first', text('An id')),
+  concepts: list('The concepts that it teaches', text('Service, labels, …')),
   teaches: vocabulary('What its texts explain'),
   needs: vocabulary('What it uses without explaining it'),
   certs: list('Certificates and domains', text('CKA/services')),
@@ -103,18 +103,18 @@ export const lessonShape = fields('A lesson', {
     }),
   ),
   changeLog: list(
-    'What was changed lately, as an on-call person would be told; shown where the lesson begins and where something has to be fixed',
+    'Recent changes, as an engineer on call would see them; shown on the first step and at each task',
     change,
   ),
   steps: list(
-    'The way through the lesson; the words of each stand under its heading: ## <id>',
+    'The steps, in order. The text of each is under the heading ## <id>',
     fields('A step', {
-      id: text('Heading of its words'),
-      show: list('What to look at', text('cluster, shell, trace')),
+      id: text('The heading of its text'),
+      show: list('The panes to show', text('cluster, shell, trace')),
       ask: optional(question),
       goals: list('Goals that this step is about', text('A goal')),
       creates: list(
-        'What its commands create and later steps need: whoever skips it is told so',
+        'Objects that its commands create and later steps need; a learner who skips it gets a note',
         text('deployment/web, or deployment/web revision 2 for a rollout'),
       ),
       solution: optional(
@@ -132,17 +132,17 @@ export const lessonShape = fields('A lesson', {
     }),
     1,
   ),
-  goals: named('What must be true in the end; the words of each stand under: ## goal <name>', goal),
+  goals: named('What must be true in the end. The text of each is under the heading ## goal <name>', goal),
   forbid: list('Short cuts that do not count', forbidden),
-  hints: list('The ladder of hints', hint),
+  hints: list('Hints, from general to specific', hint),
   solutions: list(
     'Ways to fix it; each is proved to work. Where steps have solutions: more ways for the last task',
     commands,
   ),
-  weak: list('Fixes that work and that an engineer would not leave so', weakFix),
+  weak: list('Fixes that work, but are poor practice', weakFix),
   decoys: list('Wrong ways to fix it; each is proved not to work', commands),
-  presenter: fields('For showing it to people', {
-    notes: flag('Speaker notes stand under: ## notes <step>', false),
+  presenter: fields('Settings for talks', {
+    notes: flag('It has speaker notes, under the headings ## notes <step>', false),
     checkpoints: list('Steps to jump to', text('A step')),
   }),
 });

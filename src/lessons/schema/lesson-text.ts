@@ -15,7 +15,7 @@
 import type { LessonText } from '../lesson.ts';
 import type { LessonData } from './lesson-yaml.ts';
 import { MAX_NESTING, tooDeepLine } from './markdown-tokens.ts';
-import type { Complaint } from './yaml-place.ts';
+import type { SchemaError } from './yaml-position.ts';
 
 const MAX_BYTES = 256 * 1024;
 const SUBJECT_CONCEPTS = 3;
@@ -24,7 +24,7 @@ export function readLessonText(
   file: string,
   markdown: string,
   data: Pick<LessonData, 'goals' | 'hints' | 'steps'> & Partial<Pick<LessonData, 'concepts' | 'weak'>>,
-  complaints: Complaint[],
+  complaints: SchemaError[],
 ): LessonText {
   const complain = (line: number, field: string, message: string) => complaints.push({ file, line, field, message });
   if (markdown.length > MAX_BYTES) complain(1, '', 'is larger than 256 kB');

@@ -4,7 +4,7 @@ import type { Goal, Lesson, Question, WeakCondition } from '../lesson.ts';
 import { isSequence, isTask } from '../tasks.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { lessonShape } from './lesson-schema.ts';
-import { type Complaint, type Place, readYaml } from './yaml-place.ts';
+import { readYaml, type SchemaError, type YamlPosition } from './yaml-position.ts';
 
 /** A lesson without its texts and the contents of referenced files. */
 export type LessonData = Omit<Lesson, 'texts' | 'folder' | 'world'> & {
@@ -14,7 +14,7 @@ export type LessonData = Omit<Lesson, 'texts' | 'folder' | 'world'> & {
   };
 };
 
-export function readLessonYaml(file: string, text: string, complaints: Complaint[]): LessonData | undefined {
+export function readLessonYaml(file: string, text: string, complaints: SchemaError[]): LessonData | undefined {
   const root = readYaml(file, text, complaints);
   if (root === undefined) return undefined;
   const { world, goals: namedGoals, forbid, ...read } = lessonShape.read(root);
@@ -34,14 +34,14 @@ export function readLessonYaml(file: string, text: string, complaints: Complaint
   return data;
 }
 
-function checkSingleTask(root: Place, { solutions, steps }: LessonData): void {
+function checkSingleTask(root: YamlPosition, { solutions, steps }: LessonData): void {
   if (solutions.length === 0) root.at('solutions').complain('needs at least 1');
   for (const [index, { decoys }] of steps.entries())
     if (decoys !== undefined) root.at('steps').item(index).at('decoys').complain('needs a solution in the same step');
 }
 
 /** Each goal belongs to one task, and each task has a solution. */
-function checkSequence(root: Place, { goals, solutions, steps }: LessonData): void {
+function checkSequence(root: YamlPosition, { goals, solutions, steps }: LessonData): void {
   const last = steps.findLastIndex(isTask);
   for (const [index, step] of steps.entries()) {
     const place = root.at('steps').item(index);
@@ -57,16 +57,16 @@ function checkSequence(root: Place, { goals, solutions, steps }: LessonData): vo
 
 /** Checks that all references within the file exist. */
 function checkReferences(
-  root: Place,
+  root: YamlPosition,
   { steps, hints, weak, presenter, short }: LessonData,
   goals: readonly string[],
 ): void {
   const ids = steps.map(({ id }) => id);
-  const must = (place: Place, kind: string, name: string, known: readonly string[]) => {
+  const must = (place: YamlPosition, kind: string, name: string, known: readonly string[]) => {
     if (known.includes(name)) return;
     place.complain(`there is no ${kind} '${name}'${didYouMean(name, known) || `; there is: ${known.join(', ')}`}`);
   };
-  const checkGoals = (place: Place, conditions: readonly WeakCondition[] = []) => {
+  const checkGoals = (place: YamlPosition, conditions: readonly WeakCondition[] = []) => {
     for (const condition of conditions) if (condition.kind === 'goal') must(place, 'goal', condition.goal, goals);
   };
   for (const [index, { id, goals: wanted, ask }] of steps.entries()) {
@@ -95,10 +95,10 @@ function checkReferences(
 }
 
 function checkQuestion(
-  place: Place,
+  place: YamlPosition,
   { options, answer, observeAt, evidence, shownBy, also }: Question,
   steps: readonly string[],
-  must: (place: Place, kind: string, name: string, known: readonly string[]) => void,
+  must: (place: YamlPosition, kind: string, name: string, known: readonly string[]) => void,
 ): void {
   must(place.at('answer'), 'option', answer, options);
   if (observeAt !== undefined) must(place.at('observeAt'), 'step', observeAt, steps);

@@ -12,20 +12,20 @@ import {
   type WeakCondition,
   type WeakFix,
 } from '../lesson.ts';
-import { fields, flag, list, number, optional, type ReadAll, type Shape, seconds, text, turned } from './shape.ts';
-import type { Place } from './yaml-place.ts';
+import { fields, flag, list, mapped, number, optional, type ReadAll, type Shape, seconds, text } from './shape.ts';
+import type { YamlPosition } from './yaml-position.ts';
 
 const access = {
-  as: text('Who: system:serviceaccount:shop:robot'),
+  as: text('The user: system:serviceaccount:shop:robot'),
   verb: text('get, list, create, …'),
   resource: text('pods, pods/log, deployments.apps, …'),
-  namespace: text('Where', 'default'),
+  namespace: text('The namespace', 'default'),
 };
 const target = text('deployment/web, pod/shop/client');
 
 /** A part of a manifest. */
 function pattern(description: string): Shape<unknown> {
-  const checkOperators = (place: Place) => {
+  const checkOperators = (place: YamlPosition) => {
     if (Array.isArray(place.value)) for (const index of place.value.keys()) checkOperators(place.item(index));
     for (const name of Object.keys(place.fields)) {
       if (name.startsWith('$') && !OPERATORS.includes(name))
@@ -43,21 +43,21 @@ function pattern(description: string): Shape<unknown> {
   };
 }
 
-const looking = {
+const passiveShapes = {
   podsReady: optional(
-    fields('So many pods are Ready', {
-      namespace: text('Where', 'default'),
-      selector: text('By labels: app=web'),
-      count: number('How many', 0, 100_000),
-      nodes: optional(number('On at least so many nodes', 1, 5_000)),
+    fields('At least this many pods are Ready', {
+      namespace: text('The namespace', 'default'),
+      selector: text('A label selector: app=web'),
+      count: number('The number of pods', 0, 100_000),
+      nodes: optional(number('On at least this many nodes', 1, 5_000)),
       owned: optional(flag('Only pods that belong to a controller count', false)),
-      runs: optional(text('Only pods count whose command, or without one whose image, contains this text')),
-      probe: optional(text('Only pods count whose readiness probe contains this text')),
+      runs: optional(text('Count only pods whose command (or image, if they have no command) contains this text')),
+      probe: optional(text('Count only pods whose readiness probe contains this text')),
     }),
   ),
-  nodesReady: optional(number('So many nodes are Ready', 0, 5_000)),
+  nodesReady: optional(number('At least this many nodes are Ready', 0, 5_000)),
   object: optional(
-    turned(
+    mapped(
       fields('A field of an object has this value', {
         target,
         path: text('spec.replicas, spec.ports[0].port, status.conditions[type=Ready].status'),
@@ -70,7 +70,7 @@ const looking = {
       },
     ),
   ),
-  exists: optional(text('This object is there: deployment/web')),
+  exists: optional(text('This object exists: deployment/web')),
   like: optional(
     fields('An object matches a part of a manifest', {
       target,
@@ -81,9 +81,9 @@ const looking = {
     }),
   ),
   answer: optional(
-    turned(
+    mapped(
       fields('A file holds this answer and nothing else; white space does not matter', {
-        host: text('Whose', 'laptop'),
+        host: text('The machine', 'laptop'),
         path: text('The file', '/opt/answer'),
         is: optional(text('The text')),
         names: optional(list('Or names of objects, in any order; pod/web counts as web', text('A name'), 1)),
@@ -97,50 +97,55 @@ const looking = {
   release: optional(
     fields('The newest revision of a Helm release has this status', {
       name: text('The release: shop'),
-      namespace: text('Where', 'default'),
+      namespace: text('The namespace', 'default'),
       status: text('deployed, failed, pending-upgrade, …', 'deployed'),
     }),
   ),
-  etcdHealthy: optional(number('So many members of etcd run, with one leader', 1, 7)),
-  etcdLeader: optional(fields('Who leads etcd', { machine: text('cp-1'), leads: flag('Or does not: false', true) })),
+  etcdHealthy: optional(number('At least this many etcd members run, with one leader', 1, 7)),
+  etcdLeader: optional(
+    fields('The etcd member on this machine is the leader', {
+      machine: text('cp-1'),
+      leads: flag('With false, it must not be the leader', true),
+    }),
+  ),
   etcdUnit: optional(
     fields('Members of an etcd that the learner has set up', {
       unit: text('The systemd unit that they run as, on any machine'),
-      members: number('So many, in one cluster, with a leader', 1, 7),
+      members: number('The number of members, in one cluster with a leader', 1, 7),
     }),
   ),
   etcdKey: optional(
     fields('A key in the store of an etcd member', {
-      machine: text('Whose: cp-1'),
+      machine: text('The machine: cp-1'),
       key: text('/deploy/lock'),
       equals: text('The value; empty: there is no such key', ''),
     }),
   ),
   encrypted: optional(
     fields('Objects are encrypted at rest with this key', {
-      keys: text('How their keys in etcd begin: /registry/secrets/'),
-      prefix: text('How their values begin: k8s:enc:aescbc:v1:key2:', 'k8s:enc:'),
+      keys: text('The prefix of their keys in etcd: /registry/secrets/'),
+      prefix: text('The prefix of their values: k8s:enc:aescbc:v1:key2:', 'k8s:enc:'),
     }),
   ),
   reservations: optional(text('On this node, host-local has reserved the address of each pod, and no other: node-1')),
   containers: optional(
-    fields('So many containers run on the nodes, whatever the API says', {
-      pods: text('How the names of their pods begin: default/web-'),
+    fields('This many containers run on the nodes, whatever the API says', {
+      pods: text('The prefix of the pod names: default/web-'),
       host: optional(text('Only on this node: node-2')),
-      count: number('Exactly so many', 0, 100_000),
+      count: number('The exact number', 0, 100_000),
     }),
   ),
   file: optional(
     fields('A file of a machine contains this text', {
-      host: text('Whose: cp-1'),
+      host: text('The machine: cp-1'),
       path: text('/etc/kubernetes/manifests/kube-apiserver.yaml'),
       has: text('The text'),
     }),
   ),
   log: optional(
-    turned(
+    mapped(
       fields('The log of a container contains this text', {
-        pods: text('How the names of its pods begin: default/web-'),
+        pods: text('The prefix of the pod names: default/web-'),
         has: text('The text'),
         within: optional(seconds('A running container writes it at least this often', 0)),
       }),
@@ -148,23 +153,23 @@ const looking = {
     ),
   ),
   room: optional(
-    fields('So much room is left on a disk', {
-      host: text('Whose: cp-1'),
+    fields('A disk has at least this much free space', {
+      host: text('The machine: cp-1'),
       path: text('Where the disk is mounted: /var/log/kubernetes'),
-      kilobytes: number('How much', 1, 1_000_000_000),
+      kilobytes: number('The free space', 1, 1_000_000_000),
     }),
   ),
   process: optional(
     fields('This process runs', {
       process: text('cp-1/kubelet'),
-      state: optional(text('The state of its machine: leader')),
+      state: optional(text('The state of its statechart: leader')),
     }),
   ),
 };
 
-const trying = {
+const requestShapes = {
   reach: optional(
-    fields('A request is answered, or is not', {
+    fields('An HTTP request gets this response, or none', {
       from: text('pod/client, or a machine'),
       to: text('http://web/'),
       status: number('HTTP status; 0: no answer', 0, 599, 200),
@@ -176,10 +181,10 @@ const trying = {
       from: text('pod/client, or a machine'),
       to: text('http://web/'),
       says: text('A part of the page'),
-      percent: number('How many per cent of the requests', 0, 100),
+      percent: number('The percentage of requests', 0, 100),
     }),
   ),
-  canI: optional(fields('RBAC allows this', { ...access, allowed: flag('Or refuses it: false', true) })),
+  canI: optional(fields('RBAC allows this', { ...access, allowed: flag('With false, RBAC must deny it', true) })),
   succeeds: optional(
     text('This command succeeds on the laptop, in a copy of the cluster: kubectl exec web -- test -f /data/a'),
   ),
@@ -188,7 +193,7 @@ const trying = {
 };
 
 /** Collects the predicates from the parsed fields. */
-function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): Predicate[] {
+function predicatesOf(read: Partial<ReadAll<typeof passiveShapes & typeof requestShapes>>): Predicate[] {
   const {
     podsReady,
     nodesReady,
@@ -244,20 +249,20 @@ function predicatesOf(read: Partial<ReadAll<typeof looking & typeof trying>>): P
   return found.filter((predicate) => predicate !== undefined);
 }
 
-function onlyPredicate(read: Parameters<typeof predicatesOf>[0], place: Place): Predicate | undefined {
+function onlyPredicate(read: Parameters<typeof predicatesOf>[0], place: YamlPosition): Predicate | undefined {
   const [predicate, another] = predicatesOf(read);
   if (predicate && !another) return predicate;
-  place.complain(`needs exactly one of ${Object.keys({ ...looking, ...trying }).join(', ')}`);
+  place.complain(`needs exactly one of ${Object.keys({ ...passiveShapes, ...requestShapes }).join(', ')}`);
   return undefined;
 }
 
-export const goal: Shape<Goal | undefined> = turned(
+export const goal: Shape<Goal | undefined> = mapped(
   fields('What must be true; exactly one of these', {
-    ...looking,
-    ...trying,
+    ...passiveShapes,
+    ...requestShapes,
     and: list(
       'What else must hold for the sentence of the goal to be true',
-      turned(fields('Exactly one of these', { ...looking, ...trying }), onlyPredicate),
+      mapped(fields('Exactly one of these', { ...passiveShapes, ...requestShapes }), onlyPredicate),
     ),
     stableFor: seconds('For how long it must hold', 5),
   }),
@@ -272,13 +277,13 @@ const situation = {
   run: optional(text('The learner has run a command with this text; … stands for anything between')),
   notRun: optional(text('The learner has not yet run a command with this text')),
   goal: optional(text('A goal is met')),
-  ...looking,
-  met: flag('Or is not, with false: for the goal and what is seen in the cluster', true),
+  ...passiveShapes,
+  met: flag('With false, the goal or the condition on the cluster must not hold', true),
 };
 
 function conditionsOf(
   { run, notRun, goal: id, met, ...seen }: ReadAll<typeof situation>,
-  place: Place,
+  place: YamlPosition,
 ): HintCondition[] {
   const all: HintCondition[] = [];
   if (run !== undefined) all.push({ kind: 'run', text: run });
@@ -290,15 +295,15 @@ function conditionsOf(
 }
 
 export const conditions = (description: string): Shape<HintCondition[]> =>
-  turned(fields(description, situation), conditionsOf);
+  mapped(fields(description, situation), conditionsOf);
 
-export const hint: Shape<Hint> = turned(
+export const hint: Shape<Hint> = mapped(
   fields('A hint, from where to look to the command', {
-    say: text('Its words stand under the heading: ## hint <say>'),
-    when: optional(conditions('The hint comes first while all of this is so, and never else')),
+    say: text('Its text is under the heading ## hint <say>'),
+    when: optional(conditions('The hint is given only while all these conditions hold, and then before the others')),
     goals: optional(list('The goals that it is about; it is not given while all of them hold', text('A goal'), 1)),
-    until: optional(conditions('It is not given once all of this is so')),
-    unasked: flag('It is said as soon as all of that is so, without being asked for', false),
+    until: optional(conditions('The hint is no longer given once all these conditions hold')),
+    unasked: flag('Show the hint as soon as the conditions of when hold, without a request', false),
   }),
   ({ when = [], ...rest }, place) => {
     if (rest.unasked && when.length === 0) place.complain('needs when: it would be said at once');
@@ -306,22 +311,22 @@ export const hint: Shape<Hint> = turned(
   },
 );
 
-const weakWhen = turned(
-  fields('Is so once it was fixed this way', {
+const weakWhen = mapped(
+  fields('A condition that holds after this fix', {
     ...situation,
-    canI: optional(fields('Somebody may do this; with met: false, may not', access)),
+    canI: optional(fields('RBAC allows this; with met: false, it denies it', access)),
   }),
   ({ canI, ...rest }, place): WeakCondition[] =>
     canI ? [{ kind: 'tried', predicate: { kind: 'canI', ...canI, allowed: rest.met } }] : conditionsOf(rest, place),
 );
 
-export const weakFix: Shape<WeakFix> = turned(
-  fields('A fix that works, and that an engineer would not leave so; a remark says why', {
-    say: text('The words of the remark stand under the heading: ## weak <say>'),
-    when: list('By what it is known; all of this is so', weakWhen, 1),
+export const weakFix: Shape<WeakFix> = mapped(
+  fields('A fix that works, but is poor practice; a remark says why', {
+    say: text('The text of the remark is under the heading ## weak <say>'),
+    when: list('The conditions that identify this fix; all must hold', weakWhen, 1),
     keepsOpen: optional(text('The goal whose sentence stays false after this fix; without it, the fix counts')),
     run: list(
-      'Commands that lead there, as a learner types them; it is proved that they bring the remark',
+      'Commands that make this fix, as a learner types them; verify checks that they trigger the remark',
       text('A command'),
       1,
     ),
@@ -334,11 +339,11 @@ export const weakFix: Shape<WeakFix> = turned(
   },
 );
 
-export const forbidden: Shape<Forbidden | undefined> = turned(
-  fields('A short cut that dodges the point', {
-    deleted: optional(text('This object is gone: service/web')),
-    orphans: optional(text('Pods of this namespace do not belong to the controller any more that made them')),
-    canI: optional(fields('Somebody may do this now', access)),
+export const forbidden: Shape<Forbidden | undefined> = mapped(
+  fields('A short cut that avoids the problem instead of fixing it', {
+    deleted: optional(text('This object was deleted: service/web')),
+    orphans: optional(text('Pods in this namespace are no longer owned by the controller that created them')),
+    canI: optional(fields('RBAC now allows this', access)),
   }),
   ({ deleted, orphans, canI }, place): Forbidden | undefined => {
     if (canI) return { kind: 'canI', ...canI };

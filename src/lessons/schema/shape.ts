@@ -4,13 +4,13 @@ import { parseGoDuration } from '../../lib/time/time.ts';
 import { booleanOf } from '../../lib/yaml/settings.ts';
 import { didYouMean } from './did-you-mean.ts';
 import { plainText } from './plain-text.ts';
-import type { Place } from './yaml-place.ts';
+import type { YamlPosition } from './yaml-position.ts';
 
 export type JsonSchema = Readonly<Record<string, unknown>>;
 
 export interface Shape<T> {
   /** Parses the value; on an error, adds a complaint and returns a harmless value. */
-  read(place: Place): T;
+  read(place: YamlPosition): T;
   readonly schema: JsonSchema;
   readonly isOptional: boolean;
 }
@@ -148,7 +148,7 @@ export function fields<F extends Shapes>(description: string, shapes: F): Shape<
   };
 }
 
-export function onlyKnown(place: Place, names: readonly string[]): void {
+export function onlyKnown(place: YamlPosition, names: readonly string[]): void {
   for (const name of Object.keys(place.fields)) {
     if (names.includes(name)) continue;
     place.at(name).complain(`unknown field${didYouMean(name, names) || `; known here: ${names.join(', ')}`}`);
@@ -156,7 +156,7 @@ export function onlyKnown(place: Place, names: readonly string[]): void {
 }
 
 /** Parses these fields and ignores others. */
-export function readAll<F extends Shapes>(shapes: F, place: Place): ReadAll<F> {
+export function readAll<F extends Shapes>(shapes: F, place: YamlPosition): ReadAll<F> {
   return Object.fromEntries(
     Object.entries(shapes).map(([name, shape]) => [name, shape.read(place.at(name))]),
   ) as ReadAll<F>;
@@ -167,7 +167,7 @@ export function optional<T>(shape: Shape<T>): Shape<T | undefined> {
 }
 
 /** Parses a value and converts it. */
-export function turned<T, U>(shape: Shape<T>, turn: (value: T, place: Place) => U): Shape<U> {
+export function mapped<T, U>(shape: Shape<T>, turn: (value: T, place: YamlPosition) => U): Shape<U> {
   return { ...shape, read: (place) => turn(shape.read(place), place) };
 }
 
@@ -197,7 +197,7 @@ export function variants<T>(
   };
 }
 
-function complainUnlessMap(place: Place): void {
+function complainUnlessMap(place: YamlPosition): void {
   if (place.value !== undefined && (typeof place.value !== 'object' || Array.isArray(place.value)))
     place.complain('must have fields');
 }

@@ -11,7 +11,7 @@ import { findingIn, weakFixRemarks } from '../hints.ts';
 import { LANGUAGES, type Lesson, type WeakFix } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { commandsIn } from '../texts/commands-in.ts';
-import { type Result, result } from './proving.ts';
+import { type CheckResult, result } from './proving.ts';
 
 /** The cluster in which a learner arrives at a task. */
 export interface Stage {
@@ -32,7 +32,7 @@ const PATIENCE_SECONDS = 600;
 /** How long to wait after a wrong fix. */
 const WATCH_SECONDS = 120;
 
-export async function proveTask(lesson: Lesson, stage: Stage, withSuccess = true): Promise<Result[]> {
+export async function proveTask(lesson: Lesson, stage: Stage, withSuccess = true): Promise<CheckResult[]> {
   const results = Object.keys(lesson.goals).length > 0 ? await proveBroken(lesson, stage) : [];
   for (const index of lesson.solutions.keys())
     results.push(...(await proveSolution(lesson, stage, index, withSuccess && index === 0)));
@@ -47,7 +47,7 @@ export async function proveTask(lesson: Lesson, stage: Stage, withSuccess = true
   return results;
 }
 
-async function proveBroken(lesson: Lesson, stage: Stage): Promise<Result[]> {
+async function proveBroken(lesson: Lesson, stage: Stage): Promise<CheckResult[]> {
   const atStart = result(
     'broken at the start',
     await isBroken(await stage.copy(), lesson),
@@ -59,7 +59,12 @@ async function proveBroken(lesson: Lesson, stage: Stage): Promise<Result[]> {
   return [atStart, result('doing nothing does not pass', await isBroken(idle, lesson), healed)];
 }
 
-async function proveSolution(lesson: Lesson, stage: Stage, index: number, withSuccess: boolean): Promise<Result[]> {
+async function proveSolution(
+  lesson: Lesson,
+  stage: Stage,
+  index: number,
+  withSuccess: boolean,
+): Promise<CheckResult[]> {
   const script = lesson.solutions[index] ?? [];
   const prepared = (index === 0 && stage.first) || (await stage.copy());
   const output = await stage.type(prepared, script);
@@ -73,27 +78,27 @@ async function proveSolution(lesson: Lesson, stage: Stage, index: number, withSu
     results.push(result('the command of success shows the repair', problem === undefined, problem));
   }
   if (lesson.weak.length === 0) return results;
-  const left = await leftBehind(prepared, lesson, script);
+  const left = await remarksAfter(prepared, lesson, script);
   return [...results, result(`${name} needs no remark`, left.length === 0, left.join(', '))];
 }
 
-async function proveWeakFix(lesson: Lesson, stage: Stage, { say, run, keepsOpen }: WeakFix): Promise<Result[]> {
+async function proveWeakFix(lesson: Lesson, stage: Stage, { say, run, keepsOpen }: WeakFix): Promise<CheckResult[]> {
   const prepared = await stage.copy();
   const output = await stage.type(prepared, run);
   const name = `weak fix ${say}`;
   if (keepsOpen !== undefined) {
-    const isSaid = await bringsReason(prepared, lesson, keepsOpen, say);
-    const detail = isSaid ? '' : `${(await unmet(prepared, lesson)) || 'every goal is met'}; ${output}`;
+    const isTriggered = await showsReason(prepared, lesson, keepsOpen, say);
+    const detail = isTriggered ? '' : `${(await unmet(prepared, lesson)) || 'every goal is met'}; ${output}`;
     const passes = await metWithin(prepared, lesson, WATCH_SECONDS);
     return [
-      result(`${name} brings its remark`, isSaid, detail),
+      result(`${name} brings its remark`, isTriggered, detail),
       result(`${name} does not pass`, !passes, run.join('; ')),
     ];
   }
   const cut = await shortCut(prepared, lesson);
   const met = await metWithin(prepared, lesson, PATIENCE_SECONDS);
   const detail = met ? cut : `${await unmet(prepared, lesson)}; ${output}`;
-  const left = await leftBehind(prepared, lesson, run);
+  const left = await remarksAfter(prepared, lesson, run);
   return [
     result(`${name} passes`, met && cut === undefined, detail),
     result(`${name} brings its remark`, left.includes(say), `brings ${left.join(', ') || 'none'}`),
@@ -129,7 +134,7 @@ async function metWithin(prepared: Prepared, lesson: Lesson, seconds: number): P
 }
 
 /** True if the goal shows this remark as its reason before it has held long enough to count. */
-async function bringsReason({ world }: Prepared, lesson: Lesson, id: string, remark: string): Promise<boolean> {
+async function showsReason({ world }: Prepared, lesson: Lesson, id: string, remark: string): Promise<boolean> {
   const end = world.now + PATIENCE_SECONDS * SECOND;
   let since: number | undefined;
   while (world.now < end) {
@@ -143,7 +148,7 @@ async function bringsReason({ world }: Prepared, lesson: Lesson, id: string, rem
 }
 
 /** Keys of the remarks that this fix triggers. */
-function leftBehind({ world }: Prepared, lesson: Lesson, typed: readonly string[]): Promise<readonly string[]> {
+function remarksAfter({ world }: Prepared, lesson: Lesson, typed: readonly string[]): Promise<readonly string[]> {
   return weakFixRemarks(lesson, { given: [], ...findingIn(world), typed, isMet: () => true });
 }
 

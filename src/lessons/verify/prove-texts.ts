@@ -7,7 +7,7 @@ import { LANGUAGES, type Lesson, type LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { focusOn, isSequence } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
-import { type Result, result, typed } from './proving.ts';
+import { type CheckResult, result, typeLine } from './proving.ts';
 
 /** In a sequence, time for a solution to take effect before the next step. */
 const SETTLE_US = 30_000_000;
@@ -16,8 +16,8 @@ const SETTLE_US = 30_000_000;
  * @param again      gives a new copy of the lesson's start
  * @param withTexts  also run every command; whether they are well-formed does not depend on the seed
  */
-export async function proveTexts(lesson: Lesson, again: () => Prepared, withTexts: boolean): Promise<Result[]> {
-  const results: Result[] = [];
+export async function proveTexts(lesson: Lesson, again: () => Prepared, withTexts: boolean): Promise<CheckResult[]> {
+  const results: CheckResult[] = [];
   // Both languages usually have the same commands, which then run once.
   const areSame = JSON.stringify(commandsOf(lesson, 'en')) === JSON.stringify(commandsOf(lesson, 'es'));
   const languages = withTexts && !areSame ? LANGUAGES : LANGUAGES.slice(0, 1);
@@ -50,17 +50,17 @@ async function unseenInSequence(
   lesson: Lesson,
   lang: LessonLanguage,
 ): Promise<Set<readonly string[]>> {
-  const witness = createEvidenceRecorder(lesson);
+  const recorder = createEvidenceRecorder(lesson);
   const unseen = new Set<readonly string[]>();
   const questions = lesson.steps.flatMap(({ ask }) => ask ?? []);
   if (questions.every(({ evidence, shownBy }) => evidence.length + shownBy.length === 0)) return unseen;
   for (const [index, { id, ask }] of lesson.steps.entries()) {
-    for (const line of commandsAt(lesson, index, lang)) witness.hear(`${(await typed(prepared, line)).output}\n`);
+    for (const line of commandsAt(lesson, index, lang)) recorder.hear(`${(await typeLine(prepared, line)).output}\n`);
     settleAfter(prepared, lesson, index);
-    if (ask && witness.seen(ask.evidence) === undefined) unseen.add(ask.evidence);
-    if (ask) witness.predicted(ask.shownBy);
+    if (ask && recorder.seen(ask.evidence) === undefined) unseen.add(ask.evidence);
+    if (ask) recorder.predicted(ask.shownBy);
     for (const { observeAt, shownBy } of questions)
-      if (observeAt === id && witness.shown(shownBy) === undefined) unseen.add(shownBy);
+      if (observeAt === id && recorder.shown(shownBy) === undefined) unseen.add(shownBy);
   }
   return unseen;
 }
@@ -77,14 +77,14 @@ export async function canBeSeen(
   evidence: readonly string[],
   lang: LessonLanguage,
 ): Promise<boolean> {
-  const witness = createEvidenceRecorder(lesson);
+  const recorder = createEvidenceRecorder(lesson);
   const before = lesson.steps.slice(0, lesson.steps.findIndex(({ id }) => id === question) + 1);
   const shown = before.flatMap(({ id }) => commandsIn(lesson.texts[lang].steps[id] ?? ''));
   for (const script of [shown, ...lesson.solutions]) {
     const prepared = again();
     for (const line of script) {
-      witness.hear(`${(await typed(prepared, line)).output}\n`);
-      if (witness.seen(evidence) !== undefined) return true;
+      recorder.hear(`${(await typeLine(prepared, line)).output}\n`);
+      if (recorder.seen(evidence) !== undefined) return true;
     }
   }
   return false;
@@ -97,15 +97,15 @@ async function canBeShown(
   question: string,
   lang: LessonLanguage,
 ): Promise<boolean> {
-  const witness = createEvidenceRecorder(lesson);
+  const recorder = createEvidenceRecorder(lesson);
   const from = lesson.steps.findIndex(({ id }) => id === question);
   const { shownBy = [], observeAt } = lesson.steps[from]?.ask ?? {};
   for (const [index, { id }] of lesson.steps.entries()) {
-    for (const line of commandsAt(lesson, index, lang)) witness.hear(`${(await typed(prepared, line)).output}\n`);
-    if (index === from) witness.predicted(shownBy);
-    if (id === observeAt || (index > from && witness.shown(shownBy) !== undefined)) break;
+    for (const line of commandsAt(lesson, index, lang)) recorder.hear(`${(await typeLine(prepared, line)).output}\n`);
+    if (index === from) recorder.predicted(shownBy);
+    if (id === observeAt || (index > from && recorder.shown(shownBy) !== undefined)) break;
   }
-  return witness.shown(shownBy) !== undefined;
+  return recorder.shown(shownBy) !== undefined;
 }
 
 /** Checks the `creates` of each step: [object, whether its commands created it]. */
@@ -118,7 +118,7 @@ async function created(again: () => Prepared, lesson: Lesson): Promise<readonly 
   for (const [at, { creates, id }] of steps.entries()) {
     const before = creates.map(exists);
     const lines = isSequence(lesson) ? commandsAt(lesson, at, 'en') : commandsIn(texts.en.steps[id] ?? '');
-    for (const line of lines) await typed(prepared, line);
+    for (const line of lines) await typeLine(prepared, line);
     found.push(...creates.map((object, index): [string, boolean] => [object, !before[index] && exists(object)]));
   }
   return found;
@@ -131,10 +131,10 @@ function commandsOf({ texts }: Lesson, lang: LessonLanguage): string[][] {
 }
 
 /** Checks that all commands in the texts exist and are well-formed. They may fail: in a broken cluster that is often the point. */
-async function commandsRun(prepared: Prepared, lesson: Lesson, lang: LessonLanguage): Promise<Result[]> {
-  const results: Result[] = [];
+async function commandsRun(prepared: Prepared, lesson: Lesson, lang: LessonLanguage): Promise<CheckResult[]> {
+  const results: CheckResult[] = [];
   const run = async (command: string) => {
-    const { exitCode, output } = await typed(prepared, command);
+    const { exitCode, output } = await typeLine(prepared, command);
     const wrong = [2, 64, 126, 127].includes(exitCode) || (exitCode !== 0 && /unknown (flag|command)/.test(output));
     const detail = wrong ? `${command}: ${output.trim().split('\n')[0]}` : command;
     results.push({ name: 'command in the text runs', lang, ok: !wrong, detail });

@@ -1,51 +1,74 @@
 /** What the proofs of a lesson share: their results, and typing commands as a learner does. */
-import type { Gateway } from '../../terminal/gateway.ts';
+import type { Crash } from '../../cluster/world.ts';
+import { SECOND } from '../../lib/units.ts';
 import { readingSeconds } from '../demonstration.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
+import { withinLimit } from '../time-limit.ts';
 
-export interface Result {
+export interface CheckResult {
   readonly name: string;
   readonly lang: LessonLanguage | '';
   readonly ok: boolean;
   readonly detail: string;
 }
 
-const SECOND = 1_000_000;
+export interface Check extends CheckResult {
+  readonly seed: number;
+}
+
 /** A command that still runs after this time is interrupted, as with Ctrl-C. */
 const LONGEST_COMMAND_SECONDS = 3_600;
 
 /** @param problem  reported only if the check failed */
-export function result(name: string, ok: boolean, problem = '', lang: Result['lang'] = ''): Result {
+export function result(name: string, ok: boolean, problem = '', lang: CheckResult['lang'] = ''): CheckResult {
   return { name, lang, ok, detail: ok ? '' : problem };
+}
+
+export function failedStart(error: unknown): CheckResult {
+  return result('starts', false, error instanceof Error ? error.message : String(error));
+}
+
+/** @returns a failed check for the first crash; none without a crash */
+export function crashCheck([crash]: readonly Crash[]): CheckResult[] {
+  return crash
+    ? [result('no process of the cluster fails by a bug of ours', false, `${crash.process}: ${crash.error}`)]
+    : [];
+}
+
+/** The keys are in the order in which `--json` prints them. */
+export function withSeed(seed: number, results: readonly CheckResult[]): Check[] {
+  return results.map(({ name, lang, ok, detail }) => ({ name, seed, lang, ok, detail }));
 }
 
 /** Runs each command in a shell of its own. @returns the last error, for reports */
 export async function runScripts({ gateway, shell }: Prepared, script: readonly string[]): Promise<string> {
-  let complaint = '';
+  let lastError = '';
   for (const line of script) {
-    const { exitCode, stderr } = await withinLimit(gateway, (signal) => shell.runScript(line, { signal }));
-    if (exitCode !== 0) complaint = complaintAbout(line, stderr, exitCode);
+    const { exitCode, stderr } = await withinLimit(gateway, LONGEST_COMMAND_SECONDS, (signal) =>
+      shell.runScript(line, { signal }),
+    );
+    if (exitCode !== 0) lastError = errorOf(line, stderr, exitCode);
   }
-  return complaint;
+  return lastError;
 }
 
 /** The same in the learner's shell. */
 export async function typeLines(prepared: Prepared, script: readonly string[]): Promise<string> {
-  let complaint = '';
+  let lastError = '';
   for (const line of script) {
-    const { exitCode, output } = await typed(prepared, line);
-    if (exitCode !== 0) complaint = complaintAbout(line, output, exitCode);
+    const { exitCode, output } = await typeLine(prepared, line);
+    if (exitCode !== 0) lastError = errorOf(line, output, exitCode);
   }
-  return complaint;
+  return lastError;
 }
 
-function complaintAbout(line: string, output: string, exitCode: number): string {
+function errorOf(line: string, output: string, exitCode: number): string {
   return `${line}: ${output.trim().split('\n')[0] ?? ''} (exit ${exitCode})`;
 }
 
 /** Runs a command in the learner's shell, which keeps variables and the current directory. */
-export async function typed(
+export async function typeLine(
   { gateway, shell, world }: Prepared,
   line: string,
   pauseSeconds = readingSeconds,
@@ -54,14 +77,7 @@ export async function typed(
   const write = (text: string) => {
     output += text;
   };
-  const exitCode = await withinLimit(gateway, (signal) => shell.run(line, write, signal));
+  const exitCode = await withinLimit(gateway, LONGEST_COMMAND_SECONDS, (signal) => shell.run(line, write, signal));
   world.advance(pauseSeconds * SECOND);
   return { exitCode, output };
-}
-
-/** Interrupts a command that waits for something that never happens, so that the check fails instead of hanging. */
-function withinLimit<T>(gateway: Gateway, run: (signal: AbortSignal) => Promise<T>): Promise<T> {
-  const interrupt = new AbortController();
-  const cancel = gateway.alarm(gateway.world.now + LONGEST_COMMAND_SECONDS * SECOND, () => interrupt.abort());
-  return run(interrupt.signal).finally(cancel);
 }

@@ -1,4 +1,5 @@
 /** Verifies a lesson: its tasks (prove-task.ts) and its texts (prove-texts.ts), with several seeds. */
+
 import type { Files } from '../../platform/files.ts';
 import { afterText, movesShell, scriptOf } from '../demonstration.ts';
 import type { Lesson } from '../lesson.ts';
@@ -6,11 +7,16 @@ import { enter, type Prepared, prepare } from '../start/prepare.ts';
 import { focusOn, isSequence, isTask, nextTask } from '../tasks.ts';
 import { proveTask, type Stage } from './prove-task.ts';
 import { proveTexts } from './prove-texts.ts';
-import { type Result, result, runScripts, typed, typeLines } from './proving.ts';
-
-export interface Check extends Result {
-  readonly seed: number;
-}
+import {
+  type Check,
+  type CheckResult,
+  crashCheck,
+  failedStart,
+  runScripts,
+  typeLine,
+  typeLines,
+  withSeed,
+} from './proving.ts';
 
 export interface LessonProof {
   readonly id: string;
@@ -49,8 +55,7 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
   try {
     start = await prepare(lesson, seed, {}, files);
   } catch (problem) {
-    const detail = problem instanceof Error ? problem.message : String(problem);
-    return [{ name: 'starts', seed, lang: '', ok: false, detail }];
+    return withSeed(seed, [failedStart(problem)]);
   }
   const worlds = [start.world];
   const copyOf = ({ world }: Prepared) => {
@@ -63,14 +68,11 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
     ? await proveSequence(lesson, again(), copyOf)
     : await proveSingleTask(lesson, start, copyOf);
   results.push(...(await proveTexts(lesson, again, withTexts)));
-  const [crash] = worlds.flatMap(({ crashes }) => crashes);
-  if (crash !== undefined)
-    results.push(result('no process of the cluster fails by a bug of ours', false, `${crash.process}: ${crash.error}`));
-  return results.map(({ name, lang, ok, detail }) => ({ name, seed, lang, ok, detail }));
+  return withSeed(seed, [...results, ...crashCheck(worlds.flatMap(({ crashes }) => crashes))]);
 }
 
 /** Solutions run from the start of the lesson. If that fails, they may need what the commands of the earlier steps did. */
-async function proveSingleTask(lesson: Lesson, start: Prepared, copyOf: Copier): Promise<Result[]> {
+async function proveSingleTask(lesson: Lesson, start: Prepared, copyOf: Copier): Promise<CheckResult[]> {
   const alone = await proveTask(lesson, { start, copy: async () => copyOf(start), type: runScripts });
   const before = Array.from({ length: nextTask(lesson, 0) }, (_, index) => scriptOf(lesson, index, 'en')).flat();
   if (alone.every(({ ok }) => ok) || before.length === 0) return alone;
@@ -81,8 +83,8 @@ async function proveSingleTask(lesson: Lesson, start: Prepared, copyOf: Copier):
 }
 
 /** Plays the steps in order, in one shell, and proves each task where it stands. */
-async function proveSequence(lesson: Lesson, played: Prepared, copyOf: Copier): Promise<Result[]> {
-  const results: Result[] = [];
+async function proveSequence(lesson: Lesson, played: Prepared, copyOf: Copier): Promise<CheckResult[]> {
+  const results: CheckResult[] = [];
   for (const [index, step] of lesson.steps.entries()) {
     if (!isTask(step)) {
       await typeLines(played, scriptOf(lesson, index, 'en'));
@@ -115,6 +117,6 @@ type Copier = (prepared: Prepared) => Prepared;
 /** A copy of a world has a new shell. This one goes to the same machine and directory, and sets the same variables. */
 async function copyAt(played: Prepared, copyOf: Copier): Promise<Prepared> {
   const copy = copyOf(played);
-  for (const line of played.shell.history().filter(movesShell)) await typed(copy, line, 0);
+  for (const line of played.shell.history().filter(movesShell)) await typeLine(copy, line, 0);
   return copy;
 }

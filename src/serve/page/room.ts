@@ -4,7 +4,7 @@
  */
 import type { IncomingMessage } from 'node:http';
 import { type WebSocket, WebSocketServer } from 'ws';
-import { type Room, roomIsFull, type SpeakerPlace } from '../../tutor/present/room.ts';
+import { type Room, roomIsFull, type SpeakerPosition } from '../../tutor/present/room.ts';
 import type { PageServer } from './page-server.ts';
 import { createRateLimit } from './rate-limit.ts';
 import { createSeats, type Seat } from './seats.ts';
@@ -26,7 +26,7 @@ export function openRoom({ server, address, isPublic }: PageServer): Room & { cl
   const sockets = new WebSocketServer({ noServer: true, maxPayload: roomLimits.messageBytes });
   const connectionLimits = new Map<string, () => boolean>();
   const silent = new Set<WebSocket>();
-  let speaker: SpeakerPlace | undefined;
+  let speaker: SpeakerPosition | undefined;
   let placeText = '';
   let optionCount = 0;
   const stepKey = () => `${speaker?.lesson}/${speaker?.step}`;

@@ -32,14 +32,14 @@ function troubleOf({ nodes }: ClusterView, pods: readonly PodView[], text: Text)
   const parts = nodes.flatMap((node) => node.parts);
   const servers = parts.filter(({ name }) => name === 'kube-apiserver');
   if (servers.length > 0 && servers.every(({ state }) => state === 'refuses')) return text.cluster.refuses;
-  const unwell =
-    [...pods, ...parts].filter(({ health }) => isUnwell(health)).length +
-    nodes.filter(({ health }) => isUnwell(health) || health === 'off').length;
+  const unhealthy =
+    [...pods, ...parts].filter(({ health }) => isUnhealthy(health)).length +
+    nodes.filter(({ health }) => isUnhealthy(health) || health === 'off').length;
   const notReady = pods.filter(({ health, state }) => health === 'working' && state !== 'Terminating').length;
-  if (unwell > 0) return text.cluster.unwell(unwell + notReady);
+  if (unhealthy > 0) return text.cluster.unwell(unhealthy + notReady);
   return notReady > 0 ? text.cluster.notReady(notReady) : '';
 }
 
-function isUnwell(health: Health): boolean {
+function isUnhealthy(health: Health): boolean {
   return health === 'broken' || health === 'warning';
 }

@@ -32,7 +32,7 @@ const answersUs = 5_000_000;
  * Creates a function that returns the current view. Unchanged parts are the same objects as in the previous view.
  * @param taskNow  the lesson's open task, which limits what the view may reveal; none in a sandbox
  */
-export function createClusterLook(shown: () => World, taskNow: () => TaskView = () => noTask): () => ClusterView {
+export function createClusterReader(shown: () => World, taskNow: () => TaskView = () => noTask): () => ClusterView {
   const { secondCluster } = shown().spec;
   const readers = createReaders();
   const secondReaders = createReaders();

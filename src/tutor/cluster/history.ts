@@ -6,7 +6,7 @@ import { createTraceReader } from '../../cluster/observe/trace.ts';
 import { describeFault, isChange, type World, type WorldInSteps } from '../../cluster/world.ts';
 import { watchRewinds } from '../../lessons/rewinds.ts';
 import { oneSlice } from '../../terminal/run-in-slices.ts';
-import type { CourseView, DifferenceView, HistoryProvider, MarkView } from '../view.ts';
+import type { BranchView, DifferenceView, HistoryProvider, MarkView } from '../view.ts';
 
 /** Maximum number of marks; those about pods are dropped first. */
 const markLimit = 2_000;
@@ -38,7 +38,7 @@ export interface TypedCommand {
   readonly inputs: number;
 }
 
-interface Course extends CourseView {
+interface Branch extends BranchView {
   readonly world: World;
   readonly told: readonly MarkView[];
   readonly commands: readonly TypedCommand[];
@@ -59,23 +59,23 @@ export function createHistory(
   /** Marks from components and the lesson; those of faults and commands are derived from the input log. */
   let told: MarkView[] = [];
   let commands: TypedCommand[] = [...earlier];
-  let others: Course[] = [];
+  let others: Branch[] = [];
   /** Marks from the lesson since the last `catchUp`. */
   let noted: MarkView[] = [];
   let past: World | undefined;
-  let journey: { readonly pieces: WorldInSteps; share: number } | undefined;
+  let replay: { readonly pieces: WorldInSteps; share: number } | undefined;
   let lookingAtUs: number | undefined;
   let compared: { readonly key: string; readonly differences: readonly DifferenceView[] } | undefined;
   let cached: { readonly key: string; readonly marks: readonly MarkView[] } | undefined;
   if (earliestUs > 0 && earliestUs >= world.now) reader.skip(world.kernel.trace);
 
   const travel = (endMs: number) => {
-    if (!journey) return false;
-    const piece = oneSlice(journey.pieces, endMs);
+    if (!replay) return false;
+    const piece = oneSlice(replay.pieces, endMs);
     if (piece.done === true) {
       past = piece.value;
-      journey = undefined;
-    } else journey.share = piece.value;
+      replay = undefined;
+    } else replay.share = piece.value;
     return true;
   };
   /** While replaying to a moment, the previously shown world. */
@@ -91,7 +91,7 @@ export function createHistory(
     reader.skip(world.kernel.trace);
     cached = undefined;
   };
-  const present = (): Course => ({
+  const present = (): Branch => ({
     endUs: world.now,
     forkedAtUs: lookingAtUs ?? world.now,
     world: world.fork(),
@@ -101,7 +101,7 @@ export function createHistory(
   const turnTo = (next: World) => {
     world.become(next);
     past = undefined;
-    journey = undefined;
+    replay = undefined;
     lookingAtUs = undefined;
     forget();
     onTurn();
@@ -125,14 +125,14 @@ export function createHistory(
       return shownNow();
     },
     get travelled() {
-      return journey?.share;
+      return replay?.share;
     },
     travel,
     look(atUs) {
       const wanted = atUs === undefined || atUs >= world.now ? undefined : Math.max(earliestUs, Math.round(atUs));
       if (wanted === lookingAtUs) return;
       lookingAtUs = wanted;
-      journey = wanted === undefined ? undefined : { pieces: world.forkInPieces(wanted), share: 0 };
+      replay = wanted === undefined ? undefined : { pieces: world.forkInPieces(wanted), share: 0 };
       if (wanted === undefined) past = undefined;
       travel(performance.now() + atOnceMs);
     },
@@ -146,7 +146,7 @@ export function createHistory(
       return cached.marks;
     },
     differences() {
-      if (lookingAtUs === undefined || journey) return [];
+      if (lookingAtUs === undefined || replay) return [];
       const key = `${lookingAtUs} ${world.kernel.state.steps}`;
       if (compared?.key !== key)
         compared = { key, differences: compareStates(shownNow().kernel.state, world.kernel.state) };
@@ -202,7 +202,7 @@ export function createHistory(
     },
     wentBack() {
       past = undefined;
-      journey = undefined;
+      replay = undefined;
       lookingAtUs = undefined;
       forget();
     },

@@ -14,7 +14,7 @@ import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.
 import { inspect } from '../xray/inspect.ts';
 import { xrayViewOf } from '../xray/machine.ts';
 import { subjectsOf } from '../xray/subjects.ts';
-import { createClusterLook } from './cluster-view.ts';
+import { createClusterReader } from './cluster-view.ts';
 import { createHistory, type History, type TypedCommand } from './history.ts';
 import { processesOf } from './processes.ts';
 import { createTraffic } from './traffic.ts';
@@ -170,7 +170,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     get crashes() {
       return world.crashes;
     },
-    cluster: createClusterLook(() => history.shown, options.task),
+    cluster: createClusterReader(() => history.shown, options.task),
     trace: (count) => recentRows(history.shown, count),
     processes(host) {
       const processes = processesOf(history.shown.kernel.state, host);

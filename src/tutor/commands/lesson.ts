@@ -37,7 +37,7 @@ export function lessonCommands(session: Session) {
     if (!isLastPage(state)) return turnPage(state.reading.page + 1);
     if (lesson.isFinished) return nextLesson();
     if (lesson.kind === 'debrief') return session.say(session.text().lesson.lastStep);
-    const question = whyStay(lesson, shownAs(how), session.text());
+    const question = skipQuestion(lesson, shownAs(how), session.text());
     if (question === '' || session.confirms('next', question)) stepBy(1);
   });
   const back = inLesson(({ showsMore, stepIndex }) => {
@@ -114,7 +114,7 @@ export function lessonCommands(session: Session) {
 }
 
 /** @returns the question to ask before skipping something on this step; empty when nothing is skipped */
-function whyStay(lesson: LessonView, how: string, { learning: { ask } }: Text): string {
+function skipQuestion(lesson: LessonView, how: string, { learning: { ask } }: Text): string {
   if (lesson.missing.length > 0) return ask.skipCommands(lesson.missing.join(', '), how);
   if (isUnanswered(lesson)) return ask.skipQuestion(how);
   // A goal that is on its way is also checked on the next step.

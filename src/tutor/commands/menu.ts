@@ -3,7 +3,7 @@
 import { createWorld, NAMED_CLUSTERS } from '../../cluster/world.ts';
 import { sessionFromText } from '../../terminal/sessions/session-text.ts';
 import { tryToOpen } from '../../terminal/sessions/try-session.ts';
-import { withAsking, withFilter } from '../find.ts';
+import { withFilter, withInputLine } from '../find.ts';
 import { formatTime } from '../format-time.ts';
 import { type MenuChoice, type MenuKind, type MenuState, menuRows } from '../menu.ts';
 import { lastMomentPath, sandboxDirectory, saveLesson, saveMoment } from '../saving/sandbox-files.ts';
@@ -97,7 +97,7 @@ export function menuCommands(session: Session) {
       case 'lesson':
         return void tell(makeLesson());
       case 'save':
-        return session.move({ find: withAsking(session.state.find, 'name', proposedName()) });
+        return session.move({ find: withInputLine(session.state.find, 'name', proposedName()) });
       case 'share':
         return share();
     }

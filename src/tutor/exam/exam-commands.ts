@@ -17,7 +17,7 @@ export function examWordOf(line: string): string | undefined {
 const AIDS = ['why', 'explain', 'trace', 'fault', 'rewind', 'fork'];
 
 /** @returns commands that take the place of the aids in the exam's shell */
-export function refusedAids(textFor: (language: LessonLanguage) => Text): ShellCommand[] {
+export function disabledAids(textFor: (language: LessonLanguage) => Text): ShellCommand[] {
   return AIDS.map((name) => ({ name, run: (_args, io) => fail(io, textFor(io.memory.language()).exam.noAid(name)) }));
 }
 

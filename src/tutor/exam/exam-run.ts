@@ -9,7 +9,7 @@ import type { Files } from '../../platform/files.ts';
 import type { ShellOptions } from '../../terminal/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import { textFor } from '../text/language.ts';
-import { refusedAids } from './exam-commands.ts';
+import { disabledAids } from './exam-commands.ts';
 import type { ExamRun } from './exam-state.ts';
 
 export interface ExamRunOptions {
@@ -21,7 +21,7 @@ export interface ExamRunOptions {
 }
 
 export function beginExamRun(plan: ExamPlan, { files, lessons, shellOptions, speed }: ExamRunOptions): ExamRun {
-  const withoutAids = { ...shellOptions, replacements: refusedAids(textFor) };
+  const withoutAids = { ...shellOptions, replacements: disabledAids(textFor) };
   const sitting = beginSitting(openExamLibrary(files, lessons), plan, () => Date.now(), withoutAids);
   const { tasks } = sitting;
   const clusters = new Map<number, WorldProvider>();

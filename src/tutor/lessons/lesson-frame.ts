@@ -1,7 +1,7 @@
 /** What surrounds a step on screen: the lesson's subject, its picture, and what is left to read at the end. */
 import { sentenceToKeep } from '../../lessons/cure.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
-import type { Run } from '../../lessons/run.ts';
+import type { LessonPlay } from '../../lessons/run.ts';
 import { focusOn, isTask } from '../../lessons/tasks.ts';
 import { pictureOf } from '../pictures/lesson-picture.ts';
 import { type Language, textFor } from '../text/language.ts';
@@ -14,7 +14,7 @@ export function debriefParts(markdown: string): string[] {
 }
 
 /** @param showsMore  the learner has asked for the whole debrief */
-export function framed(step: StepView, run: Run, language: Language, showsMore: boolean): LessonView {
+export function framed(step: StepView, run: LessonPlay, language: Language, showsMore: boolean): LessonView {
   const { lesson, prepared, state } = run;
   const texts = lesson.texts[language];
   const keep = sentenceToKeep(texts);
@@ -43,7 +43,7 @@ export function framed(step: StepView, run: Run, language: Language, showsMore: 
 }
 
 /** The lesson whose goals the picture shows: those of this step, and after the last task its goals. */
-function pictured({ lesson, state: { stepIndex } }: Run): Lesson {
+function pictured({ lesson, state: { stepIndex } }: LessonPlay): Lesson {
   const { goals } = focusOn(lesson, Math.min(stepIndex, lesson.steps.findLastIndex(isTask)));
   return { ...focusOn(lesson, stepIndex), goals };
 }

@@ -1,7 +1,7 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
 import type { Lesson, LessonHead } from '../../lessons/lesson.ts';
-import type { Run } from '../../lessons/run.ts';
+import type { LessonPlay } from '../../lessons/run.ts';
 import type { Prepared } from '../../lessons/start/prepare.ts';
 import type { Files } from '../../platform/files.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
@@ -29,7 +29,7 @@ export interface LessonProviderOptions {
   /** Initial speed of a lesson, in simulated seconds per real second. */
   readonly speed: number;
   /** Boots the lesson's cluster and prepares the lesson, or restores it from `left`. */
-  readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<Run>;
+  readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<LessonPlay>;
   /** Gives real clients access to the cluster; absent in a browser. */
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;

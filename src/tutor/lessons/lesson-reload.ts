@@ -1,6 +1,6 @@
 /** Reloads an open lesson when its files change, for `learn --watch`. Errors are shown above the text. */
 import type { Lesson } from '../../lessons/lesson.ts';
-import type { Run } from '../../lessons/run.ts';
+import type { LessonPlay } from '../../lessons/run.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 
@@ -17,7 +17,11 @@ export interface Rewriting {
   remark(view: LessonView, language: Language): LessonView;
 }
 
-export function createLessonReload(first: Lesson, run: Pick<Run, 'rewrite'>, watch: Watch | undefined): Rewriting {
+export function createLessonReload(
+  first: Lesson,
+  run: Pick<LessonPlay, 'rewrite'>,
+  watch: Watch | undefined,
+): Rewriting {
   let lesson = first;
   let complaint = '';
   let isNew = false;

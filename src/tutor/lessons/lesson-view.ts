@@ -2,8 +2,8 @@
 
 import { isCreated } from '../../lessons/created.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
-import type { Run } from '../../lessons/run.ts';
-import { goalsUpTo, isSequence, isSymptomAlone, nextTask } from '../../lessons/tasks.ts';
+import type { LessonPlay } from '../../lessons/run.ts';
+import { goalsUpTo, isSequence, isSymptomAlone, isTask, nextTask } from '../../lessons/tasks.ts';
 import { commandsIn } from '../../lessons/texts/commands-in.ts';
 import { hasShown, isHypothesis, observedAt, type Verdict, verdictOn, verdictsAt } from '../../lessons/verdicts.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from '../task-view.ts';
@@ -13,7 +13,7 @@ import type { StepView } from '../view.ts';
 const microsecondsPerSecond = 1_000_000;
 
 /** @param farthest  index of the last step reached so far */
-export function viewOf(run: Run, farthest: number, language: Language): StepView {
+export function viewOf(run: LessonPlay, farthest: number, language: Language): StepView {
   const { lesson, state } = run;
   const text = lesson.texts[language];
   const step = lesson.steps[state.stepIndex];
@@ -23,14 +23,14 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
   const passed = isLast
     ? Object.keys(lesson.goals)
     : lesson.steps.slice(0, state.stepIndex).flatMap(({ goals }) => goals);
-  const goals = step.goals.length > 0 ? step.goals : passed.filter((goal) => !state.solved.includes(goal));
+  const goals = isTask(step) ? step.goals : passed.filter((goal) => !state.solved.includes(goal));
   // Hints disappear when the task is done; the solution stays on the task's page, to compare.
   const task = run.focus();
   const needsHelp =
     Object.keys(task.goals).some((goal) => !state.solved.includes(goal)) || Object.keys(lesson.goals).length === 0;
   // A remark about what the learner did must not answer the question beside it.
   const asksForCause = step.ask !== undefined && isHypothesis(step.ask) && state.answers[step.id] === undefined;
-  const solution = run.isSolutionShown() && (needsHelp || step.goals.length > 0) ? (task.solutions[0] ?? []) : [];
+  const solution = run.isSolutionShown() && (needsHelp || isTask(step)) ? (task.solutions[0] ?? []) : [];
   const hintInMs = run.hintInMs();
   const isMissing = (what: string) => !isCreated(run.prepared.world.kernel.state, what);
   const skipped = run.isSolved()
@@ -49,7 +49,7 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
       skippedCommands,
       language,
     )}${text.steps[step.id] ?? ''}`,
-    kind: step.ask ? 'predict' : step.goals.length > 0 ? 'do' : isLast ? 'debrief' : 'read',
+    kind: step.ask ? 'predict' : isTask(step) ? 'do' : isLast ? 'debrief' : 'read',
     question: step.ask && questionOf(run, step.id, farthest, language),
     verdicts: verdictsAt(run, state.stepIndex).map((verdict) => verdictView(run, verdict, language)),
     goals: goals.map((id) => goalOf(run, id, language)),
@@ -60,7 +60,7 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
       ...state.weak.flatMap((key) => text.weak[key] ?? []),
     ],
     changeLog:
-      state.stepIndex === 0 || (step.goals.length > 0 && !isSequence(lesson))
+      state.stepIndex === 0 || (isTask(step) && !isSequence(lesson))
         ? lesson.changeLog.map((entry) => entry[language])
         : [],
     hints: needsHelp ? run.currentHints().flatMap((key) => text.hints[key] ?? []) : [],
@@ -81,9 +81,9 @@ export function viewOf(run: Run, farthest: number, language: Language): StepView
 }
 
 /** @returns the index of the step after the last task, if the learner has solved the lesson before reaching that task */
-export function stepAfterRepair(run: Run): number | undefined {
+export function stepAfterRepair(run: LessonPlay): number | undefined {
   const { steps } = run.lesson;
-  const task = steps.findLastIndex(({ goals }) => goals.length > 0);
+  const task = steps.findLastIndex(isTask);
   return run.isSolved() && run.state.farthest < task ? Math.min(task + 1, steps.length - 1) : undefined;
 }
 
@@ -96,7 +96,7 @@ function describeSkipped(objects: readonly string[], commands: readonly string[]
 }
 
 /** The map must not reveal the cause until the learner has answered or skipped the question, or has repaired what was given as a symptom alone. */
-export function taskOf(run: Run, farthest: number): TaskView {
+export function taskOf(run: LessonPlay, farthest: number): TaskView {
   const { lesson, state } = run;
   const task = isSequence(lesson) ? nextTask(lesson, farthest) : lesson.steps.length - 1;
   const isOpen = goalsUpTo(lesson, task).some((id) => !state.solved.includes(id));
@@ -106,7 +106,7 @@ export function taskOf(run: Run, farthest: number): TaskView {
   return { isOpen, isSecret: isOpen && (isUndecided || isSymptomAlone(lesson, farthest)) && !run.isSolutionShown() };
 }
 
-function questionOf(run: Run, stepId: string, farthest: number, language: Language): QuestionView | undefined {
+function questionOf(run: LessonPlay, stepId: string, farthest: number, language: Language): QuestionView | undefined {
   const { lesson, state } = run;
   const index = state.stepIndex;
   const ask = lesson.steps[index]?.ask;
@@ -133,7 +133,7 @@ function questionOf(run: Run, stepId: string, farthest: number, language: Langua
   };
 }
 
-function verdictView(run: Run, verdict: Verdict, language: Language): VerdictView {
+function verdictView(run: LessonPlay, verdict: Verdict, language: Language): VerdictView {
   const { question, chosen, answer, isRight, seen, isUntried } = verdict;
   const ask = run.lesson.steps.find(({ id }) => id === question)?.ask;
   return {
@@ -146,11 +146,11 @@ function verdictView(run: Run, verdict: Verdict, language: Language): VerdictVie
   };
 }
 
-function optionOf({ lesson }: Run, stepId: string, option: string, language: Language): string {
+function optionOf({ lesson }: LessonPlay, stepId: string, option: string, language: Language): string {
   return lesson.texts[language].options[`${stepId}/${option}`] ?? option;
 }
 
-function goalOf(run: Run, id: string, language: Language): GoalView {
+function goalOf(run: LessonPlay, id: string, language: Language): GoalView {
   const { lesson, prepared, state } = run;
   const { goals, weak } = lesson.texts[language];
   const text = goals[id] ?? id;

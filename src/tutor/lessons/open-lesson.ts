@@ -3,10 +3,10 @@
 import { isChange } from '../../cluster/world.ts';
 import { hashText } from '../../kernel/hash.ts';
 import { showCure } from '../../lessons/cure.ts';
-import { commandsBeforeAnswer, wayBackTo } from '../../lessons/demonstration.ts';
+import { commandsBeforeAnswer, shellMovesUpTo } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { afterSuccess } from '../../lessons/review.ts';
-import type { KeptRun, Run } from '../../lessons/run.ts';
+import type { LessonPlay, SavedRun } from '../../lessons/run.ts';
 import { savedStep } from '../../lessons/step-after-edit.ts';
 import { goalsUpTo, isSequence } from '../../lessons/tasks.ts';
 import { newTermsByStep } from '../../lessons/texts/terms.ts';
@@ -79,20 +79,20 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   let commandsEnded = 0;
   /** Number of commands that may have changed something; each makes the last prediction obsolete. */
   let changes = 0;
-  let foreseen = { changes: 0, page: 0 };
+  let predicted = { changes: 0, page: 0 };
   let lastSeenUs = 0;
   /** After a change, predicts whether the open goals of this page will be met by waiting. */
-  const foresee = () => {
+  const predict = () => {
     const { now } = run.prepared.world;
     // Time went back: a rewind or undo.
     if (now < lastSeenUs) changes++;
     lastSeenUs = now;
     const { farthest: page, goals, solved } = run.state;
     const isWaiting = goalsUpTo(run.lesson, page).some((id) => !solved.includes(id) && goals[id]?.since === undefined);
-    if (changes === 0 || !isWaiting || (foreseen.changes === changes && foreseen.page === page)) return;
-    foreseen = { changes, page };
+    if (changes === 0 || !isWaiting || (predicted.changes === changes && predicted.page === page)) return;
+    predicted = { changes, page };
     const looking = run;
-    void looking.lookAhead(() => run === looking && foreseen.changes === changes && foreseen.page === page);
+    void looking.lookAhead(() => run === looking && predicted.changes === changes && predicted.page === page);
   };
   const onCommandEnd = (inputsBefore: number) => {
     commandsEnded++;
@@ -254,7 +254,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
           if (changed) markGoals();
           if (!isCounted && run.isSolved()) keepProgress();
           keepSometimes();
-          foresee();
+          predict();
         }
         return rewriting.hasChanged() || changed;
       } finally {
@@ -272,13 +272,13 @@ function describe({ world }: Lesson): string {
 }
 
 /** Whether it was solved with the goals that it had then. */
-function wasSolved({ state: { goals, solved } }: KeptRun): boolean {
+function wasSolved({ state: { goals, solved } }: SavedRun): boolean {
   return solved.length > 0 && Object.keys(goals).every((id) => solved.includes(id));
 }
 
 /** @returns when, and in which cluster, the learner started */
 function beginningOf(
-  { lesson, prepared: { world } }: Run,
+  { lesson, prepared: { world } }: LessonPlay,
   left?: OpenedLesson,
 ): Pick<SavedLesson, 'beganAtUs' | 'inputsBefore' | 'describedAs'> {
   const {
@@ -298,7 +298,7 @@ interface LessonHooks {
 }
 
 function clusterOf(
-  { lesson, prepared, state }: Run,
+  { lesson, prepared, state }: LessonPlay,
   options: OpenLessonOptions,
   left: OpenedLesson | undefined,
   { task, whyGuard, onCommandEnd }: LessonHooks,
@@ -313,7 +313,7 @@ function clusterOf(
       return {
         ...shell,
         lost: left?.lost,
-        returning: left && typeQuietly(shell, wayBackTo(lesson, state.farthest)),
+        returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
         run(line, write, signal) {
           const before = world.inputs.length;
           return shell.run(line, write, signal).finally(() => onCommandEnd(before));
@@ -335,7 +335,7 @@ async function typeQuietly(shell: Pick<Shell, 'run'>, lines: readonly string[]):
 }
 
 /** @returns the answer and commands that solve this step */
-function autoplayOf({ lesson, state }: Run, language: Language): Autoplay {
+function autoplayOf({ lesson, state }: LessonPlay, language: Language): Autoplay {
   const ask = lesson.steps[state.stepIndex]?.ask;
   return {
     answer: ask?.answer,

@@ -7,8 +7,8 @@ import type { Process } from '../../cluster/world.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
 import { partView } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
+import { box, broken, good, isUnmet, type PictureContext, take, warning, worstOf } from './context.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
-import { box, broken, good, isUnmet, type Sight, take, warning, worstOf } from './sight.ts';
 import { selects } from './workloads.ts';
 
 export function controlPlaneHosts({ spec }: World): string[] {
@@ -23,15 +23,15 @@ function running({ kernel }: World, program: string): Process[] {
 }
 
 /** One box for the copies of a component on all control-plane machines. */
-function componentBox(sight: Sight, program: string, name: string): Box {
-  const { words, world, isSecret } = sight;
+function componentBox(context: PictureContext, program: string, name: string): Box {
+  const { words, world, isSecret } = context;
   const hosts = controlPlaneHosts(world);
   const parts = hosts.map((host) =>
     partView(host, program, processOf(world.kernel.state, `${host}/${program}`), true, true),
   );
   const up = parts.filter(({ health }) => health === 'good');
   const isUnready =
-    take(sight, 'podsReady', ({ selector }) => selects(selector, { component: program })).some(isUnmet) ||
+    take(context, 'podsReady', ({ selector }) => selects(selector, { component: program })).some(isUnmet) ||
     (program === 'kube-apiserver' && running(world, program).some(hasUnsyncedCache));
   const id = (isSecret ? parts : [...up, ...parts])[0]?.id;
   // That the API server is not Ready is a symptom; a missing scheduler would be the cause.
@@ -47,14 +47,14 @@ function componentBox(sight: Sight, program: string, name: string): Box {
   return box('', name, { id, ...state, ...(state.health === 'good' && { members }) });
 }
 
-export function apiServerBox(sight: Sight): Box {
-  return componentBox(sight, 'kube-apiserver', 'API server');
+export function apiServerBox(context: PictureContext): Box {
+  return componentBox(context, 'kube-apiserver', 'API server');
 }
 
 /** kubectl, with a link that says whether it can change the cluster. */
-export function kubectlBox(sight: Sight): Box {
-  const { words, world } = sight;
-  const goals = [...take(sight, 'apiWritable'), ...take(sight, 'answers', ({ path }) => !path.includes('/nodes/'))];
+export function kubectlBox(context: PictureContext): Box {
+  const { words, world } = context;
+  const goals = [...take(context, 'apiWritable'), ...take(context, 'answers', ({ path }) => !path.includes('/nodes/'))];
   const state = worstOf(
     running(world, 'kube-apiserver').length === 0 && broken(words.noAnswer),
     goals.some(isUnmet) && broken(words.fails),
@@ -64,19 +64,19 @@ export function kubectlBox(sight: Sight): Box {
 }
 
 /** kubectl → load balancer → API server → etcd. */
-export function requestChain(sight: Sight): Box[] {
-  const balancer = allHostsOf(sight.world.spec).find(({ role }) => role === 'balancer');
+export function requestChain(context: PictureContext): Box[] {
+  const balancer = allHostsOf(context.world.spec).find(({ role }) => role === 'balancer');
   return [
-    kubectlBox(sight),
-    ...(balancer ? [box('', sight.words.balancer, { id: `${balancer.name}/haproxy` })] : []),
-    apiServerBox(sight),
-    etcdBoxes(sight)[0],
+    kubectlBox(context),
+    ...(balancer ? [box('', context.words.balancer, { id: `${balancer.name}/haproxy` })] : []),
+    apiServerBox(context),
+    etcdBoxes(context)[0],
   ];
 }
 
 /** scheduler → API server ← controllers. */
-export function watchChain(sight: Sight): Box[] {
-  const { words, world, isSecret } = sight;
+export function watchChain(context: PictureContext): Box[] {
+  const { words, world, isSecret } = context;
   const { calls } = world.kernel.state;
   const watching = new Set<string>();
   for (const server of isSecret ? [] : running(world, 'kube-apiserver'))
@@ -89,9 +89,9 @@ export function watchChain(sight: Sight): Box[] {
     ...(isSecret ? untold : watching.has(program) ? good(words.watches) : broken(words.noWatch)),
   });
   return [
-    { ...componentBox(sight, 'kube-scheduler', 'scheduler'), link: watch('kube-scheduler', 'forward') },
-    { ...apiServerBox(sight), link: watch('kube-controller-manager', 'back') },
-    { ...componentBox(sight, 'kube-controller-manager', words.controllers), link: undefined },
+    { ...componentBox(context, 'kube-scheduler', 'scheduler'), link: watch('kube-scheduler', 'forward') },
+    { ...apiServerBox(context), link: watch('kube-controller-manager', 'back') },
+    { ...componentBox(context, 'kube-controller-manager', words.controllers), link: undefined },
   ];
 }
 
@@ -99,8 +99,8 @@ export function watchChain(sight: Sight): Box[] {
  * A box for etcd as a whole, then one for each member.
  * @param unit  the systemd unit of an etcd that the learner sets up; without it, the cluster's own
  */
-export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
-  const { words, world, isSecret } = sight;
+export function etcdBoxes(context: PictureContext, unit?: string): [Box, ...Box[]] {
+  const { words, world, isSecret } = context;
   const { state } = world.kernel;
   const hosts = controlPlaneHosts(world);
   const servers = etcdServersOf(state).filter(
@@ -114,9 +114,10 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
   const all = [...(store?.members.values() ?? [])].filter(({ name }) => name !== '' || !isSecret);
   const members = all.sort((a, b) => ((a.name || '~') < (b.name || '~') ? -1 : 1));
   const following = servers.filter((server) => leader && server.leader === leader.disk.memberId).length;
-  const goals = unit === undefined ? take(sight, 'etcdHealthy') : take(sight, 'etcdUnit', (goal) => goal.unit === unit);
-  const leads = unit === undefined ? take(sight, 'etcdLeader').filter(isUnmet) : [];
-  const hasFile = take(sight, 'file', ({ path }) => unit === undefined && path.includes('etcd')).some(isUnmet);
+  const goals =
+    unit === undefined ? take(context, 'etcdHealthy') : take(context, 'etcdUnit', (goal) => goal.unit === unit);
+  const leads = unit === undefined ? take(context, 'etcdLeader').filter(isUnmet) : [];
+  const hasFile = take(context, 'file', ({ path }) => unit === undefined && path.includes('etcd')).some(isUnmet);
   const count = words.membersOf(following, members.length);
   const alarm = store?.alarms[0]?.alarm;
   const whole = isSecret
@@ -153,9 +154,9 @@ export function etcdBoxes(sight: Sight, unit?: string): [Box, ...Box[]] {
 const peerLink: Link = { ...untold, direction: 'both' };
 
 /** The keys of etcd that the goals are about. */
-export function keysBox(sight: Sight): Box {
-  const { words, isSecret } = sight;
-  const goals = take(sight, 'etcdKey');
+export function keysBox(context: PictureContext): Box {
+  const { words, isSecret } = context;
+  const goals = take(context, 'etcdKey');
   const wrong = goals.filter(isUnmet);
   return box('', words.keys(goals.length), {
     ...(wrong.length > 0 ? broken(words.wrongKeys(wrong.length)) : good(words.asWanted)),

@@ -40,6 +40,18 @@ import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
 import type { Lesson, Predicate } from '../../lessons/lesson.ts';
 import { accessChain } from './access.ts';
 import {
+  box,
+  broken,
+  fullTarget,
+  type PictureContext,
+  type PictureOptions,
+  pictureContextOf,
+  targetOf,
+  textAt,
+  type Verdict,
+  warning,
+} from './context.ts';
+import {
   apiServerBox,
   controlPlaneHosts,
   etcdBoxes,
@@ -56,18 +68,6 @@ import { chartOf, copyBoxes } from './programs.ts';
 import { requestsOf } from './requests.ts';
 import { labelBoxes, probeBoxes, resourceBoxes, variableOf, withUse } from './settings.ts';
 import {
-  box,
-  broken,
-  fullTarget,
-  type PictureOptions,
-  type Sight,
-  sightOf,
-  targetOf,
-  textAt,
-  type Verdict,
-  warning,
-} from './sight.ts';
-import {
   clientBox,
   entriesOfUrl,
   gatewayBox,
@@ -80,14 +80,14 @@ import {
 import { containerBoxes, groupOf, labelsOf, podsBox, selects, workloadChain, workloadKinds } from './workloads.ts';
 
 export function pictureOf(world: World, lesson: Lesson, options: PictureOptions): Picture {
-  const sight = sightOf(world, lesson, options);
+  const context = pictureContextOf(world, lesson, options);
   const chains: Chain[] = [];
   const add = (entries: readonly string[], goal?: Verdict) => {
-    const before = new Set(sight.drawn);
-    const chain = chainOf(sight, entries);
-    const shown = [...sight.drawn, ...(goal ? [goal] : [])].filter((each) => !before.has(each));
+    const before = new Set(context.drawn);
+    const chain = chainOf(context, entries);
+    const shown = [...context.drawn, ...(goal ? [goal] : [])].filter((each) => !before.has(each));
     if (chain.length > 0)
-      chains.push(!sight.isBuilding && shown.some(({ isOpen }) => isOpen) ? withTrouble(sight, chain) : chain);
+      chains.push(!context.isBuilding && shown.some(({ isOpen }) => isOpen) ? withTrouble(context, chain) : chain);
   };
   const charted = lesson.picture.find((entry) => entry.startsWith('chart/'));
   add(lesson.picture.filter((entry) => entry !== charted));
@@ -95,13 +95,13 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
   const isByHand = lesson.track === 'by-hand';
   const machines = isByHand && !options.isSecret ? clusterHosts(world).map((host) => `machine/${host}`) : [];
   for (const entry of machines) if (!lesson.picture.includes(entry)) add([entry]);
-  for (const goal of isByHand || sight.isBuilding ? [] : sight.goals) {
+  for (const goal of isByHand || context.isBuilding ? [] : context.goals) {
     const { predicate, isOpen } = goal;
     // Further goals often name the cause; a request is only a symptom.
     const isWithheld = options.isSecret && !('from' in predicate);
     const isGuard = predicate.kind === 'exists' && !isOpen;
-    if (sight.drawn.has(goal) || (chains.length > 0 && (isWithheld || isGuard))) continue;
-    add(entriesOf(sight, lesson, predicate), goal);
+    if (context.drawn.has(goal) || (chains.length > 0 && (isWithheld || isGuard))) continue;
+    add(entriesOf(context, lesson, predicate), goal);
   }
   if (chains.length === 0) add(['control-plane']);
   const chart = charted && !options.isSecret ? chartOf(world, charted.slice('chart/'.length)) : undefined;
@@ -110,7 +110,7 @@ export function pictureOf(world: World, lesson: Lesson, options: PictureOptions)
 }
 
 /** A chain never looks well while one of its goals is open. */
-function withTrouble({ words }: Sight, chain: Chain): Chain {
+function withTrouble({ words }: PictureContext, chain: Chain): Chain {
   if (hasTrouble(chain)) return chain;
   const subject = chain.find(({ id }) => id !== undefined) ?? chain[0];
   return chain.map((each) => (each === subject ? { ...each, ...warning(words.goalOpen), members: [] } : each));
@@ -147,24 +147,24 @@ export function componentOf(world: World, lesson: Lesson): string {
 }
 
 /** The entries of the chain that shows a goal. */
-function entriesOf(sight: Sight, { track }: Lesson, goal: Predicate): string[] {
+function entriesOf(context: PictureContext, { track }: Lesson, goal: Predicate): string[] {
   switch (goal.kind) {
     case 'reach':
     case 'share': {
-      const node = [...sight.world.kernel.state.hosts.keys()].find((host) => goal.to.includes(`//${host}:`));
+      const node = [...context.world.kernel.state.hosts.keys()].find((host) => goal.to.includes(`//${host}:`));
       const rules = node === undefined ? 'rules' : `rules/${node}`;
       return [goal.from, ...(track === 'proxy' ? [rules] : []), goal.to];
     }
     case 'podsReady': {
       const { namespace, selector } = goal;
-      const workloads = workloadKinds.flatMap((kind) => sight.all(kind, namespace));
+      const workloads = workloadKinds.flatMap((kind) => context.all(kind, namespace));
       const workload = workloads.find((each) => selects(selector, labelsOf(each)));
       const entry = workload ? targetOf(workload) : `pods/${namespace}/${selector}`;
       if (/^component=kube-(scheduler|controller)/.test(selector)) return ['watches'];
       if (selector === 'component=kube-apiserver') return ['control-plane'];
       if (track === 'scheduler' || goal.nodes !== undefined) return [`pods/${namespace}/${selector}`, 'nodes'];
       if (track === 'kubelet') return [`pods/${namespace}/${selector}`, 'containers'];
-      const [pod] = track === 'storage' ? groupOf(sight, entry).pods : [];
+      const [pod] = track === 'storage' ? groupOf(context, entry).pods : [];
       const claim = pod?.spec.volumes?.flatMap((volume) => claimNameOf(pod, volume) ?? [])[0];
       return claim ? [`pods/${namespace}/${selector}`, `pvc/${namespace}/${claim}`] : [entry];
     }
@@ -212,116 +212,119 @@ const partsOfPods = new Map([
 ]);
 
 /** @param entry  `env/board/MENU_URL` */
-function entriesOfVariable(sight: Sight, entry: string): string[] {
+function entriesOfVariable(context: PictureContext, entry: string): string[] {
   const { namespace: deployment, name } = partsOfTarget(entry);
-  const url = variableOf(sight, `deployment/${deployment}`, name);
-  return [...(/^(\w+:\/\/)?\d/.test(url) ? [] : ['dns']), ...entriesOfUrl(sight, url, `pod/${deployment}`)];
+  const url = variableOf(context, `deployment/${deployment}`, name);
+  return [...(/^(\w+:\/\/)?\d/.test(url) ? [] : ['dns']), ...entriesOfUrl(context, url, `pod/${deployment}`)];
 }
 
-function chainOf(sight: Sight, listed: readonly string[]): Chain {
+function chainOf(context: PictureContext, listed: readonly string[]): Chain {
   const entries = listed
-    .filter((entry) => !(sight.isSecret && entry.startsWith('cause:')))
+    .filter((entry) => !(context.isSecret && entry.startsWith('cause:')))
     .map((entry) => entry.replace(/^cause:/, ''))
-    .flatMap((entry) => (entry.startsWith('env/') ? [entry, ...entriesOfVariable(sight, entry)] : [entry]))
-    .flatMap((entry, _, [client = '']) => (entry.includes('://') ? entriesOfUrl(sight, entry, client) : [entry]));
+    .flatMap((entry) => (entry.startsWith('env/') ? [entry, ...entriesOfVariable(context, entry)] : [entry]))
+    .flatMap((entry, _, [client = '']) => (entry.includes('://') ? entriesOfUrl(context, entry, client) : [entry]));
   const boxes: Box[] = [];
   for (const [index, entry] of entries.entries()) {
     const before = entries[index - 1];
     const last = entry === 'nodes' && before !== undefined ? boxes.pop() : undefined;
     const partsOfPod = partsOfPods.get(entry);
     const previous = boxes.at(-1);
-    if (previous && before && !last) boxes[boxes.length - 1] = withUse(sight, previous, before, entry);
-    if (partsOfPod) boxes.push(...partsOfPod(sight, groupOf(sight, before ?? '')));
-    else if (!last || before === undefined) boxes.push(...boxesOf(sight, entry, entries));
-    else if (before !== 'api-server') boxes.push(...placementChain(sight, last, groupOf(sight, before)));
-    else boxes.push({ ...last, link: { ...plainLink, direction: 'back' } }, ...nodeBoxes(sight));
+    if (previous && before && !last) boxes[boxes.length - 1] = withUse(context, previous, before, entry);
+    if (partsOfPod) boxes.push(...partsOfPod(context, groupOf(context, before ?? '')));
+    else if (!last || before === undefined) boxes.push(...boxesOf(context, entry, entries));
+    else if (before !== 'api-server') boxes.push(...placementChain(context, last, groupOf(context, before)));
+    else boxes.push({ ...last, link: { ...plainLink, direction: 'back' } }, ...nodeBoxes(context));
   }
   return boxes.map((each, index) => (index === boxes.length - 1 ? { ...each, link: undefined } : each));
 }
 
 /** @param entries  the whole chain */
-function boxesOf(sight: Sight, entry: string, entries: readonly string[]): Box[] {
-  const { state } = sight.world.kernel;
+function boxesOf(context: PictureContext, entry: string, entries: readonly string[]): Box[] {
+  const { state } = context.world.kernel;
   const { namespace, name } = partsOfTarget(entry);
   const kind = entry.startsWith('pods/') ? 'pods' : (fullTarget(entry).split('/')[0] ?? '');
-  if (state.hosts.has(entry)) return [clientBox(sight, entry)];
-  if (entry === 'nodes') return nodeBoxes(sight);
-  if (entry.startsWith('copies/')) return copyBoxes(sight, entry.slice('copies/'.length));
+  if (state.hosts.has(entry)) return [clientBox(context, entry)];
+  if (entry === 'nodes') return nodeBoxes(context);
+  if (entry.startsWith('copies/')) return copyBoxes(context, entry.slice('copies/'.length));
   if (workloadKinds.some((each) => each.toLowerCase() === kind))
-    return workloadChain(sight, entry, entries.length === 1);
+    return workloadChain(context, entry, entries.length === 1);
   switch (kind) {
     case 'pod':
-      return [clientBox(sight, entry, sight.isBuilding && entries.length > 1 && entries[1] !== 'containers')];
+      return [clientBox(context, entry, context.isBuilding && entries.length > 1 && entries[1] !== 'containers')];
     case 'labels':
-      return labelBoxes(sight, 'default');
+      return labelBoxes(context, 'default');
     case 'env':
-      return [box('', namespace, { detail: `${name}=${variableOf(sight, `deployment/${namespace}`, name)}` })];
+      return [box('', namespace, { detail: `${name}=${variableOf(context, `deployment/${namespace}`, name)}` })];
     case 'namespace':
-      return [{ ...objectBox(sight, entry), link: undefined }];
+      return [{ ...objectBox(context, entry), link: undefined }];
     case 'pods': {
-      const group = groupOf(sight, entry);
-      return [{ ...podsBox(sight, group), kind: 'pods', name: group.name || namespace }];
+      const group = groupOf(context, entry);
+      return [{ ...podsBox(context, group), kind: 'pods', name: group.name || namespace }];
     }
     case 'service':
-      return serviceChain(sight, entry);
+      return serviceChain(context, entry);
     case 'dns':
-      return [name === '' ? dnsBox(sight) : box('DNS', name)];
+      return [name === '' ? dnsBox(context) : box('DNS', name)];
     case 'ingress':
-      return [ingressBox(sight, entry)];
+      return [ingressBox(context, entry)];
     case 'gateway':
-      return [gatewayBox(sight, entry)];
+      return [gatewayBox(context, entry)];
     case 'httproute':
-      return [routeBox(sight, entry)];
+      return [routeBox(context, entry)];
     case 'rules': {
       const node = name || textAt(objectNamed(state, entries[0] ?? ''), 'spec.nodeName');
       const service = entries.find((each) => fullTarget(each).startsWith('service/'));
-      return node === '' ? [] : [rulesBox(sight, node, serviceOf(sight, service ?? ''))];
+      return node === '' ? [] : [rulesBox(context, node, serviceOf(context, service ?? ''))];
     }
     case 'node':
-      return [nodeBox(sight, name)];
+      return [nodeBox(context, name)];
     case 'persistentvolumeclaim':
-      return claimChain(sight, entry);
+      return claimChain(context, entry);
     case 'release':
-      return [releaseBox(sight, entry)];
+      return [releaseBox(context, entry)];
     case 'access': {
       const [, account, verb, resource] = entry.split('/');
       const as = `system:serviceaccount:default:${account}`;
       if (verb && resource)
-        return accessChain(sight, { kind: 'canI', as, verb, resource, namespace: 'default', allowed: true });
-      for (const goal of sight.goals) {
-        if (goal.predicate.kind !== 'canI' || sight.drawn.has(goal)) continue;
-        sight.drawn.add(goal);
-        return accessChain(sight, goal.predicate);
+        return accessChain(context, { kind: 'canI', as, verb, resource, namespace: 'default', allowed: true });
+      for (const goal of context.goals) {
+        if (goal.predicate.kind !== 'canI' || context.drawn.has(goal)) continue;
+        context.drawn.add(goal);
+        return accessChain(context, goal.predicate);
       }
       break;
     }
     case 'control-plane':
-      return requestChain(sight);
+      return requestChain(context);
     case 'kubectl':
-      return [kubectlBox(sight)];
+      return [kubectlBox(context)];
     case 'api-server':
-      return [apiServerBox(sight)];
+      return [apiServerBox(context)];
     case 'machine':
-      return machineChain(sight, name);
+      return machineChain(context, name);
     case 'pod-network':
-      return podNetworkChain(sight);
+      return podNetworkChain(context);
     case 'watches':
-      return watchChain(sight);
+      return watchChain(context);
     case 'etcd': {
-      const [whole, ...members] = etcdBoxes(sight, name || undefined);
+      const [whole, ...members] = etcdBoxes(context, name || undefined);
       return members.length > 1 ? [whole, ...members] : [{ ...whole, link: plainLink }];
     }
     case 'keys':
-      return [keysBox(sight)];
+      return [keysBox(context)];
   }
-  if (name === '') return [box('', entry, broken(sight.words.missing))];
+  if (name === '') return [box('', entry, broken(context.words.missing))];
   const owner = entries.length === 1 ? objectNamed(state, entry)?.metadata.ownerReferences?.[0] : undefined;
-  return [...(owner ? [objectBox(sight, `${owner.kind}/${namespace}/${owner.name}`)] : []), objectBox(sight, entry)];
+  return [
+    ...(owner ? [objectBox(context, `${owner.kind}/${namespace}/${owner.name}`)] : []),
+    objectBox(context, entry),
+  ];
 }
 
 /** The cluster's DNS as one box: the state of its pods, or else of its Service. */
-function dnsBox(sight: Sight): Box {
-  const [service, pods] = serviceChain(sight, 'service/kube-system/kube-dns');
-  const { health, word } = [pods, service, service?.link].find(isTrouble) ?? pods ?? broken(sight.words.missing);
+function dnsBox(context: PictureContext): Box {
+  const [service, pods] = serviceChain(context, 'service/kube-system/kube-dns');
+  const { health, word } = [pods, service, service?.link].find(isTrouble) ?? pods ?? broken(context.words.missing);
   return box('', 'DNS', { health, word, id: pods?.id });
 }

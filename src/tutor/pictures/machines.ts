@@ -3,9 +3,9 @@
 import { hasRouteTo, isUnitStarted, podRangeOf } from '../../cluster/observe/machines.ts';
 import { isTrue } from '../../cluster/observe/objects.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
+import { box, broken, good, named, type PictureContext, warning } from './context.ts';
 import { controlPlaneHosts } from './control-plane.ts';
 import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
-import { box, broken, good, named, type Sight, warning } from './sight.ts';
 
 const backLink: Link = { ...plainLink, direction: 'back' };
 const absent = (word: string): State => ({ health: 'off', word });
@@ -15,10 +15,10 @@ export function clusterHosts({ spec }: World): string[] {
   return allHostsOf(spec).flatMap(({ name, role }) => (role === 'controlPlane' || role === 'worker' ? name : []));
 }
 
-export function machineChain(sight: Sight, host: string): Box[] {
-  const { words, world } = sight;
+export function machineChain(context: PictureContext, host: string): Box[] {
+  const { words, world } = context;
   const part = (name: string, program: string, link?: Link) =>
-    box('', name, { ...programOn(sight, host, program), link });
+    box('', name, { ...programOn(context, host, program), link });
   const label = box('', `${host}:`, { link: undefined });
   if (controlPlaneHosts(world).includes(host))
     return [
@@ -32,15 +32,15 @@ export function machineChain(sight: Sight, host: string): Box[] {
   return [
     label,
     part('kubelet', 'kubelet'),
-    box('', 'pods', { ...podsOn(sight, host), link: undefined }),
-    box('', 'Node', { ...nodeState(sight, host), link: undefined }),
+    box('', 'pods', { ...podsOn(context, host), link: undefined }),
+    box('', 'Node', { ...nodeState(context, host), link: undefined }),
     box('', 'CNI', { ...(range === undefined ? absent(words.missing) : good(range)), link: undefined }),
     part('kube-proxy', 'kube-proxy'),
   ];
 }
 
 /** Each machine with the range of its pods, and whether it has routes to the other ranges. */
-export function podNetworkChain({ words, world, isSecret }: Sight): Box[] {
+export function podNetworkChain({ words, world, isSecret }: PictureContext): Box[] {
   const machines = clusterHosts(world).map((host) => ({ host, range: podRangeOf(world.kernel.state, host) }));
   return machines.map(({ host, range }) => {
     const others = machines.filter((other) => other.host !== host && other.range !== undefined);
@@ -59,7 +59,7 @@ function processesOn({ kernel }: World, host: string) {
 }
 
 function programOn(
-  { words, world, isSecret }: Sight,
+  { words, world, isSecret }: PictureContext,
   host: string,
   program: string,
 ): Pick<Box, 'health' | 'word' | 'id'> {
@@ -69,14 +69,14 @@ function programOn(
   return isUnitStarted(world.kernel, host, program) ? broken(words.exits) : absent(words.notStarted);
 }
 
-function podsOn({ words, world }: Sight, host: string): State {
+function podsOn({ words, world }: PictureContext, host: string): State {
   const pods = processesOn(world, host).flatMap(({ log }) => /^\/var\/log\/pods\/[^/]+/.exec(log)?.[0] ?? []);
   const { size } = new Set(pods);
   return size === 0 ? absent(words.none) : good(words.pods(size));
 }
 
-function nodeState(sight: Sight, host: string): State {
-  const node = named(sight.all('Node'), host);
-  if (node === undefined) return absent(sight.words.missing);
+function nodeState(context: PictureContext, host: string): State {
+  const node = named(context.all('Node'), host);
+  if (node === undefined) return absent(context.words.missing);
   return isTrue(node, 'Ready') ? good('Ready') : warning('NotReady');
 }

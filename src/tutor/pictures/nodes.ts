@@ -6,19 +6,19 @@ import { demandOn } from '../../cluster/observe/scheduler.ts';
 import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
 import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
+import { box, broken, good, isUnmet, named, type PictureContext, take, warning, worstOf } from './context.ts';
 import { objectBox } from './objects.ts';
 import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
-import { box, broken, good, isUnmet, named, type Sight, take, warning, worstOf } from './sight.ts';
 import { type PodGroup, podState } from './workloads.ts';
 
 /** More nodes than this are drawn only if something is wrong with them. */
 const MOST_NODES = 6;
 
-export function nodeBoxes(sight: Sight): Box[] {
-  const nodes = sight.all('Node');
-  const boxes = nodes.map(({ metadata }) => nodeBox(sight, metadata.name));
-  const absent = Math.max(0, ...take(sight, 'nodesReady').map(({ predicate }) => predicate.count - nodes.length));
-  if (absent > 0) boxes.push(box('', sight.words.nodes(absent), broken(sight.words.missing)));
+export function nodeBoxes(context: PictureContext): Box[] {
+  const nodes = context.all('Node');
+  const boxes = nodes.map(({ metadata }) => nodeBox(context, metadata.name));
+  const absent = Math.max(0, ...take(context, 'nodesReady').map(({ predicate }) => predicate.count - nodes.length));
+  if (absent > 0) boxes.push(box('', context.words.nodes(absent), broken(context.words.missing)));
   return sideBySide(boxes);
 }
 
@@ -28,14 +28,14 @@ function sideBySide(boxes: readonly Box[]): Box[] {
 }
 
 /** A node or another machine, with the goals that are about it. */
-export function nodeBox(sight: Sight, name: string): Box {
-  const { words, isSecret, world } = sight;
+export function nodeBox(context: PictureContext, name: string): Box {
+  const { words, isSecret, world } = context;
   const { state } = world.kernel;
-  const node = named(sight.all('Node'), name);
+  const node = named(context.all('Node'), name);
   const isHere = ({ host }: { readonly host: string }) => host === name;
-  const answers = take(sight, 'answers', ({ path }) => path.includes(`/nodes/${name}/`));
+  const answers = take(context, 'answers', ({ path }) => path.includes(`/nodes/${name}/`));
   const pressure = node?.status?.conditions?.find(({ type, status }) => type !== 'Ready' && status === 'True')?.type;
-  const version = take(sight, 'object', ({ target, path }) => target === `node/${name}` && path.endsWith('Version'));
+  const version = take(context, 'object', ({ target, path }) => target === `node/${name}` && path.endsWith('Version'));
   const kubeletVersion = node?.status?.nodeInfo?.['kubeletVersion'] ?? '';
   const own = worstOf(
     node?.spec?.unschedulable === true && { health: 'off', word: words.cordoned },
@@ -43,9 +43,9 @@ export function nodeBox(sight: Sight, name: string): Box {
     !isSecret && pressure !== undefined && broken(pressure),
     answers.some(isUnmet) && broken(words.noAnswer),
     version.some(isUnmet) && warning(kubeletVersion),
-    take(sight, 'room', isHere).some(isUnmet) && !isSecret && broken(words.diskFull),
-    take(sight, 'file', isHere).some(isUnmet) && !isSecret && warning(words.goalOpen),
-    take(sight, 'process', ({ process }) => process.startsWith(`${name}/`)).some(isUnmet) &&
+    take(context, 'room', isHere).some(isUnmet) && !isSecret && broken(words.diskFull),
+    take(context, 'file', isHere).some(isUnmet) && !isSecret && warning(words.goalOpen),
+    take(context, 'process', ({ process }) => process.startsWith(`${name}/`)).some(isUnmet) &&
       !isSecret &&
       warning(words.goalOpen),
   );
@@ -53,27 +53,27 @@ export function nodeBox(sight: Sight, name: string): Box {
   const dead = state.hosts.has(name) && ['containerd', 'kubelet'].find((each) => !processOf(state, `${name}/${each}`));
   const detail = dead && !isSecret ? words.isDown(dead) : version.length > 0 && !isTrouble(own) ? kubeletVersion : '';
   const isControlPlane = node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined;
-  const role = sight.isBuilding && isControlPlane ? 'control plane' : '';
-  return { ...objectBox(sight, `node/${name}`, { ...own, detail: detail || role }), kind: '' };
+  const role = context.isBuilding && isControlPlane ? 'control plane' : '';
+  return { ...objectBox(context, `node/${name}`, { ...own, detail: detail || role }), kind: '' };
 }
 
 /** Completes the box of a group of pods, and adds the nodes on which they run or could run. */
-export function placementChain(sight: Sight, podsBox: Box, { pods }: PodGroup): Box[] {
-  const { words, isSecret } = sight;
+export function placementChain(context: PictureContext, podsBox: Box, { pods }: PodGroup): Box[] {
+  const { words, isSecret } = context;
   const alive = pods.filter((pod) => !isOver(pod));
   const waiting = alive.find(({ spec }) => !spec.nodeName);
-  const nodes = sight.all('Node');
+  const nodes = context.all('Node');
   const podsOn = (node: Node) => alive.filter(({ spec }) => spec.nodeName === node.metadata.name);
   const workers = nodes.filter(
     (node) => podsOn(node).length > 0 || node.metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
   );
   const boxes = (workers.length > 0 ? workers : nodes).map((node): Box => {
-    const own = nodeBox(sight, node.metadata.name);
+    const own = nodeBox(context, node.metadata.name);
     const here = podsOn(node);
-    const unready = here.filter((pod) => isTrouble(podState(sight, pod))).length;
+    const unready = here.filter((pod) => isTrouble(podState(context, pod))).length;
     const state = worstOf(
       isTrouble(own) && own,
-      waiting && !isSecret && obstacleOn(sight, node, waiting),
+      waiting && !isSecret && obstacleOn(context, node, waiting),
       unready > 0 && warning(`${unready} ${words.notReady}`),
       own.health === 'off' && own,
       { health: here.length > 0 ? 'good' : 'off', word: words.pods(here.length) },
@@ -81,7 +81,7 @@ export function placementChain(sight: Sight, podsBox: Box, { pods }: PodGroup): 
     return { ...own, health: state.health, word: state.word };
   });
   const link = { ...plainLink, ...(waiting ? broken(words.noNode) : alive.length > 0 && good(words.scheduled)) };
-  const detail = waiting && !isSecret ? needsOf(sight, waiting) : '';
+  const detail = waiting && !isSecret ? needsOf(context, waiting) : '';
   return [{ ...podsBox, detail, link }, ...sideBySide(boxes)];
 }
 
@@ -95,29 +95,29 @@ const resources = [
 ];
 
 /** The first of the scheduler's filters for cordons, taints, labels and room that rejects the node. */
-function obstacleOn(sight: Sight, node: Node, pod: Pod): State {
-  const { words } = sight;
+function obstacleOn(context: PictureContext, node: Node, pod: Pod): State {
+  const { words } = context;
   if (node.spec?.unschedulable === true) return broken(words.cordoned);
   if (firstUntoleratedTaint(node, pod.spec.tolerations, false)) return broken('taint');
   if (!matchesRequiredNodeAffinity(pod.spec, node)) return broken(words.otherLabels);
-  const short = shortOn(sight, node, pod);
+  const short = shortOn(context, node, pod);
   return short ? broken(words.free(short.format(Math.max(0, short.free)))) : untold;
 }
 
-function shortOn(sight: Sight, node: Node, pod: Pod) {
-  const others = sight.all('Pod').filter((each) => each.spec.nodeName === node.metadata.name && !isOver(each));
+function shortOn(context: PictureContext, node: Node, pod: Pod) {
+  const others = context.all('Pod').filter((each) => each.spec.nodeName === node.metadata.name && !isOver(each));
   return resources
     .map(({ name, format }) => ({ format, ...demandOn(node, others, pod, name) }))
     .find(({ wanted: amount, free }) => amount > 0 && amount > free);
 }
 
-function needsOf(sight: Sight, pod: Pod): string {
+function needsOf(context: PictureContext, pod: Pod): string {
   const { nodeSelector = {}, schedulerName = 'default-scheduler', affinity } = pod.spec;
   const [label] = Object.entries(nodeSelector ?? {});
-  const node = sight.all('Node').at(-1);
-  const short = node && shortOn(sight, node, pod);
-  if (schedulerName !== 'default-scheduler') return sight.words.needs(schedulerName);
-  if (label) return sight.words.needs(label.join('='));
-  if (short) return sight.words.needs(short.format(short.wanted));
+  const node = context.all('Node').at(-1);
+  const short = node && shortOn(context, node, pod);
+  if (schedulerName !== 'default-scheduler') return context.words.needs(schedulerName);
+  if (label) return context.words.needs(label.join('='));
+  if (short) return context.words.needs(short.format(short.wanted));
   return affinity?.podAntiAffinity ? 'podAntiAffinity' : '';
 }

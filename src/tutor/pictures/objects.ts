@@ -4,7 +4,6 @@ import { objectNamed, partsOfTarget } from '../../cluster/observe/objects.ts';
 import { findKind } from '../../k8s/api/kinds.ts';
 import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { type Box, plainLink, type State, untold } from './picture.ts';
 import {
   absent,
   box,
@@ -16,13 +15,14 @@ import {
   listAt,
   named,
   off,
+  type PictureContext,
   pairsAt,
-  type Sight,
   take,
   textAt,
   valueAt,
   worstOf,
-} from './sight.ts';
+} from './context.ts';
+import { type Box, plainLink, type State, untold } from './picture.ts';
 
 const shortKinds: Readonly<Record<string, string>> = {
   CertificateSigningRequest: 'CSR',
@@ -53,33 +53,33 @@ const vitalConditions = /^(Ready|Available|Accepted|Programmed|ScalingActive)$/;
  * @param own     the state and detail that a routine knows about this kind; no detail is shown while the cause is secret
  */
 export function objectBox(
-  sight: Sight,
+  context: PictureContext,
   target: string,
   own: Partial<Pick<Box, 'detail' | 'health' | 'word'>> = {},
 ): Box {
-  const { words, world } = sight;
+  const { words, world } = context;
   const object = objectNamed(world.kernel.state, target);
   const { kind: kindName, name } = partsOfTarget(target);
   const kind = object?.kind ?? findKind(kindName)?.kind ?? kindName;
   const isThis = (goal: { readonly target: string }) => fullTarget(goal.target) === fullTarget(target);
-  take(sight, 'exists', isThis);
-  const goals = take(sight, 'object', isThis);
+  take(context, 'exists', isThis);
+  const goals = take(context, 'object', isThis);
   const mustGo = goals.some(({ predicate }) => predicate.path === 'metadata.name' && predicate.equals === '<none>');
-  if (!object) return box(shortKinds[kind] ?? kind, name, mustGo ? good(words.gone) : absent(sight));
+  if (!object) return box(shortKinds[kind] ?? kind, name, mustGo ? good(words.gone) : absent(context));
   const state = worstOf(
     object.metadata.deletionTimestamp !== undefined && { health: 'warning', word: 'Terminating' },
-    own.health === undefined ? statusOf(sight, object) : { health: own.health, word: own.word ?? '' },
+    own.health === undefined ? statusOf(context, object) : { health: own.health, word: own.word ?? '' },
     goals.some(isUnmet) && { health: 'warning', word: mustGo ? words.stillThere : words.goalOpen },
     goals.length > 0 && good(words.asWanted),
   );
   return box(shortKinds[kind] ?? kind, name, {
     id: idOf(object),
-    detail: detailOf(sight, object, own.detail),
+    detail: detailOf(context, object, own.detail),
     ...state,
   });
 }
 
-function statusOf({ isSecret, words }: Sight, object: KubeObject): State {
+function statusOf({ isSecret, words }: PictureContext, object: KubeObject): State {
   const conditions = listAt(object, 'status.conditions').filter((one) => vitalConditions.test(textAt(one, 'type')));
   const failed = conditions.find((one) => textAt(one, 'status') !== 'True');
   if (failed) return broken((isSecret ? '' : textAt(failed, 'reason')) || words.not(textAt(failed, 'type')));
@@ -88,12 +88,12 @@ function statusOf({ isSecret, words }: Sight, object: KubeObject): State {
   return conditions.length > 0 ? good(textAt(conditions.at(-1), 'type')) : untold;
 }
 
-function detailOf(sight: Sight, object: KubeObject, own: string | undefined): string {
+function detailOf(context: PictureContext, object: KubeObject, own: string | undefined): string {
   const { deletionTimestamp, finalizers = [] } = object.metadata;
-  if (sight.isSecret) return '';
+  if (context.isSecret) return '';
   if (deletionTimestamp !== undefined && finalizers.length > 0) return `finalizer ${finalizers[0]?.split('/').at(-1)}`;
   if (own !== undefined) return own;
-  const content = sight.isBuilding ? contentOf(sight, object) : undefined;
+  const content = context.isBuilding ? contentOf(context, object) : undefined;
   if (content !== undefined) return content;
   const kind = findKind(object.kind);
   const column = tellingColumns[object.kind];
@@ -103,17 +103,17 @@ function detailOf(sight: Sight, object: KubeObject, own: string | undefined): st
 }
 
 /** What is in an object that holds something. A Secret shows only its keys. */
-function contentOf(sight: Sight, object: KubeObject): string | undefined {
-  const { words } = sight;
+function contentOf(context: PictureContext, object: KubeObject): string | undefined {
+  const { words } = context;
   switch (object.kind) {
     case 'ConfigMap':
       return pairsAt(object, 'data');
     case 'Secret':
       return words.key(Object.keys(valueAt(object, 'data') ?? {}).join(','));
     case 'Namespace': {
-      const names = sight.all('Deployment', object.metadata.name).map(({ metadata }) => metadata.name);
+      const names = context.all('Deployment', object.metadata.name).map(({ metadata }) => metadata.name);
       return [
-        words.pods(sight.all('Pod', object.metadata.name).length),
+        words.pods(context.all('Pod', object.metadata.name).length),
         ...(names.length > 0 ? [`(${names.join(', ')})`] : []),
       ].join(' ');
     }
@@ -128,43 +128,43 @@ function contentOf(sight: Sight, object: KubeObject): string | undefined {
 }
 
 /** Helm stores each revision of a release as a Secret with the labels name, version and status. */
-export function releaseBox(sight: Sight, target: string): Box {
+export function releaseBox(context: PictureContext, target: string): Box {
   const { namespace, name } = partsOfTarget(target);
-  const goals = take(sight, 'release', (goal) => goal.name === name && goal.namespace === namespace);
-  const [newest] = sight
+  const goals = take(context, 'release', (goal) => goal.name === name && goal.namespace === namespace);
+  const [newest] = context
     .all('Secret', namespace)
     .map(({ metadata }) => metadata.labels ?? {})
     .filter((labels) => labels['owner'] === 'helm' && labels['name'] === name)
     .sort((a, b) => Number(b['version']) - Number(a['version']));
-  if (!newest) return box('release', name, absent(sight));
+  if (!newest) return box('release', name, absent(context));
   const { status = '?', version = '' } = newest;
   const isWell = goals.length > 0 ? !goals.some(isUnmet) : status === 'deployed';
-  return box('release', name, { ...(isWell ? good : broken)(status), detail: sight.words.revision(version) });
+  return box('release', name, { ...(isWell ? good : broken)(status), detail: context.words.revision(version) });
 }
 
-export function claimChain(sight: Sight, target: string): Box[] {
-  const { words, isSecret } = sight;
+export function claimChain(context: PictureContext, target: string): Box[] {
+  const { words, isSecret } = context;
   const { namespace, name } = partsOfTarget(target);
-  const claim = named(sight.all('PersistentVolumeClaim', namespace), name);
-  if (!claim) return [objectBox(sight, target)];
+  const claim = named(context.all('PersistentVolumeClaim', namespace), name);
+  if (!claim) return [objectBox(context, target)];
   const { storageClassName, volumeName } = claim.spec;
   const modesOf = (object: KubeObject) => listAt(object, 'spec.accessModes').join(',');
-  const isUsed = sight
+  const isUsed = context
     .all('Pod', namespace)
     .some((pod) => pod.spec.volumes?.some((volume) => claimNameOf(pod, volume) === name));
   // Most classes create no volume until a pod uses the claim.
-  if (sight.isBuilding && !volumeName && !isUsed) return [objectBox(sight, target, off('Pending'))];
-  const own = objectBox(sight, target, { detail: modesOf(claim) });
-  const volumes = sight.all('PersistentVolume');
+  if (context.isBuilding && !volumeName && !isUsed) return [objectBox(context, target, off('Pending'))];
+  const own = objectBox(context, target, { detail: modesOf(claim) });
+  const volumes = context.all('PersistentVolume');
   const bound = named(volumes, volumeName);
   const sameClass = volumes.filter(({ spec }) => (spec.storageClassName ?? '') === (storageClassName ?? ''));
   const volume = bound ?? sameClass.find(({ status }) => status?.phase !== 'Bound');
-  const storageClass = objectBox(sight, `storageclass/${storageClassName}`);
+  const storageClass = objectBox(context, `storageclass/${storageClassName}`);
   // Volumes that were made by hand match by the name of a class that need not exist.
   const hasClass = !!storageClassName && (storageClass.id !== undefined || volume === undefined);
   const last = volume
     ? {
-        ...objectBox(sight, `pv/${volume.metadata.name}`, { detail: modesOf(volume) }),
+        ...objectBox(context, `pv/${volume.metadata.name}`, { detail: modesOf(volume) }),
         name: volume.metadata.name.replace(/^(pvc-.{4}).{32}$/, '$1…'),
       }
     : box('', 'PV', { ...broken(words.none), detail: storageClassName || isSecret ? '' : words.noClass });

@@ -6,17 +6,17 @@ import type { Process } from '../../cluster/world.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
 import { nodeHealth, partView } from '../cluster/cluster-view.ts';
 import { chartViewOf, statesOf } from '../xray/machine.ts';
+import { box, broken, named, type PictureContext } from './context.ts';
 import { controlPlaneHosts } from './control-plane.ts';
 import type { Box, Chart } from './picture.ts';
-import { box, broken, named, type Sight } from './sight.ts';
 
 /** Older transitions are not shown. */
 const recentUs = 120_000_000;
 const longestPath = 12;
 
 /** One box for each worker if the program runs on every node, otherwise for each control-plane machine. */
-export function copyBoxes(sight: Sight, program: string): Box[] {
-  const { isSecret, words, world } = sight;
+export function copyBoxes(context: PictureContext, program: string): Box[] {
+  const { isSecret, words, world } = context;
   const isOnNodes = program === 'kubelet' || program === 'kube-proxy';
   const workers = allHostsOf(world.spec).flatMap(({ name, role }) => (role === 'worker' ? name : []));
   return (isOnNodes && workers.length > 0 ? workers : controlPlaneHosts(world)).map((host) => {
@@ -24,7 +24,7 @@ export function copyBoxes(sight: Sight, program: string): Box[] {
     const process = processOf(world.kernel.state, id);
     const { health, state } = partView(host, program, process, true, true);
     const standing = process ? { health, word: process.paused ? words.frozen : state } : broken(words.down);
-    const detail = program === 'kubelet' ? `Node ${nodeHealth(named(sight.all('Node'), host), true).state}` : '';
+    const detail = program === 'kubelet' ? `Node ${nodeHealth(named(context.all('Node'), host), true).state}` : '';
     return box(program.replace(/^kube-(?!proxy)/, ''), host, {
       id,
       link: undefined,

@@ -4,7 +4,6 @@ import { isOver, objectNamed, partsOfTarget } from '../../cluster/observe/object
 import { claimNameOf } from '../../k8s/api/pods/pod-claims.ts';
 import { summarizePod } from '../../k8s/api/pods/pod-row.ts';
 import type { Pod } from '../../k8s/api/types.ts';
-import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import {
   box,
   broken,
@@ -13,29 +12,30 @@ import {
   idOf,
   listAt,
   off,
+  type PictureContext,
   pairsAt,
-  type Sight,
   textAt,
   valueAt,
   warning,
-} from './sight.ts';
+} from './context.ts';
+import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import { groupOf, type PodGroup, podState, selects } from './workloads.ts';
 
 /** The pods of a namespace side by side, each with its labels. */
-export function labelBoxes(sight: Sight, namespace: string): Box[] {
-  return sight.all('Pod', namespace).map((pod) => {
-    const state = podState(sight, pod);
+export function labelBoxes(context: PictureContext, namespace: string): Box[] {
+  return context.all('Pod', namespace).map((pod) => {
+    const state = podState(context, pod);
     return box('pod', pod.metadata.name, {
       ...(isTrouble(state) ? state : untold),
       id: idOf(pod),
-      detail: pairsAt(pod, 'metadata.labels') || sight.words.noLabels,
+      detail: pairsAt(pod, 'metadata.labels') || context.words.noLabels,
       link: undefined,
     });
   });
 }
 
 /** The value that a Deployment's template gives a variable of its first container. */
-export function variableOf({ world }: Sight, deployment: string, name: string): string {
+export function variableOf({ world }: PictureContext, deployment: string, name: string): string {
   const template = valueAt(objectNamed(world.kernel.state, deployment), 'spec.template');
   const variable = listAt(template, 'spec.containers.0.env').find((each) => textAt(each, 'name') === name);
   return textAt(variable, 'value');
@@ -51,7 +51,7 @@ function newestOf({ pods }: PodGroup): Pod | undefined {
 }
 
 /** The readiness probe of the newest pod, and its liveness probe if it has one. */
-export function probeBoxes({ words }: Sight, group: PodGroup): Box[] {
+export function probeBoxes({ words }: PictureContext, group: PodGroup): Box[] {
   const pod = newestOf(group);
   if (!pod) return [];
   const { readinessProbe, livenessProbe } = pod.spec.containers[0] ?? {};
@@ -70,7 +70,7 @@ export function probeBoxes({ words }: Sight, group: PodGroup): Box[] {
 }
 
 /** The requests and limits of the newest pod's first container. */
-export function resourceBoxes({ words, isSecret }: Sight, group: PodGroup): Box[] {
+export function resourceBoxes({ words, isSecret }: PictureContext, group: PodGroup): Box[] {
   const container = newestOf(group)?.spec.containers[0];
   if (!container || isSecret) return [];
   return ['requests', 'limits'].map((field) => {
@@ -80,23 +80,23 @@ export function resourceBoxes({ words, isSecret }: Sight, group: PodGroup): Box[
 }
 
 /** Completes the link between two entries of which one may or may not use the other. */
-export function withUse(sight: Sight, last: Box, before: string, entry: string): Box {
-  const state = !sight.isSecret && last.link && !isTrouble(last.link) && linkBetween(sight, before, entry);
+export function withUse(context: PictureContext, last: Box, before: string, entry: string): Box {
+  const state = !context.isSecret && last.link && !isTrouble(last.link) && linkBetween(context, before, entry);
   return state ? { ...last, link: { ...plainLink, ...state } } : last;
 }
 
-function linkBetween(sight: Sight, before: string, entry: string): State | undefined {
-  const { words, world } = sight;
+function linkBetween(context: PictureContext, before: string, entry: string): State | undefined {
+  const { words, world } = context;
   const kindOf = (target: string) => fullTarget(target).split('/')[0];
   const [kind, { name }] = [kindOf(before), partsOfTarget(before)];
   if (kindOf(entry) === 'persistentvolumeclaim') {
-    const { pods } = groupOf(sight, before);
+    const { pods } = groupOf(context, before);
     const claims = pods.flatMap((pod) => pod.spec.volumes?.map((volume) => claimNameOf(pod, volume)) ?? []);
     return pods.length === 0 || claims.includes(partsOfTarget(entry).name) ? undefined : warning(words.notUsed);
   }
-  if (kind === 'ingress' && sight.isBuilding) return portLink(sight, before, entry);
+  if (kind === 'ingress' && context.isBuilding) return portLink(context, before, entry);
   if (kind !== 'configmap' && kind !== 'secret' && kind !== 'networkpolicy') return undefined;
-  const pod = newestOf(groupOf(sight, entry));
+  const pod = newestOf(groupOf(context, entry));
   if (!pod) return undefined;
   const object = objectNamed(world.kernel.state, before);
   if (kind !== 'networkpolicy') {
@@ -108,7 +108,7 @@ function linkBetween(sight: Sight, before: string, entry: string): State | undef
 }
 
 /** A trouble if the Ingress names a port that the Service does not have. */
-function portLink({ words, world }: Sight, ingress: string, service: string): State | undefined {
+function portLink({ words, world }: PictureContext, ingress: string, service: string): State | undefined {
   const { state } = world.kernel;
   const wanted = textAt(objectNamed(state, ingress), 'spec.rules.0.http.paths.0.backend.service.port.number');
   const ports = listAt(objectNamed(state, service), 'spec.ports').map((each) => textAt(each, 'port'));

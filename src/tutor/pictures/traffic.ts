@@ -5,8 +5,6 @@ import { customObjects, objectNamed, partsOfTarget } from '../../cluster/observe
 import { processOf } from '../../cluster/observe/processes.ts';
 import { formatSelector, matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { KubeObject, Service } from '../../k8s/api/types.ts';
-import { objectBox } from './objects.ts';
-import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import {
   box,
   broken,
@@ -14,30 +12,32 @@ import {
   good,
   listAt,
   named,
-  type Sight,
+  type PictureContext,
   targetOf,
   textAt,
   type Verdict,
   worstOf,
-} from './sight.ts';
+} from './context.ts';
+import { objectBox } from './objects.ts';
+import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
 import { groupOf, podBox, podsBox } from './workloads.ts';
 
 /** A pod or machine. Its link shows the first goal not yet drawn that sends a request from it. A caller's own state is told only if it is a trouble. */
-export function clientBox(sight: Sight, from: string, isCaller = false): Box {
-  const goal = sight.goals.find(
+export function clientBox(context: PictureContext, from: string, isCaller = false): Box {
+  const goal = context.goals.find(
     (each) =>
-      !sight.drawn.has(each) && 'from' in each.predicate && fullTarget(each.predicate.from) === fullTarget(from),
+      !context.drawn.has(each) && 'from' in each.predicate && fullTarget(each.predicate.from) === fullTarget(from),
   );
-  if (goal) sight.drawn.add(goal);
-  const own = from.includes('/') ? podBox(sight, from) : box('', from);
+  if (goal) context.drawn.add(goal);
+  const own = from.includes('/') ? podBox(context, from) : box('', from);
   const client =
     isTrouble(own) || !(goal || isCaller)
       ? own
-      : { ...own, ...untold, kind: '', ...(sight.isBuilding && { detail: '' }) };
-  return { ...client, link: { ...plainLink, ...(goal && requestState(sight, goal)) } };
+      : { ...own, ...untold, kind: '', ...(context.isBuilding && { detail: '' }) };
+  return { ...client, link: { ...plainLink, ...(goal && requestState(context, goal)) } };
 }
 
-function requestState({ words, isSecret }: Sight, { predicate, isMet, detail }: Verdict): State {
+function requestState({ words, isSecret }: PictureContext, { predicate, isMet, detail }: Verdict): State {
   if (isMet === undefined) return untold;
   if (predicate.kind === 'reach' && predicate.status === 0)
     return isMet ? good(words.blocked) : broken(words.getsThrough);
@@ -53,15 +53,15 @@ function requestState({ words, isSecret }: Sight, { predicate, isMet, detail }: 
 }
 
 /** What stands between a client and the pods that answer `url`, as entries of a picture. */
-export function entriesOfUrl(sight: Sight, url: string, from: string): string[] {
-  const { state } = sight.world.kernel;
+export function entriesOfUrl(context: PictureContext, url: string, from: string): string[] {
+  const { state } = context.world.kernel;
   const [, host = '', port = '', path = ''] = /^(?:\w+:\/\/)?([^:/]*):?(\d*)(.*)$/s.exec(url) ?? [];
-  const services = sight.all('Service');
+  const services = context.all('Service');
   if (state.hosts.has(host)) {
     const service = services.find(({ spec }) => spec.ports?.some(({ nodePort }) => String(nodePort) === port));
     return [service ? targetOf(service) : `node/${host}`];
   }
-  for (const ingress of sight.all('Ingress')) {
+  for (const ingress of context.all('Ingress')) {
     const paths = ingress.spec.rules?.find((rule) => rule.host === host)?.http?.paths;
     const [best] = (paths ?? [])
       .filter((each) => (path || '/').startsWith(each.path ?? ''))
@@ -87,50 +87,50 @@ function backendEntry({ metadata }: KubeObject, service: string | undefined): st
 }
 
 /** Not every controller writes an address into an Ingress, so only a request tells whether it works. */
-export function ingressBox(sight: Sight, target: string): Box {
+export function ingressBox(context: PictureContext, target: string): Box {
   const { namespace, name } = partsOfTarget(target);
-  const spec = named(sight.all('Ingress', namespace), name)?.spec;
+  const spec = named(context.all('Ingress', namespace), name)?.spec;
   const exact = spec?.rules?.[0]?.http?.paths.find(({ pathType }) => pathType === 'Exact');
   const [rule] = spec?.rules ?? [];
   const port = textAt(rule, 'http.paths.0.backend.service.port.number');
-  if (sight.isBuilding) return objectBox(sight, target, { detail: `${rule?.host ?? '*'} → :${port}` });
-  const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : sight.words.noClass;
-  return objectBox(sight, target, { detail: exact ? `Exact ${exact.path}` : className });
+  if (context.isBuilding) return objectBox(context, target, { detail: `${rule?.host ?? '*'} → :${port}` });
+  const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : context.words.noClass;
+  return objectBox(context, target, { detail: exact ? `Exact ${exact.path}` : className });
 }
 
-export function gatewayBox(sight: Sight, target: string): Box {
-  const gateway = objectNamed(sight.world.kernel.state, target);
-  return objectBox(sight, target, {
-    ...(listAt(gateway, 'status.addresses').length === 0 && broken(sight.words.noAddress)),
+export function gatewayBox(context: PictureContext, target: string): Box {
+  const gateway = objectNamed(context.world.kernel.state, target);
+  return objectBox(context, target, {
+    ...(listAt(gateway, 'status.addresses').length === 0 && broken(context.words.noAddress)),
     detail: `class ${textAt(gateway, 'spec.gatewayClassName')}`,
   });
 }
 
-export function routeBox(sight: Sight, target: string): Box {
-  const backends = listAt(objectNamed(sight.world.kernel.state, target), 'spec.rules.0.backendRefs');
+export function routeBox(context: PictureContext, target: string): Box {
+  const backends = listAt(objectNamed(context.world.kernel.state, target), 'spec.rules.0.backendRefs');
   const weights = backends.map((backend) => `${textAt(backend, 'name')} ${textAt(backend, 'weight')}`);
-  return objectBox(sight, target, { detail: weights.length < 2 ? '' : weights.join(', ') });
+  return objectBox(context, target, { detail: weights.length < 2 ? '' : weights.join(', ') });
 }
 
-export function serviceOf(sight: Sight, target: string): Service | undefined {
+export function serviceOf(context: PictureContext, target: string): Service | undefined {
   const { namespace, name } = partsOfTarget(target);
-  return named(sight.all('Service', namespace), name);
+  return named(context.all('Service', namespace), name);
 }
 
-export function serviceChain(sight: Sight, target: string): Box[] {
-  const { words, isSecret } = sight;
+export function serviceChain(context: PictureContext, target: string): Box[] {
+  const { words, isSecret } = context;
   const { namespace, name } = partsOfTarget(target);
-  const service = serviceOf(sight, target);
+  const service = serviceOf(context, target);
   const selector = selectorOfMap(service?.spec.selector);
   const hasSelector = Object.keys(service?.spec.selector ?? {}).length > 0;
-  const selected = sight
+  const selected = context
     .all('Pod', namespace)
     .filter((pod) => hasSelector && matchesSelector(selector, pod.metadata.labels));
   // A Service that selects nothing is drawn with the pods that it is probably meant for.
-  const meant = groupOf(sight, `pods/${namespace}/${name}-`);
+  const meant = groupOf(context, `pods/${namespace}/${name}-`);
   const group = selected.length > 0 ? { namespace, name, pods: selected, labels: service?.spec.selector } : meant;
-  if (!service) return [objectBox(sight, target), ...(group.pods.length > 0 ? [podsBox(sight, group)] : [])];
-  const endpoints = sight
+  if (!service) return [objectBox(context, target), ...(group.pods.length > 0 ? [podsBox(context, group)] : [])];
+  const endpoints = context
     .all('EndpointSlice', namespace)
     .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
     .flatMap((slice) => slice.endpoints ?? [])
@@ -140,7 +140,7 @@ export function serviceChain(sight: Sight, target: string): Box[] {
   const ports = port ? words.port(`${port.port} → ${port.targetPort ?? port.port}`) : '';
   if (!hasSelector) {
     const addresses = endpoints.flatMap((endpoint) => endpoint.addresses).join(', ');
-    return [{ ...objectBox(sight, target), link }, box('', isSecret || addresses === '' ? 'endpoints' : addresses)];
+    return [{ ...objectBox(context, target), link }, box('', isSecret || addresses === '' ? 'endpoints' : addresses)];
   }
   const labels = group.pods[0]?.metadata.labels ?? {};
   const compared = Object.keys(service.spec.selector ?? {}).flatMap((key) =>
@@ -156,9 +156,9 @@ export function serviceChain(sight: Sight, target: string): Box[] {
       : isLocal(service) && selected.length > 0
         ? ['traffic policy Local', '']
         : [`selector ${formatSelector(selector)}`, compared.length > 0 ? words.label(compared.join(',')) : ''];
-  const pods = podsBox(sight, group);
+  const pods = podsBox(context, group);
   return [
-    { ...objectBox(sight, target, { detail: own }), link },
+    { ...objectBox(context, target, { detail: own }), link },
     isSecret || isTrouble(pods) ? pods : { ...pods, detail: theirs || pods.detail },
   ];
 }
@@ -168,8 +168,8 @@ function isLocal({ spec }: Service): boolean {
 }
 
 /** What the node's iptables rules do with a packet for the Service, compared with what the API says. */
-export function rulesBox(sight: Sight, node: string, service: Service | undefined): Box {
-  const { words, isSecret, world } = sight;
+export function rulesBox(context: PictureContext, node: string, service: Service | undefined): Box {
+  const { words, isSecret, world } = context;
   const { state } = world.kernel;
   const host = state.hosts.get(node);
   if (!host) return box(words.rules, node, broken(words.missing));

@@ -6,8 +6,6 @@ import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { Container, ContainerStatus, KubeObject, Pod, StringMap } from '../../k8s/api/types.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
-import { objectBox } from './objects.ts';
-import { type Box, isTrouble, type State, untold } from './picture.ts';
 import {
   box,
   broken,
@@ -16,13 +14,15 @@ import {
   idOf,
   isUnmet,
   named,
-  type Sight,
+  type PictureContext,
   take,
   targetOf,
   textAt,
   warning,
   worstOf,
-} from './sight.ts';
+} from './context.ts';
+import { objectBox } from './objects.ts';
+import { type Box, isTrouble, type State, untold } from './picture.ts';
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 
@@ -37,9 +37,9 @@ export interface PodGroup {
 }
 
 /** @param entry  a workload, a pod, `pods/shop/app=web` or `pods/shop/web-`; any other has no pods */
-export function groupOf(sight: Sight, entry: string): PodGroup {
+export function groupOf(context: PictureContext, entry: string): PodGroup {
   const { kind, namespace, name } = partsOfTarget(entry);
-  const all = sight.all('Pod', namespace);
+  const all = context.all('Pod', namespace);
   if (kind === 'pods') {
     const pods = all.filter((pod) =>
       name.includes('=') ? selects(name, pod.metadata.labels) : pod.metadata.name.startsWith(name),
@@ -48,17 +48,17 @@ export function groupOf(sight: Sight, entry: string): PodGroup {
     return { namespace, pods, name: pairs[0]?.at(-1)?.replace(/-$/, '') ?? '', labels: Object.fromEntries(pairs) };
   }
   if (kind === 'pod') return { namespace, name, pods: all.filter(({ metadata }) => metadata.name === name) };
-  const workload = workloadOf(sight, entry);
+  const workload = workloadOf(context, entry);
   if (!workload) return { namespace, pods: [], name };
-  const owners = [workload, ...childrenOf(sight, workload)];
+  const owners = [workload, ...childrenOf(context, workload)];
   const pods = all.filter((pod) => owners.some((owner) => owns(owner, pod)));
   return { namespace, pods, name, labels: labelsOf(workload), wanted: wantedBy(workload) };
 }
 
-export function workloadOf(sight: Sight, entry: string) {
+export function workloadOf(context: PictureContext, entry: string) {
   const target = fullTarget(entry);
   const kind = workloadKinds.find((each) => target.startsWith(`${each.toLowerCase()}/`));
-  return kind && sight.all(kind, partsOfTarget(entry).namespace).find((each) => targetOf(each) === target);
+  return kind && context.all(kind, partsOfTarget(entry).namespace).find((each) => targetOf(each) === target);
 }
 
 type Workload = NonNullable<ReturnType<typeof workloadOf>>;
@@ -80,23 +80,23 @@ function owns(owner: KubeObject, { metadata }: KubeObject): boolean {
   return metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
 }
 
-function childrenOf(sight: Sight, workload: Workload): readonly KubeObject[] {
+function childrenOf(context: PictureContext, workload: Workload): readonly KubeObject[] {
   const kind = workload.kind === 'CronJob' ? 'Job' : 'ReplicaSet';
-  return sight.all(kind, workload.metadata.namespace).filter((child) => owns(workload, child));
+  return context.all(kind, workload.metadata.namespace).filter((child) => owns(workload, child));
 }
 
 /** @param withReplicaSets  false to leave room for other boxes */
-export function workloadChain(sight: Sight, entry: string, withReplicaSets: boolean): Box[] {
-  const { words, isSecret } = sight;
-  const workload = workloadOf(sight, entry);
-  const group = groupOf(sight, entry);
-  if (!workload) return [objectBox(sight, entry), podsBox(sight, group)];
-  const own = objectBox(sight, entry, workloadState(sight, workload, group.wanted ?? 0));
-  if (workload.kind !== 'Deployment' || !withReplicaSets) return [own, podsBox(sight, group)];
+export function workloadChain(context: PictureContext, entry: string, withReplicaSets: boolean): Box[] {
+  const { words, isSecret } = context;
+  const workload = workloadOf(context, entry);
+  const group = groupOf(context, entry);
+  if (!workload) return [objectBox(context, entry), podsBox(context, group)];
+  const own = objectBox(context, entry, workloadState(context, workload, group.wanted ?? 0));
+  if (workload.kind !== 'Deployment' || !withReplicaSets) return [own, podsBox(context, group)];
   const revision = (set: KubeObject) =>
     Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? Number.NaN) || 0;
-  const [newest, ...older] = childrenOf(sight, workload).toSorted((a, b) => revision(b) - revision(a));
-  if (!newest) return [own, box('', 'ReplicaSet', broken(words.missing)), podsBox(sight, group)];
+  const [newest, ...older] = childrenOf(context, workload).toSorted((a, b) => revision(b) - revision(a));
+  if (!newest) return [own, box('', 'ReplicaSet', broken(words.missing)), podsBox(context, group)];
   const count = (sets: readonly KubeObject[], path: string) =>
     sets.reduce((sum, set) => sum + Number(textAt(set, path)), 0);
   const ready = (sets: readonly KubeObject[]) =>
@@ -111,10 +111,10 @@ export function workloadChain(sight: Sight, entry: string, withReplicaSets: bool
         ? words.revisions(ready([newest]), ready(active))
         : words.wants(count([newest], 'spec.replicas')),
   });
-  return [own, sets, podsBox(sight, group)];
+  return [own, sets, podsBox(context, group)];
 }
 
-function workloadState({ words }: Sight, workload: Workload, wanted: number): State {
+function workloadState({ words }: PictureContext, workload: Workload, wanted: number): State {
   if (workload.kind === 'CronJob') return untold;
   if (workload.kind === 'Job') {
     const end = workload.status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed')?.type;
@@ -128,7 +128,7 @@ function workloadState({ words }: Sight, workload: Workload, wanted: number): St
   return { health: wanted === 0 ? 'off' : 'good', word: words.readyOf(ready, wanted) };
 }
 
-export function podState({ words }: Sight, pod: Pod): State {
+export function podState({ words }: PictureContext, pod: Pod): State {
   const { status, ready, total } = summarizePod(pod);
   if (status !== 'Running') return { health: podHealth(status, false), word: status };
   return ready === total ? good('Ready') : warning(words.notReady);
@@ -137,12 +137,12 @@ export function podState({ words }: Sight, pod: Pod): State {
 const order: readonly Health[] = ['off', 'good', 'working', 'warning', 'broken'];
 
 /** One box for all pods of a group, with the state of the worst. It also shows the goals that are about them. */
-export function podsBox(sight: Sight, group: PodGroup): Box {
-  const { words } = sight;
+export function podsBox(context: PictureContext, group: PodGroup): Box {
+  const { words } = context;
   const { namespace, name, labels } = group;
   const extra = (count: number, node = '') => broken(count > 0 ? words.wrongContainers : words.stillRuns(node));
   const counts = take(
-    sight,
+    context,
     'podsReady',
     (goal) =>
       goal.namespace === namespace &&
@@ -151,7 +151,7 @@ export function podsBox(sight: Sight, group: PodGroup): Box {
   // Finished pods matter only while no others exist or are wanted.
   const pods = group.pods.every(isOver) && counts.length === 0 ? group.pods : group.pods.filter((pod) => !isOver(pod));
   const ranked = pods
-    .map((pod) => ({ pod, ...podState(sight, pod) }))
+    .map((pod) => ({ pod, ...podState(context, pod) }))
     .sort((a, b) => order.indexOf(a.health) - order.indexOf(b.health));
   const worst = ranked.at(-1);
   const alike = ranked.filter(({ word }) => word === worst?.word);
@@ -159,8 +159,8 @@ export function podsBox(sight: Sight, group: PodGroup): Box {
     [`${name}-`, ...pods.map(({ metadata }) => metadata.name)].some((each) =>
       `${namespace}/${each}`.startsWith(prefix),
     );
-  const containers = take(sight, 'containers', hasPrefix);
-  const logs = take(sight, 'log', hasPrefix);
+  const containers = take(context, 'containers', hasPrefix);
+  const logs = take(context, 'log', hasPrefix);
   const wanted = Math.max(group.wanted ?? 0, ...counts.map(({ predicate }) => predicate.count));
   const ready = ranked.filter(({ health }) => health === 'good').length;
   const own = worst && { ...worst, word: alike.length < pods.length ? `${alike.length} ${worst.word}` : worst.word };
@@ -169,7 +169,7 @@ export function podsBox(sight: Sight, group: PodGroup): Box {
     ready < wanted && (ready === 0 ? broken : warning)(words.missingPods(wanted - ready)),
     counts.some(({ predicate }) => predicate.nodes !== undefined) && warning(words.tooFewNodes),
     // kubectl does not show containers that run without a pod.
-    ...(sight.isSecret ? [] : containers.filter(isUnmet)).map(({ predicate }) =>
+    ...(context.isSecret ? [] : containers.filter(isUnmet)).map(({ predicate }) =>
       extra(predicate.count, predicate.host),
     ),
     ...logs.filter(isUnmet).map(({ predicate }) => warning(words.notInLog(predicate.has))),
@@ -186,12 +186,12 @@ export function podsBox(sight: Sight, group: PodGroup): Box {
     // If every pod looks well, only the box's own glyph can show the trouble.
     ...((!isTrouble({ health }) || isTrouble(worst) || absent.length > 0) && members.length > 0 && { members }),
     id: worst && idOf(worst.pod),
-    detail: podsDetail(sight, shown),
+    detail: podsDetail(context, shown),
   });
 }
 
 /** The image that cannot be pulled, or else the nodes. */
-function podsDetail({ words, isSecret }: Sight, pods: readonly Pod[]): string {
+function podsDetail({ words, isSecret }: PictureContext, pods: readonly Pod[]): string {
   const { containerStatuses = [], initContainerStatuses = [] } = pods[0]?.status ?? {};
   const stuck = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => !ready);
   if (isSecret || pods.every(isOver)) return '';
@@ -201,21 +201,21 @@ function podsDetail({ words, isSecret }: Sight, pods: readonly Pod[]): string {
 }
 
 /** The containers of the group's worst pod, in the order in which they start. */
-export function containerBoxes(sight: Sight, { pods }: PodGroup): Box[] {
-  const pod = pods.find((each) => isTrouble(podState(sight, each))) ?? pods.find((each) => !isOver(each)) ?? pods[0];
+export function containerBoxes(context: PictureContext, { pods }: PodGroup): Box[] {
+  const pod = pods.find((each) => isTrouble(podState(context, each))) ?? pods.find((each) => !isOver(each)) ?? pods[0];
   const { containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
   const { containers = [], initContainers = [] } = pod?.spec ?? {};
   return [...initContainers, ...containers].map((container, index) => {
-    const kind = index < initContainers.length ? 'init' : sight.words.container;
+    const kind = index < initContainers.length ? 'init' : context.words.container;
     const own = box(kind, container.name, { id: pod && idOf(pod), ...(kind !== 'init' && { link: undefined }) });
     const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
     const isDone = pod?.status?.phase === 'Succeeded' || (kind === 'init' && status?.state?.terminated?.exitCode === 0);
-    return sight.isSecret || !status ? own : { ...own, ...containerState(sight, container, status, isDone) };
+    return context.isSecret || !status ? own : { ...own, ...containerState(context, container, status, isDone) };
   });
 }
 
 function containerState(
-  { words }: Sight,
+  { words }: PictureContext,
   container: Container,
   status: ContainerStatus,
   isDone: boolean,
@@ -231,9 +231,9 @@ function containerState(
 }
 
 /** One pod by its name. */
-export function podBox(sight: Sight, target: string): Box {
+export function podBox(context: PictureContext, target: string): Box {
   const { namespace, name } = partsOfTarget(target);
-  const pod = named(sight.all('Pod', namespace), name);
-  const own = pod && { ...podState(sight, pod), detail: podsDetail(sight, [pod]) };
-  return { ...objectBox(sight, target, own), kind: 'pod' };
+  const pod = named(context.all('Pod', namespace), name);
+  const own = pod && { ...podState(context, pod), detail: podsDetail(context, [pod]) };
+  return { ...objectBox(context, target, own), kind: 'pod' };
 }

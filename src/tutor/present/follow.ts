@@ -6,11 +6,11 @@ import { demonstrationOf, goalLimitUs, readingSeconds } from '../../lessons/demo
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type Remote, until } from '../remote.ts';
 import type { LessonRun } from '../view.ts';
-import type { FollowerReport, SpeakerPlace } from './room.ts';
+import type { FollowerReport, SpeakerPosition } from './room.ts';
 
 export interface Follower {
   /** Resolves when the follower has arrived, or at once if they stay behind. */
-  speakerAt(place: SpeakerPlace): Promise<void>;
+  speakerAt(place: SpeakerPosition): Promise<void>;
   catchUp(): Promise<void>;
   isFollowing(): boolean;
   /** @returns undefined while the follower is at another step */
@@ -21,7 +21,7 @@ export interface Follower {
 const catchUpSpeed = 100;
 
 export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson | undefined): Follower {
-  let speaker: SpeakerPlace | undefined;
+  let speaker: SpeakerPosition | undefined;
   let moving: Promise<void> | undefined;
   /** Length of the shell's history when the follower came to the step. */
   let typedBefore = 0;
@@ -29,7 +29,8 @@ export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson 
   const reached = new WeakMap<object, number>();
 
   const view = () => remote.run()?.view(remote.language());
-  const isAt = (place: SpeakerPlace | undefined) => view()?.id === place?.lesson && view()?.stepIndex === place?.step;
+  const isAt = (place: SpeakerPosition | undefined) =>
+    view()?.id === place?.lesson && view()?.stepIndex === place?.step;
   const typedHere = () => remote.typed().slice(typedBefore);
   const isRepairing = () => view()?.kind === 'do' && view()?.isStepDone === false && typedHere().length > 0;
 

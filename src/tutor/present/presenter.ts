@@ -10,7 +10,7 @@ import type { LinkSlide, StageState } from '../state.ts';
 import { isLastPage } from '../step.ts';
 import type { ClusterProvider, Moment } from '../view.ts';
 import type { Beat, Script } from './beats.ts';
-import { favourite } from './votes.ts';
+import { mostVoted } from './votes.ts';
 
 /** A moment of the cluster, with the number of shell lines at that time. */
 export interface Bookmark extends Moment {
@@ -244,7 +244,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   };
   const enter = (play: Play, beat: number) => {
     const { lesson, stage: votes } = session.state;
-    if (lesson?.question) play.guesses.set(lesson.stepIndex, favourite(lesson.question, votes));
+    if (lesson?.question) play.guesses.set(lesson.stepIndex, mostVoted(lesson.question, votes));
     session.shell?.scrollTo(0, 0);
     session.cluster.setPaused(true);
     play.beat = beat;

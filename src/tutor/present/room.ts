@@ -1,7 +1,7 @@
 /** What a presenter and the browsers of the audience tell each other. `src/serve/page/room.ts` carries it. */
 
 /** The only thing that followers learn. */
-export interface SpeakerPlace {
+export interface SpeakerPosition {
   readonly lesson: string;
   /** From 0. */
   readonly step: number;
@@ -33,7 +33,7 @@ export interface Room {
   /** Whether other machines can connect. */
   readonly isPublic: boolean;
   /** @param optionCount  of the step's question; 0 if it has none or its answer is shown, so that guesses do not count */
-  moveTo(place: SpeakerPlace, optionCount: number): void;
+  moveTo(place: SpeakerPosition, optionCount: number): void;
   tally(): Tally;
 }
 

@@ -10,7 +10,7 @@ export function votesOn({ options }: QuestionView, { guesses = [], votes }: Stag
 }
 
 /** @returns the id of the first option with the most votes; undefined without votes */
-export function favourite(question: QuestionView, stage: StageState): string | undefined {
+export function mostVoted(question: QuestionView, stage: StageState): string | undefined {
   const votes = votesOn(question, stage);
   const most = Math.max(...Object.values(votes));
   return question.options.find(({ id }) => most > 0 && votes[id] === most)?.id;

@@ -4,7 +4,7 @@
  */
 
 import type { World } from '../../cluster/world.ts';
-import type { KeptRun } from '../../lessons/run.ts';
+import type { SavedRun } from '../../lessons/run.ts';
 import type { Files } from '../../platform/files.ts';
 import { folderOf, joinPath } from '../../platform/path.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
@@ -23,7 +23,7 @@ export interface SavedLesson {
   /** When the learner started: virtual time, and number of earlier inputs. */
   readonly beganAtUs: number;
   readonly inputsBefore: number;
-  readonly run: KeptRun;
+  readonly run: SavedRun;
   readonly commands: readonly TypedCommand[];
 }
 

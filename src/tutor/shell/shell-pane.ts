@@ -230,14 +230,14 @@ export function createShellPane(session: ShellSession, history: readonly string[
           : remember(terminal.editor, /^\s*\d\s*$/.test(line) ? '' : line);
       if (isAtShell() && host.obey(line)) return;
       print(terminal.scrollback, `${prompt}${line}\n`);
-      if (line.trim() !== '' || placeOf(prompt) !== placeOf(home)) void run(line);
+      if (line.trim() !== '' || userAndHostOf(prompt) !== userAndHostOf(home)) void run(line);
     },
     complete: () => void complete(),
     clear: () => clear(terminal.scrollback),
     end: () => {
       // As in bash, Ctrl-D ends the innermost level: a here-document, or an ssh session.
       if (terminal.prompt === continued) giveUp();
-      else if (placeOf(terminal.prompt) !== placeOf(home)) void run('exit');
+      else if (userAndHostOf(terminal.prompt) !== userAndHostOf(home)) void run('exit');
       else host.onLeave();
     },
   };
@@ -325,6 +325,6 @@ function commonStart(words: readonly string[]): string {
 }
 
 /** @returns the `user@host` part of a prompt */
-function placeOf(prompt: string): string {
+function userAndHostOf(prompt: string): string {
   return prompt.split(':', 1)[0] ?? '';
 }

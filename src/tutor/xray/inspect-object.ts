@@ -15,7 +15,7 @@ import { type Retired, retiredIn } from '../../why/then-and-now.ts';
 import { nodeHealth, podHealth } from '../cluster/cluster-view.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';
-import type { Look, Subject } from './inspection.ts';
+import type { LazyTab, Subject } from './inspection.ts';
 import { podLogOf } from './log.ts';
 import { podMachinesOf } from './machine.ts';
 import { nodeTabOf } from './node.ts';
@@ -34,7 +34,7 @@ export function objectSubject(world: World, id: string): Subject | undefined {
   const { state, trace } = world.kernel;
   const found = storedObject(state, id);
   if (!found) return undefined;
-  const looks: readonly Look[] = [
+  const looks: readonly LazyTab[] = [
     ['yaml', () => yamlTabOf(found.object)],
     ['owners', () => tree([id, state, lastChangeOf(state)], () => ownersTabOf(found))],
     ['history', () => historyTabOf(found, trace)],
@@ -49,12 +49,12 @@ export function objectSubject(world: World, id: string): Subject | undefined {
   return { health: own?.health ?? 'good', state: own?.word ?? found.kind.kind, looks };
 }
 
-function podSubject(world: World, pod: Pod & KubeObject, looks: readonly Look[]): Subject {
+function podSubject(world: World, pod: Pod & KubeObject, looks: readonly LazyTab[]): Subject {
   const { state } = world.kernel;
   const { namespace = '', name } = pod.metadata;
   const { status, ready, total } = summarizePod(pod);
   const host = state.hosts.get(pod.spec.nodeName ?? '');
-  const own: Look[] = [];
+  const own: LazyTab[] = [];
   const machines = podMachinesOf(world, pod);
   if (machines) own.push(['machine', () => machines]);
   own.push(['decisions', () => decisionsViewOf(state, undefined, `${namespace}/${name}`)]);
@@ -64,11 +64,11 @@ function podSubject(world: World, pod: Pod & KubeObject, looks: readonly Look[])
   return { health: podHealth(status, ready === total), state: status, looks: [...own, ...looks] };
 }
 
-function nodeSubject(world: World, node: Node & KubeObject, looks: readonly Look[]): Subject {
+function nodeSubject(world: World, node: Node & KubeObject, looks: readonly LazyTab[]): Subject {
   const { state } = world.kernel;
   const { name } = node.metadata;
   const host = state.hosts.get(name);
-  const own: Look[] = [['node', () => nodeTabOf(state, node)]];
+  const own: LazyTab[] = [['node', () => nodeTabOf(state, node)]];
   if (host?.powered === true) own.push(['iptables', () => iptablesOf(state, name)]);
   return { ...nodeHealth(node, host?.powered !== false), looks: [...own, ...looks] };
 }

@@ -13,7 +13,7 @@ import type { KubeObject, Node } from '../../k8s/api/types.ts';
 import { partView } from '../cluster/cluster-view.ts';
 import { configTabOf } from './config.ts';
 import { objectSubject } from './inspect-object.ts';
-import type { Inspection, Look, Subject, TabId } from './inspection.ts';
+import type { Inspection, LazyTab, Subject, TabId } from './inspection.ts';
 import { lastLogOf, partLogOf } from './log.ts';
 import { machineTabOf } from './machine.ts';
 import { nodeTabOf } from './node.ts';
@@ -37,7 +37,7 @@ function partSubject(world: World, id: string): Subject | undefined {
   const program = id.slice(slash + 1);
   const process = processOf(state, id);
   const part = partView(host.name, program, process, host.powered, true);
-  const looks: Look[] = [];
+  const looks: LazyTab[] = [];
   if (process) looks.push(['machine', () => machineTabOf(world, process)]);
   if (program === 'etcd') looks.push(['raft', () => raftOf(state, host.name)]);
   if (process && program === 'kube-scheduler') looks.push(['decisions', () => decisionsViewOf(state, host.name)]);
@@ -49,8 +49,8 @@ function partSubject(world: World, id: string): Subject | undefined {
   if (process && hasQueue(process)) looks.push(['queue', () => queuesOf(state, process)]);
   if (process && hasCaches(process)) looks.push(['caches', () => cachesOf(state, process)]);
   if (runs(process, 'kube-apiserver')) looks.push(['watchers', () => watchersOf(state, process.memory)]);
-  const config: Look = ['config', () => configTabOf(kernel, host, program, process)];
-  const log: Look = ['log', () => (process ? partLogOf : lastLogOf)(kernel, host, program)];
+  const config: LazyTab = ['config', () => configTabOf(kernel, host, program, process)];
+  const log: LazyTab = ['log', () => (process ? partLogOf : lastLogOf)(kernel, host, program)];
   // If the component is down, show its log first.
   looks.push(...(process ? [config, log] : [log, config]));
   return { health: part.health, state: part.state, looks };

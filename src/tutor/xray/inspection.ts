@@ -45,9 +45,9 @@ export interface Inspection {
 }
 
 /** A tab with a function that computes its content when it is opened. */
-export type Look = readonly [TabId, () => TabView | undefined];
+export type LazyTab = readonly [TabId, () => TabView | undefined];
 
 export interface Subject extends Pick<Inspection, 'health' | 'state'> {
   /** In the order of the tabs. */
-  readonly looks: readonly Look[];
+  readonly looks: readonly LazyTab[];
 }

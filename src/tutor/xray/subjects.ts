@@ -7,7 +7,7 @@ import type { Kind } from '../../k8s/api/kind.ts';
 import { allKinds } from '../../k8s/api/kinds.ts';
 import type { KubeObject } from '../../k8s/api/types.ts';
 import { memoizeLast } from '../../lib/memoize-last.ts';
-import { createClusterLook } from '../cluster/cluster-view.ts';
+import { createClusterReader } from '../cluster/cluster-view.ts';
 
 /** Not listed, because there are many and they are shown with the object they refer to. */
 const unlisted = /^(events|leases)$/;
@@ -25,7 +25,7 @@ function findSubjects(world: World, like: string | undefined): string[] {
   const kindName = like?.slice(0, like.indexOf('/'));
   const kind = allKinds.find(({ singular, stored }) => stored && singular === kindName);
   if (kind) return objectsOf(state, kind.plural).map((object) => subjectId(kind, object));
-  const parts = createClusterLook(() => world)().nodes.flatMap((node) => node.parts.map(({ id }) => id));
+  const parts = createClusterReader(() => world)().nodes.flatMap((node) => node.parts.map(({ id }) => id));
   if (like !== undefined) return parts;
   const kinds = allKinds.filter(({ stored, plural }) => stored && !unlisted.test(plural));
   return [...parts, ...kinds.flatMap((each) => objectsOf(state, each.plural).map((object) => subjectId(each, object)))];

@@ -1,5 +1,5 @@
 /** Keys of the input line of a filter, of the palette, and of the question for a name. */
-import { type Asking, filterTarget, withAsking, withFilter } from '../../tutor/find.ts';
+import { filterTarget, type InputLine, withFilter, withInputLine } from '../../tutor/find.ts';
 import type { Session } from '../../tutor/session.ts';
 import { createEditor, insert, pressKey } from '../../tutor/shell/line-editor.ts';
 import { paletteRows } from '../parts/palette.ts';
@@ -14,11 +14,11 @@ export function findActions(session: Session, look: () => Scene, follow: (click:
       if (find.asking?.kind === 'palette') closeLine();
       // It would lead out of the exam, to the lessons that its tasks come from.
       else if (look().screen === 'exam') session.say(session.text().exam.noSearch);
-      else session.move({ find: withAsking(find, 'palette') });
+      else session.move({ find: withInputLine(find, 'palette') });
     },
     filter() {
       if (look().screen === 'welcome' && filterTarget(look()) === 'lessons') session.give('list');
-      session.move({ find: withAsking(withFilter(session.state.find, filterTarget(look()), ''), 'filter') });
+      session.move({ find: withInputLine(withFilter(session.state.find, filterTarget(look()), ''), 'filter') });
     },
     cancelFind() {
       if (session.state.find.asking?.kind === 'filter') clearFilter(session);
@@ -42,7 +42,7 @@ export function findActions(session: Session, look: () => Scene, follow: (click:
 }
 
 /** Keys without an action, and pasted text, edit the line. */
-export function typeFind(session: Session, asking: Asking, name: string, text: string): void {
+export function typeFind(session: Session, asking: InputLine, name: string, text: string): void {
   const before = text !== '' && asking.isProposal ? createEditor() : asking.editor;
   const editor = name === 'paste' ? insert(before, text.split('\n', 1)[0] ?? '') : pressKey(before, name, text)?.editor;
   if (!editor) return;

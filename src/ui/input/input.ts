@@ -4,7 +4,7 @@ import type { Session } from '../../tutor/session.ts';
 import { smallestScreen } from '../../tutor/state.ts';
 import { pasteInDocument, pressInDocument, type TextDocument } from '../../tutor/text-editor/document.ts';
 import type { Click } from '../rows.ts';
-import { isTyping, keyPlaceOf, type Scene } from '../scene.ts';
+import { isTyping, keyContextOf, type Scene } from '../scene.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { copyActions } from './copy.ts';
@@ -46,7 +46,7 @@ export function createInput(
   const press: (name: string, text: string) => void = (name, text) => {
     const scene = look();
     const { asking } = scene.state.find;
-    const place = keyPlaceOf(scene);
+    const place = keyContextOf(scene);
     const isLeftOver = name === 'enter' && hasConfirmedSaving;
     hasConfirmedSaving = false;
     if (isLeftOver) return;
@@ -85,12 +85,12 @@ export function createInput(
     const scene = look();
     const { asking } = scene.state.find;
     if (asking) typeFind(session, asking, 'paste', text);
-    else if (keyPlaceOf(scene) === 'editor') edit((document) => pasteInDocument(document, text));
+    else if (keyContextOf(scene) === 'editor') edit((document) => pasteInDocument(document, text));
     else if (isTyping(scene)) session.shell?.paste(text);
   };
 
   const scroll = (rows: number) => {
-    const place = keyPlaceOf(look());
+    const place = keyContextOf(look());
     const key = place === 'timeline' ? (rows > 0 ? 'right' : 'left') : rows > 0 ? 'down' : 'up';
     if (place !== 'editor' && place !== 'timeline' && place !== 'xray') return session.perform(() => scrollBy(rows));
     for (let row = 0; row < Math.abs(rows); row++) press(key, '');

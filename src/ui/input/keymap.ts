@@ -5,7 +5,7 @@
 import type { CommandId } from '../../tutor/commands/commands.ts';
 import type { Text } from '../../tutor/text/en.ts';
 
-export type Place = keyof Text['places'];
+export type KeyContext = keyof Text['places'];
 type Label = keyof Text['keys'];
 
 /** What only a terminal can do, because it depends on where things are drawn. */
@@ -27,7 +27,7 @@ export type ActionId = CommandId | ViewAction;
 export interface Binding {
   readonly keys: readonly string[];
   readonly action: ActionId;
-  readonly places: readonly Place[];
+  readonly places: readonly KeyContext[];
   /** Key of its name in the dictionaries. */
   readonly label: Label;
   /** The keys as shown on screen. */
@@ -40,20 +40,20 @@ export interface Binding {
 type Named = (ActionId & Label) | readonly [ActionId, Label];
 
 /** One row of the table. @param keys  separated by spaces */
-function bind(keys: string, shown: string, named: Named, places: readonly Place[], footer?: number): Binding {
+function bind(keys: string, shown: string, named: Named, places: readonly KeyContext[], footer?: number): Binding {
   const [action, label] = typeof named === 'string' ? [named, named] : named;
   return { keys: keys.split(' '), shown, action, places, footer, label };
 }
 
 const digits = '1 2 3 4 5 6 7 8 9';
-const home: readonly Place[] = ['welcome', 'list'];
-const viewing: readonly Place[] = ['map', 'xray', 'trace'];
-const examPages: readonly Place[] = ['examStart', 'examResult'];
+const home: readonly KeyContext[] = ['welcome', 'list'];
+const viewing: readonly KeyContext[] = ['map', 'xray', 'trace'];
+const examPages: readonly KeyContext[] = ['examStart', 'examResult'];
 /** Places where letters are short cuts, because nothing is typed there. */
-const withLetters: readonly Place[] = [...home, ...viewing, 'timeline', 'why', 'menu', 'window'];
-const scrolling: readonly Place[] = ['list', ...viewing, 'why', 'menu', 'window', ...examPages];
-const typing: readonly Place[] = ['prompt', 'exam', 'improvising'];
-const finding: readonly Place[] = ['filter', 'palette'];
+const withLetters: readonly KeyContext[] = [...home, ...viewing, 'timeline', 'why', 'menu', 'window'];
+const scrolling: readonly KeyContext[] = ['list', ...viewing, 'why', 'menu', 'window', ...examPages];
+const typing: readonly KeyContext[] = ['prompt', 'exam', 'improvising'];
+const finding: readonly KeyContext[] = ['filter', 'palette'];
 
 export const keymap: readonly Binding[] = [
   bind('enter', '⏎', 'start', ['welcome']),
@@ -163,7 +163,7 @@ export const keymap: readonly Binding[] = [
 ];
 
 /** @returns the binding of `key` in `place`, if any */
-export function bindingFor(key: string, place: Place): Binding | undefined {
+export function bindingFor(key: string, place: KeyContext): Binding | undefined {
   return (
     keymap.find((binding) => binding.places.includes(place) && binding.keys.includes(key)) ??
     keymap.find((binding) => binding.places.includes('anywhere') && binding.keys.includes(key))
@@ -171,7 +171,7 @@ export function bindingFor(key: string, place: Place): Binding | undefined {
 }
 
 /** @returns the bindings for the footer, in order */
-export function footerBindings(place: Place): readonly Binding[] {
+export function footerBindings(place: KeyContext): readonly Binding[] {
   return keymap
     .filter((binding) => binding.footer !== undefined && binding.places.includes(place))
     .sort((a, b) => (a.footer ?? 0) - (b.footer ?? 0));

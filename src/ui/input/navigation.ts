@@ -17,7 +17,7 @@ import { whyLines } from '../parts/why.ts';
 import { windowLines } from '../parts/window.ts';
 import type { Scene } from '../scene.ts';
 import { workPanes } from '../work/panes.ts';
-import { nextSubject, readOn } from './xray.ts';
+import { nextSubject, scrollTab } from './xray.ts';
 
 const within = (value: number, last: number) => Math.max(0, Math.min(last, value));
 const shown = (indexes: readonly (number | undefined)[]) => indexes.filter((index) => index !== undefined);
@@ -74,7 +74,7 @@ export function navigationActions(session: Session, look: () => Scene) {
       session.move({ windowTop: within(state.windowTop + rows, windowLines(scene).length - room.height) });
     else if (overlay === 'map')
       session.move({ partId: walk(pictureOf(scene).items, markedPart(scene), rows > 0 ? 'down' : 'up') });
-    else if (overlay === 'xray') readOn(session, scene, rows);
+    else if (overlay === 'xray') scrollTab(session, scene, rows);
     else if (overlay === 'trace') session.move({ trace: scrolledTrace(scene, distance) });
     else if (overlay === 'why') {
       const { row } = state.why;

@@ -3,7 +3,7 @@
  * are short cuts.
  */
 import { isAtPrompt, type TutorScene } from '../../tutor/scene.ts';
-import { placeOf } from '../scene.ts';
+import { screenContextOf } from '../scene.ts';
 import { bindingFor } from './keymap.ts';
 import type { Input } from './keys.ts';
 
@@ -18,7 +18,7 @@ export function createTypedAhead(look: () => TutorScene): TypedAhead {
   let waiting: Input[] = [];
   /** A letter that quits only does so at the start; after other text, it belongs to a command. */
   const isExit = ({ name, text }: Input & { type: 'key' }) =>
-    bindingFor(name, placeOf(look()))?.action === 'quit' && (text === '' || waiting.length === 0);
+    bindingFor(name, screenContextOf(look()))?.action === 'quit' && (text === '' || waiting.length === 0);
   return {
     holds(input) {
       if (!look().isLoading) return false;

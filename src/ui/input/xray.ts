@@ -26,7 +26,7 @@ export function xrayActions(session: Session, look: () => Scene) {
   };
 }
 
-export function readOn(session: Session, scene: Scene, rows: number): void {
+export function scrollTab(session: Session, scene: Scene, rows: number): void {
   const open = openTab(scene);
   if (!open) return;
   const { xray } = scene.state;

@@ -8,18 +8,18 @@ import type { Sketch } from './sketch.ts';
 export function drawTraffic(sketch: Sketch, { flying, progress, busy }: TrafficView): void {
   for (const pair of busy) {
     const [from = '', to = ''] = pair.split('>');
-    light(sketch, wayBetween(sketch, from, to).slice(0, -1), false);
+    highlight(sketch, pathBetween(sketch, from, to).slice(0, -1), false);
   }
   for (const hop of flying) {
-    const way = wayBetween(sketch, hop.from, hop.to);
-    light(sketch, way.slice(0, Math.max(2, Math.ceil(progress * way.length))), true);
+    const way = pathBetween(sketch, hop.from, hop.to);
+    highlight(sketch, way.slice(0, Math.max(2, Math.ceil(progress * way.length))), true);
     for (const end of [hop.from, hop.to]) underline(sketch, end);
   }
 }
 
 /** @returns the cells between two parts: up towards the API servers to where their paths meet, and down again */
-function wayBetween({ ways, items }: Sketch, from: string, to: string): readonly Point[] {
-  const [there, back] = [wayFrom(ways, from), wayFrom(ways, to)];
+function pathBetween({ ways, items }: Sketch, from: string, to: string): readonly Point[] {
+  const [there, back] = [pathFrom(ways, from), pathFrom(ways, to)];
   if (there !== back) {
     const [up, down] = [cellsAlong(there), cellsAlong(back)];
     let meeting: Point | undefined;
@@ -42,7 +42,7 @@ function wayBetween({ ways, items }: Sketch, from: string, to: string): readonly
   return line(a.y, b.y).map((y) => ({ x: a.x + a.width, y }));
 }
 
-function wayFrom(ways: Sketch['ways'], id: string): readonly Point[] {
+function pathFrom(ways: Sketch['ways'], id: string): readonly Point[] {
   return ways.get(id) ?? ways.get(`node/${id.slice(0, id.indexOf('/'))}`) ?? noWay;
 }
 
@@ -55,7 +55,7 @@ function line(from: number, to: number): number[] {
 
 const heads: Readonly<Record<string, string>> = { '1,0': '▸', '-1,0': '◂', '0,1': '▾', '0,-1': '▴' };
 
-function light({ canvas }: Sketch, way: readonly Point[], hasHead: boolean): void {
+function highlight({ canvas }: Sketch, way: readonly Point[], hasHead: boolean): void {
   for (const [index, cell] of way.entries()) {
     const before = way[index - 1];
     // Do not draw over the sender's frame.

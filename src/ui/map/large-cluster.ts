@@ -36,8 +36,10 @@ export function drawLargeCluster(
   const shown = sick.length > end - y ? sick.slice(0, Math.max(0, end - y - 1)) : sick;
   if (shown.length > 0) y = drawNodeLines(sketch, view, shown, pods, trunk, y);
   if (shown.length < sick.length) canvas.write(2, y++, text.map.moreUnwell(sick.length - shown.length), 'bad');
-  const unwell = view.pods.filter(({ health, node }) => (health === 'broken' || health === 'warning') && node !== '');
-  for (const pod of unwell.slice(0, Math.max(0, Math.floor((end - y) / 2)))) {
+  const unhealthy = view.pods.filter(
+    ({ health, node }) => (health === 'broken' || health === 'warning') && node !== '',
+  );
+  for (const pod of unhealthy.slice(0, Math.max(0, Math.floor((end - y) / 2)))) {
     drawPod(sketch, pod, 2, y, canvas.width - 14);
     canvas.write(canvas.width - 11, y++, pod.node, 'dim');
   }

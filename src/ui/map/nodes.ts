@@ -147,11 +147,11 @@ function drawCard(
   let fitting = lines;
   if (lines.length > height) {
     // If rows are short, show all healthy parts in one row of symbols.
-    const wellParts = lines.filter((line) => line.kind === 'part' && isPlain(line.part.health));
-    const others = lines.filter((line) => !wellParts.includes(line));
-    drawWellParts(sketch, wellParts, x, y, width);
-    y += wellParts.length > 0 ? 1 : 0;
-    height -= wellParts.length > 0 ? 1 : 0;
+    const healthyParts = lines.filter((line) => line.kind === 'part' && isPlain(line.part.health));
+    const others = lines.filter((line) => !healthyParts.includes(line));
+    drawHealthyParts(sketch, healthyParts, x, y, width);
+    y += healthyParts.length > 0 ? 1 : 0;
+    height -= healthyParts.length > 0 ? 1 : 0;
     fitting = others.length > height ? others.slice(0, Math.max(0, height - 1)) : others;
     const hidden = others.length - fitting.length;
     if (hidden > 0) canvas.write(x + 1, y + height - 1, text.cluster.more(hidden), 'dim', width - 1);
@@ -171,7 +171,7 @@ function inShort(words: string, room: number): string {
   return words.replace('NotReady,SchedulingDisabled', 'NotReady').replace('Ready,SchedulingDisabled', 'cordoned');
 }
 
-function drawWellParts(sketch: Sketch, lines: readonly CardLine[], x: number, y: number, width: number): void {
+function drawHealthyParts(sketch: Sketch, lines: readonly CardLine[], x: number, y: number, width: number): void {
   let at = x;
   for (const [index, line] of lines.entries()) {
     if (line.kind !== 'part') continue;

@@ -2,9 +2,9 @@
 import { filterTarget } from '../../tutor/find.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
-import { footerBindings, type Place } from '../input/keymap.ts';
+import { footerBindings, type KeyContext } from '../input/keymap.ts';
 import { type Click, joined, type Row, rowsFrom } from '../rows.ts';
-import { keyPlaceOf, type Scene } from '../scene.ts';
+import { keyContextOf, type Scene } from '../scene.ts';
 import { withCursor } from '../work/output.ts';
 
 const footerWords: Readonly<Partial<Record<Scene['screen'], readonly WordCommand[]>>> = {
@@ -17,7 +17,7 @@ export function footerRow(scene: Scene): Row {
   const { state, text, theme } = scene;
   const { asking, filters } = state.find;
   const target = filterTarget(scene);
-  const place = keyPlaceOf(scene);
+  const place = keyContextOf(scene);
   if (asking && asking.kind !== 'palette') {
     const label =
       asking.kind === 'name' ? text.sandbox.name : `${theme.paint('key', '/')} ${text.find.filters[target]}`;
@@ -46,7 +46,7 @@ function filled(start: Row, pieces: readonly Row[], width: number): Row {
   );
 }
 
-function keysRow(start: string, place: Place, { state, text, theme }: Scene): Row {
+function keysRow(start: string, place: KeyContext, { state, text, theme }: Scene): Row {
   const bindings = footerBindings(place);
   const keys = bindings.map(({ keys: [first = '', second = first], label, shown }) => {
     const painted = ` ${theme.paint('key', shown)} ${theme.paint('dim', text.keys[label])} `;

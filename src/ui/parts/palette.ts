@@ -1,7 +1,7 @@
 /** The search for anything: the tutor's words and keys, lessons, the glossary's terms, and parts and objects of the cluster. */
 import { partsInOrder } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
-import type { Asking } from '../../tutor/find.ts';
+import type { InputLine } from '../../tutor/find.ts';
 import { findTerms } from '../../tutor/lessons/home-choices.ts';
 import { ends, firstAround, neutralise } from '../../tutor/line.ts';
 import { rank } from '../../tutor/matching.ts';
@@ -10,7 +10,7 @@ import { textFor } from '../../tutor/text/language.ts';
 import { wordsOn } from '../../tutor/words.ts';
 import { keymap } from '../input/keymap.ts';
 import type { Click } from '../rows.ts';
-import { placeOf, type Scene } from '../scene.ts';
+import { type Scene, screenContextOf } from '../scene.ts';
 import { withCursor } from '../work/output.ts';
 import { inside, type PaneView } from './pane.ts';
 
@@ -27,7 +27,7 @@ export interface PaletteRow {
 const mostRows = 16;
 
 /** @returns the matches, best first; without a query, the most useful items for this screen */
-export function paletteRows(scene: Scene, { editor }: Asking): readonly PaletteRow[] {
+export function paletteRows(scene: Scene, { editor }: InputLine): readonly PaletteRow[] {
   const query = editor.line.trim();
   const rows = [
     ...actionRows(scene),
@@ -41,7 +41,7 @@ export function paletteRows(scene: Scene, { editor }: Asking): readonly PaletteR
 /** @returns the pane, and for each of its lines the index of the row on it */
 export function paletteLayout(
   scene: Scene,
-  asking: Asking,
+  asking: InputLine,
 ): { pane: PaneView; indexes: readonly (number | undefined)[] } {
   const { state, theme, text } = scene;
   const size = { width: state.width, height: Math.min(state.height - 2, mostRows + 4) };
@@ -75,7 +75,7 @@ function actionRows(scene: Scene): PaletteRow[] {
       remark: '',
       letters: `${word.en} ${word.es} ${en.wordsAbout[word.command]} ${es.wordsAbout[word.command]}`,
     }));
-  const place = placeOf({ ...scene, window: undefined });
+  const place = screenContextOf({ ...scene, window: undefined });
   return keymap
     .filter(({ action, places, shown }) => places.includes(place) && action !== 'palette' && !/[ –…]/.test(shown))
     .map(({ keys: [name = ''], label, shown }) => ({

@@ -1,6 +1,6 @@
 /** Draws a question with the audience's votes and, once revealed, the right answer. */
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
-import { favourite, votesOn } from '../../tutor/present/votes.ts';
+import { mostVoted, votesOn } from '../../tutor/present/votes.ts';
 import type { StageState } from '../../tutor/state.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import type { Text } from '../../tutor/text/en.ts';
@@ -24,7 +24,7 @@ export function roomQuestionLines(
   const most = Math.max(0, ...counts);
   // A single press may mean the whole audience, so show no count.
   const isCounted = counts.length > 1 || most > 1;
-  const said = options.findIndex(({ id }) => id === favourite(question, stage));
+  const said = options.findIndex(({ id }) => id === mostVoted(question, stage));
   const lines = options.flatMap(({ id, text }, index) => {
     const isAnswer = id === answer;
     const isWrong = answer !== undefined && !isAnswer && index === said;

@@ -5,9 +5,9 @@ import { holds } from '../../tutor/matching.ts';
 import { textFor } from '../../tutor/text/language.ts';
 import type { Health } from '../../tutor/view.ts';
 import { wordsOn } from '../../tutor/words.ts';
-import { keymap, type Place } from '../input/keymap.ts';
+import { type KeyContext, keymap } from '../input/keymap.ts';
 import { podSign } from '../map/sketch.ts';
-import { placeOf, type Scene } from '../scene.ts';
+import { type Scene, screenContextOf } from '../scene.ts';
 import { inside } from './pane.ts';
 
 /** A name, what it means, and more text by which a filter finds it. */
@@ -39,8 +39,8 @@ export function windowLines(scene: Scene): string[] {
 /** Begins with what works in the view from which the help was opened. */
 export function helpSections(scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, 'theme'>>): Section[] {
   const { progressPath, screen, state, text, theme } = scene;
-  const here = placeOf({ ...scene, window: undefined });
-  const keysOf = (place: Place): Section => [
+  const here = screenContextOf({ ...scene, window: undefined });
+  const keysOf = (place: KeyContext): Section => [
     text.places[place],
     keymap.filter(({ places }) => places.includes(place)).map(({ label, shown }) => [shown, text.keys[label]]),
   ];

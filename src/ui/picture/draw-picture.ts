@@ -179,8 +179,8 @@ function cutColumns(
   }
   return parts.map((part) => {
     const { box, head, tail, word, detail, top, gap, wanted } = part;
-    const hasAir = box.link !== undefined && gap > 0 && spare >= parts.length * 2;
-    const own = (widths.get(part) ?? 0) + (hasAir ? 2 : 0);
+    const hasPadding = box.link !== undefined && gap > 0 && spare >= parts.length * 2;
+    const own = (widths.get(part) ?? 0) + (hasPadding ? 2 : 0);
     const second = toWidth(own >= wanted ? word + detail : word, own);
     const first = head + tail(own - top);
     return { id: box.id, boxWidth: cells(head), lines: hasSecondRow ? [first, second] : [first] };

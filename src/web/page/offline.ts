@@ -36,10 +36,10 @@ self.addEventListener('fetch', (event) => {
   // The files of a version never change. The page itself names the newest version, so the network comes first.
   if (path.startsWith('app-'))
     event.respondWith(caches.match(request, { ignoreVary: true }).then((kept) => kept ?? fetch(request)));
-  else if (path === '' || path === 'index.html') event.respondWith(fetch(request).catch(keptPage));
+  else if (path === '' || path === 'index.html') event.respondWith(fetch(request).catch(cachedPage));
 });
 
-async function keptPage(): Promise<Response> {
+async function cachedPage(): Promise<Response> {
   return (await caches.match('index.html', { cacheName, ignoreVary: true })) ?? Response.error();
 }
 

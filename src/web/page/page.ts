@@ -109,8 +109,8 @@ function showPlace(place: Extract<ToPage, { type: 'place' }>): void {
 }
 
 function chooseLanguage(): PageLanguage {
-  const wishes = [link.lang, preference('language'), site['lang'], ...navigator.languages];
-  return wishes.map((wish) => wish?.slice(0, 2)).find((wish) => wish === 'en' || wish === 'es') ?? 'en';
+  const preferences = [link.lang, preference('language'), site['lang'], ...navigator.languages];
+  return preferences.map((wanted) => wanted?.slice(0, 2)).find((wanted) => wanted === 'en' || wanted === 'es') ?? 'en';
 }
 
 function showLanguage(): void {

@@ -1,5 +1,5 @@
 /** A follower's connection to the speaker, and the line at the top of the page that says where the speaker is. */
-import { type FollowerReport, roomIsFull, type SpeakerPlace } from '../../tutor/present/room.ts';
+import { type FollowerReport, roomIsFull, type SpeakerPosition } from '../../tutor/present/room.ts';
 import type { PageText } from '../../tutor/text/page.ts';
 import type { ToWorker } from '../messages.ts';
 import { button, element } from './element.ts';
@@ -20,7 +20,7 @@ export function joinRoom(words: () => PageText, send: (message: ToWorker) => voi
   const status = element('span', { id: 'room', role: 'status' });
   const address = new URL(`room?seat=${seatName()}`, location.href.replace(/^http/, 'ws'));
   let socket: WebSocket | undefined;
-  let speaker: SpeakerPlace | undefined;
+  let speaker: SpeakerPosition | undefined;
   let lastReport: FollowerReport | undefined;
   let isFollowing = true;
   let isFull = false;
@@ -45,7 +45,7 @@ export function joinRoom(words: () => PageText, send: (message: ToWorker) => voi
   const connect = () => {
     socket = new WebSocket(address);
     socket.onmessage = ({ data }) => {
-      const place: SpeakerPlace = JSON.parse(data);
+      const place: SpeakerPosition = JSON.parse(data);
       speaker = place;
       send({ type: 'speaker', place });
       // The speaker may have come back to this step, or started again.

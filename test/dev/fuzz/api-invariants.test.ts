@@ -29,7 +29,7 @@ function firstViolation(story: (cluster: TestCluster) => void, bug?: Bug): strin
   const found: string[] = [];
   world.runUntil = (time, until) =>
     runUntil(time, () => {
-      found.push(...checkStep(laws, world.kernel).map(({ law, detail }) => `${law}: ${detail}`));
+      found.push(...checkStep(laws, world.kernel).map(({ invariant, detail }) => `${invariant}: ${detail}`));
       return until?.() === true;
     });
   bug?.(world);
@@ -244,8 +244,8 @@ const lawful: readonly [string, (cluster: TestCluster) => void][] = [
 ];
 
 describe('the API invariants', { timeout: 60_000 }, () => {
-  it.each(stories)('find %s', (_, bug, law, story) => {
-    expect(firstViolation(story, bug)).toMatch(law);
+  it.each(stories)('find %s', (_, bug, invariant, story) => {
+    expect(firstViolation(story, bug)).toMatch(invariant);
   });
 
   it.each(lawful)('allow %s', (_, story) => {

@@ -28,7 +28,7 @@ it('K7 detects two running pods of one StatefulSet ordinal after a forced deleti
   cluster.run(10);
   const other = cluster.pod('db-0')?.spec.nodeName ?? '';
   const detail = `there are two of default/db-0, on ${[node, other].sort().join(' and on ')}`;
-  expect(checkMoment(kernel.state)).toEqual([{ law: 'K7', detail }]);
+  expect(checkMoment(kernel.state)).toEqual([{ invariant: 'K7', detail }]);
 });
 
 it('K13 allows a StatefulSet to count a failed pod while a quota blocks the pod before it', () => {
@@ -49,7 +49,7 @@ it('K13 allows a StatefulSet to count a failed pod while a quota blocks the pod 
   cluster.run(30);
   expect(cluster.pod('db-0')).toBeUndefined();
   expect(cluster.pod('db-1')?.status?.phase).toBe('Failed');
-  expect(checkQuiet(cluster.world.kernel).filter(({ law }) => law === 'K13')).toEqual([]);
+  expect(checkQuiet(cluster.world.kernel).filter(({ invariant }) => invariant === 'K13')).toEqual([]);
 });
 
 /** Deletes a pod by force whose container ignores SIGTERM, so that its volume stays mounted while the next pod starts on another node. */
@@ -79,7 +79,7 @@ function moveVolume(bug?: Bug) {
   const laws = new Set<string>();
   for (let seconds = 0; seconds < 40; seconds++) {
     cluster.run(1);
-    for (const { law } of checkMoment(cluster.world.kernel.state)) laws.add(law);
+    for (const { invariant } of checkMoment(cluster.world.kernel.state)) laws.add(invariant);
   }
   return { laws: [...laws], phase: cluster.pod('second')?.status?.phase };
 }
@@ -93,5 +93,5 @@ it("L4 counts Calico's bird as part of the container that started it", () => {
   const { single } = NAMED_CLUSTERS;
   const { kernel } = testCluster({ ...single, network: 'none', addons: { ...single.addons, calico: true } }).world;
   expect([...kernel.state.processes.keys()].filter((id) => id.endsWith('/bird'))).toHaveLength(2);
-  expect(checkQuiet(kernel).filter(({ law }) => law === 'L4')).toEqual([]);
+  expect(checkQuiet(kernel).filter(({ invariant }) => invariant === 'L4')).toEqual([]);
 });

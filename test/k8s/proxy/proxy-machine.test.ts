@@ -76,7 +76,7 @@ describe('kube-proxy', () => {
     expect(checkNetfilter(world.kernel.state)).toEqual([]);
     iptables(networkOf(world.kernel.state, 'node-2').netfilter, ['-t', 'nat', '-D', 'KUBE-SERVICES', '1']);
     expect(checkNetfilter(world.kernel.state)).toMatchObject([
-      { law: 'K15', detail: expect.stringContaining('KUBE-SERVICES') },
+      { invariant: 'K15', detail: expect.stringContaining('KUBE-SERVICES') },
     ]);
   });
 

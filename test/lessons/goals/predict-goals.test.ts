@@ -2,14 +2,14 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, test } from 'vitest';
 import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun, type Run } from '../../../src/lessons/run.ts';
+import { createRun, type LessonPlay } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../../src/node/files.ts';
 import { viewOf } from '../../../src/tutor/lessons/lesson-view.ts';
 
 const second = 1_000_000;
 
-async function begin(track: string, id: string): Promise<Run> {
+async function begin(track: string, id: string): Promise<LessonPlay> {
   const { lessons } = loadLessons(nodeFiles, [
     fileURLToPath(new URL(`../../../lessons-content/${track}`, import.meta.url)),
   ]);
@@ -19,12 +19,12 @@ async function begin(track: string, id: string): Promise<Run> {
   return run;
 }
 
-async function type(run: Run, lines: readonly string[] = []): Promise<void> {
+async function type(run: LessonPlay, lines: readonly string[] = []): Promise<void> {
   for (const line of lines) await run.prepared.shell.run(line, () => {}, new AbortController().signal);
   await run.observe();
 }
 
-const comesIn = (run: Run) => viewOf(run, 0, 'en').goals.map(({ comesInSeconds }) => comesInSeconds);
+const comesIn = (run: LessonPlay) => viewOf(run, 0, 'en').goals.map(({ comesInSeconds }) => comesInSeconds);
 
 describe.each([
   ['apiserver', 'expired-certificates', 0],

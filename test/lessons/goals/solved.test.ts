@@ -4,7 +4,7 @@ import { beforeAll, expect, test, vi } from 'vitest';
 import * as goals from '../../../src/lessons/goals/goals.ts';
 import type { Lesson } from '../../../src/lessons/lesson.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun, type Run } from '../../../src/lessons/run.ts';
+import { createRun, type LessonPlay } from '../../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
 import { nodeFiles } from '../../../src/node/files.ts';
 import { stepAfterRepair, viewOf } from '../../../src/tutor/lessons/lesson-view.ts';
@@ -23,24 +23,24 @@ beforeAll(async () => {
 }, 120_000);
 
 /** Starts at the step that asks for the repair. */
-function atTheTask(): Run {
+function atTheTask(): LessonPlay {
   const run = createRun(lesson, enter(start.world.fork()));
   while (lesson.steps[run.state.stepIndex]?.goals.length === 0) run.next();
   return run;
 }
 
-async function live(run: Run, seconds: number): Promise<void> {
+async function live(run: LessonPlay, seconds: number): Promise<void> {
   for (let passed = 0; passed < seconds; passed++) {
     run.prepared.world.advance(second);
     await run.observe();
   }
 }
 
-async function type(run: Run, ...lines: readonly string[]): Promise<void> {
+async function type(run: LessonPlay, ...lines: readonly string[]): Promise<void> {
   for (const line of lines) await run.prepared.shell.run(line, () => {}, new AbortController().signal);
 }
 
-const goalStates = (run: Run) => viewOf(run, run.state.stepIndex, 'en').goals.map(({ state }) => state);
+const goalStates = (run: LessonPlay) => viewOf(run, run.state.stepIndex, 'en').goals.map(({ state }) => state);
 
 test('a goal still being confirmed on the last page completes the lesson automatically', async () => {
   const run = atTheTask();
@@ -139,7 +139,7 @@ test('a slow check from before the repair does not reopen a solved goal', async 
   const [goal] = Object.values(lesson.goals);
   const failure = await goals.check(run.prepared.world, goal!.predicate);
   let answer = () => {};
-  const slow = new Promise<goals.Finding>((resolve) => {
+  const slow = new Promise<goals.PredicateResult>((resolve) => {
     answer = () => resolve(failure);
   });
   const check = vi.spyOn(goals, 'check').mockReturnValueOnce(slow);

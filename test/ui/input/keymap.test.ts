@@ -6,14 +6,14 @@ import { OVERLAYS } from '../../../src/tutor/state.ts';
 import type { Text } from '../../../src/tutor/text/en.ts';
 import { decideLanguage, textFor } from '../../../src/tutor/text/language.ts';
 import { type Word, type WordCommand, words } from '../../../src/tutor/words.ts';
-import { type ActionId, keymap, type Place } from '../../../src/ui/input/keymap.ts';
+import { type ActionId, type KeyContext, keymap } from '../../../src/ui/input/keymap.ts';
 import { footerRow } from '../../../src/ui/parts/footer.ts';
 import { fakeScene } from '../fake-cluster.ts';
 
 const places = [...new Set(keymap.flatMap((binding) => binding.places))];
-const atPrompt: readonly Place[] = ['prompt', 'exam', 'improvising', 'anywhere'];
+const atPrompt: readonly KeyContext[] = ['prompt', 'exam', 'improvising', 'anywhere'];
 /** Places whose id means nothing to a reader. */
-const placeNames: Readonly<Partial<Record<Place, string>>> = {
+const placeNames: Readonly<Partial<Record<KeyContext, string>>> = {
   welcome: 'first screen',
   window: 'help, glossary',
   palette: 'search',
@@ -148,7 +148,7 @@ test('docs/KEYS.md matches the words and the keymap', () => {
     screens.join(', '),
   ]);
   const basics = [...en.help.basics.entries()].map(([index, [key, about]]) => [key, about, es.help.basics[index]![1]]);
-  const keyTable = (among: readonly Place[]) =>
+  const keyTable = (among: readonly KeyContext[]) =>
     table(
       ['Key', 'What it does', 'Qué hace', 'Where'],
       keymap
@@ -160,9 +160,9 @@ test('docs/KEYS.md matches the words and the keymap', () => {
           places.map((place) => placeNames[place] ?? place).join(', '),
         ]),
     );
-  const talk: readonly Place[] = ['presented', 'improvising'];
-  const exam: readonly Place[] = ['examStart', 'exam', 'examResult'];
-  const first: readonly Place[] = ['prompt', 'anywhere'];
+  const talk: readonly KeyContext[] = ['presented', 'improvising'];
+  const exam: readonly KeyContext[] = ['examStart', 'exam', 'examResult'];
+  const first: readonly KeyContext[] = ['prompt', 'anywhere'];
   const page = [
     '# Words and keys',
     'In a lesson, the cursor is always in the prompt. Enter, a digit and the words below do everything; the keys are short cuts.',

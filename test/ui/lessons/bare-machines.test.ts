@@ -2,12 +2,12 @@
 import { expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/cluster/world.ts';
 import { clusterRemark } from '../../../src/tutor/cluster/cluster-map.ts';
-import { createClusterLook } from '../../../src/tutor/cluster/cluster-view.ts';
+import { createClusterReader } from '../../../src/tutor/cluster/cluster-view.ts';
 import { textFor } from '../../../src/tutor/text/language.ts';
 
 test('bare machines are well although no kubelet runs', () => {
   const world = createWorld(NAMED_CLUSTERS.bare, 1);
-  const look = createClusterLook(() => world);
+  const look = createClusterReader(() => world);
   for (let i = 0; i < 6; i++) {
     world.advance(7_000_000);
     expect(clusterRemark(look(), textFor('en'))).toBe('3 nodes · 0 pods · all well');

@@ -1,12 +1,12 @@
 import { expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS } from '../../../src/cluster/world.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
-import { createClusterLook } from '../../../src/tutor/cluster/cluster-view.ts';
+import { createClusterReader } from '../../../src/tutor/cluster/cluster-view.ts';
 
 test('the map shows a machine of the cloud once it exists', async () => {
   const world = createWorld({ ...NAMED_CLUSTERS.cloud, addons: NAMED_CLUSTERS.single.addons }, 1);
   world.advance(10_000_000);
-  const look = createClusterLook(() => world);
+  const look = createClusterReader(() => world);
   const names = () => look().nodes.map(({ name }) => name);
   expect(names()).toEqual(['cp-1', 'node-1']);
   await enter(world).shell.runScript('cloud machines create general; sleep 30');

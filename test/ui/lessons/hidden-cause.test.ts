@@ -3,7 +3,7 @@ import { expect, test } from 'vitest';
 import { createRun } from '../../../src/lessons/run.ts';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { clusterRemark } from '../../../src/tutor/cluster/cluster-map.ts';
-import { createClusterLook } from '../../../src/tutor/cluster/cluster-view.ts';
+import { createClusterReader } from '../../../src/tutor/cluster/cluster-view.ts';
 import { describeCluster } from '../../../src/tutor/cluster/cluster-words.ts';
 import { taskOf } from '../../../src/tutor/lessons/lesson-view.ts';
 import { textFor } from '../../../src/tutor/text/language.ts';
@@ -18,7 +18,7 @@ const quiet = { flying: [], progress: 1, arrived: [], busy: new Set<string>() };
 async function open(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
   const run = createRun(lesson, await prepare(lesson));
-  const look = createClusterLook(
+  const look = createClusterReader(
     () => run.prepared.world,
     () => taskOf(run, run.state.stepIndex),
   );

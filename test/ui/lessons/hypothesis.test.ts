@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { beforeAll, describe, expect, test } from 'vitest';
 import type { Lesson } from '../../../src/lessons/lesson.ts';
 import { loadLessons } from '../../../src/lessons/load.ts';
-import { createRun, type Run } from '../../../src/lessons/run.ts';
+import { createRun, type LessonPlay } from '../../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
 import { canBeSeen } from '../../../src/lessons/verify/prove-texts.ts';
 import { nodeFiles } from '../../../src/node/files.ts';
@@ -28,11 +28,11 @@ const atTheQuestion = () => {
   run.next();
   return run;
 };
-const reads = (run: Run) =>
+const reads = (run: LessonPlay) =>
   notesOn({ ...fakeLesson, ...viewOf(run, run.state.stepIndex, 'en') }, textFor('en'))
     .map(({ markdown }) => markdown)
     .join('\n');
-const type = (run: Run, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
+const type = (run: LessonPlay, line: string) => run.prepared.shell.run(line, () => {}, new AbortController().signal);
 
 describe('a hypothesis', () => {
   test('without evidence asks the learner to look first, and is confirmed once it was printed', async () => {

@@ -1,6 +1,6 @@
 import { expect, test } from 'vitest';
 import { cells } from '../../../src/tutor/line.ts';
-import { beginning, type ReadingPlace } from '../../../src/tutor/state.ts';
+import { beginning, type TabPosition } from '../../../src/tutor/state.ts';
 import { fold } from '../../../src/ui/parts/xray/fold.ts';
 import { foldLines, moveBy, pageBy, type TabLines, windowOf } from '../../../src/ui/parts/xray/tab-lines.ts';
 
@@ -17,7 +17,7 @@ test('a log follows new lines, except while the user has scrolled up', () => {
 
 test('arrow keys move between links as in a text browser, and every row can be reached', () => {
   const tab: TabLines = { lines, links: new Map([0, 2, 40, 41, 99].map((row) => [row, `id ${row}`])) };
-  let place: ReadingPlace = beginning;
+  let place: TabPosition = beginning;
   const marked: (number | undefined)[] = [];
   const seen = new Set<number>();
   for (let step = 0; step < 150; step++) {

@@ -1,5 +1,5 @@
 /** The drawn lines of an X-ray tab with their links, and scrolling through them. */
-import type { ReadingPlace } from '../../../tutor/state.ts';
+import type { TabPosition } from '../../../tutor/state.ts';
 import { inside } from '../pane.ts';
 import { fold } from './fold.ts';
 
@@ -56,7 +56,7 @@ export interface Window {
 }
 
 /** @returns the visible part and the selected link, adjusted to the current lines */
-export function windowOf({ lines, links, start }: TabLines, place: ReadingPlace, height: number): Window {
+export function windowOf({ lines, links, start }: TabLines, place: TabPosition, height: number): Window {
   const last = Math.max(0, lines.length - height);
   const wanted = place.top ?? (start === 'end' ? last : firstFor(start ?? 0, height));
   const top = Math.max(0, Math.min(wanted, last));
@@ -71,7 +71,7 @@ function firstFor(row: number, height: number): number {
 }
 
 /** Moves to the next link if it is visible, otherwise scrolls by one row, as text browsers do. */
-export function moveBy(tab: TabLines, place: ReadingPlace, height: number, step: 1 | -1): ReadingPlace {
+export function moveBy(tab: TabLines, place: TabPosition, height: number, step: 1 | -1): TabPosition {
   const { top, marked } = windowOf(tab, place, height);
   const next = (first: number) => {
     const rows = [...(tab.links?.keys() ?? [])].filter((row) => row >= first && row < first + height);
@@ -86,7 +86,7 @@ export function moveBy(tab: TabLines, place: ReadingPlace, height: number, step:
 }
 
 /** Scrolls by a page and moves the selection with it. */
-export function pageBy(tab: TabLines, place: ReadingPlace, height: number, step: 1 | -1): ReadingPlace {
+export function pageBy(tab: TabLines, place: TabPosition, height: number, step: 1 | -1): TabPosition {
   const { top } = windowOf(tab, place, height);
   const to = scrollTo(tab, top + step * Math.max(1, height - 1), height);
   return { top: to, marked: step === 1 ? tab.lines.length : -1 };

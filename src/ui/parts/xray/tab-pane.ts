@@ -31,11 +31,11 @@ export function placeInTab(tab: TabLines, { top }: Window, rows: number): string
 export function tabBorder(titles: readonly string[], open: number, place: string, width: number, theme: Theme): string {
   const border = borderPainter(theme, true);
   const { names, isTight } = fitted(titles, open, width - 4);
-  const air = isTight ? '' : ' ';
+  const padding = isTight ? '' : ' ';
   const tabs = names.map((name, at) => {
     const number = theme.paint('key', String(at + 1));
-    if (at !== open) return `${air}${number} ${theme.paint('dim', name)}${air}`;
-    return `${border('┤')}${air}${number} ${theme.paint('heading', name)}${air}${border('├')}`;
+    if (at !== open) return `${padding}${number} ${theme.paint('dim', name)}${padding}`;
+    return `${border('┤')}${padding}${number} ${theme.paint('heading', name)}${padding}${border('├')}`;
   });
   const left = `${border('╭─')}${isTight ? ' ' : ''}${tabs.join(isTight ? ' ' : border('─'))}${isTight ? ' ' : ''}`;
   const free = width - cells(left) - 2;

@@ -4,7 +4,7 @@ import { objectsOf, partsOfTarget } from '../../cluster/observe/objects.ts';
 import type { World } from '../../cluster/world.ts';
 import { findKind } from '../../k8s/api/kinds.ts';
 import type * as Api from '../../k8s/api/types.ts';
-import { look } from '../../lessons/goals/goals.ts';
+import { checkPassive } from '../../lessons/goals/goals.ts';
 import { isPassive, type Lesson, type Predicate } from '../../lessons/lesson.ts';
 import type { RunState } from '../../lessons/run.ts';
 import { subjectId } from '../xray/subjects.ts';
@@ -18,7 +18,7 @@ export interface PictureOptions {
   readonly goals: RunState['goals'];
 }
 
-export interface Sight {
+export interface PictureContext {
   readonly world: World;
   readonly words: Words;
   readonly isSecret: boolean;
@@ -63,7 +63,11 @@ interface Kinds {
 
 const aboutObjects: readonly Predicate['kind'][] = ['exists', 'like', 'log', 'object', 'podsReady', 'release'];
 
-export function sightOf(world: World, lesson: Lesson, { isSecret, language, goals }: PictureOptions): Sight {
+export function pictureContextOf(
+  world: World,
+  lesson: Lesson,
+  { isSecret, language, goals }: PictureOptions,
+): PictureContext {
   const lists = new Map<string, readonly Api.KubeObject[]>();
   const isBuilding = lesson.mode === 'learn' && lesson.picture.length > 0;
   const shown = Object.entries(lesson.goals).filter(
@@ -83,8 +87,8 @@ export function sightOf(world: World, lesson: Lesson, { isSecret, language, goal
         const isMet = since !== undefined || isKeptOpen || (hasFailed ? false : undefined);
         return { predicate, isMet, detail: detail?.en ?? '', isOpen: isKeptOpen || (hasFailed && and.length > 0) };
       }
-      const isMet = look(world, predicate).met;
-      const lacksMore = and.some((each) => (isPassive(each) ? !look(world, each).met : hasFailed));
+      const isMet = checkPassive(world, predicate).met;
+      const lacksMore = and.some((each) => (isPassive(each) ? !checkPassive(world, each).met : hasFailed));
       return { predicate, isMet, detail: '', isOpen: !isMet || isKeptOpen || lacksMore };
     }),
     all<Kind extends keyof Kinds>(kind: Kind, namespace?: string) {
@@ -100,14 +104,14 @@ type PredicateOf<Kind> = Extract<Predicate, { kind: Kind }>;
 
 /** The goals of this kind that `isAbout` accepts. They count as drawn from now on. */
 export function take<Kind extends Predicate['kind']>(
-  sight: Sight,
+  context: PictureContext,
   kind: Kind,
   isAbout: (predicate: PredicateOf<Kind>) => boolean = () => true,
 ): Verdict<PredicateOf<Kind>>[] {
-  const taken = sight.goals
+  const taken = context.goals
     .filter((goal): goal is Verdict<PredicateOf<Kind>> => goal.predicate.kind === kind)
     .filter(({ predicate }) => isAbout(predicate));
-  for (const goal of taken) sight.drawn.add(goal);
+  for (const goal of taken) context.drawn.add(goal);
   return taken;
 }
 
@@ -116,7 +120,7 @@ export const good = (word: string): State => ({ health: 'good', word });
 export const warning = (word: string): State => ({ health: 'warning', word });
 export const broken = (word: string): State => ({ health: 'broken', word });
 export const off = (word: string): State => ({ health: 'off', word });
-export const absent = ({ isBuilding, words }: Sight): State => (isBuilding ? off : broken)(words.missing);
+export const absent = ({ isBuilding, words }: PictureContext): State => (isBuilding ? off : broken)(words.missing);
 
 /** The first state that is a trouble, else the first that says anything. */
 export function worstOf(...states: readonly (State | false | undefined)[]): State {

@@ -4,7 +4,7 @@ import { quoteRegex } from '../../lib/regex/quote.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { readSettings } from '../../lib/yaml/settings.ts';
 
-export interface Complaint {
+export interface SchemaError {
   readonly file: string;
   /** From 1; 0 = the whole file. */
   readonly line: number;
@@ -17,10 +17,10 @@ const MAX_BYTES = 256 * 1024;
 interface Source {
   readonly file: string;
   readonly lines: readonly string[];
-  readonly complaints: Complaint[];
+  readonly complaints: SchemaError[];
 }
 
-export class Place {
+export class YamlPosition {
   /** Undefined if the field is missing. */
   readonly value: unknown;
   readonly #source: Source;
@@ -40,14 +40,14 @@ export class Place {
       : {};
   }
 
-  at(name: string): Place {
-    return new Place(this.fields[name], this.#source, [...this.#path, name]);
+  at(name: string): YamlPosition {
+    return new YamlPosition(this.fields[name], this.#source, [...this.#path, name]);
   }
 
-  item(index: number): Place {
+  item(index: number): YamlPosition {
     const [name = '', ...path] = [...this.#path].reverse();
     const value = Array.isArray(this.value) ? this.value[index] : undefined;
-    return new Place(value, this.#source, [...path.reverse(), `${name}[${index}]`]);
+    return new YamlPosition(value, this.#source, [...path.reverse(), `${name}[${index}]`]);
   }
 
   complain(message: string): void {
@@ -57,7 +57,7 @@ export class Place {
 }
 
 /** Parses a YAML text; if it is invalid or not a map, adds a complaint and returns undefined. */
-export function readYaml(file: string, text: string, complaints: Complaint[]): Place | undefined {
+export function readYaml(file: string, text: string, complaints: SchemaError[]): YamlPosition | undefined {
   const fail = (line: number, message: string) => {
     complaints.push({ file, line, field: '', message });
     return undefined;
@@ -69,7 +69,7 @@ export function readYaml(file: string, text: string, complaints: Complaint[]): P
   if (!read.ok) return fail(read.line, `is not YAML: ${read.problem}`);
   const { value } = read;
   if (typeof value !== 'object' || value === null || Array.isArray(value)) return fail(1, 'must be a map of fields');
-  return new Place(value, { file, lines, complaints });
+  return new YamlPosition(value, { file, lines, complaints });
 }
 
 /** The line of a path, as far as its keys can be found; from 1. */

@@ -4,32 +4,32 @@ import type { Session } from './session.ts';
 import type { ShellPane } from './shell/shell-pane.ts';
 
 /** @returns a function to call whenever the lesson has changed */
-export function createLessonTeller(session: Session): () => void {
-  const saidIn = new WeakMap<ShellPane, Set<string>>();
+export function createLessonAnnouncer(session: Session): () => void {
+  const announcedIn = new WeakMap<ShellPane, Set<string>>();
   return () => {
     const { run, shell } = session;
     const { lesson, screen, text } = session.scene();
     // An audience hears these things from the speaker.
     if (!run || !shell || !lesson || screen === 'talk') return;
-    const said = saidIn.get(shell) ?? new Set();
-    saidIn.set(shell, said);
+    const announced = announcedIn.get(shell) ?? new Set();
+    announcedIn.set(shell, announced);
     const notes = notesOn(lesson, text);
     const keys = new Set([...notes.map(({ key }) => key), ...(lesson.isSolved ? ['cure'] : [])]);
-    for (const key of said) {
+    for (const key of announced) {
       if (keys.has(key) || !isTakenBack(key)) continue;
       shell.takeBack(key);
-      said.delete(key);
+      announced.delete(key);
     }
     for (const note of notes) {
-      if (said.has(note.key ?? '')) continue;
-      said.add(note.key ?? '');
+      if (announced.has(note.key ?? '')) continue;
+      announced.add(note.key ?? '');
       shell.tell(note);
     }
-    if (!lesson.isSolved || said.has('cure')) return;
-    said.add('cure');
+    if (!lesson.isSolved || announced.has('cure')) return;
+    announced.add('cure');
     run
       .cure(session.state.language)
-      .then((cure) => cure && said.has('cure') && shell.tell(cureNote(cure, text)))
+      .then((cure) => cure && announced.has('cure') && shell.tell(cureNote(cure, text)))
       .catch(session.options.onBug);
   };
 }

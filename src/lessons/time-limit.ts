@@ -1,0 +1,13 @@
+import { SECOND } from '../lib/units.ts';
+import type { Gateway } from '../terminal/gateway.ts';
+
+/** Interrupts a command, as with Ctrl-C, that still runs after this much virtual time, so that a check fails instead of hanging. */
+export function withinLimit<T>(
+  gateway: Gateway,
+  limitSeconds: number,
+  run: (signal: AbortSignal) => Promise<T>,
+): Promise<T> {
+  const interrupt = new AbortController();
+  const cancel = gateway.alarm(gateway.world.now + limitSeconds * SECOND, () => interrupt.abort());
+  return run(interrupt.signal).finally(cancel);
+}
