@@ -3,6 +3,7 @@
 import type { Software } from '../apps/app.ts';
 import type { KubeObject } from '../k8s/api/types.ts';
 import type { PublishedRepository } from '../k8s/manifests/published-chart.ts';
+import type { Diagnosis } from './diagnosis.ts';
 
 export interface Addon<Key extends string = never> extends Software {
   /** The name of its folder. */
@@ -17,6 +18,8 @@ export interface Addon<Key extends string = never> extends Software {
   readonly repository?: PublishedRepository;
   /** Files that every laptop has, by path. */
   readonly examples?: Readonly<Record<string, string>>;
+  /** Its rules for `why`. */
+  readonly diagnosis?: Diagnosis;
 }
 
 /** How a cluster file installs an add-on. */

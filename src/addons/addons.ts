@@ -36,6 +36,7 @@ import { traefik } from './traefik/index.ts';
 
 /** In the order of installation, on which the hash chain depends. */
 export const ADDONS = [
+  coredns,
   cloudControllerManager,
   cloudDisks,
   clusterAutoscaler,
@@ -56,7 +57,6 @@ export const ADDONS = [
   alertmanager,
   argoCd,
   certManager,
-  coredns,
   csi,
   dashboards,
   etcdOperator,

@@ -1,6 +1,8 @@
-/** A problem and its causes: a tree whose leaves are inputs, because nothing breaks by itself in the simulation. */
+/** What all core rules share: the investigation, its machines and processes, and ways to create and merge findings. */
 
+import { type DiagnosisContext, type Finding, type Findings, findingsIn } from '../addons/diagnosis.ts';
 import { objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import type { Memories, ProcessOf } from '../cluster/observe/processes.ts';
 import { hostsOf } from '../cluster/spec/hosts.ts';
 import type { HostSpec } from '../cluster/spec/spec.ts';
 import type { ClusterSpec, LoggedInput, World } from '../cluster/world.ts';
@@ -9,21 +11,14 @@ import type { Kernel } from '../kernel/kernel.ts';
 import type { KernelState, Process } from '../kernel/state.ts';
 import { type Retired, storyOf } from './then-and-now.ts';
 import { type WhyWords, whyEnglish } from './words-en.ts';
+import { whySpanish } from './words-es.ts';
 
-export interface Finding {
-  says(words: WhyWords): string;
-  /** Virtual time; set for inputs. */
-  readonly atUs?: number;
-  /** True for additional information that is no cause, such as what replaced a removed flag. */
-  readonly isRemark?: boolean;
-  readonly because: readonly Finding[];
-}
+export type { Finding };
 
 /** The data available to an investigation. */
-export interface Investigation {
+export interface Investigation extends DiagnosisContext {
   readonly spec: ClusterSpec;
   readonly kernel: Kernel;
-  readonly state: KernelState;
   readonly inputs: readonly LoggedInput[];
   /** The running processes by program. */
   readonly running: ReadonlyMap<string, readonly Process[]>;
@@ -92,10 +87,18 @@ export function nodeOfMachine({ state }: Investigation, host: string): string {
 }
 
 /** The running processes of a program, on all machines. */
+export function processesOf<P extends keyof Memories>(context: Investigation, program: P): readonly ProcessOf<P>[];
+export function processesOf(context: Investigation, program: string): readonly Process[];
 export function processesOf({ running }: Investigation, program: string): readonly Process[] {
   return running.get(program) ?? [];
 }
 
+export function processOf<P extends keyof Memories>(
+  context: Investigation,
+  host: string,
+  program: P,
+): ProcessOf<P> | undefined;
+export function processOf(context: Investigation, host: string, program: string): Process | undefined;
 export function processOf(context: Investigation, host: string, program: string): Process | undefined {
   return processesOf(context, program).find((each) => each.host === host);
 }
@@ -105,14 +108,12 @@ export function nameOf({ kind = '', metadata }: KubeObject): string {
   return `${kind.toLowerCase()}/${metadata.name}`;
 }
 
-type Causes = readonly (Finding | undefined)[];
+export type Says = (words: WhyWords) => string;
 
-export function finding(says: Finding['says'], ...because: Causes): Finding {
-  return { says, because: defined(because) };
-}
+export const finding = findingsIn<WhyWords>({ en: whyEnglish, es: whySpanish });
 
-export function remark(says: Finding['says']): Finding {
-  return { says, isRemark: true, because: [] };
+export function remark(says: Says): Finding {
+  return { ...finding(says), isRemark: true };
 }
 
 /** Adds what replaced retired flags, fields or kinds. */
@@ -125,7 +126,7 @@ export function causesOf({ because }: Finding): readonly Finding[] {
   return because.filter(({ isRemark }) => isRemark !== true);
 }
 
-export function defined(findings: Causes): readonly Finding[] {
+export function defined(findings: Findings): readonly Finding[] {
   return findings.filter((each) => each !== undefined);
 }
 
@@ -146,7 +147,7 @@ export function once(
 function rootsOf(found: Finding): readonly string[] {
   const { atUs, says } = found;
   const causes = causesOf(found);
-  return causes.length === 0 ? [`${atUs} ${atUs === undefined ? '' : says(whyEnglish)}`] : causes.flatMap(rootsOf);
+  return causes.length === 0 ? [`${atUs} ${atUs === undefined ? '' : says('en')}`] : causes.flatMap(rootsOf);
 }
 
 const MAX_CAUSES = 3;
@@ -160,12 +161,6 @@ export function distinct(findings: readonly (Finding | undefined)[], limit = MAX
     return roots.length > 0;
   };
   return defined(findings).filter(isNew).slice(0, limit);
-}
-
-/** Shortens a long message to its beginning and end, which is usually the important part. */
-export function shorten(message: string): string {
-  const text = message.replaceAll('\n', ' ').trim();
-  return text.length <= 180 ? text : `${text.slice(0, 90)} … ${text.slice(-85)}`;
 }
 
 /** The main process of a pod's container. */

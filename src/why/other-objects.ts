@@ -1,5 +1,6 @@
 /** Explains Jobs and CronJobs that fail, autoscalers without metrics, and APIServices that are not available. */
 
+import { latest, shorten } from '../addons/diagnosis.ts';
 import { isTrue, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
 import type { CronJob, KubeObject, Pod } from '../k8s/api/types.ts';
 import { nextTime } from '../k8s/controllers/jobs/cronjob-schedule.ts';
@@ -7,8 +8,8 @@ import { wallMs } from '../kernel/kernel.ts';
 import { parseCron } from '../lib/time/cron-schedule.ts';
 import { whyNoInstance } from './control-plane/components.ts';
 import { failedCreation, inputsOnRefusal } from './control-plane/refusals.ts';
-import { distinct, type Finding, finding, type Investigation, nameOf, once, shorten } from './finding.ts';
-import { inputOnServers, latest } from './past-inputs.ts';
+import { distinct, type Finding, finding, type Investigation, nameOf, once } from './finding.ts';
+import { inputOnServers } from './past-inputs.ts';
 import { LAST_APPLIED } from './then-and-now.ts';
 import { inputOnOwner, lastEvent } from './workloads/owners.ts';
 import { whyPod } from './workloads/pods.ts';

@@ -1,5 +1,6 @@
 /** Searches the input log for the user action that caused a problem; every chain of causes ends in one. */
 
+import { latest, type ObjectTarget } from '../addons/diagnosis.ts';
 import { kubeadmFiles } from '../cluster/bootstrap/files.ts';
 import { definitionOf, describeFault, type Fault } from '../cluster/faults/faults.ts';
 import { isChange } from '../cluster/input-effect.ts';
@@ -12,16 +13,14 @@ import type { ConfigMap, KubeObject } from '../k8s/api/types.ts';
 import type { AppRequest } from '../lib/network/http.ts';
 import { lastPatchOf } from './changed-fields.ts';
 import { changedLines } from './changed-lines.ts';
-import { type Finding, type Investigation, machinesOf } from './finding.ts';
+import { type Finding, finding, type Investigation, machinesOf, type Says } from './finding.ts';
 
-type Says = Finding['says'];
-
-/** @returns the newest input for which `tell` returns a description */
+/** @returns the newest input for which `describe` returns a description */
 function newest({ inputs }: Investigation, describe: (input: Input) => Says | undefined): Finding | undefined {
   for (let i = inputs.length - 1; i >= 0; i--) {
     const { input, at, refused } = inputs[i]!;
     const says = refused === true ? undefined : describe(input);
-    if (says !== undefined) return { says, atUs: at, because: [] };
+    if (says !== undefined) return { ...finding(says), atUs: at };
   }
   return undefined;
 }
@@ -31,11 +30,6 @@ function faultThat(matches: (fault: Fault) => boolean): (input: Input) => Says |
     input.type === 'fault' && !input.heal && matches(input.fault)
       ? (words) => words.injected(describeFault(input.fault).replace(/\s+/g, ' '))
       : undefined;
-}
-
-/** The newest of several causes: the earlier ones had not broken anything yet. */
-export function latest(...findings: readonly (Finding | undefined)[]): Finding | undefined {
-  return findings.reduce((last, one) => ((one?.atUs ?? -1) > (last?.atUs ?? -1) ? one : last), undefined);
 }
 
 /** The last fault of the machine itself: power, disk or clock. */
@@ -300,17 +294,6 @@ export function wasEvictionRequested({ inputs }: Investigation, { namespace, nam
   return inputs.some(
     ({ input }) => input.type === 'request' && isRequest(input.body) && input.body.path.includes(eviction),
   );
-}
-
-export interface ObjectTarget {
-  /** `deployments` */
-  readonly resource: string;
-  readonly namespace: string;
-  /** Undefined = any object of this kind and namespace. */
-  readonly name?: string;
-  readonly isDeletion?: boolean;
-  /** Only patches that name this field or key. */
-  readonly field?: string;
 }
 
 /** The newest request or fault that created, changed or deleted an object. */

@@ -3,6 +3,7 @@
  * engineer would: who should have acted? Is it running? Can it reach the others? What does it log? Who changed what it reads?
  */
 
+import { accountOf } from '../addons/diagnosis.ts';
 import { customObjects, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
 import { hostsOf } from '../cluster/spec/hosts.ts';
 import type { HostSpec } from '../cluster/spec/spec.ts';
@@ -17,7 +18,7 @@ import type {
   Pod,
   Service,
 } from '../k8s/api/types.ts';
-import type { Process } from '../kernel/state.ts';
+import { askAddonsAbout, DIAGNOSES } from './addon-rules.ts';
 import { whyNoCluster } from './control-plane/bare-machines.ts';
 import { whyNoCloud } from './control-plane/cloud.ts';
 import { retiredInUse, whyEtcdFull, whyNode, whyNoInstance, whyPart } from './control-plane/components.ts';
@@ -49,18 +50,16 @@ import {
   wasRemoved,
   withRetired,
 } from './finding.ts';
-import { whyMonitoring, whyPrometheus } from './monitoring.ts';
-import { whyMonitor } from './monitors.ts';
-import { whyNoNames, whyNoUpstream } from './network/names.ts';
+import { investigationOf } from './investigation.ts';
+import { whyNoNames } from './network/names.ts';
 import { whyOpenPorts, whyPodsFromUrl } from './network/open-ports.ts';
 import { whyUnreserved } from './network/pod-addresses.ts';
 import { limitsOf, whyNoLookups, whyPolicies, whyPolicy } from './network/policies.ts';
 import { GATEWAYS, whyGateway } from './network/route-controllers.ts';
-import { routes, whyRoute } from './network/routes.ts';
+import { whyRoute } from './network/routes.ts';
 import { limitsOfService, whyMasqueraded, whyNoAddress } from './network/services.ts';
 import { whyKubeletFails, whyRequestsFail } from './network/test-requests.ts';
 import { whyOldManifests } from './old-manifests.ts';
-import { whyOpenDashboard, whyOpenDashboards } from './open-dashboards.ts';
 import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotReady, whyReleases } from './other-objects.ts';
 import { lastInput } from './past-inputs.ts';
 import { whyRepeatedErrors } from './repeated-errors.ts';
@@ -70,7 +69,7 @@ import { whyBudget, whyNotDrained } from './workloads/budgets.ts';
 import { whyClaim, whyNotGrown, whyNotReclaimed } from './workloads/claims.ts';
 import { whyAllFinalizers, whyFinalizers, whyTerminating } from './workloads/deletions.ts';
 import { inputOnOwner, topOwnerOf } from './workloads/owners.ts';
-import { accountOf, whyCrashed, whyNotReloaded, whyPod } from './workloads/pods.ts';
+import { whyCrashed, whyNotReloaded, whyPod } from './workloads/pods.ts';
 import { whyLostFrom, whyLostPackets, whyUnreachable } from './workloads/probes.ts';
 import { whyNoPodNames } from './workloads/stateful-sets.ts';
 import { whyService, whyWorkload } from './workloads/workloads.ts';
@@ -88,7 +87,7 @@ const workloads = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet)$/;
 
 /** @param name `pod web-x`, `deployment/web`, `shop/robot`, `node-1`, `cp-1/etcd`, `etcd`; pod names may be abbreviated */
 export function why(world: World, name: string, words: WhyWords): readonly WhyLine[] {
-  const found = investigate(investigationOf(world), name);
+  const found = investigate(investigationOf(world, whyObject), name);
   if (found === undefined) {
     const stories = retiredCalled(name).map((retired) => storyOf(retired, words));
     const texts = stories.length > 0 ? stories : [words.unknown(name)];
@@ -99,7 +98,7 @@ export function why(world: World, name: string, words: WhyWords): readonly WhyLi
 
 /** All current problems, each cause once; empty if there are none. */
 export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
-  const context = investigationOf(world);
+  const context = investigationOf(world, whyObject);
   const missing = whyNoCluster(context) ?? whyEmptyData(context);
   if (missing !== undefined) return linesOf(missing, words, 0);
   const server = whyNoInstance(context, 'kube-apiserver');
@@ -110,12 +109,11 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
           ...whyNotDrained(context),
           ...whyObjects(context),
           ...whyAllFinalizers(context),
-          ...whyMonitoring(context),
-          ...whyOpenDashboards(context),
+          ...DIAGNOSES.flatMap(({ problems }) => problems?.(context) ?? []),
           ...whyDeniedLately(context),
           whyNoAddress(context),
           ...whyNoNames(context),
-          whyNoUpstream(context),
+          ...DIAGNOSES.flatMap(({ networkProblems }) => networkProblems?.(context) ?? []),
           ...whyPolicies(context),
           ...whyWebhooks(context),
           ...whyReleases(context),
@@ -151,7 +149,7 @@ function withLastChange(context: Investigation, findings: readonly Finding[]): r
   const [only] = findings;
   const change = findings.length === 1 && only?.because.length === 0 ? lastInput(context) : undefined;
   if (only === undefined || change === undefined) return findings;
-  return [{ ...only, because: [remark((words) => words.lastChange(change.says(words)))] }];
+  return [{ ...only, because: [remark((words) => words.lastChange(change.says(words.language)))] }];
 }
 
 /** Faults that no status shows. They are looked for last, because any other fault would make these tests fail too. */
@@ -205,7 +203,9 @@ function whyObjects(context: Investigation): readonly (Finding | undefined)[] {
       .filter(
         (object) => !isExaminedWithOwner(object) && !isStoppedOnPurpose(object) && !isLabelledLater(context, object),
       ),
-    ...[GATEWAYS, 'httproutes', 'ingressroutes'].flatMap((kind) => customObjects(context.state, kind)),
+    ...[GATEWAYS, 'httproutes', ...DIAGNOSES.flatMap(({ resources = [] }) => resources)].flatMap((kind) =>
+      customObjects(context.state, kind),
+    ),
   ];
   const investigateAll = (isWanted: (object: KubeObject) => boolean) =>
     objects
@@ -242,7 +242,7 @@ function isStoppedOnPurpose({ kind, metadata: { namespace = '' }, spec }: KubeOb
   return kind === 'CronJob' ? suspend === true : replicas === 0 && !/^kube-|-system$/.test(namespace);
 }
 
-/** Operators such as Longhorn's have Services that select labels which they give their pods only when needed. */
+/** Some operators have Services that select labels which they give their pods only when needed. */
 function isLabelledLater(context: Investigation, object: KubeObject): boolean {
   const { namespace = '' } = object.metadata;
   if (object.kind !== 'Service' || namespace === 'kube-system' || !namespace.endsWith('-system')) return false;
@@ -275,30 +275,13 @@ function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean
   return kind === 'APIService' || namespace.startsWith('kube-');
 }
 
-function investigationOf(world: World): Investigation {
-  const { kernel, inputs, spec } = world;
-  const running = new Map<string, Process[]>();
-  for (const process of kernel.state.processes.values()) {
-    if (process.exitCode !== undefined) continue;
-    if (!running.has(process.program)) running.set(process.program, []);
-    running.get(process.program)?.push(process);
-  }
-  return {
-    spec,
-    kernel,
-    state: kernel.state,
-    running,
-    inputs,
-    known: new Map(),
-    examine: whyObject,
-    fork: () => world.fork(),
-  };
-}
-
 function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
   const { says, atUs, because, isRemark } = found;
   const isRoot = depth > 0 && isRemark !== true && causesOf(found).length === 0;
-  return [{ depth, text: says(words), atUs, isRoot }, ...because.flatMap((cause) => linesOf(cause, words, depth + 1))];
+  return [
+    { depth, text: says(words.language), atUs, isRoot },
+    ...because.flatMap((cause) => linesOf(cause, words, depth + 1)),
+  ];
 }
 
 function investigate(context: Investigation, name: string): Finding | undefined {
@@ -406,16 +389,16 @@ function whyObject(context: Investigation, object: KubeObject): Finding | undefi
   if (object.kind === 'PersistentVolumeClaim')
     return whyClaim(context, object) ?? whyNotGrown(context, object as PersistentVolumeClaim);
   if (object.kind === 'PersistentVolume') return whyNotReclaimed(context, object as PersistentVolume);
-  if (/^(Global)?NetworkPolicy$/.test(object.kind ?? '')) return whyPolicy(context, object as NetworkPolicy);
+  if (object.kind === 'NetworkPolicy')
+    return askAddonsAbout(context, object) ?? whyPolicy(context, object as NetworkPolicy);
   if (object.apiVersion?.startsWith('gateway.') === true && object.kind === 'Gateway')
     return whyGateway(context, object);
   if (object.kind?.endsWith('WebhookConfiguration') === true) return whyWebhook(context, object);
   if (object.kind === 'ServiceAccount')
     return whyDenied(context, `system:serviceaccount:${namespace}:${name}`, namespace);
-  if (/^(Pod|Service)Monitor$/.test(object.kind ?? '')) return whyMonitor(context, object);
-  if (routes.test(object.kind ?? '')) return whyRoute(context, object);
+  if (object.kind === 'Ingress' || object.kind === 'HTTPRoute') return whyRoute(context, object);
   if (workloads.test(object.kind ?? '')) return whyWorkload(context, object);
-  if (object.kind !== 'Pod') return undefined;
+  if (object.kind !== 'Pod') return askAddonsAbout(context, object);
   const pod = object as Pod;
   const { component, tier } = pod.metadata.labels ?? {};
   return (
@@ -424,8 +407,7 @@ function whyObject(context: Investigation, object: KubeObject): Finding | undefi
       : undefined) ??
     whyPod(context, pod) ??
     whyNoLookups(context, pod) ??
-    whyPrometheus(context, pod) ??
-    whyOpenDashboard(context, pod) ??
+    askAddonsAbout(context, pod) ??
     whyDenied(context, accountOf(pod), namespace)
   );
 }

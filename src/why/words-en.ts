@@ -61,7 +61,6 @@ export const whyEnglish = {
     `No controller serves ${gateway}: its class ${name} names ${controller}, which has never answered.`,
   wrongCertificate: (ingress: string, secret: string, problem: string) =>
     `Clients of ${ingress} reject the certificate in secret/${secret}: ${problem}`,
-  noPool: 'MetalLB has no IPAddressPool. It has not read a ConfigMap since version 0.13.',
   usesRetired: (subject: string) => `${subject} relies on something that no longer works.`,
   says: (subject: string, message: string) => `${subject} says: ${message}`,
   suspended: (subject: string) => `${subject} is suspended: it starts no pods.`,
@@ -116,8 +115,6 @@ export const whyEnglish = {
   noIngressClass: (ingress: string, name: string, others: string) =>
     `No controller serves ${ingress}: ${name === '' ? 'it names no class' : `there is no IngressClass ${name}`}. The cluster has ${others || 'no IngressClass'}.`,
   classIdle: (ingress: string, name: string) => `No controller serves ${ingress}: none runs for the class ${name}.`,
-  plainRouter: (ingress: string, annotation: string) =>
-    `Traefik answers HTTPS for ${ingress} with 404, because none of its entry points has TLS. Add the annotation ${annotation}=true.`,
   neverAllowed: (user: string) => `no role has ever given ${user} that right`,
   nobodyToAsk: (subject: string) => `There is no news of ${subject}: no API server answers.`,
   denied: (message: string) => `The API server says no: ${message}`,
@@ -155,16 +152,8 @@ export const whyEnglish = {
   noCloudController: 'No cloud controller manager runs in this cluster.',
   noBalancer: (service: string, message: string) =>
     `${service} has no load balancer yet${message === '' ? '.' : `: ${message}`}`,
-  nobodyBalances: (service: string) =>
-    `${service} waits for a load balancer, and nothing in this cluster provides one. MetalLB does; a Service of type NodePort needs none.`,
   balancerGone: (service: string, ip: string) =>
     `${service} has the address ${ip}, but the cloud has no such load balancer. Its controller notices that when the Service changes.`,
-  notAnnounced: (service: string, ip: string) => `${service} has the address ${ip}, but no node answers for it.`,
-  notAdvertised: 'MetalLB has no L2Advertisement for the pool of this address.',
-  noAnnouncer:
-    'No node may announce it. That takes a speaker, no label node.kubernetes.io/exclude-from-external-load-balancers and, with externalTrafficPolicy Local, a ready pod.',
-  recordOfOther: (service: string, name: string, owner: string) =>
-    `${service} does not get the name ${name}: its DNS record belongs to ${owner === '' ? 'nobody that ExternalDNS knows' : `the owner “${owner}”`}.`,
   noRoute: (host: string, nodes: string) => `${host} has no route to the pods of ${nodes}.`,
   noPlugin: (node: string) =>
     `${node} has no network plugin: /etc/cni/net.d is empty. Install one, such as flannel or Calico.`,
@@ -175,24 +164,17 @@ export const whyEnglish = {
   shutOut: (service: string, policies: string) =>
     `No pod may reach ${service}: no rule of ${policies} allows any of them on its ports.`,
   limitedBy: (policies: string) => `Its traffic is limited by ${policies}.`,
-  ofCalico: (policy: string) =>
-    `not simulated: Calico's own policies. ${policy} has no effect; a NetworkPolicy of networking.k8s.io has.`,
   noLookups: (pod: string) => `${pod} cannot resolve names.`,
-  noUpstream: (addresses: string) =>
-    `Pods cannot resolve names outside of the cluster: CoreDNS forwards them to ${addresses}, where no name server listens.`,
   usesOwnDns: (pod: string, addresses: string) =>
     `${pod} asks the name server ${addresses} of its dnsConfig, not that of the cluster.`,
   notReclaimed: (volume: string, message: string) =>
     `${volume} has lost its claim, but has not been deleted${message === '' ? '.' : `: ${message}`}`,
   noNameServer: (host: string, address: string) =>
     `The kubelet of ${host} gives its pods the name server ${address}, but no Service has that address.`,
-  unknownDomain: (host: string, domain: string) =>
-    `Pods of ${host} look for Services in ${domain}, but the plugin kubernetes of CoreDNS does not serve that domain.`,
   strayPods: (host: string, pods: string) =>
     `Nobody reaches ${pods} on ${host}: their addresses belong to another node now. Delete these pods, and they get new ones.`,
   oldBridge: (host: string, bridge: string) =>
     `${bridge} on ${host} still has the address of the node's earlier range. Remove it with “ip link delete ${bridge}”: the next pod creates it again.`,
-  operatorWaits: (problem: string) => `Tigera's operator does not install Calico: ${problem}`,
   noRange: (node: string) =>
     `${node} has no range of addresses for its pods: the controller manager assigns them only with --allocate-node-cidrs.`,
   tunnelTooWide: (host: string, device: string, mtu: number, headers: number, narrow: string, room: number) =>
@@ -238,7 +220,6 @@ export const whyEnglish = {
   certificateExpired: (host: string, path: string) => `The certificate in ${path} on ${host} has expired.`,
   wrongKey: (host: string, certificate: string, key: string) =>
     `The certificate in ${certificate} on ${host} does not belong to the key in ${key}.`,
-  otherSubnet: (ip: string) => `${ip} is not in the subnet of the machines, so no ARP request for it reaches them.`,
   partGone: (part: string) => `${part} is not running.`,
   switchedOff: (part: string, controllers: string) =>
     `${part} does not run ${controllers}: see its flag --controllers.`,
@@ -249,15 +230,6 @@ export const whyEnglish = {
   partStalled: (part: string) => `${part} gets no news from the API server: its watches are silent.`,
   configIgnored: (part: string, problem: string) =>
     `${part} still works with its old settings, because it cannot read the new ones: ${problem}`,
-  noMetrics: (part: string, url: string, problem: string) => `${part} gets no metrics from ${url}: ${problem}`,
-  monitorIgnored: (prometheus: string, monitor: string, field: string, selector: string) =>
-    `${prometheus} does not select ${monitor}: its ${field} is ${selector}.`,
-  monitorFindsNone: (monitor: string, kind: string, selector: string) =>
-    `${monitor} finds no ${kind} with the labels ${selector}.`,
-  monitorWithoutPort: (monitor: string, kind: string, port: string) =>
-    `${monitor} wants the port ${port}, but no ${kind} that it selects has a port of that name.`,
-  openDashboard: (part: string, user: string, binding: string) =>
-    `Whoever reaches ${part} may do everything: it asks for no token and acts as ${user}, which ${binding} makes cluster-admin.`,
   openPort: (part: string, setting: string) => `${part} does not check what its clients may do (${setting}).`,
   podsFromUrl: (host: string, url: string) =>
     `The kubelet of ${host} runs whatever pods ${url} names (staticPodURL). Deleting them does not help.`,
@@ -329,12 +301,6 @@ export const whyEnglish = {
     `The API servers of ${one} and ${other} differ in ${flag}, so the answer to a request depends on which one gets it.`,
   closedDomain: (node: string, key: string) =>
     `The pod does not tolerate a taint of ${node}, but that node still counts as an empty domain of ${key}. With nodeTaintsPolicy: Honor it does not.`,
-  bodyTooLarge: (ingress: string, bytes: string) =>
-    `${ingress} has answered 413 to an upload of ${bytes} bytes. The annotation nginx.ingress.kubernetes.io/proxy-body-size sets the limit (default 1m).`,
-  outsideZone: (service: string, name: string, zone: string) =>
-    `${service} does not get the name ${name}: it is outside of the cloud's DNS zone, ${zone}.`,
-  outsideFilter: (service: string, name: string, filter: string) =>
-    `${service} does not get the name ${name}: ExternalDNS runs with --domain-filter=${filter}.`,
   noApiServer: 'No API server runs on these machines, so the components that do run are no cluster yet.',
   notServing: (part: string) => `${part} has started, but does not accept connections yet.`,
   noQuorum: (alive: number, members: number) =>

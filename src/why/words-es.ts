@@ -62,7 +62,6 @@ export const whySpanish: WhyWords = {
     `Ningún controlador atiende ${gateway}: su clase ${name} nombra a ${controller}, que nunca ha respondido.`,
   wrongCertificate: (ingress, secret, problem) =>
     `Los clientes de ${ingress} rechazan el certificado de secret/${secret}: ${problem}`,
-  noPool: 'MetalLB no tiene ningún IPAddressPool. Desde la versión 0.13 ya no lee un ConfigMap.',
   usesRetired: (subject) => `${subject} cuenta con algo que ya no funciona.`,
   says: (subject, message) => `${subject} dice: ${message}`,
   suspended: (subject) => `${subject} está suspendido: no arranca ningún pod.`,
@@ -114,8 +113,6 @@ export const whySpanish: WhyWords = {
   noIngressClass: (ingress, name, others) =>
     `Ningún controlador sirve ${ingress}: ${name === '' ? 'no nombra ninguna clase' : `no existe la IngressClass ${name}`}. El clúster ${others === '' ? 'no tiene ninguna IngressClass' : `tiene ${others}`}.`,
   classIdle: (ingress, name) => `Ningún controlador sirve ${ingress}: no hay ninguno en marcha para la clase ${name}.`,
-  plainRouter: (ingress, annotation) =>
-    `Traefik responde 404 al HTTPS de ${ingress}, porque ninguno de sus entry points tiene TLS. Añade la anotación ${annotation}=true.`,
   neverAllowed: (user) => `ningún rol le ha dado nunca ese permiso a ${user}`,
   nobodyToAsk: (subject) => `De ${subject} solo hay noticias viejas: ningún API server responde.`,
   denied: (message) => `El API server dice que no: ${message}`,
@@ -152,16 +149,8 @@ export const whySpanish: WhyWords = {
   noCloudController: 'En este clúster no funciona ningún cloud controller manager.',
   noBalancer: (service, message) =>
     `${service} no tiene balanceador de carga todavía${message === '' ? '.' : `: ${message}`}`,
-  nobodyBalances: (service) =>
-    `${service} espera un balanceador de carga, y en este clúster nada los proporciona. MetalLB sí; un Service de tipo NodePort no lo necesita.`,
   balancerGone: (service, ip) =>
     `${service} tiene la dirección ${ip}, pero la nube no tiene ese balanceador. Su controlador lo nota cuando cambia el Service.`,
-  notAnnounced: (service, ip) => `${service} tiene la dirección ${ip}, pero ningún nodo responde por ella.`,
-  notAdvertised: 'MetalLB no tiene ningún L2Advertisement para el pool de esta dirección.',
-  noAnnouncer:
-    'Ningún nodo puede anunciarla. Para eso necesita un speaker, no tener la etiqueta node.kubernetes.io/exclude-from-external-load-balancers y, con externalTrafficPolicy Local, un pod listo.',
-  recordOfOther: (service, name, owner) =>
-    `${service} no recibe el nombre ${name}: su registro DNS es de ${owner === '' ? 'nadie que conozca ExternalDNS' : `otro dueño, “${owner}”`}.`,
   noRoute: (host, nodes) => `${host} no tiene ruta a los pods de ${nodes}.`,
   noPlugin: (node) => `${node} no tiene plugin de red: /etc/cni/net.d está vacío. Instala uno, como flannel o Calico.`,
   notEnforced: (policy, nodes) =>
@@ -171,24 +160,17 @@ export const whySpanish: WhyWords = {
   shutOut: (service, policies) =>
     `Ningún pod puede llegar a ${service}: ninguna regla de ${policies} se lo permite en sus puertos.`,
   limitedBy: (policies) => `Su tráfico está limitado por ${policies}.`,
-  ofCalico: (policy) =>
-    `not simulated: las políticas propias de Calico. ${policy} no tiene efecto; una NetworkPolicy de networking.k8s.io sí.`,
   noLookups: (pod) => `${pod} no puede resolver nombres.`,
-  noUpstream: (addresses) =>
-    `Los pods no resuelven nombres de fuera del clúster: CoreDNS los reenvía a ${addresses}, donde no escucha ningún servidor de nombres.`,
   usesOwnDns: (pod, addresses) =>
     `${pod} pregunta al servidor de nombres ${addresses} de su dnsConfig, no al del clúster.`,
   notReclaimed: (volume, message) =>
     `${volume} se ha quedado sin claim, pero no se ha borrado${message === '' ? '.' : `: ${message}`}`,
   noNameServer: (host, address) =>
     `El kubelet de ${host} da a sus pods el servidor de nombres ${address}, pero ningún Service tiene esa dirección.`,
-  unknownDomain: (host, domain) =>
-    `Los pods de ${host} buscan los Services en ${domain}, pero el plugin kubernetes de CoreDNS no sirve ese dominio.`,
   strayPods: (host, pods) =>
     `Nadie llega a ${pods} en ${host}: sus direcciones son ahora de otro nodo. Borra estos pods y recibirán otras nuevas.`,
   oldBridge: (host, bridge) =>
     `${bridge} en ${host} conserva la dirección del rango anterior del nodo. Bórralo con “ip link delete ${bridge}”: el próximo pod lo crea de nuevo.`,
-  operatorWaits: (problem) => `El operador de Tigera no instala Calico: ${problem}`,
   noRange: (node) =>
     `${node} no tiene un rango de direcciones para sus pods: el controller manager los asigna solo con --allocate-node-cidrs.`,
   tunnelTooWide: (host, device, mtu, headers, narrow, room) =>
@@ -229,8 +211,6 @@ export const whySpanish: WhyWords = {
   certificateExpired: (host, path) => `El certificado de ${path} en ${host} ha caducado.`,
   wrongKey: (host, certificate, key) =>
     `El certificado de ${certificate} en ${host} no corresponde a la clave de ${key}.`,
-  otherSubnet: (ip) =>
-    `${ip} no está en la subred de las máquinas, así que no les llega ninguna petición ARP por ella.`,
   partGone: (part) => `${part} no está en marcha.`,
   switchedOff: (part, controllers) => `${part} no ejecuta ${controllers}: mira su opción --controllers.`,
   noBinary: (unit, path) => `systemd no puede arrancar ${unit}: su ExecStart nombra ${path}, que no existe.`,
@@ -239,15 +219,6 @@ export const whySpanish: WhyWords = {
   partStalled: (part) => `A ${part} no le llegan noticias del API server: sus watches están mudos.`,
   configIgnored: (part, problem) =>
     `${part} sigue con su configuración anterior, porque no puede leer la nueva: ${problem}`,
-  noMetrics: (part, url, problem) => `${part} no recibe métricas de ${url}: ${problem}`,
-  monitorIgnored: (prometheus, monitor, field, selector) =>
-    `${prometheus} no selecciona ${monitor}: su ${field} es ${selector}.`,
-  monitorFindsNone: (monitor, kind, selector) =>
-    `${monitor} no encuentra ningún ${kind} con las etiquetas ${selector}.`,
-  monitorWithoutPort: (monitor, kind, port) =>
-    `${monitor} pide el puerto ${port}, pero ningún ${kind} que selecciona tiene un puerto con ese nombre.`,
-  openDashboard: (part, user, binding) =>
-    `Quien llega a ${part} puede hacerlo todo: no pide ningún token y actúa como ${user}, que es cluster-admin por ${binding}.`,
   openPort: (part, setting) => `${part} no comprueba qué pueden hacer sus clientes (${setting}).`,
   podsFromUrl: (host, url) =>
     `El kubelet de ${host} ejecuta los pods que diga ${url} (staticPodURL). Borrarlos no sirve de nada.`,
@@ -317,12 +288,6 @@ export const whySpanish: WhyWords = {
     `Los API servers de ${one} y ${other} difieren en ${flag}, así que la respuesta a una petición depende de cuál la reciba.`,
   closedDomain: (node, key) =>
     `El pod no tolera un taint de ${node}, pero ese nodo sigue contando como un dominio vacío de ${key}. Con nodeTaintsPolicy: Honor deja de contar.`,
-  bodyTooLarge: (ingress, bytes) =>
-    `${ingress} ha respondido 413 a una subida de ${bytes} bytes. La anotación nginx.ingress.kubernetes.io/proxy-body-size fija el límite (1m por defecto).`,
-  outsideZone: (service, name, zone) =>
-    `${service} no recibe el nombre ${name}: está fuera de la zona DNS de la nube, ${zone}.`,
-  outsideFilter: (service, name, filter) =>
-    `${service} no recibe el nombre ${name}: ExternalDNS corre con --domain-filter=${filter}.`,
   noApiServer:
     'En estas máquinas no corre ningún API server, así que los componentes que sí corren aún no son un clúster.',
   notServing: (part) => `${part} ha arrancado, pero todavía no acepta conexiones.`,

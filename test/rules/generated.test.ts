@@ -2,10 +2,10 @@
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
-import { OPTIONAL_ADDONS } from '../../src/addons/addons.ts';
 import type { FaultField } from '../../src/cluster/faults/define.ts';
 import { FAULTS } from '../../src/cluster/faults/faults.ts';
 import { findStatechart, machineMermaid, statecharts } from '../../src/cluster/observe/statecharts.ts';
+import { OPTIONAL_ADDONS } from '../../src/cluster/spec/addons.ts';
 
 const root = join(import.meta.dirname, '../..');
 

@@ -5,6 +5,7 @@ import { birdProgram } from './bird.machine.ts';
 import { birdclProgram } from './birdcl.ts';
 import { calicoNodeProgram } from './calico-node.ts';
 import { calicoDefinitionsChart, tigeraOperatorChart } from './chart.ts';
+import { calicoDiagnosis } from './diagnose.ts';
 import { calicoImages } from './images.ts';
 import { calicoInstallProgram } from './install.ts';
 import { calicoObjects } from './manifest.ts';
@@ -40,4 +41,5 @@ export const calico: Addon<'calico'> = {
     calicoInstallProgram,
     defineTigeraOperator({ definitions: operatorDefinitions, calico: calicoSystemObjects }),
   ],
+  diagnosis: calicoDiagnosis,
 };

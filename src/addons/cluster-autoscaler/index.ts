@@ -3,6 +3,7 @@
 import type { Addon } from '../addon.ts';
 import { clusterAutoscalerProgram } from './autoscaler.machine.ts';
 import { clusterAutoscalerChart } from './chart.ts';
+import { clusterAutoscalerDiagnosis } from './diagnose.ts';
 import { clusterAutoscalerImages } from './images.ts';
 import { clusterAutoscalerObjects } from './manifest.ts';
 
@@ -26,4 +27,5 @@ export const clusterAutoscaler: Addon<'clusterAutoscaler'> = {
   },
   images: clusterAutoscalerImages,
   programs: [clusterAutoscalerProgram],
+  diagnosis: clusterAutoscalerDiagnosis,
 };

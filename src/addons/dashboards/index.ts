@@ -2,6 +2,7 @@
 
 import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { dashboardPrograms } from './dashboard.machine.ts';
+import { dashboardsDiagnosis } from './diagnose.ts';
 import { headlampChart } from './headlamp-chart.ts';
 import { dashboardsImages } from './images.ts';
 import { dashboardObjects, headlampObjects } from './manifest.ts';
@@ -29,4 +30,5 @@ export const dashboards: Addon = {
   },
   images: dashboardsImages,
   programs: dashboardPrograms,
+  diagnosis: dashboardsDiagnosis,
 };

@@ -2,6 +2,7 @@
 
 import type { Addon } from '../addon.ts';
 import { externalDnsChart } from './chart.ts';
+import { externalDnsDiagnosis } from './diagnose.ts';
 import { externalDnsProgram } from './external-dns.machine.ts';
 import { externalDnsImages } from './images.ts';
 import { externalDnsObjects } from './manifest.ts';
@@ -22,4 +23,5 @@ export const externalDns: Addon<'externalDns'> = {
   },
   images: externalDnsImages,
   programs: [externalDnsProgram, externalDnsWebhookProgram],
+  diagnosis: externalDnsDiagnosis,
 };

@@ -2,6 +2,7 @@
 
 import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { flannelChart } from './chart.ts';
+import { flannelDiagnosis } from './diagnose.ts';
 import { flanneldProgram } from './flanneld.machine.ts';
 import { flannelImages } from './images.ts';
 import { installConfProgram } from './install-conf.ts';
@@ -25,4 +26,5 @@ export const flannel: Addon<'flannel'> = {
   repository: { name: 'flannel', urls: ['https://flannel-io.github.io/flannel'], charts: [flannelChart] },
   images: flannelImages,
   programs: [flanneldProgram, installConfProgram],
+  diagnosis: flannelDiagnosis,
 };

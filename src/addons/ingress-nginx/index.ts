@@ -3,6 +3,7 @@
 import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { ingressNginxChart } from './chart.ts';
 import { ingressNginxProgram } from './controller.machine.ts';
+import { ingressNginxDiagnosis } from './diagnose.ts';
 import { ingressNginxImages } from './images.ts';
 import { ingressNginxObjects, isProvider } from './manifest.ts';
 import { waitShutdownProgram } from './wait-shutdown.machine.ts';
@@ -30,4 +31,5 @@ export const ingressNginx: Addon<'ingressNginx'> = {
   },
   images: ingressNginxImages,
   programs: [ingressNginxProgram, waitShutdownProgram],
+  diagnosis: ingressNginxDiagnosis,
 };

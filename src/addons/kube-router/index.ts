@@ -1,6 +1,7 @@
 /** kube-router: a pod network with BGP that enforces NetworkPolicies. */
 
 import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { kubeRouterDiagnosis } from './diagnose.ts';
 import { kubeRouterImages } from './images.ts';
 import { kubeRouterProgram } from './kube-router.ts';
 import { kubeRouterObjects } from './manifest.ts';
@@ -18,4 +19,5 @@ export const kubeRouter: Addon<'kubeRouter'> = {
   ],
   images: kubeRouterImages,
   programs: [kubeRouterProgram, routerProgram],
+  diagnosis: kubeRouterDiagnosis,
 };

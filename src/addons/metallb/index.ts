@@ -3,6 +3,7 @@
 import { type Addon, RAW_GITHUB } from '../addon.ts';
 import { metallbChart } from './chart.ts';
 import { metallbControllerProgram } from './controller.machine.ts';
+import { metallbDiagnosis } from './diagnose.ts';
 import { metallbImages } from './images.ts';
 import { ADDRESSES, addressPool, metallbObjects, SECOND_ADDRESSES } from './manifest.ts';
 import { metallbSpeakerProgram } from './speaker.machine.ts';
@@ -27,4 +28,5 @@ export const metallb: Addon<'metallb'> = {
   repository: { name: 'metallb', urls: ['https://metallb.github.io/metallb'], charts: [metallbChart] },
   images: metallbImages,
   programs: [metallbControllerProgram, metallbSpeakerProgram],
+  diagnosis: metallbDiagnosis,
 };

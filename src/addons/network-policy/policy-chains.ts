@@ -5,6 +5,7 @@
  * @source pkg/controllers/netpol/{pod,policy,npc_iptables}.go of cloudnativelabs/kube-router v2
  */
 
+import { type Direction, directionsOf } from '../../k8s/api/kinds/network/networkpolicies.ts';
 import type { RuleLines } from '../../k8s/api/protocols/netfilter.ts';
 import { EVERYTHING, matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type {
@@ -49,8 +50,6 @@ export const HOOKS = ['INPUT', 'FORWARD', 'OUTPUT'] as const;
 const ALLOWED = '0x10000/0x10000';
 const PASSED = '0x20000/0x20000';
 const ALLOW = `-j MARK --set-xmark ${ALLOWED}`;
-
-type Direction = 'ingress' | 'egress';
 
 /** One direction of a policy, with the pods it selects. */
 interface PolicyDirection {
@@ -121,11 +120,6 @@ function hasOwnAddress({ spec, status }: Pod): boolean {
 
 function selectorOrAll(selector: LabelSelector | null | undefined) {
   return selector ? selectorOf(selector) : EVERYTHING;
-}
-
-export function directionsOf({ spec }: NetworkPolicy): Direction[] {
-  const types = spec.policyTypes ?? (spec.egress ? ['Ingress', 'Egress'] : ['Ingress']);
-  return (['ingress', 'egress'] as const).filter((direction) => types.some((type) => type.toLowerCase() === direction));
 }
 
 function hookRules(style: PolicyStyle, family: Family, hook: (typeof HOOKS)[number], pods: readonly Pod[]): RuleLines {

@@ -1,6 +1,7 @@
 /** The Prometheus Operator: runs Prometheus and Alertmanager as custom resources describe them. */
 
 import { type Addon, RAW_GITHUB } from '../addon.ts';
+import { prometheusOperatorDiagnosis } from './diagnose.ts';
 import { prometheusOperatorImages } from './images.ts';
 import { prometheusOperatorObjects } from './manifest.ts';
 import { prometheusOperatorProgram } from './operator.machine.ts';
@@ -20,4 +21,5 @@ export const prometheusOperator: Addon = {
   ],
   images: prometheusOperatorImages,
   programs: [prometheusOperatorProgram],
+  diagnosis: prometheusOperatorDiagnosis,
 };

@@ -2,6 +2,7 @@
 
 import type { Addon } from '../addon.ts';
 import { kubeStateMetricsChart, nodeExporterChart, prometheusChart } from './chart.ts';
+import { prometheusDiagnosis } from './diagnose.ts';
 import { prometheusImages } from './images.ts';
 import { prometheusObjects } from './manifest.ts';
 import { prometheusProgram } from './prometheus.machine.ts';
@@ -14,4 +15,5 @@ export const prometheus: Addon<'prometheus'> = {
   repository: { ...PROMETHEUS_COMMUNITY, charts: [kubeStateMetricsChart, prometheusChart, nodeExporterChart] },
   images: prometheusImages,
   programs: [prometheusProgram, promtoolProgram],
+  diagnosis: prometheusDiagnosis,
 };

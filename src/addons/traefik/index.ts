@@ -3,6 +3,7 @@
 import type { Addon } from '../addon.ts';
 import { gatewayApiObjects } from '../gateway-api/manifest.ts';
 import { traefikChart } from './chart.ts';
+import { traefikDiagnosis } from './diagnose.ts';
 import { traefikImages } from './images.ts';
 import { traefikObjects } from './manifest.ts';
 import { traefikManifests } from './resources.ts';
@@ -19,4 +20,5 @@ export const traefik: Addon<'traefik'> = {
   },
   images: traefikImages,
   programs: [traefikProgram],
+  diagnosis: traefikDiagnosis,
 };

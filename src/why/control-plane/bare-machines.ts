@@ -4,10 +4,18 @@ import { objectsOf } from '../../cluster/observe/objects.ts';
 import { hostsOf } from '../../cluster/spec/hosts.ts';
 import type { Secret } from '../../k8s/api/types.ts';
 import { isSwapOn, SWAPS } from '../../kernel/files/swap.ts';
-import type { ContainerdMemory } from '../../linux/containerd/containerd.machine.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { IP_FORWARD } from '../../linux/network/host.ts';
-import { defined, type Finding, finding, type Investigation, machinesOf, partsByHand, wasRemoved } from '../finding.ts';
+import {
+  defined,
+  type Finding,
+  finding,
+  type Investigation,
+  machinesOf,
+  partsByHand,
+  processOf,
+  wasRemoved,
+} from '../finding.ts';
 import { inputOnFile, inputOnNetwork, inputOnUnit } from '../past-inputs.ts';
 
 export function whyNoCluster(context: Investigation): Finding | undefined {
@@ -46,13 +54,11 @@ export function whyNotJoined(context: Investigation, host: string): Finding | un
 
 /** What kubeadm's checks or the kubelet refuse. */
 function preflightProblems(context: Investigation, host: string): readonly Finding[] {
-  const containerd = [...context.state.processes.values()].find(
-    (process) => process.host === host && process.program === 'containerd' && process.exitCode === undefined,
-  );
+  const containerd = processOf(context, host, 'containerd');
   const runtime =
     containerd === undefined
       ? finding((words) => words.partGone(`${host}/containerd`), inputOnUnit(context, host, 'containerd'))
-      : (containerd.memory as ContainerdMemory).criDisabled
+      : containerd.memory.criDisabled
         ? finding(
             (words) => words.noCri(host),
             inputOnFile(context, host, (path) => path === '/etc/containerd/config.toml'),

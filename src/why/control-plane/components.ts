@@ -1,12 +1,11 @@
 /** Explains why a machine or a control plane component does not work. */
 
+import { latest, shorten } from '../../addons/diagnosis.ts';
+import { informersOf } from '../../cluster/observe/caches.ts';
 import { etcdDiskOf, revisionOf } from '../../cluster/observe/etcd.ts';
 import { isTrue, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import { runs } from '../../cluster/observe/processes.ts';
 import type { Node } from '../../k8s/api/types.ts';
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import type { Informer } from '../../k8s/client/informer.ts';
-import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
-import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import type { Process } from '../../kernel/state.ts';
 import { unitStatus } from '../../linux/systemd/systemd-units.ts';
 import {
@@ -19,7 +18,7 @@ import {
   once,
   partsByHand,
   processOf,
-  shorten,
+  type Says,
   withRetired,
 } from '../finding.ts';
 import { errorIn, lastLine } from '../log-lines.ts';
@@ -42,7 +41,6 @@ import {
   inputOnServers,
   inputOnUnit,
   isOfKubeletConfig,
-  latest,
 } from '../past-inputs.ts';
 import { type Retired, retiredFlags } from '../then-and-now.ts';
 import { whyFirewallOnWay } from '../workloads/probes.ts';
@@ -180,7 +178,7 @@ function whyNotRunning(context: Investigation, host: string, program: string): F
   const kubelet = processOf(context, host, 'kubelet');
   const input = inputOnFile(context, host, (changed) => changed === path);
   if (files?.has(path) !== true) return finding((words) => words.manifestGone(part, path), input);
-  if (kubelet !== undefined && (kubelet.memory as KubeletMemory).manifests.get(path)?.uid === '') {
+  if (kubelet !== undefined && kubelet.memory.manifests.get(path)?.uid === '') {
     const line = lastLine(context, host, 'kubelet', (text) => text.includes(path));
     return finding(
       (words) => words.partGone(part),
@@ -267,7 +265,7 @@ function whyNoQuorum(context: Investigation): Finding | undefined {
       const member = processOf(context, name, 'etcd');
       return member === undefined || member.paused || context.state.hosts.get(name)?.powered === false;
     });
-    const running = hosts.flatMap(({ name }) => (processOf(context, name, 'etcd')?.memory as EtcdMemory)?.server ?? []);
+    const running = hosts.flatMap(({ name }) => processOf(context, name, 'etcd')?.memory?.server ?? []);
     // A member that was added but never started counts, too.
     const members = Math.max(hosts.length, ...running.map(({ raft }) => raft.voters.length));
     const alive = hosts.length - silent.length;
@@ -335,7 +333,7 @@ function whyWithoutService(context: Investigation, process: Process): Finding | 
 function whyNoConnection(context: Investigation, { host, program }: Process): Finding | undefined {
   const line = lastLine(context, host, program, isAboutServer, context.state.now - STILL_TRYING_US);
   if (line === '') return undefined;
-  const says: Finding['says'] = (words) => words.partSays(`${host}/${program}`, errorIn(line));
+  const says: Says = (words) => words.partSays(`${host}/${program}`, errorIn(line));
   const [, address = ''] = /dial tcp (\S+:\d+):/.exec(line) ?? [];
   const blocked = address === '' ? undefined : whyFirewallOnWay(context, host, address);
   if (blocked !== undefined) return finding(says, blocked);
@@ -410,9 +408,10 @@ function whyRefusedToPart(context: Investigation, { host, program }: Process): F
 }
 
 /** The API server runs, but has not got as far as accepting connections, or has lost etcd. */
-function whyNotServing(context: Investigation, { host, ports, memory }: Process): Finding | undefined {
-  if (ports.size > 0) return undefined;
-  const { error, endpoints } = (memory as ApiServer).etcd;
+function whyNotServing(context: Investigation, process: Process): Finding | undefined {
+  if (!runs(process, 'kube-apiserver') || process.ports.size > 0) return undefined;
+  const { host, memory } = process;
+  const { error, endpoints } = memory.etcd;
   const part = `${host}/kube-apiserver`;
   const input = () =>
     inputOnFile(context, host, (path) => path.startsWith('/etc/kubernetes/') || path.includes('etcd'));
@@ -449,19 +448,18 @@ const STILL_TRYING_US = 45_000_000;
 
 /** Whether the process has reached an API server again: all its watches are open. */
 function isWatching(process: Process | undefined): boolean {
-  const memory = process?.memory as
-    | { readonly [Name in 'caches' | 'informers']?: Record<string, Informer> }
-    | undefined;
-  const all = Object.values(memory?.caches ?? memory?.informers ?? {}).filter(({ state }) => state !== 'stopped');
-  return all.length > 0 && all.every(({ state }) => state === 'watching');
+  const all = (process === undefined ? [] : informersOf(process))
+    .map(([, { state }]) => state)
+    .filter((state) => state !== 'stopped');
+  return all.length > 0 && all.every((state) => state === 'watching');
 }
 
 /** After a restore, revisions may start again below those that components remember; they then miss all changes. */
 function whyFromTheFuture(context: Investigation, host: string, program: string): Finding | undefined {
-  const memory = processOf(context, host, program)?.memory as
-    | { readonly caches?: Record<string, Informer> }
-    | undefined;
-  const revisions = Object.values(memory?.caches ?? {}).map(({ resourceVersion }) => Number(resourceVersion) || 0);
+  const process = processOf(context, host, program);
+  // The kubelet's informers are not compared.
+  const informers = process === undefined || program === 'kubelet' ? [] : informersOf(process);
+  const revisions = informers.map(([, { resourceVersion }]) => Number(resourceVersion) || 0);
   const [remembered, stored] = [Math.max(0, ...revisions), revisionOf(context.state)];
   if (remembered <= stored) return undefined;
   return finding((words) => words.fromTheFuture(`${host}/${program}`, remembered, stored), inputOnRestore(context));

@@ -1,7 +1,8 @@
 /** Explains single controllers that do not work although the controller manager does. */
-import { type ControllerManager, enabledControllers } from '../../k8s/controllers/controller-manager.machine.ts';
-import { controllers } from '../../k8s/controllers/controllers.ts';
-import { type Finding, finding, type Investigation, processesOf, shorten } from '../finding.ts';
+
+import { shorten } from '../../addons/diagnosis.ts';
+import { switchedOffControllers } from '../../cluster/observe/components.ts';
+import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnFile } from '../past-inputs.ts';
 import { whyDenied } from './denied.ts';
 
@@ -10,12 +11,9 @@ import { whyDenied } from './denied.ts';
  * @param among  tests their names
  */
 export function whySwitchedOff(context: Investigation, among = /./): Finding | undefined {
-  for (const { host, memory } of processesOf(context, 'kube-controller-manager')) {
-    const { flags } = memory as ControllerManager;
-    if (flags === undefined) continue;
-    const enabled = enabledControllers(flags);
-    const isOff = (each: (typeof controllers)[number]) => each.onlyWhenNamed !== true && !enabled.includes(each);
-    const names = controllers.filter(isOff).flatMap(({ name }) => (among.test(name) ? name : []));
+  for (const process of processesOf(context, 'kube-controller-manager')) {
+    const { host } = process;
+    const names = switchedOffControllers(process).filter((name) => among.test(name));
     if (names.length > 0)
       return finding(
         (words) => words.switchedOff(`${host}/kube-controller-manager`, shorten(names.join(', '))),
@@ -28,7 +26,7 @@ export function whySwitchedOff(context: Investigation, among = /./): Finding | u
 /** A controller tries again and again to write something that the API server refuses. @param among  tests the controllers' names */
 export function whyWriteFails(context: Investigation, among = /./): Finding | undefined {
   for (const { memory } of processesOf(context, 'kube-controller-manager'))
-    for (const [key, { status, message }] of (memory as ControllerManager).failures) {
+    for (const [key, { status, message }] of memory.failures) {
       const [name = ''] = key.split('|');
       const [, user] = /User "([^"]+)" cannot/.exec(message) ?? [];
       const cause = status === 403 && user !== undefined && among.test(name) ? whyDenied(context, user, '') : undefined;

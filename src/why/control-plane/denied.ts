@@ -1,7 +1,8 @@
 /** Explains requests denied by the API server. */
+import { latest } from '../../addons/diagnosis.ts';
 import { newestFirst } from '../../kernel/trace.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';
-import { inputOnObject, latest } from '../past-inputs.ts';
+import { inputOnObject } from '../past-inputs.ts';
 
 const kinds = ['rolebindings', 'roles', 'clusterrolebindings', 'clusterroles'];
 

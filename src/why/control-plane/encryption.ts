@@ -1,22 +1,20 @@
 /** Explains objects that an API server cannot decrypt. */
 
-import { clusterStore } from '../../cluster/observe/etcd.ts';
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import { encryptionOf } from '../../k8s/apiserver/store/encryption.ts';
-import { currentValue } from '../../k8s/etcd/store/mvcc.ts';
-import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
-import { inputOnFile, inputOnRestore, latest } from '../past-inputs.ts';
+import { latest } from '../../addons/diagnosis.ts';
+import { clusterStore, encryptionPrefixOf, entryAt } from '../../cluster/observe/etcd.ts';
+import { type Finding, finding, type Investigation, processesOf, type Says } from '../finding.ts';
+import { inputOnFile, inputOnRestore } from '../past-inputs.ts';
 
 /** @param prefix  only objects below it: `/registry/secrets` */
 export function whyUndecryptable(context: Investigation, prefix = ''): Finding | undefined {
   const store = clusterStore(context.state);
-  const servers = processesOf(context, 'kube-apiserver').map(({ host, memory }) => ({ host, me: memory as ApiServer }));
+  const servers = processesOf(context, 'kube-apiserver').map(({ host, memory }) => ({ host, me: memory }));
   for (const { host, me } of servers) {
     const errors = [...(me.cache.unreadable ?? [])].find(([each]) => each.startsWith(prefix))?.[1].errors;
     const [[key, error] = []] = errors ?? [];
-    const value = store === undefined || key === undefined ? undefined : currentValue(store, key)?.value;
-    if (errors === undefined || key === undefined || error === undefined || value === undefined) continue;
-    const [, , provider = '', , name = ''] = encryptionOf(value)?.prefix.split(':') ?? [];
+    const entry = store === undefined || key === undefined ? undefined : entryAt(store, key);
+    if (errors === undefined || key === undefined || error === undefined || entry === undefined) continue;
+    const [, , provider = '', , name = ''] = encryptionPrefixOf(entry)?.split(':') ?? [];
     const path = me.encryption?.path;
     const isRead = (file: string) => file === path || /\/kube-apiserver\.(yaml|service)$/.test(file);
     const own = path === undefined ? undefined : inputOnFile(context, host, (file) => file === path);
@@ -26,7 +24,7 @@ export function whyUndecryptable(context: Investigation, prefix = ''): Finding |
       .map((other) => inputOnFile(context, other.host, (file) => file === other.me.encryption?.path));
     const isCurrent =
       path === undefined || context.state.hosts.get(host)?.files.get(path)?.content === me.encryption?.text;
-    const lacks: Finding['says'] = (words) => {
+    const lacks: Says = (words) => {
       if (path === undefined) return words.noEncryptionConfig(provider, name);
       return provider === '' ? words.noIdentity(path) : words.keyMissing(provider, name, path);
     };

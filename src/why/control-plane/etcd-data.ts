@@ -1,7 +1,8 @@
 /** Explains an etcd that runs on the wrong data directory, or has lost its data. */
+import { latest } from '../../addons/diagnosis.ts';
 import { clusterStore, etcdDiskOf, hasCluster, isEtcdDisk } from '../../cluster/observe/etcd.ts';
 import { type Finding, finding, type Investigation, processesOf, remark } from '../finding.ts';
-import { inputOnDisk, inputOnFile, latest } from '../past-inputs.ts';
+import { inputOnDisk, inputOnFile } from '../past-inputs.ts';
 import { MANIFESTS } from './static-pods.ts';
 
 /** etcd has started anew in an empty directory, while the cluster's objects are in another one. */

@@ -1,13 +1,12 @@
 /** Finds what is wrong with machines and the network between them, whether or not anybody has suffered from it yet. */
 
+import { processesRunning } from '../../cluster/observe/processes.ts';
 import { NFT_TABLE } from '../../k8s/api/protocols/netfilter.ts';
 import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
-import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import { diskSpace } from '../../kernel/files/disks.ts';
 import { wallMs } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
 import { checkKeyPair, parseCertificates } from '../../lib/certificates/certificate.ts';
-import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { type Finding, finding, type Investigation, processOf } from '../finding.ts';
 import { whyRoutes, whyTunnels } from '../network/pod-network.ts';
@@ -55,7 +54,7 @@ function whyFullConntrack(context: Investigation, host: string): readonly Findin
 /** In nftables mode nobody notices when the table of kube-proxy is deleted, until a Service changes. */
 export function whyNoTable(context: Investigation, host: string): Finding | undefined {
   const proxy = processOf(context, host, 'kube-proxy');
-  const { nft, lastUpdatedMs = 0 } = (proxy?.memory ?? {}) as Partial<KubeProxy>;
+  const { nft, lastUpdatedMs = 0 } = proxy?.memory ?? {};
   const { nftables } = networkOf(context.state, host).netfilter;
   if (nft === undefined || lastUpdatedMs === 0 || nftables?.tables.has(NFT_TABLE) === true) return undefined;
   return finding((words) => words.noTable(host), inputOnNetwork(context, host));
@@ -109,9 +108,8 @@ function certificateIn(kubeconfig: string, path: string): string {
 
 /** A load balancer without health checks does not notice that a server is gone; one that only checks the port misses a frozen server. */
 function whyBalancers(context: Investigation): readonly Finding[] {
-  return [...context.state.processes.values()].flatMap(({ program, host, memory }) => {
-    if (program !== 'haproxy') return [];
-    const { backends } = memory as Haproxy;
+  return processesRunning(context.state, 'haproxy').flatMap(({ host, memory }) => {
+    const { backends } = memory;
     const isSilent = (address: string, isChecked: boolean) =>
       context.state.listeners.get(address)?.process.paused ?? !isChecked;
     const dead = backends.filter(({ up, isChecked, address }) => up && isSilent(address, isChecked));

@@ -1,9 +1,10 @@
 /** Explains why the API server refuses the pods or Jobs that a controller creates. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { KubeEvent, KubeObject } from '../../k8s/api/types.ts';
 import { defined, type Finding, type Investigation } from '../finding.ts';
-import { inputOnObject, inputOnServers, latest } from '../past-inputs.ts';
+import { inputOnObject, inputOnServers } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 import { whySwitchedOff } from './controllers.ts';
 

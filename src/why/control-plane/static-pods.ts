@@ -1,16 +1,17 @@
 /** Explains why a kubelet does not start a static pod. */
 
+import { shorten } from '../../addons/diagnosis.ts';
 import { objectNamed } from '../../cluster/observe/objects.ts';
+import type { Memories } from '../../cluster/observe/processes.ts';
 import type { Pod } from '../../k8s/api/types.ts';
-import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
-import { type Finding, finding, type Investigation, nodeOfMachine, processOf, shorten } from '../finding.ts';
+import { type Finding, finding, type Investigation, nodeOfMachine, processOf } from '../finding.ts';
 import { errorIn, lastLine } from '../log-lines.ts';
 import { inputOnFile, isOfKubeletConfig } from '../past-inputs.ts';
 
 export const MANIFESTS = '/etc/kubernetes/manifests';
 
-export function kubeletOf(context: Investigation, host: string): KubeletMemory | undefined {
-  return processOf(context, host, 'kubelet')?.memory as KubeletMemory | undefined;
+export function kubeletOf(context: Investigation, host: string): Memories['kubelet'] | undefined {
+  return processOf(context, host, 'kubelet')?.memory;
 }
 
 /** There are manifests in the usual directory, but the kubelet reads none. */

@@ -1,16 +1,17 @@
 /** Finds differences between the API servers of one cluster, which make the answer depend on the server that gets a request. */
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import type { Options } from '../../k8s/apiserver/start/options.ts';
+
+import { latest } from '../../addons/diagnosis.ts';
+import type { Memories } from '../../cluster/observe/processes.ts';
 import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
-import { inputOnFile, latest } from '../past-inputs.ts';
+import { inputOnFile } from '../past-inputs.ts';
 
 interface Server {
   readonly host: string;
-  readonly me: ApiServer;
+  readonly me: Memories['kube-apiserver'];
 }
 
 /** Flags that decide what a request is answered. */
-const REQUEST_FLAGS: Readonly<Record<string, (options: Options) => unknown>> = {
+const REQUEST_FLAGS: Readonly<Record<string, (options: Server['me']['options']) => unknown>> = {
   '--allow-privileged': ({ allowPrivileged }) => allowPrivileged,
   '--anonymous-auth': ({ anonymousAuth }) => anonymousAuth,
   '--authorization-mode': ({ authorizationModes }) => authorizationModes,
@@ -25,7 +26,7 @@ const REQUEST_FLAGS: Readonly<Record<string, (options: Options) => unknown>> = {
 
 export function whyServersDiffer(context: Investigation): Finding | undefined {
   const servers = processesOf(context, 'kube-apiserver')
-    .map(({ host, memory }) => ({ host, me: memory as ApiServer }))
+    .map(({ host, memory }) => ({ host, me: memory }))
     .filter(({ me }) => me.cache.synced);
   const pairs = servers.flatMap((one) =>
     servers.filter((other) => other !== one).map((other) => [one, other] as const),

@@ -1,38 +1,30 @@
 /** Finds components that obey strangers: they ask for no credentials, or take pods from a URL. */
 
 import { hasCluster } from '../../cluster/observe/etcd.ts';
-import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
-import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
+import { memoryOf, runs } from '../../cluster/observe/processes.ts';
 import type { Process } from '../../kernel/state.ts';
 import { kubeletOf } from '../control-plane/static-pods.ts';
 import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
 import { inputOnFile, isOfKubeletConfig } from '../past-inputs.ts';
 
-/** For each program: the setting that lets anybody in, if it has one. */
-const INSECURE_SETTINGS: Readonly<Record<string, (process: Process) => string | undefined>> = {
-  etcd({ memory }) {
-    const { server } = memory as EtcdMemory;
+/** The setting that lets anybody in, if the process has one. */
+function insecureSettingOf(process: Process): string | undefined {
+  if (runs(process, 'etcd')) {
+    const { server } = process.memory;
     if (server === undefined || !hasCluster(server.disk)) return undefined;
     const { clientCertAuth, trustedCaFile } = server.config.clientTls;
     return clientCertAuth || trustedCaFile !== '' ? undefined : '--client-cert-auth=false';
-  },
-  kubelet({ memory }) {
-    const { anonymousAuth, authorizationMode } = (memory as KubeletMemory).config ?? {};
-    return anonymousAuth && authorizationMode === 'AlwaysAllow'
-      ? 'anonymous.enabled: true, mode: AlwaysAllow'
-      : undefined;
-  },
-  'kube-apiserver': ({ memory }) =>
-    (memory as ApiServer).options.authorizationModes.includes('AlwaysAllow')
-      ? '--authorization-mode=AlwaysAllow'
-      : undefined,
-};
+  }
+  const { anonymousAuth, authorizationMode } = memoryOf(process, 'kubelet')?.config ?? {};
+  if (anonymousAuth && authorizationMode === 'AlwaysAllow') return 'anonymous.enabled: true, mode: AlwaysAllow';
+  const modes = memoryOf(process, 'kube-apiserver')?.options.authorizationModes ?? [];
+  return modes.includes('AlwaysAllow') ? '--authorization-mode=AlwaysAllow' : undefined;
+}
 
 export function whyOpenPorts(context: Investigation): readonly Finding[] {
-  return Object.entries(INSECURE_SETTINGS).flatMap(([program, settingOf]) =>
+  return ['etcd', 'kubelet', 'kube-apiserver'].flatMap((program) =>
     processesOf(context, program).flatMap((process) => {
-      const setting = settingOf(process);
+      const setting = insecureSettingOf(process);
       const { host } = process;
       const isRead = (path: string) =>
         program === 'kubelet' ? isOfKubeletConfig(path) : path.includes(`/${program}.`);

@@ -1,41 +1,34 @@
 /** Explains faults of the network between pods: missing plugins and routes, and tunnels for which the network is too narrow. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
 import { mtuOf } from '../../k8s/client/netlink.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
+import { isWithin } from '../../lib/paths.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import { OVERHEAD } from '../../linux/network/encapsulation.ts';
 import { IP_FORWARD, UPLINK } from '../../linux/network/host.ts';
 import { findRoute } from '../../linux/network/routes.ts';
+import { askAddons, POD_NETWORKS } from '../addon-rules.ts';
 import { type Finding, finding, type Investigation, machineOfNode, nodeOfMachine, processesOf } from '../finding.ts';
-import {
-  inputOnCloud,
-  inputOnFile,
-  inputOnHost,
-  inputOnNetwork,
-  inputOnObject,
-  latest,
-  type ObjectTarget,
-} from '../past-inputs.ts';
+import { inputOnCloud, inputOnFile, inputOnNetwork, inputOnObject } from '../past-inputs.ts';
 
-const isOfPlugin = (path: string) =>
-  /^\/(etc\/cni|etc\/sysctl\.(?:d|conf)|opt\/cni|run\/flannel|var\/lib\/calico)(\/|$)/.test(path);
+function isOfPlugin(path: string): boolean {
+  return (
+    /^\/(etc\/cni|etc\/sysctl\.(?:d|conf)|opt\/cni)(\/|$)/.test(path) ||
+    POD_NETWORKS.some(({ directory }) => directory !== undefined && isWithin(path, directory))
+  );
+}
 
 /** The node is not Ready because the container runtime finds no network configuration. */
 export function whyNoPlugin(context: Investigation, host: string): Finding {
   const input = inputOnFile(context, host, (path) => path.startsWith('/etc/cni/'));
-  return input ?? whyOperatorWaits(context) ?? finding((words) => words.noPlugin(host));
-}
-
-/** Tigera's operator does not install Calico. */
-function whyOperatorWaits(context: Investigation): Finding | undefined {
-  const operator = [...context.state.processes.values()].find(({ program }) => program === 'tigera-operator');
-  const { problem = '' } = (operator?.memory ?? {}) as { readonly problem?: string };
-  const installation = { resource: 'installations', namespace: '', name: 'default' };
-  return problem === ''
-    ? undefined
-    : finding((words) => words.operatorWaits(problem), inputOnObject(context, installation));
+  return (
+    input ??
+    askAddons(({ podNetwork }) => podNetwork?.whyNotInstalled?.(context)) ??
+    finding((words) => words.noPlugin(host))
+  );
 }
 
 /** The newest change of what CNI plugins read: their files and the host's interfaces. */
@@ -45,14 +38,9 @@ export function inputOnPlugins(context: Investigation, host: string): Finding | 
 
 /** The removal of a network plugin's DaemonSet. */
 export function inputOnAgents(context: Investigation): Finding | undefined {
-  const names = [
-    ['kube-flannel', 'kube-flannel-ds'],
-    ['kube-system', 'calico-node'],
-    ['kube-system', 'kube-router'],
-  ] as const;
   return latest(
-    ...names.map(([namespace, name]) =>
-      inputOnObject(context, { resource: 'daemonsets', namespace, name, isDeletion: true }),
+    ...POD_NETWORKS.map(({ daemonSet }) =>
+      inputOnObject(context, { resource: 'daemonsets', ...daemonSet, isDeletion: true }),
     ),
   );
 }
@@ -129,7 +117,7 @@ function isInUse(context: Investigation, { metadata, spec, status }: Node, isOwn
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   if (
     ready?.message?.includes('NetworkPluginNotReady') === true ||
-    hasCalico(context, machineOfNode(context, metadata.name))
+    usesOwnPools(context, machineOfNode(context, metadata.name))
   )
     return false;
   const own = (objectsOf(context.state, 'pods') as Pod[]).flatMap((pod) => {
@@ -139,19 +127,13 @@ function isInUse(context: Investigation, { metadata, spec, status }: Node, isOwn
   return own.length === 0 ? !isOwn : own.some((ip) => contains(range, ip));
 }
 
-/** Calico takes pods' addresses from ranges of its own. */
-function hasCalico({ state }: Investigation, node: string): boolean {
+/** Whether the machine's network plugin takes pods' addresses from pools of its own. */
+function usesOwnPools({ state }: Investigation, host: string): boolean {
+  const protocols = POD_NETWORKS.flatMap(({ pools }) => pools?.routeProtocol ?? []);
   return (
-    state.hosts.get(node)?.powered === true && networkOf(state, node).routes.some(({ protocol }) => protocol === 'bird')
+    state.hosts.get(host)?.powered === true &&
+    networkOf(state, host).routes.some(({ protocol = '' }) => protocols.includes(protocol))
   );
-}
-
-/** Calico's nodes do not reach each other's BIRD. @param message  of the readiness probe */
-export function whyNoSession(context: Investigation, own: string, message: string): Finding | undefined {
-  const missing = / BGP not established with (\S+)/.exec(message)?.[1]?.split(',');
-  if (missing === undefined) return undefined;
-  const ends = [...context.state.hosts.values()].filter(({ name, ip }) => name === own || missing.includes(ip));
-  return latest(...ends.flatMap(({ name }) => [inputOnNetwork(context, name), inputOnHost(context, name)]));
 }
 
 /** Packets as large as an interface allows do not fit into the network once the tunnel has added its headers. */
@@ -167,10 +149,7 @@ export function whyTunnels(context: Investigation): readonly Finding[] {
       // With IP-in-IP, senders learn of a narrow network on their own machine, and send smaller packets.
       const narrow = hosts.find((name) => roomOn(name) < mtu + OVERHEAD[kind] && (kind === 'vxlan' || name !== host));
       if (narrow === undefined) continue;
-      const input = latest(
-        ...hosts.map((name) => inputOnNetwork(context, name, 'mtu')),
-        ...SETTINGS.map(inputOn(context)),
-      );
+      const input = latest(...hosts.map((name) => inputOnNetwork(context, name, 'mtu')), ...inputsOnSettings(context));
       return [
         finding((words) => words.tunnelTooWide(host, device, mtu, OVERHEAD[kind], narrow, roomOn(narrow)), input),
       ];
@@ -179,19 +158,18 @@ export function whyTunnels(context: Investigation): readonly Finding[] {
   return [];
 }
 
-/** ConfigMaps in which people set the MTU of tunnels. */
-const SETTINGS = [
-  { resource: 'configmaps', namespace: 'kube-flannel', name: 'kube-flannel-cfg' },
-  { resource: 'configmaps', namespace: 'kube-system', name: 'calico-config' },
-] as const;
-
-function inputOn(context: Investigation): (target: ObjectTarget) => Finding | undefined {
-  return (target) => inputOnObject(context, target);
+/** The changes of the ConfigMaps in which people set the MTU of tunnels. */
+function inputsOnSettings(context: Investigation): readonly (Finding | undefined)[] {
+  return POD_NETWORKS.map(({ daemonSet: { namespace }, configMap: name }) =>
+    name === undefined ? undefined : inputOnObject(context, { resource: 'configmaps', namespace, name }),
+  );
 }
 
-/** A NetworkPolicy has an effect only on nodes where a program enforces it. flannel and the plugin bridge have none. */
+/** A NetworkPolicy has an effect only on nodes where a program enforces it. */
 export function enforcingNodes(context: Investigation): ReadonlySet<string> {
-  const enforcers = ['calico-node', 'kube-router'].flatMap((program) => processesOf(context, program));
+  const enforcers = POD_NETWORKS.flatMap(({ policies }) =>
+    policies === undefined ? [] : processesOf(context, policies.program),
+  );
   return new Set(enforcers.map(({ host }) => nodeOfMachine(context, host)));
 }
 

@@ -1,15 +1,13 @@
 /** Explains traffic that NetworkPolicies forbid: a Service that no pod may reach, and pods that may not ask the cluster's DNS. */
-import { directionsOf } from '../../addons/network-policy/policy-chains.ts';
-import { customObjects, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import { latest } from '../../addons/diagnosis.ts';
+import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import { type Direction, directionsOf } from '../../k8s/api/kinds/network/networkpolicies.ts';
 import { formatSelector, matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
 import type { KubeObject, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort, Pod } from '../../k8s/api/types.ts';
 import { contains, parseCidr, parseIp } from '../../lib/address.ts';
 import { type Finding, finding, type Investigation, remark } from '../finding.ts';
-import { latest } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 import { enforcingNodes, whyNotEnforced } from './pod-network.ts';
-
-type Direction = 'ingress' | 'egress';
 
 /** A port of a pod. */
 export interface Destination {
@@ -170,7 +168,7 @@ export function refusedClients(
     .filter(({ metadata }) => metadata.namespace === namespace)
     .flatMap((client) => whyForbidden(context, client, subject, destinations) ?? [])
     .slice(0, 3)
-    .map(({ says }) => remark(says));
+    .map(({ says }) => ({ says, isRemark: true, because: [] }));
 }
 
 /** A remark on the policies that select a pod. */
@@ -181,7 +179,6 @@ export function limitsOf(context: Investigation, pod: Pod): readonly Finding[] {
 
 export function whyPolicy(context: Investigation, policy: NetworkPolicy): Finding | undefined {
   const subject = `${policy.kind?.toLowerCase()}/${policy.metadata.name}`;
-  if (policy.apiVersion?.includes('projectcalico.org') === true) return finding((words) => words.ofCalico(subject));
   const idle = whyNotEnforced(context, subject);
   if (idle !== undefined) return idle;
   const pods = (objectsOf(context.state, 'pods', policy.metadata.namespace) as Pod[]).filter((pod) =>
@@ -195,13 +192,9 @@ export function whyPolicy(context: Investigation, policy: NetworkPolicy): Findin
 
 /** Policies that have no effect, and pods that cannot look up names. */
 export function whyPolicies(context: Investigation): readonly (Finding | undefined)[] {
-  const ofCalico = ['globalnetworkpolicies', 'networkpolicies.crd.projectcalico.org']
-    .flatMap((kind) => customObjects(context.state, kind))
-    .map(({ kind = '', metadata }) => finding((words) => words.ofCalico(`${kind.toLowerCase()}/${metadata.name}`)));
   const [first] = objectsOf(context.state, 'networkpolicies');
-  if (first === undefined) return ofCalico;
+  if (first === undefined) return [];
   return [
-    ...ofCalico,
     whyNotEnforced(context, `networkpolicy/${first.metadata.name}`),
     ...(objectsOf(context.state, 'pods') as Pod[]).map((pod) => whyNoLookups(context, pod)),
   ];

@@ -1,52 +1,38 @@
 /** Explains Ingresses that no controller serves, and Gateways and HTTPRoutes that their controller has not accepted. */
 
-import type { IngressNginx } from '../../addons/ingress-nginx/controller.machine.ts';
-import { ingressClassOf } from '../../addons/ingress-nginx/ingress-class.ts';
-import { isOwnIngress } from '../../addons/traefik/ingress-routers.ts';
-import type { Traefik } from '../../addons/traefik/traefik.machine.ts';
+import { latest } from '../../addons/diagnosis.ts';
 import { customObjects, isTrue, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import type { Ingress, KubeObject, Pod, Secret } from '../../k8s/api/types.ts';
 import { wallMs } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/state.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
 import { nameProblem, outOfDate, parseCertificates } from '../../lib/certificates/certificate.ts';
-import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
-import { inputOnObject, latest } from '../past-inputs.ts';
+import { askAddonsAbout, ROUTE_CONTROLLERS } from '../addon-rules.ts';
+import { type Finding, finding, type Investigation } from '../finding.ts';
+import { inputOnObject } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 
-const SIMULATED = /^(traefik\.io\/ingress-controller|k8s\.io\/ingress-nginx)$/;
-const TRAEFIK_TLS = 'traefik.ingress.kubernetes.io/router.tls';
-
-/** The running controllers that take this Ingress as their own. */
-function controllersOf(context: Investigation, ingress: Ingress): readonly Process[] {
-  const classes = new Map(objectsOf(context.state, 'ingressclasses').map((each) => [each.metadata.name, each]));
-  return [
-    ...processesOf(context, 'traefik').filter(({ memory }) => {
-      const { options } = memory as Traefik;
-      return options !== undefined && isOwnIngress(ingress, classes, options);
-    }),
-    ...processesOf(context, 'nginx-ingress-controller').filter(({ memory }) => {
-      const { options } = memory as IngressNginx;
-      return options !== undefined && ingressClassOf(ingress, classes, options).ok;
-    }),
-  ];
+/** The running controllers that take this route as their own. */
+function controllersOf(context: Investigation, route: KubeObject): readonly Process[] {
+  return ROUTE_CONTROLLERS.flatMap(({ serving }) => serving(context, route));
 }
 
 /** The pod from which the requests of a route come. */
 export function proxyOf(context: Investigation, route: KubeObject): Pod | undefined {
-  const [proxy] = route.kind === 'Ingress' ? controllersOf(context, route as Ingress) : processesOf(context, 'traefik');
+  const [proxy] = controllersOf(context, route);
   return proxy && (objectsOf(context.state, 'pods') as Pod[]).find(({ status }) => status?.podIP === proxy.ip);
 }
 
 export function whyIngress(context: Investigation, ingress: Ingress): Finding | undefined {
   const subject = `ingress/${ingress.metadata.name}`;
-  const [controller] = controllersOf(context, ingress);
-  if (controller !== undefined) return whyNoTls(context, ingress, controller) ?? whyTooLarge(context, ingress);
+  if (controllersOf(context, ingress).length > 0) return whyNoTls(context, ingress) ?? askAddonsAbout(context, ingress);
   const name = ingress.spec.ingressClassName ?? ingress.metadata.annotations?.['kubernetes.io/ingress.class'] ?? '';
   const classes = objectsOf(context.state, 'ingressclasses');
   const own = classes.find(({ metadata }) => metadata.name === name)?.['spec'] as { controller: string } | undefined;
   if (own !== undefined)
-    return SIMULATED.test(own.controller) ? finding((words) => words.classIdle(subject, name)) : undefined;
+    return ROUTE_CONTROLLERS.some((controller) => controller.name === own.controller)
+      ? finding((words) => words.classIdle(subject, name))
+      : undefined;
   const others = classes.map(({ metadata }) => metadata.name).join(', ');
   return finding(
     (words) => words.noIngressClass(subject, name, others),
@@ -54,29 +40,10 @@ export function whyIngress(context: Investigation, ingress: Ingress): Finding | 
   );
 }
 
-const RECENT_US = 300_000_000;
-
-/** ingress-nginx has refused an upload since the Ingress was last changed. */
-function whyTooLarge(context: Investigation, ingress: Ingress): Finding | undefined {
-  const input = inputOnOwner(context, ingress);
-  const settings = inputOnObject(context, { resource: 'configmaps', namespace: 'ingress-nginx' });
-  const since = Math.max(context.state.now - RECENT_US, latest(input, settings)?.atUs ?? 0);
-  const hosts = (ingress.spec.rules ?? []).map(({ host }) => host);
-  for (const { host, log } of controllersOf(context, ingress)) {
-    for (const { at, text } of context.state.hosts.get(host)?.logs.get(log) ?? []) {
-      const [, bytes, server] = (at >= since && /too large body: (\d+) bytes.*server: ([^,:]*)/.exec(text)) || [];
-      if (bytes !== undefined && hosts.some((each) => each === undefined || each === server))
-        return finding((words) => words.bodyTooLarge(`ingress/${ingress.metadata.name}`, bytes), input);
-    }
-  }
-  return undefined;
-}
-
-function whyNoTls(context: Investigation, ingress: Ingress, { program, memory }: Process): Finding | undefined {
-  const { namespace = '', annotations } = ingress.metadata;
+function whyNoTls(context: Investigation, ingress: Ingress): Finding | undefined {
+  const { namespace = '' } = ingress.metadata;
   const subject = `ingress/${ingress.metadata.name}`;
-  const entries = ingress.spec.tls ?? [];
-  for (const { secretName: name, hosts = [] } of entries) {
+  for (const { secretName: name, hosts = [] } of ingress.spec.tls ?? []) {
     if (!name) continue;
     const secret = objectNamed(context.state, `secret/${namespace}/${name}`) as Secret | undefined;
     const input = () =>
@@ -91,9 +58,7 @@ function whyNoTls(context: Investigation, ingress: Ingress, { program, memory }:
         names.map((host) => nameProblem(certificate, host)).find(Boolean));
     if (problem) return finding((words) => words.wrongCertificate(subject, name, problem), input());
   }
-  if (entries.length === 0 || program !== 'traefik' || annotations?.[TRAEFIK_TLS] === 'true') return undefined;
-  if ((memory as Traefik).options?.entryPoints.some(({ isTls }) => isTls) === true) return undefined;
-  return finding((words) => words.plainRouter(subject, TRAEFIK_TLS), inputOnOwner(context, ingress));
+  return undefined;
 }
 
 interface Conditions {

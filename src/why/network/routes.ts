@@ -1,16 +1,15 @@
-/** Explains Ingresses, HTTPRoutes and IngressRoutes that lead nowhere: no controller serves them, or what they name does not exist or work. */
+/** Explains Ingresses and HTTPRoutes that lead nowhere: no controller serves them, or what they name does not exist or work. */
 
-import { customObjects, objectsOf } from '../../cluster/observe/objects.ts';
+import { latest } from '../../addons/diagnosis.ts';
+import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { Ingress, KubeObject, Service } from '../../k8s/api/types.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';
-import { inputOnObject, latest } from '../past-inputs.ts';
+import { inputOnObject } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 import { whyService } from '../workloads/workloads.ts';
 import { whyForbidden } from './policies.ts';
 import { proxyOf, whyIngress, whyNotAttached } from './route-controllers.ts';
 import { destinationsOf } from './services.ts';
-
-export const routes = /^(Ingress|IngressRoute|HTTPRoute)$/;
 
 interface Reference {
   readonly name: string;
@@ -30,22 +29,22 @@ function referencesIn(value: unknown, fields: readonly string[]): readonly Refer
 }
 
 export function whyRoute(context: Investigation, object: KubeObject): Finding | undefined {
-  const cause = whyReferences(context, object);
-  if (object.kind === 'Ingress') return cause ?? whyIngress(context, object as Ingress);
-  return object.kind === 'HTTPRoute' ? (cause ?? whyNotAttached(context, object)) : cause;
+  return (
+    whyBackends(context, object) ??
+    (object.kind === 'Ingress' ? whyIngress(context, object as Ingress) : whyNotAttached(context, object))
+  );
 }
 
-function whyReferences(context: Investigation, object: KubeObject): Finding | undefined {
+/** A Service that the route names does not exist or work. */
+export function whyBackends(context: Investigation, object: KubeObject): Finding | undefined {
   const proxy = proxyOf(context, object);
   const subject = `${(object.kind ?? '').toLowerCase()}/${object.metadata.name}`;
-  const place = ({ namespace = object.metadata.namespace ?? '', name }: Reference) => ({ namespace, name });
   for (const reference of referencesIn(object['spec'], ['service', 'services', 'backendRefs'])) {
     if ((reference.kind ?? 'Service') !== 'Service') continue;
-    const { namespace, name } = place(reference);
+    const { namespace = object.metadata.namespace ?? '', name, port } = reference;
     const service = (objectsOf(context.state, 'services', namespace) as Service[]).find(
       ({ metadata }) => metadata.name === name,
     );
-    const { port } = reference;
     const wanted = typeof port === 'object' ? (port.name ?? port.number) : port;
     const hasPort = service?.spec.ports?.some((each) => each.port === wanted || each.name === wanted) === true;
     if (service === undefined || (wanted !== undefined && !hasPort))
@@ -57,16 +56,6 @@ function whyReferences(context: Investigation, object: KubeObject): Finding | un
       (proxy && whyForbidden(context, proxy, `service/${name}`, destinationsOf(context, service))) ??
       whyService(context, service);
     if (cause !== undefined) return cause;
-  }
-  for (const { namespace, name } of referencesIn(object['spec'], ['middlewares']).map(place)) {
-    const isThere = customObjects(context.state, 'middlewares.traefik.io').some(
-      ({ metadata }) => metadata.name === name && metadata.namespace === namespace,
-    );
-    if (!isThere)
-      return finding(
-        (words) => words.routeToNowhere(subject, `middleware/${name}`, undefined),
-        inputOnObject(context, { resource: 'middlewares', namespace, name }) ?? inputOnOwner(context, object),
-      );
   }
   return undefined;
 }

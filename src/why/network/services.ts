@@ -1,10 +1,11 @@
 /** Explains why a Service with Ready pods is unreachable: a wrong target port, or nodes without local endpoints. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
+import { processesRunning } from '../../cluster/observe/processes.ts';
 import type { ServiceCIDR } from '../../k8s/api/kinds/network/servicecidrs.ts';
 import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, Pod, Service } from '../../k8s/api/types.ts';
-import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import { type Cidr, contains, formatCidr, parseCidr, parseIp } from '../../lib/address.ts';
 import {
   type Finding,
@@ -17,7 +18,7 @@ import {
   processesOf,
   remark,
 } from '../finding.ts';
-import { inputOnFile, inputOnObject, inputOnProxy, latest } from '../past-inputs.ts';
+import { inputOnFile, inputOnObject, inputOnProxy } from '../past-inputs.ts';
 import { inputOnDependencies, inputOnOwner, inputsOnData } from '../workloads/owners.ts';
 import { type Destination, refusedClients } from './policies.ts';
 
@@ -160,9 +161,9 @@ export function whyNoLocalEndpoints(
 /** A kube-proxy that believes to be on another node finds no local pods. */
 function whyMisnamed(context: Investigation, subject: string, ready: readonly Pod[]): Finding | undefined {
   const hosts = new Set(ready.map(({ spec }) => machineOfNode(context, spec.nodeName)));
-  for (const { host, program, memory } of context.state.processes.values()) {
-    if (program !== 'kube-proxy' || !hosts.has(host)) continue;
-    const { nodeName } = memory as KubeProxy;
+  for (const { host, memory } of processesRunning(context.state, 'kube-proxy')) {
+    if (!hosts.has(host)) continue;
+    const { nodeName } = memory;
     if (nodeName !== nodeOfMachine(context, host) && nodeName !== '')
       return finding((words) => words.proxyMisnamed(subject, host, nodeName), inputOnProxy(context));
   }
@@ -209,7 +210,7 @@ export function whyMasqueraded(context: Investigation): Finding | undefined {
   const ip = parseIp(pod?.status?.podIP ?? '');
   if (pod === undefined || ip === undefined) return undefined;
   for (const { memory } of processesOf(context, 'kube-proxy')) {
-    const { clusterCIDR = '', detectLocalMode } = (memory as KubeProxy).configuration ?? {};
+    const { clusterCIDR = '', detectLocalMode } = memory.configuration ?? {};
     const range = parseCidr(clusterCIDR.split(',')[0] ?? '');
     const input = inputOnProxy(context);
     if (input !== undefined && detectLocalMode === 'ClusterCIDR' && range !== undefined && !contains(range, ip))

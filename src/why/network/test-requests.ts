@@ -1,5 +1,6 @@
 /** Sends the requests that an administrator would try. They run in a copy of the world, so the cluster does not notice them. */
 
+import { latest, shorten } from '../../addons/diagnosis.ts';
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import type { World } from '../../cluster/world.ts';
 import type { HttpRequest } from '../../k8s/api/http.ts';
@@ -14,7 +15,6 @@ import {
   MAX_MACHINES_TO_FORK,
   machineOfNode,
   machinesOf,
-  shorten,
 } from '../finding.ts';
 import {
   inputOnEtcd,
@@ -23,7 +23,6 @@ import {
   inputOnObject,
   inputOnServers,
   isOfKubeletConfig,
-  latest,
 } from '../past-inputs.ts';
 import { inputOnOwner } from '../workloads/owners.ts';
 

@@ -1,9 +1,10 @@
 /** Explains refusals of the kernel and of containerd: dropped capabilities, and profiles that a node lacks. */
+import { latest } from '../../addons/diagnosis.ts';
 import type { Pod } from '../../k8s/api/types.ts';
 import { capabilitiesOf } from '../../lib/linux/capabilities.ts';
 import { LOADED, loadedProfiles } from '../../linux/container/app-armor.ts';
 import { type Finding, finding, type Investigation, machineOfNode } from '../finding.ts';
-import { inputOnFile, latest } from '../past-inputs.ts';
+import { inputOnFile } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 
 /** Words in error messages, and the capability that the refused call needs. */

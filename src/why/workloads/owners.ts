@@ -1,11 +1,12 @@
 /** Finds the inputs on an object, on its owners and on what a pod reads, and the events about it. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import type { CustomResourceDefinition } from '../../k8s/api/kinds/cluster/customresourcedefinitions.ts';
 import { findKind } from '../../k8s/api/kinds.ts';
 import type { KubeEvent, KubeObject, Pod } from '../../k8s/api/types.ts';
 import { type Finding, type Investigation, machineOfNode } from '../finding.ts';
-import { inputOnFile, inputOnObject, isOfKubeletConfig, latest } from '../past-inputs.ts';
+import { inputOnFile, inputOnObject, isOfKubeletConfig } from '../past-inputs.ts';
 
 /** The newest input on the object or its owners. */
 export function inputOnOwner(context: Investigation, object: KubeObject): Finding | undefined {

@@ -1,14 +1,15 @@
 /** Explains why a pod does not run or is not Ready. */
 
+import { accountOf, latest, shorten } from '../../addons/diagnosis.ts';
 import { podStatusText } from '../../cluster/observe/milestones.ts';
 import { isTrue, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import type { Memories } from '../../cluster/observe/processes.ts';
+import { processesRunning } from '../../cluster/observe/processes.ts';
+import type { DecisionRecord } from '../../cluster/observe/scheduler.ts';
 import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
 import type { KubeObject, Node, PersistentVolumeClaim, Pod } from '../../k8s/api/types.ts';
-import type { KubeletConfig } from '../../k8s/kubelet/config/config.ts';
-import type { DecisionRecord } from '../../k8s/scheduler/decision-record.ts';
-import type { Scheduler } from '../../k8s/scheduler/memory.ts';
 import type { LogLine } from '../../kernel/state.ts';
-import { whyNoMachine } from '../control-plane/cloud.ts';
+import { askAddons, POD_NETWORKS } from '../addon-rules.ts';
 import { whyNode, whyNoInstance, whyPart } from '../control-plane/components.ts';
 import { whySwitchedOff } from '../control-plane/controllers.ts';
 import { whyDenied } from '../control-plane/denied.ts';
@@ -25,13 +26,12 @@ import {
   once,
   processesOf,
   remark,
-  shorten,
   withRetired,
 } from '../finding.ts';
 import { errorIn } from '../log-lines.ts';
 import { whyNoRange, whyRangeFull, whySharedAddress } from '../network/pod-addresses.ts';
-import { agentsOf, inputOnAgents, inputOnPlugins, whyNoSession, whyOldBridge } from '../network/pod-network.ts';
-import { inputOnFile, inputOnHost, inputOnObject, isOfKubeletConfig, lastChangeUs, latest } from '../past-inputs.ts';
+import { agentsOf, inputOnAgents, inputOnPlugins, whyOldBridge } from '../network/pod-network.ts';
+import { inputOnFile, inputOnHost, inputOnObject, isOfKubeletConfig, lastChangeUs } from '../past-inputs.ts';
 import { type Retired, retiredFlags } from '../then-and-now.ts';
 import { whyClaim } from './claims.ts';
 import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
@@ -41,6 +41,8 @@ import { inputOnDependencies, inputOnOwner, inputsOnData, lastEvent } from './ow
 import { whyFirewallOnWay } from './probes.ts';
 import { whyTaintedDomain } from './spreading.ts';
 import { whyVolume } from './volumes.ts';
+
+type KubeletConfig = NonNullable<Memories['kubelet']['config']>;
 
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 
@@ -92,7 +94,7 @@ function whyUnscheduled(context: Investigation, pod: Pod, subject: string): Find
   const isSmaller = ({ systemReserved, kubeReserved }: KubeletConfig) =>
     message.includes('Too many pods') ||
     (message.includes('Insufficient') && Object.keys({ ...systemReserved, ...kubeReserved }).length > 0);
-  const machine = whyNoMachine(context, pod);
+  const machine = askAddons(({ whyNoNode }) => whyNoNode?.(context, pod));
   if (machine !== undefined) return finding((words) => words.podUnscheduled(subject, message), machine);
   const crowd = whyCrowded(context, pod, message);
   const found = [
@@ -124,7 +126,7 @@ function inputOnKubelet(
 
 function whyOtherScheduler(context: Investigation, pod: Pod, name: string): Finding {
   const process = processesOf(context, 'kube-scheduler').find(({ memory }) =>
-    (memory as Scheduler).settings?.configuration.profiles.some(({ schedulerName }) => schedulerName === name),
+    memory.settings?.configuration.profiles.some(({ schedulerName }) => schedulerName === name),
   );
   const own = process && (objectsOf(context.state, 'pods') as Pod[]).find(({ status }) => status?.podIP === process.ip);
   const cause = own && whyDenied(context, accountOf(own), own.metadata.namespace ?? '');
@@ -172,16 +174,9 @@ function claimsOf(context: Investigation, { metadata, spec }: Pod): KubeObject[]
   return claims.filter((claim) => names.includes(claim.metadata.name));
 }
 
-/** User name of the pod's service account. */
-export function accountOf({ metadata, spec }: Pod): string {
-  return `system:serviceaccount:${metadata.namespace}:${spec.serviceAccountName ?? 'default'}`;
-}
-
 function decisionAbout({ state }: Investigation, pod: string): DecisionRecord | undefined {
-  for (const { program, memory } of state.processes.values()) {
-    if (program !== 'kube-scheduler') continue;
-    const { decisions } = memory as { readonly decisions: readonly DecisionRecord[] };
-    const found = decisions.findLast((decision) => decision.pod === pod);
+  for (const { memory } of processesRunning(state, 'kube-scheduler')) {
+    const found = memory.decisions.findLast((decision) => decision.pod === pod);
     if (found !== undefined) return found;
   }
   return undefined;
@@ -234,7 +229,9 @@ function whyContainers(context: Investigation, pod: Pod, subject: string): Findi
   if (waiting === undefined && statuses.length > 0)
     return finding(
       (words) => words.podNotReady(subject, shorten(warning)),
-      whyNoSession(context, machineOfNode(context, pod.spec.nodeName), warning) ??
+      askAddons(({ podNetwork }) =>
+        podNetwork?.whyNotReady?.(context, machineOfNode(context, pod.spec.nodeName), warning),
+      ) ??
         whyDenied(context, accountOf(pod), pod.metadata.namespace ?? '') ??
         whyDependency(context, pod, `${warning} ${logOf(context, pod).slice(-3).join(' ')}`) ??
         whyLoggedError(context, pod) ??
@@ -348,7 +345,9 @@ function whyNoAddress(context: Investigation, { spec: { nodeName = '' } }: Pod, 
     const found = whyPod(context, agent);
     if (found !== undefined) return found;
   }
-  if (message.includes('Calico pools')) return inputOnObject(context, { resource: 'ippools', namespace: '' });
+  for (const { pools } of POD_NETWORKS)
+    if (pools !== undefined && message.includes(pools.error))
+      return inputOnObject(context, { resource: pools.resource, namespace: '' });
   return inputOnPlugins(context, machineOfNode(context, nodeName)) ?? inputOnAgents(context);
 }
 

@@ -1,8 +1,8 @@
 /** Sends test packets along the connections that a cluster needs. They travel through copies of the machines' networks, and leave no trace. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import type { Node, Pod, Service } from '../../k8s/api/types.ts';
-import type { KubeProxy } from '../../k8s/proxy/memory.ts';
 import { clonePlain } from '../../kernel/clone.ts';
 import { nextFloat, randomStream } from '../../kernel/random.ts';
 import { addressAt, isIpv6, parseCidr } from '../../lib/address.ts';
@@ -13,6 +13,7 @@ import { BRIDGE, type HostNetwork, newHostNetwork } from '../../linux/network/ho
 import { type RouteOutcome, route } from '../../linux/network/network.ts';
 import type { Hop, NetView } from '../../linux/network/packet-path.ts';
 import { findRoute } from '../../linux/network/routes.ts';
+import { POD_NETWORKS } from '../addon-rules.ts';
 import {
   type Finding,
   finding,
@@ -24,7 +25,7 @@ import {
 } from '../finding.ts';
 import { inputOnPlugins } from '../network/pod-network.ts';
 import { destinationsOf } from '../network/services.ts';
-import { inputOnNetwork, inputOnProxy, latest } from '../past-inputs.ts';
+import { inputOnNetwork, inputOnProxy } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 
 /** A machine, or a pod on it. */
@@ -110,7 +111,7 @@ export function whyUnreachableFrom(context: Investigation, pod: Pod, service: Se
 }
 
 function whyLost(context: Investigation, probe: Probe, lost: LostPacket): Finding | undefined {
-  if (OF_POLICIES.test(refusingHop(lost)?.rules.at(-1)?.chain ?? '')) return undefined;
+  if (isPolicyChain(refusingHop(lost)?.rules.at(-1)?.chain ?? '')) return undefined;
   const { from, to, port } = probe;
   const inputs = [lost.host, from.host].map((host) => inputOnPlugins(context, host));
   // Few pods call themselves, so a network plugin may come without hairpin mode.
@@ -142,13 +143,15 @@ function whyBlocked(context: Investigation, from: PacketEnd, address: string): F
   return lost && whyDropped(context, probe, lost);
 }
 
-const OF_POLICIES = /^(cali-|KUBE-(POD-FW|NWPLCY|ROUTER))/;
+function isPolicyChain(chain: string): boolean {
+  return POD_NETWORKS.some(({ policies }) => policies?.chains.test(chain));
+}
 
 function whyDropped(context: Investigation, { from, to, port }: Probe, lost: LostPacket): Finding | undefined {
   const hop = refusingHop(lost);
   const rule = hop?.rules.at(-1);
-  if (hop === undefined || rule === undefined || /^(cali-|KUBE-)|kube-proxy/.test(`${rule.chain} ${rule.table}`))
-    return undefined;
+  if (hop === undefined || rule === undefined || isPolicyChain(rule.chain)) return undefined;
+  if (/^KUBE-|kube-proxy/.test(`${rule.chain} ${rule.table}`)) return undefined;
   return finding(
     (words) => words.firewall(hop.host, from.name, to.name, port, textOf(rule)),
     inputOnNetwork(context, hop.host, wordOf(rule)) ?? inputOnNetwork(context, hop.host),
@@ -246,7 +249,7 @@ function toServices(
   preferred?: PacketEnd,
 ): readonly Probe[] {
   // Rules that kube-proxy is about to write are no fault.
-  const proxies = processesOf(context, 'kube-proxy').map(({ memory }) => memory as KubeProxy);
+  const proxies = processesOf(context, 'kube-proxy').map(({ memory }) => memory);
   if (proxies.some(({ dirty, restoring }) => dirty || restoring)) return [];
   const laptop = { name: 'laptop', host: 'laptop', ip: '' };
   return services.flatMap((service) => {

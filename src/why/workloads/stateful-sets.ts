@@ -4,7 +4,7 @@ import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { KubeObject, Pod, Service } from '../../k8s/api/types.ts';
 import { wallMs } from '../../kernel/kernel.ts';
-import { type Finding, finding, type Investigation, machineOfNode, nameOf, remark } from '../finding.ts';
+import { type Finding, finding, type Investigation, machineOfNode, nameOf, remark, type Says } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 import { whyPod } from './pods.ts';
@@ -46,6 +46,6 @@ export function whyNoPodNames(context: Investigation, set: StatefulSet): Finding
   );
   const deletion = inputOnObject(context, { resource: 'services', namespace, name, isDeletion: true });
   const cause = deletion ?? (isMisnamed ? inputOnOwner(context, set) : undefined);
-  const says: Finding['says'] = (words) => words.noPodNames(nameOf(set), name);
+  const says: Says = (words) => words.noPodNames(nameOf(set), name);
   return cause === undefined ? remark(says) : finding(says, cause);
 }

@@ -1,10 +1,11 @@
 /** Explains pods that wait for a volume: it is attached elsewhere, or its storage driver does not run on the node. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { objectsOf } from '../../cluster/observe/objects.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
 import { whyNode } from '../control-plane/components.ts';
 import { type Finding, finding, type Investigation } from '../finding.ts';
-import { inputOnFile, inputOnHost, inputOnObject, inputOnUnit, latest } from '../past-inputs.ts';
+import { inputOnFile, inputOnHost, inputOnObject, inputOnUnit } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 
 const NOT_REGISTERED = /driver name (\S+) not found in the list|does not contain driver (\S+)/;

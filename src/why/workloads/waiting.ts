@@ -1,6 +1,6 @@
 /** Explains components that run, but wait for something before they work: a certificate, or the Lease of the leader. */
+import { runs } from '../../cluster/observe/processes.ts';
 import type { Election } from '../../k8s/client/leader-election.ts';
-import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';
 import type { Process } from '../../kernel/state.ts';
 import { whySwitchedOff } from '../control-plane/controllers.ts';
 import { type Finding, finding, type Investigation, processesOf } from '../finding.ts';
@@ -8,8 +8,8 @@ import { inputOnObject } from '../past-inputs.ts';
 
 /** A kubelet that joins needs somebody to approve and sign its request. */
 export function whyNoCertificate(context: Investigation, kubelet: Process | undefined): Finding | undefined {
-  if (kubelet?.program !== 'kubelet') return undefined;
-  const { client, bootstrap } = kubelet.memory as KubeletMemory;
+  if (!runs(kubelet, 'kubelet')) return undefined;
+  const { client, bootstrap } = kubelet.memory;
   const request = bootstrap?.request;
   if (client !== undefined || !request) return undefined;
   return finding(

@@ -1,11 +1,13 @@
 /** Explains why a workload lacks pods, and why a Service is unreachable. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import { formatSelector, matchesSelector, selectorOf, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, KubeObject, LabelSelector, Pod, Service } from '../../k8s/api/types.ts';
 import { isIpv4 } from '../../lib/network/resolver.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
-import { whyNoBalancer, whyNoRecord } from '../control-plane/cloud.ts';
+import { askAddonsAbout } from '../addon-rules.ts';
+import { whyAddressUnanswered, whyNoBalancer } from '../control-plane/cloud.ts';
 import { whyNoInstance, whyPart } from '../control-plane/components.ts';
 import { whySwitchedOff, whyWriteFails } from '../control-plane/controllers.ts';
 import { whyNoTable } from '../control-plane/machines.ts';
@@ -20,7 +22,6 @@ import {
   once,
   partsByHand,
 } from '../finding.ts';
-import { whyAddressUnanswered } from '../network/announcements.ts';
 import { whyShutOut } from '../network/policies.ts';
 import {
   addressesIn,
@@ -31,7 +32,7 @@ import {
   whyStrayPod,
   whyWrongProtocol,
 } from '../network/services.ts';
-import { inputOnObject, latest } from '../past-inputs.ts';
+import { inputOnObject } from '../past-inputs.ts';
 import { inputOnOwner } from './owners.ts';
 import { whyPod } from './pods.ts';
 import { whyNotReplaced } from './stateful-sets.ts';
@@ -174,7 +175,7 @@ export function whyService(context: Investigation, service: Service): Finding | 
       whyShutOut(context, subject, destinationsOf(context, service)) ??
       whyNoLocalEndpoints(context, service, ready) ??
       whyAddressUnanswered(context, service) ??
-      whyNoRecord(context, service)
+      askAddonsAbout(context, service)
     );
   });
 }

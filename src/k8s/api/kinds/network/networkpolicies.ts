@@ -35,3 +35,11 @@ function defaultPorts<T extends { readonly ports?: readonly NetworkPolicyPort[] 
   const ports = mapSame(rule.ports, (port) => withFields(port, { protocol: port.protocol ?? 'TCP' }));
   return ports === rule.ports ? rule : { ...rule, ports };
 }
+
+export type Direction = 'ingress' | 'egress';
+
+/** The directions of traffic that a policy limits. */
+export function directionsOf({ spec }: NetworkPolicy): Direction[] {
+  const types = spec.policyTypes ?? (spec.egress ? ['Ingress', 'Egress'] : ['Ingress']);
+  return (['ingress', 'egress'] as const).filter((direction) => types.some((type) => type.toLowerCase() === direction));
+}

@@ -1,23 +1,29 @@
 /** Explains ServiceMonitors and PodMonitors from which no Prometheus gets targets. */
-import type { Monitor, PrometheusObject } from '../addons/prometheus-operator/objects.ts';
-import { selected } from '../addons/prometheus-operator/selection.ts';
-import { customObjects, objectsOf } from '../cluster/observe/objects.ts';
-import { formatLabelSelector, matchesSelector, selectorOf } from '../k8s/api/selector.ts';
-import type { KubeObject, Pod, Service } from '../k8s/api/types.ts';
-import { type Finding, finding, type Investigation } from './finding.ts';
-import { latest } from './past-inputs.ts';
-import { inputOnOwner } from './workloads/owners.ts';
 
-export function whyMonitor(context: Investigation, object: KubeObject): Finding | undefined {
-  const monitor = object as Monitor;
+import { formatLabelSelector, matchesSelector, selectorOf } from '../../k8s/api/selector.ts';
+import type { KubeObject, Pod, Service } from '../../k8s/api/types.ts';
+import { type Diagnosis, type DiagnosisContext, type Finding, findingsIn, latest } from '../diagnosis.ts';
+import type { Monitor, PrometheusObject } from './objects.ts';
+import { selected } from './selection.ts';
+import { english } from './words.en.ts';
+import { spanish } from './words.es.ts';
+
+const finding = findingsIn({ en: english, es: spanish });
+
+export const prometheusOperatorDiagnosis: Diagnosis = {
+  whyObject: (context, object) =>
+    /^(Pod|Service)Monitor$/.test(object.kind ?? '') ? whyMonitor(context, object as Monitor) : undefined,
+};
+
+function whyMonitor(context: DiagnosisContext, monitor: Monitor): Finding | undefined {
   const name = `${monitor.kind.toLowerCase()}/${monitor.metadata.name}`;
   return whyIgnored(context, monitor, name) ?? whyWithoutTargets(context, monitor, name);
 }
 
 /** @returns undefined if a Prometheus selects it, or if there is none */
-function whyIgnored(context: Investigation, monitor: Monitor, name: string): Finding | undefined {
-  const servers = customObjects(context.state, 'prometheuses') as PrometheusObject[];
-  const namespaces = objectsOf(context.state, 'namespaces');
+function whyIgnored(context: DiagnosisContext, monitor: Monitor, name: string): Finding | undefined {
+  const servers = context.customObjects<PrometheusObject>('prometheuses');
+  const namespaces = context.objects('namespaces');
   const isPods = monitor.kind === 'PodMonitor';
   const selectorsOf = ({ spec }: PrometheusObject) =>
     isPods
@@ -27,9 +33,9 @@ function whyIgnored(context: Investigation, monitor: Monitor, name: string): Fin
     selected(prometheus, [monitor], labels, selectorsOf(prometheus)[1], namespaces).length > 0;
   const [first] = servers;
   if (first === undefined || servers.some((prometheus) => isSelected(prometheus))) return undefined;
-  const [labels, places] = selectorsOf(first);
+  const [labels, namespaceSelector] = selectorsOf(first);
   const field = isPods ? 'podMonitor' : 'serviceMonitor';
-  const [setting, selector] = isSelected(first, {}) ? ['Selector', labels] : ['NamespaceSelector', places];
+  const [setting, selector] = isSelected(first, {}) ? ['Selector', labels] : ['NamespaceSelector', namespaceSelector];
   return finding(
     (words) =>
       words.monitorIgnored(
@@ -38,21 +44,24 @@ function whyIgnored(context: Investigation, monitor: Monitor, name: string): Fin
         `${field}${setting}`,
         formatLabelSelector(selector),
       ),
-    latest(inputOnOwner(context, monitor), inputOnOwner(context, first)),
+    latest(context.inputOnOwner(monitor), context.inputOnOwner(first)),
   );
 }
 
-function whyWithoutTargets(context: Investigation, monitor: Monitor, name: string): Finding | undefined {
+function whyWithoutTargets(context: DiagnosisContext, monitor: Monitor, name: string): Finding | undefined {
   const { selector, namespaceSelector, endpoints, podMetricsEndpoints } = monitor.spec;
   const isPods = monitor.kind === 'PodMonitor';
   const { any = false, matchNames = [] } = namespaceSelector ?? {};
-  const places = matchNames.length > 0 ? matchNames : [monitor.metadata.namespace ?? ''];
-  const found = objectsOf(context.state, isPods ? 'pods' : 'services').filter(
-    ({ metadata }) =>
-      (any || places.includes(metadata.namespace ?? '')) && matchesSelector(selectorOf(selector), metadata.labels),
-  );
+  const namespaces = matchNames.length > 0 ? matchNames : [monitor.metadata.namespace ?? ''];
+  const found = context
+    .objects(isPods ? 'pods' : 'services')
+    .filter(
+      ({ metadata }) =>
+        (any || namespaces.includes(metadata.namespace ?? '')) &&
+        matchesSelector(selectorOf(selector), metadata.labels),
+    );
   const kind = isPods ? 'Pod' : 'Service';
-  const cause = latest(...[monitor, ...found].map((object) => inputOnOwner(context, object)));
+  const cause = latest(...[monitor, ...found].map((object) => context.inputOnOwner(object)));
   if (found.length === 0) {
     return finding((words) => words.monitorFindsNone(name, kind, formatLabelSelector(selector)), cause);
   }

@@ -1,0 +1,45 @@
+/** Explains why Calico is not installed or not ready, and that its own policies are not simulated. */
+
+import type { KubeObject } from '../../k8s/api/types.ts';
+import { type Diagnosis, type DiagnosisContext, type Finding, findingsIn, latest } from '../diagnosis.ts';
+import { english } from './words.en.ts';
+import { spanish } from './words.es.ts';
+
+const finding = findingsIn({ en: english, es: spanish });
+
+export const calicoDiagnosis: Diagnosis = {
+  podNetwork: {
+    daemonSet: { namespace: 'kube-system', name: 'calico-node' },
+    configMap: 'calico-config',
+    directory: '/var/lib/calico',
+    policies: { program: 'calico-node', chains: /^cali-/ },
+    pools: { resource: 'ippools', error: 'Calico pools', routeProtocol: 'bird' },
+    whyNotInstalled: whyOperatorWaits,
+    whyNotReady: whyNoSession,
+  },
+  whyObject: (_context, object) => whyOwnPolicy(object),
+  networkProblems: (context) =>
+    ['globalnetworkpolicies', 'networkpolicies.crd.projectcalico.org']
+      .flatMap((resource) => context.customObjects(resource))
+      .map(whyOwnPolicy),
+};
+
+function whyOwnPolicy({ apiVersion = '', kind = '', metadata }: KubeObject): Finding | undefined {
+  if (!apiVersion.includes('projectcalico.org') || !/^(Global)?NetworkPolicy$/.test(kind)) return undefined;
+  return finding((words) => words.ownPolicy(`${kind.toLowerCase()}/${metadata.name}`));
+}
+
+function whyOperatorWaits(context: DiagnosisContext): Finding | undefined {
+  const problem = context.processes<{ readonly problem: string }>('tigera-operator')[0]?.memory.problem ?? '';
+  if (problem === '') return undefined;
+  const installation = { resource: 'installations', namespace: '', name: 'default' };
+  return finding((words) => words.operatorWaits(problem), context.inputOnObject(installation));
+}
+
+/** The nodes do not reach each other's BIRD. */
+function whyNoSession(context: DiagnosisContext, host: string, message: string): Finding | undefined {
+  const missing = / BGP not established with (\S+)/.exec(message)?.[1]?.split(',');
+  if (missing === undefined) return undefined;
+  const peers = [...context.state.hosts.values()].filter(({ name, ip }) => name === host || missing.includes(ip));
+  return latest(...peers.map(({ name }) => context.inputOnMachine(name)));
+}

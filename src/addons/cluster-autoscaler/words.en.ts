@@ -1,0 +1,3 @@
+export const english = {
+  says: (message: string) => `cluster-autoscaler says: ${message}`,
+};

@@ -1,0 +1,5 @@
+import type { english } from './words.en.ts';
+
+export const spanish: typeof english = {
+  says: (message) => `cluster-autoscaler dice: ${message}`,
+};

@@ -1,0 +1,45 @@
+/** Explains a name that a Service asks for and does not get. */
+
+import { CLOUD_FILE, readCloud } from '../../k8s/api/protocols/cloud.ts';
+import type { Service } from '../../k8s/api/types.ts';
+import { type Diagnosis, type DiagnosisContext, type Finding, findingsIn } from '../diagnosis.ts';
+import { readOptions } from './options.ts';
+import { isBelow } from './plan.ts';
+import { english } from './words.en.ts';
+import { spanish } from './words.es.ts';
+
+const finding = findingsIn({ en: english, es: spanish });
+
+const PROGRAM = 'external-dns';
+const HOSTNAME = 'external-dns.alpha.kubernetes.io/hostname';
+
+export const externalDnsDiagnosis: Diagnosis = {
+  whyObject: (context, object) => (object.kind === 'Service' ? whyNoRecord(context, object as Service) : undefined),
+};
+
+function whyNoRecord(context: DiagnosisContext, { metadata, spec }: Service): Finding | undefined {
+  const name = metadata.annotations?.[HOSTNAME]?.split(',')[0]?.trim() ?? '';
+  const [process] = context.processes(PROGRAM);
+  const file = context.state.hosts.get('cloud')?.files.get(CLOUD_FILE)?.content;
+  if (name === '' || spec.type !== 'LoadBalancer' || process === undefined || file === undefined) return undefined;
+  const { records, dnsZone } = readCloud(file);
+  const options = readOptions(process.args);
+  const subject = `service/${metadata.name}`;
+  if (records.some((record) => record.name === `A ${name}`)) {
+    const text = records.find((record) => record.name === `TXT a-${name}`)?.targets[0] ?? '';
+    const owner = /external-dns\/owner=([^,"]*)/.exec(text)?.[1] ?? '';
+    if (owner === (typeof options === 'string' ? '' : (options.owner ?? ''))) return undefined;
+    return finding((words) => words.recordOfOther(subject, name, owner), context.inputOnCloud('records', `A ${name}`));
+  }
+  const input = context.inputOnObject({
+    resource: 'services',
+    namespace: metadata.namespace ?? '',
+    name: metadata.name,
+  });
+  if (!isBelow(name.replace(/\.$/, ''), dnsZone))
+    return finding((words) => words.outsideZone(subject, name, dnsZone), input);
+  const filter = typeof options === 'string' ? [] : options.domains;
+  if (filter.length > 0 && !filter.some((domain) => isBelow(name, domain)))
+    return finding((words) => words.outsideFilter(subject, name, filter.join(',')), input);
+  return context.whyCloudError(PROGRAM);
+}

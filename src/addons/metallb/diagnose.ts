@@ -1,0 +1,63 @@
+/** Explains load balancers that have no address, or one at which no node answers. */
+
+import { CLOUD_FILE } from '../../k8s/api/protocols/cloud.ts';
+import type { Node, Service } from '../../k8s/api/types.ts';
+import { networkOf } from '../../linux/network/connection-routing.ts';
+import { DEFAULT_ROUTE } from '../../linux/network/host.ts';
+import { findRoute } from '../../linux/network/routes.ts';
+import { type Diagnosis, type DiagnosisContext, type Finding, findingsIn, latest } from '../diagnosis.ts';
+import { isAdvertised, type Speaker } from './speaker.machine.ts';
+import { english } from './words.en.ts';
+import { spanish } from './words.es.ts';
+
+const finding = findingsIn({ en: english, es: spanish });
+
+export const metallbDiagnosis: Diagnosis = { whyNoLoadBalancer, whyUnanswered };
+
+function whyNoLoadBalancer(context: DiagnosisContext, service: Service): Finding {
+  const { namespace = '', name } = service.metadata;
+  const subject = `service/${name}`;
+  const input = context.inputOnObject({ resource: 'services', namespace, name });
+  if (!hasController(context)) return finding((words) => words.nobodyBalances(subject), input);
+  const message = context.lastEvent(service, 'AllocationFailed');
+  const hasPool = context.customObjects('ipaddresspools').length > 0;
+  return finding(
+    (words) => words.noBalancer(subject, message),
+    hasPool ? input : finding((words) => words.noPool, inputOn(context, 'ipaddresspools')),
+  );
+}
+
+function whyUnanswered(context: DiagnosisContext, { metadata }: Service, ip: string): Finding | undefined {
+  const { state } = context;
+  const [speaker] = context.processes<Speaker>('metallb-speaker');
+  const hasCloud = state.hosts.get('cloud')?.files.has(CLOUD_FILE) === true;
+  if (speaker === undefined && (hasCloud || !hasController(context))) return undefined;
+  const isAnnounced = state.network.arp.get(ip)?.some(({ hasEnded }) => !hasEnded) === true;
+  const cause = isAnnounced ? whyOtherSubnet(context, ip) : whyNotAnnounced(context, speaker?.memory, ip);
+  return cause && finding((words) => words.notAnnounced(`service/${metadata.name}`, ip), cause);
+}
+
+function whyOtherSubnet(context: DiagnosisContext, ip: string): Finding | undefined {
+  if (findRoute(networkOf(context.state, 'laptop').routes, ip)?.to !== DEFAULT_ROUTE) return undefined;
+  return finding((words) => words.otherSubnet(ip), inputOn(context, 'ipaddresspools'));
+}
+
+/** All speakers know the same pools and advertisements, so one of them is asked. */
+function whyNotAnnounced(context: DiagnosisContext, speaker: Speaker | undefined, ip: string): Finding {
+  if (speaker === undefined) return finding((words) => words.noSpeaker, inputOn(context, 'daemonsets'));
+  const nodes = context.objects<Node>('nodes').filter((node) => isAdvertised(speaker, node, ip));
+  if (nodes.length > 0)
+    return finding((words) => words.noAnnouncer, latest(...nodes.map((node) => context.inputOnOwner(node))));
+  return finding(
+    (words) => words.notAdvertised,
+    latest(inputOn(context, 'l2advertisements'), inputOn(context, 'ipaddresspools')),
+  );
+}
+
+function hasController(context: DiagnosisContext): boolean {
+  return context.processes('metallb-controller').length > 0;
+}
+
+function inputOn(context: DiagnosisContext, resource: string): Finding | undefined {
+  return context.inputOnObject({ resource, namespace: 'metallb-system' });
+}

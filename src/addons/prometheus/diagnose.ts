@@ -1,0 +1,47 @@
+/** Explains what Prometheus lacks: new settings, or metrics from its targets. */
+
+import type { Pod } from '../../k8s/api/types.ts';
+import {
+  type Diagnosis,
+  type DiagnosisContext,
+  type Finding,
+  findingsIn,
+  latest,
+  runsIn,
+  shorten,
+} from '../diagnosis.ts';
+import type { Prometheus } from './memory.ts';
+import { urlOf } from './targets.ts';
+import { english } from './words.en.ts';
+import { spanish } from './words.es.ts';
+
+const finding = findingsIn({ en: english, es: spanish });
+
+export const prometheusDiagnosis: Diagnosis = {
+  whyObject: (context, object) => (object.kind === 'Pod' ? whyPrometheus(context, object as Pod) : undefined),
+  problems: (context) =>
+    context.processes('prometheus').length === 0
+      ? []
+      : context.objects<Pod>('pods').map((pod) => whyPrometheus(context, pod)),
+};
+
+/** @returns undefined if no Prometheus runs in the pod, or if it reads its files and reaches its targets */
+function whyPrometheus(context: DiagnosisContext, pod: Pod): Finding | undefined {
+  const { namespace = '', name } = pod.metadata;
+  return context.once(`monitoring ${namespace}/${name}`, () => {
+    const memory = context.processes<Prometheus>('prometheus').find((process) => runsIn(process, pod))?.memory;
+    if (memory?.config === undefined) return undefined;
+    const subject = `pod/${name}`;
+    if (memory.reloadError !== '') {
+      const configMaps = (pod.spec.volumes ?? []).flatMap(({ configMap }) => configMap?.name ?? []);
+      const inputs = configMaps.map((name) => context.inputOnObject({ resource: 'configmaps', namespace, name }));
+      return finding((words) => words.configIgnored(subject, shorten(memory.reloadError)), latest(...inputs));
+    }
+    const target = [...memory.targets.values()].find(({ health }) => health === 'down');
+    if (target === undefined) return undefined;
+    const cause = /HTTP status 40[13]/.test(target.lastError)
+      ? context.whyDenied(pod)
+      : context.whyUnreachable(pod, target.address);
+    return finding((words) => words.noMetrics(subject, urlOf(target), target.lastError), cause);
+  });
+}

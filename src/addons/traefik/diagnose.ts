@@ -1,0 +1,59 @@
+/** Explains Ingresses whose TLS Traefik does not serve, and IngressRoutes that name something missing. */
+
+import type { Ingress, KubeObject } from '../../k8s/api/types.ts';
+import { type Diagnosis, type DiagnosisContext, type Finding, findingsIn, type ProcessWith } from '../diagnosis.ts';
+import { isOwnIngress } from './ingress-routers.ts';
+import type { Traefik } from './traefik.machine.ts';
+import { english } from './words.en.ts';
+import { spanish } from './words.es.ts';
+
+const finding = findingsIn({ en: english, es: spanish });
+
+const TLS_ANNOTATION = 'traefik.ingress.kubernetes.io/router.tls';
+
+export const traefikDiagnosis: Diagnosis = {
+  resources: ['ingressroutes'],
+  routeController: { name: 'traefik.io/ingress-controller', serving },
+  whyObject(context, object) {
+    if (object.kind === 'Ingress') return whyNoTls(context, object as Ingress);
+    if (object.kind !== 'IngressRoute') return undefined;
+    return context.whyBackends(object) ?? whyNoMiddleware(context, object);
+  },
+};
+
+function serving(context: DiagnosisContext, route: KubeObject): readonly ProcessWith<Traefik>[] {
+  const processes = context.processes<Traefik>('traefik');
+  if (route.kind !== 'Ingress') return processes;
+  const classes = new Map(context.objects('ingressclasses').map((each) => [each.metadata.name, each]));
+  return processes.filter(
+    ({ memory: { options } }) => options !== undefined && isOwnIngress(route as Ingress, classes, options),
+  );
+}
+
+function whyNoTls(context: DiagnosisContext, ingress: Ingress): Finding | undefined {
+  const { name, annotations } = ingress.metadata;
+  if ((ingress.spec.tls ?? []).length === 0 || annotations?.[TLS_ANNOTATION] === 'true') return undefined;
+  const options = serving(context, ingress)[0]?.memory.options;
+  if (options === undefined || options.entryPoints.some(({ isTls }) => isTls)) return undefined;
+  return finding((words) => words.plainRouter(`ingress/${name}`, TLS_ANNOTATION), context.inputOnOwner(ingress));
+}
+
+interface RouteWithMiddlewares extends KubeObject {
+  readonly spec?: {
+    readonly routes?: readonly {
+      readonly middlewares?: readonly { readonly name: string; readonly namespace?: string }[];
+    }[];
+  };
+}
+
+function whyNoMiddleware(context: DiagnosisContext, route: RouteWithMiddlewares): Finding | undefined {
+  const existing = context.customObjects('middlewares.traefik.io');
+  const references = (route.spec?.routes ?? []).flatMap(({ middlewares }) => middlewares ?? []);
+  for (const { name, namespace = route.metadata.namespace ?? '' } of references)
+    if (!existing.some(({ metadata }) => metadata.name === name && metadata.namespace === namespace))
+      return finding(
+        (words) => words.noMiddleware(`ingressroute/${route.metadata.name}`, `middleware/${name}`),
+        context.inputOnObject({ resource: 'middlewares', namespace, name }) ?? context.inputOnOwner(route),
+      );
+  return undefined;
+}
