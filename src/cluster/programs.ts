@@ -6,7 +6,7 @@ import { createCatalogue } from '../apps/catalogue/catalogue.ts';
 import { createRegistries } from '../apps/catalogue/registry.ts';
 import { programsOf } from '../apps/programs.ts';
 import { apiserverProgram } from '../k8s/apiserver/program.ts';
-import { controllerManagerProgram } from '../k8s/controllers/controller-manager.machine.ts';
+import { controllerManagerProgram } from '../k8s/controllers/manager/controller-manager.machine.ts';
 import { etcdProgram } from '../k8s/etcd/etcd.machine.ts';
 import { etcdutlProgram } from '../k8s/etcd/tools/etcdutl.machine.ts';
 import { gatewayProgram } from '../k8s/etcd/tools/gateway.machine.ts';

@@ -31,6 +31,9 @@ export interface Timers {
   disarm(key: string): void;
 }
 
+/** For a statechart without `after` transitions. */
+export const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
+
 type Args = { context: unknown; event: KernelEvent };
 type Action = (args: Args, params?: unknown) => void;
 type Guard = (args: Args, params?: unknown) => boolean;

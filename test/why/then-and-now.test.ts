@@ -1,6 +1,6 @@
 import { describe, expect, test } from 'vitest';
 import { flagTable } from '../../src/k8s/apiserver/start/flag-table.ts';
-import { controllerManagerFlags } from '../../src/k8s/controllers/flags.ts';
+import { controllerManagerFlags } from '../../src/k8s/controllers/manager/flags.ts';
 import { parseEtcdFlags } from '../../src/k8s/etcd/start/flags.ts';
 import { kubeletFlags } from '../../src/k8s/kubelet/config/flags.ts';
 import { proxyFlags } from '../../src/k8s/proxy/flags.ts';

@@ -5,8 +5,8 @@ import { ruleAllows } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { NOT_SIMULATED } from '../../k8s/apiserver/start/startup.ts';
 import { hasUnsyncedInformer } from '../../k8s/apiserver/store/unreadable.ts';
-import { enabledControllers } from '../../k8s/controllers/controller-manager.machine.ts';
 import { controllers } from '../../k8s/controllers/controllers.ts';
+import { enabledControllers } from '../../k8s/controllers/manager/startup.ts';
 import type { Process } from '../../kernel/state.ts';
 import { memoryOf, runs } from './processes.ts';
 

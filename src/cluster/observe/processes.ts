@@ -5,7 +5,7 @@ import type { ClusterAutoscaler } from '../../addons/cluster-autoscaler/memory.t
 import type { Kubectl } from '../../apps/kubectl/kubectl.machine.ts';
 import type { Pod } from '../../k8s/api/types.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
+import type { ControllerManager } from '../../k8s/controllers/manager/memory.ts';
 import type { EtcdMemory } from '../../k8s/etcd/server-memory.ts';
 import { containerMachine } from '../../k8s/kubelet/containers/container.machine.ts';
 import type { KubeletMemory } from '../../k8s/kubelet/memory.ts';

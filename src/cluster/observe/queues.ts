@@ -2,7 +2,7 @@
 
 import { findKind } from '../../k8s/api/kinds.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
-import type { ControllerManager } from '../../k8s/controllers/controller-manager.machine.ts';
+import type { ControllerManager } from '../../k8s/controllers/manager/memory.ts';
 import type { Scheduler } from '../../k8s/scheduler/memory.ts';
 import type { QueuedPod } from '../../k8s/scheduler/queue/scheduling-queue.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
@@ -69,7 +69,7 @@ function dueTimes(state: KernelState, process: Process): ReadonlyMap<string, num
 function workQueues(me: ControllerManager, due: ReadonlyMap<string, number>): QueueContents {
   const items: QueueItem[] = [];
   const idle: string[] = [];
-  for (const [name, queue] of me.queues) {
+  for (const [name, { queue }] of me.controllers) {
     const before = items.length;
     const prefixes = [`${name}:`, `batch:${name}|`];
     const later = new Map<string, number>();

@@ -2,7 +2,7 @@
 
 import type { CallId } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import { chartOf, dispatch, start, type Timers } from '../../kernel/run-machine.ts';
+import { chartOf, dispatch, NO_TIMERS, start } from '../../kernel/run-machine.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { withManagedFields } from '../api/managed-fields/ledger.ts';
@@ -35,7 +35,6 @@ export const SELF: User = Object.freeze({
   extra: {},
 });
 
-const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
 const FRESH_TICK_US = 100 * MILLISECOND;
 
 export function takeRequest(

@@ -103,9 +103,9 @@ export function defineInformers<Name extends string>(
   logFailure?: LogWatchFailure,
   indexesAtRunTime?: InformerDefinition['indexes'],
 ): Informers<Name>;
-/** `defineInformers<{ pods: Pod }>({ pods: { path: '/api/v1/pods' } })`: the caches and the deltas hold Pods. */
+/** `defineInformers<{ pods: Pod }>({ pods: { path: '/api/v1/pods' } })`: the caches and the deltas hold Pods. A path as a name needs no definition. */
 export function defineInformers<Types extends ObjectTypes>(
-  definitions: { readonly [Name in keyof Types]: InformerDefinition<Types[Name]> },
+  definitions: { readonly [Name in keyof Types as Exclude<Name, `/${string}`>]: InformerDefinition<Types[Name]> },
   logFailure?: LogWatchFailure,
   indexesAtRunTime?: InformerDefinition['indexes'],
 ): Informers<keyof Types & string, Caches<Types>, Change<Types>>;

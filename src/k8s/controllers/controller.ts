@@ -1,17 +1,21 @@
 /**
  * The interface of a controller: the resources it watches, the keys a change enqueues, and a pure `reconcile(key, view)` that returns
  * writes.
- * One machine (`controller-manager.machine.ts`) runs all controllers: leader election, caches, work queues, back-off, read-your-writes.
+ * The same statecharts run every controller: `manager/controller.machine.ts` and `manager/reconcile.machine.ts`.
  */
 
 import type { ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { HttpRequest } from '../api/http.ts';
-import type { KubeObject, ObjectReference } from '../api/types.ts';
+import type { ObjectReference } from '../api/types.ts';
 import type { ApiReply } from '../client/api-client.ts';
 import type { Delta } from '../client/informer.ts';
-import type { CustomName, ResourceName } from './resources.ts';
+import type { ObjectOf, ResourceName } from './resources.ts';
 
-export interface Controller {
+/**
+ * @typeParam Watched  the resources whose changes it receives
+ * @typeParam Own      its private state
+ */
+export interface Controller<Watched extends ResourceName = ResourceName, Own = unknown> {
   /** As in --controllers and in the logs: `deployment-controller`. */
   readonly name: string;
   /** ServiceAccount in kube-system it uses under --use-service-account-credentials; '' = the controller manager's own identity. */
@@ -20,16 +24,14 @@ export interface Controller {
   readonly throughput?: { readonly qps: number; readonly burst: number } | undefined;
   /** `source.component` of its events; defaults to its name. */
   readonly eventSource?: string | undefined;
-  readonly watches: readonly ResourceName[];
+  readonly watches: readonly Watched[];
   /** Also receives changes of all custom resources. */
   readonly watchesCustom?: boolean | undefined;
   /**
-   * The controller sleeps until an object needs it, so that clusters without such objects are spared its account, its caches and its requests. `caches`:
-   * collections that only it watches.
+   * Set if the controller is dormant until a change (of any resource) needs it. Clusters without such objects are spared its account, its
+   * requests, and the caches that only it watches.
    */
-  readonly onDemand?:
-    | { readonly caches: readonly CustomName[]; isNeeded(resource: ResourceName, object: KubeObject): boolean }
-    | undefined;
+  startsOn?(change: ResourceChange): boolean;
   /** Keys reconciled in parallel; `workersFlag` names the flag that overrides it. */
   readonly workers: number;
   readonly workersFlag?: string | undefined;
@@ -38,45 +40,57 @@ export interface Controller {
   /** Why the controller cannot be built with these flags, which ends the controller manager. */
   flagProblem?(flags: ParsedFlags): string | undefined;
   /** Keys to enqueue for this change. */
-  keysOf(resource: ResourceName, delta: Delta, view: View): readonly string[];
+  keysOf(change: ResourceChange<Watched>, view: View<Own>): readonly string[];
   /** Delay before a key enqueued by this resource is reconciled, so that several changes are handled together. */
-  delayMs?(resource: ResourceName, key: string, view: View): number;
+  delayMs?(resource: Watched, key: string, view: View): number;
   /** Returns what to write; may only modify the controller's `own` state. */
-  reconcile(key: string, view: View): Outcome;
+  reconcile(key: string, view: View<Own>): ReconcileResult;
   /** Keys to reconcile periodically, without a change. */
   readonly every?:
     | { readonly periodMs: number; readonly flag?: string; keys(view: View): readonly string[] }
     | undefined;
   /** Creates the controller's private state, plain data; absent = none. */
-  readonly createOwn?: (() => unknown) | undefined;
+  readonly createOwn?: (() => Own) | undefined;
 }
 
+/** Infers the types of a controller from its `watches` and `createOwn`. */
+export function defineController<Watched extends ResourceName, Own>(
+  controller: Controller<Watched, Own>,
+): Controller<Watched, Own> {
+  return controller;
+}
+
+/** A change in a cache. A test of `resource` narrows `object` and `old`. */
+export type ResourceChange<Name extends ResourceName = ResourceName> = Name extends unknown
+  ? Delta<ObjectOf<Name>> & { readonly resource: Name }
+  : never;
+
 /** What a controller can read: the shared caches (which may lag behind etcd), flags and files of its process. */
-export interface View {
+export interface View<Own = unknown> {
   /** The host's wall clock, epoch milliseconds. */
   readonly nowMs: number;
   /** The monotonic clock, with which Go measures how long something took: a jump of the wall clock does not move it. */
   readonly monotonicMs: number;
-  get(resource: ResourceName, key: string): KubeObject | undefined;
-  list(resource: ResourceName): Iterable<KubeObject>;
+  get<Name extends ResourceName>(resource: Name, key: string): ObjectOf<Name> | undefined;
+  list<Name extends ResourceName>(resource: Name): Iterable<ObjectOf<Name>>;
   /** Objects by index value; the indexes are defined in resources.ts. */
-  by(resource: ResourceName, index: string, value: string): readonly KubeObject[];
+  byIndex<Name extends ResourceName>(resource: Name, index: string, value: string): readonly ObjectOf<Name>[];
   random(): number;
   /** The flag's value, '' when not set. */
   flag(name: string): string;
   readFile(path: string): string | undefined;
   /** The write error of the last reconcile of this key, which is now being retried. */
-  readonly failure: Failure | undefined;
+  readonly failure: WriteFailure | undefined;
   /** The state created by `createOwn`; mutable plain data. */
-  readonly own: unknown;
-  /** The reply to the `ask` request of the last reconcile of this key. */
-  readonly answer: ApiReply | undefined;
+  readonly own: Own;
+  /** The reply to the `read` of the last reconcile of this key. */
+  readonly readReply: ApiReply | undefined;
   /** One klog line. */
   log(message: string): void;
 }
 
 /** The first write that failed. `status` 0: no response. */
-export interface Failure {
+export interface WriteFailure {
   readonly method: HttpRequest['method'];
   readonly path: string;
   readonly status: number;
@@ -84,9 +98,9 @@ export interface Failure {
   readonly message: string;
 }
 
-export interface Outcome {
+export interface ReconcileResult {
   /** A read needed before deciding: the key is reconciled again with the reply, and nothing is written before. */
-  readonly ask?: HttpRequest | undefined;
+  readonly read?: HttpRequest | undefined;
   /** Sent in order; a failure skips the rest and retries the key with back-off. */
   readonly writes: readonly Write[];
   /**
@@ -111,14 +125,14 @@ export interface Write {
   /** HTTP error statuses treated as success: 404 for a delete, 409 for a create of an object that exists already. */
   readonly tolerate?: readonly number[] | undefined;
   /**
-   * A check before the writes that follow. Go on only if the object is gone or has another uid, the list is empty or missing, or the access
+   * A check before the writes that follow. Continue only if the object is gone or has another uid, the list is empty or missing, or the access
    * review allows it. Otherwise skip the rest without an error.
    */
-  readonly goOnIf?: { readonly gone: string } | 'empty' | 'missing' | 'allowed' | undefined;
+  readonly continueIf?: { readonly gone: string } | 'empty' | 'missing' | 'allowed' | undefined;
   /** Recorded on success; `{name}` is replaced by the name of the returned object. */
   readonly event?: EventSpec | undefined;
   /** Continue with the next writes if this one fails; the key is retried all the same. */
-  readonly goOnAfterFailure?: boolean | undefined;
+  readonly continueOnError?: boolean | undefined;
   /** Recorded on failure; `{error}` is replaced by the error message. */
   readonly failureEvent?: EventSpec | undefined;
 }
@@ -130,4 +144,4 @@ export interface EventSpec {
   readonly message: string;
 }
 
-export const NOTHING_TO_DO: Outcome = Object.freeze({ writes: [] });
+export const NOTHING_TO_DO: ReconcileResult = Object.freeze({ writes: [] });

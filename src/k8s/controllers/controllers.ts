@@ -71,7 +71,10 @@ export const controllers: readonly Controller[] = [
   tokenCleanerController,
 ];
 
-/** Whether a controller that starts on demand has started. */
-export function isAwake({ awake }: { readonly awake: ReadonlySet<string> }, { name, onDemand }: Controller): boolean {
-  return onDemand === undefined || awake.has(name);
+const byName = new Map(controllers.map((controller) => [controller.name, controller]));
+
+export function controllerNamed(name: string): Controller {
+  const controller = byName.get(name);
+  if (controller === undefined) throw new Error(`no such controller: ${name}`);
+  return controller;
 }

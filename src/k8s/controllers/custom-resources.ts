@@ -2,13 +2,12 @@
 import { kindsOfDefinition } from '../api/custom/custom-kind.ts';
 import type { Kind } from '../api/kind.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
-import type { KubeObject } from '../api/types.ts';
 import type { View } from './controller.ts';
 import type { CustomName } from './resources.ts';
 
 /** The kind a definition creates, in its storage version; undefined until it is established. */
-export function definedKind(definition: KubeObject): Kind | undefined {
-  return kindsOfDefinition(definition as CustomResourceDefinition)[0];
+export function definedKind(definition: CustomResourceDefinition): Kind | undefined {
+  return kindsOfDefinition(definition)[0];
 }
 
 export function customKinds(view: View): readonly Kind[] {

@@ -6,7 +6,7 @@ import type { Kind } from '../api/kind.ts';
 import { parseApiVersion } from '../api/path.ts';
 import type { KubeObject, OwnerReference } from '../api/types.ts';
 import type { Delta } from '../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from './controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from './controller.ts';
 import { cacheOf, customKinds } from './custom-resources.ts';
 import {
   collectionPath,
@@ -26,7 +26,7 @@ const ABSENT_LIMIT = 500;
 /** Uids of owners known to be gone, oldest first. */
 type Own = Set<string>;
 
-export const garbageCollector: Controller = {
+export const garbageCollector = defineController({
   name: 'garbage-collector-controller',
   account: 'generic-garbage-collector',
   watches: resourceNames,
@@ -35,10 +35,10 @@ export const garbageCollector: Controller = {
   workersFlag: 'concurrent-gc-syncs',
   throughput: { qps: 2, burst: 1 },
   createOwn: (): Own => new Set(),
-  keysOf(resource, delta, view) {
-    const { object, type } = delta;
+  keysOf(change, view) {
+    const { object, type } = change;
     if (type === 'deleted') {
-      remember(view.own as Own, object.metadata.uid);
+      remember(view.own, object.metadata.uid);
       return [...names(dependentsOf(object, view)), ...waitingOwners(object, view)];
     }
     const keys: string[] = [];
@@ -46,20 +46,20 @@ export const garbageCollector: Controller = {
     if (deletionTimestamp !== undefined && finalizers !== undefined) {
       const orphaning = finalizers.includes(ORPHAN);
       const waiting = finalizers.includes(FOREGROUND);
-      if (orphaning || waiting) keys.push(name(resource, object));
+      if (orphaning || waiting) keys.push(name(change.resource, object));
       // Foreground deletion has started: enqueue its dependents.
-      if (waiting && !wasWaiting(delta)) keys.push(...names(dependentsOf(object, view)));
+      if (waiting && !wasWaiting(change)) keys.push(...names(dependentsOf(object, view)));
     }
-    if (ownerReferences !== undefined && delta.old?.metadata.ownerReferences !== ownerReferences) {
+    if (ownerReferences !== undefined && change.old?.metadata.ownerReferences !== ownerReferences) {
       if (ownerReferences.some((owner) => isMissing(object, owner, view) || isWaiting(object, owner, view)))
-        keys.push(name(resource, object));
+        keys.push(name(change.resource, object));
       // An owner in foreground deletion may have waited for this reference to be removed.
-      if (delta.old !== undefined) keys.push(...waitingOwners(delta.old, view));
+      if (change.old !== undefined) keys.push(...waitingOwners(change.old, view));
     }
     return keys;
   },
   reconcile,
-};
+});
 
 interface Found {
   readonly resource: ResourceName;
@@ -85,7 +85,7 @@ function wasWaiting({ old }: Delta): boolean {
   return before?.deletionTimestamp !== undefined && before.finalizers?.includes(FOREGROUND) === true;
 }
 
-function reconcile(key: string, view: View): Outcome {
+function reconcile(key: string, view: View<Own>): ReconcileResult {
   if (view.flag('enable-garbage-collector') === 'false') return NOTHING_TO_DO;
   const [resource, namespace, objectName] = key.split('|');
   if (resource === undefined || !isCached(resource) || objectName === undefined) return NOTHING_TO_DO;
@@ -101,15 +101,13 @@ function reconcile(key: string, view: View): Outcome {
 }
 
 /** Deletes the object if it has no owner left; otherwise removes only the references to missing owners. @source attemptToDeleteItem */
-function collect(resource: ResourceName, object: KubeObject, view: View): Outcome {
+function collect(resource: ResourceName, object: KubeObject, view: View<Own>): ReconcileResult {
   const owners = object.metadata.ownerReferences ?? [];
   const missing = owners.filter((owner) => isMissing(object, owner, view));
   const waiting = owners.filter((owner) => isWaiting(object, owner, view));
   if (missing.length + waiting.length === 0) return NOTHING_TO_DO;
   // Ask the API server first: the cache may not show a new owner yet.
-  const asks = missing
-    .filter(({ uid }) => !(view.own as Own).has(uid))
-    .flatMap((owner) => checkOwner(object, owner, view));
+  const asks = missing.filter(({ uid }) => !view.own.has(uid)).flatMap((owner) => checkOwner(object, owner, view));
   if (missing.length + waiting.length < owners.length)
     return { writes: [...asks, removeOwners(resource, object, [...missing, ...waiting])] };
   const dependents = waiting.length === 0 ? [] : dependentsOf(object, view);
@@ -129,7 +127,7 @@ function collect(resource: ResourceName, object: KubeObject, view: View): Outcom
 }
 
 /** Foreground deletion: the owner is deleted once its blocking dependents are gone. */
-function foreground(resource: ResourceName, object: KubeObject, view: View): Outcome {
+function foreground(resource: ResourceName, object: KubeObject, view: View): ReconcileResult {
   const blocking = dependentsOf(object, view).filter((dependent) => blocks(dependent.object, object));
   if (blocking.length === 0) return { writes: [dropFinalizer(resource, object, FOREGROUND)] };
   const idle = blocking.filter((dependent) => !isDeletingDependents(dependent.object));
@@ -137,7 +135,7 @@ function foreground(resource: ResourceName, object: KubeObject, view: View): Out
 }
 
 /** Orphan deletion: removes the owner reference from the dependents, then deletes the owner. */
-function orphan(resource: ResourceName, object: KubeObject, view: View): Outcome {
+function orphan(resource: ResourceName, object: KubeObject, view: View): ReconcileResult {
   const { uid } = object.metadata;
   const writes = dependentsOf(object, view).map((dependent) => {
     const owners = (dependent.object.metadata.ownerReferences ?? []).filter((owner) => owner.uid === uid);
@@ -151,7 +149,7 @@ function dependentsOf(owner: KubeObject, view: View): Found[] {
   const { uid } = owner.metadata;
   if (uid === undefined) return found;
   for (const resource of [...ownedResources, ...customKinds(view).map(cacheOf)])
-    for (const object of view.by(resource, 'byOwner', uid)) found.push({ resource, object });
+    for (const object of view.byIndex(resource, 'byOwner', uid)) found.push({ resource, object });
   return found;
 }
 
@@ -215,7 +213,7 @@ function checkOwner(object: KubeObject, owner: OwnerReference, view: View): Writ
   const clusterWide = CLUSTER_WIDE.has(resource) || definedAs(owner, view)?.namespaced === false;
   const namespaced = clusterWide ? undefined : object.metadata.namespace;
   const path = `${collectionPath(resource, namespaced)}/${owner.name}`;
-  return [{ request: { method: 'GET', path }, goOnIf: { gone: owner.uid } }];
+  return [{ request: { method: 'GET', path }, continueIf: { gone: owner.uid } }];
 }
 
 const CLUSTER_WIDE: ReadonlySet<ResourceName> = new Set([

@@ -4,10 +4,9 @@
  */
 
 import { formatTime } from '../../lib/time/time.ts';
-import type { APIService } from '../api/kinds/cluster/apiservices.ts';
 import { isConditionTrue } from '../api/table.ts';
 import type { Condition, KubeObject, Namespace, Pod } from '../api/types.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from './controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from './controller.ts';
 import { namespacedCollections } from './namespaced-collections.ts';
 import { objectPath } from './resources.ts';
 
@@ -22,7 +21,7 @@ const FINALIZERS_SECONDS = 15;
 /** Uids of namespaces whose content has been requested to be deleted. */
 type Own = Set<string>;
 
-export const namespaceController: Controller = {
+export const namespaceController = defineController({
   name: 'namespace-controller',
   account: 'namespace-controller',
   watches: ['namespaces', 'apiservices'],
@@ -31,22 +30,22 @@ export const namespaceController: Controller = {
   throughput: { qps: 20, burst: 100 },
   createOwn: (): Own => new Set(),
   delayMs: () => GRACE_MS,
-  keysOf: (resource, { type, key, object, old }, view) => {
+  keysOf: ({ resource, type, key, object, old }, view) => {
     if (resource !== 'namespaces') return [];
-    if (type === 'deleted') (view.own as Own).delete(object.metadata.uid ?? '');
+    if (type === 'deleted') view.own.delete(object.metadata.uid ?? '');
     const begins = object.metadata.deletionTimestamp !== undefined && old?.metadata.deletionTimestamp === undefined;
     return type !== 'deleted' && begins ? [key] : [];
   },
   reconcile,
-};
+});
 
-function reconcile(name: string, view: View): Outcome {
-  const own = view.own as Own;
-  const namespace = view.get('namespaces', name) as Namespace | undefined;
+function reconcile(name: string, view: View<Own>): ReconcileResult {
+  const own = view.own;
+  const namespace = view.get('namespaces', name);
   if (namespace?.metadata.deletionTimestamp === undefined) return NOTHING_TO_DO;
   const finalizers = namespace.spec?.finalizers ?? [];
   if (!finalizers.includes(KUBERNETES)) return NOTHING_TO_DO;
-  const pods = view.by('pods', 'byNamespace', name) as readonly Pod[];
+  const pods = view.byIndex('pods', 'byNamespace', name);
   if (pods.length > 0) return waitForPods(namespace, pods, view);
   const { uid = '' } = namespace.metadata;
   if (!own.has(uid)) {
@@ -67,7 +66,7 @@ function reconcile(name: string, view: View): Outcome {
   const checks = namespacedCollections(view).map(({ pathIn }): Write => {
     return {
       request: { method: 'GET', path: pathIn(name), query: { limit: '1' } },
-      goOnIf: 'empty',
+      continueIf: 'empty',
       tolerate: [404, 405],
     };
   });
@@ -79,7 +78,7 @@ function reconcile(name: string, view: View): Outcome {
 }
 
 /** Deletes the pods, then waits half of their longest grace period before checking again. */
-function waitForPods(namespace: Namespace, pods: readonly Pod[], view: View): Outcome {
+function waitForPods(namespace: Namespace, pods: readonly Pod[], view: View): ReconcileResult {
   const { name } = namespace.metadata;
   const writes: Write[] = [];
   if (pods.some(({ metadata }) => metadata.deletionTimestamp === undefined)) {
@@ -109,13 +108,13 @@ interface Remaining extends KubeObject {
 function remainingIn(name: string, view: View): Remaining[] {
   return namespacedCollections(view).flatMap(({ plural, group, resource }) => {
     if (resource === undefined) return [];
-    return view.by(resource, 'byNamespace', name).map((object) => ({ ...object, from: `${plural}.${group}` }));
+    return view.byIndex(resource, 'byNamespace', name).map((object) => ({ ...object, from: `${plural}.${group}` }));
   });
 }
 
 /** Group versions, such as `metrics.k8s.io/v1beta1`, of APIServices that are unavailable. */
 function unavailableGroups(view: View): string[] {
-  const services = [...view.list('apiservices')] as APIService[];
+  const services = [...view.list('apiservices')];
   return services
     .filter(({ spec, status }) => spec?.service !== undefined && !isConditionTrue(status?.conditions, 'Available'))
     .map(({ spec }) => `${spec?.group}/${spec?.version}`)

@@ -2,14 +2,15 @@
  * Resource quota controller: recomputes a namespace's usage when objects are deleted or the quota changes. Admission only adds usage on
  * create; this controller releases it. Models pkg/controller/resourcequota.
  */
+
 import { semanticEqual } from '../api/equal.ts';
 import type { Kind } from '../api/kind.ts';
 import { kindOf } from '../api/kinds.ts';
 import { inScope, usageOf } from '../api/pods/quota-usage.ts';
 import { addQuantities } from '../api/quantity.ts';
-import type { KubeObject, Pod, ResourceQuota } from '../api/types.ts';
+import type { KubeObject, Pod } from '../api/types.ts';
 import { keyOf } from '../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View } from './controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from './controller.ts';
 import { cacheOf, customKinds } from './custom-resources.ts';
 import { objectPath, type ResourceName } from './resources.ts';
 
@@ -30,32 +31,35 @@ const COUNTED: readonly ResourceName[] = [
 ];
 const RESYNC_MS = 300_000;
 
-export const resourceQuotaController: Controller = {
+export const resourceQuotaController = defineController({
   name: 'resourcequota-controller',
   account: 'resourcequota-controller',
   watches: COUNTED,
   watchesCustom: true,
   workers: 5,
-  keysOf(resource, delta, view) {
-    if (resource === 'resourcequotas') {
-      const { spec, status } = delta.object as ResourceQuota;
-      return semanticEqual(spec?.hard, status?.hard) ? [] : [delta.key];
+  keysOf(change, view) {
+    if (change.resource === 'resourcequotas') {
+      const { spec, status } = change.object;
+      return semanticEqual(spec?.hard, status?.hard) ? [] : [change.key];
     }
     const freed =
-      delta.type === 'deleted' || (delta.type === 'updated' && hasEnded(delta.object) && !hasEnded(delta.old));
-    return freed ? view.by('resourcequotas', 'byNamespace', delta.object.metadata.namespace ?? '').map(keyOf) : [];
+      change.type === 'deleted' ||
+      (change.type === 'updated' && change.resource === 'pods' && hasEnded(change.object) && !hasEnded(change.old));
+    return freed
+      ? view.byIndex('resourcequotas', 'byNamespace', change.object.metadata.namespace ?? '').map(keyOf)
+      : [];
   },
   every: { periodMs: RESYNC_MS, keys: (view) => [...view.list('resourcequotas')].map(keyOf) },
   reconcile,
-};
+});
 
-function hasEnded(object: KubeObject | undefined): boolean {
-  const phase = object?.kind === 'Pod' ? (object as Pod).status?.phase : undefined;
+function hasEnded(pod: Pod | undefined): boolean {
+  const phase = pod?.status?.phase;
   return phase === 'Succeeded' || phase === 'Failed';
 }
 
-function reconcile(key: string, view: View): Outcome {
-  const quota = view.get('resourcequotas', key) as ResourceQuota | undefined;
+function reconcile(key: string, view: View): ReconcileResult {
+  const quota = view.get('resourcequotas', key);
   if (quota === undefined) return NOTHING_TO_DO;
   const hard = quota.spec?.hard ?? {};
   const used: Record<string, string> = {};
@@ -70,11 +74,11 @@ function reconcile(key: string, view: View): Outcome {
     }
   };
   for (const resource of COUNTED) {
-    for (const object of view.by(resource, 'byNamespace', namespace))
+    for (const object of view.byIndex(resource, 'byNamespace', namespace))
       count(kindOf(object.apiVersion, object.kind), object);
   }
   for (const kind of customKinds(view)) {
-    for (const object of view.by(cacheOf(kind), 'byNamespace', namespace)) count(kind, object);
+    for (const object of view.byIndex(cacheOf(kind), 'byNamespace', namespace)) count(kind, object);
   }
   if (semanticEqual(quota.status?.hard, hard) && semanticEqual(quota.status?.used, used)) return NOTHING_TO_DO;
   const body = { ...quota, status: { hard, used } };

@@ -1,30 +1,89 @@
 /** Shared informer caches of the controller manager: one informer per resource, with the indexes the controllers need. */
+
+import type { APIService } from '../api/kinds/cluster/apiservices.ts';
+import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
+import type { CSIDriver } from '../api/kinds/storage/csidrivers.ts';
+import type { VolumeAttachment } from '../api/kinds/storage/volumeattachments.ts';
 import { allKinds } from '../api/kinds.ts';
-import type { KubeObject, PersistentVolumeClaim, Pod } from '../api/types.ts';
+import type * as api from '../api/types.ts';
 import { defineInformers, type InformerDefinition } from '../client/informer.ts';
 import { logWatchFailure } from '../client/watch-failure.ts';
 
-const byOwner = (object: KubeObject): readonly string[] => {
+/** The type of the objects in each cache that always runs. */
+type BuiltInTypes = {
+  pods: api.Pod;
+  nodes: api.Node;
+  namespaces: api.Namespace;
+  services: api.Service;
+  endpoints: api.Endpoints;
+  endpointslices: api.EndpointSlice;
+  serviceaccounts: api.ServiceAccount;
+  configmaps: api.ConfigMap;
+  deployments: api.Deployment;
+  replicasets: api.ReplicaSet;
+  statefulsets: api.StatefulSet;
+  daemonsets: api.DaemonSet;
+  controllerrevisions: api.ControllerRevision;
+  jobs: api.Job;
+  cronjobs: api.CronJob;
+  horizontalpodautoscalers: api.HorizontalPodAutoscaler;
+  replicationcontrollers: api.ReplicationController;
+  poddisruptionbudgets: api.PodDisruptionBudget;
+  resourcequotas: api.ResourceQuota;
+  limitranges: api.LimitRange;
+  secrets: api.Secret;
+  podtemplates: api.KubeObject;
+  persistentvolumeclaims: api.PersistentVolumeClaim;
+  persistentvolumes: api.PersistentVolume;
+  storageclasses: api.StorageClass;
+  ingresses: api.Ingress;
+  networkpolicies: api.NetworkPolicy;
+  roles: api.RoleObject;
+  rolebindings: api.RoleBindingObject;
+  clusterroles: api.RoleObject;
+  clusterrolebindings: api.RoleBindingObject;
+  certificatesigningrequests: api.CertificateSigningRequest;
+  customresourcedefinitions: CustomResourceDefinition;
+  apiservices: APIService;
+  leases: api.Lease;
+};
+
+export const VOLUME_ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
+export const CSI_DRIVERS = '/apis/storage.k8s.io/v1/csidrivers';
+
+type BuiltIn = keyof BuiltInTypes;
+/** Caches that start at run time, such as those of custom resources, are named by their collection path. */
+export type CustomName = `/apis/${string}`;
+export type ResourceName = BuiltIn | CustomName;
+
+export type ResourceTypes = BuiltInTypes & {
+  [VOLUME_ATTACHMENTS]: VolumeAttachment;
+  [CSI_DRIVERS]: CSIDriver;
+  [path: CustomName]: api.KubeObject;
+};
+export type ObjectOf<Name extends ResourceName> = ResourceTypes[Name];
+
+const byOwner = (object: api.KubeObject): readonly string[] => {
   const owners = object.metadata.ownerReferences;
   if (owners === undefined || owners.length === 0) return NONE;
   return owners.map((owner) => owner.uid);
 };
 /** Objects without a controller, by namespace: candidates for adoption. */
-const orphans = (object: KubeObject): readonly string[] =>
+const orphans = (object: api.KubeObject): readonly string[] =>
   object.metadata.ownerReferences?.some((owner) => owner.controller === true) ? NONE : byNamespace(object);
-const byNamespace = (object: KubeObject): readonly string[] => [object.metadata.namespace ?? ''];
+const byNamespace = (object: api.KubeObject): readonly string[] => [object.metadata.namespace ?? ''];
 const NONE: readonly string[] = Object.freeze([]);
 
 const owned = { byOwner, byNamespace };
 const clusterOwned = { byOwner };
 
-const definitions = {
+const definitions: { readonly [Name in BuiltIn]: InformerDefinition<BuiltInTypes[Name]> } = {
   pods: {
     path: '/api/v1/pods',
     indexes: {
       ...owned,
       byNode: (pod) => {
-        const node = (pod as Pod).spec.nodeName;
+        const node = pod.spec.nodeName;
         return node === undefined || node === '' ? NONE : [node];
       },
       orphans,
@@ -65,7 +124,7 @@ const definitions = {
     indexes: {
       ...owned,
       byVolume: (claim) => {
-        const volume = (claim as PersistentVolumeClaim).spec.volumeName;
+        const volume = claim.spec.volumeName;
         return volume === undefined || volume === '' ? NONE : [volume];
       },
     },
@@ -85,14 +144,10 @@ const definitions = {
   customresourcedefinitions: { path: '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', indexes: clusterOwned },
   apiservices: { path: '/apis/apiregistration.k8s.io/v1/apiservices' },
   leases: { path: '/apis/coordination.k8s.io/v1/leases', indexes: owned },
-} satisfies Record<string, InformerDefinition>;
+};
 
-type BuiltIn = keyof typeof definitions;
-/** Caches of custom resources are named by their collection path. */
-export type CustomName = `/apis/${string}`;
-export type ResourceName = BuiltIn | CustomName;
 export const resourceNames = Object.keys(definitions) as BuiltIn[];
-export const resources = defineInformers<ResourceName>(definitions, logWatchFailure, { ...owned, orphans });
+export const resources = defineInformers<ResourceTypes>(definitions, logWatchFailure, { ...owned, orphans });
 
 /** Collection path of a resource, in a namespace if given. */
 export function collectionPath(resource: ResourceName, namespace?: string): string {
@@ -111,7 +166,7 @@ export function objectPath(
 
 /** Resources with the index `byOwner`: their objects may have owners. */
 export const ownedResources: readonly ResourceName[] = resourceNames.filter((name) => {
-  const { indexes } = definitions[name] as InformerDefinition;
+  const { indexes } = definitions[name];
   return indexes !== undefined && 'byOwner' in indexes;
 });
 

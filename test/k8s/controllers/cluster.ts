@@ -16,7 +16,7 @@ import type { HttpRequest, HttpResponse } from '../../../src/k8s/api/http.ts';
 import { findKind } from '../../../src/k8s/api/kinds.ts';
 import type { KubeEvent, KubeObject, Pod } from '../../../src/k8s/api/types.ts';
 import { apiRequest, configFromKubeconfig, createApiClient, readReply } from '../../../src/k8s/client/api-client.ts';
-import type { ControllerManager } from '../../../src/k8s/controllers/controller-manager.machine.ts';
+import type { ControllerManager } from '../../../src/k8s/controllers/manager/memory.ts';
 import { clonePlain } from '../../../src/kernel/clone.ts';
 import { putFile } from '../../../src/kernel/files/disk-files.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type KernelHooks } from '../../../src/kernel/kernel.ts';

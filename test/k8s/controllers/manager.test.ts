@@ -47,8 +47,8 @@ describe('a controller manager', () => {
     c.create(deployment('web', 1));
     c.run(10);
     expect(c.list('replicasets')).toEqual([]);
-    expect(c.manager.queues.has('replicaset-controller')).toBe(true);
-    expect(c.manager.queues.has('bootstrap-signer-controller')).toBe(true);
+    expect(c.manager.controllers.has('replicaset-controller')).toBe(true);
+    expect(c.manager.controllers.has('bootstrap-signer-controller')).toBe(true);
   });
 
   it('has no queued keys, retries or expectations when idle', () => {
@@ -58,9 +58,10 @@ describe('a controller manager', () => {
     c.delete('deployment/web');
     c.until(() => c.pods().length === 0);
     c.run(5);
-    const { queues, inFlight, unseen, waitingFor, blocked, failures } = c.manager;
-    for (const queue of queues.values()) expect([...queue.ready, ...queue.processing, ...queue.failures]).toEqual([]);
-    for (const left of [inFlight, unseen, waitingFor, blocked, failures]) expect(left.size).toBe(0);
+    const { controllers, inFlight, expectations, waitingFor, blocked, failures } = c.manager;
+    for (const { queue } of controllers.values())
+      expect([...queue.ready, ...queue.processing, ...queue.failures]).toEqual([]);
+    for (const left of [inFlight, expectations, waitingFor, blocked, failures]) expect(left.size).toBe(0);
     expect(c.writesIn(700)).toEqual([]);
   });
 });

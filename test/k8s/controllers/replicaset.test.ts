@@ -92,7 +92,7 @@ describe('a ReplicaSet', () => {
     const c = createCluster();
     c.create(replicaSet(250));
     c.until(() => status(c)?.readyReplicas === 250, 120);
-    const queue = c.manager.queues.get('replicaset-controller')!;
+    const { queue } = c.manager.controllers.get('replicaset-controller')!;
     const before = queue.adds;
     for (const pod of c.pods().slice(0, 20)) c.patch(`pod/${pod.metadata.name}`, { metadata: { labels: { x: 'y' } } });
     c.run(1);

@@ -7,23 +7,23 @@ import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToBase64Url, decodeBase64, utf8Bytes } from '../../../lib/base64.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
-import type { ConfigMap, Secret } from '../../api/types.ts';
-import { type Controller, NOTHING_TO_DO, type View } from '../controller.ts';
+import type { Secret } from '../../api/types.ts';
+import { defineController, NOTHING_TO_DO, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 
 const TYPE = 'bootstrap.kubernetes.io/token';
 const CLUSTER_INFO = 'kube-public/cluster-info';
 const SIGNATURE = 'jws-kubeconfig-';
 
-export const tokenCleanerController: Controller = {
+export const tokenCleanerController = defineController({
   name: 'token-cleaner-controller',
   account: 'token-cleaner',
   onlyWhenNamed: true,
   watches: ['secrets'],
   workers: 1,
-  keysOf: (_resource, { object, key, type }) => (type !== 'deleted' && isToken(object as Secret) ? [key] : []),
+  keysOf: ({ object, key, type }) => (type !== 'deleted' && isToken(object) ? [key] : []),
   reconcile(key, view) {
-    const secret = view.get('secrets', key) as Secret | undefined;
+    const secret = view.get('secrets', key);
     const expiresMs = secret === undefined ? undefined : parseTime(textOf(secret, 'expiration'));
     if (secret === undefined || expiresMs === undefined) return NOTHING_TO_DO;
     if (expiresMs > view.nowMs) return { writes: [], requeueAfterMs: expiresMs - view.nowMs };
@@ -32,20 +32,20 @@ export const tokenCleanerController: Controller = {
       writes: [{ request: { method: 'DELETE', path: objectPath('secrets', secret), body }, tolerate: [404, 409] }],
     };
   },
-};
+});
 
-export const bootstrapSignerController: Controller = {
+export const bootstrapSignerController = defineController({
   name: 'bootstrap-signer-controller',
   account: 'bootstrap-signer',
   onlyWhenNamed: true,
   watches: ['secrets', 'configmaps'],
   workers: 1,
-  keysOf(resource, { object, key }) {
-    if (resource === 'secrets') return isToken(object as Secret) ? [CLUSTER_INFO] : [];
+  keysOf({ resource, object, key }) {
+    if (resource === 'secrets') return isToken(object) ? [CLUSTER_INFO] : [];
     return key === CLUSTER_INFO ? [key] : [];
   },
   reconcile(key, view) {
-    const info = view.get('configmaps', key) as ConfigMap | undefined;
+    const info = view.get('configmaps', key);
     const content = info?.data?.['kubeconfig'];
     if (info === undefined || content === undefined) return NOTHING_TO_DO;
     const entries = Object.entries(info.data ?? {}).filter(([name]) => !name.startsWith(SIGNATURE));
@@ -56,7 +56,7 @@ export const bootstrapSignerController: Controller = {
     const body = { ...info, data };
     return { writes: [{ request: { method: 'PUT', path: objectPath('configmaps', info), body }, tolerate: [404] }] };
   },
-};
+});
 
 function isToken({ type, metadata }: Secret): boolean {
   return type === TYPE && metadata.namespace === 'kube-system';
@@ -69,8 +69,7 @@ function textOf(secret: Secret, key: string): string {
 /** [token id, token secret] of every token with usage-bootstrap-signing, sorted by id. */
 function signingTokens(view: View): [string, string][] {
   const tokens: [string, string][] = [];
-  for (const object of view.by('secrets', 'byNamespace', 'kube-system')) {
-    const secret = object as Secret;
+  for (const secret of view.byIndex('secrets', 'byNamespace', 'kube-system')) {
     if (!isToken(secret) || textOf(secret, 'usage-bootstrap-signing') !== 'true') continue;
     const expiresMs = parseTime(textOf(secret, 'expiration'));
     if (expiresMs !== undefined && expiresMs <= view.nowMs) continue;

@@ -12,7 +12,7 @@ import {
 } from '../../../lib/certificates/certificate.ts';
 import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import type { CertificateSigningRequest, Condition } from '../../api/types.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { apiClientProblem, isKubeletClient, kubeletClientProblem, kubeletServingProblem } from './signing-rules.ts';
 
@@ -35,25 +35,25 @@ const HOUR_MS = 3_600_000;
 /** Delay before a request that RBAC did not allow is checked again. */
 const RETRY_MS = 60_000;
 
-export const csrApprovingController: Controller = {
+export const csrApprovingController = defineController({
   name: 'certificatesigningrequest-approving-controller',
   account: 'certificate-controller',
   watches: ['certificatesigningrequests'],
   workers: 5,
-  keysOf: (_resource, { type, key }) => (type === 'deleted' ? [] : [key]),
+  keysOf: ({ type, key }) => (type === 'deleted' ? [] : [key]),
   reconcile: approve,
-};
+});
 
-export const csrSigningController: Controller = {
+export const csrSigningController = defineController({
   name: 'certificatesigningrequest-signing-controller',
   account: 'certificate-controller',
   watches: ['certificatesigningrequests'],
   workers: 5,
-  keysOf: (_resource, { type, key }) => (type === 'deleted' ? [] : [key]),
+  keysOf: ({ type, key }) => (type === 'deleted' ? [] : [key]),
   reconcile: sign,
-};
+});
 
-export const csrCleanerController: Controller = {
+export const csrCleanerController = defineController({
   name: 'certificatesigningrequest-cleaner-controller',
   account: 'certificate-controller',
   watches: ['certificatesigningrequests'],
@@ -64,10 +64,10 @@ export const csrCleanerController: Controller = {
     keys: (view) => [...view.list('certificatesigningrequests')].map(({ metadata }) => metadata.name),
   },
   reconcile: clean,
-};
+});
 
 function requestNamed(name: string, view: View): CertificateSigningRequest | undefined {
-  return view.get('certificatesigningrequests', name) as CertificateSigningRequest | undefined;
+  return view.get('certificatesigningrequests', name);
 }
 
 function has(request: CertificateSigningRequest, type: string): boolean {
@@ -81,7 +81,7 @@ function isIssued({ status }: CertificateSigningRequest): boolean {
 }
 
 /** Approves only kubelet client certificates, and only when a SubjectAccessReview allows the requester to have them. */
-function approve(name: string, view: View): Outcome {
+function approve(name: string, view: View): ReconcileResult {
   const request = requestNamed(name, view);
   if (request === undefined || isIssued(request) || has(request, 'Approved') || has(request, 'Denied'))
     return NOTHING_TO_DO;
@@ -122,7 +122,7 @@ function approve(name: string, view: View): Outcome {
   const writes: Write[] = [
     {
       request: { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body: review },
-      goOnIf: 'allowed',
+      continueIf: 'allowed',
     },
     {
       request: { method: 'PUT', path: `${objectPath('certificatesigningrequests', request)}/approval`, body },
@@ -132,7 +132,7 @@ function approve(name: string, view: View): Outcome {
   return { writes, requeueAfterMs: RETRY_MS };
 }
 
-function sign(name: string, view: View): Outcome {
+function sign(name: string, view: View): ReconcileResult {
   const request = requestNamed(name, view);
   if (
     request === undefined ||
@@ -186,14 +186,14 @@ function authorityFor(signer: string, view: View): { certificate: string; key: s
   return certificate === undefined || key === undefined ? undefined : { certificate, key };
 }
 
-function statusPut(request: CertificateSigningRequest, more: object): Outcome {
+function statusPut(request: CertificateSigningRequest, more: object): ReconcileResult {
   const body = { ...request, status: { ...request.status, ...more } };
   const path = `${objectPath('certificatesigningrequests', request)}/status`;
   return { writes: [{ request: { method: 'PUT', path, body }, tolerate: [404, 409] }] };
 }
 
 /** Deletes issued, denied and failed requests after 1 h, pending and unsigned ones after 24 h, and those whose certificate has expired. */
-function clean(name: string, view: View): Outcome {
+function clean(name: string, view: View): ReconcileResult {
   const request = requestNamed(name, view);
   if (request === undefined) return NOTHING_TO_DO;
   const conditions = request.status?.conditions ?? [];

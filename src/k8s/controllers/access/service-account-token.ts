@@ -8,30 +8,30 @@ import { privateKeyIdOf } from '../../../lib/certificates/certificate.ts';
 import { signSecretToken } from '../../api/certificates/service-account-token.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { KubeObject, Secret } from '../../api/types.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 
 const TYPE = 'kubernetes.io/service-account-token';
 const ACCOUNT = 'kubernetes.io/service-account.name';
 const ACCOUNT_UID = 'kubernetes.io/service-account.uid';
 
-export const serviceAccountTokenController: Controller = {
+export const serviceAccountTokenController = defineController({
   name: 'serviceaccount-token-controller',
   account: '',
   watches: ['secrets', 'serviceaccounts'],
   workers: 5,
   workersFlag: 'concurrent-serviceaccount-token-syncs',
-  keysOf(resource, { type, key, object }, view) {
-    if (resource === 'secrets') return type !== 'deleted' && (object as Secret).type === TYPE ? [key] : [];
+  keysOf({ resource, type, key, object }, view) {
+    if (resource === 'secrets') return type !== 'deleted' && object.type === TYPE ? [key] : [];
     if (type !== 'deleted') return [];
     const { namespace, name } = object.metadata;
     return [...view.list('secrets')]
-      .filter((secret) => secret.metadata.namespace === namespace && (secret as Secret).type === TYPE)
+      .filter((secret) => secret.metadata.namespace === namespace && secret.type === TYPE)
       .filter(({ metadata }) => metadata.annotations?.[ACCOUNT] === name)
       .map(({ metadata }) => `${namespace}/${metadata.name}`);
   },
   reconcile(key, view) {
-    const secret = view.get('secrets', key) as Secret | undefined;
+    const secret = view.get('secrets', key);
     if (secret === undefined || secret.type !== TYPE) return NOTHING_TO_DO;
     const { namespace = '', annotations = {} } = secret.metadata;
     const path = `/api/v1/namespaces/${namespace}/serviceaccounts/${annotations[ACCOUNT]}`;
@@ -40,8 +40,8 @@ export const serviceAccountTokenController: Controller = {
     const known = view.get('serviceaccounts', `${namespace}/${annotations[ACCOUNT]}`);
     if (known !== undefined && isMeant(known)) return fill(secret, known, view);
     // The cache may be stale: ask the API server.
-    const { answer } = view;
-    if (answer === undefined) return { writes: [], ask: { method: 'GET', path } };
+    const answer = view.readReply;
+    if (answer === undefined) return { writes: [], read: { method: 'GET', path } };
     const account = answer.ok ? (answer.body as KubeObject) : undefined;
     if (account !== undefined && isMeant(account)) return fill(secret, account, view);
     if (!answer.ok && answer.status !== 404) return { writes: [], requeueAfterMs: 1_000 };
@@ -50,9 +50,9 @@ export const serviceAccountTokenController: Controller = {
       writes: [{ request: { method: 'DELETE', path: objectPath('secrets', secret), body }, tolerate: [404, 409] }],
     };
   },
-};
+});
 
-function fill(secret: Secret, account: KubeObject, view: View): Outcome {
+function fill(secret: Secret, account: KubeObject, view: View): ReconcileResult {
   const [ca, key] = ['root-ca-file', 'service-account-private-key-file'].map((flag) => view.readFile(view.flag(flag)));
   const keyId = privateKeyIdOf(key ?? '');
   const { namespace = '', name, annotations } = secret.metadata;

@@ -4,15 +4,15 @@
  */
 import type { KubeObject } from '../../api/types.ts';
 import { loadKubeconfig } from '../../client/api-client.ts';
-import { type Controller, NOTHING_TO_DO, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type View } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 
-export const serviceAccountController: Controller = {
+export const serviceAccountController = defineController({
   name: 'serviceaccount-controller',
   account: 'service-account-controller',
   watches: ['namespaces', 'serviceaccounts'],
   workers: 1,
-  keysOf: (resource, delta) => namespaceOf(resource === 'namespaces', delta.object),
+  keysOf: (change) => namespaceOf(change.resource === 'namespaces', change.object),
   reconcile(name, view) {
     if (!isActive(name, view) || view.get('serviceaccounts', `${name}/default`) !== undefined) return NOTHING_TO_DO;
     const body = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: 'default', namespace: name } };
@@ -22,7 +22,7 @@ export const serviceAccountController: Controller = {
       ],
     };
   },
-};
+});
 
 /** The CA that the controller manager itself trusts, for when --root-ca-file is not set. */
 function clusterCa(view: View): string | undefined {
@@ -31,14 +31,14 @@ function clusterCa(view: View): string | undefined {
   return read.ok ? read.config.tls.ca : undefined;
 }
 
-export const rootCaPublisher: Controller = {
+export const rootCaPublisher = defineController({
   name: 'root-ca-certificate-publisher-controller',
   account: 'root-ca-cert-publisher',
   watches: ['namespaces', 'configmaps'],
   workers: 1,
-  keysOf(resource, delta) {
-    if (resource === 'configmaps' && delta.object.metadata.name !== 'kube-root-ca.crt') return [];
-    return namespaceOf(resource === 'namespaces', delta.object);
+  keysOf(change) {
+    if (change.resource === 'configmaps' && change.object.metadata.name !== 'kube-root-ca.crt') return [];
+    return namespaceOf(change.resource === 'namespaces', change.object);
   },
   reconcile(name, view) {
     const path = view.flag('root-ca-file');
@@ -63,7 +63,7 @@ export const rootCaPublisher: Controller = {
         ],
       };
     }
-    const current = existing['data'] as Record<string, string> | undefined;
+    const current = existing.data;
     if (current?.['ca.crt'] === ca) return NOTHING_TO_DO;
     return {
       writes: [
@@ -74,7 +74,7 @@ export const rootCaPublisher: Controller = {
       ],
     };
   },
-};
+});
 
 function namespaceOf(isNamespace: boolean, object: KubeObject): readonly string[] {
   return [isNamespace ? object.metadata.name : (object.metadata.namespace ?? '')];

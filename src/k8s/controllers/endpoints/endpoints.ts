@@ -3,7 +3,7 @@
 import { durationMs } from '../../../lib/time/time.ts';
 import { deepEqual, semanticEqual } from '../../api/equal.ts';
 import type { EndpointAddress, Endpoints, Pod, Service } from '../../api/types.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { isReady } from '../workloads/pods.ts';
 import { affectedServices, findPort, HEADLESS, podIpOf, selectedPods, syncTimeMs } from './endpointslice.ts';
@@ -19,7 +19,7 @@ interface Subset {
   notReady: EndpointAddress[];
 }
 
-export const endpointsController: Controller = {
+export const endpointsController = defineController({
   name: 'endpoints-controller',
   account: 'endpoint-controller',
   eventSource: 'endpoint-controller',
@@ -29,27 +29,27 @@ export const endpointsController: Controller = {
   createOwn: (): TriggerTimes => new Map(),
   delayMs(resource, key, view) {
     if (resource !== 'pods') return 0;
-    const known = view.get('endpoints', key) as Endpoints | undefined;
+    const known = view.get('endpoints', key);
     const size = (subset: NonNullable<Endpoints['subsets']>[number]) =>
       (subset.addresses?.length ?? 0) + (subset.notReadyAddresses?.length ?? 0);
     const count = known?.subsets?.reduce((sum, subset) => sum + size(subset), 0) ?? 0;
     return Math.max(durationMs(view.flag('endpoint-updates-batch-period')) ?? 0, syncTimeMs(count));
   },
-  keysOf: (resource, delta, view) => (resource === 'pods' ? affectedServices(delta, view) : [delta.key]),
+  keysOf: (change, view) => (change.resource === 'pods' ? affectedServices(change, view) : [change.key]),
   reconcile,
-};
+});
 
-function reconcile(key: string, view: View): Outcome {
-  const service = view.get('services', key) as Service | undefined;
-  const existing = view.get('endpoints', key) as Endpoints | undefined;
+function reconcile(key: string, view: View<TriggerTimes>): ReconcileResult {
+  const service = view.get('services', key);
+  const existing = view.get('endpoints', key);
   if (service === undefined) {
-    (view.own as TriggerTimes).delete(key);
+    view.own.delete(key);
     if (existing?.metadata.labels?.[MANAGED_BY] === undefined) return NOTHING_TO_DO;
     return { writes: [{ request: { method: 'DELETE', path: objectPath('endpoints', existing) }, tolerate: [404] }] };
   }
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return NOTHING_TO_DO;
   const pods = selectedPods(service, view);
-  const triggerTime = firstChangeTime(view.own as TriggerTimes, key, service, pods);
+  const triggerTime = firstChangeTime(view.own, key, service, pods);
   const subsets = subsetsOf(service, pods);
   const truncated = truncate(subsets);
   const { name, namespace } = service.metadata;

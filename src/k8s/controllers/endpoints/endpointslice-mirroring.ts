@@ -4,8 +4,8 @@
  * Models pkg/controller/endpointslicemirroring.
  */
 import { isIpv6 } from '../../../lib/address.ts';
-import type { Endpoint, EndpointAddress, EndpointSlice, Endpoints, Service } from '../../api/types.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import type { Endpoint, EndpointAddress, EndpointSlice, Endpoints } from '../../api/types.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { MANAGED_BY, SERVICE_NAME } from './endpointslice.ts';
 import { arrangeSlices, endpointKey, type PortGroup } from './endpointslice-arrange.ts';
@@ -19,27 +19,27 @@ const NOT_INHERITED: ReadonlySet<string> = new Set([
   'endpoints.kubernetes.io/last-change-trigger-time',
 ]);
 
-export const endpointSliceMirroring: Controller = {
+export const endpointSliceMirroring = defineController({
   name: 'endpointslice-mirroring-controller',
   account: 'endpointslicemirroring-controller',
   watches: ['endpoints', 'services', 'endpointslices'],
   workers: 5,
   workersFlag: 'mirroring-concurrent-service-endpoint-syncs',
-  keysOf(resource, delta) {
-    if (resource !== 'endpointslices') return [delta.key];
-    const { labels, namespace } = delta.object.metadata;
+  keysOf(change) {
+    if (change.resource !== 'endpointslices') return [change.key];
+    const { labels, namespace } = change.object.metadata;
     const name = labels?.[SERVICE_NAME];
     return labels?.[MANAGED_BY] === US && name !== undefined ? [`${namespace}/${name}`] : [];
   },
   reconcile,
-};
+});
 
-function reconcile(key: string, view: View): Outcome {
-  const mirrored = (view.by('endpointslices', 'byService', key) as readonly EndpointSlice[]).filter(
-    ({ metadata }) => metadata.labels?.[MANAGED_BY] === US && metadata.deletionTimestamp === undefined,
-  );
-  const endpoints = view.get('endpoints', key) as Endpoints | undefined;
-  const service = view.get('services', key) as Service | undefined;
+function reconcile(key: string, view: View): ReconcileResult {
+  const mirrored = view
+    .byIndex('endpointslices', 'byService', key)
+    .filter(({ metadata }) => metadata.labels?.[MANAGED_BY] === US && metadata.deletionTimestamp === undefined);
+  const endpoints = view.get('endpoints', key);
+  const service = view.get('services', key);
   const wanted = endpoints !== undefined && mayMirror(endpoints) && service?.spec.selector === undefined;
   if (!wanted || service === undefined) {
     const remove = (slice: EndpointSlice): Write => ({

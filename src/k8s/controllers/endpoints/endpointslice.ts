@@ -8,7 +8,7 @@ import { durationMs } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { isReady } from '../workloads/pods.ts';
 import { arrangeSlices, endpointKey, type PortGroup, type SlicePorts } from './endpointslice-arrange.ts';
@@ -30,7 +30,7 @@ interface Own {
 }
 const CLOSE: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode']);
 
-export const endpointSliceController: Controller = {
+export const endpointSliceController = defineController({
   name: 'endpointslice-controller',
   account: 'endpointslice-controller',
   eventSource: 'endpoint-slice-controller',
@@ -42,30 +42,30 @@ export const endpointSliceController: Controller = {
     const batchMs = durationMs(view.flag('endpointslice-updates-batch-period')) ?? 0;
     if (resource === 'endpointslices') return Math.max(SLICE_DELAY_MS, batchMs);
     if (resource === 'services') return 0;
-    const slices = view.by('endpointslices', 'byService', key) as readonly EndpointSlice[];
+    const slices = view.byIndex('endpointslices', 'byService', key);
     const count = slices.reduce((sum, { endpoints }) => sum + (endpoints?.length ?? 0), 0);
     return Math.max(batchMs, syncTimeMs(count));
   },
-  keysOf(resource, delta, view) {
-    if (resource === 'services') return [delta.key];
-    if (resource === 'pods') return affectedServices(delta, view);
-    const { labels, namespace } = delta.object.metadata;
+  keysOf(change, view) {
+    if (change.resource === 'services') return [change.key];
+    if (change.resource === 'pods') return affectedServices(change, view);
+    const { labels, namespace } = change.object.metadata;
     const name = labels?.[SERVICE_NAME];
     if (labels?.[MANAGED_BY] !== US || name === undefined) return [];
     const key = `${namespace}/${name}`;
-    return isOwnWrite((view.own as Own).written.get(key) ?? [], delta) ? [] : [key];
+    return isOwnWrite(view.own.written.get(key) ?? [], change) ? [] : [key];
   },
   reconcile,
-};
+});
 
 /**
  * Whether the change is one of `written`, which is then removed. Only other clients' changes of a slice trigger a sync.
  * @source staging/src/k8s.io/endpointslice/util/endpointslice_tracker.go ShouldSync
  */
-function isOwnWrite(written: EndpointSlice[], { type, object }: Delta): boolean {
+function isOwnWrite(written: EndpointSlice[], { type, object }: Delta<EndpointSlice>): boolean {
   if (type === 'deleted' || object.metadata.deletionTimestamp !== undefined) return false;
   const contentOf = ({ metadata, ports, endpoints }: EndpointSlice) => ({ labels: metadata.labels, ports, endpoints });
-  const index = written.findIndex((slice) => semanticEqual(contentOf(slice), contentOf(object as EndpointSlice)));
+  const index = written.findIndex((slice) => semanticEqual(contentOf(slice), contentOf(object)));
   if (index >= 0) written.splice(index, 1);
   return index >= 0;
 }
@@ -76,13 +76,12 @@ export function syncTimeMs(endpoints: number): number {
 }
 
 /** Keys of the Services whose endpoints this pod change affects. */
-export function affectedServices({ type, object, old }: Delta, view: View): readonly string[] {
-  const pod = object as Pod;
-  const before = type === 'updated' ? (old as Pod | undefined) : undefined;
+export function affectedServices({ type, object: pod, old }: Delta<Pod>, view: View): readonly string[] {
+  const before = type === 'updated' ? old : undefined;
   if (before !== undefined && !matters(before, pod)) return [];
   const keys: string[] = [];
-  for (const service of view.by('services', 'byNamespace', pod.metadata.namespace ?? '')) {
-    const { selector } = (service as Service).spec;
+  for (const service of view.byIndex('services', 'byNamespace', pod.metadata.namespace ?? '')) {
+    const { selector } = service.spec;
     if (selects(selector, pod) || (before !== undefined && selects(selector, before))) keys.push(keyOf(service));
   }
   return keys;
@@ -114,7 +113,7 @@ function selects(selector: Service['spec']['selector'], pod: Pod): boolean {
 
 /** Pods selected by a Service that have an IP and have not finished. */
 export function selectedPods(service: Service, view: View): Pod[] {
-  const pods = view.by('pods', 'byNamespace', service.metadata.namespace ?? '') as readonly Pod[];
+  const pods = view.byIndex('pods', 'byNamespace', service.metadata.namespace ?? '');
   return pods.filter((pod) => {
     if (!selects(service.spec.selector, pod) || (pod.status?.podIP ?? '') === '') return false;
     const phase = pod.status?.phase;
@@ -122,18 +121,18 @@ export function selectedPods(service: Service, view: View): Pod[] {
   });
 }
 
-function reconcile(key: string, view: View): Outcome {
-  const service = view.get('services', key) as Service | undefined;
-  const { triggerTimes, written } = view.own as Own;
+function reconcile(key: string, view: View<Own>): ReconcileResult {
+  const service = view.get('services', key);
+  const { triggerTimes, written } = view.own;
   written.delete(key);
   if (service === undefined) {
     triggerTimes.delete(key);
     return NOTHING_TO_DO;
   }
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return NOTHING_TO_DO;
-  const ours = (view.by('endpointslices', 'byService', key) as readonly EndpointSlice[]).filter(
-    ({ metadata }) => metadata.labels?.[MANAGED_BY] === US && metadata.deletionTimestamp === undefined,
-  );
+  const ours = view
+    .byIndex('endpointslices', 'byService', key)
+    .filter(({ metadata }) => metadata.labels?.[MANAGED_BY] === US && metadata.deletionTimestamp === undefined);
   const pods = selectedPods(service, view);
   const triggerTime = firstChangeTime(triggerTimes, key, service, pods);
   const families = service.spec.ipFamilies ?? ['IPv4'];
@@ -163,12 +162,12 @@ function reconcileFamily(
   slices: readonly EndpointSlice[],
   triggerTime: string,
   view: View,
-): Outcome {
+): ReconcileResult {
   let requeueAfterMs: number | undefined;
   // Pods may resolve named ports to different numbers: one group of slices per set of ports.
   const groups = new Map<string, PortGroup>();
   for (const pod of pods) {
-    const node = view.get('nodes', pod.spec.nodeName ?? '') as Node | undefined;
+    const node = view.get('nodes', pod.spec.nodeName ?? '');
     if (node === undefined && service.spec.publishNotReadyAddresses !== true) {
       requeueAfterMs = NODE_RETRY_MS;
       continue;

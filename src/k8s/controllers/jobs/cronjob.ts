@@ -4,7 +4,14 @@ import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { CronJob, Job, ObjectReference } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { controllerKeys } from '../workloads/claim.ts';
 import { controllerOf, ownerReference } from '../workloads/pods.ts';
@@ -13,24 +20,24 @@ import { finishedCondition } from './job-status.ts';
 
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
-export const cronJobController: Controller = {
+export const cronJobController = defineController({
   name: 'cronjob-controller',
   account: 'cronjob-controller',
   watches: ['cronjobs', 'jobs'],
   workers: 5,
   workersFlag: 'concurrent-cron-job-syncs',
-  keysOf: (resource, delta) => (resource === 'cronjobs' ? [delta.key] : controllerKeys(delta, 'CronJob')),
+  keysOf: (change) => (change.resource === 'cronjobs' ? [change.key] : controllerKeys(change, 'CronJob')),
   reconcile,
-};
+});
 
 type Status = NonNullable<CronJob['status']>;
 
-function reconcile(key: string, view: View): Outcome {
-  const cronJob = view.get('cronjobs', key) as CronJob | undefined;
+function reconcile(key: string, view: View): ReconcileResult {
+  const cronJob = view.get('cronjobs', key);
   if (cronJob === undefined) return NOTHING_TO_DO;
-  const jobs = (view.by('jobs', 'byOwner', cronJob.metadata.uid ?? '') as readonly Job[]).filter(
-    (job) => controllerOf(job)?.uid === cronJob.metadata.uid,
-  );
+  const jobs = view
+    .byIndex('jobs', 'byOwner', cronJob.metadata.uid ?? '')
+    .filter((job) => controllerOf(job)?.uid === cronJob.metadata.uid);
   const { status, events } = bookkeeping(cronJob, jobs);
   const known = { ...cronJob, status };
   const plan = cronJob.metadata.deletionTimestamp === undefined ? start(known, jobs, view) : NOTHING_TO_DO;
@@ -90,10 +97,10 @@ function jobReference({ apiVersion, kind, metadata }: Job): ObjectReference {
 }
 
 /** @source syncCronJob */
-function start(cronJob: CronJob, jobs: readonly Job[], view: View): Outcome {
+function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileResult {
   const about = referenceTo(cronJob);
   const { spec } = cronJob;
-  const warn = (reason: string, message: string): Outcome => ({
+  const warn = (reason: string, message: string): ReconcileResult => ({
     writes: [],
     events: [{ about, type: 'Warning', reason, message }],
   });
@@ -103,7 +110,7 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): Outcome {
     return warn('UnparseableSchedule', `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${parsed.error}`);
   const { schedule } = parsed;
   const requeueAfterMs = untilNextMs(schedule, spec.timeZone, view.nowMs);
-  const later = (event?: Omit<EventSpec, 'about'>): Outcome => ({
+  const later = (event?: Omit<EventSpec, 'about'>): ReconcileResult => ({
     writes: [],
     events: event === undefined ? [] : [{ about, ...event }],
     requeueAfterMs,

@@ -2,7 +2,7 @@
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { Job, Pod } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { claim, controllerKeys } from '../workloads/claim.ts';
 import { byDeletionOrder, controllerOf, isReady } from '../workloads/pods.ts';
 import { type Backoff, countEnded, createBackoff, finishedMs, remainingMs } from './job-backoff.ts';
@@ -27,7 +27,7 @@ const ORPHAN = '(pod)';
 /** Job key → its back-off. */
 type Own = Map<string, Backoff>;
 
-export const jobController: Controller = {
+export const jobController = defineController({
   name: 'job-controller',
   account: 'job-controller',
   watches: ['jobs', 'pods'],
@@ -35,23 +35,23 @@ export const jobController: Controller = {
   workersFlag: 'concurrent-job-syncs',
   createOwn: (): Own => new Map(),
   delayMs: (resource) => (resource === 'pods' ? POD_BATCH_MS : 0),
-  keysOf(resource, delta, view) {
-    if (resource === 'pods') return keysOfPod(delta, view);
-    if (delta.type !== 'deleted') return [delta.key];
-    const left = view.by('pods', 'byOwner', delta.object.metadata.uid ?? '');
-    return [delta.key, ...left.map((pod) => ORPHAN + keyOf(pod))];
+  keysOf(change, view) {
+    if (change.resource === 'pods') return keysOfPod(change, view);
+    if (change.type !== 'deleted') return [change.key];
+    const left = view.byIndex('pods', 'byOwner', change.object.metadata.uid ?? '');
+    return [change.key, ...left.map((pod) => ORPHAN + keyOf(pod))];
   },
   reconcile: (key, view) => (key.startsWith(ORPHAN) ? release(key.slice(ORPHAN.length), view) : reconcile(key, view)),
-};
+});
 
-function keysOfPod(delta: Delta, view: View): string[] {
+function keysOfPod(delta: Delta<Pod>, view: View): string[] {
   const keys = controllerKeys(delta, 'Job');
-  const pod = delta.object as Pod;
+  const pod = delta.object;
   if (delta.type === 'deleted') return keys;
   if (isTracked(pod) && jobOf(pod, view) === undefined) keys.push(ORPHAN + delta.key);
   if (controllerOf(pod) !== undefined || pod.metadata.deletionTimestamp !== undefined) return keys;
-  for (const job of view.by('jobs', 'byNamespace', pod.metadata.namespace ?? ''))
-    if (matchesSelector(selectorOf((job as Job).spec.selector), pod.metadata.labels)) keys.push(keyOf(job));
+  for (const job of view.byIndex('jobs', 'byNamespace', pod.metadata.namespace ?? ''))
+    if (matchesSelector(selectorOf(job.spec.selector), pod.metadata.labels)) keys.push(keyOf(job));
   return keys;
 }
 
@@ -59,20 +59,20 @@ function jobOf(pod: Pod, view: View): Job | undefined {
   const owner = controllerOf(pod);
   if (owner?.kind !== 'Job') return undefined;
   const job = view.get('jobs', `${pod.metadata.namespace}/${owner.name}`);
-  return job?.metadata.uid === owner.uid ? (job as Job) : undefined;
+  return job?.metadata.uid === owner.uid ? job : undefined;
 }
 
 /** Removes the tracking finalizer of a pod whose Job is gone; otherwise the pod could never be deleted. */
-function release(key: string, view: View): Outcome {
-  const pod = view.get('pods', key) as Pod | undefined;
+function release(key: string, view: View): ReconcileResult {
+  const pod = view.get('pods', key);
   if (pod === undefined || !isTracked(pod) || jobOf(pod, view) !== undefined) return NOTHING_TO_DO;
   return { writes: [untrack(pod)] };
 }
 
 /** @source syncJob */
-function reconcile(key: string, view: View): Outcome {
-  const own = view.own as Own;
-  const job = view.get('jobs', key) as Job | undefined;
+function reconcile(key: string, view: View<Own>): ReconcileResult {
+  const own = view.own;
+  const job = view.get('jobs', key);
   if (job === undefined) {
     own.delete(key);
     return NOTHING_TO_DO;
@@ -81,11 +81,11 @@ function reconcile(key: string, view: View): Outcome {
   if (managedBy !== undefined && managedBy !== 'kubernetes.io/job-controller') return NOTHING_TO_DO;
   if (finishedCondition(job) !== undefined) {
     own.delete(key);
-    return { writes: tracked(view.by('pods', 'byOwner', job.metadata.uid ?? '') as Pod[]).map(untrack) };
+    return { writes: tracked(view.byIndex('pods', 'byOwner', job.metadata.uid ?? '')).map(untrack) };
   }
   const claimed = claim(job, 'pods', selectorOf(job.spec.selector), view);
   if (claimed.writes.length > 0) return { writes: claimed.writes };
-  const tally = tallyOf(job, claimed.objects as Pod[]);
+  const tally = tallyOf(job, claimed.objects);
   const backoff = own.get(key) ?? createBackoff();
   own.set(key, backoff);
   countEnded(backoff, tally.newSucceeded, tally.newFailed);
@@ -107,7 +107,7 @@ interface Plan {
 const NO_PLAN: Plan = Object.freeze({ writes: [], removed: [], created: 0 });
 
 /** Order of the writes: pods, then the status that lists finished pods, then the removal of their finalizers. */
-function conclude(tally: Tally, end: End | undefined, plan: Plan, view: View): Outcome {
+function conclude(tally: Tally, end: End | undefined, plan: Plan, view: View): ReconcileResult {
   const { job } = tally;
   const leaving = job.metadata.deletionTimestamp !== undefined;
   // After a failed write the status is sent first, before any of these pods exists.

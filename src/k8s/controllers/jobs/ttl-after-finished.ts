@@ -1,23 +1,21 @@
 /** TTL-after-finished controller: deletes a Job ttlSecondsAfterFinished after its end. Models pkg/controller/ttlafterfinished. */
 import { parseTime } from '../../../lib/time/time.ts';
-import type { Job } from '../../api/types.ts';
-import { type Controller, NOTHING_TO_DO } from '../controller.ts';
+import { defineController, NOTHING_TO_DO } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { finishedCondition } from './job-status.ts';
 
-export const ttlAfterFinishedController: Controller = {
+export const ttlAfterFinishedController = defineController({
   name: 'ttl-after-finished-controller',
   account: 'ttl-after-finished-controller',
   watches: ['jobs'],
   workers: 5,
   workersFlag: 'concurrent-ttl-after-finished-syncs',
-  keysOf: (_resource, { type, key, object }) => {
-    const job = object as Job;
+  keysOf: ({ type, key, object: job }) => {
     if (type === 'deleted' || job.metadata.deletionTimestamp !== undefined) return [];
     return job.spec.ttlSecondsAfterFinished !== undefined && finishedCondition(job) !== undefined ? [key] : [];
   },
   reconcile(key, view) {
-    const job = view.get('jobs', key) as Job | undefined;
+    const job = view.get('jobs', key);
     if (job === undefined || job.metadata.deletionTimestamp !== undefined) return NOTHING_TO_DO;
     const ttl = job.spec.ttlSecondsAfterFinished;
     const since = parseTime(finishedCondition(job)?.lastTransitionTime);
@@ -27,4 +25,4 @@ export const ttlAfterFinishedController: Controller = {
     const body = { propagationPolicy: 'Foreground', preconditions: { uid: job.metadata.uid } };
     return { writes: [{ request: { method: 'DELETE', path: objectPath('jobs', job), body }, tolerate: [404] }] };
   },
-};
+});

@@ -3,7 +3,7 @@
  * Models pkg/controller/nodelifecycle/node_lifecycle_controller.go tryUpdateNodeHealth and MarkPodsNotReady.
  */
 import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
-import type { Condition, Lease, Node, Pod } from '../../api/types.ts';
+import type { Condition, Node, Pod } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import type { View, Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
@@ -25,7 +25,7 @@ export function readyOf(node: Node): Condition | undefined {
 /** Records new heartbeats. @returns whether the last one is older than the grace period */
 export function isSilent(heartbeats: Map<string, Heartbeat>, node: Node, view: View): boolean {
   const { name, creationTimestamp } = node.metadata;
-  const lease = view.get('leases', `kube-node-lease/${name}`) as Lease | undefined;
+  const lease = view.get('leases', `kube-node-lease/${name}`);
   const renewTime = lease?.spec?.renewTime ?? '';
   const ready = readyOf(node);
   const heartbeatTime = ready?.lastHeartbeatTime ?? '';
@@ -95,7 +95,7 @@ export function markNotReady(pods: readonly Pod[], view: View): Write[] {
     writes.push({
       request: { method: 'PUT', path: `${objectPath('pods', pod)}/status`, body },
       tolerate: [404],
-      goOnAfterFailure: true,
+      continueOnError: true,
       event: { about: referenceTo(pod), type: 'Warning', reason: 'NodeNotReady', message: 'Node is not ready' },
     });
   }

@@ -4,9 +4,8 @@
  */
 import { contains, formatCidr, isIpv6, parseCidr, subnetAt } from '../../../lib/address.ts';
 import { flagBool, flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
-import type { Node } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 
 /** podCIDRs assigned by node, because the cache may not show them yet. */
@@ -15,7 +14,7 @@ type Own = Map<string, readonly string[]>;
 const EXHAUSTED =
   'failed to allocate cidr from cluster cidr at idx:0: CIDR allocation failed; there are no remaining CIDRs left to allocate in the accepted range';
 
-export const nodeIpamController: Controller = {
+export const nodeIpamController = defineController({
   name: 'node-ipam-controller',
   account: 'node-controller',
   eventSource: 'node-controller',
@@ -23,9 +22,9 @@ export const nodeIpamController: Controller = {
   workers: 1,
   createOwn: (): Own => new Map(),
   flagProblem,
-  keysOf: (_resource, delta) => [delta.key],
+  keysOf: (change) => [change.key],
   reconcile,
-};
+});
 
 /** @source cmd/kube-controller-manager/app/core.go, pkg/controller/nodeipam/node_ipam_controller.go */
 function flagProblem(flags: ParsedFlags): string | undefined {
@@ -53,9 +52,9 @@ function maskSizeOf(flag: (name: string) => string, range: string): number {
   return Number(general === '24' ? ipv4 : general);
 }
 
-function reconcile(name: string, view: View): Outcome {
-  const own = view.own as Own;
-  const node = view.get('nodes', name) as Node | undefined;
+function reconcile(name: string, view: View<Own>): ReconcileResult {
+  const own = view.own;
+  const node = view.get('nodes', name);
   if (node === undefined) {
     own.delete(name);
     return NOTHING_TO_DO;
@@ -98,7 +97,7 @@ function reconcile(name: string, view: View): Outcome {
 /** The lowest free subnet of each range in --cluster-cidr; undefined when one of them is exhausted. */
 function freeCidrs(own: Own, view: View): readonly string[] | undefined {
   const taken = new Set([...own.values()].flat());
-  for (const object of view.list('nodes')) for (const cidr of (object as Node).spec?.podCIDRs ?? []) taken.add(cidr);
+  for (const object of view.list('nodes')) for (const cidr of object.spec?.podCIDRs ?? []) taken.add(cidr);
   const found: string[] = [];
   for (const range of view.flag('cluster-cidr').split(',')) {
     const cidr = freeCidr(

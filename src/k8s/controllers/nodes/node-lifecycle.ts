@@ -4,8 +4,15 @@
  * pkg/controller/nodelifecycle/node_lifecycle_controller.go.
  */
 import { formatTime } from '../../../lib/time/time.ts';
-import type { Node, Pod, Taint } from '../../api/types.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import type { Node, Taint } from '../../api/types.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { type Heartbeat, isSilent, markNotReady, markUnknown, readyOf } from './node-health.ts';
 import { takeDueNodes, updateZones, type Zones, zoneNamed, zoneOf } from './node-zones.ts';
@@ -44,19 +51,19 @@ const LABELS = [
   ['kubernetes.io/arch', 'beta.kubernetes.io/arch'],
 ] as const;
 
-export const nodeLifecycleController: Controller = {
+export const nodeLifecycleController = defineController({
   name: 'node-lifecycle-controller',
   account: 'node-controller',
   eventSource: 'node-controller',
   watches: ['nodes', 'leases', 'pods'],
   workers: 8,
-  keysOf(resource, { key, type, object, old }, view) {
+  keysOf({ resource, key, type, object, old }, view) {
     if (resource === 'nodes') return [key];
     if (resource !== 'pods' || type === 'deleted') return [];
     // A pod was assigned to a node that is not ready.
-    const node = (object as Pod).spec.nodeName ?? '';
-    if (node === '' || (old as Pod | undefined)?.spec.nodeName === node) return [];
-    const ready = readyOf((view.get('nodes', node) as Node | undefined) ?? NO_NODE);
+    const node = object.spec.nodeName ?? '';
+    if (node === '' || old?.spec.nodeName === node) return [];
+    const ready = readyOf(view.get('nodes', node) ?? NO_NODE);
     return ready === undefined || ready.status === 'True' ? [] : [POD + key];
   },
   every: { periodMs: 5_000, flag: 'node-monitor-period', keys: () => [MONITOR] },
@@ -68,17 +75,17 @@ export const nodeLifecycleController: Controller = {
     if (key.startsWith(POD)) return markPod(key.slice(POD.length), view);
     return syncNode(key, view);
   },
-};
+});
 
 const NO_NODE: Node = Object.freeze({ apiVersion: 'v1', kind: 'Node', metadata: Object.freeze({ name: '' }) });
 
 /** Every node-monitor-period. @source monitorNodeHealth */
-function monitor(view: View): Outcome {
-  const { heartbeats, zones, due } = view.own as Own;
+function monitor(view: View<Own>): ReconcileResult {
+  const { heartbeats, zones, due } = view.own;
   const writes: Write[] = [];
   const keys: string[] = [];
   const ready = new Map<string, boolean[]>();
-  const nodes = [...view.list('nodes')] as Node[];
+  const nodes = [...view.list('nodes')];
   const events = registrationEvents(nodes, view);
   for (const node of nodes) {
     const { name, labels } = node.metadata;
@@ -86,7 +93,7 @@ function monitor(view: View): Outcome {
     if (isSilent(heartbeats, node, view)) {
       const declared = markUnknown(node, view);
       if (declared !== undefined) {
-        writes.push({ ...declared, goOnAfterFailure: true });
+        writes.push({ ...declared, continueOnError: true });
         if (status === 'True') keys.push(MARK + name);
         status = 'Unknown';
       }
@@ -117,8 +124,8 @@ function monitor(view: View): Outcome {
   return { writes, events, alsoKeys: keys };
 }
 
-function registrationEvents(nodes: readonly Node[], view: View): EventSpec[] {
-  const { heartbeats, known } = view.own as Own;
+function registrationEvents(nodes: readonly Node[], view: View<Own>): EventSpec[] {
+  const { heartbeats, known } = view.own;
   const events: EventSpec[] = [];
   const say = (name: string, uid: string, reason: string, what: string) =>
     events.push({
@@ -142,32 +149,32 @@ function registrationEvents(nodes: readonly Node[], view: View): EventSpec[] {
 }
 
 /** Adds NoExecute taints to as many nodes of a zone as its eviction rate allows. @source doNoExecuteTaintingPass */
-function evict(name: string, view: View): Outcome {
-  const zone = (view.own as Own).zones.get(name);
+function evict(name: string, view: View<Own>): ReconcileResult {
+  const zone = view.own.zones.get(name);
   if (zone === undefined) return NOTHING_TO_DO;
   const { nodes, againMs } = takeDueNodes(zone, view.monotonicMs);
-  for (const node of nodes) (view.own as Own).due.set(node, 'taint');
+  for (const node of nodes) view.own.due.set(node, 'taint');
   return { writes: [], alsoKeys: nodes, requeueAfterMs: againMs };
 }
 
-function markPodsOfNode(nodeName: string, view: View): Outcome {
-  const node = view.get('nodes', nodeName) as Node | undefined;
+function markPodsOfNode(nodeName: string, view: View): ReconcileResult {
+  const node = view.get('nodes', nodeName);
   // Wait until the cache shows the node as not ready; it may have recovered.
   if (node === undefined || readyOf(node)?.status === 'True') return NOTHING_TO_DO;
-  return { writes: markNotReady(view.by('pods', 'byNode', nodeName) as readonly Pod[], view) };
+  return { writes: markNotReady(view.byIndex('pods', 'byNode', nodeName), view) };
 }
 
-function markPod(key: string, view: View): Outcome {
-  const pod = view.get('pods', key) as Pod | undefined;
-  const node = view.get('nodes', pod?.spec.nodeName ?? '') as Node | undefined;
+function markPod(key: string, view: View): ReconcileResult {
+  const pod = view.get('pods', key);
+  const node = view.get('nodes', pod?.spec.nodeName ?? '');
   const ready = node === undefined ? undefined : readyOf(node);
   if (pod === undefined || ready === undefined || ready.status === 'True') return NOTHING_TO_DO;
   return { writes: markNotReady([pod], view) };
 }
 
 /** On each node change: sets the NoSchedule taints from its conditions, and the deprecated labels from the current ones. */
-function syncNode(name: string, view: View): Outcome {
-  const node = view.get('nodes', name) as Node | undefined;
+function syncNode(name: string, view: View<Own>): ReconcileResult {
+  const node = view.get('nodes', name);
   if (node === undefined) return NOTHING_TO_DO;
   const current = node.spec?.taints ?? [];
   const wanted = noScheduleTaints(node);
@@ -177,7 +184,7 @@ function syncNode(name: string, view: View): Outcome {
   for (const key of wanted)
     if (!taints.some((taint) => taint.key === key && taint.effect === 'NoSchedule'))
       taints.push({ key, effect: 'NoSchedule', timeAdded });
-  taints = noExecute(node, taints, timeAdded, view.own as Own);
+  taints = noExecute(node, taints, timeAdded, view.own);
   return { writes: [...retaint(node, taints), ...relabel(node)] };
 }
 

@@ -3,9 +3,9 @@
  * Models pkg/controller/podgc.
  */
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
-import type { Node, Pod } from '../../api/types.ts';
+import type { Pod } from '../../api/types.ts';
 import { keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { readyOf } from './node-health.ts';
 
@@ -17,7 +17,7 @@ const LOOK = '(collect)';
 const QUARANTINE_MS = 40_000;
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 
-export const podGcController: Controller = {
+export const podGcController = defineController({
   name: 'pod-garbage-collector-controller',
   account: 'pod-garbage-collector',
   watches: ['pods', 'nodes'],
@@ -26,15 +26,14 @@ export const podGcController: Controller = {
   keysOf: () => [],
   every: { periodMs: 20_000, keys: () => [LOOK] },
   reconcile: (key, view) => (key === LOOK ? collect(view) : remove(key, view)),
-};
+});
 
-function collect(view: View): Outcome {
-  const own = view.own as Own;
+function collect(view: View<Own>): ReconcileResult {
+  const own = view.own;
   const doomed: Pod[] = [];
   const finished: Pod[] = [];
   const missing = new Set<string>();
-  for (const object of view.list('pods')) {
-    const pod = object as Pod;
+  for (const pod of view.list('pods')) {
     if (hasEnded(pod) && pod.metadata.deletionTimestamp === undefined) finished.push(pod);
     const { nodeName = '' } = pod.spec;
     if (nodeName === '' || view.get('nodes', nodeName) !== undefined) {
@@ -56,8 +55,8 @@ function collect(view: View): Outcome {
   return { writes: [], alsoKeys: doomed.map(keyOf) };
 }
 
-function remove(key: string, view: View): Outcome {
-  const pod = view.get('pods', key) as Pod | undefined;
+function remove(key: string, view: View): ReconcileResult {
+  const pod = view.get('pods', key);
   if (pod === undefined) return NOTHING_TO_DO;
   const { nodeName = '' } = pod.spec;
   const reason =
@@ -66,7 +65,7 @@ function remove(key: string, view: View): Outcome {
   const writes: Write[] = [];
   // The cache may be stale: check with the API server that the node is gone.
   if (reason === 'orphaned')
-    writes.push({ request: { method: 'GET', path: `${collectionPath('nodes')}/${nodeName}` }, goOnIf: 'missing' });
+    writes.push({ request: { method: 'GET', path: `${collectionPath('nodes')}/${nodeName}` }, continueIf: 'missing' });
   if (!hasEnded(pod)) writes.push(markFailed(pod, reason, view));
   return { writes: [...writes, forceDelete(pod)] };
 }
@@ -76,7 +75,7 @@ function forceDeleteReason(pod: Pod, view: View): 'unscheduled' | 'outOfService'
   if (pod.metadata.deletionTimestamp === undefined) return undefined;
   const { nodeName = '' } = pod.spec;
   if (nodeName === '') return 'unscheduled';
-  const node = view.get('nodes', nodeName) as Node | undefined;
+  const node = view.get('nodes', nodeName);
   if (node === undefined || readyOf(node)?.status === 'True') return undefined;
   return node.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true ? 'outOfService' : undefined;
 }

@@ -4,40 +4,40 @@
  */
 import { formatTime } from '../../../lib/time/time.ts';
 import { noExecuteTaints, tolerates } from '../../api/pods/tolerations.ts';
-import type { Node, Pod, Taint, Toleration } from '../../api/types.ts';
+import type { Pod, Taint, Toleration } from '../../api/types.ts';
 import { keyOf } from '../../client/informer.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, type EventSpec, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 
 /** Pod key → the scheduled deletion, epoch ms. */
 type Own = Map<string, { readonly uid: string; readonly dueMs: number }>;
 
-export const taintEvictionController: Controller = {
+export const taintEvictionController = defineController({
   name: 'taint-eviction-controller',
   account: 'node-controller',
   watches: ['pods', 'nodes'],
   workers: 8,
   createOwn: (): Own => new Map(),
-  keysOf(resource, delta, view) {
-    if (resource === 'pods') {
-      const { nodeName = '' } = (delta.object as Pod).spec;
-      if ((view.own as Own).has(delta.key)) return [delta.key];
-      if (nodeName === '' || delta.type === 'deleted') return [];
-      const node = view.get('nodes', nodeName) as Node | undefined;
-      return node === undefined || noExecuteTaints(node).length === 0 ? [] : [delta.key];
+  keysOf(change, view) {
+    if (change.resource === 'pods') {
+      const { nodeName = '' } = change.object.spec;
+      if (view.own.has(change.key)) return [change.key];
+      if (nodeName === '' || change.type === 'deleted') return [];
+      const node = view.get('nodes', nodeName);
+      return node === undefined || noExecuteTaints(node).length === 0 ? [] : [change.key];
     }
-    const before = delta.old === undefined ? [] : noExecuteTaints(delta.old as Node);
-    const after = noExecuteTaints(delta.object as Node);
+    const before = change.old === undefined ? [] : noExecuteTaints(change.old);
+    const after = noExecuteTaints(change.object);
     if (before.length === 0 && after.length === 0) return [];
-    return view.by('pods', 'byNode', delta.key).map(keyOf);
+    return view.byIndex('pods', 'byNode', change.key).map(keyOf);
   },
   reconcile,
-};
+});
 
-function reconcile(key: string, view: View): Outcome {
-  const own = view.own as Own;
+function reconcile(key: string, view: View<Own>): ReconcileResult {
+  const own = view.own;
   const planned = own.get(key);
-  const pod = view.get('pods', key) as Pod | undefined;
+  const pod = view.get('pods', key);
   if (
     pod === undefined ||
     pod.metadata.deletionTimestamp !== undefined ||
@@ -45,7 +45,7 @@ function reconcile(key: string, view: View): Outcome {
   )
     own.delete(key);
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return NOTHING_TO_DO;
-  const node = view.get('nodes', pod.spec.nodeName ?? '') as Node | undefined;
+  const node = view.get('nodes', pod.spec.nodeName ?? '');
   const patience = patienceMs(node === undefined ? [] : noExecuteTaints(node), pod.spec.tolerations ?? []);
   if (patience === undefined) {
     if (!own.delete(key)) return NOTHING_TO_DO;
@@ -60,7 +60,7 @@ function reconcile(key: string, view: View): Outcome {
   return evict(key, pod, view);
 }
 
-function evict(key: string, pod: Pod, view: View): Outcome {
+function evict(key: string, pod: Pod, view: View): ReconcileResult {
   const condition = {
     type: 'DisruptionTarget',
     status: 'True',

@@ -2,7 +2,7 @@
  * TTL controller: sets a node annotation with how long the kubelet may cache Secrets and ConfigMaps; the more nodes, the longer.
  * Models pkg/controller/ttl.
  */
-import { type Controller, NOTHING_TO_DO, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 
 const ANNOTATION = 'node.alpha.kubernetes.io/ttl';
@@ -21,16 +21,16 @@ interface Own {
   step: number;
 }
 
-export const ttlController: Controller = {
+export const ttlController = defineController({
   name: 'ttl-controller',
   account: 'ttl-controller',
   watches: ['nodes'],
   workers: 5,
   createOwn: (): Own => ({ nodes: new Set(), step: 0 }),
-  keysOf: (_resource, { type, key, object }, view) =>
+  keysOf: ({ type, key, object }, view) =>
     type !== 'updated' || object.metadata.annotations?.[ANNOTATION] !== secondsOf(view) ? [key] : [],
   reconcile(name, view) {
-    const own = view.own as Own;
+    const own = view.own;
     const node = view.get('nodes', name);
     if (node === undefined) own.nodes.delete(name);
     else own.nodes.add(name);
@@ -42,8 +42,8 @@ export const ttlController: Controller = {
     const contentType = 'application/strategic-merge-patch+json';
     return { writes: [{ request: { method: 'PATCH', path: objectPath('nodes', node), body, contentType } }] };
   },
-};
+});
 
-function secondsOf({ own }: View): string {
-  return String(STEPS[(own as Own).step]!.seconds);
+function secondsOf({ own }: View<Own>): string {
+  return String(STEPS[own.step]!.seconds);
 }

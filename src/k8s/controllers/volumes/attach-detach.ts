@@ -3,25 +3,22 @@
  * others once it is unmounted there. From a node that has failed, it is detached after six minutes, or at once if the node is marked as out of service.
  * Models pkg/controller/volume/attachdetach.
  */
-import { sha256Hex } from '../../../lib/certificates/certificate.ts';
-import { allowsManyNodes, type CsiSource, csiSourceOf } from '../../api/protocols/csi.ts';
-import type { KubeObject, Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
-import { referenceTo } from '../../client/event-recorder.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
-import { objectPath } from '../resources.ts';
-import { claimsOf, hasEnded } from './protection.ts';
 
-interface VolumeAttachment extends KubeObject {
-  readonly spec: {
-    readonly attacher: string;
-    readonly nodeName: string;
-    readonly source: { readonly persistentVolumeName?: string };
-  };
-  readonly status?: {
-    readonly attached?: boolean;
-    readonly attachError?: { readonly message?: string; readonly time?: string };
-  };
-}
+import { sha256Hex } from '../../../lib/certificates/certificate.ts';
+import type { VolumeAttachment } from '../../api/kinds/storage/volumeattachments.ts';
+import { allowsManyNodes, type CsiSource, csiSourceOf } from '../../api/protocols/csi.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
+import { referenceTo } from '../../client/event-recorder.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
+import { CSI_DRIVERS, objectPath, VOLUME_ATTACHMENTS } from '../resources.ts';
+import { claimsOf, hasEnded } from './protection.ts';
 
 /** Plain data, by `VOLUME/NODE`. */
 interface Own {
@@ -29,45 +26,39 @@ interface Own {
   readonly unwantedSince: Map<string, number>;
   readonly attachingSince: Map<string, number>;
   /** The last problem reported for each pod, by `VOLUME/NODE/POD`, because each problem is reported once. */
-  readonly told: Map<string, string>;
+  readonly reported: Map<string, string>;
 }
 
-const ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
-const DRIVERS = '/apis/storage.k8s.io/v1/csidrivers';
 const OUT_OF_SERVICE = 'node.kubernetes.io/out-of-service';
 const FORCE_AFTER_MS = 360_000;
 const ATTACH_TIMEOUT_MS = 120_000;
 
-export const attachDetachController: Controller = {
+export const attachDetachController = defineController({
   name: 'persistentvolume-attach-detach-controller',
   account: 'attachdetach-controller',
   eventSource: 'attachdetach-controller',
-  watches: ['pods', 'nodes', 'persistentvolumes', 'persistentvolumeclaims'],
-  onDemand: {
-    caches: [ATTACHMENTS, DRIVERS],
-    isNeeded: (resource, object) =>
-      resource === 'persistentvolumes' && csiSourceOf(object as PersistentVolume) !== undefined,
-  },
+  watches: ['pods', 'nodes', 'persistentvolumes', 'persistentvolumeclaims', VOLUME_ATTACHMENTS, CSI_DRIVERS],
+  startsOn: ({ resource, object }) => resource === 'persistentvolumes' && csiSourceOf(object) !== undefined,
   workers: 1,
-  createOwn: (): Own => ({ unwantedSince: new Map(), attachingSince: new Map(), told: new Map() }),
-  keysOf(resource, { key, object }, view) {
-    if (resource === 'persistentvolumes') return csiSourceOf(object as PersistentVolume) === undefined ? [] : [key];
-    if (resource === 'persistentvolumeclaims') return boundTo(object as PersistentVolumeClaim);
-    if (resource === 'pods') return volumesOf(object as Pod, view);
-    if (resource === ATTACHMENTS) return [(object as VolumeAttachment).spec.source.persistentVolumeName ?? ''];
-    if (resource === DRIVERS) return [];
+  createOwn: (): Own => ({ unwantedSince: new Map(), attachingSince: new Map(), reported: new Map() }),
+  keysOf({ resource, key, object }, view) {
+    if (resource === 'persistentvolumes') return csiSourceOf(object) === undefined ? [] : [key];
+    if (resource === 'persistentvolumeclaims') return boundTo(object);
+    if (resource === 'pods') return volumesOf(object, view);
+    if (resource === VOLUME_ATTACHMENTS) return [object.spec.source.persistentVolumeName ?? ''];
+    if (resource === CSI_DRIVERS) return [];
     const onNode = attachments(view).filter(({ spec }) => spec.nodeName === key);
     return onNode.map(({ spec }) => spec.source.persistentVolumeName ?? '');
   },
   reconcile(key, view) {
-    const volume = view.get('persistentvolumes', key) as PersistentVolume | undefined;
+    const volume = view.get('persistentvolumes', key);
     const source = csiSourceOf(volume);
     if (volume === undefined || source === undefined) return NOTHING_TO_DO;
-    const driver = view.get(DRIVERS, source.driver) as { readonly spec?: { attachRequired?: boolean } } | undefined;
+    const driver = view.get(CSI_DRIVERS, source.driver);
     if (driver?.spec?.attachRequired === false) return NOTHING_TO_DO;
     return converge(volume, source, view);
   },
-};
+});
 
 function boundTo({ spec }: PersistentVolumeClaim): string[] {
   return (spec.volumeName ?? '') === '' ? [] : [spec.volumeName!];
@@ -77,12 +68,12 @@ function volumesOf(pod: Pod, view: View): string[] {
   if ((pod.spec.nodeName ?? '') === '') return [];
   return claimsOf(pod).flatMap((name) => {
     const claim = view.get('persistentvolumeclaims', `${pod.metadata.namespace}/${name}`);
-    return claim === undefined ? [] : boundTo(claim as PersistentVolumeClaim);
+    return claim === undefined ? [] : boundTo(claim);
   });
 }
 
 function attachments(view: View): VolumeAttachment[] {
-  return [...view.list(ATTACHMENTS)] as VolumeAttachment[];
+  return [...view.list(VOLUME_ATTACHMENTS)];
 }
 
 interface Step {
@@ -91,7 +82,7 @@ interface Step {
   readonly againMs?: number;
 }
 
-function converge(volume: PersistentVolume, source: CsiSource, view: View): Outcome {
+function converge(volume: PersistentVolume, source: CsiSource, view: View<Own>): ReconcileResult {
   const { name } = volume.metadata;
   const existing = attachments(view).filter(({ spec }) => spec.source.persistentVolumeName === name);
   const users = usersByNode(volume, view);
@@ -111,7 +102,7 @@ function converge(volume: PersistentVolume, source: CsiSource, view: View): Outc
 function usersByNode({ spec }: PersistentVolume, view: View): Map<string, Pod[]> {
   const { namespace = '', name = '' } = spec.claimRef ?? {};
   const found = new Map<string, Pod[]>();
-  for (const pod of view.by('pods', 'byNamespace', namespace) as readonly Pod[]) {
+  for (const pod of view.byIndex('pods', 'byNamespace', namespace)) {
     const node = pod.spec.nodeName ?? '';
     if (node === '' || hasEnded(pod) || !claimsOf(pod).includes(name)) continue;
     found.set(node, [...(found.get(node) ?? []), pod]);
@@ -127,15 +118,15 @@ function placeOf({ spec }: VolumeAttachment): string {
   return `${spec.source.persistentVolumeName}/${spec.nodeName}`;
 }
 
-function detach(attachment: VolumeAttachment, source: CsiSource, view: View): Step {
-  const own = view.own as Own;
+function detach(attachment: VolumeAttachment, source: CsiSource, view: View<Own>): Step {
+  const own = view.own;
   const { nodeName } = attachment.spec;
   const place = placeOf(attachment);
-  for (const key of own.told.keys()) if (key.startsWith(`${place}/`)) own.told.delete(key);
+  for (const key of own.reported.keys()) if (key.startsWith(`${place}/`)) own.reported.delete(key);
   if (attachment.metadata.deletionTimestamp !== undefined) return { writes: [] };
   const since = own.unwantedSince.get(place) ?? view.nowMs;
   own.unwantedSince.set(place, since);
-  const node = view.get('nodes', nodeName) as Node | undefined;
+  const node = view.get('nodes', nodeName);
   const isMounted = node === undefined || node.status?.volumesInUse?.includes(uniqueName(source)) === true;
   const isOutOfService = node?.spec?.taints?.some(({ key }) => key === OUT_OF_SERVICE) === true;
   const waitedMs = view.nowMs - since;
@@ -151,7 +142,7 @@ function detach(attachment: VolumeAttachment, source: CsiSource, view: View): St
     view.log(`"attacherDetacher.DetachVolume started: ${why}" node="${nodeName}" volumeName="${uniqueName(source)}"`);
   }
   own.unwantedSince.delete(place);
-  const path = `${ATTACHMENTS}/${attachment.metadata.name}`;
+  const path = `${VOLUME_ATTACHMENTS}/${attachment.metadata.name}`;
   const tell = node === undefined ? [] : [reportAttached(node, view, attachment)];
   return { writes: [...tell, { request: { method: 'DELETE', path }, tolerate: [404] }] };
 }
@@ -183,9 +174,9 @@ function attach(
   pods: readonly Pod[],
   existing: readonly VolumeAttachment[],
   users: ReadonlyMap<string, readonly Pod[]>,
-  view: View,
+  view: View<Own>,
 ): Step {
-  const own = view.own as Own;
+  const own = view.own;
   const { name } = volume.metadata;
   const place = `${name}/${nodeName}`;
   own.unwantedSince.delete(place);
@@ -202,14 +193,14 @@ function attach(
     spec: { attacher: source.driver, nodeName, source: { persistentVolumeName: name } },
   };
   return {
-    writes: [{ request: { method: 'POST', path: ATTACHMENTS, body }, tolerate: [409] }],
+    writes: [{ request: { method: 'POST', path: VOLUME_ATTACHMENTS, body }, tolerate: [409] }],
     againMs: ATTACH_TIMEOUT_MS,
   };
 }
 
 /** Reports how an attachment goes. */
-function follow(attachment: VolumeAttachment, source: CsiSource, pods: readonly Pod[], view: View): Step {
-  const own = view.own as Own;
+function follow(attachment: VolumeAttachment, source: CsiSource, pods: readonly Pod[], view: View<Own>): Step {
+  const own = view.own;
   const { status = {}, metadata, spec } = attachment;
   const place = placeOf(attachment);
   const name = spec.source.persistentVolumeName;
@@ -217,7 +208,7 @@ function follow(attachment: VolumeAttachment, source: CsiSource, pods: readonly 
   if (metadata.deletionTimestamp !== undefined) return { writes: [] };
   if (status.attached === true) {
     own.attachingSince.delete(place);
-    const node = view.get('nodes', spec.nodeName) as Node | undefined;
+    const node = view.get('nodes', spec.nodeName);
     const isKnown = node?.status?.volumesAttached?.some((other) => other.name === uniqueName(source)) === true;
     if (isKnown || node === undefined) return { writes: [] };
     const message = `AttachVolume.Attach succeeded for volume "${name}" `;
@@ -233,10 +224,10 @@ function follow(attachment: VolumeAttachment, source: CsiSource, pods: readonly 
 }
 
 /** Events for the pods that wait for the volume and do not know it yet. */
-function tell({ told }: Own, place: string, what: string, pods: readonly Pod[], text: () => string): EventSpec[] {
+function tell({ reported }: Own, place: string, what: string, pods: readonly Pod[], text: () => string): EventSpec[] {
   const isGood = what === 'attached';
-  const news = pods.filter(({ metadata }) => told.get(`${place}/${metadata.uid}`) !== what);
-  for (const { metadata } of news) told.set(`${place}/${metadata.uid}`, what);
+  const news = pods.filter(({ metadata }) => reported.get(`${place}/${metadata.uid}`) !== what);
+  for (const { metadata } of news) reported.set(`${place}/${metadata.uid}`, what);
   return news.map((pod) => ({
     about: referenceTo(pod),
     type: isGood ? 'Normal' : 'Warning',

@@ -2,10 +2,11 @@
  * Creates a claim for each ephemeral volume of a pod. The pod owns it, so the garbage collector deletes it with the pod.
  * Models pkg/controller/volume/ephemeral.
  */
+
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
-import type { KubeObject, ObjectMeta, Pod, Volume } from '../../api/types.ts';
+import type { ObjectMeta, Pod, Volume } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Write } from '../controller.ts';
+import { defineController, type EventSpec, NOTHING_TO_DO, type Write } from '../controller.ts';
 import { collectionPath } from '../resources.ts';
 import { controllerOf, isTerminating, ownerReference } from '../workloads/pods.ts';
 
@@ -13,24 +14,24 @@ interface EphemeralSource {
   readonly volumeClaimTemplate?: { readonly metadata?: Partial<ObjectMeta>; readonly spec: object };
 }
 
-export const ephemeralVolumeController: Controller = {
+export const ephemeralVolumeController = defineController({
   name: 'ephemeral-volume-controller',
   account: 'ephemeral-volume-controller',
   eventSource: 'ephemeral_volume',
   watches: ['pods', 'persistentvolumeclaims'],
-  onDemand: { caches: [], isNeeded: (resource, object) => resource === 'pods' && ephemeralVolumes(object).length > 0 },
+  startsOn: ({ resource, object }) => resource === 'pods' && ephemeralVolumes(object).length > 0,
   workers: 5,
-  keysOf(resource, { key, object, type }, view) {
+  keysOf({ resource, key, object, type }, view) {
     if (resource === 'pods') return type === 'added' && ephemeralVolumes(object).length > 0 ? [key] : [];
     if (type !== 'deleted') return [];
     // A pod whose claim was deleted gets a new one.
     const { namespace, name } = object.metadata;
     const owner = `${namespace}/${controllerOf(object)?.name}`;
-    const pod = view.get('pods', owner) as Pod | undefined;
+    const pod = view.get('pods', owner);
     return pod?.spec.volumes?.some((volume) => claimNameOf(pod, volume) === name) ? [owner] : [];
   },
   reconcile(key, view) {
-    const pod = view.get('pods', key) as Pod | undefined;
+    const pod = view.get('pods', key);
     if (pod === undefined || isTerminating(pod)) return NOTHING_TO_DO;
     const { namespace, uid } = pod.metadata;
     const writes: Write[] = [];
@@ -59,11 +60,11 @@ export const ephemeralVolumeController: Controller = {
     }
     return { writes };
   },
-};
+});
 
 /** Until the claim of an earlier pod with the same name is gone. */
 const RETRY_MS = 5_000;
 
-function ephemeralVolumes(pod: KubeObject): readonly Volume[] {
-  return (pod as Pod).spec.volumes?.filter((volume) => volume['ephemeral'] !== undefined) ?? [];
+function ephemeralVolumes(pod: Pod): readonly Volume[] {
+  return pod.spec.volumes?.filter((volume) => volume['ephemeral'] !== undefined) ?? [];
 }

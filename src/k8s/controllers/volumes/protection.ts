@@ -6,21 +6,21 @@
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import type { KubeObject, Pod } from '../../api/types.ts';
 import { keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath, type ResourceName } from '../resources.ts';
 
 const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 const VOLUME_FINALIZER = 'kubernetes.io/pv-protection';
 
-export const claimProtectionController: Controller = {
+export const claimProtectionController = defineController({
   name: 'persistentvolumeclaim-protection-controller',
   account: 'pvc-protection-controller',
   watches: ['persistentvolumeclaims', 'pods'],
   workers: 1,
-  keysOf(resource, delta, view) {
-    if (resource === 'persistentvolumeclaims') return isHeld(delta.object, CLAIM_FINALIZER) ? [delta.key] : [];
-    const pod = delta.object as Pod;
-    if (delta.type !== 'deleted' && !hasEnded(pod)) return [];
+  keysOf(change, view) {
+    if (change.resource === 'persistentvolumeclaims') return isHeld(change.object, CLAIM_FINALIZER) ? [change.key] : [];
+    const pod = change.object;
+    if (change.type !== 'deleted' && !hasEnded(pod)) return [];
     const { namespace } = pod.metadata;
     const claims = claimsOf(pod).map((name) => view.get('persistentvolumeclaims', `${namespace}/${name}`));
     return claims
@@ -32,21 +32,21 @@ export const claimProtectionController: Controller = {
     if (claim === undefined || !isHeld(claim, CLAIM_FINALIZER)) return NOTHING_TO_DO;
     return isUsed(claim, view) ? NOTHING_TO_DO : release('persistentvolumeclaims', claim, CLAIM_FINALIZER);
   },
-};
+});
 
-export const volumeProtectionController: Controller = {
+export const volumeProtectionController = defineController({
   name: 'persistentvolume-protection-controller',
   account: 'pv-protection-controller',
   watches: ['persistentvolumes'],
   workers: 1,
-  keysOf: (_resource, delta) => (isHeld(delta.object, VOLUME_FINALIZER) ? [delta.key] : []),
+  keysOf: (change) => (isHeld(change.object, VOLUME_FINALIZER) ? [change.key] : []),
   reconcile(key, view) {
     const volume = view.get('persistentvolumes', key);
     if (volume === undefined || !isHeld(volume, VOLUME_FINALIZER)) return NOTHING_TO_DO;
-    const phase = (volume['status'] as { readonly phase?: string } | undefined)?.phase;
+    const phase = volume.status?.phase;
     return phase === 'Bound' ? NOTHING_TO_DO : release('persistentvolumes', volume, VOLUME_FINALIZER);
   },
-};
+});
 
 function isHeld({ metadata }: KubeObject, finalizer: string): boolean {
   return metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(finalizer) === true;
@@ -54,8 +54,7 @@ function isHeld({ metadata }: KubeObject, finalizer: string): boolean {
 
 /** True if a scheduled, unfinished pod mounts the claim. */
 function isUsed(claim: KubeObject, view: View): boolean {
-  for (const object of view.by('pods', 'byNamespace', claim.metadata.namespace ?? '')) {
-    const pod = object as Pod;
+  for (const pod of view.byIndex('pods', 'byNamespace', claim.metadata.namespace ?? '')) {
     if (!hasEnded(pod) && (pod.spec.nodeName ?? '') !== '' && claimsOf(pod).includes(claim.metadata.name)) return true;
   }
   return false;
@@ -69,7 +68,7 @@ export function claimsOf(pod: Pod): string[] {
   return (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
 }
 
-function release(resource: ResourceName, object: KubeObject, finalizer: string): Outcome {
+function release(resource: ResourceName, object: KubeObject, finalizer: string): ReconcileResult {
   const finalizers = (object.metadata.finalizers ?? []).filter((name) => name !== finalizer);
   const body = { ...object, metadata: { ...object.metadata, finalizers } };
   return { writes: [{ request: { method: 'PUT', path: objectPath(resource, object), body }, tolerate: [404] }] };

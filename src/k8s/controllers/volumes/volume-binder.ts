@@ -8,7 +8,14 @@ import { semanticEqual } from '../../api/equal.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { keyOf } from '../../client/informer.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { bestMatch, classOfClaim, isBoundTo, mismatch } from './volume-match.ts';
 
@@ -20,28 +27,28 @@ const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
 const CLAIM = '(claim)';
 const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
 
-export const volumeBinderController: Controller = {
+export const volumeBinderController = defineController({
   name: 'persistentvolume-binder-controller',
   account: 'persistent-volume-binder',
   eventSource: 'persistentvolume-controller',
   watches: ['persistentvolumes', 'persistentvolumeclaims', 'storageclasses'],
   workers: 1,
-  keysOf(resource, { key, object, type }, view) {
+  keysOf({ resource, key, object, type }, view) {
     if (resource === 'storageclasses') return type === 'deleted' ? [] : pendingClaims(view);
     if (resource === 'persistentvolumeclaims') {
-      const volume = (object as PersistentVolumeClaim).spec.volumeName ?? '';
+      const volume = object.spec.volumeName ?? '';
       return volume === '' ? [CLAIM + key] : [CLAIM + key, volume];
     }
     // A new volume may satisfy a pending claim; a deleted one leaves its claim Lost.
-    const { claimRef } = (object as PersistentVolume).spec;
-    const claims = view.by('persistentvolumeclaims', 'byVolume', key).map((claim) => CLAIM + keyOf(claim));
+    const { claimRef } = object.spec;
+    const claims = view.byIndex('persistentvolumeclaims', 'byVolume', key).map((claim) => CLAIM + keyOf(claim));
     if (claimRef !== undefined) claims.push(`${CLAIM}${claimRef.namespace}/${claimRef.name}`);
     else if (type !== 'deleted') claims.push(...pendingClaims(view));
     return [key, ...claims];
   },
   every: { periodMs: 15_000, flag: 'pvclaimbinder-sync-period', keys: pendingClaims },
   reconcile: (key, view) => (key.startsWith(CLAIM) ? syncClaim(key.slice(CLAIM.length), view) : syncVolume(key, view)),
-};
+});
 
 function pendingClaims(view: View): string[] {
   const keys: string[] = [];
@@ -50,8 +57,8 @@ function pendingClaims(view: View): string[] {
   return keys;
 }
 
-function syncClaim(key: string, view: View): Outcome {
-  const claim = view.get('persistentvolumeclaims', key) as PersistentVolumeClaim | undefined;
+function syncClaim(key: string, view: View): ReconcileResult {
+  const claim = view.get('persistentvolumeclaims', key);
   if (claim === undefined) return NOTHING_TO_DO;
   return claim.metadata.annotations?.[COMPLETED] === undefined ? syncUnbound(claim, view) : syncBound(claim, view);
 }
@@ -60,13 +67,13 @@ function say(claim: PersistentVolumeClaim, type: EventSpec['type'], reason: stri
   return { about: referenceTo(claim), type, reason, message };
 }
 
-function syncUnbound(claim: PersistentVolumeClaim, view: View): Outcome {
+function syncUnbound(claim: PersistentVolumeClaim, view: View): ReconcileResult {
   const name = claim.spec.volumeName ?? '';
   if (name !== '') return syncRequested(claim, name, view);
-  const storageClass = view.get('storageclasses', classOfClaim(claim)) as StorageClass | undefined;
+  const storageClass = view.get('storageclasses', classOfClaim(claim));
   const delayed = storageClass?.volumeBindingMode === 'WaitForFirstConsumer';
   const provisioning = claim.metadata.annotations?.[SELECTED_NODE] !== undefined;
-  const volume = bestMatch(view.list('persistentvolumes') as Iterable<PersistentVolume>, claim, delayed);
+  const volume = bestMatch(view.list('persistentvolumes'), claim, delayed);
   if (volume !== undefined) return { writes: bind(volume, claim) };
   const defaulted = withDefaultClass(claim, view);
   if (defaulted !== undefined) return { writes: [defaulted] };
@@ -85,8 +92,8 @@ function syncUnbound(claim: PersistentVolumeClaim, view: View): Outcome {
 }
 
 /** The claim requests a volume by name (spec.volumeName). */
-function syncRequested(claim: PersistentVolumeClaim, name: string, view: View): Outcome {
-  const volume = view.get('persistentvolumes', name) as PersistentVolume | undefined;
+function syncRequested(claim: PersistentVolumeClaim, name: string, view: View): ReconcileResult {
+  const volume = view.get('persistentvolumes', name);
   const writes = phase(claim, 'Pending');
   if (volume === undefined) return { writes };
   if (volume.spec.claimRef === undefined) {
@@ -102,15 +109,15 @@ function syncRequested(claim: PersistentVolumeClaim, name: string, view: View): 
   };
 }
 
-function syncBound(claim: PersistentVolumeClaim, view: View): Outcome {
-  const lost = (reason: string, message: string): Outcome => {
+function syncBound(claim: PersistentVolumeClaim, view: View): ReconcileResult {
+  const lost = (reason: string, message: string): ReconcileResult => {
     const writes = phase(claim, 'Lost');
     return { writes, events: writes.length === 0 ? [] : [say(claim, 'Warning', reason, message)] };
   };
   const name = claim.spec.volumeName ?? '';
   if (name === '')
     return lost('ClaimLost', 'Bound claim has lost reference to PersistentVolume. Data on the volume is lost!');
-  const volume = view.get('persistentvolumes', name) as PersistentVolume | undefined;
+  const volume = view.get('persistentvolumes', name);
   if (volume === undefined)
     return lost('ClaimLost', 'Bound claim has lost its PersistentVolume. Data on the volume is lost!');
   if (volume.spec.claimRef === undefined || volume.spec.claimRef.uid === claim.metadata.uid)
@@ -118,8 +125,8 @@ function syncBound(claim: PersistentVolumeClaim, view: View): Outcome {
   return lost('ClaimMisbound', 'Two claims are bound to the same volume, this one is bound incorrectly');
 }
 
-function provision(claim: PersistentVolumeClaim, storageClass: StorageClass | undefined): Outcome {
-  const failed = (message: string): Outcome => ({
+function provision(claim: PersistentVolumeClaim, storageClass: StorageClass | undefined): ReconcileResult {
+  const failed = (message: string): ReconcileResult => ({
     writes: phase(claim, 'Pending'),
     events: [say(claim, 'Warning', 'ProvisioningFailed', message)],
   });
@@ -155,7 +162,7 @@ function withDefaultClass(claim: PersistentVolumeClaim, view: View): Write | und
 
 /** Unscheduled pods that use the claim. */
 function consumers(claim: PersistentVolumeClaim, view: View): string[] {
-  const pods = view.by('pods', 'byNamespace', claim.metadata.namespace ?? '') as readonly Pod[];
+  const pods = view.byIndex('pods', 'byNamespace', claim.metadata.namespace ?? '');
   const uses = ({ spec }: Pod) =>
     spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === claim.metadata.name) === true;
   return pods.filter((pod) => (pod.spec.nodeName ?? '') === '' && uses(pod)).map(({ metadata }) => metadata.name);
@@ -204,10 +211,10 @@ function volumePhase(volume: PersistentVolume, wanted: string, message?: string)
   return { request: { method: 'PUT', path, body }, tolerate: [404] };
 }
 
-function syncVolume(name: string, view: View): Outcome {
-  const volume = view.get('persistentvolumes', name) as PersistentVolume | undefined;
+function syncVolume(name: string, view: View): ReconcileResult {
+  const volume = view.get('persistentvolumes', name);
   if (volume === undefined) return NOTHING_TO_DO;
-  const be = (wanted: string): Outcome =>
+  const be = (wanted: string): ReconcileResult =>
     volume.status?.phase === wanted ? NOTHING_TO_DO : { writes: [volumePhase(volume, wanted)] };
   const reference = volume.spec.claimRef;
   if (reference === undefined || (reference.uid ?? '') === '') return be('Available');
@@ -229,7 +236,7 @@ function syncVolume(name: string, view: View): Outcome {
 }
 
 /** The claim is gone: the volume becomes Released, and Failed under policy Delete, because no plugin here can delete storage. */
-function reclaim(volume: PersistentVolume, view: View): Outcome {
+function reclaim(volume: PersistentVolume, view: View): ReconcileResult {
   const known = volume.status?.phase;
   if (known !== 'Released' && known !== 'Failed') return { writes: [volumePhase(volume, 'Released')] };
   const dynamic = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;

@@ -2,19 +2,20 @@
  * Volume expander: announces that a claim waits for the resizer of its storage driver. Built-in volume types that it could enlarge itself are not simulated.
  * Models pkg/controller/volume/expand/expand_controller.go.
  */
-import { quantityValue } from '../../api/quantity.ts';
-import type { KubeObject, PersistentVolumeClaim, ResourceList } from '../../api/types.ts';
-import { referenceTo } from '../../client/event-recorder.ts';
-import { type Controller, NOTHING_TO_DO } from '../controller.ts';
 
-export const volumeExpanderController: Controller = {
+import { quantityValue } from '../../api/quantity.ts';
+import type { PersistentVolumeClaim, ResourceList } from '../../api/types.ts';
+import { referenceTo } from '../../client/event-recorder.ts';
+import { defineController, NOTHING_TO_DO } from '../controller.ts';
+
+export const volumeExpanderController = defineController({
   name: 'persistentvolume-expander-controller',
   account: 'expand-controller',
   eventSource: 'volume_expand',
   watches: ['persistentvolumeclaims'],
-  onDemand: { caches: [], isNeeded: (resource, object) => resource === 'persistentvolumeclaims' && wantsMore(object) },
+  startsOn: ({ resource, object }) => resource === 'persistentvolumeclaims' && wantsMore(object),
   workers: 1,
-  keysOf(_resource, { key, object, old, type }) {
+  keysOf({ key, object, old, type }) {
     const isNews = old === undefined || requestOf(old) !== requestOf(object);
     return type === 'updated' && isNews && wantsMore(object) ? [key] : [];
   },
@@ -27,14 +28,14 @@ export const volumeExpanderController: Controller = {
       events: [{ about: referenceTo(claim), type: 'Normal', reason: 'ExternalExpanding', message }],
     };
   },
-};
+});
 
-function requestOf(claim: KubeObject): number {
-  return quantityValue((claim as PersistentVolumeClaim).spec.resources?.requests?.['storage'] ?? 0);
+function requestOf(claim: PersistentVolumeClaim): number {
+  return quantityValue(claim.spec.resources?.requests?.['storage'] ?? 0);
 }
 
-function wantsMore(claim: KubeObject): boolean {
-  const { status } = claim as PersistentVolumeClaim;
+function wantsMore(claim: PersistentVolumeClaim): boolean {
+  const { status } = claim;
   const capacity = (status?.['capacity'] as ResourceList | undefined)?.['storage'];
   return status?.phase === 'Bound' && capacity !== undefined && requestOf(claim) > quantityValue(capacity);
 }

@@ -6,12 +6,12 @@ import { matchesSelector, type Selector } from '../../api/selector.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import type { View, Write } from '../controller.ts';
-import { objectPath, type ResourceName } from '../resources.ts';
+import { type ObjectOf, objectPath, type ResourceName } from '../resources.ts';
 import { controllerOf, ownerReference } from './pods.ts';
 
-export interface Claimed {
+export interface Claimed<T> {
   /** Objects controlled by the owner that match its selector. */
-  readonly objects: KubeObject[];
+  readonly objects: T[];
   /** Patches of ownerReferences, to be sent first. */
   readonly writes: Write[];
 }
@@ -20,24 +20,24 @@ export interface Claimed {
  * An owner that is being deleted adopts and releases nothing.
  * @param mayAdopt filters the orphans that may be adopted
  */
-export function claim(
+export function claim<Name extends ResourceName>(
   owner: KubeObject,
-  resource: ResourceName,
+  resource: Name,
   selector: Selector,
   view: View,
-  mayAdopt: (object: KubeObject) => boolean = () => true,
-): Claimed {
-  const objects: KubeObject[] = [];
+  mayAdopt: (object: ObjectOf<Name>) => boolean = () => true,
+): Claimed<ObjectOf<Name>> {
+  const objects: ObjectOf<Name>[] = [];
   const writes: Write[] = [];
   const leaving = owner.metadata.deletionTimestamp !== undefined;
   const { uid = '' } = owner.metadata;
-  for (const object of view.by(resource, 'byOwner', uid)) {
+  for (const object of view.byIndex(resource, 'byOwner', uid)) {
     if (controllerOf(object)?.uid !== uid) continue;
     if (matchesSelector(selector, object.metadata.labels)) objects.push(object);
     else if (!leaving) writes.push(patchOwners(resource, object, [{ $patch: 'delete', uid }]));
   }
   if (leaving) return { objects, writes };
-  for (const object of view.by(resource, 'orphans', owner.metadata.namespace ?? '')) {
+  for (const object of view.byIndex(resource, 'orphans', owner.metadata.namespace ?? '')) {
     if (object.metadata.deletionTimestamp !== undefined || !mayAdopt(object)) continue;
     if (!matchesSelector(selector, object.metadata.labels)) continue;
     writes.push(patchOwners(resource, object, [ownerReference(owner)]));

@@ -5,10 +5,17 @@
 import { semanticEqual } from '../../api/equal.ts';
 import { templateHash } from '../../api/hash.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { ControllerRevision, DaemonSet, Node, Pod } from '../../api/types.ts';
+import type { DaemonSet, Pod } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { collectingMs } from '../large-sets.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { claim, controllerKeys } from './claim.ts';
@@ -33,58 +40,53 @@ const FAILED_BACKOFF_MAX_MS = 900_000;
 /** `uid/observed generation/node` → back-off before the next failed pod on that node is deleted. */
 type Own = Map<string, { delayMs: number; atMs: number }>;
 
-export const daemonSetController: Controller = {
+export const daemonSetController = defineController({
   name: 'daemonset-controller',
   account: 'daemon-set-controller',
   watches: ['daemonsets', 'pods', 'nodes', 'controllerrevisions'],
   workers: 2,
   workersFlag: 'concurrent-daemonset-syncs',
   createOwn: (): Own => new Map(),
-  keysOf(resource, delta, view) {
-    if (resource === 'daemonsets') return [delta.key];
-    if (resource === 'nodes') {
-      const { type, old, object } = delta;
-      if (type === 'updated' && old !== undefined && sameForDaemons(old as Node, object as Node)) return [];
+  keysOf(change, view) {
+    if (change.resource === 'daemonsets') return [change.key];
+    if (change.resource === 'nodes') {
+      const { type, old, object } = change;
+      if (type === 'updated' && old !== undefined && sameForDaemons(old, object)) return [];
       return [...view.list('daemonsets')].map(keyOf);
     }
-    return [...controllerKeys(delta, 'DaemonSet'), ...adopters(delta, view)];
+    return [...controllerKeys(change, 'DaemonSet'), ...adopters(change, view)];
   },
   delayMs(resource, key, view) {
-    const set = resource === 'daemonsets' ? undefined : (view.get('daemonsets', key) as DaemonSet | undefined);
+    const set = resource === 'daemonsets' ? undefined : view.get('daemonsets', key);
     return collectingMs(set?.status?.desiredNumberScheduled ?? 0);
   },
   reconcile,
-};
+});
 
 function adopters({ object, type }: Delta, view: View): string[] {
   const { namespace = '', labels, deletionTimestamp } = object.metadata;
   if (type === 'deleted' || deletionTimestamp !== undefined || controllerOf(object) !== undefined) return [];
   return view
-    .by('daemonsets', 'byNamespace', namespace)
-    .filter((set) => matchesSelector(selectorOf((set as DaemonSet).spec.selector), labels))
+    .byIndex('daemonsets', 'byNamespace', namespace)
+    .filter((set) => matchesSelector(selectorOf(set.spec.selector), labels))
     .map(keyOf);
 }
 
-function reconcile(key: string, view: View): Outcome {
-  const set = view.get('daemonsets', key) as DaemonSet | undefined;
+function reconcile(key: string, view: View<Own>): ReconcileResult {
+  const set = view.get('daemonsets', key);
   if (set === undefined || set.metadata.deletionTimestamp !== undefined) return NOTHING_TO_DO;
   const selector = selectorOf(set.spec.selector);
   const revisions = claim(set, 'controllerrevisions', selector, view);
   const claimed = claim(set, 'pods', selector, view);
   if (revisions.writes.length + claimed.writes.length > 0) return { writes: [...revisions.writes, ...claimed.writes] };
   const hash = templateHash(set.spec.template, set.status?.collisionCount);
-  const history = historyOf(set, revisions.objects as ControllerRevision[], hash, CONTROLLER_HASH, view);
+  const history = historyOf(set, revisions.objects, hash, CONTROLLER_HASH, view);
   if (history.collision) {
     const status = { ...set.status, collisionCount: (set.status?.collisionCount ?? 0) + 1 };
     return { writes: [statusPut(set, status)] };
   }
   if (history.writes.length > 0) return { writes: history.writes };
-  const daemons = daemonsOf(
-    set,
-    history.current?.metadata.labels?.[CONTROLLER_HASH] ?? hash,
-    claimed.objects as Pod[],
-    view,
-  );
+  const daemons = daemonsOf(set, history.current?.metadata.labels?.[CONTROLLER_HASH] ?? hash, claimed.objects, view);
   const plan = manage(daemons, view);
   let { creates, deletes } = plan;
   if (creates.length + deletes.length === 0) ({ creates, deletes } = rollOut(daemons, view.nowMs));
@@ -115,8 +117,7 @@ function daemonsOf(set: DaemonSet, hash: string, pods: readonly Pod[], view: Vie
   }
   const nodes: NodePods[] = [];
   const tolerations = daemonTolerations(set);
-  for (const object of view.list('nodes')) {
-    const node = object as Node;
+  for (const node of view.list('nodes')) {
     const { name } = node.metadata;
     const { shouldRun, mayStay } = placementOn(set, node, tolerations);
     nodes.push({ name, pods: byNode.get(name) ?? [], shouldRun, mayStay });
@@ -135,7 +136,7 @@ interface Plan {
 }
 
 /** Keeps one pod per node (with maxSurge: one old and one new). @source podsShouldBeOnNode */
-function manage(daemons: Daemons, view: View): Plan {
+function manage(daemons: Daemons, view: View<Own>): Plan {
   const { set, hash } = daemons;
   const creates: string[] = [];
   const deletes = [...daemons.lost];
@@ -155,7 +156,7 @@ function manage(daemons: Daemons, view: View): Plan {
         running.push(pod);
         continue;
       }
-      const waitMs = phase === 'Failed' ? backoffMs(view.own as Own, set, name, view.nowMs) : 0;
+      const waitMs = phase === 'Failed' ? backoffMs(view.own, set, name, view.nowMs) : 0;
       if (waitMs > 0) requeueAfterMs = Math.min(waitMs, requeueAfterMs ?? waitMs);
       else {
         deletes.push(pod);

@@ -6,7 +6,7 @@ import { deepEqual } from '../../api/equal.ts';
 import { templateHash } from '../../api/hash.ts';
 import type { Deployment, PodTemplateSpec, ReplicaSet, StringMap } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import type { EventSpec, Failure, Outcome, View, Write } from '../controller.ts';
+import type { EventSpec, ReconcileResult, View, Write, WriteFailure } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { DESIRED, MAX, REVISION } from './deployment-annotations.ts';
 import { byAge, newReplicas, sizeAnnotations } from './deployment-rollout.ts';
@@ -126,7 +126,7 @@ export function newSetOf({ deployment, old, sets }: Pick<Rollout, 'deployment' |
 }
 
 /** Creates the ReplicaSet of the current template. After a failed attempt it first reports the reason, or avoids a name collision. */
-export function createNewSet(rollout: Rollout, view: View): Outcome {
+export function createNewSet(rollout: Rollout, view: View): ReconcileResult {
   const { deployment } = rollout;
   const { metadata, status } = deployment;
   const body = newSetOf(rollout);
@@ -170,7 +170,12 @@ export function createNewSet(rollout: Rollout, view: View): Outcome {
   return { writes };
 }
 
-function reportCreateError(deployment: Deployment, name: string, failure: Failure, nowMs: number): Write | undefined {
+function reportCreateError(
+  deployment: Deployment,
+  name: string,
+  failure: WriteFailure,
+  nowMs: number,
+): Write | undefined {
   if (!hasProgressDeadline(deployment) || failure.reason === 'AlreadyExists') return undefined;
   const message = `Failed to create new replica set "${name}": ${failure.message}`;
   const before = deployment.status?.conditions ?? [];
@@ -180,7 +185,7 @@ function reportCreateError(deployment: Deployment, name: string, failure: Failur
 }
 
 /** Handles the deprecated rollback annotation (kubectl now rolls back by itself); undefined = not set. */
-export function rollback({ deployment, sets }: Rollout): Outcome | undefined {
+export function rollback({ deployment, sets }: Rollout): ReconcileResult | undefined {
   const asked = deployment.metadata.annotations?.[ROLLBACK_TO];
   if (asked === undefined || !/^\d+$/.test(asked)) return undefined;
   const revisions = sets.map(revisionOf).sort((a, b) => b - a);
@@ -188,7 +193,7 @@ export function rollback({ deployment, sets }: Rollout): Outcome | undefined {
   const set = wanted === 0 ? undefined : sets.find((known) => revisionOf(known) === wanted);
   const annotations: Record<string, string> = { ...deployment.metadata.annotations };
   delete annotations[ROLLBACK_TO];
-  const answer = (type: EventSpec['type'], reason: string, message: string, changed: Deployment): Outcome => ({
+  const answer = (type: EventSpec['type'], reason: string, message: string, changed: Deployment): ReconcileResult => ({
     writes: [
       {
         request: { method: 'PUT', path: objectPath('deployments', deployment), body: changed },

@@ -96,8 +96,8 @@ export function emptyOld(rollout: Rollout): Write[] {
 export function oldPodsRun({ old }: Rollout, view: View): boolean {
   if (sum(old, (set) => set.status?.replicas ?? 0) > 0) return true;
   return old.some((set) =>
-    view.by('pods', 'byOwner', set.metadata.uid ?? '').some((pod) => {
-      const phase = (pod['status'] as { phase?: string } | undefined)?.phase;
+    view.byIndex('pods', 'byOwner', set.metadata.uid ?? '').some((pod) => {
+      const phase = pod.status?.phase;
       return phase !== 'Failed' && phase !== 'Succeeded';
     }),
   );

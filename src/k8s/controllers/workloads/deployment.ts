@@ -5,7 +5,7 @@
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { Deployment, ReplicaSet } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { claim, controllerKeys } from './claim.ts';
 import { byRevision, createNewSet, rollback, sameTemplate, syncRevision } from './deployment-revision.ts';
@@ -13,27 +13,27 @@ import { byAge, emptyOld, isScaling, oldPodsRun, rollingStep, scale, scaleAll } 
 import { isComplete, pausedStatus, plainStatus, type Rollout, rolloutStatus, statusWith } from './deployment-status.ts';
 import { controllerOf } from './pods.ts';
 
-export const deploymentController: Controller = {
+export const deploymentController = defineController({
   name: 'deployment-controller',
   account: 'deployment-controller',
   watches: ['deployments', 'replicasets', 'pods'],
   workers: 5,
   workersFlag: 'concurrent-deployment-syncs',
-  keysOf(resource, delta, view) {
-    if (resource === 'deployments') return [delta.key];
-    if (resource === 'replicasets') return keysOfSet(delta, view);
+  keysOf(change, view) {
+    if (change.resource === 'deployments') return [change.key];
+    if (change.resource === 'replicasets') return keysOfSet(change, view);
     // A deleted pod may let a Recreate rollout continue.
-    if (delta.type !== 'deleted') return [];
-    const owner = controllerOf(delta.object);
+    if (change.type !== 'deleted') return [];
+    const owner = controllerOf(change.object);
     if (owner?.kind !== 'ReplicaSet') return [];
-    const set = view.get('replicasets', `${delta.object.metadata.namespace}/${owner.name}`);
+    const set = view.get('replicasets', `${change.object.metadata.namespace}/${owner.name}`);
     const above = set === undefined ? undefined : controllerOf(set);
     if (above?.kind !== 'Deployment') return [];
-    const key = `${delta.object.metadata.namespace}/${above.name}`;
-    return (view.get('deployments', key) as Deployment | undefined)?.spec.strategy?.type === 'Recreate' ? [key] : [];
+    const key = `${change.object.metadata.namespace}/${above.name}`;
+    return view.get('deployments', key)?.spec.strategy?.type === 'Recreate' ? [key] : [];
   },
   reconcile,
-};
+});
 
 function keysOfSet(delta: Delta, view: View): readonly string[] {
   const keys = controllerKeys(delta, 'Deployment');
@@ -41,18 +41,17 @@ function keysOfSet(delta: Delta, view: View): readonly string[] {
   if (controllerOf(set) !== undefined || set.metadata.deletionTimestamp !== undefined || delta.type === 'deleted')
     return keys;
   // An orphan: every Deployment whose selector matches may adopt it.
-  for (const object of view.by('deployments', 'byNamespace', set.metadata.namespace ?? ''))
-    if (matchesSelector(selectorOf((object as Deployment).spec.selector), set.metadata.labels))
-      keys.push(keyOf(object));
+  for (const object of view.byIndex('deployments', 'byNamespace', set.metadata.namespace ?? ''))
+    if (matchesSelector(selectorOf(object.spec.selector), set.metadata.labels)) keys.push(keyOf(object));
   return keys;
 }
 
-function reconcile(key: string, view: View): Outcome {
-  const deployment = view.get('deployments', key) as Deployment | undefined;
+function reconcile(key: string, view: View): ReconcileResult {
+  const deployment = view.get('deployments', key);
   if (deployment === undefined) return NOTHING_TO_DO;
   const claimed = claim(deployment, 'replicasets', selectorOf(deployment.spec.selector), view);
   if (claimed.writes.length > 0) return { writes: claimed.writes };
-  const rollout = rolloutOf(deployment, claimed.objects as ReplicaSet[]);
+  const rollout = rolloutOf(deployment, claimed.objects);
   if (deployment.metadata.deletionTimestamp !== undefined) return { writes: plain(rollout, view) };
   const paused = pausedStatus(deployment, view.nowMs);
   if (paused !== undefined) return { writes: [statusWith(deployment, paused)] };
@@ -69,7 +68,7 @@ function reconcile(key: string, view: View): Outcome {
   return withStatus(rollout, view, rollingStep(rollout));
 }
 
-function recreate(rollout: Rollout, view: View): Outcome {
+function recreate(rollout: Rollout, view: View): ReconcileResult {
   const shrunk = emptyOld(rollout);
   if (shrunk.length > 0 || oldPodsRun(rollout, view)) return withStatus(rollout, view, shrunk, false);
   const { newSet, deployment } = rollout;
@@ -89,7 +88,7 @@ function plain(rollout: Rollout, view: View): Write[] {
   return status === undefined ? [] : [statusWith(rollout.deployment, status)];
 }
 
-function withStatus(rollout: Rollout, view: View, steps: Write[], mayCleanUp = true): Outcome {
+function withStatus(rollout: Rollout, view: View, steps: Write[], mayCleanUp = true): ReconcileResult {
   const { status, requeueAfterMs } = rolloutStatus(rollout, view.nowMs);
   const writes = [...steps];
   const { deployment } = rollout;

@@ -6,7 +6,7 @@ import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { Condition, Pod, PodDisruptionBudget } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { keyOf } from '../../client/informer.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View } from '../controller.ts';
+import { defineController, type EventSpec, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { expectedOf, selectorText } from './disruption-scale.ts';
 import { isReady } from './pods.ts';
@@ -14,7 +14,7 @@ import { isReady } from './pods.ts';
 /** An evicted pod that is not deleted within this time counts as available again. */
 const DELETION_TIMEOUT_MS = 120_000;
 
-export const disruptionController: Controller = {
+export const disruptionController = defineController({
   name: 'disruption-controller',
   account: 'disruption-controller',
   eventSource: 'controllermanager',
@@ -23,24 +23,23 @@ export const disruptionController: Controller = {
   // Models the time one sync of that many pods takes; changes meanwhile are handled in the next one.
   delayMs(resource, key, view) {
     if (resource !== 'pods') return 0;
-    const budget = view.get('poddisruptionbudgets', key) as PodDisruptionBudget | undefined;
+    const budget = view.get('poddisruptionbudgets', key);
     const expected = Number(budget?.status?.['expectedPods'] ?? 0);
     return expected < 20 ? 0 : Math.min(1_000, expected);
   },
-  keysOf(resource, { key, type, object, old }, view) {
+  keysOf({ resource, key, type, object, old }, view) {
     if (resource === 'poddisruptionbudgets') return [key];
-    const budgets = view.by('poddisruptionbudgets', 'byNamespace', object.metadata.namespace ?? '');
+    const budgets = view.byIndex('poddisruptionbudgets', 'byNamespace', object.metadata.namespace ?? '');
     if (budgets.length === 0) return [];
     if (resource !== 'pods') return sizeOf(object) === sizeOf(old) ? [] : budgets.map(keyOf);
-    const pod = object as Pod;
-    const before = type === 'updated' ? (old as Pod | undefined) : undefined;
-    if (before !== undefined && !matters(before, pod)) return [];
+    const before = type === 'updated' ? old : undefined;
+    if (before !== undefined && !matters(before, object)) return [];
     const covered = (budget: PodDisruptionBudget) =>
-      covers(budget, pod) || (before !== undefined && covers(budget, before));
-    return budgets.filter((budget) => covered(budget as PodDisruptionBudget)).map(keyOf);
+      covers(budget, object) || (before !== undefined && covers(budget, before));
+    return budgets.filter((budget) => covered(budget)).map(keyOf);
   },
   reconcile,
-};
+});
 
 function sizeOf(object: { readonly [field: string]: unknown } | undefined): unknown {
   return (object?.['spec'] as { readonly replicas?: number } | undefined)?.replicas;
@@ -59,10 +58,10 @@ function covers(budget: PodDisruptionBudget, pod: Pod): boolean {
   return budget.spec.selector !== undefined && matchesSelector(selectorOf(budget.spec.selector), pod.metadata.labels);
 }
 
-function reconcile(key: string, view: View): Outcome {
-  const budget = view.get('poddisruptionbudgets', key) as PodDisruptionBudget | undefined;
+function reconcile(key: string, view: View): ReconcileResult {
+  const budget = view.get('poddisruptionbudgets', key);
   if (budget === undefined) return NOTHING_TO_DO;
-  const all = view.by('pods', 'byNamespace', budget.metadata.namespace ?? '') as readonly Pod[];
+  const all = view.byIndex('pods', 'byNamespace', budget.metadata.namespace ?? '');
   const pods = all.filter((pod) => covers(budget, pod));
   const about = referenceTo(budget);
   const events: EventSpec[] = [];
@@ -109,7 +108,7 @@ function reconcile(key: string, view: View): Outcome {
   return { ...write(budget, status, events), requeueAfterMs: recheckMs };
 }
 
-function write(budget: PodDisruptionBudget, status: object, events: EventSpec[]): Outcome {
+function write(budget: PodDisruptionBudget, status: object, events: EventSpec[]): ReconcileResult {
   if (semanticEqual(status, budget.status)) return { writes: [], events };
   const path = `${objectPath('poddisruptionbudgets', budget)}/status`;
   return { writes: [{ request: { method: 'PUT', path, body: { ...budget, status } }, tolerate: [404, 409] }], events };

@@ -11,7 +11,14 @@ import type { Condition, HorizontalPodAutoscaler, KubeObject, MetricSpec, Metric
 import type { ApiReply } from '../../client/api-client.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { keyOf } from '../../client/informer.ts';
-import { type Controller, type EventSpec, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { objectPath, type ResourceName, resourceOfKind } from '../resources.ts';
 import { type AutoscalerHistory, limitReplicas, type NewCondition, rememberChange } from './autoscaler-limits.ts';
 import { type PodMetrics, proposeReplicas } from './autoscaler-replicas.ts';
@@ -20,7 +27,7 @@ const NOT_FOUND = 'the server could not find the requested resource';
 
 type Own = Map<string, AutoscalerHistory>;
 
-export const horizontalPodAutoscalerController: Controller = {
+export const horizontalPodAutoscalerController = defineController({
   name: 'horizontal-pod-autoscaler-controller',
   account: 'horizontal-pod-autoscaler',
   eventSource: 'horizontal-pod-autoscaler',
@@ -29,8 +36,8 @@ export const horizontalPodAutoscalerController: Controller = {
   workersFlag: 'concurrent-horizontal-pod-autoscaler-syncs',
   createOwn: (): Own => new Map(),
   // New and changed HPAs also wait for the next periodic sync.
-  keysOf: (resource, { type, key }, view) => {
-    if (resource === 'horizontalpodautoscalers' && type === 'deleted') (view.own as Own).delete(key);
+  keysOf: ({ resource, type, key }, view) => {
+    if (resource === 'horizontalpodautoscalers' && type === 'deleted') view.own.delete(key);
     return [];
   },
   every: {
@@ -39,7 +46,7 @@ export const horizontalPodAutoscalerController: Controller = {
     keys: (view) => [...view.list('horizontalpodautoscalers')].map(keyOf),
   },
   reconcile,
-};
+});
 
 const ABLE: NewCondition = {
   type: 'AbleToScale',
@@ -48,8 +55,8 @@ const ABLE: NewCondition = {
   message: "the HPA controller was able to get the target's current scale",
 };
 
-function reconcile(key: string, view: View): Outcome {
-  const hpa = view.get('horizontalpodautoscalers', key) as HorizontalPodAutoscaler | undefined;
+function reconcile(key: string, view: View<Own>): ReconcileResult {
+  const hpa = view.get('horizontalpodautoscalers', key);
   if (hpa === undefined) return NOTHING_TO_DO;
   const about = referenceTo(hpa);
   const target = targetOf(hpa, view);
@@ -72,7 +79,7 @@ function reconcile(key: string, view: View): Outcome {
     return rescale(hpa, target, current, minReplicas ?? 1, `${NUMBER} below Spec.MinReplicas`, {}, [], view);
   const selector = selectorOfTarget(target);
   const asks = hpa.spec.metrics?.some(({ type }) => type === 'Resource' || type === 'ContainerResource') === true;
-  if (view.answer === undefined && asks) return { writes: [], ask: usageQuestion(hpa, selector) };
+  if (view.readReply === undefined && asks) return { writes: [], read: usageQuestion(hpa, selector) };
   return byMetrics(hpa, target, current, selector, view);
 }
 
@@ -84,12 +91,12 @@ function byMetrics(
   target: Target,
   current: number,
   selector: Selector,
-  view: View,
-): Outcome {
+  view: View<Own>,
+): ReconcileResult {
   const about = referenceTo(hpa);
-  const pods = (view.by('pods', 'byNamespace', hpa.metadata.namespace ?? '') as readonly Pod[]).filter(({ metadata }) =>
-    matchesSelector(selector, metadata.labels),
-  );
+  const pods = view
+    .byIndex('pods', 'byNamespace', hpa.metadata.namespace ?? '')
+    .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
   const metrics = hpa.spec.metrics ?? [];
   const results = metrics.map((metric) => evaluateMetric(metric, pods, current, view));
   const problems = results.flatMap((result) => ('problem' in result ? [result] : []));
@@ -126,8 +133,8 @@ function byMetrics(
 }
 
 /** Starts with the current replicas as the first recommendation, so that a new HPA does not scale down at once. */
-function historyOf(hpa: HorizontalPodAutoscaler, current: number, view: View): AutoscalerHistory {
-  const own = view.own as Own;
+function historyOf(hpa: HorizontalPodAutoscaler, current: number, view: View<Own>): AutoscalerHistory {
+  const own = view.own;
   const key = keyOf(hpa);
   let history = own.get(key);
   if (history === undefined) {
@@ -176,7 +183,7 @@ function evaluateMetric(
   if (source == null) return missingApiProblem(metric);
   const { name, target } = source;
   const container = metric.containerResource?.container ?? '';
-  const result = podMetricsIn(view.answer);
+  const result = podMetricsIn(view.readReply);
   const isAmount = target.averageValue != null;
   const proposal =
     typeof result === 'string'
@@ -249,7 +256,7 @@ function rescale(
   counts: object,
   said: readonly NewCondition[],
   view: View,
-): Outcome {
+): ReconcileResult {
   const message = `New size: ${desired}; reason: ${reason}`;
   const about = referenceTo(hpa);
   const { name, namespace, uid, resourceVersion } = object.metadata;

@@ -9,7 +9,14 @@ import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { Condition, KubeObject, Pod, ReplicaSet, ReplicationController } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import {
+  type Controller,
+  defineController,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { collectingMs } from '../large-sets.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { claim, controllerKeys } from './claim.ts';
@@ -50,28 +57,28 @@ const replicationControllers: Flavour = {
   },
 };
 
-export const replicaSetController: Controller = {
+export const replicaSetController = defineController({
   ...common(replicaSets),
   name: 'replicaset-controller',
   account: 'replicaset-controller',
   workersFlag: 'concurrent-replicaset-syncs',
-};
+});
 
-export const replicationController: Controller = {
+export const replicationController = defineController({
   ...common(replicationControllers),
   name: 'replicationcontroller-controller',
   account: 'replication-controller',
   eventSource: 'replication-controller',
   workersFlag: 'concurrent-rc-syncs',
-};
+});
 
 function common(flavour: Flavour): Pick<Controller, 'watches' | 'workers' | 'keysOf' | 'delayMs' | 'reconcile'> {
   return {
     watches: [flavour.resource, 'pods'],
     workers: 5,
-    keysOf: (resource, delta, view) => (resource === 'pods' ? keysOfPod(flavour, delta, view) : [delta.key]),
+    keysOf: (change, view) => (change.resource === 'pods' ? keysOfPod(flavour, change, view) : [change.key]),
     delayMs(resource, key, view) {
-      const set = resource === 'pods' ? (view.get(flavour.resource, key) as ReplicaSet | undefined) : undefined;
+      const set = resource === 'pods' ? view.get(flavour.resource, key) : undefined;
       return collectingMs(set?.status?.replicas ?? 0);
     },
     reconcile: (key, view) => reconcile(flavour, key, view),
@@ -84,20 +91,20 @@ function keysOfPod(flavour: Flavour, delta: Delta, view: View): readonly string[
   if (controllerOf(pod) !== undefined || pod.metadata.deletionTimestamp !== undefined || delta.type === 'deleted')
     return keys;
   // An orphan: every set of the namespace whose selector matches may adopt it.
-  for (const object of view.by(flavour.resource, 'byNamespace', pod.metadata.namespace ?? '')) {
+  for (const object of view.byIndex(flavour.resource, 'byNamespace', pod.metadata.namespace ?? '')) {
     if (matchesSelector(selectorOf(flavour.setOf(object).spec.selector), pod.metadata.labels)) keys.push(keyOf(object));
   }
   return keys;
 }
 
 /** @source pkg/controller/replicaset/replica_set.go syncReplicaSet, manageReplicas */
-function reconcile(flavour: Flavour, key: string, view: View): Outcome {
+function reconcile(flavour: Flavour, key: string, view: View): ReconcileResult {
   const object = view.get(flavour.resource, key);
   if (object === undefined) return NOTHING_TO_DO;
   const set = flavour.setOf(object);
-  const claimed = claim(set, 'pods', selectorOf(set.spec.selector), view, (pod) => isActive(pod as Pod));
+  const claimed = claim(set, 'pods', selectorOf(set.spec.selector), view, (pod) => isActive(pod));
   if (claimed.writes.length > 0) return { writes: claimed.writes };
-  const pods = claimed.objects as Pod[];
+  const pods = claimed.objects;
   const active = pods.filter(isActive);
   const wanted = set.spec.replicas ?? 1;
   const missing = set.metadata.deletionTimestamp === undefined ? wanted - active.length : 0;
@@ -118,8 +125,8 @@ function siblings(set: Replicated, active: readonly Pod[], view: View): readonly
   const owner = controllerOf(set);
   if (owner === undefined) return active;
   return view
-    .by('replicasets', 'byOwner', owner.uid)
-    .flatMap((other) => view.by('pods', 'byOwner', other.metadata.uid ?? '') as readonly Pod[])
+    .byIndex('replicasets', 'byOwner', owner.uid)
+    .flatMap((other) => view.byIndex('pods', 'byOwner', other.metadata.uid ?? ''))
     .filter(isActive);
 }
 

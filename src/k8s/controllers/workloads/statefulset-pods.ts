@@ -182,7 +182,7 @@ function claimsOf(set: StatefulSet, ordinal: number, view: View): PersistentVolu
   return (set.spec.volumeClaimTemplates ?? []).flatMap((template) => {
     const key = `${set.metadata.namespace}/${claimName(set, template, ordinal)}`;
     const claim = view.get('persistentvolumeclaims', key);
-    return claim === undefined ? [] : [claim as PersistentVolumeClaim];
+    return claim === undefined ? [] : [claim];
   });
 }
 

@@ -7,7 +7,7 @@ import { templateHash } from '../../api/hash.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { ControllerRevision, Pod, StatefulSet } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { type Controller, NOTHING_TO_DO, type Outcome, type View, type Write } from '../controller.ts';
+import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { claim, controllerKeys } from './claim.ts';
 import { controllerOf, isAvailable, isReady } from './pods.ts';
@@ -28,26 +28,26 @@ const HASH = 'controller.kubernetes.io/hash';
 /** Pods that one reconcile creates at most, as in a ReplicaSet. It keeps the work independent of `spec.replicas`. */
 const MOST_MISSING = 500;
 
-export const statefulSetController: Controller = {
+export const statefulSetController = defineController({
   name: 'statefulset-controller',
   account: 'statefulset-controller',
   watches: ['statefulsets', 'pods', 'controllerrevisions', 'persistentvolumeclaims'],
   workers: 5,
   workersFlag: 'concurrent-statefulset-syncs',
-  keysOf(resource, delta, view) {
-    if (resource === 'statefulsets') return [delta.key];
-    if (resource === 'persistentvolumeclaims') return [];
-    return [...controllerKeys(delta, 'StatefulSet'), ...adopters(delta, view)];
+  keysOf(change, view) {
+    if (change.resource === 'statefulsets') return [change.key];
+    if (change.resource === 'persistentvolumeclaims') return [];
+    return [...controllerKeys(change, 'StatefulSet'), ...adopters(change, view)];
   },
   reconcile,
-};
+});
 
 function adopters({ object, type }: Delta, view: View): string[] {
   const { namespace = '', labels, deletionTimestamp } = object.metadata;
   if (type === 'deleted' || deletionTimestamp !== undefined || controllerOf(object) !== undefined) return [];
   return view
-    .by('statefulsets', 'byNamespace', namespace)
-    .filter((set) => matchesSelector(selectorOf((set as StatefulSet).spec.selector), labels))
+    .byIndex('statefulsets', 'byNamespace', namespace)
+    .filter((set) => matchesSelector(selectorOf(set.spec.selector), labels))
     .map(keyOf);
 }
 
@@ -65,18 +65,18 @@ interface Situation {
   readonly view: View;
 }
 
-function reconcile(key: string, view: View): Outcome {
-  const set = view.get('statefulsets', key) as StatefulSet | undefined;
+function reconcile(key: string, view: View): ReconcileResult {
+  const set = view.get('statefulsets', key);
   if (set === undefined) return NOTHING_TO_DO;
   const selector = selectorOf(set.spec.selector);
   const revisions = claim(set, 'controllerrevisions', selector, view);
-  const claimed = claim(set, 'pods', selector, view, (pod) => ordinalOf(set, pod as Pod) !== undefined);
+  const claimed = claim(set, 'pods', selector, view, (pod) => ordinalOf(set, pod) !== undefined);
   if (revisions.writes.length + claimed.writes.length > 0) return { writes: [...revisions.writes, ...claimed.writes] };
   const hash = templateHash(
     set.spec.template,
     set.status?.collisionCount === 0 ? undefined : set.status?.collisionCount,
   );
-  const history = historyOf(set, revisions.objects as ControllerRevision[], hash, HASH, view);
+  const history = historyOf(set, revisions.objects, hash, HASH, view);
   if (history.collision) {
     const collisionCount = (set.status?.collisionCount ?? 0) + 1;
     return { writes: [statusPut(set, { ...set.status, collisionCount })] };
@@ -84,7 +84,7 @@ function reconcile(key: string, view: View): Outcome {
   if (history.writes.length > 0 || history.current === undefined) return { writes: history.writes };
   const update = history.current;
   const current = history.old.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? update;
-  const situation = situationOf(set, current, update, claimed.objects as Pod[], view);
+  const situation = situationOf(set, current, update, claimed.objects, view);
   const writes = set.metadata.deletionTimestamp === undefined ? nextSteps(situation) : [];
   const status = statusOf(situation);
   const statusWrites = semanticEqual(status, set.status) ? [] : [statusPut(set, status)];

@@ -6,7 +6,7 @@ import { age, columns } from '../../table.ts';
 import type { KubeObject } from '../../types.ts';
 import { validateTokenExpiration } from '../../validation/pods/pod-volume-validation.ts';
 
-interface CSIDriver extends KubeObject {
+export interface CSIDriver extends KubeObject {
   readonly spec?: {
     readonly attachRequired?: boolean;
     readonly podInfoOnMount?: boolean;

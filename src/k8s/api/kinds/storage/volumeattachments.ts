@@ -7,13 +7,16 @@ import type { KubeObject } from '../../types.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
 import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
 
-interface VolumeAttachment extends KubeObject {
+export interface VolumeAttachment extends KubeObject {
   readonly spec: {
     readonly attacher: string;
     readonly nodeName: string;
     readonly source: { readonly persistentVolumeName?: string };
   };
-  readonly status?: { readonly attached?: boolean };
+  readonly status?: {
+    readonly attached?: boolean;
+    readonly attachError?: { readonly message?: string; readonly time?: string };
+  };
 }
 
 /** @source pkg/registry/storage/volumeattachment/strategy.go */

@@ -2,7 +2,7 @@
  * Flags of kube-controller-manager v1.36: those that have an effect here, and the others, which are accepted and ignored. @source
  * cmd/kube-controller-manager/app/options
  */
-import type { FlagTable } from '../../lib/flags/flag-table.ts';
+import type { FlagTable } from '../../../lib/flags/flag-table.ts';
 
 export const controllerManagerFlags: FlagTable = {
   'allocate-node-cidrs': { type: 'bool', default: 'false' },

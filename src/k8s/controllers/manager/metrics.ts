@@ -1,14 +1,14 @@
 /** `/metrics` of the controller manager: its work queues. @source staging/src/k8s.io/component-base/metrics/prometheus/workqueue/metrics.go */
 
-import type { Io } from '../../kernel/io.ts';
-import { counter, gauge, metricsText } from '../api/protocols/prometheus.ts';
-import { componentMetrics } from '../client/component-metrics.ts';
-import type { WorkQueue } from '../client/work-queue.ts';
-import type { ControllerManager } from './controller-manager.machine.ts';
+import type { Io } from '../../../kernel/io.ts';
+import { counter, gauge, metricsText } from '../../api/protocols/prometheus.ts';
+import { componentMetrics } from '../../client/component-metrics.ts';
+import type { WorkQueue } from '../../client/work-queue.ts';
+import type { ControllerManager } from './memory.ts';
 
-export function controllerMetrics({ queues, election }: ControllerManager, io: Io): string {
+export function controllerMetrics({ controllers, election }: ControllerManager, io: Io): string {
   const each = (value: (queue: WorkQueue) => number) =>
-    [...queues.values()].flatMap((queue) => {
+    [...controllers.values()].flatMap(({ queue }) => {
       const name = QUEUES[queue.name];
       return name === undefined ? [] : [{ labels: { name }, value: value(queue) }];
     });
