@@ -44,7 +44,7 @@ const recipes: readonly Recipe[] = [
       import { objectPath } from './resources.ts';
       export const greeter = {
         name: 'greeter-controller', account: 'ttl-controller', watches: ['nodes'], workers: 1,
-        keysOf: (resource, { key }) => [key],
+        keysOf: ({ key }) => [key],
         reconcile(key, view) {
           const node = view.get('nodes', key);
           if (node === undefined || node.metadata.annotations?.greeted === 'yes') return NOTHING_TO_DO;

@@ -81,9 +81,9 @@ export function writersOf(trace: Trace): ReadonlyMap<number, Writer> {
     if (isKnown && pending.size === 0) break;
     const { row } = traced;
     const { event } = row;
-    if (hasTag<EtcdTag>(event, 'for') && event.type === 'REPLY' && !isKnown) {
+    if (hasTag<EtcdTag>(event, 'tries') && event.type === 'REPLY' && !isKnown) {
       const { tag } = event;
-      if (tag.for !== 'request' || !('request' in tag)) continue;
+      if (tag.kind !== 'request') continue;
       const revision = writtenBy(event.body);
       if (revision !== undefined) pending.set(`${row.to} ${tag.request}`, revision);
     } else if (isEvent(event, 'REQUEST') && pending.size > 0) {

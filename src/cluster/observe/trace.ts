@@ -146,8 +146,8 @@ export function isWorthKeeping({ row, before, after, notes }: KernelRow): boolea
   if (!isEvent(event, 'REPLY')) return false;
   if (!event.ok) return true;
   if (row.to.includes('/terminal')) return answerWords(event.body) !== '';
-  if (!hasTag<EtcdTag>(event, 'for')) return false;
-  const call = event.tag.for === 'request' ? event.tag.call : undefined;
+  if (!hasTag<EtcdTag>(event, 'tries')) return false;
+  const call = event.tag.kind === 'request' ? event.tag.call : undefined;
   return call?.method === 'Txn' && !isOfLease(call);
 }
 

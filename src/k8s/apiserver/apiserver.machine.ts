@@ -3,16 +3,17 @@
  * While etcd is unreachable it is not ready and writes fail; it keeps reconnecting. Models cmd/kube-apiserver and pkg/controlplane of Kubernetes v1.36.
  */
 
+import type { CancelledEvent, FileChangedEvent, RequestEvent, SignalEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import type { WatchResponse } from '../api/protocols/etcd.ts';
+import type { HttpRequest } from '../api/http.ts';
 import { klog } from '../client/klog.ts';
 import { typeCheckPolicies } from './admit/policy-type-checks.ts';
-import { type CheckTag, check, receiveCheck } from './aggregate/api-service-availability.ts';
+import { check, receiveCheck } from './aggregate/api-service-availability.ts';
 import { checkAggregatedApis, reviewApiServices } from './aggregate/api-service-registration.ts';
 import { reviewDefinitions } from './convert/custom-resource-definitions.ts';
+import { isBackendReply, isCheckReply, type ServerReply, type ServerStream } from './events.ts';
 import { assignFreeSeats } from './fairness/flow-control.ts';
 import type { ApiServer, Server } from './memory.ts';
 import {
@@ -21,6 +22,7 @@ import {
   backendStreamed,
   clientDisconnected,
   deleteChildren,
+  etcdReplied,
   eventLeaseGranted,
   retryRequest,
   seatRequest,
@@ -47,18 +49,18 @@ import {
   rereadCertificates,
   serve,
 } from './start/startup.ts';
-import { type EtcdTag, readEtcd } from './store/etcd-connection.ts';
+import { readEtcd } from './store/etcd-connection.ts';
 import { logUnreadable } from './store/unreadable.ts';
 import { closeWatch, sendBookmarks, timeoutWatch } from './watch/watchers.ts';
 import { reviewServiceRanges } from './write/service-range-review.ts';
 
 type ServerEvent =
-  | { type: 'REQUEST'; call: CallId; body: unknown; fromIp: string; clientCertificate?: string }
-  | { type: 'CANCELLED'; call: CallId }
-  | (KernelEvent & { type: 'REPLY' })
-  | (KernelEvent & { type: 'STREAM' })
-  | { type: 'FILE_CHANGED'; path: string }
-  | { type: 'SIGTERM' }
+  | RequestEvent<HttpRequest>
+  | CancelledEvent
+  | ServerReply
+  | ServerStream
+  | FileChangedEvent
+  | SignalEvent<'SIGTERM'>
   | { type: 'LOAD' | 'LOADED' | 'REWATCH' | 'ETCD_LOST' | 'ETCD_BACK' | 'BOOTSTRAP' | 'BOOTSTRAPPED' }
   | {
       type:
@@ -88,7 +90,7 @@ export const apiserverMachine = setup({
       if (configure(context)) context.io.raise({ type: 'CONFIGURED' });
     },
     load: ({ context }) => load(context),
-    giveUp: ({ context }) => {
+    exitWithoutEtcd: ({ context }) => {
       klog(
         context.io,
         'F',
@@ -104,16 +106,16 @@ export const apiserverMachine = setup({
       if (!serve(context)) return;
       klog(context.io, 'I', 'secure_serving.go:211', `Serving securely on [::]:${context.me.options.securePort}`);
     },
-    startDuties: ({ context }) => {
+    startPeriodicWork: ({ context }) => {
       identityTick(context);
       compactTick(context);
       checkAggregatedApis(context);
     },
-    stopListening: ({ context: { me, io } }) => {
+    beginShutdown: ({ context: { me, io } }) => {
       me.terminating = true;
       klog(io, 'I', 'genericapiserver.go:560', '"[graceful-termination] shutdown event" name="ShutdownInitiated"');
     },
-    closeDown: ({ context }) => {
+    finishShutdown: ({ context }) => {
       const { me, io } = context;
       removeMasterLease(context);
       io.unlisten(me.options.securePort);
@@ -127,6 +129,7 @@ export const apiserverMachine = setup({
   },
 }).createMachine({
   id: 'kube-apiserver',
+  description: 'Serves the Kubernetes API, and is the only component that talks to etcd.',
   context: givenByKernel,
   initial: 'starting',
   on: {
@@ -158,38 +161,57 @@ export const apiserverMachine = setup({
     SIGTERM: '.shuttingDown',
   },
   states: {
-    /** Reading flags and files. */
-    starting: { entry: 'configure', on: { CONFIGURED: 'waitingForEtcd', FILE_CHANGED: {} } },
-    /** Loading everything below /registry/ into the watch cache. */
+    starting: {
+      description: 'Reads its flags, certificates and configuration files.',
+      entry: 'configure',
+      on: { CONFIGURED: 'waitingForEtcd', FILE_CHANGED: {} },
+    },
     waitingForEtcd: {
+      description: 'Loads everything below /registry/ into the watch cache, and exits if etcd does not answer in time.',
       entry: 'load',
       on: { LOADED: 'bootstrapping', FILE_CHANGED: { actions: ({ context }) => rereadCertificates(context) } },
-      after: { etcdPatience: { actions: 'giveUp' } },
+      after: { etcdPatience: { actions: 'exitWithoutEtcd' } },
     },
-    /** Serving already, but bootstrap roles, namespaces and priority classes may still be missing. */
-    bootstrapping: { entry: ['listen', 'bootstrap'], on: { BOOTSTRAPPED: 'ready' }, exit: 'startDuties' },
-    ready: { on: { ETCD_LOST: 'storageUnavailable' } },
-    /** etcd is unreachable: /readyz and writes fail, reads come from an ageing cache. */
-    storageUnavailable: { on: { ETCD_BACK: 'ready' } },
-    shuttingDown: { entry: 'stopListening', on: { SIGTERM: {} }, after: { shutdownDelay: { actions: 'closeDown' } } },
+    bootstrapping: {
+      description: 'Serves already, while it creates the default roles, namespaces and priority classes.',
+      entry: ['listen', 'bootstrap'],
+      on: { BOOTSTRAPPED: 'ready' },
+      exit: 'startPeriodicWork',
+    },
+    ready: {
+      description: 'Serves requests and watches.',
+      on: { ETCD_LOST: 'storageUnavailable' },
+    },
+    storageUnavailable: {
+      description: 'Cannot reach etcd, so /readyz and writes fail, and reads come from an ageing cache.',
+      on: { ETCD_BACK: 'ready' },
+    },
+    shuttingDown: {
+      description:
+        'Reports that it is not ready, keeps serving for the shutdown delay, then closes its watches and exits.',
+      entry: 'beginShutdown',
+      on: { SIGTERM: {} },
+      after: { shutdownDelay: { actions: 'finishShutdown' } },
+    },
   },
 });
 
-function replied(server: Server, event: KernelEvent): undefined {
-  if (backendReplied(server, event)) return;
-  const tag = event['tag'] as EtcdTag | CheckTag | undefined;
-  switch (tag?.for) {
-    case 'api-service':
-      return receiveCheck(server, event);
+function replied(server: Server, event: ServerReply): undefined {
+  if (isBackendReply(event)) return backendReplied(server, event);
+  if (isCheckReply(event)) return receiveCheck(server, event);
+  const { tag } = event;
+  switch (tag?.kind) {
+    case 'request':
+      return etcdReplied(server, tag, event);
     case 'load':
       return receiveObjects(server, event);
     case 'watch': {
       const reply = readEtcd(server, event);
-      if (event['call'] !== server.me.etcd.watchCall) return;
+      if (event.call !== server.me.etcd.watchCall) return;
       return etcdWatchFailed(server, reply.ok ? 'etcdserver: watch canceled' : reply.message);
     }
     case 'identity':
-      return identityAnswered(server, event);
+      return identityAnswered(server, tag.what, event);
     case 'hook':
       return tag.what === 'event-lease' ? eventLeaseGranted(server, event) : bootstrapAnswered(server, event);
     case 'progress':
@@ -197,7 +219,7 @@ function replied(server: Server, event: KernelEvent): undefined {
   }
 }
 
-function streamed(server: Server, event: KernelEvent): undefined {
+function streamed(server: Server, event: ServerStream): undefined {
   if (backendStreamed(server, event)) return;
-  if (event['call'] === server.me.etcd.watchCall) applyWatchResponse(server, event['item'] as WatchResponse);
+  if (event.call === server.me.etcd.watchCall) applyWatchResponse(server, event.item);
 }

@@ -45,7 +45,7 @@ export interface RequestContext {
   readonly respond: (server: Server, request: ApiRequest) => void;
 }
 
-export type RequestEvent =
+export type RequestStepEvent =
   | { type: 'ETCD'; reply: EtcdAnswer }
   | { type: 'KUBELET'; tag: KubeletTag; ok: boolean; body: unknown }
   | { type: 'COMPONENT'; tag: ComponentTag; ok: boolean; body: unknown }
@@ -58,7 +58,7 @@ export type RequestEvent =
   | { type: 'CHILD'; reply: unknown };
 
 const answered = { target: 'responding', guard: 'answered' } as const;
-const admitted = { target: 'storing', guard: 'goesOn', actions: 'noteAdmission' } as const;
+const admitted = { target: 'storing', guard: 'waitsForNothing', actions: 'noteAdmission' } as const;
 
 /** Transitions to the states in which a request waits. */
 function waits<State extends Wait['state']>(...states: State[]) {
@@ -66,11 +66,11 @@ function waits<State extends Wait['state']>(...states: State[]) {
 }
 
 export const requestMachine = setup({
-  types: {} as { context: RequestContext; events: RequestEvent },
+  types: {} as { context: RequestContext; events: RequestStepEvent },
   guards: {
     answered: ({ context }) => context.request.answer !== undefined,
     waits: ({ context }, state: Wait['state']) => context.request.wait?.state === state,
-    goesOn: ({ context }) => context.request.wait === undefined,
+    waitsForNothing: ({ context }) => context.request.wait === undefined,
     reads: ({ context: { server, request } }) =>
       isRead(request) || !isServed(server.me, request.attributes.group, request.attributes.version),
   },
@@ -96,19 +96,29 @@ export const requestMachine = setup({
   },
 }).createMachine({
   id: 'request',
+  description:
+    'One request on its way through the API server: authentication, authorization, admission, validation and storage.',
   context: givenByKernel,
   initial: 'authenticating',
   states: {
-    authenticating: { entry: 'authenticate', always: [answered, ...waits('queued'), 'authorizing'] },
-    /** Waiting for a seat in its priority level. */
-    queued: {
-      on: { SEAT: { actions: ({ context, event }) => seated(context.request, event.isLate) } },
-      always: [answered, { target: 'authorizing', guard: 'goesOn' }],
+    authenticating: {
+      description: 'Identifies the user by client certificate or token, and asks for a seat in its priority level.',
+      entry: 'authenticate',
+      always: [answered, ...waits('queued'), 'authorizing'],
     },
-    authorizing: { entry: 'authorize', always: [answered, { target: 'reading', guard: 'reads' }, 'admitting'] },
+    queued: {
+      description: 'Waits for a free seat in its priority level.',
+      on: { SEAT: { actions: ({ context, event }) => seated(context.request, event.isLate) } },
+      always: [answered, { target: 'authorizing', guard: 'waitsForNothing' }],
+    },
+    authorizing: {
+      description: 'Applies impersonation, then asks the authorizers whether the user may do this.',
+      entry: 'authorize',
+      always: [answered, { target: 'reading', guard: 'reads' }, 'admitting'],
+    },
 
-    /** get, list, watch, and requests answered by kubelets or aggregated APIs. */
     reading: {
+      description: 'Starts a get, a list, a watch, or a request that another server answers.',
       entry: 'read',
       always: [
         answered,
@@ -117,24 +127,37 @@ export const requestMachine = setup({
       ],
     },
     readingObject: {
+      description: 'Waits for one object from etcd.',
       on: { ETCD: { actions: ({ context, event }) => objectRead(context.server, context.request, event.reply) } },
       always: [answered, ...waits('convertingObject')],
     },
     readingRevision: {
+      description: 'Asks etcd for its current revision, so that the watch cache can give a consistent answer.',
       on: { ETCD: { actions: ({ context, event }) => revisionRead(context.server, context.request, event.reply) } },
       always: [answered, ...waits('waitingForCache', 'convertingList', 'streaming')],
     },
     waitingForCache: {
+      description: 'Waits until the watch cache has reached the required revision.',
       on: { FRESH: { actions: ({ context, event }) => readFresh(context.server, context.request, event.revision) } },
       always: [answered, ...waits('convertingObject', 'convertingList', 'streaming')],
     },
     readingList: {
+      description: 'Waits for a list from etcd.',
       on: { ETCD: { actions: ({ context, event }) => listRead(context.server, context.request, event.reply) } },
       always: [answered, ...waits('convertingList')],
     },
-    convertingObject: { on: { CONVERSION: { actions: [converted, showConverted] } }, always: answered },
-    convertingList: { on: { CONVERSION: { actions: [converted, showConverted] } }, always: answered },
+    convertingObject: {
+      description: 'Waits for a conversion webhook to convert the object that was read.',
+      on: { CONVERSION: { actions: [converted, continueRead] } },
+      always: answered,
+    },
+    convertingList: {
+      description: 'Waits for a conversion webhook to convert the objects of the list.',
+      on: { CONVERSION: { actions: [converted, continueRead] } },
+      always: answered,
+    },
     probingComponents: {
+      description: 'Waits for the health ports of the scheduler and the controller manager.',
       on: {
         COMPONENT: {
           actions: ({ context: { server, request }, event }) => {
@@ -146,6 +169,7 @@ export const requestMachine = setup({
       always: answered,
     },
     consultingWebhooks: {
+      description: 'Waits for the admission webhooks that review a connection such as exec.',
       on: {
         WEBHOOK: {
           actions: ({ context: { server, request }, event }) =>
@@ -155,16 +179,19 @@ export const requestMachine = setup({
       always: [answered, ...waits('proxying')],
     },
     proxying: {
+      description: 'Relays the request to a kubelet, a pod or an aggregated API.',
       on: {
         KUBELET: { actions: ({ context, event }) => kubeletAnswered(context.request, event.tag, event.ok, event.body) },
       },
       always: answered,
     },
-    /** An open watch. */
-    streaming: { entry: ({ context }) => auditStreaming(context.server, context.request) },
+    streaming: {
+      description: 'Has become an open watch, which the watch cache serves from now on.',
+      entry: ({ context }) => auditStreaming(context.server, context.request),
+    },
 
-    /** Builds the object to store and runs mutating plugins and webhooks on it. */
     admitting: {
+      description: 'Builds the object to store, and runs the mutating admission plugins on it.',
       entry: 'admit',
       always: [
         answered,
@@ -174,48 +201,66 @@ export const requestMachine = setup({
       ],
     },
     rereading: {
+      description: 'Reads the object from etcd, because the request would fail with the cached one.',
       on: { ETCD: { target: 'admitting', actions: ({ context, event }) => reread(context.request, event.reply) } },
     },
-    convertingExisting: { on: { CONVERSION: { target: 'admitting', actions: converted } } },
+    convertingExisting: {
+      description: 'Waits for a conversion webhook to convert the stored object.',
+      on: { CONVERSION: { target: 'admitting', actions: converted } },
+    },
     readingBudgets: {
+      description: 'Reads the PodDisruptionBudgets that may forbid an eviction.',
       on: { ETCD: { target: 'admitting', actions: ({ context, event }) => budgetsRead(context.request, event.reply) } },
     },
     chargingBudget: {
+      description: 'Records the eviction in the PodDisruptionBudget.',
       on: {
         ETCD: { target: 'admitting', actions: ({ context, event }) => budgetCharged(context.request, event.reply) },
       },
     },
     deletingCollection: {
+      description: 'Waits until each object of the collection is deleted by a request of its own.',
       on: { CHILD: { actions: ({ context, event }) => childDeleted(context.server, context.request, event.reply) } },
       always: answered,
     },
-    waitingToRetry: { on: { RETRY: 'admitting' } },
+    waitingToRetry: {
+      description: 'Waits briefly for an object that admission needs, such as a ServiceAccount.',
+      on: { RETRY: 'admitting' },
+    },
     mutatingByWebhooks: {
-      on: { WEBHOOK: { actions: hooked } },
-      always: [answered, { target: 'validating', guard: 'goesOn' }],
+      description: 'Calls the mutating admission webhooks one after another.',
+      on: { WEBHOOK: { actions: passWebhookReply } },
+      always: [answered, { target: 'validating', guard: 'waitsForNothing' }],
     },
 
-    /** Runs the kind's create or update strategy, validation, validating plugins and webhooks, and quotas. */
     validating: {
+      description:
+        "Applies the kind's create or update strategy, validates the object, and runs the validating admission plugins.",
       entry: 'validate',
       always: [answered, ...waits('rereading', 'waitingToRetry', 'validatingByWebhooks', 'chargingQuotas'), admitted],
     },
     validatingByWebhooks: {
-      on: { WEBHOOK: { actions: hooked } },
+      description: 'Waits for the validating admission webhooks.',
+      on: { WEBHOOK: { actions: passWebhookReply } },
       always: [answered, ...waits('chargingQuotas'), admitted],
     },
     chargingQuotas: {
+      description: 'Records the new usage in the ResourceQuotas of the namespace.',
       on: { ETCD: { actions: ({ context, event }) => quotaAnswered(context.server, context.request, event.reply) } },
       always: [answered, admitted],
     },
 
-    /** Writes in one transaction that fails if the object has changed since it was read. */
     storing: {
+      description: 'Prepares a transaction that fails if the object has changed since it was read.',
       entry: 'store',
       always: [answered, ...waits('convertingForStorage', 'grantingLease', 'writing', 'convertingAnswer')],
     },
-    convertingForStorage: { on: { CONVERSION: { target: 'storing', actions: converted } } },
+    convertingForStorage: {
+      description: 'Waits for a conversion webhook to convert the object to its storage version.',
+      on: { CONVERSION: { target: 'storing', actions: converted } },
+    },
     grantingLease: {
+      description: 'Waits for the etcd lease that makes an Event expire.',
       on: {
         LEASE: {
           target: 'storing',
@@ -226,10 +271,12 @@ export const requestMachine = setup({
       },
     },
     writing: {
+      description: 'Waits for the etcd transaction, and starts again from admission after a conflict.',
       on: { ETCD: { actions: ({ context, event }) => stored(context.server, context.request, event.reply) } },
-      always: [answered, ...waits('convertingAnswer'), { target: 'admitting', guard: 'goesOn' }],
+      always: [answered, ...waits('convertingAnswer'), { target: 'admitting', guard: 'waitsForNothing' }],
     },
     convertingAnswer: {
+      description: "Waits for a conversion webhook to convert the stored object to the client's version.",
       on: {
         CONVERSION: {
           actions: [converted, ({ context }) => answerConverted(context.server, context.request)],
@@ -238,27 +285,30 @@ export const requestMachine = setup({
       always: answered,
     },
 
-    responding: { entry: 'respond' },
+    responding: {
+      description: 'Writes the audit log and sends the response.',
+      entry: 'respond',
+    },
   },
 });
 
-function converted({ context, event }: Happening<'CONVERSION'>): void {
+function converted({ context, event }: RequestArgs<'CONVERSION'>): void {
   conversionAnswered(context.server, context.request, event.tag, event.ok, event.body);
 }
 
-function showConverted({ context }: { context: RequestContext }): void {
+function continueRead({ context }: { context: RequestContext }): void {
   readConverted(context.server, context.request);
 }
 
-function hooked({ context: { server, request }, event }: Happening<'WEBHOOK'>): void {
+function passWebhookReply({ context: { server, request }, event }: RequestArgs<'WEBHOOK'>): void {
   if (request.change === undefined) return;
   webhookAnswered(server, request, admissionOf(server, request, request.change), event.tag, event.ok, event.body);
   webhooksAnswered(server, request);
 }
 
-interface Happening<Type extends RequestEvent['type']> {
+interface RequestArgs<Type extends RequestStepEvent['type']> {
   context: RequestContext;
-  event: Extract<RequestEvent, { type: Type }>;
+  event: Extract<RequestStepEvent, { type: Type }>;
 }
 
 function authenticateRequest(server: Server, request: ApiRequest): undefined {

@@ -1,25 +1,22 @@
 /** Requests in flight: receives them, passes on what they wait for, and answers them. Also runs the server's own requests. */
 
+import type { RequestEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { chartOf, dispatch, NO_TIMERS, start } from '../../kernel/run-machine.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { withManagedFields } from '../api/managed-fields/ledger.ts';
 import { formatApiPath } from '../api/path.ts';
 import type { KubeObject } from '../api/types.ts';
-import type { HookTag } from './admit/webhooks.ts';
 import { auditCompleted } from './audit/audit.ts';
-import type { ConversionTag } from './convert/conversion.ts';
 import { answerAs } from './convert/served-version.ts';
+import type { BackendReply, EtcdReply, ServerStream } from './events.ts';
 import { leaveSeat } from './fairness/flow-control.ts';
 import type { ApiRequest, Server, User } from './memory.ts';
 import { countAnswer, countEtcd } from './monitor/request-counts.ts';
 import { readPlainRequest } from './plain-request.ts';
-import type { KubeletTag } from './proxy/kubelet-proxy.ts';
-import type { ComponentTag } from './read/component-status.ts';
 import { FRESH_TIMEOUT_US } from './read/reads.ts';
-import { type RequestContext, type RequestEvent, requestMachine } from './request.machine.ts';
+import { type RequestContext, type RequestStepEvent, requestMachine } from './request.machine.ts';
 import { createRequest, kindOf } from './request.ts';
 import { askEtcd, type EtcdTag, readEtcd, triesNextEndpoint } from './store/etcd-connection.ts';
 import { eventLeaseAnswered } from './store/event-leases.ts';
@@ -37,21 +34,13 @@ export const SELF: User = Object.freeze({
 
 const FRESH_TICK_US = 100 * MILLISECOND;
 
-export function takeRequest(
-  server: Server,
-  event: {
-    readonly call: CallId;
-    readonly body: unknown;
-    readonly fromIp: string;
-    readonly clientCertificate?: string;
-  },
-): undefined {
+export function takeRequest(server: Server, event: RequestEvent<HttpRequest>): undefined {
   const { me, io } = server;
   if (!me.cache.synced) {
     io.cancel(event.call, 'connection reset by peer');
     return;
   }
-  const http = readPlainRequest(event.body as HttpRequest);
+  const http = readPlainRequest(event.body);
   run(server, createRequest(event.call, io.now, http, event.fromIp, event.clientCertificate));
 }
 
@@ -75,50 +64,34 @@ export function clientDisconnected(server: Server, call: CallId): undefined {
   if (passedOn !== 0) io.cancel(passedOn);
 }
 
-/** Routes the REPLY of a backend call to the request that made it. False when the call was not made for a request. */
-export function backendReplied(server: Server, event: KernelEvent): boolean {
-  const tag = event['tag'] as EtcdTag | KubeletTag | ComponentTag | HookTag | ConversionTag | undefined;
-  if (tag === undefined || !('request' in tag)) return false;
+/** Routes the reply of a kubelet, a webhook or a component to the request that called it. */
+export function backendReplied(server: Server, event: BackendReply): undefined {
+  const { tag, ok } = event;
+  const body = event.ok ? event.body : event.error;
   const request = server.me.requests.get(tag.request);
-  if (tag.for === 'kubelet') {
-    if (request !== undefined) sendToRequest(server, request, { type: 'KUBELET', tag, ...answerIn(event) });
-    return true;
-  }
-  if (tag.for === 'webhook') {
-    if (request !== undefined) sendToRequest(server, request, { type: 'WEBHOOK', tag, ...answerIn(event) });
-    return true;
-  }
-  if (tag.for === 'conversion') {
-    if (request !== undefined) sendToRequest(server, request, { type: 'CONVERSION', tag, ...answerIn(event) });
-    else watchConverted(server, tag, event['ok'] === true, answerIn(event).body);
-    return true;
-  }
-  if (tag.for === 'component') {
-    if (request !== undefined) sendToRequest(server, request, { type: 'COMPONENT', tag, ...answerIn(event) });
-    return true;
-  }
-  const reply = readEtcd(server, event);
-  if (request !== undefined && tag.for === 'request')
-    countEtcd(server.me, request, tag.call.method === 'Range', server.io.now);
-  if (request !== undefined && !triesNextEndpoint(server, reply, tag))
-    sendToRequest(server, request, {
-      type: 'ETCD',
-      reply: tag.for === 'request' ? readable(server.me, tag.call, reply) : reply,
-    });
-  return true;
+  if (request === undefined) {
+    if (tag.kind === 'conversion') watchConverted(server, tag, ok, body);
+  } else if (tag.kind === 'kubelet') sendToRequest(server, request, { type: 'KUBELET', tag, ok, body });
+  else if (tag.kind === 'webhook') sendToRequest(server, request, { type: 'WEBHOOK', tag, ok, body });
+  else if (tag.kind === 'conversion') sendToRequest(server, request, { type: 'CONVERSION', tag, ok, body });
+  else sendToRequest(server, request, { type: 'COMPONENT', tag, ok, body });
 }
 
-function answerIn(event: KernelEvent): { readonly ok: boolean; readonly body: unknown } {
-  const ok = event['ok'] === true;
-  return { ok, body: ok ? event['body'] : event['error'] };
+/** Routes a reply of etcd to the request that asked for it. */
+export function etcdReplied(server: Server, tag: Extract<EtcdTag, { kind: 'request' }>, event: EtcdReply): undefined {
+  const request = server.me.requests.get(tag.request);
+  const reply = readEtcd(server, event);
+  if (request === undefined) return;
+  countEtcd(server.me, request, tag.call.method === 'Range', server.io.now);
+  if (!triesNextEndpoint(server, reply, tag))
+    sendToRequest(server, request, { type: 'ETCD', reply: readable(server.me, tag.call, reply) });
 }
 
 /** Relays part of a kubelet's stream to the client. */
-export function backendStreamed({ me, io }: Server, event: KernelEvent): boolean {
-  const tag = event['tag'] as KubeletTag | undefined;
-  if (tag?.for !== 'kubelet') return false;
-  if (me.requests.has(tag.request)) io.push(tag.request, event['item']);
-  else io.cancel(Number(event['call']));
+export function backendStreamed({ me, io }: Server, { tag, call, item }: ServerStream): boolean {
+  if (tag?.kind !== 'kubelet') return false;
+  if (me.requests.has(tag.request)) io.push(tag.request, item);
+  else io.cancel(call);
   return true;
 }
 
@@ -133,7 +106,7 @@ export function retryRequest(server: Server, id: number): undefined {
   if (request !== undefined) sendToRequest(server, request, { type: 'RETRY' });
 }
 
-export function eventLeaseGranted(server: Server, event: KernelEvent): undefined {
+export function eventLeaseGranted(server: Server, event: EtcdReply): undefined {
   const reply = readEtcd(server, event);
   for (const id of eventLeaseAnswered(server, reply)) {
     const request = server.me.requests.get(id);
@@ -163,7 +136,7 @@ export function askProgress(server: Server): undefined {
   const { me, io } = server;
   resumeWaitingRequests(server, true);
   if (me.waiting.length === 0) return;
-  if (me.etcd.watchCall !== 0) askEtcd(server, { method: 'WatchProgress' }, { for: 'progress', what: '', tries: 0 });
+  if (me.etcd.watchCall !== 0) askEtcd(server, { method: 'WatchProgress' }, { kind: 'progress', what: '', tries: 0 });
   io.setTimer('fresh', FRESH_TICK_US, { type: 'ASK_PROGRESS' });
 }
 
@@ -195,7 +168,7 @@ function run(server: Server, request: ApiRequest): undefined {
   settled(server, request);
 }
 
-function sendToRequest(server: Server, request: ApiRequest, event: RequestEvent): undefined {
+function sendToRequest(server: Server, request: ApiRequest, event: RequestStepEvent): undefined {
   dispatch(chartOf(requestMachine), request, contextOf(server, request), event, NO_TIMERS);
   settled(server, request);
 }

@@ -1,6 +1,5 @@
 /** The API client of a component: server address, credentials and rate limit. Models client-go's rest.Config and rate limiter. */
 
-import { load } from 'js-yaml';
 import { isOwnEvent, type ReplyEvent } from '../../kernel/events.ts';
 import type { Address, ClientTls, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
@@ -8,6 +7,7 @@ import { decodeBase64 } from '../../lib/base64.ts';
 import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { memoByText } from '../../lib/memo.ts';
 import { SECOND } from '../../lib/units.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { isFailure } from '../api/status.ts';
 
@@ -150,16 +150,9 @@ const configs = memoByText(256, (key): ConfigResult => {
 });
 
 function readKubeconfig(text: string, path: string, userAgent: string): ConfigResult {
-  let parsed: unknown;
-  try {
-    parsed = load(text);
-  } catch (problem) {
-    return {
-      ok: false,
-      error: `error loading config file "${path}": yaml: ${problem instanceof Error ? problem.message : String(problem)}`,
-    };
-  }
-  const root = record(parsed);
+  const loaded = loadYaml(text);
+  if (!loaded.ok) return { ok: false, error: `error loading config file "${path}": yaml: ${loaded.message}` };
+  const root = record(loaded.value);
   const wanted = root?.['current-context'];
   const context = record(named(root?.['contexts'], wanted)?.['context']);
   const cluster = record(named(root?.['clusters'], context?.['cluster'])?.['cluster']);

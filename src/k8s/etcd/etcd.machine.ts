@@ -1,31 +1,22 @@
 /**
- * One etcd member, with the raft roles as states. Every raft message is an event; the core in raft.ts decides, and the state follows it.
+ * One etcd member, with the phases of its start and the raft roles as states. Every raft message is an event; the core in raft.ts decides, and the state follows it.
  * The server around it writes the log, applies entries, answers requests and serves watches.
  * Models etcd 3.6 as kubeadm runs it. @source etcd:server/etcdserver/raft.go, raft:raft.go
  */
 
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import type { HttpRequest } from '../api/http.ts';
-import { type EtcdRequest, etcdErrors } from '../api/protocols/etcd.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { etcdErrors } from '../api/protocols/etcd.ts';
 import { armCompaction, autoCompact } from './auto-compaction.ts';
-import { armChecks, beginCheck, type HashView, hashAnswered } from './corruption.ts';
+import { armChecks, beginCheck, hashAnswered } from './corruption.ts';
+import { isRaftMessage, isReplyTo, type MemberEvent } from './events.ts';
 import { handleHttp } from './health.ts';
 import { checkpointLeases, revokeExpired } from './lease-upkeep.ts';
 import { servePeer } from './peer-requests.ts';
-import {
-  longestConnected,
-  type PeerRequest,
-  type PeerTag,
-  peerActive,
-  peerInactive,
-  REMOVED,
-  redial,
-} from './peers.ts';
+import { longestConnected, peerActive, peerInactive, REMOVED, redial } from './peers.ts';
 import { reportSnapshot } from './raft/leader.ts';
-import type { RaftMessage, RaftMessageType } from './raft/message.ts';
 import { electionDeadlineUs, tickElection, tickHeartbeat, transferLeader } from './raft/raft.ts';
 import type { RaftRole } from './raft/state.ts';
 import { retryReads } from './reads.ts';
@@ -34,7 +25,6 @@ import { handleRequest } from './requests.ts';
 import { type EtcdMemory, refuse, type Server, zap } from './server-memory.ts';
 import {
   boot,
-  type ClusterView,
   certificatesReadable,
   closePorts,
   clusterAnswered,
@@ -44,8 +34,6 @@ import {
   retryDiscovery,
   shortenElectionTimeout,
 } from './start/bootstrap.ts';
-import type { DiscoveryTag } from './start/discovery.ts';
-import type { SrvTag } from './start/discovery-srv.ts';
 import { ETCD_VERSION } from './start/flags.ts';
 import { etcdHelp } from './start/help.ts';
 import { removeWatcher } from './store/watch.ts';
@@ -53,36 +41,8 @@ import { expireRequests } from './submit.ts';
 import { monitorVersions } from './version-monitor.ts';
 import { cancelLeaderless, progressRound } from './watch-stream.ts';
 
-type Event =
-  | { readonly type: RaftMessageType }
-  | { readonly type: 'BOOTED' | 'ELECTION_TIMEOUT' | 'HEARTBEAT' | 'LEASE_EXPIRY' | 'READ_RETRY' | 'TIMEOUTS' }
-  | { readonly type: 'PROGRESS' | 'NO_LEADER' | 'COMPACTION' | 'DISCOVERY_RETRY' | 'VERSIONS' | 'STOP' | 'SIGTERM' }
-  | { readonly type: 'CORRUPTION' | 'COMPACT_HASH' | 'CHECKPOINT' }
-  | { readonly type: 'FILE_CHANGED'; readonly path: string }
-  | { readonly type: 'DIAL'; readonly id: string }
-  | { readonly type: 'FSYNCED'; readonly tag: unknown }
-  | {
-      readonly type: 'REQUEST';
-      readonly call: CallId;
-      readonly from: string;
-      readonly body: unknown;
-      readonly clientCertificate: string | undefined;
-    }
-  | { readonly type: 'CANCELLED'; readonly call: CallId }
-  | { readonly type: 'STREAM'; readonly tag: PeerTag | DiscoveryTag | SrvTag; readonly item: unknown }
-  | {
-      readonly type: 'REPLY';
-      readonly tag: PeerTag | DiscoveryTag | SrvTag;
-      readonly ok: boolean;
-      readonly body?: { readonly ok: boolean; readonly body: unknown };
-      readonly error?: string;
-    };
-
 type EtcdContext = Context<EtcdMemory, Io>;
-interface Args {
-  readonly context: EtcdContext;
-  readonly event: Event;
-}
+type Args = ActionArgs<EtcdMemory, MemberEvent>;
 
 /** How long a stopping leader waits for its successor. */
 const HAND_OVER_US = 500_000;
@@ -97,10 +57,9 @@ const hasRole =
     context.me.server?.raft.role === role;
 
 /** Handles a raft message from a peer. Messages from removed members are rejected: they may not know of their removal. */
-function step({ context, event }: Args): void {
+function step({ context, event: message }: Args): void {
   const { server } = context.me;
-  const message = event as RaftMessage;
-  if (server === undefined || message.to !== server.raft.id) return;
+  if (server === undefined || !isRaftMessage(message) || message.to !== server.raft.id) return;
   if (server.disk.store.removed.has(message.from)) {
     zap(context.io, 'warn', 'etcdserver/server.go:718', 'rejected Raft message from removed member', {
       'local-member-id': server.raft.id,
@@ -138,7 +97,7 @@ function heartbeatTimer({ context }: { readonly context: EtcdContext }): void {
 function serve({ context, event }: Args): void {
   if (event.type !== 'REQUEST') return;
   running(context, (server, io) => {
-    const request = event.body as EtcdRequest | PeerRequest | HttpRequest;
+    const request = event.body;
     switch (request.method) {
       case 'GET':
       case 'POST':
@@ -156,8 +115,8 @@ function serve({ context, event }: Args): void {
         return;
       default:
         // A member that has not joined yet accepts connections but keeps requests waiting.
-        if (server.ready) handleRequest(server, io, event);
-        else server.early.push(event);
+        if (server.ready) handleRequest(server, io, { ...event, body: request });
+        else server.early.push({ ...event, body: request });
     }
   });
 }
@@ -181,7 +140,7 @@ function peerAnswered({ context, event }: Args): void {
         advance(server, io);
         return;
       case 'hash':
-        hashAnswered(server, io, tag.id, event.ok ? (event.body?.body as HashView) : undefined);
+        if (isReplyTo(event, 'hash')) hashAnswered(server, io, tag.id, event.body?.body);
         return;
       case 'forward':
         if (event.ok) io.reply(tag.call, event.body);
@@ -192,9 +151,14 @@ function peerAnswered({ context, event }: Args): void {
   });
 }
 
+const beforeServing = { BOOTED: { target: 'follower', actions: 'joined' }, SIGTERM: 'stopped' } as const;
+
 export const etcdMachine = setup({
-  types: {} as { context: EtcdContext; events: Event },
+  types: {} as { context: EtcdContext; events: MemberEvent },
   guards: {
+    usesDiscovery: ({ context }) => context.me.search !== undefined,
+    asksOtherMembers: ({ context }) => context.me.joining !== undefined,
+    comparesHashes: ({ context }) => context.me.checking !== undefined,
     isFollower: hasRole('follower'),
     isPreCandidate: hasRole('preCandidate'),
     isCandidate: hasRole('candidate'),
@@ -202,17 +166,12 @@ export const etcdMachine = setup({
   },
   actions: {
     boot: ({ context }) => boot(context.me, context.io),
-    clusterAnswered: ({ context, event }) => {
-      if (event.type !== 'REPLY') return;
-      const { me, io } = context;
-      const { tag, ok, body } = event;
-      if (tag.kind === 'hash') hashAnsweredAtStart(me, io, tag.id, ok ? (body?.body as HashView) : undefined);
-      else if (tag.kind === 'members') clusterAnswered(me, io, ok ? (body?.body as ClusterView) : undefined);
+    discoveryAnswered: ({ context: { me, io }, event }) => discoveryAnswered(me, io, event),
+    clusterAnswered: ({ context: { me, io }, event }) => {
+      if (isReplyTo(event, 'members')) clusterAnswered(me, io, event.body?.body);
     },
-    discoveryAnswered: ({ context, event }) => {
-      if (event.type !== 'REPLY' && event.type !== 'STREAM') return;
-      const { kind } = event.tag;
-      if (kind === 'discovery' || kind === 'dns') discoveryAnswered(context.me, context.io, event);
+    hashAnswered: ({ context: { me, io }, event }) => {
+      if (isReplyTo(event, 'hash')) hashAnsweredAtStart(me, io, event.tag.id, event.body?.body);
     },
     retryDiscovery: ({ context }) => retryDiscovery(context.me, context.io),
     joined: ({ context }) =>
@@ -284,7 +243,6 @@ export const etcdMachine = setup({
       running(context, (server, io) => {
         zap(io, 'info', 'osutil/interrupt_unix.go:65', 'received signal; shutting down', { signal: 'terminated' });
         const successor = longestConnected(server);
-        server.stopping = true;
         if (successor !== undefined && server.raft.role === 'leader') {
           transferLeader(server.raft, successor, io.now);
           advance(server, io);
@@ -300,20 +258,42 @@ export const etcdMachine = setup({
   },
 }).createMachine({
   id: 'etcd',
+  description:
+    'A member of an etcd cluster, which stores keys and agrees with the other members on every change through raft.',
   context: givenByKernel,
   initial: 'starting',
   states: {
     starting: {
+      description: 'Reads its flags and opens its data directory.',
       entry: 'boot',
+      always: [
+        { guard: 'usesDiscovery', target: 'discovering' },
+        { guard: 'asksOtherMembers', target: 'joining' },
+        { guard: 'comparesHashes', target: 'checkingData' },
+      ],
+      on: beforeServing,
+    },
+    discovering: {
+      description: 'Has no data yet, and looks for the other members in DNS or at a discovery service.',
+      always: { guard: 'asksOtherMembers', target: 'joining' },
       on: {
-        BOOTED: { target: 'follower', actions: 'joined' },
-        REPLY: { actions: ['clusterAnswered', 'discoveryAnswered'] },
+        ...beforeServing,
+        REPLY: { actions: 'discoveryAnswered' },
         STREAM: { actions: 'discoveryAnswered' },
         DISCOVERY_RETRY: { actions: 'retryDiscovery' },
-        SIGTERM: 'stopped',
       },
     },
+    joining: {
+      description: 'Has no data yet, and asks the other members whether the cluster exists already.',
+      on: { ...beforeServing, REPLY: { actions: 'clusterAnswered' } },
+    },
+    checkingData: {
+      description: 'Compares the hash of its database with the other members before it serves.',
+      on: { ...beforeServing, REPLY: { actions: 'hashAnswered' } },
+    },
     follower: {
+      description:
+        'Appends the entries that the leader sends, and campaigns if it hears nothing for an election timeout.',
       always: [
         { guard: 'isPreCandidate', target: 'preCandidate' },
         { guard: 'isCandidate', target: 'candidate' },
@@ -322,6 +302,7 @@ export const etcdMachine = setup({
       on: { ELECTION_TIMEOUT: { actions: 'electionTimer' } },
     },
     preCandidate: {
+      description: 'Asks whether it could win an election, without raising the term.',
       always: [
         { guard: 'isFollower', target: 'follower' },
         { guard: 'isCandidate', target: 'candidate' },
@@ -330,6 +311,7 @@ export const etcdMachine = setup({
       on: { ELECTION_TIMEOUT: { actions: 'electionTimer' } },
     },
     candidate: {
+      description: 'Has raised the term and voted for itself, and waits for the votes of a majority.',
       always: [
         { guard: 'isFollower', target: 'follower' },
         { guard: 'isPreCandidate', target: 'preCandidate' },
@@ -338,6 +320,8 @@ export const etcdMachine = setup({
       on: { ELECTION_TIMEOUT: { actions: 'electionTimer' } },
     },
     leader: {
+      description:
+        'Replicates every write, sends heartbeats and expires leases, until it sees a higher term or loses its majority.',
       entry: 'gainLeadership',
       exit: 'loseLeadership',
       always: { guard: 'isFollower', target: 'follower' },
@@ -348,7 +332,10 @@ export const etcdMachine = setup({
         ELECTION_TIMEOUT: { actions: 'electionTimer' },
       },
     },
-    stopped: { entry: 'stop' },
+    stopped: {
+      description: 'The process has exited.',
+      entry: 'stop',
+    },
   },
   on: {
     MsgApp: { actions: 'step' },
@@ -393,7 +380,7 @@ export const etcdProgram: Program = {
     args,
     version: versionOf(config),
     server: undefined,
-    meeting: undefined,
+    search: undefined,
     checking: undefined,
     joining: undefined,
   }),

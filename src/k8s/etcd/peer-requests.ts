@@ -1,7 +1,7 @@
 /** Handles requests from other members. @source etcd:server/etcdserver/api/etcdhttp/peer.go, etcd:server/etcdserver/api/rafthttp */
 
 import type { CallId, Io } from '../../kernel/io.ts';
-import { type EtcdRequest, etcdErrors } from '../api/protocols/etcd.ts';
+import { etcdErrors } from '../api/protocols/etcd.ts';
 import { answerHash } from './corruption.ts';
 import { addRemote, type PeerRequest, REMOVED } from './peers.ts';
 import { receive } from './ready-loop.ts';
@@ -36,7 +36,7 @@ export function servePeer(server: Server, io: Io, call: CallId, from: string, re
       answerHash(server, io, call, request.revision);
       return;
     case 'PeerForward':
-      if (raft.role === 'leader') serveRequest(server, io, call, from, request.request as EtcdRequest);
+      if (raft.role === 'leader') serveRequest(server, io, call, from, request.request);
       else refuse(io, call, etcdErrors.notLeader);
   }
 }

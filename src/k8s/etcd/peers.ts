@@ -1,7 +1,7 @@
 /** Connections between members, and the messages sent over them. @source etcd:server/etcdserver/api/rafthttp */
 
 import type { ClientTls, Io, ServerTls } from '../../kernel/io.ts';
-import type { EtcdId } from '../api/protocols/etcd.ts';
+import type { EtcdId, EtcdRequest } from '../api/protocols/etcd.ts';
 import { reportSnapshot, reportUnreachable } from './raft/leader.ts';
 import { termAt } from './raft/log.ts';
 import { NONE, type RaftMessage, type RaftSnapshot } from './raft/message.ts';
@@ -22,7 +22,7 @@ export type PeerRequest =
   | { readonly method: 'PeerSnapshot'; readonly message: RaftMessage }
   | { readonly method: 'PeerMembers' }
   | { readonly method: 'PeerHash'; readonly revision: number }
-  | { readonly method: 'PeerForward'; readonly request: unknown };
+  | { readonly method: 'PeerForward'; readonly request: EtcdRequest };
 
 /** Tag of our own requests, returned with the reply. */
 export type PeerTag =
@@ -170,7 +170,7 @@ function sendSnapshot(server: Server, io: Io, address: string, message: RaftMess
 }
 
 /** Forwards a client's request to the leader. False when there is no connected leader. */
-export function forwardToLeader(server: Server, io: Io, call: number, request: unknown): boolean {
+export function forwardToLeader(server: Server, io: Io, call: number, request: EtcdRequest): boolean {
   const { lead } = server.raft;
   const peer = server.peers.get(lead);
   const address = peer?.addresses[0];

@@ -47,9 +47,9 @@ import { downgradeErrors, downgradeTarget, storageVersion } from './versions.ts'
 import { denyWatch, openWatch, progressNow } from './watch-stream.ts';
 
 /** Authenticates a client's request if authentication is enabled, then serves it. */
-export function handleRequest(server: Server, io: Io, asked: ReceivedRequest): void {
-  const { call, from, clientCertificate } = asked;
-  const request = asked.body as EtcdRequest;
+export function handleRequest(server: Server, io: Io, received: ReceivedRequest): void {
+  const { call, from, clientCertificate } = received;
+  const request = received.body;
   if (!server.disk.store.auth.enabled) {
     serveRequest(server, io, call, from, request);
     return;
@@ -59,7 +59,7 @@ export function handleRequest(server: Server, io: Io, asked: ReceivedRequest): v
     return;
   }
   if (mustWaitForToken(server, request)) {
-    server.behind.push(asked);
+    server.behind.push(received);
     return;
   }
   const who = authenticateRequest(server, io, request, clientCertificate);

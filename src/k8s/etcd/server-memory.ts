@@ -82,7 +82,7 @@ export interface WaitingRead {
 export interface ReceivedRequest {
   readonly call: CallId;
   readonly from: string;
-  readonly body: unknown;
+  readonly body: EtcdRequest;
   readonly clientCertificate: string | undefined;
 }
 
@@ -134,7 +134,6 @@ export interface Server {
   noLeadSinceUs: number;
   /** A MoveLeader request in progress. */
   move: { readonly call: CallId; readonly target: EtcdId; readonly untilUs: number } | undefined;
-  stopping: boolean;
   hashCheck: HashCheck | undefined;
   /** For /metrics; fsyncs by duration: up to 1 ms, 2 ms, 4 ms … */
   readonly counts: { leaderChanges: number; failedProposals: number; fsyncUs: number; readonly fsyncs: number[] };
@@ -149,11 +148,11 @@ export interface EtcdMemory {
   /** Undefined until the flags are parsed and the cluster is known. */
   server: Server | undefined;
   /** Discovery in progress; see bootstrap.ts. */
-  meeting: ClusterDiscovery | SrvDiscovery | undefined;
+  search: ClusterDiscovery | SrvDiscovery | undefined;
   /** Comparison of the database with the other members' at start; see corruption.ts. */
   checking: { readonly config: EtcdConfig; readonly disk: EtcdDisk; readonly check: HashCheck } | undefined;
   /** Asks the members in --initial-cluster whether the cluster exists already. */
-  joining: { readonly config: EtcdConfig; asked: number; readonly addresses: readonly string[] } | undefined;
+  joining: { readonly config: EtcdConfig; unanswered: number } | undefined;
 }
 
 /** @returns `tookUs` */

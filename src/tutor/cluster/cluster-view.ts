@@ -21,7 +21,7 @@ const youngUs = 30_000_000;
 
 /** States of a part that is still starting or temporarily not serving. */
 const startingStates =
-  /^(starting|waiting\w*|syncing|loading\w*|restoring|registering|connecting|activating|preCandidate|candidate|campaigning|resting|applying)$/;
+  /^(starting|waiting\w*|syncing|loading\w*|restoring|registering|connecting|activating|discovering|joining|checkingData|preCandidate|candidate|campaigning|resting|applying)$/;
 
 const noTask: TaskView = { isSecret: false, isOpen: false };
 

@@ -3,9 +3,9 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/config.go, staging/src/k8s.io/pod-security-admission/admission/api
  */
 
-import { load } from 'js-yaml';
 import { normalPath, parentOf } from '../../../lib/paths.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { loadYaml } from '../../../lib/yaml/load.ts';
 import { aggregateText, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
 import { LEVELS, type Level, type Rule } from './pod-security-checks.ts';
 
@@ -64,13 +64,10 @@ export function readAdmissionConfiguration(path: string, read: Read): AdmissionC
 
 /** Reads a configuration file. @returns the fields, or an error message */
 export function decode(text: string, group: string, wanted: string): Fields | string {
-  let value: unknown;
-  try {
-    value = load(text);
-  } catch (error) {
-    const reason = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
-    return `couldn't get version/kind; json parse error: error converting YAML to JSON: yaml: ${reason}`;
-  }
+  const loaded = loadYaml(text);
+  if (!loaded.ok)
+    return `couldn't get version/kind; json parse error: error converting YAML to JSON: yaml: ${loaded.summary}`;
+  const { value } = loaded;
   const fields = fieldsOf(value);
   const { kind = '', apiVersion = '' } = fields;
   if (kind === '') return `Object 'Kind' is missing in '${goJson(value ?? null)}'`;

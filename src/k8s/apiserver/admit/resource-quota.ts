@@ -82,7 +82,7 @@ export function chargeQuotas(server: Server, request: ApiRequest, quotas?: reado
   const failure = known.map((quota) => ({ method: 'Range', key: keyOf(quota) }) as const);
   const txn: TxnRequest = { method: 'Txn', compare, success, failure };
   request.wait = { state: 'chargingQuotas' };
-  askEtcd(server, txn, { for: 'request', request: request.call, call: txn, tries: 0 });
+  askEtcd(server, txn, { kind: 'request', request: request.call, call: txn, tries: 0 });
 }
 
 /** The transaction succeeded; or a quota was changed first by someone else, and usage is computed again from the current quotas. */

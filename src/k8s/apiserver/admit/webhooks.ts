@@ -27,7 +27,7 @@ import { callHook, urlOf } from './webhook-call.ts';
 export type HookPhase = 'mutating' | 'validating';
 
 export interface HookTag {
-  readonly for: 'webhook';
+  readonly kind: 'webhook';
   readonly request: number;
   /** Index in the round's `hooks`. */
   readonly hook: number;
@@ -107,7 +107,7 @@ function ask(server: Server, request: ApiRequest, round: HookRound, admission: A
     return;
   }
   const uid = newUid(server);
-  const tag: HookTag = { for: 'webhook', request: request.call, hook: index, uid };
+  const tag: HookTag = { kind: 'webhook', request: request.call, hook: index, uid };
   const review = reviewOf(admission, versionFor(hook, admission), round.object);
   const problem = callHook(server, hook, admissionReview(admission, review, uid), tag);
   if (problem === undefined) round.open++;

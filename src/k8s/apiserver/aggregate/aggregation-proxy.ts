@@ -52,7 +52,7 @@ export function forwardToService(server: Server, request: ApiRequest, service: A
     ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   };
   const isDiscovery = attributes.path.split('/').length === 4;
-  const tag: KubeletTag = { for: 'kubelet', request: request.call, url: '', subresource: 'apis' };
+  const tag: KubeletTag = { kind: 'kubelet', request: request.call, url: '', subresource: 'apis' };
   const options = { tag, timeoutMs: isDiscovery ? DISCOVERY_TIMEOUT_MS : server.me.options.requestTimeoutMs };
   request.wait = { state: 'proxying', call: askService(server, service, address, call, attributes.user, options) };
 }

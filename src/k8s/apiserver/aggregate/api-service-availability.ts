@@ -4,15 +4,15 @@
  * @source staging/src/k8s.io/kube-aggregator/pkg/controllers/status/remote/remote_available_controller.go
  */
 
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND, type Us } from '../../../lib/units.ts';
 import type { APIService } from '../../api/kinds/cluster/apiservices.ts';
 import { findCondition } from '../../api/table.ts';
 import type { Condition } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
+import type { CheckReply } from '../events.ts';
 import type { AggregatedApi, ApiResource, ApiServer, Server, User } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { cached, slicesOf } from '../watch/watch-cache.ts';
@@ -28,7 +28,7 @@ import { API_SERVICES, API_SERVICES_PATH } from './api-services.ts';
 import { readyEndpoints, type ServiceRef, serviceOf } from './service-address.ts';
 
 export interface CheckTag {
-  readonly for: 'api-service';
+  readonly kind: 'api-service';
   readonly name: string;
   readonly url: string;
   /** Answers to an earlier round are ignored. */
@@ -92,7 +92,7 @@ function askDiscovery(server: Server, service: APIService, known: AggregatedApi,
     if (typeof address !== 'string') return finishCheck(server, service, known, address.error);
     const url = `https://${address}${path}`;
     const tag: CheckTag = {
-      for: 'api-service',
+      kind: 'api-service',
       name: metadata.name,
       url,
       round: known.round,
@@ -104,32 +104,32 @@ function askDiscovery(server: Server, service: APIService, known: AggregatedApi,
 }
 
 /** Handles the answer or failure of a check. */
-export function receiveCheck(server: Server, event: KernelEvent): undefined {
+export function receiveCheck(server: Server, event: CheckReply): undefined {
   const { me } = server;
-  const { name, url, round, isFirst } = event['tag'] as CheckTag;
+  const { name, url, round, isFirst } = event.tag;
   const service = cached(me, API_SERVICES, name) as APIService | undefined;
   const known = me.aggregated.get(name);
   if (known === undefined || known.round !== round) return;
   known.open--;
   if (service === undefined) return;
   const problem = problemIn(event, url);
-  if (problem === undefined) {
-    const { body } = readAnswer(event['body'] as AppResponse);
+  if (event.ok && problem === undefined) {
+    const { body } = readAnswer(event.body);
     known.resources = (body as { readonly resources?: readonly ApiResource[] }).resources ?? [];
     finishCheck(server, service, known, undefined);
   } else if (isFirst) askDiscovery(server, service, known, MORE_ATTEMPTS);
   else if (known.open === 0) finishCheck(server, service, known, problem);
 }
 
-function problemIn(event: KernelEvent, url: string): string | undefined {
+function problemIn(event: CheckReply, url: string): string | undefined {
   const failed = `failing or missing response from ${url}`;
-  if (event['ok'] !== true) {
-    const error = String(event['error']);
+  if (!event.ok) {
+    const { error } = event;
     const isLate = error === 'context deadline exceeded' || error.endsWith('i/o timeout');
     const why = isLate ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)' : error;
     return `${failed}: Get ${goQuote(url)}: ${why}`;
   }
-  const { status } = event['body'] as AppResponse;
+  const { status } = event.body;
   return status >= 200 && status < 300 ? undefined : `${failed}: bad status from ${url}: ${status}`;
 }
 

@@ -2,7 +2,7 @@
  * The audit policy (--audit-policy-file): which requests are logged, and at which level. The first matching rule decides.
  * @source staging/src/k8s.io/apiserver/pkg/audit/policy/{reader,checker}.go, pkg/apis/audit/validation/validation.go
  */
-import { load } from 'js-yaml';
+import { loadYaml } from '../../../lib/yaml/load.ts';
 import { decodeObject, strictDecodingError, unknownField } from '../../api/encoding/decode.ts';
 import {
   aggregateText,
@@ -64,15 +64,12 @@ export function readAuditPolicy(path: string, content: string | undefined): Audi
   if (content === undefined) {
     return { ok: false, error: `failed to read file path "${path}": open ${path}: no such file or directory` };
   }
-  let parsed: unknown;
-  try {
-    parsed = load(content);
-  } catch (error) {
-    const reason = error instanceof Error ? (error.message.split('\n')[0] ?? '') : String(error);
+  const loaded = loadYaml(content);
+  if (!loaded.ok)
     return failed(
-      `failed decoding: couldn't get version/kind; json parse error: error converting YAML to JSON: yaml: ${reason}`,
+      `failed decoding: couldn't get version/kind; json parse error: error converting YAML to JSON: yaml: ${loaded.summary}`,
     );
-  }
+  const parsed = loaded.value;
   const { apiVersion = '', kind = '' } = (parsed ?? {}) as { apiVersion?: string; kind?: string };
   if (kind === '') return failed(`failed decoding: Object 'Kind' is missing in '${goJson(parsed ?? null)}'`);
   if (apiVersion !== 'audit.k8s.io/v1' || kind !== 'Policy') {

@@ -19,7 +19,7 @@ import { kindOfResource } from '../resources.ts';
 import { conversionReview, readConversion } from './conversion-review.ts';
 
 export interface ConversionTag {
-  readonly for: 'conversion';
+  readonly kind: 'conversion';
   /** The call of a request, or of an open watch. */
   readonly request: number;
   readonly uid: string;
@@ -100,7 +100,7 @@ export function callConverter(
   request: number,
 ): Conversion | string {
   const uid = newUid(server);
-  const tag: ConversionTag = { for: 'conversion', request, uid };
+  const tag: ConversionTag = { kind: 'conversion', request, uid };
   const hook = { clientConfig: kind.converter?.clientConfig ?? {}, timeoutSeconds: PATIENCE_SECONDS };
   const problem = callHook(server, hook, conversionReview(kind, asked, uid), tag);
   const conversion = { uid, apiVersion: kind.apiVersion, plural: kind.plural, asked };

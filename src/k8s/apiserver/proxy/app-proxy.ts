@@ -44,7 +44,7 @@ export function proxyToAddress(server: Server, request: ApiRequest, address: str
     headers: { 'X-Forwarded-For': request.fromIp, 'User-Agent': request.http.userAgent ?? '' },
     ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   };
-  const tag: KubeletTag = { for: 'kubelet', request: request.call, url: '', subresource: 'proxy' };
+  const tag: KubeletTag = { kind: 'kubelet', request: request.call, url: '', subresource: 'proxy' };
   const tls = targetOf(request).scheme === 'https' ? { insecureSkipVerify: true } : undefined;
   request.wait = { state: 'proxying', call: server.io.request(address, call, { tag, timeoutMs: TIMEOUT_MS, tls }) };
 }

@@ -28,7 +28,7 @@ import { cached } from '../watch/watch-cache.ts';
 import { proxyToAddress, proxyToApp, targetOf } from './app-proxy.ts';
 
 export interface KubeletTag {
-  readonly for: 'kubelet';
+  readonly kind: 'kubelet';
   readonly request: number;
   /** URL for error messages; '' when a pod or service is called directly. */
   readonly url: string;
@@ -141,7 +141,7 @@ function toKubelet(
   const { container: _container, ...options } = query ?? {};
   const url = `https://${address}:${port}${path}${queryText(options)}`;
   const { subresource } = request.attributes;
-  const tag: KubeletTag = { for: 'kubelet', request: request.call, url, subresource };
+  const tag: KubeletTag = { kind: 'kubelet', request: request.call, url, subresource };
   const endless = isOn(query, 'follow') || subresource !== 'log';
   const backend = io.request(`${address}:${port}`, call, {
     tag,

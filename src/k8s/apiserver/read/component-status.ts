@@ -12,7 +12,7 @@ import { answer, refuse } from '../request.ts';
 import { includedBy, tableOf } from './tables.ts';
 
 export interface ComponentTag {
-  readonly for: 'component';
+  readonly kind: 'component';
   readonly request: number;
   readonly name: string;
 }
@@ -29,7 +29,7 @@ export function probeComponents({ me, io }: Server, request: ApiRequest): undefi
   request.wait = { state: 'probingComponents', errors };
   for (const [name, port] of PORTS) {
     const body: HttpRequest = { method: 'GET', path: '/healthz' };
-    const tag: ComponentTag = { for: 'component', request: request.call, name };
+    const tag: ComponentTag = { kind: 'component', request: request.call, name };
     io.request(`127.0.0.1:${port}`, body, { tag, timeoutMs: TIMEOUT_MS, tls: { insecureSkipVerify: true } });
   }
 }

@@ -121,7 +121,7 @@ function get(server: Server, request: ApiRequest, kind: Kind): undefined {
     request.wait = { state: 'readingObject' };
     const key = `${kind.storagePrefix}/${storageKey(kind, attributes.namespace, attributes.name)}`;
     const call = { method: 'Range', key } as const;
-    askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+    askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });
   } else {
     const revision = parseRevision(request, wanted);
     if (revision === undefined) return;
@@ -194,7 +194,7 @@ function list(server: Server, request: ApiRequest, kind: Kind): undefined {
     // The client wants the newest state: get the current revision from etcd, then answer from the cache once it has reached that revision.
     request.wait = { state: 'readingRevision' };
     const call = { method: 'Range', key: 'compact_rev_key' } as const;
-    askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+    askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });
   } else {
     const revision = Number(resourceVersion);
     if (revision > server.me.cache.revision) waitForRevision(server, request, revision);
@@ -231,7 +231,7 @@ function nextPage(server: Server, request: ApiRequest, kind: Kind, options: List
 function askRange(server: Server, request: ApiRequest, prefix: string, start: string, revision: number): undefined {
   const base = basePrefix(request, prefix);
   const call = { method: 'Range', key: base + start, rangeEnd: prefixRangeEnd(base), revision } as const;
-  askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+  askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });
 }
 
 function basePrefix({ attributes }: ApiRequest, prefix: string): string {
@@ -291,7 +291,7 @@ function watch(server: Server, request: ApiRequest, kind: Kind): undefined {
   else if (options.resourceVersion === '') {
     request.wait = { state: 'readingRevision' };
     const call = { method: 'Range', key: 'compact_rev_key' } as const;
-    askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+    askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });
   } else waitForRevision(server, request, Number(options.resourceVersion));
 }
 

@@ -4,7 +4,6 @@
  * @source pkg/registry/rbac/rest/storage_rbac.go, pkg/registry/scheduling/rest/storage_scheduling.go, pkg/controlplane/controller
  */
 
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { addressAt, parseCidr } from '../../../lib/address.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
@@ -17,6 +16,7 @@ import type { KubeObject, LabelSelector, PolicyRule } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
 import { LOCAL_API_SERVICES, uidOf } from '../aggregate/api-services.ts';
 import { HOOKS } from '../discover/health.ts';
+import type { EtcdReply } from '../events.ts';
 import { flowObjects } from '../fairness/flow-bootstrap.ts';
 import type { Server } from '../memory.ts';
 import { newUid, storageKey } from '../request.ts';
@@ -81,12 +81,12 @@ export function bootstrap(server: Server): boolean {
     klog(io, 'I', 'storage_rbac.go:321', 'system roles, namespaces and priority classes are in place');
     return true;
   }
-  askEtcd(server, { method: 'Txn', compare, success, failure: [] }, { for: 'hook', what: 'bootstrap', tries: 0 });
+  askEtcd(server, { method: 'Txn', compare, success, failure: [] }, { kind: 'hook', what: 'bootstrap', tries: 0 });
   return false;
 }
 
 /** After each transaction, check again once the cache has caught up; another server may have created objects too. */
-export function bootstrapAnswered(server: Server, event: KernelEvent): undefined {
+export function bootstrapAnswered(server: Server, event: EtcdReply): undefined {
   const reply = readEtcd(server, event);
   const revision = reply.ok ? (reply.body as TxnResponse).header.revision : 0;
   const caughtUp = reply.ok && server.me.cache.revision >= revision;

@@ -3,8 +3,8 @@
  * endpoints of the `kubernetes` Service are made from these entries. Also renews the server's identity Lease and compacts etcd.
  * @source pkg/controlplane/reconcilers/lease.go, pkg/controlplane/apiserver/server.go, staging/src/k8s.io/apiserver/pkg/storage/etcd3/compact.go
  */
+
 import { sha256 } from '@noble/hashes/sha2.js';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { utf8Bytes } from '../../../lib/base64.ts';
 import { formatMicroTime } from '../../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../../lib/units.ts';
@@ -12,6 +12,7 @@ import { deepEqual } from '../../api/equal.ts';
 import { uuidOf } from '../../api/hash.ts';
 import type { LeaseGrantResponse, LeaseKeepAliveResponse, TxnResponse } from '../../api/protocols/etcd.ts';
 import type { Endpoints, KubeObject, Lease } from '../../api/types.ts';
+import type { EtcdReply } from '../events.ts';
 import type { Server } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { askEtcd, readEtcd } from '../store/etcd-connection.ts';
@@ -34,14 +35,14 @@ export function identityTick(server: Server): undefined {
     askEtcd(
       server,
       { method: 'LeaseGrant', ttlSeconds: MASTER_TTL_SECONDS },
-      { for: 'identity', what: 'grant', tries: 0 },
+      { kind: 'identity', what: 'grant', tries: 0 },
     );
   } else {
     const id = me.identity.masterLease;
     askEtcd(
       server,
       { method: 'LeaseKeepAlive', id },
-      { for: 'identity', what: 'keepalive', tries: 0 },
+      { kind: 'identity', what: 'keepalive', tries: 0 },
       HEALTH_TIMEOUT_MS,
     );
   }
@@ -49,10 +50,9 @@ export function identityTick(server: Server): undefined {
   reviewDefaultRange(server);
 }
 
-export function identityAnswered(server: Server, event: KernelEvent): undefined {
+export function identityAnswered(server: Server, what: string, event: EtcdReply): undefined {
   const { me } = server;
   const reply = readEtcd(server, event);
-  const { what } = event['tag'] as { readonly what: string };
   if (!reply.ok) {
     if (what === 'keepalive' || what === 'put') me.identity.masterLease = '0';
     return;
@@ -67,7 +67,7 @@ export function identityAnswered(server: Server, event: KernelEvent): undefined 
         subsets: [{ addresses: [{ ip: me.options.advertiseAddress }] }],
       });
       const key = MASTER_LEASES + me.options.advertiseAddress;
-      askEtcd(server, { method: 'Put', key, value, lease: id }, { for: 'identity', what: 'put', tries: 0 });
+      askEtcd(server, { method: 'Put', key, value, lease: id }, { kind: 'identity', what: 'put', tries: 0 });
       return;
     }
     case 'keepalive':
@@ -76,7 +76,7 @@ export function identityAnswered(server: Server, event: KernelEvent): undefined 
         askEtcd(
           server,
           { method: 'LeaseGrant', ttlSeconds: MASTER_TTL_SECONDS },
-          { for: 'identity', what: 'grant', tries: 0 },
+          { kind: 'identity', what: 'grant', tries: 0 },
         );
       } else reconcileEndpoints(server);
       return;
@@ -153,7 +153,7 @@ export function removeMasterLease(server: Server): undefined {
     );
   if (me.identity.masterLease === '0') return;
   const key = MASTER_LEASES + me.options.advertiseAddress;
-  askEtcd(server, { method: 'DeleteRange', key }, { for: 'identity', what: 'leave', tries: 0 });
+  askEtcd(server, { method: 'DeleteRange', key }, { kind: 'identity', what: 'leave', tries: 0 });
 }
 
 /** Every five minutes (--etcd-compaction-interval) one server, the first to update the shared key, compacts revisions older than that. */
@@ -169,7 +169,7 @@ export function compactTick(server: Server): undefined {
     success: [{ method: 'Put', key: COMPACT_KEY, value: String(compactRevision) }],
     failure: [{ method: 'Range', key: COMPACT_KEY }],
   } as const;
-  askEtcd(server, txn, { for: 'identity', what: 'compact', tries: 0 });
+  askEtcd(server, txn, { kind: 'identity', what: 'compact', tries: 0 });
 }
 
 function compactAnswered(server: Server, body: TxnResponse): undefined {
@@ -184,7 +184,7 @@ function compactAnswered(server: Server, body: TxnResponse): undefined {
   }
   identity.compactVersion++;
   if (before > 0)
-    askEtcd(server, { method: 'Compact', revision: before }, { for: 'identity', what: 'compacted', tries: 0 });
+    askEtcd(server, { method: 'Compact', revision: before }, { kind: 'identity', what: 'compacted', tries: 0 });
 }
 
 function ensure(server: Server, prefix: string, path: string, wanted: KubeObject): undefined {

@@ -1,7 +1,6 @@
 /** Startup of kube-apiserver: flags, files, connection to etcd, loading the watch cache. */
 
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { addressAt, parseCidr } from '../../../lib/address.ts';
 import {
   checkKeyPair,
@@ -21,6 +20,7 @@ import { VALIDATING_POLICIES } from '../admit/policy-type-checks.ts';
 import { API_SERVICES } from '../aggregate/api-services.ts';
 import { openAudit } from '../audit/audit-log.ts';
 import { readAuthenticationConfiguration } from '../authenticate/anonymous-access.ts';
+import type { EtcdReply } from '../events.ts';
 import { FLOW_SCHEMAS, PRIORITY_LEVELS } from '../fairness/flow-control.ts';
 import type { CacheEvent, Credentials, ResourceCache, Server } from '../memory.ts';
 import { DEFINITIONS } from '../resources.ts';
@@ -260,15 +260,15 @@ export function serve({ me, io }: Server): boolean {
 /** Reads everything below /registry/ from etcd. */
 export function load(server: Server): undefined {
   const request = { method: 'Range', key: REGISTRY, rangeEnd: prefixRangeEnd(REGISTRY) } as const;
-  askEtcd(server, request, { for: 'load', what: '', tries: 0 }, ETCD_PATIENCE_MS);
+  askEtcd(server, request, { kind: 'load', what: '', tries: 0 }, ETCD_PATIENCE_MS);
 }
 
 /** Fills the watch cache with etcd's answer; after a failure, tries the next endpoint or waits a second. */
-export function receiveObjects(server: Server, event: KernelEvent): undefined {
+export function receiveObjects(server: Server, event: EtcdReply): undefined {
   const { me, io } = server;
   const reply = readEtcd(server, event);
   if (!reply.ok) {
-    triesNextEndpoint(server, reply, { for: 'load', what: '', tries: 0 });
+    triesNextEndpoint(server, reply, { kind: 'load', what: '', tries: 0 });
     io.setTimer('etcd', RETRY_US, { type: 'LOAD' });
     return;
   }
@@ -296,7 +296,7 @@ export function openEtcdWatch(server: Server): undefined {
     progressNotify: true,
     requireLeader: true,
   } as const;
-  me.etcd.watchCall = askEtcd(server, request, { for: 'watch', what: '', tries: 0 }, 0);
+  me.etcd.watchCall = askEtcd(server, request, { kind: 'watch', what: '', tries: 0 }, 0);
 }
 
 /** Applies a response of the etcd watch to the cache, and notifies watchers. */

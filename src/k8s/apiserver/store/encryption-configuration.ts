@@ -2,11 +2,11 @@
  * Reads and validates the file of --encryption-provider-config.
  * @source staging/src/k8s.io/apiserver/pkg/server/options/encryptionconfig/config.go, pkg/apis/apiserver/validation/validation_encryption.go
  */
-import { load, YAMLException } from 'js-yaml';
+
 import { base64ToBytes } from '../../../lib/base64.ts';
 import { fnv128a } from '../../../lib/fnv.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import { goYamlProblem } from '../../../lib/yaml/problem.ts';
+import { loadYaml } from '../../../lib/yaml/load.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid, required } from '../../api/field-error.ts';
 
 export interface Provider {
@@ -106,13 +106,9 @@ function decode(path: string, text: string | undefined): File | string {
   if (text === undefined)
     return `error while loading file: error reading ${name}: open ${path}: no such file or directory`;
   if (text === '') return `error while loading file: ${name} is empty`;
-  let value: unknown;
-  try {
-    value = load(text);
-  } catch (error) {
-    if (!(error instanceof YAMLException)) throw error;
-    return `error decoding ${name}: yaml: ${goYamlProblem(error)}`;
-  }
+  const loaded = loadYaml(text);
+  if (!loaded.ok) return `error decoding ${name}: yaml: ${loaded.error}`;
+  const { value } = loaded;
   const { kind, apiVersion }: Readonly<Record<string, unknown>> = typeof value === 'object' ? { ...value } : {};
   if (!kind || !apiVersion)
     return `error decoding ${name}: Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text}'`;

@@ -4,19 +4,19 @@
  */
 
 import type { CallId } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import type { HttpResponse } from '../../api/http.ts';
-import type { EtcdError, EtcdMethod, EtcdRequest, EtcdResponses, EtcdResult } from '../../api/protocols/etcd.ts';
+import type { EtcdError, EtcdMethod, EtcdRequest, EtcdResponses } from '../../api/protocols/etcd.ts';
 import { internalError, timeout, unknownError } from '../../api/status.ts';
 import { klog } from '../../client/klog.ts';
+import type { EtcdReply } from '../events.ts';
 import type { Server } from '../memory.ts';
 import { encrypted } from './encryption.ts';
 
 /** The purpose of an etcd call. `tries` counts the endpoints that have failed. */
 export type EtcdTag =
-  | { readonly for: 'request'; readonly request: number; readonly call: EtcdRequest; readonly tries: number }
+  | { readonly kind: 'request'; readonly request: number; readonly call: EtcdRequest; readonly tries: number }
   | {
-      readonly for: 'load' | 'watch' | 'progress' | 'identity' | 'hook';
+      readonly kind: 'load' | 'watch' | 'progress' | 'identity' | 'hook';
       readonly what: string;
       readonly tries: number;
     };
@@ -32,7 +32,7 @@ const REQUEST_TIMEOUT_MS = 60_000;
 export function askEtcd(server: Server, request: EtcdRequest, tag: EtcdTag, timeoutMs = REQUEST_TIMEOUT_MS): CallId {
   const { me, io } = server;
   const { etcd, credentials } = me;
-  const client = tag.for === 'request' ? me.requests.get(tag.request) : undefined;
+  const client = tag.kind === 'request' ? me.requests.get(tag.request) : undefined;
   if (client !== undefined) client.askedEtcdAt = io.now;
   return io.request(etcd.endpoints[etcd.current]!, encrypted(server, request), {
     tag,
@@ -42,10 +42,10 @@ export function askEtcd(server: Server, request: EtcdRequest, tag: EtcdTag, time
 }
 
 /** Reads a REPLY from etcd, and updates whether etcd is reachable. */
-export function readEtcd(server: Server, event: KernelEvent): EtcdAnswer {
+export function readEtcd(server: Server, event: EtcdReply): EtcdAnswer {
   const { me, io } = server;
-  if (event['ok'] !== true) {
-    const error = String(event['error']);
+  if (!event.ok) {
+    const { error } = event;
     if (me.etcd.error === '') {
       klog(io, 'W', 'logging.go:55', connectionWarning(me.etcd.endpoints[me.etcd.current]!, error));
     }
@@ -54,7 +54,7 @@ export function readEtcd(server: Server, event: KernelEvent): EtcdAnswer {
     return { ok: false, sent: !isDialError(error), message: error, code: late ? 'DeadlineExceeded' : 'Unavailable' };
   }
   me.etcd.answeredAt = io.now;
-  const result = event['body'] as EtcdResult;
+  const result = event.body;
   if (result.ok) {
     if (me.etcd.watchCall !== 0) reachable(server);
     return { ok: true, body: result.body };
@@ -89,7 +89,7 @@ export function triesNextEndpoint(server: Server, answer: EtcdAnswer, tag: EtcdT
     if (etcd.endpoints.length > 1 && etcd.watchCall !== 0) server.io.raise({ type: 'REWATCH' });
     return false;
   }
-  if (tag.for !== 'request' || tag.tries + 1 >= etcd.endpoints.length + 1) return false;
+  if (tag.kind !== 'request' || tag.tries + 1 >= etcd.endpoints.length + 1) return false;
   if (answer.sent && !(tag.call.method === 'Range' && answer.message.includes('EOF'))) return false;
   askEtcd(server, tag.call, { ...tag, tries: tag.tries + 1 });
   return true;

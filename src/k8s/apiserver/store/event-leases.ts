@@ -23,7 +23,7 @@ export function eventLease(server: Server, request: number): EtcdId | undefined 
   if (!leases.asking) {
     leases.asking = true;
     const ttlSeconds = me.options.eventTtlSeconds + REUSE_US / SECOND;
-    askEtcd(server, { method: 'LeaseGrant', ttlSeconds }, { for: 'hook', what: 'event-lease', tries: 0 });
+    askEtcd(server, { method: 'LeaseGrant', ttlSeconds }, { kind: 'hook', what: 'event-lease', tries: 0 });
   }
   return undefined;
 }

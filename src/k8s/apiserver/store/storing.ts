@@ -85,7 +85,7 @@ export function store(server: Server, request: ApiRequest): undefined {
     };
   }
   request.wait = { state: 'writing' };
-  askEtcd(server, txn, { for: 'request', request: request.call, call: txn, tries: 0 });
+  askEtcd(server, txn, { kind: 'request', request: request.call, call: txn, tries: 0 });
 }
 
 /** Handles the transaction's result: answers the request, or retries it from the current object. */

@@ -68,7 +68,7 @@ export function chargeBudget(server: Server, request: ApiRequest, pod: Pod): boo
 }
 
 function ask(server: Server, request: ApiRequest, call: RangeRequest | TxnRequest): void {
-  askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+  askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });
 }
 
 /** Handles the list of budgets from etcd. */

@@ -280,6 +280,6 @@ function retryFresh(server: Server, request: ApiRequest): boolean {
   request.wait = { state: 'rereading' };
   const { namespace, name } = request.attributes;
   const call = { method: 'Range', key: `${kind.storagePrefix}/${storageKey(kind, namespace, name)}` } as const;
-  askEtcd(server, call, { for: 'request', request: request.call, call, tries: 0 });
+  askEtcd(server, call, { kind: 'request', request: request.call, call, tries: 0 });
   return true;
 }

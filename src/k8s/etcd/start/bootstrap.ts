@@ -4,10 +4,10 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
 import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
+import { isDiscoveryEvent, isReplyTo, type MemberEvent } from '../events.ts';
 import { clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
 import { createRaftDisk } from '../raft/disk.ts';
 import { type ConfChange, compareIds, NONE, type RaftEntry } from '../raft/message.ts';
@@ -18,14 +18,8 @@ import { createEtcdDisk, type EtcdDisk, type EtcdMemory, FSYNC_BUCKETS, type Ser
 import type { MemberChange } from '../store/mutation.ts';
 import { createWatchHub } from '../store/watch.ts';
 import { isCompatible, isTooOld, shortVersion } from '../versions.ts';
-import {
-  type ClusterDiscovery,
-  checkCluster,
-  type DiscoveryTag,
-  handleDiscoveryResponse,
-  startDiscovery,
-} from './discovery.ts';
-import { handleDnsResponse, type SrvDiscovery, type SrvTag, startSrvDiscovery } from './discovery-srv.ts';
+import { checkCluster, type DiscoveryResult, handleDiscoveryResponse, startDiscovery } from './discovery.ts';
+import { handleDnsResponse, startSrvDiscovery } from './discovery-srv.ts';
 import {
   addressOfUrl,
   type EtcdConfig,
@@ -75,7 +69,7 @@ export function boot(me: EtcdMemory, io: Io): void {
   if (disk.initialized) {
     if (!checkAtStart(me, io, config, disk)) startServer(me, io, config, disk, []);
   } else if (config.discovery === undefined) findCluster(me, io, config);
-  else me.meeting = config.discovery.kind === 'srv' ? startSrvDiscovery(config, io) : startDiscovery(config, io);
+  else me.search = config.discovery.kind === 'srv' ? startSrvDiscovery(config, io) : startDiscovery(config, io);
 }
 
 /** A data directory restored from a snapshot starts a new cluster, so `--initial-cluster-state=existing` is ignored for it. */
@@ -103,7 +97,7 @@ function findCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
     else startNewCluster(me, io, config);
     return;
   }
-  me.joining = { config, asked: others.length, addresses: others };
+  me.joining = { config, unanswered: others.length };
   const body: PeerRequest = { method: 'PeerMembers' };
   const tag: PeerTag = { kind: 'members' };
   for (const address of others) {
@@ -112,22 +106,19 @@ function findCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
 }
 
 /** Handles a DNS response, or one from the discovery service. */
-export function discoveryAnswered(me: EtcdMemory, io: Io, event: KernelEvent): void {
-  const { meeting } = me;
-  const tag = event['tag'] as DiscoveryTag | SrvTag;
-  if (meeting === undefined) return;
-  const result =
-    tag.kind === 'dns'
-      ? handleDnsResponse(meeting as SrvDiscovery, io, tag, event)
-      : handleDiscoveryResponse(meeting as ClusterDiscovery, io, tag, event);
-  if (result === undefined) return;
-  me.meeting = undefined;
-  const { config } = meeting;
+export function discoveryAnswered(me: EtcdMemory, io: Io, event: MemberEvent): void {
+  const { search } = me;
+  let result: DiscoveryResult | undefined;
+  if (search?.kind === 'dns' && isReplyTo(event, 'dns')) result = handleDnsResponse(search, io, event);
+  else if (search?.kind === 'service' && isDiscoveryEvent(event)) result = handleDiscoveryResponse(search, io, event);
+  if (search === undefined || result === undefined) return;
+  me.search = undefined;
+  const { config } = search;
   const initialCluster = 'error' in result ? result.error : parseInitialCluster(result.cluster);
   if (typeof initialCluster !== 'string') {
-    if (tag.kind === 'dns') findCluster(me, io, { ...config, initialCluster });
+    if (search.kind === 'dns') findCluster(me, io, { ...config, initialCluster });
     else startNewCluster(me, io, { ...config, initialCluster });
-  } else if (tag.kind === 'dns') die(io, `error setting up initial cluster: ${initialCluster}`);
+  } else if (search.kind === 'dns') die(io, `error setting up initial cluster: ${initialCluster}`);
   else {
     const error = `failed to join discovery cluster (${initialCluster})`;
     zap(io, 'warn', 'etcdmain/etcd.go:142', 'failed to bootstrap; discovery token was already used', {
@@ -141,8 +132,8 @@ export function discoveryAnswered(me: EtcdMemory, io: Io, event: KernelEvent): v
   }
 }
 
-export function retryDiscovery({ meeting }: EtcdMemory, io: Io): void {
-  if (meeting !== undefined && 'ownKey' in meeting) checkCluster(meeting, io);
+export function retryDiscovery({ search }: EtcdMemory, io: Io): void {
+  if (search?.kind === 'service') checkCluster(search, io);
 }
 
 /** Another member has returned its hash, or failed to. */
@@ -166,8 +157,8 @@ export function clusterAnswered(me: EtcdMemory, io: Io, view: ClusterView | unde
   const { joining } = me;
   if (joining === undefined) return;
   const { config } = joining;
-  joining.asked--;
-  if (view === undefined && joining.asked > 0) return;
+  joining.unanswered--;
+  if (view === undefined && joining.unanswered > 0) return;
   me.joining = undefined;
   if (isJoining(io, config)) {
     if (view === undefined) die(io, NO_CLUSTER);
@@ -278,7 +269,6 @@ function startServer(me: EtcdMemory, io: Io, config: EtcdConfig, disk: EtcdDisk,
     leadSinceUs: -1,
     noLeadSinceUs: io.now,
     move: undefined,
-    stopping: false,
     hashCheck: undefined,
     counts: { leaderChanges: 0, failedProposals: 0, fsyncUs: 0, fsyncs: new Array(FSYNC_BUCKETS + 1).fill(0) },
     revisionNotes: [],

@@ -4,9 +4,9 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { DnsAnswer, DnsQuestion } from '../../../lib/network/dns.ts';
+import type { DnsQuestion } from '../../../lib/network/dns.ts';
 import { hostsEntry, isIpv4, readResolver } from '../../../lib/network/resolver.ts';
+import type { ReplyTo } from '../events.ts';
 import { zap } from '../server-memory.ts';
 import type { DiscoveryResult } from './discovery.ts';
 import { addressOfUrl, type EtcdConfig, hostOfUrl } from './flags.ts';
@@ -17,6 +17,7 @@ export interface SrvTag {
 }
 
 export interface SrvDiscovery {
+  readonly kind: 'dns';
   readonly config: EtcdConfig;
   readonly server: string;
   /** Number of unanswered queries. */
@@ -29,7 +30,13 @@ const SCHEMES = ['https', 'http'] as const;
 const TIMEOUT_MS = 5_000;
 
 export function startSrvDiscovery(config: EtcdConfig, io: Io): SrvDiscovery {
-  const search: SrvDiscovery = { config, server: readResolver(io.readFile).nameserver, open: 0, answers: new Map() };
+  const search: SrvDiscovery = {
+    kind: 'dns',
+    config,
+    server: readResolver(io.readFile).nameserver,
+    open: 0,
+    answers: new Map(),
+  };
   for (const scheme of SCHEMES) ask(search, io, { name: serviceName(config, scheme), type: 'SRV' });
   return search;
 }
@@ -50,18 +57,13 @@ function ask(search: SrvDiscovery, io: Io, question: DnsQuestion): void {
 }
 
 /** Handles a DNS response. @returns the cluster once all queries are answered */
-export function handleDnsResponse(
-  search: SrvDiscovery,
-  io: Io,
-  { question }: SrvTag,
-  event: KernelEvent,
-): DiscoveryResult | undefined {
-  const { name, type } = question;
+export function handleDnsResponse(search: SrvDiscovery, io: Io, event: ReplyTo<'dns'>): DiscoveryResult | undefined {
+  const { name, type } = event.tag.question;
   search.open--;
-  const answers = event['ok'] === true ? (event['body'] as DnsAnswer).answers : [];
+  const answers = event.ok ? event.body.answers : [];
   const data = answers.filter((record) => record.type === type).map((record) => record.data);
   search.answers.set(`${type} ${name}`, data.length > 0 ? data : 'no such host');
-  if (event['ok'] !== true) search.answers.set(`${type} ${name}`, String(event['error']));
+  if (!event.ok) search.answers.set(`${type} ${name}`, event.error);
   if (type === 'SRV') {
     const hosts = [...data.map((record) => targetOf(record).host), ...search.config.advertisePeerUrls.map(hostOfUrl)];
     for (const host of hosts) {

@@ -5,15 +5,9 @@
  */
 
 import type { CallId, Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { SECOND } from '../../../lib/units.ts';
-import {
-  type EtcdEvent,
-  type EtcdKeyValue,
-  type EtcdResult,
-  prefixRangeEnd,
-  type WatchResponse,
-} from '../../api/protocols/etcd.ts';
+import { type EtcdEvent, type EtcdKeyValue, prefixRangeEnd } from '../../api/protocols/etcd.ts';
+import type { DiscoveryEvent } from '../events.ts';
 import { clientTls } from '../peers.ts';
 import { zap } from '../server-memory.ts';
 import { addressOfUrl, type EtcdConfig } from './flags.ts';
@@ -34,6 +28,7 @@ interface Registered {
 }
 
 export interface ClusterDiscovery {
+  readonly kind: 'service';
   readonly config: EtcdConfig;
   readonly ownKey: string;
   size: number;
@@ -52,7 +47,8 @@ const MAX_EXPONENT = 8;
 
 export function startDiscovery(config: EtcdConfig, io: Io): ClusterDiscovery {
   const id = memberId(config.advertisePeerUrls, config.initialClusterToken);
-  const meeting: ClusterDiscovery = {
+  const search: ClusterDiscovery = {
+    kind: 'service',
     config,
     ownKey: `${prefixOf(config)}/${id}`,
     size: 0,
@@ -63,8 +59,8 @@ export function startDiscovery(config: EtcdConfig, io: Io): ClusterDiscovery {
   };
   if (config.discovery?.kind === 'url') zap(io, 'warn', 'etcdserver/bootstrap.go:283', 'V2 discovery is deprecated!');
   else zap(io, 'info', 'etcdserver/bootstrap.go:286', 'Bootstrapping cluster using v3 discovery.');
-  checkCluster(meeting, io);
-  return meeting;
+  checkCluster(search, io);
+  return search;
 }
 
 function prefixOf({ initialClusterToken }: EtcdConfig): string {
@@ -72,33 +68,33 @@ function prefixOf({ initialClusterToken }: EtcdConfig): string {
 }
 
 /** Reads the cluster size, then the registered members. Repeated from here after every error. */
-export function checkCluster(meeting: ClusterDiscovery, io: Io): void {
-  const { discovery, initialClusterToken } = meeting.config;
+export function checkCluster(search: ClusterDiscovery, io: Io): void {
+  const { discovery, initialClusterToken } = search.config;
   if (discovery?.kind === 'url') {
     const { host, path } = partsOf(discovery.url);
     const request = { method: 'GET', path: `${path}/_config/size` };
     io.request(host, request, { tag: tagFor('url'), timeoutMs: REQUEST_TIMEOUT_MS });
   } else {
-    ask(meeting, io, 'size', { method: 'Range', key: `${REGISTRY}/${initialClusterToken}/_config/size` });
+    ask(search, io, 'size', { method: 'Range', key: `${REGISTRY}/${initialClusterToken}/_config/size` });
   }
 }
 
 /** Handles a response. @returns the result of discovery, or undefined while it continues */
 export function handleDiscoveryResponse(
-  meeting: ClusterDiscovery,
+  search: ClusterDiscovery,
   io: Io,
-  { step }: DiscoveryTag,
-  event: KernelEvent,
+  event: DiscoveryEvent,
 ): DiscoveryResult | undefined {
-  if (step === 'url') return answeredByUrl(meeting, io, event);
-  if (event.type === 'STREAM') return joined(meeting, io, (event['item'] as WatchResponse).events);
-  const result = event['ok'] === true ? (event['body'] as EtcdResult<'Range'>) : undefined;
+  const { step } = event.tag;
+  if (step === 'url') return answeredByUrl(search, io, event);
+  if (event.type === 'STREAM') return joined(search, io, event.item.events);
+  const result = event.body;
   if (result?.ok !== true) {
-    const error = result === undefined ? String(event['error']) : result.error.message;
+    const error = result === undefined ? String(event.error) : result.error.message;
     const doing = { size: 'get cluster size from', members: 'get cluster members from' }[String(step)];
     const what = doing ?? 'register members itself to the';
     zap(io, 'warn', 'v3discovery/discovery.go:222', `failed to ${what} discovery service`, { error });
-    retry(meeting, io, step === 'register' ? 'register member itself' : 'cluster status check');
+    retry(search, io, step === 'register' ? 'register member itself' : 'cluster status check');
     return undefined;
   }
   const { kvs, header } = result.body;
@@ -107,47 +103,47 @@ export function handleDiscoveryResponse(
       const size = Number(kvs[0]?.value);
       if (kvs.length === 0) return { error: 'discovery: size key not found' };
       if (!Number.isInteger(size) || size <= 0) return { error: 'discovery: size key is bad' };
-      meeting.size = size;
-      ask(meeting, io, 'members', { method: 'Range', ...membersRange(meeting.config) });
+      search.size = size;
+      ask(search, io, 'members', { method: 'Range', ...membersRange(search.config) });
       return undefined;
     }
     case 'members':
-      meeting.retries = 0;
-      meeting.members = [];
-      for (const kv of kvs) add(meeting, io, kv);
-      return membersKnown(meeting, io, header.revision);
+      search.retries = 0;
+      search.members = [];
+      for (const kv of kvs) add(search, io, kv);
+      return membersKnown(search, io, header.revision);
     default:
-      meeting.isRegistered = true;
+      search.isRegistered = true;
       zap(io, 'info', 'v3discovery/discovery.go:363', 'register member itself successfully', {
-        memberKey: meeting.ownKey,
-        memberInfo: ownUrls(meeting.config),
+        memberKey: search.ownKey,
+        memberInfo: ownUrls(search.config),
       });
-      checkCluster(meeting, io);
+      checkCluster(search, io);
       return undefined;
   }
 }
 
-function membersKnown(meeting: ClusterDiscovery, io: Io, revision: number): DiscoveryResult | undefined {
-  const { members, size, ownKey } = meeting;
-  const place = members.findIndex(({ key }) => key === ownKey);
-  if ((place < 0 ? members.length : place) >= size) return { error: 'discovery: cluster is full' };
-  if (!meeting.isRegistered) {
-    ask(meeting, io, 'register', { method: 'Put', key: ownKey, value: ownUrls(meeting.config) });
+function membersKnown(search: ClusterDiscovery, io: Io, revision: number): DiscoveryResult | undefined {
+  const { members, size, ownKey } = search;
+  const position = members.findIndex(({ key }) => key === ownKey);
+  if ((position < 0 ? members.length : position) >= size) return { error: 'discovery: cluster is full' };
+  if (!search.isRegistered) {
+    ask(search, io, 'register', { method: 'Put', key: ownKey, value: ownUrls(search.config) });
     return undefined;
   }
-  if (members.length >= size) return complete(meeting, io);
+  if (members.length >= size) return complete(search, io);
   zap(io, 'info', 'v3discovery/discovery.go:373', 'waiting for peers from discovery service', {
     clusterSize: size,
     'found-peers': members.length,
   });
-  const request = { method: 'Watch', ...membersRange(meeting.config), startRevision: revision + 1 };
-  meeting.watch = ask(meeting, io, 'watch', request);
+  const request = { method: 'Watch', ...membersRange(search.config), startRevision: revision + 1 };
+  search.watch = ask(search, io, 'watch', request);
   return undefined;
 }
 
-function joined(meeting: ClusterDiscovery, io: Io, events: readonly EtcdEvent[]): DiscoveryResult | undefined {
-  for (const { kv } of events) add(meeting, io, kv);
-  return meeting.members.length >= meeting.size ? complete(meeting, io) : undefined;
+function joined(search: ClusterDiscovery, io: Io, events: readonly EtcdEvent[]): DiscoveryResult | undefined {
+  for (const { kv } of events) add(search, io, kv);
+  return search.members.length >= search.size ? complete(search, io) : undefined;
 }
 
 function add({ members, config }: ClusterDiscovery, io: Io, { key, value, createRevision }: EtcdKeyValue): void {
@@ -178,21 +174,21 @@ function complete({ members, size, watch }: ClusterDiscovery, io: Io): Discovery
 }
 
 /** --discovery=URL: always fails, because the server is unreachable or does not speak the v2 API. */
-function answeredByUrl(meeting: ClusterDiscovery, io: Io, event: KernelEvent): DiscoveryResult | undefined {
-  if (event['ok'] === true) return { error: 'discovery: bad discovery endpoint' };
-  const { discovery } = meeting.config;
+function answeredByUrl(search: ClusterDiscovery, io: Io, event: DiscoveryEvent): DiscoveryResult | undefined {
+  if (event.type === 'STREAM' || event.ok) return { error: 'discovery: bad discovery endpoint' };
+  const { discovery } = search.config;
   zap(io, 'warn', 'v2discovery/discovery.go:254', 'failed to get from discovery server', {
     'discovery-url': discovery?.kind === 'url' ? discovery.url : '',
     error: 'client: etcd cluster is unavailable or misconfigured',
-    'err-detail': String(event['error']),
+    'err-detail': event.error,
   });
-  retry(meeting, io, 'cluster status check');
+  retry(search, io, 'cluster status check');
   return undefined;
 }
 
-function retry(meeting: ClusterDiscovery, io: Io, reason: string): void {
-  meeting.retries++;
-  const seconds = 2 ** Math.min(meeting.retries, MAX_EXPONENT);
+function retry(search: ClusterDiscovery, io: Io, reason: string): void {
+  search.retries++;
+  const seconds = 2 ** Math.min(search.retries, MAX_EXPONENT);
   zap(io, 'warn', 'v3discovery/discovery.go:420', 'retry connecting to discovery service', {
     reason,
     backoff: seconds,

@@ -1,18 +1,20 @@
 /** `etcdutl snapshot restore` in a container: restores a saved snapshot into a data directory. @source etcd:etcdutl/etcdutl/snapshot_command.go */
+import type { SystemEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
-import type { Context } from '../../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../../kernel/statechart.ts';
+import { plainServer } from '../../../kernel/statechart.ts';
 import { readSnapshot, restoredDisk } from '../start/restore.ts';
 
 interface Etcdutl {
   readonly args: readonly string[];
 }
 
-export const etcdutlMachine = setup({
-  types: {} as { context: Context<Etcdutl, Io>; events: { type: 'SIGTERM' } },
-  actions: { run: ({ context: { me, io } }) => run(me.args, io) },
-}).createMachine({ id: 'etcdutl', context: givenByKernel, initial: 'running', states: { running: { entry: 'run' } } });
+export const etcdutlMachine = plainServer<Etcdutl, SystemEvent>({
+  id: 'etcdutl',
+  description: 'Restores a snapshot into a new data directory, and exits.',
+  state: 'running',
+  start: ({ context: { me, io } }) => run(me.args, io),
+});
 
 export const etcdutlProgram: Program = {
   name: 'etcdutl',

@@ -2,11 +2,10 @@
  * `etcd gateway start`: a TCP load balancer for the etcd members that are up. It does not look into TLS or requests.
  * @source etcd:server/etcdmain/gateway.go, etcd:server/proxy/tcpproxy/userspace.go
  */
+import type { SystemEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { Context } from '../../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../../kernel/statechart.ts';
+import { plainServer } from '../../../kernel/statechart.ts';
 import { type FlagTable, flagList, flagMs, flagText, parseFlags } from '../../../lib/flags/flag-table.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import { zap } from '../server-memory.ts';
@@ -19,7 +18,8 @@ interface Gateway {
   retryMs: number;
 }
 
-type Ctx = Context<Gateway, Io>;
+/** The tag of a connection attempt is the endpoint's address. */
+type GatewayEvent = SystemEvent<string> | { readonly type: 'RETRY' };
 
 const FLAGS: FlagTable = {
   'listen-addr': { type: 'string', default: '127.0.0.1:23790' },
@@ -27,76 +27,68 @@ const FLAGS: FlagTable = {
   'retry-delay': { type: 'duration', default: '1m0s' },
 };
 
-export const gatewayMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    start: ({ context: { me, io } }) => {
-      const [, subcommand, ...rest] = me.args;
-      const parsed = parseFlags(FLAGS, rest);
-      if (subcommand !== 'start' || !parsed.ok) {
-        io.log(parsed.ok ? 'gateway related command\n\nUsage:\n  etcd gateway [command]' : `Error: ${parsed.error}`);
-        io.exit(subcommand === undefined ? 0 : 1);
-        return;
-      }
-      zap(io, 'info', 'etcdmain/gateway.go:102', 'Running: ', { args: ['etcd', ...me.args] });
-      const listen = flagText(parsed.flags, 'listen-addr');
-      const addresses = flagList(parsed.flags, 'endpoints').map(addressOfUrl);
-      const bad = addresses.find((address) => portOfUrl(address) === 0);
-      if (bad !== undefined) {
-        io.log(`error parsing endpoint "${bad}"`);
-        io.exit(1);
-        return;
-      }
-      me.port = portOfUrl(listen);
-      me.retryMs = flagMs(parsed.flags, 'retry-delay');
-      me.endpoints = addresses.map((address) => ({ address, isActive: true }));
-      const ip = listen.replace(/:\d+$/, '');
-      if (!io.listen(me.port, { ip: ip === '' ? undefined : ip, forward: addresses, tellsRefusals: true })) {
-        io.log(`listen tcp ${listen}: bind: address already in use`);
-        io.exit(1);
-        return;
-      }
-      zap(io, 'info', 'tcpproxy/userspace.go:92', 'ready to proxy client requests', { endpoints: addresses });
-      scheduleRetry(me, io);
-    },
-    deactivate: ({ context: { me, io }, event }) => {
-      const endpoint = me.endpoints.find(({ address }) => address === event['address']);
+export const gatewayMachine = plainServer<Gateway, GatewayEvent>({
+  id: 'etcdGateway',
+  description: 'Forwards TCP connections to the etcd members that are up, and retries the others periodically.',
+  state: 'forwarding',
+  start: ({ context: { me, io } }) => {
+    const [, subcommand, ...rest] = me.args;
+    const parsed = parseFlags(FLAGS, rest);
+    if (subcommand !== 'start' || !parsed.ok) {
+      io.log(parsed.ok ? 'gateway related command\n\nUsage:\n  etcd gateway [command]' : `Error: ${parsed.error}`);
+      io.exit(subcommand === undefined ? 0 : 1);
+      return;
+    }
+    zap(io, 'info', 'etcdmain/gateway.go:102', 'Running: ', { args: ['etcd', ...me.args] });
+    const listen = flagText(parsed.flags, 'listen-addr');
+    const addresses = flagList(parsed.flags, 'endpoints').map(addressOfUrl);
+    const bad = addresses.find((address) => portOfUrl(address) === 0);
+    if (bad !== undefined) {
+      io.log(`error parsing endpoint "${bad}"`);
+      io.exit(1);
+      return;
+    }
+    me.port = portOfUrl(listen);
+    me.retryMs = flagMs(parsed.flags, 'retry-delay');
+    me.endpoints = addresses.map((address) => ({ address, isActive: true }));
+    const ip = listen.replace(/:\d+$/, '');
+    if (!io.listen(me.port, { ip: ip === '' ? undefined : ip, forward: addresses, tellsRefusals: true })) {
+      io.log(`listen tcp ${listen}: bind: address already in use`);
+      io.exit(1);
+      return;
+    }
+    zap(io, 'info', 'tcpproxy/userspace.go:92', 'ready to proxy client requests', { endpoints: addresses });
+    scheduleRetry(me, io);
+  },
+  on: {
+    REFUSED: ({ context: { me, io }, event }) => {
+      const endpoint = me.endpoints.find(({ address }) => address === event.address);
       if (endpoint === undefined || !endpoint.isActive) return;
       endpoint.isActive = false;
       zap(io, 'warn', 'tcpproxy/userspace.go:181', 'deactivated endpoint', {
         address: endpoint.address,
         interval: me.retryMs / 1_000,
-        error: event['error'],
+        error: event.error,
       });
       forward(me, io);
     },
-    tryAgain: ({ context: { me, io } }) => {
+    RETRY: ({ context: { me, io } }) => {
       for (const { address, isActive } of me.endpoints) if (!isActive) io.connect(address, { tag: address });
       scheduleRetry(me, io);
     },
-    tried: ({ context: { me, io }, event }) => {
-      const endpoint = me.endpoints.find(({ address }) => address === event['tag']);
+    CONNECTED: ({ context: { me, io }, event }) => {
+      const endpoint = me.endpoints.find(({ address }) => address === event.tag);
       if (endpoint === undefined) return;
       const { address } = endpoint;
-      if (event['ok'] === true) {
+      if (event.ok) {
         endpoint.isActive = true;
         zap(io, 'info', 'tcpproxy/userspace.go:225', 'activated', { address });
         forward(me, io);
       } else {
-        const words = 'failed to activate endpoint (stay inactive for another interval)';
-        const fields = { address, interval: me.retryMs / 1_000, error: event['error'] };
-        zap(io, 'warn', 'tcpproxy/userspace.go:221', words, fields);
+        const message = 'failed to activate endpoint (stay inactive for another interval)';
+        const fields = { address, interval: me.retryMs / 1_000, error: event.error };
+        zap(io, 'warn', 'tcpproxy/userspace.go:221', message, fields);
       }
-    },
-  },
-}).createMachine({
-  id: 'etcdGateway',
-  context: givenByKernel,
-  initial: 'forwarding',
-  states: {
-    forwarding: {
-      entry: 'start',
-      on: { REFUSED: { actions: 'deactivate' }, RETRY: { actions: 'tryAgain' }, CONNECTED: { actions: 'tried' } },
     },
   },
 });

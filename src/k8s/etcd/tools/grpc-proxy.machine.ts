@@ -3,13 +3,19 @@
  * same keys share one watch of the server. etcd sees only the proxy as its client.
  * @source etcd:server/etcdmain/grpc_proxy.go, etcd:server/proxy/grpcproxy
  */
+import type { CancelledEvent, EventOf, ReplyEvent, RequestEvent, StreamEvent } from '../../../kernel/events.ts';
 import type { CallId, Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { Context } from '../../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../../kernel/statechart.ts';
+import { plainServer } from '../../../kernel/statechart.ts';
 import { type FlagTable, flagList, flagText, parseFlags } from '../../../lib/flags/flag-table.ts';
-import type { EtcdEvent, EtcdRequest, RangeRequest, WatchRequest, WatchResponse } from '../../api/protocols/etcd.ts';
+import type {
+  EtcdEvent,
+  EtcdRequest,
+  EtcdResult,
+  RangeRequest,
+  WatchRequest,
+  WatchResponse,
+} from '../../api/protocols/etcd.ts';
 import { clientTls, serverTls } from '../peers.ts';
 import { zap } from '../server-memory.ts';
 import { addressOfUrl, portOfUrl, type TlsFiles } from '../start/flags.ts';
@@ -40,7 +46,11 @@ interface GrpcProxy {
   readonly broadcasts: Map<CallId, Broadcast>;
 }
 
-type Ctx = Context<GrpcProxy, Io>;
+type ProxyEvent =
+  | RequestEvent<EtcdRequest>
+  | CancelledEvent
+  | StreamEvent<undefined, WatchResponse>
+  | ReplyEvent<undefined, EtcdResult>;
 
 const MAX_CACHED = 2_048;
 const FLAGS: FlagTable = {
@@ -55,29 +65,16 @@ const FLAGS: FlagTable = {
   'trusted-ca-file': { type: 'string', default: '' },
 };
 
-export const grpcProxyMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    start: ({ context: { me, io } }) => start(me, io),
-    serve: ({ context: { me, io }, event }) => serve(me, io, event['call'] as CallId, event['body'] as EtcdRequest),
-    relay: ({ context: { me, io }, event }) => relay(me, io, event),
-    answered: ({ context: { me, io }, event }) => answered(me, io, event),
-    hangUp: ({ context: { me, io }, event }) => hangUp(me, io, event['call'] as CallId),
-  },
-}).createMachine({
+export const grpcProxyMachine = plainServer<GrpcProxy, ProxyEvent>({
   id: 'etcdGrpcProxy',
-  context: givenByKernel,
-  initial: 'serving',
-  states: {
-    serving: {
-      entry: 'start',
-      on: {
-        REQUEST: { actions: 'serve' },
-        STREAM: { actions: 'relay' },
-        REPLY: { actions: 'answered' },
-        CANCELLED: { actions: 'hangUp' },
-      },
-    },
+  description: 'Passes requests on to etcd, caches serializable reads, and merges watches of the same keys.',
+  state: 'serving',
+  start: ({ context: { me, io } }) => start(me, io),
+  on: {
+    REQUEST: ({ context: { me, io }, event }) => serve(me, io, event.call, event.body),
+    STREAM: ({ context: { me, io }, event }) => relay(me, io, event),
+    REPLY: ({ context: { me, io }, event }) => answered(me, io, event),
+    CANCELLED: ({ context: { me, io }, event }) => hangUp(me, io, event.call),
   },
 });
 
@@ -169,14 +166,14 @@ function watch(me: GrpcProxy, io: Io, watcher: Watcher): void {
   me.broadcasts.set(upstream, { key: name, upstream, created: undefined, watchers: [watcher] });
 }
 
-function relay(me: GrpcProxy, io: Io, event: KernelEvent): void {
-  const broadcast = me.broadcasts.get(event['call'] as CallId);
+function relay(me: GrpcProxy, io: Io, event: EventOf<ProxyEvent, 'STREAM'>): void {
+  const broadcast = me.broadcasts.get(event.call);
   if (broadcast === undefined) {
-    const waiting = me.passed.get(event['call'] as CallId);
-    if (waiting !== undefined) io.push(waiting.call, event['item']);
+    const waiting = me.passed.get(event.call);
+    if (waiting !== undefined) io.push(waiting.call, event.item);
     return;
   }
-  const response = event['item'] as WatchResponse;
+  const response = event.item;
   if (response.created) broadcast.created = response;
   for (const watcher of broadcast.watchers) {
     const item = itemFor(watcher, response);
@@ -195,11 +192,10 @@ function itemFor({ request }: Watcher, response: WatchResponse): WatchResponse {
   return { ...response, watchId, events };
 }
 
-function answered(me: GrpcProxy, io: Io, event: KernelEvent): void {
-  const ours = event['call'] as CallId;
-  const isBroken = event['ok'] !== true;
-  if (isBroken) me.next++;
-  const end = (call: CallId) => (isBroken ? io.cancel(call, String(event['error'])) : io.reply(call, event['body']));
+function answered(me: GrpcProxy, io: Io, event: EventOf<ProxyEvent, 'REPLY'>): void {
+  const ours = event.call;
+  if (!event.ok) me.next++;
+  const end = (call: CallId) => (event.ok ? io.reply(call, event.body) : io.cancel(call, event.error));
   const broadcast = me.broadcasts.get(ours);
   if (broadcast !== undefined) {
     me.broadcasts.delete(ours);
@@ -210,8 +206,8 @@ function answered(me: GrpcProxy, io: Io, event: KernelEvent): void {
   if (waiting === undefined) return;
   me.passed.delete(ours);
   const { request } = waiting;
-  if (request.method === 'Range' && !isBroken && (event['body'] as { readonly ok: boolean }).ok) {
-    me.cache.set(cacheKey(request), { request, answer: event['body'] });
+  if (request.method === 'Range' && event.ok && event.body.ok) {
+    me.cache.set(cacheKey(request), { request, answer: event.body });
     if (me.cache.size > MAX_CACHED) me.cache.delete(me.cache.keys().next().value!);
   }
   end(waiting.call);
