@@ -78,8 +78,8 @@ export async function setUpTutor(
   let { language } = settings;
   if (outside) outside.aboutVi = () => textFor(language).outsideEditor.aboutVi;
   let editInside: Edit | undefined;
-  const edit: OutsideEditor['edit'] = async (text, path, asked) =>
-    editInside && !outside?.wants(asked) ? editInside(text, path) : outside?.edit(text, path, asked);
+  const edit: OutsideEditor['edit'] = async (text, path, command) =>
+    editInside && !outside?.wants(command) ? editInside(text, path) : outside?.edit(text, path, command);
   const shellOptions = { brotli, edit: settings.edit ?? edit, language: () => language };
   const interrupted =
     opening.talk && (await (await import('./present/saved-talk.ts')).openTalk(files, directory, opening.talk.resumed));

@@ -16,12 +16,12 @@ import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
 import type { Inspection, TabId } from './xray/inspection.ts';
 
-/** Health of an item; the theme defines its glyph and colour. `untold`: not revealed to the learner yet. */
-export type Health = 'good' | 'working' | 'warning' | 'broken' | 'off' | 'unknown' | 'untold';
+/** Health of an item; the theme defines its glyph and colour. `unrevealed`: not revealed to the learner yet. */
+export type Health = 'good' | 'working' | 'warning' | 'broken' | 'off' | 'unknown' | 'unrevealed';
 
 /** Whether an item needs no highlighting: it is healthy, or its health is not revealed yet. */
 export function isPlain(health: Health): boolean {
-  return health === 'good' || health === 'untold';
+  return health === 'good' || health === 'unrevealed';
 }
 
 /** A component process: an etcd member, an API server, a kubelet, … */

@@ -20,22 +20,22 @@ export type ClusterAnnouncer = ReturnType<typeof createClusterAnnouncer>;
 
 export function createClusterAnnouncer(session: () => Session, say: (...lines: readonly string[]) => void) {
   /** The cluster as last reported, and as last seen. */
-  let known: { readonly of: ClusterProvider; told: ClusterView; seen: ClusterView } | undefined;
+  let known: { readonly of: ClusterProvider; announced: ClusterView; seen: ClusterView } | undefined;
   let settledAt = 0;
   let isQuiet = false;
   const text = () => session().text();
   const plain = () => plainTexts[session().state.language];
   const knownNow = () => {
     const { cluster } = session();
-    if (known?.of !== cluster) known = { of: cluster, told: cluster.cluster(), seen: cluster.cluster() };
+    if (known?.of !== cluster) known = { of: cluster, announced: cluster.cluster(), seen: cluster.cluster() };
     return known;
   };
   /** @returns the changes since the last call */
   const changes = () => {
     const state = knownNow();
-    const before = state.told;
-    state.told = state.of.cluster();
-    return describeChanges(before, state.told, text());
+    const before = state.announced;
+    state.announced = state.of.cluster();
+    return describeChanges(before, state.announced, text());
   };
   const announceCluster = (isWhole: boolean) => {
     changes();
@@ -45,10 +45,10 @@ export function createClusterAnnouncer(session: () => Session, say: (...lines: r
     const { atUs, speed, isPaused } = session().cluster.clock();
     say(plain().clock(formatTime(atUs, isPaused), speed, isPaused));
   };
-  /** @param asked  subject and optional tab: `cp-1/etcd`, `etcd raft`, `pod/default/web-…` */
-  const announceXRay = (asked: string) => {
+  /** @param query  subject and optional tab: `cp-1/etcd`, `etcd raft`, `pod/default/web-…` */
+  const announceXRay = (query: string) => {
     const { cluster } = session();
-    const [name = '', wanted = ''] = asked.split(' ');
+    const [name = '', wanted = ''] = query.split(' ');
     const words = text().xray;
     const id = name === '' ? undefined : findSubject(cluster.subjects(), name);
     if (id === undefined)

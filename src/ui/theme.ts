@@ -46,7 +46,7 @@ export const glyphs: Readonly<Record<Health, string>> = {
   broken: '✗',
   off: '○',
   unknown: '?',
-  untold: '•',
+  unrevealed: '•',
 };
 
 export const healthStyle: Readonly<Record<Health, Style>> = {
@@ -56,7 +56,7 @@ export const healthStyle: Readonly<Record<Health, Style>> = {
   broken: 'bad',
   off: 'dim',
   unknown: 'warn',
-  untold: 'dim',
+  unrevealed: 'dim',
 };
 
 type Sgr = readonly [open: string, close: string];

@@ -1,4 +1,7 @@
-/** The messages between the page, which has the screen and the storage, and its Web Worker, which runs the tutor. */
+/**
+ * The messages between the page, which has the screen and the storage, and its Web Worker, which runs the tutor.
+ * They are tagged by `type`, because some of them are passed on to the course page that embeds the tutor.
+ */
 import type { FollowerReport, SpeakerPosition } from '../tutor/present/room.ts';
 import type { Link } from './link.ts';
 

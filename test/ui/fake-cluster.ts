@@ -5,7 +5,7 @@ import type { TraceRow } from '../../src/cluster/observe/trace.ts';
 import { FAULTS } from '../../src/cluster/world.ts';
 import type { TrafficView } from '../../src/tutor/cluster/traffic-view.ts';
 import { arrange } from '../../src/tutor/lessons/lesson-order.ts';
-import { plainLink, untold } from '../../src/tutor/pictures/picture.ts';
+import { plainLink, unrevealed } from '../../src/tutor/pictures/picture.ts';
 import { createEditor } from '../../src/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../src/tutor/shell/scrollback.ts';
 import { createState, type TutorState } from '../../src/tutor/state.ts';
@@ -401,8 +401,8 @@ export const fakeLesson: LessonView = {
     language: 'en',
     chains: [
       [
-        { ...untold, kind: '', name: 'client', detail: '', link: plainLink },
-        { ...untold, kind: '', name: 'etcd', detail: 'term 3', id: 'cp-1/etcd' },
+        { ...unrevealed, kind: '', name: 'client', detail: '', link: plainLink },
+        { ...unrevealed, kind: '', name: 'etcd', detail: 'term 3', id: 'cp-1/etcd' },
       ],
     ],
   },

@@ -140,7 +140,7 @@ export function drive(
   const press = (...names: readonly string[]) =>
     app.input(
       names.map((name) => ({
-        type: 'key',
+        kind: 'key',
         name: name === ' ' ? 'space' : name,
         text: [...name].length === 1 ? name : '',
       })),
@@ -166,8 +166,8 @@ export function drive(
       if (row < 0) throw new Error(`no ${text} on the screen:\n${rows.join('\n')}`);
       const cell = { row, column: rows[row]!.indexOf(text) };
       app.input([
-        { type: 'press', ...cell },
-        { type: 'release', ...cell },
+        { kind: 'press', ...cell },
+        { kind: 'release', ...cell },
       ]);
     },
     settled,

@@ -67,7 +67,7 @@ export const runNotes = withPlainOutput(async (parsed, context) => {
   return new Promise((resolve) => {
     listenForKeys(device, (inputs) => {
       for (const input of inputs) {
-        if (input.type !== 'key') continue;
+        if (input.kind !== 'key') continue;
         if (input.name === 'ctrl+z') device.suspend();
         if (!['q', 'esc', 'ctrl+c', 'ctrl+q'].includes(input.name)) continue;
         device.leave();

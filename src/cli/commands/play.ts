@@ -42,7 +42,7 @@ export const runPlay: CommandRun = async (parsed, context) => {
   const player = createPlayer(recording, device.write, () => {});
   listenForKeys(device, (inputs) => {
     for (const input of inputs) {
-      if (input.type !== 'key') continue;
+      if (input.kind !== 'key') continue;
       if (forwardKeys.includes(input.name)) player.forward();
       if (backKeys.includes(input.name)) player.back();
       if (input.name === 'ctrl+z') device.suspend();

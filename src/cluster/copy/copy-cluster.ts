@@ -60,14 +60,14 @@ export function copyCluster(content: string | DumpFolder, options: CopyOptions =
   const failed = new Set<string>();
   for (let trial = 1; ; trial++) {
     const dump = createDump(read);
-    const untold = specOf(dump, options, failed);
-    const taken = untold.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
+    const withoutNotice = specOf(dump, options, failed);
+    const taken = withoutNotice.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
     if (taken !== undefined)
       return {
         ok: false,
         errors: [`the simulation has its own machine "${taken.name}"; rename that node in the dump`],
       };
-    const copy = withNotice(untold, dump, options);
+    const copy = withNotice(withoutNotice, dump, options);
     const failing = bootOnTrial(copy.spec);
     if (failing === undefined)
       return {
@@ -77,11 +77,11 @@ export function copyCluster(content: string | DumpFolder, options: CopyOptions =
         ],
       };
     if (failing.length === 0) return copy;
-    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in untold.copy.standIns));
+    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in withoutNotice.copy.standIns));
     for (const key of more) failed.add(key);
     if (more.length > 0 && trial < MOST_TRIALS) continue;
     for (const pod of failing) note(dump, 'failing', nameOf(pod));
-    return withNotice(untold, dump, options);
+    return withNotice(withoutNotice, dump, options);
   }
 }
 

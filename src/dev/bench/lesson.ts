@@ -30,7 +30,7 @@ export const lessonBenchmarks: readonly Benchmark[] = [
     what: 'CPU time from a typed letter to its frame in a lesson at 120×40; 95th percentile.',
     async run() {
       const ms = await inLesson((tutor, written) =>
-        slowKeyMs(() => tutor.input([{ type: 'key', name: 'k', text: 'k' }]), written),
+        slowKeyMs(() => tutor.input([{ kind: 'key', name: 'k', text: 'k' }]), written),
       );
       return atMost('lesson-key', ms, 'ms CPU', 25);
     },

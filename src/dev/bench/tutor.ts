@@ -26,7 +26,7 @@ async function measureKeys(): Promise<number> {
   stopClock();
   const press = () => {
     cluster.pass(passEveryMs, passBudgetMs);
-    app.input([{ type: 'key', name: 'tab', text: '' }]);
+    app.input([{ kind: 'key', name: 'tab', text: '' }]);
   };
   return slowKeyMs(press, written).finally(close);
 }

@@ -52,8 +52,8 @@ async function objectOn(kubectl: Kubectl, target: string): Promise<KubeObject | 
   return found.trim() === '' ? undefined : (JSON.parse(found) as KubeObject);
 }
 
-async function isAllowed(kubectl: Kubectl, asked: Parameters<typeof accessReview>[0]): Promise<boolean> {
-  const { path, body } = accessReview(asked);
+async function isAllowed(kubectl: Kubectl, access: Parameters<typeof accessReview>[0]): Promise<boolean> {
+  const { path, body } = accessReview(access);
   return (
     at(JSON.parse(await kubectl(['create', '--raw', path, '-f', '-'], JSON.stringify(body))), 'status', 'allowed') ===
     true

@@ -73,7 +73,7 @@ export function createClusterReader(shown: () => World, taskNow: () => TaskView 
         world.spec.machines !== 'bare' || state.hosts.get(name)?.files.has('/var/lib/kubelet/config.yaml') === true;
       const parts = expected.map((program): PartView => {
         const id = `${name}/${program}`;
-        if (isSecret) return { id, name: program, host: name, health: 'untold', state: '' };
+        if (isSecret) return { id, name: program, host: name, health: 'unrevealed', state: '' };
         const part = partView(name, program, running.get(id), isPowered, isExpected && (!isYoung || known.has(id)));
         if (program === 'kube-apiserver' && part.health === 'good' && !isYoung && refuses(world, running.get(id)))
           return { ...part, health: 'broken', state: 'refuses' };
@@ -199,7 +199,7 @@ export function partView(
 }
 
 function balancerHealth(isPowered: boolean, isSecret: boolean): Pick<NodeView, 'health' | 'state'> {
-  if (isSecret) return { health: 'untold', state: '' };
+  if (isSecret) return { health: 'unrevealed', state: '' };
   return isPowered ? { health: 'good', state: 'up' } : { health: 'off', state: 'powered off' };
 }
 
@@ -248,7 +248,7 @@ function phaseView({ metadata, spec, status }: Pod): PodView {
     namespace: metadata.namespace ?? '',
     name: metadata.name,
     node: spec?.nodeName ?? '',
-    health: 'untold',
+    health: 'unrevealed',
     state: metadata.deletionTimestamp === undefined ? (status?.phase ?? 'Pending') : 'Terminating',
     ready: '',
     restarts: 0,

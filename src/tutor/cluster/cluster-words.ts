@@ -13,7 +13,7 @@ export function describeCluster(view: ClusterView, text: Text, isWhole: boolean)
   const nodes = view.nodes.filter(({ health }) => isWhole || !isPlain(health));
   const parts = view.nodes
     .flatMap((node) => node.parts)
-    .filter(({ health }) => (isWhole && health !== 'untold') || health === 'broken');
+    .filter(({ health }) => (isWhole && health !== 'unrevealed') || health === 'broken');
   const pods = view.pods.filter(({ health }) => isWhole || (!isPlain(health) && health !== 'off'));
   const isWell = view.task?.isOpen !== true && nodes.length + parts.length + pods.length === 0;
   return [

@@ -40,7 +40,7 @@ export interface TypedCommand {
 
 interface Branch extends BranchView {
   readonly world: World;
-  readonly told: readonly MarkView[];
+  readonly pastMarks: readonly MarkView[];
   readonly commands: readonly TypedCommand[];
 }
 
@@ -57,7 +57,7 @@ export function createHistory(
 ): History {
   const reader = createTraceReader();
   /** Marks from components and the lesson; those of faults and commands are derived from the input log. */
-  let told: MarkView[] = [];
+  let pastMarks: MarkView[] = [];
   let commands: TypedCommand[] = [...earlier];
   let others: Branch[] = [];
   /** Marks from the lesson since the last `catchUp`. */
@@ -85,7 +85,7 @@ export function createHistory(
   const forget = () => {
     const rewind = rewound();
     if (!rewind) return;
-    told = told.filter(({ atUs }) => atUs <= rewind.atUs);
+    pastMarks = pastMarks.filter(({ atUs }) => atUs <= rewind.atUs);
     noted = noted.filter(({ atUs }) => atUs <= rewind.atUs);
     commands = commands.filter(({ atUs, inputs }) => atUs <= rewind.atUs && inputs <= rewind.inputs);
     reader.skip(world.kernel.trace);
@@ -95,7 +95,7 @@ export function createHistory(
     endUs: world.now,
     forkedAtUs: lookingAtUs ?? world.now,
     world: world.fork(),
-    told,
+    pastMarks,
     commands,
   });
   const turnTo = (next: World) => {
@@ -138,9 +138,9 @@ export function createHistory(
     },
     marks() {
       forget();
-      const key = `${told.length} ${world.inputs.length} ${commands.length}`;
+      const key = `${pastMarks.length} ${world.inputs.length} ${commands.length}`;
       if (cached?.key !== key) {
-        const all = [...told, ...faultMarks(world), ...commandMarks(world, commands)];
+        const all = [...pastMarks, ...faultMarks(world), ...commandMarks(world, commands)];
         cached = { key, marks: all.filter(({ atUs }) => atUs >= earliestUs).sort((a, b) => a.atUs - b.atUs) };
       }
       return cached.marks;
@@ -166,7 +166,7 @@ export function createHistory(
       const left = { ...present(), forkedAtUs: other.forkedAtUs };
       others = [left, ...others.filter((each) => each !== other)];
       turnTo(other.world);
-      told = [...other.told];
+      pastMarks = [...other.pastMarks];
       commands = [...other.commands];
     },
     note(kind, what) {
@@ -184,10 +184,10 @@ export function createHistory(
         ...reader.read(world.kernel.trace).flatMap((row) => milestonesOf(row, world.kernel.state)),
       ];
       noted.length = 0;
-      told.push(...fresh);
-      if (told.length > markLimit) {
-        const pods = told.length - markLimit / 2;
-        told = told.filter(({ kind }, index) => kind !== 'pod' || index >= pods).slice(-markLimit);
+      pastMarks.push(...fresh);
+      if (pastMarks.length > markLimit) {
+        const pods = pastMarks.length - markLimit / 2;
+        pastMarks = pastMarks.filter(({ kind }, index) => kind !== 'pod' || index >= pods).slice(-markLimit);
       }
       return fresh[0];
     },

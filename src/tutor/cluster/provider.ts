@@ -104,19 +104,19 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     untilKeepingMs = keepingShare * (performance.now() - start);
   };
   /** The last trace rows, kept because a quiet cluster may send nothing for minutes. */
-  let told: { readonly of: World; readonly byCount: Map<number, readonly TraceRow[]> } | undefined;
+  let traceCache: { readonly of: World; readonly byCount: Map<number, readonly TraceRow[]> } | undefined;
   const recentRows = (shown: World, count: number): readonly TraceRow[] => {
-    if (told?.of !== shown) told = { of: shown, byCount: new Map() };
+    if (traceCache?.of !== shown) traceCache = { of: shown, byCount: new Map() };
     const rows = traceRowsOf(shown, count);
-    const before = told.byCount.get(count);
+    const before = traceCache.byCount.get(count);
     const [newest, known] = [rows.at(-1), before?.at(-1)];
     if (before && (!newest || (newest.atUs === known?.atUs && newest.what === known.what))) return before;
-    told.byCount.set(count, rows);
+    traceCache.byCount.set(count, rows);
     return rows;
   };
   /** Call after the world was rewound or replaced. */
   const onWorldChanged = () => {
-    told = undefined;
+    traceCache = undefined;
     isPaused = true;
     seeking = undefined;
     stopAtUs = undefined;
@@ -175,7 +175,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     processes(host) {
       const processes = processesOf(history.shown.kernel.state, host);
       return options.task?.().isSecret === true
-        ? processes.map((process) => ({ ...process, health: 'untold', state: '' }))
+        ? processes.map((process) => ({ ...process, health: 'unrevealed', state: '' }))
         : processes;
     },
     traffic: () => traffic.view(isPaused ? 0 : speed),

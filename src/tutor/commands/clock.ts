@@ -57,8 +57,8 @@ export function clockCommands(session: Session) {
       const wasRunning = !session.cluster.clock().isPaused;
       session.cluster.step();
       const last = session.cluster.trace(1)[0];
-      const said = last ? `${formatMoment(last.atUs)} ${last.from} → ${last.to}: ${last.what}` : '';
-      session.say([said, wasRunning ? howToResume() : ''].filter((part) => part !== '').join(' · '));
+      const lastRow = last ? `${formatMoment(last.atUs)} ${last.from} → ${last.to}: ${last.what}` : '';
+      session.say([lastRow, wasRunning ? howToResume() : ''].filter((part) => part !== '').join(' · '));
     },
   };
 }

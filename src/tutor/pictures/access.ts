@@ -4,7 +4,7 @@ import { rulesAllow } from '../../cluster/observe/components.ts';
 import type { RbacSubject, RoleBindingObject } from '../../k8s/api/types.ts';
 import type { Predicate } from '../../lessons/lesson.ts';
 import { box, broken, good, idOf, named, type PictureContext } from './context.ts';
-import { type Box, plainLink, type State, untold } from './picture.ts';
+import { type Box, plainLink, type State, unrevealed } from './picture.ts';
 
 export function accessChain(context: PictureContext, goal: Extract<Predicate, { kind: 'canI' }>): Box[] {
   const { words, isSecret } = context;
@@ -38,14 +38,14 @@ export function accessChain(context: PictureContext, goal: Extract<Predicate, { 
   const what = box('', `${verb} ${path}`, { ...verdict, detail: words.inNamespace(namespace) });
   if (isSecret) return [who, box('', 'RBAC'), what];
   // A right that must not be there lacks nothing.
-  const lack = (word: string) => (goal.allowed ? broken(word) : untold);
+  const lack = (word: string) => (goal.allowed ? broken(word) : unrevealed);
   if (!binding) return [who, box('', 'RoleBinding', lack(words.noneFor(account ?? user))), box('', 'Role'), what];
   const { kind, name } = binding.roleRef;
   return [
     who,
     box('', binding.kind, { id: idOf(binding), detail: binding.metadata.name }),
     role
-      ? box('', kind, { id: idOf(role), detail: name, link: link(allows ? untold : lack(words.noRule)) })
+      ? box('', kind, { id: idOf(role), detail: name, link: link(allows ? unrevealed : lack(words.noRule)) })
       : box('', kind, { ...lack(words.missing), detail: name }),
     what,
   ];

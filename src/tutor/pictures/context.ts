@@ -8,7 +8,7 @@ import { checkPassive } from '../../lessons/goals/goals.ts';
 import { isPassive, type Lesson, type Predicate } from '../../lessons/lesson.ts';
 import type { RunState } from '../../lessons/run.ts';
 import { subjectId } from '../xray/subjects.ts';
-import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
+import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
 import { type Words, wordsIn } from './words.ts';
 
 export interface PictureOptions {
@@ -124,13 +124,13 @@ export const absent = ({ isBuilding, words }: PictureContext): State => (isBuild
 
 /** The first state that is a trouble, else the first that says anything. */
 export function worstOf(...states: readonly (State | false | undefined)[]): State {
-  const told = states.filter((state): state is State => !!state && state.health !== 'untold');
-  return told.find(isTrouble) ?? told[0] ?? untold;
+  const revealed = states.filter((state): state is State => !!state && state.health !== 'unrevealed');
+  return revealed.find(isTrouble) ?? revealed[0] ?? unrevealed;
 }
 
 /** A box without a state, linked to the next one. */
 export function box(kind: string, name: string, rest: Partial<Box> = {}): Box {
-  return { kind, name, detail: '', ...untold, link: plainLink, ...rest };
+  return { kind, name, detail: '', ...unrevealed, link: plainLink, ...rest };
 }
 
 export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: unknown): Item | undefined {

@@ -8,7 +8,7 @@ import { allHostsOf, type World } from '../../cluster/world.ts';
 import { partView } from '../cluster/cluster-view.ts';
 import type { Health } from '../view.ts';
 import { box, broken, good, isUnmet, type PictureContext, take, warning, worstOf } from './context.ts';
-import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
+import { type Box, type Link, plainLink, type State, unrevealed } from './picture.ts';
 import { selects } from './workloads.ts';
 
 export function controlPlaneHosts({ spec }: World): string[] {
@@ -86,7 +86,7 @@ export function watchChain(context: PictureContext): Box[] {
     }
   const watch = (program: string, direction: Link['direction']): Link => ({
     direction,
-    ...(isSecret ? untold : watching.has(program) ? good(words.watches) : broken(words.noWatch)),
+    ...(isSecret ? unrevealed : watching.has(program) ? good(words.watches) : broken(words.noWatch)),
   });
   return [
     { ...componentBox(context, 'kube-scheduler', 'scheduler'), link: watch('kube-scheduler', 'forward') },
@@ -151,7 +151,7 @@ export function etcdBoxes(context: PictureContext, unit?: string): [Box, ...Box[
   return [box(unit === undefined ? '' : 'etcd', unit ?? 'etcd', { ...whole, id, facts, link: undefined }), ...boxes];
 }
 
-const peerLink: Link = { ...untold, direction: 'both' };
+const peerLink: Link = { ...unrevealed, direction: 'both' };
 
 /** The keys of etcd that the goals are about. */
 export function keysBox(context: PictureContext): Box {

@@ -5,7 +5,7 @@ import { isTrue } from '../../cluster/observe/objects.ts';
 import { allHostsOf, type World } from '../../cluster/world.ts';
 import { box, broken, good, named, type PictureContext, warning } from './context.ts';
 import { controlPlaneHosts } from './control-plane.ts';
-import { type Box, type Link, plainLink, type State, untold } from './picture.ts';
+import { type Box, type Link, plainLink, type State, unrevealed } from './picture.ts';
 
 const backLink: Link = { ...plainLink, direction: 'back' };
 const absent = (word: string): State => ({ health: 'off', word });
@@ -50,7 +50,7 @@ export function podNetworkChain({ words, world, isSecret }: PictureContext): Box
       : unreached.length > 0
         ? warning(words.noRouteTo(unreached.map((other) => other.host).join(', ')))
         : good(words.hasRoutes);
-    return box(range ? host : '', range ?? host, { ...(isSecret ? untold : state), link: undefined });
+    return box(range ? host : '', range ?? host, { ...(isSecret ? unrevealed : state), link: undefined });
   });
 }
 
@@ -63,7 +63,7 @@ function programOn(
   host: string,
   program: string,
 ): Pick<Box, 'health' | 'word' | 'id'> {
-  if (isSecret) return untold;
+  if (isSecret) return unrevealed;
   const process = processesOn(world, host).find((each) => each.program === program);
   if (process !== undefined) return { ...good(words.up), id: process.id };
   return isUnitStarted(world.kernel, host, program) ? broken(words.exits) : absent(words.notStarted);

@@ -8,7 +8,7 @@ import { firstUntoleratedTaint } from '../../k8s/api/pods/tolerations.ts';
 import type { Node, Pod } from '../../k8s/api/types.ts';
 import { box, broken, good, isUnmet, named, type PictureContext, take, warning, worstOf } from './context.ts';
 import { objectBox } from './objects.ts';
-import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
+import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
 import { type PodGroup, podState } from './workloads.ts';
 
 /** More nodes than this are drawn only if something is wrong with them. */
@@ -101,7 +101,7 @@ function obstacleOn(context: PictureContext, node: Node, pod: Pod): State {
   if (firstUntoleratedTaint(node, pod.spec.tolerations, false)) return broken('taint');
   if (!matchesRequiredNodeAffinity(pod.spec, node)) return broken(words.otherLabels);
   const short = shortOn(context, node, pod);
-  return short ? broken(words.free(short.format(Math.max(0, short.free)))) : untold;
+  return short ? broken(words.free(short.format(Math.max(0, short.free)))) : unrevealed;
 }
 
 function shortOn(context: PictureContext, node: Node, pod: Pod) {

@@ -22,7 +22,7 @@ import {
   valueAt,
   worstOf,
 } from './context.ts';
-import { type Box, plainLink, type State, untold } from './picture.ts';
+import { type Box, plainLink, type State, unrevealed } from './picture.ts';
 
 const shortKinds: Readonly<Record<string, string>> = {
   CertificateSigningRequest: 'CSR',
@@ -85,7 +85,7 @@ function statusOf({ isSecret, words }: PictureContext, object: KubeObject): Stat
   if (failed) return broken((isSecret ? '' : textAt(failed, 'reason')) || words.not(textAt(failed, 'type')));
   const phase = textAt(object, 'status.phase');
   if (phase !== '') return /^(Active|Available|Bound|Running)$/.test(phase) ? good(phase) : broken(phase);
-  return conditions.length > 0 ? good(textAt(conditions.at(-1), 'type')) : untold;
+  return conditions.length > 0 ? good(textAt(conditions.at(-1), 'type')) : unrevealed;
 }
 
 function detailOf(context: PictureContext, object: KubeObject, own: string | undefined): string {

@@ -36,7 +36,7 @@ export interface Requests {
 /** Boxes from left to right. */
 export type Chain = readonly Box[];
 
-/** `word` names the state, and is empty exactly if `health` is `untold`: there is no state, or it is not known or not revealed yet. */
+/** `word` names the state, and is empty exactly if `health` is `unrevealed`: there is no state, or it is not known or not revealed yet. */
 export interface State {
   readonly health: Health;
   readonly word: string;
@@ -63,12 +63,12 @@ export interface Link extends State {
   readonly direction: 'forward' | 'back' | 'both';
 }
 
-export const untold: State = { health: 'untold', word: '' };
-export const plainLink: Link = { ...untold, direction: 'forward' };
+export const unrevealed: State = { health: 'unrevealed', word: '' };
+export const plainLink: Link = { ...unrevealed, direction: 'forward' };
 
 /** Whether the state is not as it should be. `off` is no trouble: a finished pod, a workload scaled to zero. */
 export function isTrouble(state: Pick<State, 'health'> | undefined): boolean {
-  return state !== undefined && state.health !== 'good' && state.health !== 'untold' && state.health !== 'off';
+  return state !== undefined && state.health !== 'good' && state.health !== 'unrevealed' && state.health !== 'off';
 }
 
 export function hasTrouble(chain: Chain): boolean {

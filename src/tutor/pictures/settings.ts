@@ -18,7 +18,7 @@ import {
   valueAt,
   warning,
 } from './context.ts';
-import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
+import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
 import { groupOf, type PodGroup, podState, selects } from './workloads.ts';
 
 /** The pods of a namespace side by side, each with its labels. */
@@ -26,7 +26,7 @@ export function labelBoxes(context: PictureContext, namespace: string): Box[] {
   return context.all('Pod', namespace).map((pod) => {
     const state = podState(context, pod);
     return box('pod', pod.metadata.name, {
-      ...(isTrouble(state) ? state : untold),
+      ...(isTrouble(state) ? state : unrevealed),
       id: idOf(pod),
       detail: pairsAt(pod, 'metadata.labels') || context.words.noLabels,
       link: undefined,

@@ -19,7 +19,7 @@ import {
   worstOf,
 } from './context.ts';
 import { objectBox } from './objects.ts';
-import { type Box, isTrouble, plainLink, type State, untold } from './picture.ts';
+import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
 import { groupOf, podBox, podsBox } from './workloads.ts';
 
 /** A pod or machine. Its link shows the first goal not yet drawn that sends a request from it. A caller's own state is told only if it is a trouble. */
@@ -33,12 +33,12 @@ export function clientBox(context: PictureContext, from: string, isCaller = fals
   const client =
     isTrouble(own) || !(goal || isCaller)
       ? own
-      : { ...own, ...untold, kind: '', ...(context.isBuilding && { detail: '' }) };
+      : { ...own, ...unrevealed, kind: '', ...(context.isBuilding && { detail: '' }) };
   return { ...client, link: { ...plainLink, ...(goal && requestState(context, goal)) } };
 }
 
 function requestState({ words, isSecret }: PictureContext, { predicate, isMet, detail }: Verdict): State {
-  if (isMet === undefined) return untold;
+  if (isMet === undefined) return unrevealed;
   if (predicate.kind === 'reach' && predicate.status === 0)
     return isMet ? good(words.blocked) : broken(words.getsThrough);
   if (isMet) return good(words.answers);

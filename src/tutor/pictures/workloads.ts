@@ -22,7 +22,7 @@ import {
   worstOf,
 } from './context.ts';
 import { objectBox } from './objects.ts';
-import { type Box, isTrouble, type State, untold } from './picture.ts';
+import { type Box, isTrouble, type State, unrevealed } from './picture.ts';
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 
@@ -115,7 +115,7 @@ export function workloadChain(context: PictureContext, entry: string, withReplic
 }
 
 function workloadState({ words }: PictureContext, workload: Workload, wanted: number): State {
-  if (workload.kind === 'CronJob') return untold;
+  if (workload.kind === 'CronJob') return unrevealed;
   if (workload.kind === 'Job') {
     const end = workload.status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed')?.type;
     return end === undefined ? { health: 'working', word: 'Running' } : (end === 'Failed' ? broken : good)(end);

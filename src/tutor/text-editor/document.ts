@@ -13,7 +13,7 @@ interface Edit {
 }
 
 /** What the foot asks for: whether to save before leaving, a text to find, or a vi command after Esc and a colon. */
-type Prompt = { readonly type: 'leave' } | { readonly type: 'search' | 'vi'; readonly typed: string };
+type Prompt = { readonly kind: 'leave' } | { readonly kind: 'search' | 'vi'; readonly typed: string };
 
 export interface TextDocument {
   readonly path: string;
@@ -84,7 +84,7 @@ export function pressInDocument(document: TextDocument, key: Key, rows: number):
 /** Inserts the text as it is, without indenting it. */
 export function pasteInDocument(document: TextDocument, pasted: string): TextDocument {
   const { prompt, closed } = document;
-  if (closed || prompt?.type === 'leave') return document;
+  if (closed || prompt?.kind === 'leave') return document;
   // Terminals send a pasted line break as CR.
   const text = pasted.replace(/\r\n?/g, '\n');
   if (prompt) return { ...document, prompt: { ...prompt, typed: prompt.typed + text.split('\n', 1).join('') } };
@@ -132,7 +132,7 @@ type Action = (document: TextDocument, rows: number) => TextDocument;
 const bindings: readonly (readonly [keys: string, action: Action])[] = [
   ['ctrl+s ctrl+o', save],
   ['ctrl+x ctrl+c ctrl+q esc', leave],
-  ['ctrl+w ctrl+f', (document) => ({ ...document, prompt: { type: 'search', typed: '' } })],
+  ['ctrl+w ctrl+f', (document) => ({ ...document, prompt: { kind: 'search', typed: '' } })],
   ['alt+w', (document) => search(document, document.searched)],
   // Esc and a colon in quick succession arrive as one key.
   ['alt+:', startViCommand],
@@ -168,20 +168,20 @@ function press(document: TextDocument, key: Key, rows: number): TextDocument {
 function answer(asking: TextDocument, prompt: Prompt, { name, text }: Key): TextDocument {
   const document = { ...asking, prompt: undefined };
   if (name === 'esc' || name === 'ctrl+c') return document;
-  if (prompt.type === 'leave') {
+  if (prompt.kind === 'leave') {
     if (/^([ys]|ctrl\+[so])$/i.test(name)) return close(save(document));
     if (/^n$/i.test(name)) return close(document);
     return name === ':' || name === 'alt+:' ? startViCommand(document) : asking;
   }
   if (name === 'enter')
-    return prompt.type === 'vi' ? runViCommand(document, prompt.typed) : search(document, prompt.typed);
+    return prompt.kind === 'vi' ? runViCommand(document, prompt.typed) : search(document, prompt.typed);
   if (['ctrl+s', 'ctrl+o', 'ctrl+x'].includes(name)) return press(document, { name, text }, 0);
   const typed = name === 'backspace' ? prompt.typed.replace(/.$/su, '') : prompt.typed + text;
   return { ...document, prompt: { ...prompt, typed } };
 }
 
 function startViCommand(document: TextDocument): TextDocument {
-  return { ...document, prompt: { type: 'vi', typed: '' } };
+  return { ...document, prompt: { kind: 'vi', typed: '' } };
 }
 
 /** An unknown command is treated like `:q`, which asks before it discards anything. */
@@ -197,7 +197,7 @@ function save(document: TextDocument): TextDocument {
 }
 
 function leave(document: TextDocument): TextDocument {
-  return isModified(document) ? { ...document, prompt: { type: 'leave' } } : close(document);
+  return isModified(document) ? { ...document, prompt: { kind: 'leave' } } : close(document);
 }
 
 function close(document: TextDocument): TextDocument {

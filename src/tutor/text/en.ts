@@ -127,7 +127,7 @@ export const en = {
       broken: 'broken',
       off: 'off',
       unknown: 'unknown',
-      untold: 'for you to find out',
+      unrevealed: 'for you to find out',
     },
   },
   present: presentEnglish,

@@ -135,7 +135,7 @@ export const es: Text = {
       broken: 'roto',
       off: 'apagado',
       unknown: 'no se sabe',
-      untold: 'por averiguar',
+      unrevealed: 'por averiguar',
     },
   },
   present: presentSpanish,

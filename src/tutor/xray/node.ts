@@ -54,7 +54,7 @@ export function nodeTabOf(state: KernelState, node: Node & KubeObject): NodeTab 
   const { name } = node.metadata;
   const nowMs = wallMs(state, 'cp-1');
   const pods = (objectsOf(state, 'pods') as (Pod & KubeObject)[]).filter(({ spec }) => spec.nodeName === name);
-  const asked = pods.filter((pod) => !isOver(pod)).map(({ spec }) => podRequests(spec));
+  const podsRequests = pods.filter((pod) => !isOver(pod)).map(({ spec }) => podRequests(spec));
   const renewed = (objectNamed(state, `lease/kube-node-lease/${name}`) as { spec?: { renewTime?: string } } | undefined)
     ?.spec?.renewTime;
   const renewedUs = parseMicroTime(renewed);
@@ -76,7 +76,8 @@ export function nodeTabOf(state: KernelState, node: Node & KubeObject): NodeTab 
     leaseRenewedUs: renewedUs === undefined ? undefined : nowMs * 1_000 - renewedUs,
     resources: shownResources.map((resource) => {
       const allocatable = String(node.status?.allocatable?.[resource] ?? '0');
-      const sum = resource === 'pods' ? asked.length : asked.reduce((all, each) => all + (each[resource] ?? 0), 0);
+      const sum =
+        resource === 'pods' ? podsRequests.length : podsRequests.reduce((all, each) => all + (each[resource] ?? 0), 0);
       const has = resourceBaseUnits(resource, allocatable);
       return {
         name: resource,

@@ -111,14 +111,14 @@ export function createInput(
     const { message, width, height } = session.state;
     if (message !== '') session.send({ type: 'say', message: '' });
     if (width < smallestScreen.width || height < smallestScreen.height) {
-      if (input.type === 'key' && ['q', 'ctrl+c', 'ctrl+q'].includes(input.name)) session.give('quit', input.name);
-    } else if (input.type === 'key') press(input.name, input.text);
-    else if (input.type === 'paste') paste(input.text);
-    else if (input.type === 'pasteTooLong')
+      if (input.kind === 'key' && ['q', 'ctrl+c', 'ctrl+q'].includes(input.name)) session.give('quit', input.name);
+    } else if (input.kind === 'key') press(input.name, input.text);
+    else if (input.kind === 'paste') paste(input.text);
+    else if (input.kind === 'pasteTooLong')
       session.say(session.text().shell.pasteTooLong(sizeOf(input.size), sizeOf(pasteLimit)));
-    else if (input.type === 'wheel') scroll(input.rows);
+    else if (input.kind === 'wheel') scroll(input.rows);
     // A click on a message only removes it.
-    else if (input.type === 'press') pressedAt = message !== '' && input.row >= height - 1 ? undefined : input;
+    else if (input.kind === 'press') pressedAt = message !== '' && input.row >= height - 1 ? undefined : input;
     else release(input.row, input.column);
   };
 }

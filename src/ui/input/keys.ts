@@ -3,13 +3,13 @@
  * Input may be split anywhere: an incomplete escape sequence is kept until its end arrives. A lone Esc is recognized when nothing follows.
  */
 export type Input =
-  | { readonly type: 'key'; readonly name: string; readonly text: string }
-  | { readonly type: 'paste'; readonly text: string }
-  | { readonly type: 'pasteTooLong'; readonly size: number }
+  | { readonly kind: 'key'; readonly name: string; readonly text: string }
+  | { readonly kind: 'paste'; readonly text: string }
+  | { readonly kind: 'pasteTooLong'; readonly size: number }
   /** The left button of the mouse, at a cell counted from 0. */
-  | { readonly type: 'press' | 'release'; readonly row: number; readonly column: number }
+  | { readonly kind: 'press' | 'release'; readonly row: number; readonly column: number }
   /** Positive is down. */
-  | { readonly type: 'wheel'; readonly rows: number };
+  | { readonly kind: 'wheel'; readonly rows: number };
 
 /** Maximum length of a paste in characters; the rest is discarded. */
 export const pasteLimit = 64 * 1024;
@@ -87,7 +87,7 @@ export function createKeyReader(): KeyReader {
     const size = pastedSize;
     pasted = undefined;
     pastedSize = 0;
-    const input: Input = size > pasteLimit ? { type: 'pasteTooLong', size } : { type: 'paste', text: whole };
+    const input: Input = size > pasteLimit ? { kind: 'pasteTooLong', size } : { kind: 'paste', text: whole };
     return { rest: text.slice(end + pasteEnd.length), inputs: [input] };
   };
 
@@ -200,8 +200,8 @@ function nameOf(sequence: string): Input | undefined {
 
 /** @param button  as in xterm's SGR mouse mode: 0 is the left one, 64 and 65 are the wheel */
 function mouseInput(button: number, row: number, column: number, isDown: boolean): Input | undefined {
-  if (button === 64 || button === 65) return { type: 'wheel', rows: button === 64 ? -wheelRows : wheelRows };
-  return button === 0 ? { type: isDown ? 'press' : 'release', row, column } : undefined;
+  if (button === 64 || button === 65) return { kind: 'wheel', rows: button === 64 ? -wheelRows : wheelRows };
+  return button === 0 ? { kind: isDown ? 'press' : 'release', row, column } : undefined;
 }
 
 /** xterm's modifier parameter is 1 plus a bit set: 1 shift, 2 alt, 4 control. */
@@ -218,13 +218,13 @@ function plainKey(character: string): Input {
   if (code === 0) return key('ctrl+space');
   if (code < 0x1b) return key(`ctrl+${String.fromCharCode(code + 0x60)}`);
   if (code < 0x20) return key(`ctrl+${String.fromCharCode(code + 0x40).toLowerCase()}`);
-  return { type: 'key', name: character === ' ' ? 'space' : character, text: character };
+  return { kind: 'key', name: character === ' ' ? 'space' : character, text: character };
 }
 
 function withAlt(input: Input): Input {
-  return input.type === 'key' ? { type: 'key', name: `alt+${input.name}`, text: '' } : input;
+  return input.kind === 'key' ? { kind: 'key', name: `alt+${input.name}`, text: '' } : input;
 }
 
 function key(name: string): Input {
-  return { type: 'key', name, text: '' };
+  return { kind: 'key', name, text: '' };
 }

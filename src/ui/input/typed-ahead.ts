@@ -17,13 +17,13 @@ export interface TypedAhead {
 export function createTypedAhead(look: () => TutorScene): TypedAhead {
   let waiting: Input[] = [];
   /** A letter that quits only does so at the start; after other text, it belongs to a command. */
-  const isExit = ({ name, text }: Input & { type: 'key' }) =>
+  const isExit = ({ name, text }: Input & { kind: 'key' }) =>
     bindingFor(name, screenContextOf(look()))?.action === 'quit' && (text === '' || waiting.length === 0);
   return {
     holds(input) {
       if (!look().isLoading) return false;
-      if (input.type !== 'key' && input.type !== 'paste') return true;
-      if (input.type === 'key') {
+      if (input.kind !== 'key' && input.kind !== 'paste') return true;
+      if (input.kind === 'key') {
         if (input.name === 'ctrl+c' || input.name === 'esc') waiting = [];
         if (input.name === 'ctrl+c' || input.name === 'ctrl+z' || isExit(input)) return false;
       }

@@ -25,7 +25,7 @@ const severity: Readonly<Record<string, number>> = {
   unknown: 1,
   working: 2,
   good: 3,
-  untold: 3,
+  unrevealed: 3,
   off: 4,
 };
 

@@ -54,7 +54,7 @@ export function podSign({ health, state }: Pick<PodView, 'health' | 'state'>): {
   readonly glyph: string;
   readonly style: Style;
 } {
-  const isUnderWay = health === 'working' || (health === 'untold' && state !== 'Running');
+  const isUnderWay = health === 'working' || (health === 'unrevealed' && state !== 'Running');
   return { glyph: (isUnderWay ? waxing[state] : undefined) ?? glyphs[health], style: healthStyle[health] };
 }
 

@@ -7,7 +7,7 @@ import { inside } from './pane.ts';
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off'];
 /** Legend while the map hides the health of components, before the learner has answered. */
-const secretLegend: readonly Health[] = ['good', 'broken', 'untold'];
+const secretLegend: readonly Health[] = ['good', 'broken', 'unrevealed'];
 /** Minimum width to show the X-ray of the selected part beside the map. */
 const widest = 160;
 

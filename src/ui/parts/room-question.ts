@@ -24,10 +24,10 @@ export function roomQuestionLines(
   const most = Math.max(0, ...counts);
   // A single press may mean the whole audience, so show no count.
   const isCounted = counts.length > 1 || most > 1;
-  const said = options.findIndex(({ id }) => id === mostVoted(question, stage));
+  const mostVotedIndex = options.findIndex(({ id }) => id === mostVoted(question, stage));
   const lines = options.flatMap(({ id, text }, index) => {
     const isAnswer = id === answer;
-    const isWrong = answer !== undefined && !isAnswer && index === said;
+    const isWrong = answer !== undefined && !isAnswer && index === mostVotedIndex;
     const sign = isAnswer ? theme.paint('good', '✓') : isWrong ? theme.paint('bad', '✗') : ' ';
     const rows = composeMarkdown(text, width - 5, theme).map((row) => (isAnswer ? theme.paint('bold', row) : row));
     const count = votes[id] ?? 0;
@@ -43,9 +43,9 @@ export function roomQuestionLines(
   });
   if (answer === undefined)
     return [...lines, ...wrap(words.vote(options.length), width).map((line) => theme.paint('accent', line))];
-  if (said < 0) return lines;
-  const isRight = options[said]?.id === answer;
-  const verdict = isRight ? words.roomWasRight : words.roomSaid(said + 1);
+  if (mostVotedIndex < 0) return lines;
+  const isRight = options[mostVotedIndex]?.id === answer;
+  const verdict = isRight ? words.roomWasRight : words.roomSaid(mostVotedIndex + 1);
   return [...lines, theme.paint(isRight ? 'good' : 'warn', verdict)];
 }
 

@@ -38,11 +38,11 @@ export function composeTrace(
 export function traceLines(rows: readonly TraceRow[], width: number, theme: Theme, text: Text): string[][] {
   const whoWidth = width < columnsFrom ? 0 : Math.min(widestWho, Math.max(...rows.map((row) => cells(who(row, text)))));
   return rows.map((row) => {
-    const said = `${row.kind === 'fault' ? '✗ ' : ''}${neutralise(text.trace.said(row.what)).replaceAll('\n', ' ')}`;
+    const description = `${row.kind === 'fault' ? '✗ ' : ''}${neutralise(text.trace.said(row.what)).replaceAll('\n', ' ')}`;
     const [time, names] = [formatMoment(row.atUs), `${who(row, text)}:`.padEnd(whoWidth + 1)];
     const style = kindStyle[row.kind];
     const paint = (words: string) => (style ? theme.paint(style, words) : words);
-    const [first = '', ...rest] = wrap(`${names} ${said}`, width - time.length - 1).slice(0, mostLines);
+    const [first = '', ...rest] = wrap(`${names} ${description}`, width - time.length - 1).slice(0, mostLines);
     const head = theme.paint('bold', first.slice(0, names.length)) + paint(first.slice(names.length));
     return [
       `${theme.paint('dim', time)} ${head}`,

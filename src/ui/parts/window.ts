@@ -14,7 +14,7 @@ import { inside } from './pane.ts';
 type Entry = readonly [name: string, about: string, other?: string];
 type Section = readonly [title: string, entries: readonly Entry[]];
 
-const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'untold'];
+const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'unrevealed'];
 const widestName = 22;
 
 export function windowLines(scene: Scene): string[] {

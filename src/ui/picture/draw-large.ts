@@ -19,7 +19,7 @@ const signs: Readonly<Record<Health, readonly string[]>> = {
   broken: ['▀█▄ ▄█▀', '  ███  ', '▄█▀ ▀█▄'],
   off: ring,
   unknown: ring,
-  untold: ring,
+  unrevealed: ring,
 };
 
 /** @returns the lines of the first chain with trouble, or else of the first; undefined if it has too many boxes */

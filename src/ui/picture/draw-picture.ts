@@ -242,11 +242,11 @@ function arrow(link: Link, middle: string, theme: Theme): string {
 }
 
 function markOf(link: Link): string {
-  return link.health === 'untold' ? '─' : link.health === 'off' ? '·' : isTrouble(link) ? '✗' : '✓';
+  return link.health === 'unrevealed' ? '─' : link.health === 'off' ? '·' : isTrouble(link) ? '✗' : '✓';
 }
 
 function glyphsOf({ health, members = [] }: Box, { mostMembers }: Sizes, theme: Theme): string {
-  if (health === 'untold') return '';
+  if (health === 'unrevealed') return '';
   const shown = members.length > 0 && members.length <= mostMembers ? members : [health];
   return `${shown.map((each) => theme.glyph(each)).join('')} `;
 }

@@ -41,7 +41,7 @@ export function drawDocument(
     return number + drawLine(text, width - gutter, cursor, document.isYaml, theme);
   });
   const { question, buttons } = footOf(document, width, language);
-  const cursor = document.prompt && document.prompt.type !== 'leave' ? theme.paint('selected', ' ') : ' ';
+  const cursor = document.prompt && document.prompt.kind !== 'leave' ? theme.paint('selected', ' ') : ' ';
   const keys = buttons.map(({ label, word }) => `${theme.paint('heading', label)} ${word}`).join('  ');
   const foot = ` ${question === '' ? '' : `${theme.paint('bold', question)}${cursor} `}${keys}`;
   return block([titleOf(document, width, theme, language), ...block(body, width, height - 2), foot], width, height);
@@ -114,8 +114,8 @@ function titleOf(document: TextDocument, width: number, theme: Theme, language: 
   const { path, notice } = document;
   const words = editorWords[language];
   const isKubectl = path.startsWith('/tmp/kubectl-edit');
-  const said = notice === 'saved' && isKubectl ? words.savedForKubectl : notice && words[notice];
-  const state = ` ${said ?? (isModified(document) ? words.modified : '')} `;
+  const noticeText = notice === 'saved' && isKubectl ? words.savedForKubectl : notice && words[notice];
+  const state = ` ${noticeText ?? (isModified(document) ? words.modified : '')} `;
   const name = cells(path) + cells(state) < width ? path : path.slice(path.lastIndexOf('/') + 1);
   return theme.paint('selected', ends(` ${visible(name.replaceAll('\n', ' '))}`, state, width));
 }
@@ -146,14 +146,14 @@ function footOf({ prompt, searched }: TextDocument, width: number, language: Lan
       control('k', words.cut),
       control('u', words.paste),
     ]);
-  if (prompt.type === 'leave')
+  if (prompt.kind === 'leave')
     return fitting(words.saveFirst, [
       { key: 'y', label: words.yesKey, word: words.yes },
       { key: 'n', label: 'N', word: words.no },
       back,
     ]);
   const last = searched === '' ? '' : ` [${clip(visible(searched), 10)}]`;
-  const label = prompt.type === 'vi' ? ':' : `${words.searchFor}${last}: `;
+  const label = prompt.kind === 'vi' ? ':' : `${words.searchFor}${last}: `;
   const typed = visible(prompt.typed.slice(-width));
   const tail = splitAt(typed, cells(label + typed) + 3 - width)[1];
   return fitting(label + tail, [{ key: 'enter', label: 'Enter', word: words.ok }, back]);

@@ -70,8 +70,8 @@ export function splitQuestion(markdown: string): [string, string] {
   const last = blockTokensOf(markdown).findLast(({ type }) => type !== 'space');
   if (last?.type !== 'paragraph') return [markdown, ''];
   const sentences = sentencesOf(last.raw.trim());
-  const asked = sentences.findLastIndex((sentence) => /\?\W*$/.test(sentence));
-  const first = last.raw.trim().length <= shortParagraph ? 0 : asked < 0 ? sentences.length - 1 : asked;
+  const questionIndex = sentences.findLastIndex((sentence) => /\?\W*$/.test(sentence));
+  const first = last.raw.trim().length <= shortParagraph ? 0 : questionIndex < 0 ? sentences.length - 1 : questionIndex;
   const before = markdown.slice(0, markdown.lastIndexOf(last.raw.trim()));
   return [`${before}${sentences.slice(0, first).join(' ')}`.trim(), sentences.slice(first).join(' ')];
 }

@@ -151,8 +151,8 @@ function topRows(scene: Scene, width: number, pictureRows: number): readonly Row
   const { cluster, lesson, screen, state, text, theme } = scene;
   const { isWide } = geometryOf(scene);
   if (state.isZoomed || pictureRows === 0) return [];
-  const asked = screen === 'talk' ? [state.stage.pane] : [];
-  const wanted = [...asked, ...(isWide ? (lesson?.show ?? []).filter((name) => name !== 'cluster') : [])];
+  const requested = screen === 'talk' ? [state.stage.pane] : [];
+  const wanted = [...requested, ...(isWide ? (lesson?.show ?? []).filter((name) => name !== 'cluster') : [])];
   const height = Math.floor(state.height * (screen === 'sandbox' && !state.isLarge ? 0.28 : 0.4));
   if (wanted.includes('trace')) {
     const { rows } = traceInSight(cluster, state.trace, height);

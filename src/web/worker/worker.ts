@@ -43,11 +43,11 @@ async function run(start: Start): Promise<void> {
   });
   onMessage('tap', ({ row, column }) =>
     tutor.input([
-      { type: 'press', row, column },
-      { type: 'release', row, column },
+      { kind: 'press', row, column },
+      { kind: 'release', row, column },
     ]),
   );
-  onMessage('scroll', ({ rows }) => tutor.input([{ type: 'wheel', rows }]));
+  onMessage('scroll', ({ rows }) => tutor.input([{ kind: 'wheel', rows }]));
   program.onExit((await loading).connect(tutor.remote));
 }
 

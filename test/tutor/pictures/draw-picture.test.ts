@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { expect, test } from 'vitest';
 import { cells, withoutColours } from '../../../src/tutor/line.ts';
-import { type Box, type Chain, type Picture, plainLink, untold } from '../../../src/tutor/pictures/picture.ts';
+import { type Box, type Chain, type Picture, plainLink, unrevealed } from '../../../src/tutor/pictures/picture.ts';
 import type { Health } from '../../../src/tutor/view.ts';
 import { drawPicture } from '../../../src/ui/picture/draw-picture.ts';
 import { asciiLine, createTheme } from '../../../src/ui/theme.ts';
@@ -17,7 +17,7 @@ const sizes = [
   [120, 10],
 ] as const;
 
-const box = (name: string, rest: Partial<Box> = {}): Box => ({ kind: '', name, detail: '', ...untold, ...rest });
+const box = (name: string, rest: Partial<Box> = {}): Box => ({ kind: '', name, detail: '', ...unrevealed, ...rest });
 const failing = (word: string) => ({ ...plainLink, health: 'broken', word }) as const;
 const pictureWith = (...chains: Chain[]): Picture => ({ language: 'en', chains });
 const serviceChain = (name: string): Chain => [
@@ -55,7 +55,7 @@ test('with room for two chains, both get frames', () => {
 
 test('no picture exceeds its room or controls the terminal', () => {
   const text = fc.oneof(fc.string({ unit: 'binary', maxLength: 40 }), fc.constantFrom('', '\x1b[2J\n\t', '日本語'));
-  const health = fc.constantFrom<Health>('good', 'working', 'warning', 'broken', 'off', 'untold');
+  const health = fc.constantFrom<Health>('good', 'working', 'warning', 'broken', 'off', 'unrevealed');
   const direction = fc.constantFrom('forward', 'back', 'both');
   const link = fc.option(fc.record({ health, direction, word: fc.constantFrom('', 'no endpoints') }), {
     nil: undefined,

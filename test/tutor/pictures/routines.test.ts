@@ -19,7 +19,7 @@ test('a Service shows its selector beside the labels only after the secret, and 
   expect(await says(lesson, true)).not.toMatch(/wbe|refused/);
   expect(await says(lesson)).toMatch(/refused.*selector app=wbe.*no endpoints.*label app=web/);
   const [untested] = pictureOf(world, lesson, { isSecret: false, language: 'en', goals: {} }).chains;
-  expect(untested?.[0]?.link).toMatchObject({ health: 'untold' });
+  expect(untested?.[0]?.link).toMatchObject({ health: 'unrevealed' });
   await run('kubectl set selector service web app=web');
   expect(await says(lesson)).toMatch(/answers.*2 endpoints/);
   expect(await says(lesson)).not.toContain('Problem');
@@ -156,7 +156,7 @@ test('every entry is drawn when objects are gone and the control plane is down',
       const lesson = lessonWith([reach, twoReady], { picture });
       const drawn = pictureOf(world, lesson, { isSecret: false, language: 'es', goals: {} });
       expect(describePicture(drawn).join(' ')).not.toMatch(/undefined|NaN|[\x00-\x1f]/);
-      for (const box of drawn.chains.flat()) expect(box.word === '').toBe(box.health === 'untold');
+      for (const box of drawn.chains.flat()) expect(box.word === '').toBe(box.health === 'unrevealed');
       expect(inspect(world, componentOf(world, lesson))).toBeDefined();
     }
   };

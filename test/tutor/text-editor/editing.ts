@@ -29,8 +29,8 @@ export function type(start: TextDocument, ...bursts: readonly string[]): TextDoc
   return bursts
     .flatMap((burst) => [...reader.push(burst), ...reader.flush()])
     .reduce((document, input) => {
-      if (input.type === 'key') return pressInDocument(document, input, documentRows(10));
-      return input.type === 'paste' ? pasteInDocument(document, input.text) : document;
+      if (input.kind === 'key') return pressInDocument(document, input, documentRows(10));
+      return input.kind === 'paste' ? pasteInDocument(document, input.text) : document;
     }, start);
 }
 

@@ -2,7 +2,7 @@ import { expect, test } from 'vitest';
 import { createKeyReader, type Input, pasteLimit } from '../../../src/ui/input/keys.ts';
 
 const names = (inputs: readonly Input[]) =>
-  inputs.map((input) => (input.type === 'key' ? input.name : `${input.type}`));
+  inputs.map((input) => (input.kind === 'key' ? input.name : `${input.kind}`));
 
 test('terminal input is converted to key names', () => {
   const reader = createKeyReader();
@@ -35,17 +35,17 @@ test('an escape sequence split at any byte is one key', () => {
     const reader = createKeyReader();
     const inputs = [...reader.push(bytes.slice(0, at)), ...reader.push(bytes.slice(at))];
     expect([at, names(inputs)]).toEqual([at, ['x', 'ctrl+left', 'y', 'f2', 'paste', 'z']]);
-    expect(inputs.find((input) => input.type === 'paste')).toEqual({ type: 'paste', text: 'pasted' });
+    expect(inputs.find((input) => input.kind === 'paste')).toEqual({ kind: 'paste', text: 'pasted' });
   }
 });
 
 test('a report of the mouse is one input, wherever it is split and however late its rest arrives', () => {
   const bytes = '\x1b[<0;120;7M\x1b[<0;120;7m\x1b[<64;1;1M\x1b[<65;1;1M';
   const wanted = [
-    { type: 'press', row: 6, column: 119 },
-    { type: 'release', row: 6, column: 119 },
-    { type: 'wheel', rows: -2 },
-    { type: 'wheel', rows: 2 },
+    { kind: 'press', row: 6, column: 119 },
+    { kind: 'release', row: 6, column: 119 },
+    { kind: 'wheel', rows: -2 },
+    { kind: 'wheel', rows: 2 },
   ];
   for (let at = 1; at < bytes.length; at++) {
     const reader = createKeyReader();
@@ -76,7 +76,7 @@ test('a paste without an end marker ends after a timeout, and keys work again', 
   const reader = createKeyReader();
   expect(reader.push('\x1b[200~half')).toEqual([]);
   expect(reader.isPasting).toBe(true);
-  expect(reader.flush()).toEqual([{ type: 'paste', text: 'half' }]);
+  expect(reader.flush()).toEqual([{ kind: 'paste', text: 'half' }]);
   expect(names(reader.push('q'))).toEqual(['q']);
 });
 
@@ -91,7 +91,7 @@ test('a paste of 3 MB is quickly discarded, and the following keys are read', ()
   for (let sent = 0; sent < 3_000_000; sent += 4_096) inputs.push(...reader.push('x'.repeat(4_096)));
   inputs.push(...reader.push('\x1b[201~ok'));
   expect(performance.now() - start).toBeLessThan(500);
-  expect(inputs[0]).toMatchObject({ type: 'pasteTooLong' });
+  expect(inputs[0]).toMatchObject({ kind: 'pasteTooLong' });
   expect(names(inputs)).toEqual(['pasteTooLong', 'o', 'k']);
 });
 
@@ -102,6 +102,6 @@ test('a paste of the maximum length is complete, however it is split', () => {
     const reader = createKeyReader();
     const inputs: Input[] = [];
     for (let at = 0; at < bytes.length; at += size) inputs.push(...reader.push(bytes.slice(at, at + size)));
-    expect(inputs.map((input) => (input.type === 'paste' ? input.text.length : input.type))).toEqual([pasteLimit]);
+    expect(inputs.map((input) => (input.kind === 'paste' ? input.text.length : input.kind))).toEqual([pasteLimit]);
   }
 });
