@@ -3,8 +3,10 @@
  * @source test/images/agnhost/guestbook/guestbook.go
  */
 
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
 import { type FlagTable, flagText } from '../../lib/flags/flag-table.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { getResult, httpGet, lookupProblem } from '../shared/go-client.ts';
@@ -19,7 +21,7 @@ import {
   responseOf,
   serveRoutes,
 } from '../shared/go-http.ts';
-import type { Reply, Run, Server } from '../shared/server.ts';
+import type { Run, Server } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {
   'http-port': { type: 'string', default: '80' },
@@ -46,7 +48,7 @@ type Purpose =
   /** Replicates a write to each replica in turn. */
   | { readonly k: 'spread'; readonly call: CallId; readonly request: string; readonly at: number };
 
-export const guestbook: Server<Guestbook> = {
+export const guestbook: Server<Guestbook, Purpose, AppResponse> = {
   remember: () => ({ backendPort: '', primary: '', store: {}, replicas: [] }),
   start(run) {
     const { state } = run;
@@ -69,7 +71,7 @@ function register(run: Run<Guestbook>): void {
   httpGet(io, hostPort, `/register?host=${io.ip}`, purpose);
 }
 
-function registered(run: Run<Guestbook>, reply: Reply): void {
+function registered(run: Run<Guestbook>, reply: ReplyEvent<Purpose, AppResponse>): void {
   const { io, me, state } = run;
   const result = getResult(reply, `http://${state.primary}:${state.backendPort}/register?host=${io.ip}`);
   if (result.ok) {
@@ -146,9 +148,9 @@ function spread({ io, state }: Run<Guestbook>, purpose: Extract<Purpose, { k: 's
   else httpGet(io, `${replica}:${state.backendPort}`, `/${purpose.request}`, purpose);
 }
 
-function replied(run: Run<Guestbook>, reply: Reply): void {
+function replied(run: Run<Guestbook>, reply: ReplyEvent<Purpose, AppResponse>): void {
   const { io, state } = run;
-  const purpose = reply.tag as Purpose;
+  const purpose = reply.tag;
   if (purpose.k === 'register') {
     registered(run, reply);
     return;

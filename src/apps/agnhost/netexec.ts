@@ -3,11 +3,12 @@
  * @source test/images/agnhost/netexec/netexec.go
  */
 
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { drainPipe } from '../../kernel/pipe.ts';
 import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
@@ -31,7 +32,7 @@ import {
   serveRoutes,
   type Visit,
 } from '../shared/go-http.ts';
-import { type Asked, endNotSimulated, type Reply, type Run, type Server } from '../shared/server.ts';
+import { type Asked, endNotSimulated, type Run, type Server } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {
   'http-port': { type: 'int', default: '8080' },
@@ -75,7 +76,7 @@ interface Netexec {
   readonly exits: Map<string, Exit>;
 }
 
-export const netexec: Server<Netexec> = {
+export const netexec: Server<Netexec, Dial, AppResponse> = {
   remember: () => ({
     httpPort: 0,
     udpPort: 0,
@@ -309,9 +310,9 @@ function callOther({ io }: Run, dial: Dial): void {
   else httpGet(io, hostPort, `/${request}`, dial);
 }
 
-function dialed(run: Run<Netexec>, reply: Reply): void {
+function dialed(run: Run<Netexec>, reply: ReplyEvent<Dial, AppResponse>): void {
   const { io } = run;
-  const dial = reply.tag as Dial;
+  const dial = reply.tag;
   const { call, protocol, hostPort, request, responses, errors } = dial;
   const problem = lookupProblem(reply);
   if (problem !== undefined) {

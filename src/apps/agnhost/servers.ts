@@ -2,6 +2,7 @@
 
 import type { CallId } from '../../kernel/io.ts';
 import { type FlagTable, flagBool, flagInt, flagText } from '../../lib/flags/flag-table.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { isIpv4 } from '../../lib/network/resolver.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
@@ -162,7 +163,7 @@ interface SnatCheck {
 }
 
 /** `no-snat-test`: checks that pods see each other's IP addresses, without source NAT. */
-const noSnatTest: Server = {
+const noSnatTest: Server<object, SnatCheck, AppResponse> = {
   remember: () => ({}),
   start(run) {
     const flags = cobraFlags(run, { port: { type: 'string', default: '8080' } });
@@ -186,7 +187,7 @@ const noSnatTest: Server = {
       },
     }),
   replied({ me, io }, reply) {
-    const check = reply.tag as SnatCheck;
+    const check = reply.tag;
     const url = `http://${check.ips[check.at]}/whoami`;
     const result = getResult(reply, url);
     const [pod = '', node = ''] = [me.env['POD_IP'], me.env['NODE_IP']];
@@ -213,7 +214,7 @@ const noSnatTest: Server = {
 const withPort = (address: string) => (address.includes(':') ? address : `${address}:80`);
 
 /** `no-snat-test-proxy`: forwards `/checknosnat` to a pod, for clients outside of the pod network. */
-const noSnatTestProxy: Server = {
+const noSnatTestProxy: Server<object, Proxied, AppResponse> = {
   remember: () => ({}),
   start(run) {
     const flags = cobraFlags(run, { port: { type: 'string', default: '31235' } });
@@ -229,7 +230,7 @@ const noSnatTestProxy: Server = {
       },
     }),
   replied({ io }, reply) {
-    const { call, url } = reply.tag as Proxied;
+    const { call, url } = reply.tag;
     const result = getResult(reply, url);
     const answer = result.ok
       ? { status: result.status, body: result.body }

@@ -35,7 +35,7 @@ const READY: Readonly<Record<Role, string>> = {
 
 const JAVA_START_US = 6 * SECOND;
 
-function serverFor(role: Role, asked: NonNullable<Server<Answers>['asked']>): Server<Answers> {
+function serverFor(role: Role, asked: NonNullable<Server<Answers>['asked']>): Server<Answers, Part, AppResponse> {
   const listen = (run: Run) => {
     if (run.io.listen(9080)) print(run, `${READY[role]}\n`);
     else end(run, 1, 'listen: address already in use 0.0.0.0:9080');
@@ -48,10 +48,10 @@ function serverFor(role: Role, asked: NonNullable<Server<Answers>['asked']>): Se
     },
     timer: listen,
     asked,
-    replied(run, { tag, ok, body }) {
-      const { call, name, last } = tag as Part;
+    replied(run, { tag, body }) {
+      const { call, name, last } = tag;
       const parts = run.state.parts[call] ?? {};
-      parts[name] = ok ? (body as AppResponse) : undefined;
+      parts[name] = body;
       run.state.parts[call] = parts;
       if (!last) {
         askFor(run, call, 'reviews', true);

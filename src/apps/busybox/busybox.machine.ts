@@ -60,7 +60,7 @@ function defineMachine(commands: Commands) {
   function takeResponse({ context, event }: Args<'REPLY' | 'STREAM' | 'CONNECTED'>): void {
     const wait = context.me.tasks.get(Number(event.tag))?.wait;
     if (wait?.k === 'fetch') continueFetch(wait.fetch, containerHost(context.io), event);
-    if (wait?.k === 'question' && event.type !== 'STREAM') continueQuestion(wait.question, context.io, event);
+    if (wait?.k === 'question' && event.type === 'REPLY') continueQuestion(wait.question, context.io, event);
     resume(context);
   }
 

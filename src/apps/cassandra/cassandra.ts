@@ -5,7 +5,7 @@ import { SECOND } from '../../lib/units.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';
-import { type Asked, end, endNotSimulated, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { type Asked, end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
 
 interface Member {
   readonly ip: string;
@@ -35,7 +35,7 @@ const CLIENT_PORTS = [9_042, JMX_PORT];
 const TICK = 5 * SECOND;
 const PATIENCE = 4 * TICK;
 
-export const cassandra: Server<CassandraState> = {
+export const cassandra: Server<CassandraState, unknown, { readonly ring: readonly Member[] }> = {
   remember: () => ({ hostId: '', members: new Map() }),
   start(run) {
     if (run.me.config?.isInit !== true) return;
@@ -46,8 +46,8 @@ export const cassandra: Server<CassandraState> = {
     else gossip(run);
   },
   asked,
-  replied(run, { ok, body }: Reply) {
-    if (ok) learn(run, (body as { readonly ring: readonly Member[] }).ring);
+  replied(run, { ok, body }) {
+    if (ok) learn(run, body.ring);
   },
   stop(run) {
     log(run, 'INFO', 'StorageServiceShutdownHook', 'Announcing shutdown');

@@ -1,11 +1,6 @@
-/**
- * prometheus-config-reloader: tells Prometheus to read its files again when they have changed, and writes its configuration as plain text.
- * @source cmd/prometheus-config-reloader of prometheus-operator/prometheus-operator, pkg/reloader of thanos-io/thanos
- */
-import { ungzip } from 'pako';
 import { hashText } from '../../kernel/hash.ts';
-import { bytesOf, textOf } from '../../lib/bytes.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
+import { gunzip } from '../../lib/archive/gzip.ts';
+import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
@@ -28,7 +23,7 @@ function flag(run: Run, name: string): string {
   return flagsOf(run, name)[0] ?? '';
 }
 
-export const configReloader: Server<Reloader> = {
+export const configReloader: Server<Reloader, unknown, Partial<AppResponse>> = {
   remember: () => ({ hash: 0, isSent: true }),
   start(run) {
     log(run, 'INFO', `msg="Starting prometheus-config-reloader" version="(version=${run.me.config?.tag ?? ''})"`);
@@ -58,7 +53,7 @@ export const configReloader: Server<Reloader> = {
     run.io.request(address, request, { timeoutMs: 30_000 });
   },
   replied(run, { ok, body, error }) {
-    const { status = 0, body: text = '' } = (ok ? body : {}) as { readonly status?: number; readonly body?: string };
+    const { status = 0, body: text = '' } = body ?? {};
     run.state.isSent = status === 200;
     const problem = ok
       ? `received non-200 response: ${status}; have you set \`--web.enable-lifecycle\` Prometheus flag?`
@@ -102,7 +97,7 @@ function writeConfig(run: Run): string | undefined {
 
 function configText(files: ContainerFiles, path: string): string | undefined {
   const text = files.read(path);
-  return text === undefined || !path.endsWith('.gz') ? text : textOf(ungzip(bytesOf(text)));
+  return text === undefined || !path.endsWith('.gz') ? text : gunzip(text);
 }
 
 function log(run: Run, level: string, text: string): void {

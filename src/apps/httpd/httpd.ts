@@ -1,5 +1,6 @@
 /** Apache's httpd: reads its real configuration, serves files, redirects and proxies requests. */
 
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
@@ -8,7 +9,7 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
 import { clientPort, headerOf, hostOf } from '../shared/go-http.ts';
-import { type Asked, end, httpRequestOf, isProbe, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { type Asked, end, httpRequestOf, isProbe, print, type Run, type Server } from '../shared/server.ts';
 import { type ApacheDirective, readApacheConfig } from './config.ts';
 import { type ApacheAnswer, answerApache, certificateFiles, listensOf, type Problem, page } from './serve.ts';
 
@@ -27,7 +28,7 @@ interface Passed {
   readonly host: string;
 }
 
-export const httpd: Server<Httpd> = {
+export const httpd: Server<Httpd, Passed, AppResponse> = {
   remember: () => ({ directives: [] }),
   start,
   asked,
@@ -232,12 +233,12 @@ function asked(run: Run<Httpd>, asked: Asked): void {
   });
 }
 
-function replied(run: Run<Httpd>, { tag, ok, body, error }: Reply): void {
-  const { call, fromIp, request, address, host } = tag as Passed;
+function replied(run: Run<Httpd>, { tag, ok, body, error }: ReplyEvent<Passed, AppResponse>): void {
+  const { call, fromIp, request, address, host } = tag;
   const title = `Apache/${versionOf(run)} (Unix)`;
   const client = `${fromIp}:${clientPort(call)}`;
   if (ok) {
-    reply(run, call, request, fromIp, body as AppResponse);
+    reply(run, call, request, fromIp, body);
     return;
   }
   if (/lookup/.test(error)) {

@@ -5,11 +5,11 @@ import { KubectlError, RawExit } from '../../k8s/kubectl/errors.ts';
 import { runKubectl } from '../../k8s/kubectl/kubectl.ts';
 import { resolvePath } from '../../k8s/kubectl/paths.ts';
 import type { Task } from '../../k8s/kubectl/task.ts';
+import type { SignalEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
@@ -31,38 +31,35 @@ export interface Kubectl {
   partial: string;
 }
 
-type Args = { context: Context<Kubectl, Io>; event: KernelEvent };
+type KubectlEvent =
+  /** The tag of a request is the name of the inbox for its results. */
+  | SystemEvent<string>
+  | SignalEvent<'SIGWINCH'>
+  | { readonly type: 'SLEPT'; readonly inbox: string }
+  | { readonly type: 'STDIN'; readonly text: string }
+  | { readonly type: 'STDIN_EOF' };
 
 const USER_AGENT = 'kubectl/v1.36.2';
 const INPUT = 'input';
 const EXITED = 'exited';
 
-export const kubectlMachine = setup({
-  types: {} as { context: Context<Kubectl, Io>; events: KernelEvent },
-}).createMachine({
+const kubectlMachine = plainServer<Kubectl, KubectlEvent>({
   id: 'kubectl',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: {
-      entry: ({ context: { me, io } }) => void running(me, io),
-      on: {
-        REPLY: { actions: ({ context, event }) => deliver(context, event['tag'] as string, { end: event }) },
-        STREAM: { actions: ({ context, event }) => deliver(context, event['tag'] as string, { item: event['item'] }) },
-        SLEPT: { actions: ({ context, event }) => deliver(context, event['inbox'] as string, undefined) },
-        EXITED: { actions: ({ context, event }) => deliver(context, EXITED, event['exitCode']) },
-        STDIN: {
-          actions: ({ context: { me, io }, event }) => {
-            if (me.session === undefined) me.typed += String(event['text']);
-            else io.feed(me.session, { stdin: String(event['text']) });
-          },
-        },
-        SIGWINCH: { actions: ({ context: { me, io } }) => sendSize(me, io) },
-        STDIN_EOF: { actions: ({ context }) => deliver(context, INPUT, context.me.typed) },
-        // The Go runtime exits on SIGTERM, even as process 1, for which Linux ignores signals without a handler.
-        SIGTERM: { actions: ({ context: { me, io } }) => io.exit(isFirstProcess(me.config) ? 2 : 143) },
-      },
+  description: "kubectl runs one command in a container, with the pod's service account.",
+  start: ({ context: { me, io } }) => void running(me, io),
+  on: {
+    REPLY: ({ context, event }) => deliver(context, event.tag, { end: event }),
+    STREAM: ({ context, event }) => deliver(context, event.tag, { item: event.item }),
+    SLEPT: ({ context, event }) => deliver(context, event.inbox, undefined),
+    EXITED: ({ context, event }) => deliver(context, EXITED, event.exitCode),
+    STDIN: ({ context: { me, io }, event }) => {
+      if (me.session === undefined) me.typed += event.text;
+      else io.feed(me.session, { stdin: event.text });
     },
+    SIGWINCH: ({ context: { me, io } }) => sendSize(me, io),
+    STDIN_EOF: ({ context }) => deliver(context, INPUT, context.me.typed),
+    // The Go runtime exits on SIGTERM, even as process 1, for which Linux ignores signals without a handler.
+    SIGTERM: ({ context: { me, io } }) => io.exit(isFirstProcess(me.config) ? 2 : 143),
   },
 });
 
@@ -80,7 +77,7 @@ export const kubectlProgram: Program = {
   }),
 };
 
-function deliver({ me, io }: Args['context'], inbox: string, item: unknown): void {
+function deliver({ me, io }: Context<Kubectl, Io>, inbox: string, item: unknown): void {
   running(me, io).deliver(inbox, item, io.wallMs());
 }
 

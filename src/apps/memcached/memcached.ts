@@ -1,5 +1,6 @@
 /** memcached, with its text protocol for `nc`, `telnet` and programs. */
 import { textOfUtf8, utf8Bytes } from '../../lib/base64.ts';
+import { flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { SECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
@@ -39,27 +40,21 @@ export const memcached: Server<Memcached> = {
   },
 };
 
-/** @returns the options by letter, or the first unknown option */
+/** @returns the options by letter, or the first error */
 function readOptions(args: readonly string[]): Map<string, string> | string {
   const options = new Map<string, string>();
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at]!;
-    const [, long, value] = /^--([\w-]+)(?:=(.*))?$/s.exec(arg) ?? [];
-    const letters = long === undefined ? arg.slice(1) : (OPTIONS[long] ?? '');
-    if (!arg.startsWith('-')) continue;
-    if (letters === '') return `unrecognized option '${arg}'`;
-    for (let i = 0; i < letters.length; i++) {
-      const letter = letters[i]!;
-      if (!Object.values(OPTIONS).includes(letter)) return `invalid option -- '${letter}'`;
-      if (!WITH_VALUE.includes(letter)) {
-        options.set(letter, (options.get(letter) ?? '') + letter);
-        continue;
-      }
-      const given = value ?? (letters.slice(i + 1) || args[++at]);
-      if (given === undefined) return `option requires an argument -- '${letter}'`;
-      options.set(letter, given);
-      break;
-    }
+  const letterOf = (name: string, isShort: boolean) =>
+    Object.entries(OPTIONS).find(([long, letter]) => name === (isShort ? letter : long))?.[1];
+  const tokens = scanFlags('getopt', args, (name, isShort) => {
+    const letter = letterOf(name, isShort);
+    return letter === undefined ? undefined : WITH_VALUE.includes(letter) ? 'required' : 'none';
+  });
+  for (const token of tokens) {
+    if (token.kind === 'error') return flagErrorText('getopt', token);
+    if (token.kind !== 'flag') continue;
+    const letter = letterOf(token.name, token.isShort) ?? '';
+    // A repeated switch counts: `-vv`.
+    options.set(letter, WITH_VALUE.includes(letter) ? (token.value ?? '') : (options.get(letter) ?? '') + letter);
   }
   return options;
 }

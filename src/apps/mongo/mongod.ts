@@ -16,9 +16,9 @@ import {
   switchProblem,
   variableOf,
 } from '../shared/databases/entrypoint.ts';
-import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
+import { type Asked, end, isHttpRequest, print, type Run, type Server } from '../shared/server.ts';
 import { type Collection, type MongoData, saveCollection } from './collections.ts';
-import { type MongoReply, type MongoRequest, OPEN_WARNING } from './protocol.ts';
+import { isMongoRequest, type MongoReply, type MongoRequest, OPEN_WARNING } from './protocol.ts';
 import {
   currentDatabase,
   type MongoSession,
@@ -292,14 +292,13 @@ function serve(run: MongodRun): void {
 
 function asked(run: MongodRun, { call, fromIp, body }: Asked): void {
   const { io, state } = run;
-  const request = body as Partial<MongoRequest>;
-  if (request.dialect !== 'mongo') {
+  if (!isMongoRequest(body)) {
     const text = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n';
-    if ('path' in request) io.reply(call, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: text });
+    if (isHttpRequest(body)) io.reply(call, { status: 200, headers: { 'Content-Type': 'text/plain' }, body: text });
     else io.cancel(call, 'malformed HTTP response');
     return;
   }
-  const { connection, database, env, user, userDatabase, password, stays } = request as MongoRequest;
+  const { connection, database, env, user, userDatabase, password, stays } = body;
   const known = state.connections.get(connection);
   const session = known ?? newMongoSession(state.nextConnection++, database, env);
   if (known === undefined && user !== '') session.account = logIn(state.data, userDatabase, user, password);
@@ -313,7 +312,7 @@ function asked(run: MongodRun, { call, fromIp, body }: Asked): void {
     io.reply(call, replyFor(run, session, [{ text: 'MongoServerError: Authentication failed.\n', isError: true }], 1));
     return;
   }
-  const { output, status, pauseMs } = runScripts(run, session, request as MongoRequest);
+  const { output, status, pauseMs } = runScripts(run, session, body);
   state.connections.delete(session.id);
   if (stays && status === undefined) keepConnection(state, session);
   const reply = replyFor(run, session, output, status);

@@ -1,4 +1,5 @@
 /** Messages between `mongosh` and `mongod`. */
+import { isRecord } from '../../lib/is-record.ts';
 
 /** Warning in the server's log and at the start of the shell. */
 export const OPEN_WARNING =
@@ -36,6 +37,10 @@ export interface MongoReply {
   readonly output: readonly { readonly text: string; readonly isError: boolean }[];
   /** Exit status of the shell; undefined if it continues. */
   readonly status: number | undefined;
+}
+
+export function isMongoRequest(body: unknown): body is MongoRequest {
+  return isRecord(body) && body['dialect'] === 'mongo';
 }
 
 export function isMongoReply(body: object): body is MongoReply {

@@ -16,7 +16,6 @@ import {
   switchProblem,
   variableOf,
 } from '../shared/databases/entrypoint.ts';
-import type { DatabaseRequest } from '../shared/databases/protocol.ts';
 import {
   type DatabaseServer,
   newSession,
@@ -26,13 +25,14 @@ import {
   runAll,
   sessionFor,
 } from '../shared/databases/server.ts';
-import { type Asked, end, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
 import { newMysqlStore } from '../sql/new-store.ts';
 import { MYSQL_SETTINGS } from '../sql/settings.ts';
 import { mysqlConfig } from './config.ts';
 import { authenticate } from './login.ts';
 import { inMariadbWords } from './mariadb-words.ts';
 import {
+  type CopyReply,
   copied,
   isCopyRequest,
   type Replication,
@@ -55,7 +55,7 @@ export interface MysqlState extends DatabaseServer {
 type MysqlRun = Run<MysqlState>;
 
 /** @param program  `mysqld` or `mariadbd` */
-export function mysqlServer(program: string): Server<MysqlState> {
+export function mysqlServer(program: string): Server<MysqlState, unknown, CopyReply> {
   return {
     remember: ({ env, host }) => {
       const isMaria = program === 'mariadbd' || env['MARIADB_VERSION'] !== undefined;
@@ -87,7 +87,7 @@ export function mysqlServer(program: string): Server<MysqlState> {
     timer,
     ended: scriptEnded,
     asked,
-    replied: (run, reply: Reply) => copied(run, reply),
+    replied: copied,
     stop,
   };
 }
@@ -430,7 +430,7 @@ function asked(run: MysqlRun, { call, fromIp, body }: Asked): void {
     serveReplica(run, call, body);
     return;
   }
-  const request = requestOf(io, call, body as Partial<DatabaseRequest>, 'mysql');
+  const request = requestOf(io, call, body, 'mysql');
   if (request === undefined) return;
   if (state.stage === 'temporary' && !request.isLocal) {
     io.cancel(call, 'connection refused');

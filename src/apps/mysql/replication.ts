@@ -2,10 +2,12 @@
  * Replication of MySQL: a replica asks its source for all changes since a version, and the source answers once it has any.
  * The answer is a copy of all data, not rows of a binary log.
  */
+
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { saveStore } from '../shared/databases/data-files.ts';
-import type { Reply, Run } from '../shared/server.ts';
+import type { Run } from '../shared/server.ts';
 import type { Replicate } from '../sql/run.ts';
 import type { Store } from '../sql/store.ts';
 import { authenticate } from './login.ts';
@@ -37,7 +39,7 @@ interface CopyRequest {
   readonly since: number;
 }
 
-type CopyReply = { readonly problem: string } | { readonly version: number; readonly data: string };
+export type CopyReply = { readonly problem: string } | { readonly version: number; readonly data: string };
 
 export function isCopyRequest(body: unknown): body is CopyRequest {
   return typeof body === 'object' && body !== null && 'dialect' in body && body.dialect === 'mysql copies';
@@ -140,11 +142,10 @@ export function sendChanges({ io, state }: Run<MysqlState>): void {
   for (const call of waiting.splice(0)) if (io.isOpen(call)) io.reply(call, copy);
 }
 
-export function copied(run: Run<MysqlState>, { ok, body, error }: Reply): void {
+export function copied(run: Run<MysqlState>, { ok, body: reply, error }: ReplyEvent<unknown, CopyReply>): void {
   const { io, state } = run;
   const { replication } = state;
   if (!replication.isRunning) return;
-  const reply = body as CopyReply;
   if (!ok || 'problem' in reply) {
     replication.problem = ok && 'problem' in reply ? reply.problem : `error connecting to source: ${error}`;
     report(state);

@@ -1,10 +1,10 @@
 /** nginx: reads its real configuration, serves files, redirects and proxies requests. */
 
+import { hasTag, type ReplyEvent, type RequestEvent, type SignalEvent } from '../../kernel/events.ts';
 import type { CallId, Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { checkKeyPair, newKeyId } from '../../lib/certificates/certificate.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
 import type { DnsAnswer, DnsQuestion } from '../../lib/network/dns.ts';
@@ -17,6 +17,7 @@ import { fileProblem, mayListen } from '../../linux/container/confinement.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
+import { isHttpRequest } from '../shared/server.ts';
 import { type ConfigFiles, type Directive, readNginxConfig } from './config.ts';
 import { answerNginx, type NginxAnswer, type NginxServer, nginxError, serversOf, upstreamHosts } from './serve.ts';
 
@@ -49,36 +50,26 @@ interface Passed {
   readonly upstream: string;
 }
 
-type NginxEvent =
-  | { type: 'REQUEST'; call: CallId; fromIp: string; port: number; body: AppRequest }
-  | { type: 'REPLY'; tag: Passed | { readonly lookup: string }; ok: boolean; body: unknown; error: string }
-  | { type: 'SIGHUP' }
-  | { type: 'SIGTERM' };
-type Args<E extends NginxEvent['type']> = {
-  context: Context<NginxMemory, Io>;
-  event: Extract<NginxEvent, { type: E }>;
-};
+/** A DNS query for a host of the configuration. */
+interface Lookup {
+  readonly lookup: string;
+}
 
-export const nginxMachine = setup({
-  types: {} as { context: Context<NginxMemory, Io>; events: NginxEvent },
-}).createMachine({
+type NginxEvent = RequestEvent | ReplyEvent<Passed, AppResponse> | ReplyEvent<Lookup, DnsAnswer> | SignalEvent;
+type Args<Type extends NginxEvent['type']> = ActionArgs<NginxMemory, NginxEvent, Type>;
+
+const nginxMachine = plainServer<NginxMemory, NginxEvent>({
   id: 'nginx',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: {
-      entry: ({ context: { me, io } }) => begin(me, io),
-      on: {
-        REQUEST: { actions: serve },
-        REPLY: { actions: replied },
-        SIGHUP: { actions: ({ context: { me, io } }) => reload(me, io) },
-        SIGTERM: {
-          actions: ({ context: { io } }) => {
-            notice(io, 'signal 15 (SIGTERM) received from 0, exiting');
-            io.exit(0);
-          },
-        },
-      },
+  description:
+    'nginx reads its configuration, then serves files and proxies requests; SIGHUP makes it read the configuration again.',
+  start: ({ context: { me, io } }) => begin(me, io),
+  on: {
+    REQUEST: serve,
+    REPLY: onReply,
+    SIGHUP: ({ context: { me, io } }) => reload(me, io),
+    SIGTERM: ({ context: { io } }) => {
+      notice(io, 'signal 15 (SIGTERM) received from 0, exiting');
+      io.exit(0);
     },
   },
 });
@@ -87,7 +78,7 @@ export const nginxProgram: Program = {
   name: 'nginx',
   machine: nginxMachine,
   saving: { version: 1, holdsData: false },
-  parts: (memory) => partsOf(memory as NginxMemory),
+  parts: partsOf,
   init: ({ args, env, host, config }: ProcessStart): NginxMemory => ({
     args,
     version: env['NGINX_VERSION'] ?? env['APP_VERSION'] ?? '1.29.4',
@@ -221,7 +212,7 @@ function lookUp(me: NginxMemory, io: Io, host: string, place: string): void {
 function ask(me: NginxMemory, io: Io, host: string): void {
   const { server, names } = me.lookups.get(host)!;
   const question: DnsQuestion = { name: names.shift() ?? host, type: 'A' };
-  io.request(`${server}:53`, question, { tag: { lookup: host }, timeoutMs: 5_000, protocol: 'udp' });
+  io.request(`${server}:53`, question, { tag: { lookup: host } satisfies Lookup, timeoutMs: 5_000, protocol: 'udp' });
 }
 
 function lookedUp(me: NginxMemory, io: Io, host: string, answer: DnsAnswer | undefined): void {
@@ -353,7 +344,7 @@ function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io)))
 }
 
 function serve({ context: { me, io }, event: { call, body: request, port, fromIp } }: Args<'REQUEST'>): void {
-  if (typeof request.path !== 'string') {
+  if (!isHttpRequest(request)) {
     io.cancel(call, 'malformed HTTP response');
     return;
   }
@@ -389,14 +380,15 @@ function serve({ context: { me, io }, event: { call, body: request, port, fromIp
   reply(io, call, request, fromIp, answer.response);
 }
 
-function replied({ context: { me, io }, event: { tag, ok, body, error } }: Args<'REPLY'>): void {
-  if ('lookup' in tag) {
-    lookedUp(me, io, tag.lookup, ok ? (body as DnsAnswer) : undefined);
+function onReply({ context: { me, io }, event }: Args<'REPLY'>): void {
+  if (hasTag<Lookup, DnsAnswer>(event, 'lookup')) {
+    lookedUp(me, io, event.tag.lookup, event.body);
     return;
   }
+  const { tag, ok, body, error } = event;
   const { call, request, fromIp, upstream } = tag;
   if (ok) {
-    reply(io, call, request, fromIp, body as AppResponse);
+    reply(io, call, request, fromIp, body);
     return;
   }
   const isLate = /timeout|deadline/.test(error);

@@ -1,11 +1,10 @@
 /** node: runs short scripts (`-e`, `-p`, a file, or standard input) with timers and HTTP servers. */
 
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
 import {
@@ -22,6 +21,7 @@ import { exchangeOf, globalsFor, natives, type Pending } from '../shared/javascr
 import { parseJavaScript } from '../shared/javascript/parse.ts';
 import type { Fields, Scope, Value } from '../shared/javascript/values.ts';
 import { end, print } from '../shared/script-output.ts';
+import { isHttpRequest } from '../shared/server.ts';
 
 interface NodeMemory {
   readonly args: readonly string[];
@@ -39,31 +39,19 @@ interface NodeMemory {
   isBusy: boolean;
 }
 
-type NodeEvent =
-  | { type: 'REQUEST'; call: CallId; fromIp: string; port: number; body: AppRequest }
-  | { type: 'STDIN_EOF' }
-  | { type: 'TIMER'; id: number }
-  | { type: 'SIGTERM' }
-  | { type: 'SIGINT' };
-type Args<E extends NodeEvent['type']> = { context: Context<NodeMemory, Io>; event: Extract<NodeEvent, { type: E }> };
+type NodeEvent = SystemEvent | { readonly type: 'STDIN_EOF' } | { readonly type: 'TIMER'; readonly id: number };
+type Args<Type extends NodeEvent['type']> = ActionArgs<NodeMemory, NodeEvent, Type>;
 
-export const nodeMachine = setup({
-  types: {} as { context: Context<NodeMemory, Io>; events: NodeEvent },
-}).createMachine({
+const nodeMachine = plainServer<NodeMemory, NodeEvent>({
   id: 'node',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: {
-      entry: ({ context: { me, io } }) => begin(me, io),
-      on: {
-        REQUEST: { actions: serve },
-        TIMER: { actions: ring },
-        STDIN_EOF: {},
-        SIGTERM: { actions: ({ context: { me, io } }) => signal(me, io, 'SIGTERM', 143) },
-        SIGINT: { actions: ({ context: { me, io } }) => signal(me, io, 'SIGINT', 130) },
-      },
-    },
+  description: 'Node.js runs a script, then its timers and HTTP servers until none is left.',
+  start: ({ context: { me, io } }) => begin(me, io),
+  on: {
+    REQUEST: serve,
+    TIMER: fireTimer,
+    STDIN_EOF: () => {},
+    SIGTERM: ({ context: { me, io } }) => signal(me, io, 'SIGTERM', 143),
+    SIGINT: ({ context: { me, io } }) => signal(me, io, 'SIGINT', 130),
   },
 });
 
@@ -178,7 +166,7 @@ function uncaught(me: NodeMemory, value: Value, line: number): string {
   return `[eval]:${line}\n${lineOf(me.script, line)}\n^\n\n${typeof value === 'string' ? value : inspect(value)}:${line}\n\nNode.js v${me.version}\n`;
 }
 
-function ring({ context: { me, io }, event: { id } }: Args<'TIMER'>): void {
+function fireTimer({ context: { me, io }, event: { id } }: Args<'TIMER'>): void {
   const timer = me.pending.timers.get(id);
   if (timer === undefined) return;
   if (timer.everyUs === undefined) me.pending.timers.delete(id);
@@ -187,7 +175,7 @@ function ring({ context: { me, io }, event: { id } }: Args<'TIMER'>): void {
 }
 
 function serve({ context: { me, io }, event: { call, fromIp, port, body } }: Args<'REQUEST'>): void {
-  if (typeof body.path !== 'string') io.cancel(call, 'malformed HTTP response');
+  if (!isHttpRequest(body)) io.cancel(call, 'malformed HTTP response');
   else
     attempt(me, io, (run) =>
       callFunction(run, me.pending.servers.get(port)?.['handler'], undefined, exchangeOf(call, fromIp, body)),

@@ -1,33 +1,23 @@
 /** perl: only the Job in Kubernetes' documentation that prints π to 2,000 digits. */
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 
 interface PerlMemory {
   readonly args: readonly string[];
 }
 
-type PerlEvent = { type: 'DONE'; digits: number };
+type PerlEvent = { readonly type: 'DONE'; readonly digits: number };
 
-export const perlMachine = setup({
-  types: {} as { context: Context<PerlMemory, Io>; events: PerlEvent },
-}).createMachine({
+const perlMachine = plainServer<PerlMemory, PerlEvent>({
   id: 'perl',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: {
-      entry: ({ context: { me, io } }) => begin(me, io),
-      on: {
-        DONE: {
-          actions: ({ context: { io }, event }) => {
-            io.log(piDigits(event.digits));
-            io.exit(0);
-          },
-        },
-      },
+  description: 'Perl computes digits of π, prints them and exits.',
+  start: ({ context: { me, io } }) => begin(me, io),
+  on: {
+    DONE: ({ context: { io }, event }) => {
+      io.log(piDigits(event.digits));
+      io.exit(0);
     },
   },
 });

@@ -24,7 +24,7 @@ const PAGE = `<html ng-app="redis">
 </html>
 `;
 
-interface Asked {
+interface RedisCall {
   readonly call: CallId;
   readonly command: readonly string[];
   readonly host: string;
@@ -41,11 +41,11 @@ function hostsFor({ me }: Run, names: readonly string[]): readonly string[] {
   return names.flatMap((name) => me.env[`${name.toUpperCase().replace('-', '_')}_SERVICE_HOST`] ?? []);
 }
 
-function ask({ io }: Run, asked: Asked): void {
+function ask({ io }: Run, asked: RedisCall): void {
   io.request(`${asked.host}:6379`, { redis: asked.command, password: '' }, { tag: asked, timeoutMs: 5_000 });
 }
 
-export const phpGuestbook: Server = {
+export const phpGuestbook: Server<object, RedisCall, RedisReply> = {
   remember: () => ({}),
   start(run) {
     if (run.io.listen(80)) apacheLog(run, "AH00094: Command line: 'apache2 -D FOREGROUND'");
@@ -72,19 +72,17 @@ export const phpGuestbook: Server = {
     }
   },
   replied(run, { tag, ok, body, error }) {
-    const asked = tag as Asked;
-    const { call, command, host, others } = asked;
+    const { call, command, host, others } = tag;
     const [next, ...rest] = others;
     if (!ok && next !== undefined && /no such host|lookup/.test(error)) {
-      ask(run, { ...asked, host: next, others: rest });
+      ask(run, { ...tag, host: next, others: rest });
       return;
     }
     const used = { protocol: 'redis', client: 'php', host, port: 6379, at: '', says: '', without: 'exits' } as const;
     const problem = problemWith(used, { ok, body, error });
     const headers = { 'Content-Type': 'application/json' };
     if (problem === undefined) {
-      const reply = body as RedisReply;
-      const value = reply.k === 'text' ? (reply.text ?? '') : '';
+      const value = body?.k === 'text' ? (body.text ?? '') : '';
       const text = command[0] === 'SET' ? '{"message": "Updated"}' : `{"data": "${value}"}`;
       run.io.reply(call, responseOf(run.io, { headers, body: text }));
       return;

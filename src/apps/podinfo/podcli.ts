@@ -1,12 +1,13 @@
 /** podinfo's client, used by the probes in its manifests: `podcli check http localhost:9898/healthz`. @source github.com/stefanprodan/podinfo cmd/podcli */
 
 import { healthProblem, healthRequest } from '../../k8s/api/protocols/grpc-health.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
-import { end, endNotSimulated, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
 import { podinfoVersion } from './podinfo.ts';
 
 const FLAGS: FlagTable = {
@@ -29,7 +30,7 @@ interface Check {
   timeoutMs: number;
 }
 
-export const podcli: Server<Check> = {
+export const podcli: Server<Check, unknown, AppResponse> = {
   remember: () => ({
     kind: '',
     address: '',
@@ -82,13 +83,16 @@ function ask({ io, state }: Run<Check>): void {
   }
 }
 
-function replied(run: Run<Check>, reply: Reply): void {
+function replied(run: Run<Check>, reply: ReplyEvent<unknown, AppResponse>): void {
   const { io, state } = run;
   const { kind, address, retries, delayMs, timeoutMs } = state;
   const problem = problemIn(reply, kind, address, timeoutMs);
   if (problem === undefined) {
-    const answer = reply.body as AppResponse;
-    const more = kind === 'http' ? { 'status code': answer.status, 'response size': `${answer.body.length} B` } : {};
+    const answer = reply.body;
+    const more =
+      kind === 'http' && answer !== undefined
+        ? { 'status code': answer.status, 'response size': `${answer.body.length} B` }
+        : {};
     say(run, 'check succeed', { address, ...more });
     io.exit(0);
     return;
@@ -101,10 +105,14 @@ function replied(run: Run<Check>, reply: Reply): void {
   }
 }
 
-function problemIn({ ok, body, error }: Reply, kind: string, address: string, timeoutMs: number): object | undefined {
+function problemIn(
+  { ok, body: answer, error }: ReplyEvent<unknown, AppResponse>,
+  kind: string,
+  address: string,
+  timeoutMs: number,
+): object | undefined {
   if (kind === 'tcp') return ok || !error.startsWith('dial ') ? undefined : { error };
   if (!ok) return { error: kind === 'http' ? `Get "${address}": ${error}` : error };
-  const answer = body as AppResponse;
   if (kind === 'http')
     return answer.status >= 200 && answer.status < 400 ? undefined : { 'status code': answer.status };
   const problem = healthProblem(answer, address, timeoutMs / 1_000);

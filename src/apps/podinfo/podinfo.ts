@@ -1,15 +1,17 @@
-/** podinfo, the sample application of Flux and Flagger. @source github.com/stefanprodan/podinfo */
-import { load } from 'js-yaml';
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import { metricsText } from '../../k8s/api/protocols/prometheus.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
 import { type FlagTable, parseFlags } from '../../lib/flags/flag-table.ts';
+import { isRecord } from '../../lib/is-record.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { type Answer, headerOf, headersOf, httpError, responseOf, type Visit, visitOf } from '../shared/go-http.ts';
-import { type Asked, end, httpRequestOf, type Reply, type Run, replyAfter, type Server } from '../shared/server.ts';
+import { type Asked, end, httpRequestOf, type Run, replyAfter, type Server } from '../shared/server.ts';
 
 const text = (value = '') => ({ type: 'string', default: value }) as const;
 const int = (value: number) => ({ type: 'int', default: String(value) }) as const;
@@ -68,7 +70,7 @@ interface Echo {
   open: number;
 }
 
-export const podinfo: Server<Podinfo> = {
+export const podinfo: Server<Podinfo, BackendCall, AppResponse> = {
   holdsData: true,
   remember: () => ({ settings: {}, isHealthy: false, isReady: false, failsOnPurpose: false, answers: {} }),
   start,
@@ -112,12 +114,9 @@ function readSettings(run: Run): Record<string, string> | string {
 function fileSettings(run: Run, directory: string, name: string): Readonly<Record<string, string>> {
   const content = containerFiles(run).read(`${directory === '' ? '' : `${directory}/`}${name}`);
   if (content === undefined) return {};
-  try {
-    const entries = Object.entries((load(content) ?? {}) as Readonly<Record<string, unknown>>);
-    return Object.fromEntries(entries.map(([key, value]) => [key, String(value)]));
-  } catch {
-    return {};
-  }
+  const loaded = loadYaml(content);
+  if (!loaded.ok || !isRecord(loaded.value)) return {};
+  return Object.fromEntries(Object.entries(loaded.value).map(([key, value]) => [key, String(value)]));
 }
 
 function start(run: Run<Podinfo>): void {
@@ -314,18 +313,27 @@ function echo(run: Run<Podinfo>, { request, call }: Visit): Answer | undefined {
     const [, host = '', path = '/'] = /^https?:\/\/([^/]+)(\/.*)?$/.exec(url) ?? [];
     const sent = { Host: host, 'User-Agent': 'Go-http-client/1.1', 'X-Api-Version': podinfoVersion(run) };
     const address = host.includes(':') ? host : `${host}:80`;
-    io.request(address, { method: 'POST', path, headers: sent, body }, { tag: { state, at }, timeoutMs: 120_000 });
+    io.request(
+      address,
+      { method: 'POST', path, headers: sent, body },
+      { tag: { state, at } satisfies BackendCall, timeoutMs: 120_000 },
+    );
   }
   return undefined;
 }
 
-function backendAnswered({ io, state: { settings } }: Run<Podinfo>, reply: Reply): void {
-  const { state, at } = reply.tag as { readonly state: Echo; readonly at: number };
+/** The request to the backend with index `at`. */
+interface BackendCall {
+  readonly state: Echo;
+  readonly at: number;
+}
+
+function backendAnswered({ io, state: { settings } }: Run<Podinfo>, reply: ReplyEvent<BackendCall, AppResponse>): void {
+  const { state, at } = reply.tag;
   const url = state.urls[at] ?? '';
-  const answer = reply.body as { readonly status: number; readonly body: string };
   if (!reply.ok) state.results[at] = `backend ${url} call failed Post "${url}": ${reply.error}`;
-  else if (answer.status >= 400) state.results[at] = `backend ${url} response status code ${answer.status}`;
-  else state.results[at] = answer.body;
+  else if (reply.body.status >= 400) state.results[at] = `backend ${url} response status code ${reply.body.status}`;
+  else state.results[at] = reply.body.body;
   if (--state.open > 0) return;
   const { headers, ...rest } = pretty(state.results);
   io.reply(state.call, responseOf(io, { ...rest, headers: { ...headers, 'X-Color': settings['ui-color'] ?? '' } }));

@@ -16,7 +16,7 @@ import {
   switchProblem,
   variableOf,
 } from '../shared/databases/entrypoint.ts';
-import type { DatabaseRequest, StatementAnswer } from '../shared/databases/protocol.ts';
+import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import {
   type DatabaseServer,
   newSession,
@@ -390,7 +390,7 @@ function isTrusted({ io, state }: PostgresRun, isLocal: boolean, fromIp: string)
 
 function asked(run: PostgresRun, { call, fromIp, body }: Asked): void {
   const { io, state, me } = run;
-  const request = requestOf(io, call, body as Partial<DatabaseRequest>, 'postgres');
+  const request = requestOf(io, call, body, 'postgres');
   if (request === undefined) return;
   const { user, password, database, isLocal } = request;
   if (state.stage === 'temporary' && !isLocal) {

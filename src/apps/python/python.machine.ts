@@ -1,11 +1,10 @@
 /** python: runs short scripts (`-c` or a file) and `-m http.server`. */
 
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
@@ -15,6 +14,7 @@ import {
 } from '../../linux/container/container-process.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { end, print } from '../shared/script-output.ts';
+import { isHttpRequest, isProbe } from '../shared/server.ts';
 import { parsePython } from './parse.ts';
 import { runPython, type Script } from './run.ts';
 
@@ -29,36 +29,19 @@ interface PythonMemory {
   root: string;
 }
 
-type PythonEvent =
-  | { type: 'GO_ON' }
-  | { type: 'REQUEST'; call: CallId; fromIp: string; body: AppRequest }
-  | { type: 'STDIN_EOF' }
-  | { type: 'SIGTERM' };
-type Args<E extends PythonEvent['type']> = {
-  context: Context<PythonMemory, Io>;
-  event: Extract<PythonEvent, { type: E }>;
-};
+type PythonEvent = SystemEvent | { readonly type: 'GO_ON' } | { readonly type: 'STDIN_EOF' };
 
-export const pythonMachine = setup({
-  types: {} as { context: Context<PythonMemory, Io>; events: PythonEvent },
-}).createMachine({
+const pythonMachine = plainServer<PythonMemory, PythonEvent>({
   id: 'python',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: {
-      entry: ({ context: { me, io } }) => begin(me, io),
-      on: {
-        GO_ON: { actions: ({ context: { me, io } }) => run(me, io) },
-        REQUEST: { actions: serve },
-        STDIN_EOF: { actions: ({ context: { io } }) => io.exit(0) },
-        // Python does not handle SIGTERM, and Linux ignores it for process 1.
-        SIGTERM: {
-          actions: ({ context: { me, io } }) => {
-            if (!isFirstProcess(me.config)) io.exit(143);
-          },
-        },
-      },
+  description: 'Python runs a script to its end, or serves a directory with `http.server`.',
+  start: ({ context: { me, io } }) => begin(me, io),
+  on: {
+    GO_ON: ({ context: { me, io } }) => run(me, io),
+    REQUEST: serve,
+    STDIN_EOF: ({ context: { io } }) => io.exit(0),
+    // Python does not handle SIGTERM, and Linux ignores it for process 1.
+    SIGTERM: ({ context: { me, io } }) => {
+      if (!isFirstProcess(me.config)) io.exit(143);
     },
   },
 });
@@ -143,8 +126,11 @@ function listen(me: PythonMemory, io: Io, args: readonly string[]): void {
   else io.log(`Serving HTTP on ${ip} port ${port} (http://${ip}:${port}/) ...`);
 }
 
-function serve({ context: { me, io }, event: { call, fromIp, body } }: Args<'REQUEST'>): void {
-  if (typeof body.path !== 'string') {
+function serve({
+  context: { me, io },
+  event: { call, fromIp, body },
+}: ActionArgs<PythonMemory, PythonEvent, 'REQUEST'>): void {
+  if (!isHttpRequest(body)) {
     io.cancel(call, 'malformed HTTP response');
     return;
   }
@@ -161,7 +147,7 @@ function serve({ context: { me, io }, event: { call, fromIp, body } }: Args<'REQ
     headers: { 'Content-Type': 'text/html' },
     body: content ?? (isFound ? listing(path, directory, names) : NOT_FOUND),
   });
-  if (body.headers?.['User-Agent']?.startsWith('kube-probe') !== true)
+  if (!isProbe(body))
     io.log(
       `${fromIp} - - [${formatDate(io.wallMs(), '%d/%b/%Y %T')}] "${body.method} ${body.path} HTTP/1.1" ${status} -`,
     );

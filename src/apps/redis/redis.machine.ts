@@ -1,9 +1,10 @@
 /** redis-server, which keeps its data in /data, and redis-cli. */
-import type { CallId, Io } from '../../kernel/io.ts';
+
+import type { EventOf, ReplyEvent, RequestEvent, SignalEvent, StreamEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isRawText, type RawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
@@ -45,35 +46,24 @@ interface ServerMemory {
 }
 
 type ServerEvent =
-  | { type: 'REQUEST'; call: CallId; fromIp: string; body: Partial<RedisRequest> | RawText }
-  /** Commands from the leader. */
-  | { type: 'STREAM'; item: readonly (readonly string[])[] }
-  | { type: 'REPLY'; ok: boolean; error?: string }
-  | { type: 'RECONNECT' }
-  | { type: 'SIGTERM' };
+  | RequestEvent<Partial<RedisRequest> | RawText>
+  /** Commands from the leader, and the end of that connection. */
+  | StreamEvent<unknown, readonly (readonly string[])[]>
+  | ReplyEvent
+  | SignalEvent
+  | { readonly type: 'RECONNECT' };
 
-export const redisServerMachine = setup({
-  types: {} as { context: Context<ServerMemory, Io>; events: ServerEvent },
-}).createMachine({
+const redisServerMachine = plainServer<ServerMemory, ServerEvent>({
   id: 'redis-server',
-  context: givenByKernel,
-  initial: 'Serving',
-  states: {
-    Serving: {
-      entry: ({ context: { me, io } }) => start(me, io),
-      on: {
-        REQUEST: { actions: ({ context: { me, io }, event }) => answer(me.store, io, event) },
-        STREAM: {
-          actions: ({ context: { me, io }, event }) => heardFromLeader(me.store, io, loggerOf(io), event.item),
-        },
-        REPLY: {
-          actions: ({ context: { me, io }, event: { ok, error = '' } }) =>
-            lostLeader(me.store, io, loggerOf(io), ok, error),
-        },
-        RECONNECT: { actions: ({ context: { me, io } }) => connectToLeader(me.store, io, loggerOf(io)) },
-        SIGTERM: { actions: ({ context: { me, io } }) => stop(me.store, io) },
-      },
-    },
+  description: 'Redis loads its dump, runs the commands of clients or of its leader, and saves the dump when it stops.',
+  state: 'Serving',
+  start: ({ context: { me, io } }) => start(me, io),
+  on: {
+    REQUEST: ({ context: { me, io }, event }) => answer(me.store, io, event),
+    STREAM: ({ context: { me, io }, event }) => heardFromLeader(me.store, io, loggerOf(io), event.item),
+    REPLY: ({ context: { me, io }, event: { ok, error = '' } }) => lostLeader(me.store, io, loggerOf(io), ok, error),
+    RECONNECT: ({ context: { me, io } }) => connectToLeader(me.store, io, loggerOf(io)),
+    SIGTERM: ({ context: { me, io } }) => stop(me.store, io),
   },
 });
 
@@ -185,7 +175,7 @@ function originalCommand({ renamed }: RedisStore, [name = '', ...words]: readonl
   return [original ?? (renamed.has(lower) ? `${name} ` : name), ...words];
 }
 
-function answer(store: RedisStore, io: Io, { call, fromIp, body }: Extract<ServerEvent, { type: 'REQUEST' }>): void {
+function answer(store: RedisStore, io: Io, { call, fromIp, body }: EventOf<ServerEvent, 'REQUEST'>): void {
   if (isRawText(body)) {
     io.reply(call, converse(store, io, body.text));
     return;
@@ -311,28 +301,23 @@ interface ClientMemory {
 }
 
 type ClientEvent =
-  | { type: 'REPLY'; ok: boolean; body: RedisReply; error: string }
-  | { type: 'STDIN'; text: string }
-  | { type: 'STDIN_EOF' }
-  | { type: 'SIGINT' };
-type Args<Type> = { context: Context<ClientMemory, Io>; event: Extract<ClientEvent, { type: Type }> };
+  | ReplyEvent<unknown, RedisReply>
+  | SignalEvent
+  | { readonly type: 'STDIN'; readonly text: string }
+  | { readonly type: 'STDIN_EOF' };
+type Args<Type extends ClientEvent['type']> = ActionArgs<ClientMemory, ClientEvent, Type>;
 
-export const redisClientMachine = setup({
-  types: {} as { context: Context<ClientMemory, Io>; events: ClientEvent },
-}).createMachine({
+const redisClientMachine = plainServer<ClientMemory, ClientEvent>({
   id: 'redis-cli',
-  context: givenByKernel,
-  initial: 'Asking',
-  states: {
-    Asking: {
-      entry: ({ context: { me, io } }) => begin(me, io),
-      on: {
-        REPLY: { actions: replied },
-        STDIN: { actions: typed },
-        STDIN_EOF: { actions: ({ context }) => context.io.exit(0) },
-        SIGINT: { actions: ({ context }) => context.io.exit(0) },
-      },
-    },
+  description:
+    'redis-cli sends commands from its arguments, its input or its prompt, one at a time, and prints the replies.',
+  state: 'Asking',
+  start: ({ context: { me, io } }) => begin(me, io),
+  on: {
+    REPLY: onReply,
+    STDIN: onLine,
+    STDIN_EOF: ({ context }) => context.io.exit(0),
+    SIGINT: ({ context }) => context.io.exit(0),
   },
 });
 
@@ -365,7 +350,7 @@ function prompt(me: ClientMemory, io: Io, text: string): void {
   if (terminal !== undefined) terminal.hasPrompt = true;
 }
 
-function typed({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
+function onLine({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
   const words = wordsOf(text);
   if (/^(quit|exit)$/i.test(words[0] ?? '')) io.exit(0);
   else {
@@ -374,7 +359,7 @@ function typed({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
   }
 }
 
-function replied({ context: { me, io }, event: { ok, body, error } }: Args<'REPLY'>): void {
+function onReply({ context: { me, io }, event: { ok, body, error } }: Args<'REPLY'>): void {
   if (ok) {
     const { options } = me;
     const isRaw = options.has('--raw') || (me.config?.terminal === undefined && !options.has('--no-raw'));

@@ -1,9 +1,10 @@
 /** Requests to the servers that a program depends on, and the error messages of each language's client libraries. */
 
 import type { Io } from '../../kernel/io.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import type { RawText } from '../../lib/network/raw-text.ts';
 import type { UsedServer } from '../catalogue/image-data.ts';
-import type { DatabaseReply, DatabaseRequest } from './databases/protocol.ts';
+import { type DatabaseRequest, isDatabaseReply } from './databases/protocol.ts';
 
 const TIMEOUT_MS = 10_000;
 const PORTS = { mysql: 3306, postgres: 5432, redis: 6379, tcp: 80 } as const;
@@ -64,9 +65,12 @@ export function problemWith(wanted: Wanted, { ok, body, error = '' }: Outcome): 
   // The server is a stand-in, which accepts connections but does not speak its protocol.
   if (!ok && error.includes('malformed')) return undefined;
   if (!ok) return noConnection(wanted, error);
-  const answer = body as Partial<DatabaseReply> | { readonly k: 'error'; readonly text: string } | undefined;
-  if (answer?.k === 'error') return answer.text;
-  return answer?.k === 'refused' && answer.error !== undefined ? refusal(wanted, answer.error) : undefined;
+  if (isRedisError(body)) return body.text;
+  return isDatabaseReply(body) && body.k === 'refused' ? refusal(wanted, body.error) : undefined;
+}
+
+function isRedisError(body: unknown): body is { readonly k: 'error'; readonly text: string } {
+  return isRecord(body) && body['k'] === 'error';
 }
 
 function refusal(

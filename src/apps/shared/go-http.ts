@@ -2,7 +2,7 @@
 
 import { readQuery } from '../../k8s/api/http.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
-import { type FlagResult, type FlagTable, parseFlags } from '../../lib/flags/flag-table.ts';
+import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type AppRequest, type AppResponse, statusText } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { type Asked, end, httpRequestOf, isProbe, print, type Run, replyAfter, type Server } from './server.ts';
@@ -149,14 +149,10 @@ export function logVisit(run: Run, { request }: Visit, text: string): void {
  * Parses arguments like the package flag: one or two dashes, values after `=` or a space.
  * @returns undefined after printing an error and exiting
  */
-export function goFlags(run: Run, table: FlagTable): Extract<FlagResult, { ok: true }>['flags'] | undefined {
-  const result = parseFlags(
-    table,
-    run.me.args.map((arg) => arg.replace(/^-(?=[a-z])/i, '--')),
-  );
+export function goFlags(run: Run, table: FlagTable): ParsedFlags | undefined {
+  const result = parseFlags(table, run.me.args, 'go');
   if (result.ok) return result.flags;
-  const unknown = /^unknown flag: --(.*)$/.exec(result.error)?.[1];
-  end(run, 2, unknown === undefined ? result.error : `flag provided but not defined: -${unknown}`);
+  end(run, 2, result.error);
   return undefined;
 }
 

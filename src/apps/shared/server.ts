@@ -1,4 +1,4 @@
-/** Interface of the small servers in this folder: an object with a method for each kind of event. */
+/** Interface of the small servers: an object with a method for each kind of event. */
 
 import type { ConnectedEvent, ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -36,18 +36,21 @@ export interface Asked {
   readonly body: unknown;
 }
 
-export type Reply = ReplyEvent;
-
-/** Methods that a server does not need are left out. */
-export interface Server<State extends object = object> {
+/**
+ * Methods that a server does not need are left out.
+ * @typeParam Tag  the tags that it gives to its own requests
+ * @typeParam Response  the body of their responses
+ */
+export interface Server<State extends object = object, Tag = unknown, Response = unknown> {
   /** Its memory has data of its users, or the progress of its work, which a new start would lose. */
   readonly holdsData?: true;
+  /** Its initial state. */
   remember(start: ProcessStart): State;
   start(run: Run<State>): void;
   asked?(run: Run<State>, asked: Asked): void;
-  replied?(run: Run<State>, reply: Reply): void;
+  replied?(run: Run<State>, reply: ReplyEvent<Tag, Response>): void;
   /** Result of `io.connect`, which only opens a connection. */
-  connected?(run: Run<State>, result: ConnectedEvent): void;
+  connected?(run: Run<State>, result: ConnectedEvent<Tag>): void;
   /** A timer that was set with the event `{ type: 'TIMER', name }`. */
   timer?(run: Run<State>, name: string): void;
   /** A process that it started has exited. */

@@ -1,12 +1,13 @@
-/** The program of an image that the user describes in the cluster file. `api/own-image.ts` explains the description. */
+/** The program of an image that the user describes in the cluster file. `k8s/api/protocols/own-image.ts` explains the description. */
 
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import type { OwnProgram } from '../../k8s/api/protocols/own-image.ts';
 import { quantityMilliValue } from '../../k8s/api/quantity.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { RequestEvent, SignalEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { parseDuration } from '../../lib/time/time.ts';
 import { SECOND, type Us } from '../../lib/units.ts';
@@ -24,38 +25,55 @@ interface OwnMemory {
 }
 
 type OwnEvent =
-  | { type: 'READY' }
-  | { type: 'UNHEALTHY' }
-  | { type: 'EXIT'; code: number }
-  | { type: 'REQUEST'; call: CallId; body: AppRequest | undefined }
-  | { type: 'SIGTERM' };
+  | RequestEvent<AppRequest | undefined>
+  | SignalEvent
+  | { readonly type: 'READY' }
+  | { readonly type: 'UNHEALTHY' }
+  | { readonly type: 'EXIT'; readonly code: number };
 
-export const ownProgramMachine = setup({
+type Args<Type extends OwnEvent['type']> = ActionArgs<OwnMemory, OwnEvent, Type>;
+
+const ownProgramMachine = setup({
   types: {} as { context: Context<OwnMemory, Io>; events: OwnEvent },
+  actions: {
+    start: ({ context: { me, io } }) => start(me, io),
+    getReady: ({ context: { me, io } }) => getReady(me, io),
+    stop: ({ context: { me, io } }) => stop(me, io),
+  },
 }).createMachine({
   id: 'own-program',
+  description: "The program of a user's own image behaves as the cluster file describes it.",
   context: givenByKernel,
   initial: 'Starting',
-  on: {
-    SIGTERM: { actions: ({ context: { me, io } }) => stop(me, io) },
-    EXIT: { actions: ({ context, event }) => context.io.exit(event.code) },
-  },
+  on: { SIGTERM: { actions: 'stop' }, EXIT: { actions: exit } },
   states: {
     Starting: {
-      entry: ({ context: { me, io } }) => start(me, io),
-      on: { READY: { target: 'Serving', actions: ({ context: { me, io } }) => getReady(me, io) } },
+      description: 'It prints its log lines and does not listen until `readyAfter` has passed.',
+      entry: 'start',
+      on: { READY: { target: 'Serving', actions: 'getReady' } },
     },
     Serving: {
-      on: {
-        REQUEST: { actions: ({ context: { me, io }, event }) => io.reply(event.call, responseTo(me, io, event.body)) },
-        UNHEALTHY: 'Unhealthy',
-      },
+      description: 'It listens on its ports, and answers requests and probes.',
+      on: { REQUEST: { actions: serve }, UNHEALTHY: 'Unhealthy' },
     },
     Unhealthy: {
-      on: { REQUEST: { actions: ({ context, event }) => context.io.reply(event.call, failureOf(event.body)) } },
+      description: '`unhealthyAfter` has passed: it answers every request with an error.',
+      on: { REQUEST: { actions: serveError } },
     },
   },
 });
+
+function exit({ context, event }: Args<'EXIT'>): void {
+  context.io.exit(event.code);
+}
+
+function serve({ context: { me, io }, event }: Args<'REQUEST'>): void {
+  io.reply(event.call, responseTo(me, io, event.body));
+}
+
+function serveError({ context, event }: Args<'REQUEST'>): void {
+  context.io.reply(event.call, failureOf(event.body));
+}
 
 export const ownProgram: Program = {
   name: 'own-program',

@@ -1,14 +1,15 @@
 /**
  * Replaces programs of images that are not simulated. It starts like the real one, listens on its ports, responds with a page that says so, and exits on
- * SIGTERM. `images/image-data.ts` describes its data.
+ * SIGTERM. `catalogue/image-data.ts` describes its data.
  */
 
 import { GRPC_HEALTH_PATH, healthResponse } from '../../k8s/api/protocols/grpc-health.ts';
 import { apiRequest, createApiClient, inClusterConfig, inClusterNamespace } from '../../k8s/client/api-client.ts';
+import type { EventOf, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { newKeyId } from '../../lib/certificates/certificate.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
@@ -19,7 +20,7 @@ import { imageRegistry } from '../../linux/containerd/images.ts';
 import type { Page, StandIn } from '../catalogue/image-data.ts';
 import { localhostPair } from '../catalogue/localhost-certificate.ts';
 import type { CatalogueImage } from '../catalogue/registry.ts';
-import { askServer, type Outcome, problemWith, type Wanted, wantedServer } from '../shared/backend-requests.ts';
+import { askServer, problemWith, type Wanted, wantedServer } from '../shared/backend-requests.ts';
 import { isOwnDirectory, isWritable } from '../shared/databases/entrypoint.ts';
 import { routeFor } from '../shared/go-http.ts';
 import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED } from './stand-in.ts';
@@ -34,49 +35,50 @@ interface StandInMemory {
 }
 
 type StandInEvent =
-  | { type: 'STARTED' }
-  | { type: 'REQUEST'; call: CallId; port: number; fromIp: string; body: AppRequest }
-  /** A Secret was created, or a server it depends on responded. */
-  | ({ type: 'REPLY'; tag: unknown } & Outcome)
-  /** A health check has connected to the server. */
-  | ({ type: 'CONNECTED'; tag: unknown } & Outcome)
+  /** A tag that is no `Purpose` belongs to the request that creates a Secret. */
+  | SystemEvent<Purpose | object, AppRequest | undefined>
+  | { readonly type: 'STARTED' }
   /** Try again to reach the servers it depends on. */
-  | { type: 'RETRY' }
-  | { type: 'READY' }
-  | { type: 'STDIN_EOF' }
-  | { type: 'SIGTERM' };
+  | { readonly type: 'RETRY' }
+  | { readonly type: 'READY' }
+  | { readonly type: 'STDIN_EOF' };
 
-type Args<E extends StandInEvent['type']> = {
-  context: Context<StandInMemory, Io>;
-  event: Extract<StandInEvent, { type: E }>;
-};
-
-export const standInMachine = setup({
+const standInMachine = setup({
   types: {} as { context: Context<StandInMemory, Io>; events: StandInEvent },
   actions: {
     start: ({ context: { me, io } }) => start(me, io),
+    contactBackends: ({ context: { me, io } }) => askNext(me, io, 0),
+    takeResult: ({ context: { me, io }, event }) => {
+      if (event.type === 'REPLY' || event.type === 'CONNECTED') takeResult(me, io, event);
+    },
+    listen: ({ context: { me, io } }) => listen(me, io),
+    exit: ({ context }) => context.io.exit(0),
     stop: ({ context: { me, io } }) => io.exit(imageOf(me, io)?.standIn.stopStatus ?? 0),
   },
 }).createMachine({
   id: 'stand-in',
+  description: 'Runs instead of a program that is not simulated, and starts, listens and exits like it.',
   context: givenByKernel,
   initial: 'Starting',
   on: { SIGTERM: { actions: 'stop' } },
   states: {
     Starting: {
+      description:
+        'It checks its configuration, takes its usual start-up time and waits for the servers that it depends on; a tool exits here.',
       entry: 'start',
       on: {
-        STARTED: { actions: ({ context: { me, io } }) => askNext(me, io, 0) },
-        RETRY: { actions: ({ context: { me, io } }) => askNext(me, io, 0) },
+        STARTED: { actions: 'contactBackends' },
+        RETRY: { actions: 'contactBackends' },
         READY: 'Serving',
-        CONNECTED: { actions: answered },
-        REPLY: { actions: answered },
-        STDIN_EOF: { actions: ({ context }) => context.io.exit(0) },
+        CONNECTED: { actions: 'takeResult' },
+        REPLY: { actions: 'takeResult' },
+        STDIN_EOF: { actions: 'exit' },
       },
     },
     Serving: {
-      entry: ({ context: { me, io } }) => listen(me, io),
-      on: { REQUEST: { actions: answer }, CONNECTED: { actions: answered }, REPLY: { actions: answered } },
+      description: 'It listens on the ports of the real program, and answers HTTP requests with fixed pages.',
+      entry: 'listen',
+      on: { REQUEST: { actions: serve }, CONNECTED: { actions: 'takeResult' }, REPLY: { actions: 'takeResult' } },
     },
   },
 });
@@ -100,34 +102,34 @@ function imageOf(me: StandInMemory, io: Io): CatalogueImage | undefined {
 
 /** What the program does, depending on its command line. */
 type Behaviour =
-  | { readonly k: 'ends'; readonly status: number; readonly text: string }
+  | { readonly kind: 'ends'; readonly status: number; readonly text: string }
   /** Health check: prints the text if the port accepts connections. */
-  | { readonly k: 'checks'; readonly port: number; readonly text: string }
-  | { readonly k: 'reads input' }
+  | { readonly kind: 'checks'; readonly port: number; readonly text: string }
+  | { readonly kind: 'reads input' }
   /** Creates a Secret, then exits. */
-  | { readonly k: 'makes a secret' }
+  | { readonly kind: 'makes a secret' }
   /** Exits successfully without doing anything, because other containers wait for it. */
-  | { readonly k: 'does nothing' }
-  | { readonly k: 'serves'; readonly startSeconds: number };
+  | { readonly kind: 'does nothing' }
+  | { readonly kind: 'serves'; readonly startSeconds: number };
 
 function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   const line = me.command.join(' ');
-  const notSimulated: Behaviour = { k: 'ends', status: NOT_SIMULATED, text: `not simulated: ${line}` };
+  const notSimulated: Behaviour = { kind: 'ends', status: NOT_SIMULATED, text: `not simulated: ${line}` };
   const image = imageOf(me, io);
   if (image === undefined) return notSimulated;
   const { answers = {}, checks = {}, needs, refuses = [], keeps, startSeconds = 1 } = image.standIn;
   const known = Object.entries(answers).find(([start]) => `${line} `.startsWith(`${start} `))?.[1];
-  if (known !== undefined) return { k: 'ends', status: 0, text: known.replaceAll('{version}', image.version) };
+  if (known !== undefined) return { kind: 'ends', status: 0, text: known.replaceAll('{version}', image.version) };
   const check = Object.keys(checks).find((words) => words.split(' ').every((word) => line.includes(word)));
   const [port] = portsOf(me, image).all;
-  if (check !== undefined && port !== undefined) return { k: 'checks', port, text: checks[check] ?? '' };
+  if (check !== undefined && port !== undefined) return { kind: 'checks', port, text: checks[check] ?? '' };
   const probed = port ?? me.config?.expected?.ports[0];
-  if (me.config?.isProbe === true) return probed === undefined ? ALIVE : { k: 'checks', port: probed, text: '' };
+  if (me.config?.isProbe === true) return probed === undefined ? ALIVE : { kind: 'checks', port: probed, text: '' };
   if (isTool(me, io)) {
-    if (secretOf(me, io) !== undefined) return { k: 'makes a secret' };
-    if (me.command.length > 1 && isInitializing(me, io)) return { k: 'does nothing' };
+    if (secretOf(me, io) !== undefined) return { kind: 'makes a secret' };
+    if (me.command.length > 1 && isInitializing(me, io)) return { kind: 'does nothing' };
     if (me.command.length > 1) return notSimulated;
-    return me.config?.keepsStdin === true ? { k: 'reads input' } : { k: 'ends', status: 0, text: '' };
+    return me.config?.keepsStdin === true ? { kind: 'reads input' } : { kind: 'ends', status: 0, text: '' };
   }
   // A second server in the container would find its ports and files in use.
   if (isExec(io)) return notSimulated;
@@ -135,7 +137,7 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
   const lacksVariable = needs?.oneOf !== undefined && !needs.oneOf.some(isSet);
   const lacksFile = needs?.file !== undefined && io.readFile(needs.file) === undefined;
   if (needs !== undefined && (lacksVariable || lacksFile))
-    return { k: 'ends', status: needs.status ?? 1, text: needs.message };
+    return { kind: 'ends', status: needs.status ?? 1, text: needs.message };
   const refusal = refuses.find(
     ({ version = '', command = '', variable: [name, value] = ['', ''], file = '', unless = '' }) =>
       image.version.startsWith(version) &&
@@ -144,11 +146,11 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
       io.readFile(file) === undefined &&
       !unless.split(' ').some(isSet),
   );
-  if (refusal !== undefined) return { k: 'ends', status: refusal.status, text: refusal.message };
+  if (refusal !== undefined) return { kind: 'ends', status: refusal.status, text: refusal.message };
   if (keeps !== undefined && !isInitializing(me, io) && !canKeep(me, io, keeps))
-    return { k: 'ends', status: 1, text: keeps.without };
+    return { kind: 'ends', status: 1, text: keeps.without };
   const isJob = me.config?.expected?.ends === 'job' && image.standIn.isUnlisted === true;
-  return isJob || isInitializing(me, io) ? { k: 'does nothing' } : { k: 'serves', startSeconds };
+  return isJob || isInitializing(me, io) ? { kind: 'does nothing' } : { kind: 'serves', startSeconds };
 }
 
 function canKeep(me: StandInMemory, io: Io, { at, owner }: NonNullable<StandIn['keeps']>): boolean {
@@ -158,7 +160,7 @@ function canKeep(me: StandInMemory, io: Io, { at, owner }: NonNullable<StandIn['
 }
 
 /** The result of a probe for a program that listens on no port. */
-const ALIVE: Behaviour = { k: 'ends', status: 0, text: '' };
+const ALIVE: Behaviour = { kind: 'ends', status: 0, text: '' };
 
 /** Whether it runs in an init container, for which the pod's other containers wait. */
 function isInitializing({ config }: StandInMemory, io: Io): boolean {
@@ -167,14 +169,15 @@ function isInitializing({ config }: StandInMemory, io: Io): boolean {
 
 function start(me: StandInMemory, io: Io): void {
   const behaviour = behaviourOf(me, io);
-  if (behaviour.k === 'ends') end(me, io, behaviour.status, behaviour.text);
-  else if (behaviour.k === 'does nothing') {
+  if (behaviour.kind === 'ends') end(me, io, behaviour.status, behaviour.text);
+  else if (behaviour.kind === 'does nothing') {
     const text = `not simulated: ${me.command.join(' ')}. Nothing was done.`;
     addPodEvent(me, io, text);
     end(me, io, 0, text);
-  } else if (behaviour.k === 'checks') io.connect(`127.0.0.1:${behaviour.port}`, { tag: { prints: behaviour.text } });
-  else if (behaviour.k === 'serves') io.setTimer('start', behaviour.startSeconds * SECOND, { type: 'STARTED' });
-  if (behaviour.k === 'serves' || behaviour.k === 'makes a secret') makeSecret(me, io);
+  } else if (behaviour.kind === 'checks')
+    io.connect(`127.0.0.1:${behaviour.port}`, { tag: { prints: behaviour.text } satisfies Purpose });
+  else if (behaviour.kind === 'serves') io.setTimer('start', behaviour.startSeconds * SECOND, { type: 'STARTED' });
+  if (behaviour.kind === 'serves' || behaviour.kind === 'makes a secret') makeSecret(me, io);
 }
 
 function isTool(me: StandInMemory, io: Io): boolean {
@@ -237,7 +240,7 @@ function addPodEvent({ config }: StandInMemory, io: Io, message: string): void {
     io.send(`${io.host}/containerd`, { type: 'STAND_IN', container: config.container, message });
 }
 
-function answer({ context: { me, io }, event }: Args<'REQUEST'>): void {
+function serve({ context: { me, io }, event }: ActionArgs<StandInMemory, StandInEvent, 'REQUEST'>): void {
   const { call, port, body } = event;
   const allowed = allowReview(body);
   if (allowed !== undefined) {
@@ -299,9 +302,9 @@ interface Waiting {
 }
 
 /** Purpose of an outgoing request: a health check, or a server it depends on. */
-type Question = { readonly prints: string } | { readonly index: number; readonly wanted: Wanted } | Waiting;
+type Purpose = { readonly prints: string } | { readonly index: number; readonly wanted: Wanted } | Waiting;
 
-function isAsked(tag: object): tag is Question {
+function isPurpose(tag: object): tag is Purpose {
   return typeof tag === 'object' && ('prints' in tag || 'wanted' in tag);
 }
 
@@ -311,13 +314,13 @@ const RETRY_SECONDS = 5;
 function askNext(me: StandInMemory, io: Io, index: number): void {
   const wanted = serversOf(me, io).filter(({ without }) => typeof without === 'string')[index];
   if (wanted === undefined) io.raise({ type: 'READY' });
-  else askServer(io, wanted, { index, wanted });
+  else askServer(io, wanted, { index, wanted } satisfies Purpose);
 }
 
 /** Handles the result of an outgoing request. */
-function answered({ context: { me, io }, event }: Args<'CONNECTED' | 'REPLY'>): void {
-  const tag = event.tag as object;
-  if (!isAsked(tag)) {
+function takeResult(me: StandInMemory, io: Io, event: EventOf<StandInEvent, 'CONNECTED' | 'REPLY'>): void {
+  const { tag } = event;
+  if (!isPurpose(tag)) {
     if (isTool(me, io)) io.exit(0);
     return;
   }
@@ -348,11 +351,11 @@ function portsOf({ command, env, config }: StandInMemory, image: CatalogueImage 
   const { http: usual = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
   // Exporters for Prometheus listen there instead.
   const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : usual;
-  const told = command
+  const fromFlags = command
     .join(' ')
     .matchAll(steadyRegex(/-[\w.-]*(?:port|addr|listen|bind)[\w.-]*[= ](?:\S*:)?(\d{2,5})(?=\s|$)/g));
   const named = Object.keys(env).filter((name) => /^((APP|GRPC|HEALTH|HTTPS?|LISTEN|SERVER|WEB)_)?PORT$/.test(name));
-  const others = [...Array.from(told, (match) => Number(match[1])), ...named.map((name) => Number(env[name]))];
+  const others = [...Array.from(fromFlags, (match) => Number(match[1])), ...named.map((name) => Number(env[name]))];
   const isPort = (port: number) => port > 0 && port < 65_536;
   return { tcp, all: [...new Set([...tcp, ...http, ...others.filter(isPort)])] };
 }

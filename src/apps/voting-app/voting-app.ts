@@ -5,7 +5,6 @@
 import type { RawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
-import type { RedisReply } from '../redis/commands.ts';
 import { problemWith } from '../shared/backend-requests.ts';
 import type { DatabaseRequest } from '../shared/databases/protocol.ts';
 import { continueQuestion, type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
@@ -16,7 +15,13 @@ function gunicornLog(run: Run, pid: number, text: string): void {
   print(run, `[${formatDate(run.io.wallMs(), '%Y-%m-%d %T')} +0000] [${pid}] [INFO] ${text}\n`, 'stderr');
 }
 
-export const vote: Server = {
+/** The request that waits until redis has the vote. */
+interface Voter {
+  readonly call: number;
+  readonly voter: string;
+}
+
+export const vote: Server<object, Voter> = {
   remember: () => ({}),
   start(run) {
     if (run.me.args[0] !== 'app:app') endNotSimulated(run, `gunicorn ${run.me.args.join(' ')}`);
@@ -44,13 +49,13 @@ export const vote: Server = {
     else {
       gunicornLog(run, 7, `Received vote for ${form['vote']}`);
       const data = JSON.stringify({ voter_id: voter, vote: form['vote'] }).replaceAll('":"', '": "').replace(',', ', ');
-      const tag = { call: asked.call, voter };
+      const tag: Voter = { call: asked.call, voter };
       run.io.request('redis:6379', { redis: ['RPUSH', 'votes', data], password: '' }, { tag, timeoutMs: 5_000 });
     }
   },
   replied(run, { tag, ok, body, error }) {
-    const { call, voter } = tag as { readonly call: number; readonly voter: string };
-    const problem = problemWith(REDIS, { ok, body: body as RedisReply, error });
+    const { call, voter } = tag;
+    const problem = problemWith(REDIS, { ok, body, error });
     if (problem !== undefined) print(run, `redis.exceptions.ConnectionError: ${problem}\n`, 'stderr');
     const failed = {
       status: 500,

@@ -14,11 +14,10 @@ import {
   inClusterConfig,
   readReply,
 } from '../../k8s/client/api-client.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
 import { issue, newKeyId, privateKeyPem } from '../../lib/certificates/certificate.ts';
 
@@ -33,18 +32,14 @@ interface CertgenMemory {
 }
 
 type Step = 'look' | 'create' | 'read' | 'hooks' | 'patch';
-type CertgenEvent = { type: 'REPLY'; tag: Step };
-type Args = { context: Context<CertgenMemory, Io>; event: CertgenEvent };
+type CertgenEvent = SystemEvent<Step>;
 
-export const certgenMachine = setup({
-  types: {} as { context: Context<CertgenMemory, Io>; events: CertgenEvent },
-}).createMachine({
+const certgenMachine = plainServer<CertgenMemory, CertgenEvent>({
   id: 'kube-webhook-certgen',
-  context: givenByKernel,
-  initial: 'Running',
-  states: {
-    Running: { entry: ({ context: { me, io } }) => begin(me, io), on: { REPLY: { actions: replied } } },
-  },
+  description:
+    "It creates a webhook's certificate in a Secret, or writes its CA into the webhook configurations, and exits.",
+  start: ({ context: { me, io } }) => begin(me, io),
+  on: { REPLY: onReply },
 });
 
 export const certgenProgram: Program = {
@@ -83,16 +78,14 @@ function ask(me: CertgenMemory, io: Io, step: Step, request: HttpRequest): void 
   apiRequest(me.client!, io, request, step);
 }
 
-function replied({ context: { me, io }, event }: Args): void {
-  const reply = readReply(event as KernelEvent);
+function onReply({ context: { me, io }, event }: ActionArgs<CertgenMemory, CertgenEvent, 'REPLY'>): void {
+  const reply = readReply<WebhookConfiguration & Pick<Secret, 'data'>>(event);
   me.open--;
-  if (!reply.ok && !(event.tag === 'look' && reply.status === 404)) {
-    fail(io, `error: ${reply.error}`);
-    return;
-  }
-  if (event.tag === 'look' && !reply.ok) create(me, io);
-  else if (event.tag === 'read') readHooks(me, io, reply.body as Secret);
-  else if (event.tag === 'hooks') writeHooks(me, io, reply.body as WebhookConfiguration);
+  if (!reply.ok) {
+    if (event.tag === 'look' && reply.status === 404) create(me, io);
+    else fail(io, `error: ${reply.error}`);
+  } else if (event.tag === 'read') readHooks(me, io, reply.body);
+  else if (event.tag === 'hooks') writeHooks(me, io, reply.body);
   else if (me.open === 0) {
     io.log(`{"level":"info","msg":"${event.tag === 'look' ? 'secret already exists' : 'done'}"}`);
     io.exit(0);
@@ -125,7 +118,7 @@ function create(me: CertgenMemory, io: Io): void {
 }
 
 /** Its RBAC rules allow it to read and update webhook configurations, but not to patch them. */
-function readHooks(me: CertgenMemory, io: Io, secret: Secret): void {
+function readHooks(me: CertgenMemory, io: Io, secret: Pick<Secret, 'data'>): void {
   me.bundle = secret.data?.['ca'] ?? '';
   for (const kind of ['validating', 'mutating'])
     if (flag(me, `patch-${kind}`) !== 'false')

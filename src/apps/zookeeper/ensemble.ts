@@ -25,6 +25,18 @@ export type PeerMessage =
   | { readonly zk: 'write'; readonly change: Change }
   | { readonly zk: 'commit'; readonly transaction: Transaction };
 
+/** The tag of a request to a peer has one of these keys. */
+export interface PeerTags {
+  /** Id of the server that is asked for its state. */
+  readonly peer: number;
+  /** Id of the leader that is asked for all data. */
+  readonly sync: number;
+  /** The call of the client whose write is forwarded. */
+  readonly client: CallId;
+  /** zxid of the change that is sent. */
+  readonly acknowledges: number;
+}
+
 export interface Ensemble {
   readonly id: number;
   readonly config: ZooConfig;
@@ -57,7 +69,10 @@ export function tick(me: Ensemble, io: Io): boolean {
   const before = me.role;
   decide(me, io);
   for (const member of othersOf(me))
-    io.request(addressOf(member), standingOf(me), { tag: { peer: member.id }, timeoutMs: 1_500 });
+    io.request(addressOf(member), standingOf(me), {
+      tag: { peer: member.id } satisfies Partial<PeerTags>,
+      timeoutMs: 1_500,
+    });
   return before !== me.role;
 }
 
@@ -88,7 +103,9 @@ function decide(me: Ensemble, io: Io): void {
 function follow(me: Ensemble, io: Io, leader: number): void {
   const member = memberOf(me, leader);
   if (member !== undefined)
-    io.request(addressOf(member), { zk: 'sync', id: me.id } satisfies PeerMessage, { tag: { sync: leader } });
+    io.request(addressOf(member), { zk: 'sync', id: me.id } satisfies PeerMessage, {
+      tag: { sync: leader } satisfies Partial<PeerTags>,
+    });
 }
 
 /** The leader's data, sent to a follower that joins. */
@@ -109,7 +126,10 @@ export function synced(me: Ensemble, leader: number, { zxid, nodes }: Snapshot):
 export function write(me: Ensemble, io: Io, call: CallId, change: Change): ChangeResult | undefined {
   if (me.role === 'following') {
     const message: PeerMessage = { zk: 'write', change };
-    io.request(addressOf(memberOf(me, me.leader)!), message, { tag: { client: call }, timeoutMs: 10_000 });
+    io.request(addressOf(memberOf(me, me.leader)!), message, {
+      tag: { client: call } satisfies Partial<PeerTags>,
+      timeoutMs: 10_000,
+    });
     return undefined;
   }
   // Creating the client's session takes a zxid too.
@@ -121,7 +141,7 @@ export function write(me: Ensemble, io: Io, call: CallId, change: Change): Chang
   me.waiting.set(transaction.zxid, { call, result, acknowledged: 1 });
   for (const member of othersOf(me))
     io.request(addressOf(member), { zk: 'commit', transaction } satisfies PeerMessage, {
-      tag: { acknowledges: transaction.zxid },
+      tag: { acknowledges: transaction.zxid } satisfies Partial<PeerTags>,
       timeoutMs: 5_000,
     });
   return undefined;

@@ -1,15 +1,31 @@
 /** A ZooKeeper server, started by `zkServer.sh`. */
+
+import type { ReplyEvent } from '../../kernel/events.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';
-import { type Asked, end, print, type Reply, type Run, type Server } from '../shared/server.ts';
+import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
 import { configFromVariables, readZooConfig } from './config.ts';
 import {
-  acknowledged, commit, type Ensemble, heard, type PeerMessage, type Role, type Snapshot, type Standing, snapshotOf, standingOf, synced, TICK,
-  tick, write,
-} from './ensemble.ts'; // biome-ignore format: a list of names reads best as running text
+  acknowledged,
+  commit,
+  type Ensemble,
+  heard,
+  type PeerMessage,
+  type PeerTags,
+  type Role,
+  type Snapshot,
+  type Standing,
+  snapshotOf,
+  standingOf,
+  synced,
+  TICK,
+  tick,
+  write,
+} from './ensemble.ts';
 import { type Change, type ChangeResult, childrenOf, newTree, type Znode } from './tree.ts';
 
 /** A request of `zkCli.sh`. */
@@ -150,9 +166,9 @@ function asked(run: ZooRun, { call, port, body }: Asked): void {
   const { ensemble } = state;
   if (ensemble === undefined) return;
   if (isRawText(body)) io.reply(call, { text: fourLetterAnswer(run, ensemble, body.text.trim()), closes: true });
-  else if (port !== ensemble.config.clientPort) answerPeer(run, ensemble, call, body as PeerMessage);
-  else if ((body as Partial<ZooRequest>).zk === 'client')
-    answerClient(run, ensemble, call, (body as ZooRequest).command);
+  else if (port !== ensemble.config.clientPort) {
+    if (isPeerMessage(body)) answerPeer(run, ensemble, call, body);
+  } else if (isClientRequest(body)) answerClient(run, ensemble, call, body.command);
   else io.cancel(call, 'malformed HTTP response');
 }
 
@@ -228,27 +244,41 @@ function tellClient({ io }: ZooRun, call: number, result: ChangeResult): void {
   io.reply(call, { zk: 'reply', result, node: undefined, children: [] } satisfies ZooReply);
 }
 
-function replied(run: ZooRun, { tag, ok, body }: Reply): void {
+function replied(run: ZooRun, reply: ReplyEvent): void {
   const { ensemble } = run.state;
-  if (tag === 'status') {
-    reportStatus(run, ok && isRawText(body) ? body.text : '');
+  if (reply.tag === 'status') {
+    reportStatus(run, isRawText(reply.body) ? reply.body.text : '');
     return;
   }
-  if (ensemble === undefined || typeof tag !== 'object' || tag === null) return;
-  if ('peer' in tag) {
-    if (ok) heard(ensemble, run.io, body as Standing);
-  } else if ('sync' in tag) {
-    if (!ok) return;
-    synced(ensemble, Number(tag.sync), body as Snapshot);
+  if (ensemble === undefined) return;
+  if (isReplyTo<'peer', Standing>(reply, 'peer')) {
+    if (reply.ok) heard(ensemble, run.io, reply.body);
+  } else if (isReplyTo<'sync', Snapshot>(reply, 'sync')) {
+    if (!reply.ok) return;
+    synced(ensemble, reply.tag.sync, reply.body);
     save(run);
     reportRole(run, ensemble);
-  } else if ('acknowledges' in tag) {
-    const done = ok ? acknowledged(ensemble, Number(tag.acknowledges)) : undefined;
+  } else if (isReplyTo<'client', Partial<ZooReply>>(reply, 'client')) {
+    tellClient(run, reply.tag.client, reply.body?.result ?? NO_LEADER);
+  } else if (isReplyTo(reply, 'acknowledges')) {
+    const done = reply.ok ? acknowledged(ensemble, reply.tag.acknowledges) : undefined;
     if (done !== undefined) tellClient(run, done.call, done.result);
-  } else if ('client' in tag) {
-    const { result = NO_LEADER } = ok ? (body as Partial<ZooReply>) : {};
-    tellClient(run, Number(tag.client), result);
   }
+}
+
+function isReplyTo<Key extends keyof PeerTags, Body>(
+  reply: ReplyEvent,
+  key: Key,
+): reply is ReplyEvent<Record<Key, number>, Body> {
+  return isRecord(reply.tag) && key in reply.tag;
+}
+
+function isPeerMessage(body: unknown): body is PeerMessage {
+  return isRecord(body) && 'zk' in body;
+}
+
+function isClientRequest(body: unknown): body is ZooRequest {
+  return isRecord(body) && body['zk'] === 'client';
 }
 
 /** Output of `zkServer.sh status`. */

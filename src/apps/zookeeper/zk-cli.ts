@@ -142,11 +142,15 @@ function commandOf([name, ...words]: readonly string[]): ZooRequest['command'] |
   }
 }
 
+function isZooReply(body: object): body is ZooReply {
+  return 'zk' in body && body.zk === 'reply';
+}
+
 /** @returns undefined to continue */
 function answered(run: ContainerRun, state: State, { answer }: Question): number | undefined {
   state.question = undefined;
   state.count++;
-  const reply = answer?.k === 'body' ? (answer.body as ZooReply) : undefined;
+  const reply = answer?.k === 'body' && isZooReply(answer.body) ? answer.body : undefined;
   const [name = '', path = ''] = state.asked;
   if (reply === undefined || (!reply.result.ok && reply.result.error === 'ConnectionLoss')) {
     write(run, `KeeperErrorCode = ConnectionLoss for ${path || '/'}\n`, 2);

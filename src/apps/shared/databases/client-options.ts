@@ -1,4 +1,5 @@
 /** Parses options of database clients, whose values may be attached: `-uroot`, `-p secret`, `--host=db`. */
+import { scanFlags } from '../../../lib/flags/scan.ts';
 
 export interface OptionWords {
   /** Letter or long name → name of the option. */
@@ -31,41 +32,20 @@ export function allOf({ given }: ClientOptions, name: string): readonly string[]
 }
 
 export function readClientOptions(args: readonly string[], { names, valued, attached }: OptionWords): ClientOptions {
-  const found: (readonly [string, string | undefined])[] = [];
+  const given: (readonly [string, string | undefined])[] = [];
   const rest: string[] = [];
   let unknown: string | undefined;
-  const nameOf = (word: string) => (Object.hasOwn(names, word) ? names[word] : undefined);
-  for (let at = 0; at < args.length; at++) {
-    const arg = args[at]!;
-    if (arg === '--') {
-      rest.push(...args.slice(at + 1));
-      break;
-    }
-    if (arg.startsWith('--')) {
-      const [, word = '', value] = /^--([^=]+)(?:=([\s\S]*))?$/.exec(arg) ?? [];
-      const name = nameOf(word);
-      if (name === undefined) unknown ??= arg;
-      else found.push([name, value ?? (valued.has(name) && !attached.has(name) ? args[++at] : undefined)]);
-      continue;
-    }
-    if (!arg.startsWith('-') || arg === '-') {
-      rest.push(arg);
-      continue;
-    }
-    for (let i = 1; i < arg.length; i++) {
-      const name = nameOf(arg[i]!);
-      if (name === undefined) {
-        unknown ??= `-${arg[i]}`;
-        break;
-      }
-      if (!valued.has(name)) {
-        found.push([name, undefined]);
-        continue;
-      }
-      const own = arg.slice(i + 1);
-      found.push([name, own !== '' ? own : attached.has(name) ? undefined : args[++at]]);
-      break;
-    }
+  const tokens = scanFlags('getopt', args, (word) => {
+    if (!Object.hasOwn(names, word)) return undefined;
+    if (!valued.has(names[word]!)) return 'none';
+    return attached.has(names[word]!) ? 'optional' : 'required';
+  });
+  for (const token of tokens) {
+    if (token.kind === 'operand') rest.push(token.value);
+    else if (token.kind === 'flag') given.push([names[token.name]!, token.value]);
+    else if (token.kind === 'terminator') continue;
+    else if (token.problem === 'no-value') given.push([names[token.name]!, undefined]);
+    else unknown ??= token.isShort ? `-${token.name}` : token.arg;
   }
-  return { given: found, rest, unknown };
+  return { given, rest, unknown };
 }

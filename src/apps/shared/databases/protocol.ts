@@ -1,4 +1,6 @@
 /** Messages between the clients of a SQL database and its server. */
+
+import { isRecord } from '../../../lib/is-record.ts';
 import type { ErrorReport } from '../../sql/error-text.ts';
 import type { Dialect } from '../../sql/parse/syntax.ts';
 import type { Result } from '../../sql/result.ts';
@@ -45,3 +47,7 @@ export type StatementAnswer =
       readonly result: Result & { readonly heading?: string; readonly footer?: readonly string[] };
     }
   | { readonly k: 'error'; readonly error: ErrorReport };
+
+export function isDatabaseReply(body: unknown): body is DatabaseReply {
+  return isRecord(body) && (body['k'] === 'answers' || body['k'] === 'refused');
+}

@@ -1,12 +1,13 @@
 /** A client's request to a database server, by host name, IP address or Unix socket. */
 
+import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import type { DnsAnswer, DnsQuestion } from '../../../lib/network/dns.ts';
 import { isRawText } from '../../../lib/network/raw-text.ts';
 import { hostsEntry, isIpv4, readResolver, searchNames } from '../../../lib/network/resolver.ts';
 import type { PendingRequest } from '../../../sh/task.ts';
-import type { DatabaseReply } from './protocol.ts';
+import { type DatabaseReply, isDatabaseReply } from './protocol.ts';
 
 export type QuestionAnswer =
   | { readonly k: 'reply'; readonly reply: DatabaseReply }
@@ -40,26 +41,27 @@ export function startQuestion(io: Io, given: Given): Question {
 }
 
 /** Handles the REPLY to a DNS query or to the request itself. */
-export function continueQuestion(question: PendingRequest, io: Io, event: KernelEvent): void {
+export function continueQuestion(question: PendingRequest, io: Io, reply: ReplyEvent): void {
   if (question.ip !== '') {
-    const { body } = event;
-    const error = String(event['error']);
-    if (isRawText(body)) question.answer = { k: 'text', text: body.text };
-    else if (isReply(body)) question.answer = { k: 'reply', reply: body };
-    else if (event['ok'] === true && typeof body === 'object' && body !== null) question.answer = { k: 'body', body };
-    else
-      question.answer = { k: 'failed', why: /refused|reset|malformed|undefined/.test(error) ? 'refused' : 'timeout' };
+    question.answer = answerOf(reply);
     return;
   }
-  const answers = event['ok'] === true ? (event['body'] as DnsAnswer).answers : [];
+  const answers = isDnsAnswer(reply.body) ? reply.body.answers : [];
   const address = answers.find(({ type, data }) => type === 'A' && isIpv4(data))?.data;
   question.names.shift();
   if (address !== undefined) connect(question, io, address);
   else lookUp(question, io);
 }
 
-function isReply(body: unknown): body is DatabaseReply {
-  return typeof body === 'object' && body !== null && 'k' in body && (body.k === 'answers' || body.k === 'refused');
+function isDnsAnswer(body: unknown): body is DnsAnswer {
+  return isRecord(body) && 'answers' in body;
+}
+
+function answerOf({ ok, body, error }: ReplyEvent): QuestionAnswer {
+  if (isRawText(body)) return { k: 'text', text: body.text };
+  if (isDatabaseReply(body)) return { k: 'reply', reply: body };
+  if (typeof body === 'object' && body !== null) return { k: 'body', body };
+  return { k: 'failed', why: ok || /refused|reset|malformed/.test(error) ? 'refused' : 'timeout' };
 }
 
 function lookUp(question: PendingRequest, io: Io): void {

@@ -1,5 +1,6 @@
 /** Connections and commits, shared by MySQL's and PostgreSQL's servers. Data is written to disk before the client gets its answer. */
 import type { CallId, Io } from '../../../kernel/io.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import { isSuperuser } from '../../sql/access.ts';
 import { look } from '../../sql/catalogue.ts';
@@ -151,14 +152,13 @@ export function refuse(code: number, state: string, text: string): DatabaseReply
   return { k: 'refused', error };
 }
 
+function isRequestIn(dialect: string, body: unknown): body is DatabaseRequest {
+  return isRecord(body) && body['dialect'] === dialect;
+}
+
 /** @returns undefined, after closing the connection, if the client speaks another protocol */
-export function requestOf(
-  io: Io,
-  call: CallId,
-  body: Partial<DatabaseRequest> | undefined,
-  dialect: string,
-): DatabaseRequest | undefined {
-  if (body?.dialect === dialect) return body as DatabaseRequest;
+export function requestOf(io: Io, call: CallId, body: unknown, dialect: string): DatabaseRequest | undefined {
+  if (isRequestIn(dialect, body)) return body;
   io.cancel(call, 'malformed HTTP response');
   return undefined;
 }
