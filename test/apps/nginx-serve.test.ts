@@ -17,7 +17,7 @@ function statusFor(rules: string, ip: string): number | undefined {
   const me = { servers: serversOf(config.directives), hostname: 'web', version: '1.27' };
   const caller = { port: 80, ip, turn: 0, serverIp: '10.244.1.2', time: '', newId: () => '' };
   const answer = answerNginx(me, { method: 'GET', path: '/index.html' }, caller, files);
-  return answer.k === 'answers' ? answer.response.status : undefined;
+  return answer.kind === 'answers' ? answer.response.status : undefined;
 }
 
 it('the first allow or deny that matches decides, and those of a location replace those of its server', () => {

@@ -13,9 +13,9 @@ function play(text: string, env: Readonly<Record<string, string>> = {}): string 
     const outcome = runPython(script, (piece, isError) => {
       said += isError ? `(${piece.trim()})` : piece;
     });
-    if (outcome.k === 'sleeps' && slept < 3) said += `sleep ${outcome.seconds}\n`;
-    else if (outcome.k === 'ends') return `${said}${outcome.error.split('\n').at(-1)}[${outcome.status}]`;
-    else return `${said}${outcome.k}`;
+    if (outcome.kind === 'sleeps' && slept < 3) said += `sleep ${outcome.seconds}\n`;
+    else if (outcome.kind === 'ends') return `${said}${outcome.error.split('\n').at(-1)}[${outcome.status}]`;
+    else return `${said}${outcome.kind}`;
   }
 }
 

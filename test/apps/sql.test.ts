@@ -1,7 +1,7 @@
 /** Compares the SQL engine with recorded output of real servers; `record.py` records it. */
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { look } from '../../src/apps/sql/catalogue.ts';
+import { listingsFor } from '../../src/apps/sql/catalogue.ts';
 import { postgresErrorText, reportOf } from '../../src/apps/sql/error-text.ts';
 import { SqlError } from '../../src/apps/sql/errors.ts';
 import { newMysqlStore, newPostgresStore } from '../../src/apps/sql/new-store.ts';
@@ -54,7 +54,7 @@ function ask(session: Session, text: string): { out: string; err: string } {
   try {
     const [command = '', pattern = ''] = text.split(' ');
     if (text.startsWith('\\')) {
-      for (const listing of look(session, command, pattern))
+      for (const listing of listingsFor(session, command, pattern))
         out += psqlTable(listing, FORMAT, listing.heading, listing.footer);
       return { out, err };
     }

@@ -3,7 +3,7 @@
  * @source test/images/agnhost/agnhost.go
  */
 
-import { end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
+import { end, endNotSimulated, print, type Server, type ServerRun } from '../shared/server.ts';
 import { vishStress } from '../stress/vish-stress.ts';
 import { crdConversionWebhook } from './conversion.ts';
 import { grpcHealthChecking } from './grpc.ts';
@@ -41,12 +41,12 @@ const NOT_SIMULATED = [
 
 /** Name such as `agnhost netexec` → program. */
 export const AGNHOST: Readonly<Record<string, Server>> = {
-  agnhost: { holdsData: true, remember: () => ({}), start: (run) => explain(run) },
+  agnhost: { holdsData: true, init: () => ({}), start: (run) => explain(run) },
   ...Object.fromEntries(Object.entries(COMMANDS).map(([name, server]) => [`agnhost ${name}`, server])),
 };
 
 /** Prints the usage, or an error for an unknown command. */
-function explain(run: Run): void {
+function explain(run: ServerRun): void {
   const [command = '--help'] = run.me.args;
   if (NOT_SIMULATED.includes(command)) endNotSimulated(run, `agnhost ${command}`);
   else if (command === '--version') end(run, 0, `app version ${run.me.config?.tag ?? ''}`, 'stdout');

@@ -15,11 +15,11 @@ interface Review {
 const GROUP = 'stable.example.com';
 
 export const crdConversionWebhook: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start: startWebhook,
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
-    if (request !== undefined) run.io.reply(asked.call, answerConversion(request));
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
+    if (request !== undefined) run.io.reply(incoming.call, answerConversion(request));
   },
 };
 
@@ -35,7 +35,7 @@ function answerConversion({ path, body = '' }: AppRequest): AppResponse {
   }
   const { uid, desiredAPIVersion, objects } = review.request;
   const converted = objects.map((object) => convert(object, desiredAPIVersion));
-  const problem = converted.find((one) => typeof one === 'string');
+  const problem = converted.find((item) => typeof item === 'string');
   const response =
     problem === undefined
       ? { uid, convertedObjects: converted, result: { metadata: {}, status: 'Success' } }

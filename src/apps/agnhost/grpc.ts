@@ -7,8 +7,8 @@ import { type FlagTable, flagInt, flagText } from '../../lib/flags/flag-table.ts
 import { formatGoDuration } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
-import { type Answer, goFatal, goLog, type Routes, serveRoutes } from '../shared/go-http.ts';
-import { type Asked, httpRequestOf, isProbe, type Run, type Server } from '../shared/server.ts';
+import { goFatal, goLog, type HandlerResponse, type Routes, serveRoutes } from '../shared/go-http.ts';
+import { httpRequestOf, type IncomingRequest, isProbe, type Server, type ServerRun } from '../shared/server.ts';
 import { tlsOf } from './netexec.ts';
 
 const FLAGS: FlagTable = {
@@ -30,7 +30,7 @@ interface Health {
 }
 
 export const grpcHealthChecking: Server<Health> = {
-  remember: () => ({ port: 0, service: '', delaySeconds: -1, forced: undefined }),
+  init: () => ({ port: 0, service: '', delaySeconds: -1, forced: undefined }),
   start(run) {
     const { state, io } = run;
     const flags = cobraFlags(run, FLAGS);
@@ -56,28 +56,28 @@ export const grpcHealthChecking: Server<Health> = {
       goLog(run, `gRPC server starting to listen on :${state.port}`);
     }
   },
-  asked(run, asked) {
-    if (asked.port === run.state.port) check(run, asked);
-    else serveRoutes(run, asked, ROUTES);
+  onRequest(run, incoming) {
+    if (incoming.port === run.state.port) check(run, incoming);
+    else serveRoutes(run, incoming, ROUTES);
   },
 };
 
-function check(run: Run<Health>, asked: Asked): void {
+function check(run: ServerRun<Health>, incoming: IncomingRequest): void {
   const { io, me, state } = run;
-  const request = httpRequestOf(run, asked);
+  const request = httpRequestOf(run, incoming);
   if (request === undefined) return;
   if (request.path !== GRPC_HEALTH_PATH) {
-    io.cancel(asked.call, 'malformed HTTP response');
+    io.cancel(incoming.call, 'malformed HTTP response');
     return;
   }
   if (!isProbe(request)) goLog(run, 'Serving the Check request for health check');
   const isKnown = (/"service":"([^"]*)"/.exec(request.body ?? '')?.[1] ?? '') === state.service;
   const isOver = state.delaySeconds >= 0 && io.now - me.startedAt >= state.delaySeconds * SECOND;
   const isHealthy = state.forced !== 'unhealthy' && !isOver;
-  io.reply(asked.call, healthResponse(isKnown ? (isHealthy ? 'SERVING' : 'NOT_SERVING') : undefined));
+  io.reply(incoming.call, healthResponse(isKnown ? (isHealthy ? 'SERVING' : 'NOT_SERVING') : undefined));
 }
 
-function force(run: Run<Health>, forced: 'healthy' | 'unhealthy'): Answer {
+function force(run: ServerRun<Health>, forced: 'healthy' | 'unhealthy'): HandlerResponse {
   goLog(run, `Mark as ${forced}`);
   run.state.forced = forced;
   return { body: formatGoDuration(run.io.now - run.me.startedAt) };

@@ -11,17 +11,17 @@ import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { getResult, httpGet, lookupProblem } from '../shared/go-client.ts';
 import {
-  type Answer,
   goFatal,
   goListen,
   goLog,
+  type HandlerResponse,
   httpError,
-  logVisit,
+  logRequest,
   type Routes,
   responseOf,
   serveRoutes,
 } from '../shared/go-http.ts';
-import type { Run, Server } from '../shared/server.ts';
+import type { Server, ServerRun } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {
   'http-port': { type: 'string', default: '80' },
@@ -40,16 +40,16 @@ interface Guestbook {
   readonly replicas: string[];
 }
 
-/** Purpose of an outgoing request. */
-type Purpose =
+/** Purpose of an outgoing request. Tagged by `k`, because saved sessions contain it. */
+type RequestTag =
   | { readonly k: 'register' }
   /** Forwards a client's request. */
   | { readonly k: 'pass'; readonly call: CallId; readonly url: string }
   /** Replicates a write to each replica in turn. */
   | { readonly k: 'spread'; readonly call: CallId; readonly request: string; readonly at: number };
 
-export const guestbook: Server<Guestbook, Purpose, AppResponse> = {
-  remember: () => ({ backendPort: '', primary: '', store: {}, replicas: [] }),
+export const guestbook: Server<Guestbook, RequestTag, AppResponse> = {
+  init: () => ({ backendPort: '', primary: '', store: {}, replicas: [] }),
   start(run) {
     const { state } = run;
     const flags = cobraFlags(run, FLAGS);
@@ -58,20 +58,20 @@ export const guestbook: Server<Guestbook, Purpose, AppResponse> = {
     state.primary = flagText(flags, 'replicaof');
     if (goListen(run, Number(flagText(flags, 'http-port'))) && state.primary !== '') register(run);
   },
-  asked: (run, asked) => serveRoutes(run, asked, ROUTES),
-  replied,
-  timer: register,
+  onRequest: (run, incoming) => serveRoutes(run, incoming, ROUTES),
+  onReply,
+  onTimer: register,
 };
 
-function register(run: Run<Guestbook>): void {
+function register(run: ServerRun<Guestbook>): void {
   const { io, state } = run;
   const hostPort = `${state.primary}:${state.backendPort}`;
-  const purpose: Purpose = { k: 'register' };
+  const tag: RequestTag = { k: 'register' };
   goLog(run, `Registering to primary: ${hostPort}/register?host=${io.ip}`);
-  httpGet(io, hostPort, `/register?host=${io.ip}`, purpose);
+  httpGet(io, hostPort, `/register?host=${io.ip}`, tag);
 }
 
-function registered(run: Run<Guestbook>, reply: ReplyEvent<Purpose, AppResponse>): void {
+function registered(run: ServerRun<Guestbook>, reply: ReplyEvent<RequestTag, AppResponse>): void {
   const { io, me, state } = run;
   const result = getResult(reply, `http://${state.primary}:${state.backendPort}/register?host=${io.ip}`);
   if (result.ok) {
@@ -98,7 +98,7 @@ function storeIn(text: string): Record<string, string> | undefined {
   }
 }
 
-const data = (value: unknown): Answer => ({ body: JSON.stringify({ data: value }) });
+const data = (value: unknown): HandlerResponse => ({ body: JSON.stringify({ data: value }) });
 
 /** Sorts the keys, as Go does when it encodes a map. */
 function sorted(store: Readonly<Record<string, string>>): Readonly<Record<string, string>> {
@@ -106,65 +106,65 @@ function sorted(store: Readonly<Record<string, string>>): Readonly<Record<string
 }
 
 const ROUTES: Routes<Guestbook> = {
-  '/register': (run, visit) => {
-    const { host = '' } = visit.form;
-    logVisit(run, visit, `GET /register?host=${host}`);
+  '/register': (run, httpCall) => {
+    const { host = '' } = httpCall.form;
+    logRequest(run, httpCall, `GET /register?host=${host}`);
     run.state.replicas.push(host);
     goLog(run, `Node '${host}' registered.`);
     return data(sorted(run.state.store));
   },
-  '/get': (run, visit) => {
-    const { key = '' } = visit.form;
-    logVisit(run, visit, `GET /get?key=${key}`);
+  '/get': (run, httpCall) => {
+    const { key = '' } = httpCall.form;
+    logRequest(run, httpCall, `GET /get?key=${key}`);
     const { store } = run.state;
     return data(key === '' ? sorted(store) : Object.hasOwn(store, key) ? store[key] : '');
   },
-  '/set': (run, visit) => {
-    const { key = '', value = '' } = visit.form;
-    logVisit(run, visit, `GET /set?key=${key}&value=${value}`);
+  '/set': (run, httpCall) => {
+    const { key = '', value = '' } = httpCall.form;
+    logRequest(run, httpCall, `GET /set?key=${key}&value=${value}`);
     if (key === '') return httpError('cannot set with empty key.', 400);
     run.state.store = { ...run.state.store, [key]: value };
     const request = `set?key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`;
-    spread(run, { k: 'spread', call: visit.call, request, at: 0 });
+    copyToReplicas(run, { k: 'spread', call: httpCall.call, request, at: 0 });
     return undefined;
   },
-  '/guestbook': (run, visit) => {
-    const { key = '', value = '' } = visit.form;
-    const command = (visit.form['cmd'] ?? '').toLowerCase();
-    logVisit(run, visit, `GET /guestbook?cmd=${command}&key=${key}&value=${value}`);
+  '/guestbook': (run, httpCall) => {
+    const { key = '', value = '' } = httpCall.form;
+    const command = (httpCall.form['cmd'] ?? '').toLowerCase();
+    logRequest(run, httpCall, `GET /guestbook?cmd=${command}&key=${key}&value=${value}`);
     if (command !== 'get' && command !== 'set') return httpError(`unsupported cmd: '${command}'`, 400);
     if (command === 'set' && key === '') return httpError('cannot set with empty key.', 400);
     const hostPort = `${command === 'get' ? 'agnhost-replica' : 'agnhost-primary'}:${run.state.backendPort}`;
     const path = `/${command}?key=${encodeURIComponent(key)}&value=${encodeURIComponent(value)}`;
-    const purpose: Purpose = { k: 'pass', call: visit.call, url: `http://${hostPort}${path}` };
-    httpGet(run.io, hostPort, path, purpose);
+    const tag: RequestTag = { k: 'pass', call: httpCall.call, url: `http://${hostPort}${path}` };
+    httpGet(run.io, hostPort, path, tag);
     return undefined;
   },
 };
 
-function spread({ io, state }: Run<Guestbook>, purpose: Extract<Purpose, { k: 'spread' }>): void {
-  const replica = state.replicas[purpose.at];
-  if (replica === undefined) io.reply(purpose.call, responseOf(io, { body: '{"message":"Updated"}' }));
-  else httpGet(io, `${replica}:${state.backendPort}`, `/${purpose.request}`, purpose);
+function copyToReplicas({ io, state }: ServerRun<Guestbook>, tag: Extract<RequestTag, { k: 'spread' }>): void {
+  const replica = state.replicas[tag.at];
+  if (replica === undefined) io.reply(tag.call, responseOf(io, { body: '{"message":"Updated"}' }));
+  else httpGet(io, `${replica}:${state.backendPort}`, `/${tag.request}`, tag);
 }
 
-function replied(run: Run<Guestbook>, reply: ReplyEvent<Purpose, AppResponse>): void {
+function onReply(run: ServerRun<Guestbook>, reply: ReplyEvent<RequestTag, AppResponse>): void {
   const { io, state } = run;
-  const purpose = reply.tag;
-  if (purpose.k === 'register') {
+  const tag = reply.tag;
+  if (tag.k === 'register') {
     registered(run, reply);
     return;
   }
-  const answer = (response: Answer) => io.reply(purpose.call, responseOf(io, response));
-  if (purpose.k === 'pass') {
+  const answer = (response: HandlerResponse) => io.reply(tag.call, responseOf(io, response));
+  if (tag.k === 'pass') {
     const problem = lookupProblem(reply);
-    const result = getResult(reply, purpose.url);
+    const result = getResult(reply, tag.url);
     if (problem !== undefined) answer(httpError(`host and/or port param are invalid. ${problem}`, 400));
     else answer(result.ok ? { body: result.body } : httpError(`encountered error: ${result.error}`, 417));
     return;
   }
-  const replica = state.replicas[purpose.at] ?? '';
-  const result = getResult(reply, `http://${replica}:${state.backendPort}/${purpose.request}`);
-  if (result.ok) spread(run, { ...purpose, at: purpose.at + 1 });
+  const replica = state.replicas[tag.at] ?? '';
+  const result = getResult(reply, `http://${replica}:${state.backendPort}/${tag.request}`);
+  if (result.ok) copyToReplicas(run, { ...tag, at: tag.at + 1 });
   else answer(httpError(`encountered error while propagating to replica '${replica}': ${result.error}`, 417));
 }

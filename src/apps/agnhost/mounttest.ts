@@ -3,7 +3,7 @@ import { type FlagTable, flagBool, flagInt, flagText, type ParsedFlags } from '.
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';
-import { print, type Run, type Server } from '../shared/server.ts';
+import { print, type Server, type ServerRun } from '../shared/server.ts';
 
 const TEXT: FlagTable[string] = { type: 'string' };
 
@@ -33,7 +33,7 @@ interface Mounttest {
 }
 
 export const mounttest: Server<Mounttest> = {
-  remember: () => ({ hasFailed: false, loop: undefined }),
+  init: () => ({ hasFailed: false, loop: undefined }),
   start(run) {
     const { io, state } = run;
     const flags = cobraFlags(run, FLAGS);
@@ -48,10 +48,10 @@ export const mounttest: Server<Mounttest> = {
       };
     readAgain(run);
   },
-  timer: readAgain,
+  onTimer: readAgain,
 };
 
-type Test = (run: Run<Mounttest>, flags: ParsedFlags) => void;
+type Test = (run: ServerRun<Mounttest>, flags: ParsedFlags) => void;
 
 /** The order matters: one call can write a file and then read it. */
 const TESTS: readonly Test[] = [
@@ -97,18 +97,18 @@ function ofFile(flag: string, call: string, say: (path: string, info: Info) => s
   };
 }
 
-function fail(run: Run<Mounttest>, text: string): void {
+function fail(run: ServerRun<Mounttest>, text: string): void {
   run.state.hasFailed = true;
   print(run, text);
 }
 
-function showContent(run: Run<Mounttest>, path: string): void {
+function showContent(run: ServerRun<Mounttest>, path: string): void {
   const text = containerFiles(run).read(path);
   if (text !== undefined) print(run, `content of file ${JSON.stringify(path)}: ${text}\n`);
   else fail(run, `error reading file content for ${JSON.stringify(path)}: open ${path}: no such file or directory\n`);
 }
 
-function readAgain(run: Run<Mounttest>): void {
+function readAgain(run: ServerRun<Mounttest>): void {
   const { io, state } = run;
   const { loop } = state;
   if (loop === undefined || io.now >= loop.untilUs) {
@@ -140,7 +140,7 @@ const MAGIC: Readonly<Record<string, string>> = {
   xfs: '1481003842',
 };
 
-function fileSystemOf({ io }: Run, path: string): string {
+function fileSystemOf({ io }: ServerRun, path: string): string {
   const rows = (io.readFile('/proc/mounts') ?? '').split('\n').map((row) => row.split(' '));
   const above = rows.filter(
     ([, place = '']) => place !== '' && `${path}/`.startsWith(place === '/' ? place : `${place}/`),

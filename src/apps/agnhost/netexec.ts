@@ -18,21 +18,21 @@ import { cobraFlags } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { datagramResult, getResult, httpGet, lookupProblem, sendDatagram } from '../shared/go-client.ts';
 import {
-  type Answer,
   clientPort,
   goFatal,
   goLog,
+  type HandlerResponse,
+  type HttpCall,
   headerOf,
   headersOf,
   httpError,
-  logVisit,
+  logRequest,
   type Routes,
   redirect,
   responseOf,
   serveRoutes,
-  type Visit,
 } from '../shared/go-http.ts';
-import { type Asked, endNotSimulated, type Run, type Server } from '../shared/server.ts';
+import { endNotSimulated, type IncomingRequest, type Server, type ServerRun } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {
   'http-port': { type: 'int', default: '8080' },
@@ -77,7 +77,7 @@ interface Netexec {
 }
 
 export const netexec: Server<Netexec, Dial, AppResponse> = {
-  remember: () => ({
+  init: () => ({
     httpPort: 0,
     udpPort: 0,
     override: '',
@@ -87,10 +87,10 @@ export const netexec: Server<Netexec, Dial, AppResponse> = {
     exits: new Map(),
   }),
   start,
-  asked,
-  replied: dialed,
-  ended: shellEnded,
-  timer: ({ io, state }, name) => {
+  onRequest,
+  onReply: dialed,
+  onChildExit: shellEnded,
+  onTimer: ({ io, state }, name) => {
     const exit = state.exits.get(name);
     if (exit?.isGraceful === true) io.reply(exit.call, responseOf(io, {}));
     io.exit(exit?.status ?? 0);
@@ -107,7 +107,7 @@ export const netexec: Server<Netexec, Dial, AppResponse> = {
   },
 };
 
-function start(run: Run<Netexec>): void {
+function start(run: ServerRun<Netexec>): void {
   const { state, io } = run;
   const flags = cobraFlags(run, FLAGS);
   if (flags === undefined) return;
@@ -140,7 +140,7 @@ function start(run: Run<Netexec>): void {
 }
 
 /** @returns the certificate and key, an error message if the files are invalid, or undefined without these flags */
-export function tlsOf({ me, io }: Run, flags: ParsedFlags): ServerTls | string | undefined {
+export function tlsOf({ me, io }: ServerRun, flags: ParsedFlags): ServerTls | string | undefined {
   const [certificatePath, keyPath] = [flagText(flags, 'tls-cert-file'), flagText(flags, 'tls-private-key-file')];
   if (certificatePath === '') return undefined;
   const files = containerFiles({ me, io });
@@ -150,11 +150,11 @@ export function tlsOf({ me, io }: Run, flags: ParsedFlags): ServerTls | string |
   return checkKeyPair(certificate, key) ?? { certificate, key, clientAuth: 'none' };
 }
 
-function asked(run: Run<Netexec>, asked: Asked): void {
+function onRequest(run: ServerRun<Netexec>, incoming: IncomingRequest): void {
   const { state, io } = run;
-  const { body, port, call } = asked;
+  const { body, port, call } = incoming;
   if (isRawText(body) && port === state.udpPort) {
-    datagram(run, asked, body.text);
+    datagram(run, incoming, body.text);
     return;
   }
   if (port !== state.httpPort) {
@@ -162,10 +162,14 @@ function asked(run: Run<Netexec>, asked: Asked): void {
     return;
   }
   const isOverridden = state.override !== '' && typeof body === 'object' && body !== null;
-  serveRoutes(run, isOverridden ? { ...asked, body: { ...body, method: 'GET', path: state.override } } : asked, ROUTES);
+  serveRoutes(
+    run,
+    isOverridden ? { ...incoming, body: { ...body, method: 'GET', path: state.override } } : incoming,
+    ROUTES,
+  );
 }
 
-function datagram(run: Run<Netexec>, { call, fromIp }: Asked, text: string): void {
+function datagram(run: ServerRun<Netexec>, { call, fromIp }: IncomingRequest, text: string): void {
   const { io, state } = run;
   const command = text.trim().toLowerCase();
   const from = `${fromIp}:${clientPort(call)}`;
@@ -179,63 +183,65 @@ function datagram(run: Run<Netexec>, { call, fromIp }: Asked, text: string): voi
   else if (command !== '') goLog(run, `Unknown UDP command received from ${from}: ${command}`);
 }
 
-const plain = (body: string, status = 200): Answer => ({ status, body });
+const plain = (body: string, status = 200): HandlerResponse => ({ status, body });
 
 const ROUTES: Routes<Netexec> = {
-  '/': (run, visit) => {
-    logVisit(run, visit, 'GET /');
+  '/': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /');
     return plain(`NOW: ${goNow(run)}`);
   },
-  '/clientip': (run, visit) => {
-    logVisit(run, visit, 'GET /clientip');
-    return plain(visit.remote);
+  '/clientip': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /clientip');
+    return plain(httpCall.remote);
   },
-  '/serverport': (run, visit) => {
-    logVisit(run, visit, 'GET /serverport');
+  '/serverport': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /serverport');
     return plain(String(run.state.httpPort));
   },
-  '/header': (run, visit) => {
-    const { key = '' } = visit.form;
-    logVisit(run, visit, key === '' ? 'GET /header' : `GET /header?key=${key}`);
-    if (key !== '') return plain(headerOf(visit.request, key) ?? '');
-    return plain(JSON.stringify(Object.fromEntries(headersOf(visit.request).map(([name, value]) => [name, [value]]))));
+  '/header': (run, httpCall) => {
+    const { key = '' } = httpCall.form;
+    logRequest(run, httpCall, key === '' ? 'GET /header' : `GET /header?key=${key}`);
+    if (key !== '') return plain(headerOf(httpCall.request, key) ?? '');
+    return plain(
+      JSON.stringify(Object.fromEntries(headersOf(httpCall.request).map(([name, value]) => [name, [value]]))),
+    );
   },
   '/dial': dial,
-  '/echo': (run, visit) => {
-    const { msg = '', code = '' } = visit.form;
-    logVisit(run, visit, `GET /echo?msg=${msg}&code=${code}`);
+  '/echo': (run, httpCall) => {
+    const { msg = '', code = '' } = httpCall.form;
+    logRequest(run, httpCall, `GET /echo?msg=${msg}&code=${code}`);
     if (code !== '' && !isInteger(code))
       return plain(`argument 'code' must be an integer or empty, got ${JSON.stringify(code)}\n`);
     return plain(msg, code === '' ? 200 : Number(code));
   },
   '/exit': exit,
-  '/healthz': (run, visit) => {
-    logVisit(run, visit, 'GET /healthz');
+  '/healthz': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /healthz');
     return plain('', isReady(run) ? 200 : 412);
   },
-  '/readyz': (run, visit) => {
-    logVisit(run, visit, 'GET /readyz');
+  '/readyz': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /readyz');
     if (run.state.isStopping) return plain('shutting down', 503);
     return isReady(run) ? plain('ok') : plain('', 412);
   },
-  '/hostname': (run, visit) => {
-    logVisit(run, visit, 'GET /hostname');
+  '/hostname': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /hostname');
     return plain(run.io.hostname);
   },
-  '/hostName': (run, visit) => {
-    logVisit(run, visit, 'GET /hostName');
+  '/hostName': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /hostName');
     return plain(run.io.hostname);
   },
-  '/redirect': (run, visit) => {
-    const { location = '', code = '' } = visit.form;
-    logVisit(run, visit, `${visit.request.method} /redirect?msg=${location}&code=${code}`);
+  '/redirect': (run, httpCall) => {
+    const { location = '', code = '' } = httpCall.form;
+    logRequest(run, httpCall, `${httpCall.request.method} /redirect?msg=${location}&code=${code}`);
     if (code !== '' && !isInteger(code))
       return plain(`argument 'code' must be an integer or empty, got ${JSON.stringify(code)}\n`);
-    return redirect(visit, location, code === '' ? 302 : Number(code));
+    return redirect(httpCall, location, code === '' ? 302 : Number(code));
   },
   '/shell': shell,
-  '/shutdown': (run, visit) => {
-    logVisit(run, visit, 'GET /shutdown');
+  '/shutdown': (run, httpCall) => {
+    logRequest(run, httpCall, 'GET /shutdown');
     run.io.exit(0);
     return undefined;
   },
@@ -247,12 +253,12 @@ function isInteger(text: string): boolean {
 }
 
 /** Ready once its UDP server listens. */
-function isReady({ state }: Run<Netexec>): boolean {
+function isReady({ state }: ServerRun<Netexec>): boolean {
   return state.udpPort !== -1;
 }
 
 /** Formats the time like Go's `time.Now()`: `2026-01-01 09:00:00.123456789 +0000 UTC m=+12.345678901`. */
-function goNow({ me, io }: Run): string {
+function goNow({ me, io }: ServerRun): string {
   const ms = io.wallMs();
   const fraction = String(ms % 1_000).padStart(3, '0') + String(io.now % 1_000).padStart(3, '0');
   const since = io.now - me.startedAt;
@@ -260,18 +266,18 @@ function goNow({ me, io }: Run): string {
   return `${formatDate(ms, '%F %T')}.${fraction} +0000 UTC m=+${monotonic}`;
 }
 
-function exit(run: Run<Netexec>, visit: Visit): Answer | undefined {
-  const { code = '', timeout = '', wait = '' } = visit.form;
-  logVisit(run, visit, `GET /exit?code=${code}&timeout=${timeout}&wait=${wait}`);
+function exit(run: ServerRun<Netexec>, httpCall: HttpCall): HandlerResponse | undefined {
+  const { code = '', timeout = '', wait = '' } = httpCall.form;
+  logRequest(run, httpCall, `GET /exit?code=${code}&timeout=${timeout}&wait=${wait}`);
   for (const [name, text] of Object.entries({ timeout, wait }))
     if (text !== '' && parseGoDuration(text) === undefined)
       return plain(`argument '${name}' must be a valid golang duration or empty, got ${JSON.stringify(text)}\n`);
   if (code !== '' && !isInteger(code))
     return plain(`argument 'code' must be an integer [0-127] or empty, got ${JSON.stringify(code)}\n`);
   const [waitUs, timeoutUs] = [parseGoDuration(wait) ?? 0, parseGoDuration(timeout) ?? 0];
-  const name = `exit ${visit.call}`;
+  const name = `exit ${httpCall.call}`;
   // Linux keeps only 8 bits of the exit status.
-  run.state.exits.set(name, { call: visit.call, status: Number(code) & 255, isGraceful: timeoutUs !== 0 });
+  run.state.exits.set(name, { call: httpCall.call, status: Number(code) & 255, isGraceful: timeoutUs !== 0 });
   goLog(
     run,
     `Will begin shutdown in ${formatGoDuration(waitUs)}, allowing ${formatGoDuration(timeoutUs)} for connections to close, then will exit with ${Number(code)}`,
@@ -280,9 +286,13 @@ function exit(run: Run<Netexec>, visit: Visit): Answer | undefined {
   return undefined;
 }
 
-function dial(run: Run<Netexec>, visit: Visit): Answer | undefined {
-  const { host = '', port = '', request = '', protocol = '', tries = '' } = visit.form;
-  logVisit(run, visit, `GET /dial?host=${host}&protocol=${protocol}&port=${port}&request=${request}&tries=${tries}`);
+function dial(run: ServerRun<Netexec>, httpCall: HttpCall): HandlerResponse | undefined {
+  const { host = '', port = '', request = '', protocol = '', tries = '' } = httpCall.form;
+  logRequest(
+    run,
+    httpCall,
+    `GET /dial?host=${host}&protocol=${protocol}&port=${port}&request=${request}&tries=${tries}`,
+  );
   if (tries !== '' && !isInteger(tries))
     return httpError(`tries parameter is invalid. strconv.Atoi: parsing ${JSON.stringify(tries)}: invalid syntax`, 400);
   if (request === '') return httpError('request parameter not specified. <nil>', 400);
@@ -290,7 +300,7 @@ function dial(run: Run<Netexec>, visit: Visit): Answer | undefined {
   if (kind === 'sctp') return { status: 501, body: 'not simulated: SCTP\n' };
   if (kind !== 'http' && kind !== 'udp') return httpError(`unsupported protocol. ${protocol}`, 400);
   const started: Dial = {
-    call: visit.call,
+    call: httpCall.call,
     protocol: kind,
     hostPort: `${host}:${port}`,
     request,
@@ -304,13 +314,13 @@ function dial(run: Run<Netexec>, visit: Visit): Answer | undefined {
   return undefined;
 }
 
-function callOther({ io }: Run, dial: Dial): void {
+function callOther({ io }: ServerRun, dial: Dial): void {
   const { protocol, hostPort, request } = dial;
   if (protocol === 'udp') sendDatagram(io, hostPort, request, dial);
   else httpGet(io, hostPort, `/${request}`, dial);
 }
 
-function dialed(run: Run<Netexec>, reply: ReplyEvent<Dial, AppResponse>): void {
+function dialed(run: ServerRun<Netexec>, reply: ReplyEvent<Dial, AppResponse>): void {
   const { io } = run;
   const dial = reply.tag;
   const { call, protocol, hostPort, request, responses, errors } = dial;
@@ -335,16 +345,16 @@ function dialed(run: Run<Netexec>, reply: ReplyEvent<Dial, AppResponse>): void {
   io.reply(call, responseOf(io, plain(JSON.stringify(output))));
 }
 
-function shell(run: Run<Netexec>, visit: Visit): Answer | undefined {
+function shell(run: ServerRun<Netexec>, httpCall: HttpCall): HandlerResponse | undefined {
   const { io, me, state } = run;
-  const command = visit.form['shellCommand'] || visit.form['cmd'] || '';
-  logVisit(run, visit, `GET /shell?cmd=${command}`);
-  const name = `${io.self.slice(io.host.length + 1)}/shell-${visit.call}`;
+  const command = httpCall.form['shellCommand'] || httpCall.form['cmd'] || '';
+  logRequest(run, httpCall, `GET /shell?cmd=${command}`);
+  const name = `${io.self.slice(io.host.length + 1)}/shell-${httpCall.call}`;
   const config = {
     ...me.config,
     isInit: false,
     keepsStdin: false,
-    output: { name: pipeOf(visit.call), reader: io.self },
+    output: { name: pipeOf(httpCall.call), reader: io.self },
   };
   const started = io.spawn({
     name,
@@ -356,7 +366,7 @@ function shell(run: Run<Netexec>, visit: Visit): Answer | undefined {
     config,
   });
   if (!started.ok) return plain(JSON.stringify({ error: started.error }));
-  state.shells.set(started.process, visit.call);
+  state.shells.set(started.process, httpCall.call);
   return undefined;
 }
 
@@ -364,7 +374,7 @@ function pipeOf(call: CallId): string {
   return `/run/netexec/${call}`;
 }
 
-function shellEnded(run: Run<Netexec>, process: string, exitCode: number): void {
+function shellEnded(run: ServerRun<Netexec>, process: string, exitCode: number): void {
   const { io, state } = run;
   const call = state.shells.get(process);
   if (call === undefined) return;
@@ -384,9 +394,9 @@ function shellEnded(run: Run<Netexec>, process: string, exitCode: number): void 
 }
 
 /** Stores the file of a multipart form, as `curl -F file=@name` sends it. */
-function upload(run: Run<Netexec>, visit: Visit): Answer {
-  logVisit(run, visit, 'GET /upload');
-  const text = uploadedFile(visit.request);
+function upload(run: ServerRun<Netexec>, httpCall: HttpCall): HandlerResponse {
+  logRequest(run, httpCall, 'GET /upload');
+  const text = uploadedFile(httpCall.request);
   if (text === undefined) {
     goLog(run, "Unable to upload file: request Content-Type isn't multipart/form-data");
     return plain(JSON.stringify({ error: 'Unable to upload file.' }));

@@ -11,23 +11,31 @@ import { cobraFlags } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { getResult, httpGet } from '../shared/go-client.ts';
 import {
-  type Answer,
   clientPort,
   goFatal,
   goListen,
   goLog,
+  type HandlerResponse,
+  type HttpCall,
   httpError,
   redirect,
   responseOf,
   routedServer,
   serveRoutes,
-  type Visit,
 } from '../shared/go-http.ts';
-import { type Asked, end, endNotSimulated, httpRequestOf, isProbe, type Run, type Server } from '../shared/server.ts';
+import {
+  end,
+  endNotSimulated,
+  httpRequestOf,
+  type IncomingRequest,
+  isProbe,
+  type Server,
+  type ServerRun,
+} from '../shared/server.ts';
 
 const listening =
   (port: number) =>
-  (run: Run): void => {
+  (run: ServerRun): void => {
     if (cobraFlags(run, {}) !== undefined) goListen(run, port);
   };
 
@@ -38,7 +46,7 @@ const liveness = routedServer(listening(8080), {
     const seconds = (io.now - me.startedAt) / SECOND;
     return seconds > 10 ? { status: 500, body: `error: ${seconds}` } : { body: 'ok' };
   },
-  '/redirect': (_run, visit) => redirect(visit, visit.form['loc'] ?? ''),
+  '/redirect': (_run, httpCall) => redirect(httpCall, httpCall.form['loc'] ?? ''),
 });
 
 const fakeGitServer = routedServer(listening(8000), { '/': () => ({ body: 'I am a fake git server' }) });
@@ -52,7 +60,7 @@ const HOSTNAME_FLAGS: FlagTable = {
 };
 
 const serveHostname: Server<{ speaksHttp: boolean }> = {
-  remember: () => ({ speaksHttp: true }),
+  init: () => ({ speaksHttp: true }),
   start(run) {
     const flags = cobraFlags(run, HOSTNAME_FLAGS);
     if (flags === undefined) return;
@@ -62,11 +70,11 @@ const serveHostname: Server<{ speaksHttp: boolean }> = {
       goFatal(run, "Can't server TCP/UDP mode and HTTP mode at the same time");
     else if (goListen(run, port)) goLog(run, `Serving on port ${port}.`);
   },
-  asked(run, asked) {
+  onRequest(run, incoming) {
     const { io, state } = run;
-    const { call, fromIp, body } = asked;
+    const { call, fromIp, body } = incoming;
     if (state.speaksHttp) {
-      const request = httpRequestOf(run, asked);
+      const request = httpRequestOf(run, incoming);
       if (request === undefined) return;
       if (!isProbe(request)) goLog(run, `HTTP request from ${fromIp}:${clientPort(call)}`);
       io.reply(call, responseOf(io, { body: io.hostname }));
@@ -81,7 +89,7 @@ const serveHostname: Server<{ speaksHttp: boolean }> = {
     goLog(run, 'Awaiting pod deletion.');
     run.io.setTimer('stop', 60 * SECOND, { type: 'TIMER', name: 'stop' });
   },
-  timer: ({ io }) => io.exit(0),
+  onTimer: ({ io }) => io.exit(0),
 };
 
 /** `test-webserver`: serves all files of the container. */
@@ -93,8 +101,8 @@ const testWebserver = routedServer(
   { '/': fileAnswer },
 );
 
-function fileAnswer(run: Run, visit: Visit): Answer {
-  const { path } = visit;
+function fileAnswer(run: ServerRun, httpCall: HttpCall): HandlerResponse {
+  const { path } = httpCall;
   const files = containerFiles(run);
   const found = files.stat(path);
   const headers = {
@@ -104,7 +112,7 @@ function fileAnswer(run: Run, visit: Visit): Answer {
   };
   if (found === undefined) return httpError('404 page not found', 404);
   if (found.kind !== 'directory') return { headers, body: files.read(path) ?? '' };
-  if (!path.endsWith('/')) return { ...redirect(visit, `${path.slice(path.lastIndexOf('/') + 1)}/`, 301), body: '' };
+  if (!path.endsWith('/')) return { ...redirect(httpCall, `${path.slice(path.lastIndexOf('/') + 1)}/`, 301), body: '' };
   const index = files.read(`${path}index.html`);
   if (index !== undefined) return { headers, body: index };
   const links = files.names(path).map((name) => {
@@ -117,7 +125,7 @@ function fileAnswer(run: Run, visit: Visit): Answer {
 
 /** `porter`: listens on a port for each variable such as `SERVE_PORT_80`, and responds with its value. */
 const porter: Server<{ readonly texts: Record<number, string>; isJson: boolean }> = {
-  remember: () => ({ texts: {}, isJson: false }),
+  init: () => ({ texts: {}, isJson: false }),
   start(run) {
     const { me, state, io } = run;
     const flags = cobraFlags(run, { 'json-response': { type: 'bool', default: 'false' } });
@@ -139,18 +147,18 @@ const porter: Server<{ readonly texts: Record<number, string>; isJson: boolean }
       else goLog(run, `server on port "${port}" failed: listen tcp 0.0.0.0:${port}: bind: address already in use`);
     }
   },
-  asked(run, asked) {
+  onRequest(run, incoming) {
     const { io, state } = run;
-    const text = state.texts[asked.port] ?? '';
-    if (isRawText(asked.body)) {
-      io.reply(asked.call, { text });
+    const text = state.texts[incoming.port] ?? '';
+    if (isRawText(incoming.body)) {
+      io.reply(incoming.call, { text });
       return;
     }
-    const request = httpRequestOf(run, asked);
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
     const headers = state.isJson ? { 'Content-Type': 'application/json' } : {};
     const body = state.isJson ? JSON.stringify({ Method: request.method, Body: text }) : text;
-    io.reply(asked.call, responseOf(io, { headers, body }));
+    io.reply(incoming.call, responseOf(io, { headers, body }));
   },
 };
 
@@ -164,7 +172,7 @@ interface SnatCheck {
 
 /** `no-snat-test`: checks that pods see each other's IP addresses, without source NAT. */
 const noSnatTest: Server<object, SnatCheck, AppResponse> = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const flags = cobraFlags(run, { port: { type: 'string', default: '8080' } });
     if (flags === undefined) return;
@@ -177,8 +185,8 @@ const noSnatTest: Server<object, SnatCheck, AppResponse> = {
     }
     goListen(run, Number(flagText(flags, 'port')));
   },
-  asked: (run, asked) =>
-    serveRoutes(run, asked, {
+  onRequest: (run, incoming) =>
+    serveRoutes(run, incoming, {
       '/whoami': (_run, { remote }) => ({ body: remote }),
       '/checknosnat': ({ io }, { call, form }) => {
         const check: SnatCheck = { call, ips: (form['ips'] ?? '').split(','), at: 0, errors: [] };
@@ -186,7 +194,7 @@ const noSnatTest: Server<object, SnatCheck, AppResponse> = {
         return undefined;
       },
     }),
-  replied({ me, io }, reply) {
+  onReply({ me, io }, reply) {
     const check = reply.tag;
     const url = `http://${check.ips[check.at]}/whoami`;
     const result = getResult(reply, url);
@@ -215,13 +223,13 @@ const withPort = (address: string) => (address.includes(':') ? address : `${addr
 
 /** `no-snat-test-proxy`: forwards `/checknosnat` to a pod, for clients outside of the pod network. */
 const noSnatTestProxy: Server<object, Proxied, AppResponse> = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const flags = cobraFlags(run, { port: { type: 'string', default: '31235' } });
     if (flags !== undefined) goListen(run, Number(flagText(flags, 'port')));
   },
-  asked: (run, asked) =>
-    serveRoutes(run, asked, {
+  onRequest: (run, incoming) =>
+    serveRoutes(run, incoming, {
       '/checknosnat': ({ io }, { call, form }) => {
         const { target = '', ips = '' } = form;
         const path = `/checknosnat?ips=${ips}`;
@@ -229,7 +237,7 @@ const noSnatTestProxy: Server<object, Proxied, AppResponse> = {
         return undefined;
       },
     }),
-  replied({ io }, reply) {
+  onReply({ io }, reply) {
     const { call, url } = reply.tag;
     const result = getResult(reply, url);
     const answer = result.ok
@@ -246,14 +254,14 @@ interface Proxied {
 
 /** `tcp-reset`: resets every connection. */
 const tcpReset: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const flags = cobraFlags(run, { port: { type: 'int', default: '8080' } });
     if (flags === undefined) return;
     const port = flagInt(flags, 'port');
     if (goListen(run, port, 'Error from net.Listen(): ')) goLog(run, `Serving on port ${port}.`);
   },
-  asked(run, { call, fromIp }: Asked) {
+  onRequest(run, { call, fromIp }: IncomingRequest) {
     run.io.cancel(call, 'connection reset by peer');
     goLog(run, `TCP request from ${fromIp}:${clientPort(call)}`);
   },

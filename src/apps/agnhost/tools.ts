@@ -8,16 +8,16 @@ import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { clientPort, goFatal } from '../shared/go-http.ts';
-import { end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
+import { end, endNotSimulated, print, type Server, type ServerRun } from '../shared/server.ts';
 import { mounttest } from './mounttest.ts';
 
 /** A program that runs and exits at once. */
-export function command(work: (run: Run) => void): Server {
-  return { remember: () => ({}), start: work };
+export function command(work: (run: ServerRun) => void): Server {
+  return { init: () => ({}), start: work };
 }
 
 const pause: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     if (cobraFlags(run, {}) !== undefined) print(run, 'Paused\nSignals registered\n');
   },
@@ -37,11 +37,11 @@ const CONNECT_FLAGS: FlagTable = {
 };
 
 /** Time until Linux gives up connecting to an address that does not respond. */
-const TCP_GIVES_UP_MS = 130_000;
+const TCP_TIMEOUT_MS = 130_000;
 
 /** `connect`: prints why a connection fails, in words that tests look for. */
 const connect: Server<{ isUdp: boolean }> = {
-  remember: () => ({ isUdp: false }),
+  init: () => ({ isUdp: false }),
   start(run) {
     const { io, state } = run;
     const { words, flags: given } = splitArguments(CONNECT_FLAGS, run.me.args);
@@ -55,12 +55,12 @@ const connect: Server<{ isUdp: boolean }> = {
     else if (!/:\w*$/.test(target)) end(run, 1, `UNKNOWN: address ${target}: missing port in address`);
     else {
       state.isUdp = protocol === 'udp';
-      const timeoutMs = flagMs(flags, 'timeout') || (state.isUdp ? 0 : TCP_GIVES_UP_MS);
+      const timeoutMs = flagMs(flags, 'timeout') || (state.isUdp ? 0 : TCP_TIMEOUT_MS);
       const text = state.isUdp ? `${flagText(flags, 'udp-data')}\n` : '';
       io.request(target, { text }, { tag: target, timeoutMs, protocol });
     }
   },
-  replied(run, { ok, error, tag }) {
+  onReply(run, { ok, error, tag }) {
     const { isUdp } = run.state;
     const read = `read udp ${run.io.ip}:${clientPort(0)}->${tag}`;
     if (ok) end(run, 0);
@@ -74,7 +74,7 @@ const connect: Server<{ isUdp: boolean }> = {
 };
 
 /** Prints a line of /etc/resolv.conf without its keyword. */
-function resolverLine(run: Run, name: string): void {
+function resolverLine(run: ServerRun, name: string): void {
   const lines = (run.io.readFile('/etc/resolv.conf') ?? '').split('\n');
   const found = lines.find((line) => line.startsWith(name));
   if (found === undefined) end(run, 2, 'panic: Could not find DNS search list!');
@@ -90,7 +90,7 @@ const LOG_SOURCE = 'logs_generator.go:76';
 
 /** `logs-generator`: writes a number of log lines within a given time. */
 const logsGenerator: Server<{ total: number; written: number; delayUs: number }> = {
-  remember: () => ({ total: 0, written: 0, delayUs: 0 }),
+  init: () => ({ total: 0, written: 0, delayUs: 0 }),
   start(run) {
     const { state, io, me } = run;
     const long = { '-t': '--log-lines-total', '-d': '--run-duration' };
@@ -105,10 +105,10 @@ const logsGenerator: Server<{ total: number; written: number; delayUs: number }>
     else if (durationMs <= 0) fail(`Invalid duration: ${flagText(flags, 'run-duration')}`);
     else writeNext(run);
   },
-  timer: writeNext,
+  onTimer: writeNext,
 };
 
-function writeNext(run: Run<{ total: number; written: number; delayUs: number }>): void {
+function writeNext(run: ServerRun<{ total: number; written: number; delayUs: number }>): void {
   const { io, state } = run;
   if (state.written >= state.total) {
     io.exit(0);
@@ -119,7 +119,7 @@ function writeNext(run: Run<{ total: number; written: number; delayUs: number }>
 }
 
 /** A line like those of an API server's log: `3 GET /api/v1/namespaces/ns/pods/x4b 302`. */
-function requestLine({ io }: Run, id: number): string {
+function requestLine({ io }: ServerRun, id: number): string {
   const pick = (choices: string | readonly string[]) => choices[Math.floor(io.random() * choices.length)]!;
   const method = pick(['GET', 'POST', 'PUT']);
   const namespace = pick(['kube-system', 'default', 'ns']);
@@ -131,34 +131,34 @@ function requestLine({ io }: Run, id: number): string {
 
 /** `inclusterclient`: polls the API server's `/healthz`, and logs a hash of its token, which shows when the token is rotated. */
 const inClusterClient: Server<{ pollSeconds: number }> = {
-  remember: () => ({ pollSeconds: 30 }),
+  init: () => ({ pollSeconds: 30 }),
   start(run) {
     const flags = cobraFlags(run, { 'poll-interval': { type: 'int', default: '30' } });
     if (flags === undefined) return;
     run.state.pollSeconds = Math.max(1, flagInt(flags, 'poll-interval'));
-    say(run, 'I', 'main.go:61', 'started');
+    klog(run, 'I', 'main.go:61', 'started');
     const config = inClusterConfig(run.io, run.me.env, 'agnhost');
     if (!config.ok) goFatal(run, `err: ${config.error}`);
     else run.io.setTimer('poll', run.state.pollSeconds * SECOND, { type: 'TIMER', name: 'poll' });
   },
-  timer(run) {
+  onTimer(run) {
     const { io, me, state } = run;
     const found = inClusterConfig(io, me.env, 'agnhost');
     io.setTimer('poll', state.pollSeconds * SECOND, { type: 'TIMER', name: 'poll' });
     if (!found.ok) return;
-    say(run, 'I', 'main.go:81', 'calling /healthz');
+    klog(run, 'I', 'main.go:81', 'calling /healthz');
     const token = io.readFile(found.config.tokenFile ?? '')?.trim() ?? '';
-    say(run, 'I', 'main.go:99', `authz_header=${bytesToBase64Url(sha256(utf8Bytes(`salt|Bearer ${token}`)))}`);
+    klog(run, 'I', 'main.go:99', `authz_header=${bytesToBase64Url(sha256(utf8Bytes(`salt|Bearer ${token}`)))}`);
     apiRequest(createApiClient(found.config), io, { method: 'GET', path: '/healthz' }, 'healthz');
   },
-  replied(run, { ok, error }) {
+  onReply(run, { ok, error }) {
     if (ok) return;
-    say(run, 'E', 'main.go:84', 'status=failed');
-    say(run, 'E', 'main.go:85', `error checking /healthz: ${error}`);
+    klog(run, 'E', 'main.go:84', 'status=failed');
+    klog(run, 'E', 'main.go:85', `error checking /healthz: ${error}`);
   },
 };
 
-function say(run: Run, severity: 'I' | 'E', source: string, text: string): void {
+function klog(run: ServerRun, severity: 'I' | 'E', source: string, text: string): void {
   print(run, `${klogLine(run.io, severity, source, text, 1)}\n`, 'stderr');
 }
 

@@ -9,7 +9,7 @@ import { type FlagTable, flagInt } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { cobraFlags } from '../shared/cobra.ts';
-import { end, httpRequestOf, type Run, replyAfter, type Server } from '../shared/server.ts';
+import { end, httpRequestOf, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
 import { tlsOf } from './netexec.ts';
 
 interface Review {
@@ -42,13 +42,13 @@ const VERDICTS: Readonly<Record<string, (review: Review['request']) => Verdict>>
 };
 
 export const webhook: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start: startWebhook,
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
     const { response, seconds } = answerWebhook(request);
-    replyAfter(run, asked.call, response, seconds * SECOND);
+    replyAfter(run, incoming.call, response, seconds * SECOND);
   },
 };
 
@@ -60,7 +60,7 @@ const FLAGS: FlagTable = {
 };
 
 /** API servers call webhooks over TLS only. */
-export function startWebhook(run: Run): void {
+export function startWebhook(run: ServerRun): void {
   const flags = cobraFlags(run, FLAGS);
   if (flags === undefined) return;
   const tls = tlsOf(run, flags) ?? 'open : no such file or directory';

@@ -6,7 +6,7 @@
 import { formatDate } from '../../lib/time/strftime.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { variableOf } from '../shared/databases/entrypoint.ts';
-import { print, type Run } from '../shared/server.ts';
+import { print, type ServerRun } from '../shared/server.ts';
 
 /** `BITNAMI_APP_NAME` → title in messages. */
 const TITLES: Readonly<Record<string, string>> = {
@@ -17,12 +17,12 @@ const TITLES: Readonly<Record<string, string>> = {
   redis: 'Redis',
 };
 
-export function isBitnami({ me }: Pick<Run, 'me'>): boolean {
+export function isBitnami({ me }: Pick<ServerRun, 'me'>): boolean {
   return me.env['BITNAMI_APP_NAME'] !== undefined;
 }
 
-const nameOf = ({ me }: Pick<Run, 'me'>) => me.env['BITNAMI_APP_NAME'] ?? '';
-const titleOf = (run: Pick<Run, 'me'>) => TITLES[nameOf(run)] ?? '';
+const nameOf = ({ me }: Pick<ServerRun, 'me'>) => me.env['BITNAMI_APP_NAME'] ?? '';
+const titleOf = (run: Pick<ServerRun, 'me'>) => TITLES[nameOf(run)] ?? '';
 
 export function bitnamiLine(name: string, nowMs: number, text: string, level = 'INFO '): string {
   const hundredths = String(Math.floor((nowMs % 1_000) / 10)).padStart(2, '0');
@@ -30,7 +30,7 @@ export function bitnamiLine(name: string, nowMs: number, text: string, level = '
 }
 
 /** Logs in Bitnami's format, without its colours. */
-export function bitnamiLog(run: Run, text: string, level: 'INFO ' | 'WARN ' | 'ERROR' = 'INFO '): void {
+export function bitnamiLog(run: ServerRun, text: string, level: 'INFO ' | 'WARN ' | 'ERROR' = 'INFO '): void {
   if (isBitnami(run)) print(run, `${bitnamiLine(nameOf(run), run.io.wallMs(), text, level)}\n`, 'stderr');
 }
 
@@ -47,17 +47,17 @@ export function welcome(name: string, title: string): readonly string[] {
 }
 
 /** Prints a message of the official entrypoint, which Bitnami's does not have. */
-export function say(run: Run, text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
+export function printUnlessBitnami(run: ServerRun, text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
   if (!isBitnami(run)) print(run, text, stream);
 }
 
-export function beginSetup(run: Run, checks: string): void {
+export function beginSetup(run: ServerRun, checks: string): void {
   for (const line of welcome(nameOf(run), titleOf(run))) bitnamiLog(run, line);
   bitnamiLog(run, `Validating settings in ${checks}`);
 }
 
 /** Creates the file that probes of Bitnami's charts check. */
-export function endSetup(run: Run): void {
+export function endSetup(run: ServerRun): void {
   if (!isBitnami(run)) return;
   containerFiles(run).write(`/opt/bitnami/${nameOf(run)}/tmp/.initialized`, '');
   bitnamiLog(run, `** ${titleOf(run)} setup finished! **`);
@@ -66,11 +66,11 @@ export function endSetup(run: Run): void {
 }
 
 /** Value of the first variable that is set, directly or as `<NAME>_FILE`. */
-export function firstOf(run: Run, names: readonly string[]): string {
+export function firstOf(run: ServerRun, names: readonly string[]): string {
   return names.map((name) => variableOf(run, name)).find((value) => value !== '') ?? '';
 }
 
-export function allowsEmptyPassword({ me }: { readonly me: Pick<Run['me'], 'env'> }): boolean {
+export function allowsEmptyPassword({ me }: { readonly me: Pick<ServerRun['me'], 'env'> }): boolean {
   return /^(1|yes|true)$/i.test(me.env['ALLOW_EMPTY_PASSWORD'] ?? '');
 }
 
@@ -79,7 +79,7 @@ export function emptyPassword(variable: string): string {
 }
 
 /** @returns whether the setup may continue */
-export function reportProblems(run: Run, problems: readonly string[]): boolean {
+export function reportProblems(run: ServerRun, problems: readonly string[]): boolean {
   for (const problem of problems) bitnamiLog(run, problem, 'ERROR');
   if (problems.length > 0) run.io.exit(1);
   else if (allowsEmptyPassword(run))

@@ -3,15 +3,15 @@
 import type { AppResponse } from '../../lib/network/http.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { SECOND } from '../../lib/units.ts';
-import { type Answer, json, responseOf, visitOf } from '../shared/go-http.ts';
-import { end, httpRequestOf, isProbe, print, type Run, type Server } from '../shared/server.ts';
+import { type HandlerResponse, httpCallOf, json, responseOf } from '../shared/go-http.ts';
+import { end, httpRequestOf, isProbe, print, type Server, type ServerRun } from '../shared/server.ts';
 
 interface Answers {
   /** Responses received so far for each pending call. */
   readonly parts: Record<number, Record<string, AppResponse | undefined>>;
 }
 
-interface Part {
+interface BackendCall {
   readonly call: number;
   readonly name: string;
   readonly last: boolean;
@@ -20,7 +20,7 @@ interface Part {
 type Role = 'details' | 'productpage' | 'ratings' | 'reviews';
 
 /** `DETAILS_HOSTNAME` and similar variables change the address. */
-function addressOf({ me }: Run, role: Role): string {
+function addressOf({ me }: ServerRun, role: Role): string {
   const env = (name: string) => me.env[`${role.toUpperCase()}_${name}`];
   const domain = me.env['SERVICES_DOMAIN'] ? `.${me.env['SERVICES_DOMAIN']}` : '';
   return `${env('HOSTNAME') ?? role}${domain}:${env('SERVICE_PORT') ?? 9080}`;
@@ -35,26 +35,29 @@ const READY: Readonly<Record<Role, string>> = {
 
 const JAVA_START_US = 6 * SECOND;
 
-function serverFor(role: Role, asked: NonNullable<Server<Answers>['asked']>): Server<Answers, Part, AppResponse> {
-  const listen = (run: Run) => {
+function serverFor(
+  role: Role,
+  onRequest: NonNullable<Server<Answers>['onRequest']>,
+): Server<Answers, BackendCall, AppResponse> {
+  const listen = (run: ServerRun) => {
     if (run.io.listen(9080)) print(run, `${READY[role]}\n`);
     else end(run, 1, 'listen: address already in use 0.0.0.0:9080');
   };
   return {
-    remember: () => ({ parts: {} }),
+    init: () => ({ parts: {} }),
     start(run) {
       if (role === 'reviews') run.io.setTimer('start', JAVA_START_US, { type: 'TIMER', name: 'start' });
       else listen(run);
     },
-    timer: listen,
-    asked,
-    replied(run, { tag, body }) {
+    onTimer: listen,
+    onRequest,
+    onReply(run, { tag, body }) {
       const { call, name, last } = tag;
       const parts = run.state.parts[call] ?? {};
       parts[name] = body;
       run.state.parts[call] = parts;
       if (!last) {
-        askFor(run, call, 'reviews', true);
+        callBackend(run, call, 'reviews', true);
         return;
       }
       delete run.state.parts[call];
@@ -65,9 +68,9 @@ function serverFor(role: Role, asked: NonNullable<Server<Answers>['asked']>): Se
   };
 }
 
-function askFor(run: Run, call: number, role: Role, last: boolean): void {
+function callBackend(run: ServerRun, call: number, role: Role, last: boolean): void {
   const request = { method: 'GET', path: `/${role}/0`, headers: { Host: addressOf(run, role) } };
-  const tag: Part = { call, name: role, last };
+  const tag: BackendCall = { call, name: role, last };
   run.io.request(addressOf(run, role), request, { tag, timeoutMs: role === 'ratings' ? 10_000 : 3_000 });
 }
 
@@ -81,11 +84,11 @@ const TEXTS = [
 ];
 
 /** Set in the images of versions 2 and 3. */
-function hasRatings({ me }: Pick<Run, 'me'>): boolean {
+function hasRatings({ me }: Pick<ServerRun, 'me'>): boolean {
   return me.env['ENABLE_RATINGS'] === 'true';
 }
 
-function reviews({ me, io }: Run, ratings: string | undefined): Answer {
+function reviews({ me, io }: ServerRun, ratings: string | undefined): HandlerResponse {
   const isRated = hasRatings({ me });
   const stars = (n: number) => Number(steadyRegex(`"Reviewer${n}":(\\d)`).exec(ratings ?? '')?.[1] ?? -1);
   const list = TEXTS.map((text, index) => {
@@ -101,7 +104,7 @@ function reviews({ me, io }: Run, ratings: string | undefined): Answer {
   return { headers: { 'Content-Type': 'application/json' }, body };
 }
 
-function productPage(parts: Readonly<Record<string, AppResponse | undefined>>): Answer {
+function productPage(parts: Readonly<Record<string, AppResponse | undefined>>): HandlerResponse {
   const details = textOf(parts['details']);
   const found = textOf(parts['reviews']);
   const field = (name: string) => steadyRegex(`"${name}":"?([^",}]*)`).exec(details ?? '')?.[1] ?? '';
@@ -145,20 +148,20 @@ const DETAILS = {
 
 const RATINGS = { id: 0, ratings: { Reviewer1: 5, Reviewer2: 4 } };
 
-const NOT_FOUND: Answer = { status: 404, body: 'Not Found\n' };
+const NOT_FOUND: HandlerResponse = { status: 404, body: 'Not Found\n' };
 
 /** Selects the response by path. A function responds later. */
 function answerBy(
-  pages: Readonly<Record<string, Answer | ((run: Run, call: number) => void)>>,
-): NonNullable<Server<Answers>['asked']> {
-  return (run, asked) => {
-    const request = httpRequestOf(run, asked);
+  pages: Readonly<Record<string, HandlerResponse | ((run: ServerRun, call: number) => void)>>,
+): NonNullable<Server<Answers>['onRequest']> {
+  return (run, incoming) => {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
-    const { path } = visitOf(request, asked);
+    const { path } = httpCallOf(request, incoming);
     if (!isProbe(request)) print(run, `${request.method} ${request.path}\n`);
     const page = pages[path.replace(/\/\d+$/, '/0')] ?? NOT_FOUND;
-    if (typeof page === 'function') page(run, asked.call);
-    else run.io.reply(asked.call, responseOf(run.io, page));
+    if (typeof page === 'function') page(run, incoming.call);
+    else run.io.reply(incoming.call, responseOf(run.io, page));
   };
 }
 
@@ -176,7 +179,7 @@ export const bookinfo: Readonly<Record<string, Server>> = {
     answerBy({
       '/health': json({ status: 'Reviews is healthy' }),
       '/reviews/0': (run, call) => {
-        if (hasRatings(run)) askFor(run, call, 'ratings', true);
+        if (hasRatings(run)) callBackend(run, call, 'ratings', true);
         else run.io.reply(call, responseOf(run.io, reviews(run, undefined)));
       },
     }),
@@ -188,7 +191,7 @@ export const bookinfo: Readonly<Record<string, Server>> = {
         body: '<title>Simple Bookstore App</title>\n<h3>Hello! This is a simple bookstore application</h3>\n<a href="/productpage?u=normal">Normal user</a>\n',
       },
       '/health': { body: 'Product page is healthy' },
-      '/productpage': (run, call) => askFor(run, call, 'details', false),
+      '/productpage': (run, call) => callBackend(run, call, 'details', false),
       '/api/v1/products': json([{ id: 0, title: 'The Comedy of Errors' }]),
     }),
   ),

@@ -5,7 +5,7 @@ import { SECOND } from '../../lib/units.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';
-import { type Asked, end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
+import { end, endNotSimulated, type IncomingRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 
 interface Member {
   readonly ip: string;
@@ -17,36 +17,36 @@ interface Member {
   readonly beat: number;
 }
 
-interface Known extends Member {
+interface KnownMember extends Member {
   /** Time at which its heartbeat last increased. */
   readonly heardAt: number;
 }
 
 interface CassandraState {
   hostId: string;
-  readonly members: Map<string, Known>;
+  readonly members: Map<string, KnownMember>;
 }
 
-type CassandraRun = Run<CassandraState>;
+type CassandraRun = ServerRun<CassandraState>;
 
 const GOSSIP_PORT = 7_000;
 const JMX_PORT = 7_199;
 const CLIENT_PORTS = [9_042, JMX_PORT];
 const TICK = 5 * SECOND;
-const PATIENCE = 4 * TICK;
+const PEER_TIMEOUT = 4 * TICK;
 
 export const cassandra: Server<CassandraState, unknown, { readonly ring: readonly Member[] }> = {
-  remember: () => ({ hostId: '', members: new Map() }),
+  init: () => ({ hostId: '', members: new Map() }),
   start(run) {
     if (run.me.config?.isInit !== true) return;
     start(run);
   },
-  timer(run, name) {
+  onTimer(run, name) {
     if (name === 'ready') serve(run);
     else gossip(run);
   },
-  asked,
-  replied(run, { ok, body }) {
+  onRequest,
+  onReply(run, { ok, body }) {
     if (ok) learn(run, body.ring);
   },
   stop(run) {
@@ -61,7 +61,7 @@ function log(run: CassandraRun, level: string, thread: string, text: string): vo
   print(run, `${level.padEnd(5)} [${thread}] ${time} ${text}\n`);
 }
 
-const variable = ({ me }: CassandraRun, name: string, usual: string) => me.env[`CASSANDRA_${name}`] || usual;
+const variable = ({ me }: CassandraRun, name: string, fallback: string) => me.env[`CASSANDRA_${name}`] || fallback;
 
 function start(run: CassandraRun): void {
   const { io, state } = run;
@@ -127,7 +127,7 @@ function learn({ io, state }: CassandraRun, ring: readonly Member[]): void {
   }
 }
 
-function asked(run: CassandraRun, { call, port, body }: Asked): void {
+function onRequest(run: CassandraRun, { call, port, body }: IncomingRequest): void {
   const { io, state } = run;
   if (port === GOSSIP_PORT && typeof body === 'object' && body !== null && 'ring' in body) {
     learn(run, body.ring as readonly Member[]);
@@ -152,7 +152,7 @@ function ringTable({ io, state, me }: CassandraRun): string {
       const rows = members
         .filter((member) => member.datacenter === datacenter)
         .map(({ ip, loadKib, hostId, rack, heardAt }) => [
-          io.now - heardAt < PATIENCE ? 'UN' : 'DN', ip, `${loadKib.toFixed(2)} KiB`, tokens, owns, hostId, rack,
+          io.now - heardAt < PEER_TIMEOUT ? 'UN' : 'DN', ip, `${loadKib.toFixed(2)} KiB`, tokens, owns, hostId, rack,
         ]); // biome-ignore format: a row
       const table = [['--', 'Address', 'Load', 'Tokens', 'Owns (effective)', 'Host ID', 'Rack'], ...rows];
       const widths = table[0]!.map((_, column) => Math.max(...table.map((row) => row[column]!.length)));
@@ -165,14 +165,14 @@ function ringTable({ io, state, me }: CassandraRun): string {
 
 /** Sends the command to the node in the same container. */
 export const nodetool: Server<object> = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const command = run.me.args.find((arg) => !arg.startsWith('-')) ?? 'help';
     if (/^(status|drain|flush)$/.test(command))
       run.io.request(`127.0.0.1:${JMX_PORT}`, { text: command }, { timeoutMs: 10_000 });
     else endNotSimulated(run, `nodetool ${command}`);
   },
-  replied(run, { ok, body }) {
+  onReply(run, { ok, body }) {
     if (ok && isRawText(body)) end(run, 0, body.text.replace(/\n$/, ''), 'stdout');
     else
       end(

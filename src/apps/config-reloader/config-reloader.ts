@@ -5,7 +5,7 @@ import { formatMilliTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerFiles, containerFiles } from '../shared/container-files.ts';
 import { serveRoutes } from '../shared/go-http.ts';
-import { end, print, type Run, type Server } from '../shared/server.ts';
+import { end, print, type Server, type ServerRun } from '../shared/server.ts';
 
 interface Reloader {
   hash: number;
@@ -13,18 +13,18 @@ interface Reloader {
 }
 
 /** The real one uses inotify; a mounted ConfigMap changes once a minute anyway. */
-const LOOK_US = 5 * SECOND;
+const POLL_US = 5 * SECOND;
 
-function flagsOf({ me }: Run, name: string): readonly string[] {
+function flagsOf({ me }: ServerRun, name: string): readonly string[] {
   return me.args.filter((arg) => arg.startsWith(`--${name}=`)).map((arg) => arg.slice(name.length + 3));
 }
 
-function flag(run: Run, name: string): string {
+function flag(run: ServerRun, name: string): string {
   return flagsOf(run, name)[0] ?? '';
 }
 
 export const configReloader: Server<Reloader, unknown, Partial<AppResponse>> = {
-  remember: () => ({ hash: 0, isSent: true }),
+  init: () => ({ hash: 0, isSent: true }),
   start(run) {
     log(run, 'INFO', `msg="Starting prometheus-config-reloader" version="(version=${run.me.config?.tag ?? ''})"`);
     const problem = writeConfig(run);
@@ -34,15 +34,15 @@ export const configReloader: Server<Reloader, unknown, Partial<AppResponse>> = {
     }
     run.state.hash = hashOf(run);
     run.io.listen(Number(flag(run, 'listen-address').split(':').at(-1)) || 8_080);
-    lookAgain(run);
+    poll(run);
   },
-  asked: (run, asked) =>
-    serveRoutes(run, asked, {
+  onRequest: (run, incoming) =>
+    serveRoutes(run, incoming, {
       '/healthz': () => ({ body: '' }),
       '/metrics': () => ({ body: `reloader_last_reload_successful ${run.state.isSent ? 1 : 0}\n` }),
     }),
-  timer(run) {
-    lookAgain(run);
+  onTimer(run) {
+    poll(run);
     const hash = hashOf(run);
     if (hash === run.state.hash && run.state.isSent) return;
     run.state.hash = hash;
@@ -52,7 +52,7 @@ export const configReloader: Server<Reloader, unknown, Partial<AppResponse>> = {
     const request: AppRequest = { method: 'POST', path, headers: {} };
     run.io.request(address, request, { timeoutMs: 30_000 });
   },
-  replied(run, { ok, body, error }) {
+  onReply(run, { ok, body, error }) {
     const { status = 0, body: text = '' } = body ?? {};
     run.state.isSent = status === 200;
     const problem = ok
@@ -71,11 +71,11 @@ export const configReloader: Server<Reloader, unknown, Partial<AppResponse>> = {
   },
 };
 
-function lookAgain({ io }: Run): void {
-  io.setTimer('look', LOOK_US, { type: 'TIMER', name: 'look' });
+function poll({ io }: ServerRun): void {
+  io.setTimer('look', POLL_US, { type: 'TIMER', name: 'look' });
 }
 
-function hashOf(run: Run): number {
+function hashOf(run: ServerRun): number {
   const files = containerFiles(run);
   const texts = flagsOf(run, 'watched-dir').flatMap((directory) =>
     files.names(directory).map((name) => `${name}\n${files.read(`${directory}/${name}`) ?? ''}`),
@@ -84,7 +84,7 @@ function hashOf(run: Run): number {
 }
 
 /** Unpacks the configuration and replaces `$(VARIABLE)`. @returns an error message */
-function writeConfig(run: Run): string | undefined {
+function writeConfig(run: ServerRun): string | undefined {
   const [from, to] = [flag(run, 'config-file'), flag(run, 'config-envsubst-file')];
   if (from === '' || to === '') return undefined;
   const files = containerFiles(run);
@@ -100,6 +100,6 @@ function configText(files: ContainerFiles, path: string): string | undefined {
   return text === undefined || !path.endsWith('.gz') ? text : gunzip(text);
 }
 
-function log(run: Run, level: string, text: string): void {
+function log(run: ServerRun, level: string, text: string): void {
   print(run, `ts=${formatMilliTime(run.io.wallMs())} level=${level.toLowerCase()} caller=reloader.go ${text}\n`);
 }

@@ -6,19 +6,19 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import {
-  type Answer,
+  type HandlerResponse,
+  type HttpCall,
   headerOf,
   headersOf,
   hostOf,
+  httpCallOf,
   responseOf,
   serveRoutes,
-  type Visit,
-  visitOf,
 } from '../shared/go-http.ts';
-import { end, httpRequestOf, isProbe, print, type Run, replyAfter, type Server } from '../shared/server.ts';
+import { end, httpRequestOf, isProbe, print, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
 
 /** @returns false after exiting because the port is in use */
-function listen(run: Run, port: number): boolean {
+function listen(run: ServerRun, port: number): boolean {
   if (port > 0 && port < 65_536 && run.io.listen(port)) return true;
   end(run, 1, `listen tcp :${port}: bind: address already in use`);
   return false;
@@ -26,15 +26,15 @@ function listen(run: Run, port: number): boolean {
 
 /** `jmalloc/echo-server`. @source github.com/jmalloc/echo-server */
 export const jmallocEcho: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const port = run.me.env['PORT'] || '8080';
     if (listen(run, Number(port))) print(run, `Echo server listening on port ${port}.\n`);
   },
-  asked: (run, asked) => serveRoutes(run, asked, { '/': answerJmalloc }),
+  onRequest: (run, incoming) => serveRoutes(run, incoming, { '/': answerJmalloc }),
 };
 
-function answerJmalloc({ me, io }: Run, { request, remote }: Visit): Answer {
+function answerJmalloc({ me, io }: ServerRun, { request, remote }: HttpCall): HandlerResponse {
   const { env } = me;
   const headers = headersOf(request).map(([name, value]) => `${name}: ${value}\n`);
   if (!isProbe(request)) {
@@ -53,25 +53,25 @@ function answerJmalloc({ me, io }: Run, { request, remote }: Visit): Answer {
 
 /** `registry.k8s.io/echoserver`: nginx with a template in Lua. @source kubernetes/ingress-nginx images/e2e-test-echo/rootfs/nginx.conf */
 export const echoserver = (port: number): Server => ({
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     if (listen(run, port)) print(run, 'Generating self-signed cert\nStarting nginx\n');
   },
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
     const { io, me } = run;
     const isOld = /^1\.[0-4]$/.test(me.config?.tag ?? '');
-    const body = isOld ? oldEcho(request, asked.fromIp) : luaEcho(run, request, asked.fromIp);
+    const body = isOld ? oldEcho(request, incoming.fromIp) : luaEcho(run, request, incoming.fromIp);
     const headers = { Server: 'echoserver', 'Content-Type': 'text/plain' };
     if (!isProbe(request)) {
       const when = formatDate(io.wallMs(), '%d/%b/%Y:%T %z');
       const agent = headerOf(request, 'User-Agent') ?? '-';
       io.log(
-        `${asked.fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" 200 ${body.length} "-" "${agent}"`,
+        `${incoming.fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" 200 ${body.length} "-" "${agent}"`,
       );
     }
-    io.reply(asked.call, { status: 200, headers, body });
+    io.reply(incoming.call, { status: 200, headers, body });
   },
   stop: ({ io }) => io.exit(0),
 });
@@ -86,7 +86,7 @@ function requestUri(request: AppRequest): string {
   return `http://${hostOf(request).replace(/:\d+$/, '')}:8080${request.path}`;
 }
 
-function luaEcho({ me, io }: Run, request: AppRequest, fromIp: string): string {
+function luaEcho({ me, io }: ServerRun, request: AppRequest, fromIp: string): string {
   const { env } = me;
   const pod = [
     ['node name', 'NODE_NAME'],
@@ -144,15 +144,15 @@ ${request.body || '-no body in request-'}`;
 
 /** `ealen/echo-server`: the query or headers can set the response. @source github.com/Ealenn/Echo-Server */
 export const ealenEcho: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     listen(run, Number(run.me.env['PORT'] || 80));
   },
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
-    const answer = answerEalen(run, visitOf(request, asked), asked.fromIp);
-    replyAfter(run, asked.call, responseOf(run.io, answer), answer.delayUs ?? 0);
+    const answer = answerEalen(run, httpCallOf(request, incoming), incoming.fromIp);
+    replyAfter(run, incoming.call, responseOf(run.io, answer), answer.delayUs ?? 0);
   },
   stop(run) {
     print(run, 'Received SIGTERM signal. Gracefully stopping web server.\nServer stopped successfully.\n');
@@ -160,7 +160,7 @@ export const ealenEcho: Server = {
   },
 };
 
-function answerEalen(run: Run, { request, form }: Visit, fromIp: string): Answer {
+function answerEalen(run: ServerRun, { request, form }: HttpCall, fromIp: string): HandlerResponse {
   const { me, io } = run;
   const { env } = me;
   const isEnabled = (what: string) => env[`ENABLE__${what}`] !== 'false';
@@ -198,7 +198,7 @@ function answerEalen(run: Run, { request, form }: Visit, fromIp: string): Answer
     .split(', ')
     .filter((text) => text !== ''))
     headers[pair.split(':')[0] ?? ''] = pair.slice(pair.indexOf(':') + 1);
-  const say = (value: unknown): Answer => ({ status, headers, delayUs, body: JSON.stringify(value) ?? '' });
+  const say = (value: unknown): HandlerResponse => ({ status, headers, delayUs, body: JSON.stringify(value) ?? '' });
   const path = order('file');
   if (path !== '' && isEnabled('FILE')) {
     const files = containerFiles(run);

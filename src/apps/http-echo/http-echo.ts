@@ -4,16 +4,16 @@ import { type FlagTable, flagBool, flagInt, flagText } from '../../lib/flags/fla
 import { formatDate } from '../../lib/time/strftime.ts';
 import { formatGoDuration } from '../../lib/time/time.ts';
 import {
-  type Answer,
   goFatal,
   goFlags,
   goLog,
+  type HandlerResponse,
+  type HttpCall,
   hostOf,
   type Routes,
   serveRoutes,
-  type Visit,
 } from '../shared/go-http.ts';
-import { end, isProbe, print, type Run, type Server } from '../shared/server.ts';
+import { end, isProbe, print, type Server, type ServerRun } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {
   listen: { type: 'string', default: ':5678' },
@@ -28,7 +28,7 @@ interface HttpEcho {
 }
 
 export const httpEcho: Server<HttpEcho> = {
-  remember: () => ({ text: '', status: 200 }),
+  init: () => ({ text: '', status: 200 }),
   start(run) {
     const { state, me, io } = run;
     const flags = goFlags(run, FLAGS);
@@ -48,36 +48,36 @@ export const httpEcho: Server<HttpEcho> = {
       goFatal(run, `[ERR] server exited with: listen tcp ${address}: bind: address already in use`);
     else goLog(run, `[INFO] server is listening on ${address}`);
   },
-  asked: (run, asked) => serveRoutes(run, asked, ROUTES),
+  onRequest: (run, incoming) => serveRoutes(run, incoming, ROUTES),
   stop(run) {
     goLog(run, '[INFO] received interrupt, shutting down...');
     run.io.exit(2);
   },
 };
 
-function versionOf({ me }: Run): string {
+function versionOf({ me }: ServerRun): string {
   const tag = me.config?.tag ?? '';
   return /^\d/.test(tag) ? tag : '1.0.0';
 }
 
 const ROUTES: Routes<HttpEcho> = {
-  '/': (run, visit) => {
+  '/': (run, httpCall) => {
     const { status, text } = run.state;
     const answer = page(run, status, `${text}\n`);
-    log(run, visit, answer);
+    log(run, httpCall, answer);
     return answer;
   },
   '/health': (run) => page(run, 200, '{"status":"ok"}\n'),
 };
 
-function page(run: Run, status: number, body: string): Answer {
+function page(run: ServerRun, status: number, body: string): HandlerResponse {
   return { status, headers: { 'X-App-Name': 'http-echo', 'X-App-Version': versionOf(run) }, body };
 }
 
-function log(run: Run, { request, path, remote }: Visit, { status = 200, body = '' }: Answer): void {
+function log(run: ServerRun, { request, path, remote }: HttpCall, { status = 200, body = '' }: HandlerResponse): void {
   if (isProbe(request)) return;
   const agent = request.headers?.['User-Agent'] ?? '';
-  const took = formatGoDuration(LEAST_US);
+  const took = formatGoDuration(MIN_DURATION_US);
   print(
     run,
     `${formatDate(run.io.wallMs(), '%Y/%m/%d %T')} ${hostOf(request)} ${remote} "${request.method} ${path} HTTP/1.1" ${status} ${body.length} "${agent}" ${took}\n`,
@@ -85,4 +85,4 @@ function log(run: Run, { request, path, remote }: Visit, { status = 200, body = 
 }
 
 /** Response time in the log. */
-const LEAST_US = 20;
+const MIN_DURATION_US = 20;

@@ -8,53 +8,53 @@ import { decodeBase64 } from '../../lib/base64.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
-  type Answer,
+  type HandlerResponse,
+  type HttpCall,
   headerOf,
   headersOf,
   hostOf,
+  httpCallOf,
   httpError,
   responseOf,
-  type Visit,
-  visitOf,
 } from '../shared/go-http.ts';
-import { end, httpRequestOf, isProbe, print, type Run, replyAfter, type Server } from '../shared/server.ts';
+import { end, httpRequestOf, isProbe, print, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
 
 interface Flavour {
   readonly isGo: boolean;
 }
 
-interface Bin extends Visit, Flavour {
-  readonly io: Run['io'];
+interface HttpbinCall extends HttpCall, Flavour {
+  readonly io: ServerRun['io'];
   readonly fromIp: string;
   readonly hostname: string;
 }
 
 /** Receives the last parts of the path as parameters. */
-type Handler = (bin: Bin, ...parameters: string[]) => Answer;
+type Handler = (bin: HttpbinCall, ...parameters: string[]) => HandlerResponse;
 
 const ANY = 'GET POST PUT PATCH DELETE';
 
 const ROUTES: readonly (readonly [methods: string, path: RegExp, handler: Handler])[] = [
-  ['GET', /^\/get$/, (bin) => say(bin, { ...about(bin), ...(bin.isGo && { method: bin.request.method }) })],
+  ['GET', /^\/get$/, (bin) => jsonResponse(bin, { ...describeRequest(bin), ...(bin.isGo && { method: bin.request.method }) })],
   ['POST', /^\/post$/, withBody],
   ['PUT', /^\/put$/, withBody],
   ['PATCH', /^\/patch$/, withBody],
   ['DELETE', /^\/delete$/, withBody],
-  [ANY, /^\/anything(?:\/.*)?$/, (bin) => say(bin, { ...body(bin), method: bin.request.method })],
-  ['GET', /^\/headers$/, (bin) => say(bin, { headers: headers(bin) })],
-  ['GET', /^\/ip$/, (bin) => say(bin, { origin: origin(bin) })],
-  ['GET', /^\/user-agent$/, (bin) => say(bin, { 'user-agent': headerOf(bin.request, 'User-Agent') ?? '' })],
-  ['GET', /^\/uuid$/, (bin) => say(bin, { uuid: uuid(bin) })],
-  ['GET', /^\/hostname$/, (bin) => (bin.isGo ? say(bin, { hostname: bin.hostname }) : NOT_FOUND)],
+  [ANY, /^\/anything(?:\/.*)?$/, (bin) => jsonResponse(bin, { ...body(bin), method: bin.request.method })],
+  ['GET', /^\/headers$/, (bin) => jsonResponse(bin, { headers: headers(bin) })],
+  ['GET', /^\/ip$/, (bin) => jsonResponse(bin, { origin: origin(bin) })],
+  ['GET', /^\/user-agent$/, (bin) => jsonResponse(bin, { 'user-agent': headerOf(bin.request, 'User-Agent') ?? '' })],
+  ['GET', /^\/uuid$/, (bin) => jsonResponse(bin, { uuid: uuid(bin) })],
+  ['GET', /^\/hostname$/, (bin) => (bin.isGo ? jsonResponse(bin, { hostname: bin.hostname }) : NOT_FOUND)],
   [ANY, /^\/status\/([^/]+)$/, status],
   [ANY, /^\/delay\/([\d.]+)s?$/, (bin, seconds = '0') => ({ ...withBody(bin), delayUs: Math.min(Number(seconds), 10) * SECOND })],
-  ['GET', /^\/(?:relative-)?redirect\/([1-9]\d*)$/, (bin, times) => moved(bin, next('relative-redirect', times))],
-  ['GET', /^\/absolute-redirect\/([1-9]\d*)$/, (bin, times) => moved(bin, `http://${hostOf(bin.request)}${next('absolute-redirect', times)}`)],
-  [ANY, /^\/redirect-to$/, (bin) => moved(bin, bin.form['url'] ?? '', Number(bin.form['status_code'] ?? 302))],
-  ['GET POST', /^\/response-headers$/, (bin) => ({ ...say(bin, bin.form), headers: { 'Content-Type': 'application/json', ...bin.form } })],
-  ['GET', /^\/cookies$/, (bin) => say(bin, { cookies: cookies(bin) })],
-  ['GET', /^\/cookies\/set$/, (bin) => ({ ...moved(bin, '/cookies'), headers: { Location: '/cookies', 'Set-Cookie': setCookie(bin.form) } })],
-  ['GET', /^\/cookies\/set\/([^/]+)\/([^/]+)$/, (bin, name = '', value = '') => ({ ...moved(bin, '/cookies'), headers: { Location: '/cookies', 'Set-Cookie': setCookie({ [name]: value }) } })],
+  ['GET', /^\/(?:relative-)?redirect\/([1-9]\d*)$/, (bin, times) => redirectTo(bin, nextRedirect('relative-redirect', times))],
+  ['GET', /^\/absolute-redirect\/([1-9]\d*)$/, (bin, times) => redirectTo(bin, `http://${hostOf(bin.request)}${nextRedirect('absolute-redirect', times)}`)],
+  [ANY, /^\/redirect-to$/, (bin) => redirectTo(bin, bin.form['url'] ?? '', Number(bin.form['status_code'] ?? 302))],
+  ['GET POST', /^\/response-headers$/, (bin) => ({ ...jsonResponse(bin, bin.form), headers: { 'Content-Type': 'application/json', ...bin.form } })],
+  ['GET', /^\/cookies$/, (bin) => jsonResponse(bin, { cookies: cookies(bin) })],
+  ['GET', /^\/cookies\/set$/, (bin) => ({ ...redirectTo(bin, '/cookies'), headers: { Location: '/cookies', 'Set-Cookie': setCookie(bin.form) } })],
+  ['GET', /^\/cookies\/set\/([^/]+)\/([^/]+)$/, (bin, name = '', value = '') => ({ ...redirectTo(bin, '/cookies'), headers: { Location: '/cookies', 'Set-Cookie': setCookie({ [name]: value }) } })],
   ['GET', /^\/basic-auth\/([^/]+)\/([^/]+)$/, (bin, user, password) => basicAuth(bin, 401, user, password)],
   ['GET', /^\/hidden-basic-auth\/([^/]+)\/([^/]+)$/, (bin, user, password) => basicAuth(bin, 404, user, password)],
   ['GET', /^\/bearer$/, bearer],
@@ -63,15 +63,15 @@ const ROUTES: readonly (readonly [methods: string, path: RegExp, handler: Handle
 ]; // biome-ignore format: a table of routes reads best with a line each
 
 /** Paths that are not simulated: images, compression and streaming. */
-const OTHERS =
+const NOT_SIMULATED =
   /^\/($|(brotli|bytes|cache|deflate|deny|digest-auth|drip|encoding|etag|forms|gzip|html|image|json|links|range|sse|stream|stream-bytes|unstable|xml)\b)/;
 
-const NOT_FOUND: Answer = httpError('404 page not found', 404);
+const NOT_FOUND: HandlerResponse = httpError('404 page not found', 404);
 
 /** The original in Python, or the successor in Go. */
 function httpbinServer({ isGo }: Flavour): Server {
   return {
-    remember: () => ({}),
+    init: () => ({}),
     start(run) {
       const port = portOf(run, isGo);
       if (!(port > 0 && port < 65_536 && run.io.listen(port)))
@@ -92,11 +92,17 @@ function httpbinServer({ isGo }: Flavour): Server {
         );
       }
     },
-    asked(run, asked) {
-      const request = httpRequestOf(run, asked);
+    onRequest(run, incoming) {
+      const request = httpRequestOf(run, incoming);
       if (request === undefined) return;
       const { io } = run;
-      const bin: Bin = { ...visitOf(request, asked), isGo, io, fromIp: asked.fromIp, hostname: io.hostname };
+      const bin: HttpbinCall = {
+        ...httpCallOf(request, incoming),
+        isGo,
+        io,
+        fromIp: incoming.fromIp,
+        hostname: io.hostname,
+      };
       const answer = route(bin);
       const cors = {
         'Access-Control-Allow-Origin': headerOf(request, 'Origin') ?? '*',
@@ -112,7 +118,7 @@ function httpbinServer({ isGo }: Flavour): Server {
         );
       replyAfter(
         run,
-        asked.call,
+        incoming.call,
         responseOf(io, { ...answer, headers: { ...answer.headers, ...cors } }),
         answer.delayUs ?? 0,
       );
@@ -122,12 +128,12 @@ function httpbinServer({ isGo }: Flavour): Server {
 }
 
 /** The original takes `-b 0.0.0.0:80`, the successor `-port 80` or a variable. */
-function portOf({ me }: Run, isGo: boolean): number {
+function portOf({ me }: ServerRun, isGo: boolean): number {
   const given = /(?:^| )--?(?:b|bind|port)[ =](?:\S*:)?(\d+)/.exec(me.args.join(' '))?.[1];
   return Number(given ?? (isGo ? (me.env['PORT'] ?? 8080) : 80));
 }
 
-function route(bin: Bin): Answer {
+function route(bin: HttpbinCall): HandlerResponse {
   const { path, request } = bin;
   const there = ROUTES.filter(([, pattern]) => pattern.test(path));
   const found = there.find(([methods]) =>
@@ -135,51 +141,51 @@ function route(bin: Bin): Answer {
   );
   if (found !== undefined) return found[2](bin, ...(found[1].exec(path)?.slice(1) ?? []));
   if (there.length > 0) return httpError('Method Not Allowed', 405);
-  return OTHERS.test(path) ? httpError(`not simulated: httpbin ${path}`, 501) : NOT_FOUND;
+  return NOT_SIMULATED.test(path) ? httpError(`not simulated: httpbin ${path}`, 501) : NOT_FOUND;
 }
 
-function say({ isGo }: Flavour, value: object): Answer {
+function jsonResponse({ isGo }: Flavour, value: object): HandlerResponse {
   const type = isGo ? 'application/json; charset=utf-8' : 'application/json';
   const sorted = isGo ? value : Object.fromEntries(Object.entries(value).sort(([a], [b]) => (a < b ? -1 : 1)));
   return { headers: { 'Content-Type': type }, body: `${JSON.stringify(sorted, null, 2)}\n` };
 }
 
 /** The original returns a single value as a string, the successor always as an array. */
-function valued({ isGo }: Flavour, pairs: Iterable<readonly [string, string]>): Readonly<Record<string, unknown>> {
+function groupValues({ isGo }: Flavour, pairs: Iterable<readonly [string, string]>): Readonly<Record<string, unknown>> {
   return Object.fromEntries(Array.from(pairs, ([name, value]) => [name, isGo ? [value] : value]));
 }
 
-function headers(bin: Bin) {
+function headers(bin: HttpbinCall) {
   const all = [...headersOf(bin.request), ['Host', hostOf(bin.request)] as const];
-  return valued(bin, all.sort(([a], [b]) => (a < b ? -1 : 1))); // biome-ignore format: one expression
+  return groupValues(bin, all.sort(([a], [b]) => (a < b ? -1 : 1))); // biome-ignore format: one expression
 }
 
-function origin({ request, fromIp }: Bin): string {
+function origin({ request, fromIp }: HttpbinCall): string {
   return headerOf(request, 'X-Forwarded-For') ?? fromIp;
 }
 
-function about(bin: Bin) {
+function describeRequest(bin: HttpbinCall) {
   const { request } = bin;
   const scheme = headerOf(request, 'X-Forwarded-Proto') ?? 'http';
   return {
-    args: valued(bin, Object.entries(readQuery(request.path.split('?')[1] ?? ''))),
+    args: groupValues(bin, Object.entries(readQuery(request.path.split('?')[1] ?? ''))),
     headers: headers(bin),
     origin: origin(bin),
     url: `${scheme}://${hostOf(request)}${request.path}`,
   };
 }
 
-function body(bin: Bin) {
+function body(bin: HttpbinCall) {
   const { request } = bin;
   const text = request.body ?? '';
   const type = headerOf(request, 'Content-Type') ?? (text === '' ? '' : 'application/x-www-form-urlencoded');
   const isForm = type.startsWith('application/x-www-form-urlencoded');
-  const form = isForm ? valued(bin, Object.entries(readQuery(text))) : {};
-  return { ...about(bin), data: isForm ? '' : text, files: {}, form, json: isForm ? null : jsonIn(text) };
+  const form = isForm ? groupValues(bin, Object.entries(readQuery(text))) : {};
+  return { ...describeRequest(bin), data: isForm ? '' : text, files: {}, form, json: isForm ? null : jsonIn(text) };
 }
 
-function withBody(bin: Bin): Answer {
-  return say(bin, { ...body(bin), ...(bin.isGo && { method: bin.request.method }) });
+function withBody(bin: HttpbinCall): HandlerResponse {
+  return jsonResponse(bin, { ...body(bin), ...(bin.isGo && { method: bin.request.method }) });
 }
 
 function jsonIn(text: string): unknown {
@@ -191,7 +197,7 @@ function jsonIn(text: string): unknown {
 }
 
 /** Returns one of several status codes, chosen by weight: `200:3,500`. */
-function status(bin: Bin, codes = ''): Answer {
+function status(bin: HttpbinCall, codes = ''): HandlerResponse {
   const choices = codes.split(',').map((choice) => choice.split(':').map(Number));
   if (choices.some(([code = 0, weight = 1]) => !Number.isInteger(code) || code < 100 || code > 599 || !(weight >= 0)))
     return { status: 400, body: 'Invalid status code' };
@@ -207,15 +213,15 @@ function status(bin: Bin, codes = ''): Answer {
   return { status: code, headers: { 'Content-Type': 'text/html; charset=utf-8', ...more } };
 }
 
-function next(kind: string, times = '1'): string {
+function nextRedirect(kind: string, times = '1'): string {
   return Number(times) === 1 ? '/get' : `/${kind}/${Number(times) - 1}`;
 }
 
-function moved(_bin: Bin, location: string, status = 302): Answer {
+function redirectTo(_bin: HttpbinCall, location: string, status = 302): HandlerResponse {
   return { status: status >= 300 && status < 400 ? status : 302, headers: { Location: location } };
 }
 
-function cookies({ request }: Bin): Readonly<Record<string, string>> {
+function cookies({ request }: HttpbinCall): Readonly<Record<string, string>> {
   const pairs = (headerOf(request, 'Cookie') ?? '').split(/; */).filter((pair) => pair.includes('='));
   return Object.fromEntries(pairs.map((pair) => [pair.slice(0, pair.indexOf('=')), pair.slice(pair.indexOf('=') + 1)]));
 }
@@ -224,21 +230,21 @@ function setCookie(values: Readonly<Record<string, string>>): string {
   return Object.entries(values).map(([name, value]) => `${name}=${value}; Path=/`).join(', '); // biome-ignore format: one expression
 }
 
-function basicAuth(bin: Bin, refusal: number, user = '', password = ''): Answer {
+function basicAuth(bin: HttpbinCall, refusal: number, user = '', password = ''): HandlerResponse {
   const given = decodeBase64(/^Basic (.+)$/.exec(headerOf(bin.request, 'Authorization') ?? '')?.[1] ?? '');
   if (given === `${user}:${password}`)
-    return say(bin, { authenticated: true, user, ...(bin.isGo && { authorized: true }) });
+    return jsonResponse(bin, { authenticated: true, user, ...(bin.isGo && { authorized: true }) });
   return { status: refusal, headers: refusal === 401 ? { 'WWW-Authenticate': 'Basic realm="Fake Realm"' } : {} };
 }
 
-function bearer(bin: Bin): Answer {
+function bearer(bin: HttpbinCall): HandlerResponse {
   const token = /^Bearer (.*)$/.exec(headerOf(bin.request, 'Authorization') ?? '')?.[1];
   if (token === undefined) return { status: 401, headers: { 'WWW-Authenticate': 'Bearer' } };
-  return say(bin, { authenticated: true, token });
+  return jsonResponse(bin, { authenticated: true, token });
 }
 
 /** A random UUID (version 4). */
-function uuid({ io }: Bin): string {
+function uuid({ io }: HttpbinCall): string {
   return 'xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx'.replace(/[xy]/g, (letter) => {
     const digit = Math.floor(io.random() * 16);
     return (letter === 'x' ? digit : (digit & 3) | 8).toString(16);

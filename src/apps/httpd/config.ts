@@ -56,7 +56,7 @@ export function readApacheConfig(
 const cannotOpen = (path: string) => `Could not open configuration file ${path}: No such file or directory`;
 
 /** Throws an error of the first pass, which reads sections, includes and modules. */
-function complain(file: string, line: number, text: string): never {
+function syntaxError(file: string, line: number, text: string): never {
   throw new ConfigError(`httpd: Syntax error on line ${line} of ${file}: ${text}`);
 }
 
@@ -84,9 +84,9 @@ function readText(reader: Reader, file: string, text: string): ApacheDirective[]
     const into = current?.into ?? top;
     const closing = /^<\/([^\s>]+)/.exec(content)?.[1];
     if (closing !== undefined) {
-      if (current === undefined) complain(file, line, `</${closing}> without matching <${closing}> section`);
+      if (current === undefined) syntaxError(file, line, `</${closing}> without matching <${closing}> section`);
       if (closing.toLowerCase() !== current.title.toLowerCase())
-        complain(file, line, `Expected </${current.title}> but saw </${closing}>`);
+        syntaxError(file, line, `Expected </${current.title}> but saw </${closing}>`);
       open.pop();
       const name = current.title.toLowerCase();
       const outer = open.at(-1)?.into ?? top;
@@ -99,7 +99,8 @@ function readText(reader: Reader, file: string, text: string): ApacheDirective[]
     const words = wordsOf(expand(reader, opening?.[2] ?? content));
     if (opening !== null) {
       const title = opening[1]!;
-      const fails = CONDITIONS.has(title.toLowerCase()) && !holds(reader, title.toLowerCase(), words[0] ?? '');
+      const fails =
+        CONDITIONS.has(title.toLowerCase()) && !isConditionTrue(reader, title.toLowerCase(), words[0] ?? '');
       open.push({ title, args: words, line, into: [], isSkipped: isSkipped || fails });
       continue;
     }
@@ -108,13 +109,13 @@ function readText(reader: Reader, file: string, text: string): ApacheDirective[]
     into.push(...directive(reader, { name: name.toLowerCase(), args, file, line }));
   }
   const left = open.at(-1);
-  if (left !== undefined) complain(file, left.line, `${file}:${left.line}: <${left.title}> was not closed.`);
+  if (left !== undefined) syntaxError(file, left.line, `${file}:${left.line}: <${left.title}> was not closed.`);
   return top;
 }
 
 const CONDITIONS: ReadonlySet<string> = new Set(['ifmodule', 'ifdefine', 'ifversion', 'iffile']);
 
-function holds({ modules, values, files }: Reader, name: string, given: string): boolean {
+function isConditionTrue({ modules, values, files }: Reader, name: string, given: string): boolean {
   const isNegated = given.startsWith('!');
   const wanted = given.replace(/^!/, '');
   const module = wanted.replace(/_module$/, '').replace(/^mod_(.*)\.c$/, '$1');
@@ -153,7 +154,7 @@ function directive(reader: Reader, found: ApacheDirective): ApacheDirective[] {
       const module = first.replace(/_module$/, '');
       if (!Object.hasOwn(APACHE_MODULES, module) && !OTHER_MODULES.has(module)) {
         const path = absolute(reader, second);
-        complain(
+        syntaxError(
           file,
           line,
           `Cannot load ${second} into server: ${path}: cannot open shared object file: No such file or directory`,
@@ -174,7 +175,7 @@ function absolute({ root }: Reader, path: string): string {
   return path.startsWith('/') ? path : `${root}/${path}`;
 }
 
-const DEEPEST = 128;
+const MAX_DEPTH = 128;
 
 function included(
   reader: Reader,
@@ -183,16 +184,20 @@ function included(
   isOptional: boolean,
 ): ApacheDirective[] {
   const { files, depth } = reader;
-  if (depth > DEEPEST) complain(file, line, `Exceeded maximum include directory nesting level of ${DEEPEST}`);
+  if (depth > MAX_DEPTH) syntaxError(file, line, `Exceeded maximum include directory nesting level of ${MAX_DEPTH}`);
   const directory = path.slice(0, path.lastIndexOf('/'));
   const paths: string[] = [];
   if (/[*?[]/.test(path)) {
     if (files.stat(directory) === undefined && !isOptional)
-      complain(file, line, `Include/IncludeOptional: Could not open directory ${directory}: No such file or directory`);
+      syntaxError(
+        file,
+        line,
+        `Include/IncludeOptional: Could not open directory ${directory}: No such file or directory`,
+      );
     const names = files.names(directory).filter((name) => matchesGlob(path.slice(directory.length + 1), name));
     paths.push(...names.map((name) => `${directory}/${name}`));
     if (paths.length === 0 && !isOptional)
-      complain(
+      syntaxError(
         file,
         line,
         `No matches for the wildcard '${path.slice(directory.length + 1)}' in '${directory}', failing (use IncludeOptional if required)`,
@@ -202,11 +207,11 @@ function included(
   return paths.flatMap((each) => {
     const text = files.read(each);
     if (text !== undefined) return readText({ ...reader, depth: depth + 1 }, each, text);
-    return isOptional ? [] : complain(file, line, cannotOpen(each));
+    return isOptional ? [] : syntaxError(file, line, cannotOpen(each));
   });
 }
 
-type Place = 'server' | 'directory';
+type DirectiveContext = 'server' | 'directory';
 
 /** Directive in lower case → its module and the context it is allowed in. */
 const KNOWN = new Map(
@@ -235,7 +240,7 @@ const OPTIONS =
   /^[+-]?(all|none|indexes|includes|includesnoexec|followsymlinks|symlinksifownermatch|execcgi|multiviews|runscripts)$/i;
 
 /** Second pass: checks that each directive is known, allowed in its context, and has valid arguments. */
-function check(found: ApacheDirective, reader: Reader, place: Place): void {
+function check(found: ApacheDirective, reader: Reader, place: DirectiveContext): void {
   const { name, args, block, file, line } = found;
   const fail = (text: string) => {
     throw new ConfigError(`AH00526: Syntax error on line ${line} of ${file}:\n${text}`);
@@ -244,7 +249,10 @@ function check(found: ApacheDirective, reader: Reader, place: Place): void {
   const title = known?.name ?? titleIn(reader, found);
   if (known === undefined || !reader.modules.has(known.module)) {
     // The directives of some modules are not listed, so an unknown one may belong to them.
-    if (known === undefined && [...reader.modules].some((module) => OTHER_MODULES.has(module) && !QUIET.has(module)))
+    if (
+      known === undefined &&
+      [...reader.modules].some((module) => OTHER_MODULES.has(module) && !MODULES_WITHOUT_DIRECTIVES.has(module))
+    )
       return;
     fail(
       `Invalid command '${title}', perhaps misspelled or defined by a module not included in the server configuration`,
@@ -270,12 +278,12 @@ function check(found: ApacheDirective, reader: Reader, place: Place): void {
     fail(`DocumentRoot '${first}' is not a directory, or is not readable`);
   const illegal = name === 'options' ? args.find((option) => !OPTIONS.test(option)) : undefined;
   if (illegal !== undefined) fail(`Illegal option ${illegal}`);
-  const inside: Place = name === '<virtualhost' ? 'server' : 'directory';
+  const inside: DirectiveContext = name === '<virtualhost' ? 'server' : 'directory';
   for (const each of block ?? []) check(each, reader, inside);
 }
 
 /** Modules without directives. */
-const QUIET: ReadonlySet<string> = new Set([
+const MODULES_WITHOUT_DIRECTIVES: ReadonlySet<string> = new Set([
   'authz_host',
   'authz_user',
   'status',

@@ -9,7 +9,15 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
 import { clientPort, headerOf, hostOf } from '../shared/go-http.ts';
-import { type Asked, end, httpRequestOf, isProbe, print, type Run, type Server } from '../shared/server.ts';
+import {
+  end,
+  httpRequestOf,
+  type IncomingRequest,
+  isProbe,
+  print,
+  type Server,
+  type ServerRun,
+} from '../shared/server.ts';
 import { type ApacheDirective, readApacheConfig } from './config.ts';
 import { type ApacheAnswer, answerApache, certificateFiles, listensOf, type Problem, page } from './serve.ts';
 
@@ -20,7 +28,7 @@ interface Httpd {
 }
 
 /** A proxied request. */
-interface Passed {
+interface ProxiedRequest {
   readonly call: CallId;
   readonly fromIp: string;
   readonly request: AppRequest;
@@ -28,11 +36,11 @@ interface Passed {
   readonly host: string;
 }
 
-export const httpd: Server<Httpd, Passed, AppResponse> = {
-  remember: () => ({ directives: [] }),
+export const httpd: Server<Httpd, ProxiedRequest, AppResponse> = {
+  init: () => ({ directives: [] }),
   start,
-  asked,
-  replied,
+  onRequest,
+  onReply,
   reload,
   // The image's stop signal is SIGWINCH, which lets open requests finish.
   stop(run) {
@@ -41,17 +49,17 @@ export const httpd: Server<Httpd, Passed, AppResponse> = {
   },
 };
 
-function versionOf({ me }: Run): string {
+function versionOf({ me }: ServerRun): string {
   return me.env['HTTPD_VERSION'] ?? '2.4.68';
 }
 
 /** Value of a command line option such as `-f`. */
-function option({ me }: Run, letter: string): string | undefined {
+function option({ me }: ServerRun, letter: string): string | undefined {
   const at = me.args.findIndex((arg) => arg.startsWith(`-${letter}`));
   return at < 0 ? undefined : me.args[at]!.slice(2) || (me.args[at + 1] ?? '');
 }
 
-function readConfig(run: Run): ReturnType<typeof readApacheConfig> {
+function readConfig(run: ServerRun): ReturnType<typeof readApacheConfig> {
   const { me } = run;
   const given = option(run, 'f') ?? 'conf/httpd.conf';
   const path = given.startsWith('/') ? given : `${ROOT}/${given}`;
@@ -62,7 +70,7 @@ function readConfig(run: Run): ReturnType<typeof readApacheConfig> {
   return readApacheConfig(path, ROOT, containerFiles(run), me.env, defined);
 }
 
-function start(run: Run<Httpd>): void {
+function start(run: ServerRun<Httpd>): void {
   const { me, io, state } = run;
   const version = versionOf(run);
   if (me.args.includes('-v')) {
@@ -103,7 +111,7 @@ function start(run: Run<Httpd>): void {
     io.exit(1);
     return;
   }
-  sayReady(run);
+  logReady(run);
   const failed = workerProblem(run);
   if (failed === undefined) return;
   const id =
@@ -118,7 +126,7 @@ function start(run: Run<Httpd>): void {
 /** User www-data, which the image's configuration names. */
 const WORKER = { uid: 33, gid: 33, groups: [33] };
 
-function sayReady(run: Run<Httpd>): void {
+function logReady(run: ServerRun<Httpd>): void {
   const { me, state } = run;
   if (hasDirective(state.directives, 'rewriterule')) log(run, 'rewrite:warn', 'not simulated: RewriteRule');
   log(run, 'mpm_event:notice', `AH00489: Apache/${versionOf(run)} (Unix) configured -- resuming normal operations`);
@@ -130,7 +138,7 @@ function hasDirective(directives: readonly ApacheDirective[], wanted: string): b
 }
 
 /** Reloads the configuration. The sender of the signal has already checked it. */
-function reload(run: Run<Httpd>): void {
+function reload(run: ServerRun<Httpd>): void {
   const { io, state } = run;
   log(run, 'mpm_event:notice', 'AH00493: SIGUSR1 received.  Doing graceful restart');
   const config = readConfig(run);
@@ -140,11 +148,11 @@ function reload(run: Run<Httpd>): void {
   }
   for (const port of listensOf(state.directives)) io.unlisten(port);
   state.directives = config.directives;
-  if (listen(run)) sayReady(run);
+  if (listen(run)) logReady(run);
 }
 
 /** `httpd -k graceful`: signals the main process in the same container. */
-function signal(run: Run, action: string): void {
+function signal(run: ServerRun, action: string): void {
   const { io } = run;
   const main = io
     .processes()
@@ -166,7 +174,7 @@ function signal(run: Run, action: string): void {
 }
 
 /** @returns false after exiting because it cannot listen on a port */
-function listen(run: Run<Httpd>): boolean {
+function listen(run: ServerRun<Httpd>): boolean {
   const { io, state } = run;
   const ports = listensOf(state.directives);
   const none = 'no listening sockets available, shutting down\nAH00015: Unable to open logs';
@@ -189,7 +197,7 @@ function listen(run: Run<Httpd>): boolean {
   return true;
 }
 
-function tlsOf(run: Run<Httpd>, port: number): ServerTls | string | undefined {
+function tlsOf(run: ServerRun<Httpd>, port: number): ServerTls | string | undefined {
   const paths = certificateFiles(run.state.directives, port);
   if (paths === undefined) return undefined;
   const files = containerFiles(run);
@@ -202,18 +210,18 @@ function tlsOf(run: Run<Httpd>, port: number): ServerTls | string | undefined {
     : `AH02565: Certificate and private key from ${paths[0]} and ${paths[1]} do not match`;
 }
 
-function asked(run: Run<Httpd>, asked: Asked): void {
+function onRequest(run: ServerRun<Httpd>, received: IncomingRequest): void {
   const { io, state } = run;
-  const { call, port, fromIp } = asked;
-  const request = httpRequestOf(run, asked);
+  const { call, port, fromIp } = received;
+  const request = httpRequestOf(run, received);
   if (request === undefined) return;
   const title = `Apache/${versionOf(run)} (Unix)`;
-  const visit = { directives: state.directives, files: workerFiles(run, WORKER), root: ROOT, request, port, title };
+  const incoming = { directives: state.directives, files: workerFiles(run, WORKER), root: ROOT, request, port, title };
   const answer = withinPatternLimits<ApacheAnswer>(
-    () => answerApache(visit),
-    (text) => ({ k: 'answers', response: { status: 501, body: `${text}\n` }, problem: { module: 'core', text } }),
+    () => answerApache(incoming),
+    (text) => ({ kind: 'answers', response: { status: 501, body: `${text}\n` }, problem: { module: 'core', text } }),
   );
-  if (answer.k === 'answers') {
+  if (answer.kind === 'answers') {
     if (answer.problem !== undefined) logProblem(run, answer.problem, `${fromIp}:${clientPort(call)}`);
     reply(run, call, request, fromIp, answer.response);
     return;
@@ -224,7 +232,7 @@ function asked(run: Run<Httpd>, asked: Asked): void {
     'X-Forwarded-Host': hostOf(request),
     'X-Forwarded-Server': io.hostname,
   };
-  const passed: Passed = { call, fromIp, request, address, host };
+  const passed: ProxiedRequest = { call, fromIp, request, address, host };
   const sent = { ...request, path, headers: { ...request.headers, Host: host, ...forwarded } };
   io.request(address, sent, {
     tag: passed,
@@ -233,7 +241,7 @@ function asked(run: Run<Httpd>, asked: Asked): void {
   });
 }
 
-function replied(run: Run<Httpd>, { tag, ok, body, error }: ReplyEvent<Passed, AppResponse>): void {
+function onReply(run: ServerRun<Httpd>, { tag, ok, body, error }: ReplyEvent<ProxiedRequest, AppResponse>): void {
   const { call, fromIp, request, address, host } = tag;
   const title = `Apache/${versionOf(run)} (Unix)`;
   const client = `${fromIp}:${clientPort(call)}`;
@@ -259,8 +267,8 @@ function replied(run: Run<Httpd>, { tag, ok, body, error }: ReplyEvent<Passed, A
     );
     return;
   }
-  const isLate = /timeout|deadline/.test(error);
-  const why = isLate ? '(110)Connection timed out' : '(111)Connection refused';
+  const isTimeout = /timeout|deadline/.test(error);
+  const why = isTimeout ? '(110)Connection timed out' : '(111)Connection refused';
   log(run, 'proxy:error', `${why}: AH00957: http: attempt to connect to ${address} (${host}) failed`);
   logProblem(
     run,
@@ -270,18 +278,18 @@ function replied(run: Run<Httpd>, { tag, ok, body, error }: ReplyEvent<Passed, A
   reply(run, call, request, fromIp, page({ title }, 503).response);
 }
 
-function log(run: Run, source: string, text: string): void {
+function log(run: ServerRun, source: string, text: string): void {
   const ms = run.io.wallMs();
   const micros = String((Math.floor(ms) % 1_000) * 1_000 + (run.io.now % 1_000)).padStart(6, '0');
   const when = `${formatDate(ms, '%a %b %d %T')}.${micros} ${formatDate(ms, '%Y')}`;
   print(run, `[${when}] [${source}] [pid 1:tid 1] ${text}\n`, 'stderr');
 }
 
-function logProblem(run: Run, { module, text }: Problem, client: string): void {
+function logProblem(run: ServerRun, { module, text }: Problem, client: string): void {
   log(run, `${module}:error`, `[client ${client}] ${text}`);
 }
 
-function reply(run: Run<Httpd>, call: CallId, request: AppRequest, fromIp: string, response: AppResponse): void {
+function reply(run: ServerRun<Httpd>, call: CallId, request: AppRequest, fromIp: string, response: AppResponse): void {
   const format = run.state.directives.findLast(({ name }) => name === 'customlog')?.args[1];
   const when = formatDate(run.io.wallMs(), '%d/%b/%Y:%T %z');
   const line = `${fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${response.body.length || '-'}`;
@@ -294,11 +302,11 @@ function reply(run: Run<Httpd>, call: CallId, request: AppRequest, fromIp: strin
 }
 
 /** Writes to the log like Apache in PHP's images. */
-export function apacheLog(run: Run, text: string): void {
+export function apacheLog(run: ServerRun, text: string): void {
   log(run, 'core:notice', text);
 }
 
-export function logAccess(run: Run, request: AppRequest, fromIp: string, status: number): void {
+export function logAccess(run: ServerRun, request: AppRequest, fromIp: string, status: number): void {
   const when = formatDate(run.io.wallMs(), '%d/%b/%Y:%T %z');
   if (!isProbe(request))
     print(run, `${fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" ${status} -\n`);
@@ -308,19 +316,20 @@ export function logAccess(run: Run, request: AppRequest, fromIp: string, status:
 const PAGE_US = 60_000;
 
 export const phpApache: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     if (!run.io.listen(80)) end(run, 1, 'no listening sockets available, shutting down\nAH00015: Unable to open logs');
     else log(run, 'core:notice', "AH00094: Command line: 'apache2 -D FOREGROUND'");
   },
-  asked(run, asked) {
+  onRequest(run, incoming) {
     const { io } = run;
-    const request = httpRequestOf(run, asked);
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
     const response = { status: 200, headers: { 'Content-Type': 'text/html; charset=UTF-8' }, body: 'OK!' };
-    io.setTimer(`reply ${asked.call}`, io.compute(PAGE_US), { type: 'LATE_REPLY', call: asked.call, response });
+    io.setTimer(`reply ${incoming.call}`, io.compute(PAGE_US), { type: 'LATE_REPLY', call: incoming.call, response });
     const when = formatDate(io.wallMs(), '%d/%b/%Y:%T %z');
-    if (!isProbe(request)) io.log(`${asked.fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" 200 3`);
+    if (!isProbe(request))
+      io.log(`${incoming.fromIp} - - [${when}] "${request.method} ${request.path} HTTP/1.1" 200 3`);
   },
   stop: ({ io }) => io.exit(0),
 };

@@ -7,7 +7,7 @@ import type { ContainerFiles } from '../shared/container-files.ts';
 import { headerOf, hostOf } from '../shared/go-http.ts';
 import { type ApacheDirective, portOf } from './config.ts';
 
-export interface ApacheVisit {
+export interface ApacheRequest {
   readonly directives: readonly ApacheDirective[];
   readonly files: ContainerFiles;
   /** ServerRoot: `/usr/local/apache2`. */
@@ -19,9 +19,9 @@ export interface ApacheVisit {
 }
 
 export type ApacheAnswer =
-  | { readonly k: 'answers'; readonly response: AppResponse; readonly problem?: Problem | undefined }
+  | { readonly kind: 'answers'; readonly response: AppResponse; readonly problem?: Problem | undefined }
   | {
-      readonly k: 'passes';
+      readonly kind: 'passes';
       readonly address: string;
       readonly isSecure: boolean;
       readonly path: string;
@@ -97,17 +97,17 @@ function fileSections(scopes: readonly Directives[], fileName: string): Directiv
   });
 }
 
-export function answerApache(visit: ApacheVisit): ApacheAnswer {
-  const { directives, request, port, files } = visit;
+export function answerApache(incoming: ApacheRequest): ApacheAnswer {
+  const { directives, request, port, files } = incoming;
   const site = siteFor(directives, port, hostOf(request));
   const base = [directives, site];
   const path = normal(request.path.split('?')[0] ?? '/');
   const locations = sectionsFor(base, 'location', path);
-  const moved = redirection(visit, base, path);
-  if (moved !== undefined) return finish(visit, [...base, ...locations], moved);
+  const moved = redirection(incoming, base, path);
+  if (moved !== undefined) return finish(incoming, [...base, ...locations], moved);
   const passed = proxied(base, locations, path, request.path.split('?')[1]);
   if (passed !== undefined) return passed;
-  const file = fileFor(visit, base, path);
+  const file = fileFor(incoming, base, path);
   const own = sectionsFor(base, 'directory', file);
   const scopes = [
     ...base,
@@ -115,15 +115,15 @@ export function answerApache(visit: ApacheVisit): ApacheAnswer {
     ...fileSections([...base, ...own], file.slice(file.lastIndexOf('/') + 1)),
     ...locations,
   ];
-  const denial = denied(visit, scopes.slice(base.length), file);
-  if (denial !== undefined) return finish(visit, scopes, denial);
+  const denial = denied(incoming, scopes.slice(base.length), file);
+  if (denial !== undefined) return finish(incoming, scopes, denial);
   const handler = setting(scopes, 'sethandler')?.[0];
   if (handler !== undefined && handler !== 'none')
-    return finish(visit, scopes, {
-      ...page(visit, 501),
+    return finish(incoming, scopes, {
+      ...page(incoming, 501),
       problem: { module: 'core', text: `not simulated: SetHandler ${handler}` },
     });
-  return finish(visit, scopes, fromFiles(visit, scopes, path, file, files));
+  return finish(incoming, scopes, fromFiles(incoming, scopes, path, file, files));
 }
 
 function normal(path: string): string {
@@ -141,14 +141,14 @@ function normal(path: string): string {
   return `/${parts.join('/')}`.replace(/\/{2,}/g, '/');
 }
 
-interface Found {
+interface Resolution {
   readonly response: AppResponse;
   readonly problem?: Problem | undefined;
 }
 
 const STATUSES: Readonly<Record<string, number>> = { permanent: 301, temp: 302, seeother: 303, gone: 410 };
 
-function redirection(visit: ApacheVisit, scopes: readonly Directives[], path: string): Found | undefined {
+function redirection(incoming: ApacheRequest, scopes: readonly Directives[], path: string): Resolution | undefined {
   for (const { name, args } of scopes.toReversed().flat()) {
     if (!/^redirect(match|permanent|temp)?$/.test(name)) continue;
     const hasStatus = /^(\d{3}|permanent|temp|seeother|gone)$/.test(args[0] ?? '');
@@ -159,10 +159,10 @@ function redirection(visit: ApacheVisit, scopes: readonly Directives[], path: st
     const isBelow =
       name !== 'redirectmatch' && (path === from || path.startsWith(from.endsWith('/') ? from : `${from}/`));
     if (match === null && !isBelow) continue;
-    if (status >= 400) return page(visit, status);
+    if (status >= 400) return page(incoming, status);
     const target =
       match === null ? to + path.slice(from.length) : to.replace(/\$(\d)/g, (_, n: string) => match[Number(n)] ?? '');
-    return page(visit, status, target.startsWith('/') ? `http://${hostOf(visit.request)}${target}` : target);
+    return page(incoming, status, target.startsWith('/') ? `http://${hostOf(incoming.request)}${target}` : target);
   }
   return undefined;
 }
@@ -183,7 +183,7 @@ function proxied(
   const address = host.includes(':') ? host : `${host}:${scheme === 'https' ? 443 : 80}`;
   const own = found === undefined ? path : path.slice(from.length);
   return {
-    k: 'passes',
+    kind: 'passes',
     address,
     host,
     isSecure: scheme === 'https',
@@ -192,7 +192,7 @@ function proxied(
 }
 
 /** Path of the requested file, below an Alias or the DocumentRoot. */
-function fileFor({ root }: ApacheVisit, scopes: readonly Directives[], path: string): string {
+function fileFor({ root }: ApacheRequest, scopes: readonly Directives[], path: string): string {
   for (const {
     name,
     args: [from = '', to = ''],
@@ -207,7 +207,7 @@ function fileFor({ root }: ApacheVisit, scopes: readonly Directives[], path: str
 }
 
 /** Enforces `Require all denied`. Passwords are not simulated. */
-function denied(visit: ApacheVisit, scopes: readonly Directives[], file: string): Found | undefined {
+function denied(incoming: ApacheRequest, scopes: readonly Directives[], file: string): Resolution | undefined {
   const ruling = scopes.findLast((scope) =>
     scope.some(({ name }) => name === 'require' || name === '<requireall' || name === '<requireany'),
   );
@@ -215,37 +215,37 @@ function denied(visit: ApacheVisit, scopes: readonly Directives[], file: string)
   if (rules.length === 0 || rules.includes('all granted')) return undefined;
   if (rules.some((rule) => /^(valid-user|user|group)/.test(rule))) {
     const realm = setting(scopes, 'authname')?.[0] ?? '';
-    if (headerOf(visit.request, 'Authorization') === undefined) {
-      const { response } = page(visit, 401);
+    if (headerOf(incoming.request, 'Authorization') === undefined) {
+      const { response } = page(incoming, 401);
       return {
         response: { ...response, headers: { ...response.headers, 'WWW-Authenticate': `Basic realm="${realm}"` } },
       };
     }
-    return { ...page(visit, 501), problem: { module: 'auth_basic', text: 'not simulated: passwords' } };
+    return { ...page(incoming, 501), problem: { module: 'auth_basic', text: 'not simulated: passwords' } };
   }
   if (!rules.includes('all denied')) return undefined;
   return {
-    ...page(visit, 403),
+    ...page(incoming, 403),
     problem: { module: 'authz_core', text: `AH01630: client denied by server configuration: ${file}` },
   };
 }
 
 function fromFiles(
-  visit: ApacheVisit,
+  incoming: ApacheRequest,
   scopes: readonly Directives[],
   path: string,
   file: string,
   files: ContainerFiles,
-): Found {
+): Resolution {
   const kind = files.stat(file.replace(/(.)\/+$/, '$1'))?.kind;
-  if (kind === undefined || (kind !== 'directory' && file.endsWith('/'))) return page(visit, 404);
-  const readable = (name: string, place: string): Found => {
+  if (kind === undefined || (kind !== 'directory' && file.endsWith('/'))) return page(incoming, 404);
+  const readable = (name: string, place: string): Resolution => {
     if (!files.isForbidden(place)) return served(scopes, name, files.read(place) ?? '');
     const text = `(13)Permission denied: AH00132: file permissions deny server access: ${place}`;
-    return { ...page(visit, 403), problem: { module: 'core', text } };
+    return { ...page(incoming, 403), problem: { module: 'core', text } };
   };
   if (kind !== 'directory') return readable(file, file);
-  if (!path.endsWith('/')) return page(visit, 301, `http://${hostOf(visit.request)}${path}/`);
+  if (!path.endsWith('/')) return page(incoming, 301, `http://${hostOf(incoming.request)}${path}/`);
   const directory = file.replace(/\/+$/, '');
   const indexes = setting(scopes, 'directoryindex') ?? ['index.html'];
   const index = indexes.find((name) => files.read(`${directory}/${name}`) !== undefined);
@@ -253,7 +253,7 @@ function fromFiles(
   const options = (setting(scopes, 'options') ?? []).map((option) => option.toLowerCase());
   if (options.some((option) => /^\+?(indexes|all)$/.test(option))) return listing(path, directory, files);
   const text = `AH01276: Cannot serve directory ${directory}/: No matching DirectoryIndex (${indexes.join(',')}) found, and server-generated directory index forbidden by Options directive`;
-  return { ...page(visit, 403), problem: { module: 'autoindex', text } };
+  return { ...page(incoming, 403), problem: { module: 'autoindex', text } };
 }
 
 const TYPES: Readonly<Record<string, string>> = {
@@ -261,7 +261,7 @@ const TYPES: Readonly<Record<string, string>> = {
   svg: 'image/svg+xml', txt: 'text/plain', xml: 'text/xml',
 }; // biome-ignore format: a table reads best as running text
 
-function served(scopes: readonly Directives[], file: string, body: string): Found {
+function served(scopes: readonly Directives[], file: string, body: string): Resolution {
   const ending = /\.(\w+)$/.exec(file)?.[1] ?? '';
   const added = scopes
     .flat()
@@ -274,7 +274,7 @@ function served(scopes: readonly Directives[], file: string, body: string): Foun
 
 const DOCTYPE = '<!DOCTYPE HTML PUBLIC "-//W3C//DTD HTML 4.01//EN" "http://www.w3.org/TR/html4/strict.dtd">\n';
 
-function listing(path: string, directory: string, files: ContainerFiles): Found {
+function listing(path: string, directory: string, files: ContainerFiles): Resolution {
   const names = files.names(directory).filter((name) => !name.startsWith('.'));
   const above = path.replace(/[^/]+\/$/, '');
   const links = names.map((name) => (files.stat(`${directory}/${name}`)?.kind === 'directory' ? `${name}/` : name));
@@ -304,7 +304,7 @@ const PAGES: Readonly<Record<number, readonly [title: string, text: string]>> = 
 };
 
 /** A page for an error or a redirect. @param about  the new address, or the reason of the error */
-export function page(_visit: Pick<ApacheVisit, 'title'>, status: number, about = ''): Found {
+export function page(_httpCall: Pick<ApacheRequest, 'title'>, status: number, about = ''): Resolution {
   const [title, text] = PAGES[status] ?? ['Error', ''];
   const body = `${DOCTYPE}<html><head>\n<title>${status} ${title}</title>\n</head><body>\n<h1>${title}</h1>\n${text.replace('%', about)}\n</body></html>\n`;
   const location = status >= 300 && status < 400 ? { Location: about } : {};
@@ -312,14 +312,18 @@ export function page(_visit: Pick<ApacheVisit, 'title'>, status: number, about =
 }
 
 /** Applies ErrorDocument and Header directives to a response. */
-function finish(visit: ApacheVisit, scopes: readonly Directives[], { response, problem }: Found): ApacheAnswer {
+function finish(
+  incoming: ApacheRequest,
+  scopes: readonly Directives[],
+  { response, problem }: Resolution,
+): ApacheAnswer {
   const custom = scopes
     .flat()
     .findLast(({ name, args }) => name === 'errordocument' && Number(args[0]) === response.status)?.args[1];
   const isFile = custom?.startsWith('/') === true;
-  const text = isFile ? visit.files.read(fileFor(visit, scopes, custom)) : custom;
+  const text = isFile ? incoming.files.read(fileFor(incoming, scopes, custom)) : custom;
   const body = text === undefined || /^https?:/.test(text) ? response.body : text;
-  const headers: Record<string, string> = { Server: visit.title, ...response.headers };
+  const headers: Record<string, string> = { Server: incoming.title, ...response.headers };
   for (const { name, args } of scopes.flat()) {
     if (name !== 'header') continue;
     const isAlways = args[0] === 'always';
@@ -328,7 +332,7 @@ function finish(visit: ApacheVisit, scopes: readonly Directives[], { response, p
     if (action === 'unset') delete headers[key];
     else if (/^(set|add|append|merge|setifempty)$/.test(action)) headers[key] = value;
   }
-  return { k: 'answers', response: { status: response.status, headers, body }, problem };
+  return { kind: 'answers', response: { status: response.status, headers, body }, problem };
 }
 
 export function listensOf(directives: Directives): number[] {

@@ -92,37 +92,37 @@ function running(me: Kubectl, io: Io): RunningTask {
     return known.task;
   }
   const task = new RunningTask(me.task);
-  const own = { task, io };
-  generators.set(me.task, own);
-  task.start(runKubectl(me.args, contextOf(me, own)), (status) => {
-    if (!task.isCatchingUp) end(me, own.io, Number(status), '');
+  const live = { task, io };
+  generators.set(me.task, live);
+  task.start(runKubectl(me.args, contextOf(me, live)), (status) => {
+    if (!task.isCatchingUp) end(me, live.io, Number(status), '');
   });
   return task;
 }
 
-interface Own {
+interface LiveTask {
   readonly task: RunningTask;
   readonly io: Io;
 }
 
-function contextOf(me: Kubectl, own: Own): CommandContext {
+function contextOf(me: Kubectl, live: LiveTask): CommandContext {
   const { env, config } = me;
-  const files = () => containerFiles({ io: own.io, me: { config, env } });
+  const files = () => containerFiles({ io: live.io, me: { config, env } });
   const write = (isError: boolean) => (text: string) => {
-    if (!own.task.isCatchingUp) print(me, own.io, text, isError);
+    if (!live.task.isCatchingUp) print(me, live.io, text, isError);
   };
   const cwd = env['PWD'] ?? files().absolute('.');
-  const place = (path: string) => resolvePath({ cwd, env }, path);
+  const resolve = (path: string) => resolvePath({ cwd, env }, path);
   return {
     fs: {
-      readFile: (path) => atOnce(() => files().read(place(path)) ?? ''),
+      readFile: (path) => atOnce(() => files().read(resolve(path)) ?? ''),
       *writeFile(path, text) {
-        const problem = yield* atOnce(() => files().write(place(path), text));
+        const problem = yield* atOnce(() => files().write(resolve(path), text));
         if (problem !== undefined) throw new KubectlError(`open ${path}: ${problem.toLowerCase()}`);
       },
-      exists: (path) => atOnce(() => files().stat(place(path)) !== undefined),
-      isDirectory: (path) => atOnce(() => files().stat(place(path))?.kind === 'directory'),
-      list: (path) => atOnce(() => files().names(place(path))),
+      exists: (path) => atOnce(() => files().stat(resolve(path)) !== undefined),
+      isDirectory: (path) => atOnce(() => files().stat(resolve(path))?.kind === 'directory'),
+      list: (path) => atOnce(() => files().names(resolve(path))),
     },
     env,
     cwd,
@@ -133,7 +133,7 @@ function contextOf(me: Kubectl, own: Own): CommandContext {
     stdinIsTerminal: hasTerminal(me),
     stdout: write(false),
     stderr: write(true),
-    connect: (target) => connect(me, own, target),
+    connect: (target) => connect(me, live, target),
     edit() {
       throw new KubectlError('unable to launch the editor "vi"');
     },
@@ -165,7 +165,7 @@ function sendSize({ config, session }: Kubectl, io: Io): void {
   io.feed(session, { rows, columns });
 }
 
-function connect(me: Kubectl, own: Own, target: ConnectionTarget): ApiConnection {
+function connect(me: Kubectl, live: LiveTask, target: ConnectionTarget): ApiConnection {
   let inboxes = 0;
   const caller: Caller = {
     hasTerminal: hasTerminal(me),
@@ -175,27 +175,27 @@ function connect(me: Kubectl, own: Own, target: ConnectionTarget): ApiConnection
       const pieces = inboxStream<ReplyChunk>(
         inbox,
         (piece) => 'end' in piece,
-        () => void own.io.cancel(call ?? 0),
+        () => void live.io.cancel(call ?? 0),
       );
       return {
         *next() {
           call ??= yield* atOnce(() => {
-            const opened = own.io.request(address, body, { tag: inbox, tls, timeoutMs, handshakeMs });
-            if (takesKeys === true) beginSession(me, own.io, opened);
+            const opened = live.io.request(address, body, { tag: inbox, tls, timeoutMs, handshakeMs });
+            if (takesKeys === true) beginSession(me, live.io, opened);
             return opened;
           });
           const piece = yield* pieces.next();
           if (takesKeys === true && (piece === undefined || 'end' in piece))
-            yield* atOnce(() => endSession(me, own.io));
+            yield* atOnce(() => endSession(me, live.io));
           return piece;
         },
         close: () => pieces.close(),
       };
     },
-    now: () => own.task.nowMs,
+    now: () => live.task.nowMs,
     *sleep(ms) {
       const inbox = `sleep ${inboxes++}`;
-      yield* atOnce(() => own.io.setTimer(inbox, Math.round(ms * MILLISECOND), { type: 'SLEPT', inbox }));
+      yield* atOnce(() => live.io.setTimer(inbox, Math.round(ms * MILLISECOND), { type: 'SLEPT', inbox }));
       yield* takeFrom(inbox);
     },
   };
@@ -203,7 +203,7 @@ function connect(me: Kubectl, own: Own, target: ConnectionTarget): ApiConnection
   const address = addressOf(target.server);
   const tls = tlsOf(target);
   const runs = (program: string, { args }: ForwarderOutput, config: object): Task<undefined> =>
-    runProcess(me, own, program, args, { ...config, server: address, tls });
+    runProcess(me, live, program, args, { ...config, server: address, tls });
   return {
     ...plain,
     forward({ path, headers = {}, addresses, ports, ...output }) {
@@ -218,11 +218,17 @@ function connect(me: Kubectl, own: Own, target: ConnectionTarget): ApiConnection
 }
 
 /** Port forwarding and the proxy run as separate processes, as on the laptop, with the output of kubectl. */
-function* runProcess(me: Kubectl, own: Own, program: string, args: readonly string[], config: object): Task<undefined> {
+function* runProcess(
+  me: Kubectl,
+  live: LiveTask,
+  program: string,
+  args: readonly string[],
+  config: object,
+): Task<undefined> {
   yield* atOnce(() => {
-    const name = `${own.io.self.slice(own.io.host.length + 1)}/${program.replace(' ', '-')}`;
+    const name = `${live.io.self.slice(live.io.host.length + 1)}/${program.replace(' ', '-')}`;
     const log = me.config?.output?.name ?? '';
-    own.io.spawn({ name, program, args, log, isInside: true, config: { ...config, isLogged: true } });
+    live.io.spawn({ name, program, args, log, isInside: true, config: { ...config, isLogged: true } });
   });
   // The process has printed the error.
   throw new RawExit('', Number(yield* takeFrom(EXITED)));

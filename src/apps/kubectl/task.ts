@@ -17,16 +17,16 @@ export function newTaskMemory(startedMs: number): TaskMemory {
 }
 
 /** Reads a value that is available at once, such as a file, or waits for an inbox. */
-type Question = (() => unknown) | { readonly inbox: string };
+type Syscall = (() => unknown) | { readonly inbox: string };
 
-export function* atOnce<T>(ask: () => T): Task<T> {
-  const question: Question = ask;
+export function* atOnce<T>(sendRequest: () => T): Task<T> {
+  const question: Syscall = sendRequest;
   return (yield question) as T;
 }
 
 /** Waits for the next item that `deliver` puts into the inbox. */
 export function* takeFrom(inbox: string): Task<unknown> {
-  const question: Question = { inbox };
+  const question: Syscall = { inbox };
   return yield question;
 }
 
@@ -87,10 +87,10 @@ export class RunningTask {
 
   private takeNext(): void {
     const { question, value, atMs } = this.memory.answers[this.used++]!;
-    const asked = this.waiting.get(question);
+    const syscall = this.waiting.get(question);
     this.waiting.delete(question);
     this.nowMs = atMs;
-    if (asked !== undefined) this.go(asked.thread, () => asked.thread.task.next(value));
+    if (syscall !== undefined) this.go(syscall.thread, () => syscall.thread.task.next(value));
   }
 
   /** Runs the generator until it has to wait. */
@@ -108,13 +108,13 @@ export class RunningTask {
         this.goTogether(thread, step.value.tasks);
         return;
       }
-      const asked = step.value as Question;
+      const syscall = step.value as Syscall;
       const question = this.questions++;
-      if (typeof asked !== 'function') {
-        this.waiting.set(question, { thread, inbox: asked.inbox });
+      if (typeof syscall !== 'function') {
+        this.waiting.set(question, { thread, inbox: syscall.inbox });
         return;
       }
-      if (this.used === answers.length) answers.push({ question, value: asked(), atMs: this.nowMs });
+      if (this.used === answers.length) answers.push({ question, value: syscall(), atMs: this.nowMs });
       const { value } = answers[this.used++]!;
       resume = () => thread.task.next(value);
     }

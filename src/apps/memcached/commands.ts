@@ -30,14 +30,14 @@ export function newStore(version: string): MemcachedStore {
 }
 
 export const MEGABYTE = 1_048_576;
-const LONGEST_KEY = 250;
+const MAX_KEY_LENGTH = 250;
 /** A longer expiry time is a Unix timestamp. */
-const LONGEST_SECONDS = 60 * 60 * 24 * 30;
+const MAX_RELATIVE_SECONDS = 60 * 60 * 24 * 30;
 /** Size of an item's header. */
 const HEADER_BYTES = 59;
-const LINE = '\r\n';
+const CRLF = '\r\n';
 
-export interface Conversation {
+export interface CommandsResult {
   readonly answer: string;
   /** Start of an incomplete command. */
   readonly rest: string;
@@ -45,7 +45,7 @@ export interface Conversation {
 }
 
 /** @param input  one character per byte */
-export function converse(store: MemcachedStore, input: string, nowMs: number, upSeconds: number): Conversation {
+export function runCommands(store: MemcachedStore, input: string, nowMs: number, upSeconds: number): CommandsResult {
   let answer = '';
   let at = 0;
   for (;;) {
@@ -57,23 +57,23 @@ export function converse(store: MemcachedStore, input: string, nowMs: number, up
     // Closes the connection on HTTP requests.
     if (name === 'quit' || /^(GET|POST) .*HTTP\//.test(line)) return { answer, rest: '', closes: true };
     const quiet = words.at(-1) === 'noreply' && words.pop() !== undefined;
-    let said: string;
-    if (Object.hasOwn(STORING, name)) {
+    let output: string;
+    if (Object.hasOwn(STORAGE_COMMANDS, name)) {
       const size = sizeIn(words);
-      if (typeof size === 'string') said = size;
+      if (typeof size === 'string') output = size;
       else {
-        const data = input.slice(end + 1, end + 1 + size + LINE.length);
-        if (data.length < size + LINE.length) return { answer, rest: input.slice(at), closes: false };
-        said = data.endsWith(LINE)
-          ? STORING[name]!(store, words, data.slice(0, size), nowMs)
+        const data = input.slice(end + 1, end + 1 + size + CRLF.length);
+        if (data.length < size + CRLF.length) return { answer, rest: input.slice(at), closes: false };
+        output = data.endsWith(CRLF)
+          ? STORAGE_COMMANDS[name]!(store, words, data.slice(0, size), nowMs)
           : 'CLIENT_ERROR bad data chunk';
-        at = end + 1 + size + LINE.length;
-        answer += quiet ? '' : `${said}${LINE}`;
+        at = end + 1 + size + CRLF.length;
+        answer += quiet ? '' : `${output}${CRLF}`;
         continue;
       }
-    } else said = Object.hasOwn(COMMANDS, name) ? COMMANDS[name]!({ store, words, nowMs, upSeconds }) : 'ERROR';
+    } else output = Object.hasOwn(COMMANDS, name) ? COMMANDS[name]!({ store, words, nowMs, upSeconds }) : 'ERROR';
     at = end + 1;
-    answer += quiet ? '' : `${said}${LINE}`;
+    answer += quiet ? '' : `${output}${CRLF}`;
   }
 }
 
@@ -84,26 +84,26 @@ function sizeIn(words: readonly string[]): number | string {
   const [name, key = '', ...numbers] = words;
   if (numbers.length !== (name === 'cas' ? 4 : 3)) return 'ERROR';
   const [flags = '', seconds = '', size = ''] = numbers;
-  const isGood = /^\d+$/.test(flags) && /^-?\d+$/.test(seconds) && /^\d+$/.test(size) && key.length <= LONGEST_KEY;
+  const isGood = /^\d+$/.test(flags) && /^-?\d+$/.test(seconds) && /^\d+$/.test(size) && key.length <= MAX_KEY_LENGTH;
   return isGood ? Number(size) : BAD_LINE;
 }
 
-type Storing = (store: MemcachedStore, words: readonly string[], data: string, nowMs: number) => string;
+type StorageCommand = (store: MemcachedStore, words: readonly string[], data: string, nowMs: number) => string;
 
-const STORING: Readonly<Record<string, Storing>> = {
+const STORAGE_COMMANDS: Readonly<Record<string, StorageCommand>> = {
   set: (store, [, key = '', flags, seconds], data, nowMs) =>
     put(store, key, Number(flags), data, expiry(seconds, nowMs)),
   add: (store, words, data, nowMs) =>
-    find(store, words[1], nowMs) === undefined ? STORING['set']!(store, words, data, nowMs) : 'NOT_STORED',
+    find(store, words[1], nowMs) === undefined ? STORAGE_COMMANDS['set']!(store, words, data, nowMs) : 'NOT_STORED',
   replace: (store, words, data, nowMs) =>
-    find(store, words[1], nowMs) === undefined ? 'NOT_STORED' : STORING['set']!(store, words, data, nowMs),
+    find(store, words[1], nowMs) === undefined ? 'NOT_STORED' : STORAGE_COMMANDS['set']!(store, words, data, nowMs),
   append: (store, [, key = ''], data, nowMs) => join(store, key, nowMs, (before) => before + data),
   prepend: (store, [, key = ''], data, nowMs) => join(store, key, nowMs, (before) => data + before),
   cas: (store, words, data, nowMs) => {
     const item = find(store, words[1], nowMs);
     count(store, item === undefined ? 'cas_misses' : item.cas === Number(words[5]) ? 'cas_hits' : 'cas_badval');
     if (item === undefined) return 'NOT_FOUND';
-    return item.cas === Number(words[5]) ? STORING['set']!(store, words, data, nowMs) : 'EXISTS';
+    return item.cas === Number(words[5]) ? STORAGE_COMMANDS['set']!(store, words, data, nowMs) : 'EXISTS';
   },
 };
 
@@ -120,7 +120,7 @@ function expiry(seconds = '0', nowMs = 0): number {
   const given = Number(seconds);
   if (given === 0) return 0;
   if (given < 0) return 1;
-  return given > LONGEST_SECONDS ? given * 1_000 : nowMs + given * 1_000;
+  return given > MAX_RELATIVE_SECONDS ? given * 1_000 : nowMs + given * 1_000;
 }
 
 function sizeOfItem(key: string, { data }: Item): number {
@@ -169,7 +169,7 @@ function find(store: MemcachedStore, key = '', nowMs = 0): Item | undefined {
   return undefined;
 }
 
-interface Given {
+interface CommandInput {
   readonly store: MemcachedStore;
   readonly words: readonly string[];
   readonly nowMs: number;
@@ -177,9 +177,9 @@ interface Given {
 }
 
 /** Returns items by key, and marks them as recently used. */
-function get({ store, nowMs }: Given, keys: readonly string[], showsCas: boolean, expires?: string): string {
+function get({ store, nowMs }: CommandInput, keys: readonly string[], showsCas: boolean, expires?: string): string {
   if (keys.length === 0) return 'ERROR';
-  if (keys.some((key) => key.length > LONGEST_KEY)) return BAD_LINE;
+  if (keys.some((key) => key.length > MAX_KEY_LENGTH)) return BAD_LINE;
   const found = keys.map((key) => {
     count(store, 'cmd_get');
     const item = find(store, key, nowMs);
@@ -187,13 +187,13 @@ function get({ store, nowMs }: Given, keys: readonly string[], showsCas: boolean
     if (item === undefined) return '';
     store.items.delete(key);
     store.items.set(key, expires === undefined ? item : { ...item, expiresMs: expiry(expires, nowMs) });
-    return `VALUE ${key} ${item.flags} ${item.data.length}${showsCas ? ` ${item.cas}` : ''}${LINE}${item.data}${LINE}`;
+    return `VALUE ${key} ${item.flags} ${item.data.length}${showsCas ? ` ${item.cas}` : ''}${CRLF}${item.data}${CRLF}`;
   });
   return `${found.join('')}END`;
 }
 
 /** Unsigned 64-bit arithmetic: `incr` wraps around, `decr` stops at 0. A shorter result is padded with spaces. */
-function addTo({ store, words, nowMs }: Given, kind: 'incr' | 'decr'): string {
+function addTo({ store, words, nowMs }: CommandInput, kind: 'incr' | 'decr'): string {
   const [, key = '', delta] = words;
   if (delta === undefined) return 'ERROR';
   if (!/^\d{1,20}$/.test(delta)) return 'CLIENT_ERROR invalid numeric delta argument';
@@ -208,7 +208,7 @@ function addTo({ store, words, nowMs }: Given, kind: 'incr' | 'decr'): string {
   return text;
 }
 
-const COMMANDS: Readonly<Record<string, (given: Given) => string>> = {
+const COMMANDS: Readonly<Record<string, (given: CommandInput) => string>> = {
   get: (given) => get(given, given.words.slice(1), false),
   gets: (given) => get(given, given.words.slice(1), true),
   gat: (given) => touching(given, false),
@@ -254,7 +254,7 @@ const COMMANDS: Readonly<Record<string, (given: Given) => string>> = {
   stats,
 };
 
-function touching(given: Given, showsCas: boolean): string {
+function touching(given: CommandInput, showsCas: boolean): string {
   const [, seconds = '', ...keys] = given.words;
   if (!/^-?\d+$/.test(seconds)) return 'CLIENT_ERROR invalid exptime argument';
   return get(given, keys, showsCas, seconds);
@@ -266,10 +266,10 @@ const COUNTERS =
     ' ',
   );
 
-function stats({ store, words: [, which], nowMs, upSeconds }: Given): string {
+function stats({ store, words: [, which], nowMs, upSeconds }: CommandInput): string {
   const { counters, items, bytes, limitBytes, version } = store;
   const list = (rows: readonly (readonly [string, string | number])[]) =>
-    `${rows.map(([name, value]) => `STAT ${name} ${value}${LINE}`).join('')}END`;
+    `${rows.map(([name, value]) => `STAT ${name} ${value}${CRLF}`).join('')}END`;
   if (which === 'reset') {
     for (const name of Object.keys(counters)) delete counters[name];
     return 'RESET';

@@ -4,8 +4,8 @@ import { flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { SECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
-import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
-import { converse, MEGABYTE, type MemcachedStore, newStore } from './commands.ts';
+import { end, type IncomingRequest, print, type Server, type ServerRun } from '../shared/server.ts';
+import { MEGABYTE, type MemcachedStore, newStore, runCommands } from './commands.ts';
 
 interface Memcached {
   readonly store: MemcachedStore;
@@ -26,14 +26,14 @@ const WITH_VALUE = 'pUlumctIfnoBbR';
 
 export const memcached: Server<Memcached> = {
   holdsData: true,
-  remember: ({ env }) => ({
+  init: ({ env }) => ({
     store: newStore(env['MEMCACHED_VERSION'] ?? '1.6.45'),
     unfinished: new Map(),
     pages: 0,
     isChatty: false,
   }),
   start,
-  asked,
+  onRequest,
   stop(run) {
     print(run, 'Signal handled: Terminated.\n');
     run.io.exit(0);
@@ -65,7 +65,7 @@ function bytesOf(text: string): number {
   return Number(digits) * ({ k: 1_024, m: MEGABYTE, g: 1_024 * MEGABYTE }[unit.toLowerCase()] ?? 1);
 }
 
-function start(run: Run<Memcached>): void {
+function start(run: ServerRun<Memcached>): void {
   const { me, io, state } = run;
   const { store } = state;
   const options = readOptions(me.args);
@@ -93,7 +93,7 @@ function start(run: Run<Memcached>): void {
     end(run, 71, `failed to listen on TCP port ${port}: Address already in use`);
 }
 
-function asked(run: Run<Memcached>, { call, fromIp, body }: Asked): void {
+function onRequest(run: ServerRun<Memcached>, { call, fromIp, body }: IncomingRequest): void {
   const { io, me, state } = run;
   if (!isRawText(body)) {
     io.cancel(call, 'EOF');
@@ -105,7 +105,7 @@ function asked(run: Run<Memcached>, { call, fromIp, body }: Asked): void {
   const input = (unfinished.get(connection) ?? '') + byteText(body.text);
   if (state.isChatty) for (const line of body.text.split(/\r?\n/)) if (line !== '') io.log(`<26 ${line}`);
   const upSeconds = Math.floor((io.now - me.startedAt) / SECOND);
-  const { answer, rest, closes } = converse(store, input, io.wallMs(), upSeconds);
+  const { answer, rest, closes } = runCommands(store, input, io.wallMs(), upSeconds);
   if (body.connection === undefined || closes) unfinished.delete(connection);
   else unfinished.set(connection, rest);
   const pages = Math.ceil(store.bytes / MEGABYTE);

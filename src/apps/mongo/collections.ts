@@ -4,7 +4,7 @@ import { type Fields, isFields, type Value } from '../shared/javascript/values.t
 import { compare, isDocument, objectId, showInLine, valueAt } from './bson.ts';
 import { MongoError } from './errors.ts';
 import { matches } from './query.ts';
-import { sorted, updated } from './update.ts';
+import { applyUpdate, sorted } from './update.ts';
 
 export interface Index {
   readonly name: string;
@@ -82,7 +82,7 @@ function refuseDuplicate({ name, indexes }: Collection, documents: readonly Fiel
   }
 }
 
-export interface Written {
+export interface WriteResult {
   readonly matched: number;
   readonly modified: number;
   /** `_id` of a document created by an upsert. */
@@ -97,7 +97,7 @@ export interface Update {
   readonly isUpsert: boolean;
 }
 
-export function update(data: MongoData, name: string, change: Update, nowMs: number): Written {
+export function update(data: MongoData, name: string, change: Update, nowMs: number): WriteResult {
   const { filter, changes, isForAll, isUpsert } = change;
   const collection = collectionAt(data, name);
   const isReplacement = Object.keys(changes)[0]?.startsWith('$') !== true;
@@ -106,7 +106,7 @@ export function update(data: MongoData, name: string, change: Update, nowMs: num
   const documents = collection.documents.map((document) => {
     if ((matched > 0 && !isForAll) || !matches(document, filter)) return document;
     matched++;
-    const result = isReplacement ? { _id: document['_id'], ...changes } : updated(document, changes, false);
+    const result = isReplacement ? { _id: document['_id'], ...changes } : applyUpdate(document, changes, false);
     if (compare(result['_id'], document['_id']) !== 0)
       throw new MongoError("Performing an update on the path '_id' would modify the immutable field '_id'");
     if (compare(result, document) === 0) return document;
@@ -115,7 +115,7 @@ export function update(data: MongoData, name: string, change: Update, nowMs: num
   });
   if (matched === 0 && isUpsert) {
     const known = Object.fromEntries(Object.entries(filter).filter(([path, value]) => !path.startsWith('$') && !isCondition(value))) as Fields; // biome-ignore format: one expression
-    const made = isReplacement ? { ...known, ...changes } : updated(known, changes, true);
+    const made = isReplacement ? { ...known, ...changes } : applyUpdate(known, changes, true);
     const [added] = insert(data, name, [made], nowMs);
     return { matched, modified, upsertedId: added!['_id'] };
   }

@@ -3,7 +3,7 @@
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import {
-  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, reportProblems, say,
+  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, printUnlessBitnami,reportProblems, 
 } from '../bitnami/bitnami.ts'; // biome-ignore format: a list of names reads best as running text
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
@@ -16,16 +16,16 @@ import {
   switchProblem,
   variableOf,
 } from '../shared/databases/entrypoint.ts';
-import { type Asked, end, isHttpRequest, print, type Run, type Server } from '../shared/server.ts';
+import { end, type IncomingRequest, isHttpRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 import { type Collection, type MongoData, saveCollection } from './collections.ts';
 import { isMongoRequest, type MongoReply, type MongoRequest, OPEN_WARNING } from './protocol.ts';
 import {
   currentDatabase,
   type MongoSession,
   newMongoSession,
-  type Outcome,
   runMongoShell,
-  type ShellSurroundings,
+  type ShellEnvironment,
+  type ShellOutcome,
 } from './shell.ts';
 import { createUser, logIn } from './users.ts';
 
@@ -41,10 +41,10 @@ interface MongodState {
   readonly scripts: string[];
 }
 
-type MongodRun = Run<MongodState>;
+type MongodRun = ServerRun<MongodState>;
 
 export const mongod: Server<MongodState> = {
-  remember: ({ env, args }) => ({
+  init: ({ env, args }) => ({
     version: env['MONGO_VERSION'] ?? env['APP_VERSION'] ?? '8.0.0',
     options: optionsOf(args),
     data: { collections: new Map(), changed: new Set(), processId: '', counter: 0 },
@@ -55,17 +55,17 @@ export const mongod: Server<MongodState> = {
     scripts: [],
   }),
   start,
-  timer(run, name) {
-    if (name === 'fill') fill(run);
+  onTimer(run, name) {
+    if (name === 'fill') initializeData(run);
     else if (name === 'serve') serve(run);
     else run.io.exit(0);
   },
-  ended(run, _process, exitCode) {
+  onChildExit(run, _process, exitCode) {
     if (run.state.stage !== 'temporary') return;
     if (exitCode !== 0) run.io.exit(exitCode);
     else nextScript(run);
   },
-  asked,
+  onRequest,
   stop,
 };
 
@@ -200,18 +200,21 @@ function save(run: MongodRun): string | undefined {
 }
 
 /** Initializes new data, as the entrypoint does with a temporary server that listens on localhost. */
-function fill(run: MongodRun): void {
+function initializeData(run: MongodRun): void {
   const { io, state } = run;
-  say(run, 'about to fork child process, waiting until server is ready for connections.\nforked process: 29\n');
+  printUnlessBitnami(
+    run,
+    'about to fork child process, waiting until server is ready for connections.\nforked process: 29\n',
+  );
   state.stage = 'temporary';
   io.listen(portOf(run), { ip: '127.0.0.1' });
   log(run, 'I', 'NETWORK', 23_016, 'Waiting for connections', { port: portOf(run), ssl: 'off' });
-  say(run, 'child process started successfully, parent exiting\n');
+  printUnlessBitnami(run, 'child process started successfully, parent exiting\n');
   const { user, password } = rootOf(run);
   if (user !== '') {
     const roles = [{ role: 'root', db: 'admin' }];
     createUser(state.data, 'admin', { user, pwd: password, roles }, io.wallMs());
-    say(run, majorOf(run) < 5 ? `Successfully added user: {\n\t"user" : "${user}",\n\t"roles" : [\n\t\t{\n\t\t\t"role" : "root",\n\t\t\t"db" : "admin"\n\t\t}\n\t]\n}\n` : '{ ok: 1 }\n'); // biome-ignore format: messages
+    printUnlessBitnami(run, majorOf(run) < 5 ? `Successfully added user: {\n\t"user" : "${user}",\n\t"roles" : [\n\t\t{\n\t\t\t"role" : "root",\n\t\t\t"db" : "admin"\n\t\t}\n\t]\n}\n` : '{ ok: 1 }\n'); // biome-ignore format: messages
   }
   if (isBitnami(run)) createOwnUser(run);
   save(run);
@@ -236,7 +239,7 @@ function nextScript(run: MongodRun): void {
   const script = state.scripts.shift();
   if (script === undefined) {
     io.unlisten(portOf(run));
-    say(run, '\nMongoDB init process complete; ready for start up.\n\n');
+    printUnlessBitnami(run, '\nMongoDB init process complete; ready for start up.\n\n');
     state.stage = 'starting';
     io.setTimer('stage', SECOND, { type: 'TIMER', name: 'serve' });
     return;
@@ -244,11 +247,11 @@ function nextScript(run: MongodRun): void {
   const name = '/usr/local/bin/docker-entrypoint.sh';
   const isShell = script.endsWith('.sh');
   if (!isShell && !script.endsWith('.js')) {
-    say(run, `${name}: ignoring ${script}\n\n`);
+    printUnlessBitnami(run, `${name}: ignoring ${script}\n\n`);
     nextScript(run);
     return;
   }
-  say(run, `${name}: running ${script}\n`);
+  printUnlessBitnami(run, `${name}: running ${script}\n`);
   const client = `${majorOf(run) < 5 ? 'mongo' : 'mongosh'} --quiet ${quoteForShell(me.env['MONGO_INITDB_DATABASE'] ?? 'test')}`;
   runLine(run, 'initdb', isShell ? `bash ${quoteForShell(script)}` : `${client} ${quoteForShell(script)}`, {});
 }
@@ -290,7 +293,7 @@ function serve(run: MongodRun): void {
   log(run, 'I', 'NETWORK', 23_016, 'Waiting for connections', { port: portOf(run), ssl: 'off' });
 }
 
-function asked(run: MongodRun, { call, fromIp, body }: Asked): void {
+function onRequest(run: MongodRun, { call, fromIp, body }: IncomingRequest): void {
   const { io, state } = run;
   if (!isMongoRequest(body)) {
     const text = 'It looks like you are trying to access MongoDB over HTTP on the native driver port.\r\n';
@@ -353,8 +356,8 @@ function runScripts(run: MongodRun, session: MongoSession, { scripts, isOld, sta
   const { io, state } = run;
   const output: { readonly text: string; readonly isError: boolean }[] = [];
   let pauseMs = 0;
-  let last: Outcome | undefined;
-  const shell: ShellSurroundings = {
+  let last: ShellOutcome | undefined;
+  const shell: ShellEnvironment = {
     data: state.data,
     nowMs: io.wallMs(),
     version: state.version,
@@ -384,7 +387,7 @@ function runScripts(run: MongodRun, session: MongoSession, { scripts, isOld, sta
 }
 
 function statusOf(
-  last: Outcome | undefined,
+  last: ShellOutcome | undefined,
   output: { text: string; isError: boolean }[],
   stays: boolean,
 ): number | undefined {

@@ -25,7 +25,7 @@ const NAMES = {
   quiet: 'quiet', version: 'version', norc: 'ignored', nodb: 'unknown', f: 'file', file: 'file', shell: 'unknown', json: 'unknown', verbose: 'verbose',
   authenticationMechanism: 'value ignored', tls: 'unknown', ssl: 'unknown', retryWrites: 'ignored', skipStartupWarnings: 'ignored',
 }; // biome-ignore format: a table
-const VALUED = ['user', 'password', 'host', 'port', 'user database', 'eval', 'file', 'value ignored'];
+const WITH_VALUE = ['user', 'password', 'host', 'port', 'user database', 'eval', 'file', 'value ignored'];
 
 /** `-p` without a value asks for the password. */
 function withPassword(args: readonly string[]): readonly string[] {
@@ -86,7 +86,7 @@ export const mongosh: ContainerTool<State> = {
   start(run, args, name) {
     const options = readClientOptions(withPassword(args), {
       names: NAMES,
-      valued: new Set(VALUED),
+      valued: new Set(WITH_VALUE),
       attached: new Set(['password']),
     });
     const isOld = name === 'mongo';
@@ -126,7 +126,7 @@ export const mongosh: ContainerTool<State> = {
   go(run, state) {
     for (;;) {
       if (state.question !== undefined) {
-        const outcome = answered(run, state, state.question);
+        const outcome = onAnswer(run, state, state.question);
         if (outcome !== undefined) return outcome;
         continue;
       }
@@ -134,10 +134,10 @@ export const mongosh: ContainerTool<State> = {
         state.password = typedPassword(run);
         if (state.password === null) return INPUT;
       }
-      if (state.scripts !== undefined) ask(run, state, state.scripts);
-      else if (state.connection === 0) ask(run, state, []);
+      if (state.scripts !== undefined) sendRequest(run, state, state.scripts);
+      else if (state.connection === 0) sendRequest(run, state, []);
       else {
-        const outcome = state.isTyped ? typed(run, state) : piped(run, state);
+        const outcome = state.isTyped ? readPromptLine(run, state) : piped(run, state);
         if (outcome !== undefined) return outcome;
       }
     }
@@ -146,7 +146,7 @@ export const mongosh: ContainerTool<State> = {
 
 const VERSION = '2.5.10';
 
-function ask(run: ContainerRun, state: State, scripts: readonly string[]): void {
+function sendRequest(run: ContainerRun, state: State, scripts: readonly string[]): void {
   const { target, password, connection, isOld } = state;
   const { host, port, user, userDatabase, database } = target;
   state.question = startQuestion(run.io, {
@@ -171,7 +171,7 @@ function ask(run: ContainerRun, state: State, scripts: readonly string[]): void 
 }
 
 /** @returns undefined to continue */
-function answered(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
+function onAnswer(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
   const { answer } = question;
   if (answer === undefined) return { k: 'question', question };
   state.question = undefined;
@@ -224,12 +224,12 @@ function promptOf({ text, database, isOld }: State): string {
 }
 
 /** Reads a line at the prompt. @returns undefined to continue */
-function typed(run: ContainerRun, state: State): number | Wait | undefined {
+function readPromptLine(run: ContainerRun, state: State): number | Wait | undefined {
   const line = typedLine(run, state.prompt, promptOf(state));
-  if (line.k === 'waits') return INPUT;
-  if (line.k === 'end') return 0;
-  if (line.k === 'interrupt') state.text = '';
-  else take(run, state, `${line.text}\n`);
+  if (line.kind === 'waits') return INPUT;
+  if (line.kind === 'end') return 0;
+  if (line.kind === 'interrupt') state.text = '';
+  else takeLine(run, state, `${line.text}\n`);
   return undefined;
 }
 
@@ -253,16 +253,16 @@ function piped(run: ContainerRun, state: State): number | Wait | undefined {
     statement += `${lines.shift()}\n`;
   }
   state.text = lines.join('\n');
-  ask(run, state, [statement]);
+  sendRequest(run, state, [statement]);
   return undefined;
 }
 
-function take(run: ContainerRun, state: State, line: string): void {
+function takeLine(run: ContainerRun, state: State, line: string): void {
   state.text += line;
   if (isUnfinished(state.text)) return;
   const { text } = state;
   state.text = '';
-  if (text.trim() !== '') ask(run, state, [text]);
+  if (text.trim() !== '') sendRequest(run, state, [text]);
 }
 
 export const MONGO_TOOLS: Readonly<Record<string, ContainerTool>> = {

@@ -25,6 +25,7 @@ export interface MongoRequest {
   readonly isOld: boolean;
 }
 
+/** Tagged by `k`, because saved sessions contain it. */
 export interface MongoReply {
   readonly k: 'mongo';
   readonly version: string;

@@ -6,7 +6,7 @@ import { MongoError, UnknownPart } from './errors.ts';
 
 export function matches(document: Fields, filter: Fields): boolean {
   return Object.entries(filter).every(([name, wanted]) => {
-    if (!name.startsWith('$')) return fits(valueAt(document, name), wanted);
+    if (!name.startsWith('$')) return matchesValue(valueAt(document, name), wanted);
     const parts = (Array.isArray(wanted) ? wanted : []).filter(isFields);
     const isMatch = (part: Fields) => matches(document, part);
     if (name === '$and') return parts.every(isMatch);
@@ -17,10 +17,10 @@ export function matches(document: Fields, filter: Fields): boolean {
   });
 }
 
-function fits(value: Value, wanted: Value): boolean {
+function matchesValue(value: Value, wanted: Value): boolean {
   const names = isDocument(wanted) ? Object.keys(wanted) : [];
   if (!isFields(wanted) || names[0]?.startsWith('$') !== true) return isEqualOrHas(value, wanted);
-  return names.every((name) => holds(name, value, wanted[name], wanted));
+  return names.every((name) => matchesOperator(name, value, wanted[name], wanted));
 }
 
 /** An array also matches if one of its items does. */
@@ -28,7 +28,7 @@ function isEqualOrHas(value: Value, wanted: Value): boolean {
   return compare(value, wanted) === 0 || (Array.isArray(value) && value.some((item) => compare(item, wanted) === 0));
 }
 
-function holds(operator: string, value: Value, operand: Value, all: Fields): boolean {
+function matchesOperator(operator: string, value: Value, operand: Value, all: Fields): boolean {
   const someItem = (test: (item: Value) => boolean) => (Array.isArray(value) ? value.some(test) : test(value));
   /** Values of different types match no range operator, such as `$gt`. */
   const ordered = (test: (order: number) => boolean) =>
@@ -56,7 +56,7 @@ function holds(operator: string, value: Value, operand: Value, all: Fields): boo
     case '$exists':
       return (value !== undefined) === Boolean(operand);
     case '$not':
-      return !fits(value, operand);
+      return !matchesValue(value, operand);
     case '$size':
       return Array.isArray(value) && value.length === operand;
     case '$elemMatch':

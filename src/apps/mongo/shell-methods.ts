@@ -10,7 +10,7 @@ import { projected, sorted } from './update.ts';
 import { type Action, changePassword, createUser, dropUser, usersOf } from './users.ts';
 
 /** Context of a method call. */
-export interface Around {
+export interface MethodContext {
   readonly data: MongoData;
   readonly nowMs: number;
   readonly version: string;
@@ -22,7 +22,7 @@ export interface Around {
   call(callback: Value, args: readonly Value[]): Value;
 }
 
-export type Method = (around: Around, self: Fields, args: readonly Value[]) => Value;
+export type Method = (context: MethodContext, self: Fields, args: readonly Value[]) => Value;
 
 export const databaseNamed = (name: string): Fields => ({ '#database': name });
 export const collectionNamed = (name: string): Fields => ({ '#collection': name });
@@ -67,34 +67,38 @@ function statsOf(data: MongoData, database: string): Fields {
   return { db: database, collections: own.length, views: 0, objects, avgObjSize, dataSize, storageSize, indexes, indexSize, totalSize, scaleFactor: 1, ok: 1 }; // biome-ignore format: one object
 }
 
-const hello = ({ nowMs }: Around): Fields => ({
+const hello = ({ nowMs }: MethodContext): Fields => ({
   isWritablePrimary: true, maxBsonObjectSize: 16_777_216, maxMessageSizeBytes: 48_000_000, maxWriteBatchSize: 100_000,
   localTime: date(nowMs), logicalSessionTimeoutMinutes: 30, minWireVersion: 0, maxWireVersion: 21, readOnly: false, ok: 1,
 }); // biome-ignore format: a table
 
 /** Handles `db.runCommand({ ping: 1 })` and `db.runCommand('ping')`. */
-const runCommand: Method = (around, self, [given]) => {
+const runCommand: Method = (context, self, [given]) => {
   const command = isFields(given) ? given : { [textOf(given)]: 1 };
   const [name = ''] = Object.keys(command);
-  const { data } = around;
+  const { data } = context;
   switch (name.toLowerCase()) {
     case 'ping':
       return OK;
     case 'hello':
     case 'ismaster':
-      return hello(around);
+      return hello(context);
     case 'buildinfo':
-      return { version: around.version, ok: 1 };
+      return { version: context.version, ok: 1 };
     case 'dbstats':
-      around.require('dbStats', 'read', databaseOf(self));
+      context.require('dbStats', 'read', databaseOf(self));
       return statsOf(data, databaseOf(self));
     case 'listdatabases': {
-      around.require('listDatabases', 'read', 'admin');
-      const databases = databaseNames(data).map((one) => ({ name: one, sizeOnDisk: sizeOf(data, one), empty: false }));
+      context.require('listDatabases', 'read', 'admin');
+      const databases = databaseNames(data).map((item) => ({
+        name: item,
+        sizeOnDisk: sizeOf(data, item),
+        empty: false,
+      }));
       return { databases, totalSize: databases.reduce((sum, { sizeOnDisk }) => sum + sizeOnDisk, 0), ok: 1 };
     }
     case 'createuser':
-      return createUserIn(around, self, [{ ...command, user: command[name] }]);
+      return createUserIn(context, self, [{ ...command, user: command[name] }]);
     default:
       throw new UnknownPart(`the command ${name}`);
   }
@@ -120,9 +124,9 @@ export const replicaMethods: Readonly<Record<string, Method>> = {
   stepDown: withoutReplicas,
 };
 
-const createUserIn: Method = (around, self, [user]) => {
-  around.require('createUser', 'users', databaseOf(self));
-  createUser(around.data, databaseOf(self), fields(user), around.nowMs);
+const createUserIn: Method = (context, self, [user]) => {
+  context.require('createUser', 'users', databaseOf(self));
+  createUser(context.data, databaseOf(self), fields(user), context.nowMs);
   return OK;
 };
 
@@ -130,51 +134,51 @@ export const databaseMethods: Readonly<Record<string, Method>> = {
   getName: (_around, self) => databaseOf(self),
   getCollection: (_around, self, [name]) => collectionNamed(`${databaseOf(self)}.${textOf(name)}`),
   getSiblingDB: (_around, _self, [name]) => databaseNamed(textOf(name)),
-  getCollectionNames: (around, self) => {
-    around.require('listCollections', 'read', databaseOf(self));
-    return collectionNames(around.data, databaseOf(self));
+  getCollectionNames: (context, self) => {
+    context.require('listCollections', 'read', databaseOf(self));
+    return collectionNames(context.data, databaseOf(self));
   },
-  createCollection: (around, self, [name]) => {
+  createCollection: (context, self, [name]) => {
     const whole = `${databaseOf(self)}.${textOf(name)}`;
-    around.require('create', 'write', databaseOf(self));
-    if (around.data.collections.has(whole))
+    context.require('create', 'write', databaseOf(self));
+    if (context.data.collections.has(whole))
       throw new MongoError(`Collection ${whole} already exists.`, 'NamespaceExists');
-    saveCollection(around.data, collectionAt(around.data, whole));
+    saveCollection(context.data, collectionAt(context.data, whole));
     return OK;
   },
-  dropDatabase: (around, self) => {
+  dropDatabase: (context, self) => {
     const database = databaseOf(self);
-    around.require('dropDatabase', 'write', database);
-    for (const name of collectionNames(around.data, database)) dropCollection(around.data, `${database}.${name}`);
+    context.require('dropDatabase', 'write', database);
+    for (const name of collectionNames(context.data, database)) dropCollection(context.data, `${database}.${name}`);
     return { ok: 1, dropped: database };
   },
   createUser: createUserIn,
-  getUsers: (around, self) => {
-    around.require('usersInfo', 'users', databaseOf(self));
-    return { users: usersOf(around.data, databaseOf(self)), ok: 1 };
+  getUsers: (context, self) => {
+    context.require('usersInfo', 'users', databaseOf(self));
+    return { users: usersOf(context.data, databaseOf(self)), ok: 1 };
   },
-  getUser: (around, self, [name]) => {
-    around.require('usersInfo', 'users', databaseOf(self));
-    return usersOf(around.data, databaseOf(self)).find(({ user }) => user === name) ?? null;
+  getUser: (context, self, [name]) => {
+    context.require('usersInfo', 'users', databaseOf(self));
+    return usersOf(context.data, databaseOf(self)).find(({ user }) => user === name) ?? null;
   },
-  dropUser: (around, self, [name]) => {
-    around.require('dropUser', 'users', databaseOf(self));
-    dropUser(around.data, databaseOf(self), textOf(name));
+  dropUser: (context, self, [name]) => {
+    context.require('dropUser', 'users', databaseOf(self));
+    dropUser(context.data, databaseOf(self), textOf(name));
     return OK;
   },
-  changeUserPassword: (around, self, [name, password]) => {
-    around.require('updateUser', 'users', databaseOf(self));
-    changePassword(around.data, databaseOf(self), textOf(name), password);
+  changeUserPassword: (context, self, [name, password]) => {
+    context.require('updateUser', 'users', databaseOf(self));
+    changePassword(context.data, databaseOf(self), textOf(name), password);
     return OK;
   },
-  auth: (around, self, [user, password]) => {
+  auth: (context, self, [user, password]) => {
     const given = isFields(user) ? [user['user'], user['pwd']] : [user, password];
-    around.logIn(databaseOf(self), textOf(given[0]), textOf(given[1]));
+    context.logIn(databaseOf(self), textOf(given[0]), textOf(given[1]));
     return OK;
   },
   runCommand,
-  adminCommand: (around, _self, args) => runCommand(around, databaseNamed('admin'), args),
-  stats: (around, self) => runCommand(around, self, [{ dbStats: 1 }]),
+  adminCommand: (context, _self, args) => runCommand(context, databaseNamed('admin'), args),
+  stats: (context, self) => runCommand(context, self, [{ dbStats: 1 }]),
   hello,
   isMaster: hello,
   version: ({ version }) => version,
@@ -199,18 +203,18 @@ function cursor(self: Fields, [filter, projection = null]: readonly Value[]): Fi
   return { '#cursor': nameOf(self), filter: filterOf(filter), projection, order: {}, skip: 0, limit: 0 };
 }
 
-function inDatabase(around: Around, self: Fields, command: string, action: Action): string {
-  around.require(command, action, nameOf(self).replace(/\..*/, ''));
+function inDatabase(context: MethodContext, self: Fields, command: string, action: Action): string {
+  context.require(command, action, nameOf(self).replace(/\..*/, ''));
   return nameOf(self);
 }
 
 const updates =
   (isForAll: boolean): Method =>
-  (around, self, [filter, changes, options]) => {
-    const name = inDatabase(around, self, 'update', 'write');
+  (context, self, [filter, changes, options]) => {
+    const name = inDatabase(context, self, 'update', 'write');
     const isUpsert = Boolean(fields(options)['upsert']);
     const change = { filter: filterOf(filter), changes: fields(changes), isForAll, isUpsert };
-    const { matched, modified, upsertedId } = update(around.data, name, change, around.nowMs);
+    const { matched, modified, upsertedId } = update(context.data, name, change, context.nowMs);
     return {
       acknowledged: true,
       insertedId: upsertedId,
@@ -223,56 +227,56 @@ const updates =
 /** Updates need operators such as `$set`; replacements must not have any. */
 const withOperators =
   (wanted: boolean, method: Method): Method =>
-  (around, self, args) => {
+  (context, self, args) => {
     const hasOperators = Object.keys(fields(args[1]))[0]?.startsWith('$') === true;
     if (hasOperators !== wanted)
       throw new MongoError(wanted ? 'Update document requires atomic operators' : 'Replacement document must not contain atomic operators', 'InvalidArgument'); // biome-ignore format: messages
-    return method(around, self, args);
+    return method(context, self, args);
   };
 
 const removes =
   (isForAll: boolean): Method =>
-  (around, self, [filter]) => {
-    const gone = remove(around.data, inDatabase(around, self, 'delete', 'write'), filterOf(filter), isForAll);
+  (context, self, [filter]) => {
+    const gone = remove(context.data, inDatabase(context, self, 'delete', 'write'), filterOf(filter), isForAll);
     return { acknowledged: true, deletedCount: gone.length };
   };
 
-const counts: Method = (around, self, [filter]) =>
-  find(around.data, inDatabase(around, self, 'aggregate', 'read'), filterOf(filter)).length;
+const counts: Method = (context, self, [filter]) =>
+  find(context.data, inDatabase(context, self, 'aggregate', 'read'), filterOf(filter)).length;
 
-const insertsMany: Method = (around, self, [documents]) => {
-  const added = insert(around.data, inDatabase(around, self, 'insert', 'write'), Array.isArray(documents) ? documents : [documents], around.nowMs); // biome-ignore format: one expression
+const insertsMany: Method = (context, self, [documents]) => {
+  const added = insert(context.data, inDatabase(context, self, 'insert', 'write'), Array.isArray(documents) ? documents : [documents], context.nowMs); // biome-ignore format: one expression
   return { acknowledged: true, insertedIds: Object.fromEntries(added.map(({ _id }, at) => [String(at), _id])) };
 };
 
 /** Implements `findOneAndUpdate` and similar methods, which return the document before or after the change. */
 const changesOne =
   (method: Method): Method =>
-  (around, self, args) => {
-    const name = inDatabase(around, self, 'findAndModify', 'write');
+  (context, self, args) => {
+    const name = inDatabase(context, self, 'findAndModify', 'write');
     const options = fields(args[2]);
-    const [before] = find(around.data, name, filterOf(args[0]), fields(options['sort']));
-    if (before !== undefined) method(around, self, [{ _id: before['_id'] }, args[1], options]);
+    const [before] = find(context.data, name, filterOf(args[0]), fields(options['sort']));
+    if (before !== undefined) method(context, self, [{ _id: before['_id'] }, args[1], options]);
     const isAfter = options['returnDocument'] === 'after' || options['returnNewDocument'] === true;
-    return (isAfter ? find(around.data, name, { _id: before?.['_id'] })[0] : before) ?? null;
+    return (isAfter ? find(context.data, name, { _id: before?.['_id'] })[0] : before) ?? null;
   };
 
 export const collectionMethods: Readonly<Record<string, Method>> = {
   getName: (_around, self) => nameOf(self).replace(/^[^.]*\./, ''),
   getFullName: (_around, self) => nameOf(self),
-  insertOne: (around, self, [document]) => {
-    const [added] = insert(around.data, inDatabase(around, self, 'insert', 'write'), [document], around.nowMs);
+  insertOne: (context, self, [document]) => {
+    const [added] = insert(context.data, inDatabase(context, self, 'insert', 'write'), [document], context.nowMs);
     return { acknowledged: true, insertedId: added!['_id'] };
   },
   insertMany: insertsMany,
   insert: insertsMany,
-  find: (around, self, args) => {
-    inDatabase(around, self, 'find', 'read');
+  find: (context, self, args) => {
+    inDatabase(context, self, 'find', 'read');
     return cursor(self, args);
   },
-  findOne: (around, self, args) => {
-    inDatabase(around, self, 'find', 'read');
-    return documentsOf(around, { ...cursor(self, args), limit: 1 })[0] ?? null;
+  findOne: (context, self, args) => {
+    inDatabase(context, self, 'find', 'read');
+    return documentsOf(context, { ...cursor(self, args), limit: 1 })[0] ?? null;
   },
   countDocuments: counts,
   estimatedDocumentCount: counts,
@@ -286,27 +290,27 @@ export const collectionMethods: Readonly<Record<string, Method>> = {
   deleteOne: removes(false),
   deleteMany: removes(true),
   remove: removes(true),
-  drop: (around, self) => dropCollection(around.data, inDatabase(around, self, 'drop', 'write')) || true,
-  distinct: (around, self, [path, filter]) => {
-    const found = find(around.data, inDatabase(around, self, 'distinct', 'read'), filterOf(filter));
+  drop: (context, self) => dropCollection(context.data, inDatabase(context, self, 'drop', 'write')) || true,
+  distinct: (context, self, [path, filter]) => {
+    const found = find(context.data, inDatabase(context, self, 'distinct', 'read'), filterOf(filter));
     const values = found.flatMap((document) => valueAt(document, textOf(path)) ?? []).toSorted(compare);
     return values.filter((value, at) => at === 0 || compare(value, values[at - 1]) !== 0);
   },
-  aggregate: (around, self, stages) => {
-    const { documents } = collectionAt(around.data, inDatabase(around, self, 'aggregate', 'read'));
+  aggregate: (context, self, stages) => {
+    const { documents } = collectionAt(context.data, inDatabase(context, self, 'aggregate', 'read'));
     const [first] = stages;
     return { '#cursor': nameOf(self), found: [...aggregate(documents, Array.isArray(first) ? first : stages)] };
   },
-  createIndex: (around, self, [key, options]) => {
-    const collection = collectionAt(around.data, inDatabase(around, self, 'createIndexes', 'write'));
+  createIndex: (context, self, [key, options]) => {
+    const collection = collectionAt(context.data, inDatabase(context, self, 'createIndexes', 'write'));
     const { name = Object.entries(fields(key)).flat().join('_'), unique } = fields(options);
     const index: Index = { name: textOf(name), key: fields(key), ...(unique === true && { unique }) };
     if (!collection.indexes.some((known) => known.name === index.name))
-      saveCollection(around.data, { ...collection, indexes: [...collection.indexes, index] });
+      saveCollection(context.data, { ...collection, indexes: [...collection.indexes, index] });
     return index.name;
   },
-  getIndexes: (around, self) => {
-    const { indexes } = collectionAt(around.data, inDatabase(around, self, 'listIndexes', 'read'));
+  getIndexes: (context, self) => {
+    const { indexes } = collectionAt(context.data, inDatabase(context, self, 'listIndexes', 'read'));
     return indexes.map(({ name, key, unique }) => ({ v: 2, key, name, ...(unique === true && { unique }) }));
   },
 };
@@ -315,9 +319,9 @@ export function isOtherCollectionMethod(name: string): boolean {
   return /^(bulkWrite|convertToCapped|createIndexes|dataSize|dropIndex(es)?|explain|findAndModify|getShardDistribution|hideIndex|initialize(Un)?OrderedBulkOp|isCapped|latencyStats|mapReduce|renameCollection|reIndex|stats|storageSize|totalIndexSize|totalSize|validate|watch)$/.test(name); // biome-ignore format: one expression
 }
 
-export function documentsOf(around: Around, self: Fields): Fields[] {
+export function documentsOf(context: MethodContext, self: Fields): Fields[] {
   if (Array.isArray(self['found'])) return self['found'] as Fields[];
-  const found = sorted(find(around.data, String(self['#cursor']), fields(self['filter'])), fields(self['order']));
+  const found = sorted(find(context.data, String(self['#cursor']), fields(self['filter'])), fields(self['order']));
   const [skip, limit] = [numberOf(self['skip']), Math.abs(numberOf(self['limit']))];
   const chosen = found.slice(skip, limit === 0 ? undefined : skip + limit);
   const { projection } = self;
@@ -339,17 +343,17 @@ export const cursorMethods: Readonly<Record<string, Method>> = {
   projection: sets('projection'),
   pretty: (_around, self) => self,
   toArray: documentsOf,
-  count: (around, self) => documentsOf(around, self).length,
-  size: (around, self) => documentsOf(around, self).length,
-  itcount: (around, self) => documentsOf(around, self).length,
-  forEach: (around, self, [each]) => {
-    for (const document of documentsOf(around, self)) around.call(each, [document]);
+  count: (context, self) => documentsOf(context, self).length,
+  size: (context, self) => documentsOf(context, self).length,
+  itcount: (context, self) => documentsOf(context, self).length,
+  forEach: (context, self, [each]) => {
+    for (const document of documentsOf(context, self)) context.call(each, [document]);
     return undefined;
   },
-  map: (around, self, [change]) => documentsOf(around, self).map((document) => around.call(change, [document])),
-  hasNext: (around, self) => documentsOf(around, self).length > 0,
-  next: (around, self) => {
-    const [first = null, ...rest] = documentsOf(around, self);
+  map: (context, self, [change]) => documentsOf(context, self).map((document) => context.call(change, [document])),
+  hasNext: (context, self) => documentsOf(context, self).length > 0,
+  next: (context, self) => {
+    const [first = null, ...rest] = documentsOf(context, self);
     self['found'] = rest;
     return first;
   },

@@ -21,9 +21,9 @@ import {
 import { date, objectId, showInLine, showValue } from './bson.ts';
 import { type MongoData, newId } from './collections.ts';
 import { MongoError, UnknownPart } from './errors.ts';
-import {
-  type Around, collectionMethods, collectionNamed, collectionNames, cursorMethods, databaseMethods, databaseNamed, databaseNames, documentsOf,
-  isOtherCollectionMethod, isOtherDatabaseMethod, type Method, replicaMethods, sizeOf,
+import {collectionMethods, collectionNamed, collectionNames, cursorMethods, databaseMethods, databaseNamed, databaseNames, documentsOf,
+  isOtherCollectionMethod, isOtherDatabaseMethod, type Method, 
+  type MethodContext, replicaMethods, sizeOf,
 } from './shell-methods.ts'; // biome-ignore format: a list of names reads best as running text
 import { type Account, logIn, mayDo, usersOf } from './users.ts';
 
@@ -38,7 +38,7 @@ export interface MongoSession {
   rest: readonly Fields[];
 }
 
-export interface ShellSurroundings {
+export interface ShellEnvironment {
   readonly data: MongoData;
   readonly nowMs: number;
   readonly version: string;
@@ -69,7 +69,7 @@ export function currentDatabase({ globals }: MongoSession): string {
 
 const PAGE = 20;
 
-type ShellFunction = (shell: ShellSurroundings, session: MongoSession, args: readonly Value[]) => Value;
+type ShellFunction = (shell: ShellEnvironment, session: MongoSession, args: readonly Value[]) => Value;
 
 const functions: Readonly<Record<string, ShellFunction>> = {
   print: ({ natives: { print }, isOld }, _session, args) => {
@@ -108,14 +108,14 @@ const functions: Readonly<Record<string, ShellFunction>> = {
   },
 };
 
-export type Outcome =
+export type ShellOutcome =
   | { readonly k: 'value'; readonly text: string }
   | { readonly k: 'error'; readonly text: string }
   | { readonly k: 'exit'; readonly status: number }
   | { readonly k: 'not simulated'; readonly text: string };
 
 /** Runs one statement of the prompt, or one script. */
-export function runMongoShell(shell: ShellSurroundings, session: MongoSession, script: string): Outcome {
+export function runMongoShell(shell: ShellEnvironment, session: MongoSession, script: string): ShellOutcome {
   const run = evaluationFor(shell, session);
   try {
     const command = runCommandWord(shell, session, script.trim().replace(/;$/, ''));
@@ -123,13 +123,13 @@ export function runMongoShell(shell: ShellSurroundings, session: MongoSession, s
     const parsed = parseJavaScript(script);
     if (!parsed.ok) return { k: 'error', text: `SyntaxError: ${parsed.message}. (${parsed.line}:${parsed.column})\n` };
     runProgram(run, parsed.program, session.scope);
-    return { k: 'value', text: showResult(shell, session, run.last, aroundOf(shell, session, run)) };
+    return { k: 'value', text: showResult(shell, session, run.last, methodContextOf(shell, session, run)) };
   } catch (problem) {
     return outcomeOf(problem);
   }
 }
 
-function outcomeOf(problem: unknown): Outcome {
+function outcomeOf(problem: unknown): ShellOutcome {
   if (problem instanceof Exit) return { k: 'exit', status: problem.status };
   if (problem instanceof NotSimulated) return { k: 'not simulated', text: `this script, from line ${problem.line} on` };
   if (problem instanceof UnknownPart) return { k: 'not simulated', text: problem.message };
@@ -146,7 +146,7 @@ function errorText(value: Value): string {
   return typeof codeName === 'string' ? textOf(value).replace(':', `[${codeName}]:`) : textOf(value);
 }
 
-function evaluationFor(shell: ShellSurroundings, session: MongoSession): Evaluation {
+function evaluationFor(shell: ShellEnvironment, session: MongoSession): Evaluation {
   const run: Evaluation = {
     globals: session.globals,
     steps: 0,
@@ -196,7 +196,7 @@ function memberOf(of: Fields, name: string): Value {
 }
 
 function callNamed(
-  shell: ShellSurroundings,
+  shell: ShellEnvironment,
   session: MongoSession,
   run: Evaluation,
   name: string,
@@ -205,8 +205,8 @@ function callNamed(
 ): Value {
   if (name.startsWith('#') && isFields(self)) {
     const [kind, method = ''] = name.split('.');
-    const methods = METHODS.find(([one]) => one === kind)![1];
-    return methods[method]!(aroundOf(shell, session, run), self, args);
+    const methods = METHODS.find(([item]) => item === kind)![1];
+    return methods[method]!(methodContextOf(shell, session, run), self, args);
   }
   if (name.startsWith('console.')) return functions['print']!(shell, session, args);
   const own = name.startsWith('mongo.') ? functions[name.slice('mongo.'.length)] : undefined;
@@ -215,7 +215,7 @@ function callNamed(
     : own(shell, session, args);
 }
 
-function aroundOf(shell: ShellSurroundings, session: MongoSession, run: Evaluation): Around {
+function methodContextOf(shell: ShellEnvironment, session: MongoSession, run: Evaluation): MethodContext {
   const { data, nowMs, version, isLocked, isReplica } = shell;
   return {
     data,
@@ -238,12 +238,12 @@ function aroundOf(shell: ShellSurroundings, session: MongoSession, run: Evaluati
 }
 
 /** Runs `show dbs`, `use shop` and `it`, which are not JavaScript. @returns undefined for other input */
-function runCommandWord(shell: ShellSurroundings, session: MongoSession, line: string): string | undefined {
+function runCommandWord(shell: ShellEnvironment, session: MongoSession, line: string): string | undefined {
   const [word, what = '', ...others] = line.split(/\s+/);
   if (others.length > 0) return undefined;
   const { data, isOld } = shell;
   const database = currentDatabase(session);
-  const { require } = aroundOf(shell, session, evaluationFor(shell, session));
+  const { require } = methodContextOf(shell, session, evaluationFor(shell, session));
   const allow = (command: string, action: 'read' | 'users') => {
     const run = evaluationFor(shell, session);
     attempt(run, () => {
@@ -275,13 +275,13 @@ function runCommandWord(shell: ShellSurroundings, session: MongoSession, line: s
   throw new UnknownPart(`show ${what}`);
 }
 
-function showResult(shell: ShellSurroundings, session: MongoSession, value: Value, around: Around): string {
+function showResult(shell: ShellEnvironment, session: MongoSession, value: Value, context: MethodContext): string {
   if (value === undefined) return '';
   if (typeof value === 'string') return value;
   if (!isFields(value)) return show(value, shell.isOld);
   if ('#database' in value || '#collection' in value) return String(value['#database'] ?? value['#collection']);
   if (!('#cursor' in value)) return show(value, shell.isOld);
-  const documents = documentsOf(around, value);
+  const documents = documentsOf(context, value);
   return documents.length === 0 ? '' : showPage(session, documents, shell.isOld);
 }
 

@@ -5,7 +5,7 @@ import { MongoError, UnknownPart } from './errors.ts';
 import { matches } from './query.ts';
 
 /** @param isNew  the document is created by an upsert, so that `$setOnInsert` applies */
-export function updated(document: Fields, changes: Fields, isNew: boolean): Fields {
+export function applyUpdate(document: Fields, changes: Fields, isNew: boolean): Fields {
   let result = document;
   for (const [operator, fields] of Object.entries(changes)) {
     if (!isFields(fields))
@@ -74,13 +74,13 @@ function isPulled(item: Value, operand: Value): boolean {
 
 function withValue(document: Fields, [name = '', ...rest]: readonly string[], to: (before: Value) => Value): Fields {
   const before = document[name];
-  const value = rest.length === 0 ? to(before) : inside(before, rest, to);
+  const value = rest.length === 0 ? to(before) : updateAtPath(before, rest, to);
   const result = { ...document, [name]: value };
   if (value === undefined) delete result[name];
   return result;
 }
 
-function inside(before: Value, path: readonly string[], to: (before: Value) => Value): Value {
+function updateAtPath(before: Value, path: readonly string[], to: (before: Value) => Value): Value {
   if (!Array.isArray(before)) return withValue(isFields(before) ? before : {}, path, to);
   const [name = ''] = path;
   if (!/^\d+$/.test(name)) throw new MongoError(`Cannot create field '${name}' in element ${showInLine(before)}`);

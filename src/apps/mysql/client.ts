@@ -8,8 +8,16 @@ import { fail } from '../../sh/tools/options.ts';
 import { hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { Question } from '../shared/databases/question.ts';
 import { newPrompt, type Prompt, typedLine, typedPassword } from '../shared/databases/typed-lines.ts';
-import { askMysql, isMariadb, mysqlProblem, readMysqlOptions } from './connection.ts';
-import { type Asked, finishedStatements, greeting, type Output, show, statementsOf, versionText } from './output.ts';
+import { isMariadb, mysqlProblem, readMysqlOptions, sendToMysql } from './connection.ts';
+import {
+  finishedStatements,
+  greeting,
+  type InputStatement,
+  type Output,
+  show,
+  statementsOf,
+  versionText,
+} from './output.ts';
 
 const NAMES = {
   e: 'execute', execute: 'execute', N: 'no titles', 'skip-column-names': 'no titles', B: 'batch', batch: 'batch', D: 'database', database: 'database',
@@ -25,7 +33,7 @@ interface State extends Output {
   connection: number;
   /** Input that has not been sent yet. */
   text: string;
-  asked: readonly Asked[];
+  asked: readonly InputStatement[];
   question: Question | undefined;
   readonly prompt: Prompt;
 }
@@ -68,7 +76,7 @@ export const mysql: ContainerTool<State> = {
   go(run, state) {
     for (;;) {
       if (state.question !== undefined) {
-        const status = answered(run, state, state.question);
+        const status = onAnswer(run, state, state.question);
         if (status !== undefined) return status;
         continue;
       }
@@ -85,31 +93,31 @@ export const mysql: ContainerTool<State> = {
           if (text === null) return INPUT;
           state.text += text;
         }
-        ask(run, state, statementsOf(state.text));
-      } else if (state.connection === 0) ask(run, state, []);
+        sendRequest(run, state, statementsOf(state.text));
+      } else if (state.connection === 0) sendRequest(run, state, []);
       else {
-        const outcome = typed(run, state);
+        const outcome = readPromptLine(run, state);
         if (outcome !== undefined) return outcome;
       }
     }
   },
 };
 
-function ask(run: ContainerRun, state: State, asked: readonly Asked[]): void {
+function sendRequest(run: ContainerRun, state: State, incoming: readonly InputStatement[]): void {
   const { options, isInteractive, password, database, connection } = state;
-  state.asked = asked;
-  state.question = askMysql(run, options, {
+  state.asked = incoming;
+  state.question = sendToMysql(run, options, {
     password: password ?? undefined,
     database,
     connection,
     stays: isInteractive,
-    statements: asked.map(({ text }) => text),
+    statements: incoming.map(({ text }) => text),
     isForced: isInteractive || hasOption(options, 'force'),
   });
 }
 
 /** @returns undefined to continue */
-function answered(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
+function onAnswer(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
   const { isInteractive, isMaria, asked } = state;
   const { answer } = question;
   if (answer === undefined) return { k: 'question', question };
@@ -132,21 +140,21 @@ function answered(run: ContainerRun, state: State, question: Question): number |
 }
 
 /** Reads a line at the prompt. @returns undefined to continue */
-function typed(run: ContainerRun, state: State): number | Wait | undefined {
+function readPromptLine(run: ContainerRun, state: State): number | Wait | undefined {
   const { isMaria, database, text, prompt } = state;
   const first = isMaria ? `MariaDB [${database || '(none)'}]> ` : 'mysql> ';
   const line = typedLine(run, prompt, text === '' ? first : '-> '.padStart(first.length));
-  if (line.k === 'waits') return INPUT;
-  if (line.k === 'interrupt') {
+  if (line.kind === 'waits') return INPUT;
+  if (line.kind === 'interrupt') {
     state.text = '';
     return undefined;
   }
-  const word = line.k === 'end' ? 'quit' : text === '' ? line.text.trim().replace(/;$/, '').toLowerCase() : '';
+  const word = line.kind === 'end' ? 'quit' : text === '' ? line.text.trim().replace(/;$/, '').toLowerCase() : '';
   if (/^(quit|exit|\\q)$/.test(word)) {
     write(run, 'Bye\n');
     return 0;
   }
-  if (line.k !== 'line') return undefined;
+  if (line.kind !== 'line') return undefined;
   if (/^(help|\\h|\?|status|\\s|source .*|system .*|edit|tee .*|pager .*)$/.test(word)) {
     write(run, `not simulated: ${word}\n`, 2);
     return undefined;
@@ -156,7 +164,7 @@ function typed(run: ContainerRun, state: State): number | Wait | undefined {
   else {
     const { asked, rest } = finishedStatements(state.text);
     state.text = rest;
-    if (asked.length > 0) ask(run, state, asked);
+    if (asked.length > 0) sendRequest(run, state, asked);
   }
   return undefined;
 }

@@ -1,14 +1,14 @@
 /** Options of `mysqld` from `my.cnf`, `conf.d` and its arguments, which take precedence. */
 import { containerFiles } from '../shared/container-files.ts';
 import type { DatabaseServer } from '../shared/databases/server.ts';
-import type { Run } from '../shared/server.ts';
+import type { ServerRun } from '../shared/server.ts';
 import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
 
 const SECTIONS = /^(mysqld|server|mariadb|mariadbd)(-[\d.]+)?$/;
 const DIRECTORIES = ['/etc/mysql/conf.d', '/etc/mysql/mariadb.conf.d', '/etc/my.cnf.d'];
 
 /** @returns the server's error message for an invalid option */
-export function mysqlConfig(run: Run<DatabaseServer & { readonly isMaria: boolean }>): string | undefined {
+export function mysqlConfig(run: ServerRun<DatabaseServer & { readonly isMaria: boolean }>): string | undefined {
   const { me, state } = run;
   const files = containerFiles(run);
   const included = DIRECTORIES.flatMap((directory) =>

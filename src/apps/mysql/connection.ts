@@ -3,11 +3,11 @@ import type { ContainerRun } from '../../linux/container/container-run.ts';
 import { readText } from '../../sh/files.ts';
 import {
   type ClientOptions,
-  type OptionWords,
+  type ClientOptionTable,
   optionOf,
   readClientOptions,
 } from '../shared/databases/client-options.ts';
-import type { Asking, DatabaseRequest } from '../shared/databases/protocol.ts';
+import type { DatabaseRequest, RequestFields } from '../shared/databases/protocol.ts';
 import { type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
 import { CONFIG_FILES, optionParts, optionsIn } from './my-cnf.ts';
 
@@ -18,16 +18,16 @@ const NAMES: Readonly<Record<string, string>> = {
   'defaults-file': 'value ignored', 'defaults-extra-file': 'value ignored', 'default-character-set': 'value ignored', 'get-server-public-key': 'ignored',
 }; // biome-ignore format: a table
 
-const VALUED = ['host', 'port', 'user', 'password', 'socket', 'protocol', 'timeout', 'value ignored'];
+const WITH_VALUE = ['host', 'port', 'user', 'password', 'socket', 'protocol', 'timeout', 'value ignored'];
 
 export function readMysqlOptions(
   args: readonly string[],
-  names: OptionWords['names'],
+  names: ClientOptionTable['names'],
   valued: readonly string[],
 ): ClientOptions {
   return readClientOptions(args, {
     names: { ...NAMES, ...names },
-    valued: new Set([...VALUED, ...valued]),
+    valued: new Set([...WITH_VALUE, ...valued]),
     attached: new Set(['password']),
   });
 }
@@ -46,13 +46,13 @@ function configuredOption(run: ContainerRun, name: string): string | undefined {
   return lines.map(optionParts).findLast(([known]) => known === name)?.[1];
 }
 
-export interface MysqlAsking extends Asking {
+export interface MysqlRequestFields extends RequestFields {
   readonly database: string;
   /** A password typed at the prompt. */
   readonly password?: string | undefined;
 }
 
-export function askMysql(run: ContainerRun, options: ClientOptions, asking: MysqlAsking): Question {
+export function sendToMysql(run: ContainerRun, options: ClientOptions, asking: MysqlRequestFields): Question {
   const { io, task } = run;
   const given = (name: string) => optionOf(options, name) ?? configuredOption(run, name);
   const { password, database, connection = 0, stays = false, isForced = false, statements } = asking;

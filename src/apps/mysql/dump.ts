@@ -5,7 +5,7 @@ import { fail } from '../../sh/tools/options.ts';
 import { type ClientOptions, hasOption } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import type { Question } from '../shared/databases/question.ts';
-import { askMysql, isMariadb, mysqlProblem, readMysqlOptions } from './connection.ts';
+import { isMariadb, mysqlProblem, readMysqlOptions, sendToMysql } from './connection.ts';
 import { clientVersion } from './output.ts';
 
 interface State {
@@ -27,7 +27,7 @@ const NAMES = {
   r: 'file', 'result-file': 'file',
 }; // biome-ignore format: a table
 
-const OWN = /^(information_schema|performance_schema|mysql|sys)$/;
+const SYSTEM_DATABASES = /^(information_schema|performance_schema|mysql|sys)$/;
 
 export const mysqldump: ContainerTool<State> = {
   start(run, args, name) {
@@ -43,8 +43,8 @@ export const mysqldump: ContainerTool<State> = {
       );
     const databases = isAll ? [] : hasOption(options, 'databases') ? [...options.rest] : [database];
     const stage = isAll ? 'databases' : 'tables';
-    const asked = isAll ? ['SHOW DATABASES'] : ['SHOW TABLES'];
-    const question = askMysql(run, options, { database: databases[0] ?? '', statements: asked });
+    const incoming = isAll ? ['SHOW DATABASES'] : ['SHOW TABLES'];
+    const question = sendToMysql(run, options, { database: databases[0] ?? '', statements: incoming });
     return { name, options, isAll, databases, tables: hasOption(options, 'databases') ? [] : tables, stage, question };
   },
   go(run, state) {
@@ -57,11 +57,11 @@ export const mysqldump: ContainerTool<State> = {
         return fail(run, `${name}: Got error: ${problem.code}: ${problem.text} when trying to connect`, 2);
       if (answer.k !== 'reply' || answer.reply.k !== 'answers') return 2;
       const { answers, version } = answer.reply;
-      const failure = answers.find((one) => one?.k === 'error');
+      const failure = answers.find((item) => item?.k === 'error');
       if (failure?.k === 'error')
         return fail(run, `${name}: Got error: ${failure.error.code}: ${failure.error.text}`, 2);
       if (state.stage === 'databases') {
-        databases.push(...firstColumn(answers[0]).filter((one) => !OWN.test(one)));
+        databases.push(...firstColumn(answers[0]).filter((item) => !SYSTEM_DATABASES.test(item)));
         state.stage = 'tables';
       } else if (state.stage === 'tables') {
         const known = firstColumn(answers[0]);
@@ -83,7 +83,7 @@ export const mysqldump: ContainerTool<State> = {
           `SHOW CREATE TABLE \`${table}\``,
           `SELECT * FROM \`${table}\``,
         ]);
-        state.question = askMysql(run, options, { database: databases[0]!, statements });
+        state.question = sendToMysql(run, options, { database: databases[0]!, statements });
         continue;
       } else {
         for (const [index, table] of state.tables.entries())
@@ -96,7 +96,7 @@ export const mysqldump: ContainerTool<State> = {
         write(run, '-- Dump completed\n');
         return 0;
       }
-      state.question = askMysql(run, options, {
+      state.question = sendToMysql(run, options, {
         database: databases[0]!,
         statements: ['SHOW TABLES'],
       });

@@ -12,7 +12,7 @@ const WORDS: readonly (readonly [RegExp, string])[] = [
   [/^You are not allowed to create a user with GRANT$/, "Can't find any matching row in the user table"],
 ];
 
-export function inMariadbWords(reply: DatabaseReply): DatabaseReply {
+export function asMariadbMessage(reply: DatabaseReply): DatabaseReply {
   if (reply.k === 'refused') return reply;
   const answers = reply.answers.map((answer) => {
     if (answer?.k !== 'error') return answer;

@@ -3,7 +3,7 @@
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
-  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, reportProblems, say,
+  allowsEmptyPassword, beginSetup, bitnamiLog, emptyPassword, endSetup, isBitnami, printUnlessBitnami,reportProblems, 
 } from '../bitnami/bitnami.ts'; // biome-ignore format: a list of names reads best as running text
 import { containerFiles } from '../shared/container-files.ts';
 import { dictionaryPath, loadStore, makeDirectory, saveStore, writeData } from '../shared/databases/data-files.ts';
@@ -25,16 +25,16 @@ import {
   runAll,
   sessionFor,
 } from '../shared/databases/server.ts';
-import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
+import { end, type IncomingRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 import { newMysqlStore } from '../sql/new-store.ts';
 import { MYSQL_SETTINGS } from '../sql/settings.ts';
 import { mysqlConfig } from './config.ts';
 import { authenticate } from './login.ts';
-import { inMariadbWords } from './mariadb-words.ts';
+import { asMariadbMessage } from './mariadb-words.ts';
 import {
   type CopyReply,
-  copied,
   isCopyRequest,
+  onSourceReply,
   type Replication,
   replicate,
   requestChanges,
@@ -52,12 +52,12 @@ export interface MysqlState extends DatabaseServer {
   readonly replication: Replication;
 }
 
-type MysqlRun = Run<MysqlState>;
+type MysqlRun = ServerRun<MysqlState>;
 
 /** @param program  `mysqld` or `mariadbd` */
 export function mysqlServer(program: string): Server<MysqlState, unknown, CopyReply> {
   return {
-    remember: ({ env, host }) => {
+    init: ({ env, host }) => {
       const isMaria = program === 'mariadbd' || env['MARIADB_VERSION'] !== undefined;
       const release = env[isMaria ? 'MARIADB_VERSION' : 'MYSQL_VERSION'] ?? env['APP_VERSION'] ?? '';
       const version = /\d+\.\d+\.\d+/.exec(release)?.[0] ?? '9.6.0';
@@ -84,16 +84,16 @@ export function mysqlServer(program: string): Server<MysqlState, unknown, CopyRe
       };
     },
     start,
-    timer,
-    ended: scriptEnded,
-    asked,
-    replied: copied,
+    onTimer,
+    onChildExit: scriptEnded,
+    onRequest,
+    onReply: onSourceReply,
     stop,
   };
 }
 
-function note(run: MysqlRun, text: string, type: 'Note' | 'Warn' | 'ERROR' = 'Note'): void {
-  say(
+function entrypointLog(run: MysqlRun, text: string, type: 'Note' | 'Warn' | 'ERROR' = 'Note'): void {
+  printUnlessBitnami(
     run,
     `${formatDate(run.io.wallMs(), '%F %T')}+00:00 [${type}] [Entrypoint]: ${text}\n`,
     type === 'Note' ? 'stdout' : 'stderr',
@@ -119,11 +119,11 @@ function start(run: MysqlRun): void {
   if (isBitnami(run)) beginSetup(run, 'MYSQL_*/MARIADB_* env vars');
   const brand = isMaria ? 'MariaDB' : 'MySQL';
   const release = me.env[isMaria ? 'MARIADB_VERSION' : 'MYSQL_VERSION'] ?? facts.version;
-  note(run, `Entrypoint script for ${brand} Server ${release} started.`);
+  entrypointLog(run, `Entrypoint script for ${brand} Server ${release} started.`);
   const problem = mysqlConfig(run);
   if (problem !== undefined) {
     const daemon = isMaria ? 'mariadbd' : 'mysqld';
-    note(
+    entrypointLog(
       run,
       `${daemon} failed while attempting to check config\n\tcommand was: ${daemon} ${me.args.join(' ')} --verbose --help\n\t${problem}`,
       'ERROR',
@@ -133,12 +133,12 @@ function start(run: MysqlRun): void {
   }
   if ((me.config?.user?.uid ?? 0) === 0) {
     const refused = switchProblem(run, 'mysql', state.directory);
-    if (refused?.startsWith('chown') !== true) note(run, "Switching to dedicated user 'mysql'");
+    if (refused?.startsWith('chown') !== true) entrypointLog(run, "Switching to dedicated user 'mysql'");
     if (refused !== undefined) {
       end(run, 1, refused);
       return;
     }
-    note(run, `Entrypoint script for ${brand} Server ${release} started.`);
+    entrypointLog(run, `Entrypoint script for ${brand} Server ${release} started.`);
   }
   const isPrepared = io.readFile(dictionaryPath(state.directory, 'mysql')) !== undefined;
   if (isBitnami(run)) {
@@ -152,7 +152,7 @@ function start(run: MysqlRun): void {
   }
   const missing = isBitnami(run) ? undefined : missingVariable(run);
   if (missing !== undefined) {
-    note(run, missing, 'ERROR');
+    entrypointLog(run, missing, 'ERROR');
     io.exit(1);
     return;
   }
@@ -208,7 +208,7 @@ function initialize(run: MysqlRun): void {
   const others = containerFiles(run)
     .names(directory)
     .filter((name) => name !== 'lost+found');
-  note(run, 'Initializing database files');
+  entrypointLog(run, 'Initializing database files');
   const daemon = isMaria ? 'mariadbd' : '/usr/sbin/mysqld';
   if (!isMaria)
     serverLog(run, `${daemon} (mysqld ${facts.version}) initializing of server in progress as process 80`, 'MY-013169');
@@ -241,9 +241,9 @@ function initialize(run: MysqlRun): void {
   io.setTimer('stage', (isMaria ? 3 : 8) * SECOND, { type: 'TIMER', name: 'initialized' });
 }
 
-function timer(run: MysqlRun, name: string): void {
+function onTimer(run: MysqlRun, name: string): void {
   const { io, state } = run;
-  if (name === 'initialized') fill(run);
+  if (name === 'initialized') initializeData(run);
   else if (name === 'start') serve(run);
   else if (name === 'copies') requestChanges(run, -1);
   else if (name === 'stopped') {
@@ -276,10 +276,10 @@ function openSocket(run: MysqlRun): boolean {
 }
 
 /** Initializes new data with a temporary server: creates what the variables ask for and runs scripts. */
-function fill(run: MysqlRun): void {
+function initializeData(run: MysqlRun): void {
   const { io, state } = run;
-  note(run, 'Database files initialized');
-  note(run, 'Starting temporary server');
+  entrypointLog(run, 'Database files initialized');
+  entrypointLog(run, 'Starting temporary server');
   const store = newMysqlStore();
   const problem = saveStore(io, state, store);
   if (problem !== undefined || !io.listen(port(run), { ip: '127.0.0.1' })) {
@@ -298,14 +298,14 @@ function fill(run: MysqlRun): void {
   state.stage = 'temporary';
   if (!openSocket(run)) return;
   serverLog(run, readyLine(run, '0'), 'MY-010931');
-  note(run, 'Temporary server started.');
+  entrypointLog(run, 'Temporary server started.');
   const session = newSession(state, io, { user: 'root', from: 'localhost', account: 'root@localhost', database: '' });
   const quoted = (text: string) => `'${text.replace(/['\\]/g, '\\$&')}'`;
   const isRandom = settingOf(run, 'RANDOM_ROOT_PASSWORD') !== '';
   const password = isRandom
     ? Array.from({ length: 32 }, () => Math.floor(io.random() * 36).toString(36)).join('')
     : settingOf(run, 'ROOT_PASSWORD');
-  if (isRandom) note(run, `GENERATED ROOT PASSWORD: ${password}`);
+  if (isRandom) entrypointLog(run, `GENERATED ROOT PASSWORD: ${password}`);
   const [database, user, userPassword] = ['DATABASE', 'USER', 'PASSWORD'].map((name) => settingOf(run, name)) as [
     string,
     string,
@@ -322,21 +322,21 @@ function fill(run: MysqlRun): void {
     `ALTER USER 'root'@'localhost' IDENTIFIED BY ${quoted(password)}`,
   ];
   if (database !== '') {
-    note(run, `Creating database ${database}`);
+    entrypointLog(run, `Creating database ${database}`);
     statements.push(`CREATE DATABASE IF NOT EXISTS \`${database}\``);
   }
   if (user !== '' && userPassword === '')
-    note(run, 'MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created', 'Warn');
+    entrypointLog(run, 'MYSQL_USER specified, but missing MYSQL_PASSWORD; MYSQL_USER will not be created', 'Warn');
   if (user !== '' && userPassword !== '') {
-    note(run, `Creating user ${user}`);
+    entrypointLog(run, `Creating user ${user}`);
     statements.push(`CREATE USER ${quoted(user)}@'%' IDENTIFIED BY ${quoted(userPassword)}`);
     if (database !== '') {
-      note(run, `Giving user ${user} access to schema ${database}`);
+      entrypointLog(run, `Giving user ${user} access to schema ${database}`);
       statements.push(`GRANT ALL ON \`${database}\`.* TO ${quoted(user)}@'%'`);
     }
   }
   runAll(state, io, session, { statements, isForced: true });
-  say(run, '\n');
+  printUnlessBitnami(run, '\n');
   state.scripts.push(...initScripts(run));
   nextScript(run, { MYSQL_PWD: password });
 }
@@ -350,11 +350,11 @@ function nextScript(run: MysqlRun, env: Readonly<Record<string, string>>): void 
   }
   const isShell = script.endsWith('.sh');
   if (!isShell && !script.endsWith('.sql')) {
-    note(run, `/usr/local/bin/docker-entrypoint.sh: ignoring ${script}`, 'Warn');
+    entrypointLog(run, `/usr/local/bin/docker-entrypoint.sh: ignoring ${script}`, 'Warn');
     nextScript(run, env);
     return;
   }
-  note(run, `/usr/local/bin/docker-entrypoint.sh: running ${script}`);
+  entrypointLog(run, `/usr/local/bin/docker-entrypoint.sh: running ${script}`);
   const database = settingOf(run, 'DATABASE');
   const client = `${state.isMaria ? 'mariadb' : 'mysql'} -uroot${database === '' ? '' : ` --database=${quoteForShell(database)}`}`;
   const given = isShell ? me.env : env;
@@ -363,7 +363,7 @@ function nextScript(run: MysqlRun, env: Readonly<Record<string, string>>): void 
 
 function scriptEnded(run: MysqlRun, _process: string, exitCode: number): void {
   if (run.state.stage !== 'temporary') return;
-  say(run, '\n');
+  printUnlessBitnami(run, '\n');
   // The entrypoint stops at the first error. Whatever was created before remains.
   if (exitCode !== 0) run.io.exit(exitCode);
   else nextScript(run, { MYSQL_PWD: settingOf(run, 'ROOT_PASSWORD') });
@@ -371,7 +371,7 @@ function scriptEnded(run: MysqlRun, _process: string, exitCode: number): void {
 
 function restart(run: MysqlRun): void {
   const { io, state } = run;
-  note(run, 'Stopping temporary server');
+  entrypointLog(run, 'Stopping temporary server');
   serverLog(
     run,
     `Received SHUTDOWN from user root. Shutting down mysqld (Version: ${state.facts.version}).`,
@@ -379,10 +379,10 @@ function restart(run: MysqlRun): void {
   );
   io.unlisten(port(run));
   io.removeFile(state.facts.settings.get('socket')!);
-  note(run, 'Temporary server stopped');
-  say(run, '\n');
-  note(run, `${state.isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`);
-  say(run, '\n');
+  entrypointLog(run, 'Temporary server stopped');
+  printUnlessBitnami(run, '\n');
+  entrypointLog(run, `${state.isMaria ? 'MariaDB' : 'MySQL'} init process done. Ready for start up.`);
+  printUnlessBitnami(run, '\n');
   state.stage = 'starting';
   io.setTimer('stage', SECOND, { type: 'TIMER', name: 'start' });
 }
@@ -424,7 +424,7 @@ function serve(run: MysqlRun): void {
   resumeReplication(run);
 }
 
-function asked(run: MysqlRun, { call, fromIp, body }: Asked): void {
+function onRequest(run: MysqlRun, { call, fromIp, body }: IncomingRequest): void {
   const { io, state } = run;
   if (isCopyRequest(body)) {
     serveReplica(run, call, body);
@@ -454,7 +454,7 @@ function asked(run: MysqlRun, { call, fromIp, body }: Asked): void {
   }
   const before = state.store;
   const reply = runAll(state, io, session, request, (statement) => replicate(run, statement));
-  replyTo(io, call, session, state.isMaria ? inMariadbWords(reply) : reply);
+  replyTo(io, call, session, state.isMaria ? asMariadbMessage(reply) : reply);
   if (state.store !== before) sendChanges(run);
 }
 

@@ -88,12 +88,12 @@ function serve(run: ContainerRun, state: Listening): number | Wait {
   const { port, command, isLasting } = state;
   for (;;) {
     if (state.call === 0) {
-      const next = me.asked.findIndex((one) => one.port === port);
+      const next = me.asked.findIndex((item) => item.port === port);
       if (next < 0) return { k: 'connection', port };
-      const [asked] = me.asked.splice(next, 1);
-      state.call = asked!.call;
+      const [incoming] = me.asked.splice(next, 1);
+      state.call = incoming!.call;
       state.output = { k: 'capture', text: '' };
-      const sent: Stream = { k: 'text', text: asked!.request.body ?? '', at: 0 };
+      const sent: Stream = { k: 'text', text: incoming!.request.body ?? '', at: 0 };
       if (command !== '') state.pid = spawn(run, ['sh', '-c', command], { files: [sent, state.output, task.files[2]] });
     }
     if (command === '') {

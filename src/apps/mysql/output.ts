@@ -5,11 +5,11 @@ import type { ShellRun } from '../../sh/task.ts';
 import { type ClientOptions, hasOption } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import { splitStatements } from '../sql/parse/tokens.ts';
-import type { Result } from '../sql/result.ts';
+import type { SqlResult } from '../sql/result.ts';
 import { mysqlBatch, mysqlTable, mysqlVertical } from '../sql/text-table.ts';
 
 /** A statement of the input, with its line and how it ends. */
-export interface Asked {
+export interface InputStatement {
   readonly text: string;
   readonly line: number;
   readonly isVertical: boolean;
@@ -24,7 +24,7 @@ export interface Output {
   readonly isInteractive: boolean;
 }
 
-export function statementsOf(text: string): readonly Asked[] {
+export function statementsOf(text: string): readonly InputStatement[] {
   // Commands of the client, such as `use`, end at the end of the line.
   const plain = text
     .replace(/^[ \t]*(?:use[ \t]+[^\s;]+|quit|exit|\\q)[ \t]*$/gim, (line) => `${/^\s*use/i.test(line) ? line : ''};`)
@@ -39,7 +39,7 @@ export function statementsOf(text: string): readonly Asked[] {
 }
 
 /** Separates finished statements from the unfinished rest. */
-export function finishedStatements(text: string): { readonly asked: readonly Asked[]; readonly rest: string } {
+export function finishedStatements(text: string): { readonly asked: readonly InputStatement[]; readonly rest: string } {
   const all = statementsOf(text);
   const last = all.at(-1);
   if (last === undefined || last.isComplete) return { asked: all, rest: '' };
@@ -50,13 +50,13 @@ export function finishedStatements(text: string): { readonly asked: readonly Ask
 export function show(
   run: ShellRun,
   output: Output,
-  asked: readonly Asked[],
+  incoming: readonly InputStatement[],
   answers: readonly (StatementAnswer | undefined)[],
 ): number {
   const { options, isInteractive } = output;
   let status = 0;
   for (const [index, answer] of answers.entries()) {
-    const { line, isVertical } = asked[index]!;
+    const { line, isVertical } = incoming[index]!;
     if (answer === undefined) continue;
     if (answer.k === 'error') {
       const { code, state: sqlState, text } = answer.error;
@@ -66,7 +66,7 @@ export function show(
     }
     const { result } = answer;
     if (result.k === 'rows') write(run, rowsText(run, output, result, isVertical));
-    if (isInteractive) write(run, summary(result, asked[index]!.text));
+    if (isInteractive) write(run, summary(result, incoming[index]!.text));
   }
   return status;
 }
@@ -74,7 +74,7 @@ export function show(
 function rowsText(
   run: ShellRun,
   { options, isInteractive }: Output,
-  result: Extract<Result, { k: 'rows' }>,
+  result: Extract<SqlResult, { k: 'rows' }>,
   isVertical: boolean,
 ): string {
   const hasTitles = !hasOption(options, 'no titles');
@@ -88,7 +88,7 @@ function rowsText(
 }
 
 /** Summary of a result: `1 row in set (0.00 sec)`. */
-function summary(result: Result, statement: string): string {
+function summary(result: SqlResult, statement: string): string {
   if (/^use\b/i.test(statement)) return 'Database changed\n';
   const count = (number: number, what: string) => `${number} row${number === 1 ? '' : 's'} ${what}`;
   if (result.k === 'rows')

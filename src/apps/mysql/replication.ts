@@ -7,7 +7,7 @@ import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { saveStore } from '../shared/databases/data-files.ts';
-import type { Run } from '../shared/server.ts';
+import type { ServerRun } from '../shared/server.ts';
 import type { Replicate } from '../sql/run.ts';
 import type { Store } from '../sql/store.ts';
 import { authenticate } from './login.ts';
@@ -48,7 +48,7 @@ export function isCopyRequest(body: unknown): body is CopyRequest {
 const FILE = REPLICA_FILE;
 
 /** Resumes replication after a restart. */
-export function resumeReplication(run: Run<MysqlState>): void {
+export function resumeReplication(run: ServerRun<MysqlState>): void {
   const { io, state } = run;
   const text = io.readFile(`${state.directory}/${FILE}`);
   if (text === undefined) return;
@@ -57,7 +57,7 @@ export function resumeReplication(run: Run<MysqlState>): void {
   requestChanges(run, -1);
 }
 
-export function replicate(run: Run<MysqlState>, { action, settings }: Parameters<Replicate>[0]): void {
+export function replicate(run: ServerRun<MysqlState>, { action, settings }: Parameters<Replicate>[0]): void {
   const { io, state } = run;
   const { replication, directory } = state;
   if (action === 'configure') {
@@ -105,7 +105,7 @@ function report({ facts: { replica }, replication }: MysqlState): void {
   for (const [name, value] of Object.entries(words)) replica.set(name, value);
 }
 
-export function requestChanges({ io, state }: Run<MysqlState>, since: number): void {
+export function requestChanges({ io, state }: ServerRun<MysqlState>, since: number): void {
   const { source, isRunning } = state.replication;
   if (source === undefined || !isRunning) return;
   const { host, port, user, password } = source;
@@ -114,7 +114,7 @@ export function requestChanges({ io, state }: Run<MysqlState>, since: number): v
 }
 
 /** Answers a replica's request, at once if there are changes it does not have. */
-export function serveReplica(run: Run<MysqlState>, call: CallId, { user, password, since }: CopyRequest): void {
+export function serveReplica(run: ServerRun<MysqlState>, call: CallId, { user, password, since }: CopyRequest): void {
   const { io, state } = run;
   const isKnown =
     authenticate(state.store, { user, password } as Parameters<typeof authenticate>[1], '%') !== undefined;
@@ -134,7 +134,7 @@ function copyOf({ store, replication }: MysqlState): CopyReply {
 }
 
 /** Sends the changed data to all waiting replicas. */
-export function sendChanges({ io, state }: Run<MysqlState>): void {
+export function sendChanges({ io, state }: ServerRun<MysqlState>): void {
   state.replication.version++;
   const { waiting } = state.replication;
   if (waiting.length === 0) return;
@@ -142,7 +142,10 @@ export function sendChanges({ io, state }: Run<MysqlState>): void {
   for (const call of waiting.splice(0)) if (io.isOpen(call)) io.reply(call, copy);
 }
 
-export function copied(run: Run<MysqlState>, { ok, body: reply, error }: ReplyEvent<unknown, CopyReply>): void {
+export function onSourceReply(
+  run: ServerRun<MysqlState>,
+  { ok, body: reply, error }: ReplyEvent<unknown, CopyReply>,
+): void {
   const { io, state } = run;
   const { replication } = state;
   if (!replication.isRunning) return;

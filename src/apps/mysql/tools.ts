@@ -5,7 +5,7 @@ import { fail, notSimulated } from '../../sh/tools/options.ts';
 import { type ClientOptions, hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { Question } from '../shared/databases/question.ts';
 import { mysql } from './client.ts';
-import { askMysql, isMariadb, mysqlProblem, readMysqlOptions } from './connection.ts';
+import { isMariadb, mysqlProblem, readMysqlOptions, sendToMysql } from './connection.ts';
 import { mysqldump } from './dump.ts';
 import { clientVersion } from './output.ts';
 
@@ -46,7 +46,7 @@ const mysqladmin: ContainerTool<Admin> = {
     if (!Object.hasOwn(COMMANDS, command)) return fail(run, `${name}: Unknown command: '${command}'`);
     if (optionOf(options, 'password') !== undefined && !isMaria)
       write(run, `${name}: [Warning] Using a password on the command line interface can be insecure.\n`, 2);
-    const question = askMysql(run, options, { database: '', statements: COMMANDS[command]!(rest) });
+    const question = sendToMysql(run, options, { database: '', statements: COMMANDS[command]!(rest) });
     return { name, options, command, question };
   },
   go(run, { name, options, command, question }) {
@@ -100,7 +100,7 @@ function outcome(run: ContainerRun, name: string, command: string, uptime: strin
 const healthcheck: ContainerTool<{ readonly question: Question }> = {
   start: (run) => {
     const options = readMysqlOptions(['--protocol=tcp', '--user=healthcheck'], {}, []);
-    return { question: askMysql(run, options, { database: '', statements: [] }) };
+    return { question: sendToMysql(run, options, { database: '', statements: [] }) };
   },
   go: (_run, { question }) => {
     if (question.answer === undefined) return { k: 'question', question };

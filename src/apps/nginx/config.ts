@@ -90,31 +90,31 @@ worker_rlimit_nofile worker_shutdown_timeout working_directory xslt_stylesheet z
 );
 
 /** Blocks that contain data instead of directives. */
-const TABLES: ReadonlySet<string> = new Set(['map', 'geo', 'split_clients', 'types']);
+const DATA_BLOCKS: ReadonlySet<string> = new Set(['map', 'geo', 'split_clients', 'types']);
 
 /** Maximum nesting of blocks and includes. */
-const DEEPEST = 50;
+const MAX_DEPTH = 50;
 
 class ConfigError extends Error {}
 
 /** A cached configuration, with the files that it read. */
-interface Known {
+interface CachedConfig {
   readonly path: string;
-  readonly asked: readonly (readonly ['read' | 'match', string, string])[];
+  readonly reads: readonly (readonly ['read' | 'match', string, string])[];
   readonly result: ConfigResult;
 }
-const known: Known[] = [];
+const known: CachedConfig[] = [];
 
 /** Cached, because most pods have the same configuration. */
 export function readNginxConfig(path: string, files: ConfigFiles): ConfigResult {
-  const ask = (kind: 'read' | 'match', name: string) =>
+  const query = (kind: 'read' | 'match', name: string) =>
     kind === 'read' ? `${files.isForbidden(name)} ${files.read(name) ?? '\0'}` : files.match(name).join('\0');
   const before = known.find(
-    (each) => each.path === path && each.asked.every(([k, name, said]) => ask(k, name) === said),
+    (each) => each.path === path && each.reads.every(([method, name, content]) => query(method, name) === content),
   );
   if (before !== undefined) return before.result;
-  const asked: (readonly ['read' | 'match', string, string])[] = [];
-  const note = (kind: 'read' | 'match', name: string) => asked.push([kind, name, ask(kind, name)]);
+  const reads: (readonly ['read' | 'match', string, string])[] = [];
+  const note = (kind: 'read' | 'match', name: string) => reads.push([kind, name, query(kind, name)]);
   const result = parse(path, {
     read: (name) => {
       note('read', name);
@@ -127,7 +127,7 @@ export function readNginxConfig(path: string, files: ConfigFiles): ConfigResult 
     },
   });
   if (known.length >= 32) known.shift();
-  known.push({ path, asked, result: deepFreeze(result) });
+  known.push({ path, reads, result: deepFreeze(result) });
   return result;
 }
 
@@ -207,11 +207,11 @@ function readBlock(
     const name = first.text;
     const args = rest.map(({ text }) => text);
     const opens = token.text === '{';
-    if (!TABLES.has(context)) check(name, args, context, opens, place);
+    if (!DATA_BLOCKS.has(context)) check(name, args, context, opens, place);
     if (opens) {
-      if (++position.depth > DEEPEST) throw new ConfigError(`too many nested blocks in ${place}`);
+      if (++position.depth > MAX_DEPTH) throw new ConfigError(`too many nested blocks in ${place}`);
       directives.push({ name, args, place, block: readBlock(tokens, position, name, path, files) });
-    } else if (name === 'include' && !TABLES.has(context)) {
+    } else if (name === 'include' && !DATA_BLOCKS.has(context)) {
       const wanted = args[0]!.startsWith('/') ? args[0]! : `${files.directory}/${args[0]}`;
       const found = /[*?[]/.test(wanted) ? files.match(wanted) : [wanted];
       for (const file of found) directives.push(...included(file, context, files, place));
@@ -224,7 +224,7 @@ function included(file: string, context: string, files: ConfigFiles, place: stri
   if (files.read(file) === undefined)
     throw new ConfigError(`open() "${file}" failed (2: No such file or directory) in ${place}`);
   const { depth = 0 } = files;
-  if (depth > DEEPEST) throw new ConfigError(`open() "${file}" failed (24: Too many open files) in ${place}`);
+  if (depth > MAX_DEPTH) throw new ConfigError(`open() "${file}" failed (24: Too many open files) in ${place}`);
   return readFile(file, context, { ...files, depth: depth + 1 });
 }
 

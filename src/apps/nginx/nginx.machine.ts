@@ -43,7 +43,7 @@ interface NginxMemory {
 }
 
 /** A proxied request. */
-interface Passed {
+interface ProxiedRequest {
   readonly call: CallId;
   readonly request: AppRequest;
   readonly fromIp: string;
@@ -55,7 +55,7 @@ interface Lookup {
   readonly lookup: string;
 }
 
-type NginxEvent = RequestEvent | ReplyEvent<Passed, AppResponse> | ReplyEvent<Lookup, DnsAnswer> | SignalEvent;
+type NginxEvent = RequestEvent | ReplyEvent<ProxiedRequest, AppResponse> | ReplyEvent<Lookup, DnsAnswer> | SignalEvent;
 type Args<Type extends NginxEvent['type']> = ActionArgs<NginxMemory, NginxEvent, Type>;
 
 const nginxMachine = plainServer<NginxMemory, NginxEvent>({
@@ -206,10 +206,10 @@ function lookUp(me: NginxMemory, io: Io, host: string, place: string): void {
   if (hostsEntry(io.readFile, host) !== undefined) return;
   const resolver = readResolver(io.readFile);
   me.lookups.set(host, { place, server: resolver.nameserver, names: [...searchNames(host, resolver)] });
-  ask(me, io, host);
+  sendRequest(me, io, host);
 }
 
-function ask(me: NginxMemory, io: Io, host: string): void {
+function sendRequest(me: NginxMemory, io: Io, host: string): void {
   const { server, names } = me.lookups.get(host)!;
   const question: DnsQuestion = { name: names.shift() ?? host, type: 'A' };
   io.request(`${server}:53`, question, { tag: { lookup: host } satisfies Lookup, timeoutMs: 5_000, protocol: 'udp' });
@@ -221,7 +221,7 @@ function lookedUp(me: NginxMemory, io: Io, host: string, answer: DnsAnswer | und
   if (answer?.answers.some(({ type }) => type === 'A') === true) {
     me.lookups.delete(host);
     if (me.lookups.size === 0) ready(me, io);
-  } else if (lookup.names.length > 0) ask(me, io, host);
+  } else if (lookup.names.length > 0) sendRequest(me, io, host);
   else emergency(me, io, `host not found in upstream "${host}" in ${lookup.place}`);
 }
 
@@ -360,12 +360,12 @@ function serve({ context: { me, io }, event: { call, body: request, port, fromIp
   };
   const answer = withinPatternLimits<NginxAnswer>(
     () => answerNginx(me, request, from, filesOf(me, io, workerFiles(runOf(me, io), WORKER))),
-    (problem) => ({ k: 'answers', response: { status: 501, body: `${problem}\n` }, problem, server: '' }),
+    (problem) => ({ kind: 'answers', response: { status: 501, body: `${problem}\n` }, problem, server: '' }),
   );
-  if (answer.k === 'passes') {
+  if (answer.kind === 'passes') {
     const { address, isSecure, path, headers } = answer;
     const tls = isSecure ? { insecureSkipVerify: true } : undefined;
-    const tag: Passed = { call, request, fromIp, upstream: `http://${address}${path}` };
+    const tag: ProxiedRequest = { call, request, fromIp, upstream: `http://${address}${path}` };
     io.request(
       address,
       { ...request, path, headers: { ...request.headers, ...headers } },
@@ -391,12 +391,14 @@ function onReply({ context: { me, io }, event }: Args<'REPLY'>): void {
     reply(io, call, request, fromIp, body);
     return;
   }
-  const isLate = /timeout|deadline/.test(error);
-  const why = isLate ? 'upstream timed out (110: Operation timed out)' : 'connect() failed (111: Connection refused)';
+  const isTimeout = /timeout|deadline/.test(error);
+  const why = isTimeout
+    ? 'upstream timed out (110: Operation timed out)'
+    : 'connect() failed (111: Connection refused)';
   io.log(
     `${formatDate(io.wallMs(), '%Y/%m/%d %T')} [error] 29#29: *${me.connections} ${why} while connecting to upstream, client: ${fromIp}, request: "${request.method} ${request.path} HTTP/1.1", upstream: "${upstream}"`,
   );
-  reply(io, call, request, fromIp, nginxError(me.version, isLate ? 504 : 502));
+  reply(io, call, request, fromIp, nginxError(me.version, isTimeout ? 504 : 502));
 }
 
 function reply(io: Io, call: CallId, request: AppRequest, fromIp: string, response: AppResponse): void {

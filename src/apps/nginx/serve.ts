@@ -22,24 +22,24 @@ export interface NginxServer {
 }
 
 export type NginxAnswer =
-  | { readonly k: 'answers'; readonly response: AppResponse; readonly problem?: string; readonly server: string }
+  | { readonly kind: 'answers'; readonly response: AppResponse; readonly problem?: string; readonly server: string }
   | {
-      readonly k: 'passes';
+      readonly kind: 'passes';
       readonly address: string;
       readonly isSecure: boolean;
       readonly path: string;
       readonly headers: Readonly<Record<string, string>>;
     };
 
-const made = new Map<readonly Directive[], readonly NginxServer[]>();
+const serversCache = new Map<readonly Directive[], readonly NginxServer[]>();
 
 /** @param directives  frozen; the same object for the same configuration, because the result is cached */
 export function serversOf(directives: readonly Directive[]): readonly NginxServer[] {
-  let servers = made.get(directives);
+  let servers = serversCache.get(directives);
   if (servers === undefined) {
     servers = deepFreeze(readServers(directives));
-    if (made.size >= 32) made.clear();
-    made.set(directives, servers);
+    if (serversCache.size >= 32) serversCache.clear();
+    serversCache.set(directives, servers);
   }
   return servers;
 }
@@ -71,22 +71,22 @@ function readServers(directives: readonly Directive[]): NginxServer[] {
 export function upstreamHosts(directives: readonly Directive[]): Map<string, string> {
   const hosts = new Map<string, string>();
   const groups = new Set<string>();
-  const visit = (list: readonly Directive[], context: string) => {
+  const incoming = (list: readonly Directive[], context: string) => {
     for (const { name, args, place, block } of list) {
       const target = args[0] ?? '';
       if (name === 'upstream') groups.add(target);
-      if (block !== undefined) visit(block, name);
+      if (block !== undefined) incoming(block, name);
       const isUpstream = name === 'proxy_pass' || (name === 'server' && context === 'upstream');
       const host = target.replace(/^https?:\/\//, '').replace(/[:/].*$/, '');
       if (isUpstream && !target.includes('$') && host !== 'unix' && !isIpv4(host)) hosts.set(host, place);
     }
   };
-  visit(directives, 'main');
+  incoming(directives, 'main');
   for (const group of groups) hosts.delete(group);
   return hosts;
 }
 
-interface Visit {
+interface NginxRequest {
   readonly server: NginxServer;
   readonly hostname: string;
   readonly version: string;
@@ -124,16 +124,16 @@ export function answerNginx(
   const { location, groups } = locationFor(own, uri);
   const scopes = location?.block === undefined ? server.scopes : [...server.scopes, location.block];
   const { hostname, version } = me;
-  const visit: Visit = { server, hostname, version, request, port: from.port, from, groups };
+  const incoming: NginxRequest = { server, hostname, version, request, port: from.port, from, groups };
   const returned = directive(own, 'return') ?? (location?.block && directive(location.block, 'return'));
-  if (returned !== undefined) return answers(visit, returnAnswer(visit, returned, scopes), scopes);
+  if (returned !== undefined) return answers(incoming, returnAnswer(incoming, returned, scopes), scopes);
   const block = location?.block ?? [];
   if (directive(block, 'stub_status') !== undefined)
-    return answers(visit, page(200, 'Active connections: 1 \n', 'text/plain'), scopes);
-  if (isDenied(scopes, from.ip)) return answers(visit, nginxError(version, 403), scopes, 'access forbidden by rule');
+    return answers(incoming, page(200, 'Active connections: 1 \n', 'text/plain'), scopes);
+  if (isDenied(scopes, from.ip)) return answers(incoming, nginxError(version, 403), scopes, 'access forbidden by rule');
   const passed = directive(block, 'proxy_pass')?.args[0];
-  if (passed !== undefined) return pass(visit, passed, location, scopes, from.turn);
-  return fromFiles(visit, uri, location, scopes, files);
+  if (passed !== undefined) return proxyPass(incoming, passed, location, scopes, from.turn);
+  return fromFiles(incoming, uri, location, scopes, files);
 }
 
 /** The first `allow` or `deny` that matches decides. Those of an inner block replace those of the outer ones. */
@@ -175,52 +175,53 @@ function locationFor(own: readonly Directive[], uri: string) {
   return { location: longest, groups: [] };
 }
 
-function returnAnswer(visit: Visit, { args }: Directive, scopes: NginxServer['scopes']): AppResponse {
+function returnAnswer(incoming: NginxRequest, { args }: Directive, scopes: NginxServer['scopes']): AppResponse {
   const [first = '', second] = args;
   const status = /^\d{3}$/.test(first) ? Number(first) : 302;
-  const text = expand(visit, /^\d{3}$/.test(first) ? (second ?? '') : first);
+  const text = expand(incoming, /^\d{3}$/.test(first) ? (second ?? '') : first);
   if ([301, 302, 303, 307, 308].includes(status)) {
-    const error = nginxError(visit.version, status);
+    const error = nginxError(incoming.version, status);
     return { ...error, headers: { ...error.headers, Location: text } };
   }
-  if (second === undefined && status >= 300) return nginxError(visit.version, status);
+  if (second === undefined && status >= 300) return nginxError(incoming.version, status);
   return page(status, text, inherited(scopes, 'default_type')?.args[0] ?? 'text/plain');
 }
 
-function pass(
-  visit: Visit,
+function proxyPass(
+  incoming: NginxRequest,
   target: string,
   location: Directive | undefined,
   scopes: NginxServer['scopes'],
   turn: number,
 ): NginxAnswer {
-  const [, scheme = 'http', place = '', path] = /^(?:(https?):\/\/)?([^/]+)(\/.*)?$/.exec(expand(visit, target)) ?? [];
-  const group = Object.hasOwn(visit.server.groups, place) ? visit.server.groups[place] : undefined;
+  const [, scheme = 'http', place = '', path] =
+    /^(?:(https?):\/\/)?([^/]+)(\/.*)?$/.exec(expand(incoming, target)) ?? [];
+  const group = Object.hasOwn(incoming.server.groups, place) ? incoming.server.groups[place] : undefined;
   const isSecure = scheme === 'https';
   const address = group?.[turn % group.length] ?? withPort(place, isSecure ? 443 : 80);
   const prefix = location?.args.at(-1) ?? '';
-  const rest = path === undefined ? visit.request.path : path + visit.request.path.slice(prefix.length);
+  const rest = path === undefined ? incoming.request.path : path + incoming.request.path.slice(prefix.length);
   const own = scopes.toReversed().find((scope) => directive(scope, 'proxy_set_header') !== undefined) ?? [];
   const headers: Record<string, string> = { Host: place, Connection: 'close' };
   for (const { name, args } of own)
-    if (name === 'proxy_set_header') headers[args[0] ?? ''] = expand(visit, args[1] ?? '');
-  return { k: 'passes', address, isSecure, path: rest, headers };
+    if (name === 'proxy_set_header') headers[args[0] ?? ''] = expand(incoming, args[1] ?? '');
+  return { kind: 'passes', address, isSecure, path: rest, headers };
 }
 
 function fromFiles(
-  visit: Visit,
+  incoming: NginxRequest,
   uri: string,
   location: Directive | undefined,
   scopes: NginxServer['scopes'],
   files: ConfigFiles,
 ): NginxAnswer {
-  const { version } = visit;
+  const { version } = incoming;
   const alias = location?.block && directive(location.block, 'alias')?.args[0];
   const root = inherited(scopes, 'root')?.args[0] ?? '/etc/nginx/html';
   const pathOf = (wanted: string) =>
     alias === undefined ? `${root.replace(/\/$/, '')}${wanted}` : alias + wanted.slice(location!.args.at(-1)!.length);
   const isDirectory = (path: string) => files.match(`${path.replace(/\/$/, '')}/*`).length > 0;
-  const tried = inherited(scopes, 'try_files')?.args.map((each) => expand(visit, each)) ?? [];
+  const tried = inherited(scopes, 'try_files')?.args.map((each) => expand(incoming, each)) ?? [];
   const last = tried.pop();
   const wanted =
     last === undefined
@@ -228,35 +229,40 @@ function fromFiles(
       : (tried.find((each) =>
           each.endsWith('/') ? isDirectory(pathOf(each)) : files.read(pathOf(each)) !== undefined,
         ) ?? last);
-  if (wanted.startsWith('=')) return answers(visit, nginxError(version, Number(wanted.slice(1))), scopes);
+  if (wanted.startsWith('=')) return answers(incoming, nginxError(version, Number(wanted.slice(1))), scopes);
   const path = pathOf(wanted);
   if (wanted.endsWith('/')) {
     const indexes = inherited(scopes, 'index')?.args ?? ['index.html'];
     const index = indexes.map((name) => path + name).find((each) => files.read(each) !== undefined);
-    if (index !== undefined) return readable(visit, index, scopes, files);
-    if (wanted !== '/' && !isDirectory(path)) return missing(visit, path + (indexes[0] ?? ''), scopes);
-    if (inherited(scopes, 'autoindex')?.args[0] === 'on') return answers(visit, listing(uri, path, files), scopes);
-    return answers(visit, nginxError(version, 403), scopes, `directory index of "${path}" is forbidden`);
+    if (index !== undefined) return readable(incoming, index, scopes, files);
+    if (wanted !== '/' && !isDirectory(path)) return missing(incoming, path + (indexes[0] ?? ''), scopes);
+    if (inherited(scopes, 'autoindex')?.args[0] === 'on') return answers(incoming, listing(uri, path, files), scopes);
+    return answers(incoming, nginxError(version, 403), scopes, `directory index of "${path}" is forbidden`);
   }
-  if (files.read(path) !== undefined) return readable(visit, path, scopes, files);
-  if (!isDirectory(path)) return missing(visit, path, scopes);
+  if (files.read(path) !== undefined) return readable(incoming, path, scopes, files);
+  if (!isDirectory(path)) return missing(incoming, path, scopes);
   const moved = nginxError(version, 301);
-  const host = visit.request.headers?.['Host'] ?? visit.hostname;
-  return answers(visit, { ...moved, headers: { ...moved.headers, Location: `http://${host}${uri}/` } }, scopes);
+  const host = incoming.request.headers?.['Host'] ?? incoming.hostname;
+  return answers(incoming, { ...moved, headers: { ...moved.headers, Location: `http://${host}${uri}/` } }, scopes);
 }
 
 /** The file, if the workers may read it. */
-function readable(visit: Visit, path: string, scopes: NginxServer['scopes'], files: ConfigFiles): NginxAnswer {
-  const { version } = visit;
+function readable(
+  incoming: NginxRequest,
+  path: string,
+  scopes: NginxServer['scopes'],
+  files: ConfigFiles,
+): NginxAnswer {
+  const { version } = incoming;
   if (files.isForbidden(path))
-    return answers(visit, nginxError(version, 403), scopes, `open() "${path}" failed (13: Permission denied)`);
-  return answers(visit, fileAnswer(path, files.read(path) ?? ''), scopes);
+    return answers(incoming, nginxError(version, 403), scopes, `open() "${path}" failed (13: Permission denied)`);
+  return answers(incoming, fileAnswer(path, files.read(path) ?? ''), scopes);
 }
 
-function missing(visit: Visit, path: string, scopes: NginxServer['scopes']): NginxAnswer {
+function missing(incoming: NginxRequest, path: string, scopes: NginxServer['scopes']): NginxAnswer {
   return answers(
-    visit,
-    nginxError(visit.version, 404),
+    incoming,
+    nginxError(incoming.version, 404),
     scopes,
     `open() "${path}" failed (2: No such file or directory)`,
   );
@@ -270,33 +276,43 @@ function listing(uri: string, path: string, files: ConfigFiles): AppResponse {
   return page(200, `${head}${lines}</pre><hr></body>\n</html>\n`, 'text/html');
 }
 
-function answers(visit: Visit, response: AppResponse, scopes: NginxServer['scopes'], problem?: string): NginxAnswer {
+function answers(
+  incoming: NginxRequest,
+  response: AppResponse,
+  scopes: NginxServer['scopes'],
+  problem?: string,
+): NginxAnswer {
   const own = scopes.toReversed().find((scope) => directive(scope, 'add_header') !== undefined) ?? [];
-  const headers: Record<string, string> = { Server: `nginx/${visit.version}`, ...response.headers };
+  const headers: Record<string, string> = { Server: `nginx/${incoming.version}`, ...response.headers };
   for (const { name, args } of own)
     if (name === 'add_header' && (response.status < 400 || args[2] === 'always'))
-      headers[args[0] ?? ''] = expand(visit, args[1] ?? '');
-  const server = visit.server.names[0] ?? '';
+      headers[args[0] ?? ''] = expand(incoming, args[1] ?? '');
+  const server = incoming.server.names[0] ?? '';
   const body =
-    response.headers?.['Content-Type'] === 'text/html' ? filtered(visit, response.body, scopes) : response.body;
-  return { k: 'answers', response: { ...response, headers, body }, server, ...(problem !== undefined && { problem }) };
+    response.headers?.['Content-Type'] === 'text/html' ? filtered(incoming, response.body, scopes) : response.body;
+  return {
+    kind: 'answers',
+    response: { ...response, headers, body },
+    server,
+    ...(problem !== undefined && { problem }),
+  };
 }
 
 /** `sub_filter` replaces text in responses: the first occurrence, or all of them. */
-function filtered(visit: Visit, body: string, scopes: NginxServer['scopes']): string {
+function filtered(incoming: NginxRequest, body: string, scopes: NginxServer['scopes']): string {
   const own = scopes.toReversed().find((scope) => directive(scope, 'sub_filter') !== undefined) ?? [];
   const isOnce = inherited(scopes, 'sub_filter_once')?.args[0] !== 'off';
   let text = body;
   for (const { name, args } of own) {
     const [wanted = '', value = ''] = args;
     if (name !== 'sub_filter' || wanted === '' || !text.includes(wanted)) continue;
-    const other = expand(visit, value);
+    const other = expand(incoming, value);
     text = isOnce ? text.replace(wanted, () => other) : text.replaceAll(wanted, () => other);
   }
   return text;
 }
 
-function expand({ server, hostname, version, request, port, from, groups }: Visit, text: string): string {
+function expand({ server, hostname, version, request, port, from, groups }: NginxRequest, text: string): string {
   if (!text.includes('$')) return text;
   const [path = '', query = ''] = request.path.split('?');
   const host = request.headers?.['Host'] ?? '';

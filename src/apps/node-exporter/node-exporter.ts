@@ -6,14 +6,14 @@ import { SECOND } from '../../lib/units.ts';
 import { usedMemoryBytes } from '../../linux/container/container-system.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { serveRoutes } from '../shared/go-http.ts';
-import { end, print, type Run, type Server } from '../shared/server.ts';
+import { end, print, type Server, type ServerRun } from '../shared/server.ts';
 
 const PAGE = '<!DOCTYPE html>\n<title>Node Exporter</title>\n<h1>Node Exporter</h1>\n<a href="/metrics">Metrics</a>\n';
 
 const LOAD_MINUTES = [1, 5, 15];
 
 export const nodeExporter: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const { me, io } = run;
     const given = me.args.map((arg) => /^--web\.listen-address=(.*):(\d+)$/.exec(arg)).find((match) => match !== null);
@@ -26,14 +26,14 @@ export const nodeExporter: Server = {
       line('tls_config.go:346', `"Listening on" address=${host || '[::]'}:${port}`);
     } else end(run, 1, `listen tcp ${host}:${port}: bind: address already in use`);
   },
-  asked: (run, asked) =>
-    serveRoutes(run, asked, {
+  onRequest: (run, incoming) =>
+    serveRoutes(run, incoming, {
       '/': () => ({ headers: { 'Content-Type': 'text/html; charset=UTF-8' }, body: PAGE }),
       '/metrics': () => ({ headers: { 'Content-Type': 'text/plain; version=0.0.4' }, body: machineMetrics(run) }),
     }),
 };
 
-function machineMetrics({ io }: Run): string {
+function machineMetrics({ io }: ServerRun): string {
   const cores = io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
   const totalBytes = Number(/MemTotal:\s+(\d+)/.exec(io.readFile('/proc/meminfo') ?? '')?.[1] ?? 0) * 1_024;
   const availableBytes = totalBytes - usedMemoryBytes(io.machineDisk<ContainerdDisk>(CONTAINERD_DISK));

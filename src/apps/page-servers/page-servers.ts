@@ -7,11 +7,11 @@ import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { formatTime } from '../../lib/time/time.ts';
-import { type Answer, httpError, responseOf, routeFor, visitOf } from '../shared/go-http.ts';
-import { end, endNotSimulated, httpRequestOf, isProbe, print, type Run, type Server } from '../shared/server.ts';
+import { type HandlerResponse, httpCallOf, httpError, responseOf, routeFor } from '../shared/go-http.ts';
+import { end, endNotSimulated, httpRequestOf, isProbe, print, type Server, type ServerRun } from '../shared/server.ts';
 
 /** Values for the responses. */
-interface Facts {
+interface PageVariables {
   readonly hostname: string;
   /** Tag of the image. */
   readonly tag: string;
@@ -27,7 +27,7 @@ interface Facts {
   readonly logTime: string;
 }
 
-type Sentence = (facts: Facts) => string;
+type Template = (facts: PageVariables) => string;
 
 interface PageServer {
   readonly port: number;
@@ -35,10 +35,10 @@ interface PageServer {
   readonly portFrom?: string;
   /** Script that an interpreter runs. */
   readonly script?: string;
-  readonly starts?: (facts: Facts, port: number) => string;
-  readonly logs?: Sentence;
+  readonly starts?: (facts: PageVariables, port: number) => string;
+  readonly logs?: Template;
   /** Path, as in `http.ServeMux`, → response. */
-  readonly pages: Readonly<Record<string, (facts: Facts) => string | Answer>>;
+  readonly pages: Readonly<Record<string, (facts: PageVariables) => string | HandlerResponse>>;
 }
 
 const HEALTHY = 5;
@@ -110,18 +110,23 @@ const PAGE_SERVERS: Readonly<Record<string, PageServer>> = {
 };
 
 /** Images of the book Kubernetes in Action, whose versions behave differently. */
-function kubiaPage({ tag, hostname, count }: Facts): string | Answer {
+function kubiaPage({ tag, hostname, count }: PageVariables): string | HandlerResponse {
   if (tag === 'unhealthy' && count > HEALTHY) return { status: 500, body: "I'm not well. Please restart me!" };
   if (tag === 'v3' && count >= HEALTHY)
     return { status: 500, body: `Some internal error has occurred! This is pod ${hostname}\n` };
   return /^v\d$/.test(tag) ? `This is ${tag} running in pod ${hostname}\n` : `You've hit ${hostname}\n`;
 }
 
-interface Counted {
+interface RequestCount {
   count: number;
 }
 
-function factsOf({ me, io, state }: Run<Counted>, path = '/', fromIp = '', headers?: Facts['headers']): Facts {
+function variablesOf(
+  { me, io, state }: ServerRun<RequestCount>,
+  path = '/',
+  fromIp = '',
+  headers?: PageVariables['headers'],
+): PageVariables {
   const ms = io.wallMs();
   const tag = me.config?.tag ?? '';
   return {
@@ -137,26 +142,26 @@ function factsOf({ me, io, state }: Run<Counted>, path = '/', fromIp = '', heade
   };
 }
 
-function serverOf({ port: usual, portFrom, script, starts, logs, pages }: PageServer): Server<Counted> {
+function serverOf({ port: fallback, portFrom, script, starts, logs, pages }: PageServer): Server<RequestCount> {
   return {
-    remember: () => ({ count: 0 }),
+    init: () => ({ count: 0 }),
     start(run) {
       const { me, io } = run;
-      const port = Number((portFrom === undefined ? '' : me.env[portFrom]) || usual);
+      const port = Number((portFrom === undefined ? '' : me.env[portFrom]) || fallback);
       if (script !== undefined && me.args[0] !== script) endNotSimulated(run, `node ${me.args.join(' ')}`.trim());
       else if (!(port > 0 && port < 65_536 && io.listen(port)))
         end(run, 1, `listen tcp :${port}: bind: address already in use`);
-      else if (starts !== undefined) print(run, `${starts(factsOf(run), port)}\n`);
+      else if (starts !== undefined) print(run, `${starts(variablesOf(run), port)}\n`);
     },
-    asked(run, asked) {
-      const request = httpRequestOf(run, asked);
+    onRequest(run, incoming) {
+      const request = httpRequestOf(run, incoming);
       if (request === undefined) return;
-      const { path } = visitOf(request, asked);
+      const { path } = httpCallOf(request, incoming);
       run.state.count++;
-      const facts = factsOf(run, path, asked.fromIp, request.headers);
+      const facts = variablesOf(run, path, incoming.fromIp, request.headers);
       const page = routeFor(pages, path)?.(facts) ?? httpError('404 page not found', 404);
       if (logs !== undefined && !isProbe(request)) print(run, `${logs(facts)}\n`);
-      run.io.reply(asked.call, responseOf(run.io, typeof page === 'string' ? { body: page } : page));
+      run.io.reply(incoming.call, responseOf(run.io, typeof page === 'string' ? { body: page } : page));
     },
     stop({ me, io }) {
       // Node.js does not handle SIGTERM, and Linux ignores it for process 1.

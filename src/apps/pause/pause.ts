@@ -2,7 +2,7 @@
 import { end, type Server } from '../shared/server.ts';
 
 export const pause: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     if (run.me.args[0] === '-v') end(run, 0, `pause.c ${run.me.config?.tag ?? ''}`, 'stdout');
   },

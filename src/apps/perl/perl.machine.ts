@@ -44,10 +44,10 @@ function begin({ args }: PerlMemory, io: Io): void {
 /** π with this many digits, the last one rounded, by Machin's formula: π/4 = 4 arctan 1/5 − arctan 1/239. */
 export function piDigits(count: number): string {
   const guard = 10;
-  const one = 10n ** BigInt(count - 1 + guard);
+  const item = 10n ** BigInt(count - 1 + guard);
   const arctan = (inverse: bigint) => {
     let sum = 0n;
-    let power = one / inverse;
+    let power = item / inverse;
     for (let n = 1n; power !== 0n; n += 2n) {
       sum += n % 4n === 1n ? power / n : -(power / n);
       power /= inverse * inverse;

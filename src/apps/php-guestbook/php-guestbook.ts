@@ -3,8 +3,8 @@ import type { CallId } from '../../kernel/io.ts';
 import { apacheLog, logAccess } from '../httpd/httpd.ts';
 import type { RedisReply } from '../redis/commands.ts';
 import { problemWith } from '../shared/backend-requests.ts';
-import { type Answer, responseOf, visitOf } from '../shared/go-http.ts';
-import { end, httpRequestOf, type Run, type Server } from '../shared/server.ts';
+import { type HandlerResponse, httpCallOf, responseOf } from '../shared/go-http.ts';
+import { end, httpRequestOf, type Server, type ServerRun } from '../shared/server.ts';
 
 const PAGE = `<html ng-app="redis">
   <head>
@@ -36,27 +36,27 @@ const LEADERS = ['redis-leader', 'redis-master'];
 const FOLLOWERS = ['redis-follower', 'redis-replica', 'redis-slave'];
 
 /** Addresses of redis: the Service names or, with GET_HOSTS_FROM=env, the value of its variable. */
-function hostsFor({ me }: Run, names: readonly string[]): readonly string[] {
+function hostsFor({ me }: ServerRun, names: readonly string[]): readonly string[] {
   if (me.env['GET_HOSTS_FROM'] !== 'env') return names;
   return names.flatMap((name) => me.env[`${name.toUpperCase().replace('-', '_')}_SERVICE_HOST`] ?? []);
 }
 
-function ask({ io }: Run, asked: RedisCall): void {
-  io.request(`${asked.host}:6379`, { redis: asked.command, password: '' }, { tag: asked, timeoutMs: 5_000 });
+function sendRequest({ io }: ServerRun, incoming: RedisCall): void {
+  io.request(`${incoming.host}:6379`, { redis: incoming.command, password: '' }, { tag: incoming, timeoutMs: 5_000 });
 }
 
 export const phpGuestbook: Server<object, RedisCall, RedisReply> = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     if (run.io.listen(80)) apacheLog(run, "AH00094: Command line: 'apache2 -D FOREGROUND'");
     else end(run, 1, 'no listening sockets available, shutting down\nAH00015: Unable to open logs');
   },
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
-    const { path, form } = visitOf(request, asked);
-    const answer = (page: Answer) => run.io.reply(asked.call, responseOf(run.io, page));
-    logAccess(run, request, asked.fromIp, path === '/guestbook.php' || path === '/' ? 200 : 404);
+    const { path, form } = httpCallOf(request, incoming);
+    const answer = (page: HandlerResponse) => run.io.reply(incoming.call, responseOf(run.io, page));
+    logAccess(run, request, incoming.fromIp, path === '/guestbook.php' || path === '/' ? 200 : 404);
     if (path === '/' || path === '/index.html') answer({ body: PAGE });
     else if (path !== '/guestbook.php')
       answer({
@@ -68,14 +68,14 @@ export const phpGuestbook: Server<object, RedisCall, RedisReply> = {
       const isWrite = form['cmd'] === 'set';
       const { key = '', value = '' } = form;
       const [host = '', ...others] = hostsFor(run, isWrite ? LEADERS : FOLLOWERS);
-      ask(run, { call: asked.call, command: isWrite ? ['SET', key, value] : ['GET', key], host, others });
+      sendRequest(run, { call: incoming.call, command: isWrite ? ['SET', key, value] : ['GET', key], host, others });
     }
   },
-  replied(run, { tag, ok, body, error }) {
+  onReply(run, { tag, ok, body, error }) {
     const { call, command, host, others } = tag;
     const [next, ...rest] = others;
     if (!ok && next !== undefined && /no such host|lookup/.test(error)) {
-      ask(run, { ...tag, host: next, others: rest });
+      sendRequest(run, { ...tag, host: next, others: rest });
       return;
     }
     const used = { protocol: 'redis', client: 'php', host, port: 6379, at: '', says: '', without: 'exits' } as const;

@@ -7,7 +7,7 @@ import type { AppResponse } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
-import { end, endNotSimulated, print, type Run, type Server } from '../shared/server.ts';
+import { end, endNotSimulated, print, type Server, type ServerRun } from '../shared/server.ts';
 import { podinfoVersion } from './podinfo.ts';
 
 const FLAGS: FlagTable = {
@@ -31,7 +31,7 @@ interface Check {
 }
 
 export const podcli: Server<Check, unknown, AppResponse> = {
-  remember: () => ({
+  init: () => ({
     kind: '',
     address: '',
     method: 'GET',
@@ -65,11 +65,11 @@ export const podcli: Server<Check, unknown, AppResponse> = {
       run.io.setTimer('try', run.state.delayMs * MILLISECOND, { type: 'TIMER', name: 'try' });
     }
   },
-  timer: ask,
-  replied,
+  onTimer: sendRequest,
+  onReply,
 };
 
-function ask({ io, state }: Run<Check>): void {
+function sendRequest({ io, state }: ServerRun<Check>): void {
   const { kind, address, method, body, service, timeoutMs } = state;
   if (kind === 'grpc') io.request(address, healthRequest(service), { timeoutMs });
   else if (kind === 'tcp') io.request(address, { text: '' }, { timeoutMs });
@@ -83,7 +83,7 @@ function ask({ io, state }: Run<Check>): void {
   }
 }
 
-function replied(run: Run<Check>, reply: ReplyEvent<unknown, AppResponse>): void {
+function onReply(run: ServerRun<Check>, reply: ReplyEvent<unknown, AppResponse>): void {
   const { io, state } = run;
   const { kind, address, retries, delayMs, timeoutMs } = state;
   const problem = problemIn(reply, kind, address, timeoutMs);
@@ -93,11 +93,11 @@ function replied(run: Run<Check>, reply: ReplyEvent<unknown, AppResponse>): void
       kind === 'http' && answer !== undefined
         ? { 'status code': answer.status, 'response size': `${answer.body.length} B` }
         : {};
-    say(run, 'check succeed', { address, ...more });
+    zapLog(run, 'check succeed', { address, ...more });
     io.exit(0);
     return;
   }
-  say(run, 'check failed', { address, ...problem });
+  zapLog(run, 'check failed', { address, ...problem });
   if (retries <= 0) io.exit(1);
   else {
     state.retries--;
@@ -120,7 +120,7 @@ function problemIn(
 }
 
 /** Logs like zap's development logger. */
-function say(run: Run, text: string, fields: object): void {
+function zapLog(run: ServerRun, text: string, fields: object): void {
   const ms = run.io.wallMs();
   const when = `${formatDate(ms, '%FT%T')}.${String(Math.floor(ms) % 1_000).padStart(3, '0')}Z`;
   const more = JSON.stringify(fields, null, 1).replace(/\n */g, ' ').replace('{ ', '{').replace(/ \}$/, '}');

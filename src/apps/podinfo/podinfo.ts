@@ -10,8 +10,16 @@ import { SECOND } from '../../lib/units.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
 import { containerFiles } from '../shared/container-files.ts';
-import { type Answer, headerOf, headersOf, httpError, responseOf, type Visit, visitOf } from '../shared/go-http.ts';
-import { type Asked, end, httpRequestOf, type Run, replyAfter, type Server } from '../shared/server.ts';
+import {
+  type HandlerResponse,
+  type HttpCall,
+  headerOf,
+  headersOf,
+  httpCallOf,
+  httpError,
+  responseOf,
+} from '../shared/go-http.ts';
+import { end, httpRequestOf, type IncomingRequest, replyAfter, type Server, type ServerRun } from '../shared/server.ts';
 
 const text = (value = '') => ({ type: 'string', default: value }) as const;
 const int = (value: number) => ({ type: 'int', default: String(value) }) as const;
@@ -72,10 +80,10 @@ interface Echo {
 
 export const podinfo: Server<Podinfo, BackendCall, AppResponse> = {
   holdsData: true,
-  remember: () => ({ settings: {}, isHealthy: false, isReady: false, failsOnPurpose: false, answers: {} }),
+  init: () => ({ settings: {}, isHealthy: false, isReady: false, failsOnPurpose: false, answers: {} }),
   start,
-  asked,
-  replied: backendAnswered,
+  onRequest,
+  onReply: backendAnswered,
   stop(run) {
     const { state, io } = run;
     state.isHealthy = false;
@@ -83,18 +91,18 @@ export const podinfo: Server<Podinfo, BackendCall, AppResponse> = {
     log(run, 'info', 'signals/shutdown.go:51', 'Shutting down HTTP/HTTPS server', { timeout: 5 });
     io.setTimer('stop', state.settings['level'] === 'debug' ? 0 : 3 * SECOND, { type: 'TIMER', name: 'stop' });
   },
-  timer(run, name) {
+  onTimer(run, name) {
     if (name === 'stop') run.io.exit(0);
     else takeMemory(run.io, run.me.config, Number(run.state.settings['stress-memory']) * 1_000_000);
   },
 };
 
-export function podinfoVersion({ me }: Run): string {
+export function podinfoVersion({ me }: ServerRun): string {
   return /^\d+\.\d+\.\d+/.exec(me.config?.tag ?? '')?.[0] ?? '6.14.1';
 }
 
 /** Settings in order of precedence: flags, variables, the file of `--config`, defaults. */
-function readSettings(run: Run): Record<string, string> | string {
+function readSettings(run: ServerRun): Record<string, string> | string {
   const { me } = run;
   const parsed = parseFlags(FLAGS, me.args);
   if (!parsed.ok) return parsed.error;
@@ -111,7 +119,7 @@ function readSettings(run: Run): Record<string, string> | string {
   return settings;
 }
 
-function fileSettings(run: Run, directory: string, name: string): Readonly<Record<string, string>> {
+function fileSettings(run: ServerRun, directory: string, name: string): Readonly<Record<string, string>> {
   const content = containerFiles(run).read(`${directory === '' ? '' : `${directory}/`}${name}`);
   if (content === undefined) return {};
   const loaded = loadYaml(content);
@@ -119,7 +127,7 @@ function fileSettings(run: Run, directory: string, name: string): Readonly<Recor
   return Object.fromEntries(Object.entries(loaded.value).map(([key, value]) => [key, String(value)]));
 }
 
-function start(run: Run<Podinfo>): void {
+function start(run: ServerRun<Podinfo>): void {
   const { state, io, me } = run;
   const version = podinfoVersion(run);
   if (me.args.includes('--version') || me.args.includes('-v')) {
@@ -151,17 +159,23 @@ function start(run: Run<Podinfo>): void {
   state.isReady = settings['unready'] !== 'true';
 }
 
-function log(run: Run, level: string, caller: string, msg: string, more: Readonly<Record<string, unknown>>): void {
+function log(
+  run: ServerRun,
+  level: string,
+  caller: string,
+  msg: string,
+  more: Readonly<Record<string, unknown>>,
+): void {
   const ts = `${formatDate(run.io.wallMs(), '%FT%T')}.${String(Math.floor(run.io.wallMs()) % 1_000).padStart(3, '0')}Z`;
   run.io.log(JSON.stringify({ level, ts, caller, msg, ...more }));
 }
 
-function asked(run: Run<Podinfo>, asked: Asked): void {
+function onRequest(run: ServerRun<Podinfo>, incoming: IncomingRequest): void {
   const { state, io } = run;
-  const request = httpRequestOf(run, asked);
+  const request = httpRequestOf(run, incoming);
   if (request === undefined) return;
-  const visit = visitOf(request, asked);
-  const { port, call } = asked;
+  const httpCall = httpCallOf(request, incoming);
+  const { port, call } = incoming;
   if (port === Number(state.settings['grpc-port'])) {
     const service = /"service":"([^"]*)"/.exec(request.body ?? '')?.[1] ?? '';
     const isKnown = service === '' || service === state.settings['grpc-service-name'];
@@ -170,15 +184,15 @@ function asked(run: Run<Podinfo>, asked: Asked): void {
     return;
   }
   const prefix = (state.settings['prefix'] ?? '/').replace(/\/+$/, '');
-  const own = visit.path.startsWith(prefix) ? visit.path.slice(prefix.length) || '/' : visit.path;
+  const own = httpCall.path.startsWith(prefix) ? httpCall.path.slice(prefix.length) || '/' : httpCall.path;
   const answer =
-    port === Number(state.settings['port-metrics']) && own === '/healthz' ? { body: 'OK' } : route(run, visit, own);
+    port === Number(state.settings['port-metrics']) && own === '/healthz' ? { body: 'OK' } : route(run, httpCall, own);
   const status = String(answer?.status ?? 200);
   state.answers[status] = (state.answers[status] ?? 0) + 1;
   if (answer !== undefined) replyAfter(run, call, responseOf(io, answer), answer.delayUs ?? randomDelayUs(run));
 }
 
-function randomDelayUs({ state: { settings }, io }: Run<Podinfo>): number {
+function randomDelayUs({ state: { settings }, io }: ServerRun<Podinfo>): number {
   if (settings['random-delay'] !== 'true') return 0;
   const [least, most] = [Number(settings['random-delay-min']), Number(settings['random-delay-max'])];
   const delay = least + Math.floor(io.random() * (most - least));
@@ -186,12 +200,12 @@ function randomDelayUs({ state: { settings }, io }: Run<Podinfo>): number {
 }
 
 /** Formats JSON like podinfo: indented, without a newline at the end. */
-function pretty(value: unknown, status = 200): Answer {
+function pretty(value: unknown, status = 200): HandlerResponse {
   const headers = { 'Content-Type': 'application/json; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
   return { status, headers, body: JSON.stringify(value, null, 2) };
 }
 
-type Handler = (run: Run<Podinfo>, visit: Visit, parameter: string) => Answer | undefined;
+type Handler = (run: ServerRun<Podinfo>, httpCall: HttpCall, parameter: string) => HandlerResponse | undefined;
 
 /** Methods, path and handler. The last part of a path may be a parameter. The first match applies. */
 const ROUTES: readonly (readonly [methods: string, path: RegExp, handler: Handler])[] = [
@@ -207,21 +221,21 @@ const ROUTES: readonly (readonly [methods: string, path: RegExp, handler: Handle
   [
     'GET',
     /^\/delay\/(\d+)$/,
-    (_run, _visit, wait) => ({ ...pretty({ delay: Number(wait) }), delayUs: Number(wait) * SECOND }),
+    (_run, _httpCall, wait) => ({ ...pretty({ delay: Number(wait) }), delayUs: Number(wait) * SECOND }),
   ],
   [
     'GET',
     /^\/chunked\/(\d+)$/,
-    (_run, _visit, wait) => ({ ...pretty({ delay: Number(wait) }), delayUs: Number(wait) * SECOND }),
+    (_run, _httpCall, wait) => ({ ...pretty({ delay: Number(wait) }), delayUs: Number(wait) * SECOND }),
   ],
   ['POST', /^\/readyz\/(enable|disable)$/, setReady],
-  ['GET POST PUT', /^\/status\/(\d+)$/, (_run, _visit, code) => pretty({ status: Number(code) }, Number(code))],
+  ['GET POST PUT', /^\/status\/(\d+)$/, (_run, _httpCall, code) => pretty({ status: Number(code) }, Number(code))],
   ['GET', /^\/configs$/, configs],
   ['GET', /^\/panic$/, panic],
 ];
 
-function route(run: Run<Podinfo>, visit: Visit, path: string): Answer | undefined {
-  const { method } = visit.request;
+function route(run: ServerRun<Podinfo>, httpCall: HttpCall, path: string): HandlerResponse | undefined {
+  const { method } = httpCall.request;
   const isKnown = ROUTES.some(([, pattern]) => pattern.test(path));
   const found = ROUTES.find(([methods, pattern]) => methods.split(' ').includes(method) && pattern.test(path));
   if (found === undefined) return isKnown ? { status: 405 } : unknownPath(path);
@@ -229,20 +243,20 @@ function route(run: Run<Podinfo>, visit: Visit, path: string): Answer | undefine
   if (run.state.failsOnPurpose && !isExcluded) return httpError('{"status":"fault injection enabled"}', 500);
   if (run.state.settings['random-error'] === 'true' && run.io.random() < 1 / 3)
     return { status: [500, 400, 409][Math.floor(run.io.random() * 3)] ?? 500 };
-  return found[2](run, visit, found[1].exec(path)?.[1] ?? '');
+  return found[2](run, httpCall, found[1].exec(path)?.[1] ?? '');
 }
 
-function unknownPath(path: string): Answer {
+function unknownPath(path: string): HandlerResponse {
   return /^\/(cache|store|token|ws|swagger|debug)\b/.test(path)
     ? httpError(`not simulated: podinfo ${path}`, 501)
     : httpError('404 page not found', 404);
 }
 
-function healthAnswer(isWell: boolean): Answer {
+function healthAnswer(isWell: boolean): HandlerResponse {
   return isWell ? pretty({ status: 'OK' }) : { status: 503 };
 }
 
-function info(run: Run<Podinfo>, { request }: Visit): Answer {
+function info(run: ServerRun<Podinfo>, { request }: HttpCall): HandlerResponse {
   const { state: { settings }, io } = run; // biome-ignore format: one expression
   if (headerOf(request, 'User-Agent')?.startsWith('Mozilla') === true && request.path === '/')
     return {
@@ -263,25 +277,25 @@ function info(run: Run<Podinfo>, { request }: Visit): Answer {
   });
 }
 
-function headers(run: Run<Podinfo>, { request }: Visit): Answer {
+function headers(run: ServerRun<Podinfo>, { request }: HttpCall): HandlerResponse {
   const own = [['X-Api-Revision', 'unknown'], ['X-Api-Version', podinfoVersion(run)]] as const; // biome-ignore format: two pairs
   const all = [...headersOf(request), ...own].sort(([a], [b]) => (a < b ? -1 : 1));
   return pretty(Object.fromEntries(all.map(([name, value]) => [name, [value]])));
 }
 
-function setReady({ state }: Run<Podinfo>, _visit: Visit, wanted: string): Answer {
+function setReady({ state }: ServerRun<Podinfo>, _httpCall: HttpCall, wanted: string): HandlerResponse {
   state.isReady = wanted === 'enable';
   return { status: 202 };
 }
 
-function injectFaults({ state }: Run<Podinfo>, { request }: Visit, wanted: string): Answer {
+function injectFaults({ state }: ServerRun<Podinfo>, { request }: HttpCall, wanted: string): HandlerResponse {
   if ((wanted === 'status') !== (request.method === 'GET')) return { status: 405 };
   if (wanted !== 'status') state.failsOnPurpose = wanted === 'enable';
   const answer = { fault_injection: state.failsOnPurpose ? 'enabled' : 'disabled' };
   return pretty(answer, wanted === 'status' ? 200 : 202);
 }
 
-function configs(run: Run<Podinfo>): Answer {
+function configs(run: ServerRun<Podinfo>): HandlerResponse {
   const directory = run.state.settings['config-path'] ?? '';
   if (directory === '') return pretty({});
   const files = containerFiles(run);
@@ -289,20 +303,20 @@ function configs(run: Run<Podinfo>): Answer {
   return pretty(Object.fromEntries(names.map((name) => [name, files.read(`${directory}/${name}`) ?? ''])));
 }
 
-function panic(run: Run<Podinfo>): undefined {
+function panic(run: ServerRun<Podinfo>): undefined {
   log(run, 'info', 'http/panic.go:16', 'Panic command received', {});
   run.io.exit(255);
 }
 
 /** Request counters. The real podinfo also has a histogram of durations. */
-function metrics({ state }: Run<Podinfo>): Answer {
+function metrics({ state }: ServerRun<Podinfo>): HandlerResponse {
   const samples = Object.entries(state.answers).map(([status, value]) => ({ labels: { status }, value }));
   const help = 'The total number of HTTP requests.';
   const body = metricsText([{ name: 'http_requests_total', type: 'counter', help, samples }]);
   return { headers: { 'Content-Type': 'text/plain; version=0.0.4; charset=utf-8' }, body };
 }
 
-function echo(run: Run<Podinfo>, { request, call }: Visit): Answer | undefined {
+function echo(run: ServerRun<Podinfo>, { request, call }: HttpCall): HandlerResponse | undefined {
   const { state: { settings }, io } = run; // biome-ignore format: one expression
   const body = request.body ?? '';
   const urls = (settings['backend-url'] ?? '').split(',').filter((url) => url !== '');
@@ -328,7 +342,10 @@ interface BackendCall {
   readonly at: number;
 }
 
-function backendAnswered({ io, state: { settings } }: Run<Podinfo>, reply: ReplyEvent<BackendCall, AppResponse>): void {
+function backendAnswered(
+  { io, state: { settings } }: ServerRun<Podinfo>,
+  reply: ReplyEvent<BackendCall, AppResponse>,
+): void {
   const { state, at } = reply.tag;
   const url = state.urls[at] ?? '';
   if (!reply.ok) state.results[at] = `backend ${url} call failed Post "${url}": ${reply.error}`;

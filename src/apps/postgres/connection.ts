@@ -2,11 +2,11 @@
 import type { ContainerRun } from '../../linux/container/container-run.ts';
 import {
   type ClientOptions,
-  type OptionWords,
+  type ClientOptionTable,
   optionOf,
   readClientOptions,
 } from '../shared/databases/client-options.ts';
-import type { Asking, DatabaseRequest } from '../shared/databases/protocol.ts';
+import type { DatabaseRequest, RequestFields } from '../shared/databases/protocol.ts';
 import { type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
 
 const NAMES: Readonly<Record<string, string>> = {
@@ -16,7 +16,7 @@ const NAMES: Readonly<Record<string, string>> = {
 
 export function readPostgresOptions(
   args: readonly string[],
-  names: OptionWords['names'],
+  names: ClientOptionTable['names'],
   valued: readonly string[],
 ): ClientOptions {
   const words = {
@@ -77,10 +77,10 @@ function accountName(uid: number): string {
   return uid === 0 ? 'root' : 'postgres';
 }
 
-export function askPostgres(
+export function sendToPostgres(
   run: ContainerRun,
   target: Target,
-  { connection = 0, stays = false, isForced = false, statements }: Asking,
+  { connection = 0, stays = false, isForced = false, statements }: RequestFields,
 ): Question {
   const { io, task } = run;
   const { host, port, user, password, database } = target;

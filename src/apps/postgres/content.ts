@@ -2,7 +2,7 @@
 
 import { allowsEmptyPassword, bitnamiLog, emptyPassword, firstOf, isBitnami } from '../bitnami/bitnami.ts';
 import { variableOf } from '../shared/databases/entrypoint.ts';
-import type { Run } from '../shared/server.ts';
+import type { ServerRun } from '../shared/server.ts';
 
 interface PostgresContent {
   /** The superuser. */
@@ -13,7 +13,7 @@ interface PostgresContent {
   readonly statements: readonly string[];
 }
 
-export function postgresContent(run: Run): PostgresContent {
+export function postgresContent(run: ServerRun): PostgresContent {
   if (isBitnami(run)) return bitnamiContent(run);
   const user = variableOf(run, 'POSTGRES_USER') || 'postgres';
   const database = variableOf(run, 'POSTGRES_DB') || user;
@@ -21,7 +21,7 @@ export function postgresContent(run: Run): PostgresContent {
   return { user, password: variableOf(run, 'POSTGRES_PASSWORD'), database, statements };
 }
 
-function bitnamiVariables(run: Run) {
+function bitnamiVariables(run: ServerRun) {
   const names = (...ends: string[]) => ends.flatMap((end) => [`POSTGRESQL_${end}`, `POSTGRES_${end}`]);
   return {
     user: firstOf(run, names('USERNAME', 'USER')) || 'postgres',
@@ -31,14 +31,14 @@ function bitnamiVariables(run: Run) {
   };
 }
 
-export function postgresProblems(run: Run): string[] {
+export function postgresProblems(run: ServerRun): string[] {
   return allowsEmptyPassword(run) || bitnamiVariables(run).password !== ''
     ? []
     : [emptyPassword('POSTGRESQL_PASSWORD')];
 }
 
 /** With `POSTGRESQL_USERNAME`, Bitnami's image creates a user who owns the database but is no superuser. */
-function bitnamiContent(run: Run): PostgresContent {
+function bitnamiContent(run: ServerRun): PostgresContent {
   const { user, password, database, superPassword } = bitnamiVariables(run);
   const isOwn = user !== 'postgres';
   const role = `CREATE ROLE "${user}" WITH LOGIN CREATEDB PASSWORD '${password.replaceAll("'", "''")}'`;
@@ -48,7 +48,7 @@ function bitnamiContent(run: Run): PostgresContent {
 }
 
 /** Logs what Bitnami's setup creates. */
-export function reportContent(run: Run): void {
+export function reportContent(run: ServerRun): void {
   const { user, database } = bitnamiVariables(run);
   bitnamiLog(run, 'Starting PostgreSQL in background...');
   if (user === 'postgres') bitnamiLog(run, 'Changing password of postgres');
@@ -63,7 +63,7 @@ export function reportContent(run: Run): void {
 }
 
 /** `pg_hba.conf`, which configures how clients authenticate. */
-export function authenticationFile(run: Run, major: number): string {
+export function authenticationFile(run: ServerRun, major: number): string {
   const hasPassword = bitnamiVariables(run).password !== '';
   const method = run.me.env['POSTGRES_HOST_AUTH_METHOD'] || (major < 14 ? 'md5' : 'scram-sha-256');
   const [local, others] = isBitnami(run) ? Array(2).fill(hasPassword ? 'md5' : 'trust') : ['trust', method];

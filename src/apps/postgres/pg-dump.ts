@@ -7,10 +7,10 @@ import { hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import type { Question } from '../shared/databases/question.ts';
 import {
-  askPostgres,
   postgresProblem,
   postgresVersion,
   readPostgresOptions,
+  sendToPostgres,
   type Target,
   targetOf,
 } from './connection.ts';
@@ -41,7 +41,9 @@ export const pgDump: ContainerTool<State> = {
       (/^(p|plain)$/.test(optionOf(options, 'format') ?? 'p') ? undefined : 'format');
     if (other !== undefined) return fail(run, `not simulated: pg_dump --${other}`, 64);
     const target = targetOf(run, options, optionOf(options, 'database') ?? options.rest[0]);
-    const question = askPostgres(run, target, { statements: ['SELECT tablename FROM pg_tables ORDER BY tablename'] });
+    const question = sendToPostgres(run, target, {
+      statements: ['SELECT tablename FROM pg_tables ORDER BY tablename'],
+    });
     return {
       target,
       hasRows: !hasOption(options, 'schema only'),
@@ -64,7 +66,7 @@ export const pgDump: ContainerTool<State> = {
         state.tables = rowsOf(answers[0]).map(([name]) => name ?? '');
         const head = `--\n-- PostgreSQL database dump\n--\n\n-- Dumped from database version ${version}\n-- Dumped by pg_dump version ${postgresVersion(run)}\n\n`;
         write(run, `${head}SET client_encoding = 'UTF8';\n\n`);
-        state.question = askPostgres(run, target, {
+        state.question = sendToPostgres(run, target, {
           statements: state.tables.flatMap((table) => [`\\d ${table}`, `SELECT * FROM "${table}"`]),
         });
         continue;
@@ -90,11 +92,15 @@ function rowsOf(answer: StatementAnswer | undefined): readonly (readonly (string
 }
 
 function createText(table: string, shape: StatementAnswer | undefined): string {
-  const lines = rowsOf(shape).map(([name, type, , required, usual]) => {
-    const isSerial = usual?.startsWith('nextval(') === true;
+  const lines = rowsOf(shape).map(([name, type, , required, fallback]) => {
+    const isSerial = fallback?.startsWith('nextval(') === true;
     const kind = isSerial ? (type === 'bigint' ? 'bigserial' : 'serial') : type;
     const value =
-      isSerial || !usual ? '' : usual.startsWith('generated') ? ` ${usual.toUpperCase()}` : ` DEFAULT ${usual}`;
+      isSerial || !fallback
+        ? ''
+        : fallback.startsWith('generated')
+          ? ` ${fallback.toUpperCase()}`
+          : ` DEFAULT ${fallback}`;
     return `    ${name} ${kind}${value}${required === '' || isSerial ? '' : ' NOT NULL'}`;
   });
   return `--\n-- Name: ${table}; Type: TABLE; Schema: public\n--\n\nCREATE TABLE public.${table} (\n${lines.join(',\n')}\n);\n\n\n`;

@@ -12,8 +12,8 @@ import { newPrompt, type Prompt, typedLine, typedPassword } from '../shared/data
 import { type ErrorReport, postgresErrorText } from '../sql/error-text.ts';
 import { splitStatements } from '../sql/parse/tokens.ts';
 import { type PsqlFormat, psqlTable } from '../sql/text-table.ts';
-import {
-  askPostgres, postgresProblem, postgresVersion, readPostgresOptions, type Target, targetOf,
+import {postgresProblem, postgresVersion, readPostgresOptions, 
+  sendToPostgres, type Target, targetOf,
 } from './connection.ts'; // biome-ignore format: a list of names reads best as running text
 import { gather, type Input, type Item, itemsOf } from './psql-input.ts';
 
@@ -108,13 +108,13 @@ function step(run: ContainerRun, state: State): number | Wait | undefined {
     if (password === null) return INPUT;
     state.asksPassword = false;
     state.target = { ...state.target, password };
-    ask(run, state, state.asked);
-  } else if (question !== undefined) return answered(run, state, question);
+    sendRequest(run, state, state.asked);
+  } else if (question !== undefined) return onAnswer(run, state, question);
   else if (state.items !== undefined && state.items.length > 0) nextItems(run, state, state.items);
   else if (isInteractive) {
     state.items = [];
-    if (state.connection > 0) return typed(run, state);
-    ask(run, state, []);
+    if (state.connection > 0) return readPromptLine(run, state);
+    sendRequest(run, state, []);
   } else if (state.items === undefined) {
     const items = gather(run, state);
     if (items === null) return INPUT;
@@ -124,19 +124,19 @@ function step(run: ContainerRun, state: State): number | Wait | undefined {
   return undefined;
 }
 
-function ask(run: ContainerRun, state: State, asked: readonly Item[]): void {
+function sendRequest(run: ContainerRun, state: State, incoming: readonly Item[]): void {
   const { options, variables, isInteractive, next, target } = state;
   const stops = !isInteractive && (hasOption(options, 'command') || variables.has('ON_ERROR_STOP'));
-  state.asked = asked;
-  state.question = askPostgres(run, next ?? target, {
+  state.asked = incoming;
+  state.question = sendToPostgres(run, next ?? target, {
     connection: next === undefined ? state.connection : 0,
     stays: isInteractive || (state.items ?? []).length > 0,
-    statements: asked.map(({ text }) => text),
+    statements: incoming.map(({ text }) => text),
     isForced: !stops,
   });
 }
 
-function answered(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
+function onAnswer(run: ContainerRun, state: State, question: Question): number | Wait | undefined {
   const { isInteractive, next } = state;
   const { answer } = question;
   if (answer === undefined) return { k: 'question', question };
@@ -178,18 +178,18 @@ function nextItems(run: ContainerRun, state: State, items: Item[]): void {
   const isOther = ({ text, group }: Item) =>
     isOwn(text) || (group !== first.group && hasOption(state.options, 'command'));
   const end = items.findIndex(isOther);
-  ask(run, state, items.splice(0, end < 0 ? items.length : end));
+  sendRequest(run, state, items.splice(0, end < 0 ? items.length : end));
 }
 
 /** Reads a line at the prompt. @returns undefined to continue */
-function typed(run: ContainerRun, state: State): number | Wait | undefined {
+function readPromptLine(run: ContainerRun, state: State): number | Wait | undefined {
   const { target, text, isSuperuser } = state;
   const line = typedLine(run, state.prompt, `${target.database}${text === '' ? '=' : '-'}${isSuperuser ? '#' : '>'} `);
-  if (line.k === 'waits') return INPUT;
-  if (line.k === 'interrupt') state.text = '';
-  if (line.k === 'end' || (text === '' && line.k === 'line' && /^\s*(quit|exit)\s*$/.test(line.text)))
+  if (line.kind === 'waits') return INPUT;
+  if (line.kind === 'interrupt') state.text = '';
+  if (line.kind === 'end' || (text === '' && line.kind === 'line' && /^\s*(quit|exit)\s*$/.test(line.text)))
     state.isOver = true;
-  if (line.k !== 'line' || state.isOver) return undefined;
+  if (line.kind !== 'line' || state.isOver) return undefined;
   state.text += `${line.text}\n`;
   const isCommand = text === '' && line.text.trim().startsWith('\\');
   const open = isCommand ? undefined : splitStatements(state.text, 'postgres').find(({ isComplete }) => !isComplete);
@@ -216,7 +216,7 @@ function runOwnCommand(run: ContainerRun, state: State, text: string): void {
         database: first === '' || first === '-' ? target.database : first,
         user: rest[0] ?? target.user,
       };
-      ask(run, state, []);
+      sendRequest(run, state, []);
       return;
     }
     case '\\x':

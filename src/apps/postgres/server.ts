@@ -3,7 +3,7 @@
 import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
-import { beginSetup, bitnamiLog, endSetup, isBitnami, reportProblems, say } from '../bitnami/bitnami.ts';
+import { beginSetup, bitnamiLog, endSetup, isBitnami, printUnlessBitnami, reportProblems } from '../bitnami/bitnami.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { dictionaryPath, loadStore, makeDirectory, saveStore, writeData } from '../shared/databases/data-files.ts';
 import {
@@ -26,7 +26,7 @@ import {
   runAll,
   sessionFor,
 } from '../shared/databases/server.ts';
-import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
+import { end, type IncomingRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 import { newPostgresStore } from '../sql/new-store.ts';
 import { POSTGRES_SETTINGS } from '../sql/settings.ts';
 import { authenticationFile, postgresContent, postgresProblems, reportContent } from './content.ts';
@@ -37,10 +37,10 @@ interface PostgresState extends DatabaseServer {
   readonly scripts: string[];
 }
 
-type PostgresRun = Run<PostgresState>;
+type PostgresRun = ServerRun<PostgresState>;
 
 export const postgresServer: Server<PostgresState> = {
-  remember: ({ env, host, args, config }) => {
+  init: ({ env, host, args, config }) => {
     // Images based on PostgreSQL's name its version in their tag: `pg16`.
     const version =
       /\d+(\.\d+)*/.exec(env['PG_VERSION'] ?? '')?.[0] ??
@@ -71,22 +71,22 @@ export const postgresServer: Server<PostgresState> = {
     };
   },
   start,
-  timer(run, name) {
-    if (name === 'initialized') fill(run);
+  onTimer(run, name) {
+    if (name === 'initialized') initializeData(run);
     else if (name === 'start') serve(run);
     else if (name === 'stopped') {
       serverLog(run, 'LOG', 'database system is shut down');
       run.io.exit(0);
     }
   },
-  ended: scriptEnded,
-  asked,
+  onChildExit: scriptEnded,
+  onRequest,
   stop,
 };
 
 function dataDirectory(env: Readonly<Record<string, string>>): string {
-  const usual = env['BITNAMI_APP_NAME'] === undefined ? '/var/lib/postgresql/data' : '/bitnami/postgresql/data';
-  return env['POSTGRESQL_DATA_DIR'] ?? env['PGDATA'] ?? usual;
+  const fallback = env['BITNAMI_APP_NAME'] === undefined ? '/var/lib/postgresql/data' : '/bitnami/postgresql/data';
+  return env['POSTGRESQL_DATA_DIR'] ?? env['PGDATA'] ?? fallback;
 }
 
 function serverLog(run: PostgresRun, level: string, text: string, pid = 1): void {
@@ -127,7 +127,10 @@ function start(run: PostgresRun): void {
     return;
   }
   if (io.readFile(`${directory}/PG_VERSION`) !== undefined) {
-    say(run, '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n');
+    printUnlessBitnami(
+      run,
+      '\nPostgreSQL Database directory appears to contain a database; Skipping initialization\n\n',
+    );
     bitnamiLog(run, 'Deploying PostgreSQL with persisted data...');
     state.stage = 'starting';
     io.setTimer('stage', SECOND / 2, { type: 'TIMER', name: 'start' });
@@ -144,7 +147,7 @@ function start(run: PostgresRun): void {
     return;
   }
   const major = Number.parseInt(facts.version, 10);
-  say(
+  printUnlessBitnami(
     run,
     `The files belonging to this database system will be owned by user "postgres".
 This user must also own the server process.
@@ -252,7 +255,7 @@ function open(run: PostgresRun, isTemporary: boolean): boolean {
   return true;
 }
 
-function fill(run: PostgresRun): void {
+function initializeData(run: PostgresRun): void {
   const { io, state, me } = run;
   const { directory, facts } = state;
   const { user, password, statements } = postgresContent(run);
@@ -278,7 +281,7 @@ function fill(run: PostgresRun): void {
     return;
   }
   state.store = store;
-  say(
+  printUnlessBitnami(
     run,
     `performing post-bootstrap initialization ... ok
 syncing data to disk ... ok
@@ -292,13 +295,13 @@ waiting for server to start....`,
   );
   state.stage = 'temporary';
   if (!open(run, true)) return;
-  say(run, ' done\nserver started\n');
+  printUnlessBitnami(run, ' done\nserver started\n');
   if (statements.length > 0) {
     const session = newSession(state, io, { user, from: 'localhost', account: `${user}@%`, database: 'postgres' });
     runAll(state, io, session, { statements, isForced: true });
-    say(run, 'CREATE DATABASE\n');
+    printUnlessBitnami(run, 'CREATE DATABASE\n');
   }
-  say(run, '\n\n');
+  printUnlessBitnami(run, '\n\n');
   reportContent(run);
   state.scripts.push(...initScripts(run));
   nextScript(run);
@@ -309,23 +312,23 @@ function nextScript(run: PostgresRun): void {
   const script = state.scripts.shift();
   const name = '/usr/local/bin/docker-entrypoint.sh';
   if (script === undefined) {
-    say(run, 'waiting for server to shut down....');
+    printUnlessBitnami(run, 'waiting for server to shut down....');
     io.unlisten(portOf(run));
     io.removeFile(socketOf(run));
     serverLog(run, 'LOG', 'received fast shutdown request');
     serverLog(run, 'LOG', 'database system is shut down');
-    say(run, ' done\nserver stopped\n\nPostgreSQL init process complete; ready for start up.\n\n');
+    printUnlessBitnami(run, ' done\nserver stopped\n\nPostgreSQL init process complete; ready for start up.\n\n');
     state.stage = 'starting';
     io.setTimer('stage', SECOND / 2, { type: 'TIMER', name: 'start' });
     return;
   }
   const isShell = script.endsWith('.sh');
   if (!isShell && !script.endsWith('.sql')) {
-    say(run, `${name}: ignoring ${script}\n\n`);
+    printUnlessBitnami(run, `${name}: ignoring ${script}\n\n`);
     nextScript(run);
     return;
   }
-  say(run, `${name}: running ${script}\n`);
+  printUnlessBitnami(run, `${name}: running ${script}\n`);
   const { user, database } = postgresContent(run);
   const client = `psql -v ON_ERROR_STOP=1 --username ${quoteForShell(user)} --no-password --no-psqlrc --dbname ${quoteForShell(database)} -f ${quoteForShell(script)}`;
   runLine(run, 'initdb', isShell ? `bash ${quoteForShell(script)}` : client, {
@@ -336,7 +339,7 @@ function nextScript(run: PostgresRun): void {
 
 function scriptEnded(run: PostgresRun, _process: string, exitCode: number): void {
   if (run.state.stage !== 'temporary') return;
-  say(run, '\n\n');
+  printUnlessBitnami(run, '\n\n');
   // The entrypoint stops at the first error. Whatever was created before remains.
   if (exitCode !== 0) run.io.exit(exitCode);
   else nextScript(run);
@@ -388,7 +391,7 @@ function isTrusted({ io, state }: PostgresRun, isLocal: boolean, fromIp: string)
   return false;
 }
 
-function asked(run: PostgresRun, { call, fromIp, body }: Asked): void {
+function onRequest(run: PostgresRun, { call, fromIp, body }: IncomingRequest): void {
   const { io, state, me } = run;
   const request = requestOf(io, call, body, 'postgres');
   if (request === undefined) return;

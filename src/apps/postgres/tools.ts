@@ -5,7 +5,7 @@ import { write } from '../../sh/streams.ts';
 import { fail } from '../../sh/tools/options.ts';
 import { hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { Question } from '../shared/databases/question.ts';
-import { askPostgres, postgresProblem, postgresVersion, readPostgresOptions, targetOf } from './connection.ts';
+import { postgresProblem, postgresVersion, readPostgresOptions, sendToPostgres, targetOf } from './connection.ts';
 import { pgDump } from './pg-dump.ts';
 import { psql } from './psql.ts';
 
@@ -25,7 +25,7 @@ const pgIsready: ContainerTool<{ readonly isQuiet: boolean; readonly question: Q
     }
     return {
       isQuiet: hasOption(options, 'quiet'),
-      question: askPostgres(run, targetOf(run, options, optionOf(options, 'database')), { statements: [] }),
+      question: sendToPostgres(run, targetOf(run, options, optionOf(options, 'database')), { statements: [] }),
     };
   },
   go(run, { isQuiet, question }) {
@@ -70,7 +70,9 @@ function script(
       const text = statement(hasOption(options, 'lenient') ? `IF EXISTS ${name}` : name, run);
       return {
         tool,
-        question: askPostgres(run, target, { statements: [owner === undefined ? text : `${text} OWNER "${owner}"`] }),
+        question: sendToPostgres(run, target, {
+          statements: [owner === undefined ? text : `${text} OWNER "${owner}"`],
+        }),
       };
     },
     go(run, { question }) {

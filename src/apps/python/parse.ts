@@ -3,6 +3,7 @@
 import { deepFreeze } from '../../kernel/clone.ts';
 import { memoByText } from '../../lib/memo.ts';
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type Expression =
   | { readonly k: 'value'; readonly value: string | number | boolean | null }
   | { readonly k: 'name'; readonly name: string }
@@ -13,9 +14,15 @@ export type Expression =
   | { readonly k: 'binary'; readonly sign: string; readonly left: Expression; readonly right: Expression }
   | { readonly k: 'member'; readonly of: Expression; readonly name: string }
   | { readonly k: 'item'; readonly of: Expression; readonly at: Expression }
-  | { readonly k: 'call'; readonly of: Expression; readonly args: readonly Expression[]; readonly named: Named };
-type Named = Readonly<Record<string, Expression>>;
+  | {
+      readonly k: 'call';
+      readonly of: Expression;
+      readonly args: readonly Expression[];
+      readonly named: KeywordArguments;
+    };
+type KeywordArguments = Readonly<Record<string, Expression>>;
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type Statement = { readonly line: number } & (
   | { readonly k: 'do'; readonly value: Expression }
   | { readonly k: 'set'; readonly name: string; readonly sign: string; readonly value: Expression }
@@ -38,7 +45,7 @@ interface Token {
   readonly line: number;
 }
 
-class NotKnown extends Error {
+class UnsupportedSyntax extends Error {
   readonly line: number;
   constructor(line: number) {
     super();
@@ -52,7 +59,7 @@ export const parsePython = memoByText(256, (text): ParseResult => {
     const parser = createParser(tokensOf(text));
     return { ok: true, block: deepFreeze(parser.block('end')) };
   } catch (problem) {
-    if (problem instanceof NotKnown) return { ok: false, line: problem.line };
+    if (problem instanceof UnsupportedSyntax) return { ok: false, line: problem.line };
     throw problem;
   }
 });
@@ -82,12 +89,12 @@ function tokensOf(text: string): Token[] {
           indents.pop();
           push('out');
         }
-        if (depth !== indents.at(-1)) throw new NotKnown(line);
+        if (depth !== indents.at(-1)) throw new UnsupportedSyntax(line);
       }
       isNewLine = false;
     }
     const match = TOKEN.exec(source);
-    if (match === null) throw new NotKnown(line);
+    if (match === null) throw new UnsupportedSyntax(line);
     const [whole, prefix = '', quoted, number, name, sign, end] = match;
     if (quoted !== undefined) push(/f/i.test(prefix) ? 'format' : 'text', textOf(quoted, /r/i.test(prefix)));
     else if (number !== undefined) push('number', number.replaceAll('_', ''));
@@ -131,15 +138,15 @@ const KEYWORDS = new Set(
   ),
 );
 /** Maximum nesting of expressions and blocks. */
-const DEEPEST = 60;
+const MAX_DEPTH = 60;
 /** Maximum length of a chain such as `1 + 1 + …`, which is evaluated recursively. */
-const LONGEST = 500;
+const MAX_LENGTH = 500;
 
 function createParser(tokens: readonly Token[]) {
   let at = 0;
   let depth = 0;
   const fail = (): never => {
-    throw new NotKnown(tokens[at]?.line ?? 0);
+    throw new UnsupportedSyntax(tokens[at]?.line ?? 0);
   };
   const peek = () => tokens[at]!;
   const is = (text: string) => (peek().kind === 'sign' || peek().kind === 'name') && peek().text === text;
@@ -153,7 +160,7 @@ function createParser(tokens: readonly Token[]) {
   };
 
   function deeper<T>(parse: () => T): T {
-    if (++depth > DEEPEST) fail();
+    if (++depth > MAX_DEPTH) fail();
     const parsed = parse();
     depth--;
     return parsed;
@@ -168,8 +175,8 @@ function createParser(tokens: readonly Token[]) {
       expect('else');
       const other = expression();
       const chosen: Expression = { k: 'binary', sign: 'and', left: test, right: { k: 'list', items: [value] } };
-      const either: Expression = { k: 'binary', sign: 'or', left: chosen, right: { k: 'list', items: [other] } };
-      return { k: 'item', of: either, at: { k: 'value', value: 0 } };
+      const firstTrue: Expression = { k: 'binary', sign: 'or', left: chosen, right: { k: 'list', items: [other] } };
+      return { k: 'item', of: firstTrue, at: { k: 'value', value: 0 } };
     });
   }
 
@@ -179,7 +186,7 @@ function createParser(tokens: readonly Token[]) {
     if (index === 2 && take('not')) return { k: 'unary', sign: 'not', of: deeper(() => level(2)) };
     let left = level(index + 1);
     for (let length = 0; ; length++) {
-      if (length > LONGEST) fail();
+      if (length > MAX_LENGTH) fail();
       const { text } = peek();
       const isNotIn = index === 2 && is('not') && tokens[at + 1]?.text === 'in';
       if (isNotIn) at += 2;
@@ -195,7 +202,7 @@ function createParser(tokens: readonly Token[]) {
     if (take('-')) return { k: 'unary', sign: '-', of: deeper(unary) };
     let value = atom();
     for (let length = 0; ; length++) {
-      if (length > LONGEST) fail();
+      if (length > MAX_LENGTH) fail();
       if (take('.')) value = { k: 'member', of: value, name: name() };
       else if (take('[')) {
         value = { k: 'item', of: value, at: expression() };
@@ -205,7 +212,7 @@ function createParser(tokens: readonly Token[]) {
     }
   }
 
-  function callArguments(): { args: Expression[]; named: Named } {
+  function callArguments(): { args: Expression[]; named: KeywordArguments } {
     const args: Expression[] = [];
     const named: Record<string, Expression> = {};
     while (!take(')')) {
@@ -259,7 +266,7 @@ function createParser(tokens: readonly Token[]) {
       if (!/^\{.+\}$/.test(part)) return { k: 'value', value: part };
       const inner = deeper(() => parsePython(part.slice(1, -1)));
       const only = inner.ok && inner.block.length === 1 ? inner.block[0] : undefined;
-      if (only?.k !== 'do') throw new NotKnown(line);
+      if (only?.k !== 'do') throw new UnsupportedSyntax(line);
       return only.value;
     });
   }

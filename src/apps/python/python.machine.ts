@@ -94,8 +94,8 @@ function start(me: PythonMemory, io: Io, text: string): void {
 
 function run(me: PythonMemory, io: Io): void {
   const outcome = runPython(me.script, (text, isError) => print(me, io, text, isError));
-  io.spin(outcome.k === 'goes on' ? 1 : 0);
-  switch (outcome.k) {
+  io.spin(outcome.kind === 'goes on' ? 1 : 0);
+  switch (outcome.kind) {
     case 'sleeps':
       io.setTimer('go on', Math.min(outcome.seconds, 1e9) * SECOND, { type: 'GO_ON' });
       return;

@@ -18,34 +18,34 @@ export interface Script {
   readonly args: readonly string[];
 }
 
-export type Outcome =
-  | { readonly k: 'sleeps'; readonly seconds: number }
-  | { readonly k: 'ends'; readonly status: number; readonly error: string }
+export type ScriptOutcome =
+  | { readonly kind: 'sleeps'; readonly seconds: number }
+  | { readonly kind: 'ends'; readonly status: number; readonly error: string }
   /** The limit of steps is reached; the script continues later. */
-  | { readonly k: 'goes on' }
-  | { readonly k: 'fills memory' }
-  | { readonly k: 'not simulated'; readonly line: number };
+  | { readonly kind: 'goes on' }
+  | { readonly kind: 'fills memory' }
+  | { readonly kind: 'not simulated'; readonly line: number };
 
 type Print = (text: string, isError: boolean) => void;
 
 /** Thrown to stop the evaluation. */
 class Stop extends Error {
-  readonly outcome: Outcome;
-  constructor(outcome: Outcome) {
+  readonly outcome: ScriptOutcome;
+  constructor(outcome: ScriptOutcome) {
     super();
     this.outcome = outcome;
   }
 }
 
 const STEPS = 500;
-const LONGEST = 5_000_000;
+const MAX_LENGTH = 5_000_000;
 
-export function runPython(script: Script, print: Print): Outcome {
+export function runPython(script: Script, print: Print): ScriptOutcome {
   let line = 0;
   try {
     for (let step = 0; step < STEPS; step++) {
       const frame = script.frames.at(-1);
-      if (frame === undefined) return { k: 'ends', status: 0, error: '' };
+      if (frame === undefined) return { kind: 'ends', status: 0, error: '' };
       const statement = frame.block[frame.at++];
       if (statement === undefined) endBlock(script);
       else {
@@ -53,12 +53,12 @@ export function runPython(script: Script, print: Print): Outcome {
         execute(script, statement, print);
       }
     }
-    return { k: 'goes on' };
+    return { kind: 'goes on' };
   } catch (problem) {
     if (!(problem instanceof Stop)) throw problem;
     const { outcome } = problem;
-    if (outcome.k === 'not simulated') return { k: 'not simulated', line };
-    if (outcome.k !== 'ends' || outcome.error === '') return outcome;
+    if (outcome.kind === 'not simulated') return { kind: 'not simulated', line };
+    if (outcome.kind !== 'ends' || outcome.error === '') return outcome;
     const trace = `Traceback (most recent call last):\n  File "<string>", line ${line}, in <module>\n`;
     return { ...outcome, error: trace + outcome.error };
   }
@@ -151,11 +151,11 @@ function leaveLoop(script: Script, how: 'break' | 'continue'): void {
 }
 
 function raise(error: string): never {
-  throw new Stop({ k: 'ends', status: 1, error });
+  throw new Stop({ kind: 'ends', status: 1, error });
 }
 
 function notSimulated(): never {
-  throw new Stop({ k: 'not simulated', line: 0 });
+  throw new Stop({ kind: 'not simulated', line: 0 });
 }
 
 function evaluate(script: Script, expression: Expression, print: Print): Value {
@@ -221,10 +221,10 @@ function call(script: Script, { of, args: given, named }: Extract<Expression, { 
     case 'quit':
     case 'os._exit': {
       if (typeof first === 'string') print(`${first}\n`, true);
-      throw new Stop({ k: 'ends', status: typeof first === 'string' ? 1 : Number(first) & 255, error: '' });
+      throw new Stop({ kind: 'ends', status: typeof first === 'string' ? 1 : Number(first) & 255, error: '' });
     }
     case 'time.sleep':
-      throw new Stop({ k: 'sleeps', seconds: Math.max(0, Number(first)) });
+      throw new Stop({ kind: 'sleeps', seconds: Math.max(0, Number(first)) });
     case 'os.environ.get':
     case 'os.getenv':
       return script.env[textOf(first)] ?? second ?? null;
@@ -276,7 +276,7 @@ function calculate(sign: string, left: Value, right: Value): Value {
   }
   const isText = typeof left === 'string';
   if (sign === '*' && isText && typeof right === 'number') {
-    if (left.length * right > LONGEST) throw new Stop({ k: 'fills memory' });
+    if (left.length * right > MAX_LENGTH) throw new Stop({ kind: 'fills memory' });
     return left.repeat(Math.max(0, right));
   }
   if (sign === '%' && isText) return notSimulated();
@@ -308,7 +308,7 @@ function calculate(sign: string, left: Value, right: Value): Value {
 }
 
 function bounded(text: string): string {
-  if (text.length > LONGEST) throw new Stop({ k: 'fills memory' });
+  if (text.length > MAX_LENGTH) throw new Stop({ kind: 'fills memory' });
   return text;
 }
 

@@ -20,9 +20,10 @@ export interface Replication {
   readonly followers: Set<number>;
 }
 
-/** Strings, lists (arrays), sets (Set) and hashes (Map). */
+/** Strings, lists (arrays), sets (Set) and hashes (Map). Tagged by `k`, because saved sessions contain it. */
 export type RedisValue = string | string[] | Set<string> | Map<string, string>;
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type RedisReply =
   | { readonly k: 'status'; readonly text: string }
   | { readonly k: 'error'; readonly text: string }
@@ -87,8 +88,8 @@ export function runRedis(store: RedisStore, argv: readonly string[], nowMs: numb
   }
 }
 
-type Run = (store: RedisStore, args: readonly string[], nowMs: number) => RedisReply;
-const MANY = Number.POSITIVE_INFINITY;
+type RedisCommand = (store: RedisStore, args: readonly string[], nowMs: number) => RedisReply;
+const UNLIMITED = Number.POSITIVE_INFINITY;
 
 function put(store: RedisStore, key: string, value: RedisValue, expiresAtMs = Number.MAX_VALUE): void {
   store.values.set(key, { value, expiresAtMs });
@@ -119,7 +120,7 @@ const hashAt = (store: RedisStore, key: string) =>
   ofKind(store, key, (value): value is Map<string, string> => value instanceof Map, new Map<string, string>());
 
 /** Stores a changed value. An empty one is deleted. */
-function keep(store: RedisStore, key: string, value: string[] | Set<string> | Map<string, string>): void {
+function storeOrDelete(store: RedisStore, key: string, value: string[] | Set<string> | Map<string, string>): void {
   const size = Array.isArray(value) ? value.length : value.size;
   if (size === 0) store.values.delete(key);
   else put(store, key, value, store.values.get(key)?.expiresAtMs);
@@ -133,7 +134,7 @@ function add(store: RedisStore, key: string, amount: string): RedisReply {
   return number(sum);
 }
 
-const set: Run = (store, [key = '', value = '', ...options], nowMs) => {
+const set: RedisCommand = (store, [key = '', value = '', ...options], nowMs) => {
   let expiresAtMs = Number.MAX_VALUE;
   for (let i = 0; i < options.length; i++) {
     const option = options[i]!.toUpperCase();
@@ -148,17 +149,17 @@ const set: Run = (store, [key = '', value = '', ...options], nowMs) => {
   return OK;
 };
 
-const range: Run = (store, [key = '', from, to]) => {
+const range: RedisCommand = (store, [key = '', from, to]) => {
   const items = listAt(store, key);
   const at = (index: string | undefined) => (Number(index) < 0 ? items.length + Number(index) : Number(index));
   if (Number.isNaN(at(from)) || Number.isNaN(at(to))) return NOT_AN_INTEGER;
   return list(items.slice(Math.max(0, at(from)), at(to) + 1));
 };
 
-const config: Run = (store, [action = '', name = '', value = '']) => {
+const config: RedisCommand = (store, [action = '', name = '', value = '']) => {
   switch (action.toLowerCase()) {
     case 'get': {
-      return list([...store.settings].filter(([key]) => fits(name.toLowerCase(), key)).flat());
+      return list([...store.settings].filter(([key]) => matchesPattern(name.toLowerCase(), key)).flat());
     }
     case 'set':
       if (!store.settings.has(name))
@@ -172,7 +173,7 @@ const config: Run = (store, [action = '', name = '', value = '']) => {
   }
 };
 
-const info: Run = ({ values, version, settings, replication }) =>
+const info: RedisCommand = ({ values, version, settings, replication }) =>
   text(
     `# Server\r\nredis_version:${version}\r\nredis_mode:standalone\r\nos:Linux x86_64\r\ntcp_port:${settings.get('port')}\r\n\r\n# Memory\r\nmaxmemory:${settings.get('maxmemory')}\r\nmaxmemory_policy:${settings.get('maxmemory-policy')}\r\n\r\n# Replication\r\n${replicationInfo(replication)}connected_slaves:${replication.followers.size}\r\n\r\n# Keyspace\r\n${values.size === 0 ? '' : `db0:keys=${values.size},expires=0,avg_ttl=0\r\n`}`.replaceAll(
       '\r',
@@ -189,11 +190,11 @@ function replicationInfo({ leader, isUp }: Replication): string {
 function pop(store: RedisStore, key: string, first: boolean): RedisReply {
   const items = [...listAt(store, key)];
   const item = first ? items.shift() : items.pop();
-  if (item !== undefined) keep(store, key, items);
+  if (item !== undefined) storeOrDelete(store, key, items);
   return text(item);
 }
 
-const flush: Run = ({ values }) => {
+const flush: RedisCommand = ({ values }) => {
   values.clear();
   return OK;
 };
@@ -205,7 +206,7 @@ const typeOf = (value: RedisValue | undefined): string => {
 };
 
 /** Command → minimum and maximum number of arguments, and its implementation. */
-const COMMANDS: Readonly<Record<string, readonly [number, number, Run]>> = {
+const COMMANDS: Readonly<Record<string, readonly [number, number, RedisCommand]>> = {
   append: [
     2,
     2,
@@ -227,9 +228,9 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, Run]>> = {
   dbsize: [0, 0, ({ values }) => number(values.size)],
   decr: [1, 1, (store, [key = '']) => add(store, key, '-1')],
   decrby: [2, 2, (store, [key = '', by = '']) => add(store, key, String(-Number(by)))],
-  del: [1, MANY, ({ values }, keys) => number(keys.filter((key) => values.delete(key)).length)],
+  del: [1, UNLIMITED, ({ values }, keys) => number(keys.filter((key) => values.delete(key)).length)],
   echo: [1, 1, (_store, [said]) => text(said)],
-  exists: [1, MANY, ({ values }, keys) => number(keys.filter((key) => values.has(key)).length)],
+  exists: [1, UNLIMITED, ({ values }, keys) => number(keys.filter((key) => values.has(key)).length)],
   expire: [
     2,
     3,
@@ -244,11 +245,11 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, Run]>> = {
   get: [1, 1, (store, [key = '']) => text(textAt(store, key))],
   hdel: [
     2,
-    MANY,
+    UNLIMITED,
     (store, [key = '', ...fields]) => {
       const hash = new Map(hashAt(store, key));
       const gone = fields.filter((field) => hash.delete(field)).length;
-      keep(store, key, hash);
+      storeOrDelete(store, key, hash);
       return number(gone);
     },
   ],
@@ -256,51 +257,51 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, Run]>> = {
   hgetall: [1, 1, (store, [key = '']) => list([...hashAt(store, key)].flat())],
   hset: [
     3,
-    MANY,
+    UNLIMITED,
     (store, [key = '', ...pairs]) => {
       if (pairs.length % 2 !== 0) return error("ERR wrong number of arguments for 'hset' command");
       const hash = new Map(hashAt(store, key));
       const before = hash.size;
       for (let i = 0; i < pairs.length; i += 2) hash.set(pairs[i]!, pairs[i + 1]!);
-      keep(store, key, hash);
+      storeOrDelete(store, key, hash);
       return number(hash.size - before);
     },
   ],
   incr: [1, 1, (store, [key = '']) => add(store, key, '1')],
   incrby: [2, 2, (store, [key = '', by = '']) => add(store, key, by)],
-  info: [0, MANY, info],
-  keys: [1, 1, ({ values }, [pattern = '']) => list([...values.keys()].filter((key) => fits(pattern, key)))],
+  info: [0, UNLIMITED, info],
+  keys: [1, 1, ({ values }, [pattern = '']) => list([...values.keys()].filter((key) => matchesPattern(pattern, key)))],
   llen: [1, 1, (store, [key = '']) => number(listAt(store, key).length)],
   lpop: [1, 1, (store, [key = '']) => pop(store, key, true)],
   lpush: [
     2,
-    MANY,
+    UNLIMITED,
     (store, [key = '', ...items]) => {
       const all = [...items.toReversed(), ...listAt(store, key)];
-      keep(store, key, all);
+      storeOrDelete(store, key, all);
       return number(all.length);
     },
   ],
   lrange: [3, 3, range],
-  mget: [1, MANY, (store, keys) => list(keys.map((key) => textAt(store, key) ?? ''))],
+  mget: [1, UNLIMITED, (store, keys) => list(keys.map((key) => textAt(store, key) ?? ''))],
   ping: [0, 1, (_store, [said]) => (said === undefined ? status('PONG') : text(said))],
   rpop: [1, 1, (store, [key = '']) => pop(store, key, false)],
   rpush: [
     2,
-    MANY,
+    UNLIMITED,
     (store, [key = '', ...items]) => {
       const all = [...listAt(store, key), ...items];
-      keep(store, key, all);
+      storeOrDelete(store, key, all);
       return number(all.length);
     },
   ],
   sadd: [
     2,
-    MANY,
+    UNLIMITED,
     (store, [key = '', ...items]) => {
       const before = setAt(store, key);
       const all = new Set([...before, ...items]);
-      keep(store, key, all);
+      storeOrDelete(store, key, all);
       return number(all.size - before.size);
     },
   ],
@@ -315,7 +316,7 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, Run]>> = {
   bgsave: [0, 1, () => status('Background saving started')],
   save: [0, 0, () => OK],
   select: [1, 1, () => OK],
-  set: [2, MANY, set],
+  set: [2, UNLIMITED, set],
   smembers: [1, 1, (store, [key = '']) => list(setAt(store, key))],
   ttl: [
     1,
@@ -329,7 +330,7 @@ const COMMANDS: Readonly<Record<string, readonly [number, number, Run]>> = {
 };
 
 /** Matches a pattern with `*` and `?`. Takes at most time proportional to the product of both lengths. */
-function fits(pattern: string, key: string): boolean {
+function matchesPattern(pattern: string, key: string): boolean {
   let [at, i, star, from] = [0, 0, -1, 0];
   while (i < key.length) {
     if (pattern[at] === '*') {

@@ -23,13 +23,13 @@ import {
   showReply,
 } from './commands.ts';
 import {
+  applyFromLeader,
   changesData,
   connectToLeader,
-  heardFromLeader,
   lostLeader,
+  propagate,
   replicaOf,
   startFollower,
-  tellFollowers,
 } from './replication.ts';
 
 /** A request of a client. */
@@ -60,7 +60,7 @@ const redisServerMachine = plainServer<ServerMemory, ServerEvent>({
   start: ({ context: { me, io } }) => start(me, io),
   on: {
     REQUEST: ({ context: { me, io }, event }) => answer(me.store, io, event),
-    STREAM: ({ context: { me, io }, event }) => heardFromLeader(me.store, io, loggerOf(io), event.item),
+    STREAM: ({ context: { me, io }, event }) => applyFromLeader(me.store, io, loggerOf(io), event.item),
     REPLY: ({ context: { me, io }, event: { ok, error = '' } }) => lostLeader(me.store, io, loggerOf(io), ok, error),
     RECONNECT: ({ context: { me, io } }) => connectToLeader(me.store, io, loggerOf(io)),
     SIGTERM: ({ context: { me, io } }) => stop(me.store, io),
@@ -177,7 +177,7 @@ function originalCommand({ renamed }: RedisStore, [name = '', ...words]: readonl
 
 function answer(store: RedisStore, io: Io, { call, fromIp, body }: EventOf<ServerEvent, 'REQUEST'>): void {
   if (isRawText(body)) {
-    io.reply(call, converse(store, io, body.text));
+    io.reply(call, runInline(store, io, body.text));
     return;
   }
   const { redis, password = '' } = body;
@@ -205,12 +205,12 @@ function runCommand(store: RedisStore, io: Io, typed: readonly string[], passwor
   if (isWrite && store.replication.leader !== '')
     return { k: 'error', text: "READONLY You can't write against a read only replica." };
   const reply = runRedis(store, command, io.wallMs());
-  if (isWrite && reply.k !== 'error') tellFollowers(store, io, [command]);
+  if (isWrite && reply.k !== 'error') propagate(store, io, [command]);
   return reply;
 }
 
 /** Runs inline commands, one per line, as typed into `nc`. */
-function converse(store: RedisStore, io: Io, text: string): RawText {
+function runInline(store: RedisStore, io: Io, text: string): RawText {
   let password = '';
   let answer = '';
   for (const command of text.split(/\r?\n/).map(wordsOf)) {
@@ -323,7 +323,7 @@ const redisClientMachine = plainServer<ClientMemory, ClientEvent>({
 
 function begin(me: ClientMemory, io: Io): void {
   const { options } = me;
-  const other = [...options.keys()].find((option) => !VALUED.includes(option) && !SWITCHES.includes(option));
+  const other = [...options.keys()].find((option) => !WITH_VALUE.includes(option) && !SWITCHES.includes(option));
   const repeats = options.get('-r') ?? '1';
   const isCount = /^\d+$/.test(repeats) && Number(repeats) * me.commands.length <= MOST_REPEATS;
   const refused = other ?? (options.has('-r') && !isCount ? `-r ${repeats}` : undefined);
@@ -334,10 +334,10 @@ function begin(me: ClientMemory, io: Io): void {
   }
   for (const command of me.commands.splice(0))
     for (let count = 0; count < Number(repeats); count++) me.commands.push(command);
-  askNext(me, io);
+  sendNext(me, io);
 }
 
-function askNext(me: ClientMemory, io: Io): void {
+function sendNext(me: ClientMemory, io: Io): void {
   const command = me.commands.shift();
   if (command === undefined && me.isTyped) prompt(me, io, `${me.host}:${me.port}> `);
   else if (command === undefined) io.exit(0);
@@ -355,7 +355,7 @@ function onLine({ context: { me, io }, event: { text } }: Args<'STDIN'>): void {
   if (/^(quit|exit)$/i.test(words[0] ?? '')) io.exit(0);
   else {
     if (words.length > 0) me.commands.push(words);
-    askNext(me, io);
+    sendNext(me, io);
   }
 }
 
@@ -369,7 +369,7 @@ function onReply({ context: { me, io }, event: { ok, body, error } }: Args<'REPL
       return;
     }
     print(me, io, 'stdout', isRaw ? printReply(body) : showReply(body));
-    askNext(me, io);
+    sendNext(me, io);
     return;
   }
   const why = /no such host/.test(error)
@@ -388,14 +388,15 @@ function print({ config }: ClientMemory, io: Io, stream: 'stdout' | 'stderr', te
 }
 
 /** The options that are simulated. The server has one database and one user, and is never a part of a cluster (`-c`). */
-const VALUED = ['-h', '-p', '-a', '--pass', '-n', '--user', '-r'];
+const WITH_VALUE = ['-h', '-p', '-a', '--pass', '-n', '--user', '-r'];
 const SWITCHES = ['--raw', '--no-raw', '--no-auth-warning', '-e', '-c', '-2', '-4'];
 const MOST_REPEATS = 100_000;
 
 function readArguments(args: readonly string[]): { options: Map<string, string>; command: string[] } {
   const options = new Map<string, string>();
   let at = 0;
-  for (; args[at]?.startsWith('-'); at++) options.set(args[at]!, VALUED.includes(args[at]!) ? (args[++at] ?? '') : '');
+  for (; args[at]?.startsWith('-'); at++)
+    options.set(args[at]!, WITH_VALUE.includes(args[at]!) ? (args[++at] ?? '') : '');
   return { options, command: args.slice(at) };
 }
 

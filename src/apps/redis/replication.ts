@@ -36,12 +36,12 @@ export function connectToLeader(
   log('S', `* Connecting to MASTER ${replication.leader}`);
   log('S', '* MASTER <-> REPLICA sync started');
   const password = settings.get('masterauth') ?? '';
-  const asked = { redis: ['PSYNC', '?', '-1'], password };
-  replication.call = io.request(replication.leader, asked, { tag: LEADER, timeoutMs: 0 });
+  const request = { redis: ['PSYNC', '?', '-1'], password };
+  replication.call = io.request(replication.leader, request, { tag: LEADER, timeoutMs: 0 });
 }
 
 /** Applies commands from the leader: first the copy of its data, then its changes. */
-export function heardFromLeader(store: RedisStore, io: Io, log: Log, commands: readonly (readonly string[])[]): void {
+export function applyFromLeader(store: RedisStore, io: Io, log: Log, commands: readonly (readonly string[])[]): void {
   if (!store.replication.isUp) {
     store.values.clear();
     store.replication.isUp = true;
@@ -49,7 +49,7 @@ export function heardFromLeader(store: RedisStore, io: Io, log: Log, commands: r
     log('S', '* MASTER <-> REPLICA sync: Finished with success');
   }
   for (const command of commands) runRedis(store, command, io.wallMs());
-  tellFollowers(store, io, commands);
+  propagate(store, io, commands);
 }
 
 /** The connection to the leader failed or was closed. */
@@ -70,7 +70,7 @@ export function startFollower(store: RedisStore, io: Io, log: Log, call: CallId,
   log('M', `* Synchronization with replica ${fromIp}:6379 succeeded`);
 }
 
-export function tellFollowers({ replication }: RedisStore, io: Io, commands: readonly (readonly string[])[]): void {
+export function propagate({ replication }: RedisStore, io: Io, commands: readonly (readonly string[])[]): void {
   for (const call of replication.followers) {
     if (io.isOpen(call)) io.push(call, commands);
     else replication.followers.delete(call);

@@ -10,20 +10,20 @@ const TIMEOUT_MS = 10_000;
 const PORTS = { mysql: 3306, postgres: 5432, redis: 6379, tcp: 80 } as const;
 
 /** A server with the variables in its data replaced. */
-export interface Wanted extends UsedServer {
+export interface Backend extends UsedServer {
   readonly host: string;
   readonly port: number;
 }
 
 /** Result of a request. */
-export interface Outcome {
+export interface BackendResult {
   readonly ok: boolean;
   readonly body?: unknown;
   readonly error?: string | undefined;
 }
 
 /** @returns undefined if no host is configured, so that the program does not need the server */
-export function wantedServer(used: UsedServer, fill: (text: string) => string): Wanted | undefined {
+export function backendOf(used: UsedServer, fill: (text: string) => string): Backend | undefined {
   const { at, user, password, database } = used;
   const [, host = '', port = ''] = /^(?:[\w:+]+:\/\/)?(?:[^@/]*@)?([^:/]*)(?::(\d+))?/.exec(fill(at)) ?? [];
   if (host === '') return undefined;
@@ -38,8 +38,8 @@ export function wantedServer(used: UsedServer, fill: (text: string) => string): 
 }
 
 /** Contacts the server. The result arrives as a REPLY. */
-export function askServer(io: Io, wanted: Wanted, tag: unknown): void {
-  const { protocol, host, port, user = '', password, database = '' } = wanted;
+export function contactBackend(io: Io, backend: Backend, tag: unknown): void {
+  const { protocol, host, port, user = '', password, database = '' } = backend;
   const address = `${host}:${port}`;
   const options = { tag, timeoutMs: TIMEOUT_MS };
   if (protocol === 'tcp') io.request(address, { text: '' } satisfies RawText, options);
@@ -61,20 +61,20 @@ export function askServer(io: Io, wanted: Wanted, tag: unknown): void {
 }
 
 /** @returns the client's error message; undefined if the server works */
-export function problemWith(wanted: Wanted, { ok, body, error = '' }: Outcome): string | undefined {
+export function problemWith(backend: Backend, { ok, body, error = '' }: BackendResult): string | undefined {
   // The server is a stand-in, which accepts connections but does not speak its protocol.
   if (!ok && error.includes('malformed')) return undefined;
-  if (!ok) return noConnection(wanted, error);
+  if (!ok) return connectionErrorText(backend, error);
   if (isRedisError(body)) return body.text;
-  return isDatabaseReply(body) && body.k === 'refused' ? refusal(wanted, body.error) : undefined;
+  return isDatabaseReply(body) && body.k === 'refused' ? loginErrorText(backend, body.error) : undefined;
 }
 
 function isRedisError(body: unknown): body is { readonly k: 'error'; readonly text: string } {
   return isRecord(body) && body['k'] === 'error';
 }
 
-function refusal(
-  { protocol, client, host, port }: Wanted,
+function loginErrorText(
+  { protocol, client, host, port }: Backend,
   { code, state, text }: { readonly code: number; readonly state: string; readonly text: string },
 ): string {
   const isMysql = protocol === 'mysql';
@@ -92,7 +92,7 @@ function refusal(
   }
 }
 
-function noConnection({ protocol, client, host, port }: Wanted, error: string): string {
+function connectionErrorText({ protocol, client, host, port }: Backend, error: string): string {
   const why = /no such host|lookup/.test(error) ? 'unknown' : /refused|reset|EOF/.test(error) ? 'refused' : 'timeout';
   const words = {
     unknown: 'Name or service not known',

@@ -1,10 +1,10 @@
 /** Parses arguments like programs built with cobra. */
 import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { scanFlags } from '../../lib/flags/scan.ts';
-import { end, type Run } from './server.ts';
+import { end, type ServerRun } from './server.ts';
 
 /** @returns undefined after printing an error and exiting */
-export function cobraFlags(run: Run, table: FlagTable, args = run.me.args): ParsedFlags | undefined {
+export function cobraFlags(run: ServerRun, table: FlagTable, args = run.me.args): ParsedFlags | undefined {
   const result = parseFlags(table, args);
   if (result.ok) return result.flags;
   end(run, 1, `Error: ${result.error}`);

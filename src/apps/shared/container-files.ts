@@ -9,7 +9,7 @@ import type { ContainerContext } from '../../linux/container/container-run.ts';
 import { workingDirectory } from '../../linux/container/tools/container-image.ts';
 import { absolute, allows, changeNode, type FileInfo, listNames, readText, stat, writeFile } from '../../sh/files.ts';
 import { newShellMemory, newTask } from '../../sh/task.ts';
-import type { Run } from './server.ts';
+import type { ServerRun } from './server.ts';
 
 export interface ContainerFiles {
   /** @returns undefined if the file does not exist */
@@ -28,7 +28,7 @@ export interface ContainerFiles {
 }
 
 export function containerFiles(
-  run: Pick<Run, 'io'> & { readonly me: Pick<Run['me'], 'config' | 'env'> },
+  run: Pick<ServerRun, 'io'> & { readonly me: Pick<ServerRun['me'], 'config' | 'env'> },
 ): ContainerFiles {
   const own = shellRun(run);
   return {

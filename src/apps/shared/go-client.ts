@@ -19,10 +19,10 @@ export type GetResult =
 
 export function getResult({ ok, body, error }: ReplyEvent<unknown, AppResponse>, url: string): GetResult {
   if (ok) return { ok: true, status: body.status, body: body.body };
-  const isLate = /timeout|deadline/.test(error);
+  const isTimeout = /timeout|deadline/.test(error);
   return {
     ok: false,
-    error: `Get "${url}": ${error}${isLate ? ' (Client.Timeout exceeded while awaiting headers)' : ''}`,
+    error: `Get "${url}": ${error}${isTimeout ? ' (Client.Timeout exceeded while awaiting headers)' : ''}`,
   };
 }
 

@@ -5,10 +5,19 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type AppRequest, type AppResponse, statusText } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
-import { type Asked, end, httpRequestOf, isProbe, print, type Run, replyAfter, type Server } from './server.ts';
+import {
+  end,
+  httpRequestOf,
+  type IncomingRequest,
+  isProbe,
+  print,
+  replyAfter,
+  type Server,
+  type ServerRun,
+} from './server.ts';
 
 /** A request, with the parts that handlers need. */
-export interface Visit {
+export interface HttpCall {
   readonly call: CallId;
   readonly request: AppRequest;
   /** Decoded path without the query: `/status/404`. */
@@ -20,16 +29,19 @@ export interface Visit {
   readonly port: number;
 }
 
-export interface Answer extends Partial<AppResponse> {
+export interface HandlerResponse extends Partial<AppResponse> {
   readonly delayUs?: number;
 }
 
 /** Routes of `http.ServeMux`: `/` matches every path, one that ends in a slash everything below it. */
 export type Routes<State extends object = object> = Readonly<
-  Record<string, (run: Run<State>, visit: Visit) => Answer | undefined>
+  Record<string, (run: ServerRun<State>, httpCall: HttpCall) => HandlerResponse | undefined>
 >;
 
-export function visitOf(request: AppRequest, { call, fromIp, port }: Pick<Asked, 'call' | 'fromIp' | 'port'>): Visit {
+export function httpCallOf(
+  request: AppRequest,
+  { call, fromIp, port }: Pick<IncomingRequest, 'call' | 'fromIp' | 'port'>,
+): HttpCall {
   const [, path = '/', query = ''] = /^([^?]*)\??(.*)$/s.exec(request.path) ?? [];
   const type = headerOf(request, 'Content-Type') ?? 'application/x-www-form-urlencoded';
   const isForm = request.method !== 'GET' && type.startsWith('application/x-www-form-urlencoded');
@@ -61,41 +73,45 @@ export function routeFor<Handler>(routes: Readonly<Record<string, Handler>>, pat
 }
 
 /** Responds with the result of the matching handler. A handler that returns nothing responds itself. */
-export function serveRoutes<State extends object>(run: Run<State>, asked: Asked, routes: Routes<State>): void {
-  const request = httpRequestOf(run, asked);
+export function serveRoutes<State extends object>(
+  run: ServerRun<State>,
+  incoming: IncomingRequest,
+  routes: Routes<State>,
+): void {
+  const request = httpRequestOf(run, incoming);
   if (request === undefined) return;
-  const visit = visitOf(request, asked);
-  const handler = routeFor(routes, visit.path);
-  const answer = handler === undefined ? httpError('404 page not found', 404) : handler(run, visit);
-  if (answer !== undefined) replyAfter(run, asked.call, responseOf(run.io, answer), answer.delayUs ?? 0);
+  const httpCall = httpCallOf(request, incoming);
+  const handler = routeFor(routes, httpCall.path);
+  const answer = handler === undefined ? httpError('404 page not found', 404) : handler(run, httpCall);
+  if (answer !== undefined) replyAfter(run, incoming.call, responseOf(run.io, answer), answer.delayUs ?? 0);
 }
 
 /** Adds the default headers of net/http. */
-export function responseOf(io: Io, { status = 200, headers, body = '' }: Answer): AppResponse {
-  const type = body === '' ? {} : { 'Content-Type': sniffed(body) };
+export function responseOf(io: Io, { status = 200, headers, body = '' }: HandlerResponse): AppResponse {
+  const type = body === '' ? {} : { 'Content-Type': detectContentType(body) };
   const date = `${formatDate(io.wallMs(), '%a, %d %b %Y %T')} GMT`;
   return { status, headers: { ...type, Date: date, ...headers }, body };
 }
 
 /** Guesses the content type like `http.DetectContentType`. */
-function sniffed(body: string): string {
+function detectContentType(body: string): string {
   return /^\s*<(!DOCTYPE HTML|HTML|HEAD|SCRIPT|IFRAME|H1|DIV|TITLE|BODY|A|P|BR)[\s>]/i.test(body)
     ? 'text/html; charset=utf-8'
     : 'text/plain; charset=utf-8';
 }
 
 /** `http.Error` */
-export function httpError(text: string, status: number): Answer {
+export function httpError(text: string, status: number): HandlerResponse {
   const headers = { 'Content-Type': 'text/plain; charset=utf-8', 'X-Content-Type-Options': 'nosniff' };
   return { status, headers, body: `${text}\n` };
 }
 
-export function json(value: unknown, status = 200): Answer {
+export function json(value: unknown, status = 200): HandlerResponse {
   return { status, headers: { 'Content-Type': 'application/json' }, body: `${JSON.stringify(value)}\n` };
 }
 
 /** `http.Redirect` */
-export function redirect({ request, path }: Visit, location: string, status = 302): Answer {
+export function redirect({ request, path }: HttpCall, location: string, status = 302): HandlerResponse {
   const isAbsolute = /^[a-z][a-z0-9+.-]*:/i.test(location) || location.startsWith('/');
   const target = isAbsolute ? location : `${path.slice(0, path.lastIndexOf('/') + 1)}${location}`;
   if (request.method !== 'GET' && request.method !== 'HEAD') return { status, headers: { Location: target } };
@@ -130,18 +146,18 @@ function canonical(name: string): string {
 }
 
 /** Logs a line like the package log: `2026/01/01 09:00:00 Serving on port 9376.` */
-export function goLog(run: Run, text: string): void {
+export function goLog(run: ServerRun, text: string): void {
   print(run, `${formatDate(run.io.wallMs(), '%Y/%m/%d %T')} ${text}\n`, 'stderr');
 }
 
 /** `log.Fatal` */
-export function goFatal(run: Run, text: string): void {
+export function goFatal(run: ServerRun, text: string): void {
   goLog(run, text);
   run.io.exit(1);
 }
 
 /** Logs a request, except probes of the kubelet. */
-export function logVisit(run: Run, { request }: Visit, text: string): void {
+export function logRequest(run: ServerRun, { request }: HttpCall, text: string): void {
   if (!isProbe(request)) goLog(run, text);
 }
 
@@ -149,7 +165,7 @@ export function logVisit(run: Run, { request }: Visit, text: string): void {
  * Parses arguments like the package flag: one or two dashes, values after `=` or a space.
  * @returns undefined after printing an error and exiting
  */
-export function goFlags(run: Run, table: FlagTable): ParsedFlags | undefined {
+export function goFlags(run: ServerRun, table: FlagTable): ParsedFlags | undefined {
   const result = parseFlags(table, run.me.args, 'go');
   if (result.ok) return result.flags;
   end(run, 2, result.error);
@@ -157,7 +173,7 @@ export function goFlags(run: Run, table: FlagTable): ParsedFlags | undefined {
 }
 
 /** @returns false after exiting because the port is in use */
-export function goListen(run: Run, port: number, what = ''): boolean {
+export function goListen(run: ServerRun, port: number, what = ''): boolean {
   if (!(port >= 0 && port < 65_536)) {
     goFatal(run, `${what}listen tcp: address ${port}: invalid port`);
     return false;
@@ -169,7 +185,7 @@ export function goListen(run: Run, port: number, what = ''): boolean {
 
 /** A stateless server defined by its routes. */
 export function routedServer(start: Server['start'], routes: Routes): Server {
-  return { remember: () => ({}), start, asked: (run, asked) => serveRoutes(run, asked, routes) };
+  return { init: () => ({}), start, onRequest: (run, incoming) => serveRoutes(run, incoming, routes) };
 }
 
 /** Writes a request like `http.Request.Write`. */

@@ -3,13 +3,13 @@ import type { Io } from '../../kernel/io.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { ContainerProcessConfig } from '../../linux/container/container-process.ts';
 
-interface Printing {
+interface OutputState {
   readonly config: ContainerProcessConfig | undefined;
   /** The unfinished last line. */
   partial: string;
 }
 
-export function print(me: Printing, io: Io, text: string, isError: boolean): void {
+export function print(me: OutputState, io: Io, text: string, isError: boolean): void {
   const output = me.config?.output;
   if (output !== undefined) {
     writePipe(io, output, { stream: isError ? 'stderr' : 'stdout', text });
@@ -21,7 +21,7 @@ export function print(me: Printing, io: Io, text: string, isError: boolean): voi
 }
 
 /** Prints a last message and exits. */
-export function end(me: Printing, io: Io, status: number, text: string, isError = true): void {
+export function end(me: OutputState, io: Io, status: number, text: string, isError = true): void {
   if (text !== '') print(me, io, text, isError);
   if (me.partial !== '') io.log(me.partial);
   me.partial = '';

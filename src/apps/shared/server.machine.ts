@@ -6,7 +6,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { plainServer } from '../../kernel/statechart.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
-import { memoryOf, type Run, type Server, type ServerMemory } from './server.ts';
+import { memoryOf, type Server, type ServerMemory, type ServerRun } from './server.ts';
 
 type ServerEvent =
   | SystemEvent
@@ -16,7 +16,7 @@ type ServerEvent =
 /** Exit status of a Go program that receives SIGTERM as process 1 and does not handle it. */
 const GO_STOP_STATUS = 2;
 
-function runOf({ me, io }: Context<ServerMemory, Io>): Run {
+function runOf({ me, io }: Context<ServerMemory, Io>): ServerRun {
   return { me, io, state: me.state };
 }
 
@@ -30,12 +30,12 @@ function defineMachine(servers: ReadonlyMap<string, Server>) {
       serverOf(context)?.start(runOf(context));
     },
     on: {
-      REQUEST: ({ context, event }) => serverOf(context)?.asked?.(runOf(context), event),
-      REPLY: ({ context, event }) => serverOf(context)?.replied?.(runOf(context), event),
-      CONNECTED: ({ context, event }) => serverOf(context)?.connected?.(runOf(context), event),
-      TIMER: ({ context, event }) => serverOf(context)?.timer?.(runOf(context), event.name),
+      REQUEST: ({ context, event }) => serverOf(context)?.onRequest?.(runOf(context), event),
+      REPLY: ({ context, event }) => serverOf(context)?.onReply?.(runOf(context), event),
+      CONNECTED: ({ context, event }) => serverOf(context)?.onConnected?.(runOf(context), event),
+      TIMER: ({ context, event }) => serverOf(context)?.onTimer?.(runOf(context), event.name),
       LATE_REPLY: ({ context, event }) => context.io.reply(event.call, event.response),
-      EXITED: ({ context, event }) => serverOf(context)?.ended?.(runOf(context), event.process, event.exitCode),
+      EXITED: ({ context, event }) => serverOf(context)?.onChildExit?.(runOf(context), event.process, event.exitCode),
       SIGHUP: ({ context }) => serverOf(context)?.reload?.(runOf(context)),
       SIGTERM: ({ context }) => {
         const server = serverOf(context);

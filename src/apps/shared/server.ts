@@ -21,14 +21,14 @@ export interface ServerMemory {
 }
 
 /** Context of a method call, created for each event. */
-export interface Run<State extends object = object> {
+export interface ServerRun<State extends object = object> {
   readonly me: ServerMemory;
   readonly state: State;
   readonly io: Io;
 }
 
 /** An incoming request. */
-export interface Asked {
+export interface IncomingRequest {
   readonly call: CallId;
   readonly port: number;
   readonly fromIp: string;
@@ -45,35 +45,35 @@ export interface Server<State extends object = object, Tag = unknown, Response =
   /** Its memory has data of its users, or the progress of its work, which a new start would lose. */
   readonly holdsData?: true;
   /** Its initial state. */
-  remember(start: ProcessStart): State;
-  start(run: Run<State>): void;
-  asked?(run: Run<State>, asked: Asked): void;
-  replied?(run: Run<State>, reply: ReplyEvent<Tag, Response>): void;
+  init(start: ProcessStart): State;
+  start(run: ServerRun<State>): void;
+  onRequest?(run: ServerRun<State>, onRequest: IncomingRequest): void;
+  onReply?(run: ServerRun<State>, reply: ReplyEvent<Tag, Response>): void;
   /** Result of `io.connect`, which only opens a connection. */
-  connected?(run: Run<State>, result: ConnectedEvent<Tag>): void;
+  onConnected?(run: ServerRun<State>, result: ConnectedEvent<Tag>): void;
   /** A timer that was set with the event `{ type: 'TIMER', name }`. */
-  timer?(run: Run<State>, name: string): void;
+  onTimer?(run: ServerRun<State>, name: string): void;
   /** A process that it started has exited. */
-  ended?(run: Run<State>, process: string, exitCode: number): void;
+  onChildExit?(run: ServerRun<State>, process: string, exitCode: number): void;
   /** SIGTERM. Default: exit status 2, as the Go runtime does as process 1. */
-  stop?(run: Run<State>): void;
+  stop?(run: ServerRun<State>): void;
   /** SIGHUP: reload the configuration. */
-  reload?(run: Run<State>): void;
+  reload?(run: ServerRun<State>): void;
 }
 
 export function memoryOf(server: string, program: Server, start: ProcessStart): ServerMemory {
   const { args, env, config } = start;
-  return { server, args, env, config: containerConfigOf(config), startedAt: 0, state: program.remember(start) };
+  return { server, args, env, config: containerConfigOf(config), startedAt: 0, state: program.init(start) };
 }
 
 /** Writes to the container's log, or to the client of `kubectl exec`. */
-export function print({ me, io }: Run, text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
+export function print({ me, io }: ServerRun, text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
   if (me.config?.output !== undefined) writePipe(io, me.config.output, { stream, text });
   else if (text !== '') for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
 }
 
 /** Prints a last line and exits. */
-export function end(run: Run, status: number, text = '', stream: 'stdout' | 'stderr' = 'stderr'): void {
+export function end(run: ServerRun, status: number, text = '', stream: 'stdout' | 'stderr' = 'stderr'): void {
   if (text !== '') print(run, `${text}\n`, stream);
   run.io.exit(status);
 }
@@ -82,7 +82,7 @@ export function end(run: Run, status: number, text = '', stream: 'stdout' | 'std
 const NOT_SIMULATED = 64;
 
 /** Exits, with a message in the log and in the pod's events. */
-export function endNotSimulated(run: Run, what: string): void {
+export function endNotSimulated(run: ServerRun, what: string): void {
   const { me, io } = run;
   const message = `not simulated: ${what}`;
   if (me.config?.isInit === true)
@@ -91,7 +91,7 @@ export function endNotSimulated(run: Run, what: string): void {
 }
 
 /** Responds after a delay, unless the client has disconnected by then. */
-export function replyAfter({ io }: Run, call: CallId, response: AppResponse, delayUs: Us): void {
+export function replyAfter({ io }: ServerRun, call: CallId, response: AppResponse, delayUs: Us): void {
   if (delayUs <= 0) io.reply(call, response);
   else io.setTimer(`reply ${call}`, delayUs, { type: 'LATE_REPLY', call, response });
 }
@@ -101,7 +101,7 @@ export function isHttpRequest(body: unknown): body is AppRequest {
 }
 
 /** @returns undefined, after closing the connection, if the request is not HTTP */
-export function httpRequestOf({ io }: Run, { call, body }: Asked): AppRequest | undefined {
+export function httpRequestOf({ io }: ServerRun, { call, body }: IncomingRequest): AppRequest | undefined {
   if (isHttpRequest(body)) return body;
   io.cancel(call, 'malformed HTTP response');
   return undefined;

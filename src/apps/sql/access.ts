@@ -45,13 +45,13 @@ export function seesDatabase(session: Session, database: string): boolean {
   return database === 'information_schema' || mayUse(session, database, '', '');
 }
 
-export function demandDatabase(session: Session, database: string, privilege = ''): void {
+export function requireDatabaseAccess(session: Session, database: string, privilege = ''): void {
   if (session.facts.dialect === 'mysql' && !mayUse(session, database, '', privilege))
     throw deniedDatabase(shownUser(session, true), database);
 }
 
 /** Throws unless the user may change users and databases. */
-export function demandAdmin(session: Session, mysql: string, postgres: string): void {
+export function requireAdmin(session: Session, mysql: string, postgres: string): void {
   if (isSuperuser(session)) return;
   const attribute = postgres.includes('database') ? 'CREATEDB' : 'CREATEROLE';
   if (session.facts.dialect === 'postgres' && userOf(session)?.attributes.includes(attribute)) return;
@@ -65,7 +65,7 @@ export function databaseOf(session: Session, named: string | undefined): Databas
   if (name === '') throw noDatabase();
   const database = session.store.databases.get(name);
   if (database === undefined) {
-    demandDatabase(session, name);
+    requireDatabaseAccess(session, name);
     throw unknownDatabase(name);
   }
   return database;
@@ -75,7 +75,7 @@ function isOwner(session: Session, owner: string): boolean {
   return owner === session.user || isSuperuser(session);
 }
 
-export function demandTable(
+export function requireTableAccess(
   session: Session,
   database: Database,
   table: string,
@@ -99,10 +99,10 @@ export function findTable(
 ): readonly [Database, Table] {
   const database = databaseOf(session, named);
   const table = isForeignSchema(session, named) ? undefined : database.tables.get(name);
-  if (session.facts.dialect === 'mysql') demandTable(session, database, name, '', privilege);
+  if (session.facts.dialect === 'mysql') requireTableAccess(session, database, name, '', privilege);
   if (table === undefined)
     throw unknownTable(database.name, isForeignSchema(session, named) ? `${named}.${name}` : name, at);
-  demandTable(session, database, name, table.owner, privilege);
+  requireTableAccess(session, database, name, table.owner, privilege);
   return [database, table];
 }
 
@@ -111,8 +111,8 @@ export function isForeignSchema({ facts }: Session, named: string | undefined): 
 }
 
 /** Since PostgreSQL 15, only the database's owner may create tables in the schema `public`. */
-export function demandCreate(session: Session, database: Database, table: string): void {
-  if (session.facts.dialect === 'mysql') demandTable(session, database, table, '', 'CREATE');
+export function requireCreateAccess(session: Session, database: Database, table: string): void {
+  if (session.facts.dialect === 'mysql') requireTableAccess(session, database, table, '', 'CREATE');
   else if (
     !isOwner(session, database.owner) &&
     Number.parseInt(session.facts.version, 10) >= 15 &&

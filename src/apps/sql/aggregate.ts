@@ -8,7 +8,7 @@ import { compare, isDecimal, sameKey, textOf, toBoolean, toDecimal, toNumber } f
 export const AGGREGATES =
   /^(COUNT|SUM|AVG|MIN|MAX|GROUP_CONCAT|STRING_AGG|BOOL_AND|BOOL_OR|ARRAY_AGG|JSON_AGG|STDDEV|VARIANCE)$/;
 
-type Call = Extract<Expression, { k: 'call' }>;
+type Call = Extract<Expression, { kind: 'call' }>;
 
 export function aggregate(call: Call, scope: Scope, evaluate: (expression: Expression, scope: Scope) => Value): Value {
   const { name, args, isDistinct, hasStar, at } = call;
@@ -61,26 +61,26 @@ export function aggregate(call: Call, scope: Scope, evaluate: (expression: Expre
 
 /** Whether an expression contains an aggregate function, outside of subqueries. */
 export function hasAggregate(expression: Expression): boolean {
-  return (expression.k === 'call' && AGGREGATES.test(expression.name)) || partsOf(expression).some(hasAggregate);
+  return (expression.kind === 'call' && AGGREGATES.test(expression.name)) || partsOf(expression).some(hasAggregate);
 }
 
 /** Direct operands of an expression, without those in subqueries. */
 export function partsOf(expression: Expression): readonly Expression[] {
-  switch (expression.k) {
+  switch (expression.kind) {
     case 'call':
       return expression.args;
     case 'unary':
     case 'cast':
     case 'is':
-      return [expression.of];
+      return [expression.operand];
     case 'binary':
       return [expression.left, expression.right];
     case 'in':
-      return 'k' in expression.list ? [expression.of] : [expression.of, ...expression.list];
+      return 'kind' in expression.list ? [expression.operand] : [expression.operand, ...expression.list];
     case 'interval':
       return [expression.amount];
     case 'case': {
-      const { of, whens, otherwise } = expression;
+      const { operand: of, whens, otherwise } = expression;
       return [...(of === undefined ? [] : [of]), ...whens.flat(), ...(otherwise === undefined ? [] : [otherwise])];
     }
     default:

@@ -2,12 +2,12 @@
 import { matchesGlob } from '../../lib/regex/glob.ts';
 import { postgresError } from './errors.ts';
 import type { ColumnDefinition } from './parse/syntax.ts';
-import type { Result } from './result.ts';
+import type { SqlResult } from './result.ts';
 import type { Session } from './session.ts';
 import { rowsOf } from './show.ts';
 import type { Table, User } from './store.ts';
 
-type Rows = Extract<Result, { k: 'rows' }>;
+type Rows = Extract<SqlResult, { k: 'rows' }>;
 
 /** A table with a title, and a footer or the number of rows. */
 export interface Listing extends Rows {
@@ -27,15 +27,15 @@ const listing = (
 });
 
 /** Whether a name matches a pattern of psql with `*` and `?`. */
-function fits(name: string, pattern: string): boolean {
+function matchesPattern(name: string, pattern: string): boolean {
   return pattern === '' || matchesGlob(pattern.replace(/^public\./, ''), name);
 }
 
-export function look(session: Session, command: string, pattern: string): readonly Listing[] {
+export function listingsFor(session: Session, command: string, pattern: string): readonly Listing[] {
   const tables = [...(session.store.databases.get(session.database)?.tables.values() ?? [])].sort((a, b) =>
     a.name < b.name ? -1 : 1,
   );
-  const found = tables.filter(({ name }) => fits(name, pattern));
+  const found = tables.filter(({ name }) => matchesPattern(name, pattern));
   switch (command.replace(/\+$/, '')) {
     case '\\d':
       if (pattern === '') return [relations(tables)];
@@ -61,7 +61,7 @@ export function look(session: Session, command: string, pattern: string): readon
         listing(
           'List of roles',
           'Role name|Attributes',
-          users(session).filter(([name = '']) => fits(name, pattern)),
+          users(session).filter(([name = '']) => matchesPattern(name, pattern)),
           [],
         ),
       ];
@@ -87,14 +87,14 @@ function relations(tables: readonly Table[]): Listing {
   );
 }
 
-function defaultText(table: string, { name, type, isCounted, identity, default: usual }: ColumnDefinition): string {
+function defaultText(table: string, { name, type, isCounted, identity, default: fallback }: ColumnDefinition): string {
   if (identity !== '') return identity;
   if (isCounted) return `nextval('${table}_${name}_seq'::regclass)`;
-  if (usual === undefined) return '';
-  if (/^current_timestamp$/i.test(usual)) return 'CURRENT_TIMESTAMP';
-  return usual.startsWith("'") && !usual.includes('::')
-    ? `${usual}::${type.name.replace(/\(.*/, '')}`
-    : usual.toLowerCase();
+  if (fallback === undefined) return '';
+  if (/^current_timestamp$/i.test(fallback)) return 'CURRENT_TIMESTAMP';
+  return fallback.startsWith("'") && !fallback.includes('::')
+    ? `${fallback}::${type.name.replace(/\(.*/, '')}`
+    : fallback.toLowerCase();
 }
 
 function describeTable({ name, columns, keys, references, checks }: Table, all: readonly Table[]): Listing {
@@ -118,14 +118,14 @@ function describeTable({ name, columns, keys, references, checks }: Table, all: 
     'Check constraints:',
     checks.map((check) => `"${check.name}" CHECK (${check.condition})`),
   );
-  const words = (one: Table['references'][number]) =>
-    `CONSTRAINT "${one.name}" FOREIGN KEY (${one.columns.join(', ')}) REFERENCES ${one.table}(${one.targets.join(', ')})${one.onDelete === '' ? '' : ` ON DELETE ${one.onDelete}`}`;
+  const words = (item: Table['references'][number]) =>
+    `CONSTRAINT "${item.name}" FOREIGN KEY (${item.columns.join(', ')}) REFERENCES ${item.table}(${item.targets.join(', ')})${item.onDelete === '' ? '' : ` ON DELETE ${item.onDelete}`}`;
   section(
     'Foreign-key constraints:',
-    references.map((one) => words(one).replace(/^CONSTRAINT /, '')),
+    references.map((item) => words(item).replace(/^CONSTRAINT /, '')),
   );
   const children = all.flatMap((child) =>
-    child.references.filter(({ table }) => table === name).map((one) => `TABLE "${child.name}" ${words(one)}`),
+    child.references.filter(({ table }) => table === name).map((item) => `TABLE "${child.name}" ${words(item)}`),
   );
   section('Referenced by:', children);
   return listing(`Table "public.${name}"`, 'Column|Type|Collation|Nullable|Default', rows, footer);
@@ -133,7 +133,7 @@ function describeTable({ name, columns, keys, references, checks }: Table, all: 
 
 function databases({ store }: Session, pattern: string): Listing {
   const rows = [...store.databases.values()]
-    .filter(({ name }) => fits(name, pattern))
+    .filter(({ name }) => matchesPattern(name, pattern))
     .sort((a, b) => (a.name < b.name ? -1 : 1))
     .map(({ name, owner }) => {
       const granted = [...store.users.values()].filter((user) =>

@@ -19,30 +19,30 @@ import type {
   Statement,
   Value,
 } from './parse/syntax.ts';
-import { describe, type Result } from './result.ts';
+import { describe, type SqlResult } from './result.ts';
 import { fieldOf, findColumn, missingColumn, type Scope } from './scope.ts';
 import { expandStars, scopeOf, select } from './select.ts';
 import type { Session } from './session.ts';
-import { type Database, type Row, type Stored, type Table, withTable } from './store.ts';
-import { foreignKeyWords } from './table-words.ts';
+import { type Database, type Row, type StoredValue, type Table, withTable } from './store.ts';
+import { foreignKeyText } from './table-words.ts';
 import { fromStored, sameKey, textOf, toBoolean, toNumber, toStored } from './values.ts';
 
 const STEPS_PER_COMPARISON = 2;
 
-type Of<K extends Statement['k']> = Extract<Statement, { k: K }>;
+type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 
-export function insert(session: Session, statement: Of<'insert'>): Result {
+export function insert(session: Session, statement: StatementOf<'insert'>): SqlResult {
   const { columns: named, conflict, updates, returning } = statement;
   const [database, table] = findTable(session, statement.table, 'INSERT');
   const targets =
     named.length === 0
       ? table.columns
       : named.map(({ name, at }) => {
-          const column = table.columns.find((one) => one.name.toLowerCase() === name.toLowerCase());
+          const column = table.columns.find((item) => item.name.toLowerCase() === name.toLowerCase());
           if (column === undefined) throw unknownColumnOf(table.name, name, at);
           return column;
         });
-  const given = givenRows(session, statement, targets, named.length > 0);
+  const given = insertValuesOf(session, statement, targets, named.length > 0);
   spend(session, checkedRows(table.rows.length + given.length) / 8);
   let rows = [...table.rows];
   // Only a row with one of these keys can clash, so that a large insert need not search the table for each row.
@@ -56,7 +56,7 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
     if (firstId === 0 && id !== undefined) firstId = id;
     checkRow(session, table, row);
     const keys = uniqueKeysOf(table, row, session);
-    const clash = keys.some((key) => taken.has(key)) ? clashWith(table, rows, row, session) : undefined;
+    const clash = keys.some((key) => taken.has(key)) ? conflictingRow(table, rows, row, session) : undefined;
     for (const key of keys) taken.add(key);
     if (clash === undefined) {
       rows.push(row);
@@ -72,8 +72,8 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
       rows.push(row);
       changed += 2;
     } else if (updates.length > 0) {
-      const after = updated(session, table, table.name, before, updates, row);
-      if (clashWith(table, rows, after, session, clash.index) !== undefined) throw clash.error;
+      const after = updatedRow(session, table, table.name, before, updates, row);
+      if (conflictingRow(table, rows, after, session, clash.index) !== undefined) throw clash.error;
       rows[clash.index] = after;
       for (const key of uniqueKeysOf(table, after, session)) taken.add(key);
       changed += session.facts.dialect === 'mysql' ? 2 : 1;
@@ -85,24 +85,26 @@ export function insert(session: Session, statement: Of<'insert'>): Result {
   checkParents(session, database, after, fresh);
   session.store = withTable(session.store, database.name, after);
   const info =
-    given.length > 1 || 'k' in statement.rows ? `Records: ${given.length}  Duplicates: ${duplicates}  Warnings: 0` : '';
-  return answer(session, after, fresh, returning, `INSERT 0 ${fresh.length}`, changed, info);
+    given.length > 1 || 'kind' in statement.rows
+      ? `Records: ${given.length}  Duplicates: ${duplicates}  Warnings: 0`
+      : '';
+  return resultOf(session, after, fresh, returning, `INSERT 0 ${fresh.length}`, changed, info);
 }
 
-type Given = readonly (Expression | { readonly k: 'ready'; readonly value: Value })[];
+type InsertValues = readonly (Expression | { readonly kind: 'ready'; readonly value: Value })[];
 
-function givenRows(
+function insertValuesOf(
   session: Session,
-  { rows }: Of<'insert'>,
+  { rows }: StatementOf<'insert'>,
   targets: readonly ColumnDefinition[],
   isNamed: boolean,
-): readonly Given[] {
+): readonly InsertValues[] {
   const isMysql = session.facts.dialect === 'mysql';
-  if ('k' in rows) {
-    const answer = select(session, rows);
-    if (answer.columns.length !== targets.length)
-      throw wrongCount(1, answer.columns.length > targets.length, rows.items.at(-1)?.expression.at ?? 0);
-    return answer.rows.map((row) => row.map((value) => ({ k: 'ready', value }) as const));
+  if ('kind' in rows) {
+    const selected = select(session, rows);
+    if (selected.columns.length !== targets.length)
+      throw wrongCount(1, selected.columns.length > targets.length, rows.items.at(-1)?.expression.at ?? 0);
+    return selected.rows.map((row) => row.map((value) => ({ kind: 'ready', value }) as const));
   }
   for (const [index, row] of rows.entries()) {
     const isMore = row.length > targets.length;
@@ -118,23 +120,23 @@ function newRow(
   session: Session,
   table: Table,
   targets: readonly ColumnDefinition[],
-  given: Given,
+  given: InsertValues,
   number: number,
 ): readonly [Row, number | undefined] {
   const { dialect } = session.facts;
   const isMysql = dialect === 'mysql';
   const scope = scopeOf(session);
   let id: number | undefined;
-  const row: Stored[] = [];
+  const row: StoredValue[] = [];
   const missing: ColumnDefinition[] = [];
   const counted: number[] = [];
   for (const [place, column] of table.columns.entries()) {
     const index = targets.indexOf(column);
     const expression = index < 0 ? undefined : given[index];
-    const isDefault = expression === undefined || expression.k === 'default';
+    const isDefault = expression === undefined || expression.kind === 'default';
     const value = isDefault
       ? defaultOf(column, scope)
-      : expression.k === 'ready'
+      : expression.kind === 'ready'
         ? expression.value
         : evaluate(expression, scope);
     if (column.isCounted && (isDefault || (isMysql && (value === null || value === 0)))) {
@@ -174,8 +176,10 @@ function newRow(
 }
 
 /** Default of a column, evaluated for each row, as `now()` requires. */
-function defaultOf({ default: usual }: ColumnDefinition, scope: Scope): Value {
-  return usual === undefined ? null : evaluate(parseExpression(new Reader(usual, scope.session.facts.dialect)), scope);
+function defaultOf({ default: fallback }: ColumnDefinition, scope: Scope): Value {
+  return fallback === undefined
+    ? null
+    : evaluate(parseExpression(new Reader(fallback, scope.session.facts.dialect)), scope);
 }
 
 export function convert(
@@ -184,7 +188,7 @@ export function convert(
   { facts }: Session,
   row: number,
   at?: number,
-): Stored {
+): StoredValue {
   const stored = toStored(value, type, facts.dialect);
   if (stored.ok) return stored.value;
   if (stored.why === 'range') throw outOfRange(name, row, type.name);
@@ -225,7 +229,7 @@ function uniqueKeysOf(table: Table, row: Row, { facts: { dialect } }: Session): 
 }
 
 /** Finds a row with the same value in a unique key. */
-function clashWith(
+function conflictingRow(
   table: Table,
   rows: readonly Row[],
   row: Row,
@@ -235,15 +239,16 @@ function clashWith(
   const { dialect } = session.facts;
   for (const key of table.keys) {
     if (key.kind === 'index') continue;
-    const places = key.columns.map((name) => table.columns.findIndex((column) => column.name === name));
-    if (places.some((place) => row[place] === null)) continue;
-    const wanted = places.map((place) => sameKey(row[place] ?? null, dialect));
+    const columnIndexes = key.columns.map((name) => table.columns.findIndex((column) => column.name === name));
+    if (columnIndexes.some((place) => row[place] === null)) continue;
+    const wanted = columnIndexes.map((place) => sameKey(row[place] ?? null, dialect));
     spend(session, rows.length * STEPS_PER_COMPARISON);
     const index = rows.findIndex(
-      (other, at) => at !== except && places.every((place, i) => sameKey(other[place] ?? null, dialect) === wanted[i]),
+      (other, at) =>
+        at !== except && columnIndexes.every((place, i) => sameKey(other[place] ?? null, dialect) === wanted[i]),
     );
     if (index < 0) continue;
-    const shown = places.map((place) => textOf(row[place] ?? null, dialect));
+    const shown = columnIndexes.map((place) => textOf(row[place] ?? null, dialect));
     return { index, error: duplicateKey(table.name, key.name, key.columns, shown) };
   }
   return undefined;
@@ -255,7 +260,7 @@ function rowScope(session: Session, table: Table, alias: string, row: Row): Scop
 }
 
 /** @param proposed  row that an INSERT with a duplicate key proposed, for `VALUES(name)` and `excluded.name` */
-function updated(
+function updatedRow(
   session: Session,
   table: Table,
   alias: string,
@@ -272,7 +277,7 @@ function updated(
     const scope = rowScope(session, table, alias, session.facts.dialect === 'mysql' ? after : row);
     const other = proposed === undefined ? [] : [{ ...rowScope(session, table, 'excluded', proposed).sources[0]! }];
     const value =
-      expression.k === 'default'
+      expression.kind === 'default'
         ? defaultOf(column, scope)
         : evaluate(withProposed(expression), { ...scope, above: scopeOf(session, other) });
     const stored = convert(value, column, session, 1, expression.at);
@@ -280,7 +285,7 @@ function updated(
       throw nullValue(
         table.name,
         column.name,
-        after.map((one) => textOf(one, session.facts.dialect) || 'null'),
+        after.map((item) => textOf(item, session.facts.dialect) || 'null'),
         true,
       );
     after[index] = stored;
@@ -289,21 +294,26 @@ function updated(
 }
 
 function withProposed(expression: Expression): Expression {
-  if (expression.k === 'call' && expression.name === 'VALUES' && expression.args[0]?.k === 'column')
+  if (expression.kind === 'call' && expression.name === 'VALUES' && expression.args[0]?.kind === 'column')
     return { ...expression.args[0], table: 'excluded' };
-  if (expression.k === 'binary')
+  if (expression.kind === 'binary')
     return { ...expression, left: withProposed(expression.left), right: withProposed(expression.right) };
   return expression;
 }
 
 function checkColumns(expression: Expression | undefined, scope: Scope): void {
   if (expression === undefined) return;
-  if (expression.k === 'column' && findColumn(scope, expression) === undefined) throw missingColumn(scope, expression);
+  if (expression.kind === 'column' && findColumn(scope, expression) === undefined)
+    throw missingColumn(scope, expression);
   for (const part of partsOf(expression)) checkColumns(part, scope);
 }
 
 /** Rows that match WHERE, up to the LIMIT. */
-function chosen(session: Session, table: Table, { alias, where, limit }: Of<'update' | 'delete'>): ReadonlySet<Row> {
+function matchingRows(
+  session: Session,
+  table: Table,
+  { alias, where, limit }: StatementOf<'update' | 'delete'>,
+): ReadonlySet<Row> {
   checkColumns(where, { ...rowScope(session, table, alias, []), clause: 'where clause' });
   const most = limit === undefined ? Number.POSITIVE_INFINITY : toNumber(evaluate(limit, scopeOf(session)));
   const rows = table.rows.filter(
@@ -312,7 +322,7 @@ function chosen(session: Session, table: Table, { alias, where, limit }: Of<'upd
   return new Set(rows.slice(0, most));
 }
 
-export function update(session: Session, statement: Of<'update'>): Result {
+export function update(session: Session, statement: StatementOf<'update'>): SqlResult {
   const { set, alias, returning } = statement;
   const [database, table] = findTable(session, statement.table, 'UPDATE');
   for (const { column, value, at } of set) {
@@ -320,16 +330,16 @@ export function update(session: Session, statement: Of<'update'>): Result {
       throw unknownColumnOf(table.name, column, at);
     checkColumns(value, rowScope(session, table, alias, []));
   }
-  const wanted = chosen(session, table, statement);
+  const wanted = matchingRows(session, table, statement);
   const rows = [...table.rows];
   const changed: Row[] = [];
   let different = 0;
   for (const [index, row] of table.rows.entries()) {
     if (!wanted.has(row)) continue;
-    const after = updated(session, table, alias, row, set);
+    const after = updatedRow(session, table, alias, row, set);
     checkRow(session, table, after);
     const keepsKeys = String(uniqueKeysOf(table, after, session)) === String(uniqueKeysOf(table, row, session));
-    const clash = keepsKeys ? undefined : clashWith(table, rows, after, session, index);
+    const clash = keepsKeys ? undefined : conflictingRow(table, rows, after, session, index);
     if (clash !== undefined) throw clash.error;
     if (after.some((value, at) => value !== row[at])) different++;
     rows[index] = after;
@@ -340,7 +350,7 @@ export function update(session: Session, statement: Of<'update'>): Result {
   checkChildren(session, database, table, [...wanted], after);
   session.store = withTable(session.store, database.name, after);
   const count = session.facts.dialect === 'mysql' ? different : changed.length;
-  return answer(
+  return resultOf(
     session,
     after,
     changed,
@@ -351,16 +361,16 @@ export function update(session: Session, statement: Of<'update'>): Result {
   );
 }
 
-export function remove(session: Session, statement: Of<'delete'>): Result {
+export function remove(session: Session, statement: StatementOf<'delete'>): SqlResult {
   const [database, table] = findTable(session, statement.table, 'DELETE');
-  const gone = chosen(session, table, statement);
+  const gone = matchingRows(session, table, statement);
   const after = { ...table, rows: table.rows.filter((row) => !gone.has(row)) };
   session.store = withTable(session.store, database.name, after);
   checkChildren(session, database, table, [...gone], after);
-  return answer(session, table, [...gone], statement.returning, `DELETE ${gone.size}`, gone.size, '');
+  return resultOf(session, table, [...gone], statement.returning, `DELETE ${gone.size}`, gone.size, '');
 }
 
-export function truncate(session: Session, { tables }: Of<'truncate'>): Result {
+export function truncate(session: Session, { tables }: StatementOf<'truncate'>): SqlResult {
   for (const name of tables) {
     const [database, table] = findTable(session, name, 'DELETE');
     // MySQL recreates the table, which resets AUTO_INCREMENT to 1.
@@ -370,7 +380,7 @@ export function truncate(session: Session, { tables }: Of<'truncate'>): Result {
   return { k: 'done', tag: 'TRUNCATE TABLE', changed: 0, info: '', notice: '' };
 }
 
-function answer(
+function resultOf(
   session: Session,
   table: Table,
   rows: readonly Row[],
@@ -378,7 +388,7 @@ function answer(
   tag: string,
   changed: number,
   info: string,
-): Result {
+): SqlResult {
   if (returning.length === 0) return { k: 'done', tag, changed, info, notice: '' };
   const { dialect } = session.facts;
   const shape = rowScope(session, table, table.name, []);
@@ -395,7 +405,7 @@ function answer(
   };
 }
 
-const placesOf = (table: Table, names: readonly string[]) =>
+const columnIndexesOf = (table: Table, names: readonly string[]) =>
   names.map((name) => table.columns.findIndex((column) => column.name === name));
 
 /** Enforces foreign keys: the referenced rows must exist. */
@@ -406,18 +416,18 @@ export function checkParents(session: Session, database: Database, table: Table,
     const parent =
       reference.table === table.name ? table : session.store.databases.get(database.name)?.tables.get(reference.table);
     if (parent === undefined) continue;
-    const [own, others] = [placesOf(table, reference.columns), placesOf(parent, reference.targets)];
+    const [own, others] = [columnIndexesOf(table, reference.columns), columnIndexesOf(parent, reference.targets)];
     const known = new Set(parent.rows.map((row) => keyAt(row, others, session)));
     for (const row of rows) {
       if (own.some((place) => row[place] === null) || known.has(keyAt(row, own, session))) continue;
       const shown = own.map((place) => textOf(row[place] ?? null, dialect)).join(', ');
-      throw missingParent(database.name, table.name, foreignKeyWords(reference), shown);
+      throw missingParent(database.name, table.name, foreignKeyText(reference), shown);
     }
   }
 }
 
-function keyAt(row: Row, places: readonly number[], { facts }: Session): string {
-  return places.map((place) => sameKey(row[place] ?? null, facts.dialect)).join('\0');
+function keyAt(row: Row, columnIndexes: readonly number[], { facts }: Session): string {
+  return columnIndexes.map((place) => sameKey(row[place] ?? null, facts.dialect)).join('\0');
 }
 
 /** Applies ON DELETE to rows that reference deleted ones, or throws if there is no such rule. */
@@ -426,17 +436,17 @@ function checkChildren(session: Session, database: Database, table: Table, gone:
   for (const child of session.store.databases.get(database.name)?.tables.values() ?? []) {
     for (const reference of child.references) {
       if (reference.table !== table.name) continue;
-      const targets = placesOf(table, reference.targets);
+      const targets = columnIndexesOf(table, reference.targets);
       const left = new Set(after.rows.map((row) => keyAt(row, targets, session)));
       const lost = new Map(
         gone.map((row) => [keyAt(row, targets, session), row] as const).filter(([key]) => !left.has(key)),
       );
-      if (lost.size > 0) follow(session, database, child, reference, lost, targets);
+      if (lost.size > 0) applyOnDelete(session, database, child, reference, lost, targets);
     }
   }
 }
 
-function follow(
+function applyOnDelete(
   session: Session,
   database: Database,
   child: Table,
@@ -444,14 +454,14 @@ function follow(
   lost: ReadonlyMap<string, Row>,
   targets: readonly number[],
 ): void {
-  const own = placesOf(child, reference.columns);
+  const own = columnIndexesOf(child, reference.columns);
   const orphans = child.rows.filter((row) => lost.has(keyAt(row, own, session)));
   const [first] = orphans;
   if (first === undefined) return;
   if (reference.onDelete === '') {
     const row = lost.get(keyAt(first, own, session))!;
     const shown = targets.map((place) => textOf(row[place] ?? null, session.facts.dialect)).join(', ');
-    throw hasChildren(database.name, child.name, foreignKeyWords(reference), shown);
+    throw hasChildren(database.name, child.name, foreignKeyText(reference), shown);
   }
   if (child.name === reference.table) throw notSimulated(`ON DELETE ${reference.onDelete} within one table`);
   const rows =

@@ -1,33 +1,33 @@
 /** CREATE, ALTER and DROP for databases, tables and users; GRANT and REVOKE. */
 import {
   databaseOf,
-  demandAdmin,
-  demandCreate,
-  demandDatabase,
   findTable,
   isForeignSchema,
   isSuperuser,
+  requireAdmin,
+  requireCreateAccess,
+  requireDatabaseAccess,
 } from './access.ts';
 import { checkParents, checkRow, convert } from './change.ts';
 import {
-  columnExists, columnMissing, databaseExists, databaseMissing, duplicateKey, granteeMissing, isNeeded, mysqlError, notSimulated, nullValue,
+  columnExists, columnMissing, databaseExists, databaseMissing, duplicateKey, granteeMissing, hasDependents, mysqlError, notSimulated, nullValue,
   postgresError, SqlError, tableExists, tableMissing, unknownDatabase, unknownTable, userExists, userMissing,
 } from './errors.ts'; // biome-ignore format: a list of names reads best as running text
 import { evaluate } from './evaluate.ts';
 import { parseExpression } from './parse/parse-expression.ts';
 import { Reader } from './parse/reader.ts';
 import type {
-  Change,
   Check,
   ColumnDefinition,
   ColumnType,
   Key,
   Reference,
   Statement,
+  TableChange,
   TableName,
   Value,
 } from './parse/syntax.ts';
-import type { Result } from './result.ts';
+import type { SqlResult } from './result.ts';
 import { rowKey, scopeOf, select } from './select.ts';
 import type { Session } from './session.ts';
 import {
@@ -44,20 +44,20 @@ import {
 import { OWN_DATABASES } from './system-tables.ts';
 import { isNumeric, textOf } from './values.ts';
 
-type Of<K extends Statement['k']> = Extract<Statement, { k: K }>;
+type StatementOf<K extends Statement['kind']> = Extract<Statement, { kind: K }>;
 
-export function done(tag: string, notice = '', changed = 0): Result {
+export function done(tag: string, notice = '', changed = 0): SqlResult {
   return { k: 'done', tag, changed, info: '', notice };
 }
 
-const skipping = (what: string, name: string, isThere: boolean) =>
-  `${what} "${name}" ${isThere ? 'already exists' : 'does not exist'}, skipping`;
+const skipNotice = (what: string, name: string, exists: boolean) =>
+  `${what} "${name}" ${exists ? 'already exists' : 'does not exist'}, skipping`;
 
-export function createDatabase(session: Session, { name, isLenient, owner }: Of<'create database'>): Result {
-  if (session.facts.dialect === 'mysql') demandDatabase(session, name, 'CREATE');
-  else demandAdmin(session, 'CREATE', 'permission denied to create database');
+export function createDatabase(session: Session, { name, ifExists, owner }: StatementOf<'create database'>): SqlResult {
+  if (session.facts.dialect === 'mysql') requireDatabaseAccess(session, name, 'CREATE');
+  else requireAdmin(session, 'CREATE', 'permission denied to create database');
   if (session.store.databases.has(name)) {
-    if (!isLenient) throw databaseExists(name);
+    if (!ifExists) throw databaseExists(name);
     return done('CREATE DATABASE', '', 1);
   }
   if (owner !== undefined && !session.store.users.has(`${owner}@%`))
@@ -66,13 +66,13 @@ export function createDatabase(session: Session, { name, isLenient, owner }: Of<
   return done('CREATE DATABASE', '', 1);
 }
 
-export function dropDatabase(session: Session, { name, isLenient }: Of<'drop database'>): Result {
+export function dropDatabase(session: Session, { name, ifExists }: StatementOf<'drop database'>): SqlResult {
   const { store, facts } = session;
   const database = store.databases.get(name);
-  if (facts.dialect === 'mysql') demandDatabase(session, name, 'DROP');
+  if (facts.dialect === 'mysql') requireDatabaseAccess(session, name, 'DROP');
   if (database === undefined) {
-    if (!isLenient) throw databaseMissing(name);
-    return done('DROP DATABASE', skipping('database', name, false));
+    if (!ifExists) throw databaseMissing(name);
+    return done('DROP DATABASE', skipNotice('database', name, false));
   }
   if (facts.dialect === 'mysql' && OWN_DATABASES.includes(name))
     throw mysqlError(3552, 'HY000', `Access to system schema '${name}' is rejected.`);
@@ -88,31 +88,31 @@ export function dropDatabase(session: Session, { name, isLenient }: Of<'drop dat
   return done('DROP DATABASE', '', database.tables.size);
 }
 
-export function use(session: Session, { database }: Of<'use'>): Result {
+export function use(session: Session, { database }: StatementOf<'use'>): SqlResult {
   if (!session.store.databases.has(database)) {
-    demandDatabase(session, database);
+    requireDatabaseAccess(session, database);
     throw unknownDatabase(database);
   }
-  demandDatabase(session, database);
+  requireDatabaseAccess(session, database);
   session.database = database;
   return done('USE');
 }
 
-export function createTable(session: Session, statement: Of<'create table'>): Result {
-  const { table: named, isLenient, as } = statement;
+export function createTable(session: Session, statement: StatementOf<'create table'>): SqlResult {
+  const { table: named, ifExists, as } = statement;
   const database = databaseOf(session, named.database);
   if (isForeignSchema(session, named.database))
     throw postgresError(`schema "${named.database}" does not exist`, { at: named.at });
-  demandCreate(session, database, named.name);
+  requireCreateAccess(session, database, named.name);
   if (database.tables.has(named.name)) {
-    if (!isLenient) throw tableExists(named.name);
+    if (!ifExists) throw tableExists(named.name);
     return done('CREATE TABLE', `relation "${named.name}" already exists, skipping`);
   }
   const copied = as === undefined ? undefined : select(session, as);
   const more = copied?.columns.map(({ title }, index) => columnLike(title, copied.rows, index)) ?? [];
   const columns = [...statement.columns, ...more];
   for (const [index, { name }] of columns.entries())
-    if (columns.findIndex((one) => one.name === name) !== index) throw columnExists(named.name, name);
+    if (columns.findIndex((item) => item.name === name) !== index) throw columnExists(named.name, name);
   let table: Table = {
     name: named.name,
     owner: session.user,
@@ -166,14 +166,14 @@ function withKey(session: Session, table: Table, key: Key): Table {
       : postgresError(`multiple primary keys for table "${table.name}" are not allowed`);
   const ends = { primary: 'pkey', unique: 'key', index: 'idx' };
   const middle = key.kind === 'primary' ? '' : `${key.columns.join('_')}_`;
-  const usual = isMysql
+  const fallback = isMysql
     ? key.kind === 'primary'
       ? 'PRIMARY'
       : key.columns[0]!
     : `${table.name}_${middle}${ends[key.kind]}`;
-  const name = key.name === '' || (isMysql && key.kind === 'primary') ? usual : key.name;
+  const name = key.name === '' || (isMysql && key.kind === 'primary') ? fallback : key.name;
   if (key.kind !== 'index') {
-    const places = key.columns.map((one) => table.columns.findIndex((column) => column.name === one));
+    const places = key.columns.map((item) => table.columns.findIndex((column) => column.name === item));
     const seen = new Set<string>();
     for (const row of table.rows) {
       const values = places.map((place) => row[place] ?? null);
@@ -198,8 +198,8 @@ function withKey(session: Session, table: Table, key: Key): Table {
 function withCheck(session: Session, table: Table, check: Check): Table {
   const isMysql = session.facts.dialect === 'mysql';
   const middle = check.column === '' ? '' : `${check.column}_`;
-  const usual = isMysql ? `${table.name}_chk_${table.checks.length + 1}` : `${table.name}_${middle}check`;
-  const after = { ...table, checks: [...table.checks, { ...check, name: check.name || usual }] };
+  const fallback = isMysql ? `${table.name}_chk_${table.checks.length + 1}` : `${table.name}_${middle}check`;
+  const after = { ...table, checks: [...table.checks, { ...check, name: check.name || fallback }] };
   for (const row of table.rows) checkRow(session, after, row);
   return after;
 }
@@ -225,12 +225,12 @@ function withReference(session: Session, database: Database, table: Table, refer
           `Failed to add the foreign key constraint. Missing unique key for constraint '${table.name}_ibfk_${table.references.length + 1}' in the referenced table '${reference.table}'`,
         )
       : postgresError(`there is no unique constraint matching given keys for referenced table "${reference.table}"`);
-  const usual = isMysql
+  const fallback = isMysql
     ? `${table.name}_ibfk_${table.references.length + 1}`
     : `${table.name}_${reference.columns.join('_')}_fkey`;
   const after = {
     ...table,
-    references: [...table.references, { ...reference, name: reference.name || usual, targets }],
+    references: [...table.references, { ...reference, name: reference.name || fallback, targets }],
   };
   const { columns } = reference;
   const hasIndex = table.keys.some((key) => columns.every((column, index) => key.columns[index] === column));
@@ -238,14 +238,14 @@ function withReference(session: Session, database: Database, table: Table, refer
   return isMysql && !hasIndex ? withKey(session, after, { kind: 'index', name: reference.name, columns }) : after;
 }
 
-export function dropTable(session: Session, { tables, isLenient, cascades }: Of<'drop table'>): Result {
+export function dropTable(session: Session, { tables, ifExists, cascades }: StatementOf<'drop table'>): SqlResult {
   const notices: string[] = [];
   for (const named of tables) {
     const database = databaseOf(session, named.database);
     const table = database.tables.get(named.name);
     if (table === undefined) {
-      if (!isLenient) throw tableMissing(database.name, named.name);
-      notices.push(skipping('table', named.name, false));
+      if (!ifExists) throw tableMissing(database.name, named.name);
+      notices.push(skipNotice('table', named.name, false));
       continue;
     }
     findTable(session, named, 'DROP');
@@ -263,9 +263,9 @@ function dropOne(
 ): void {
   for (const child of session.store.databases.get(database.name)!.tables.values()) {
     const reference = child.references.find(({ table }) => table === name);
-    if (reference === undefined || child.name === name || all.some((one) => one.name === child.name)) continue;
+    if (reference === undefined || child.name === name || all.some((item) => item.name === child.name)) continue;
     if (!cascades && session.facts.settings.get('foreign_key_checks') !== 'OFF')
-      throw isNeeded(name, reference.name, child.name);
+      throw hasDependents(name, reference.name, child.name);
     session.store = withTable(session.store, database.name, {
       ...child,
       references: child.references.filter(({ table }) => table !== name),
@@ -274,14 +274,14 @@ function dropOne(
   session.store = withoutTable(session.store, database.name, name);
 }
 
-export function createIndex(session: Session, { table: named, key, isLenient }: Of<'create index'>): Result {
+export function createIndex(session: Session, { table: named, key, ifExists }: StatementOf<'create index'>): SqlResult {
   const [database, table] = findTable(session, named, 'INDEX');
-  const isThere = [...database.tables.values()].some(({ keys }) =>
+  const exists = [...database.tables.values()].some(({ keys }) =>
     keys.some(({ name }) => name === key.name && name !== ''),
   );
-  if (isThere && session.facts.dialect === 'postgres') {
-    if (!isLenient) throw tableExists(key.name);
-    return done('CREATE INDEX', skipping('relation', key.name, true));
+  if (exists && session.facts.dialect === 'postgres') {
+    if (!ifExists) throw tableExists(key.name);
+    return done('CREATE INDEX', skipNotice('relation', key.name, true));
   }
   if (table.keys.some(({ name }) => name === key.name))
     throw mysqlError(1061, '42000', `Duplicate key name '${key.name}'`);
@@ -289,22 +289,22 @@ export function createIndex(session: Session, { table: named, key, isLenient }: 
   return done('CREATE INDEX');
 }
 
-export function alterTable(session: Session, { table: named, changes }: Of<'alter table'>): Result {
+export function alterTable(session: Session, { table: named, changes }: StatementOf<'alter table'>): SqlResult {
   const [database, before] = findTable(session, named, 'ALTER');
   let table = before;
-  for (const change of changes) table = altered(session, database, table, change);
+  for (const change of changes) table = alteredTable(session, database, table, change);
   if (table.name !== before.name) session.store = withoutTable(session.store, database.name, before.name);
   session.store = withTable(session.store, database.name, table);
   return done('ALTER TABLE');
 }
 
-function altered(session: Session, database: Database, table: Table, change: Change): Table {
+function alteredTable(session: Session, database: Database, table: Table, change: TableChange): Table {
   const { columns, rows, name } = table;
-  switch (change.k) {
+  switch (change.kind) {
     case 'add column': {
-      const { column, keys, references, isLenient } = change;
-      if (columns.some((one) => one.name === column.name)) {
-        if (isLenient) return table;
+      const { column, keys, references, ifExists } = change;
+      if (columns.some((item) => item.name === column.name)) {
+        if (ifExists) return table;
         throw columnExists(name, column.name);
       }
       const wider: Table = {
@@ -317,7 +317,7 @@ function altered(session: Session, database: Database, table: Table, change: Cha
     }
     case 'drop column': {
       const index = columns.findIndex((column) => column.name === change.name);
-      if (index < 0 && change.isLenient) return table;
+      if (index < 0 && change.ifExists) return table;
       if (index < 0) throw columnMissing(name, change.name);
       const keys = table.keys.filter((key) => !key.columns.includes(change.name));
       const references = table.references.filter((reference) => !reference.columns.includes(change.name));
@@ -340,7 +340,7 @@ function altered(session: Session, database: Database, table: Table, change: Cha
       return withCheck(session, table, change.check);
     case 'rename column': {
       if (!columns.some((column) => column.name === change.from)) throw columnMissing(name, change.from);
-      const rename = (names: readonly string[]) => names.map((one) => (one === change.from ? change.to : one));
+      const rename = (names: readonly string[]) => names.map((item) => (item === change.from ? change.to : item));
       return {
         ...table,
         columns: columns.map((column) => (column.name === change.from ? { ...column, name: change.to } : column)),
@@ -373,10 +373,13 @@ function firstValue(session: Session, table: Table, column: ColumnDefinition, in
   return convert(value, column, session, 1);
 }
 
-export function createUser(session: Session, { account, password = '', attributes, isLenient }: Of<'user'>): Result {
-  demandAdmin(session, 'CREATE USER', 'permission denied to create role');
+export function createUser(
+  session: Session,
+  { account, password = '', attributes, ifExists }: StatementOf<'user'>,
+): SqlResult {
+  requireAdmin(session, 'CREATE USER', 'permission denied to create role');
   if (session.store.users.has(userKey(account))) {
-    if (!isLenient) throw userExists(account.name, account.host);
+    if (!ifExists) throw userExists(account.name, account.host);
     return done('CREATE ROLE');
   }
   session.store = withUser(session.store, {
@@ -388,9 +391,9 @@ export function createUser(session: Session, { account, password = '', attribute
   return done('CREATE ROLE');
 }
 
-export function alterUser(session: Session, { account: given, password, attributes }: Of<'user'>): Result {
+export function alterUser(session: Session, { account: given, password, attributes }: StatementOf<'user'>): SqlResult {
   const account = given.name === '' ? session.store.users.get(session.account)! : given;
-  if (userKey(account) !== session.account) demandAdmin(session, 'CREATE USER', 'permission denied to alter role');
+  if (userKey(account) !== session.account) requireAdmin(session, 'CREATE USER', 'permission denied to alter role');
   const user = session.store.users.get(userKey(account));
   if (user === undefined) throw userMissing('ALTER USER', account.name, account.host);
   const taken = new Set(attributes.filter((word) => word.startsWith('NO')).map((word) => word.slice(2)));
@@ -401,17 +404,17 @@ export function alterUser(session: Session, { account: given, password, attribut
   return done('ALTER ROLE');
 }
 
-export function dropUser(session: Session, { accounts, isLenient }: Of<'drop user'>): Result {
-  demandAdmin(session, 'CREATE USER', 'permission denied to drop role');
+export function dropUser(session: Session, { accounts, ifExists }: StatementOf<'drop user'>): SqlResult {
+  requireAdmin(session, 'CREATE USER', 'permission denied to drop role');
   const notices: string[] = [];
   for (const account of accounts) {
     const user = session.store.users.get(userKey(account));
     if (user === undefined) {
-      if (!isLenient) throw userMissing('DROP USER', account.name, account.host);
-      notices.push(skipping('role', account.name, false));
+      if (!ifExists) throw userMissing('DROP USER', account.name, account.host);
+      notices.push(skipNotice('role', account.name, false));
       continue;
     }
-    if (session.facts.dialect === 'postgres') demandUnused(session, user);
+    if (session.facts.dialect === 'postgres') requireUnused(session, user);
     const users = new Map(session.store.users);
     users.delete(userKey(account));
     session.store = { ...session.store, users };
@@ -420,7 +423,7 @@ export function dropUser(session: Session, { accounts, isLenient }: Of<'drop use
 }
 
 /** PostgreSQL does not drop a role that owns objects or has privileges. */
-function demandUnused({ store }: Session, { name, grants }: User): void {
+function requireUnused({ store }: Session, { name, grants }: User): void {
   const details = [
     ...[...store.databases.values()]
       .filter(({ owner }) => owner === name)
@@ -440,7 +443,7 @@ function demandUnused({ store }: Session, { name, grants }: User): void {
     });
 }
 
-export function grant(session: Session, { isTaken, privileges, on, to }: Of<'grant'>): Result {
+export function grant(session: Session, { isRevoke: isTaken, privileges, on, to }: StatementOf<'grant'>): SqlResult {
   const isMysql = session.facts.dialect === 'mysql';
   if (on.kind === 'role') throw notSimulated('roles that are members of others');
   const database =
@@ -461,11 +464,11 @@ export function grant(session: Session, { isTaken, privileges, on, to }: Of<'gra
     const user = session.store.users.get(userKey(account));
     if (user === undefined)
       throw isMysql && isTaken ? userMissing('REVOKE', account.name, account.host) : granteeMissing(account.name);
-    const isIt = (one: User['grants'][number]) => one.database === database && one.table === table;
+    const isIt = (item: User['grants'][number]) => item.database === database && item.table === table;
     const had = user.grants.find(isIt)?.privileges ?? [];
-    const left = privileges.includes('ALL') ? [] : had.filter((one) => !privileges.includes(one));
+    const left = privileges.includes('ALL') ? [] : had.filter((item) => !privileges.includes(item));
     const has = isTaken ? left : [...new Set([...had, ...privileges])];
-    const rest = user.grants.filter((one) => !isIt(one));
+    const rest = user.grants.filter((item) => !isIt(item));
     const kept = has.includes('ALL') ? ['ALL'] : has;
     session.store = withUser(session.store, {
       ...user,

@@ -3,25 +3,25 @@
  * @source mysql share/messages_to_clients.txt, postgres src/backend
  */
 
-interface MysqlWords {
+interface MysqlMessage {
   readonly code: number;
   readonly state: string;
   readonly text: string;
 }
 
-interface PostgresWords {
+interface PostgresMessage {
   readonly text: string;
   readonly detail?: string | undefined;
   readonly hint?: string | undefined;
 }
 
 export class SqlError extends Error {
-  readonly mysql: MysqlWords;
-  readonly postgres: PostgresWords;
+  readonly mysql: MysqlMessage;
+  readonly postgres: PostgresMessage;
   /** Position in the statement that PostgreSQL marks. */
   readonly at: number | undefined;
 
-  constructor(mysql: MysqlWords, postgres: PostgresWords, at?: number) {
+  constructor(mysql: MysqlMessage, postgres: PostgresMessage, at?: number) {
     super(mysql.text);
     this.mysql = mysql;
     this.postgres = postgres;
@@ -29,11 +29,11 @@ export class SqlError extends Error {
   }
 }
 
-const words = (code: number, state: string, text: string): MysqlWords => ({ code, state, text });
+const mysqlMessage = (code: number, state: string, text: string): MysqlMessage => ({ code, state, text });
 
 /** An error of only one server, or with the same message in both. */
 function plain(code: number, state: string, text: string, at?: number): SqlError {
-  return new SqlError(words(code, state, text), { text }, at);
+  return new SqlError(mysqlMessage(code, state, text), { text }, at);
 }
 
 export function notSimulated(what: string): SqlError {
@@ -49,36 +49,42 @@ export function syntaxError(text: string, at: number, end: number): SqlError {
   const near = text.slice(at, at + 80);
   const mysql = `You have an error in your SQL syntax; check the manual that corresponds to your MySQL server version for the right syntax to use near '${near}' at line ${line}`;
   const where = at >= text.length ? 'at end of input' : `at or near "${text.slice(at, end)}"`;
-  return new SqlError(words(1064, '42000', mysql), { text: `syntax error ${where}` }, at);
+  return new SqlError(mysqlMessage(1064, '42000', mysql), { text: `syntax error ${where}` }, at);
 }
 
 export const noDatabase = () => plain(1046, '3D000', 'No database selected');
 
 export const unknownDatabase = (name: string) =>
-  new SqlError(words(1049, '42000', `Unknown database '${name}'`), { text: `database "${name}" does not exist` });
+  new SqlError(mysqlMessage(1049, '42000', `Unknown database '${name}'`), {
+    text: `database "${name}" does not exist`,
+  });
 
 export const databaseExists = (name: string) =>
-  new SqlError(words(1007, 'HY000', `Can't create database '${name}'; database exists`), {
+  new SqlError(mysqlMessage(1007, 'HY000', `Can't create database '${name}'; database exists`), {
     text: `database "${name}" already exists`,
   });
 
 export const databaseMissing = (name: string) =>
-  new SqlError(words(1008, 'HY000', `Can't drop database '${name}'; database doesn't exist`), {
+  new SqlError(mysqlMessage(1008, 'HY000', `Can't drop database '${name}'; database doesn't exist`), {
     text: `database "${name}" does not exist`,
   });
 
 export const unknownTable = (database: string, name: string, at?: number) =>
   new SqlError(
-    words(1146, '42S02', `Table '${database}.${name}' doesn't exist`),
+    mysqlMessage(1146, '42S02', `Table '${database}.${name}' doesn't exist`),
     { text: `relation "${name}" does not exist` },
     at,
   );
 
 export const tableMissing = (database: string, name: string) =>
-  new SqlError(words(1051, '42S02', `Unknown table '${database}.${name}'`), { text: `table "${name}" does not exist` });
+  new SqlError(mysqlMessage(1051, '42S02', `Unknown table '${database}.${name}'`), {
+    text: `table "${name}" does not exist`,
+  });
 
 export const tableExists = (name: string) =>
-  new SqlError(words(1050, '42S01', `Table '${name}' already exists`), { text: `relation "${name}" already exists` });
+  new SqlError(mysqlMessage(1050, '42S01', `Table '${name}' already exists`), {
+    text: `relation "${name}" already exists`,
+  });
 
 /** @param clause  MySQL's name of the part of the statement: `field list` */
 export function unknownColumn(
@@ -90,7 +96,7 @@ export function unknownColumn(
 ): SqlError {
   const full = table === undefined ? name : `${table}.${name}`;
   return new SqlError(
-    words(1054, '42S22', `Unknown column '${full}' in '${clause}'`),
+    mysqlMessage(1054, '42S22', `Unknown column '${full}' in '${clause}'`),
     {
       text: `column ${table === undefined ? `"${name}"` : full} does not exist`,
       hint: similar === undefined ? undefined : `Perhaps you meant to reference the column "${similar}".`,
@@ -101,38 +107,38 @@ export function unknownColumn(
 
 export const unknownColumnOf = (table: string, name: string, at?: number) =>
   new SqlError(
-    words(1054, '42S22', `Unknown column '${name}' in 'field list'`),
+    mysqlMessage(1054, '42S22', `Unknown column '${name}' in 'field list'`),
     { text: `column "${name}" of relation "${table}" does not exist` },
     at,
   );
 
 export const unknownSource = (table: string, name: string, clause: string, at: number) =>
   new SqlError(
-    words(1054, '42S22', `Unknown column '${table}.${name}' in '${clause}'`),
+    mysqlMessage(1054, '42S22', `Unknown column '${table}.${name}' in '${clause}'`),
     { text: `missing FROM-clause entry for table "${table}"` },
     at,
   );
 
 export const ambiguousColumn = (name: string, clause: string, at: number) =>
   new SqlError(
-    words(1052, '23000', `Column '${name}' in ${clause} is ambiguous`),
+    mysqlMessage(1052, '23000', `Column '${name}' in ${clause} is ambiguous`),
     { text: `column reference "${name}" is ambiguous` },
     at,
   );
 
 export const columnExists = (table: string, name: string) =>
-  new SqlError(words(1060, '42S21', `Duplicate column name '${name}'`), {
+  new SqlError(mysqlMessage(1060, '42S21', `Duplicate column name '${name}'`), {
     text: `column "${name}" of relation "${table}" already exists`,
   });
 
 export const columnMissing = (table: string, name: string) =>
-  new SqlError(words(1091, '42000', `Can't DROP '${name}'; check that column/key exists`), {
+  new SqlError(mysqlMessage(1091, '42000', `Can't DROP '${name}'; check that column/key exists`), {
     text: `column "${name}" of relation "${table}" does not exist`,
   });
 
 export const ungrouped = (column: string, index: number, at: number) =>
   new SqlError(
-    words(
+    mysqlMessage(
       1140,
       '42000',
       `In aggregated query without GROUP BY, expression #${index} of SELECT list contains nonaggregated column '${column}'; this is incompatible with sql_mode=only_full_group_by`,
@@ -143,7 +149,7 @@ export const ungrouped = (column: string, index: number, at: number) =>
 
 export const wrongCount = (row: number, isMore: boolean, at: number) =>
   new SqlError(
-    words(1136, '21S01', `Column count doesn't match value count at row ${row}`),
+    mysqlMessage(1136, '21S01', `Column count doesn't match value count at row ${row}`),
     { text: `INSERT has more ${isMore ? 'expressions than target columns' : 'target columns than expressions'}` },
     at,
   );
@@ -154,7 +160,7 @@ export function duplicateKey(
   columns: readonly string[],
   shown: readonly string[],
 ): SqlError {
-  return new SqlError(words(1062, '23000', `Duplicate entry '${shown.join('-')}' for key '${table}.${key}'`), {
+  return new SqlError(mysqlMessage(1062, '23000', `Duplicate entry '${shown.join('-')}' for key '${table}.${key}'`), {
     text: `duplicate key value violates unique constraint "${key}"`,
     detail: `Key (${columns.join(', ')})=(${shown.join(', ')}) already exists.`,
   });
@@ -162,8 +168,8 @@ export function duplicateKey(
 
 export function nullValue(table: string, column: string, row: readonly string[], hasDefault: boolean): SqlError {
   const mysql = hasDefault
-    ? words(1048, '23000', `Column '${column}' cannot be null`)
-    : words(1364, 'HY000', `Field '${column}' doesn't have a default value`);
+    ? mysqlMessage(1048, '23000', `Column '${column}' cannot be null`)
+    : mysqlMessage(1364, 'HY000', `Field '${column}' doesn't have a default value`);
   return new SqlError(mysql, {
     text: `null value in column "${column}" of relation "${table}" violates not-null constraint`,
     detail: `Failing row contains (${row.join(', ')}).`,
@@ -182,27 +188,27 @@ export function wrongValue(
   const isNumber = /integer|decimal|double|float/.test(mysqlType);
   const mysql = `Incorrect ${mysqlType} value: '${shown}' for column '${column}' at row ${row}`;
   return new SqlError(
-    words(isNumber ? 1366 : 1292, isNumber ? 'HY000' : '22007', mysql),
+    mysqlMessage(isNumber ? 1366 : 1292, isNumber ? 'HY000' : '22007', mysql),
     { text: `invalid input syntax for type ${type}: "${shown}"` },
     at,
   );
 }
 
 export const tooLong = (column: string, row: number, type: string) =>
-  new SqlError(words(1406, '22001', `Data too long for column '${column}' at row ${row}`), {
+  new SqlError(mysqlMessage(1406, '22001', `Data too long for column '${column}' at row ${row}`), {
     text: `value too long for type ${type}`,
   });
 
 export const outOfRange = (column: string, row: number, type: string) =>
-  new SqlError(words(1264, '22003', `Out of range value for column '${column}' at row ${row}`), {
+  new SqlError(mysqlMessage(1264, '22003', `Out of range value for column '${column}' at row ${row}`), {
     text: type.startsWith('numeric') ? 'numeric field overflow' : `${type} out of range`,
   });
 
 export const divisionByZero = () => plain(1365, '22012', 'division by zero');
 
-export function missingParent(database: string, table: string, key: ForeignKeyWords, value: string): SqlError {
+export function missingParent(database: string, table: string, key: ForeignKeyText, value: string): SqlError {
   return new SqlError(
-    words(
+    mysqlMessage(
       1452,
       '23000',
       `Cannot add or update a child row: a foreign key constraint fails (\`${database}\`.\`${table}\`, ${key.text})`,
@@ -214,9 +220,9 @@ export function missingParent(database: string, table: string, key: ForeignKeyWo
   );
 }
 
-export function hasChildren(database: string, table: string, key: ForeignKeyWords, value: string): SqlError {
+export function hasChildren(database: string, table: string, key: ForeignKeyText, value: string): SqlError {
   return new SqlError(
-    words(
+    mysqlMessage(
       1451,
       '23000',
       `Cannot delete or update a parent row: a foreign key constraint fails (\`${database}\`.\`${table}\`, ${key.text})`,
@@ -229,7 +235,7 @@ export function hasChildren(database: string, table: string, key: ForeignKeyWord
 }
 
 /** A foreign key as `SHOW CREATE TABLE` prints it, and its parts. */
-export interface ForeignKeyWords {
+export interface ForeignKeyText {
   readonly name: string;
   readonly text: string;
   readonly columns: readonly string[];
@@ -237,9 +243,9 @@ export interface ForeignKeyWords {
   readonly targets: readonly string[];
 }
 
-export const isNeeded = (table: string, key: string, child: string) =>
+export const hasDependents = (table: string, key: string, child: string) =>
   new SqlError(
-    words(
+    mysqlMessage(
       3730,
       'HY000',
       `Cannot drop table '${table}' referenced by a foreign key constraint '${key}' on table '${child}'.`,
@@ -253,7 +259,7 @@ export const isNeeded = (table: string, key: string, child: string) =>
 
 export const unknownFunction = (database: string, name: string, types: string, at: number) =>
   new SqlError(
-    words(1305, '42000', `FUNCTION ${database === '' ? '' : `${database}.`}${name} does not exist`),
+    mysqlMessage(1305, '42000', `FUNCTION ${database === '' ? '' : `${database}.`}${name} does not exist`),
     {
       text: `function ${name.toLowerCase()}(${types}) does not exist`,
       hint: 'No function matches the given name and argument types. You might need to add explicit type casts.',
@@ -262,13 +268,13 @@ export const unknownFunction = (database: string, name: string, types: string, a
   );
 
 export const unknownVariable = (name: string) =>
-  new SqlError(words(1193, 'HY000', `Unknown system variable '${name}'`), {
+  new SqlError(mysqlMessage(1193, 'HY000', `Unknown system variable '${name}'`), {
     text: `unrecognized configuration parameter "${name}"`,
   });
 
 export const userExists = (name: string, host: string) =>
   new SqlError(
-    words(1396, 'HY000', `Operation CREATE USER failed for '${name}'@'${host}' (User account already exists)`),
+    mysqlMessage(1396, 'HY000', `Operation CREATE USER failed for '${name}'@'${host}' (User account already exists)`),
     {
       text: `role "${name}" already exists`,
     },
@@ -276,29 +282,33 @@ export const userExists = (name: string, host: string) =>
 
 export const userMissing = (operation: string, name: string, host: string) =>
   new SqlError(
-    words(1396, 'HY000', `Operation ${operation} failed for '${name}'@'${host}' (User account does not exist)`),
+    mysqlMessage(1396, 'HY000', `Operation ${operation} failed for '${name}'@'${host}' (User account does not exist)`),
     { text: `role "${name}" does not exist` },
   );
 
 export const granteeMissing = (name: string) =>
-  new SqlError(words(1410, '42000', 'You are not allowed to create a user with GRANT'), {
+  new SqlError(mysqlMessage(1410, '42000', 'You are not allowed to create a user with GRANT'), {
     text: `role "${name}" does not exist`,
   });
 
 /** @param user  in MySQL's form: `'app'@'%'` */
 export const deniedDatabase = (user: string, database: string) =>
-  new SqlError(words(1044, '42000', `Access denied for user ${user} to database '${database}'`), {
+  new SqlError(mysqlMessage(1044, '42000', `Access denied for user ${user} to database '${database}'`), {
     text: `permission denied for database ${database}`,
   });
 
 export const deniedCommand = (command: string, user: string, table: string) =>
-  new SqlError(words(1142, '42000', `${command} command denied to user ${user} for table '${table}'`), {
+  new SqlError(mysqlMessage(1142, '42000', `${command} command denied to user ${user} for table '${table}'`), {
     text: `permission denied for table ${table}`,
   });
 
 export const deniedPrivilege = (privileges: string, postgres: string) =>
   new SqlError(
-    words(1227, '42000', `Access denied; you need (at least one of) the ${privileges} privilege(s) for this operation`),
+    mysqlMessage(
+      1227,
+      '42000',
+      `Access denied; you need (at least one of) the ${privileges} privilege(s) for this operation`,
+    ),
     { text: postgres },
   );
 
@@ -310,7 +320,7 @@ export const abortedTransaction = () =>
 
 export const fullDisk = (path: string) =>
   new SqlError(
-    words(
+    mysqlMessage(
       1021,
       'HY000',
       `Disk full (${path}); waiting for someone to free some space... (errno: 28 "No space left on device")`,
@@ -325,10 +335,10 @@ export const fullDisk = (path: string) =>
 export const mysqlError = (code: number, state: string, text: string) => plain(code, state, text);
 
 export const postgresError = (text: string, more: { at?: number; detail?: string; hint?: string } = {}) =>
-  new SqlError(words(1105, 'HY000', text), { text, detail: more.detail, hint: more.hint }, more.at);
+  new SqlError(mysqlMessage(1105, 'HY000', text), { text, detail: more.detail, hint: more.hint }, more.at);
 
 export const violatedCheck = (table: string, check: string, row: readonly string[]) =>
-  new SqlError(words(3819, 'HY000', `Check constraint '${check}' is violated.`), {
+  new SqlError(mysqlMessage(3819, 'HY000', `Check constraint '${check}' is violated.`), {
     text: `new row for relation "${table}" violates check constraint "${check}"`,
     detail: `Failing row contains (${row.join(', ')}).`,
   });

@@ -12,7 +12,7 @@ import {
   wrongValue,
 } from './errors.ts';
 import { functionOf, shiftTime } from './functions.ts';
-import { counted } from './limits.ts';
+import { chargeValue } from './limits.ts';
 import type { ColumnType, Expression, Value } from './parse/syntax.ts';
 import { findColumn, missingColumn, type Scope } from './scope.ts';
 import {
@@ -28,37 +28,37 @@ import {
   toStored,
 } from './values.ts';
 
-type Binary = Extract<Expression, { k: 'binary' }>;
+type Binary = Extract<Expression, { kind: 'binary' }>;
 
 export function evaluate(expression: Expression, scope: Scope): Value {
-  return counted(scope.session, compute(expression, scope));
+  return chargeValue(scope.session, compute(expression, scope));
 }
 
 function compute(expression: Expression, scope: Scope): Value {
   const { dialect } = scope.session.facts;
-  switch (expression.k) {
+  switch (expression.kind) {
     case 'value':
-      return typeof expression.value === 'boolean' ? truth(expression.value, scope) : expression.value;
+      return typeof expression.value === 'boolean' ? booleanValue(expression.value, scope) : expression.value;
     case 'column':
       return columnValue(expression, scope);
     case 'call':
       return call(expression, scope);
     case 'unary': {
-      const value = evaluate(expression.of, scope);
+      const value = evaluate(expression.operand, scope);
       if (value === null) return null;
-      if (expression.operator === 'NOT') return truth(toBoolean(value) === false, scope);
+      if (expression.operator === 'NOT') return booleanValue(toBoolean(value) === false, scope);
       const { units, scale } = toDecimal(value);
       return isDecimal(value) ? { units: -units, scale } : -toNumber(value);
     }
     case 'binary':
       return binary(expression, scope);
     case 'is': {
-      const value = evaluate(expression.of, scope);
+      const value = evaluate(expression.operand, scope);
       const holds = expression.what === null ? value === null : value !== null && toBoolean(value) === expression.what;
-      return truth(holds !== expression.isNot, scope);
+      return booleanValue(holds !== expression.isNegated, scope);
     }
     case 'case': {
-      const { of, whens, otherwise } = expression;
+      const { operand: of, whens, otherwise } = expression;
       const wanted = of === undefined ? true : evaluate(of, scope);
       for (const [when, then] of whens) {
         const value = evaluate(when, scope);
@@ -68,16 +68,18 @@ function compute(expression: Expression, scope: Scope): Value {
       return otherwise === undefined ? null : evaluate(otherwise, scope);
     }
     case 'in': {
-      const value = evaluate(expression.of, scope);
+      const value = evaluate(expression.operand, scope);
       const { list } = expression;
       const values =
-        'k' in list ? scope.ask(list, scope).map(([first = null]) => first) : list.map((item) => evaluate(item, scope));
+        'kind' in list
+          ? scope.ask(list, scope).map(([first = null]) => first)
+          : list.map((item) => evaluate(item, scope));
       if (value === null) return null;
-      if (values.some((one) => isEqual(value, one, scope, expression.at))) return truth(true, scope);
-      return values.includes(null) ? null : truth(false, scope);
+      if (values.some((one) => isEqual(value, one, scope, expression.at))) return booleanValue(true, scope);
+      return values.includes(null) ? null : booleanValue(false, scope);
     }
     case 'cast':
-      return castTo(evaluate(expression.of, scope), expression.type, scope, expression.of.at);
+      return castTo(evaluate(expression.operand, scope), expression.type, scope, expression.operand.at);
     case 'query': {
       const rows = scope.ask(expression.query, scope);
       if (rows.length > 1)
@@ -88,23 +90,23 @@ function compute(expression: Expression, scope: Scope): Value {
       return rows[0]?.[0] ?? null;
     }
     case 'exists':
-      return truth(scope.ask(expression.query, scope).length > 0, scope);
+      return booleanValue(scope.ask(expression.query, scope).length > 0, scope);
     case 'variable':
       return variable(expression.name, expression.isSystem, scope);
     case 'interval':
     case 'default':
       throw dialect === 'mysql'
-        ? notSimulated(`${expression.k} here`)
-        : postgresError(`${expression.k.toUpperCase()} is not allowed in this context`, { at: expression.at });
+        ? notSimulated(`${expression.kind} here`)
+        : postgresError(`${expression.kind.toUpperCase()} is not allowed in this context`, { at: expression.at });
   }
 }
 
 /** MySQL has no booleans, only 1 and 0. */
-export function truth(value: boolean, { session }: Scope): Value {
+export function booleanValue(value: boolean, { session }: Scope): Value {
   return session.facts.dialect === 'mysql' ? Number(value) : value;
 }
 
-function columnValue(column: Extract<Expression, { k: 'column' }>, scope: Scope): Value {
+function columnValue(column: Extract<Expression, { kind: 'column' }>, scope: Scope): Value {
   const alias = column.table === undefined ? scope.aliases.get(column.name.toLowerCase()) : undefined;
   const found = findColumn(scope, column);
   if (found !== undefined) return found.value;
@@ -112,12 +114,12 @@ function columnValue(column: Extract<Expression, { k: 'column' }>, scope: Scope)
   throw missingColumn(scope, column);
 }
 
-function call(expression: Extract<Expression, { k: 'call' }>, scope: Scope): Value {
+function call(expression: Extract<Expression, { kind: 'call' }>, scope: Scope): Value {
   const { name, args, at } = expression;
   const { session } = scope;
   if (AGGREGATES.test(name)) return aggregate(expression, scope, evaluate);
   const [date, interval] = args;
-  if (/^(DATE_ADD|DATE_SUB|ADDDATE|SUBDATE)$/.test(name) && interval?.k === 'interval')
+  if (/^(DATE_ADD|DATE_SUB|ADDDATE|SUBDATE)$/.test(name) && interval?.kind === 'interval')
     return shifted(evaluate(date!, scope), interval, /SUB/.test(name) ? -1 : 1, scope);
   const run = functionOf(name, session.facts.dialect);
   const values = args.map((arg) => evaluate(arg, scope));
@@ -133,7 +135,7 @@ export function typeName(value: Value): string {
 
 function shifted(
   date: Value,
-  { amount, unit }: Extract<Expression, { k: 'interval' }>,
+  { amount, unit }: Extract<Expression, { kind: 'interval' }>,
   sign: 1 | -1,
   scope: Scope,
 ): Value {
@@ -147,39 +149,39 @@ function binary(expression: Binary, scope: Scope): Value {
   if (operator === 'AND' || operator === '&&' || operator === 'OR') {
     const decides = operator === 'OR';
     const a = toBoolean(evaluate(left, scope));
-    if (a === decides) return truth(decides, scope);
+    if (a === decides) return booleanValue(decides, scope);
     const b = toBoolean(evaluate(right, scope));
-    if (b === decides) return truth(decides, scope);
-    return a === undefined || b === undefined ? null : truth(!decides, scope);
+    if (b === decides) return booleanValue(decides, scope);
+    return a === undefined || b === undefined ? null : booleanValue(!decides, scope);
   }
-  if (right.k === 'interval') return shifted(evaluate(left, scope), right, operator === '-' ? -1 : 1, scope);
+  if (right.kind === 'interval') return shifted(evaluate(left, scope), right, operator === '-' ? -1 : 1, scope);
   const a = evaluate(left, scope);
   const b = evaluate(right, scope);
-  if (operator === '<=>') return truth(a === null || b === null ? a === b : isEqual(a, b, scope, at), scope);
+  if (operator === '<=>') return booleanValue(a === null || b === null ? a === b : isEqual(a, b, scope, at), scope);
   if (a === null || b === null) return null;
   switch (operator) {
     case '=':
-      return truth(order(a, b, scope, left.at, right.at) === 0, scope);
+      return booleanValue(compareCoerced(a, b, scope, left.at, right.at) === 0, scope);
     case '<>':
     case '!=':
-      return truth(order(a, b, scope, left.at, right.at) !== 0, scope);
+      return booleanValue(compareCoerced(a, b, scope, left.at, right.at) !== 0, scope);
     case '<':
-      return truth(order(a, b, scope, left.at, right.at) < 0, scope);
+      return booleanValue(compareCoerced(a, b, scope, left.at, right.at) < 0, scope);
     case '<=':
-      return truth(order(a, b, scope, left.at, right.at) <= 0, scope);
+      return booleanValue(compareCoerced(a, b, scope, left.at, right.at) <= 0, scope);
     case '>':
-      return truth(order(a, b, scope, left.at, right.at) > 0, scope);
+      return booleanValue(compareCoerced(a, b, scope, left.at, right.at) > 0, scope);
     case '>=':
-      return truth(order(a, b, scope, left.at, right.at) >= 0, scope);
+      return booleanValue(compareCoerced(a, b, scope, left.at, right.at) >= 0, scope);
     case 'XOR':
-      return truth(toBoolean(a) !== toBoolean(b), scope);
+      return booleanValue(toBoolean(a) !== toBoolean(b), scope);
     case '||':
       return textOf(a, dialect) + textOf(b, dialect);
     case 'LIKE':
     case 'ILIKE': {
       const folds = dialect === 'mysql' || operator === 'ILIKE';
       const [text, pattern] = [textOf(a, dialect), textOf(b, dialect)];
-      return truth(folds ? isLike(text.toLowerCase(), pattern.toLowerCase()) : isLike(text, pattern), scope);
+      return booleanValue(folds ? isLike(text.toLowerCase(), pattern.toLowerCase()) : isLike(text, pattern), scope);
     }
     case 'REGEXP':
     case 'RLIKE':
@@ -193,11 +195,11 @@ function binary(expression: Binary, scope: Scope): Value {
 }
 
 function isEqual(a: Value, b: Value, scope: Scope, at: number): boolean {
-  return a !== null && b !== null && order(a, b, scope, at, at) === 0;
+  return a !== null && b !== null && compareCoerced(a, b, scope, at, at) === 0;
 }
 
 /** PostgreSQL converts a string to the type of the value it is compared with. */
-function order(a: Value, b: Value, scope: Scope, leftAt: number, rightAt: number): number {
+function compareCoerced(a: Value, b: Value, scope: Scope, leftAt: number, rightAt: number): number {
   const { dialect } = scope.session.facts;
   if (dialect === 'mysql') return compare(a, b, dialect);
   const like = (text: Value, other: Value, at: number): Value => {
@@ -238,14 +240,14 @@ function arithmetic(a: Value, operator: string, b: Value, scope: Scope, { at, le
   const { dialect } = scope.session.facts;
   if (dialect === 'postgres') {
     const [x, y] = [isNumeric(a) ? a : undefined, isNumeric(b) ? b : undefined];
-    if (x === undefined && left.k !== 'value')
+    if (x === undefined && left.kind !== 'value')
       throw postgresError(
         `operator does not exist: ${typeName(a) === 'unknown' ? 'text' : typeName(a)} ${operator} ${typeName(b)}`,
         { at },
       );
-    if (y === undefined && right.k === 'value' && typeof b === 'string')
+    if (y === undefined && right.kind === 'value' && typeof b === 'string')
       return arithmetic(a, operator, castTo(b, INTEGER, scope, right.at), scope, {
-        k: 'binary',
+        kind: 'binary',
         operator,
         left,
         right,

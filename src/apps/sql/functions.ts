@@ -12,15 +12,15 @@ import type { Dialect, Value } from './parse/syntax.ts';
 import { nextRandom, type Session } from './session.ts';
 import { compare, isDecimal, textOf, toDecimal, toNumber } from './values.ts';
 
-type Run = (args: readonly Value[], session: Session) => Value;
+type SqlFunction = (args: readonly Value[], session: Session) => Value;
 
 /** Returns NULL if an argument is NULL. */
 const strict =
-  (run: Run): Run =>
+  (run: SqlFunction): SqlFunction =>
   (args, session) =>
     args.includes(null) ? null : run(args, session);
 
-const onText = (run: (text: string, ...others: readonly string[]) => Value): Run =>
+const onText = (run: (text: string, ...others: readonly string[]) => Value): SqlFunction =>
   strict((args, { facts }) => {
     const [first = '', ...others] = args.map((arg) => textOf(arg, facts.dialect));
     return run(first, ...others);
@@ -39,7 +39,7 @@ function round([value, digits = 0]: readonly Value[]): Value {
   return isDecimal(value!) || toNumber(digits) > 0 ? scaled : toNumber(scaled);
 }
 
-function whole(value: Value, towards: 1 | -1): Value {
+function roundTowards(value: Value, towards: 1 | -1): Value {
   const decimal = toDecimal(value);
   const cut = { units: decimal.units / 10n ** BigInt(decimal.scale), scale: 0 };
   const rest = calculate(decimal, '-', cut, 0)!.units;
@@ -49,18 +49,18 @@ function whole(value: Value, towards: 1 | -1): Value {
 }
 
 const extreme =
-  (sign: 1 | -1): Run =>
+  (sign: 1 | -1): SqlFunction =>
   (args, { facts: { dialect } }) => {
     const known = args.filter((arg) => arg !== null);
     if (known.length === 0 || (dialect === 'mysql' && known.length < args.length)) return null;
     return known.reduce((best, value) => (compare(value, best, dialect) * sign > 0 ? value : best));
   };
 
-const now: Run = (_args, { nowMs, facts: { dialect } }) =>
+const now: SqlFunction = (_args, { nowMs, facts: { dialect } }) =>
   dialect === 'mysql'
     ? formatDate(nowMs, '%F %T')
     : `${formatDate(nowMs, '%F %T')}.${String(nowMs % 1_000).padStart(3, '0')}+00`;
-const today: Run = (_args, { nowMs }) => formatDate(nowMs, '%F');
+const today: SqlFunction = (_args, { nowMs }) => formatDate(nowMs, '%F');
 
 const epochMs = (value: Value): number => readTimestamp(String(value).replace(/\+00$/, ''), 0) ?? 0;
 
@@ -76,13 +76,14 @@ const DATE_LETTERS: Readonly<Record<string, string>> = {
   k: 'k',
 };
 
-const part = (format: string): Run => strict(([value = null]) => Number(formatDate(epochMs(value), format)));
+const datePart = (format: string): SqlFunction =>
+  strict(([value = null]) => Number(formatDate(epochMs(value), format)));
 
 /** Longer than any simulation runs, and still a safe integer in microseconds. */
-const LONGEST_SLEEP_SECONDS = 1e9;
+const MAX_SLEEP_SECONDS = 1e9;
 
 function sleep([seconds = 0]: readonly Value[], session: Session, result: Value): Value {
-  session.pauseMs += Math.round(Math.min(LONGEST_SLEEP_SECONDS, Math.max(0, toNumber(seconds))) * 1_000);
+  session.pauseMs += Math.round(Math.min(MAX_SLEEP_SECONDS, Math.max(0, toNumber(seconds))) * 1_000);
   return result;
 }
 
@@ -91,14 +92,14 @@ function uuid(session: Session): string {
   return `${digits.slice(0, 8)}-${digits.slice(8, 12)}-4${digits.slice(13, 16)}-a${digits.slice(17, 20)}-${digits.slice(20)}`;
 }
 
-const BOTH: Readonly<Record<string, Run>> = {
+const COMMON: Readonly<Record<string, SqlFunction>> = {
   ABS: strict(([value = 0]) => {
     const decimal = toDecimal(value);
     const positive = { ...decimal, units: decimal.units < 0n ? -decimal.units : decimal.units };
     return isDecimal(value) ? positive : toNumber(positive);
   }),
-  CEIL: strict(([value = 0]) => whole(value, 1)),
-  CEILING: strict(([value = 0]) => whole(value, 1)),
+  CEIL: strict(([value = 0]) => roundTowards(value, 1)),
+  CEILING: strict(([value = 0]) => roundTowards(value, 1)),
   CHAR_LENGTH: onText((text) => [...text].length),
   COALESCE: (args) => args.find((arg) => arg !== null) ?? null,
   CONCAT_WS: ([separator = null, ...parts], { facts: { dialect } }) =>
@@ -110,7 +111,7 @@ const BOTH: Readonly<Record<string, Run>> = {
           .join(textOf(separator, dialect)),
   CURRENT_DATE: today,
   CURRENT_TIMESTAMP: now,
-  FLOOR: strict(([value = 0]) => whole(value, -1)),
+  FLOOR: strict(([value = 0]) => roundTowards(value, -1)),
   GREATEST: extreme(1),
   LEAST: extreme(-1),
   LEFT: strict(([text = '', count = 0], { facts: { dialect } }) =>
@@ -156,7 +157,7 @@ const BOTH: Readonly<Record<string, Run>> = {
   UPPER: onText((text) => text.toUpperCase()),
 };
 
-const MYSQL: Readonly<Record<string, Run>> = {
+const MYSQL: Readonly<Record<string, SqlFunction>> = {
   CONCAT: onText((...texts) => texts.join('')),
   CONNECTION_ID: (_args, { id }) => id,
   CURDATE: today,
@@ -170,20 +171,20 @@ const MYSQL: Readonly<Record<string, Run>> = {
       String(format).replace(/%([a-zA-Z])/g, (all, letter: string) => `%${DATE_LETTERS[letter] ?? all[1]}`),
     ),
   ),
-  DAY: part('%d'),
-  HOUR: part('%H'),
+  DAY: datePart('%d'),
+  HOUR: datePart('%H'),
   IF: ([condition = null, yes = null, no = null]) =>
     condition !== null && toDecimal(condition).units !== 0n ? yes : no,
   IFNULL: ([value = null, other = null]) => value ?? other,
-  INSTR: onText((text, part = '') => text.toLowerCase().indexOf(part.toLowerCase()) + 1),
+  INSTR: onText((text, datePart = '') => text.toLowerCase().indexOf(datePart.toLowerCase()) + 1),
   LAST_INSERT_ID: (_args, { lastId }) => lastId,
   LCASE: onText((text) => text.toLowerCase()),
   LENGTH: onText((text) => utf8Bytes(text).length),
-  MINUTE: part('%M'),
-  MONTH: part('%m'),
+  MINUTE: datePart('%M'),
+  MONTH: datePart('%m'),
   RAND: (_args, session) => nextRandom(session),
   SCHEMA: (_args, { database }) => (database === '' ? null : database),
-  SECOND: part('%S'),
+  SECOND: datePart('%S'),
   SHA2: onText((text, bits = '256') => {
     if (bits !== '256' && bits !== '0') throw notSimulated(`SHA2 with ${bits} bits`);
     return bytesToHex(sha256(utf8Bytes(text)));
@@ -196,10 +197,10 @@ const MYSQL: Readonly<Record<string, Run>> = {
   UTC_TIMESTAMP: now,
   UUID: (_args, session) => uuid(session),
   VERSION: (_args, { facts }) => facts.version,
-  YEAR: part('%Y'),
+  YEAR: datePart('%Y'),
 };
 
-const POSTGRES: Readonly<Record<string, Run>> = {
+const POSTGRES: Readonly<Record<string, SqlFunction>> = {
   CLOCK_TIMESTAMP: now,
   CONCAT: (args) => args.map((arg) => textOf(arg, 'postgres')).join(''),
   CURRENT_CATALOG: (_args, { database }) => database,
@@ -218,7 +219,7 @@ const POSTGRES: Readonly<Record<string, Run>> = {
   RANDOM: (_args, session) => nextRandom(session),
   SESSION_USER: (_args, { user }) => user,
   SPLIT_PART: onText((text, separator = '', index = '1') => text.split(separator)[Number(index) - 1] ?? ''),
-  STRPOS: onText((text, part = '') => text.indexOf(part) + 1),
+  STRPOS: onText((text, datePart = '') => text.indexOf(datePart) + 1),
   TO_CHAR: () => {
     throw notSimulated('to_char');
   },
@@ -227,9 +228,9 @@ const POSTGRES: Readonly<Record<string, Run>> = {
     `PostgreSQL ${facts.version} (Debian ${facts.version}-1.pgdg13+1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 14.2.0-19) 14.2.0, 64-bit`,
 };
 
-export function functionOf(name: string, dialect: Dialect): Run | undefined {
+export function functionOf(name: string, dialect: Dialect): SqlFunction | undefined {
   const own = dialect === 'mysql' ? MYSQL : POSTGRES;
-  return Object.hasOwn(own, name) ? own[name] : Object.hasOwn(BOTH, name) ? BOTH[name] : undefined;
+  return Object.hasOwn(own, name) ? own[name] : Object.hasOwn(COMMON, name) ? COMMON[name] : undefined;
 }
 
 /** Functions that return numbers. They tell that a column is numeric even if the result has no rows. */

@@ -26,7 +26,7 @@ export function checkedLength(length: number): number {
 }
 
 /** Counts the work for one value of an expression. @returns the value */
-export function counted<T>(session: Session, value: T): T {
+export function chargeValue<T>(session: Session, value: T): T {
   spend(session, 1 + (typeof value === 'string' ? checkedLength(value.length) / CHARACTERS_PER_STEP : 0));
   return value;
 }

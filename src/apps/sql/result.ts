@@ -14,7 +14,8 @@ export interface ResultColumn {
   readonly isNullable: boolean;
 }
 
-export type Result =
+/** Tagged by `k`, because saved sessions contain it. */
+export type SqlResult =
   | {
       readonly k: 'rows';
       readonly columns: readonly ResultColumn[];
@@ -44,13 +45,13 @@ export function describe({ alias, expression, text }: SelectItem, scope: Scope, 
 }
 
 function mysqlTitle(expression: Expression, text: string): string {
-  if (expression.k === 'column') return expression.name;
+  if (expression.kind === 'column') return expression.name;
   // For adjacent string literals, the title is the first one.
-  return expression.k === 'value' && typeof expression.value === 'string' ? tokensOf(text, 'mysql')[0]!.text : text;
+  return expression.kind === 'value' && typeof expression.value === 'string' ? tokensOf(text, 'mysql')[0]!.text : text;
 }
 
 function postgresTitle(expression: Expression): string {
-  switch (expression.k) {
+  switch (expression.kind) {
     case 'column':
       return expression.name;
     case 'call':
@@ -60,7 +61,7 @@ function postgresTitle(expression: Expression): string {
     case 'exists':
       return 'exists';
     case 'cast': {
-      const inner = postgresTitle(expression.of);
+      const inner = postgresTitle(expression.operand);
       const type = expression.type.name.replace(/\(.*/, '');
       return inner === '?column?' ? (CAST_TITLES[type] ?? type) : inner;
     }
@@ -74,7 +75,7 @@ function postgresTitle(expression: Expression): string {
 }
 
 function isNumeric(expression: Expression, scope: Scope): boolean {
-  switch (expression.k) {
+  switch (expression.kind) {
     case 'value':
       return (
         isNumber(expression.value) || (typeof expression.value === 'boolean' && scope.session.facts.dialect === 'mysql')
@@ -103,7 +104,7 @@ function isNumeric(expression: Expression, scope: Scope): boolean {
         : /^(\d+|ON|OFF)$/.test(value);
     }
     case 'binary': {
-      if (/^[-+*/%]$|^(DIV|MOD)$/.test(expression.operator)) return expression.right.k !== 'interval';
+      if (/^[-+*/%]$|^(DIV|MOD)$/.test(expression.operator)) return expression.right.kind !== 'interval';
       return scope.session.facts.dialect === 'mysql' && expression.operator !== '||';
     }
     case 'unary':
@@ -115,7 +116,7 @@ function isNumeric(expression: Expression, scope: Scope): boolean {
 
 function isNullable(expression: Expression, scope: Scope): boolean {
   const any = (parts: readonly Expression[]) => parts.some((part) => isNullable(part, scope));
-  switch (expression.k) {
+  switch (expression.kind) {
     case 'value':
       return expression.value === null;
     case 'column':
@@ -127,7 +128,7 @@ function isNullable(expression: Expression, scope: Scope): boolean {
       return AGGREGATES.test(expression.name) || expression.args.length === 0 || any(expression.args);
     case 'unary':
     case 'cast':
-      return isNullable(expression.of, scope);
+      return isNullable(expression.operand, scope);
     case 'binary':
       return (
         /^(\/|%|DIV|MOD)$/.test(expression.operator) ||
@@ -137,7 +138,7 @@ function isNullable(expression: Expression, scope: Scope): boolean {
     case 'exists':
       return false;
     case 'in':
-      return isNullable(expression.of, scope);
+      return isNullable(expression.operand, scope);
     case 'case':
       return (
         expression.otherwise === undefined || any([expression.otherwise, ...expression.whens.map(([, then]) => then)])

@@ -1,7 +1,7 @@
 /** Runs one statement in a session. */
 import { LimitError } from '../../lib/limit.ts';
 import { isStackOverflow } from '../../lib/stack-overflow.ts';
-import { demandAdmin, isSuperuser } from './access.ts';
+import { isSuperuser, requireAdmin } from './access.ts';
 import { insert, remove, truncate, update } from './change.ts';
 import {
   alterTable,
@@ -21,24 +21,24 @@ import { abortedTransaction, notSimulated, readOnlyServer, unknownVariable } fro
 import { evaluate } from './evaluate.ts';
 import { parseStatement } from './parse/parse.ts';
 import type { Statement } from './parse/syntax.ts';
-import type { Result } from './result.ts';
+import type { SqlResult } from './result.ts';
 import { scopeOf, select } from './select.ts';
 import type { Session } from './session.ts';
 import { show } from './show.ts';
 import { textOf } from './values.ts';
 
 /** Replication statements, which the server handles itself because they need the network. */
-export type Replicate = (statement: Extract<Statement, { k: 'replicate' }>) => void;
+export type Replicate = (statement: Extract<Statement, { kind: 'replicate' }>) => void;
 
 /** @returns undefined for an empty statement. Throws `SqlError` after undoing the statement's changes. */
-export function runStatement(session: Session, text: string, replicate: Replicate): Result | undefined {
+export function runStatement(session: Session, text: string, replicate: Replicate): SqlResult | undefined {
   const { store } = session;
   session.steps = 0;
   try {
     const statement = parseStatement(text, session.facts.dialect);
     if (statement === undefined) return undefined;
-    demandWritable(session, statement);
-    if (session.hasFailed && statement.k !== 'rollback' && statement.k !== 'commit') throw abortedTransaction();
+    requireWritable(session, statement);
+    if (session.hasFailed && statement.kind !== 'rollback' && statement.kind !== 'commit') throw abortedTransaction();
     return run(session, statement, replicate);
   } catch (error) {
     session.store = store;
@@ -51,15 +51,15 @@ export function runStatement(session: Session, text: string, replicate: Replicat
 const READS = /^(select|show|use|set|begin|commit|rollback|nothing|replicate)$/;
 
 /** Throws if the server is read-only, as replicas are. */
-function demandWritable(session: Session, { k }: Statement): void {
+function requireWritable(session: Session, { kind }: Statement): void {
   const { settings } = session.facts;
-  if (READS.test(k) || session.facts.dialect === 'postgres') return;
+  if (READS.test(kind) || session.facts.dialect === 'postgres') return;
   if (settings.get('super_read_only') === 'ON') throw readOnlyServer('--super-read-only');
   if (settings.get('read_only') === 'ON' && !isSuperuser(session)) throw readOnlyServer('--read-only');
 }
 
-function run(session: Session, statement: Statement, replicate: Replicate): Result {
-  switch (statement.k) {
+function run(session: Session, statement: Statement, replicate: Replicate): SqlResult {
+  switch (statement.kind) {
     case 'select': {
       const { columns, rows } = select(session, statement);
       const { dialect } = session.facts;
@@ -99,7 +99,7 @@ function run(session: Session, statement: Statement, replicate: Replicate): Resu
       return done('BEGIN');
     case 'commit':
     case 'rollback': {
-      const isUndone = statement.k === 'rollback' || session.hasFailed;
+      const isUndone = statement.kind === 'rollback' || session.hasFailed;
       if (isUndone && session.before !== undefined) session.store = session.before;
       session.before = undefined;
       session.hasFailed = false;
@@ -110,7 +110,7 @@ function run(session: Session, statement: Statement, replicate: Replicate): Resu
     case 'show':
       return show(session, statement);
     case 'replicate':
-      demandAdmin(session, 'SUPER, REPLICATION_SLAVE_ADMIN', '');
+      requireAdmin(session, 'SUPER, REPLICATION_SLAVE_ADMIN', '');
       replicate(statement);
       return done('');
     case 'nothing':
@@ -118,14 +118,14 @@ function run(session: Session, statement: Statement, replicate: Replicate): Resu
   }
 }
 
-function set(session: Session, { name, scope, value }: Extract<Statement, { k: 'set' }>): Result {
+function set(session: Session, { name, scope, value }: Extract<Statement, { kind: 'set' }>): SqlResult {
   const { facts } = session;
-  const found = value.k === 'default' ? null : evaluate(value, scopeOf(session));
+  const found = value.kind === 'default' ? null : evaluate(value, scopeOf(session));
   const key = name.toLowerCase();
   if (scope === 'user') session.variables.set(key, found);
   else if (!facts.settings.has(key)) throw unknownVariable(name);
   else if (scope === 'global') {
-    demandAdmin(session, 'SUPER, SYSTEM_VARIABLES_ADMIN', 'permission denied to set parameter');
+    requireAdmin(session, 'SUPER, SYSTEM_VARIABLES_ADMIN', 'permission denied to set parameter');
     facts.settings.set(key, settingText(textOf(found, facts.dialect)));
   } else if (key === 'foreign_key_checks') throw notSimulated('SET foreign_key_checks');
   return done('SET');

@@ -36,18 +36,18 @@ export function fieldOf({ name, type, isRequired }: ColumnDefinition): Field {
   return { name, type, isNullable: !isRequired, isNumeric: /^(integer|decimal|float)$/.test(type.kind) };
 }
 
-export interface Found {
+export interface ColumnMatch {
   readonly field: Field;
   readonly value: Value;
 }
 
-type Column = Extract<Expression, { k: 'column' }>;
+type Column = Extract<Expression, { kind: 'column' }>;
 
 const sameName = (a: string, b: string) => a === b || a.toLowerCase() === b.toLowerCase();
 
 /** @returns undefined for an unknown column; `missingColumn` then gives the error */
-export function findColumn(scope: Scope, { table, name, at }: Column): Found | undefined {
-  let found: Found | undefined;
+export function findColumn(scope: Scope, { table, name, at }: Column): ColumnMatch | undefined {
+  let found: ColumnMatch | undefined;
   for (const { alias, fields, values } of scope.sources) {
     if (table !== undefined && !sameName(alias, table)) continue;
     const index = fields.findIndex((field) => sameName(field.name, name));
@@ -55,7 +55,9 @@ export function findColumn(scope: Scope, { table, name, at }: Column): Found | u
     if (found !== undefined) throw ambiguousColumn(name, scope.clause, at);
     found = { field: fields[index]!, value: values[index] ?? null };
   }
-  return found ?? (scope.above === undefined ? undefined : findColumn(scope.above, { k: 'column', table, name, at }));
+  return (
+    found ?? (scope.above === undefined ? undefined : findColumn(scope.above, { kind: 'column', table, name, at }))
+  );
 }
 
 export function missingColumn(scope: Scope, { table, name, at }: Column): Error {

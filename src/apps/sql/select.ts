@@ -12,7 +12,7 @@ import type { Session } from './session.ts';
 import { systemTable } from './system-tables.ts';
 import { compare, fromStored, sameKey, toBoolean, toNumber } from './values.ts';
 
-export interface Answer {
+export interface QueryResult {
   readonly columns: readonly ResultColumn[];
   readonly rows: readonly (readonly Value[])[];
 }
@@ -29,7 +29,7 @@ export function scopeOf(session: Session, sources: readonly SourceRow[] = [], ab
   };
 }
 
-export function select(session: Session, query: Query, above?: Scope): Answer {
+export function select(session: Session, query: Query, above?: Scope): QueryResult {
   const { union } = query;
   if (union === undefined) return selectPart(session, query, above);
   const bare = { orderBy: [], limit: undefined, offset: undefined };
@@ -47,11 +47,11 @@ export function select(session: Session, query: Query, above?: Scope): Answer {
   const scopes = rows.map((values) => scopeOf(session, [{ alias: '', fields, values }], above));
   return {
     columns: first.columns,
-    rows: cut(sorted(rows, scopes, query.orderBy, [], session), query, scopeOf(session)),
+    rows: applyLimit(sorted(rows, scopes, query.orderBy, [], session), query, scopeOf(session)),
   };
 }
 
-function selectPart(session: Session, query: Query, above: Scope | undefined): Answer {
+function selectPart(session: Session, query: Query, above: Scope | undefined): QueryResult {
   const { sources, where, groupBy, having, orderBy, isDistinct } = query;
   const { dialect } = session.facts;
   const joined = join(session, sources, above);
@@ -60,18 +60,18 @@ function selectPart(session: Session, query: Query, above: Scope | undefined): A
   const aliases = new Map(
     items.flatMap(({ alias, expression }) => (alias === undefined ? [] : [[alias.toLowerCase(), expression] as const])),
   );
-  check(
+  checkColumnsExist(
     items.map(({ expression }) => expression),
     empty,
   );
-  if (where !== undefined) check([where], { ...empty, clause: 'where clause' });
+  if (where !== undefined) checkColumnsExist([where], { ...empty, clause: 'where clause' });
   const named = { ...empty, aliases };
-  check(groupBy, { ...named, clause: 'group statement' });
-  check(
+  checkColumnsExist(groupBy, { ...named, clause: 'group statement' });
+  checkColumnsExist(
     orderBy.map(({ by }) => by),
     { ...named, clause: 'order clause' },
   );
-  if (having !== undefined) check([having], { ...named, clause: 'having clause' });
+  if (having !== undefined) checkColumnsExist([having], { ...named, clause: 'having clause' });
   let scopes = joined.rows.map((row): Scope => ({ ...empty, sources: row, aliases }));
   if (where !== undefined)
     scopes = scopes.filter(
@@ -97,17 +97,17 @@ function selectPart(session: Session, query: Query, above: Scope | undefined): A
     rows = kept.map((index) => rows[index]!);
   }
   rows = sorted(rows, scopes, orderBy, items, session);
-  return { columns: items.map((item) => describe(item, empty, dialect)), rows: cut(rows, query, empty) };
+  return { columns: items.map((item) => describe(item, empty, dialect)), rows: applyLimit(rows, query, empty) };
 }
 
 /** Throws an error for unknown columns, even if there are no rows. */
-function check(expressions: readonly Expression[], scope: Scope): void {
+function checkColumnsExist(expressions: readonly Expression[], scope: Scope): void {
   for (const expression of expressions) {
-    if (expression.k === 'column') {
+    if (expression.kind === 'column') {
       const isAlias = expression.table === undefined && scope.aliases.has(expression.name.toLowerCase());
       if (!isAlias && findColumn(scope, expression) === undefined) throw missingColumn(scope, expression);
     }
-    check(partsOf(expression), scope);
+    checkColumnsExist(partsOf(expression), scope);
   }
 }
 
@@ -120,11 +120,11 @@ interface Joined {
 function join(session: Session, sources: readonly Source[], above: Scope | undefined): Joined {
   let joined: Joined = { shape: [], rows: [[]] };
   for (const source of sources) {
-    const { fields, rows } = read(session, source, above);
+    const { fields, rows } = readSource(session, source, above);
     const nothing: SourceRow = { alias: source.alias, fields, values: [] };
     const shape = [...joined.shape, source.join === 'left' ? withNulls(nothing) : nothing];
     const scope = scopeOf(session, shape, above);
-    if (source.on !== undefined) check([source.on], { ...scope, clause: 'on clause' });
+    if (source.on !== undefined) checkColumnsExist([source.on], { ...scope, clause: 'on clause' });
     spend(session, checkedRows(joined.rows.length * rows.length));
     const news = rows.map((values): SourceRow => ({ ...nothing, values }));
     const fits = (left: readonly SourceRow[], right: SourceRow) =>
@@ -150,18 +150,18 @@ function matches({ on, using, alias }: Source, scope: Scope, left: readonly Sour
   if (on !== undefined) return toBoolean(evaluate(on, scope)) === true;
   return using.every((name) => {
     const other = left.find(({ fields }) => fields.some((field) => field.name === name))?.alias ?? '';
-    const column = (table: string) => evaluate({ k: 'column', table, name, at: 0 }, scope);
+    const column = (table: string) => evaluate({ kind: 'column', table, name, at: 0 }, scope);
     const [a, b] = [column(other), column(alias)];
     return a !== null && b !== null && compare(a, b, scope.session.facts.dialect) === 0;
   });
 }
 
-function read(
+function readSource(
   session: Session,
   { from }: Source,
   above: Scope | undefined,
 ): { fields: readonly Field[]; rows: readonly (readonly Value[])[] } {
-  if (from.k === 'select') {
+  if (from.kind === 'select') {
     const { columns, rows } = select(session, from, above);
     return {
       fields: columns.map(({ title, isNumeric, isNullable }) => ({
@@ -173,7 +173,7 @@ function read(
       rows,
     };
   }
-  if (from.k === 'series') {
+  if (from.kind === 'series') {
     const [first = 0, last = 0, step = 1] = from.args.map((arg) => toNumber(evaluate(arg, scopeOf(session))));
     const length = checkedRows(Math.max(0, Math.floor((last - first) / step) + 1));
     const field = { name: 'generate_series', type: undefined, isNumeric: true, isNullable: false };
@@ -211,7 +211,7 @@ export function expandStars(
       fields.map(
         ({ name }): SelectItem => ({
           star: undefined,
-          expression: { k: 'column', table: alias, name, at: item.expression.at },
+          expression: { kind: 'column', table: alias, name, at: item.expression.at },
           alias: undefined,
           text: name,
         }),
@@ -222,8 +222,8 @@ export function expandStars(
 
 /** Resolves `ORDER BY 2` and aliases of result columns. */
 function atPosition(by: Expression, items: readonly SelectItem[]): Expression {
-  if (by.k === 'value' && typeof by.value === 'number') return items[by.value - 1]?.expression ?? by;
-  if (by.k !== 'column' || by.table !== undefined) return by;
+  if (by.kind === 'value' && typeof by.value === 'number') return items[by.value - 1]?.expression ?? by;
+  if (by.kind !== 'column' || by.table !== undefined) return by;
   return items.find(({ alias }) => alias?.toLowerCase() === by.name.toLowerCase())?.expression ?? by;
 }
 
@@ -249,14 +249,14 @@ function grouped(
 
 /** With GROUP BY or aggregates, other columns have no single value per group: throws an error for them. */
 function checkGroups(items: readonly SelectItem[], groups: readonly Expression[], scope: Scope): void {
-  const names = new Set(groups.map((by) => (by.k === 'column' ? by.name.toLowerCase() : '')));
+  const names = new Set(groups.map((by) => (by.kind === 'column' ? by.name.toLowerCase() : '')));
   const same = (a: Expression, b: Expression) => shapeOf(a) === shapeOf(b);
   // When grouping by a required column, such as a primary key, all columns are accepted.
-  const hasKey = groups.some((by) => by.k === 'column' && findColumn(scope, by)?.field.isNullable === false);
-  const visit = (expression: Expression, index: number): void => {
-    if (groups.some((by) => same(by, expression)) || (expression.k === 'call' && AGGREGATES.test(expression.name)))
+  const hasKey = groups.some((by) => by.kind === 'column' && findColumn(scope, by)?.field.isNullable === false);
+  const httpCall = (expression: Expression, index: number): void => {
+    if (groups.some((by) => same(by, expression)) || (expression.kind === 'call' && AGGREGATES.test(expression.name)))
       return;
-    if (expression.k === 'column' && !names.has(expression.name.toLowerCase()) && !hasKey) {
+    if (expression.kind === 'column' && !names.has(expression.name.toLowerCase()) && !hasKey) {
       const source = scope.sources.find(({ fields }) =>
         fields.some(({ name }) => name.toLowerCase() === expression.name.toLowerCase()),
       );
@@ -264,9 +264,9 @@ function checkGroups(items: readonly SelectItem[], groups: readonly Expression[]
       const database = dialect === 'mysql' ? `${scope.session.database}.` : '';
       throw ungrouped(`${database}${source?.alias ?? ''}.${expression.name}`, index + 1, expression.at);
     }
-    for (const part of partsOf(expression)) visit(part, index);
+    for (const part of partsOf(expression)) httpCall(part, index);
   };
-  for (const [index, { expression }] of items.entries()) visit(expression, index);
+  for (const [index, { expression }] of items.entries()) httpCall(expression, index);
 }
 
 /** An expression as text without positions, for comparison. */
@@ -318,7 +318,7 @@ function sorted(
   return keyed.map(({ row }) => row);
 }
 
-function cut(
+function applyLimit(
   rows: readonly (readonly Value[])[],
   { limit, offset }: Query,
   scope: Scope,

@@ -1,18 +1,18 @@
 /** SHOW and DESCRIBE of MySQL, and SHOW of PostgreSQL. */
-import { demandDatabase, findTable, isSuperuser, seesDatabase } from './access.ts';
+import { findTable, isSuperuser, requireDatabaseAccess, seesDatabase } from './access.ts';
 import { mysqlError, noDatabase, notSimulated, unknownDatabase, unknownVariable } from './errors.ts';
 import type { Statement } from './parse/syntax.ts';
-import type { Result } from './result.ts';
+import type { SqlResult } from './result.ts';
 import type { Session } from './session.ts';
 import type { Table } from './store.ts';
 import { bareDefault, createStatement, isNow, typeText } from './table-words.ts';
 import { isLike } from './values.ts';
 
-type Show = Extract<Statement, { k: 'show' }>;
+type Show = Extract<Statement, { kind: 'show' }>;
 type Cells = readonly (readonly (string | null)[])[];
 
 /** @param titles  separated by `|`; a `#` at the end of a title marks a numeric column */
-export function rowsOf(titles: string, rows: Cells, tag = ''): Result {
+export function rowsOf(titles: string, rows: Cells, tag = ''): SqlResult {
   const columns = titles.split('|').map((title, index) => ({
     title: title.replace(/#$/, ''),
     isNumeric: title.endsWith('#'),
@@ -21,11 +21,11 @@ export function rowsOf(titles: string, rows: Cells, tag = ''): Result {
   return { k: 'rows', columns, rows, tag };
 }
 
-export function show(session: Session, statement: Show): Result {
+export function show(session: Session, statement: Show): SqlResult {
   return session.facts.dialect === 'mysql' ? mysqlShow(session, statement) : postgresShow(session, statement.what);
 }
 
-function postgresShow({ facts }: Session, what: string): Result {
+function postgresShow({ facts }: Session, what: string): SqlResult {
   if (what === 'all')
     return rowsOf(
       'name|setting',
@@ -37,7 +37,7 @@ function postgresShow({ facts }: Session, what: string): Result {
   return rowsOf(name === 'timezone' ? 'TimeZone' : name, [[value]]);
 }
 
-function mysqlShow(session: Session, { what, of, like, account, where }: Show): Result {
+function mysqlShow(session: Session, { what, table: of, like, account, where }: Show): SqlResult {
   if (where !== undefined) throw notSimulated(`SHOW ${what} … WHERE`);
   const fits = (text: string) => like === undefined || isLike(text.toLowerCase(), like.toLowerCase());
   const titled = (title: string) => (like === undefined ? title : `${title} (${like})`);
@@ -55,7 +55,7 @@ function mysqlShow(session: Session, { what, of, like, account, where }: Show): 
       // `SHOW TABLES FROM shop`: the parsed table name is the name of a database here.
       const name = of?.name ?? session.database;
       if (name === '') throw noDatabase();
-      demandDatabase(session, name);
+      requireDatabaseAccess(session, name);
       const database = store.databases.get(name);
       if (database === undefined) throw unknownDatabase(name);
       return rowsOf(
@@ -148,19 +148,19 @@ function mysqlShow(session: Session, { what, of, like, account, where }: Show): 
 
 function describeColumns({ columns, keys }: Table, version: string): Cells {
   return columns.map((column) => {
-    const { name, type, isRequired, isCounted, default: usual } = column;
+    const { name, type, isRequired, isCounted, default: fallback } = column;
     const has = (kind: string, isOnly = false) =>
       keys.some((key) => key.kind === kind && key.columns[0] === name && (!isOnly || key.columns.length === 1));
     const isPrimary = keys.some((key) => key.kind === 'primary' && key.columns.includes(name));
     const key = isPrimary ? 'PRI' : has('unique', true) ? 'UNI' : has('unique') || has('index') ? 'MUL' : '';
-    const extra = isCounted ? 'auto_increment' : usual !== undefined && isNow(usual) ? 'DEFAULT_GENERATED' : '';
+    const extra = isCounted ? 'auto_increment' : fallback !== undefined && isNow(fallback) ? 'DEFAULT_GENERATED' : '';
     return [name, typeText(type, version), isRequired ? 'NO' : 'YES', key, bareDefault(column), extra];
   });
 }
 
-function grants(session: Session, key: string): Result {
+function grants(session: Session, key: string): SqlResult {
   const user = session.store.users.get(key);
-  if (key !== session.account && !isSuperuser(session)) demandDatabase(session, 'mysql');
+  if (key !== session.account && !isSuperuser(session)) requireDatabaseAccess(session, 'mysql');
   const [name = '', host = ''] = key.split('@');
   if (user === undefined)
     throw mysqlError(1141, '42000', `There is no such grant defined for user '${name}' on host '${host}'`);

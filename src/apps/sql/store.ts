@@ -2,8 +2,8 @@
 import type { Check, ColumnDefinition, Key, Reference } from './parse/syntax.ts';
 
 /** A value in a row. Decimals are stored as text. */
-export type Stored = null | number | string | boolean;
-export type Row = readonly Stored[];
+export type StoredValue = null | number | string | boolean;
+export type Row = readonly StoredValue[];
 
 export interface Table {
   readonly name: string;

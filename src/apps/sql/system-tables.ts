@@ -47,17 +47,17 @@ const TABLES: Readonly<Record<string, (session: Session) => SystemTable>> = {
     table(
       'TABLE_CATALOG TABLE_SCHEMA TABLE_NAME TABLE_TYPE ENGINE TABLE_ROWS',
       databases(session).flatMap(({ name, tables }) =>
-        [...tables.values()].map((one) => ['def', name, one.name, 'BASE TABLE', 'InnoDB', one.rows.length]),
+        [...tables.values()].map((item) => ['def', name, item.name, 'BASE TABLE', 'InnoDB', item.rows.length]),
       ),
     ),
   'mysql information_schema.columns': (session) =>
     table(
       'TABLE_SCHEMA TABLE_NAME COLUMN_NAME ORDINAL_POSITION IS_NULLABLE COLUMN_TYPE',
       databases(session).flatMap(({ name, tables }) =>
-        [...tables.values()].flatMap((one) =>
-          one.columns.map((column, index) => [
+        [...tables.values()].flatMap((item) =>
+          item.columns.map((column, index) => [
             name,
-            one.name,
+            item.name,
             column.name,
             index + 1,
             column.isRequired ? 'NO' : 'YES',

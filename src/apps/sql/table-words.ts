@@ -1,26 +1,26 @@
 /** Formats parts of table definitions as the servers print them. */
-import type { ForeignKeyWords } from './errors.ts';
+import type { ForeignKeyText } from './errors.ts';
 import type { ColumnDefinition, ColumnType, Reference } from './parse/syntax.ts';
 import type { Table } from './store.ts';
 
 const quoted = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
 
-export function foreignKeyWords({ name, columns, table, targets, onDelete }: Reference): ForeignKeyWords {
+export function foreignKeyText({ name, columns, table, targets, onDelete }: Reference): ForeignKeyText {
   const end = onDelete === '' ? '' : ` ON DELETE ${onDelete}`;
   const text = `CONSTRAINT \`${name}\` FOREIGN KEY (${quoted(columns)}) REFERENCES \`${table}\` (${quoted(targets)})${end}`;
   return { name, text, columns, table, targets };
 }
 
 /** A column's default, without quotes. */
-export function bareDefault({ default: usual }: ColumnDefinition): string | null {
-  if (usual === undefined || /^null$/i.test(usual)) return null;
-  if (/^(true|false)$/i.test(usual)) return /^true$/i.test(usual) ? '1' : '0';
-  if (isNow(usual)) return 'CURRENT_TIMESTAMP';
-  return usual.replace(/^(['"])([\s\S]*)\1$/, '$2');
+export function bareDefault({ default: fallback }: ColumnDefinition): string | null {
+  if (fallback === undefined || /^null$/i.test(fallback)) return null;
+  if (/^(true|false)$/i.test(fallback)) return /^true$/i.test(fallback) ? '1' : '0';
+  if (isNow(fallback)) return 'CURRENT_TIMESTAMP';
+  return fallback.replace(/^(['"])([\s\S]*)\1$/, '$2');
 }
 
-export function isNow(usual: string): boolean {
-  return /^(now\(\)|current_timestamp(\(\))?|localtimestamp)$/i.test(usual);
+export function isNow(fallback: string): boolean {
+  return /^(now\(\)|current_timestamp(\(\))?|localtimestamp)$/i.test(fallback);
 }
 
 /** Display widths of integer types, signed and unsigned, which MariaDB and older versions of MySQL print. */
@@ -44,17 +44,17 @@ export function typeText(type: ColumnType, version: string): string {
 export function createStatement({ name, columns, keys, references, checks, counter }: Table, version: string): string {
   const charset = 'utf8mb4 COLLATE=utf8mb4_0900_ai_ci';
   const lines = columns.map((column) => {
-    const usual = bareDefault(column);
+    const fallback = bareDefault(column);
     const isText = column.type.kind === 'text' && !/^(varchar|char|enum|set)/.test(column.type.name);
     const value =
-      usual === null
+      fallback === null
         ? 'NULL'
-        : isNow(usual) || usual === 'CURRENT_TIMESTAMP'
-          ? usual
-          : `'${usual.replaceAll("'", "''")}'`;
+        : isNow(fallback) || fallback === 'CURRENT_TIMESTAMP'
+          ? fallback
+          : `'${fallback.replaceAll("'", "''")}'`;
     const written = column.isCounted
       ? ' AUTO_INCREMENT'
-      : usual === null && (column.isRequired || isText)
+      : fallback === null && (column.isRequired || isText)
         ? ''
         : ` DEFAULT ${value}`;
     return `\`${column.name}\` ${typeText(column.type, version)}${column.isRequired ? ' NOT NULL' : column.type.name === 'timestamp' ? ' NULL' : ''}${written}`;
@@ -64,7 +64,7 @@ export function createStatement({ name, columns, keys, references, checks, count
       key.kind === 'primary' ? 'PRIMARY KEY' : `${key.kind === 'unique' ? 'UNIQUE ' : ''}KEY \`${key.name}\``;
     lines.push(`${start} (${quoted(key.columns).replaceAll(', ', ',')})`);
   }
-  for (const reference of references) lines.push(foreignKeyWords(reference).text);
+  for (const reference of references) lines.push(foreignKeyText(reference).text);
   for (const check of checks) lines.push(`CONSTRAINT \`${check.name}\` CHECK ((${check.condition}))`);
   const next = columns.some(({ isCounted }) => isCounted) && counter.next > 1 ? ` AUTO_INCREMENT=${counter.next}` : '';
   return `CREATE TABLE \`${name}\` (\n  ${lines.join(',\n  ')}\n) ENGINE=InnoDB${next} DEFAULT CHARSET=${charset}`;

@@ -1,8 +1,8 @@
 /** Formats results as text, in the style of each client. */
 import { utf8Bytes } from '../../lib/base64.ts';
-import type { Result, ResultColumn } from './result.ts';
+import type { ResultColumn, SqlResult } from './result.ts';
 
-type Rows = Extract<Result, { k: 'rows' }>;
+type Rows = Extract<SqlResult, { k: 'rows' }>;
 
 /** Width of a string on a terminal, where East Asian characters take two columns. */
 export function widthOf(text: string): number {

@@ -1,7 +1,7 @@
 /** Compares, converts and formats SQL values. */
 import { compareDecimals, type Decimal, decimalOf, formatDecimal, numberOf, parseDecimal, rescale } from './decimal.ts';
 import type { ColumnType, Dialect, Value } from './parse/syntax.ts';
-import type { Stored } from './store.ts';
+import type { StoredValue } from './store.ts';
 
 export function isDecimal(value: Value): value is Decimal {
   return typeof value === 'object' && value !== null;
@@ -68,16 +68,16 @@ export function sameKey(value: Value, dialect: Dialect): string {
     .replace(/\.$/, '')}`;
 }
 
-export function fromStored(value: Stored, type: ColumnType): Value {
+export function fromStored(value: StoredValue, type: ColumnType): Value {
   return type.kind === 'decimal' && typeof value === 'string' ? parseDecimal(value)! : value;
 }
 
 export type Conversion =
-  | { readonly ok: true; readonly value: Stored }
+  | { readonly ok: true; readonly value: StoredValue }
   | { readonly ok: false; readonly why: 'syntax' | 'range' | 'length' };
 
-const ok = (value: Stored): Conversion => ({ ok: true, value });
-const no = (why: 'syntax' | 'range' | 'length'): Conversion => ({ ok: false, why });
+const ok = (value: StoredValue): Conversion => ({ ok: true, value });
+const rejected = (why: 'syntax' | 'range' | 'length'): Conversion => ({ ok: false, why });
 
 /** Converts a value to a column's type. */
 export function toStored(value: Value, type: ColumnType, dialect: Dialect): Conversion {
@@ -88,25 +88,25 @@ export function toStored(value: Value, type: ColumnType, dialect: Dialect): Conv
     case 'float': {
       const text = typeof value === 'string' ? value.trim() : undefined;
       const exact = text === undefined ? undefined : parseDecimal(text);
-      if (text !== undefined && exact === undefined && !/^[-+]?[\d.]+e[-+]?\d+$/i.test(text)) return no('syntax');
+      if (text !== undefined && exact === undefined && !/^[-+]?[\d.]+e[-+]?\d+$/i.test(text)) return rejected('syntax');
       if (type.kind === 'float') return ok(text === undefined ? toNumber(value) : Number(text));
       const decimal = text === undefined ? toDecimal(value) : (exact ?? decimalOf(Number(text)));
       if (type.kind === 'decimal') {
         const scaled = type.scale < 0 ? decimal : rescale(decimal, type.scale);
         const digits = Number(/\((\d+)/.exec(type.name)?.[1] ?? 1_000);
         const isTooLarge = formatDecimal(scaled).replace(/[-.]/g, '').replace(/^0+/, '').length > digits;
-        return isTooLarge ? no('range') : ok(formatDecimal(scaled));
+        return isTooLarge ? rejected('range') : ok(formatDecimal(scaled));
       }
-      if (text !== undefined && decimal.scale > 0 && dialect === 'postgres') return no('syntax');
+      if (text !== undefined && decimal.scale > 0 && dialect === 'postgres') return rejected('syntax');
       const whole = numberOf(rescale(decimal, 0));
       const least = type.name.endsWith('unsigned') ? 0 : -type.most - 1;
-      return whole > type.most || whole < least ? no('range') : ok(whole);
+      return whole > type.most || whole < least ? rejected('range') : ok(whole);
     }
     case 'boolean': {
       if (typeof value === 'boolean') return ok(value);
       const word = textOf(value, dialect).trim().toLowerCase();
       if (/^(t|true|y|yes|on|1)$/.test(word)) return ok(true);
-      return /^(f|false|n|no|off|0)$/.test(word) ? ok(false) : no('syntax');
+      return /^(f|false|n|no|off|0)$/.test(word) ? ok(false) : rejected('syntax');
     }
     case 'date':
     case 'timestamp':
@@ -115,10 +115,10 @@ export function toStored(value: Value, type: ColumnType, dialect: Dialect): Conv
     case 'text': {
       const text = textOf(value, dialect);
       if (type.values.length > 0) {
-        const known = type.values.find((one) => compareTexts(one, text, 'mysql') === 0);
-        return known === undefined ? no('length') : ok(known);
+        const known = type.values.find((item) => compareTexts(item, text, 'mysql') === 0);
+        return known === undefined ? rejected('length') : ok(known);
       }
-      if ([...text].length > type.most) return no('length');
+      if ([...text].length > type.most) return rejected('length');
       return ok(type.name.startsWith('character(') ? text.padEnd(type.most) : text);
     }
   }
@@ -131,9 +131,9 @@ function toTime(text: string, { kind, name }: ColumnType): Conversion {
     );
   const [, year, month = '', day = '', clock = '00:00:00', zone] = match ?? [];
   if (kind === 'time')
-    return /^\d{1,2}:\d{2}(:\d{2})?/.test(text) ? ok(text) : match === null ? no('syntax') : ok(clock);
+    return /^\d{1,2}:\d{2}(:\d{2})?/.test(text) ? ok(text) : match === null ? rejected('syntax') : ok(clock);
   if (match === null || Number(month) > 12 || Number(month) < 1 || Number(day) > 31 || Number(day) < 1)
-    return no('syntax');
+    return rejected('syntax');
   const date = `${year}-${month.padStart(2, '0')}-${day.padStart(2, '0')}`;
   if (kind === 'date') return ok(date);
   const full = /:\d{2}:/.test(clock) ? clock : `${clock}:00`;

@@ -4,7 +4,7 @@ import { end, httpRequestOf, print, type Server } from '../shared/server.ts';
 const NOT_SIMULATED = 'not simulated: the program of this container.';
 
 export const copyStandIn: Server = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     const [verb, ...numbers] = run.me.args;
     if (verb === 'exit') {
@@ -15,10 +15,10 @@ export const copyStandIn: Server = {
     const open = numbers.map(Number).filter((port) => run.io.listen(port));
     print(run, `${NOT_SIMULATED} A stand-in ${open.length === 0 ? 'runs' : `listens on ${open.join(', ')}`}.\n`);
   },
-  asked(run, asked) {
-    if (httpRequestOf(run, asked) === undefined) return;
+  onRequest(run, incoming) {
+    if (httpRequestOf(run, incoming) === undefined) return;
     const body = `${NOT_SIMULATED} A stand-in answers for ${run.io.hostname}.\n`;
-    run.io.reply(asked.call, { status: 200, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body });
+    run.io.reply(incoming.call, { status: 200, headers: { 'Content-Type': 'text/plain; charset=utf-8' }, body });
   },
   stop: (run) => end(run, 0),
 };

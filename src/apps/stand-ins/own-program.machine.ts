@@ -136,13 +136,13 @@ function isTask(io: Io, config: ContainerProcessConfig | undefined): boolean {
 }
 
 /** The command of a probe or a hook succeeds while the container's program is healthy. */
-function probe({ command, config }: OwnMemory, io: Io, usual: OwnProgram): void {
+function probe({ command, config }: OwnMemory, io: Io, fallback: OwnProgram): void {
   const neighbours = io
     .processes()
     .filter((process) => containerConfigOf(process.config)?.container === config?.container);
   const server = neighbours.find(({ program, id }) => program === ownProgram.name && id !== io.self) ?? neighbours[0];
   const { readyUs, unhealthyUs } = timesOf(
-    server?.program === ownProgram.name ? describe(io, server.args[0] ?? '', server.args.slice(1)) : usual,
+    server?.program === ownProgram.name ? describe(io, server.args[0] ?? '', server.args.slice(1)) : fallback,
   );
   const ageUs = io.now - (server?.startedAt ?? io.now);
   if (ageUs >= readyUs && ageUs < unhealthyUs) io.exit(0);

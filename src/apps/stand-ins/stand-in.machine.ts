@@ -20,7 +20,7 @@ import { imageRegistry } from '../../linux/containerd/images.ts';
 import type { Page, StandIn } from '../catalogue/image-data.ts';
 import { localhostPair } from '../catalogue/localhost-certificate.ts';
 import type { CatalogueImage } from '../catalogue/registry.ts';
-import { askServer, problemWith, type Wanted, wantedServer } from '../shared/backend-requests.ts';
+import { type Backend, backendOf, contactBackend, problemWith } from '../shared/backend-requests.ts';
 import { isOwnDirectory, isWritable } from '../shared/databases/entrypoint.ts';
 import { routeFor } from '../shared/go-http.ts';
 import { allowReview, contentTypeOf, exitWith, isExec, likelyPorts, NOT_SIMULATED } from './stand-in.ts';
@@ -36,7 +36,7 @@ interface StandInMemory {
 
 type StandInEvent =
   /** A tag that is no `Purpose` belongs to the request that creates a Secret. */
-  | SystemEvent<Purpose | object, AppRequest | undefined>
+  | SystemEvent<RequestTag | object, AppRequest | undefined>
   | { readonly type: 'STARTED' }
   /** Try again to reach the servers it depends on. */
   | { readonly type: 'RETRY' }
@@ -47,7 +47,7 @@ const standInMachine = setup({
   types: {} as { context: Context<StandInMemory, Io>; events: StandInEvent },
   actions: {
     start: ({ context: { me, io } }) => start(me, io),
-    contactBackends: ({ context: { me, io } }) => askNext(me, io, 0),
+    contactBackends: ({ context: { me, io } }) => contactNext(me, io, 0),
     takeResult: ({ context: { me, io }, event }) => {
       if (event.type === 'REPLY' || event.type === 'CONNECTED') takeResult(me, io, event);
     },
@@ -147,16 +147,16 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
       !unless.split(' ').some(isSet),
   );
   if (refusal !== undefined) return { kind: 'ends', status: refusal.status, text: refusal.message };
-  if (keeps !== undefined && !isInitializing(me, io) && !canKeep(me, io, keeps))
+  if (keeps !== undefined && !isInitializing(me, io) && !canWriteData(me, io, keeps))
     return { kind: 'ends', status: 1, text: keeps.without };
   const isJob = me.config?.expected?.ends === 'job' && image.standIn.isUnlisted === true;
   return isJob || isInitializing(me, io) ? { kind: 'does nothing' } : { kind: 'serves', startSeconds };
 }
 
-function canKeep(me: StandInMemory, io: Io, { at, owner }: NonNullable<StandIn['keeps']>): boolean {
+function canWriteData(me: StandInMemory, io: Io, { at, owner }: NonNullable<StandIn['keeps']>): boolean {
   const uid = me.config?.user?.uid ?? 0;
-  const isStranger = owner !== undefined && uid !== 0 && uid !== owner;
-  return isWritable({ io, me }, at) && !(isStranger && isOwnDirectory({ io }, at));
+  const isOtherUser = owner !== undefined && uid !== 0 && uid !== owner;
+  return isWritable({ io, me }, at) && !(isOtherUser && isOwnDirectory({ io }, at));
 }
 
 /** The result of a probe for a program that listens on no port. */
@@ -175,7 +175,7 @@ function start(me: StandInMemory, io: Io): void {
     addPodEvent(me, io, text);
     end(me, io, 0, text);
   } else if (behaviour.kind === 'checks')
-    io.connect(`127.0.0.1:${behaviour.port}`, { tag: { prints: behaviour.text } satisfies Purpose });
+    io.connect(`127.0.0.1:${behaviour.port}`, { tag: { prints: behaviour.text } satisfies RequestTag });
   else if (behaviour.kind === 'serves') io.setTimer('start', behaviour.startSeconds * SECOND, { type: 'STARTED' });
   if (behaviour.kind === 'serves' || behaviour.kind === 'makes a secret') makeSecret(me, io);
 }
@@ -227,7 +227,7 @@ function listen(me: StandInMemory, io: Io): void {
   io.log(text);
   addPodEvent(me, io, text);
   const { prints } = image?.standIn ?? {};
-  if (prints !== undefined) for (const line of fill(me, io, prints).split('\n')) io.log(line);
+  if (prints !== undefined) for (const line of expand(me, io, prints).split('\n')) io.log(line);
 }
 
 function randomDigits(io: Io): string {
@@ -259,38 +259,39 @@ function serve({ context: { me, io }, event }: ActionArgs<StandInMemory, StandIn
   const found = routeFor(pages, `:${port}${path}`) ?? routeFor(pages, path);
   // The front page is only returned for `/`.
   const page = found === undefined || (path !== '/' && found === pages['/']) ? text : found;
-  askForPage(me, io, { call, response: responseOf(me, io, page), index: 0 });
+  replyAfterBackends(me, io, { call, response: responseOf(me, io, page), index: 0 });
 }
 
 /** Responds with a page after all servers it depends on have responded. */
-function askForPage(me: StandInMemory, io: Io, waiting: Omit<Waiting, 'wanted'>): void {
-  const wanted = serversOf(me, io).filter(({ without }) => typeof without === 'object')[waiting.index];
+function replyAfterBackends(me: StandInMemory, io: Io, waiting: Omit<Waiting, 'wanted'>): void {
+  const wanted = backendsOf(me, io).filter(({ without }) => typeof without === 'object')[waiting.index];
   if (wanted === undefined) io.reply(waiting.call, waiting.response);
-  else askServer(io, wanted, { ...waiting, wanted } satisfies Waiting);
+  else contactBackend(io, wanted, { ...waiting, wanted } satisfies Waiting);
 }
 
 function responseOf(me: StandInMemory, io: Io, page: string | Page): AppResponse {
   const { status, type, location, text = '' } = typeof page === 'string' ? { text: page } : page;
-  const body = fill(me, io, text);
+  const body = expand(me, io, text);
   const headers = { 'Content-Type': type ?? contentTypeOf(body), ...(location && { Location: location }) };
   return { status: status ?? (location === undefined ? 200 : 302), headers, body };
 }
 
 /** Replaces placeholders in a text: `{DB_HOST:-db}`. */
-function fill(me: StandInMemory, io: Io, text: string): string {
-  const filled = text.replace(steadyRegex(/\{(\w+|\/[\w./-]+)(?::-([^}]*))?\}/g), (whole, name: string, usual = '') => {
-    if (name === 'version' || name === 'hostname') return whole;
-    if (name.startsWith('/')) return io.readFile(name)?.trimEnd() ?? usual;
-    const file = me.env[`${name}_FILE`];
-    return me.env[name] || (file && io.readFile(file)?.trimEnd()) || usual;
-  });
+function expand(me: StandInMemory, io: Io, text: string): string {
+  const filled = text.replace(
+    steadyRegex(/\{(\w+|\/[\w./-]+)(?::-([^}]*))?\}/g),
+    (whole, name: string, fallback = '') => {
+      if (name === 'version' || name === 'hostname') return whole;
+      if (name.startsWith('/')) return io.readFile(name)?.trimEnd() ?? fallback;
+      const file = me.env[`${name}_FILE`];
+      return me.env[name] || (file && io.readFile(file)?.trimEnd()) || fallback;
+    },
+  );
   return filled.replaceAll('{version}', imageOf(me, io)?.version ?? '').replaceAll('{hostname}', io.hostname);
 }
 
-function serversOf(me: StandInMemory, io: Io): Wanted[] {
-  return (imageOf(me, io)?.standIn.uses ?? []).flatMap(
-    (used) => wantedServer(used, (text) => fill(me, io, text)) ?? [],
-  );
+function backendsOf(me: StandInMemory, io: Io): Backend[] {
+  return (imageOf(me, io)?.standIn.uses ?? []).flatMap((used) => backendOf(used, (text) => expand(me, io, text)) ?? []);
 }
 
 /** An incoming request that waits for a server the page depends on. */
@@ -298,29 +299,29 @@ interface Waiting {
   readonly call: CallId;
   readonly response: AppResponse;
   readonly index: number;
-  readonly wanted: Wanted;
+  readonly wanted: Backend;
 }
 
 /** Purpose of an outgoing request: a health check, or a server it depends on. */
-type Purpose = { readonly prints: string } | { readonly index: number; readonly wanted: Wanted } | Waiting;
+type RequestTag = { readonly prints: string } | { readonly index: number; readonly wanted: Backend } | Waiting;
 
-function isPurpose(tag: object): tag is Purpose {
+function isRequestTag(tag: object): tag is RequestTag {
   return typeof tag === 'object' && ('prints' in tag || 'wanted' in tag);
 }
 
 const RETRY_SECONDS = 5;
 
 /** Contacts the servers that it needs for its start, one after the other. */
-function askNext(me: StandInMemory, io: Io, index: number): void {
-  const wanted = serversOf(me, io).filter(({ without }) => typeof without === 'string')[index];
+function contactNext(me: StandInMemory, io: Io, index: number): void {
+  const wanted = backendsOf(me, io).filter(({ without }) => typeof without === 'string')[index];
   if (wanted === undefined) io.raise({ type: 'READY' });
-  else askServer(io, wanted, { index, wanted } satisfies Purpose);
+  else contactBackend(io, wanted, { index, wanted } satisfies RequestTag);
 }
 
 /** Handles the result of an outgoing request. */
 function takeResult(me: StandInMemory, io: Io, event: EventOf<StandInEvent, 'CONNECTED' | 'REPLY'>): void {
   const { tag } = event;
-  if (!isPurpose(tag)) {
+  if (!isRequestTag(tag)) {
     if (isTool(me, io)) io.exit(0);
     return;
   }
@@ -331,7 +332,7 @@ function takeResult(me: StandInMemory, io: Io, event: EventOf<StandInEvent, 'CON
   const { wanted } = tag;
   const problem = problemWith(wanted, event);
   if (problem !== undefined)
-    for (const line of fill(
+    for (const line of expand(
       me,
       io,
       wanted.says.replace('{error}', () => problem),
@@ -339,18 +340,18 @@ function takeResult(me: StandInMemory, io: Io, event: EventOf<StandInEvent, 'CON
       io.log(line);
   if ('call' in tag) {
     const { without } = wanted;
-    if (problem === undefined) askForPage(me, io, { ...tag, index: tag.index + 1 });
+    if (problem === undefined) replyAfterBackends(me, io, { ...tag, index: tag.index + 1 });
     else io.reply(tag.call, typeof without === 'string' ? tag.response : responseOf(me, io, without));
-  } else if (problem === undefined) askNext(me, io, tag.index + 1);
+  } else if (problem === undefined) contactNext(me, io, tag.index + 1);
   else if (wanted.without === 'exits') io.exit(1);
   else io.setTimer('retry', RETRY_SECONDS * SECOND, { type: 'RETRY' });
 }
 
 /** Ports of the image, and those in arguments (`--metrics-bind-address=:8443`) or variables (`PORT`). */
 function portsOf({ command, env, config }: StandInMemory, image: CatalogueImage | undefined) {
-  const { http: usual = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
+  const { http: fallback = expectedPorts(config, image), tcp = [] } = image?.standIn ?? {};
   // Exporters for Prometheus listen there instead.
-  const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : usual;
+  const http = command.some((argument) => argument.startsWith('--web.listen-address=')) ? [] : fallback;
   const fromFlags = command
     .join(' ')
     .matchAll(steadyRegex(/-[\w.-]*(?:port|addr|listen|bind)[\w.-]*[= ](?:\S*:)?(\d{2,5})(?=\s|$)/g));

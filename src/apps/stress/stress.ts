@@ -3,7 +3,7 @@
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
-import { end, print, type Run, type Server } from '../shared/server.ts';
+import { end, print, type Server, type ServerRun } from '../shared/server.ts';
 
 /** Option with a value → name of the amount it sets. */
 const OPTIONS: Readonly<Record<string, string>> = {
@@ -20,11 +20,11 @@ const UNITS: Readonly<Record<string, number>> = {
 /** Numbers of workers, seconds and bytes by name. */
 type Amounts = Readonly<Record<string, number>>;
 
-type Reading =
+type ParsedAmounts =
   | { readonly ok: true; readonly amounts: Amounts }
   | { readonly ok: false; readonly error: string; readonly option: string };
 
-function readAmounts(args: readonly string[]): Reading {
+function readAmounts(args: readonly string[]): ParsedAmounts {
   const amounts: Record<string, number> = {};
   for (let at = 0; at < args.length; at++) {
     const option = args[at]!;
@@ -47,7 +47,7 @@ interface Hogs {
 
 const HOGS = ['cpu', 'io', 'vm', 'hdd'];
 
-function begin(run: Run<Hogs>, amounts: Amounts, cpus: number, bytes: number, seconds: number): void {
+function begin(run: ServerRun<Hogs>, amounts: Amounts, cpus: number, bytes: number, seconds: number): void {
   const { io, state } = run;
   // With `--vm-hang`, workers sleep while they hold memory, so they use no CPU.
   const touches = amounts['vm-hang'] === undefined ? (amounts['vm'] ?? 0) : 0;
@@ -62,13 +62,13 @@ const GROW_US = 500 * MILLISECOND;
 /** Default memory of each `--vm` worker. */
 const VM_BYTES = 268_435_456;
 
-function runSeconds({ io, me }: Run): number {
+function runSeconds({ io, me }: ServerRun): number {
   return (io.now - me.startedAt) / SECOND;
 }
 
 export const stress: Server<Hogs> = {
   holdsData: true,
-  remember: () => ({ bytes: 0 }),
+  init: () => ({ bytes: 0 }),
   start(run) {
     const { args } = run.me;
     if (args.length === 0 || args.includes('--help') || args.includes('-?'))
@@ -87,7 +87,7 @@ export const stress: Server<Hogs> = {
       begin(run, amounts, amounts['cpu'] ?? 0, bytes, amounts['timeout'] ?? 0);
     }
   },
-  timer(run, name) {
+  onTimer(run, name) {
     if (name === 'grow') takeMemory(run.io, run.me.config, run.state.bytes);
     else end(run, 0, `stress: info: [1] successful run completed in ${Math.floor(runSeconds(run))}s`, 'stdout');
   },
@@ -103,7 +103,7 @@ const DAY_SECONDS = 86_400;
 
 export const stressNg: Server<Hogs> = {
   holdsData: true,
-  remember: () => ({ bytes: 0 }),
+  init: () => ({ bytes: 0 }),
   start(run) {
     const args = run.me.args
       .flatMap((arg) => (/^--[\w-]+=/.test(arg) ? arg.split(/=(.*)/s, 2) : [arg]))
@@ -130,13 +130,13 @@ export const stressNg: Server<Hogs> = {
     const bytes = amounts['vm'] === undefined ? 0 : (amounts['vm-bytes'] ?? VM_BYTES);
     begin(run, amounts, ((amounts['cpu'] ?? 0) * Number(load)) / 100, bytes, timeout ?? DAY_SECONDS);
   },
-  timer(run, name) {
+  onTimer(run, name) {
     if (name === 'grow') takeMemory(run.io, run.me.config, run.state.bytes);
     else completed(run);
   },
   stop: completed,
 };
 
-function completed(run: Run): void {
+function completed(run: ServerRun): void {
   end(run, 0, `stress-ng: info:  [1] successful run completed in ${runSeconds(run).toFixed(2)}s`);
 }

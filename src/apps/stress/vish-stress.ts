@@ -6,7 +6,7 @@ import { formatGoDuration } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { takeMemory } from '../../linux/container/container-process.ts';
 import { goFlags } from '../shared/go-http.ts';
-import { end, print, type Run, type Server } from '../shared/server.ts';
+import { end, print, type Server, type ServerRun } from '../shared/server.ts';
 
 const FLAGS: FlagTable = {
   'mem-total': { type: 'string', default: '0' },
@@ -25,10 +25,10 @@ interface Allocation {
 }
 
 /** Smaller pauses are combined, to save simulation steps. */
-const LEAST_PAUSE_US = 100 * MILLISECOND;
+const MIN_PAUSE_US = 100 * MILLISECOND;
 
 export const vishStress: Server<Allocation> = {
-  remember: () => ({ total: '', bytes: 0, stepBytes: 0, sleepUs: 0, takenBytes: 0 }),
+  init: () => ({ total: '', bytes: 0, stepBytes: 0, sleepUs: 0, takenBytes: 0 }),
   start(run) {
     const { io, state } = run;
     const flags = goFlags(run, FLAGS);
@@ -48,32 +48,33 @@ export const vishStress: Server<Allocation> = {
     state.bytes = Math.floor(quantityValue(total) / state.stepBytes) * state.stepBytes;
     state.sleepUs = flagMs(flags, 'mem-alloc-sleep') * MILLISECOND;
     const chunks = `"${canonicalQuantity(step)}" chunks, with a ${formatGoDuration(state.sleepUs)} sleep between allocations`;
-    say(run, 'main.go:26', `Allocating "${state.total}" memory, in ${chunks}`);
+    glog(run, 'main.go:26', `Allocating "${state.total}" memory, in ${chunks}`);
     const cpus = flagInt(flags, 'cpus');
-    for (let cpu = 0; cpu < cpus && cpu < MOST_LINES; cpu++) say(run, 'main.go:39', 'Spawning a thread to consume CPU');
+    for (let cpu = 0; cpu < cpus && cpu < MOST_LINES; cpu++)
+      glog(run, 'main.go:39', 'Spawning a thread to consume CPU');
     io.spin(cpus);
     allocate(run);
   },
-  timer: allocate,
+  onTimer: allocate,
 };
 
 /** Maximum number of threads that are logged. */
 const MOST_LINES = 100;
 
-function allocate(run: Run<Allocation>): void {
+function allocate(run: ServerRun<Allocation>): void {
   const { io, me, state } = run;
   const { bytes, stepBytes, sleepUs, takenBytes } = state;
   if (takenBytes >= bytes) {
-    say(run, 'main.go:29', `Allocated "${state.total}" memory`);
+    glog(run, 'main.go:29', `Allocated "${state.total}" memory`);
     return;
   }
-  const steps = Math.max(1, Math.ceil(LEAST_PAUSE_US / Math.max(1, sleepUs)));
+  const steps = Math.max(1, Math.ceil(MIN_PAUSE_US / Math.max(1, sleepUs)));
   state.takenBytes = Math.min(bytes, takenBytes + steps * stepBytes);
   takeMemory(io, me.config, state.takenBytes);
   const pauseUs = ((state.takenBytes - takenBytes) / stepBytes) * sleepUs;
   io.setTimer('allocate', pauseUs, { type: 'TIMER', name: 'allocate' });
 }
 
-function say(run: Run, source: string, text: string): void {
+function glog(run: ServerRun, source: string, text: string): void {
   print(run, `${klogLine(run.io, 'I', source, text, 1)}\n`, 'stderr');
 }

@@ -8,10 +8,10 @@ import { SECOND } from '../../lib/units.ts';
 import { problemWith } from '../shared/backend-requests.ts';
 import type { DatabaseRequest } from '../shared/databases/protocol.ts';
 import { continueQuestion, type Question, type QuestionAnswer, startQuestion } from '../shared/databases/question.ts';
-import { type Answer, headerOf, responseOf, visitOf } from '../shared/go-http.ts';
-import { end, endNotSimulated, httpRequestOf, print, type Run, type Server } from '../shared/server.ts';
+import { type HandlerResponse, headerOf, httpCallOf, responseOf } from '../shared/go-http.ts';
+import { end, endNotSimulated, httpRequestOf, print, type Server, type ServerRun } from '../shared/server.ts';
 
-function gunicornLog(run: Run, pid: number, text: string): void {
+function gunicornLog(run: ServerRun, pid: number, text: string): void {
   print(run, `[${formatDate(run.io.wallMs(), '%Y-%m-%d %T')} +0000] [${pid}] [INFO] ${text}\n`, 'stderr');
 }
 
@@ -22,7 +22,7 @@ interface Voter {
 }
 
 export const vote: Server<object, Voter> = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     if (run.me.args[0] !== 'app:app') endNotSimulated(run, `gunicorn ${run.me.args.join(' ')}`);
     else if (!run.io.listen(80)) end(run, 1, "[ERROR] Connection in use: ('0.0.0.0', 80)");
@@ -33,11 +33,11 @@ export const vote: Server<object, Voter> = {
       gunicornLog(run, 7, 'Booting worker with pid: 7');
     }
   },
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
-    const { path, form } = visitOf(request, asked);
-    const answer = (page: Answer) => run.io.reply(asked.call, responseOf(run.io, page));
+    const { path, form } = httpCallOf(request, incoming);
+    const answer = (page: HandlerResponse) => run.io.reply(incoming.call, responseOf(run.io, page));
     const voter =
       /\bvoter_id=(\w+)/.exec(headerOf(request, 'Cookie') ?? '')?.[1] ??
       Math.floor(run.io.random() * 2 ** 52).toString(16);
@@ -49,11 +49,11 @@ export const vote: Server<object, Voter> = {
     else {
       gunicornLog(run, 7, `Received vote for ${form['vote']}`);
       const data = JSON.stringify({ voter_id: voter, vote: form['vote'] }).replaceAll('":"', '": "').replace(',', ', ');
-      const tag: Voter = { call: asked.call, voter };
+      const tag: Voter = { call: incoming.call, voter };
       run.io.request('redis:6379', { redis: ['RPUSH', 'votes', data], password: '' }, { tag, timeoutMs: 5_000 });
     }
   },
-  replied(run, { tag, ok, body, error }) {
+  onReply(run, { tag, ok, body, error }) {
     const { call, voter } = tag;
     const problem = problemWith(REDIS, { ok, body, error });
     if (problem !== undefined) print(run, `redis.exceptions.ConnectionError: ${problem}\n`, 'stderr');
@@ -76,7 +76,7 @@ const REDIS = {
   without: 'exits',
 } as const;
 
-function votePage({ me, io }: Run, voter: string): Answer {
+function votePage({ me, io }: ServerRun, voter: string): HandlerResponse {
   const a = me.env['OPTION_A'] ?? 'Cats';
   const b = me.env['OPTION_B'] ?? 'Dogs';
   const body = `<!DOCTYPE html>
@@ -99,19 +99,19 @@ function votePage({ me, io }: Run, voter: string): Answer {
   return { body, headers: { 'Set-Cookie': `voter_id=${voter}; Path=/` } };
 }
 
-interface Asking {
+interface WorkerState {
   /** The pending request. */
   step: 'database' | 'table' | 'redis' | 'next vote' | 'insert' | 'update';
   question: Question | undefined;
   vote: { readonly id: string; readonly vote: string };
 }
 
-const newAsking = (): Asking => ({ step: 'database', question: undefined, vote: { id: '', vote: '' } });
+const newWorkerState = (): WorkerState => ({ step: 'database', question: undefined, vote: { id: '', vote: '' } });
 
 const RETRY = { type: 'TIMER', name: 'ask' };
 
 /** Sends the request of the current step. */
-function ask(run: Run<Asking>): void {
+function sendRequest(run: ServerRun<WorkerState>): void {
   const { io, state } = run;
   const { id, vote: choice } = state.vote;
   const statements = {
@@ -136,11 +136,11 @@ function quoted(text: string): string {
   return text.replaceAll("'", "''");
 }
 
-export const voteWorker: Server<Asking> = {
-  remember: newAsking,
-  start: ask,
-  timer: ask,
-  replied(run, reply) {
+export const voteWorker: Server<WorkerState> = {
+  init: newWorkerState,
+  start: sendRequest,
+  onTimer: sendRequest,
+  onReply(run, reply) {
     const { question } = run.state;
     if (question === undefined) return;
     continueQuestion(question, run.io, reply);
@@ -149,18 +149,18 @@ export const voteWorker: Server<Asking> = {
   stop: ({ io }) => io.exit(143),
 };
 
-function workerAnswered(run: Run<Asking>, { ip }: Question, answer: QuestionAnswer): void {
+function workerAnswered(run: ServerRun<WorkerState>, { ip }: Question, answer: QuestionAnswer): void {
   const { io, state } = run;
-  const isLetIn = answer.k === 'reply' && answer.reply.k === 'answers';
-  const go = (step: Asking['step'], seconds = 0) => {
+  const isLoggedIn = answer.k === 'reply' && answer.reply.k === 'answers';
+  const go = (step: WorkerState['step'], seconds = 0) => {
     state.step = step;
-    if (seconds === 0) ask(run);
+    if (seconds === 0) sendRequest(run);
     else io.setTimer('ask', seconds * SECOND, RETRY);
   };
   switch (state.step) {
     case 'database':
-      print(run, isLetIn ? 'Connected to db\n' : 'Waiting for db\n', 'stderr');
-      go(isLetIn ? 'table' : 'database', isLetIn ? 0 : 1);
+      print(run, isLoggedIn ? 'Connected to db\n' : 'Waiting for db\n', 'stderr');
+      go(isLoggedIn ? 'table' : 'database', isLoggedIn ? 0 : 1);
       return;
     case 'table':
       go('redis');
@@ -192,9 +192,9 @@ function workerAnswered(run: Run<Asking>, { ip }: Question, answer: QuestionAnsw
     case 'insert':
     case 'update': {
       const wasRefused = answer.k === 'reply' && answer.reply.k === 'answers' && answer.reply.answers[0]?.k === 'error';
-      if (!isLetIn) print(run, 'Reconnecting DB\n');
+      if (!isLoggedIn) print(run, 'Reconnecting DB\n');
       if (wasRefused && state.step === 'insert') go('update');
-      else go(isLetIn ? 'next vote' : 'database', isLetIn ? 0 : 1);
+      else go(isLoggedIn ? 'next vote' : 'database', isLoggedIn ? 0 : 1);
       return;
     }
   }
@@ -215,8 +215,8 @@ const RESULT_PAGE = `<!DOCTYPE html>
 `;
 
 /** The page receives its numbers through a WebSocket, which is not simulated. */
-export const voteResult: Server<Asking> = {
-  remember: newAsking,
+export const voteResult: Server<WorkerState> = {
+  init: newWorkerState,
   start(run) {
     const { me, io } = run;
     const port = Number(me.env['PORT'] ?? 80);
@@ -224,26 +224,26 @@ export const voteResult: Server<Asking> = {
     else if (!io.listen(port)) end(run, 1, `Error: listen EADDRINUSE: address already in use :::${port}`);
     else {
       print(run, `App running on port ${port}\n`);
-      ask(run);
+      sendRequest(run);
     }
   },
-  timer: ask,
-  asked(run, asked) {
-    const request = httpRequestOf(run, asked);
+  onTimer: sendRequest,
+  onRequest(run, incoming) {
+    const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
     const isPage = /^\/(index\.html)?(\?|$)/.test(request.path);
     const page = isPage ? { body: RESULT_PAGE } : { status: 404, body: `Cannot ${request.method} ${request.path}\n` };
-    run.io.reply(asked.call, responseOf(run.io, page));
+    run.io.reply(incoming.call, responseOf(run.io, page));
   },
-  replied(run, reply) {
+  onReply(run, reply) {
     const { question } = run.state;
     if (question === undefined) return;
     continueQuestion(question, run.io, reply);
     const { answer } = question;
     if (answer === undefined) return;
-    const isLetIn = answer.k === 'reply' && answer.reply.k === 'answers';
-    print(run, isLetIn ? 'Connected to db\n' : 'Waiting for db\n', isLetIn ? 'stdout' : 'stderr');
-    if (!isLetIn) run.io.setTimer('ask', SECOND, RETRY);
+    const isLoggedIn = answer.k === 'reply' && answer.reply.k === 'answers';
+    print(run, isLoggedIn ? 'Connected to db\n' : 'Waiting for db\n', isLoggedIn ? 'stdout' : 'stderr');
+    if (!isLoggedIn) run.io.setTimer('ask', SECOND, RETRY);
   },
   stop: ({ io }) => io.exit(0),
 };

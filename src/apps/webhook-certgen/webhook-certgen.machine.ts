@@ -66,14 +66,14 @@ function begin(me: CertgenMemory, io: Io): void {
     fail(io, `unknown command "${command}" for "kube-webhook-certgen"`);
   else {
     me.client = createApiClient(config.config);
-    ask(me, io, command === 'create' ? 'look' : 'read', {
+    sendRequest(me, io, command === 'create' ? 'look' : 'read', {
       method: 'GET',
       path: `${secretPath(me)}/${flag(me, 'secret-name')}`,
     });
   }
 }
 
-function ask(me: CertgenMemory, io: Io, step: Step, request: HttpRequest): void {
+function sendRequest(me: CertgenMemory, io: Io, step: Step, request: HttpRequest): void {
   me.open++;
   apiRequest(me.client!, io, request, step);
 }
@@ -114,7 +114,7 @@ function create(me: CertgenMemory, io: Io): void {
     type: 'Opaque',
     data: { ca: encodeBase64(ca), cert: encodeBase64(certificate), key: encodeBase64(privateKeyPem(keyId)) },
   };
-  ask(me, io, 'create', { method: 'POST', path: secretPath(me), body: secret });
+  sendRequest(me, io, 'create', { method: 'POST', path: secretPath(me), body: secret });
 }
 
 /** Its RBAC rules allow it to read and update webhook configurations, but not to patch them. */
@@ -122,7 +122,7 @@ function readHooks(me: CertgenMemory, io: Io, secret: Pick<Secret, 'data'>): voi
   me.bundle = secret.data?.['ca'] ?? '';
   for (const kind of ['validating', 'mutating'])
     if (flag(me, `patch-${kind}`) !== 'false')
-      ask(me, io, 'hooks', {
+      sendRequest(me, io, 'hooks', {
         method: 'GET',
         path: `/apis/admissionregistration.k8s.io/v1/${kind}webhookconfigurations/${flag(me, 'webhook-name')}`,
       });
@@ -134,7 +134,7 @@ function writeHooks(me: CertgenMemory, io: Io, configuration: WebhookConfigurati
     clientConfig: { ...hook.clientConfig, caBundle: me.bundle },
   }));
   const path = `/apis/admissionregistration.k8s.io/v1/${configuration.kind.toLowerCase()}s/${configuration.metadata.name}`;
-  ask(me, io, 'patch', { method: 'PUT', path, body: { ...configuration, webhooks } });
+  sendRequest(me, io, 'patch', { method: 'PUT', path, body: { ...configuration, webhooks } });
 }
 
 function fail(io: Io, text: string): void {

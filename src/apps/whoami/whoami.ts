@@ -6,10 +6,11 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { parseGoDuration } from '../../lib/time/time.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import {
-  type Answer,
   goFatal,
   goFlags,
   goLog,
+  type HandlerResponse,
+  type HttpCall,
   headersOf,
   hostOf,
   httpError,
@@ -17,9 +18,8 @@ import {
   type Routes,
   requestText,
   serveRoutes,
-  type Visit,
 } from '../shared/go-http.ts';
-import { isProbe, print, type Run, type Server } from '../shared/server.ts';
+import { isProbe, print, type Server, type ServerRun } from '../shared/server.ts';
 
 const flagsFor = (env: Readonly<Record<string, string>>): FlagTable => ({
   cert: { type: 'string', default: '' },
@@ -38,7 +38,7 @@ interface Whoami {
 }
 
 export const whoami: Server<Whoami> = {
-  remember: () => ({ name: '', isVerbose: false, health: 200 }),
+  init: () => ({ name: '', isVerbose: false, health: 200 }),
   start(run) {
     const { state, io } = run;
     const flags = goFlags(run, flagsFor(run.me.env));
@@ -53,10 +53,10 @@ export const whoami: Server<Whoami> = {
       goFatal(run, `listen tcp: address ${flagText(flags, 'port')}: invalid port`);
     else if (!io.listen(port, { tls })) goFatal(run, `listen tcp :${port}: bind: address already in use`);
   },
-  asked: (run, asked) => serveRoutes(run, asked, ROUTES),
+  onRequest: (run, incoming) => serveRoutes(run, incoming, ROUTES),
 };
 
-function tlsOf(run: Run, certPath: string, keyPath: string, caPath: string): ServerTls | string | undefined {
+function tlsOf(run: ServerRun, certPath: string, keyPath: string, caPath: string): ServerTls | string | undefined {
   if (certPath === '' || keyPath === '') return undefined;
   const files = containerFiles(run);
   const [certificate, key, clientCa] = [certPath, keyPath, caPath].map((path) => files.read(path));
@@ -69,39 +69,39 @@ function tlsOf(run: Run, certPath: string, keyPath: string, caPath: string): Ser
 }
 
 /** Addresses of the loopback interface and of the pod. */
-function addresses({ io }: Run): string[] {
+function addresses({ io }: ServerRun): string[] {
   return ['127.0.0.1', '::1', io.ip];
 }
 
 const isTrue = (text = '') => /^(1|t|true)$/i.test(text);
 
 const ROUTES: Routes<Whoami> = {
-  '/': (run, visit) => {
+  '/': (run, httpCall) => {
     const { state, io, me } = run;
-    logVerbosely(run, visit);
+    logVerbosely(run, httpCall);
     const lines = [
       ...(state.name === '' ? [] : [`Name: ${state.name}`]),
       `Hostname: ${io.hostname}`,
       ...addresses(run).map((ip) => `IP: ${ip}`),
-      `RemoteAddr: ${visit.remote}`,
+      `RemoteAddr: ${httpCall.remote}`,
     ];
-    const env = isTrue(visit.form['env']) ? Object.entries(me.env).map(([name, value]) => `${name}=${value}\n`) : [];
-    const delayUs = Math.max(0, parseGoDuration(visit.form['wait'] ?? '') ?? 0);
-    return { delayUs, body: `${lines.join('\n')}\n${requestText(visit.request)}${env.join('')}` };
+    const env = isTrue(httpCall.form['env']) ? Object.entries(me.env).map(([name, value]) => `${name}=${value}\n`) : [];
+    const delayUs = Math.max(0, parseGoDuration(httpCall.form['wait'] ?? '') ?? 0);
+    return { delayUs, body: `${lines.join('\n')}\n${requestText(httpCall.request)}${env.join('')}` };
   },
-  '/api': (run, visit) => {
+  '/api': (run, httpCall) => {
     const { state, io, me } = run;
-    logVerbosely(run, visit);
+    logVerbosely(run, httpCall);
     return json({
       hostname: io.hostname,
       ip: addresses(run),
-      headers: Object.fromEntries(headersOf(visit.request).map(([name, value]) => [name, [value]])),
-      url: visit.request.path,
-      host: hostOf(visit.request),
-      method: visit.request.method,
+      headers: Object.fromEntries(headersOf(httpCall.request).map(([name, value]) => [name, [value]])),
+      url: httpCall.request.path,
+      host: hostOf(httpCall.request),
+      method: httpCall.request.method,
       ...(state.name === '' ? {} : { name: state.name }),
-      remoteAddr: visit.remote,
-      ...(isTrue(visit.form['env']) ? { environ: me.env } : {}),
+      remoteAddr: httpCall.remote,
+      ...(isTrue(httpCall.form['env']) ? { environ: me.env } : {}),
     });
   },
   '/bench': () => ({ headers: { 'Content-Type': 'text/plain' }, body: '1' }),
@@ -121,7 +121,7 @@ const ROUTES: Routes<Whoami> = {
 const MOST_BYTES = 1_048_576;
 
 /** The requested number of characters, between two bars. */
-function dataAnswer({ size = '', unit = '' }: Visit['form']): Answer {
+function dataAnswer({ size = '', unit = '' }: HttpCall['form']): HandlerResponse {
   const units: Readonly<Record<string, number>> = { kb: 1_024, mb: 1_048_576, gb: 1_073_741_824 };
   const wanted = (/^-?\d+$/.test(size) ? Math.max(0, Number(size)) : 1) * (units[unit.toLowerCase()] ?? 1);
   if (wanted > MOST_BYTES) return httpError(`not simulated: more than ${MOST_BYTES} bytes of data`, 501);
@@ -130,7 +130,7 @@ function dataAnswer({ size = '', unit = '' }: Visit['form']): Answer {
   return { body: wanted > 1 ? `|${text}|` : '' };
 }
 
-function logVerbosely(run: Run<Whoami>, { request, path, remote }: Visit): void {
+function logVerbosely(run: ServerRun<Whoami>, { request, path, remote }: HttpCall): void {
   if (!run.state.isVerbose || isProbe(request)) return;
   const when = formatDate(run.io.wallMs(), '%d/%b/%Y:%T %z');
   goLog(run, `${remote} - - [${when}] "${request.method} ${path} HTTP/1.1" - -`);

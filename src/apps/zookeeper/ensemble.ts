@@ -5,12 +5,12 @@
 import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { Member, ZooConfig } from './config.ts';
-import { applyChange, type Change, type ChangeResult, type Transaction, type Tree, type Znode } from './tree.ts';
+import { applyChange, type ChangeResult, type Transaction, type Tree, type Znode, type ZnodeChange } from './tree.ts';
 
 export type Role = 'looking' | 'leading' | 'following' | 'standalone';
 
 /** State that servers send each other every tick. */
-export interface Standing {
+export interface PeerStatus {
   readonly zk: 'standing';
   readonly id: number;
   readonly zxid: number;
@@ -18,11 +18,11 @@ export interface Standing {
 }
 
 export type PeerMessage =
-  | Standing
+  | PeerStatus
   /** A follower requests all data. */
   | { readonly zk: 'sync'; readonly id: number }
   /** A follower forwards a client's write. */
-  | { readonly zk: 'write'; readonly change: Change }
+  | { readonly zk: 'write'; readonly change: ZnodeChange }
   | { readonly zk: 'commit'; readonly transaction: Transaction };
 
 /** The tag of a request to a peer has one of these keys. */
@@ -45,13 +45,13 @@ export interface Ensemble {
   leader: number;
   zxid: number;
   tree: Tree;
-  readonly peers: Map<number, Standing & { readonly heardAt: number }>;
+  readonly peers: Map<number, PeerStatus & { readonly heardAt: number }>;
   /** Changes that a majority has not acknowledged yet, by zxid. */
   readonly waiting: Map<number, { readonly call: CallId; readonly result: ChangeResult; acknowledged: number }>;
 }
 
 export const TICK = 2 * SECOND;
-const PATIENCE = 3 * TICK;
+const PEER_TIMEOUT = 3 * TICK;
 /** The upper half of a zxid is the leader's epoch. */
 const EPOCH = 2 ** 32;
 
@@ -60,28 +60,28 @@ const othersOf = ({ id, config }: Ensemble) => config.members.filter((member) =>
 const quorumOf = ({ config }: Ensemble) => Math.floor(config.members.length / 2) + 1;
 const memberOf = ({ config }: Ensemble, id: number) => config.members.find((member) => member.id === id);
 
-export function standingOf({ id, zxid, role }: Ensemble): Standing {
+export function statusOf({ id, zxid, role }: Ensemble): PeerStatus {
   return { zk: 'standing', id, zxid, role };
 }
 
 /** Runs every two seconds. @returns whether the server's role has changed */
 export function tick(me: Ensemble, io: Io): boolean {
   const before = me.role;
-  decide(me, io);
+  electLeader(me, io);
   for (const member of othersOf(me))
-    io.request(addressOf(member), standingOf(me), {
+    io.request(addressOf(member), statusOf(me), {
       tag: { peer: member.id } satisfies Partial<PeerTags>,
       timeoutMs: 1_500,
     });
   return before !== me.role;
 }
 
-export function heard(me: Ensemble, io: Io, standing: Standing): void {
-  me.peers.set(standing.id, { ...standing, heardAt: io.now });
+export function recordStatus(me: Ensemble, io: Io, status: PeerStatus): void {
+  me.peers.set(status.id, { ...status, heardAt: io.now });
 }
 
-function decide(me: Ensemble, io: Io): void {
-  const alive = [...me.peers.values()].filter(({ heardAt }) => io.now - heardAt < PATIENCE);
+function electLeader(me: Ensemble, io: Io): void {
+  const alive = [...me.peers.values()].filter(({ heardAt }) => io.now - heardAt < PEER_TIMEOUT);
   if (alive.length + 1 < quorumOf(me)) {
     me.role = 'looking';
     return;
@@ -118,12 +118,12 @@ export function snapshotOf({ zxid, tree }: Pick<Ensemble, 'zxid' | 'tree'>): Sna
   return { zxid, nodes: [...tree] };
 }
 
-export function synced(me: Ensemble, leader: number, { zxid, nodes }: Snapshot): void {
+export function applySnapshot(me: Ensemble, leader: number, { zxid, nodes }: Snapshot): void {
   Object.assign(me, { role: 'following', leader, zxid, tree: new Map(nodes) });
 }
 
 /** @returns the result if it is known at once: on a standalone server, or if the change is rejected */
-export function write(me: Ensemble, io: Io, call: CallId, change: Change): ChangeResult | undefined {
+export function write(me: Ensemble, io: Io, call: CallId, change: ZnodeChange): ChangeResult | undefined {
   if (me.role === 'following') {
     const message: PeerMessage = { zk: 'write', change };
     io.request(addressOf(memberOf(me, me.leader)!), message, {
@@ -148,7 +148,7 @@ export function write(me: Ensemble, io: Io, call: CallId, change: Change): Chang
 }
 
 /** Counts a follower's acknowledgement. @returns the client's call and its result once a majority has the change */
-export function acknowledged(me: Ensemble, zxid: number): { call: CallId; result: ChangeResult } | undefined {
+export function countAck(me: Ensemble, zxid: number): { call: CallId; result: ChangeResult } | undefined {
   const waiting = me.waiting.get(zxid);
   if (waiting === undefined || ++waiting.acknowledged < quorumOf(me)) return undefined;
   me.waiting.delete(zxid);

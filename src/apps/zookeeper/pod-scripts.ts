@@ -6,11 +6,11 @@ import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';
-import { end, type Run, type Server } from '../shared/server.ts';
+import { end, type Server, type ServerRun } from '../shared/server.ts';
 import { startZookeeper, type ZooState, zookeeper } from './server.ts';
 
 /** Default options. */
-const USUAL: Readonly<Record<string, string>> = {
+const DEFAULTS: Readonly<Record<string, string>> = {
   servers: '1', data_dir: '/var/lib/zookeeper/data', data_log_dir: '/var/lib/zookeeper/log', conf_dir: '/opt/zookeeper/conf',
   client_port: '2181', election_port: '3888', server_port: '2888', tick_time: '2000', init_limit: '10', sync_limit: '5',
   max_client_cnxns: '60', min_session_timeout: '4000', max_session_timeout: '40000', snap_retain_count: '3', purge_interval: '0',
@@ -20,7 +20,7 @@ const USUAL: Readonly<Record<string, string>> = {
 export const startZookeeperPod: Server<ZooState> = {
   ...zookeeper,
   start(run) {
-    const options = { ...USUAL, ...Object.fromEntries(run.me.args.map((arg) => arg.replace(/^--/, '').split('='))) };
+    const options = { ...DEFAULTS, ...Object.fromEntries(run.me.args.map((arg) => arg.replace(/^--/, '').split('='))) };
     const pod = /^(.*)-(\d+)$/.exec(run.io.hostname);
     if (pod === null) end(run, 1, 'Failed to parse name and ordinal of Pod', 'stdout');
     else {
@@ -30,7 +30,7 @@ export const startZookeeperPod: Server<ZooState> = {
   },
 };
 
-function configure(run: Run, options: Readonly<Record<string, string>>, name: string, ordinal: number): void {
+function configure(run: ServerRun, options: Readonly<Record<string, string>>, name: string, ordinal: number): void {
   const { io, me } = run;
   const { data_dir: data = '', conf_dir: directory } = options;
   if (!isWritable(run, data)) return;
@@ -64,12 +64,12 @@ function membersOf(hosts: string, name: string, options: Readonly<Record<string,
 
 /** Readiness probe: asks the server whether it runs. */
 export const zookeeperReady: Server<object> = {
-  remember: () => ({}),
+  init: () => ({}),
   start(run) {
     // Tutorials delete this script to make the probe fail.
     const isThere = containerFiles(run).stat('/opt/zookeeper/bin/zookeeper-ready') !== undefined;
     if (!isThere) end(run, 127, 'sh: 1: zookeeper-ready: not found');
     else run.io.request(`127.0.0.1:${run.me.args[0] ?? 2181}`, { text: 'ruok' }, { timeoutMs: 5_000 });
   },
-  replied: (run, { ok, body }) => end(run, ok && isRawText(body) && body.text === 'imok' ? 0 : 1),
+  onReply: (run, { ok, body }) => end(run, ok && isRawText(body) && body.text === 'imok' ? 0 : 1),
 };

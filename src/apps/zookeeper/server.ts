@@ -7,31 +7,34 @@ import { formatDate } from '../../lib/time/strftime.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { makeDirectory } from '../shared/databases/data-files.ts';
 import { isWritable } from '../shared/databases/entrypoint.ts';
-import { type Asked, end, print, type Run, type Server } from '../shared/server.ts';
+import { end, type IncomingRequest, print, type Server, type ServerRun } from '../shared/server.ts';
 import { configFromVariables, readZooConfig } from './config.ts';
 import {
-  acknowledged,
+  applySnapshot,
   commit,
+  countAck,
   type Ensemble,
-  heard,
   type PeerMessage,
+  type PeerStatus,
   type PeerTags,
   type Role,
+  recordStatus,
   type Snapshot,
-  type Standing,
   snapshotOf,
-  standingOf,
-  synced,
+  statusOf,
   TICK,
   tick,
   write,
 } from './ensemble.ts';
-import { type Change, type ChangeResult, childrenOf, newTree, type Znode } from './tree.ts';
+import { type ChangeResult, childrenOf, newTree, type Znode, type ZnodeChange } from './tree.ts';
 
 /** A request of `zkCli.sh`. */
 export interface ZooRequest {
   readonly zk: 'client';
-  readonly command: { readonly k: 'get'; readonly path: string } | { readonly k: 'ls'; readonly path: string } | Change;
+  readonly command:
+    | { readonly k: 'get'; readonly path: string }
+    | { readonly k: 'ls'; readonly path: string }
+    | ZnodeChange;
 }
 
 export interface ZooReply {
@@ -46,7 +49,7 @@ export interface ZooState {
   ensemble: Ensemble | undefined;
 }
 
-type ZooRun = Run<ZooState>;
+type ZooRun = ServerRun<ZooState>;
 
 const MODES: Readonly<Record<Role, string>> = {
   following: 'follower',
@@ -56,7 +59,7 @@ const MODES: Readonly<Record<Role, string>> = {
 };
 
 export const zookeeper: Server<ZooState> = {
-  remember: ({ env }) => ({ version: env['ZOOKEEPER_VERSION'] ?? '3.9.5', ensemble: undefined }),
+  init: ({ env }) => ({ version: env['ZOOKEEPER_VERSION'] ?? '3.9.5', ensemble: undefined }),
   start(run) {
     const command = run.me.args[0] ?? 'start-foreground';
     if (command === 'status')
@@ -69,9 +72,9 @@ export const zookeeper: Server<ZooState> = {
         'Usage: zkServer.sh [--config <conf-dir>] {start|start-foreground|stop|version|restart|status|print-cmd}',
       );
   },
-  timer: (run) => tickServer(run),
-  asked,
-  replied,
+  onTimer: (run) => tickServer(run),
+  onRequest,
+  onReply,
   stop(run) {
     // The JVM exits with 143 (128 + SIGTERM).
     run.io.exit(143);
@@ -161,7 +164,7 @@ function reportRole(run: ZooRun, { config, role }: Ensemble): void {
   log(run, 'INFO', `QuorumPeer[myid=${run.state.ensemble?.id}]/0.0.0.0:${config.clientPort}:QuorumPeer@865`, state);
 }
 
-function asked(run: ZooRun, { call, port, body }: Asked): void {
+function onRequest(run: ZooRun, { call, port, body }: IncomingRequest): void {
   const { io, state } = run;
   const { ensemble } = state;
   if (ensemble === undefined) return;
@@ -192,8 +195,8 @@ function answerPeer(run: ZooRun, ensemble: Ensemble, call: number, message: Peer
   const { io } = run;
   switch (message.zk) {
     case 'standing':
-      heard(ensemble, io, message);
-      io.reply(call, standingOf(ensemble));
+      recordStatus(ensemble, io, message);
+      io.reply(call, statusOf(ensemble));
       return;
     case 'sync':
       if (ensemble.role === 'leading') io.reply(call, snapshotOf(ensemble));
@@ -235,34 +238,34 @@ function answerClient(run: ZooRun, ensemble: Ensemble, call: number, command: Zo
     return;
   }
   const result = write(ensemble, io, call, command);
-  if (result !== undefined) tellClient(run, call, result);
+  if (result !== undefined) replyToClient(run, call, result);
   save(run);
 }
 
 /** Sends a result to a client of this server, or to the follower that forwarded the write. */
-function tellClient({ io }: ZooRun, call: number, result: ChangeResult): void {
+function replyToClient({ io }: ZooRun, call: number, result: ChangeResult): void {
   io.reply(call, { zk: 'reply', result, node: undefined, children: [] } satisfies ZooReply);
 }
 
-function replied(run: ZooRun, reply: ReplyEvent): void {
+function onReply(run: ZooRun, reply: ReplyEvent): void {
   const { ensemble } = run.state;
   if (reply.tag === 'status') {
     reportStatus(run, isRawText(reply.body) ? reply.body.text : '');
     return;
   }
   if (ensemble === undefined) return;
-  if (isReplyTo<'peer', Standing>(reply, 'peer')) {
-    if (reply.ok) heard(ensemble, run.io, reply.body);
+  if (isReplyTo<'peer', PeerStatus>(reply, 'peer')) {
+    if (reply.ok) recordStatus(ensemble, run.io, reply.body);
   } else if (isReplyTo<'sync', Snapshot>(reply, 'sync')) {
     if (!reply.ok) return;
-    synced(ensemble, reply.tag.sync, reply.body);
+    applySnapshot(ensemble, reply.tag.sync, reply.body);
     save(run);
     reportRole(run, ensemble);
   } else if (isReplyTo<'client', Partial<ZooReply>>(reply, 'client')) {
-    tellClient(run, reply.tag.client, reply.body?.result ?? NO_LEADER);
+    replyToClient(run, reply.tag.client, reply.body?.result ?? NO_LEADER);
   } else if (isReplyTo(reply, 'acknowledges')) {
-    const done = reply.ok ? acknowledged(ensemble, reply.tag.acknowledges) : undefined;
-    if (done !== undefined) tellClient(run, done.call, done.result);
+    const done = reply.ok ? countAck(ensemble, reply.tag.acknowledges) : undefined;
+    if (done !== undefined) replyToClient(run, done.call, done.result);
   }
 }
 

@@ -16,7 +16,8 @@ export interface Znode {
 
 export type Tree = Map<string, Znode>;
 
-export type Change =
+/** Tagged by `k`, because saved sessions contain it. */
+export type ZnodeChange =
   | { readonly k: 'create'; readonly path: string; readonly data: string; readonly isSequential: boolean }
   | { readonly k: 'set'; readonly path: string; readonly data: string }
   | { readonly k: 'delete'; readonly path: string; readonly isDeep: boolean };
@@ -26,7 +27,7 @@ export interface Transaction {
   /** zxid of the previous transaction. */
   readonly previous: number;
   readonly timeMs: number;
-  readonly change: Change;
+  readonly change: ZnodeChange;
 }
 
 export type ChangeResult =

@@ -52,17 +52,17 @@ export const zkCli: ContainerTool<State> = {
     for (;;) {
       if (state.question !== undefined) {
         if (state.question.answer === undefined) return { k: 'question', question: state.question };
-        const status = answered(run, state, state.question);
+        const status = onAnswer(run, state, state.question);
         if (status !== undefined) return status;
         continue;
       }
       const command = state.commands.shift();
       if (command !== undefined) {
-        const status = ask(run, state, command);
+        const status = sendRequest(run, state, command);
         if (status !== undefined) return status;
       } else if (!state.isTyped) return state.status;
       else {
-        const outcome = typed(run, state);
+        const outcome = readPromptLine(run, state);
         if (outcome !== undefined) return outcome;
       }
     }
@@ -79,14 +79,14 @@ function wordsOf(line: string): string[] {
   return Array.from(line.matchAll(/"([^"]*)"|(\S+)/g), ([, quoted, plain]) => quoted ?? plain ?? '');
 }
 
-function typed(run: ContainerRun, state: State): number | Wait | undefined {
+function readPromptLine(run: ContainerRun, state: State): number | Wait | undefined {
   if (!state.hasConnected) {
     write(run, 'Welcome to ZooKeeper!\nJLine support is enabled\n');
     greet(run, state);
   }
   const line = typedLine(run, state.prompt, `[zk: ${state.host}:${state.port}(CONNECTED) ${state.count}] `);
-  if (line.k === 'waits') return INPUT;
-  if (line.k !== 'line') return 0;
+  if (line.kind === 'waits') return INPUT;
+  if (line.kind !== 'line') return 0;
   const words = wordsOf(line.text);
   if (words.length > 0) state.commands.push(words);
   return undefined;
@@ -98,7 +98,7 @@ function greet(run: ContainerRun, state: State): void {
 }
 
 /** Sends a command to the server. @returns an exit status if the client ends instead */
-function ask(run: ContainerRun, state: State, words: readonly string[]): number | undefined {
+function sendRequest(run: ContainerRun, state: State, words: readonly string[]): number | undefined {
   const [name = ''] = words;
   if (name === 'quit' || name === 'close') return 0;
   const command = commandOf(words);
@@ -147,7 +147,7 @@ function isZooReply(body: object): body is ZooReply {
 }
 
 /** @returns undefined to continue */
-function answered(run: ContainerRun, state: State, { answer }: Question): number | undefined {
+function onAnswer(run: ContainerRun, state: State, { answer }: Question): number | undefined {
   state.question = undefined;
   state.count++;
   const reply = answer?.k === 'body' && isZooReply(answer.body) ? answer.body : undefined;

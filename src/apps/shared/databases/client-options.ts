@@ -1,7 +1,7 @@
 /** Parses options of database clients, whose values may be attached: `-uroot`, `-p secret`, `--host=db`. */
 import { scanFlags } from '../../../lib/flags/scan.ts';
 
-export interface OptionWords {
+export interface ClientOptionTable {
   /** Letter or long name → name of the option. */
   readonly names: Readonly<Record<string, string>>;
   /** Options that take a value. */
@@ -19,19 +19,22 @@ export interface ClientOptions {
 }
 
 export function hasOption({ given }: ClientOptions, name: string): boolean {
-  return given.some(([one]) => one === name);
+  return given.some(([item]) => item === name);
 }
 
 /** The last value given for an option. */
 export function optionOf({ given }: ClientOptions, name: string): string | undefined {
-  return given.findLast(([one]) => one === name)?.[1];
+  return given.findLast(([item]) => item === name)?.[1];
 }
 
 export function allOf({ given }: ClientOptions, name: string): readonly string[] {
-  return given.flatMap(([one, value]) => (one === name && value !== undefined ? [value] : []));
+  return given.flatMap(([item, value]) => (item === name && value !== undefined ? [value] : []));
 }
 
-export function readClientOptions(args: readonly string[], { names, valued, attached }: OptionWords): ClientOptions {
+export function readClientOptions(
+  args: readonly string[],
+  { names, valued, attached }: ClientOptionTable,
+): ClientOptions {
   const given: (readonly [string, string | undefined])[] = [];
   const rest: string[] = [];
   let unknown: string | undefined;

@@ -3,7 +3,7 @@
 import { hasCapability } from '../../../lib/linux/capabilities.ts';
 import { parentOf } from '../../../lib/paths.ts';
 import { containerFiles } from '../container-files.ts';
-import type { Run } from '../server.ts';
+import type { ServerRun } from '../server.ts';
 
 /** Value of a variable, or content of the file named by `<NAME>_FILE`. */
 export function variableOf(run: Parameters<typeof containerFiles>[0], name: string): string {
@@ -14,14 +14,14 @@ export function variableOf(run: Parameters<typeof containerFiles>[0], name: stri
 }
 
 /** Whether both `<NAME>` and `<NAME>_FILE` are set, which is an error. */
-export function isAmbiguous({ me: { env } }: Run, name: string): boolean {
+export function isAmbiguous({ me: { env } }: ServerRun, name: string): boolean {
   return Boolean(env[name]) && Boolean(env[`${name}_FILE`]);
 }
 
 const SCRIPTS = '/docker-entrypoint-initdb.d';
 
 /** Scripts to run after the data directory has been initialized, sorted by name. */
-export function initScripts(run: Run): string[] {
+export function initScripts(run: ServerRun): string[] {
   return containerFiles(run)
     .names(SCRIPTS)
     .filter((name) => !name.startsWith('.'))
@@ -30,7 +30,7 @@ export function initScripts(run: Run): string[] {
 
 /** Starts a bash command in the container. @returns the error if it cannot start */
 export function runLine(
-  { me, io }: Run,
+  { me, io }: ServerRun,
   name: string,
   line: string,
   env: Readonly<Record<string, string>>,
@@ -55,7 +55,7 @@ export function quoteForShell(text: string): string {
  * As root, the entrypoint gives the data directory to the server's user, and becomes that user.
  * @returns the error message if the container lacks a capability for that
  */
-export function switchProblem(run: Run, user: string, directory: string): string | undefined {
+export function switchProblem(run: ServerRun, user: string, directory: string): string | undefined {
   const { config } = run.me;
   if ((config?.user?.uid ?? 0) !== 0) return undefined;
   const isRoots = !isOwnDirectory(run, directory) && (containerFiles(run).stat(directory)?.uid ?? 0) === 0;
@@ -66,12 +66,12 @@ export function switchProblem(run: Run, user: string, directory: string): string
 }
 
 /** Whether a directory belongs to the container's root file system, not to a volume. */
-export function isOwnDirectory({ io }: Pick<Run, 'io'>, directory: string): boolean {
+export function isOwnDirectory({ io }: Pick<ServerRun, 'io'>, directory: string): boolean {
   return io.sourceOf(directory).startsWith('/var/lib/containerd/');
 }
 
 /** Whether a directory is read-only, as with `readOnlyRootFilesystem`. */
-function isReadOnly({ io }: Pick<Run, 'io'>, directory: string): boolean {
+function isReadOnly({ io }: Pick<ServerRun, 'io'>, directory: string): boolean {
   const path = `${directory}/.writable`;
   const problem = io.writeFile(path, '');
   if (problem === undefined) io.removeFile(path);

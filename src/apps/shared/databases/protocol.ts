@@ -3,7 +3,7 @@
 import { isRecord } from '../../../lib/is-record.ts';
 import type { ErrorReport } from '../../sql/error-text.ts';
 import type { Dialect } from '../../sql/parse/syntax.ts';
-import type { Result } from '../../sql/result.ts';
+import type { SqlResult } from '../../sql/result.ts';
 
 /** A connection's login and its statements. */
 export interface DatabaseRequest {
@@ -25,9 +25,10 @@ export interface DatabaseRequest {
 }
 
 /** The fields that clients set; the others have defaults. */
-export type Asking = Pick<DatabaseRequest, 'statements'> &
+export type RequestFields = Pick<DatabaseRequest, 'statements'> &
   Partial<Pick<DatabaseRequest, 'connection' | 'stays' | 'isForced'>>;
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type DatabaseReply =
   /** Login failed. */
   | { readonly k: 'refused'; readonly error: ErrorReport }
@@ -41,10 +42,11 @@ export type DatabaseReply =
       readonly answers: readonly (StatementAnswer | undefined)[];
     };
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type StatementAnswer =
   | {
       readonly k: 'result';
-      readonly result: Result & { readonly heading?: string; readonly footer?: readonly string[] };
+      readonly result: SqlResult & { readonly heading?: string; readonly footer?: readonly string[] };
     }
   | { readonly k: 'error'; readonly error: ErrorReport };
 

@@ -9,6 +9,7 @@ import { hostsEntry, isIpv4, readResolver, searchNames } from '../../../lib/netw
 import type { PendingRequest } from '../../../sh/task.ts';
 import { type DatabaseReply, isDatabaseReply } from './protocol.ts';
 
+/** Tagged by `k`, because saved sessions contain it. */
 export type QuestionAnswer =
   | { readonly k: 'reply'; readonly reply: DatabaseReply }
   /** Response of a server with its own protocol. */
@@ -20,9 +21,9 @@ export type QuestionAnswer =
 /** A pending request. Plain data, because the client keeps it in its state. */
 export type Question = PendingRequest<QuestionAnswer>;
 
-type Given = Omit<Question, 'names' | 'ip' | 'answer'>;
+type QuestionOptions = Omit<Question, 'names' | 'ip' | 'answer'>;
 
-export function startQuestion(io: Io, given: Given): Question {
+export function startQuestion(io: Io, given: QuestionOptions): Question {
   const { host, socket } = given;
   const question: Question = { ...given, names: [], ip: '', answer: undefined };
   if (host === '') {
@@ -71,8 +72,8 @@ function lookUp(question: PendingRequest, io: Io): void {
     question.answer = { k: 'failed', why: 'unknown host' };
     return;
   }
-  const asked: DnsQuestion = { name, type: 'A' };
-  io.request(`${nameserver}:53`, asked, { tag: question.tag, timeoutMs: 5_000, protocol: 'udp' });
+  const query: DnsQuestion = { name, type: 'A' };
+  io.request(`${nameserver}:53`, query, { tag: question.tag, timeoutMs: 5_000, protocol: 'udp' });
 }
 
 function connect(question: PendingRequest, io: Io, ip: string): void {

@@ -3,14 +3,14 @@ import type { CallId, Io } from '../../../kernel/io.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import { isSuperuser } from '../../sql/access.ts';
-import { look } from '../../sql/catalogue.ts';
+import { listingsFor } from '../../sql/catalogue.ts';
 import { type ErrorReport, reportOf } from '../../sql/error-text.ts';
 import { fullDisk, SqlError } from '../../sql/errors.ts';
 import { type Replicate, runStatement } from '../../sql/run.ts';
 import type { ServerFacts, Session } from '../../sql/session.ts';
 import { mergeStores, type Store } from '../../sql/store.ts';
 import { saveStore } from './data-files.ts';
-import type { Asking, DatabaseReply, DatabaseRequest, StatementAnswer } from './protocol.ts';
+import type { DatabaseReply, DatabaseRequest, RequestFields, StatementAnswer } from './protocol.ts';
 
 export interface DatabaseServer {
   readonly facts: ServerFacts;
@@ -59,7 +59,7 @@ export function runAll(
   server: DatabaseServer,
   io: Io,
   session: Session,
-  { statements, isForced = false, stays = false }: Asking,
+  { statements, isForced = false, stays = false }: RequestFields,
   replicate: Replicate = () => {},
 ): DatabaseReply {
   const answers: (StatementAnswer | undefined)[] = [];
@@ -85,7 +85,7 @@ function refresh({ store }: DatabaseServer, session: Session): void {
 }
 
 const NOTHING: Store = Object.freeze({ databases: new Map(), users: new Map() });
-const MOST_CONNECTIONS = 100;
+const MAX_CONNECTIONS = 100;
 
 /**
  * Keeps a connection without its view of the data. Clients may disconnect without notice, so the connection idle for longest is dropped when there are
@@ -98,7 +98,7 @@ function keepConnection({ connections }: DatabaseServer, session: Session): void
   }
   connections.set(session.id, session);
   const [oldest] = connections.keys();
-  if (connections.size > MOST_CONNECTIONS && oldest !== undefined) connections.delete(oldest);
+  if (connections.size > MAX_CONNECTIONS && oldest !== undefined) connections.delete(oldest);
 }
 
 function runOne(
@@ -112,7 +112,7 @@ function runOne(
   try {
     if (dialect === 'postgres' && statement.startsWith('\\')) {
       const [command = '', pattern = ''] = statement.split(/\s+/);
-      const [listing] = look(session, command, pattern);
+      const [listing] = listingsFor(session, command, pattern);
       return listing === undefined ? undefined : { k: 'result', result: listing };
     }
     session.nowMs = io.wallMs();

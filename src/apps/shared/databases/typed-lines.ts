@@ -10,24 +10,24 @@ export interface Prompt {
   editing: LineEditor | undefined;
 }
 
-export type Typed =
-  | { readonly k: 'line'; readonly text: string }
+export type TypedInput =
+  | { readonly kind: 'line'; readonly text: string }
   /** Ctrl-C. */
-  | { readonly k: 'interrupt' }
+  | { readonly kind: 'interrupt' }
   /** Ctrl-D, or the terminal was closed. */
-  | { readonly k: 'end' }
+  | { readonly kind: 'end' }
   /** The line is not finished. */
-  | { readonly k: 'waits' };
+  | { readonly kind: 'waits' };
 
 export function newPrompt(): Prompt {
   return { history: [], editing: undefined };
 }
 
 /** @param text  the prompt: `mysql> ` */
-export function typedLine(run: ContainerRun, prompt: Prompt, text: string): Typed {
+export function typedLine(run: ContainerRun, prompt: Prompt, text: string): TypedInput {
   const terminal = terminalOf(run.io, run.me.config?.terminal);
   const input = run.task.files[0];
-  if (terminal === undefined || input?.k !== 'terminal') return { k: 'end' };
+  if (terminal === undefined || input?.k !== 'terminal') return { kind: 'end' };
   if (prompt.editing === undefined) {
     input.text += terminal.line;
     terminal.line = '';
@@ -48,9 +48,9 @@ export function typedLine(run: ContainerRun, prompt: Prompt, text: string): Type
     write(run, edited.kind === 'interrupt' ? '^C\n' : '\n');
     if (edited.kind === 'line' && edited.text.trim() !== '' && edited.text !== prompt.history.at(-1))
       prompt.history.push(edited.text);
-    return edited.kind === 'line' ? { k: 'line', text: edited.text } : { k: edited.kind };
+    return edited;
   }
-  return { k: input.hasEnded ? 'end' : 'waits' };
+  return { kind: input.hasEnded ? 'end' : 'waits' };
 }
 
 /** @returns null until the line is finished */

@@ -64,7 +64,10 @@ export interface Evaluation {
   line: number;
 }
 
-type Ending = undefined | { readonly k: 'break' | 'continue' } | { readonly k: 'return'; readonly value: Value };
+type Completion =
+  | undefined
+  | { readonly kind: 'break' | 'continue' }
+  | { readonly kind: 'return'; readonly value: Value };
 
 const MOST_SCRIPT_STEPS = 300_000;
 const MOST_CALLS = 1_000;
@@ -77,7 +80,7 @@ function newScope(above: Scope): Scope {
   return { variables: new Map(), above };
 }
 
-function runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope): Ending {
+function runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope): Completion {
   for (const statement of body)
     if (statement.type === 'FunctionDeclaration')
       scope.variables.set(statement.id?.name ?? '', scriptFunction(statement.id?.name ?? '', statement, scope));
@@ -88,7 +91,7 @@ function runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope
   return undefined;
 }
 
-function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Ending {
+function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Completion {
   run.line = node.loc?.start.line ?? run.line;
   if (++run.steps > MOST_SCRIPT_STEPS) throw new Busy();
   const value = (of: tree.Expression) => evaluate(run, of, scope);
@@ -100,10 +103,11 @@ function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration,
       run.last = value(node.expression);
       return undefined;
     case 'VariableDeclaration':
-      for (const { id, init } of node.declarations) bind(run, id, init ? named(value(init), id) : undefined, scope);
+      for (const { id, init } of node.declarations)
+        bind(run, id, init ? withFunctionName(value(init), id) : undefined, scope);
       return undefined;
     case 'ReturnStatement':
-      return { k: 'return', value: node.argument ? value(node.argument) : undefined };
+      return { kind: 'return', value: node.argument ? value(node.argument) : undefined };
     case 'BlockStatement':
       return runBlock(run, node.body, newScope(scope));
     case 'IfStatement':
@@ -142,15 +146,15 @@ function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration,
       };
       for (; next(); ) {
         const ending = execute(run, node.body, inner);
-        if (ending?.k === 'break') break;
-        if (ending?.k === 'return') return ending;
+        if (ending?.kind === 'break') break;
+        if (ending?.kind === 'return') return ending;
       }
       return undefined;
     }
     case 'BreakStatement':
     case 'ContinueStatement':
       if (node.label) throw new NotSimulated(run.line);
-      return { k: node.type === 'BreakStatement' ? 'break' : 'continue' };
+      return { kind: node.type === 'BreakStatement' ? 'break' : 'continue' };
     case 'ThrowStatement':
       throw new Thrown(value(node.argument), run.line);
     case 'TryStatement':
@@ -166,7 +170,7 @@ function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration,
         node.cases.slice(start).flatMap(({ consequent }) => consequent),
         inner,
       );
-      return ending?.k === 'break' ? undefined : ending;
+      return ending?.kind === 'break' ? undefined : ending;
     }
     case 'ImportDeclaration': {
       const imported = run.callNative('require', undefined, [String(node.source.value)]);
@@ -188,18 +192,18 @@ function loop(
   scope: Scope,
   goesOn: () => boolean,
   after?: () => unknown,
-): Ending {
+): Completion {
   while (goesOn()) {
     const ending = execute(run, body, scope);
-    if (ending?.k === 'break') break;
-    if (ending?.k === 'return') return ending;
+    if (ending?.kind === 'break') break;
+    if (ending?.kind === 'return') return ending;
     after?.();
   }
   return undefined;
 }
 
-function runTry(run: Evaluation, { block, handler, finalizer }: tree.TryStatement, scope: Scope): Ending {
-  let ending: Ending;
+function runTry(run: Evaluation, { block, handler, finalizer }: tree.TryStatement, scope: Scope): Completion {
+  let ending: Completion;
   try {
     ending = execute(run, block, scope);
   } catch (problem) {
@@ -214,7 +218,7 @@ function runTry(run: Evaluation, { block, handler, finalizer }: tree.TryStatemen
 }
 
 /** Names an anonymous function after the variable it is assigned to. */
-function named(value: Value, id: tree.Pattern): Value {
+function withFunctionName(value: Value, id: tree.Pattern): Value {
   const callable = asCallable(value);
   if (callable === undefined || isNative(callable) || callable.name !== '' || id.type !== 'Identifier') return value;
   return scriptFunction(id.name, callable.node, callable.scope);
@@ -363,13 +367,18 @@ function objectOf(run: Evaluation, { properties }: tree.ObjectExpression, scope:
       const { key, computed, value, kind } = part;
       if (kind !== 'init') throw new NotSimulated(run.line);
       const name = computed || key.type !== 'Identifier' ? textOf(evaluate(run, key, scope)) : key.name;
-      put(run, object, name, named(evaluate(run, value, scope), { type: 'Identifier', name, start: 0, end: 0 }));
+      setProperty(
+        run,
+        object,
+        name,
+        withFunctionName(evaluate(run, value, scope), { type: 'Identifier', name, start: 0, end: 0 }),
+      );
     }
   }
   return object;
 }
 
-function put(run: Evaluation, object: Fields, name: string, value: Value): void {
+function setProperty(run: Evaluation, object: Fields, name: string, value: Value): void {
   if (name === '__proto__') throw new NotSimulated(run.line);
   object[name] = value;
 }
@@ -405,7 +414,7 @@ function assign(run: Evaluation, target: tree.Pattern | tree.Expression, value: 
   const of = evaluate(run, target.object, scope);
   const name = nameIn(run, target, scope);
   if (Array.isArray(of) && /^\d{1,7}$/.test(name)) of[Number(name)] = value;
-  else if (isFields(of)) put(run, of, name, value);
+  else if (isFields(of)) setProperty(run, of, name, value);
   else throw new NotSimulated(run.line);
 }
 
@@ -547,7 +556,7 @@ function callScript(run: Evaluation, { params, body }: FunctionNode, above: Scop
     else bind(run, param, args[index], scope);
   if (body.type !== 'BlockStatement') return evaluate(run, body, scope);
   const ending = runBlock(run, body.body, scope);
-  return ending?.k === 'return' ? ending.value : undefined;
+  return ending?.kind === 'return' ? ending.value : undefined;
 }
 
 function allocated(value: Value): Value {

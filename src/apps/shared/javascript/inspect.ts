@@ -4,7 +4,7 @@ import { asCallable, type Fields, isError, textOf, type Value } from './values.t
 /** Formats special objects such as dates; returns undefined for all others. */
 export type ShowSpecial = (value: Fields) => string | undefined;
 
-interface Place {
+interface Nesting {
   readonly maxDepth: number;
   readonly special: ShowSpecial;
   /** Column at which the value starts. */
@@ -13,7 +13,7 @@ interface Place {
   lastDepth: number;
 }
 
-const WIDEST = 80;
+const MAX_WIDTH = 80;
 /** At most this many levels of nested objects fit on one line. */
 const LEVELS_PER_LINE = 3;
 const SHORTEST_SPLIT_TEXT = 16;
@@ -23,7 +23,7 @@ export function inspect(value: Value, maxDepth = 2, special: ShowSpecial = () =>
   return show(value, 0, { maxDepth, special, indentation: 0, lastDepth: 0 });
 }
 
-function show(value: Value, depth: number, place: Place): string {
+function show(value: Value, depth: number, place: Nesting): string {
   if (typeof value === 'string') return quoteLines(value, place);
   const callable = asCallable(value);
   if (callable !== undefined) return callable.name === '' ? '[Function (anonymous)]' : `[Function: ${callable.name}]`;
@@ -40,7 +40,7 @@ function show(value: Value, depth: number, place: Place): string {
   return join(parts, depth, place, '{}');
 }
 
-function showList(list: readonly Value[], depth: number, place: Place): string {
+function showList(list: readonly Value[], depth: number, place: Nesting): string {
   if (list.length === 0) return '[]';
   if (depth > place.maxDepth) return '[Array]';
   place.lastDepth = depth;
@@ -54,7 +54,7 @@ function showList(list: readonly Value[], depth: number, place: Place): string {
   return join([...rows, ...rest], depth, rows === parts ? place : undefined, '[]', place.indentation);
 }
 
-function showPart(value: Value, depth: number, place: Place): string {
+function showPart(value: Value, depth: number, place: Nesting): string {
   place.indentation += 2;
   const text = show(value, depth + 1, place);
   place.indentation -= 2;
@@ -69,13 +69,13 @@ function showName(name: string): string {
 function join(
   parts: readonly string[],
   depth: number,
-  place: Place | undefined,
+  place: Nesting | undefined,
   brackets: string,
   indentation = place?.indentation ?? 0,
 ): string {
   const [open, close] = brackets;
   const width = parts.reduce((sum, part) => sum + part.length + 1, parts.length + indentation + 11);
-  const fits = place !== undefined && place.lastDepth - depth < LEVELS_PER_LINE && width <= WIDEST;
+  const fits = place !== undefined && place.lastDepth - depth < LEVELS_PER_LINE && width <= MAX_WIDTH;
   const line = parts.join(', ');
   if (fits && !line.includes('\n')) return `${open} ${line} ${close}`;
   const newLine = `\n${' '.repeat(indentation)}`;
@@ -97,11 +97,11 @@ function inColumns(
   const total = widths.reduce((sum, width) => sum + width, 0);
   const widest = Math.max(...widths);
   const isEven = total / widest > 5 || widest - gap <= 6;
-  if (widest * 3 + indentation >= WIDEST || !isEven) return items;
-  const usual = Math.max(widest - 3 - Math.sqrt(widest - total / count), 1);
+  if (widest * 3 + indentation >= MAX_WIDTH || !isEven) return items;
+  const fallback = Math.max(widest - 3 - Math.sqrt(widest - total / count), 1);
   const columns = Math.min(
-    Math.round(Math.sqrt(2.5 * usual * items.length) / usual),
-    Math.floor((WIDEST - indentation) / widest),
+    Math.round(Math.sqrt(2.5 * fallback * items.length) / fallback),
+    Math.floor((MAX_WIDTH - indentation) / widest),
     LEVELS_PER_LINE * 4,
     15,
   );
@@ -123,8 +123,8 @@ function inColumns(
 }
 
 /** Splits a long string with line breaks into one string per line, joined by `+`. */
-function quoteLines(text: string, { indentation }: Place): string {
-  if (text.length <= SHORTEST_SPLIT_TEXT || text.length <= WIDEST - indentation - 4) return quote(text);
+function quoteLines(text: string, { indentation }: Nesting): string {
+  if (text.length <= SHORTEST_SPLIT_TEXT || text.length <= MAX_WIDTH - indentation - 4) return quote(text);
   return text
     .split(/(?<=\n)/)
     .map(quote)

@@ -27,7 +27,7 @@ export interface Pending {
   nextTimer: number;
 }
 
-export interface Surroundings {
+export interface NativeContext {
   readonly io: Io;
   readonly files: ContainerFiles;
   readonly pending: Pending;
@@ -36,7 +36,7 @@ export interface Surroundings {
   print(text: string, isError: boolean): void;
 }
 
-type Native = (around: Surroundings, self: Value, args: readonly Value[]) => Value;
+type Native = (around: NativeContext, self: Value, args: readonly Value[]) => Value;
 
 const functions = (prefix: string, names: string): Fields =>
   Object.fromEntries(names.split(' ').map((name) => [name, native(`${prefix}.${name}`)]));
@@ -49,14 +49,14 @@ const TIMERS = [
   ['clearInterval', 'clear'],
 ] as const;
 
-export interface About {
+export interface ProcessFacts {
   readonly argv: readonly string[];
   readonly env: Readonly<Record<string, string>>;
   readonly version: string;
   readonly pid: number;
 }
 
-export function globalsFor({ argv, env, version, pid }: About): Fields {
+export function globalsFor({ argv, env, version, pid }: ProcessFacts): Fields {
   return {
     console: functions('console', 'log info debug error warn'),
     process: {
@@ -119,7 +119,7 @@ function shown(value: Value, isInspected: boolean): string {
   return typeof value === 'string' && !isInspected ? value : inspect(value);
 }
 
-function timer({ io, pending }: Surroundings, [run, delay, ...args]: readonly Value[], repeats: boolean): number {
+function timer({ io, pending }: NativeContext, [run, delay, ...args]: readonly Value[], repeats: boolean): number {
   const us = Math.max(1, numberOf(delay ?? 0) || 1) * MILLISECOND;
   const id = pending.nextTimer++;
   pending.timers.set(id, { run, args, everyUs: repeats ? us : undefined });

@@ -2,8 +2,8 @@
 import { checkLimit } from '../../../lib/limit.ts';
 import { numberOf, textOf, type Value } from './values.ts';
 
-type Back = (value: Value) => (...args: Value[]) => Value;
-type Method<Self> = (self: Self, args: readonly Value[], back: Back) => Value;
+type ToCallback = (value: Value) => (...args: Value[]) => Value;
+type Method<Self> = (self: Self, args: readonly Value[], back: ToCallback) => Value;
 
 /** Limit for the length of strings and arrays, which protects the memory of the simulator. */
 const MOST_SCRIPT_LENGTH = 10_000_000;

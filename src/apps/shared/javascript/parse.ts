@@ -2,16 +2,16 @@ import { type Program, parse } from 'acorn';
 import { deepFreeze } from '../../../kernel/clone.ts';
 import { memoByText } from '../../../lib/memo.ts';
 
-export type Parsed =
+export type ParsedScript =
   | { readonly ok: true; readonly program: Program }
   | { readonly ok: false; readonly message: string; readonly line: number; readonly column: number };
 
-interface Place {
+interface SourcePosition {
   readonly line: number;
   readonly column: number;
 }
 
-function isAtEnd(text: string, place: Place | undefined): boolean {
+function isAtEnd(text: string, place: SourcePosition | undefined): boolean {
   const lines = text.trimEnd().split('\n');
   return (
     place !== undefined &&
@@ -20,7 +20,7 @@ function isAtEnd(text: string, place: Place | undefined): boolean {
 }
 
 /** Cached, because all pods of a Deployment run the same script. */
-export const parseJavaScript = memoByText(256, (text): Parsed => {
+export const parseJavaScript = memoByText(256, (text): ParsedScript => {
   try {
     const program = parse(text, {
       ecmaVersion: 'latest',
@@ -34,7 +34,7 @@ export const parseJavaScript = memoByText(256, (text): Parsed => {
     return { ok: true, program: deepFreeze(JSON.parse(JSON.stringify(program)) as Program) };
   } catch (problem) {
     if (!(problem instanceof SyntaxError)) throw problem;
-    const { loc } = problem as SyntaxError & { readonly loc?: Place };
+    const { loc } = problem as SyntaxError & { readonly loc?: SourcePosition };
     return {
       ok: false,
       message: isAtEnd(text, loc) ? 'Unexpected end of input' : problem.message.replace(/ \(\d+:\d+\)$/, ''),

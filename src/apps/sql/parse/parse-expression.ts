@@ -30,11 +30,11 @@ export function parseExpression(reader: Reader, least = 0): Expression {
   for (;;) {
     const { token } = reader;
     const { at } = token;
-    const isWord = token.k === 'word' || token.k === 'sign';
+    const isWord = token.kind === 'word' || token.kind === 'sign';
     const word = isWord ? token.text.toUpperCase() : '';
     if (word === '::') {
       reader.next();
-      left = { k: 'cast', of: left, type: parseType(reader), at };
+      left = { kind: 'cast', operand: left, type: parseType(reader), at };
       continue;
     }
     if (word === 'IS' && least <= COMPARISON) {
@@ -42,14 +42,14 @@ export function parseExpression(reader: Reader, least = 0): Expression {
       left = parseIs(reader, left, at);
       continue;
     }
-    const isNot = word === 'NOT' && /^(LIKE|ILIKE|IN|BETWEEN|REGEXP|RLIKE)$/i.test(reader.ahead(1).text);
-    const operator = isNot ? reader.ahead(1).text.toUpperCase() : word;
+    const isNegated = word === 'NOT' && /^(LIKE|ILIKE|IN|BETWEEN|REGEXP|RLIKE)$/i.test(reader.ahead(1).text);
+    const operator = isNegated ? reader.ahead(1).text.toUpperCase() : word;
     if (operator === 'IN' || operator === 'BETWEEN') {
       if (least > COMPARISON) return left;
       reader.next();
-      if (isNot) reader.next();
+      if (isNegated) reader.next();
       const test = operator === 'IN' ? parseIn(reader, left, at) : parseBetween(reader, left, at);
-      left = isNot ? { k: 'unary', operator: 'NOT', of: test, at } : test;
+      left = isNegated ? { kind: 'unary', operator: 'NOT', operand: test, at } : test;
       continue;
     }
     // `||` concatenates strings, but in MySQL it means OR.
@@ -57,60 +57,66 @@ export function parseExpression(reader: Reader, least = 0): Expression {
     const strength = isOr ? OR : Object.hasOwn(BINARY, operator) ? BINARY[operator]! : -1;
     if (strength < 0 || strength < least) return left;
     reader.next();
-    if (isNot) reader.next();
+    if (isNegated) reader.next();
     const right = parseExpression(reader, strength + 1);
     if (operator.endsWith('LIKE') && reader.accept('ESCAPE')) reader.literal();
-    const binary: Expression = { k: 'binary', operator: isOr ? 'OR' : operator, left, right, at };
-    left = isNot ? { k: 'unary', operator: 'NOT', of: binary, at } : binary;
+    const binary: Expression = { kind: 'binary', operator: isOr ? 'OR' : operator, left, right, at };
+    left = isNegated ? { kind: 'unary', operator: 'NOT', operand: binary, at } : binary;
   }
 }
 
-function parseIs(reader: Reader, of: Expression, at: number): Expression {
-  const isNot = reader.accept('NOT');
+function parseIs(reader: Reader, operand: Expression, at: number): Expression {
+  const isNegated = reader.accept('NOT');
   const word = reader.acceptAny('NULL', 'TRUE', 'FALSE', 'DISTINCT FROM');
   if (word === undefined) throw reader.error();
   if (word === 'DISTINCT FROM') {
-    const same: Expression = { k: 'binary', operator: '<=>', left: of, right: parseExpression(reader, OTHER), at };
-    return isNot ? same : { k: 'unary', operator: 'NOT', of: same, at };
+    const same: Expression = {
+      kind: 'binary',
+      operator: '<=>',
+      left: operand,
+      right: parseExpression(reader, OTHER),
+      at,
+    };
+    return isNegated ? same : { kind: 'unary', operator: 'NOT', operand: same, at };
   }
-  return { k: 'is', of, what: word === 'NULL' ? null : word === 'TRUE', isNot, at };
+  return { kind: 'is', operand, what: word === 'NULL' ? null : word === 'TRUE', isNegated, at };
 }
 
-function parseIn(reader: Reader, of: Expression, at: number): Expression {
+function parseIn(reader: Reader, operand: Expression, at: number): Expression {
   reader.expect('(');
   const list = reader.sees('SELECT') ? parseQuery(reader) : reader.list(() => parseExpression(reader));
   reader.expect(')');
-  return { k: 'in', of, list, at };
+  return { kind: 'in', operand, list, at };
 }
 
-function parseBetween(reader: Reader, of: Expression, at: number): Expression {
+function parseBetween(reader: Reader, operand: Expression, at: number): Expression {
   const from = parseExpression(reader, OTHER);
   reader.expect('AND');
   const to = parseExpression(reader, OTHER);
-  const left: Expression = { k: 'binary', operator: '>=', left: of, right: from, at };
-  const right: Expression = { k: 'binary', operator: '<=', left: of, right: to, at };
-  return { k: 'binary', operator: 'AND', left, right, at };
+  const left: Expression = { kind: 'binary', operator: '>=', left: operand, right: from, at };
+  const right: Expression = { kind: 'binary', operator: '<=', left: operand, right: to, at };
+  return { kind: 'binary', operator: 'AND', left, right, at };
 }
 
 function parseOperand(reader: Reader): Expression {
   const { token, dialect } = reader;
   const { at, text } = token;
-  switch (token.k) {
+  switch (token.kind) {
     case 'number':
       reader.next();
-      return { k: 'value', value: numberIn(text), at };
+      return { kind: 'value', value: numberIn(text), at };
     case 'text': {
       reader.next();
       let value = text;
       // MySQL concatenates adjacent string literals.
-      while (dialect === 'mysql' && reader.token.k === 'text' && reader.text[reader.token.at] !== '`')
+      while (dialect === 'mysql' && reader.token.kind === 'text' && reader.text[reader.token.at] !== '`')
         value += reader.next().text;
-      return { k: 'value', value, at };
+      return { kind: 'value', value, at };
     }
     case 'variable': {
       reader.next();
       const isSystem = text.startsWith('@@');
-      return { k: 'variable', name: text.replace(/^@@?((global|session|local)\.)?/i, ''), isSystem, at };
+      return { kind: 'variable', name: text.replace(/^@@?((global|session|local)\.)?/i, ''), isSystem, at };
     }
     case 'name':
       return parseName(reader);
@@ -134,15 +140,15 @@ function parseSign(reader: Reader): Expression {
     if (reader.sees('SELECT')) {
       const query = parseQuery(reader);
       reader.expect(')');
-      return { k: 'query', query, at };
+      return { kind: 'query', query, at };
     }
     const inner = parseExpression(reader);
     reader.expect(')');
     return inner;
   }
-  if (reader.accept('-')) return { k: 'unary', operator: '-', of: parseExpression(reader, SIGN), at };
+  if (reader.accept('-')) return { kind: 'unary', operator: '-', operand: parseExpression(reader, SIGN), at };
   if (reader.accept('+')) return parseExpression(reader, SIGN);
-  if (reader.accept('!')) return { k: 'unary', operator: 'NOT', of: parseExpression(reader, SIGN), at };
+  if (reader.accept('!')) return { kind: 'unary', operator: 'NOT', operand: parseExpression(reader, SIGN), at };
   throw reader.error();
 }
 
@@ -151,7 +157,7 @@ function parseWord(reader: Reader): Expression {
   const word = text.toUpperCase();
   const value = (found: null | boolean): Expression => {
     reader.next();
-    return { k: 'value', value: found, at };
+    return { kind: 'value', value: found, at };
   };
   switch (word) {
     case 'NULL':
@@ -161,10 +167,10 @@ function parseWord(reader: Reader): Expression {
       return value(word === 'TRUE');
     case 'NOT':
       reader.next();
-      return { k: 'unary', operator: 'NOT', of: parseExpression(reader, NOT), at };
+      return { kind: 'unary', operator: 'NOT', operand: parseExpression(reader, NOT), at };
     case 'DEFAULT':
       reader.next();
-      return { k: 'default', at };
+      return { kind: 'default', at };
     case 'CASE':
       reader.next();
       return parseCase(reader, at);
@@ -172,33 +178,33 @@ function parseWord(reader: Reader): Expression {
       reader.expect('EXISTS', '(');
       const query = parseQuery(reader);
       reader.expect(')');
-      return { k: 'exists', query, at };
+      return { kind: 'exists', query, at };
     }
     case 'CAST': {
       reader.expect('CAST', '(');
-      const of = parseExpression(reader);
+      const operand = parseExpression(reader);
       reader.expect('AS');
       const type = parseType(reader);
       reader.expect(')');
-      return { k: 'cast', of, type, at };
+      return { kind: 'cast', operand, type, at };
     }
     case 'INTERVAL':
       if (reader.ahead(1).text !== '(' || reader.dialect === 'mysql') return parseInterval(reader, at);
   }
   if (BARE_CALLS.test(word) && reader.ahead(1).text !== '(' && !(word === 'USER' && reader.dialect === 'mysql')) {
     reader.next();
-    return { k: 'call', name: word, args: [], isDistinct: false, hasStar: false, at };
+    return { kind: 'call', name: word, args: [], isDistinct: false, hasStar: false, at };
   }
   // A typed literal: `DATE '2024-01-31'`.
-  if (/^(DATE|TIMESTAMP|TIME)$/.test(word) && reader.ahead(1).k === 'text') {
+  if (/^(DATE|TIMESTAMP|TIME)$/.test(word) && reader.ahead(1).kind === 'text') {
     const type = parseType(reader);
-    return { k: 'cast', of: { k: 'value', value: reader.literal(), at }, type, at };
+    return { kind: 'cast', operand: { kind: 'value', value: reader.literal(), at }, type, at };
   }
   return parseName(reader);
 }
 
 function parseCase(reader: Reader, at: number): Expression {
-  const of = reader.sees('WHEN') ? undefined : parseExpression(reader);
+  const operand = reader.sees('WHEN') ? undefined : parseExpression(reader);
   const whens: [Expression, Expression][] = [];
   while (reader.accept('WHEN')) {
     const condition = parseExpression(reader);
@@ -207,7 +213,7 @@ function parseCase(reader: Reader, at: number): Expression {
   }
   const otherwise = reader.accept('ELSE') ? parseExpression(reader) : undefined;
   reader.expect('END');
-  return { k: 'case', of, whens, otherwise, at };
+  return { kind: 'case', operand, whens, otherwise, at };
 }
 
 /** Parses `INTERVAL 1 DAY` and `INTERVAL '1 day'`. */
@@ -215,25 +221,25 @@ function parseInterval(reader: Reader, at: number): Expression {
   reader.expect('INTERVAL');
   if (reader.dialect === 'mysql') {
     const amount = parseExpression(reader, OTHER);
-    return { k: 'interval', amount, unit: reader.next().text.toLowerCase(), at };
+    return { kind: 'interval', amount, unit: reader.next().text.toLowerCase(), at };
   }
   const text = reader.literal();
   const [, amount = '', unit = ''] = /^\s*(-?\d+)\s*([a-z]+?)s?\s*$/i.exec(text) ?? [];
   if (amount === '') throw notSimulated(`interval '${text}'`);
-  return { k: 'interval', amount: { k: 'value', value: Number(amount), at }, unit: unit.toLowerCase(), at };
+  return { kind: 'interval', amount: { kind: 'value', value: Number(amount), at }, unit: unit.toLowerCase(), at };
 }
 
 /** Parses a column, a qualified column or a function call. */
 function parseName(reader: Reader): Expression {
-  const { at, k } = reader.token;
-  const isCall = reader.ahead(1).text === '(' && reader.ahead(1).k === 'sign' && k === 'word';
+  const { at, kind } = reader.token;
+  const isCall = reader.ahead(1).text === '(' && reader.ahead(1).kind === 'sign' && kind === 'word';
   if (isCall) return parseCall(reader, at);
   const names = [reader.name()];
   while (reader.accept('.')) {
-    if (reader.ahead(1).text === '(' && reader.token.k === 'word') return parseCall(reader, at);
+    if (reader.ahead(1).text === '(' && reader.token.kind === 'word') return parseCall(reader, at);
     names.push(reader.anyName());
   }
-  return { k: 'column', table: names.at(-2), name: names.at(-1)!, at };
+  return { kind: 'column', table: names.at(-2), name: names.at(-1)!, at };
 }
 
 function parseCall(reader: Reader, at: number): Expression {
@@ -249,7 +255,7 @@ function parseCall(reader: Reader, at: number): Expression {
     args.push(parseExpression(reader));
   reader.expect(')');
   if (reader.sees('OVER')) throw notSimulated('window functions');
-  return { k: 'call', name, args, isDistinct, hasStar, at };
+  return { kind: 'call', name, args, isDistinct, hasStar, at };
 }
 
 export function parseQuery(reader: Reader): Query {
@@ -273,7 +279,7 @@ export function parseQuery(reader: Reader): Query {
   const unionWord = reader.acceptAny('UNION ALL', 'UNION DISTINCT', 'UNION');
   const union = unionWord === undefined ? undefined : { query: parseQuery(reader), isAll: unionWord === 'UNION ALL' };
   const query: Query = {
-    k: 'select', isDistinct, items, sources, where, groupBy, having, orderBy: [], limit: undefined, offset: undefined, union,
+    kind: 'select', isDistinct, items, sources, where, groupBy, having, orderBy: [], limit: undefined, offset: undefined, union,
   }; // biome-ignore format: one line says it
   return { ...query, ...parseEnd(reader, union?.query) };
 }
@@ -297,7 +303,7 @@ function parseEnd(reader: Reader, last: Query | undefined): Pick<Query, 'orderBy
       reader.acceptAny('ROWS', 'ROW');
     } else if (reader.accept('FETCH')) {
       reader.acceptAny('FIRST', 'NEXT');
-      limit = reader.acceptAny('ROW', 'ROWS') ? { k: 'value', value: 1, at: 0 } : parseExpression(reader);
+      limit = reader.acceptAny('ROW', 'ROWS') ? { kind: 'value', value: 1, at: 0 } : parseExpression(reader);
       reader.acceptAny('ROWS', 'ROW');
       reader.expect('ONLY');
     } else if (reader.acceptAny('FOR UPDATE', 'FOR SHARE', 'LOCK IN SHARE MODE') === undefined) break;
@@ -315,7 +321,7 @@ export function parseOrder(reader: Reader): Order {
 
 export function parseItem(reader: Reader): SelectItem {
   const { at } = reader.token;
-  const none: Expression = { k: 'value', value: null, at };
+  const none: Expression = { kind: 'value', value: null, at };
   if (reader.accept('*')) return { star: { table: undefined }, expression: none, alias: undefined, text: '*' };
   if (reader.ahead(1).text === '.' && reader.ahead(2).text === '*') {
     const table = reader.name();
@@ -324,15 +330,16 @@ export function parseItem(reader: Reader): SelectItem {
   }
   const expression = parseExpression(reader);
   const text = reader.since(at);
-  const isAlias = reader.accept('AS') || reader.seesName() || (reader.token.k === 'text' && reader.dialect === 'mysql');
+  const isAlias =
+    reader.accept('AS') || reader.seesName() || (reader.token.kind === 'text' && reader.dialect === 'mysql');
   return { star: undefined, expression, alias: isAlias ? reader.anyName() : undefined, text };
 }
 
 export function parseTableName(reader: Reader): TableName {
   const { at } = reader.token;
   const first = reader.name();
-  if (!reader.accept('.')) return { k: 'table', database: undefined, name: first, at };
-  return { k: 'table', database: first, name: reader.anyName(), at };
+  if (!reader.accept('.')) return { kind: 'table', database: undefined, name: first, at };
+  return { kind: 'table', database: first, name: reader.anyName(), at };
 }
 
 export function parseSources(reader: Reader): Source[] {
@@ -365,7 +372,7 @@ function parseSource(reader: Reader, join: Source['join']): Source {
     reader.expect(')');
   } else if (reader.sees('GENERATE_SERIES', '(')) {
     reader.next();
-    from = { k: 'series', args: reader.inBrackets(() => parseExpression(reader)) };
+    from = { kind: 'series', args: reader.inBrackets(() => parseExpression(reader)) };
     alias = 'generate_series';
   } else {
     const table = parseTableName(reader);

@@ -3,7 +3,7 @@ import { notSimulated } from '../errors.ts';
 import { parseExpression, parseTableName } from './parse-expression.ts';
 import { isSerial, parseType } from './parse-type.ts';
 import type { Reader } from './reader.ts';
-import type { Change, Check, ColumnDefinition, Key, Reference, Statement } from './syntax.ts';
+import type { Check, ColumnDefinition, Key, Reference, Statement, TableChange } from './syntax.ts';
 
 export interface TableParts {
   readonly columns: ColumnDefinition[];
@@ -90,7 +90,7 @@ export function parseColumn(reader: Reader, { columns, keys, references, checks 
   let isRequired = isCountedType;
   let isCounted = isCountedType;
   let identity = '';
-  let usual: ColumnDefinition['default'];
+  let fallback: ColumnDefinition['default'];
   for (;;) {
     if (reader.accept('NOT', 'NULL')) isRequired = true;
     else if (reader.accept('NULL')) continue;
@@ -106,7 +106,7 @@ export function parseColumn(reader: Reader, { columns, keys, references, checks 
     } else if (reader.accept('DEFAULT')) {
       const { at } = reader.token;
       parseExpression(reader, 5);
-      usual = reader.since(at);
+      fallback = reader.since(at);
     } else if (reader.accept('GENERATED')) {
       const when = reader.acceptAny('ALWAYS', 'BY DEFAULT');
       reader.expect('AS');
@@ -122,21 +122,21 @@ export function parseColumn(reader: Reader, { columns, keys, references, checks 
     else if (reader.accept('CHECK')) checks.push({ name: '', condition: parseCondition(reader), column: name });
     else break;
   }
-  columns.push({ name, type, isRequired, default: usual, isCounted, identity });
+  columns.push({ name, type, isRequired, default: fallback, isCounted, identity });
 }
 
 export function parseIndex(reader: Reader, isUnique: boolean): Statement {
   reader.accept('CONCURRENTLY');
-  const isLenient = reader.accept('IF', 'NOT', 'EXISTS');
+  const ifExists = reader.accept('IF', 'NOT', 'EXISTS');
   const name = reader.sees('ON') ? '' : reader.name();
   reader.expect('ON');
   const table = parseTableName(reader);
   if (reader.accept('USING')) reader.name();
   return {
-    k: 'create index',
+    kind: 'create index',
     table,
     key: { kind: isUnique ? 'unique' : 'index', name, columns: names(reader) },
-    isLenient,
+    ifExists,
   };
 }
 
@@ -145,40 +145,42 @@ export function parseAlter(reader: Reader): Statement {
   reader.accept('ONLY');
   const table = parseTableName(reader);
   const changes = reader.list(() => parseChange(reader)).flat();
-  return { k: 'alter table', table, changes };
+  return { kind: 'alter table', table, changes };
 }
 
-function parseChange(reader: Reader): Change[] {
+function parseChange(reader: Reader): TableChange[] {
   if (reader.accept('ADD')) {
     const parts: TableParts = { columns: [], keys: [], references: [], checks: [] };
     if (parseConstraint(reader, parts))
       return [
-        ...parts.keys.map((key): Change => ({ k: 'add key', key })),
-        ...parts.references.map((reference): Change => ({ k: 'add reference', reference })),
-        ...parts.checks.map((check): Change => ({ k: 'add check', check })),
+        ...parts.keys.map((key): TableChange => ({ kind: 'add key', key })),
+        ...parts.references.map((reference): TableChange => ({ kind: 'add reference', reference })),
+        ...parts.checks.map((check): TableChange => ({ kind: 'add check', check })),
       ];
     reader.accept('COLUMN');
-    const isLenient = reader.accept('IF', 'NOT', 'EXISTS');
+    const ifExists = reader.accept('IF', 'NOT', 'EXISTS');
     parseColumn(reader, parts);
     if (reader.accept('AFTER')) reader.name();
     else reader.accept('FIRST');
-    return [{ k: 'add column', column: parts.columns[0]!, keys: parts.keys, references: parts.references, isLenient }];
+    return [
+      { kind: 'add column', column: parts.columns[0]!, keys: parts.keys, references: parts.references, ifExists },
+    ];
   }
   if (reader.accept('DROP')) {
     if (reader.acceptAny('CONSTRAINT', 'PRIMARY', 'INDEX', 'KEY', 'FOREIGN')) throw notSimulated('dropping keys');
     reader.accept('COLUMN');
-    const isLenient = reader.accept('IF', 'EXISTS');
+    const ifExists = reader.accept('IF', 'EXISTS');
     const name = reader.name();
     reader.accept('CASCADE');
-    return [{ k: 'drop column', name, isLenient }];
+    return [{ kind: 'drop column', name, ifExists }];
   }
-  if (reader.accept('OWNER', 'TO')) return [{ k: 'owner', to: reader.name() }];
+  if (reader.accept('OWNER', 'TO')) return [{ kind: 'owner', to: reader.name() }];
   if (reader.accept('RENAME')) {
-    if (reader.acceptAny('TO', 'AS')) return [{ k: 'rename', to: reader.name() }];
+    if (reader.acceptAny('TO', 'AS')) return [{ kind: 'rename', to: reader.name() }];
     reader.accept('COLUMN');
     const from = reader.name();
     reader.expect('TO');
-    return [{ k: 'rename column', from, to: reader.name() }];
+    return [{ kind: 'rename column', from, to: reader.name() }];
   }
   throw notSimulated(`ALTER TABLE … ${reader.token.text.toUpperCase()}`);
 }

@@ -5,7 +5,7 @@ import type { ColumnType } from './syntax.ts';
 
 type Kind = ColumnType['kind'];
 
-const ENDLESS = Number.MAX_SAFE_INTEGER;
+const UNLIMITED = Number.MAX_SAFE_INTEGER;
 
 const MYSQL_TYPES: Readonly<Record<string, readonly [Kind, string, number]>> = {
   tinyint: ['integer', 'tinyint', 127],
@@ -13,37 +13,37 @@ const MYSQL_TYPES: Readonly<Record<string, readonly [Kind, string, number]>> = {
   mediumint: ['integer', 'mediumint', 8_388_607],
   int: ['integer', 'int', 2_147_483_647],
   integer: ['integer', 'int', 2_147_483_647],
-  bigint: ['integer', 'bigint', ENDLESS],
+  bigint: ['integer', 'bigint', UNLIMITED],
   bool: ['integer', 'tinyint(1)', 127],
   boolean: ['integer', 'tinyint(1)', 127],
-  serial: ['integer', 'bigint unsigned', ENDLESS],
+  serial: ['integer', 'bigint unsigned', UNLIMITED],
   year: ['integer', 'year', 2_155],
-  decimal: ['decimal', 'decimal', ENDLESS],
-  numeric: ['decimal', 'decimal', ENDLESS],
-  float: ['float', 'float', ENDLESS],
-  double: ['float', 'double', ENDLESS],
-  real: ['float', 'double', ENDLESS],
+  decimal: ['decimal', 'decimal', UNLIMITED],
+  numeric: ['decimal', 'decimal', UNLIMITED],
+  float: ['float', 'float', UNLIMITED],
+  double: ['float', 'double', UNLIMITED],
+  real: ['float', 'double', UNLIMITED],
   char: ['text', 'char', 1],
   varchar: ['text', 'varchar', 65_535],
   binary: ['text', 'binary', 1],
   varbinary: ['text', 'varbinary', 65_535],
   tinytext: ['text', 'tinytext', 255],
   text: ['text', 'text', 65_535],
-  mediumtext: ['text', 'mediumtext', ENDLESS],
-  longtext: ['text', 'longtext', ENDLESS],
+  mediumtext: ['text', 'mediumtext', UNLIMITED],
+  longtext: ['text', 'longtext', UNLIMITED],
   tinyblob: ['text', 'tinyblob', 255],
   blob: ['text', 'blob', 65_535],
-  mediumblob: ['text', 'mediumblob', ENDLESS],
-  longblob: ['text', 'longblob', ENDLESS],
-  json: ['text', 'json', ENDLESS],
-  enum: ['text', 'enum', ENDLESS],
-  set: ['text', 'set', ENDLESS],
-  date: ['date', 'date', ENDLESS],
-  datetime: ['timestamp', 'datetime', ENDLESS],
-  timestamp: ['timestamp', 'timestamp', ENDLESS],
-  time: ['time', 'time', ENDLESS],
-  signed: ['integer', 'bigint', ENDLESS],
-  unsigned: ['integer', 'bigint unsigned', ENDLESS],
+  mediumblob: ['text', 'mediumblob', UNLIMITED],
+  longblob: ['text', 'longblob', UNLIMITED],
+  json: ['text', 'json', UNLIMITED],
+  enum: ['text', 'enum', UNLIMITED],
+  set: ['text', 'set', UNLIMITED],
+  date: ['date', 'date', UNLIMITED],
+  datetime: ['timestamp', 'datetime', UNLIMITED],
+  timestamp: ['timestamp', 'timestamp', UNLIMITED],
+  time: ['time', 'time', UNLIMITED],
+  signed: ['integer', 'bigint', UNLIMITED],
+  unsigned: ['integer', 'bigint unsigned', UNLIMITED],
 };
 
 const POSTGRES_TYPES: Readonly<Record<string, readonly [Kind, string, number]>> = {
@@ -52,38 +52,38 @@ const POSTGRES_TYPES: Readonly<Record<string, readonly [Kind, string, number]>> 
   int: ['integer', 'integer', 2_147_483_647],
   int4: ['integer', 'integer', 2_147_483_647],
   integer: ['integer', 'integer', 2_147_483_647],
-  bigint: ['integer', 'bigint', ENDLESS],
-  int8: ['integer', 'bigint', ENDLESS],
+  bigint: ['integer', 'bigint', UNLIMITED],
+  int8: ['integer', 'bigint', UNLIMITED],
   smallserial: ['integer', 'smallint', 32_767],
   serial: ['integer', 'integer', 2_147_483_647],
   serial4: ['integer', 'integer', 2_147_483_647],
-  bigserial: ['integer', 'bigint', ENDLESS],
-  serial8: ['integer', 'bigint', ENDLESS],
-  decimal: ['decimal', 'numeric', ENDLESS],
-  numeric: ['decimal', 'numeric', ENDLESS],
-  money: ['decimal', 'money', ENDLESS],
-  real: ['float', 'real', ENDLESS],
-  float4: ['float', 'real', ENDLESS],
-  float: ['float', 'double precision', ENDLESS],
-  float8: ['float', 'double precision', ENDLESS],
-  double: ['float', 'double precision', ENDLESS],
+  bigserial: ['integer', 'bigint', UNLIMITED],
+  serial8: ['integer', 'bigint', UNLIMITED],
+  decimal: ['decimal', 'numeric', UNLIMITED],
+  numeric: ['decimal', 'numeric', UNLIMITED],
+  money: ['decimal', 'money', UNLIMITED],
+  real: ['float', 'real', UNLIMITED],
+  float4: ['float', 'real', UNLIMITED],
+  float: ['float', 'double precision', UNLIMITED],
+  float8: ['float', 'double precision', UNLIMITED],
+  double: ['float', 'double precision', UNLIMITED],
   char: ['text', 'character', 1],
   character: ['text', 'character', 1],
-  bpchar: ['text', 'character', ENDLESS],
-  varchar: ['text', 'character varying', ENDLESS],
-  text: ['text', 'text', ENDLESS],
-  json: ['text', 'json', ENDLESS],
-  jsonb: ['text', 'jsonb', ENDLESS],
-  uuid: ['text', 'uuid', ENDLESS],
-  bytea: ['text', 'bytea', ENDLESS],
-  inet: ['text', 'inet', ENDLESS],
-  boolean: ['boolean', 'boolean', ENDLESS],
-  bool: ['boolean', 'boolean', ENDLESS],
-  date: ['date', 'date', ENDLESS],
-  timestamp: ['timestamp', 'timestamp without time zone', ENDLESS],
-  timestamptz: ['timestamp', 'timestamp with time zone', ENDLESS],
-  time: ['time', 'time without time zone', ENDLESS],
-  regclass: ['text', 'regclass', ENDLESS],
+  bpchar: ['text', 'character', UNLIMITED],
+  varchar: ['text', 'character varying', UNLIMITED],
+  text: ['text', 'text', UNLIMITED],
+  json: ['text', 'json', UNLIMITED],
+  jsonb: ['text', 'jsonb', UNLIMITED],
+  uuid: ['text', 'uuid', UNLIMITED],
+  bytea: ['text', 'bytea', UNLIMITED],
+  inet: ['text', 'inet', UNLIMITED],
+  boolean: ['boolean', 'boolean', UNLIMITED],
+  bool: ['boolean', 'boolean', UNLIMITED],
+  date: ['date', 'date', UNLIMITED],
+  timestamp: ['timestamp', 'timestamp without time zone', UNLIMITED],
+  timestamptz: ['timestamp', 'timestamp with time zone', UNLIMITED],
+  time: ['time', 'time without time zone', UNLIMITED],
+  regclass: ['text', 'regclass', UNLIMITED],
 };
 
 export function isSerial(word: string): boolean {
@@ -106,7 +106,7 @@ export function parseType(reader: Reader): ColumnType {
   reader.accept('PRECISION');
   if (word === 'character' && reader.accept('VARYING')) {
     name = 'character varying';
-    most = ENDLESS;
+    most = UNLIMITED;
   }
   const sizes = reader.sees('(') ? reader.inBrackets(() => reader.next().text) : [];
   const [size = '', scale = ''] = sizes;
@@ -124,7 +124,7 @@ export function parseType(reader: Reader): ColumnType {
   }
   if (reader.accept('UNSIGNED')) {
     name = `${name} unsigned`;
-    if (most < ENDLESS) most = most * 2 + 1;
+    if (most < UNLIMITED) most = most * 2 + 1;
   }
   if (reader.accept('[')) throw notSimulated('arrays');
   if (isMysql && reader.accept('CHARACTER', 'SET')) reader.anyName();

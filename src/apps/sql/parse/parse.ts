@@ -51,13 +51,13 @@ const STATEMENTS: Readonly<Record<string, Parse>> = {
 };
 
 /** Statements that exist in MySQL or PostgreSQL, but are not simulated. */
-const OTHERS =
+const NOT_SIMULATED =
   /^(ANALYZE|CALL|CHECK|CLUSTER|COMMENT|COPY|DEALLOCATE|DECLARE|DO|EXECUTE|HANDLER|IMPORT|INSTALL|KILL|LISTEN|LOAD|MERGE|NOTIFY|OPTIMIZE|PREPARE|PURGE|REFRESH|REINDEX|RELEASE|RENAME|REPAIR|SAVEPOINT|TABLE|VACUUM|VALUES|XA)$/;
 
 function parseAny(reader: Reader): Statement {
-  const word = reader.token.k === 'word' ? reader.token.text.toUpperCase() : '';
+  const word = reader.token.kind === 'word' ? reader.token.text.toUpperCase() : '';
   if (Object.hasOwn(STATEMENTS, word)) return STATEMENTS[word]!(reader);
-  if (OTHERS.test(word)) throw notSimulated(word);
+  if (NOT_SIMULATED.test(word)) throw notSimulated(word);
   throw reader.error();
 }
 
@@ -67,13 +67,13 @@ function skipRest(reader: Reader): void {
 
 function skip(reader: Reader, tag: string): Statement {
   skipRest(reader);
-  return { k: 'nothing', tag };
+  return { kind: 'nothing', tag };
 }
 
-function transaction(reader: Reader, k: 'begin' | 'commit' | 'rollback'): Statement {
+function transaction(reader: Reader, kind: 'begin' | 'commit' | 'rollback'): Statement {
   if (reader.sees('ROLLBACK', 'TO')) throw notSimulated('SAVEPOINT');
   skipRest(reader);
-  return { k };
+  return { kind };
 }
 
 function returning(reader: Reader): readonly SelectItem[] {
@@ -94,7 +94,7 @@ function parseInsert(reader: Reader): Statement {
     : [];
   reader.accept('OVERRIDING', 'SYSTEM', 'VALUE');
   if (reader.accept('DEFAULT', 'VALUES'))
-    return { k: 'insert', table, columns, rows: [[]], conflict, updates: [], returning: returning(reader) };
+    return { kind: 'insert', table, columns, rows: [[]], conflict, updates: [], returning: returning(reader) };
   const hasRows = reader.acceptAny('VALUES', 'VALUE') !== undefined;
   if (!hasRows && !reader.sees('SELECT')) throw reader.error();
   const rows = hasRows
@@ -115,7 +115,7 @@ function parseInsert(reader: Reader): Statement {
       updates = reader.list(() => parseAssignment(reader));
     }
   }
-  return { k: 'insert', table, columns, rows, conflict, updates, returning: returning(reader) };
+  return { kind: 'insert', table, columns, rows, conflict, updates, returning: returning(reader) };
 }
 
 function parseAssignment(reader: Reader): Assignment {
@@ -135,7 +135,7 @@ function parseUpdate(reader: Reader): Statement {
   if (reader.sees('FROM')) throw notSimulated('UPDATE … FROM');
   const where = reader.accept('WHERE') ? parseExpression(reader) : undefined;
   const limit = reader.accept('LIMIT') ? parseExpression(reader) : undefined;
-  return { k: 'update', table, alias, set, where, limit, returning: returning(reader) };
+  return { kind: 'update', table, alias, set, where, limit, returning: returning(reader) };
 }
 
 function parseDelete(reader: Reader): Statement {
@@ -145,7 +145,7 @@ function parseDelete(reader: Reader): Statement {
   if (reader.sees('USING')) throw notSimulated('DELETE … USING');
   const where = reader.accept('WHERE') ? parseExpression(reader) : undefined;
   const limit = reader.accept('LIMIT') ? parseExpression(reader) : undefined;
-  return { k: 'delete', table, alias, where, limit, returning: returning(reader) };
+  return { kind: 'delete', table, alias, where, limit, returning: returning(reader) };
 }
 
 function parseTruncate(reader: Reader): Statement {
@@ -154,15 +154,15 @@ function parseTruncate(reader: Reader): Statement {
   const tables = reader.list(() => parseTableName(reader));
   reader.acceptAny('RESTART IDENTITY', 'CONTINUE IDENTITY');
   reader.acceptAny('CASCADE', 'RESTRICT');
-  return { k: 'truncate', tables };
+  return { kind: 'truncate', tables };
 }
 
 function parseUse(reader: Reader): Statement {
   reader.expect('USE');
-  return { k: 'use', database: reader.anyName() };
+  return { kind: 'use', database: reader.anyName() };
 }
 
-function isLenient(reader: Reader): boolean {
+function acceptIfExists(reader: Reader): boolean {
   return reader.accept('IF', 'NOT', 'EXISTS') || reader.accept('IF', 'EXISTS');
 }
 
@@ -175,14 +175,14 @@ function parseCreate(reader: Reader): Statement {
   switch (kind) {
     case 'TABLE':
     case 'UNLOGGED TABLE': {
-      const lenient = isLenient(reader);
+      const ifExists = acceptIfExists(reader);
       const table = parseTableName(reader);
       const parts = reader.sees('(') ? parseColumns(reader) : { columns: [], keys: [], references: [], checks: [] };
       // Skips table options such as ENGINE=InnoDB and TABLESPACE.
       while (!reader.isAtEnd() && !reader.sees('AS') && !reader.sees('SELECT')) reader.next();
       const as = reader.accept('AS') || reader.sees('SELECT') ? parseQuery(reader) : undefined;
       if (as === undefined && parts.columns.length === 0 && isMysql) throw reader.error();
-      return { k: 'create table', table, isLenient: lenient, ...parts, as };
+      return { kind: 'create table', table, ifExists, ...parts, as };
     }
     case 'SCHEMA':
       if (!isMysql) throw notSimulated('schemas other than public');
@@ -206,7 +206,7 @@ function parseCreate(reader: Reader): Statement {
 }
 
 function createDatabase(reader: Reader): Statement {
-  const lenient = isLenient(reader);
+  const ifExists = acceptIfExists(reader);
   const name = reader.name();
   let owner: string | undefined;
   while (!reader.isAtEnd()) {
@@ -215,19 +215,19 @@ function createDatabase(reader: Reader): Statement {
       owner = reader.name();
     } else reader.next();
   }
-  return { k: 'create database', name, isLenient: lenient, owner };
+  return { kind: 'create database', name, ifExists, owner };
 }
 
 /** Parses a user name: `'app'@'%'`, `app`, `"App"`. */
 function parseAccount(reader: Reader): Account {
   const name = reader.accept('CURRENT_USER') ? '' : reader.anyName();
-  if (reader.token.k === 'variable') return { name, host: reader.next().text.slice(1) };
+  if (reader.token.kind === 'variable') return { name, host: reader.next().text.slice(1) };
   if (reader.accept('@')) return { name, host: reader.anyName() };
   return { name, host: '%' };
 }
 
 function parseUser(reader: Reader, isNew: boolean, canLogIn: boolean): Statement {
-  const lenient = isLenient(reader);
+  const ifExists = acceptIfExists(reader);
   const account = parseAccount(reader);
   const attributes: string[] = canLogIn ? ['LOGIN'] : [];
   let password: string | undefined;
@@ -240,7 +240,7 @@ function parseUser(reader: Reader, isNew: boolean, canLogIn: boolean): Statement
       password = reader.accept('NULL') ? '' : reader.literal();
     } else if (!reader.isAtEnd()) attributes.push(reader.next().text.toUpperCase());
   }
-  return { k: 'user', isNew, account, password, attributes, isLenient: lenient };
+  return { kind: 'user', isNew, account, password, attributes, ifExists };
 }
 
 function parseDrop(reader: Reader): Statement {
@@ -253,18 +253,18 @@ function parseDrop(reader: Reader): Statement {
       throw notSimulated(`DROP ${reader.token.text.toUpperCase()}`);
     throw reader.error();
   }
-  const lenient = isLenient(reader);
+  const ifExists = acceptIfExists(reader);
   if (kind === 'USER' || kind === 'ROLE')
-    return { k: 'drop user', accounts: reader.list(() => parseAccount(reader)), isLenient: lenient };
+    return { kind: 'drop user', accounts: reader.list(() => parseAccount(reader)), ifExists };
   if (kind === 'TABLE') {
     const tables = reader.list(() => parseTableName(reader));
     const cascades = reader.acceptAny('CASCADE', 'RESTRICT') === 'CASCADE';
-    return { k: 'drop table', tables, isLenient: lenient, cascades };
+    return { kind: 'drop table', tables, ifExists, cascades };
   }
   if (kind === 'SCHEMA' && reader.dialect === 'postgres') throw notSimulated('DROP SCHEMA');
   const name = reader.name();
   if (reader.accept('WITH')) reader.inBrackets(() => reader.next());
-  return { k: 'drop database', name, isLenient: lenient };
+  return { kind: 'drop database', name, ifExists };
 }
 
 function parseAlterAny(reader: Reader): Statement {
@@ -280,7 +280,7 @@ function parseGrant(reader: Reader, isTaken: boolean): Statement {
   const privileges: string[] = [];
   do {
     let words = '';
-    while (reader.token.k === 'word' && !reader.sees('ON') && !reader.sees('TO') && !reader.sees('FROM'))
+    while (reader.token.kind === 'word' && !reader.sees('ON') && !reader.sees('TO') && !reader.sees('FROM'))
       words += `${words === '' ? '' : ' '}${reader.next().text.toUpperCase()}`;
     if (reader.sees('(')) throw notSimulated('privileges for columns');
     if (words === '') throw reader.error();
@@ -293,7 +293,7 @@ function parseGrant(reader: Reader, isTaken: boolean): Statement {
   const to = reader.list(() => parseAccount(reader));
   if (reader.sees('IDENTIFIED')) throw reader.error();
   skipRest(reader);
-  return { k: 'grant', isTaken, privileges, on, to };
+  return { kind: 'grant', isRevoke: isTaken, privileges, on, to };
 }
 
 function parseTarget(reader: Reader): GrantTarget {
@@ -324,26 +324,26 @@ function parseSet(reader: Reader): Statement {
   const scope = reader.acceptAny('GLOBAL', 'SESSION', 'LOCAL', 'PERSIST') === undefined ? 'session' : 'global';
   if (reader.sees('NAMES') || reader.sees('TRANSACTION') || reader.sees('CHARACTER')) return skip(reader, 'SET');
   if (reader.sees('PASSWORD') || reader.sees('ROLE')) throw notSimulated(`SET ${reader.token.text.toUpperCase()}`);
-  const { k, text } = reader.token;
-  const isUser = k === 'variable' && !text.startsWith('@@');
-  const name = k === 'variable' ? reader.next().text.replace(/^@@?((global|session|local)\.)?/i, '') : reader.name();
+  const { kind, text } = reader.token;
+  const isUser = kind === 'variable' && !text.startsWith('@@');
+  const name = kind === 'variable' ? reader.next().text.replace(/^@@?((global|session|local)\.)?/i, '') : reader.name();
   if (!reader.accept('=') && !reader.accept(':=') && !reader.accept('TO')) throw reader.error();
   // In `SET search_path TO public`, the unquoted word is a string.
   const { at } = reader.token;
-  const isWord = reader.token.k === 'word' && !isUser;
-  const value = isWord ? ({ k: 'value', value: reader.next().text, at } as const) : parseExpression(reader);
+  const isWord = reader.token.kind === 'word' && !isUser;
+  const value = isWord ? ({ kind: 'value', value: reader.next().text, at } as const) : parseExpression(reader);
   // Dumps set several variables in one statement; only the first is applied.
   if (reader.sees(',')) skipRest(reader);
-  return { k: 'set', name, scope: isUser ? 'user' : scope, value };
+  return { kind: 'set', name, scope: isUser ? 'user' : scope, value };
 }
 
 function parseShow(reader: Reader): Statement {
   reader.expect('SHOW');
-  const show = { of: undefined, like: undefined, account: undefined, where: undefined };
+  const show = { table: undefined, like: undefined, account: undefined, where: undefined };
   if (reader.dialect === 'postgres') {
     let what = '';
     while (!reader.isAtEnd()) what += reader.next().text.toLowerCase();
-    return { k: 'show', what, ...show };
+    return { kind: 'show', what, ...show };
   }
   reader.acceptAny('FULL', 'GLOBAL', 'SESSION');
   const what = reader.acceptAny(
@@ -353,16 +353,16 @@ function parseShow(reader: Reader): Statement {
   ); // biome-ignore format: a list of words reads best as running text
   if (what === undefined) throw reader.error();
   if (what.startsWith('CREATE')) {
-    isLenient(reader);
-    return { k: 'show', what, ...show, of: parseTableName(reader) };
+    acceptIfExists(reader);
+    return { kind: 'show', what, ...show, table: parseTableName(reader) };
   }
   if (what === 'GRANTS')
-    return { k: 'show', what, ...show, account: reader.accept('FOR') ? parseAccount(reader) : undefined };
+    return { kind: 'show', what, ...show, account: reader.accept('FOR') ? parseAccount(reader) : undefined };
   let of = reader.acceptAny('FROM', 'IN') ? parseTableName(reader) : undefined;
   if (of !== undefined && reader.acceptAny('FROM', 'IN')) of = { ...of, database: reader.name() };
   const like = reader.accept('LIKE') ? reader.literal() : undefined;
   const where = reader.accept('WHERE') ? parseExpression(reader) : undefined;
-  return { k: 'show', what, of, like, account: undefined, where };
+  return { kind: 'show', what, table: of, like, account: undefined, where };
 }
 
 function parseDescribe(reader: Reader): Statement {
@@ -372,9 +372,9 @@ function parseDescribe(reader: Reader): Statement {
     throw reader.error();
   }
   return {
-    k: 'show',
+    kind: 'show',
     what: 'COLUMNS',
-    of: parseTableName(reader),
+    table: parseTableName(reader),
     like: undefined,
     account: undefined,
     where: undefined,
@@ -405,5 +405,5 @@ function parseReplicate(reader: Reader): Statement {
     });
   skipRest(reader);
   const action = word === 'CHANGE' ? 'configure' : word === 'START' ? 'start' : word === 'STOP' ? 'stop' : 'reset';
-  return { k: 'replicate', action, settings };
+  return { kind: 'replicate', action, settings };
 }

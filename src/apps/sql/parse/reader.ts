@@ -42,7 +42,7 @@ export class Reader {
   }
 
   isAtEnd(): boolean {
-    return this.token.k === 'end';
+    return this.token.kind === 'end';
   }
 
   ahead(count: number): Token {
@@ -51,7 +51,7 @@ export class Reader {
 
   next(): Token {
     const { token } = this;
-    if (token.k !== 'end') this.index++;
+    if (token.kind !== 'end') this.index++;
     return token;
   }
 
@@ -63,8 +63,8 @@ export class Reader {
   /** Whether these words or signs follow. */
   sees(...words: readonly string[]): boolean {
     return words.every((word, index) => {
-      const { k, text } = this.ahead(index);
-      return (k === 'word' || k === 'sign') && text.toUpperCase() === word;
+      const { kind, text } = this.ahead(index);
+      return (kind === 'word' || kind === 'sign') && text.toUpperCase() === word;
     });
   }
 
@@ -89,8 +89,8 @@ export class Reader {
 
   /** Whether a name follows: a quoted one, or a word that is not reserved. */
   seesName(): boolean {
-    const { k, text } = this.token;
-    return k === 'name' || (k === 'word' && !this.isReserved(text.toUpperCase()));
+    const { kind, text } = this.token;
+    return kind === 'name' || (kind === 'word' && !this.isReserved(text.toUpperCase()));
   }
 
   private isReserved(word: string): boolean {
@@ -105,14 +105,14 @@ export class Reader {
 
   /** Reads a name where reserved words are allowed too: after AS or a dot. */
   anyName(): string {
-    const { k, text } = this.token;
-    if (k !== 'name' && k !== 'word' && !(k === 'text' && this.dialect === 'mysql')) throw this.error();
+    const { kind, text } = this.token;
+    if (kind !== 'name' && kind !== 'word' && !(kind === 'text' && this.dialect === 'mysql')) throw this.error();
     this.next();
-    return k === 'word' && this.dialect === 'postgres' ? text.toLowerCase() : text;
+    return kind === 'word' && this.dialect === 'postgres' ? text.toLowerCase() : text;
   }
 
   literal(): string {
-    if (this.token.k !== 'text') throw this.error();
+    if (this.token.kind !== 'text') throw this.error();
     return this.next().text;
   }
 

@@ -6,47 +6,52 @@ export type Dialect = 'mysql' | 'postgres';
 export type Value = null | number | string | boolean | Decimal;
 
 export type Expression =
-  | { readonly k: 'value'; readonly value: Value; readonly at: number }
-  | { readonly k: 'column'; readonly table: string | undefined; readonly name: string; readonly at: number }
+  | { readonly kind: 'value'; readonly value: Value; readonly at: number }
+  | { readonly kind: 'column'; readonly table: string | undefined; readonly name: string; readonly at: number }
   | {
-      readonly k: 'call';
+      readonly kind: 'call';
       readonly name: string;
       readonly args: readonly Expression[];
       readonly isDistinct: boolean;
       readonly hasStar: boolean;
       readonly at: number;
     }
-  | { readonly k: 'unary'; readonly operator: 'NOT' | '-'; readonly of: Expression; readonly at: number }
+  | { readonly kind: 'unary'; readonly operator: 'NOT' | '-'; readonly operand: Expression; readonly at: number }
   | {
-      readonly k: 'binary';
+      readonly kind: 'binary';
       readonly operator: string;
       readonly left: Expression;
       readonly right: Expression;
       readonly at: number;
     }
   | {
-      readonly k: 'is';
-      readonly of: Expression;
+      readonly kind: 'is';
+      readonly operand: Expression;
       readonly what: null | boolean;
-      readonly isNot: boolean;
+      readonly isNegated: boolean;
       readonly at: number;
     }
   | {
-      readonly k: 'case';
-      readonly of: Expression | undefined;
+      readonly kind: 'case';
+      readonly operand: Expression | undefined;
       readonly whens: readonly (readonly [Expression, Expression])[];
       readonly otherwise: Expression | undefined;
       readonly at: number;
     }
-  | { readonly k: 'in'; readonly of: Expression; readonly list: readonly Expression[] | Query; readonly at: number }
-  | { readonly k: 'cast'; readonly of: Expression; readonly type: ColumnType; readonly at: number }
-  | { readonly k: 'query'; readonly query: Query; readonly at: number }
-  | { readonly k: 'exists'; readonly query: Query; readonly at: number }
+  | {
+      readonly kind: 'in';
+      readonly operand: Expression;
+      readonly list: readonly Expression[] | Query;
+      readonly at: number;
+    }
+  | { readonly kind: 'cast'; readonly operand: Expression; readonly type: ColumnType; readonly at: number }
+  | { readonly kind: 'query'; readonly query: Query; readonly at: number }
+  | { readonly kind: 'exists'; readonly query: Query; readonly at: number }
   /** `@counted`, `@@hostname` */
-  | { readonly k: 'variable'; readonly name: string; readonly isSystem: boolean; readonly at: number }
-  | { readonly k: 'interval'; readonly amount: Expression; readonly unit: string; readonly at: number }
+  | { readonly kind: 'variable'; readonly name: string; readonly isSystem: boolean; readonly at: number }
+  | { readonly kind: 'interval'; readonly amount: Expression; readonly unit: string; readonly at: number }
   /** The keyword DEFAULT in VALUES and SET. */
-  | { readonly k: 'default'; readonly at: number };
+  | { readonly kind: 'default'; readonly at: number };
 
 export interface SelectItem {
   /** `*` or `people.*` */
@@ -58,7 +63,7 @@ export interface SelectItem {
 }
 
 export interface Source {
-  readonly from: TableName | Query | { readonly k: 'series'; readonly args: readonly Expression[] };
+  readonly from: TableName | Query | { readonly kind: 'series'; readonly args: readonly Expression[] };
   readonly alias: string;
   readonly join: 'first' | 'inner' | 'left' | 'right';
   readonly on: Expression | undefined;
@@ -66,14 +71,14 @@ export interface Source {
 }
 
 export interface TableName {
-  readonly k: 'table';
+  readonly kind: 'table';
   readonly database: string | undefined;
   readonly name: string;
   readonly at: number;
 }
 
 export interface Query {
-  readonly k: 'select';
+  readonly kind: 'select';
   readonly isDistinct: boolean;
   readonly items: readonly SelectItem[];
   readonly sources: readonly Source[];
@@ -110,7 +115,7 @@ export interface ColumnDefinition {
   readonly isRequired: boolean;
   /** Text of the expression. */
   readonly default: string | undefined;
-  /** AUTO_INCREMENT, SERIAL or an identity column. */
+  /** AUTO_INCREMENT, SERIAL or an identity column. The name is part of the data files. */
   readonly isCounted: boolean;
   /** `GENERATED ALWAYS AS IDENTITY` and similar clauses, for `\d`. */
   readonly identity: string;
@@ -139,21 +144,21 @@ export interface Reference {
   readonly onDelete: '' | 'CASCADE' | 'SET NULL';
 }
 
-export type Change =
+export type TableChange =
   | {
-      readonly k: 'add column';
+      readonly kind: 'add column';
       readonly column: ColumnDefinition;
       readonly keys: readonly Key[];
       readonly references: readonly Reference[];
-      readonly isLenient: boolean;
+      readonly ifExists: boolean;
     }
-  | { readonly k: 'drop column'; readonly name: string; readonly isLenient: boolean }
-  | { readonly k: 'add key'; readonly key: Key }
-  | { readonly k: 'add reference'; readonly reference: Reference }
-  | { readonly k: 'add check'; readonly check: Check }
-  | { readonly k: 'rename column'; readonly from: string; readonly to: string }
-  | { readonly k: 'rename'; readonly to: string }
-  | { readonly k: 'owner'; readonly to: string };
+  | { readonly kind: 'drop column'; readonly name: string; readonly ifExists: boolean }
+  | { readonly kind: 'add key'; readonly key: Key }
+  | { readonly kind: 'add reference'; readonly reference: Reference }
+  | { readonly kind: 'add check'; readonly check: Check }
+  | { readonly kind: 'rename column'; readonly from: string; readonly to: string }
+  | { readonly kind: 'rename'; readonly to: string }
+  | { readonly kind: 'owner'; readonly to: string };
 
 export interface Account {
   readonly name: string;
@@ -164,7 +169,7 @@ export interface Account {
 export type Statement =
   | Query
   | {
-      readonly k: 'insert';
+      readonly kind: 'insert';
       readonly table: TableName;
       readonly columns: readonly { readonly name: string; readonly at: number }[];
       readonly rows: readonly (readonly Expression[])[] | Query;
@@ -173,7 +178,7 @@ export type Statement =
       readonly returning: readonly SelectItem[];
     }
   | {
-      readonly k: 'update';
+      readonly kind: 'update';
       readonly table: TableName;
       readonly alias: string;
       readonly set: readonly Assignment[];
@@ -182,18 +187,18 @@ export type Statement =
       readonly returning: readonly SelectItem[];
     }
   | {
-      readonly k: 'delete';
+      readonly kind: 'delete';
       readonly table: TableName;
       readonly alias: string;
       readonly where: Expression | undefined;
       readonly limit: Expression | undefined;
       readonly returning: readonly SelectItem[];
     }
-  | { readonly k: 'truncate'; readonly tables: readonly TableName[] }
+  | { readonly kind: 'truncate'; readonly tables: readonly TableName[] }
   | {
-      readonly k: 'create table';
+      readonly kind: 'create table';
       readonly table: TableName;
-      readonly isLenient: boolean;
+      readonly ifExists: boolean;
       readonly columns: readonly ColumnDefinition[];
       readonly keys: readonly Key[];
       readonly references: readonly Reference[];
@@ -201,62 +206,62 @@ export type Statement =
       readonly as: Query | undefined;
     }
   | {
-      readonly k: 'drop table';
+      readonly kind: 'drop table';
       readonly tables: readonly TableName[];
-      readonly isLenient: boolean;
+      readonly ifExists: boolean;
       readonly cascades: boolean;
     }
-  | { readonly k: 'alter table'; readonly table: TableName; readonly changes: readonly Change[] }
-  | { readonly k: 'create index'; readonly table: TableName; readonly key: Key; readonly isLenient: boolean }
+  | { readonly kind: 'alter table'; readonly table: TableName; readonly changes: readonly TableChange[] }
+  | { readonly kind: 'create index'; readonly table: TableName; readonly key: Key; readonly ifExists: boolean }
   | {
-      readonly k: 'create database';
+      readonly kind: 'create database';
       readonly name: string;
-      readonly isLenient: boolean;
+      readonly ifExists: boolean;
       readonly owner: string | undefined;
     }
-  | { readonly k: 'drop database'; readonly name: string; readonly isLenient: boolean }
-  | { readonly k: 'use'; readonly database: string }
+  | { readonly kind: 'drop database'; readonly name: string; readonly ifExists: boolean }
+  | { readonly kind: 'use'; readonly database: string }
   | {
-      readonly k: 'user';
+      readonly kind: 'user';
       readonly isNew: boolean;
       readonly account: Account;
       readonly password: string | undefined;
       /** Attributes of PostgreSQL's roles: LOGIN, SUPERUSER, CREATEDB … */
       readonly attributes: readonly string[];
-      readonly isLenient: boolean;
+      readonly ifExists: boolean;
     }
-  | { readonly k: 'drop user'; readonly accounts: readonly Account[]; readonly isLenient: boolean }
+  | { readonly kind: 'drop user'; readonly accounts: readonly Account[]; readonly ifExists: boolean }
   | {
-      readonly k: 'grant';
-      readonly isTaken: boolean;
+      readonly kind: 'grant';
+      readonly isRevoke: boolean;
       /** `ALL PRIVILEGES` is `ALL`. */
       readonly privileges: readonly string[];
       readonly on: GrantTarget;
       readonly to: readonly Account[];
     }
-  | { readonly k: 'begin' | 'commit' | 'rollback' }
+  | { readonly kind: 'begin' | 'commit' | 'rollback' }
   /** `SET @a = 1`, `SET GLOBAL max_connections = 5`, `SET search_path TO x` */
   | {
-      readonly k: 'set';
+      readonly kind: 'set';
       readonly name: string;
       readonly scope: 'user' | 'session' | 'global';
       readonly value: Expression;
     }
   | {
-      readonly k: 'show';
+      readonly kind: 'show';
       readonly what: string;
-      readonly of: TableName | undefined;
+      readonly table: TableName | undefined;
       readonly like: string | undefined;
       readonly account: Account | undefined;
       readonly where: Expression | undefined;
     }
   | {
-      readonly k: 'replicate';
+      readonly kind: 'replicate';
       readonly action: 'configure' | 'start' | 'stop' | 'reset';
       readonly settings: Readonly<Record<string, string>>;
     }
   /** Accepted without effect: `FLUSH PRIVILEGES`, `LOCK TABLES`. */
-  | { readonly k: 'nothing'; readonly tag: string };
+  | { readonly kind: 'nothing'; readonly tag: string };
 
 export interface GrantTarget {
   readonly kind: 'database' | 'table' | 'schema' | 'everything' | 'role';

@@ -4,7 +4,7 @@ import type { Dialect } from './syntax.ts';
 
 export interface Token {
   /** `name` is a quoted identifier, so never a keyword. */
-  readonly k: 'word' | 'name' | 'text' | 'number' | 'sign' | 'variable' | 'end';
+  readonly kind: 'word' | 'name' | 'text' | 'number' | 'sign' | 'variable' | 'end';
   readonly text: string;
   readonly at: number;
   readonly end: number;
@@ -24,8 +24,8 @@ export function tokensOf(text: string, dialect: Dialect): readonly Token[] {
     pattern.lastIndex = at;
     return pattern.exec(text)?.[0];
   };
-  const take = (k: Token['k'], length: number, value: string) => {
-    tokens.push({ k, text: value, at, end: at + length });
+  const take = (kind: Token['kind'], length: number, value: string) => {
+    tokens.push({ kind, text: value, at, end: at + length });
     at += length;
   };
   while (at < text.length) {
@@ -73,7 +73,7 @@ export function tokensOf(text: string, dialect: Dialect): readonly Token[] {
     else if (letter === '@') take('sign', 1, '@');
     else throw syntaxError(text, at, at + 1);
   }
-  tokens.push({ k: 'end', text: '', at: text.length, end: text.length });
+  tokens.push({ kind: 'end', text: '', at: text.length, end: text.length });
   return tokens;
 }
 
