@@ -1,7 +1,7 @@
 /** Opens a saved session from a file or from the text that `share` prints. */
 import { readText } from '../node/read-text.ts';
 import type { OpenedSession } from '../terminal/sessions/open-session.ts';
-import { type SavedSession, sessionFromText, type Unopened } from '../terminal/sessions/session-text.ts';
+import { type OpenFailure, type SavedSession, sessionFromText } from '../terminal/sessions/session-text.ts';
 import { trySession } from '../terminal/sessions/try-session.ts';
 import { formatMoment } from '../tutor/format-time.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
@@ -47,7 +47,7 @@ export async function withSession<Result>(
   return tried.ok ? tried : refuse(`${name} ${describe(tried)}`);
 }
 
-function describe({ problem, place, reason = 'is missing or has a wrong value' }: Unopened): string {
+function describe({ problem, place, reason = 'is missing or has a wrong value' }: OpenFailure): string {
   if (problem === 'foreign') return 'is no saved session.';
   if (problem === 'newer') return 'comes from a newer version of k8s-descompuesto: update, then open it.';
   const what = place === undefined ? 'some of it is missing or changed' : `${place} ${reason}`;

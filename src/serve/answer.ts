@@ -2,7 +2,7 @@
 
 import type { HttpRequest, HttpResponse } from '../k8s/api/http.ts';
 import type { KernelEvent } from '../kernel/queue.ts';
-import type { Asked } from '../terminal/http/convert-request.ts';
+import type { ParsedRequest } from '../terminal/http/convert-request.ts';
 import { eventLine, LOG_HEADERS, STREAM_HEADERS, wireOf } from '../terminal/http/reply.ts';
 import type { Asking, LiveWorld } from './live-world.ts';
 import type { Response } from './local-port.ts';
@@ -14,7 +14,7 @@ const PATIENCE_MS = 10_000;
 export function answerCall(
   live: LiveWorld,
   from: Pick<Asking, 'host' | 'address' | 'tls'>,
-  { request, form, isPretty, streams }: Asked,
+  { request, form, isPretty, streams }: ParsedRequest,
   response: Response,
   /** Closes the connection without a response, when the simulated server dies. */
   breakOff: () => void,
@@ -68,7 +68,7 @@ export function answerCall(
 }
 
 /** Returns events one by one, so that the caller notices when the client stops reading. */
-function linesOf(item: unknown, form: Asked['form']): readonly (string | Buffer)[] {
+function linesOf(item: unknown, form: ParsedRequest['form']): readonly (string | Buffer)[] {
   return Array.isArray(item) ? item.map((event) => eventLine(event, form)) : [String(item)];
 }
 

@@ -10,7 +10,7 @@ import { forbidden, internalError, methodNotAllowed, requestEntityTooLarge } fro
 import type { ClientTls } from '../kernel/io.ts';
 import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
 import { BODY_LIMIT, readBody } from '../terminal/http/body.ts';
-import { askedBy } from '../terminal/http/convert-request.ts';
+import { parseRequest } from '../terminal/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../terminal/http/reply.ts';
 import { answerCall } from './answer.ts';
 import type { Identities } from './identity.ts';
@@ -188,7 +188,7 @@ async function serve(options: ServerOptions, request: Request, response: Respons
     answer(wrong);
     return;
   }
-  const asked = askedBy(request.method ?? '', request.url ?? '/', request.headers);
+  const asked = parseRequest(request.method ?? '', request.url ?? '/', request.headers);
   if (asked === undefined) {
     answer({ status: 405, body: methodNotAllowed() });
     return;

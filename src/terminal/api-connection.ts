@@ -1,10 +1,18 @@
 /** The laptop's connection to an API server. Adds what needs a terminal to the connection that kubectl uses everywhere. */
 
 import type { ApiConnection, ConnectionTarget, ExecRequest, ExecResult } from '../k8s/kubectl/client.ts';
-import { addressOf, connectionTo, execEnd, execRequest, responseOf, tlsOf, toWire } from '../k8s/kubectl/connection.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
+import {
+  addressOf,
+  type CallResult,
+  connectionTo,
+  execEnd,
+  execRequest,
+  responseOf,
+  tlsOf,
+  toWire,
+} from '../k8s/kubectl/connection.ts';
 import { runForwarder } from './forwarding.ts';
-import { answerOf, type Gateway } from './gateway.ts';
+import type { Gateway } from './gateway.ts';
 import { awaiting, streamOf } from './perform.ts';
 import { openPodTerminal, type PodTerminal } from './pod-terminal.ts';
 
@@ -15,7 +23,7 @@ export interface ConnectionOptions {
   /** User agent of the request (default kubectl). */
   readonly userAgent?: string | undefined;
   /** `kubectl exec -it POD -- sh`: attaches the terminal to the pod. @returns the last event of the call */
-  readonly enterPod?: ((terminal: PodTerminal) => Promise<KernelEvent>) | undefined;
+  readonly enterPod?: ((terminal: PodTerminal) => Promise<CallResult>) | undefined;
 }
 
 export function connectToApi(target: ConnectionTarget, options: ConnectionOptions): ApiConnection {
@@ -39,7 +47,7 @@ export function connectToApi(target: ConnectionTarget, options: ConnectionOption
     const entered = await openPodTerminal(gateway, opened.call, request.stdout, signal);
     const end = 'end' in entered ? entered.end : await enter(entered.terminal);
     gateway.inject({ type: 'cancel', call: opened.call });
-    return execEnd(responseOf(answerOf(end)), request);
+    return execEnd(responseOf(end), request);
   }
 
   return {

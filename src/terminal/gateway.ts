@@ -5,9 +5,9 @@
 
 import type { Input, InputResult, World } from '../cluster/world.ts';
 import type { CallResult, ReplyChunk } from '../k8s/kubectl/connection.ts';
+import type { ReplyEvent } from '../kernel/events.ts';
 import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import { wallMs } from '../kernel/kernel.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
 import { nextTurn } from '../platform/next-turn.ts';
 import { createShellTasks, type ShellTask, type ShellTasks, type Wait } from './shell-tasks.ts';
 import { createTurns, type TakeTurn } from './turns.ts';
@@ -220,10 +220,10 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
     const queue: ReplyChunk[] = [];
     let ended = false;
     const stop = world.onAnswer(call, (event) => {
-      if (event.type === 'STREAM') queue.push({ item: event['item'] });
+      if (event.type === 'STREAM') queue.push({ item: event.item });
       else {
         ended = true;
-        queue.push({ end: answerOf(event) });
+        queue.push({ end: resultOf(event) });
       }
     });
     try {
@@ -301,6 +301,6 @@ function gatewayOf(shared: Shared, mine: ShellTask | undefined): Gateway {
   return gateway;
 }
 
-export function answerOf(event: KernelEvent): CallResult {
-  return event['ok'] === true ? { ok: true, body: event['body'] } : { ok: false, error: String(event['error']) };
+export function resultOf(event: ReplyEvent): CallResult {
+  return event.ok ? { ok: true, body: event.body } : { ok: false, error: event.error };
 }

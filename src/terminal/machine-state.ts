@@ -1,5 +1,6 @@
 /** Reads a machine's processes with their pids, and its open ports. Nothing here changes the machine. */
 
+import { memoryOf } from '../cluster/observe/processes.ts';
 import { EXTERNAL } from '../kernel/kernel.ts';
 import type { Process } from '../kernel/state.ts';
 import type { SystemdMemory } from '../linux/systemd/systemd.machine.ts';
@@ -32,7 +33,7 @@ export function pidOf(io: OnMachine, process: Process): number {
 }
 
 export function systemdOf(io: OnMachine): SystemdMemory | undefined {
-  return stateOf(io).processes.get(`${io.host}/systemd`)?.memory as SystemdMemory | undefined;
+  return memoryOf(stateOf(io).processes.get(`${io.host}/systemd`), 'systemd');
 }
 
 /** Name of the executable: `etcd gateway` is a separate program here, but its executable is `etcd`. */

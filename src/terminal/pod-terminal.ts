@@ -2,9 +2,10 @@
 
 import { inputReaderOf } from '../cluster/observe/streams.ts';
 import type { ExecOutput, StreamInput } from '../k8s/api/protocols/cri.ts';
+import type { CallResult } from '../k8s/kubectl/connection.ts';
 import type { CallId } from '../kernel/io.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
 import type { Gateway } from './gateway.ts';
+import { resultOf } from './gateway.ts';
 
 export interface PodTerminal {
   /** Text before the cursor: a shell's prompt or a program's question. */
@@ -12,7 +13,7 @@ export interface PodTerminal {
   /** Ctrl-C while only the reading program runs. */
   interrupt(): Promise<void>;
   /** Types a line and waits until a program reads input again. @returns the last event if the command has exited */
-  run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<KernelEvent | undefined>;
+  run(line: string, write: (text: string) => void, signal: AbortSignal): Promise<CallResult | undefined>;
 }
 
 /** Time that output needs to arrive. */
@@ -27,15 +28,15 @@ export async function openPodTerminal(
   call: CallId,
   write: (text: string) => void,
   signal: AbortSignal,
-): Promise<{ readonly terminal: PodTerminal } | { readonly end: KernelEvent }> {
+): Promise<{ readonly terminal: PodTerminal } | { readonly end: CallResult }> {
   const { world } = gateway;
-  let heard = '';
-  let end: KernelEvent | undefined;
-  world.onAnswer(call, (event) => {
-    if (event.type !== 'STREAM') end = event;
+  let received = '';
+  let end: CallResult | undefined;
+  world.onAnswer<unknown, ExecOutput | string>(call, (event) => {
+    if (event.type !== 'STREAM') end = resultOf(event);
     else {
-      const item = event['item'] as ExecOutput | string;
-      heard += typeof item === 'string' ? item : 'stdout' in item ? item.stdout : item.stderr;
+      const { item } = event;
+      received += typeof item === 'string' ? item : 'stdout' in item ? item.stdout : item.stderr;
     }
   });
   const feed = (input: StreamInput) => gateway.inject({ type: 'feed', call, item: input });
@@ -45,20 +46,20 @@ export async function openPodTerminal(
     let expected = echo;
     const began = world.now;
     const pass = (isAll: boolean) => {
-      if (expected !== '' && heard.length < expected.length && expected.startsWith(heard) && !isAll) return;
-      if (expected !== '' && heard.startsWith(expected)) heard = heard.slice(expected.length);
+      if (expected !== '' && received.length < expected.length && expected.startsWith(received) && !isAll) return;
+      if (expected !== '' && received.startsWith(expected)) received = received.slice(expected.length);
       // A password is not echoed; only the newline after it is.
-      else if (expected !== '') heard = heard.replace(/^\n/, '');
+      else if (expected !== '') received = received.replace(/^\n/, '');
       expected = '';
-      const length = isAll ? heard.length : heard.lastIndexOf('\n') + 1;
-      if (length > 0) show(plain(heard.slice(0, length)));
-      heard = heard.slice(length);
+      const length = isAll ? received.length : received.lastIndexOf('\n') + 1;
+      if (length > 0) show(plain(received.slice(0, length)));
+      received = received.slice(length);
     };
     const isOver = () => {
-      if (heard.includes('\n')) pass(false);
+      if (received.includes('\n')) pass(false);
       if (end !== undefined || !world.kernel.state.calls.has(call)) return true;
       // The typed line has arrived when its echo returns, or after ECHO_US without one.
-      const hasArrived = expected !== echo || heard !== '' || world.now > began + ECHO_US;
+      const hasArrived = expected !== echo || received !== '' || world.now > began + ECHO_US;
       return hasArrived && inputReaderOf(world.kernel.state, call) !== undefined;
     };
     if (!(await gateway.wait(isOver, given))) {
@@ -77,14 +78,14 @@ export async function openPodTerminal(
   await follow('', write, signal);
   if (end !== undefined) return { end };
   const terminal: PodTerminal = {
-    prompt: () => plain(heard),
+    prompt: () => plain(received),
     async interrupt() {
       feed({ stdin: '\x03' });
       await follow('^C\n', () => undefined, new AbortController().signal);
     },
     async run(line, show, given) {
       const typed = line.replace(/[\x00-\x1f]/g, ' ');
-      heard = '';
+      received = '';
       // The tutor sends `exit` for Ctrl-D, but only shells understand it; other programs get the end of input.
       const endsInput = typed.trim() === 'exit' && inputReaderOf(world.kernel.state, call) === 'program';
       feed({ stdin: endsInput ? '\x04' : `${typed}\r` });
@@ -101,4 +102,4 @@ function plain(text: string): string {
 }
 
 /** The call no longer exists, because the world was rewound to a time before it. */
-const GONE: KernelEvent = { type: 'REPLY', ok: false, error: 'http2: client connection lost' };
+const GONE: CallResult = { ok: false, error: 'http2: client connection lost' };

@@ -16,7 +16,7 @@ export async function addressFor(io: CommandIo, name: string): Promise<string | 
   const types = networkOf(state, io.host).ipv6Interfaces.size > 0 ? (['A', 'AAAA'] as const) : (['A'] as const);
   for (const candidate of searchNames(name, resolver))
     for (const type of types) {
-      const answer = await ask(io, resolver.nameserver, { name: candidate, type });
+      const answer = await queryDns(io, resolver.nameserver, { name: candidate, type });
       const [address] = answer === undefined ? [] : recordsOf(answer, type);
       if (answer === undefined || address !== undefined) return address;
     }
@@ -24,7 +24,7 @@ export async function addressFor(io: CommandIo, name: string): Promise<string | 
 }
 
 /** Makes three attempts, like a real resolver. */
-async function ask(
+async function queryDns(
   { gateway, host, signal }: CommandIo,
   server: string,
   question: DnsQuestion,

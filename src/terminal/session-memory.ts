@@ -1,7 +1,7 @@
 /** State of a shell session that is not part of the simulated world. */
 
 import { type ActiveFault, activeFaults, type World } from '../cluster/world.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
+import type { CallResult } from '../k8s/kubectl/connection.ts';
 import type { Brotli } from '../platform/platform.ts';
 import type { Language } from './command.ts';
 import type { Gateway } from './gateway.ts';
@@ -30,20 +30,20 @@ export interface SessionMemory {
    * Switches the terminal to another place until `exit`, for `ssh NODE`, `kubectl exec -it POD -- sh` and `read`. Resolves with the exit status there.
    * Undefined without a terminal, as in scripts.
    */
-  enter: ((place: Place) => Promise<number>) | undefined;
+  enter: ((place: ShellLocation) => Promise<number>) | undefined;
   /** The machine that the running line has rebooted or switched off; a login there ends with the line. */
   shutDown?: string | undefined;
   /** Opens a new shell on a machine. */
   open(host: string, user: string, gateway?: Gateway): MachineShell;
 }
 
-export type Place =
+export type ShellLocation =
   | { readonly kind: 'host'; readonly host: string; readonly user: string }
   | {
       readonly kind: 'pod';
       readonly terminal: PodTerminal;
       /** Called when the command in the pod exits; the terminal then returns. */
-      ended(event: KernelEvent): void;
+      ended(result: CallResult): void;
     }
   /** A command that reads the next typed line. */
   | { readonly kind: 'question'; readonly question: string; answered(line: string | undefined): void };

@@ -11,7 +11,7 @@ import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
 import type { Screen } from './machine/console.ts';
 import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
-import type { Place, SessionMemory } from './session-memory.ts';
+import type { SessionMemory, ShellLocation } from './session-memory.ts';
 
 export interface ShellOptions {
   /** Machine to start on (default `laptop`). */
@@ -57,8 +57,8 @@ export interface Shell {
 /** One level of the terminal: a machine, a pod or a question. `suspended` is the line that opened the next level; it continues when that is left. */
 interface Terminal {
   readonly machine: MachineShell;
-  readonly pod: Extract<Place, { kind: 'pod' }> | undefined;
-  readonly question?: Extract<Place, { kind: 'question' }> | undefined;
+  readonly pod: Extract<ShellLocation, { kind: 'pod' }> | undefined;
+  readonly question?: Extract<ShellLocation, { kind: 'question' }> | undefined;
   leave(exitCode: number): void;
   suspended: Running | undefined;
 }
@@ -212,7 +212,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
         if (last().question !== undefined) await giveUpQuestion();
         return INTERRUPTED;
       }
-      const line = isAtPrompt() && unfinished === '' ? recalled(typed, memory.history) : typed;
+      const line = isAtPrompt() && unfinished === '' ? expandHistory(typed, memory.history) : typed;
       if (line === undefined) {
         write(`bash: ${/!-?[\w./-]+/.exec(typed)?.[0]}: event not found\n`);
         return 1;
@@ -283,7 +283,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
  * lines.
  * @returns undefined if there is no such line
  */
-function recalled(line: string, history: readonly string[]): string | undefined {
+function expandHistory(line: string, history: readonly string[]): string | undefined {
   const [start = '', event] = /^\s*!(-?\d+|[a-zA-Z][\w./-]*)/.exec(line) ?? [];
   if (event !== undefined) {
     const number = Number(event);

@@ -2,6 +2,7 @@
 
 import type { AnyStateMachine } from 'xstate';
 import type { ClusterAutoscaler } from '../../addons/cluster-autoscaler/memory.ts';
+import type { NfsServer } from '../../addons/nfs-server/nfs-server.machine.ts';
 import type { Kubectl } from '../../apps/kubectl/kubectl.machine.ts';
 import type { Pod } from '../../k8s/api/types.ts';
 import type { ApiServer } from '../../k8s/apiserver/memory.ts';
@@ -17,6 +18,7 @@ import type { KernelState, Process } from '../../kernel/state.ts';
 import type { ContainerShell } from '../../linux/container/container-run.ts';
 import type { ContainerdMemory } from '../../linux/containerd/containerd.machine.ts';
 import type { ShimMemory } from '../../linux/containerd/shim.machine.ts';
+import type { TerminalProgram } from '../../linux/forwarding/local-listener.ts';
 import type { Haproxy } from '../../linux/haproxy/haproxy.machine.ts';
 import type { SystemdMemory } from '../../linux/systemd/systemd.machine.ts';
 
@@ -33,7 +35,10 @@ export interface Memories {
   readonly 'kube-proxy': KubeProxy;
   readonly 'kube-scheduler': Scheduler;
   readonly kubectl: Kubectl;
+  readonly 'kubectl port-forward': TerminalProgram;
+  readonly 'kubectl proxy': TerminalProgram;
   readonly kubelet: KubeletMemory;
+  readonly 'rpc.nfsd': NfsServer;
   readonly systemd: SystemdMemory;
 }
 

@@ -2,7 +2,7 @@
 import { BinaryReader, BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import type { EtcdValue } from '../../k8s/api/protocols/etcd.ts';
 import { bytesOf, textOf } from '../../terminal/etcd-messages/bytes.ts';
-import { DEEPEST, emptyOf, type Fields, isZero } from '../../terminal/etcd-messages/fields.ts';
+import { emptyOf, type Fields, isZero, MAX_DEPTH } from '../../terminal/etcd-messages/fields.ts';
 import type { Field, Message } from '../../terminal/etcd-messages/schema.ts';
 
 /**
@@ -33,7 +33,7 @@ function readMessage(
   method: string | undefined,
   depth: number,
 ): unknown {
-  if (depth > DEEPEST) throw new Error('exceeded maximum recursion depth');
+  if (depth > MAX_DEPTH) throw new Error('exceeded maximum recursion depth');
   if (end > reader.len) throw new Error('unexpected EOF');
   let fields = emptyOf(message, method);
   while (reader.pos < end) {
@@ -45,11 +45,11 @@ function readMessage(
       continue;
     }
     const value = readValue(reader, field, message, depth);
-    if (message.form === 'choice') fields = value as Fields;
+    if (message.kind === 'choice') fields = value as Fields;
     else if (field.isList) (fields[field.ours] as unknown[]).push(value);
     else fields[field.ours] = value;
   }
-  return message.form === 'single' ? (fields[message.fields[0]?.ours ?? ''] ?? '0') : fields;
+  return message.kind === 'single' ? (fields[message.fields[0]?.ours ?? ''] ?? '0') : fields;
 }
 
 function readPacked(reader: BinaryReader, fields: Fields, field: Field): void {
@@ -59,9 +59,9 @@ function readPacked(reader: BinaryReader, fields: Fields, field: Field): void {
 
 function readValue(reader: BinaryReader, { type, ours }: Field, owner: Message | undefined, depth: number): unknown {
   if (typeof type === 'object') {
-    if (!('form' in type)) return type[reader.uint32()] ?? type[0];
+    if (!('fields' in type)) return type[reader.uint32()] ?? type[0];
     const length = reader.uint32();
-    return readMessage(reader, reader.pos + length, type, owner?.form === 'choice' ? ours : undefined, depth + 1);
+    return readMessage(reader, reader.pos + length, type, owner?.kind === 'choice' ? ours : undefined, depth + 1);
   }
   switch (type) {
     case 'text':
@@ -80,12 +80,12 @@ function readValue(reader: BinaryReader, { type, ours }: Field, owner: Message |
 }
 
 function wireTypeOf(type: Field['type']): WireType {
-  return type === 'text' || type === 'bytes' || (typeof type === 'object' && 'form' in type)
+  return type === 'text' || type === 'bytes' || (typeof type === 'object' && 'fields' in type)
     ? WireType.LengthDelimited
     : WireType.Varint;
 }
 
-function writeMessage(writer: BinaryWriter, value: unknown, { form, fields }: Message): void {
+function writeMessage(writer: BinaryWriter, value: unknown, { kind: form, fields }: Message): void {
   const values = (form === 'single' ? { [fields[0]?.ours ?? '']: value } : value) as Fields;
   for (const field of fields) {
     if (form === 'choice') {
@@ -101,7 +101,7 @@ function writeMessage(writer: BinaryWriter, value: unknown, { form, fields }: Me
 function writeField(writer: BinaryWriter, { number, type }: Field, value: unknown): void {
   writer.tag(number, wireTypeOf(type));
   if (typeof type === 'object') {
-    if ('form' in type) {
+    if ('fields' in type) {
       writer.fork();
       writeMessage(writer, value, type);
       writer.join();

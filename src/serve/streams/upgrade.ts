@@ -8,7 +8,7 @@ import type { Duplex } from 'node:stream';
 import { createWebSocketStream, type WebSocket, WebSocketServer } from 'ws';
 import { type HttpRequest, type HttpResponse, isOn } from '../../k8s/api/http.ts';
 import { badRequest, serviceUnavailable } from '../../k8s/api/status.ts';
-import { askedBy } from '../../terminal/http/convert-request.ts';
+import { parseRequest } from '../../terminal/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../../terminal/http/reply.ts';
 import type { Asking, LiveWorld } from '../live-world.ts';
 import { framesOf, spdyChannels, websocketChannels } from './channels.ts';
@@ -54,7 +54,7 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
   const isWebsocket = request.headers.upgrade?.toLowerCase() === 'websocket';
   const { offered, token } = offeredProtocols(request, isWebsocket);
   const headers = token === undefined ? request.headers : { authorization: `Bearer ${token}`, ...request.headers };
-  const whole = askedBy(request.method ?? 'GET', url, headers);
+  const whole = parseRequest(request.method ?? 'GET', url, headers);
   if (isWebsocket && whole?.streams === 'events') {
     serveWatch(options, whole, socket, (begin) => openWebsocket(offered[0], request, socket, head, begin));
     return;

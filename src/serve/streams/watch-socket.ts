@@ -5,7 +5,7 @@
 import { STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { WebSocket } from 'ws';
-import type { Asked } from '../../terminal/http/convert-request.ts';
+import type { ParsedRequest } from '../../terminal/http/convert-request.ts';
 import { PLAIN_FORM } from '../../terminal/http/reply.ts';
 import { answerCall } from '../answer.ts';
 import type { Response } from '../local-port.ts';
@@ -14,7 +14,7 @@ import type { UpgradeOptions } from './upgrade.ts';
 /** @param upgrade  upgrades the connection to a websocket immediately */
 export function serveWatch(
   { live, from }: UpgradeOptions,
-  asked: Asked,
+  asked: ParsedRequest,
   socket: Duplex,
   upgrade: (begin: (websocket: WebSocket) => void) => void,
 ): void {

@@ -64,7 +64,7 @@ const tables: { readonly [Name in CloudCollection]: readonly [titles: Row, row: 
     tokens: [['NAME'], ({ name }) => [name]],
   };
 
-interface Wanted {
+interface CloudCommand {
   readonly method: 'GET' | 'POST' | 'PUT' | 'DELETE';
   readonly name?: string;
   readonly body?: object;
@@ -74,7 +74,7 @@ interface Wanted {
 const OPTIONAL_COLUMNS = ['ID', 'HEALTH CHECK'];
 
 /** @returns the request that a command means; undefined if there is no such command */
-function requestOf(collection: CloudCollection, verb: string, words: Row, id: string): Wanted | undefined {
+function requestOf(collection: CloudCollection, verb: string, words: Row, id: string): CloudCommand | undefined {
   const [name = '', second = '', ...rest] = words;
   if (verb === 'list' && words.length === 0) return { method: 'GET' };
   if (collection === 'records') {
@@ -161,7 +161,7 @@ function tableOf<Name extends CloudCollection>(collection: Name, body: unknown):
 async function askCloud(
   io: CommandIo,
   collection: CloudCollection,
-  { method, name, body }: Wanted,
+  { method, name, body }: CloudCommand,
 ): Promise<{ readonly body: unknown } | string> {
   const text = `http://cloud/v1/${collection}${name === undefined ? '' : `/${encodeURIComponent(name)}`}`;
   const url = parseUrl(text);

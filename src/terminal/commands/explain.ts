@@ -93,7 +93,7 @@ function stories(retired: readonly Retired[], io: CommandIo): number {
 }
 
 /** Names that resemble a word that nobody knows. */
-function near(word: string): readonly string[] {
+function similarNames(word: string): readonly string[] {
   const typed = word.toLowerCase().replace(/^-+/, '');
   const names = [
     ...new Set([...COMPONENTS, ...allRetired.map(({ name }) => name), ...allKinds.map(({ plural }) => plural)]),
@@ -108,7 +108,7 @@ function near(word: string): readonly string[] {
 }
 
 function suggest(word: string, io: CommandIo): void {
-  const names = near(word);
+  const names = similarNames(word);
   if (names.length > 0) io.stderr(`${ownWords(io.memory.language()).explain.near(names.join(', '))}\n`);
 }
 

@@ -2,9 +2,9 @@
 
 import type { CommandContext } from '../../k8s/kubectl/client.ts';
 import { complete } from '../../k8s/kubectl/complete.ts';
+import type { CallResult } from '../../k8s/kubectl/connection.ts';
 import { Interrupted, KubectlError, RawExit } from '../../k8s/kubectl/errors.ts';
 import { runKubectl, unknownCommandIn } from '../../k8s/kubectl/kubectl.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { textOf } from '../../lib/bytes.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { connectToApi } from '../api-connection.ts';
@@ -106,7 +106,7 @@ async function edited(io: CommandIo, text: string, path: string): Promise<string
 }
 
 /** Attaches the terminal to a pod until the command there exits. */
-function enterPod(io: CommandIo, terminal: PodTerminal): Promise<KernelEvent> {
+function enterPod(io: CommandIo, terminal: PodTerminal): Promise<CallResult> {
   return io.gateway.waitOutside(
     new Promise((resolve) => void io.memory.enter?.({ kind: 'pod', terminal, ended: resolve })),
   );

@@ -17,7 +17,7 @@ export const promtool: ShellCommand = {
       step = running.next(await fileAt(io, kind, path));
     }
     const { value } = step;
-    const said = 'status' in value ? value : queryAnswer(await asked(io, value.server, value.form));
+    const said = 'status' in value ? value : queryAnswer(await queryServer(io, value.server, value.form));
     io.stdout(said.stdout);
     io.stderr(said.stderr);
     return said.status;
@@ -30,7 +30,7 @@ async function fileAt({ fs, cwd }: CommandIo, kind: 'read' | 'list', path: strin
   return kind === 'read' ? await fs.readFile(full) : (await fs.readdir(full)).join('\n');
 }
 
-async function asked(io: CommandIo, server: string, form: string): Promise<string> {
+async function queryServer(io: CommandIo, server: string, form: string): Promise<string> {
   const post = `Post "${server}/api/v1/query"`;
   const url = parseUrl(`${server}/api/v1/query?${form}`);
   if (url === undefined) return `${post}: unsupported protocol scheme ""`;

@@ -4,7 +4,7 @@ import type { Field, Message } from './schema.ts';
 export type Fields = Record<string, unknown>;
 
 /** Limit for nested transactions, above the number of operations that a transaction may have. */
-export const DEEPEST = 500;
+export const MAX_DEPTH = 500;
 
 /** A message with the default value of every field. */
 export function emptyOf({ fields }: Message, method?: string): Fields {
@@ -15,7 +15,7 @@ export function emptyOf({ fields }: Message, method?: string): Fields {
 }
 
 export function zeroOf(type: Field['type']): unknown {
-  if (typeof type === 'object') return 'form' in type ? emptyOf(type) : type[0];
+  if (typeof type === 'object') return 'fields' in type ? emptyOf(type) : type[0];
   if (type === 'bool') return false;
   if (type === 'int' || type === 'uint32') return 0;
   return type === 'text' || type === 'bytes' ? '' : '0';

@@ -1,14 +1,14 @@
 /** Messages as JSON, as in etcd's gateway: 64-bit numbers as strings, bytes as base64, without fields that are zero. */
 import type { EtcdValue } from '../../k8s/api/protocols/etcd.ts';
 import { bytesOf, textOf } from './bytes.ts';
-import { DEEPEST, emptyOf, type Fields, isZero } from './fields.ts';
+import { emptyOf, type Fields, isZero, MAX_DEPTH } from './fields.ts';
 import { camelCase, type Field, type Message } from './schema.ts';
 
-export function toJson(value: unknown, { form, fields }: Message): Fields {
+export function toJson(value: unknown, { kind, fields }: Message): Fields {
   const json: Fields = {};
-  const values = (form === 'single' ? { [fields[0]?.ours ?? '']: value } : value) as Fields;
+  const values = (kind === 'single' ? { [fields[0]?.ours ?? '']: value } : value) as Fields;
   for (const field of fields) {
-    const content = form === 'choice' ? (field.ours === values['method'] ? values : undefined) : values[field.ours];
+    const content = kind === 'choice' ? (field.ours === values['method'] ? values : undefined) : values[field.ours];
     if (field.isList) {
       const items = (content ?? []) as readonly unknown[];
       if (items.length > 0) json[field.name] = items.map((item) => itemToJson(item, field.type));
@@ -36,21 +36,21 @@ function itemToJson(value: unknown, type: Field['type']): unknown {
 
 /** @throws WrongJson */
 export function fromJson(json: unknown, message: Message, method?: string, depth = 0): unknown {
-  if (depth > DEEPEST) throw new WrongJson('exceeded maximum recursion depth');
+  if (depth > MAX_DEPTH) throw new WrongJson('exceeded maximum recursion depth');
   if (typeof json !== 'object' || json === null || Array.isArray(json))
     throw new WrongJson(`unexpected token ${JSON.stringify(json)}`);
   let fields = emptyOf(message, method);
   for (const field of message.fields) {
     const given = (json as Fields)[field.name] ?? (json as Fields)[camelCase(field.name)];
     if (given === undefined || given === null) continue;
-    const innerMethod = message.form === 'choice' ? field.ours : undefined;
+    const innerMethod = message.kind === 'choice' ? field.ours : undefined;
     const read = (item: unknown) => itemFromJson(item, field, innerMethod, depth + 1);
-    if (message.form === 'choice') fields = read(given) as Fields;
+    if (message.kind === 'choice') fields = read(given) as Fields;
     else if (!field.isList) fields[field.ours] = read(given);
     else if (Array.isArray(given)) fields[field.ours] = given.map(read);
     else throw wrongValue(field, given);
   }
-  return message.form === 'single' ? (fields[message.fields[0]?.ours ?? ''] ?? '0') : fields;
+  return message.kind === 'single' ? (fields[message.fields[0]?.ours ?? ''] ?? '0') : fields;
 }
 
 function itemFromJson(value: unknown, field: Field, method: string | undefined, depth: number): unknown {

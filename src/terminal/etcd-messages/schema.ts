@@ -18,7 +18,7 @@ export interface Field {
 
 export interface Message {
   readonly name: string;
-  readonly form: 'fields' | 'choice' | 'single';
+  readonly kind: 'fields' | 'choice' | 'single';
   readonly fields: Field[];
   readonly byNumber: Map<number, Field>;
 }
@@ -46,7 +46,7 @@ function readMessages(): ReadonlyMap<string, Message> {
     if (message !== undefined && /^\d/.test(line)) rows.push([message, words]);
     else {
       const [name = '', form = 'fields'] = words;
-      message = { name, form: form as Message['form'], fields: [], byNumber: new Map() };
+      message = { name, kind: form as Message['kind'], fields: [], byNumber: new Map() };
       messages.set(name, message);
     }
   }

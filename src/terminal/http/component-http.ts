@@ -2,7 +2,7 @@
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../k8s/api/status.ts';
 import { BODY_LIMIT, readBody } from './body.ts';
-import { type Asked, askedBy } from './convert-request.ts';
+import { type ParsedRequest, parseRequest } from './convert-request.ts';
 import { eventLine, PLAIN_FORM, STREAM_HEADERS, wireOf } from './reply.ts';
 
 export interface ComponentCall {
@@ -29,16 +29,16 @@ export function componentCall(
   headers: Readonly<Record<string, string>>,
   body: string | undefined,
 ): ComponentCall {
-  const asked = askedBy(method, url, headers);
-  const { form, isPretty } = asked ?? { form: PLAIN_FORM, isPretty: true };
+  const parsed = parseRequest(method, url, headers);
+  const { form, isPretty } = parsed ?? { form: PLAIN_FORM, isPretty: true };
   return {
-    request: asked === undefined ? undefined : withBody(asked, headers['content-type'] ?? '', body),
-    streams: asked?.streams !== undefined,
+    request: parsed === undefined ? undefined : withBody(parsed, headers['content-type'] ?? '', body),
+    streams: parsed?.streams !== undefined,
     answerOf(reply) {
-      const isForPeople = isPretty || asked?.request.path === '/version';
+      const isForPeople = isPretty || parsed?.request.path === '/version';
       const { status, headers: given, content } = wireOf(reply as HttpResponse, form, isForPeople);
       const text = content.toString();
-      if (asked?.streams !== undefined && status === 200 && text === '')
+      if (parsed?.streams !== undefined && status === 200 && text === '')
         return { status, headers: STREAM_HEADERS, body: '' };
       const inOrder = Object.fromEntries(Object.entries(given).sort(([a], [b]) => (a < b ? -1 : 1)));
       return { status, headers: { ...inOrder, 'content-length': String(content.length) }, body: text };
@@ -49,7 +49,7 @@ export function componentCall(
 
 export const UNKNOWN_VERB: HttpResponse = { status: 405, body: methodNotAllowed() };
 
-function withBody({ request }: Asked, contentType: string, body: string | undefined): HttpRequest {
+function withBody({ request }: ParsedRequest, contentType: string, body: string | undefined): HttpRequest {
   if (request.method === 'GET') return request;
   const bytes = Buffer.from(body ?? '');
   const read =

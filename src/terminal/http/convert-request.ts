@@ -15,7 +15,7 @@ export interface RequestHeaders {
   readonly [name: string]: string | string[] | undefined;
 }
 
-export interface Asked {
+export interface ParsedRequest {
   readonly request: HttpRequest;
   readonly form: AcceptedForm;
   readonly isPretty: boolean;
@@ -28,12 +28,12 @@ const TYPES = 'application/json, application/yaml, application/vnd.kubernetes.pr
 const WATCH_TYPES = 'application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch';
 
 /** Cache of parsed requests. Clients repeat requests and every input is kept in the log, so equal requests share one object. */
-const known = new Map<string, Asked>();
+const known = new Map<string, ParsedRequest>();
 const HEADERS = ['accept', 'authorization', 'user-agent', 'if-none-match'] as const;
 const MOST_KNOWN = 2_000;
 
 /** @returns undefined for a method that API servers do not support */
-export function askedBy(method: string, url: string, headers: RequestHeaders): Asked | undefined {
+export function parseRequest(method: string, url: string, headers: RequestHeaders): ParsedRequest | undefined {
   let key = `${method} ${url}\n${HEADERS.map((name) => headers[name] ?? '').join('\n')}`;
   for (const name in headers) if (isAboutUser(name)) key += `\n${name}: ${headers[name]}`;
   let asked = known.get(key);
@@ -46,7 +46,7 @@ export function askedBy(method: string, url: string, headers: RequestHeaders): A
   return asked;
 }
 
-function read(method: string, url: string, headers: RequestHeaders): Asked | undefined {
+function read(method: string, url: string, headers: RequestHeaders): ParsedRequest | undefined {
   const verb = method === 'HEAD' ? 'GET' : method;
   if (!isMethod(verb)) return undefined;
   const mark = url.indexOf('?');
@@ -85,7 +85,7 @@ function read(method: string, url: string, headers: RequestHeaders): Asked | und
   return {
     request,
     form,
-    isPretty: isForPeople(headers['user-agent'], query?.['pretty']),
+    isPretty: wantsPrettyJson(headers['user-agent'], query?.['pretty']),
     streams,
   };
 }
@@ -99,14 +99,14 @@ function unacceptable(why: 'not acceptable' | 'unknown form') {
   return { ...notAcceptable(`406: Not Acceptable\n\nAvailable representations: ${TYPES}`), details: {} };
 }
 
-function streamsOf({ method, path, query }: HttpRequest): Asked['streams'] {
+function streamsOf({ method, path, query }: HttpRequest): ParsedRequest['streams'] {
   if (method !== 'GET') return undefined;
   if (isOn(query, 'watch') || /^\/apis?\/([^/]+\/)?[^/]+\/watch\//.test(path)) return 'events';
   return isOn(query, 'follow') && path.endsWith('/log') ? 'text' : undefined;
 }
 
 /** Whether to indent JSON: for browsers, curl and `?pretty`. @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/negotiation isPrettyPrint */
-function isForPeople(agent: string | undefined, pretty: string | undefined): boolean {
+function wantsPrettyJson(agent: string | undefined, pretty: string | undefined): boolean {
   if (/^(1|t|true)$/i.test(pretty ?? '')) return true;
   if (/^(0|f|false)$/i.test(pretty ?? '')) return false;
   return /^(curl|Wget|Mozilla\/5\.0)/.test(agent ?? '');

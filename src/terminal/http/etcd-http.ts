@@ -18,9 +18,9 @@ export function etcdGatewayCall(
   headers: Readonly<Record<string, string>>,
   body = '',
 ): ComponentCall {
-  const asked = gatewayRequest(method, url.split('?')[0] ?? '', body);
-  if ('code' in asked) return refused(asked);
-  const { rpc, messages } = asked;
+  const parsed = gatewayRequest(method, url.split('?')[0] ?? '', body);
+  if ('code' in parsed) return refused(parsed);
+  const { rpc, messages } = parsed;
   const [message, ...more] = messages;
   if (rpc.isAbsent || rpc.method === 'Snapshot')
     return refused({ code: 'Unimplemented', message: `not simulated: ${rpc.method} through etcd's gateway` });

@@ -14,7 +14,7 @@ import { type ComponentCall, componentCall, UNKNOWN_VERB } from './component-htt
 import { etcdGatewayCall } from './etcd-http.ts';
 import { NOT_HTTPS } from './reply.ts';
 
-export interface Sending {
+export interface OutgoingRequest {
   readonly host: string;
   readonly ip: string;
   readonly port: number;
@@ -41,7 +41,7 @@ const COMPONENTS = /^(kube-|kubelet|kubectl proxy|etcd|haproxy|metrics-server)/;
 const COMPONENT_PORTS = [2379, ETCD_METRICS_PORT, 6443, 10_248, 10_249, 10_250, 10_256, 10_257, 10_259];
 
 /** @returns the answer, if it is known without a request */
-export function exchangeFor(gateway: Gateway, sending: Sending): Exchange | HttpAnswer {
+export function exchangeFor(gateway: Gateway, sending: OutgoingRequest): Exchange | HttpAnswer {
   const { host, ip, port, request, tls, limits } = sending;
   const found = listenerAt(gateway, host, ip, port);
   const listener = found.outcome === 'delivered' ? found.listener : undefined;
@@ -65,14 +65,14 @@ export function exchangeFor(gateway: Gateway, sending: Sending): Exchange | Http
 }
 
 /** Whether the server is a Kubernetes component, not an application in a pod. */
-function isComponent(gateway: Gateway, { host, port, tls }: Sending, found: ListenerResult): boolean {
+function isComponent(gateway: Gateway, { host, port, tls }: OutgoingRequest, found: ListenerResult): boolean {
   const program = found.outcome === 'delivered' ? found.listener?.process.program : undefined;
   if (tls !== undefined) return program === undefined || COMPONENTS.test(program);
   if (COMPONENT_PORTS.includes(port)) return true;
   return gateway.world.kernel.state.listeners.get(`${host}@127.0.0.1:${port}`)?.process.program === 'kubectl proxy';
 }
 
-function componentOf({ port, request }: Sending, program = ''): ComponentCall {
+function componentOf({ port, request }: OutgoingRequest, program = ''): ComponentCall {
   const { method, path, headers = {}, body } = request;
   const small = Object.fromEntries(Object.entries(headers).map(([name, value]) => [name.toLowerCase(), value]));
   const isGateway = program.startsWith('etcd') && port !== ETCD_METRICS_PORT && isGatewayPath(path);

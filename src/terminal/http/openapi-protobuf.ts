@@ -6,23 +6,23 @@ import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 
 type Fields = Readonly<Record<string, unknown>>;
 /** Field numbers from the outermost message inwards, because many messages only wrap another. */
-type Place = readonly number[];
+type FieldPath = readonly number[];
 
 const METHODS = ['get', 'put', 'post', 'delete', 'options', 'head', 'patch'];
-const PARAMETERS: Readonly<Record<string, Place>> = { body: [1, 1], query: [1, 2, 3], path: [1, 2, 4] };
+const PARAMETERS: Readonly<Record<string, FieldPath>> = { body: [1, 1], query: [1, 2, 3], path: [1, 2, 4] };
 
 export function openApiProtobuf(document: Fields): Uint8Array {
   const out = new BinaryWriter();
 
-  function put(place: Place, content: () => void): void {
+  function put(place: FieldPath, content: () => void): void {
     for (const number of place) out.tag(number, WireType.LengthDelimited).fork();
     content();
     for (const _ of place) out.join();
   }
-  const text = (place: Place, value: unknown) => {
+  const text = (place: FieldPath, value: unknown) => {
     for (const one of value === undefined ? [] : [value].flat()) put(place, () => out.raw(Buffer.from(String(one))));
   };
-  const entries = (place: Place, value: unknown, inner: Place, write: (value: Fields) => void) => {
+  const entries = (place: FieldPath, value: unknown, inner: FieldPath, write: (value: Fields) => void) => {
     for (const [name, one] of Object.entries(value ?? {}))
       put(place, () => {
         text([1], name);
@@ -30,8 +30,8 @@ export function openApiProtobuf(document: Fields): Uint8Array {
       });
   };
   /** Values of any type are encoded as YAML. */
-  const any = (place: Place, value: unknown) => text([...place, 2], JSON.stringify(value));
-  const extensions = (place: Place, value: Fields) => {
+  const any = (place: FieldPath, value: unknown) => text([...place, 2], JSON.stringify(value));
+  const extensions = (place: FieldPath, value: Fields) => {
     const own = Object.entries(value).filter(([name]) => name.startsWith('x-'));
     entries(place, Object.fromEntries(own), [2], (one) => any([], one));
   };
@@ -50,7 +50,7 @@ export function openApiProtobuf(document: Fields): Uint8Array {
     entries([25, 1], value['properties'], [2], schema);
     extensions([31], value);
   }
-  const parameters = (place: Place, value: unknown) => {
+  const parameters = (place: FieldPath, value: unknown) => {
     for (const one of (value ?? []) as readonly Fields[])
       put([...place, ...(PARAMETERS[String(one['in'])] ?? [])], () => parameter(one));
   };

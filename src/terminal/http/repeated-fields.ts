@@ -2,7 +2,7 @@
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { YamlNode } from '../../lib/yaml/nodes.ts';
 
-interface Place {
+interface JsonContainer {
   /** Undefined inside an array. */
   readonly keys: Set<string> | undefined;
   key: string;
@@ -40,8 +40,8 @@ export function repeatedKeys(node: YamlNode): string[] {
   });
 }
 
-function visitFields(json: string, visit: (places: readonly Place[], isRepeated: boolean) => void): void {
-  const places: Place[] = [];
+function visitFields(json: string, visit: (places: readonly JsonContainer[], isRepeated: boolean) => void): void {
+  const places: JsonContainer[] = [];
   let text = '';
   for (let i = 0; i < json.length; i++) {
     switch (json[i]) {
@@ -80,7 +80,7 @@ function endOfString(json: string, start: number): number {
   return end;
 }
 
-function pathTo(places: readonly Place[]): string {
+function pathTo(places: readonly JsonContainer[]): string {
   const names = places.map(({ keys, key, index }) => (keys === undefined ? `[${index}]` : `.${key}`));
   return names.join('').replace(/^\./, '');
 }

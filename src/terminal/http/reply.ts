@@ -39,7 +39,7 @@ export function wireOf(
     return { status, headers, content: Buffer.from(openApiProtobuf(shown)) };
   }
   const content =
-    isPretty || isWrittenForPeople(shown)
+    isPretty || isPrettyPrinted(shown)
       ? Buffer.from(escaped(JSON.stringify(inGoOrder(shown), undefined, 2)))
       : // Go's encoder ends API objects with a newline; documents without a kind do not have one.
         jsonBytes(shown, hasField(shown, 'kind') ? '\n' : '');
@@ -68,7 +68,7 @@ function asDiscovery({ status, headers: given, content }: Wire, { knownTag }: Ac
 }
 
 /** `/version` and the list of paths at `/` are always indented. */
-function isWrittenForPeople(body: unknown): boolean {
+function isPrettyPrinted(body: unknown): boolean {
   return hasField(body, 'gitVersion') || (hasField(body, 'paths') && Array.isArray(body['paths']));
 }
 

@@ -3,6 +3,7 @@
  * It works as long as a line or a background job does.
  */
 
+import type { AnswerEvent } from '../../cluster/world.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Host } from '../../sh/host.ts';
 import { hasFatalSignal } from '../../sh/interpreter/handle-signals.ts';
@@ -23,7 +24,7 @@ export interface Driver {
   /** Lets a command wait for the tasks. @returns false if it was interrupted */
   until(gateway: Gateway, signal: AbortSignal, isOver: () => boolean): Promise<boolean>;
   /** Passes the answer to a request to the `fetch` of a task. */
-  expectAnswer(pid: number, call: number, convert?: (event: KernelEvent) => KernelEvent): void;
+  expectAnswer(pid: number, call: number, convert?: (event: AnswerEvent) => KernelEvent): void;
   /** The same for an answer that is known already. */
   answer(pid: number, event: KernelEvent, delayMs: number): void;
   /** Aborts the asynchronous commands of these tasks. @returns whether all of them have ended */

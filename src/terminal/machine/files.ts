@@ -22,7 +22,7 @@ export interface MachineFiles {
   chmod(path: string, mode: number): Promise<void>;
 }
 
-export interface Surroundings {
+export interface FilesOptions {
   /** Called after every change. */
   changed(): void;
   /** Waits until no task writes to a pipe. @returns false if it was interrupted */
@@ -44,7 +44,7 @@ function fsError(problem: string, verb: string, path: string): Error {
   return Object.assign(new Error(`${code}: ${what}, ${verb} '${path}'`), { code });
 }
 
-export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin }: Surroundings): MachineFiles {
+export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin }: FilesOptions): MachineFiles {
   function infoOf(path: string, verb: string): files.FileInfo {
     const info = files.stat(run, path);
     if (info === undefined) throw fsError('no such file or directory', verb, path);

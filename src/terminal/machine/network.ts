@@ -83,8 +83,8 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
         const exchange = exchangeFor(gateway, { host, ip, port, request, tls, limits });
         if ('status' in exchange) return answer(tag, { type: 'REPLY', ok: true, body: exchange });
         return send(exchange.address, exchange.body, { tag, tls, timeoutMs: exchange.timeoutMs }, (event) => {
-          if (event.type === 'STREAM') return { ...event, item: exchange.pieceOf(event['item']) };
-          return event['ok'] === true ? { ...event, body: exchange.answerOf(event['body']) } : event;
+          if (event.type === 'STREAM') return { ...event, item: exchange.pieceOf(event.item) };
+          return event.ok ? { ...event, body: exchange.answerOf(event.body) } : event;
         });
       },
     },

@@ -42,14 +42,14 @@ type SessionProblem =
   | 'newer';
 
 /** Why a session cannot be opened; for a damaged one also where, if that is known. */
-export type Unopened = {
+export type OpenFailure = {
   readonly ok: false;
   readonly problem: SessionProblem;
   readonly place?: Damage['place'] | undefined;
   readonly reason?: Damage['reason'];
 };
 
-export type ReadSession = { readonly ok: true; readonly session: SavedSession } | Unopened;
+export type ReadSession = { readonly ok: true; readonly session: SavedSession } | OpenFailure;
 
 export async function sessionToText(session: Session, brotli: Brotli | undefined): Promise<string> {
   const delta = encodeDelta(await dictionary(), new TextEncoder().encode(JSON.stringify(session)));

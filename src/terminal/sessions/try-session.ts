@@ -2,16 +2,16 @@
 
 import { DamagedSession, damageIn } from './check/damage.ts';
 import { type OpenedSession, openSession } from './open-session.ts';
-import { exactSession, type ReadSession, type SavedSession, type Unopened, wholeImage } from './session-text.ts';
+import { exactSession, type OpenFailure, type ReadSession, type SavedSession, wholeImage } from './session-text.ts';
 
-export type Tried<Result> = ({ readonly ok: true } & Result) | Unopened;
+export type OpenResult<Result> = ({ readonly ok: true } & Result) | OpenFailure;
 
 /** The parameters after the first are those of `openSession`. */
 export function tryToOpen(
   read: ReadSession,
   onShare?: (share: number) => void,
   mostRows?: number,
-): Promise<Tried<OpenedSession>> {
+): Promise<OpenResult<OpenedSession>> {
   return trySession(read, (session) => openSession(session, onShare, mostRows));
 }
 
@@ -19,7 +19,7 @@ export function tryToOpen(
 export async function trySession<Result>(
   read: ReadSession,
   use: (session: SavedSession) => Promise<Result>,
-): Promise<Tried<Result>> {
+): Promise<OpenResult<Result>> {
   if (!read.ok) return read;
   try {
     const session = await withWholeImages(read.session);

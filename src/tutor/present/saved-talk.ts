@@ -7,6 +7,7 @@ import { joinPath } from '../../platform/path.ts';
 import {
   count,
   fields,
+  invalidPath,
   listOf,
   mapOf,
   number,
@@ -14,10 +15,9 @@ import {
   optional,
   text,
   texts,
-  wrongPlace,
 } from '../../terminal/sessions/json-shape.ts';
 import type { OpenedSession } from '../../terminal/sessions/open-session.ts';
-import { sessionFromJson, type Unopened } from '../../terminal/sessions/session-text.ts';
+import { type OpenFailure, sessionFromJson } from '../../terminal/sessions/session-text.ts';
 import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import { progressPath } from '../saving/progress-file.ts';
 import { sandboxDirectory } from '../saving/sandbox-files.ts';
@@ -108,14 +108,14 @@ export async function openTalk(
   const saved = resumed ?? readJson(files, path);
   const { version, session } = isRecord(saved) ? { version: saved['version'], session: saved['session'] } : {};
   const read = sessionFromJson(typeof session === 'string' ? session : '');
-  const refuse = (why: Unopened, isWhole: boolean) => {
+  const refuse = (why: OpenFailure, isWhole: boolean) => {
     const copy = { directory: sandboxDirectory(progressPath(directory)), name: 'talk', text: String(session) };
     return keepAside(files, path, why, isWhole ? copy : undefined);
   };
   const isWhole = read.ok || read.problem === 'newer';
   if (typeof version === 'number' && version > 1) return refuse({ ok: false, problem: 'newer' }, isWhole);
   if (!isTalk(saved))
-    return refuse({ ok: false, problem: 'damaged', place: wrongPlace(shape, saved) || undefined }, isWhole);
+    return refuse({ ok: false, problem: 'damaged', place: invalidPath(shape, saved) || undefined }, isWhole);
   if (!read.ok) return refuse(read, isWhole);
   if (resumed === undefined) return undefined;
   const opened = await tryToOpen(read);

@@ -8,7 +8,7 @@ import type { SavedRun } from '../../lessons/run.ts';
 import type { Files } from '../../platform/files.ts';
 import { folderOf, joinPath } from '../../platform/path.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
-import { sessionFromJson, type Unopened } from '../../terminal/sessions/session-text.ts';
+import { type OpenFailure, sessionFromJson } from '../../terminal/sessions/session-text.ts';
 import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import type { TypedCommand } from '../cluster/history.ts';
 import { sandboxDirectory } from './sandbox-files.ts';
@@ -62,7 +62,7 @@ export async function openSavedLesson(
   if (text === undefined) return undefined;
   const read = sessionFromJson(text);
   const lesson = read.ok && 'lesson' in read.session ? (read.session.lesson as SavedLesson) : undefined;
-  const refuse = (why: Unopened) => {
+  const refuse = (why: OpenFailure) => {
     const whole = why.problem === 'newer' ? text : why.place?.startsWith('lesson') && withoutLesson(text);
     const copy = whole ? { directory: sandboxDirectory(progressPath), name: id, text: whole } : undefined;
     return keepAside(files, path, why, copy);

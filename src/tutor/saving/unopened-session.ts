@@ -1,7 +1,7 @@
 /** Keeps a file with a session that the tutor cannot continue from, before the tutor saves another under that name. */
 import type { Files } from '../../platform/files.ts';
 import { fileNameOf } from '../../platform/path.ts';
-import { sessionFromJson, type Unopened } from '../../terminal/sessions/session-text.ts';
+import { type OpenFailure, sessionFromJson } from '../../terminal/sessions/session-text.ts';
 import { lastMomentPath, momentName, saveMoment } from './sandbox-files.ts';
 import { readOwnFile, setAside } from './set-aside.ts';
 
@@ -19,7 +19,7 @@ export interface KeptAside {
 export function keepAside(
   files: Files,
   path: string,
-  { problem, place }: Unopened,
+  { problem, place }: OpenFailure,
   whole?: { readonly directory: string; readonly name: string; readonly text: string },
 ): KeptAside {
   const isNewer = problem === 'newer';
@@ -32,7 +32,7 @@ export function keepAside(
  * Makes room for saving the sandbox's last cluster, if the file of the previous one cannot be opened.
  * @param failed  what an attempt to open it has shown
  */
-export function keepLastAside(files: Files, directory: string, failed?: Unopened): KeptAside | undefined {
+export function keepLastAside(files: Files, directory: string, failed?: OpenFailure): KeptAside | undefined {
   const path = lastMomentPath(directory);
   const text = readOwnFile(files, path);
   if (text === undefined) return undefined;

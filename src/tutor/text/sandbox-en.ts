@@ -1,4 +1,4 @@
-import type { Unopened } from '../../terminal/sessions/session-text.ts';
+import type { OpenFailure } from '../../terminal/sessions/session-text.ts';
 
 /** Texts of the sandbox and its menus. */
 export const sandboxEnglish = {
@@ -44,7 +44,7 @@ export const sandboxEnglish = {
     `Another version saved this moment: it continues from there with its components restarted, and nothing before can be rewound.${lost.length === 0 ? '' : ` Not carried over: ${lost.join(', ')}. These programs have ended, or begin again without what they held in memory.`}`,
   copy: 'A copy of your cluster. What stands in or is left out: cat copy.txt',
   failed: (reason: string) => `That did not work: ${reason}`,
-  unopened: ({ problem, place }: Unopened) =>
+  unopened: ({ problem, place }: OpenFailure) =>
     ({
       foreign: 'This is not a saved moment.',
       damaged: `This moment is damaged: ${place === undefined ? 'some of it is missing or changed' : `${place} is missing or wrong`}. Copy it again, whole.`,

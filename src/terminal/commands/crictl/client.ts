@@ -17,7 +17,7 @@ import type { CommandIo } from '../../command.ts';
 export class CrictlError extends Error {}
 
 /** @param hear  called with streamed items before the final response */
-export async function ask<M extends CriMethod>(
+export async function callRuntime<M extends CriMethod>(
   io: CommandIo,
   method: M,
   request: CriRequestOf<M>,
@@ -125,12 +125,12 @@ export function ago(io: CommandIo, ms: number): string {
 }
 
 export async function allContainers(io: CommandIo): Promise<readonly CriContainer[]> {
-  const { containers } = await ask(io, 'ListContainers', { method: 'ListContainers' });
+  const { containers } = await callRuntime(io, 'ListContainers', { method: 'ListContainers' });
   return [...containers].sort((a, b) => b.createdAtMs - a.createdAtMs);
 }
 
 export async function allPods(io: CommandIo): Promise<readonly Sandbox[]> {
-  const { items } = await ask(io, 'ListPodSandbox', { method: 'ListPodSandbox' });
+  const { items } = await callRuntime(io, 'ListPodSandbox', { method: 'ListPodSandbox' });
   return [...items].sort((a, b) => b.createdAtMs - a.createdAtMs);
 }
 

@@ -1,7 +1,7 @@
 /** `crictl`: queries containerd on the same machine. @source sigs.k8s.io/cri-tools cmd/crictl */
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
 import { eachContainer, eachPod, exec, pull, removeImages } from './change.ts';
-import { ask, CrictlError, readFlags, short } from './client.ts';
+import { CrictlError, callRuntime, readFlags, short } from './client.ts';
 import { info, inspect, inspectImage, inspectPod, showLogs } from './inspect.ts';
 import { listContainers, listImages, listPods, stats } from './lists.ts';
 
@@ -50,7 +50,7 @@ export const crictl: ShellCommand = {
   async complete(words, io) {
     const word = words.at(-1) ?? '';
     if (words.length <= 2) return VERBS.filter((verb) => verb.startsWith(word));
-    const containers = await ask(io, 'ListContainers', { method: 'ListContainers' }).catch(() => undefined);
+    const containers = await callRuntime(io, 'ListContainers', { method: 'ListContainers' }).catch(() => undefined);
     return (containers?.containers ?? []).map(({ id }) => short(id)).filter((id) => id.startsWith(word));
   },
 };
@@ -101,7 +101,7 @@ async function dispatch(verb: string, rest: readonly string[], io: CommandIo): P
     case 'info':
       return info(io);
     case 'version': {
-      const { runtimeName, runtimeVersion } = await ask(io, 'Version', { method: 'Version' });
+      const { runtimeName, runtimeVersion } = await callRuntime(io, 'Version', { method: 'Version' });
       io.stdout(
         `Version:  0.1.0\nRuntimeName:  ${runtimeName}\nRuntimeVersion:  ${runtimeVersion}\nRuntimeApiVersion:  v1\n`,
       );

@@ -6,7 +6,7 @@ import { confinementOf } from '../../../linux/container/confinement.ts';
 import { DEFAULT_SECCOMP } from '../../../linux/container/seccomp.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
-import { ask, CrictlError, type CrictlFlags, containerOf, podOf, short } from './client.ts';
+import { CrictlError, type CrictlFlags, callRuntime, containerOf, podOf, short } from './client.ts';
 
 export async function showLogs(flags: CrictlFlags, io: CommandIo): Promise<number> {
   const container = await containerOf(flags.words[0], io);
@@ -124,8 +124,8 @@ export async function inspectPod(flags: CrictlFlags, io: CommandIo): Promise<num
 
 export async function inspectImage(flags: CrictlFlags, io: CommandIo): Promise<number> {
   const [name = ''] = flags.words;
-  const { image } = await ask(io, 'ImageStatus', { method: 'ImageStatus', image: name });
-  const { images } = await ask(io, 'ListImages', { method: 'ListImages' });
+  const { image } = await callRuntime(io, 'ImageStatus', { method: 'ImageStatus', image: name });
+  const { images } = await callRuntime(io, 'ListImages', { method: 'ListImages' });
   const found = image ?? images.find(({ id }) => short(id).startsWith(name) || id.startsWith(name));
   if (found === undefined) throw new CrictlError(`no such image "${name}" present`);
   io.stdout(
@@ -135,7 +135,7 @@ export async function inspectImage(flags: CrictlFlags, io: CommandIo): Promise<n
 }
 
 export async function info(io: CommandIo): Promise<number> {
-  const { conditions } = await ask(io, 'Status', { method: 'Status' });
+  const { conditions } = await callRuntime(io, 'Status', { method: 'Status' });
   io.stdout(
     `${JSON.stringify({ status: { conditions: conditions.map(({ type, status, reason, message }) => ({ message, reason, status, type })) } }, undefined, 2)}\n`,
   );

@@ -3,7 +3,7 @@
 import type { CriContainer, Sandbox } from '../../../k8s/api/protocols/cri.ts';
 import { matchesGoRegex } from '../../../lib/regex/go-regex.ts';
 import type { CommandIo } from '../../command.ts';
-import { ago, allContainers, allPods, ask, type CrictlFlags, short, tableText } from './client.ts';
+import { ago, allContainers, allPods, type CrictlFlags, callRuntime, short, tableText } from './client.ts';
 
 export async function listContainers(flags: CrictlFlags, io: CommandIo): Promise<number> {
   const pods = new Map((await allPods(io)).map((pod) => [pod.id, pod]));
@@ -85,7 +85,7 @@ export async function listPods(flags: CrictlFlags, io: CommandIo): Promise<numbe
 }
 
 export async function listImages(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const { images } = await ask(io, 'ListImages', { method: 'ListImages' });
+  const { images } = await callRuntime(io, 'ListImages', { method: 'ListImages' });
   if (flags.has('-q', '--quiet')) {
     io.stdout(images.map(({ id }) => `${id}\n`).join(''));
     return 0;
@@ -117,9 +117,9 @@ export function sizeText(bytes: number): string {
 /** Reads the counters twice, one second apart, because CPU usage is a rate. */
 export async function stats(flags: CrictlFlags, io: CommandIo): Promise<number> {
   const [wanted = ''] = flags.words;
-  const { stats: before } = await ask(io, 'ListContainerStats', { method: 'ListContainerStats' });
+  const { stats: before } = await callRuntime(io, 'ListContainerStats', { method: 'ListContainerStats' });
   await io.gateway.sleep(SAMPLE_MS, io.signal);
-  const { stats: now } = await ask(io, 'ListContainerStats', { method: 'ListContainerStats' });
+  const { stats: now } = await callRuntime(io, 'ListContainerStats', { method: 'ListContainerStats' });
   const rows = [['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES']];
   for (const { id, labels, cpuSeconds, memoryBytes } of now) {
     const earlier = before.find((one) => one.id === id);

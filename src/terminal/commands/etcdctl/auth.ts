@@ -5,7 +5,7 @@ import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';
-import { type FlagSpec, flag, type Options } from './options.ts';
+import { type EtcdctlOptions, type FlagSpec, flag } from './options.ts';
 import { base64, dense, fieldsHeader, jsonHeader, toJson } from './print.ts';
 
 export const USER_ADD_FLAGS: readonly FlagSpec[] = [
@@ -31,12 +31,12 @@ const permissionFlags = (verb: string): readonly FlagSpec[] => [
 export const ROLE_GRANT_FLAGS = permissionFlags('grant');
 export const ROLE_REVOKE_FLAGS = permissionFlags('revoke');
 
-type Run = (client: EtcdClient, options: Options, io: CommandIo) => Promise<number>;
+type AuthCommand = (client: EtcdClient, options: EtcdctlOptions, io: CommandIo) => Promise<number>;
 
 /** Prints the message, or the header in other formats. @param more  additional output for JSON, and lines for `fields` */
 function print(
   io: CommandIo,
-  options: Options,
+  options: EtcdctlOptions,
   header: ResponseHeader,
   simple: string,
   more: { readonly json?: Readonly<Record<string, unknown>>; readonly fields?: string } = {},
@@ -49,13 +49,13 @@ function print(
   return 0;
 }
 
-function needs(options: Options, count: number, message: string): readonly string[] {
+function needs(options: EtcdctlOptions, count: number, message: string): readonly string[] {
   if (options.args.length !== count) throw new EtcdctlError(message, BAD_ARGS);
   return options.args;
 }
 
 /** Reads a password from standard input, which is piped or typed. */
-function askPassword(io: CommandIo, options: Options, name: string): string {
+function askPassword(io: CommandIo, options: EtcdctlOptions, name: string): string {
   const [first = '', second = first] = io.stdin.split('\n').filter((line) => line !== '');
   if (!options.is('interactive')) return (first.split(/\s/)[0] ?? '').trim();
   io.stdout(`Password of ${name}: \n`);
@@ -65,7 +65,7 @@ function askPassword(io: CommandIo, options: Options, name: string): string {
   return first;
 }
 
-export const userAdd: Run = async (client, options, io) => {
+export const userAdd: AuthCommand = async (client, options, io) => {
   const [written = ''] = needs(options, 1, 'user add command requires user name as its argument');
   const colon = written.indexOf(':');
   const given = options.text('new-user-password');
@@ -85,13 +85,13 @@ export const userAdd: Run = async (client, options, io) => {
   return print(io, options, header, `User ${name} created\n`);
 };
 
-export const userDelete: Run = async (client, options, io) => {
+export const userDelete: AuthCommand = async (client, options, io) => {
   const [name = ''] = needs(options, 1, 'user delete command requires user name as its argument');
   const { header } = await client.must('UserDelete', { method: 'UserDelete', name });
   return print(io, options, header, `User ${name} deleted\n`);
 };
 
-export const userGet: Run = async (client, options, io) => {
+export const userGet: AuthCommand = async (client, options, io) => {
   const [name = ''] = needs(options, 1, 'user get command requires user name as its argument');
   const { header, roles } = await client.must('UserGet', { method: 'UserGet', name });
   if (!options.is('detail')) {
@@ -107,52 +107,52 @@ export const userGet: Run = async (client, options, io) => {
   return 0;
 };
 
-export const userList: Run = async (client, options, io) => {
+export const userList: AuthCommand = async (client, options, io) => {
   needs(options, 0, 'user list command requires no arguments');
   const { header, users } = await client.must('UserList', { method: 'UserList' });
   if (options.output === 'fields') throw unsupported('fields');
   return print(io, options, header, users.map((user) => `${user}\n`).join(''), { json: { users } });
 };
 
-export const userPasswd: Run = async (client, options, io) => {
+export const userPasswd: AuthCommand = async (client, options, io) => {
   const [name = ''] = needs(options, 1, 'user passwd command requires user name as its argument');
   const password = askPassword(io, options, name);
   const { header } = await client.must('UserChangePassword', { method: 'UserChangePassword', name, password });
   return print(io, options, header, 'Password updated\n');
 };
 
-export const userGrantRole: Run = async (client, options, io) => {
+export const userGrantRole: AuthCommand = async (client, options, io) => {
   const message = 'user grant command requires user name and role name as its argument';
   const [user = '', role = ''] = needs(options, 2, message);
   const { header } = await client.must('UserGrantRole', { method: 'UserGrantRole', user, role });
   return print(io, options, header, `Role ${role} is granted to user ${user}\n`);
 };
 
-export const userRevokeRole: Run = async (client, options, io) => {
+export const userRevokeRole: AuthCommand = async (client, options, io) => {
   const message = 'user revoke-role requires user name and role name as its argument';
   const [name = '', role = ''] = needs(options, 2, message);
   const { header } = await client.must('UserRevokeRole', { method: 'UserRevokeRole', name, role });
   return print(io, options, header, `Role ${role} is revoked from user ${name}\n`);
 };
 
-export const roleAdd: Run = async (client, options, io) => {
+export const roleAdd: AuthCommand = async (client, options, io) => {
   const [name = ''] = needs(options, 1, 'role add command requires role name as its argument');
   const { header } = await client.must('RoleAdd', { method: 'RoleAdd', name });
   return print(io, options, header, `Role ${name} created\n`);
 };
 
-export const roleDelete: Run = async (client, options, io) => {
+export const roleDelete: AuthCommand = async (client, options, io) => {
   const [role = ''] = needs(options, 1, 'role delete command requires role name as its argument');
   const { header } = await client.must('RoleDelete', { method: 'RoleDelete', role });
   return print(io, options, header, `Role ${role} deleted\n`);
 };
 
-export const roleGet: Run = async (client, options, io) => {
+export const roleGet: AuthCommand = async (client, options, io) => {
   const [role = ''] = needs(options, 1, 'role get command requires role name as its argument');
   return showRole(io, options, role, await client.must('RoleGet', { method: 'RoleGet', role }));
 };
 
-export const roleList: Run = async (client, options, io) => {
+export const roleList: AuthCommand = async (client, options, io) => {
   needs(options, 0, 'role list command requires no arguments');
   const { header, roles } = await client.must('RoleList', { method: 'RoleList' });
   const fields = `"Roles" :${roles.map((role) => ` ${JSON.stringify(role)}`).join('')}\n`;
@@ -161,7 +161,7 @@ export const roleList: Run = async (client, options, io) => {
 
 const PERMISSION_CODES = { READ: 0, WRITE: 1, READWRITE: 2 };
 
-function showRole(io: CommandIo, options: Options, role: string, { header, perm }: RoleGetResponse): number {
+function showRole(io: CommandIo, options: EtcdctlOptions, role: string, { header, perm }: RoleGetResponse): number {
   const allowed = (access: 'READ' | 'WRITE') =>
     perm.filter(({ permType }) => permType === access || permType === 'READWRITE').map(rangeText);
   const simple = `Role ${role}\nKV Read:\n${allowed('READ').join('')}KV Write:\n${allowed('WRITE').join('')}`;
@@ -182,7 +182,10 @@ function rangeText({ key, rangeEnd = '' }: Permission): string {
 }
 
 /** Key range of a permission; an empty key with --prefix or --from-key means all keys. */
-function permissionRange(options: Options, [key = '', end]: readonly string[]): { key: string; rangeEnd: string } {
+function permissionRange(
+  options: EtcdctlOptions,
+  [key = '', end]: readonly string[],
+): { key: string; rangeEnd: string } {
   const isPrefix = options.is('prefix');
   const isFrom = options.is('from-key');
   if (isPrefix && isFrom && end === undefined) {
@@ -194,7 +197,7 @@ function permissionRange(options: Options, [key = '', end]: readonly string[]): 
   throw new EtcdctlError(`unexpected endkey argument with --${isPrefix ? 'prefix' : 'from-key'} flag`, BAD_ARGS);
 }
 
-export const roleGrantPermission: Run = async (client, options, io) => {
+export const roleGrantPermission: AuthCommand = async (client, options, io) => {
   const [name = '', written = '', ...keys] = options.args;
   if (keys.length === 0) {
     const message = 'role grant command requires role name, permission type, and key [endkey] as its argument';
@@ -208,7 +211,7 @@ export const roleGrantPermission: Run = async (client, options, io) => {
   return print(io, options, header, `Role ${name} updated\n`);
 };
 
-export const roleRevokePermission: Run = async (client, options, io) => {
+export const roleRevokePermission: AuthCommand = async (client, options, io) => {
   const [role = '', ...keys] = options.args;
   if (keys.length === 0) {
     const message = 'role revoke-permission command requires role name and key [endkey] as its argument';
@@ -225,7 +228,7 @@ export const roleRevokePermission: Run = async (client, options, io) => {
 };
 
 /** Creates the role `root` first if it is missing. */
-export const authEnable: Run = async (client, options, io) => {
+export const authEnable: AuthCommand = async (client, options, io) => {
   needs(options, 0, 'auth enable command does not accept any arguments');
   for (;;) {
     const result = await client.call('AuthEnable', { method: 'AuthEnable' });
@@ -238,14 +241,14 @@ export const authEnable: Run = async (client, options, io) => {
   return 0;
 };
 
-export const authDisable: Run = async (client, options, io) => {
+export const authDisable: AuthCommand = async (client, options, io) => {
   needs(options, 0, 'auth disable command does not accept any arguments');
   await client.must('AuthDisable', { method: 'AuthDisable' });
   io.stdout('Authentication Disabled\n');
   return 0;
 };
 
-export const authStatus: Run = async (client, options, io) => {
+export const authStatus: AuthCommand = async (client, options, io) => {
   needs(options, 0, 'auth status command does not accept any arguments');
   const { header, enabled, authRevision } = await client.must('AuthStatus', { method: 'AuthStatus' });
   if (options.output === 'fields') throw unsupported('fields');

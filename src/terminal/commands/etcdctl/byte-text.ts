@@ -5,7 +5,7 @@ const PLAIN = /^[\0-\x7f]*$/;
 const utf8 = new TextDecoder('utf-8', { fatal: true });
 
 /** Wraps a client so that its keys and values are text. */
-export function speakingText(client: EtcdClient): EtcdClient {
+export function withTextKeys(client: EtcdClient): EtcdClient {
   return {
     ...client,
     async call(method, request) {

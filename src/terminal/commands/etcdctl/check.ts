@@ -5,7 +5,7 @@ import { prefixRangeEnd } from '../../../k8s/api/protocols/etcd.ts';
 import type { CommandIo } from '../../command.ts';
 import { addressOf, type EtcdClient, openClient } from './client.ts';
 import { BAD_FEATURE, EtcdctlError, INVALID_INPUT } from './errors.ts';
-import type { FlagSpec, Options } from './options.ts';
+import type { EtcdctlOptions, FlagSpec } from './options.ts';
 
 const flags = (what: string, about: string): readonly FlagSpec[] => [
   {
@@ -52,7 +52,7 @@ interface Report {
   readonly seconds: number;
 }
 
-function loadOf(options: Options, loads: typeof PERF): readonly [number, number] {
+function loadOf(options: EtcdctlOptions, loads: typeof PERF): readonly [number, number] {
   const written = options.text('load');
   const short = { small: 's', medium: 'm', large: 'l', xLarge: 'xl' }[written] ?? written;
   const load = loads[short];
@@ -73,7 +73,7 @@ async function mustBeEmpty(client: EtcdClient, prefix: string): Promise<void> {
  * @param tell  called with the completed share, 0…1
  */
 async function write(
-  options: Options,
+  options: EtcdctlOptions,
   io: CommandIo,
   count: number,
   perSecond: number,
@@ -119,7 +119,7 @@ function bar(io: CommandIo, total: number): (share: number) => void {
   };
 }
 
-async function cleanUp(client: EtcdClient, options: Options, io: CommandIo): Promise<void> {
+async function cleanUp(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<void> {
   const key = options.text('prefix');
   const range = { key, rangeEnd: prefixRangeEnd(key) };
   const { header } = await client.must('DeleteRange', { method: 'DeleteRange', ...range });
@@ -137,20 +137,20 @@ async function cleanUp(client: EtcdClient, options: Options, io: CommandIo): Pro
   }
 }
 
-function tellErrors({ errors }: Report, io: CommandIo): boolean {
+function printErrors({ errors }: Report, io: CommandIo): boolean {
   if (errors.size === 0) return false;
   io.stdout('FAIL: too many errors\n');
   for (const [error, count] of errors) io.stdout(`FAIL: ERROR(${error}) -> ${count}\n`);
   return true;
 }
 
-export async function checkPerf(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function checkPerf(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [perSecond, clients] = loadOf(options, PERF);
   await mustBeEmpty(client, options.text('prefix'));
   const report = await write(options, io, perSecond * SECONDS, perSecond, clients, 1024, bar(io, SECONDS));
   io.stdout(` ${Math.round(report.seconds)}s\n`);
   await cleanUp(client, options, io);
-  let isGood = !tellErrors(report, io);
+  let isGood = !printErrors(report, io);
   const judge = (good: boolean, pass: string, fail: string) => {
     isGood &&= good;
     io.stdout(`${good ? pass : fail}\n`);
@@ -169,7 +169,7 @@ export async function checkPerf(client: EtcdClient, options: Options, io: Comman
   return isGood ? 0 : 1;
 }
 
-export async function checkDatascale(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function checkDatascale(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [count, clients] = loadOf(options, DATASCALE);
   await mustBeEmpty(client, options.text('prefix'));
   const before = await memoryBytes(client, io);
@@ -183,7 +183,7 @@ export async function checkDatascale(client: EtcdClient, options: Options, io: C
   io.stdout(` ${Math.round(report.seconds)}s\n`);
   const after = await memoryBytes(client, io);
   await cleanUp(client, options, io);
-  if (tellErrors(report, io)) return 1;
+  if (printErrors(report, io)) return 1;
   io.stdout(`PASS: Approximate system memory used : ${((after - before) / 1024 / 1024).toFixed(2)} MB.\n`);
   return 0;
 }

@@ -12,9 +12,9 @@ import type { ClientTls } from '../../../kernel/io.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import type { CommandIo } from '../../command.ts';
 import { durationMs } from '../clock.ts';
-import { speakingText } from './byte-text.ts';
+import { withTextKeys } from './byte-text.ts';
 import { BAD_CONNECTION, EtcdctlError } from './errors.ts';
-import type { Options } from './options.ts';
+import type { EtcdctlOptions } from './options.ts';
 
 export type CallResult<M extends EtcdMethod> =
   | { readonly ok: true; readonly body: EtcdResponses[M]; readonly tookUs: number }
@@ -50,7 +50,11 @@ export interface ClientOptions {
 }
 
 /** @throws EtcdctlError if the user name or password is wrong */
-export async function openClient(io: CommandIo, options: Options, changes: ClientOptions = {}): Promise<EtcdClient> {
+export async function openClient(
+  io: CommandIo,
+  options: EtcdctlOptions,
+  changes: ClientOptions = {},
+): Promise<EtcdClient> {
   const { prefix = '' } = changes;
   const written = options
     .text('endpoints')
@@ -183,11 +187,11 @@ export async function openClient(io: CommandIo, options: Options, changes: Clien
   };
   const refused = await authenticate();
   if (refused !== undefined) throw refused;
-  return speakingText(client);
+  return withTextKeys(client);
 }
 
 /** Credentials from `--user NAME:PASSWORD` or `--password`; otherwise the password is read from standard input. */
-function accountOf(io: CommandIo, options: Options, prefix: string) {
+function accountOf(io: CommandIo, options: EtcdctlOptions, prefix: string) {
   const user = options.text(`${prefix}user`);
   if (user === '') return undefined;
   const given = options.text(`${prefix}password`);

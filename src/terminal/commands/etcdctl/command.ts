@@ -7,7 +7,7 @@ import { CANCELED, openClient } from './client.ts';
 import { commands, type EtcdCommand, GROUPS } from './commands.ts';
 import { EtcdctlError } from './errors.ts';
 import { RESTORE_FLAGS, snapshotRestore, snapshotStatus } from './members.ts';
-import { GLOBAL_FLAGS, type Options, parseOptions } from './options.ts';
+import { type EtcdctlOptions, GLOBAL_FLAGS, parseOptions } from './options.ts';
 import { hexFields } from './print.ts';
 import { commandUsage, groupUsage } from './usage.ts';
 
@@ -56,7 +56,9 @@ export const etcdctl: ShellCommand = {
   },
 };
 
-const utilities: Readonly<Record<string, EtcdCommand & { work(options: Options, io: CommandIo): Promise<number> }>> = {
+const utilities: Readonly<
+  Record<string, EtcdCommand & { work(options: EtcdctlOptions, io: CommandIo): Promise<number> }>
+> = {
   'snapshot status': {
     usage: 'snapshot status <filename>',
     about: 'Gets backend snapshot status of a given file',

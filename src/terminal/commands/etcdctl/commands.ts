@@ -43,7 +43,7 @@ import {
   snapshotSave,
 } from './members.ts';
 import { MIRROR_FLAGS, makeMirror } from './mirror.ts';
-import type { FlagSpec, Options } from './options.ts';
+import type { EtcdctlOptions, FlagSpec } from './options.ts';
 import { ELECT_FLAGS, elect, LOCK_FLAGS, lock } from './sessions.ts';
 import { TXN_FLAGS, txn } from './transaction.ts';
 import { WATCH_FLAGS, watch } from './watch.ts';
@@ -52,7 +52,7 @@ export interface EtcdCommand {
   readonly usage: string;
   readonly about: string;
   readonly flags: readonly FlagSpec[];
-  run?(client: EtcdClient, options: Options, io: CommandIo): Promise<number>;
+  run?(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number>;
 }
 
 const command = (usage: string, about: string, flags: readonly FlagSpec[], run?: EtcdCommand['run']): EtcdCommand => ({

@@ -3,14 +3,14 @@ import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';
-import type { Options } from './options.ts';
+import type { EtcdctlOptions } from './options.ts';
 import { jsonHeader, toJson } from './print.ts';
 
 const WORDS = { VALIDATE: 'validate', ENABLE: 'enable', CANCEL: 'cancel' } as const;
 
 export const downgrade =
   (action: keyof typeof WORDS) =>
-  async (client: EtcdClient, { args, output }: Options, io: CommandIo): Promise<number> => {
+  async (client: EtcdClient, { args, output }: EtcdctlOptions, io: CommandIo): Promise<number> => {
     const [target = ''] = args;
     if (action !== 'CANCEL') {
       if (args.length !== 1) {

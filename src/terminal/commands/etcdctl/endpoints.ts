@@ -6,7 +6,7 @@ import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';
-import type { FlagSpec, Options } from './options.ts';
+import type { EtcdctlOptions, FlagSpec } from './options.ts';
 import { decimalId, dense, fieldsHeader, humanBytes, jsonHeader, jsonId, table, toJson } from './print.ts';
 
 export const ENDPOINT_FLAGS: readonly FlagSpec[] = [
@@ -17,7 +17,7 @@ export const HASHKV_FLAGS: readonly FlagSpec[] = [
   { name: 'rev', kind: 'number', fallback: '0', about: 'maximum revision to hash (default: latest revision)' },
 ];
 
-async function endpointsOf(client: EtcdClient, options: Options): Promise<readonly string[]> {
+async function endpointsOf(client: EtcdClient, options: EtcdctlOptions): Promise<readonly string[]> {
   if (!options.is('cluster')) return client.endpoints;
   const { members } = await client.must(
     'MemberList',
@@ -34,7 +34,7 @@ interface Health {
   readonly error: string;
 }
 
-export async function health(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function health(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const found: Health[] = [];
   for (const endpoint of await endpointsOf(client, options)) {
     const result = await client.callAt(endpoint, 'Range', { method: 'Range', key: 'health' });
@@ -90,7 +90,7 @@ interface Status {
   readonly status: StatusResponse;
 }
 
-export async function status(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function status(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const found: Status[] = [];
   let failed = false;
   for (const endpoint of await endpointsOf(client, options)) {
@@ -205,7 +205,7 @@ function statusFields({ endpoint, status: each }: Status): string {
 `;
 }
 
-export async function hashKv(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function hashKv(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const found: { readonly endpoint: string; readonly hash: HashKvResponse }[] = [];
   let failure = '';
   for (const endpoint of await endpointsOf(client, options)) {
@@ -243,7 +243,7 @@ export async function hashKv(client: EtcdClient, options: Options, io: CommandIo
   return 0;
 }
 
-export async function defrag(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function defrag(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   let failures = 0;
   for (const endpoint of await endpointsOf(client, options)) {
     const result = await client.callAt(endpoint, 'Defragment', { method: 'Defragment' });
@@ -259,7 +259,7 @@ export async function defrag(client: EtcdClient, options: Options, io: CommandIo
   return failures === 0 ? 0 : 1;
 }
 
-export async function moveLeader(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function moveLeader(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [target = ''] = options.args;
   if (options.args.length !== 1) throw new EtcdctlError('move-leader command needs 1 argument', BAD_ARGS);
   if (!/^[0-9a-fA-F]{1,16}$/.test(target))

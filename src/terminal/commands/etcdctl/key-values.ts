@@ -4,7 +4,7 @@ import { prefixRangeEnd } from '../../../k8s/api/protocols/etcd.ts';
 import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, BAD_FEATURE, EtcdctlError } from './errors.ts';
-import { type FlagSpec, flag, type Options } from './options.ts';
+import { type EtcdctlOptions, type FlagSpec, flag } from './options.ts';
 import { dense, fieldsHeader, fieldsKv, jsonHeader, jsonKv, type SimpleOptions, simpleKv, toJson } from './print.ts';
 
 export const GET_FLAGS: readonly FlagSpec[] = [
@@ -41,7 +41,7 @@ export const COMPACTION_FLAGS: readonly FlagSpec[] = [
 
 /** The key range that a key, an optional range end, --prefix or --from-key select. */
 export function rangeOf(
-  options: Options,
+  options: EtcdctlOptions,
   args: readonly string[],
   command: string,
 ): { readonly key: string; readonly rangeEnd?: string } {
@@ -64,7 +64,7 @@ export function rangeOf(
   return { key };
 }
 
-export async function get(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function get(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const request = rangeRequest(options, options.args);
   const response = await client.must('Range', request);
   if (options.is('count-only') && options.output === 'simple') {
@@ -76,7 +76,7 @@ export async function get(client: EtcdClient, options: Options, io: CommandIo): 
 }
 
 /** @throws EtcdctlError for invalid arguments */
-export function rangeRequest(options: Options, args: readonly string[]): RangeRequest {
+export function rangeRequest(options: EtcdctlOptions, args: readonly string[]): RangeRequest {
   if (args.length === 0 || args.length > 2) {
     throw new EtcdctlError('get command needs one argument as key and an optional argument as range_end', BAD_ARGS);
   }
@@ -120,7 +120,12 @@ function positive(name: string, value: number): Record<string, number> {
   return value > 0 ? { [name]: value } : {};
 }
 
-export function rangeText(response: RangeResponse, options: Options, simple: SimpleOptions, header = true): string {
+export function rangeText(
+  response: RangeResponse,
+  options: EtcdctlOptions,
+  simple: SimpleOptions,
+  header = true,
+): string {
   const { kvs, more, count } = response;
   switch (options.output) {
     case 'simple':
@@ -138,7 +143,7 @@ export function rangeJson({ header, kvs, more, count }: RangeResponse): Record<s
   return { header: jsonHeader(header), ...dense({ kvs: kvs.map(jsonKv), more, count }) };
 }
 
-export async function put(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function put(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [key, given, ...rest] = options.args;
   const ignoreValue = options.is('ignore-value');
   const isBad = key === undefined || rest.length > 0 || (given === undefined && !ignoreValue && io.stdin === '');
@@ -164,7 +169,7 @@ export async function put(client: EtcdClient, options: Options, io: CommandIo): 
   return 0;
 }
 
-export function putText(response: PutResponse, options: Options, header = true): string {
+export function putText(response: PutResponse, options: EtcdctlOptions, header = true): string {
   const { prevKv } = response;
   switch (options.output) {
     case 'simple':
@@ -182,7 +187,7 @@ export function putJson({ header, prevKv }: PutResponse): Record<string, unknown
   return { header: jsonHeader(header), ...(prevKv === undefined ? {} : { prev_kv: jsonKv(prevKv) }) };
 }
 
-export async function del(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function del(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const { args } = options;
   if (args.length === 0 || args.length > 2) {
     throw new EtcdctlError('del command needs one argument as key and an optional argument as range_end', BAD_ARGS);
@@ -193,7 +198,7 @@ export async function del(client: EtcdClient, options: Options, io: CommandIo): 
   return 0;
 }
 
-export function deleteText(response: DeleteRangeResponse, options: Options, header = true): string {
+export function deleteText(response: DeleteRangeResponse, options: EtcdctlOptions, header = true): string {
   const { deleted, prevKvs = [] } = response;
   switch (options.output) {
     case 'simple':
@@ -211,7 +216,7 @@ export function deleteJson({ header, deleted, prevKvs = [] }: DeleteRangeRespons
   return { header: jsonHeader(header), ...dense({ deleted, prev_kvs: prevKvs.map(jsonKv) }) };
 }
 
-export async function compaction(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function compaction(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [revision = ''] = options.args;
   if (options.args.length !== 1) throw new EtcdctlError('compaction command needs 1 argument', BAD_ARGS);
   if (!/^-?\d+$/.test(revision)) throw new EtcdctlError(`strconv.ParseInt: parsing "${revision}": invalid syntax`);

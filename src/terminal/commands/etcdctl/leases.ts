@@ -4,7 +4,7 @@ import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';
-import type { FlagSpec, Options } from './options.ts';
+import type { EtcdctlOptions, FlagSpec } from './options.ts';
 import { base64, decimalId, fieldsHeader, jsonHeader, jsonId, paddedId, toJson } from './print.ts';
 
 export const TIMETOLIVE_FLAGS: readonly FlagSpec[] = [
@@ -31,7 +31,7 @@ function leaseId(args: readonly string[], command: string): string {
   return written.toLowerCase().replace(/^0+(?=.)/, '');
 }
 
-export async function grant(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function grant(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [ttl = ''] = options.args;
   if (options.args.length !== 1) throw new EtcdctlError('lease grant command needs TTL argument', BAD_ARGS);
   if (!/^[+-]?\d+$/.test(ttl))
@@ -57,7 +57,7 @@ export async function grant(client: EtcdClient, options: Options, io: CommandIo)
   }
 }
 
-export async function revoke(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function revoke(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = leaseId(options.args, 'revoke');
   const { header } = await client.must(
     'LeaseRevoke',
@@ -70,7 +70,7 @@ export async function revoke(client: EtcdClient, options: Options, io: CommandIo
   return 0;
 }
 
-export async function timeToLive(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function timeToLive(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = leaseId(options.args, 'timetolive');
   const response = await client.must('LeaseTimeToLive', { method: 'LeaseTimeToLive', id, keys: options.is('keys') });
   const { header, ttlSeconds, grantedTtlSeconds, keys } = response;
@@ -102,7 +102,7 @@ export async function timeToLive(client: EtcdClient, options: Options, io: Comma
   }
 }
 
-export async function list(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function list(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const { header, leases } = await client.must('LeaseLeases', { method: 'LeaseLeases' });
   switch (options.output) {
     case 'simple':
@@ -119,7 +119,7 @@ export async function list(client: EtcdClient, options: Options, io: CommandIo):
   }
 }
 
-export async function keepAlive(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function keepAlive(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = leaseId(options.args, 'keep-alive');
   for (;;) {
     const response = await client.must('LeaseKeepAlive', { method: 'LeaseKeepAlive', id });
@@ -135,7 +135,7 @@ export async function keepAlive(client: EtcdClient, options: Options, io: Comman
   }
 }
 
-function keptText({ header, id, ttlSeconds }: LeaseKeepAliveResponse, options: Options): string {
+function keptText({ header, id, ttlSeconds }: LeaseKeepAliveResponse, options: EtcdctlOptions): string {
   if (options.output === 'json') return `${toJson({ ...jsonHeader(header), ID: jsonId(id), TTL: ttlSeconds })}\n`;
   if (options.output === 'fields') return `${fieldsHeader(header)}"ID" : ${decimalId(id)}\n"TTL" : ${ttlSeconds}\n`;
   return `lease ${paddedId(id)} keepalived with TTL(${ttlSeconds})\n`;

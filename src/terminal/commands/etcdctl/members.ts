@@ -8,7 +8,7 @@ import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { unsupported } from './key-values.ts';
-import type { FlagSpec, Options } from './options.ts';
+import type { EtcdctlOptions, FlagSpec } from './options.ts';
 import { decimalId, dense, fieldsHeader, humanBytes, jsonHeader, jsonId, storedJson, table, toJson } from './print.ts';
 
 export const MEMBER_LIST_FLAGS: readonly FlagSpec[] = [
@@ -22,7 +22,7 @@ export const MEMBER_UPDATE_FLAGS: readonly FlagSpec[] = [
   { name: 'peer-urls', kind: 'text', fallback: '', about: 'comma separated peer URLs for the updated member.' },
 ];
 
-export async function memberList(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function memberList(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const linearizable = options.text('consistency') !== 's';
   const { header, members } = await client.must('MemberList', { method: 'MemberList', linearizable });
   switch (options.output) {
@@ -87,7 +87,7 @@ function memberId(args: readonly string[], what: string): string {
   return written.toLowerCase().replace(/^0+(?=.)/, '');
 }
 
-export async function memberAdd(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function memberAdd(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [name, ...more] = options.args;
   if (name === undefined) throw new EtcdctlError('member name not provided', BAD_ARGS);
   if (more.length > 0) {
@@ -120,14 +120,14 @@ export async function memberAdd(client: EtcdClient, options: Options, io: Comman
   return 0;
 }
 
-export async function memberRemove(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function memberRemove(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = memberId(options.args, 'remove');
   const { header } = await client.must('MemberRemove', { method: 'MemberRemove', id });
   io.stdout(`Member ${id.padStart(16)} removed from cluster ${header.clusterId.padStart(16)}\n`);
   return 0;
 }
 
-export async function memberUpdate(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function memberUpdate(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = memberId(options.args, 'update');
   const urls = options.text('peer-urls');
   if (urls === '') throw new EtcdctlError('member peer urls not provided', BAD_ARGS);
@@ -136,20 +136,20 @@ export async function memberUpdate(client: EtcdClient, options: Options, io: Com
   return 0;
 }
 
-export async function memberPromote(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function memberPromote(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const id = memberId(options.args, 'promote');
   const { header } = await client.must('MemberPromote', { method: 'MemberPromote', id });
   io.stdout(`Member ${id.padStart(16)} promoted in cluster ${header.clusterId.padStart(16)}\n`);
   return 0;
 }
 
-export async function alarmList(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function alarmList(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const { alarms } = await client.must('Alarm', { method: 'Alarm', action: 'GET', alarm: 'NONE' });
   io.stdout(alarmText(alarms, options));
   return 0;
 }
 
-export async function alarmDisarm(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function alarmDisarm(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const raised = await client.must('Alarm', { method: 'Alarm', action: 'GET', alarm: 'NONE' });
   const disarmed: AlarmMember[] = [];
   for (const { memberId: id, alarm } of raised.alarms) {
@@ -160,7 +160,7 @@ export async function alarmDisarm(client: EtcdClient, options: Options, io: Comm
   return 0;
 }
 
-function alarmText(alarms: readonly AlarmMember[], options: Options): string {
+function alarmText(alarms: readonly AlarmMember[], options: EtcdctlOptions): string {
   const codes = { NONE: 0, NOSPACE: 1, CORRUPT: 2 };
   if (options.output === 'json') {
     return `${toJson(dense({ alarms: alarms.map(({ memberId: id, alarm }) => ({ memberID: jsonId(id), alarm: codes[alarm] })) }))}\n`;
@@ -168,7 +168,7 @@ function alarmText(alarms: readonly AlarmMember[], options: Options): string {
   return alarms.map(({ memberId: id, alarm }) => `memberID:${decimalId(id)} alarm:${alarm} \n`).join('');
 }
 
-export async function snapshotSave(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function snapshotSave(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [path] = options.args;
   if (path === undefined || options.args.length !== 1)
     throw new EtcdctlError('snapshot save expects one argument <filename>', BAD_ARGS);
@@ -217,7 +217,7 @@ export async function snapshotSave(client: EtcdClient, options: Options, io: Com
 }
 
 /** `snapshot status`, a command of etcdutl since 3.6. */
-export async function snapshotStatus(options: Options, io: CommandIo): Promise<number> {
+export async function snapshotStatus(options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [path] = options.args;
   if (path === undefined) throw new EtcdctlError('snapshot status requires exactly one argument', BAD_ARGS);
   const resolved = resolvePath(io.cwd, path);
@@ -274,7 +274,7 @@ export const RESTORE_FLAGS: readonly FlagSpec[] = [
 ];
 
 /** `etcdutl snapshot restore`: creates a data directory from a snapshot. */
-export async function snapshotRestore(options: Options, io: CommandIo): Promise<number> {
+export async function snapshotRestore(options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [path] = options.args;
   if (path === undefined) throw new EtcdctlError('snapshot restore requires exactly one argument', BAD_ARGS);
   const file = resolvePath(io.cwd, path);

@@ -3,7 +3,7 @@ import { etcdErrors, prefixRangeEnd, type TxnOp } from '../../../k8s/api/protoco
 import type { CommandIo } from '../../command.ts';
 import { type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
-import { type FlagSpec, flag, type Options } from './options.ts';
+import { type EtcdctlOptions, type FlagSpec, flag } from './options.ts';
 
 export const MIRROR_FLAGS: readonly FlagSpec[] = [
   flag('dest-cacert', 'text', '', 'Verify certificates of TLS enabled secure servers using this CA bundle'),
@@ -42,7 +42,7 @@ export const MIRROR_FLAGS: readonly FlagSpec[] = [
 const BATCH = 1000;
 const REPORT_MS = 30_000;
 
-export async function makeMirror(_client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function makeMirror(_client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [destination] = options.args;
   if (destination === undefined || options.args.length !== 1)
     throw new EtcdctlError('make-mirror takes one destination argument', BAD_ARGS);

@@ -1,8 +1,11 @@
 /** etcdctl's flags and the equivalent ETCDCTL_* variables. @source etcd:etcdctl/ctlv3/ctl.go */
+
+import { invalidFlagValue } from '../../../lib/flags/go-values.ts';
+import { flagErrorText, scanFlags } from '../../../lib/flags/scan.ts';
 import type { CommandIo } from '../../command.ts';
 import { EtcdctlError } from './errors.ts';
 
-export type Output = 'simple' | 'json' | 'fields' | 'table' | 'protobuf';
+export type OutputFormat = 'simple' | 'json' | 'fields' | 'table' | 'protobuf';
 
 export interface FlagSpec {
   readonly name: string;
@@ -70,7 +73,7 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   flag('help', 'switch', 'false', 'help for etcdctl', 'h'),
 ];
 
-export class Options {
+export class EtcdctlOptions {
   readonly args: readonly string[];
   private readonly given: ReadonlyMap<string, string>;
   private readonly specs: readonly FlagSpec[];
@@ -106,9 +109,9 @@ export class Options {
     return Number(this.text(name) || 0);
   }
 
-  get output(): Output {
+  get output(): OutputFormat {
     const written = this.text('write-out');
-    const known: readonly Output[] = ['simple', 'json', 'fields', 'table', 'protobuf'];
+    const known: readonly OutputFormat[] = ['simple', 'json', 'fields', 'table', 'protobuf'];
     const found = known.find((each) => each === written);
     if (found === undefined) throw new EtcdctlError('unsupported output format', 4);
     return found;
@@ -116,45 +119,28 @@ export class Options {
 }
 
 /** @throws EtcdctlError for an unknown flag, with cobra's message */
-export function parseOptions(specs: readonly FlagSpec[], words: readonly string[], io: CommandIo): Options {
+export function parseOptions(specs: readonly FlagSpec[], words: readonly string[], io: CommandIo): EtcdctlOptions {
   const all = [...specs, ...GLOBAL_FLAGS];
+  const specOf = (name: string, isShort: boolean) => all.find((spec) => name === (isShort ? spec.short : spec.name));
   const given = new Map<string, string>();
   const args: string[] = [];
-  for (let i = 0; i < words.length; i++) {
-    const word = words[i] ?? '';
-    if (word === '--') {
-      args.push(...words.slice(i + (specs.some(({ name }) => name === 'interactive') ? 0 : 1)));
-      break;
+  const tokens = scanFlags('pflag', words, (name, isShort) => {
+    const spec = specOf(name, isShort);
+    return spec && (spec.kind === 'switch' ? 'none' : 'required');
+  });
+  for (const token of tokens) {
+    if (token.kind === 'error') throw new EtcdctlError(flagErrorText('pflag', token), 1, true);
+    if (token.kind === 'operand') args.push(token.value);
+    else if (token.kind === 'terminator') {
+      // `watch` finds the command to run after it.
+      if (specs.some(({ name }) => name === 'interactive')) args.push('--');
+    } else {
+      const { name, short, kind } = specOf(token.name, token.isShort)!;
+      const value = token.value ?? 'true';
+      const error = kind === 'number' ? invalidFlagValue({ type: 'int', name, short }, value) : undefined;
+      if (error !== undefined) throw new EtcdctlError(error, 1, true);
+      given.set(name, value);
     }
-    if (!word.startsWith('-') || word === '-') {
-      args.push(word);
-      continue;
-    }
-    const isLong = word.startsWith('--');
-    const equals = word.indexOf('=');
-    const name = isLong ? word.slice(2, equals < 0 ? undefined : equals) : word.slice(1, 2);
-    const spec = all.find((each) => (isLong ? each.name === name : each.short === name));
-    if (spec === undefined) {
-      throw new EtcdctlError(
-        isLong ? `unknown flag: --${name}` : `unknown shorthand flag: '${name}' in ${word}`,
-        1,
-        true,
-      );
-    }
-    let value = equals < 0 ? (isLong || word.length === 2 ? undefined : word.slice(2)) : word.slice(equals + 1);
-    if (value === undefined && spec.kind === 'switch') value = 'true';
-    value ??= words[++i];
-    if (value === undefined)
-      throw new EtcdctlError(`flag needs an argument: ${isLong ? `--${name}` : `'${name}' in -${name}`}`, 1, true);
-    if (spec.kind === 'number' && !/^[+-]?\d+$/.test(value)) {
-      const shown = isLong && spec.short === undefined ? `--${name}` : `-${spec.short}, --${spec.name}`;
-      throw new EtcdctlError(
-        `invalid argument "${value}" for "${shown}" flag: strconv.ParseInt: parsing "${value}": invalid syntax`,
-        1,
-        true,
-      );
-    }
-    given.set(spec.name, value);
   }
-  return new Options(args, given, all, io.env);
+  return new EtcdctlOptions(args, given, all, io.env);
 }

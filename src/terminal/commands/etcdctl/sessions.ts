@@ -13,7 +13,7 @@ import type { CommandIo } from '../../command.ts';
 import { CANCELED, type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError } from './errors.ts';
 import { rangeText } from './key-values.ts';
-import type { FlagSpec, Options } from './options.ts';
+import type { EtcdctlOptions, FlagSpec } from './options.ts';
 
 export const LOCK_FLAGS: readonly FlagSpec[] = [
   { name: 'ttl', kind: 'number', fallback: '10', about: 'timeout for session' },
@@ -33,7 +33,7 @@ interface Session {
   close(): void;
 }
 
-async function openSession(options: Options, io: CommandIo, ttlSeconds: number): Promise<Session> {
+async function openSession(options: EtcdctlOptions, io: CommandIo, ttlSeconds: number): Promise<Session> {
   const client = await openClient(io, options, { timeoutMs: 0 });
   const { id: lease } = await client.must('LeaseGrant', { method: 'LeaseGrant', ttlSeconds });
   let isClosed = false;
@@ -126,7 +126,7 @@ async function hold(session: Session, io: CommandIo, lost: string): Promise<void
   if (!io.signal.aborted) throw new EtcdctlError(lost);
 }
 
-export async function lock(_client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function lock(_client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [name, ...command] = options.args;
   if (name === undefined)
     throw new EtcdctlError('lock takes a lock name argument and an optional command to execute', BAD_ARGS);
@@ -158,7 +158,7 @@ export async function lock(_client: EtcdClient, options: Options, io: CommandIo)
   }
 }
 
-export async function elect(_client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function elect(_client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const [name = '', proposal, ...more] = options.args;
   const isListening = options.is('listen');
   if (name === '' || more.length > 0)
@@ -184,7 +184,7 @@ export async function elect(_client: EtcdClient, options: Options, io: CommandIo
 }
 
 /** Prints the current leader and each new one until interrupted. */
-async function observe({ client }: Session, prefix: string, options: Options, io: CommandIo): Promise<number> {
+async function observe({ client }: Session, prefix: string, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const rangeEnd = prefixRangeEnd(prefix);
   try {
     for (;;) {

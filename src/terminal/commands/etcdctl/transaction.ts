@@ -19,7 +19,7 @@ import {
   rangeText,
   unsupported,
 } from './key-values.ts';
-import { type FlagSpec, type Options, parseOptions } from './options.ts';
+import { type EtcdctlOptions, type FlagSpec, parseOptions } from './options.ts';
 import { dense, fieldsHeader, jsonHeader, toJson, words } from './print.ts';
 
 export const TXN_FLAGS: readonly FlagSpec[] = [
@@ -32,7 +32,7 @@ export const TXN_FLAGS: readonly FlagSpec[] = [
   },
 ];
 
-export async function txn(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function txn(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   if (options.args.length > 0) throw new EtcdctlError('txn command does not accept argument', BAD_ARGS);
   const lines = io.stdin.split('\n');
   const say = (text: string) => {
@@ -120,7 +120,7 @@ function txnText(
   response: TxnResponse,
   success: readonly TxnOp[],
   failure: readonly TxnOp[],
-  options: Options,
+  options: EtcdctlOptions,
 ): string {
   const { header, succeeded, responses } = response;
   const ops = succeeded ? success : failure;
@@ -138,7 +138,7 @@ function txnText(
   }
 }
 
-function opText(op: TxnOp | undefined, response: TxnOpResponse, options: Options): string {
+function opText(op: TxnOp | undefined, response: TxnOpResponse, options: EtcdctlOptions): string {
   const simple = { isHex: options.is('hex') };
   if (op?.method === 'Put') return putText(response as never, options, false);
   if (op?.method === 'DeleteRange') return deleteText(response as never, options, false);

@@ -5,7 +5,7 @@ import type { CommandIo } from '../../command.ts';
 import { type EtcdClient, openClient } from './client.ts';
 import { BAD_ARGS, EtcdctlError, INTERRUPTED_EXIT, INVALID_INPUT } from './errors.ts';
 import { rangeOf, unsupported } from './key-values.ts';
-import { type FlagSpec, type Options, parseOptions } from './options.ts';
+import { type EtcdctlOptions, type FlagSpec, parseOptions } from './options.ts';
 import { dense, fieldsHeader, fieldsKv, jsonHeader, jsonKv, simpleKv, toJson, valueText, words } from './print.ts';
 
 export const WATCH_FLAGS: readonly FlagSpec[] = [
@@ -29,7 +29,7 @@ export const WATCH_FLAGS: readonly FlagSpec[] = [
 /** Simulated time to type one line. */
 const LINE_MS = 100;
 
-export async function watch(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+export async function watch(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   if (options.is('interactive')) return await watchInteractively(client, options, io);
   await follow(client, options, io);
   if (io.signal.aborted) return 0;
@@ -37,7 +37,7 @@ export async function watch(client: EtcdClient, options: Options, io: CommandIo)
 }
 
 /** Reads `watch KEY …` and `progress` from standard input, until its end. */
-async function watchInteractively(client: EtcdClient, options: Options, io: CommandIo): Promise<number> {
+async function watchInteractively(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<number> {
   const over = new AbortController();
   for (const line of io.stdin.split('\n').slice(0, -1)) {
     const [word = '', ...rest] = words(line);
@@ -60,7 +60,7 @@ async function watchInteractively(client: EtcdClient, options: Options, io: Comm
 }
 
 /** Prints events until the server ends the watch. */
-async function follow(client: EtcdClient, options: Options, io: CommandIo): Promise<void> {
+async function follow(client: EtcdClient, options: EtcdctlOptions, io: CommandIo): Promise<void> {
   const dash = options.args.indexOf('--');
   const given = dash < 0 ? options.args : options.args.slice(0, dash);
   const exec = dash < 0 ? [] : options.args.slice(dash + 1);
@@ -97,7 +97,7 @@ async function follow(client: EtcdClient, options: Options, io: CommandIo): Prom
   }
 }
 
-function watchText(response: WatchResponse, options: Options): string {
+function watchText(response: WatchResponse, options: EtcdctlOptions): string {
   const { header, events, compactRevision, canceled, created } = response;
   const isProgress = events.length === 0 && !canceled;
   switch (options.output) {

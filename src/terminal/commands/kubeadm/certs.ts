@@ -17,21 +17,21 @@ import { type CommandIo, fail, notSimulated } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';
-import { clusterFrom, parseDocument, refuseAbsent } from './options.ts';
+import { clusterFrom, parseDocument, refuseUnsimulated } from './options.ts';
 import { newCertificateKey } from './uploaded-certificates.ts';
 
 const PKI = '/etc/kubernetes/pki';
 const FLAGS = `cert-dir='${PKI}' config='' kubeconfig='' o output='text' h help=false v v=0`;
 const DAY_MS = 86_400_000;
 
-interface Managed {
+interface ManagedCertificate {
   readonly name: string;
   readonly path: string;
   readonly ca: 'ca' | 'etcd-ca' | 'front-proxy-ca';
   readonly about: string;
 }
 
-const MANAGED: readonly Managed[] = [
+const MANAGED: readonly ManagedCertificate[] = [
   {
     name: 'admin.conf',
     path: '/etc/kubernetes/admin.conf',
@@ -100,7 +100,7 @@ export async function certsCommand(words: readonly string[], io: CommandIo): Pro
   const flags = parseFlags(parseSpecs(FLAGS), words);
   const [sub = '', name] = flags.args;
   const asksHelp = flags.is('help');
-  refuseAbsent(flags, ['config', 'kubeconfig'], `kubeadm certs ${sub}`);
+  refuseUnsimulated(flags, ['config', 'kubeconfig'], `kubeadm certs ${sub}`);
   if (flags.text('cert-dir').replace(/\/$/, '') !== PKI)
     return notSimulated(io, 'kubeadm certs with another --cert-dir');
   if (flags.text('output') !== 'text') return notSimulated(io, `kubeadm certs ${sub} -o ${flags.text('output')}`);
@@ -157,7 +157,7 @@ async function checkExpiration(io: CommandIo): Promise<number> {
   if (!files.has(`${PKI}/ca.crt`))
     return fail(io, `failed to load existing certificate authority: couldn't load the certificate file ${PKI}/ca.crt`);
   const now = io.gateway.now(io.host);
-  const external = (ca: Managed['ca']) => (files.has(`${AUTHORITIES[ca]}.key`) ? 'no' : 'yes');
+  const external = (ca: ManagedCertificate['ca']) => (files.has(`${AUTHORITIES[ca]}.key`) ? 'no' : 'yes');
   const rows = MANAGED.map(({ name, path, ca }) => {
     const content = files.get(path)?.content;
     const certificate = content === undefined ? undefined : certificateIn(content);

@@ -14,7 +14,7 @@ import type { CommandIo } from '../../command.ts';
 import { perform } from '../../perform.ts';
 import { contextOf } from '../kubectl.ts';
 import { until } from './until.ts';
-import { because } from './workflow.ts';
+import { wrapError } from './workflow.ts';
 
 export interface ClusterClient {
   /** @throws StatusError, or KubectlError if the server does not answer */
@@ -58,7 +58,7 @@ export async function clientOf(io: CommandIo, path: string, server?: string): Pr
 }
 
 const RETRY_MS = 500;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 /** Creates objects, or replaces those that exist, in this order. Retries for a minute, because the API server may still be starting. */
 export async function createOrUpdate(
@@ -68,7 +68,7 @@ export async function createOrUpdate(
 ): Promise<void> {
   for (const object of objects) {
     let problem: unknown;
-    const tookMs = await until(io, PATIENCE_MS, RETRY_MS, () =>
+    const tookMs = await until(io, TIMEOUT_MS, RETRY_MS, () =>
       createOrReplace(client, object).then(
         () => true,
         (error: unknown) => {
@@ -77,7 +77,8 @@ export async function createOrUpdate(
         },
       ),
     );
-    if (tookMs === undefined) because(`unable to create or update the ${object.kind} ${object.metadata.name}`)(problem);
+    if (tookMs === undefined)
+      wrapError(`unable to create or update the ${object.kind} ${object.metadata.name}`)(problem);
   }
 }
 
@@ -134,7 +135,7 @@ export async function markControlPlane(
     );
   let problem = '';
   const path = `/api/v1/nodes/${name}`;
-  const tookMs = await until(io, PATIENCE_MS, RETRY_MS, async () => {
+  const tookMs = await until(io, TIMEOUT_MS, RETRY_MS, async () => {
     try {
       const node = await client.request({ method: 'GET', path });
       const existing = list(node, 'spec', 'taints').filter(isRecord);

@@ -15,9 +15,9 @@ import { resetCommand } from './reset.ts';
 import { tokenCommand } from './token.ts';
 import { upgradeCommand } from './upgrade/upgrade.ts';
 
-type Part = (words: readonly string[], io: CommandIo) => Promise<number>;
+type Subcommand = (words: readonly string[], io: CommandIo) => Promise<number>;
 
-const PARTS: Readonly<Record<string, Part>> = {
+const SUBCOMMANDS: Readonly<Record<string, Subcommand>> = {
   certs: certsCommand,
   config: configCommand,
   init: initCommand,
@@ -67,7 +67,7 @@ export const kubeadm: ShellCommand = {
       return 0;
     }
     const at = args.findIndex((word) => !word.startsWith('-'));
-    const part = Object.hasOwn(PARTS, args[at] ?? '') ? PARTS[args[at] ?? ''] : undefined;
+    const part = Object.hasOwn(SUBCOMMANDS, args[at] ?? '') ? SUBCOMMANDS[args[at] ?? ''] : undefined;
     if (part === undefined) return notSimulated(io, `kubeadm ${args.join(' ')}`.trim());
     try {
       return await part(args.toSpliced(at, 1), io);

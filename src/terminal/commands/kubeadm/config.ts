@@ -18,10 +18,10 @@ import { machineOf } from '../../machine-state.ts';
 import { pullImage } from './images.ts';
 import { versionOf } from './installed.ts';
 import {
-  absentError,
   CONTROL_PLANE_TAINT,
   clusterFrom,
   documentOf,
+  notSimulatedError,
   parseDocuments,
   readFile,
   refuseUnknownFields,
@@ -162,7 +162,7 @@ async function migrate(flags: Flags, io: CommandIo): Promise<number> {
   if (old === '') throw new KubectlError('the --old-config flag is mandatory');
   const documents = await readStrict(old, io);
   if (documents.some(({ kind }) => kind === 'JoinConfiguration'))
-    throw absentError('kubeadm config migrate of a JoinConfiguration');
+    throw notSimulatedError('kubeadm config migrate of a JoinConfiguration');
   const init = documentOf(documents, 'InitConfiguration');
   const registration = record(init, 'nodeRegistration');
   const token = text(objects(init, 'bootstrapTokens')[0], 'token') || (await newToken(io));

@@ -15,7 +15,7 @@ import type { ClusterClient } from './cluster-client.ts';
 import { until } from './until.ts';
 
 const ADVERTISED = 'kubeadm.kubernetes.io/etcd.advertise-client-urls';
-const PATIENCE_MS = 120_000;
+const TIMEOUT_MS = 120_000;
 const RETRY_MS = 500;
 
 export function peerUrl(ip: string): string {
@@ -76,7 +76,7 @@ export async function removeMember(io: CommandIo, etcd: EtcdClient, ip: string):
 async function retrying<Result>(io: CommandIo, attempt: () => Promise<Result>): Promise<Result> {
   let result: { readonly value: Result } | undefined;
   let problem = '';
-  await until(io, PATIENCE_MS, RETRY_MS, async () => {
+  await until(io, TIMEOUT_MS, RETRY_MS, async () => {
     try {
       result = { value: await attempt() };
       return true;

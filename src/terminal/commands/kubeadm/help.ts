@@ -1,6 +1,6 @@
 /** Output of `kubeadm certs --help` and `kubeadm certs renew --help`, in cobra's layout. */
 
-interface Described {
+interface HelpEntry {
   readonly about: string;
   readonly usage: string;
   readonly aliases?: string;
@@ -42,7 +42,7 @@ export function renewHelp(certificates: readonly { readonly name: string; readon
   });
 }
 
-function helpText({ about, usage, aliases, commands }: Described): string {
+function helpText({ about, usage, aliases, commands }: HelpEntry): string {
   const width = Math.max(...commands.map(([name]) => name.length));
   const name = usage.split(' ').at(-1) ?? '';
   return [

@@ -52,12 +52,12 @@ import { newToken, tokenSecret } from './token.ts';
 import { until } from './until.ts';
 import { newCertificateKey, uploadCertificates } from './uploaded-certificates.ts';
 import { waitForControlPlane, waitForKubelet } from './wait.ts';
-import { because, type Phase, runPhases, splitPhase } from './workflow.ts';
+import { type Phase, runPhases, splitPhase, wrapError } from './workflow.ts';
 
 const DIRECTORY = '/etc/kubernetes';
 const ADMIN = `${DIRECTORY}/admin.conf`;
 const SUPER_ADMIN = `${DIRECTORY}/super-admin.conf`;
-const ADMIN_PATIENCE_MS = 60_000;
+const ADMIN_TIMEOUT_MS = 60_000;
 
 /** One run of `kubeadm init`. */
 export interface InitRun extends InitOptions {
@@ -306,7 +306,7 @@ function printDryRunFiles(run: InitRun): void {
 
 async function waitForAll(run: InitRun): Promise<void> {
   if (run.isDryRun) printDryRunFiles(run);
-  const client = await adminClient(run).catch(because('cannot obtain client without bootstrap'));
+  const client = await adminClient(run).catch(wrapError('cannot obtain client without bootstrap'));
   run.io.stdout(
     `[wait-control-plane] Waiting for the kubelet to boot up the control plane as static Pods from directory "${run.directories.manifests}"\n`,
   );
@@ -330,7 +330,7 @@ async function adminClient(run: InitRun): Promise<ClusterClient> {
   const binding = { method: 'POST', path: CLUSTER_ROLE_BINDINGS, body: administrators() } as const;
   let problem = '';
   let isForbidden = false;
-  const tookMs = await until(io, ADMIN_PATIENCE_MS, 500, async () => {
+  const tookMs = await until(io, ADMIN_TIMEOUT_MS, 500, async () => {
     try {
       await client.request(binding);
     } catch (error) {
@@ -367,7 +367,7 @@ async function uploadCerts(run: InitRun): Promise<void> {
   }
   const client = await adminClient(run);
   run.certificateKey ||= newCertificateKey(io);
-  await uploadCertificates(io, client, run.certificateKey).catch(because('error uploading certs'));
+  await uploadCertificates(io, client, run.certificateKey).catch(wrapError('error uploading certs'));
   if (!run.hidesCertificateKey) io.stdout(`[upload-certs] Using certificate key:\n${run.certificateKey}\n`);
 }
 

@@ -6,7 +6,7 @@ import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { keySource, pkiOf } from './node-files.ts';
-import { clusterFrom, documentOf, parseDocuments, readFile, refuseAbsent } from './options.ts';
+import { clusterFrom, documentOf, parseDocuments, readFile, refuseUnsimulated } from './options.ts';
 
 const FLAGS = "client-name='' org=[] config='' token='' validity-period=8760h0m0s v v=0";
 
@@ -16,7 +16,7 @@ export async function kubeconfigCommand(words: readonly string[], io: CommandIo)
   const [command] = flags.args;
   if (command === undefined) throw new KubectlError('\nerror: subcommand is required');
   if (command !== 'user') throw new KubectlError(`unknown command "${command}" for "kubeadm kubeconfig"`);
-  refuseAbsent(flags, ['token'], 'kubeadm kubeconfig user');
+  refuseUnsimulated(flags, ['token'], 'kubeadm kubeconfig user');
   const name = flags.text('client-name');
   if (name === '') throw new KubectlError('required flag(s) "client-name" not set');
   const pki = pkiOf(io);

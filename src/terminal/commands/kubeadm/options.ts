@@ -3,7 +3,6 @@
  * @source cmd/kubeadm/app/cmd/init.go, app/apis/kubeadm/validation/validation.go, app/util/config/initconfiguration.go
  */
 
-import { load, loadAll } from 'js-yaml';
 import type {
   ClusterConfiguration,
   ControlPlaneNode,
@@ -21,6 +20,7 @@ import { at, has, objects, record, text, texts } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { badGoDuration, parseGoDuration } from '../../../lib/time/time.ts';
+import { loadYaml, loadYamlDocuments } from '../../../lib/yaml/load.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { versionOf } from './installed.ts';
@@ -52,24 +52,24 @@ export const INIT_FLAGS =
   "image-repository='registry.k8s.io' kubernetes-version='stable-1' node-name='' patches='' pod-network-cidr='' service-cidr='10.96.0.0/12' " +
   "service-dns-domain='cluster.local' skip-certificate-key-print=false skip-phases=[] skip-token-print=false token='' token-ttl=24h0m0s " +
   'upload-certs=false v v=0';
-const ABSENT_FLAGS = ['cert-dir', 'feature-gates'];
+const UNSIMULATED_FLAGS = ['cert-dir', 'feature-gates'];
 /** Flags that can be combined with --config. */
 const WITH_CONFIG =
   /^(config|ignore-preflight-errors|dry-run|kubeconfig|node-name|kubeconfig-dir|upload-certs|print-manifest|v|skip-.*)$/;
 export const CONTROL_PLANE_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 
-export function refuseAbsent(flags: Flags, names: readonly string[], command: string): void {
+export function refuseUnsimulated(flags: Flags, names: readonly string[], command: string): void {
   const absent = names.find((name) => flags.changed(name));
-  if (absent !== undefined) throw absentError(`${command} --${absent}`);
+  if (absent !== undefined) throw notSimulatedError(`${command} --${absent}`);
 }
 
-export function absentError(what: string): RawExit {
+export function notSimulatedError(what: string): RawExit {
   return new RawExit(`not simulated: ${what}\n`, 64);
 }
 
 /** @throws KubectlError with kubeadm's message */
 export async function readInitOptions(flags: Flags, io: CommandIo): Promise<InitOptions> {
-  refuseAbsent(flags, ABSENT_FLAGS, 'kubeadm init');
+  refuseUnsimulated(flags, UNSIMULATED_FLAGS, 'kubeadm init');
   const path = flags.text('config');
   const documents = path === '' ? [] : await readDocuments(path, flags, io);
   const init = documentOf(documents, 'InitConfiguration');
@@ -77,7 +77,7 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
   const [token = {}] = objects(init, 'bootstrapTokens');
   const ignored = [...flags.list('ignore-preflight-errors'), ...texts(registration, 'ignorePreflightErrors')];
   const given = documentOf(documents, 'ClusterConfiguration');
-  refuseAbsentFields(given);
+  refuseUnsimulatedFields(given);
   const cluster = path === '' ? clusterFromFlags(flags, io) : clusterFrom(given, io);
   const skipped = flags.changed('skip-phases') ? flags.list('skip-phases') : texts(init, 'skipPhases');
   // An add-on that is left out is stored as disabled, so that upgrades leave it out too.
@@ -118,9 +118,10 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
 }
 
 /** Settings that would change the cluster, but are not simulated. */
-function refuseAbsentFields(cluster: JsonObject): void {
-  if (![PKI, ''].includes(text(cluster, 'certificatesDir'))) throw absentError('kubeadm with another certificatesDir');
-  if (Object.keys(record(cluster, 'featureGates')).length > 0) throw absentError("kubeadm's own featureGates");
+function refuseUnsimulatedFields(cluster: JsonObject): void {
+  if (![PKI, ''].includes(text(cluster, 'certificatesDir')))
+    throw notSimulatedError('kubeadm with another certificatesDir');
+  if (Object.keys(record(cluster, 'featureGates')).length > 0) throw notSimulatedError("kubeadm's own featureGates");
 }
 
 function clusterFromFlags(flags: Flags, io: CommandIo): ClusterConfiguration {
@@ -142,7 +143,7 @@ export function clusterFrom(document: JsonObject, io: CommandIo): ClusterConfigu
   const component = (name: string) => argsOf(record(document, name)['extraArgs']);
   const dataDir = text(document, 'etcd', 'local', 'dataDir');
   const etcd = argsOf(record(document, 'etcd', 'local')['extraArgs']);
-  if (has(document, 'etcd', 'external')) throw absentError('kubeadm with an external etcd');
+  if (has(document, 'etcd', 'external')) throw notSimulatedError('kubeadm with an external etcd');
   const all = {
     'kube-apiserver': component('apiServer'),
     'kube-controller-manager': component('controllerManager'),
@@ -251,14 +252,9 @@ const KUBEADM_VERSIONS = ['kubeadm.k8s.io/v1beta3', 'kubeadm.k8s.io/v1beta4'];
 
 /** The documents of a configuration file. @throws KubectlError if it is not YAML, or a version is unknown */
 export function parseDocuments(content: string): JsonObject[] {
-  let documents: unknown[];
-  try {
-    documents = loadAll(content, { maxDepth: 30 });
-  } catch (error) {
-    const reason = error instanceof Error ? error.message.split('\n')[0] : String(error);
-    throw new KubectlError(`error converting YAML to JSON: yaml: ${reason}`);
-  }
-  const found = documents.filter(isRecord);
+  const documents = loadYamlDocuments(content, { maxDepth: 30 });
+  if (!documents.ok) throw new KubectlError(`error converting YAML to JSON: yaml: ${documents.summary}`);
+  const found = documents.value.filter(isRecord);
   for (const document of found) {
     const [apiVersion, kind] = [text(document, 'apiVersion'), text(document, 'kind')];
     if (kind === '' || apiVersion === '')
@@ -315,8 +311,9 @@ export function documentOf(documents: readonly JsonObject[], kind: string): Json
 }
 
 export function parseDocument(content: string): JsonObject {
-  const document = load(content, { maxDepth: 30 });
-  return isRecord(document) ? document : {};
+  const document = loadYaml(content, { maxDepth: 30 });
+  if (!document.ok) throw new KubectlError(document.message);
+  return isRecord(document.value) ? document.value : {};
 }
 
 /** The newest version that this kubeadm can install, which it learns from the Internet. */
@@ -370,7 +367,7 @@ function problemsOf({ cluster, token }: InitOptions): FieldError[] {
     }
     if (known.length > 2 || (known.length === 2 && known[0]?.family === known[1]?.family))
       errors.push(invalid(name, list, ONE_OR_TWO_FAMILIES));
-    else if (known[0]?.family === 6) throw absentError('a cluster whose first address family is IPv6');
+    else if (known[0]?.family === 6) throw notSimulatedError('a cluster whose first address family is IPv6');
     for (const subnet of known) {
       const size = sizeOf(subnet);
       const detail = `subnet with ${size} address(es) is too small, the minimum is ${least}`;

@@ -3,12 +3,12 @@
  * @source cmd/kubeadm/app/util/patches/patches.go
  */
 
-import { loadAll } from 'js-yaml';
 import { applyPatch, type PatchType } from '../../../k8s/api/patch/patch.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { filesBelow } from '../../../kernel/files/disk-files.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
+import { loadYamlDocuments } from '../../../lib/yaml/load.ts';
 import { yamlOf } from '../../../lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
@@ -97,9 +97,6 @@ function readPatches(io: CommandIo, directory: string, exists: boolean): Patch[]
 
 /** @returns undefined if the text is not YAML */
 function documentsOf(content: string): unknown[] | undefined {
-  try {
-    return loadAll(content, { maxDepth: 30 }).filter((document) => document !== null && document !== undefined);
-  } catch {
-    return undefined;
-  }
+  const documents = loadYamlDocuments(content, { maxDepth: 30 });
+  return documents.ok ? documents.value.filter((document) => document !== null && document !== undefined) : undefined;
 }

@@ -12,8 +12,8 @@ import { machineOf } from '../../machine-state.ts';
 import { type ClusterClient, clientOf, readConfigMap } from './cluster-client.ts';
 import { dryRunClient } from './dry-run.ts';
 import { etcdOf, removeMember } from './etcd.ts';
-import { clusterFrom, parseDocument, refuseAbsent } from './options.ts';
-import { because, type Phase, runPhases, splitPhase } from './workflow.ts';
+import { clusterFrom, parseDocument, refuseUnsimulated } from './options.ts';
+import { type Phase, runPhases, splitPhase, wrapError } from './workflow.ts';
 
 export const RESET_FLAGS =
   "f force=false cert-dir='/etc/kubernetes/pki' cri-socket='' kubeconfig='/etc/kubernetes/admin.conf' config='' cleanup-tmp-dir=false " +
@@ -51,7 +51,7 @@ export const RESET_PHASES: readonly Phase<ResetRun>[] = [
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function resetCommand(words: readonly string[], io: CommandIo): Promise<number> {
   const flags = parseFlags(parseSpecs(RESET_FLAGS), words);
-  refuseAbsent(flags, ['config'], 'kubeadm reset');
+  refuseUnsimulated(flags, ['config'], 'kubeadm reset');
   const { only, rest } = splitPhase(RESET_PHASES, flags.args, 'kubeadm reset');
   if (rest.length > 0) throw new KubectlError(`unknown command "${rest[0]}" for "kubeadm reset"`);
   const isDryRun = flags.is('dry-run');
@@ -76,7 +76,7 @@ async function readCluster(io: CommandIo, kubeconfig: string, isDryRun: boolean)
   try {
     const real = await clientOf(io, kubeconfig);
     const client = isDryRun ? dryRunClient(io, real) : real;
-    const data = await readConfigMap(io, client, 'kubeadm-config').catch(because('failed to get config map'));
+    const data = await readConfigMap(io, client, 'kubeadm-config').catch(wrapError('failed to get config map'));
     return { client, configuration: clusterFrom(parseDocument(text(data, 'ClusterConfiguration')), io) };
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;

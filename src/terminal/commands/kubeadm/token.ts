@@ -21,7 +21,7 @@ import { formatTime, parseTime, shortHumanDuration } from '../../../lib/time/tim
 import { type CommandIo, notSimulated } from '../../command.ts';
 import { perform } from '../../perform.ts';
 import { contextOf } from '../kubectl.ts';
-import { because } from './workflow.ts';
+import { wrapError } from './workflow.ts';
 
 const COMMON = "kubeconfig='' dry-run=false rootfs='' v v=0 request-timeout='10s' ";
 export const TOKEN_FLAGS: Readonly<Record<string, string>> = {
@@ -40,7 +40,7 @@ const ID_PATTERN = String.raw`"\\A([a-z0-9]{6})\\z"`;
 const KNOWN_USAGES = ['signing', 'authentication'];
 const DEFAULT_GROUP = 'system:bootstrappers:kubeadm:default-node-token';
 const RETRY_MS = 500;
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 interface Token {
   readonly id: string;
@@ -76,7 +76,7 @@ export async function tokenCommand(words: readonly string[], io: CommandIo): Pro
 
 async function create(flags: Flags, io: CommandIo): Promise<void> {
   const [given] = flags.args;
-  if (given !== undefined && !TOKEN.test(given)) throw new KubectlError(notOfTheForm(given));
+  if (given !== undefined && !TOKEN.test(given)) throw new KubectlError(malformedToken(given));
   const session = await open(flags, io);
   const value = given ?? (await newToken(io));
   const [id = '', secret = ''] = value.split('.');
@@ -126,13 +126,13 @@ function problemsOf({ usages, groups }: Token): FieldError[] {
 /** Retries for a minute after any error, because kubeadm expects an API server that is still starting. */
 async function store(token: Token, session: Session): Promise<void> {
   const name = `bootstrap-token-${token.id}`;
-  const known = await perform(session.raw(asked('GET', `/${name}`))).catch(() => undefined);
+  const known = await perform(session.raw(secretRequest('GET', `/${name}`))).catch(() => undefined);
   if (known?.status === 200) throw new KubectlError(`a token with id "${token.id}" already exists`);
   const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name }, type: TYPE, data: dataOf(token) };
-  const end = session.connection.now() + PATIENCE_MS;
+  const end = session.connection.now() + TIMEOUT_MS;
   for (;;) {
     try {
-      await perform(session.request({ ...asked('POST'), body }));
+      await perform(session.request({ ...secretRequest('POST'), body }));
       return;
     } catch (error) {
       if (!(error instanceof KubectlError)) throw error;
@@ -189,8 +189,8 @@ async function remove(flags: Flags, io: CommandIo): Promise<void> {
   for (const word of flags.args) {
     const id = /^[a-z0-9]{6}$/.test(word) ? word : TOKEN.exec(word)?.[1];
     if (id === undefined) throw new KubectlError(`given token didn't match pattern ${TOKEN_PATTERN} or ${ID_PATTERN}`);
-    await perform(session.request(asked('DELETE', `/bootstrap-token-${id}`))).catch(
-      because(`failed to delete bootstrap token "${id}"`),
+    await perform(session.request(secretRequest('DELETE', `/bootstrap-token-${id}`))).catch(
+      wrapError(`failed to delete bootstrap token "${id}"`),
     );
     io.stdout(`bootstrap token "${id}" deleted\n`);
   }
@@ -198,8 +198,8 @@ async function remove(flags: Flags, io: CommandIo): Promise<void> {
 
 async function list(session: Session, io: CommandIo): Promise<void> {
   const print = session.flags.text('output') === 'text' ? textPrinter() : await perform(outputPrinter(session));
-  const secrets = await perform(session.object(asked('GET', '', { fieldSelector: `type=${TYPE}` }))).catch(
-    because('failed to list bootstrap tokens'),
+  const secrets = await perform(session.object(secretRequest('GET', '', { fieldSelector: `type=${TYPE}` }))).catch(
+    wrapError('failed to list bootstrap tokens'),
   );
   for (const secret of objects(secrets, 'items')) {
     const token = readToken(secret);
@@ -240,7 +240,7 @@ function readToken(secret: JsonObject): JsonObject | string {
     return `bootstrap token name is not of the form 'bootstrap-token-(token-id)'. Actual: ${goQuote(name)}. Expected: "bootstrap-token-${id}"`;
   const token = `${id}.${read('token-secret')}`;
   if (read('token-secret') === '') return `bootstrap Token Secret has no token-secret data: ${name}`;
-  if (!TOKEN.test(token)) return `bootstrap Token Secret is invalid and couldn't be parsed: ${notOfTheForm(token)}`;
+  if (!TOKEN.test(token)) return `bootstrap Token Secret is invalid and couldn't be parsed: ${malformedToken(token)}`;
   const usages = sortedEntries(record(secret, 'data'))
     .map(([key]) => /^usage-bootstrap-(.*)/.exec(key)?.[1])
     .filter((usage) => usage !== undefined && read(`usage-bootstrap-${usage}`) === 'true');
@@ -256,11 +256,11 @@ function readToken(secret: JsonObject): JsonObject | string {
   };
 }
 
-function notOfTheForm(token: string): string {
+function malformedToken(token: string): string {
   return `the bootstrap token ${goQuote(token)} was not of the form ${TOKEN_PATTERN}`;
 }
 
-function asked(method: 'GET' | 'POST' | 'DELETE', below = '', query: Readonly<Record<string, string>> = {}) {
+function secretRequest(method: 'GET' | 'POST' | 'DELETE', below = '', query: Readonly<Record<string, string>> = {}) {
   return {
     method,
     path: `/api/v1/namespaces/kube-system/secrets${below}`,
@@ -284,7 +284,7 @@ async function open(flags: Flags, io: CommandIo): Promise<Session> {
   const spec = flags.find('kubeconfig');
   if (spec !== undefined) flags.set(spec, path);
   return perform(Session.open(context, flags, 'kubeadm')).catch(
-    because('failed to create API client configuration from kubeconfig'),
+    wrapError('failed to create API client configuration from kubeconfig'),
   );
 }
 

@@ -9,7 +9,7 @@ import type { CommandIo } from '../../command.ts';
 import type { ClusterClient } from './cluster-client.ts';
 import { until } from './until.ts';
 
-const PATIENCE_MS = 240_000;
+const TIMEOUT_MS = 240_000;
 const RETRY_MS = 500;
 export const KUBELET_HELP = `
 Unfortunately, an error has occurred, likely caused by:
@@ -36,7 +36,7 @@ export async function waitForKubelet(io: CommandIo): Promise<void> {
   const url = 'http://127.0.0.1:10248/healthz';
   io.stdout(`[kubelet-check] Waiting for a healthy kubelet at ${url}. This can take up to 4m0s\n`);
   const fromUs = io.gateway.world.now;
-  const tookMs = await until(io, PATIENCE_MS, RETRY_MS, async () => (await io.run(`curl -sf ${url}`)).exitCode === 0);
+  const tookMs = await until(io, TIMEOUT_MS, RETRY_MS, async () => (await io.run(`curl -sf ${url}`)).exitCode === 0);
   if (tookMs === undefined) {
     io.stdout(`[kubelet-check] The kubelet is not healthy after 4m0s\n${KUBELET_HELP}`);
     throw new KubectlError(
@@ -63,7 +63,7 @@ export async function waitForControlPlane(io: CommandIo, address: string, client
   io.stdout('[control-plane-check] Waiting for healthy control plane components. This can take up to 4m0s\n');
   for (const [name, { url }] of waiting) io.stdout(`[control-plane-check] Checking ${name} at ${url}\n`);
   const fromUs = io.gateway.world.now;
-  const tookMs = await until(io, PATIENCE_MS, RETRY_MS, async () => {
+  const tookMs = await until(io, TIMEOUT_MS, RETRY_MS, async () => {
     for (const [name, { url, isHealthy }] of waiting) {
       if (!(await isHealthy(url))) continue;
       waiting.delete(name);

@@ -85,7 +85,7 @@ function inPhase(name: string): (error: unknown) => never {
 }
 
 /** Adds what failed to an error. */
-export function because(what: string): (error: unknown) => never {
+export function wrapError(what: string): (error: unknown) => never {
   return (error) => {
     throw error instanceof KubectlError && !(error instanceof RawExit)
       ? new KubectlError(`${what}: ${error.message}`)

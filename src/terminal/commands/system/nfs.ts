@@ -1,6 +1,6 @@
 /** `exportfs`: the directories that a machine shares by NFS. */
 import { EXPORTS, type Export, parseExports } from '../../../addons/nfs-server/exports.ts';
-import type { NfsServer } from '../../../addons/nfs-server/nfs-server.machine.ts';
+import { memoryOf } from '../../../cluster/observe/processes.ts';
 import { unitStatus } from '../../../linux/systemd/systemd-units.ts';
 import { type CommandIo, notSimulated, type ShellCommand } from '../../command.ts';
 import { machineOf, processesOf } from '../../machine-state.ts';
@@ -25,7 +25,7 @@ const exportfs: ShellCommand = {
 /** What the running server exports, which may differ from the file. */
 function exportsOf(io: CommandIo): readonly Export[] {
   const server = processesOf(io).find(({ program }) => program === 'rpc.nfsd');
-  return (server?.memory as NfsServer | undefined)?.exports ?? [];
+  return memoryOf(server, 'rpc.nfsd')?.exports ?? [];
 }
 
 async function reload(io: CommandIo): Promise<void> {

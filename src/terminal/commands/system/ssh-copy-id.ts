@@ -4,7 +4,7 @@ import { resolvePath } from '../../../lib/paths.ts';
 import { quote } from '../../bash-text.ts';
 import { fail, notSimulated, type ShellCommand } from '../../command.ts';
 
-const USUAL_KEYS = ['ed25519', 'ecdsa', 'rsa'].map((type) => `/root/.ssh/id_${type}.pub`);
+const DEFAULT_KEYS = ['ed25519', 'ecdsa', 'rsa'].map((type) => `/root/.ssh/id_${type}.pub`);
 
 export const sshCopyId: ShellCommand = {
   name: 'ssh-copy-id',
@@ -12,7 +12,7 @@ export const sshCopyId: ShellCommand = {
     const [identity, target, ...others] = args[0] === '-i' ? args.slice(1) : [undefined, ...args];
     if (target === undefined) return fail(io, 'Usage: ssh-copy-id [-i identity_file] [user@]hostname');
     if (target.startsWith('-') || others.length > 0) return notSimulated(io, 'options of ssh-copy-id other than -i');
-    const paths = identity === undefined ? USUAL_KEYS : [resolvePath(io.cwd, identity.replace(/(\.pub)?$/, '.pub'))];
+    const paths = identity === undefined ? DEFAULT_KEYS : [resolvePath(io.cwd, identity.replace(/(\.pub)?$/, '.pub'))];
     for (const path of paths) {
       if (!(await io.fs.exists(path))) continue;
       const append = quote('mkdir -p .ssh; cat >> .ssh/authorized_keys');

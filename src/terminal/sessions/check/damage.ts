@@ -1,6 +1,6 @@
 /** Finds what is damaged in a saved session: a wrong shape, a value beyond its limits, or parts that contradict each other. */
 import type { ClusterImage, Session } from '../../../cluster/world.ts';
-import { between, count, fields, listOf, oneOf, optional, printable, text, wrongPlace } from '../json-shape.ts';
+import { between, count, fields, invalidPath, listOf, oneOf, optional, printable, text } from '../json-shape.ts';
 import { image, time } from './image.ts';
 import { loggedInput } from './inputs.ts';
 import { lesson } from './lesson.ts';
@@ -45,7 +45,7 @@ export function damageIn(saved: object): Damage | undefined {
   const isFirst = 'version' in saved && saved.version === 1;
   const hasImages = !isFirst && !('base' in saved);
   const place =
-    wrongPlace(history, saved) ?? (isFirst ? undefined : wrongPlace(hasImages ? images : differences, saved));
+    invalidPath(history, saved) ?? (isFirst ? undefined : invalidPath(hasImages ? images : differences, saved));
   if (place !== undefined) return { place };
   const session = saved as Session;
   return (
@@ -86,6 +86,6 @@ function damageInImages({ spec: { controlPlanes, workers }, at, origin, image: l
 }
 
 function damageInLesson(session: Session): Damage | undefined {
-  const place = wrongPlace(fields({ lesson: optional(lesson) }), session);
+  const place = invalidPath(fields({ lesson: optional(lesson) }), session);
   return place === undefined ? undefined : { place };
 }

@@ -17,10 +17,9 @@ import type {
 } from '../../../cluster/save/cluster-image.ts';
 import type { ContainerConfig, SandboxConfig } from '../../../k8s/api/protocols/cri.ts';
 import {
+  and,
   between,
-  both,
   count,
-  either,
   fields,
   flag,
   listOf,
@@ -28,6 +27,7 @@ import {
   number,
   oneOf,
   optional,
+  or,
   type Shape,
   text,
   textMap,
@@ -43,7 +43,7 @@ export const time = between(0, Number.MAX_SAFE_INTEGER);
 export const date = between(0, 253_402_300_799_999);
 const mark = optional(oneOf(true));
 /** JSON has null for a time that is not a number. */
-const fileTime = either(oneOf(null), number);
+const fileTime = or(oneOf(null), number);
 
 const node = fields<NodeImage>({
   kind: oneOf('file', 'directory', 'link', 'fifo', 'removed'),
@@ -144,7 +144,7 @@ const network = fields<NetworkImage>({
 });
 
 const key = fields<KeyImage>({
-  value: either(text, fields({ metadata: optional(fields({ name: optional(text), namespace: optional(text) })) })),
+  value: or(text, fields({ metadata: optional(fields({ name: optional(text), namespace: optional(text) })) })),
   created: count,
   changed: count,
   version: count,
@@ -201,7 +201,7 @@ const host = fields<HostImage>({
   fsyncUs: time,
   isDiskFull: mark,
   smallDisks: optional(mapOf(number)),
-  files: mapOf(either(text, tuple(text, fileTime, optional(number)))),
+  files: mapOf(or(text, tuple(text, fileTime, optional(number)))),
   nodes: optional(mapOf(node)),
   logs: mapOf(texts),
   units: mapOf(unit),
@@ -210,7 +210,7 @@ const host = fields<HostImage>({
   stalled: optional(texts),
   runtime: optional(runtime),
   network: optional(network),
-  etcd: optional(mapOf(both(etcd, indexesFit))),
+  etcd: optional(mapOf(and(etcd, indexesFit))),
   undoneEdits: optional(fields({})),
   mounts: optional(mapOf(fields({ host: text, path: text, device: text, type: text }))),
   tmpfs: optional(texts),

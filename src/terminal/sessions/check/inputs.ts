@@ -1,22 +1,10 @@
 /** The shape of the logged inputs of a saved session. */
 import type { FaultField } from '../../../cluster/faults/define.ts';
 import { FAULTS, type Input, type LoggedInput } from '../../../cluster/world.ts';
-import {
-  count,
-  either,
-  fields,
-  flag,
-  number,
-  oneOf,
-  optional,
-  type Shape,
-  text,
-  texts,
-  variants,
-} from '../json-shape.ts';
+import { count, fields, flag, number, oneOf, optional, or, type Shape, text, texts, variants } from '../json-shape.ts';
 
 /** Users type these numbers, and JSON has null for those that are not finite. */
-const typedNumber = either(oneOf(null), number);
+const typedNumber = or(oneOf(null), number);
 
 const FAULT_FIELDS: Partial<Record<FaultField['kind'], Shape>> = {
   hosts: texts,
@@ -86,7 +74,7 @@ const refusedInput = fields<LoggedInput>({
   input: fields({ type: oneOf(...Object.keys(INPUTS)) }),
 });
 
-export const loggedInput = either(
+export const loggedInput = or(
   refusedInput,
   fields<LoggedInput>({ step: count, at: number, input: variants('type', INPUTS), refused: oneOf(undefined) }),
 );

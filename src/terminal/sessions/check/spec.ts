@@ -6,22 +6,22 @@ import { parseQuantity } from '../../../k8s/api/quantity.ts';
 import {
   between,
   count,
-  either,
   fields,
   flag,
-  holds,
   listOf,
   mapOf,
   number,
   oneOf,
   optional,
+  or,
+  satisfying,
   text,
   textMap,
   texts,
 } from '../json-shape.ts';
 import { date } from './image.ts';
 
-const quantity = holds((value) => typeof value === 'string' && !value.startsWith('-') && parseQuantity(value).ok);
+const quantity = satisfying((value) => typeof value === 'string' && !value.startsWith('-') && parseQuantity(value).ok);
 const pods = between(1, 1_000, Number.isInteger);
 const capacity = fields({ cpu: quantity, memory: quantity, disk: quantity, pods });
 const someQuantity = optional(quantity);
@@ -43,7 +43,7 @@ const copy = fields<ClusterCopy>({
   ),
   store: mapOf(fields({ metadata: fields({ name: optional(text) }) })),
   notice: text,
-  standIns: mapOf(fields({ ports: holds(Array.isArray), exitCode: optional(number) })),
+  standIns: mapOf(fields({ ports: satisfying(Array.isArray), exitCode: optional(number) })),
   claims: texts,
   hostPaths: texts,
 });
@@ -65,7 +65,7 @@ export const spec = fields<ClusterSpec>({
   domain: text,
   latencies: fields({ networkUs: number, jitterUs: number, fsyncUs: number, registryMegabytesPerSecond: number }),
   flags: mapOf(textMap),
-  addons: fields({ coredns: either(oneOf(false), fields({ replicas: count })), kubeProxy: flag }),
+  addons: fields({ coredns: or(oneOf(false), fields({ replicas: count })), kubeProxy: flag }),
   startMs: optional(date),
   cloud: optional(
     fields({ groups: listOf(fields({ name: text, minimum: count, maximum: count, capacity })), dnsZone: text }),

@@ -2,11 +2,11 @@
 
 import { has, objects, record, text, texts } from '../../../../lib/fields.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
-import { absentError, argsOf } from '../options.ts';
+import { argsOf, notSimulatedError } from '../options.ts';
 
 /** @returns the arguments of `kubeadm join` that stand for the file */
 export function joinArguments(document: JsonObject): string[] {
-  if (has(document, 'discovery', 'file')) throw absentError('kubeadm join with discovery.file');
+  if (has(document, 'discovery', 'file')) throw notSimulatedError('kubeadm join with discovery.file');
   const discovery = record(document, 'discovery', 'bootstrapToken');
   const registration = record(document, 'nodeRegistration');
   const controlPlane = record(document, 'controlPlane');

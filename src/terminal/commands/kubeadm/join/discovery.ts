@@ -16,7 +16,7 @@ import type { CommandIo } from '../../../command.ts';
 import { clientTo, readConfigMap } from '../cluster-client.ts';
 
 const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 const RETRY_MS = 5_000;
 
 export interface DiscoveredCluster {
@@ -60,7 +60,7 @@ export async function discover(
 ): Promise<DiscoveredCluster> {
   const [id = '', secret = ''] = token.split('.');
   const signature = `jws-kubeconfig-${id}`;
-  const untilMs = io.gateway.now(io.host) + PATIENCE_MS;
+  const untilMs = io.gateway.now(io.host) + TIMEOUT_MS;
   for (;;) {
     const target = { server: `https://${endpoint}`, insecureSkipTlsVerify: true };
     let problem = `could not find a JWS signature in the cluster-info ConfigMap for token ID ${goQuote(id)}`;

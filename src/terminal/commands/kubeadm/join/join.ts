@@ -41,14 +41,14 @@ import {
   documentOf,
   parseDocument,
   readDocuments,
-  refuseAbsent,
+  refuseUnsimulated,
 } from '../options.ts';
 import { type Patcher, patcherOf } from '../patches.ts';
 import { checkForControlPlane, checkForJoin, report } from '../preflight.ts';
 import { until } from '../until.ts';
 import { downloadCertificates } from '../uploaded-certificates.ts';
 import { KUBELET_HELP, waitForControlPlane, waitForKubelet } from '../wait.ts';
-import { because, type Phase, runPhases, splitPhase } from '../workflow.ts';
+import { type Phase, runPhases, splitPhase, wrapError } from '../workflow.ts';
 import { joinArguments, kubeletArguments } from './configuration.ts';
 import { type DiscoveredCluster, discover, discoveryProblems } from './discovery.ts';
 
@@ -57,13 +57,13 @@ export const JOIN_FLAGS =
   "discovery-token-unsafe-skip-ca-verification=false discovery-file='' node-name='' cri-socket='' config='' " +
   "ignore-preflight-errors=[] skip-phases=[] control-plane=false certificate-key='' apiserver-advertise-address='' " +
   "apiserver-bind-port=6443 patches='' dry-run=false v v=0";
-const ABSENT = ['discovery-file', 'dry-run'];
+const UNSIMULATED_FLAGS = ['discovery-file', 'dry-run'];
 const DIRECTORY = '/etc/kubernetes';
 const KUBELET_CONF = `${DIRECTORY}/kubelet.conf`;
 const BOOTSTRAP_CONF = `${DIRECTORY}/bootstrap-kubelet.conf`;
 const ADMIN = `${DIRECTORY}/admin.conf`;
 const CA = `${PKI}/ca.crt`;
-const BOOTSTRAP_PATIENCE_MS = 300_000;
+const BOOTSTRAP_TIMEOUT_MS = 300_000;
 
 /** One run of `kubeadm join`. */
 interface JoinRun {
@@ -80,10 +80,10 @@ interface JoinRun {
   readonly patch: Patcher;
   readonly ignored: readonly string[];
   /** Known after the phase `preflight`. */
-  found: Found | undefined;
+  found: JoinTarget | undefined;
 }
 
-interface Found extends DiscoveredCluster {
+interface JoinTarget extends DiscoveredCluster {
   /** Identified by the bootstrap token. */
   readonly client: ClusterClient;
   readonly cluster: ClusterConfiguration;
@@ -102,7 +102,7 @@ export const JOIN_PHASES: readonly Phase<JoinRun>[] = [
         about: 'Download certificates shared among control-plane nodes from the kubeadm-certs Secret',
         run: ifControlPlane(async ({ io, flags }, { client }) => {
           const key = flags.text('certificate-key');
-          if (key !== '') await downloadCertificates(io, client, key).catch(because('error downloading certs'));
+          if (key !== '') await downloadCertificates(io, client, key).catch(wrapError('error downloading certs'));
         }),
       },
       {
@@ -164,7 +164,7 @@ export async function joinCommand(words: readonly string[], io: CommandIo): Prom
   const path = given.text('config');
   const document = path === '' ? {} : documentOf(await readDocuments(path, given, io), 'JoinConfiguration');
   const flags = path === '' ? given : parseFlags(parseSpecs(JOIN_FLAGS), [...words, ...joinArguments(document)]);
-  refuseAbsent(flags, ABSENT, 'kubeadm join');
+  refuseUnsimulated(flags, UNSIMULATED_FLAGS, 'kubeadm join');
   const { only, rest } = splitPhase(JOIN_PHASES, flags.args, 'kubeadm join');
   const [endpoint] = rest;
   const token = flags.text('discovery-token') || flags.text('token');
@@ -194,24 +194,24 @@ export async function joinCommand(words: readonly string[], io: CommandIo): Prom
   return 0;
 }
 
-function ifControlPlane(work: (run: JoinRun, found: Found) => Promise<void>): (run: JoinRun) => Promise<void> {
+function ifControlPlane(work: (run: JoinRun, found: JoinTarget) => Promise<void>): (run: JoinRun) => Promise<void> {
   return async (run) => {
     if (run.isControlPlane) await work(run, await find(run));
   };
 }
 
 /** Finds the cluster and reads its configuration, once. */
-async function find(run: JoinRun): Promise<Found> {
+async function find(run: JoinRun): Promise<JoinTarget> {
   if (run.found !== undefined) return run.found;
   const { io, flags, endpoint, token, ownToken } = run;
   const cluster = await discover(flags, io, endpoint, token).catch(
-    because("couldn't validate the identity of the API Server"),
+    wrapError("couldn't validate the identity of the API Server"),
   );
   const client = clientTo(io, { server: cluster.server, certificateAuthority: cluster.ca, token: ownToken });
   io.stdout(
     `[preflight] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...\n[preflight] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.\n`,
   );
-  const read = (name: string) => readConfigMap(io, client, name).catch(because('failed to get config map'));
+  const read = (name: string) => readConfigMap(io, client, name).catch(wrapError('failed to get config map'));
   const configuration = text(await read('kubeadm-config'), 'ClusterConfiguration');
   const kubelet = text(await read('kubelet-config'), 'kubelet');
   run.found = { ...cluster, client, cluster: clusterFrom(parseDocument(configuration), io), kubelet };
@@ -266,7 +266,7 @@ Please ensure that:
 `;
 }
 
-async function makeCertificates({ io, node }: JoinRun, { cluster }: Found): Promise<void> {
+async function makeCertificates({ io, node }: JoinRun, { cluster }: JoinTarget): Promise<void> {
   const keys = keySource(io, cluster);
   io.stdout(`[certs] Using certificateDir folder "${PKI}"\n`);
   const phases = certificatePhases();
@@ -278,7 +278,7 @@ async function makeCertificates({ io, node }: JoinRun, { cluster }: Found): Prom
   phases.find(isAccount)?.make(io, keys, cluster, node, PKI);
 }
 
-async function makeKubeconfigs({ io, node }: JoinRun, { cluster }: Found): Promise<void> {
+async function makeKubeconfigs({ io, node }: JoinRun, { cluster }: JoinTarget): Promise<void> {
   io.stdout(`[kubeconfig] Generating kubeconfig files\n[kubeconfig] Using kubeconfig folder "${DIRECTORY}"\n`);
   const contents = controlPlaneKubeconfigs(
     keySource(io, cluster),
@@ -293,7 +293,7 @@ async function makeKubeconfigs({ io, node }: JoinRun, { cluster }: Found): Promi
   }
 }
 
-async function makeManifests({ io, node, patch }: JoinRun, { cluster }: Found): Promise<void> {
+async function makeManifests({ io, node, patch }: JoinRun, { cluster }: JoinTarget): Promise<void> {
   io.stdout(`[control-plane] Using manifest folder "${MANIFESTS}"\n`);
   const manifests = staticPodManifests(cluster, node);
   for (const name of CONTROL_PLANE) {
@@ -313,7 +313,7 @@ async function startKubelet(run: JoinRun): Promise<void> {
     .request({ method: 'GET', path: `/api/v1/nodes/${node.name}` })
     .catch((error: unknown) => {
       if (error instanceof StatusError && error.isNotFound) return undefined;
-      return because(`cannot get Node ${goQuote(node.name)}`)(error);
+      return wrapError(`cannot get Node ${goQuote(node.name)}`)(error);
     });
   if (objects(existing, 'status', 'conditions').some(({ type, status }) => type === 'Ready' && status === 'True'))
     throw new KubectlError(
@@ -347,7 +347,7 @@ users:
 `;
 }
 
-async function joinEtcd({ io, node, patch }: JoinRun, { cluster }: Found): Promise<void> {
+async function joinEtcd({ io, node, patch }: JoinRun, { cluster }: JoinTarget): Promise<void> {
   const etcd = await etcdOf(io, await clientOf(io, ADMIN));
   const members = await addLearner(io, etcd, node.name, node.ip);
   io.stdout(
@@ -367,7 +367,7 @@ async function joinEtcd({ io, node, patch }: JoinRun, { cluster }: Found): Promi
 async function waitForBootstrap({ io }: JoinRun): Promise<void> {
   await waitForKubelet(io);
   io.stdout('[kubelet-start] Waiting for the kubelet to perform the TLS Bootstrap\n');
-  const joined = await until(io, BOOTSTRAP_PATIENCE_MS, 1_000, async () => {
+  const joined = await until(io, BOOTSTRAP_TIMEOUT_MS, 1_000, async () => {
     const { files } = machineOf(io);
     const kubeconfig = files.get(KUBELET_CONF)?.content;
     const path = /client-certificate: (\S+)/.exec(kubeconfig ?? '')?.[1];

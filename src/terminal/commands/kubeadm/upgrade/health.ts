@@ -12,7 +12,7 @@ import type { Check } from '../preflight.ts';
 import { until } from '../until.ts';
 
 const JOBS = '/apis/batch/v1/namespaces/kube-system/jobs';
-const PATIENCE_MS = 60_000;
+const TIMEOUT_MS = 60_000;
 
 export async function clusterHealth(
   io: CommandIo,
@@ -77,7 +77,7 @@ async function runJob(io: CommandIo, client: ClusterClient, image: string): Prom
     },
   };
   await client.request({ method: 'POST', path: JOBS, body });
-  const tookMs = await until(io, PATIENCE_MS, 1_000, async () => {
+  const tookMs = await until(io, TIMEOUT_MS, 1_000, async () => {
     const job = await client.request({ method: 'GET', path: `${JOBS}/${name}` });
     return objects(job, 'status', 'conditions').some((condition) => text(condition, 'type') === 'Complete');
   });

@@ -12,7 +12,7 @@ import { type ClusterClient, clientOf, readConfigMap } from '../cluster-client.t
 import { versionOf } from '../installed.ts';
 import { clusterFrom, parseDocument, stableVersion } from '../options.ts';
 import { report } from '../preflight.ts';
-import { because } from '../workflow.ts';
+import { wrapError } from '../workflow.ts';
 import { clusterHealth } from './health.ts';
 
 const LINE = '_____________________________________________________________________\n\n';
@@ -21,13 +21,13 @@ const HEADING = 'COMPONENT\tNODE\tCURRENT\tTARGET\n';
 /** @param given  the version to plan for; by default the newest that kubeadm knows */
 export async function planUpgrade(io: CommandIo, flags: Flags, given: string | undefined): Promise<void> {
   const path = flags.text('kubeconfig') || '/etc/kubernetes/admin.conf';
-  const client = await clientOf(io, path).catch(because(`couldn't create a Kubernetes client from file "${path}"`));
+  const client = await clientOf(io, path).catch(wrapError(`couldn't create a Kubernetes client from file "${path}"`));
   io.stdout(`[preflight] Running pre-flight checks.
 [upgrade/config] Reading configuration from the "kubeadm-config" ConfigMap in namespace "kube-system"...
 [upgrade/config] Use 'kubeadm init phase upload-config kubeadm --config your-config-file' to re-upload it.
 `);
   const data = await readConfigMap(io, client, 'kubeadm-config').catch(
-    because('[upgrade/init config] FATAL: failed to get config map'),
+    wrapError('[upgrade/init config] FATAL: failed to get config map'),
   );
   const configuration = clusterFrom(parseDocument(text(data, 'ClusterConfiguration')), io);
   io.stdout('[upgrade] Running cluster health checks\n');

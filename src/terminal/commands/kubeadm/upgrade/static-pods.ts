@@ -15,7 +15,7 @@ import { until } from '../until.ts';
 import type { UpgradeRun } from './upgrade.ts';
 
 const PODS = '/api/v1/namespaces/kube-system/pods';
-const PATIENCE_MS = 300_000;
+const TIMEOUT_MS = 300_000;
 const RETRY_MS = 500;
 
 /** Component → certificates that it uses. */
@@ -82,7 +82,7 @@ async function replace(
     '[upgrade/staticpods] Waiting for the kubelet to restart the component\n[upgrade/staticpods] This can take up to 5m0s\n',
   );
   const isNew = async () => isSame || ![undefined, before].includes(await instance().catch(() => undefined));
-  if ((await until(io, PATIENCE_MS, RETRY_MS, isNew)) === undefined) {
+  if ((await until(io, TIMEOUT_MS, RETRY_MS, isNew)) === undefined) {
     writeFile(io, path, old);
     throw new KubectlError(
       `couldn't upgrade control plane. kubeadm has tried to recover everything into the earlier state. Errors faced: static Pod hash for component ${name} on Node ${node.name} did not change after 5m0s: context deadline exceeded`,
@@ -108,7 +108,7 @@ async function processOf(io: CommandIo, client: ClusterClient, name: string): Pr
 
 async function waitForPods(io: CommandIo, client: ClusterClient, name: string): Promise<void> {
   let known = -1;
-  await until(io, PATIENCE_MS, RETRY_MS, async () => {
+  await until(io, TIMEOUT_MS, RETRY_MS, async () => {
     const list = await client
       .request({ method: 'GET', path: PODS, query: { labelSelector: `component=${name}` } })
       .catch((error: unknown) => {

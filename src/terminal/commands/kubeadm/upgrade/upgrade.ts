@@ -33,10 +33,10 @@ import { type ClusterClient, clientOf, createOrUpdate, readConfigMap } from '../
 import { dryRunClient, dryRunDirectories, printFile } from '../dry-run.ts';
 import { pullImages, WOULD_PULL } from '../images.ts';
 import { type Directories, REAL_DIRECTORIES, writeFile, writeKubeletConfiguration } from '../node-files.ts';
-import { clusterFrom, parseDocument, refuseAbsent } from '../options.ts';
+import { clusterFrom, parseDocument, refuseUnsimulated } from '../options.ts';
 import { type Patcher, patcherOf } from '../patches.ts';
 import { report } from '../preflight.ts';
-import { because, type Phase, runPhases, splitPhase } from '../workflow.ts';
+import { type Phase, runPhases, splitPhase, wrapError } from '../workflow.ts';
 import { clusterHealth } from './health.ts';
 import { planUpgrade } from './plan.ts';
 import { checkVersions } from './policy.ts';
@@ -214,7 +214,11 @@ export const NODE_PHASES: readonly Phase<UpgradeRun>[] = [
 export async function upgradeCommand(words: readonly string[], io: CommandIo): Promise<number> {
   const flags = parseFlags(parseSpecs(words.includes('diff') ? DIFF_FLAGS : UPGRADE_FLAGS), words);
   const [command = '', ...args] = flags.args;
-  refuseAbsent(flags, command === 'diff' ? ['config'] : ['config', 'feature-gates', 'print-config'], 'kubeadm upgrade');
+  refuseUnsimulated(
+    flags,
+    command === 'diff' ? ['config'] : ['config', 'feature-gates', 'print-config'],
+    'kubeadm upgrade',
+  );
   switch (command) {
     case 'plan':
       await planUpgrade(io, flags, args[0]);
@@ -283,12 +287,12 @@ async function printDiff(io: CommandIo, flags: Flags, version: string | undefine
 }
 
 function connect(io: CommandIo, path: string): Promise<ClusterClient> {
-  return clientOf(io, path).catch(because(`couldn't create a Kubernetes client from file "${path}"`));
+  return clientOf(io, path).catch(wrapError(`couldn't create a Kubernetes client from file "${path}"`));
 }
 
 function read(io: CommandIo, client: ClusterClient, name: string): Promise<JsonObject> {
   return readConfigMap(io, client, name).catch(
-    because('unable to fetch the kubeadm-config ConfigMap: failed to get config map'),
+    wrapError('unable to fetch the kubeadm-config ConfigMap: failed to get config map'),
   );
 }
 
@@ -372,7 +376,7 @@ function printManifests({ io, cluster, node, patch }: UpgradeRun): void {
 }
 
 async function upgradeControlPlane(run: UpgradeRun): Promise<void> {
-  await upgradeStaticPods(run).catch(because("couldn't complete the static pod upgrade"));
+  await upgradeStaticPods(run).catch(wrapError("couldn't complete the static pod upgrade"));
   run.io.stdout('[upgrade/control-plane] The control plane instance for this node was successfully upgraded!\n');
 }
 
