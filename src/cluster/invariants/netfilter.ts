@@ -14,7 +14,7 @@ import type { Violation } from './violation.ts';
 export function checkNetfilter(state: KernelState): Violation[] {
   const violations: Violation[] = [];
   for (const process of state.processes.values()) {
-    if (!runs(process, 'kube-proxy') || process.state !== 'running' || process.paused) continue;
+    if (!runs(process, 'kube-proxy') || process.state !== 'idle' || process.paused) continue;
     const tables = netfilterOf(process.memory);
     if (tables === undefined) continue;
     const wrong =

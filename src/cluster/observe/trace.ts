@@ -46,7 +46,8 @@ const parts = new Set([
 const runtimeWork = /^(Run|Create|Start|Stop|Remove|Pull)/;
 
 /** Transitions between these states happen constantly and are not shown. */
-const frequentStates = /^(waiting|resting|checking|serving|idle|filtering|scoring|binding|running)$/;
+const frequentStates =
+  /^(waiting|resting|checking|serving|idle|filtering|scoring|binding|running|throttled|syncingRules)$/;
 
 /** Descriptions are cached, because rows never change and every frame reads thousands of them. */
 const descriptions = new WeakMap<KernelRow, TraceRow | null>();

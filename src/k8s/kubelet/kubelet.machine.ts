@@ -5,77 +5,180 @@
  * Models cmd/kubelet and pkg/kubelet.
  */
 
+import type { SystemEvent } from '../../kernel/events.ts';
 import { isSwapOn, SWAPS } from '../../kernel/files/swap.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { HttpRequest } from '../api/http.ts';
-import type { Node } from '../api/types.ts';
-import { type ApiClient, apiClientEvent } from '../client/api-client.ts';
+import { apiClientEvent } from '../client/api-client.ts';
 import { eventRecorderEvent } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
-import { answered } from './answers.ts';
 import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate } from './config/bootstrap.ts';
-import { type KubeletConfig, readConfig } from './config/config.ts';
+import { readConfig } from './config/config.ts';
 import { kubeletHelp } from './config/help.ts';
+import { containerMachine } from './containers/container.machine.ts';
 import { hookDone } from './containers/hook-results.ts';
-import type { HookTag } from './containers/hooks.ts';
+import type { PodResponse } from './containers/http-get.ts';
 import { probeDue } from './containers/probes.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
 import { askRuntime } from './node-runtime.ts';
 import { readMachine } from './node-status.ts';
-import { NODE_PERIOD_US, registerNode, renewLease, syncNodeStatus } from './node-sync.ts';
+import {
+  completesRegistration,
+  NODE_PERIOD_US,
+  recordRegistration,
+  registerNode,
+  renewLease,
+  syncNodeStatus,
+} from './node-sync.ts';
 import { refreshObjects, refreshToken } from './objects.ts';
 import { readCopiedNode } from './pods/copied-pods.ts';
 import { readManifests, watchManifests } from './pods/manifests.ts';
 import { reconcileMirrors, retryMirror } from './pods/mirrors.ts';
+import { podMachine } from './pods/pod.machine.ts';
 import { followPodRange } from './pods/pod-range.ts';
 import { cleanUpOrphans, deadlineExceeded, podDelta } from './pods/pods.ts';
 import { retryResizes } from './pods/resize.ts';
-import { tellContainer, tellPod } from './pods/run-pod-chart.ts';
+import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { correctStatuses, flushStatuses } from './pods/status-manager.ts';
-import type { ProbeKind } from './pods/worker.ts';
 import { recordNodeEvent } from './record.ts';
-import { containersFound, listRunningContainers, relist, sandboxesFound } from './relist.ts';
-import { criResult, criTagOf } from './runtime.ts';
-import { clientDisconnected, listenAll, served, tlsProblem } from './server.ts';
+import { addContainers, relist, sandboxesByPod } from './relist.ts';
+import { type KubeletTag, routeReply } from './replies.ts';
+import { criRequest, criResult } from './runtime.ts';
+import { clientDisconnected, handleRequest, listenAll, tlsProblem } from './server.ts';
 import { logGrew } from './server-streams.ts';
+import { type KubeletTimer, type PodTimer, setTimer } from './timers.ts';
 import { isPluginFile, pluginChanged, watchPlugins } from './volumes/csi-registration.ts';
 import { findVolumesInUse } from './volumes/remote-unmount.ts';
-import { IN_USE } from './volumes/remote-volumes.ts';
 import { measureStorage } from './volumes/storage-limits.ts';
 import { volumeTaskEvent } from './volumes/volume-tasks.ts';
 
-type Args = { context: Context<KubeletMemory, Io>; event: KernelEvent };
+type KubeletEvent = SystemEvent<KubeletTag, HttpRequest, PodResponse> | KubeletTimer | { readonly type: 'SERVING' };
+type Args = ActionArgs<KubeletMemory, KubeletEvent>;
+
+/** Static pods run and the server answers in every state that has this, with or without an API server. */
+const SYNC_LOOP = { '*': { actions: ['syncLoopIteration', 'reportPodStatuses'] } } as const;
 
 export const kubeletMachine = setup({
-  types: {} as { context: Context<KubeletMemory, Io>; events: KernelEvent },
+  types: {} as { context: Context<KubeletMemory, Io>; events: KubeletEvent },
   actions: {
-    configure: ({ context: { me, io } }: Args) => configure(me, io),
-    listRunningContainers: ({ context: { io } }: Args) => listRunningContainers(io),
-    found: ({ context: { me, io }, event }: Args) => found(me, io, event),
-    begin: ({ context: { me, io } }: Args) => begin(me, io),
-    handle: ({ context: { me, io }, event }: Args) => {
-      handle(me, io, event);
-      flushStatuses(me, io);
+    configure: ({ context: { me, io } }) => configure(me, io),
+    listSandboxes: ({ context: { io } }) => {
+      criRequest<'ListPodSandbox'>(io, { method: 'ListPodSandbox' }, { detail: 'all' });
     },
-    unhealthy: ({ context: { io }, event }: Args) => refuse(io, event),
+    recordSandboxes: ({ context: { me, io }, event }) => {
+      const result = criResult<'ListPodSandbox'>(event);
+      if (result.ok) me.adopted = sandboxesByPod(result.items);
+      else fail(io, noRuntime('unix:///run/containerd/containerd.sock', result.error));
+    },
+    listContainers: ({ context: { io } }) => {
+      criRequest<'ListContainers'>(io, { method: 'ListContainers' }, { detail: 'all' });
+    },
+    recordContainers: ({ context: { me }, event }) => {
+      const result = criResult<'ListContainers'>(event);
+      if (result.ok && me.adopted !== undefined) addContainers(me.adopted, result.containers);
+    },
+    initialize: ({ context: { me, io } }) => initialize(me, io),
+    cleanUpOrphans: ({ context: { me, io } }) => cleanUpOrphans(me, io),
+    requestCertificate: ({ context: { me, io } }) => {
+      if (me.bootstrap !== undefined) requestCertificate(me.bootstrap, io, me.config?.nodeName ?? '');
+    },
+    startInformers: ({ context: { me, io } }) => startInformers(me, io),
+    startNodeTimer: ({ context: { io } }) =>
+      setTimer(io, 'node', NODE_PERIOD_US * (1 - io.random() / 20), { type: 'NODE' }),
+    registerNode: ({ context: { me, io } }) => registerNode(me, io),
+    recordRegistration: ({ context: { me, io }, event }) => {
+      if (event.type === 'REPLY' && event.tag?.for === 'node') recordRegistration(me, io, event.tag, event);
+    },
+    reportNodeStatus: ({ context: { me, io } }) => syncNodeStatus(me, io),
+    renewLease: ({ context: { me, io } }) => renewLease(me, io),
+    syncLoopIteration,
+    reportPodStatuses: ({ context: { me, io } }) => flushStatuses(me, io),
+  },
+  guards: {
+    hasNoSandboxes: ({ context: { me } }) => me.adopted?.size === 0,
+    hasSandboxes: ({ context: { me } }) => me.adopted !== undefined && me.adopted.size > 0,
+    hasCredentials: ({ context: { me } }) => me.client !== undefined,
+    hasBootstrapToken: ({ context: { me } }) => me.bootstrap !== undefined,
+    skipsRegistration: ({ context: { me } }) => me.config?.registerNode === false,
+    isNodeAccepted: ({ event }) =>
+      event.type === 'REPLY' && event.tag?.for === 'node' && completesRegistration(event.tag, event),
   },
 }).createMachine({
   id: 'kubelet',
+  description:
+    'Runs the pods of one node through its container runtime, and reports their status and that of the node.',
   context: givenByKernel,
   initial: 'starting',
   states: {
-    /** Reads flags and files, then connects. */
-    starting: { entry: 'configure', after: { 500: 'validating' } },
-    /** Requires a reply from the container runtime, which lists the running containers. */
-    validating: {
-      entry: 'listRunningContainers',
-      on: { REPLY: { actions: 'found' }, RUNTIME_KNOWN: 'running', REQUEST: { actions: 'unhealthy' } },
+    starting: {
+      description:
+        'Reads its flags, its configuration file and its kubeconfig, and exits if one is wrong or swap is on.',
+      entry: 'configure',
+      after: { 500: 'validating' },
     },
-    running: { entry: 'begin', on: { '*': { actions: 'handle' } } },
+    validating: {
+      description: 'Asks the container runtime for its sandboxes, and exits if it does not answer.',
+      entry: 'listSandboxes',
+      on: { REPLY: { actions: 'recordSandboxes' } },
+      always: [
+        { guard: 'hasSandboxes', target: 'adopting' },
+        { guard: 'hasNoSandboxes', target: 'initializing' },
+      ],
+    },
+    adopting: {
+      description: 'Lists the containers that an earlier kubelet has left, so that they keep running.',
+      entry: 'listContainers',
+      on: { REPLY: { target: 'initializing', actions: 'recordContainers' } },
+    },
+    initializing: {
+      description: 'Opens its ports, starts the static pods, and looks for CSI drivers and mounted volumes.',
+      entry: 'initialize',
+      on: {
+        SERVING: [
+          {
+            guard: 'hasCredentials',
+            target: 'registering',
+            actions: ['startInformers', 'startNodeTimer', 'reportPodStatuses'],
+          },
+          { guard: 'hasBootstrapToken', target: 'bootstrapping' },
+          { target: 'standalone' },
+        ],
+      },
+    },
+    standalone: {
+      description: 'Without a kubeconfig, runs only static pods.',
+      entry: ['cleanUpOrphans', 'startNodeTimer', 'reportPodStatuses'],
+      on: SYNC_LOOP,
+    },
+    bootstrapping: {
+      description: 'Requests a client certificate with its bootstrap token, and waits until it is approved and signed.',
+      entry: ['requestCertificate', 'startNodeTimer', 'reportPodStatuses'],
+      on: { BOOTSTRAP: { actions: ['requestCertificate', 'reportPodStatuses'] }, ...SYNC_LOOP },
+      always: { guard: 'hasCredentials', target: 'registering', actions: 'startInformers' },
+    },
+    registering: {
+      description:
+        'Creates its Node once the runtime has reported its status, and retries until the API server accepts it.',
+      entry: 'registerNode',
+      on: {
+        REGISTER: { actions: ['registerNode', 'reportPodStatuses'] },
+        REPLY: {
+          guard: 'isNodeAccepted',
+          target: 'running',
+          actions: ['recordRegistration', 'reportNodeStatus', 'renewLease', 'reportPodStatuses'],
+        },
+        ...SYNC_LOOP,
+      },
+      always: { guard: 'skipsRegistration', target: 'running' },
+    },
+    running: {
+      description:
+        "Syncs its pods with the API server and the runtime, renews its Lease, and reports the node's status.",
+      on: SYNC_LOOP,
+    },
   },
 });
 
@@ -84,6 +187,7 @@ export const kubeletProgram: Program = {
   help: kubeletHelp,
   cpu: { idleMillis: 20, eventUs: 1_000 },
   machine: kubeletMachine,
+  innerMachines: [podMachine, containerMachine],
   init: ({ args, host, ip }) => newKubelet(args, host, ip),
 };
 
@@ -137,27 +241,8 @@ function fail(io: Io, error: string): void {
   io.exit(1);
 }
 
-function refuse(io: Io, event: KernelEvent): void {
-  io.cancel(event['call'] as CallId, 'connection reset by peer');
-}
-
-function found(me: KubeletMemory, io: Io, event: KernelEvent): void {
-  const tag = criTagOf(event);
-  if (tag?.cri === 'ListPodSandbox') {
-    const result = criResult<'ListPodSandbox'>(event);
-    if (!result.ok) {
-      fail(io, noRuntime('unix:///run/containerd/containerd.sock', result.error));
-      return;
-    }
-    me.adopted = sandboxesFound(io, result);
-    if (me.adopted?.size === 0) io.raise({ type: 'RUNTIME_KNOWN' });
-  } else if (tag?.cri === 'ListContainers' && me.adopted !== undefined) {
-    containersFound(me.adopted, event);
-    io.raise({ type: 'RUNTIME_KNOWN' });
-  }
-}
-
-function begin(me: KubeletMemory, io: Io): void {
+/** Raises SERVING, unless its port is taken, which ends the process. */
+function initialize(me: KubeletMemory, io: Io): void {
   const { config } = me;
   if (config === undefined) return;
   ensureServingCertificate(io, config);
@@ -167,38 +252,33 @@ function begin(me: KubeletMemory, io: Io): void {
   watchManifests(me, io);
   watchPlugins(me, io);
   findVolumesInUse(me, io);
-  if (me.client !== undefined) connect(me, io, config, me.client);
-  else if (me.bootstrap !== undefined) requestCertificate(me.bootstrap, io, config.nodeName);
-  else cleanUpOrphans(me, io);
-  io.setTimer('node', NODE_PERIOD_US * (1 - io.random() / 20), { type: 'NODE' });
-  flushStatuses(me, io);
+  io.raise({ type: 'SERVING' } satisfies KubeletEvent);
 }
 
-function connect({ informers: set }: KubeletMemory, io: Io, { nodeName }: KubeletConfig, client: ApiClient): void {
-  set.pods.extraQuery = { fieldSelector: `spec.nodeName=${nodeName}` };
-  set.nodes.extraQuery = { fieldSelector: `metadata.name=${nodeName}` };
-  informers.start(set, client, io);
+function startInformers({ informers: caches, config, client }: KubeletMemory, io: Io): void {
+  if (config === undefined || client === undefined) return;
+  caches.pods.extraQuery = { fieldSelector: `spec.nodeName=${config.nodeName}` };
+  caches.nodes.extraQuery = { fieldSelector: `metadata.name=${config.nodeName}` };
+  informers.start(caches, client, io);
 }
 
-/** Joins the cluster with a new client certificate. */
-function join(me: KubeletMemory, io: Io, identity: string): void {
+/** Stores the certificate that the bootstrap has got, and creates a client with it. */
+function storeCertificate(me: KubeletMemory, io: Io, identity: string): void {
   const { config } = me;
   if (config === undefined) return;
   io.writeFile(`${config.certDirectory}/kubelet-client-current.pem`, identity);
   const access = accessOf(io, config);
-  if (!access.ok || !('client' in access)) return;
-  me.client = access.client;
-  connect(me, io, config, me.client);
-  registerNode(me, io);
+  if (access.ok && 'client' in access) me.client = access.client;
 }
 
-function handle(me: KubeletMemory, io: Io, event: KernelEvent): void {
+/** Hands one event to the part of the kubelet that it concerns. @source pkg/kubelet/kubelet.go syncLoopIteration */
+function syncLoopIteration({ context: { me, io }, event }: Args): void {
   if (volumeTaskEvent(me, io, event)) return;
   switch (event.type) {
     case 'REPLY':
     case 'STREAM':
     case 'CONNECTED':
-      if (!answered(me, io, event) && !informerEvent(me, io, event)) eventRecorderEvent(me.recorder, event);
+      if (!routeReply(me, io, event) && !informerEvent(me, io, event)) eventRecorderEvent(me.recorder, event);
       return;
     case 'SIGTERM':
       // Containers are children of their shims, so they keep running.
@@ -207,59 +287,44 @@ function handle(me: KubeletMemory, io: Io, event: KernelEvent): void {
     case 'SIGHUP':
       return;
     case 'REQUEST':
-      served(me, io, event as unknown as { call: CallId; body: HttpRequest });
+      handleRequest(me, io, event);
       return;
     case 'CANCELLED':
-      clientDisconnected(me, io, event['call'] as CallId);
+      clientDisconnected(me, io, event.call);
       return;
     case 'FILE_CHANGED': {
-      const path = String(event['path']);
+      const { path } = event;
       if (path.startsWith('/var/log/pods/')) logGrew(me, io, path);
       else if (isPluginFile(path)) pluginChanged(me, io, path);
       else readManifests(me, io);
       return;
     }
     default:
-      due(me, io, event);
+      handleTimer(me, io, event);
   }
 }
 
-/** Handles expired timers of the kubelet, its pods and its containers. */
-function due(me: KubeletMemory, io: Io, event: KernelEvent): void {
-  const pod = typeof event['uid'] === 'string' ? me.pods.get(event['uid']) : undefined;
+function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
   switch (event.type) {
     case 'PROBE_DUE':
-      probeDue(me, io, event as unknown as { uid: string; container: string; probe: ProbeKind });
+      probeDue(me, io, event);
       return;
     case 'RELIST':
       relist(me, io);
       return;
-    case 'POD_TIMER':
-      // An earlier pod of the same manifest may have set the timer, while this pod still waits for its end.
-      if (pod !== undefined && pod.state !== '') tellPod(me, io, pod, { type: event['name'] as 'BEGIN' });
-      return;
-    case 'CONTAINER_TIMER': {
-      const container = pod?.containers.find(({ name }) => name === event['container']);
-      if (pod !== undefined && container !== undefined)
-        tellContainer(me, io, pod, container, { type: event['name'] as 'START' });
-      return;
-    }
     case 'NODE':
-      io.setTimer('node', NODE_PERIOD_US, { type: 'NODE' });
+      setTimer(io, 'node', NODE_PERIOD_US, { type: 'NODE' });
       askRuntime(io);
       renewLease(me, io);
       correctStatuses(me);
       measureStorage(me, io);
       retryResizes(me, io);
       return;
-    case IN_USE:
+    case 'VOLUMES_IN_USE':
       syncNodeStatus(me, io);
       return;
     case 'ASK_RUNTIME':
       askRuntime(io);
-      return;
-    case 'REGISTER':
-      registerNode(me, io);
       return;
     case 'RENEW_LEASE':
       renewLease(me, io);
@@ -268,48 +333,68 @@ function due(me: KubeletMemory, io: Io, event: KernelEvent): void {
       readManifests(me, io);
       return;
     case 'MIRROR_RETRY':
-      retryMirror(me, io, String(event['key']));
-      return;
-    case 'REFRESH_OBJECTS':
-      if (pod !== undefined) refreshObjects(me, io, pod);
-      return;
-    case 'REFRESH_TOKEN':
-      if (pod !== undefined) refreshToken(me, io, pod, String(event['object']));
-      return;
-    case 'STATUS_RETRY':
-      if (pod !== undefined) me.dirty.add(pod.uid);
-      return;
-    case 'DEADLINE_EXCEEDED':
-      if (pod !== undefined) deadlineExceeded(me, io, pod);
+      retryMirror(me, io, event.key);
       return;
     case 'HOOK_DONE':
-      hookDone(me, io, event['hook'] as HookTag, event['error'] as string | undefined);
+      hookDone(me, io, event.hook, event.error);
       return;
-    case 'BOOTSTRAP':
-      if (me.bootstrap !== undefined) requestCertificate(me.bootstrap, io, me.config?.nodeName ?? '');
+    case 'POD_TIMER':
+    case 'CONTAINER_TIMER':
+    case 'REFRESH_OBJECTS':
+    case 'REFRESH_TOKEN':
+    case 'STATUS_RETRY':
+    case 'DEADLINE_EXCEEDED':
+      handlePodTimer(me, io, event);
       return;
     default:
       if (me.client === undefined || !apiClientEvent(me.client, io, event)) informerEvent(me, io, event);
   }
 }
 
-function informerEvent(me: KubeletMemory, io: Io, event: KernelEvent): boolean {
+function handlePodTimer(me: KubeletMemory, io: Io, event: PodTimer): void {
+  const pod = me.pods.get(event.uid);
+  if (pod === undefined) return;
+  switch (event.type) {
+    case 'POD_TIMER':
+      // An earlier pod of the same manifest may have set the timer, while this pod still waits for its end.
+      if (pod.state !== '') sendToPod(me, io, pod, { type: event.name, isDelay: true });
+      return;
+    case 'CONTAINER_TIMER': {
+      const container = pod.containers.find(({ name }) => name === event.container);
+      if (container !== undefined) sendToContainer(me, io, pod, container, { type: event.name, isDelay: true });
+      return;
+    }
+    case 'REFRESH_OBJECTS':
+      refreshObjects(me, io, pod);
+      return;
+    case 'REFRESH_TOKEN':
+      refreshToken(me, io, pod, event.object);
+      return;
+    case 'STATUS_RETRY':
+      me.dirty.add(pod.uid);
+      return;
+    case 'DEADLINE_EXCEEDED':
+      deadlineExceeded(me, io, pod);
+  }
+}
+
+function informerEvent(me: KubeletMemory, io: Io, event: KubeletEvent): boolean {
   if (me.bootstrap !== undefined) {
-    const { mine, identity } = bootstrapEvent(me.bootstrap, io, event);
-    if (identity !== undefined) join(me, io, identity);
-    if (mine) return true;
+    const { isHandled, identity } = bootstrapEvent(me.bootstrap, io, event);
+    if (identity !== undefined) storeCertificate(me, io, identity);
+    if (isHandled) return true;
   }
   if (me.client === undefined) return false;
   const hadPods = me.informers.pods.synced;
   const hadNode = me.node !== undefined;
-  const mine = informers.event(me.informers, me.client, io, event, (name, delta) => {
+  const isHandled = informers.event(me.informers, me.client, io, event, (name, delta) => {
     if (name === 'pods') podDelta(me, io, delta);
     else if (name === 'nodes') {
-      me.node = delta.type === 'deleted' ? undefined : (delta.object as Node);
+      me.node = delta.type === 'deleted' ? undefined : delta.object;
       followPodRange(me, io, delta);
     }
   });
-  if (!mine) return false;
+  if (!isHandled) return false;
   if (!hadPods && me.informers.pods.synced) cleanUpOrphans(me, io);
   if ((!hadPods && me.informers.pods.synced) || (!hadNode && me.node !== undefined)) reconcileMirrors(me, io);
   return true;

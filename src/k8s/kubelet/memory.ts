@@ -1,23 +1,25 @@
 /** The kubelet's memory, as plain data. */
 
 import type { CallId } from '../../kernel/io.ts';
+import type { HttpRequest } from '../api/http.ts';
 import type { CopiedNode } from '../api/protocols/copied-node.ts';
 import type { CriContainer, CriImage, RuntimeCondition, Sandbox } from '../api/protocols/cri.ts';
-import type { Condition, KubeObject, Node } from '../api/types.ts';
+import type { Condition, KubeObject, Node, Pod, Service } from '../api/types.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import { createEventRecorder, type EventRecorder } from '../client/event-recorder.ts';
-import { defineInformers, type InformerSet } from '../client/informer.ts';
+import { type Caches, defineInformers } from '../client/informer.ts';
 import type { Tasks } from '../client/steps.ts';
 import type { Bootstrap } from './config/bootstrap.ts';
 import type { KubeletConfig } from './config/config.ts';
 import type { ContainerWorker, PodWorker } from './pods/worker.ts';
 
-export const informers = defineInformers({
+type Watched = { pods: Pod; nodes: Node; services: Service };
+
+export const informers = defineInformers<Watched>({
   pods: { path: '/api/v1/pods' },
   nodes: { path: '/api/v1/nodes' },
   services: { path: '/api/v1/services' },
 });
-export type KubeletInformers = InformerSet<'pods' | 'nodes' | 'services'>;
 
 export interface Adopted {
   readonly sandboxes: readonly Sandbox[];
@@ -47,7 +49,7 @@ export interface KubeletMemory {
   /** Undefined in standalone mode, and until a TLS bootstrap has succeeded. */
   client: ApiClient | undefined;
   bootstrap: Bootstrap | undefined;
-  readonly informers: KubeletInformers;
+  readonly informers: Caches<Watched>;
   readonly recorder: EventRecorder;
   /** By UID. */
   readonly pods: Map<string, PodWorker>;
@@ -145,7 +147,7 @@ export interface MachineInfo {
 
 export interface ServedCall {
   readonly call: CallId;
-  readonly request: unknown;
+  readonly request: HttpRequest;
   /** Path of the followed log, and the number of lines already sent. */
   log: string;
   sent: number;

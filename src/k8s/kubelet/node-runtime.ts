@@ -9,6 +9,7 @@ import type { KubeletMemory } from './memory.ts';
 import { syncNodeStatus } from './node-sync.ts';
 import { armRelist, checkSandbox } from './pods/pod-actions.ts';
 import { criRequest } from './runtime.ts';
+import { setTimer } from './timers.ts';
 
 const RETRY_US = 5 * SECOND;
 
@@ -27,7 +28,7 @@ export function runtimeStatus(me: KubeletMemory, io: Io, result: CriResult<'Stat
     if (me.runtimeUp)
       klog(io, 'E', 'kubelet.go:3132', `"Container runtime sanity check failed" err=${JSON.stringify(result.error)}`);
     me.runtimeUp = false;
-    io.setTimer('runtime', RETRY_US, { type: 'ASK_RUNTIME' });
+    setTimer(io, 'runtime', RETRY_US, { type: 'ASK_RUNTIME' });
   }
   syncNodeStatus(me, io);
 }
@@ -36,7 +37,7 @@ export function runtimeStatus(me: KubeletMemory, io: Io, result: CriResult<'Stat
 export function runtimeGone(me: KubeletMemory, io: Io): void {
   me.eventStream = 0;
   me.runtimeUp = false;
-  io.setTimer('runtime', RETRY_US, { type: 'ASK_RUNTIME' });
+  setTimer(io, 'runtime', RETRY_US, { type: 'ASK_RUNTIME' });
 }
 
 /** The runtime answers again: subscribe to its events and relist, because events may have been missed. */

@@ -3,8 +3,8 @@
  * @source pkg/kubelet/kubelet_node_status.go, staging/src/k8s.io/component-helpers/apimachinery/lease/controller.go
  */
 
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { formatMicroTime, formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import type { Condition, KubeObject, Node } from '../api/types.ts';
@@ -14,8 +14,9 @@ import { hasDiskPressure } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
 import { extendedResources, initialNode, nodeConditions, nodeStatus } from './node-status.ts';
 import { recordNodeEvent } from './record.ts';
+import { setTimer } from './timers.ts';
 
-export interface NodeQuestion {
+export interface NodeTag {
   readonly for: 'node';
   readonly node: 'register' | 'existing' | 'status' | 'lease-get' | 'lease-write';
 }
@@ -102,46 +103,52 @@ export function renewLease(me: KubeletMemory, io: Io): void {
   }
 }
 
-/** Handles a reply about the Node or its Lease. */
-export function nodeAnswered(me: KubeletMemory, io: Io, { node }: NodeQuestion, event: KernelEvent): void {
-  if (node === 'register' || node === 'existing') registrationAnswered(me, io, node, event);
-  else if (node === 'status') statusAnswered(me, io, event);
-  else leaseAnswered(me, io, node, event);
+/** Handles a reply about the Node or its Lease, except the one that completes the registration. */
+export function handleNodeReply(me: KubeletMemory, io: Io, { node }: NodeTag, event: ReplyEvent): void {
+  if (node === 'register' || node === 'existing') registrationFailed(me, io, node, event);
+  else if (node === 'status') handleStatusReply(me, io, event);
+  else handleLeaseReply(me, io, node, event);
 }
 
-function registrationAnswered(me: KubeletMemory, io: Io, step: 'register' | 'existing', event: KernelEvent): void {
+function registrationFailed(me: KubeletMemory, io: Io, step: 'register' | 'existing', event: ReplyEvent): void {
   const reply = readReply(event);
+  if (reply.ok) return;
   const name = me.config?.nodeName ?? '';
-  if (!reply.ok && reply.status === 409 && step === 'register' && me.client !== undefined) {
+  if (reply.status === 409 && step === 'register' && me.client !== undefined) {
     apiRequest(me.client, io, { method: 'GET', path: `/api/v1/nodes/${name}` }, tagOf('existing'), 10_000);
     return;
   }
   me.registering = false;
-  if (!reply.ok) {
-    const delayMs = Math.min(MAX_REGISTER_RETRY_MS, 100 * 2 ** Math.min(me.registerFailures++, 10));
-    klog(
-      io,
-      'E',
-      'kubelet_node_status.go:107',
-      `"Unable to register node with API server" err=${JSON.stringify(reply.error)} node="${name}"`,
-    );
-    io.setTimer('register', delayMs * MILLISECOND, { type: 'REGISTER' });
-    return;
-  }
+  const delayMs = Math.min(MAX_REGISTER_RETRY_MS, 100 * 2 ** Math.min(me.registerFailures++, 10));
+  klog(
+    io,
+    'E',
+    'kubelet_node_status.go:107',
+    `"Unable to register node with API server" err=${JSON.stringify(reply.error)} node="${name}"`,
+  );
+  setTimer(io, 'register', delayMs * MILLISECOND, { type: 'REGISTER' });
+}
+
+/** Whether this reply says that the Node has been created, or that it was there already. */
+export function completesRegistration({ node }: NodeTag, event: ReplyEvent): boolean {
+  return (node === 'register' || node === 'existing') && readReply(event).ok;
+}
+
+export function recordRegistration(me: KubeletMemory, io: Io, { node }: NodeTag, event: ReplyEvent): void {
+  const name = me.config?.nodeName ?? '';
+  const reply = readReply<Node>(event);
+  me.registering = false;
   me.registered = true;
   me.registerFailures = 0;
-  if (step === 'existing') {
-    const { status } = reply.body as Node;
-    for (const condition of status?.conditions ?? []) me.nodeConditions.set(condition.type, condition);
+  if (node === 'existing' && reply.ok) {
+    for (const condition of reply.body.status?.conditions ?? []) me.nodeConditions.set(condition.type, condition);
     klog(io, 'I', 'kubelet_node_status.go:124', `"Node was previously registered" node="${name}"`);
   }
   klog(io, 'I', 'kubelet_node_status.go:78', `"Successfully registered node" node="${name}"`);
   io.note(`node ${name} has registered`);
-  syncNodeStatus(me, io);
-  renewLease(me, io);
 }
 
-function statusAnswered(me: KubeletMemory, io: Io, event: KernelEvent): void {
+function handleStatusReply(me: KubeletMemory, io: Io, event: ReplyEvent): void {
   me.writingStatus = false;
   const reply = readReply(event);
   if (reply.ok) {
@@ -165,11 +172,11 @@ function statusAnswered(me: KubeletMemory, io: Io, event: KernelEvent): void {
   else me.statusFailures = 0;
 }
 
-function leaseAnswered(me: KubeletMemory, io: Io, step: 'lease-get' | 'lease-write', event: KernelEvent): void {
+function handleLeaseReply(me: KubeletMemory, io: Io, step: 'lease-get' | 'lease-write', event: ReplyEvent): void {
   me.leaseBusy = false;
-  const reply = readReply(event);
+  const reply = readReply<KubeObject>(event);
   if (reply.ok) {
-    me.lease = reply.body as KubeObject;
+    me.lease = reply.body;
     me.leaseMissing = false;
     me.leaseFailures = 0;
     if (step === 'lease-get') renewLease(me, io);
@@ -189,7 +196,7 @@ function leaseAnswered(me: KubeletMemory, io: Io, step: 'lease-get' | 'lease-wri
     'controller.go:145',
     `"Failed to ensure lease exists, will retry" err=${JSON.stringify(reply.error)} interval="${intervalMs < 1_000 ? `${intervalMs}ms` : `${intervalMs / 1_000}s`}"`,
   );
-  io.setTimer('lease', intervalMs * MILLISECOND, { type: 'RENEW_LEASE' });
+  setTimer(io, 'lease', intervalMs * MILLISECOND, { type: 'RENEW_LEASE' });
 }
 
 function leaseOf(me: KubeletMemory, io: Io, known: KubeObject): KubeObject {
@@ -247,8 +254,8 @@ const CONDITION_EVENTS: Readonly<Record<string, readonly [string, string]>> = {
 };
 
 /** Cached, because thousands of requests carry the same tags. */
-const TAGS = new Map<string, NodeQuestion>();
-function tagOf(node: NodeQuestion['node']): NodeQuestion {
+const TAGS = new Map<string, NodeTag>();
+function tagOf(node: NodeTag['node']): NodeTag {
   let tag = TAGS.get(node);
   if (tag === undefined) {
     tag = Object.freeze({ for: 'node', node });

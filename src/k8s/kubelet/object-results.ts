@@ -1,14 +1,15 @@
 /** Handles API replies about ConfigMaps, Secrets, claims and tokens that a pod uses. */
 
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { KubeObject } from '../api/types.ts';
 import { type ApiReply, readReply } from '../client/api-client.ts';
 import type { KubeletMemory } from './memory.ts';
-import { environmentView, fetchObjects, type ObjectQuestion, REFRESH, ROOT_CA, VOLUMES } from './objects.ts';
-import { tellContainer, tellPod } from './pods/run-pod-chart.ts';
+import { environmentView, fetchObjects, type ObjectTag, REFRESH, ROOT_CA, VOLUMES } from './objects.ts';
+import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import type { PodWorker } from './pods/worker.ts';
+import { setTimer } from './timers.ts';
 import { growingClaims, growVolumes } from './volumes/remote-growth.ts';
 import { mountRemoteVolumes } from './volumes/remote-mount.ts';
 import { boundVolume, setUpVolumes, tokenSource } from './volumes/volumes.ts';
@@ -17,15 +18,15 @@ import { boundVolume, setUpVolumes, tokenSource } from './volumes/volumes.ts';
 const TOKEN_SHARE = 0.8;
 
 /** Stores an object or its error. After the last reply, the volumes or the container continue. */
-export function objectAnswered(
+export function handleObjectReply(
   me: KubeletMemory,
   io: Io,
-  { object, uid, purpose }: ObjectQuestion,
-  event: KernelEvent,
+  { object, uid, purpose }: ObjectTag,
+  event: ReplyEvent,
 ): void {
   const pod = me.pods.get(uid);
   if (pod === undefined) return;
-  store(pod, object, readReply(event));
+  store(pod, object, readReply<KubeObject>(event));
   const found = pod.objects.get(object);
   if (object === ROOT_CA && typeof found === 'object')
     me.rootCas.set(pod.pod.metadata.namespace ?? '', { object: found, atMs: io.wallMs() });
@@ -36,19 +37,19 @@ export function objectAnswered(
   if ([...pod.wanted].some((key) => key.startsWith(`${purpose}|`))) return;
   if (purpose === VOLUMES) {
     const result = mountRemoteVolumes(me, io, pod);
-    if (result !== undefined) tellPod(me, io, pod, result);
+    if (result !== undefined) sendToPod(me, io, pod, result);
   } else if (purpose === REFRESH) {
     setUpVolumes(io, pod, environmentView(me, pod));
     if (growingClaims(pod).length > 0) growVolumes(me, io, pod);
   } else {
     const container = pod.containers.find(({ name }) => name === purpose);
-    if (container !== undefined) tellContainer(me, io, pod, container, { type: 'OBJECTS_READY' });
+    if (container !== undefined) sendToContainer(me, io, pod, container, { type: 'OBJECTS_READY' });
   }
 }
 
-function store(pod: PodWorker, object: string, reply: ApiReply): void {
+function store(pod: PodWorker, object: string, reply: ApiReply<KubeObject>): void {
   if (reply.ok) {
-    pod.objects.set(object, Object.freeze(reply.body as KubeObject));
+    pod.objects.set(object, Object.freeze(reply.body));
     return;
   }
   const [kind, name] = object.split('/');
@@ -64,5 +65,5 @@ function armTokenRefresh(io: Io, pod: PodWorker, object: string): void {
   if (typeof pod.objects.get(object) !== 'object') return;
   const lifeUs = tokenSource(pod.pod, object).expirationSeconds * SECOND;
   const delayUs = lifeUs * TOKEN_SHARE + io.random() * 10 * SECOND;
-  io.setTimer(`pod/${pod.uid}/${object}`, delayUs, { type: 'REFRESH_TOKEN', uid: pod.uid, object });
+  setTimer(io, `pod/${pod.uid}/${object}`, delayUs, { type: 'REFRESH_TOKEN', uid: pod.uid, object });
 }

@@ -2,17 +2,17 @@
 
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
-import type { Service } from '../api/types.ts';
 import { apiRequest } from '../client/api-client.ts';
 import type { EnvironmentView } from './containers/environment.ts';
 import type { KubeletMemory } from './memory.ts';
 import type { PodWorker } from './pods/worker.ts';
+import { setTimer } from './timers.ts';
 import { growingClaims } from './volumes/remote-growth.ts';
 import { mountRemoteVolumes } from './volumes/remote-mount.ts';
 import { refreshedObjects, tokenSource } from './volumes/volumes.ts';
 
 /** What the object was requested for: the pod's volumes (`''`), a container's environment, or a refresh. */
-export interface ObjectQuestion {
+export interface ObjectTag {
   readonly for: 'object';
   readonly object: string;
   readonly uid: string;
@@ -32,7 +32,7 @@ export function environmentView(me: KubeletMemory, pod: PodWorker): EnvironmentV
     hostIps,
     podIps: pod.pod.spec.hostNetwork === true ? hostIps : [pod.ip, ...pod.additionalIps],
     objects: pod.objects,
-    services: pod.isStatic ? [] : ([...me.informers.services.objects.values()] as Service[]),
+    services: pod.isStatic ? [] : [...me.informers.services.objects.values()],
     nodeCpuMillis: me.machine?.cpuMillis ?? 0,
     nodeMemoryBytes: me.machine?.memoryBytes ?? 0,
     images: me.images,
@@ -81,7 +81,7 @@ function changingObjects(pod: PodWorker): string[] {
 export function armRefresh(io: Io, pod: PodWorker): void {
   if (changingObjects(pod).length === 0) return;
   const delayUs = REFRESH_US * (1 + io.random() / 2);
-  io.setTimer(`pod/${pod.uid}/refresh`, delayUs, { type: 'REFRESH_OBJECTS', uid: pod.uid });
+  setTimer(io, `pod/${pod.uid}/refresh`, delayUs, { type: 'REFRESH_OBJECTS', uid: pod.uid });
 }
 
 export function refreshObjects(me: KubeletMemory, io: Io, pod: PodWorker): void {
@@ -96,7 +96,7 @@ export function refreshToken(me: KubeletMemory, io: Io, pod: PodWorker, object: 
 }
 
 function ask(me: KubeletMemory, io: Io, pod: PodWorker, object: string, purpose: string): void {
-  const tag: ObjectQuestion = { for: 'object', object, uid: pod.uid, purpose };
+  const tag: ObjectTag = { for: 'object', object, uid: pod.uid, purpose };
   if (me.client === undefined) {
     io.setTimer(`object/${pod.uid}/${object}`, 0, {
       type: 'REPLY',

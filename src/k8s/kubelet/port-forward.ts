@@ -3,8 +3,8 @@
  * @source pkg/kubelet/server/server.go getPortForward; containerd internal/cri/server/sandbox_portforward_linux.go
  */
 
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import type { KubeletMemory, ServedCall } from './memory.ts';
 import type { PodWorker } from './pods/worker.ts';
@@ -15,7 +15,7 @@ export interface Forwarded {
   readonly request: AppRequest;
 }
 
-export interface ForwardQuestion {
+export interface ForwardTag {
   readonly for: 'forward';
   /** ID of the call that is being served. */
   readonly served: number;
@@ -27,18 +27,18 @@ export interface ForwardQuestion {
 const THROUGH = Object.freeze({ insecureSkipVerify: true });
 
 export function forward(io: Io, id: number, pod: PodWorker, { port, request }: Forwarded): void {
-  const tag: ForwardQuestion = { for: 'forward', served: id, port, sandbox: pod.sandboxId };
+  const tag: ForwardTag = { for: 'forward', served: id, port, sandbox: pod.sandboxId };
   const ip = pod.pod.spec.hostNetwork === true ? io.ip : (pod.status?.podIP ?? io.ip);
   io.request(`${ip}:${port}`, request, { tag, tls: THROUGH, timeoutMs: 0 });
 }
 
 /** Handles the reply of the program in the pod. */
-export function forwardAnswered(me: KubeletMemory, io: Io, tag: ForwardQuestion, event: KernelEvent): void {
+export function handleForwardReply(me: KubeletMemory, io: Io, tag: ForwardTag, event: ReplyEvent): void {
   const served: ServedCall | undefined = me.served.get(tag.served);
   if (served === undefined) return;
-  if (event['ok'] === true) finish(me, io, served, { status: 200, body: event['body'] });
+  if (event.ok) finish(me, io, served, { status: 200, body: event.body });
   else {
-    const reason = String(event['error']).replace(/^.*: connect: /, 'connect: ');
+    const reason = event.error.replace(/^.*: connect: /, 'connect: ');
     const place = `localhost:${tag.port} inside namespace of sandbox "${tag.sandbox}"`;
     const body = `error forwarding port ${tag.port} to pod ${tag.sandbox}, uid : failed to execute portforward in network namespace: failed to connect to ${place}, IPv4: dial tcp4 127.0.0.1:${tag.port}: ${reason}`;
     finish(me, io, served, { status: 500, body });

@@ -4,24 +4,23 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { ContainerEvent, CriContainer, CriResult } from '../api/protocols/cri.ts';
+import type { ContainerEvent, CriContainer, CriResult, Sandbox } from '../api/protocols/cri.ts';
 import { terminationLog } from './containers/container-config.ts';
 import { RESTARTING_ALL } from './containers/restart-policy.ts';
 import type { Adopted, KubeletMemory } from './memory.ts';
 import { armRelist, continueStop, retireSandbox } from './pods/pod-actions.ts';
 import { stopForRestart } from './pods/restart-all.ts';
-import { settle, tellContainer, tellPod } from './pods/run-pod-chart.ts';
+import { sendToContainer, sendToPod, settle } from './pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker } from './pods/worker.ts';
 import { recordContainerEvent } from './record.ts';
-import { criRequest, criResult } from './runtime.ts';
+import { criRequest } from './runtime.ts';
 
 /** Handles one event of the runtime's event stream. */
 export function runtimeEvent(me: KubeletMemory, io: Io, item: ContainerEvent): void {
   const pod = me.pods.get(item.podUid);
   if (pod === undefined) return;
   if (item.type === 'SANDBOX_STOPPED') {
-    if (item.id === pod.sandboxId) tellPod(me, io, pod, { type: 'SANDBOX_GONE' });
+    if (item.id === pod.sandboxId) sendToPod(me, io, pod, { type: 'SANDBOX_GONE' });
     return;
   }
   if (item.type === 'CONTAINER_DELETED') return;
@@ -61,26 +60,18 @@ export function containersListed(me: KubeletMemory, io: Io, pod: PodWorker, resu
   }
 }
 
-/** Lists all sandboxes and containers when the kubelet starts. */
-export function listRunningContainers(io: Io): void {
-  criRequest<'ListPodSandbox'>(io, { method: 'ListPodSandbox' }, { detail: 'all' });
-}
-
-export function sandboxesFound(io: Io, result: CriResult<'ListPodSandbox'>): Map<string, Adopted> | undefined {
-  if (!result.ok) return undefined;
+/** Groups the sandboxes that were there before the kubelet started by the UID of their pod. */
+export function sandboxesByPod(sandboxes: readonly Sandbox[]): Map<string, Adopted> {
   const adopted = new Map<string, Adopted>();
-  for (const sandbox of result.items) {
+  for (const sandbox of sandboxes) {
     const known = adopted.get(sandbox.config.uid);
     adopted.set(sandbox.config.uid, { sandboxes: [...(known?.sandboxes ?? []), sandbox], containers: [] });
   }
-  if (adopted.size > 0) criRequest<'ListContainers'>(io, { method: 'ListContainers' }, { detail: 'all' });
   return adopted;
 }
 
-export function containersFound(adopted: Map<string, Adopted>, event: KernelEvent): void {
-  const result = criResult<'ListContainers'>(event);
-  if (!result.ok) return;
-  for (const container of result.containers) {
+export function addContainers(adopted: Map<string, Adopted>, containers: readonly CriContainer[]): void {
+  for (const container of containers) {
     const known = adopted.get(container.podUid);
     if (known !== undefined)
       adopted.set(container.podUid, { sandboxes: known.sandboxes, containers: [...known.containers, container] });
@@ -112,7 +103,7 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
     const { current } = worker;
     if (current === undefined) continue;
     // Containers of an old sandbox start again in the new one, with their restart count kept.
-    if (ready !== undefined && current.sandboxId === ready.id) tellContainer(me, io, pod, worker, { type: 'ADOPT' });
+    if (ready !== undefined && current.sandboxId === ready.id) sendToContainer(me, io, pod, worker, { type: 'ADOPT' });
     else worker.attempt = current.config.attempt;
   }
 }
@@ -135,8 +126,8 @@ function observe(
   worker.previous =
     previous === undefined ? removedWithAll(worker, before) : before?.id === previous.id ? before : previous;
   me.dirty.add(pod.uid);
-  if (newest.state === 'CONTAINER_RUNNING') tellContainer(me, io, pod, worker, { type: 'RUNNING' });
-  else if (newest.state === 'CONTAINER_EXITED') tellContainer(me, io, pod, worker, { type: 'EXITED' });
+  if (newest.state === 'CONTAINER_RUNNING') sendToContainer(me, io, pod, worker, { type: 'RUNNING' });
+  else if (newest.state === 'CONTAINER_EXITED') sendToContainer(me, io, pod, worker, { type: 'EXITED' });
 }
 
 /** A container removed by `RestartAllContainers` is missing in the runtime's list, so its last state comes from the kubelet's memory. */

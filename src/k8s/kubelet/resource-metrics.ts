@@ -5,17 +5,16 @@
 
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
-import type { HttpRequest } from '../api/http.ts';
 import { type ContainerStats, type CriResult, SYSTEM_BYTES } from '../api/protocols/cri.ts';
 import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
 import type { KubeletMemory } from './memory.ts';
 import { finish } from './server-streams.ts';
 import { cadvisorMetrics, summaryOf } from './usage-report.ts';
 
-export function statsAnswered(me: KubeletMemory, io: Io, id: number, result: CriResult<'ListContainerStats'>): void {
+export function handleStatsReply(me: KubeletMemory, io: Io, id: number, result: CriResult<'ListContainerStats'>): void {
   const served = me.served.get(id);
   if (served === undefined) return;
-  const { path } = served.request as HttpRequest;
+  const { path } = served.request;
   if (result.ok && path === '/stats/summary') {
     finish(me, io, served, { status: 200, body: summaryOf(me, io, result.stats) });
     return;

@@ -1,5 +1,6 @@
 /** Calls to the container runtime over CRI: one at a time per purpose, with replies routed by tag. */
 
+import { isOwnEvent, type ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import { CRI_PORT, type CriMethod, type CriRequestOf, type CriResult } from '../api/protocols/cri.ts';
@@ -34,16 +35,11 @@ export function criRequest<M extends CriMethod>(
   return io.request(ADDRESS, request, { tag: full, timeoutMs });
 }
 
-export function criTagOf(event: KernelEvent): CriTag | undefined {
-  const tag = event['tag'] as Partial<CriTag> | undefined;
-  return tag?.for === 'runtime' ? (tag as CriTag) : undefined;
-}
-
 /** The runtime's result from a reply event. An unreachable runtime counts as a failed call. */
 export function criResult<M extends CriMethod>(event: KernelEvent): CriResult<M> {
-  if (event['ok'] === true) return event['body'] as CriResult<M>;
-  const error = String(event['error']);
-  if (error.includes('deadline'))
+  const reply = isOwnEvent<ReplyEvent<CriTag, CriResult<M>>>(event, 'REPLY') ? event : undefined;
+  if (reply?.ok) return reply.body;
+  if (reply?.error.includes('deadline'))
     return { ok: false, error: 'rpc error: code = DeadlineExceeded desc = context deadline exceeded' };
   return { ok: false, error: UNAVAILABLE };
 }

@@ -51,7 +51,7 @@ export function serveLog(
 export function logGrew(me: KubeletMemory, io: Io, path: string): void {
   for (const served of me.served.values()) {
     if (served.log !== path) continue;
-    const query = (served.request as HttpRequest).query ?? {};
+    const query = served.request.query ?? {};
     const fresh = newLines(io.readLog(path), served.sent);
     if (fresh.length === 0) continue;
     served.sent = fresh.at(-1)!.at;
@@ -157,10 +157,10 @@ export function serveRun(
   criRequest<'ExecSync'>(io, { method: 'ExecSync', id: container.current.id, command }, { detail: `run/${id}` }, 0);
 }
 
-export function runAnswered(me: KubeletMemory, io: Io, id: number, result: CriResult<'ExecSync'>): void {
+export function handleRunReply(me: KubeletMemory, io: Io, id: number, result: CriResult<'ExecSync'>): void {
   const served = me.served.get(id);
   if (served === undefined) return;
-  const { query = {}, body } = served.request as HttpRequest;
+  const { query = {}, body } = served.request;
   const command = (typeof body === 'string' ? readQuery(body)['cmd'] : undefined) ?? query['cmd'] ?? '';
   if (!result.ok) finish(me, io, served, { status: 500, body: result.error });
   else if (result.exitCode === 0) finish(me, io, served, { status: 200, body: result.stdout + result.stderr });
@@ -173,13 +173,13 @@ export function runAnswered(me: KubeletMemory, io: Io, id: number, result: CriRe
 /** Streams output to the client, without the streams that it did not request. */
 export function execWrote(me: KubeletMemory, io: Io, id: number, output: ExecOutput): void {
   const served = me.served.get(id);
-  const { query } = (served?.request ?? {}) as HttpRequest;
+  const query = served?.request.query;
   const name = 'stdout' in output ? 'stdout' : 'stderr';
   const isWanted = query?.[name] === undefined || isOn(query, name);
   if (served !== undefined && isWanted) io.push(served.call, output);
 }
 
-export function execAnswered(me: KubeletMemory, io: Io, id: number, result: CriResult<'Exec'>): void {
+export function handleExecReply(me: KubeletMemory, io: Io, id: number, result: CriResult<'Exec'>): void {
   const served = me.served.get(id);
   if (served === undefined) return;
   if (!result.ok) {

@@ -4,8 +4,8 @@
  * @source pkg/kubelet/server/server.go, auth.go
  */
 
+import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { checkKeyPair, parseCertificates, verify } from '../../lib/certificates/certificate.ts';
 import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
 import { criLogLine } from '../api/protocols/cri.ts';
@@ -20,14 +20,8 @@ import { criRequest } from './runtime.ts';
 import { finish, podNotFound, serveAttach, serveExec, serveLog, serveRun } from './server-streams.ts';
 import { kubeletMetrics } from './usage-report.ts';
 
-interface Asked {
-  readonly call: CallId;
-  readonly body: HttpRequest;
-  readonly clientCertificate?: string;
-}
-
 /** Tag of a SubjectAccessReview request. */
-export interface AccessQuestion {
+export interface AccessTag {
   readonly for: 'access';
   readonly access: string;
   readonly served: number;
@@ -73,7 +67,11 @@ export function listenAll(io: Io, config: KubeletConfig): boolean {
   return true;
 }
 
-export function served(me: KubeletMemory, io: Io, { call, body, clientCertificate }: Asked): void {
+export function handleRequest(
+  me: KubeletMemory,
+  io: Io,
+  { call, body, clientCertificate }: RequestEvent<HttpRequest>,
+): void {
   if (typeof body !== 'object' || body === null || typeof body.path !== 'string') {
     io.cancel(call, 'malformed HTTP request');
     return;
@@ -86,7 +84,7 @@ export function served(me: KubeletMemory, io: Io, { call, body, clientCertificat
   const config = me.config;
   const token = tokenOf(body);
   if (clientCertificate === undefined && token !== undefined && config?.tokenAuth === true) {
-    servedByToken(me, io, call, body, token);
+    authenticateToken(me, io, call, body, token);
     return;
   }
   const roots = config === undefined ? undefined : io.readFile(config.clientCaFile);
@@ -109,7 +107,7 @@ export function served(me: KubeletMemory, io: Io, { call, body, clientCertificat
 }
 
 /** Authenticates a bearer token with a TokenReview. */
-function servedByToken(me: KubeletMemory, io: Io, call: CallId, body: HttpRequest, token: string): void {
+function authenticateToken(me: KubeletMemory, io: Io, call: CallId, body: HttpRequest, token: string): void {
   const id = me.nextServed++;
   const waiting: ServedCall = { call, request: body, log: '', sent: 0 };
   me.served.set(id, waiting);
@@ -119,28 +117,28 @@ function servedByToken(me: KubeletMemory, io: Io, call: CallId, body: HttpReques
   else {
     const review = { apiVersion: 'authentication.k8s.io/v1', kind: 'TokenReview', metadata: {}, spec: { token } };
     const path = '/apis/authentication.k8s.io/v1/tokenreviews';
-    const question: TokenQuestion = { for: 'token', served: id };
-    apiRequest(me.client, io, { method: 'POST', path, body: review }, question, 10_000);
+    const tag: TokenTag = { for: 'token', served: id };
+    apiRequest(me.client, io, { method: 'POST', path, body: review }, tag, 10_000);
   }
 }
 
 /** Tag of a TokenReview request. */
-export interface TokenQuestion {
+export interface TokenTag {
   readonly for: 'token';
   readonly served: number;
 }
 
-export function tokenAnswered(me: KubeletMemory, io: Io, { served: id }: TokenQuestion, event: KernelEvent): void {
+export function handleTokenReply(me: KubeletMemory, io: Io, { served: id }: TokenTag, event: ReplyEvent): void {
   const waiting = me.served.get(id);
   if (waiting === undefined) return;
-  const reply = readReply(event);
-  const { status } = (reply.ok ? reply.body : {}) as { readonly status?: TokenStatus };
+  const reply = readReply<{ readonly status?: TokenStatus }>(event);
+  const status = reply.ok ? reply.body.status : undefined;
   const { authenticated, user: { username, groups = [] } = {} } = status ?? {};
   if (authenticated !== true || username === undefined) {
     finish(me, io, waiting, UNAUTHORIZED);
     return;
   }
-  const token = tokenOf(waiting.request as HttpRequest) ?? '';
+  const token = tokenOf(waiting.request) ?? '';
   me.tokens.set(token, { user: username, groups, untilMs: io.wallMs() + TOKEN_MS });
   authorize(me, io, id, waiting, username, groups);
 }
@@ -150,10 +148,10 @@ interface TokenStatus {
   readonly user?: { readonly username?: string; readonly groups?: readonly string[] };
 }
 
-export function accessAnswered(me: KubeletMemory, io: Io, tag: AccessQuestion, event: KernelEvent): void {
+export function handleAccessReply(me: KubeletMemory, io: Io, tag: AccessTag, event: ReplyEvent): void {
   const waiting = me.served.get(tag.served);
-  const reply = readReply(event);
-  const status = reply.ok ? (reply.body as { readonly status?: { readonly allowed?: boolean } }).status : undefined;
+  const reply = readReply<{ readonly status?: { readonly allowed?: boolean } }>(event);
+  const status = reply.ok ? reply.body.status : undefined;
   const allowed = status?.allowed === true;
   if (reply.ok) me.authorized.set(tag.access, { allowed, untilMs: io.wallMs() + (allowed ? ALLOWED_MS : DENIED_MS) });
   if (waiting === undefined) return;
@@ -182,7 +180,7 @@ function authorize(
   groups: readonly string[],
   tried = 0,
 ): void {
-  const { method, path } = waiting.request as HttpRequest;
+  const { method, path } = waiting.request;
   const verb = { GET: 'get', POST: 'create', PUT: 'update', PATCH: 'patch', DELETE: 'delete' }[method];
   const subresources = subresourcesOf(path);
   const subresource = subresources[tried];
@@ -193,7 +191,7 @@ function authorize(
   }
   const access = `${who}, subresource=${subresource}`;
   const known = me.authorized.get(access);
-  const tag: AccessQuestion = { for: 'access', access, served: id, user, groups, tried };
+  const tag: AccessTag = { for: 'access', access, served: id, user, groups, tried };
   if (known !== undefined && io.wallMs() < known.untilMs) {
     decided(me, io, waiting, tag, known.allowed);
     return;
@@ -216,13 +214,13 @@ function authorize(
   apiRequest(me.client, io, { method: 'POST', path: review, body }, tag, 10_000);
 }
 
-function decided(me: KubeletMemory, io: Io, waiting: ServedCall, tag: AccessQuestion, allowed: boolean): void {
+function decided(me: KubeletMemory, io: Io, waiting: ServedCall, tag: AccessTag, allowed: boolean): void {
   if (allowed) serve(me, io, tag.served, waiting);
   else authorize(me, io, tag.served, waiting, tag.user, tag.groups, tag.tried + 1);
 }
 
 function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void {
-  const request = waiting.request as HttpRequest;
+  const request = waiting.request;
   const [, verb = '', namespace = '', name = '', containerName = ''] = request.path.split('/');
   const answer = (response: HttpResponse) => finish(me, io, waiting, response);
   switch (verb) {

@@ -1,9 +1,9 @@
 /** HTTP endpoints of kube-proxy: its health (10256), its metrics (10249), and the health check node ports of services. */
 
-import type { CallId, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
+import type { RequestEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import { splitHostPort } from '../../lib/address.ts';
-import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import type { AppResponse } from '../../lib/network/http.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { klog } from '../client/klog.ts';
@@ -44,13 +44,11 @@ export function listenForServiceHealth(me: KubeProxy, io: Io): void {
   }
 }
 
-export function answerHealth(me: KubeProxy, io: Io, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  const path = pathOf(event['body']);
-  const service = me.healthPorts.get(event['port'] as number);
+export function answerHealth(me: KubeProxy, io: Io, { call, port, body }: RequestEvent): void {
+  const path = pathOf(body);
+  const service = me.healthPorts.get(port);
   if (service !== undefined) io.reply(call, serviceHealth(me, io, service));
-  else if (event['port'] === splitHostPort(me.configuration?.metricsBindAddress ?? '').port)
-    io.reply(call, metrics(me, path));
+  else if (port === splitHostPort(me.configuration?.metricsBindAddress ?? '').port) io.reply(call, metrics(me, path));
   else io.reply(call, ownHealth(me, io, path));
 }
 
@@ -119,5 +117,5 @@ function notFound(): AppResponse {
 
 function pathOf(body: unknown): string {
   if (typeof body !== 'object' || body === null || !('path' in body)) return '';
-  return String((body as AppRequest).path).split('?')[0] ?? '';
+  return String(body.path).split('?')[0] ?? '';
 }

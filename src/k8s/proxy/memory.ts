@@ -2,13 +2,15 @@
 
 import type { EndpointSlice, Node, Service } from '../api/types.ts';
 import type { ApiClient } from '../client/api-client.ts';
-import { defineInformers, type InformerSet } from '../client/informer.ts';
+import { type Caches, defineInformers } from '../client/informer.ts';
 import type { ProxyConfiguration } from './configuration.ts';
 import type { NftState } from './nft-sync.ts';
 import { generateRules, type ProxyTables, type RuleSet } from './rules.ts';
 
+export type Watched = { nodes: Node; services: Service; endpointslices: EndpointSlice };
+
 /** The queries leave out headless services and those with another proxy. @source cmd/kube-proxy/app/server.go */
-export const informers = defineInformers({
+export const informers = defineInformers<Watched>({
   nodes: { path: '/api/v1/nodes' },
   services: {
     path: '/api/v1/services',
@@ -20,7 +22,16 @@ export const informers = defineInformers({
   },
 });
 
-export type ProxyInformer = 'nodes' | 'services' | 'endpointslices';
+/** Tags of the commands that kube-proxy runs. */
+export type CommandTag = 'restore' | 'nft-list' | 'canary';
+
+/** Events that kube-proxy sends to itself: its timers, and those that it raises. */
+export type OwnEvent =
+  | { readonly type: 'SYNC' }
+  | { readonly type: 'FULL_SYNC_DUE' }
+  | { readonly type: 'CANARY_DUE' }
+  | { readonly type: 'CHANGED' }
+  | { readonly type: 'SPAWN_FAILED' };
 
 export interface KubeProxy {
   readonly args: readonly string[];
@@ -28,7 +39,7 @@ export interface KubeProxy {
   cleanup: boolean;
   nodeName: string;
   client: ApiClient | undefined;
-  readonly caches: InformerSet<ProxyInformer>;
+  readonly caches: Caches<Watched>;
   rules: RuleSet | undefined;
   /** Rules of the second address family; undefined where IPv6 is disabled. */
   ipv6Rules: RuleSet | undefined;
@@ -38,12 +49,10 @@ export interface KubeProxy {
   needFullSync: boolean;
   /** Something has changed since the last sync started. */
   dirty: boolean;
-  /** An iptables-restore is running. */
-  restoring: boolean;
+  /** Number of times it has run iptables-restore or nft. */
   restores: number;
   /** When the last sync started; -1 = never. */
   lastSyncUs: number;
-  lastFullSyncUs: number;
   /** When the oldest unwritten change arrived; -1 = none. */
   queuedAtUs: number;
   lastUpdatedMs: number;
@@ -59,19 +68,14 @@ export function ruleSets({ rules, ipv6Rules }: KubeProxy): readonly RuleSet[] {
 }
 
 export function nodeOf(me: KubeProxy): Node | undefined {
-  const node = me.caches.nodes.objects.get(me.nodeName);
-  return node?.kind === 'Node' ? (node as Node) : undefined;
+  return me.caches.nodes.objects.get(me.nodeName);
 }
 
 /**
- * The rules that must be on the node, generated from scratch from the proxy's caches; undefined while changes are not written yet.
- * Checked by invariant K15 between syncs.
+ * The rules that must be on the node, generated from scratch from the proxy's caches; undefined in nftables mode.
+ * Checked by invariant K15 in the state `idle`.
  */
 export function netfilterOf(me: KubeProxy): ProxyTables | undefined {
-  if (me.rules === undefined || me.nft !== undefined || me.dirty || me.restoring || me.lastSyncUs < 0) return undefined;
-  return generateRules(
-    me.caches.services.objects.values() as Iterable<Service>,
-    me.caches.endpointslices.objects.values() as Iterable<EndpointSlice>,
-    me.rules.config,
-  );
+  if (me.rules === undefined || me.nft !== undefined) return undefined;
+  return generateRules(me.caches.services.objects.values(), me.caches.endpointslices.objects.values(), me.rules.config);
 }

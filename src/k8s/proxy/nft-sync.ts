@@ -4,26 +4,27 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import { isIpv6 } from '../../lib/address.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { ServiceCIDR } from '../api/kinds/network/servicecidrs.ts';
 import type { NetfilterChange } from '../api/protocols/netfilter.ts';
-import { defineInformers, type InformerSet } from '../client/informer.ts';
+import { type Caches, defineInformers } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
-import { type KubeProxy, ruleSets } from './memory.ts';
+import { type CommandTag, type KubeProxy, type OwnEvent, ruleSets } from './memory.ts';
 import { NFT_FAMILIES } from './nft-family.ts';
 import { contentOf, deleteChains, EMPTY, fullTransaction, type NftContent, partialTransaction } from './nft-table.ts';
 import type { ProxyNodeConfig } from './node-config.ts';
 import type { IpFamily } from './service-port.ts';
 
+type Ranges = { servicecidrs: ServiceCIDR };
+
 /** In nftables mode kube-proxy drops traffic to unallocated addresses of these ranges. */
-export const serviceRanges = defineInformers({
+export const serviceRanges = defineInformers<Ranges>({
   servicecidrs: { path: '/apis/networking.k8s.io/v1/servicecidrs' },
 });
 
 export interface NftState {
-  readonly ranges: InformerSet<'servicecidrs'>;
+  readonly ranges: Caches<Ranges>;
   readonly tables: Readonly<Record<IpFamily, TableState>>;
 }
 
@@ -42,7 +43,6 @@ export function newNftState(): NftState {
 }
 
 const LOG = 'kube-proxy-nft';
-const LIST = 'nft-list';
 
 /** @param change  what kube-proxy changes by other means than `nft`: sysctls, conntrack entries, rules of iptables mode */
 export function syncNftables(me: KubeProxy, io: Io, change: NetfilterChange, full: boolean): void {
@@ -51,7 +51,7 @@ export function syncNftables(me: KubeProxy, io: Io, change: NetfilterChange, ful
   const sets = ruleSets(me);
   for (const rules of sets) nft.tables[rules.config.ipFamily].next = contentOf(rules);
   if (full) {
-    run(me, io, ['list', 'chains'], '', LIST, change);
+    run(me, io, ['list', 'chains'], '', 'nft-list', change);
     return;
   }
   const transactions = sets.map(({ config: { ipFamily } }) => changesOf(nft.tables[ipFamily], ipFamily, io));
@@ -71,7 +71,7 @@ function run(
   io: Io,
   args: readonly string[],
   stdin: string,
-  tag: string,
+  tag: CommandTag,
   change?: NetfilterChange,
 ): void {
   me.restores++;
@@ -83,32 +83,31 @@ function run(
     tag,
     config: Object.freeze({ stdin, change }),
   });
-  me.restoring = started.ok;
+  if (!started.ok) io.raise({ type: 'SPAWN_FAILED' } satisfies OwnEvent);
 }
 
-/** Called when `nft` has ended. @returns the error, `written` after a transaction, or undefined while more is to do */
-export function nftEnded(
-  me: KubeProxy,
-  io: Io,
-  event: KernelEvent,
-): { readonly error: string } | 'written' | undefined {
-  const { nft } = me;
-  if (nft === undefined) return undefined;
+/** The lines that `nft` has printed. Removes them from its log. */
+export function takeNftOutput(io: Io): string[] {
   const output = io.readLog(LOG).map(({ text }) => text);
   io.removeLog(LOG);
-  if (event['exitCode'] !== 0) return { error: output.join('\n') };
-  if (event['tag'] === LIST) {
-    const transactions = ruleSets(me).map(({ config }) => wholeTable(nft, config, output, io));
-    run(me, io, ['-f', '-'], transactions.join(''), 'restore');
-    return undefined;
-  }
-  for (const table of Object.values(nft.tables)) {
+  return output;
+}
+
+/** The second half of a full sync, after `nft list chains`. */
+export function writeWholeTables(me: KubeProxy, io: Io, nft: NftState): void {
+  const listed = takeNftOutput(io);
+  const transactions = ruleSets(me).map(({ config }) => wholeTable(nft, config, listed, io));
+  run(me, io, ['-f', '-'], transactions.join(''), 'restore');
+}
+
+export function recordTransaction({ tables }: NftState, io: Io): void {
+  io.removeLog(LOG);
+  for (const table of Object.values(tables)) {
     const { written, next, stale } = table;
     for (const chain of written.chains.keys()) if (!next.chains.has(chain)) stale.set(chain, io.now);
     for (const chain of next.chains.keys()) stale.delete(chain);
     table.written = next;
   }
-  return 'written';
 }
 
 /** @param listed  the output of `nft list chains` */
@@ -116,7 +115,7 @@ function wholeTable(nft: NftState, config: ProxyNodeConfig, listed: readonly str
   const { ipFamily } = config;
   const { next, stale } = nft.tables[ipFamily];
   const ranges = [...nft.ranges.servicecidrs.objects.values()]
-    .flatMap((range) => (range as ServiceCIDR).spec?.cidrs ?? [])
+    .flatMap((range) => range.spec?.cidrs ?? [])
     .filter((cidr) => isIpv6(cidr) === (ipFamily === 'IPv6'));
   const leftovers = chainsIn(listed, NFT_FAMILIES[ipFamily].table).filter((chain) => !next.chains.has(chain));
   for (const chain of leftovers) stale.set(chain, io.now);

@@ -3,14 +3,13 @@
  * iptables-restore or nft. When it stops, the rules stay. Models cmd/kube-proxy/app and pkg/proxy/{iptables,nftables}.
  */
 
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { flagBool, parseFlags } from '../../lib/flags/flag-table.ts';
-import { MILLISECOND, SECOND } from '../../lib/units.ts';
-import type { EndpointSlice, Service } from '../api/types.ts';
+import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
 import {
   type ApiClient,
   apiClientEvent,
@@ -18,7 +17,7 @@ import {
   inClusterConfig,
   loadKubeconfig,
 } from '../client/api-client.ts';
-import type { Delta } from '../client/informer.ts';
+import type { Change } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
 import { readConfiguration } from './configuration.ts';
@@ -26,34 +25,52 @@ import { configOf } from './derive-node-config.ts';
 import { proxyFlags } from './flags.ts';
 import { answerHealth, listenForHealth } from './health.ts';
 import { proxyHelp } from './help.ts';
-import { informers, type KubeProxy, nodeOf, type ProxyInformer, ruleSets } from './memory.ts';
-import { newNftState, serviceRanges } from './nft-sync.ts';
+import { type CommandTag, informers, type KubeProxy, nodeOf, type OwnEvent, ruleSets, type Watched } from './memory.ts';
+import { newNftState, serviceRanges, writeWholeTables } from './nft-sync.ts';
 import { deleteService, deleteSlice, newRuleSet, putService, putSlice, reconfigure } from './rules.ts';
-import { cleanup, restored, SYNC, scheduleSync, sync } from './sync.ts';
+import { CANARY, cleanup, logFailure, recordSuccess, sync } from './sync.ts';
 
-type Ctx = Context<KubeProxy, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type ProxyEvent = SystemEvent | OwnEvent;
+type Args = ActionArgs<KubeProxy, ProxyEvent>;
 
-const CANARY = 'KUBE-PROXY-CANARY';
-const CANARY_DUE = 'CANARY_DUE';
-const FULL_SYNC_DUE = 'FULL_SYNC_DUE';
+const CANARY_LOG = 'kube-proxy-canary';
 /** @source pkg/proxy/util/utils.go FullSyncPeriod */
 const FULL_SYNC_US = 3_600 * SECOND;
 /** How long to wait for the Node to exist and have an IP address. */
 const NODE_TIMEOUT_MS = 30_000;
+const CHANGED: OwnEvent = { type: 'CHANGED' };
 const NOT_SIMULATED = 64;
 const IPVS_DEPRECATED =
   "The ipvs proxier is now deprecated and may be removed in a future release. Please use 'nftables' instead.";
 
-/** Events that end the process in any state. Listed in each state, because a `*` transition there would take them. */
-const ENDINGS = { SIGTERM: { actions: 'terminated' }, FILE_CHANGED: { actions: 'configurationChanged' } } as const;
+/** Once it has read its configuration. Not on the root, where they would apply to `--cleanup` too. */
+const WATCHING = {
+  SIGTERM: { actions: 'exitTerminated' },
+  FILE_CHANGED: { actions: 'exitConfigurationChanged' },
+  '*': { actions: 'handleEvent' },
+} as const;
+/** From the first sync on. */
+const PROXYING = {
+  FULL_SYNC_DUE: { actions: 'requestFullSync' },
+  CANARY_DUE: { actions: 'checkCanary' },
+  ...WATCHING,
+} as const;
+/** While no command is writing rules. The only command that can end then is the check of the canary. */
+const BETWEEN_SYNCS = {
+  CHANGED: { target: 'throttled', reenter: true, actions: 'markDirty' },
+  EXITED: [
+    { guard: 'hasCommandFailed', target: 'syncingRules', actions: ['removeCanaryLog', 'reportFlush'] },
+    { actions: 'removeCanaryLog' },
+  ],
+  ...PROXYING,
+} as const;
 
 export const proxyMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+  types: {} as { context: Context<KubeProxy, Io>; events: ProxyEvent },
   actions: {
     readFlags,
     watchNode: ({ context: { me, io } }) => informers.start(me.caches, clientOf(me), io, ['nodes']),
-    nodeTimedOut: ({ context: { me, io } }) => {
+    logNodeTimeout: ({ context: { me, io } }) => {
       const what = nodeOf(me) === undefined ? 'to exist' : 'to be assigned IPs';
       klog(io, 'E', 'node.go:130', `"Timed out waiting for node ${what}" node="${me.nodeName}"`);
     },
@@ -64,28 +81,52 @@ export const proxyMachine = setup({
       informers.start(me.caches, clientOf(me), io, ['services', 'endpointslices']);
       if (me.nft !== undefined) serviceRanges.start(me.nft.ranges, clientOf(me), io);
     },
-    firstSync: ({ context: { me, io } }) => {
+    startTimers: ({ context: { me, io } }) => {
       klog(io, 'I', 'shared_informer.go:356', '"Caches are synced" controller="service config"');
       klog(io, 'I', 'shared_informer.go:356', '"Caches are synced" controller="endpoint slice config"');
-      if (me.nft === undefined)
-        io.setTimer(CANARY_DUE, (me.configuration?.syncPeriodMs ?? 0) * MILLISECOND, { type: CANARY_DUE });
-      io.setTimer(FULL_SYNC_DUE, FULL_SYNC_US, { type: FULL_SYNC_DUE });
-      sync(me, io);
+      if (me.nft === undefined) setTimer(io, 'CANARY_DUE', syncPeriodUs(me));
+      setTimer(io, 'FULL_SYNC_DUE', FULL_SYNC_US);
     },
-    cleanUp: ({ context: { me, io } }) => cleanup(me, io),
-    cleanedUp: ({ context: { io }, event }) => io.exit(event['exitCode'] === 0 ? 0 : 1),
-    work,
-    syncNow: ({ context: { me, io } }) => sync(me, io),
-    fullSync: ({ context: { me, io } }) => {
-      io.setTimer(FULL_SYNC_DUE, FULL_SYNC_US, { type: FULL_SYNC_DUE });
+    removeRules: ({ context: { me, io } }) => cleanup(me, io),
+    exitAsCommand: ({ context: { io }, event }) => io.exit(hasCommandFailed({ event }) ? 1 : 0),
+    handleEvent,
+    markDirty: ({ context: { me, io } }) => {
+      me.dirty = true;
+      if (me.queuedAtUs < 0) me.queuedAtUs = io.now;
+    },
+    /** @source pkg/proxy/runner/bounded_frequency_runner.go */
+    scheduleSync: ({ context: { me, io } }) => {
+      const next = me.lastSyncUs + (me.configuration?.minSyncPeriodMs ?? 0) * MILLISECOND;
+      setTimer(io, 'SYNC', Math.max(0, next - io.now));
+    },
+    cancelSync: ({ context: { io } }) => io.clearTimer('SYNC'),
+    writeRules: ({ context: { me, io } }) => sync(me, io),
+    writeWholeTables: ({ context: { me, io } }) => {
+      if (me.nft !== undefined) writeWholeTables(me, io, me.nft);
+    },
+    recordSuccess: ({ context: { me, io } }) => recordSuccess(me, io),
+    logFailure: ({ context: { me, io }, event }) => {
+      if (event.type === 'EXITED') logFailure(me, io, event.exitCode);
+    },
+    /** After an error the state of the node is unknown, so the next sync writes everything. */
+    scheduleRetry: ({ context: { me, io } }) => {
+      me.needFullSync = true;
+      setTimer(io, 'SYNC', syncPeriodUs(me));
+    },
+    requestFullSync: ({ context: { me, io } }) => {
+      setTimer(io, 'FULL_SYNC_DUE', FULL_SYNC_US);
       if (me.rules?.largeCluster === true && me.nft === undefined) return;
       me.needFullSync = true;
-      scheduleSync(me, io);
+      io.raise(CHANGED);
     },
     checkCanary,
-    processEnded,
-    terminated: ({ context: { io } }) => io.exit(143),
-    configurationChanged: ({ context: { io } }) => {
+    removeCanaryLog: ({ context: { io } }) => io.removeLog(CANARY_LOG),
+    reportFlush: ({ context: { me, io } }) => {
+      klog(io, 'I', 'iptables.go:534', `"Iptables canary was deleted, reloading" table="mangle" chain="${CANARY}"`);
+      me.needFullSync = true;
+    },
+    exitTerminated: ({ context: { io } }) => io.exit(143),
+    exitConfigurationChanged: ({ context: { io } }) => {
       klog(
         io,
         'E',
@@ -97,49 +138,82 @@ export const proxyMachine = setup({
     },
   },
   guards: {
-    cleaning: ({ context: { me } }) => me.cleanup,
-    started: ({ context: { me } }) => me.client !== undefined,
+    isCleanup: ({ context: { me } }) => me.cleanup,
+    hasStarted: ({ context: { me } }) => me.client !== undefined,
     nodeHasAddress: ({ context: { me } }) =>
       (nodeOf(me)?.status?.addresses ?? []).some(({ type }) => type === 'InternalIP'),
-    synced: ({ context: { me } }) =>
+    areCachesSynced: ({ context: { me } }) =>
       informers.synced(me.caches) && (me.nft === undefined || serviceRanges.synced(me.nft.ranges)),
+    isCanaryCheck: ({ event }) => isExitOf(event, 'canary'),
+    isChainListing: ({ event }) => isExitOf(event, 'nft-list'),
+    hasCommandFailed,
+    hasNewChanges: ({ context: { me } }) => me.dirty || hasPendingRules(me),
   },
 }).createMachine({
   id: 'kube-proxy',
+  description: "Keeps the node's iptables or nftables rules in step with the Services and their endpoints.",
   context: givenByKernel,
   initial: 'starting',
   states: {
     starting: {
+      description: 'Reads its flags, its configuration file and its kubeconfig, and exits if one is wrong.',
       entry: 'readFlags',
       always: [
-        { guard: 'cleaning', target: 'cleaningUp' },
-        { guard: 'started', target: 'waitingForNode' },
+        { guard: 'isCleanup', target: 'cleaningUp' },
+        { guard: 'hasStarted', target: 'waitingForNode' },
       ],
     },
-    /** `--cleanup`: removes the rules from the node and exits. */
-    cleaningUp: { entry: 'cleanUp', on: { EXITED: { actions: 'cleanedUp' } } },
+    cleaningUp: {
+      description: 'With --cleanup, removes its rules from the node and exits.',
+      entry: 'removeRules',
+      on: { EXITED: { actions: 'exitAsCommand' } },
+    },
     waitingForNode: {
+      description: 'Waits up to 30 seconds for its own Node to exist and have an IP address.',
       entry: 'watchNode',
       always: { guard: 'nodeHasAddress', target: 'waitingForCaches' },
-      after: { [NODE_TIMEOUT_MS]: { target: 'waitingForCaches', actions: 'nodeTimedOut' } },
-      on: { ...ENDINGS, '*': { actions: 'work' } },
+      after: { [NODE_TIMEOUT_MS]: { target: 'waitingForCaches', actions: 'logNodeTimeout' } },
+      on: WATCHING,
     },
-    /** No rules are written before both lists are complete, since services would seem to have no endpoints. */
     waitingForCaches: {
+      description:
+        'Waits for the complete lists of Services and EndpointSlices, so that no Service seems to lack endpoints.',
       entry: ['createProxier', 'watchServices'],
-      always: { guard: 'synced', target: 'running' },
-      on: { ...ENDINGS, '*': { actions: 'work' } },
+      always: { guard: 'areCachesSynced', target: 'syncingRules', actions: 'startTimers' },
+      on: WATCHING,
     },
-    running: {
-      entry: 'firstSync',
+    syncingRules: {
+      description:
+        'Computes the rules of the changed Services, or all rules, and writes them with iptables-restore or nft.',
+      entry: 'writeRules',
       on: {
-        [SYNC]: { actions: 'syncNow' },
-        [FULL_SYNC_DUE]: { actions: 'fullSync' },
-        [CANARY_DUE]: { actions: 'checkCanary' },
-        EXITED: { actions: 'processEnded' },
-        ...ENDINGS,
-        '*': { actions: 'work' },
+        CHANGED: { actions: 'markDirty' },
+        SPAWN_FAILED: 'retrying',
+        EXITED: [
+          { guard: 'isCanaryCheck', actions: 'removeCanaryLog' },
+          { guard: 'hasCommandFailed', target: 'retrying', actions: 'logFailure' },
+          { guard: 'isChainListing', actions: 'writeWholeTables' },
+          { guard: 'hasNewChanges', target: 'throttled', actions: ['recordSuccess', 'markDirty'] },
+          { target: 'idle', actions: 'recordSuccess' },
+        ],
+        ...PROXYING,
       },
+    },
+    idle: {
+      description: 'Has written all changes, and waits for the next one or for somebody to flush its rules.',
+      on: BETWEEN_SYNCS,
+    },
+    throttled: {
+      description: 'Collects changes until minSyncPeriod has passed since the last sync began.',
+      entry: 'scheduleSync',
+      exit: 'cancelSync',
+      on: { SYNC: 'syncingRules', ...BETWEEN_SYNCS },
+    },
+    retrying: {
+      description: 'After a failed sync, waits for syncPeriod or the next change, and then writes all rules again.',
+      entry: 'scheduleRetry',
+      exit: 'cancelSync',
+      on: { SYNC: 'syncingRules', ...BETWEEN_SYNCS },
     },
   },
 });
@@ -160,11 +234,9 @@ export const proxyProgram: Program = {
     ipv6Rules: undefined,
     nft: undefined,
     needFullSync: true,
-    dirty: true,
-    restoring: false,
+    dirty: false,
     restores: 0,
     lastSyncUs: -1,
-    lastFullSyncUs: -1,
     queuedAtUs: -1,
     lastUpdatedMs: 0,
     udpChanged: false,
@@ -255,37 +327,36 @@ function createProxier({ context: { me, io } }: Args): void {
 }
 
 /** Handles all other events: watch events, health checks, API responses. */
-function work({ context: { me, io }, event }: Args): void {
+function handleEvent({ context: { me, io }, event }: Args): void {
   const { client } = me;
   if (event.type === 'REQUEST') answerHealth(me, io, event);
   if (client === undefined || apiClientEvent(client, io, event)) return;
   if (me.nft !== undefined && serviceRanges.event(me.nft.ranges, client, io, event, () => {})) return;
   let changed = false;
-  const seen = (name: ProxyInformer, delta: Delta) => {
-    changed = updateRuleSet(me, io, name, delta) || changed;
+  const onChange = (...change: Change<Watched>) => {
+    changed = updateRuleSet(me, io, ...change) || changed;
   };
-  if (!informers.event(me.caches, client, io, event, seen)) return;
-  if (changed && me.lastSyncUs >= 0) scheduleSync(me, io);
+  if (!informers.event(me.caches, client, io, event, onChange)) return;
+  if (changed && me.lastSyncUs >= 0) io.raise(CHANGED);
 }
 
 /** @returns whether the rules may have to change */
-function updateRuleSet(me: KubeProxy, io: Io, name: ProxyInformer, { type, object }: Delta): boolean {
+function updateRuleSet(me: KubeProxy, io: Io, ...[name, delta]: Change<Watched>): boolean {
   const sets = ruleSets(me);
   if (sets.length === 0) return false;
-  const isPending = () => sets.some(({ pending }) => pending.size > 0);
   switch (name) {
     case 'services':
       for (const rules of sets)
-        if (type === 'deleted') deleteService(rules, object as Service);
-        else putService(rules, object as Service);
-      return isPending();
+        if (delta.type === 'deleted') deleteService(rules, delta.object);
+        else putService(rules, delta.object);
+      return hasPendingRules(me);
     case 'endpointslices': {
-      const slice = object as EndpointSlice;
+      const slice = delta.object;
       for (const rules of sets)
-        if (type === 'deleted') deleteSlice(rules, slice);
+        if (delta.type === 'deleted') deleteSlice(rules, slice);
         else putSlice(rules, slice);
       if ((slice.ports ?? []).some(({ protocol }) => protocol === 'UDP')) me.udpChanged = true;
-      return isPending();
+      return hasPendingRules(me);
     }
     case 'nodes': {
       if (configOf(me, io).zone === me.rules?.config.zone) return false;
@@ -298,24 +369,32 @@ function updateRuleSet(me: KubeProxy, io: Io, name: ProxyInformer, { type, objec
 
 /** Detects that someone flushed all rules: then kube-proxy's own empty canary chain is gone too. */
 function checkCanary({ context: { me, io } }: Args): void {
-  io.setTimer(CANARY_DUE, (me.configuration?.syncPeriodMs ?? 0) * MILLISECOND, { type: CANARY_DUE });
+  setTimer(io, 'CANARY_DUE', syncPeriodUs(me));
   io.spawn({
     name: `${io.self.slice(io.host.length + 1)}/iptables`,
     program: 'iptables',
     args: ['-w', '-S', CANARY, '-t', 'mangle'],
-    log: 'kube-proxy-canary',
-    tag: 'canary',
+    log: CANARY_LOG,
+    tag: 'canary' satisfies CommandTag,
   });
 }
 
-function processEnded({ context: { me, io }, event }: Args): void {
-  if (event['tag'] !== 'canary') {
-    restored(me, io, event);
-    return;
-  }
-  io.removeLog('kube-proxy-canary');
-  if (event['exitCode'] === 0 || me.restoring) return;
-  klog(io, 'I', 'iptables.go:534', '"Iptables canary was deleted, reloading" table="mangle" chain="KUBE-PROXY-CANARY"');
-  me.needFullSync = true;
-  sync(me, io);
+function hasCommandFailed({ event }: Pick<Args, 'event'>): boolean {
+  return event.type === 'EXITED' && event.exitCode !== 0;
+}
+
+function isExitOf(event: ProxyEvent, tag: CommandTag): boolean {
+  return event.type === 'EXITED' && event.tag === tag;
+}
+
+function hasPendingRules(me: KubeProxy): boolean {
+  return ruleSets(me).some(({ pending }) => pending.size > 0);
+}
+
+function syncPeriodUs({ configuration }: KubeProxy): Us {
+  return (configuration?.syncPeriodMs ?? 0) * MILLISECOND;
+}
+
+function setTimer(io: Io, type: OwnEvent['type'], delayUs: Us): void {
+  io.setTimer(type, delayUs, { type });
 }

@@ -1,43 +1,29 @@
-/** Writes the rules: at most once per minSyncPeriod, only the changes, and everything again after an error. */
+/** One sync of the rules: writes only the changes, or everything at first and after an error. */
 
 import type { Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import { MILLISECOND } from '../../lib/units.ts';
 import type { NetfilterChange, RuleLines } from '../api/protocols/netfilter.ts';
 import { klog } from '../client/klog.ts';
 import { sysctlsOf } from './derive-node-config.ts';
 import { endpointsByPort } from './endpoints.ts';
 import { listenForServiceHealth } from './health.ts';
-import { type KubeProxy, ruleSets } from './memory.ts';
-import { nftEnded, syncNftables } from './nft-sync.ts';
+import { type CommandTag, type KubeProxy, type OwnEvent, ruleSets } from './memory.ts';
+import { recordTransaction, syncNftables, takeNftOutput } from './nft-sync.ts';
 import { JUMPS, KUBELET_JUMPS } from './restore-text.ts';
 import { type RuleSet, tablesOf, updateRules } from './rules.ts';
 import { servicePorts } from './service-port.ts';
 
-export const SYNC = 'SYNC';
-
 /** Matches the chains of services and endpoints. */
 const SERVICE_CHAINS = '^KUBE-(SVC|SVL|FW|EXT|SEP)-';
-const CANARY = 'KUBE-PROXY-CANARY';
+export const CANARY = 'KUBE-PROXY-CANARY';
+const LOG = 'kube-proxy-iptables';
 const NO_RULES: RuleLines = Object.freeze([]);
-
-/** Schedules a sync, as soon as minSyncPeriod has passed since the last one. @source pkg/proxy/runner/bounded_frequency_runner.go */
-export function scheduleSync(me: KubeProxy, io: Io): void {
-  me.dirty = true;
-  if (me.queuedAtUs < 0) me.queuedAtUs = io.now;
-  if (me.restoring) return;
-  const next = me.lastSyncUs + (me.configuration?.minSyncPeriodMs ?? 0) * MILLISECOND;
-  io.setTimer(SYNC, Math.max(0, next - io.now), { type: SYNC });
-}
 
 /** Passes the changes (or all rules) to iptables-restore. */
 export function sync(me: KubeProxy, io: Io): void {
   const { rules } = me;
-  if (rules === undefined || me.restoring) return;
-  io.clearTimer(SYNC);
+  if (rules === undefined) return;
   const names = [...new Set(ruleSets(me).flatMap(({ pending }) => [...pending]))];
   const full = me.needFullSync;
-  if (full) me.lastFullSyncUs = io.now;
   me.lastSyncUs = io.now;
   me.dirty = false;
   const change = me.nft !== undefined ? nftablesChange(me) : full ? fullChange(me, rules) : partialChange(me, rules);
@@ -112,55 +98,44 @@ function run(me: KubeProxy, io: Io, change: NetfilterChange): void {
     name: `${io.self.slice(io.host.length + 1)}/iptables-restore`,
     program: 'iptables-restore',
     args: ['-w', '5', '--noflush', '--counters'],
-    log: 'kube-proxy-iptables',
-    tag: 'restore',
+    log: LOG,
+    tag: 'restore' satisfies CommandTag,
     config: Object.freeze({ change }),
   });
-  me.restoring = started.ok;
-  if (!started.ok) failed(me, io, started.error);
+  if (started.ok) return;
+  logRestoreError(me, io, started.error);
+  io.raise({ type: 'SPAWN_FAILED' } satisfies OwnEvent);
 }
 
-/** Called when iptables-restore or nft has ended. */
-export function restored(me: KubeProxy, io: Io, event: KernelEvent): void {
-  me.restoring = false;
-  if (me.nft !== undefined) {
-    const result = nftEnded(me, io, event);
-    if (result === undefined) return;
-    if (result !== 'written') {
-      klog(io, 'E', 'proxier.go:1723', `"nftables sync failed" err=<`);
-      for (const line of result.error.split('\n')) io.log(`\t${line}`);
-      io.log(' > ipFamily="IPv4"');
-      klog(io, 'I', 'proxier.go:1099', `"Sync failed" ipFamily="IPv4" retryingTime="${syncPeriodSeconds(me)}s"`);
-      retryLater(me, io);
-      return;
-    }
-  } else if (event['exitCode'] !== 0) {
-    failed(me, io, `exit status ${String(event['exitCode'])}: ${io.readLog('kube-proxy-iptables').at(-1)?.text ?? ''}`);
-    io.removeLog('kube-proxy-iptables');
-    return;
-  }
+export function recordSuccess(me: KubeProxy, io: Io): void {
+  if (me.nft !== undefined) recordTransaction(me.nft, io);
   me.needFullSync = false;
   me.lastUpdatedMs = io.wallMs();
   me.queuedAtUs = -1;
   listenForServiceHealth(me, io);
-  if (me.dirty || ruleSets(me).some(({ pending }) => pending.size > 0)) scheduleSync(me, io);
+}
+
+/** Logs what iptables-restore or nft has printed before it failed. */
+export function logFailure(me: KubeProxy, io: Io, exitCode: number): void {
+  if (me.nft === undefined) {
+    logRestoreError(me, io, `exit status ${exitCode}: ${io.readLog(LOG).at(-1)?.text ?? ''}`);
+    io.removeLog(LOG);
+    return;
+  }
+  const error = takeNftOutput(io).join('\n');
+  klog(io, 'E', 'proxier.go:1723', `"nftables sync failed" err=<`);
+  for (const line of error.split('\n')) io.log(`\t${line}`);
+  io.log(' > ipFamily="IPv4"');
+  klog(io, 'I', 'proxier.go:1099', `"Sync failed" ipFamily="IPv4" retryingTime="${syncPeriodSeconds(me)}s"`);
+}
+
+function logRestoreError(me: KubeProxy, io: Io, error: string): void {
+  klog(io, 'E', 'proxier.go:1470', `"Failed to execute iptables-restore" err="${error}"`);
+  klog(io, 'I', 'proxier.go:815', `"Sync failed" retryingTime="${syncPeriodSeconds(me)}s"`);
 }
 
 function syncPeriodSeconds({ configuration }: KubeProxy): number {
   return (configuration?.syncPeriodMs ?? 0) / 1_000;
-}
-
-function failed(me: KubeProxy, io: Io, error: string): void {
-  klog(io, 'E', 'proxier.go:1470', `"Failed to execute iptables-restore" err="${error}"`);
-  klog(io, 'I', 'proxier.go:815', `"Sync failed" retryingTime="${syncPeriodSeconds(me)}s"`);
-  retryLater(me, io);
-}
-
-/** After an error the state of the node is unknown, so the next sync writes everything. */
-function retryLater(me: KubeProxy, io: Io): void {
-  me.needFullSync = true;
-  me.dirty = true;
-  io.setTimer(SYNC, (me.configuration?.syncPeriodMs ?? 0) * MILLISECOND, { type: SYNC });
 }
 
 /** `ip:port` of UDP services → their serving endpoints, to remove stale conntrack entries. @source pkg/proxy/conntrack/cleanup.go */

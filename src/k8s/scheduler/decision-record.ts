@@ -2,7 +2,7 @@
 
 import type { Us } from '../../lib/units.ts';
 import type { QueuedPod } from './queue/scheduling-queue.ts';
-import type { Decision } from './schedule-pod.ts';
+import type { Decision } from './scheduling-cycle.machine.ts';
 import type { Scores } from './scoring.ts';
 
 export interface DecisionRecord {

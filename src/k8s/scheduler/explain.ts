@@ -10,7 +10,7 @@ import { DEFAULT_SCHEDULER_NAME, type Profile, type SchedulerConfiguration } fro
 import { filterNode, runPreFilter } from './filtering.ts';
 import type { Cycle } from './framework.ts';
 import { pluginsOf } from './profile-plugins.ts';
-import { type Decision, schedulePod } from './schedule-pod.ts';
+import { type Decision, schedulePod } from './scheduling-cycle.machine.ts';
 
 export interface Explanation {
   /** `namespace/name` */

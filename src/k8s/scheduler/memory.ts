@@ -8,16 +8,26 @@ import type { ObjectReference } from '../api/types.ts';
 import type { ApiClient } from '../client/api-client.ts';
 import type { InformerSet } from '../client/informer.ts';
 import type { Election } from '../client/leader-election.ts';
-import type { SeriesRecorder } from '../client/series-recorder.ts';
+import { recordSeriesEvent, type SeriesEvent, type SeriesRecorder } from '../client/series-recorder.ts';
 import type { ClusterCache } from './cache/cluster-cache.ts';
 import type { PodInfo } from './cache/node-info.ts';
 import { DEFAULT_SCHEDULER_NAME, type Profile, type SchedulerConfiguration } from './configuration.ts';
 import type { DecisionRecord } from './decision-record.ts';
 import type { Cycle } from './framework.ts';
+import type { PodVolumes } from './plugins/volume-binder.ts';
 import { pluginsOf } from './profile-plugins.ts';
 import type { ClusterEvent } from './queue/cluster-events.ts';
 import type { QueueContext, QueuedPod, SchedulingQueue } from './queue/scheduling-queue.ts';
-import type { Decision } from './schedule-pod.ts';
+import type { Decision } from './scheduling-cycle.machine.ts';
+
+/** Tags of the scheduler's own requests. `key`, `preemptor` and `victim` are keys of pods. */
+export type SchedulerTag = BindTag | VictimTag | { readonly scheduler: 'status' | 'release' };
+export type BindTag = { readonly scheduler: 'bind' | 'volume'; readonly key: string };
+export type VictimTag = {
+  readonly scheduler: 'victim-condition' | 'victim-delete';
+  readonly preemptor: string;
+  readonly victim: string;
+};
 
 /** Parsed flags and configuration. */
 export interface Settings {
@@ -28,7 +38,7 @@ export interface Settings {
 /** The pod in the current scheduling cycle. */
 export interface InFlight {
   readonly pod: QueuedPod;
-  readonly decision: Decision | undefined;
+  readonly decision: Decision;
   /** Cluster events since the cycle began. */
   readonly events: ClusterEvent[];
 }
@@ -37,13 +47,18 @@ export interface InFlight {
 export interface BindingCycle {
   readonly pod: QueuedPod;
   readonly node: string;
+  /** What VolumeBinding has planned for the node. */
+  readonly volumes: PodVolumes | undefined;
   /** Claims that must be bound before the pod: `namespace/name`. */
   readonly claims: readonly string[];
   /** Claims to provision, with their resource versions after the node was selected. */
   readonly selected: Map<string, number>;
   /** Writes to volumes and claims without a reply yet. */
   pendingWrites: number;
-  phase: 'PreBind' | 'Bind';
+  /** State of its statechart. */
+  state: string;
+  /** Why it has failed. */
+  error: string;
 }
 
 /** Victims being deleted for a pod that waits for their node. */
@@ -81,6 +96,18 @@ export interface Scheduler {
   readonly decisions: DecisionRecord[];
   /** For metrics: `results` counts by profile and result, such as `default-scheduler scheduled`. */
   readonly counts: { attempts: number; readonly results: Map<string, number> };
+}
+
+/** Records an event in the name of a profile. */
+export function recordSchedulerEvent(
+  { recorders, freeClient }: Scheduler,
+  io: Io,
+  schedulerName: string | undefined,
+  regarding: ObjectReference,
+  event: SeriesEvent,
+): void {
+  const recorder = recorders.get(schedulerName ?? DEFAULT_SCHEDULER_NAME);
+  if (recorder !== undefined && freeClient !== undefined) recordSeriesEvent(recorder, freeClient, io, regarding, event);
 }
 
 export function countResult(

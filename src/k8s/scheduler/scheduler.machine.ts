@@ -1,33 +1,36 @@
 /**
  * kube-scheduler: acquires the leader Lease, then schedules one pod at a time: filters nodes (formerly *predicates*), scores them
  * (*priorities*), assumes and binds the pod; if no node is feasible, preempts or reports why. Models cmd/kube-scheduler and pkg/scheduler.
+ * The decision and the binding have statecharts of their own (scheduling-cycle.machine.ts, binding-cycle.machine.ts).
  */
 
+import { hasTag, type SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import type { AppRequest } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
+import type { KubeObject } from '../api/types.ts';
 import { apiClientEvent, readReply } from '../client/api-client.ts';
 import { referenceTo } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
-import { electionEvent, startElection } from '../client/leader-election.ts';
+import { type ElectionEvent, electionEvent, startElection } from '../client/leader-election.ts';
 import { accessEvent } from '../client/metrics-access.ts';
-import { recordSeriesEvent, seriesRecorderEvent } from '../client/series-recorder.ts';
+import { seriesRecorderEvent } from '../client/series-recorder.ts';
 import {
-  assumeAndBind,
-  BIND_TIMEOUT,
-  type BindTag,
-  bindTimedOut,
+  type BindTimeoutEvent,
+  bindingCycleMachine,
   claimChanged,
   handleBindingReply,
-} from './binding.ts';
+  sendToBinding,
+  startBinding,
+} from './binding-cycle.machine.ts';
 import { informers } from './cache/caches.ts';
 import { newClusterCache } from './cache/cluster-cache.ts';
 import { recordDecision } from './decision-record.ts';
 import { schedulerHelp } from './help.ts';
-import { cycleOf, profileOf, queueContext, type Scheduler } from './memory.ts';
+import { cycleOf, profileOf, queueContext, recordSchedulerEvent, type Scheduler, type SchedulerTag } from './memory.ts';
 import { schedulerMetrics } from './metrics.ts';
 import { handleDelta } from './queue/event-handlers.ts';
 import {
@@ -38,110 +41,139 @@ import {
   newSchedulingQueue,
   takePod,
 } from './queue/scheduling-queue.ts';
-import { numFeasibleNodesToFind, schedulePod } from './schedule-pod.ts';
-import { failScheduling, handleVictimReply, preempt, type VictimTag } from './scheduling-failure.ts';
+import { numFeasibleNodesToFind, schedulePod, schedulingCycleMachine } from './scheduling-cycle.machine.ts';
+import { failScheduling, handleVictimReply, preempt } from './scheduling-failure.ts';
 import { answerHealth, releaseLease } from './serving.ts';
 import { startUp } from './startup.ts';
 
-type Ctx = Context<Scheduler, Io>;
-type Args = { context: Ctx; event: KernelEvent };
-
-const BACKOFF_OVER = 'BACKOFF_OVER';
-const FLUSH = 'FLUSH_UNSCHEDULABLE';
-const LEASE_RELEASED = 'LEASE_RELEASED';
+type SchedulerTimer =
+  | { readonly type: 'BACKOFF_OVER' }
+  | { readonly type: 'FLUSH_UNSCHEDULABLE' }
+  | { readonly type: 'LEASE_RELEASED' };
+type SchedulerEvent = SystemEvent<unknown, AppRequest> | ElectionEvent | SchedulerTimer | BindTimeoutEvent;
+type Args = ActionArgs<Scheduler, SchedulerEvent>;
 
 export const schedulerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+  types: {} as { context: Context<Scheduler, Io>; events: SchedulerEvent },
   actions: {
     readFlags: ({ context: { me, io } }) => startUp(me, io),
-    fillCaches: ({ context: { me, io } }) => {
+    startInformers: ({ context: { me, io } }) => {
       klog(io, 'I', 'server.go:175', '"Starting Kubernetes Scheduler" version="v1.36.2"');
       if (me.freeClient !== undefined) informers.start(me.caches, me.freeClient, io);
     },
-    startElecting: ({ context: { me, io } }) => {
+    campaign: ({ context: { me, io } }) => {
       if (me.election === undefined || me.freeClient === undefined) return;
       const lock = `lock="${me.election.namespace}/${me.election.name}"`;
       klog(io, 'I', 'leaderelection.go:258', `"Attempting to acquire leader lease..." ${lock}`);
       startElection(me.election, me.freeClient, io);
     },
-    elected: ({ context: { me, io } }) => {
+    logElected: ({ context: { me, io } }) => {
       const lock = `lock="${me.election?.namespace}/${me.election?.name}"`;
       klog(io, 'I', 'leaderelection.go:272', `"Successfully acquired lease" ${lock}`);
     },
-    leaderLost: ({ context: { io } }) => {
+    exitLeaseLost: ({ context: { io } }) => {
       klog(io, 'E', 'server.go:316', '"Leaderelection lost"');
       io.exit(1);
     },
-    takeAndFilter,
-    bind: ({ context: { me, io } }) => {
+    scheduleNextPod,
+    startBinding: ({ context: { me, io } }) => {
       const { current } = me;
       me.current = undefined;
-      if (current?.decision !== undefined) assumeAndBind(me, io, current.pod, current.decision);
+      if (current !== undefined) startBinding(me, io, current.pod, current.decision);
       setTimers(me, io);
     },
-    giveUp,
-    work,
+    preemptVictims: ({ context: { me, io } }) => {
+      if (me.current !== undefined) preempt(me, io, me.current.pod.info, me.current.decision);
+    },
+    reportAndRequeue,
+    handleEvent,
     terminate: ({ context: { me, io } }) => {
       klog(io, 'I', 'server.go:313', '"Requested to terminate, exiting"');
       if (!releaseLease(me, io)) io.exit(0);
-      else io.setTimer('release', SECOND, { type: LEASE_RELEASED });
+      else io.setTimer('release', SECOND, { type: 'LEASE_RELEASED' } satisfies SchedulerTimer);
     },
     exit: ({ context: { io } }) => io.exit(0),
   },
   guards: {
     hasStarted: ({ context: { me } }) => me.client !== undefined,
     isSynced: ({ context: { me } }) => informers.synced(me.caches),
-    isSyncedAlone: ({ context: { me } }) => me.election === undefined && informers.synced(me.caches),
+    isSyncedWithoutElection: ({ context: { me } }) => me.election === undefined && informers.synced(me.caches),
     hasPod: ({ context: { me } }) => hasPod(me.queue),
-    nothingToDo: ({ context: { me } }) => me.current?.decision === undefined,
-    fitsSomewhere: ({ context: { me } }) => me.current?.decision?.node !== '',
+    isPodSkipped: ({ context: { me } }) => me.current === undefined,
+    hasFeasibleNode: ({ context: { me } }) => me.current?.decision.node !== '',
+    hasVictims: ({ context: { me } }) => (me.current?.decision.victims.length ?? 0) > 0,
   },
   delays: {
     /** Duration in milliseconds: 0.25 ms plus 3 µs per node. */
-    filtering: ({ context: { me } }) => 0.25 + 0.003 * (me.current?.decision?.processed ?? 0),
-    scoring: ({ context: { me } }) => 0.1 + 0.003 * (me.current?.decision?.feasible.length ?? 0),
+    filtering: ({ context: { me } }) => 0.25 + 0.003 * (me.current?.decision.processed ?? 0),
+    scoring: ({ context: { me } }) => 0.1 + 0.003 * (me.current?.decision.feasible.length ?? 0),
   },
 }).createMachine({
   id: 'kube-scheduler',
+  description: 'Assigns pods without a node to nodes, one pod at a time.',
   context: givenByKernel,
   initial: 'starting',
   on: {
-    LEADER_LOST: { actions: 'leaderLost' },
+    LEADER_LOST: { actions: 'exitLeaseLost' },
     SIGTERM: { actions: 'terminate' },
-    [LEASE_RELEASED]: { actions: 'exit' },
-    '*': { actions: 'work' },
+    LEASE_RELEASED: { actions: 'exit' },
+    '*': { actions: 'handleEvent' },
   },
   states: {
-    starting: { entry: 'readFlags', always: { guard: 'hasStarted', target: 'syncing' } },
-    /** The initial lists are in progress. */
+    starting: {
+      description: 'Reads its flags, its configuration file and its kubeconfig, and exits if one is wrong.',
+      entry: 'readFlags',
+      always: { guard: 'hasStarted', target: 'syncing' },
+    },
     syncing: {
-      entry: 'fillCaches',
+      description: 'Waits until its informers have listed pods, nodes, volumes and all else that the plugins read.',
+      entry: 'startInformers',
       always: [
-        { guard: 'isSyncedAlone', target: 'idle' },
+        { guard: 'isSyncedWithoutElection', target: 'idle' },
         { guard: 'isSynced', target: 'standby' },
       ],
     },
-    /** Keeps caches and queue up to date while another instance is the leader or the API server does not respond. */
-    standby: { entry: 'startElecting', on: { LEADER_ELECTED: { target: 'idle', actions: 'elected' } } },
-    /** No pod to schedule. */
-    idle: { always: { guard: 'hasPod', target: 'filtering' } },
-    /** Predicates: finds the feasible nodes. */
+    standby: {
+      description: 'Tries to acquire the leader Lease, and meanwhile keeps its cache and its queue up to date.',
+      entry: 'campaign',
+      on: { LEADER_ELECTED: { target: 'idle', actions: 'logElected' } },
+    },
+    idle: {
+      description: 'Waits until the active queue has a pod.',
+      always: { guard: 'hasPod', target: 'filtering' },
+    },
     filtering: {
-      entry: 'takeAndFilter',
+      description: 'Takes the pod with the highest priority from the queue, and runs a scheduling cycle for it.',
+      entry: 'scheduleNextPod',
       after: {
         filtering: [
-          { guard: 'nothingToDo', target: 'idle' },
-          { guard: 'fitsSomewhere', target: 'scoring' },
-          { target: 'preempting' },
+          { guard: 'isPodSkipped', target: 'idle' },
+          { guard: 'hasFeasibleNode', target: 'scoring' },
+          { target: 'unschedulable' },
         ],
       },
     },
-    /** Priorities: scores the feasible nodes. */
-    scoring: { after: { scoring: 'binding' } },
-    /** Assumes the pod and binds it in the background, while the next pod is scheduled. */
-    binding: { entry: 'bind', always: 'idle' },
-    /** No node is feasible: preempts victims if that helps, and requeues the pod. */
-    preempting: { entry: 'giveUp', always: 'idle' },
+    scoring: {
+      description: 'Spends the time that the cycle needs to score the feasible nodes.',
+      after: { scoring: 'binding' },
+    },
+    binding: {
+      description: 'Starts a binding cycle for the pod, which goes on while the next pod is scheduled.',
+      entry: 'startBinding',
+      always: 'idle',
+    },
+    unschedulable: {
+      description: 'No node is feasible: reports FailedScheduling, and sets the pod aside until the cluster changes.',
+      always: [
+        { guard: 'hasVictims', target: 'preempting' },
+        { target: 'idle', actions: 'reportAndRequeue' },
+      ],
+    },
+    preempting: {
+      description: 'First starts to delete the pods of lower priority that must make room on the nominated node.',
+      entry: 'preemptVictims',
+      always: { target: 'idle', actions: 'reportAndRequeue' },
+    },
   },
 });
 
@@ -150,6 +182,7 @@ export const schedulerProgram: Program = {
   help: schedulerHelp,
   cpu: { idleMillis: 2, eventUs: 700 },
   machine: schedulerMachine,
+  innerMachines: [schedulingCycleMachine, bindingCycleMachine],
   init: (start): Scheduler => ({
     args: start.args,
     env: start.env,
@@ -173,19 +206,17 @@ export const schedulerProgram: Program = {
   }),
 };
 
-/** Makes the whole scheduling decision at once; the following states only model its duration and carry it out. */
-function takeAndFilter({ context: { me, io } }: Args): void {
+/** The cycle decides at once, from the cache as it is now. `filtering` and `scoring` then last as long as its work would take. */
+function scheduleNextPod({ context: { me, io } }: Args): void {
   const pod = takePod(me.queue);
   me.current = undefined;
   const profile = pod === undefined ? undefined : profileOf(me, pod.info);
   if (pod === undefined || profile === undefined || me.settings === undefined) return;
   if (me.assumed.has(pod.key)) return;
   if (pod.info.pod.metadata.deletionTimestamp) {
-    const recorder = me.recorders.get(profile.schedulerName);
     const note = `skip schedule deleting pod: ${pod.info.name}`;
-    if (recorder === undefined || me.freeClient === undefined) return;
-    const happening = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note } as const;
-    recordSeriesEvent(recorder, me.freeClient, io, referenceTo(pod.info.pod), happening);
+    const event = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note } as const;
+    recordSchedulerEvent(me, io, profile.schedulerName, referenceTo(pod.info.pod), event);
     return;
   }
   const nodeCount = me.cluster.nodes.size;
@@ -198,24 +229,23 @@ function takeAndFilter({ context: { me, io } }: Args): void {
   me.current = { pod, decision, events: [] };
 }
 
-function giveUp({ context: { me, io } }: Args): void {
+function reportAndRequeue({ context: { me, io } }: Args): void {
   const { current } = me;
   me.current = undefined;
-  if (current?.decision === undefined) return;
+  if (current === undefined) return;
   const { pod, decision, events } = current;
-  preempt(me, io, pod.info, decision);
   failScheduling(me, io, pod, {
     message: decision.message,
     reason: decision.reason === 'SchedulerError' ? 'SchedulerError' : 'Unschedulable',
     rejectors: [...decision.rejectors],
     nominatedNode: decision.nominatedNode,
-    meanwhile: events,
+    inFlightEvents: events,
   });
   setTimers(me, io);
 }
 
 /** Handles every event that does not change the state: replies, watch events, timers, health probes. */
-function work({ context: { me, io }, event }: Args): void {
+function handleEvent({ context: { me, io }, event }: Args): void {
   if (event.type === 'REQUEST') {
     answerHealth(me, io, event);
     return;
@@ -228,38 +258,42 @@ function work({ context: { me, io }, event }: Args): void {
     handleDelta(me, io, name, delta);
     if (name === 'persistentvolumeclaims') claimChanged(me, io, delta.key);
   });
-  if (!handled) handleReply(me, io, event);
+  if (!handled) handleOwnEvent(me, io, event);
   setTimers(me, io);
 }
 
-function handleReply(me: Scheduler, io: Io, event: KernelEvent): void {
+function handleOwnEvent(me: Scheduler, io: Io, event: SchedulerEvent): void {
   switch (event.type) {
-    case 'REPLY': {
+    case 'REPLY':
       for (const recorder of me.recorders.values()) if (seriesRecorderEvent(recorder, event)) return;
-      const tag = event['tag'] as BindTag | VictimTag | { readonly scheduler?: 'status' | 'release' } | undefined;
-      switch (tag?.scheduler) {
-        case 'bind':
-        case 'volume':
-          handleBindingReply(me, io, tag, readReply(event));
-          return;
-        case 'victim-condition':
-        case 'victim-delete':
-          handleVictimReply(me, io, tag, readReply(event));
-          return;
-        case 'release':
-          io.exit(0);
-      }
+      handleReply(me, io, event);
       return;
-    }
-    case BIND_TIMEOUT:
-      bindTimedOut(me, io, String(event['key']));
+    case 'BIND_TIMEOUT':
+      sendToBinding(me, io, event.key, { type: 'TIMED_OUT' });
       return;
-    case BACKOFF_OVER:
+    case 'BACKOFF_OVER':
       me.backoffTimerUs = 0;
       return;
-    case FLUSH:
+    case 'FLUSH_UNSCHEDULABLE':
       me.flushTimerIsSet = false;
       flushLeftovers(me.queue, queueContext(me, io));
+  }
+}
+
+function handleReply(me: Scheduler, io: Io, event: SchedulerEvent): void {
+  if (!hasTag<SchedulerTag>(event, 'scheduler')) return;
+  const { tag } = event;
+  switch (tag.scheduler) {
+    case 'bind':
+    case 'volume':
+      handleBindingReply(me, io, tag, readReply<KubeObject>(event));
+      return;
+    case 'victim-condition':
+    case 'victim-delete':
+      handleVictimReply(me, io, tag, readReply(event));
+      return;
+    case 'release':
+      io.exit(0);
   }
 }
 
@@ -270,11 +304,11 @@ function setTimers(me: Scheduler, io: Io): void {
     const next = flushBackoff(queue, io.now);
     if (next !== undefined && (me.backoffTimerUs === 0 || next < me.backoffTimerUs)) {
       me.backoffTimerUs = next;
-      io.setTimer('backoff', next - io.now, { type: BACKOFF_OVER });
+      io.setTimer('backoff', next - io.now, { type: 'BACKOFF_OVER' } satisfies SchedulerTimer);
     }
   }
   if (queue.unschedulable.size > 0 && !me.flushTimerIsSet) {
     me.flushTimerIsSet = true;
-    io.setTimer('flush', FLUSH_PERIOD, { type: FLUSH });
+    io.setTimer('flush', FLUSH_PERIOD, { type: 'FLUSH_UNSCHEDULABLE' } satisfies SchedulerTimer);
   }
 }

@@ -9,15 +9,21 @@ import type { Condition, ObjectReference, Pod } from '../api/types.ts';
 import { type ApiReply, apiRequest } from '../client/api-client.ts';
 import { referenceTo } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
-import { recordSeriesEvent } from '../client/series-recorder.ts';
 import { nominate, unnominate } from './cache/cluster-cache.ts';
 import { type PodInfo, podInfoOf, podKey } from './cache/node-info.ts';
 import { DEFAULT_SCHEDULER_NAME } from './configuration.ts';
-import { countResult, queueContext, type Scheduler } from './memory.ts';
+import {
+  countResult,
+  queueContext,
+  recordSchedulerEvent,
+  type Scheduler,
+  type SchedulerTag,
+  type VictimTag,
+} from './memory.ts';
 import { lowerNominated } from './plugins/default-preemption.ts';
 import type { ClusterEvent } from './queue/cluster-events.ts';
 import { activate, addUnschedulable, findQueued, type QueuedPod } from './queue/scheduling-queue.ts';
-import type { Decision } from './schedule-pod.ts';
+import type { Decision } from './scheduling-cycle.machine.ts';
 
 export interface Failure {
   readonly message: string;
@@ -25,14 +31,8 @@ export interface Failure {
   readonly rejectors: readonly string[];
   /** New nominatedNodeName; '' clears it, undefined keeps it. */
   readonly nominatedNode: string | undefined;
-  readonly meanwhile: readonly ClusterEvent[];
-}
-
-export interface VictimTag {
-  readonly scheduler: 'victim-condition' | 'victim-delete';
-  /** Key of the pod that preempts. */
-  readonly preemptor: string;
-  readonly victim: string;
+  /** Cluster events since the pod was taken from the queue. */
+  readonly inFlightEvents: readonly ClusterEvent[];
 }
 
 const MAX_NOTE = 1024;
@@ -52,16 +52,13 @@ export function failScheduling(me: Scheduler, io: Io, pod: QueuedPod, failure: F
   const isStillWaiting = latest !== undefined && !latest.spec.nodeName && podKey(latest) === pod.key;
   if (!isStillWaiting) return;
   if (latest !== pod.info.pod) pod.info = podInfoOf(latest);
-  addUnschedulable(me.queue, queueContext(me, io), pod, failure.rejectors, failure.meanwhile);
+  addUnschedulable(me.queue, queueContext(me, io), pod, failure.rejectors, failure.inFlightEvents);
   if (nominatedNode === '') unnominate(me.cluster, pod.key);
   else if (nominatedNode !== undefined) nominate(me.cluster, pod.info, nominatedNode);
 
-  const recorder = me.recorders.get(latest.spec.schedulerName ?? DEFAULT_SCHEDULER_NAME);
   const note = message.length <= MAX_NOTE ? message : `${message.slice(0, MAX_NOTE - 4)} ...`;
-  if (recorder !== undefined && me.freeClient !== undefined) {
-    const happening = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note } as const;
-    recordSeriesEvent(recorder, me.freeClient, io, referenceTo(latest), happening);
-  }
+  const event = { type: 'Warning', reason: 'FailedScheduling', action: 'Scheduling', note } as const;
+  recordSchedulerEvent(me, io, latest.spec.schedulerName, referenceTo(latest), event);
   const condition: Condition = { type: 'PodScheduled', status: 'False', reason, message };
   patchPodStatus(me, io, latest, condition, nominatedNode);
 }
@@ -73,7 +70,7 @@ export function patchPodStatus(
   pod: Pod,
   condition: Condition | undefined,
   nominatedNode: string | undefined,
-  tag: unknown = { scheduler: 'status' },
+  tag: SchedulerTag = { scheduler: 'status' },
 ): boolean {
   const status: Record<string, unknown> = {};
   const known = pod.status?.conditions?.find(({ type }) => type === condition?.type);
@@ -101,21 +98,21 @@ export function patchPodStatus(
  */
 export function preempt(me: Scheduler, io: Io, pod: PodInfo, decision: Decision): void {
   const node = decision.nominatedNode;
-  if (!node || decision.victims.length === 0) return;
+  if (!node) return;
   for (const rival of lowerNominated(me.cluster, node, pod.priority)) {
     unnominate(me.cluster, rival.key);
     patchPodStatus(me, io, rival.pod, undefined, '');
   }
   const victims = decision.victims.filter((victim) => !victim.pod.metadata.deletionTimestamp);
   if (victims.length === 0) return;
-  const by = pod.pod.spec.schedulerName ?? DEFAULT_SCHEDULER_NAME;
+  const schedulerName = pod.pod.spec.schedulerName ?? DEFAULT_SCHEDULER_NAME;
   const references = new Map(victims.map((victim) => [victim.key, referenceTo(victim.pod)]));
-  me.preemptions.set(pod.key, { node, schedulerName: by, victims: references });
+  me.preemptions.set(pod.key, { node, schedulerName, victims: references });
   const condition: Condition = {
     type: 'DisruptionTarget',
     status: 'True',
     reason: 'PreemptionByScheduler',
-    message: `${by}: preempting to accommodate a higher priority pod`,
+    message: `${schedulerName}: preempting to accommodate a higher priority pod`,
   };
   for (const victim of victims) {
     const tag: VictimTag = { scheduler: 'victim-condition', preemptor: pod.key, victim: victim.key };
@@ -133,11 +130,10 @@ export function handleVictimReply(me: Scheduler, io: Io, tag: VictimTag, reply: 
     return;
   }
   preemption.victims.delete(tag.victim);
-  const recorder = me.recorders.get(preemption.schedulerName);
-  if (reply.ok && recorder !== undefined && me.freeClient !== undefined) {
+  if (reply.ok) {
     const note = `Preempted by pod ${tag.preemptor} on node ${preemption.node}`;
-    const happening = { type: 'Normal', reason: 'Preempted', action: 'Preempting', note } as const;
-    recordSeriesEvent(recorder, me.freeClient, io, victim, happening);
+    const event = { type: 'Normal', reason: 'Preempted', action: 'Preempting', note } as const;
+    recordSchedulerEvent(me, io, preemption.schedulerName, victim, event);
   }
   if (preemption.victims.size > 0) return;
   me.preemptions.delete(tag.preemptor);
@@ -150,7 +146,7 @@ export function handleVictimReply(me: Scheduler, io: Io, tag: VictimTag, reply: 
 function deleteVictim(me: Scheduler, io: Io, tag: VictimTag, victim: ObjectReference): void {
   const path = `/api/v1/namespaces/${victim.namespace}/pods/${victim.name}`;
   if (me.client === undefined) return;
-  apiRequest(me.client, io, { method: 'DELETE', path }, { ...tag, scheduler: 'victim-delete' });
+  apiRequest(me.client, io, { method: 'DELETE', path }, { ...tag, scheduler: 'victim-delete' } satisfies VictimTag);
 }
 
 function isSameCondition(known: Condition | undefined, condition: Condition): boolean {

@@ -1,24 +1,23 @@
 /** HTTP server of the scheduler (port 10259): health for the kubelet's probes, and metrics; and release of the leader Lease on shutdown. */
 
-import type { CallId, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
+import type { RequestEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { formatMicroTime } from '../../lib/time/time.ts';
 import { apiRequest } from '../client/api-client.ts';
 import { askAccess } from '../client/metrics-access.ts';
 import { informers } from './cache/caches.ts';
-import type { Scheduler } from './memory.ts';
+import type { Scheduler, SchedulerTag } from './memory.ts';
 
-export function answerHealth(me: Scheduler, io: Io, event: KernelEvent): void {
-  const call = event['call'] as CallId;
-  const path = pathOf(event['body']);
+export function answerHealth(me: Scheduler, io: Io, { call, body: request }: RequestEvent<AppRequest>): void {
+  const path = pathOf(request);
   if (path === '/readyz' && !informers.synced(me.caches)) {
     const body = '[+]ping ok\n[-]sched-handler-sync failed: reason withheld\nreadyz check failed';
     io.reply(call, { status: 500, body });
   } else if (path === '' || path === '/healthz' || path === '/livez' || path === '/readyz') {
     io.reply(call, { status: 200, body: 'ok' });
   } else if (path === '/metrics') {
-    askAccess(me.freeClient, io, call, event['body'] as AppRequest);
+    askAccess(me.freeClient, io, call, request);
   } else {
     io.reply(call, { status: 404, body: '404 page not found' });
   }
@@ -33,7 +32,9 @@ export function releaseLease(me: Scheduler, io: Io): boolean {
   const now = formatMicroTime(io.wallMs() * 1000);
   const spec = { ...lease.spec, holderIdentity: '', leaseDurationSeconds: 1, acquireTime: now, renewTime: now };
   const path = `/apis/coordination.k8s.io/v1/namespaces/${election.namespace}/leases/${election.name}`;
-  apiRequest(freeClient, io, { method: 'PUT', path, body: { ...lease, spec } }, { scheduler: 'release' });
+  apiRequest(freeClient, io, { method: 'PUT', path, body: { ...lease, spec } }, {
+    scheduler: 'release',
+  } satisfies SchedulerTag);
   return true;
 }
 

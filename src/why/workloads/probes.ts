@@ -249,8 +249,7 @@ function toServices(
   preferred?: PacketEnd,
 ): readonly Probe[] {
   // Rules that kube-proxy is about to write are no fault.
-  const proxies = processesOf(context, 'kube-proxy').map(({ memory }) => memory);
-  if (proxies.some(({ dirty, restoring }) => dirty || restoring)) return [];
+  if (processesOf(context, 'kube-proxy').some(({ state }) => state !== 'idle')) return [];
   const laptop = { name: 'laptop', host: 'laptop', ip: '' };
   return services.flatMap((service) => {
     const { clusterIP, ports: [first] = [], internalTrafficPolicy, loadBalancerSourceRanges = [] } = service.spec;

@@ -4,7 +4,7 @@ import { listNodes } from '../../../src/k8s/scheduler/cache/cluster-cache.ts';
 import { defaultConfiguration, resolveConfiguration } from '../../../src/k8s/scheduler/configuration.ts';
 import { explain, snapshotOf } from '../../../src/k8s/scheduler/explain.ts';
 import { PLUGINS } from '../../../src/k8s/scheduler/registry.ts';
-import { numFeasibleNodesToFind } from '../../../src/k8s/scheduler/schedule-pod.ts';
+import { numFeasibleNodesToFind } from '../../../src/k8s/scheduler/scheduling-cycle.machine.ts';
 import { node, pod } from './small-api-server.ts';
 
 const asPod = (object: KubeObject) => object as Pod;

@@ -4,6 +4,7 @@
  * @source pkg/kubelet/certificate/bootstrap/bootstrap.go, staging/src/k8s.io/client-go/util/certificate
  */
 
+import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
@@ -25,16 +26,19 @@ import {
   loadKubeconfig,
   readReply,
 } from '../../client/api-client.ts';
-import { defineInformers, type InformerSet } from '../../client/informer.ts';
+import { type Caches, defineInformers } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
+import { setTimer } from '../timers.ts';
 import type { KubeletConfig } from './config.ts';
 
 const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const USER_AGENT = 'kubelet/v1.36.2';
 /** Time after which a new request replaces one that nobody has signed. */
-const PATIENCE_US = 15 * 60 * SECOND;
+const SIGNING_TIMEOUT_US = 15 * 60 * SECOND;
 
-const informers = defineInformers({ requests: { path: REQUESTS } });
+type Watched = { requests: CertificateSigningRequest };
+
+const informers = defineInformers<Watched>({ requests: { path: REQUESTS } });
 
 /** Memory of a TLS bootstrap. */
 export interface Bootstrap {
@@ -44,12 +48,12 @@ export interface Bootstrap {
   keyId: string;
   /** Name of the pending request; '' for none. */
   request: string;
-  readonly requests: InformerSet<'requests'>;
+  readonly requests: Caches<Watched>;
   failures: number;
 }
 
 /** Tag of the request that creates a CertificateSigningRequest. */
-export interface BootstrapQuestion {
+export interface BootstrapTag {
   readonly for: 'bootstrap';
 }
 
@@ -128,21 +132,21 @@ export function requestCertificate(me: Bootstrap, io: Io, nodeName: string): voi
       usages: ['digital signature', 'client auth'],
     },
   };
-  const tag: BootstrapQuestion = { for: 'bootstrap' };
+  const tag: BootstrapTag = { for: 'bootstrap' };
   apiRequest(me.client, io, { method: 'POST', path: REQUESTS, body }, tag, 10_000);
 }
 
-export function certificateRequested(me: Bootstrap, io: Io, event: KernelEvent): void {
-  const reply = readReply(event);
+export function certificateRequested(me: Bootstrap, io: Io, event: ReplyEvent): void {
+  const reply = readReply<CertificateSigningRequest>(event);
   if (!reply.ok) {
     const error = `cannot create certificate signing request: ${reply.error}`;
     tryLater(me, io, 'Failed while requesting a signed certificate from the control plane', error);
     return;
   }
-  me.request = (reply.body as CertificateSigningRequest).metadata.name;
+  me.request = reply.body.metadata.name;
   me.requests.requests.extraQuery = { fieldSelector: `metadata.name=${me.request}` };
   informers.start(me.requests, me.client, io);
-  io.setTimer('bootstrap', PATIENCE_US, { type: 'BOOTSTRAP' });
+  setTimer(io, 'bootstrap', SIGNING_TIMEOUT_US, { type: 'BOOTSTRAP' });
 }
 
 /** Makes a new request after 2, 4, 8, 16 and 32 seconds, then starts over. */
@@ -150,12 +154,12 @@ function tryLater(me: Bootstrap, io: Io, what: string, error: string): void {
   me.request = '';
   const logger = 'kubernetes.io/kube-apiserver-client-kubelet.UnhandledError';
   klog(io, 'E', 'certificate_manager.go:596', `"${what}" err=${JSON.stringify(error)} logger="${logger}"`);
-  io.setTimer('bootstrap', 2 ** ((me.failures++ % 5) + 1) * SECOND, { type: 'BOOTSTRAP' });
+  setTimer(io, 'bootstrap', 2 ** ((me.failures++ % 5) + 1) * SECOND, { type: 'BOOTSTRAP' });
 }
 
 export interface BootstrapResult {
   /** Whether the event belonged to the bootstrap. */
-  readonly mine: boolean;
+  readonly isHandled: boolean;
   /** PEM of the issued certificate and its key. */
   readonly identity?: string;
 }
@@ -164,9 +168,9 @@ export interface BootstrapResult {
 export function bootstrapEvent(me: Bootstrap, io: Io, event: KernelEvent): BootstrapResult {
   let certificate = '';
   let refusal = '';
-  const mine = informers.event(me.requests, me.client, io, event, (_name, { type, object }) => {
+  const isHandled = informers.event(me.requests, me.client, io, event, (_name, { type, object }) => {
     if (object.metadata.name !== me.request) return;
-    const { status } = object as CertificateSigningRequest;
+    const { status } = object;
     for (const { type: condition, reason, message } of status?.conditions ?? [])
       if (condition === 'Denied' || condition === 'Failed')
         refusal = `certificate signing request ${condition === 'Denied' ? 'is denied' : 'failed'}, reason: ${reason}, message: ${message}`;
@@ -179,9 +183,9 @@ export function bootstrapEvent(me: Bootstrap, io: Io, event: KernelEvent): Boots
   } else if (certificate !== '') {
     informers.forget(me.requests, 'requests', io);
     io.clearTimer('bootstrap');
-    return { mine, identity: certificate + privateKeyPem(me.keyId) };
+    return { isHandled, identity: certificate + privateKeyPem(me.keyId) };
   }
-  return { mine };
+  return { isHandled };
 }
 
 /** Creates the self-signed certificate of the kubelet's server, if there is none. @source cmd/kubelet/app/server.go (InitializeTLS) */

@@ -15,6 +15,7 @@ import {
 } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
+import { setTimer } from '../timers.ts';
 import type { ContainerContext } from './container.machine.ts';
 import { containerConfig } from './container-config.ts';
 import { environmentObjects } from './environment.ts';
@@ -132,8 +133,8 @@ export function killContainer(context: ContainerContext, event: ContainerEvent):
 /** The runtime did not answer; the next sync of the pod tries again. */
 export function stopLater(io: Io, pod: PodWorker, container: ContainerWorker): void {
   const detail = `preStop/${io.now + RESYNC_MS * MILLISECOND}`;
-  const again = { type: 'HOOK_DONE', hook: { uid: pod.uid, container: container.name, detail } };
-  io.setTimer(`hook/${pod.uid}/${container.name}`, RESYNC_MS * MILLISECOND, again);
+  const again = { type: 'HOOK_DONE', hook: { uid: pod.uid, container: container.name, detail } } as const;
+  setTimer(io, `hook/${pod.uid}/${container.name}`, RESYNC_MS * MILLISECOND, again);
 }
 
 export function stop({ io, pod, container }: ContainerContext, seconds: number): void {

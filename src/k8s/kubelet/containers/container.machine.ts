@@ -51,7 +51,7 @@ export const containerMachine = setup({
     create: ({ context }: Args) => createContainer(context),
     start: ({ context }: Args) => startContainer(context),
     postStart: ({ context }: Args) => runPostStart(context),
-    running: ({ context }: Args) => recordRunning(context),
+    recordRunning: ({ context }: Args) => recordRunning(context),
     kill: ({ context, event }: Args) => killContainer(context, event),
     stopProbes: ({ context }: Args) => stopProbes(context),
     recordExit: ({ context }: Args) => recordExit(context),
@@ -68,24 +68,24 @@ export const containerMachine = setup({
     },
   },
   guards: {
-    isBackingOff: ({ event }) => 'reason' in event && event.reason === 'ImagePullBackOff',
+    isPullBackingOff: ({ event }) => 'reason' in event && event.reason === 'ImagePullBackOff',
     /** It was killed to change its image. The new image cannot be pulled, and the restart policy does not demand a restart. */
     needsNoRestart: ({ context: { pod, container } }) =>
       container.replaced && isDone(pod, { ...container, replaced: false }),
     hasPostStart: ({ context: { pod, container } }) =>
       containerSpec(pod.pod, container.name)?.lifecycle?.postStart !== undefined,
-    couldNotPull: ({ event }) => 'reason' in event && event.reason === 'ErrImagePull',
+    hasPullFailed: ({ event }) => 'reason' in event && event.reason === 'ErrImagePull',
     isNeverPulled: ({ event }) => 'reason' in event && event.reason === 'ErrImageNeverPull',
     isConfigError: ({ event }) => 'reason' in event && event.reason === 'CreateContainerConfigError',
-    inBackOff: ({ context }) => isInBackOff(context),
-    succeededForGood: ({ context: { pod, container } }) => isDone(pod, container) && container.current?.exitCode === 0,
-    failedForGood: ({ context: { pod, container } }) => isDone(pod, container),
+    isInBackOff: ({ context }) => isInBackOff(context),
+    hasCompleted: ({ context: { pod, container } }) => isDone(pod, container) && container.current?.exitCode === 0,
+    hasFailed: ({ context: { pod, container } }) => isDone(pod, container),
     /** A restart rule restarts all containers of the pod. */
     isRestartedWithPod: ({ context: { pod, container } }) =>
       pod.state === 'RestartingContainers' || wantsAllRestarted(pod, container),
-    podEnds: ({ context: { pod } }) => pod.state === 'Terminating' || pod.state === 'Terminated',
-    runs: ({ context: { container } }) => container.current?.state === 'CONTAINER_RUNNING',
-    hasEnded: ({ context: { container } }) => container.current?.state === 'CONTAINER_EXITED',
+    isPodTerminating: ({ context: { pod } }) => pod.state === 'Terminating' || pod.state === 'Terminated',
+    isRunning: ({ context: { container } }) => container.current?.state === 'CONTAINER_RUNNING',
+    hasExited: ({ context: { container } }) => container.current?.state === 'CONTAINER_EXITED',
   },
   delays: {
     resync: ({ context }) => resyncMs(context),
@@ -95,41 +95,58 @@ export const containerMachine = setup({
   },
 }).createMachine({
   id: 'container',
+  description: "Pulls the image of one container, runs it, and restarts it as the pod's restart policy says.",
   context: givenByKernel,
   initial: 'ContainerCreating',
   on: {
     RESET: { target: '.ContainerCreating', actions: ['stopProbes', 'reset'] },
   },
   states: {
-    /** Waits until the containers before it have started. */
-    ContainerCreating: { on: { START: 'Pulling', ADOPT: 'Adopted' } },
-    /** Found running or exited when the kubelet started. */
+    ContainerCreating: {
+      description: 'Waits for the sandbox and for the containers that come before it.',
+      on: { START: 'Pulling', ADOPT: 'Adopted' },
+    },
     Adopted: {
+      description: 'Takes over a container that was running or had exited when the kubelet started.',
       entry: 'adopt',
       always: [
-        { guard: 'runs', target: 'Running' },
-        { guard: 'hasEnded', target: 'Exited' },
+        { guard: 'isRunning', target: 'Running' },
+        { guard: 'hasExited', target: 'Exited' },
         { target: 'ContainerCreating' },
       ],
     },
     Pulling: {
+      description: 'Has the runtime pull the image, if the pull policy demands it.',
       entry: 'askForImage',
       on: {
         IMAGE_READY: 'Creating',
         IMAGE_FAILED: [
           { guard: 'needsNoRestart', target: 'Exited', actions: 'forgetReplacement' },
-          { guard: 'isBackingOff', target: 'ImagePullBackOff', actions: 'setWaiting' },
-          { guard: 'couldNotPull', target: 'ErrImagePull', actions: 'setWaiting' },
+          { guard: 'isPullBackingOff', target: 'ImagePullBackOff', actions: 'setWaiting' },
+          { guard: 'hasPullFailed', target: 'ErrImagePull', actions: 'setWaiting' },
           { guard: 'isNeverPulled', target: 'ErrImageNeverPull', actions: 'setWaiting' },
           { target: 'InvalidImageName', actions: 'setWaiting' },
         ],
       },
     },
-    ErrImagePull: { after: { pullRetry: 'Pulling' } },
-    ImagePullBackOff: { after: { pullRetry: 'Pulling' } },
-    ErrImageNeverPull: { after: { resync: 'Pulling' } },
-    InvalidImageName: { after: { resync: 'Pulling' } },
+    ErrImagePull: {
+      description: 'The last pull has failed; waits for the next sync of the pod.',
+      after: { pullRetry: 'Pulling' },
+    },
+    ImagePullBackOff: {
+      description: 'Waits between failed pulls, from 10 seconds doubling to 5 minutes.',
+      after: { pullRetry: 'Pulling' },
+    },
+    ErrImageNeverPull: {
+      description: 'The image is not on the node, and the pull policy is Never.',
+      after: { resync: 'Pulling' },
+    },
+    InvalidImageName: {
+      description: 'The name of the image cannot be parsed.',
+      after: { resync: 'Pulling' },
+    },
     Creating: {
+      description: 'Reads the ConfigMaps and Secrets of its environment, and has the runtime create the container.',
       entry: 'fetchEnvironment',
       on: {
         OBJECTS_READY: { actions: 'create' },
@@ -140,51 +157,77 @@ export const containerMachine = setup({
         ],
       },
     },
-    CreateContainerConfigError: { after: { resync: 'Pulling' } },
-    CreateContainerError: { after: { resync: 'Pulling' } },
+    CreateContainerConfigError: {
+      description: 'The configuration cannot be built, for example because a ConfigMap, a Secret or a key is missing.',
+      after: { resync: 'Pulling' },
+    },
+    CreateContainerError: {
+      description: 'The runtime has not created the container; waits for the next sync of the pod.',
+      after: { resync: 'Pulling' },
+    },
     Starting: {
+      description: "Has the runtime start the container's process.",
       entry: 'start',
       on: {
         STARTED: [{ guard: 'hasPostStart', target: 'PostStartHook' }, { target: 'Running' }],
         START_FAILED: { target: 'RunContainerError', actions: 'setWaiting' },
       },
     },
-    /** The kubelet does nothing else for the pod until the hook has ended. */
-    PostStartHook: { entry: 'postStart', on: { HOOK_DONE: 'Running', EXITED: 'Exited', KILL: 'Stopping' } },
-    /** The container may be running if only the runtime's reply was lost. */
-    RunContainerError: { on: { RUNNING: 'Running', EXITED: 'Exited' }, after: { resync: 'Exited' } },
+    PostStartHook: {
+      description: 'Runs the postStart hook, and starts no further container of the pod until it has ended.',
+      entry: 'postStart',
+      on: { HOOK_DONE: 'Running', EXITED: 'Exited', KILL: 'Stopping' },
+    },
+    RunContainerError: {
+      description: "The start has failed, or only the runtime's reply was lost and the container is running.",
+      on: { RUNNING: 'Running', EXITED: 'Exited' },
+      after: { resync: 'Exited' },
+    },
     Running: {
-      entry: 'running',
+      description: 'Runs the startup, liveness and readiness probes.',
+      entry: 'recordRunning',
       exit: 'stopProbes',
       on: {
-        RUNNING: { actions: 'running' },
+        RUNNING: { actions: 'recordRunning' },
         EXITED: 'Exited',
         KILL: 'Stopping',
       },
     },
-    Stopping: { entry: 'kill', on: { EXITED: 'Exited', KILL: { actions: 'kill' } } },
+    Stopping: {
+      description: 'Runs the preStop hook, then has the runtime send SIGTERM, and SIGKILL after the grace period.',
+      entry: 'kill',
+      on: { EXITED: 'Exited', KILL: { actions: 'kill' } },
+    },
     Exited: {
+      description: 'Records the exit, and decides whether the container restarts.',
       entry: 'recordExit',
       always: [
         { guard: 'isRestartedWithPod', target: 'Error' },
-        { guard: 'succeededForGood', target: 'Completed' },
-        { guard: 'failedForGood', target: 'Error' },
-        { guard: 'inBackOff', target: 'CrashLoopBackOff' },
+        { guard: 'hasCompleted', target: 'Completed' },
+        { guard: 'hasFailed', target: 'Error' },
+        { guard: 'isInBackOff', target: 'CrashLoopBackOff' },
         { target: 'Pulling', actions: 'raiseBackOff' },
       ],
     },
     CrashLoopBackOff: {
+      description: 'Waits before the next restart, from 10 seconds doubling to 5 minutes.',
       entry: 'reportBackOff',
       after: {
         backOff: [
-          { guard: 'podEnds', target: 'Error' },
-          { guard: 'inBackOff', target: 'CrashLoopBackOff', reenter: true },
+          { guard: 'isPodTerminating', target: 'Error' },
+          { guard: 'isInBackOff', target: 'CrashLoopBackOff', reenter: true },
           { target: 'Pulling', actions: 'raiseBackOff' },
         ],
       },
     },
-    Completed: { on: { START: 'Pulling' } },
-    Error: { on: { START: 'Pulling' } },
+    Completed: {
+      description: 'Has exited with status 0, and is not restarted.',
+      on: { START: 'Pulling' },
+    },
+    Error: {
+      description: 'Has exited, and is not restarted by itself.',
+      on: { START: 'Pulling' },
+    },
   },
 });
 

@@ -1,34 +1,28 @@
 /** Handles the result of a lifecycle hook: the container continues, is stopped, or is killed because the hook failed. */
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { SECOND } from '../../../lib/units.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { tellContainer } from '../pods/run-pod-chart.ts';
+import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { POST_START_ERROR, specOf } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import type { ContainerContext } from './container.machine.ts';
 import { logSyncError, stop } from './container-actions.ts';
-import type { HookQuestion, HookTag } from './hooks.ts';
-
-/** Handles the reply to an HTTP hook. */
-export function hookAnswered(me: KubeletMemory, io: Io, { hook }: HookQuestion, event: KernelEvent): void {
-  hookDone(me, io, hook, event['ok'] === true ? undefined : String(event['error']));
-}
+import type { HookId } from './hooks.ts';
 
 /** @param error  why the hook failed; undefined if it succeeded */
-export function hookDone(me: KubeletMemory, io: Io, { uid, container: name, detail }: HookTag, error?: string): void {
+export function hookDone(me: KubeletMemory, io: Io, { uid, container: name, detail }: HookId, error?: string): void {
   const pod = me.pods.get(uid);
   const container = pod?.containers.find((candidate) => candidate.name === name);
   if (pod === undefined || container === undefined) return;
   const context = { me, io, pod, container };
-  const [kind, of] = detail.split('/');
+  const [kind, argument] = detail.split('/');
   if (kind === 'preStop') {
     if (error !== undefined)
       recordContainerEvent(me, io, pod, container, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
     // The container gets the rest of the grace period.
-    stop(context, Math.floor((Number(of) - io.now) / SECOND));
-  } else if (container.state !== 'PostStartHook' || of !== container.createdId) return;
-  else if (error === undefined) tellContainer(me, io, pod, container, { type: 'HOOK_DONE' });
+    stop(context, Math.floor((Number(argument) - io.now) / SECOND));
+  } else if (container.state !== 'PostStartHook' || argument !== container.createdId) return;
+  else if (error === undefined) sendToContainer(me, io, pod, container, { type: 'HOOK_DONE' });
   else postStartFailed(context, error);
 }
 
@@ -47,5 +41,5 @@ function postStartFailed(context: ContainerContext, error: string): void {
   recordContainerEvent(me, io, pod, container, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
   logSyncError(io, pod, container, POST_START_ERROR, message);
   const graceSeconds = pod.pod.spec.terminationGracePeriodSeconds ?? 30;
-  tellContainer(me, io, pod, container, { type: 'KILL', message: 'FailedPostStartHook', graceSeconds });
+  sendToContainer(me, io, pod, container, { type: 'KILL', message: 'FailedPostStartHook', graceSeconds });
 }

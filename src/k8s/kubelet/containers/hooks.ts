@@ -7,13 +7,14 @@ import { SECOND } from '../../../lib/units.ts';
 import type { Container } from '../../api/types.ts';
 import { instanceId, specOf } from '../pods/worker.ts';
 import { criRequest, description } from '../runtime.ts';
+import { setTimer } from '../timers.ts';
 import type { ContainerContext } from './container.machine.ts';
 import { containerPort, httpGetRequest, httpGetTls } from './http-get.ts';
 
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['postStart']>;
 
 /** Identifies the hook and the container instance in the reply. */
-export interface HookTag {
+export interface HookId {
   readonly uid: string;
   readonly container: string;
   /** `postStart/INSTANCE`, or `preStop/DEADLINE` with the deadline in microseconds. */
@@ -21,9 +22,9 @@ export interface HookTag {
 }
 
 /** Tag of an HTTP hook's request. */
-export interface HookQuestion {
+export interface HookTag {
   readonly for: 'hook';
-  readonly hook: HookTag;
+  readonly hook: HookId;
 }
 
 /** The kubelet reports the container as running only after the hook has succeeded. */
@@ -40,20 +41,20 @@ export function runPreStop(context: ContainerContext, hook: Hook, seconds: numbe
 /** @param timeoutMs  0: no timeout */
 function run(context: ContainerContext, hook: Hook, detail: string, timeoutMs: number): void {
   const { me, io, pod, container } = context;
-  const tag: HookTag = { uid: pod.uid, container: container.name, detail };
+  const id: HookId = { uid: pod.uid, container: container.name, detail };
   const end = (delayUs: number, error?: string) =>
-    io.setTimer(`hook/${pod.uid}/${container.name}`, delayUs, { type: 'HOOK_DONE', hook: tag, error });
+    setTimer(io, `hook/${pod.uid}/${container.name}`, delayUs, { type: 'HOOK_DONE', hook: id, error });
   if (hook.sleep !== undefined) {
     const pauseUs = hook.sleep.seconds * SECOND;
     end(timeoutMs === 0 ? pauseUs : Math.min(pauseUs, timeoutMs * 1_000));
   } else if (hook.exec?.command !== undefined) {
     const request = { method: 'ExecSync', id: instanceId(container), command: hook.exec.command } as const;
-    criRequest<'ExecSync'>(io, request, tag, timeoutMs);
+    criRequest<'ExecSync'>(io, request, id, timeoutMs);
   } else if (hook.httpGet !== undefined) {
     const port = containerPort(specOf(context), hook.httpGet.port);
     const ip = pod.pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : pod.ip;
-    const question: HookQuestion = { for: 'hook', hook: tag };
-    const options = { tag: question, timeoutMs, tls: httpGetTls(hook.httpGet) };
+    const tag: HookTag = { for: 'hook', hook: id };
+    const options = { tag, timeoutMs, tls: httpGetTls(hook.httpGet) };
     if (typeof port === 'string') end(0, port);
     else io.request(`${hook.httpGet.host ?? ip}:${port}`, httpGetRequest(hook.httpGet, 'lifecycle'), options);
   } else end(0, 'invalid handler');

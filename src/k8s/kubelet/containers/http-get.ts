@@ -2,8 +2,11 @@
 
 import type { ClientTls } from '../../../kernel/io.ts';
 import { memoByText } from '../../../lib/memo.ts';
-import type { AppRequest } from '../../../lib/network/http.ts';
+import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import type { Container, ProbeHandler } from '../../api/types.ts';
+
+/** The response to an HTTP request. A program that does not speak HTTP may leave out any field. */
+export type PodResponse = Partial<AppResponse> | undefined;
 
 export type HttpGetAction = NonNullable<ProbeHandler['httpGet']>;
 

@@ -5,7 +5,7 @@ import { formatGoDuration } from '../../../lib/time/time.ts';
 import type { CriResult } from '../../api/protocols/cri.ts';
 import type { Container } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { tellContainer } from '../pods/run-pod-chart.ts';
+import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import {
@@ -22,7 +22,7 @@ import {
 
 const FIRST_BACK_OFF_MS = 10_000;
 
-export function imageStatusAnswered(
+export function handleImageStatusReply(
   me: KubeletMemory,
   io: Io,
   pod: PodWorker,
@@ -35,11 +35,11 @@ export function imageStatusAnswered(
   if (!result.ok) {
     const message = `Failed to inspect image "": ${result.error}`;
     recordContainerEvent(me, io, pod, container, 'Warning', 'InspectFailed', message);
-    tellContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ImageInspectError', message });
+    sendToContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ImageInspectError', message });
   } else if (result.image === undefined && policy === 'Never') {
     const message = `Container image "${image}" is not present with pull policy of Never`;
     recordImageEvent(me, io, pod, container, wanted, 'Warning', 'ErrImageNeverPull', message);
-    tellContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ErrImageNeverPull', message });
+    sendToContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ErrImageNeverPull', message });
   } else {
     if (result.image === undefined) pull(me, io, pod, container, wanted);
     else imagePresent({ me, io, pod, container }, spec, result.image.id);
@@ -50,10 +50,10 @@ export function imageStatusAnswered(
 /** Processes the events that the container queued for itself while a reply was handled. */
 function processQueuedEvents(me: KubeletMemory, io: Io, pod: PodWorker, container: ContainerWorker): void {
   for (let own = container.next.shift(); own !== undefined; own = container.next.shift())
-    tellContainer(me, io, pod, container, own);
+    sendToContainer(me, io, pod, container, own);
 }
 
-export function pullAnswered(me: KubeletMemory, io: Io, image: string, result: CriResult<'PullImage'>): void {
+export function handlePullReply(me: KubeletMemory, io: Io, image: string, result: CriResult<'PullImage'>): void {
   const at = me.pulls.findIndex((job) => job.image === image && job.startedAtUs >= 0);
   const job = me.pulls[at];
   if (job === undefined) return;
@@ -99,7 +99,7 @@ function pullFailed(
   container.pullBackOffMs = isFresh ? FIRST_BACK_OFF_MS : Math.min(container.pullBackOffMs * 2, MAX_BACK_OFF_MS);
   container.pullBackOffAtMs = nowMs;
   container.pullError = `ErrImagePull: ${text}`;
-  tellContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ErrImagePull', message: text });
+  sendToContainer(me, io, pod, container, { type: 'IMAGE_FAILED', reason: 'ErrImagePull', message: text });
 }
 
 function duration(us: number): string {

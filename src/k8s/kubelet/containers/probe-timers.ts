@@ -5,6 +5,7 @@ import { SECOND } from '../../../lib/units.ts';
 import type { Container, Probe } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { type ContainerWorker, containerSpec, type PodWorker, type ProbeKind } from '../pods/worker.ts';
+import { setTimer } from '../timers.ts';
 
 const KINDS: readonly ProbeKind[] = ['startup', 'liveness', 'readiness'];
 
@@ -50,7 +51,7 @@ export function arm(
   const ranMs = Math.max(0, io.wallMs() - (container.current?.startedAtMs ?? 0));
   const restUs = (probe.initialDelaySeconds ?? 0) * SECOND - ranMs * 1_000;
   const delayUs = isFirst ? Math.max(0, restUs) : periodUs;
-  io.setTimer(timerOf(pod, container, kind), delayUs, {
+  setTimer(io, timerOf(pod, container, kind), delayUs, {
     type: 'PROBE_DUE',
     uid: pod.uid,
     container: container.name,

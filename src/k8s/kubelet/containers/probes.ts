@@ -4,15 +4,14 @@
  * @source pkg/kubelet/prober/worker.go, prober.go
  */
 
+import type { ConnectedEvent, ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
-import type { AppResponse } from '../../../lib/network/http.ts';
 import type { CriResult } from '../../api/protocols/cri.ts';
 import { healthProblem, healthRequest } from '../../api/protocols/grpc-health.ts';
 import type { Container, Probe } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { progress } from '../pods/pod-actions.ts';
-import { settle, tellContainer } from '../pods/run-pod-chart.ts';
+import { sendToContainer, settle } from '../pods/run-pod-chart.ts';
 import {
   type ContainerWorker,
   containerSpec,
@@ -23,16 +22,18 @@ import {
 import { recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
 import { expandReferences } from './environment.ts';
-import { containerPort, httpGetRequest, httpGetTls } from './http-get.ts';
+import { containerPort, httpGetRequest, httpGetTls, type PodResponse } from './http-get.ts';
 import { arm, armOthers, probeOf, timerOf } from './probe-timers.ts';
 
-export interface ProbeQuestion {
+export interface ProbeTag {
   readonly for: 'probe';
   readonly probe: ProbeKind;
   readonly uid: string;
   readonly container: string;
   readonly id: string;
 }
+
+type ProbeReply = ReplyEvent<unknown, PodResponse> | ConnectedEvent;
 
 const TITLES = { startup: 'Startup', liveness: 'Liveness', readiness: 'Readiness' };
 
@@ -56,7 +57,7 @@ export function probeDue(
 }
 
 /** Handles the reply to a network probe. */
-export function probeAnswered(me: KubeletMemory, io: Io, tag: ProbeQuestion, event: KernelEvent): void {
+export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event: ProbeReply): void {
   const pod = me.pods.get(tag.uid);
   const container = pod?.containers.find(({ name }) => name === tag.container);
   const state = container?.probes.get(tag.probe);
@@ -70,7 +71,7 @@ export function probeAnswered(me: KubeletMemory, io: Io, tag: ProbeQuestion, eve
 }
 
 /** Handles the result of an exec probe. */
-export function execProbeAnswered(
+export function handleExecProbeReply(
   me: KubeletMemory,
   io: Io,
   pod: PodWorker,
@@ -156,7 +157,7 @@ function fail(
   const again = policy === 'Never' ? '' : ', will be restarted';
   const graceSeconds = probe.terminationGracePeriodSeconds ?? pod.pod.spec.terminationGracePeriodSeconds ?? 30;
   const message = `Container ${container.name} failed ${kind} probe${again}`;
-  tellContainer(me, io, pod, container, { type: 'KILL', message, graceSeconds });
+  sendToContainer(me, io, pod, container, { type: 'KILL', message, graceSeconds });
 }
 
 function ask(
@@ -168,7 +169,7 @@ function ask(
   kind: ProbeKind,
   probe: Probe,
 ): void {
-  const tag: ProbeQuestion = {
+  const tag: ProbeTag = {
     for: 'probe',
     probe: kind,
     uid: pod.uid,
@@ -203,15 +204,14 @@ function staticCommand({ env = [] }: Container, probe: Probe): readonly string[]
   return command.map((word) => expandReferences(word, (name) => env.find((each) => each.name === name)?.value));
 }
 
-function problemOf(event: KernelEvent, pod: PodWorker, spec: Container, probe: Probe): Problem {
-  const error = event['ok'] === true ? undefined : String(event['error']);
-  if (probe.grpc !== undefined) {
-    const answer = error === undefined ? (event['body'] as Partial<AppResponse>) : undefined;
-    return healthProblem(answer, `${pod.ip}:${probe.grpc.port}`, probe.timeoutSeconds ?? 1);
-  }
+function problemOf(event: ProbeReply, pod: PodWorker, spec: Container, probe: Probe): Problem {
+  const { error } = event;
+  const response = event.type === 'REPLY' ? event.body : undefined;
+  if (probe.grpc !== undefined)
+    return healthProblem(response, `${pod.ip}:${probe.grpc.port}`, probe.timeoutSeconds ?? 1);
   if (probe.httpGet === undefined) return error;
   if (error === undefined) {
-    const status = (event['body'] as { readonly status?: unknown } | undefined)?.status;
+    const status = response?.status;
     if (typeof status === 'number')
       return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
   }

@@ -1,16 +1,18 @@
 /** Runs a container's statechart, whose state is in the kubelet's memory. Its delays are timers of the kubelet. */
+import type { KernelEvent } from '../../../kernel/queue.ts';
 import { type Chart, chartOf, dispatch, type Instance, start, type Timers } from '../../../kernel/run-machine.ts';
-import type { ContainerEvent } from '../pods/worker.ts';
+import type { ContainerEvent, DelayEvent } from '../pods/worker.ts';
+import { setTimer } from '../timers.ts';
 import { type ContainerContext, containerMachine } from './container.machine.ts';
 
 /** Dispatches an event, then the events that its actions have queued. */
-export function runWorker<E extends { readonly type: string }>(
+export function runWorker(
   chart: Chart,
   instance: Instance,
   context: object,
-  event: E,
+  event: KernelEvent,
   timers: Timers,
-  next: E[],
+  next: KernelEvent[],
 ): void {
   if (instance.state === '') start(chart, instance, context, timers);
   dispatch(chart, instance, context, event, timers);
@@ -18,13 +20,13 @@ export function runWorker<E extends { readonly type: string }>(
 }
 
 /** @returns whether the container's state changed; other containers or the pod may wait for that */
-export function runContainer(context: ContainerContext, event: ContainerEvent): boolean {
+export function runContainer(context: ContainerContext, event: ContainerEvent | DelayEvent): boolean {
   const { me, io, pod, container } = context;
   me.dirty.add(pod.uid);
   const prefix = `container/${pod.uid}/${container.name}/`;
   const timers: Timers = {
     arm: (name, delayUs) =>
-      io.setTimer(prefix + name, delayUs, { type: 'CONTAINER_TIMER', uid: pod.uid, container: container.name, name }),
+      setTimer(io, prefix + name, delayUs, { type: 'CONTAINER_TIMER', uid: pod.uid, container: container.name, name }),
     disarm: (name) => io.clearTimer(prefix + name),
   };
   const { state, started } = container;

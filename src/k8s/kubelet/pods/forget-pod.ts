@@ -4,8 +4,9 @@ import type { Io } from '../../../kernel/io.ts';
 import { klog } from '../../client/klog.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { criRequest } from '../runtime.ts';
+import { setTimer } from '../timers.ts';
 import { releasePodFiles } from '../volumes/remote-unmount.ts';
-import { tellPod } from './run-pod-chart.ts';
+import { sendToPod } from './run-pod-chart.ts';
 import type { PodWorker } from './worker.ts';
 
 /** Removes the pod's sandbox, files and timers, then starts the next pod with the same name, if there is one. */
@@ -22,7 +23,7 @@ export function forgetPod(me: KubeletMemory, io: Io, worker: PodWorker): void {
   klog(io, 'I', 'kubelet.go:2694', `"SyncLoop REMOVE" source="api" pods=["${worker.key}"]`);
   if (worker.removed) restartStaticPod(me, io, worker.uid);
   const next = me.pods.get(rest[0] ?? '');
-  if (next !== undefined && next.state === '') tellPod(me, io, next, { type: 'BEGIN' });
+  if (next !== undefined && next.state === '') sendToPod(me, io, next, { type: 'BEGIN' });
 }
 
 /** Starts a static pod whose manifest was restored while the old pod was terminating. */
@@ -30,6 +31,6 @@ function restartStaticPod(me: KubeletMemory, io: Io, uid: string): void {
   for (const [path, manifest] of me.manifests) {
     if (manifest.uid !== uid) continue;
     me.manifests.delete(path);
-    io.setTimer('manifests', 0, { type: 'READ_MANIFESTS' });
+    setTimer(io, 'manifests', 0, { type: 'READ_MANIFESTS' });
   }
 }

@@ -3,22 +3,24 @@
  * @source pkg/kubelet/config/file.go, http.go
  */
 
+import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import type { Pod } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
 import type { KubeletConfig } from '../config/config.ts';
+import type { PodResponse } from '../containers/http-get.ts';
 import type { KubeletMemory } from '../memory.ts';
+import { setTimer } from '../timers.ts';
 import { addPod, removeStaticPod } from './pods.ts';
 import { readManifest } from './static-pods.ts';
 
 /** Tag of the request to the manifest URL. */
-export interface ManifestQuestion {
+export interface ManifestTag {
   readonly for: 'manifest';
 }
 
-const MANIFEST: ManifestQuestion = { for: 'manifest' };
+const MANIFEST: ManifestTag = { for: 'manifest' };
 
 export function watchManifests(me: KubeletMemory, io: Io): void {
   const { staticPodPath: path = '', staticPodUrl: url = '' } = me.config ?? {};
@@ -34,23 +36,23 @@ export function watchManifests(me: KubeletMemory, io: Io): void {
 export function readManifests(me: KubeletMemory, io: Io): void {
   const { config } = me;
   if (config === undefined || config.staticPodPath + config.staticPodUrl === '') return;
-  io.setTimer('manifests', config.fileCheckMs * MILLISECOND, { type: 'READ_MANIFESTS' });
+  setTimer(io, 'manifests', config.fileCheckMs * MILLISECOND, { type: 'READ_MANIFESTS' });
   const [, host, port = ':80', path = '/'] = /^http:\/\/([^/:]+)(:\d+)?(\/.*)?$/.exec(config.staticPodUrl) ?? [];
   if (host !== undefined) io.request(host + port, { method: 'GET', path }, { tag: MANIFEST, timeoutMs: 10_000 });
   else if (config.staticPodUrl !== '') klog(io, 'E', 'http.go:74', `not simulated: ${config.staticPodUrl}`);
   compareManifests(me, io, config);
 }
 
-export function manifestAnswered(me: KubeletMemory, io: Io, _question: ManifestQuestion, event: KernelEvent): void {
+export function handleManifestReply(me: KubeletMemory, io: Io, event: ReplyEvent<unknown, PodResponse>): void {
   const { config } = me;
   if (config === undefined) return;
-  const { status, body } = (event['body'] ?? {}) as { status?: number; body?: string };
+  const { status, body } = event.body ?? {};
   if (status === 200) {
     me.urlManifest = body;
     compareManifests(me, io, config);
   } else {
     const url = config.staticPodUrl;
-    const error = status === undefined ? `Get "${url}": ${event['error']}` : `${url}: ${status}`;
+    const error = status === undefined ? `Get "${url}": ${event.error}` : `${url}: ${status}`;
     klog(io, 'I', 'http.go:74', `"Failed to read pods from URL" err=${JSON.stringify(error)}`);
   }
 }

@@ -1,17 +1,18 @@
 /** Mirror pods: read-only copies of static pods in the API, created again when they are deleted. @source pkg/kubelet/pod/mirror_client.go */
 
+import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { SECOND } from '../../../lib/units.ts';
 import type { KubeObject, Pod } from '../../api/types.ts';
 import { apiRequest, readReply } from '../../client/api-client.ts';
 import { klog } from '../../client/klog.ts';
 import type { KubeletMemory } from '../memory.ts';
+import { setTimer } from '../timers.ts';
 import { observedByApi } from './status-manager.ts';
 import type { PodWorker } from './worker.ts';
 
-export interface MirrorQuestion {
+export interface MirrorTag {
   readonly for: 'mirror';
   /** `namespace/name` */
   readonly key: string;
@@ -34,7 +35,7 @@ export function reconcileMirror(me: KubeletMemory, io: Io, worker: PodWorker): v
     if ((known.hash !== worker.uid || known.ending) && !known.deleting) removeMirror(me, io, worker.key);
     return;
   }
-  const tag: MirrorQuestion = { for: 'mirror', key: worker.key, action: 'create' };
+  const tag: MirrorTag = { for: 'mirror', key: worker.key, action: 'create' };
   const { namespace = 'default' } = worker.pod.metadata;
   apiRequest(
     me.client,
@@ -51,7 +52,7 @@ export function removeMirror(me: KubeletMemory, io: Io, key: string): void {
   me.mirrors.set(key, { ...known, deleting: true });
   const [namespace, name] = key.split('/');
   const body = { apiVersion: 'v1', kind: 'DeleteOptions', gracePeriodSeconds: 0, preconditions: { uid: known.uid } };
-  const tag: MirrorQuestion = { for: 'mirror', key, action: 'delete' };
+  const tag: MirrorTag = { for: 'mirror', key, action: 'delete' };
   apiRequest(
     me.client,
     io,
@@ -85,14 +86,14 @@ export function mirrorGone(me: KubeletMemory, io: Io, pod: Pod): void {
   if (worker !== undefined) reconcileMirror(me, io, worker);
 }
 
-export function mirrorAnswered(me: KubeletMemory, io: Io, { key, action }: MirrorQuestion, event: KernelEvent): void {
+export function handleMirrorReply(me: KubeletMemory, io: Io, { key, action }: MirrorTag, event: ReplyEvent): void {
   const reply = readReply(event);
   if (reply.ok || reply.status === 404) return;
   const known = me.mirrors.get(key);
   if (action === 'delete' && known !== undefined) me.mirrors.set(key, { ...known, deleting: false });
   if (action === 'create' && reply.status !== 409)
     klog(io, 'E', 'kubelet.go:3222', `"Failed creating a mirror pod" err=${JSON.stringify(reply.error)} pod="${key}"`);
-  io.setTimer(`mirror/${key}`, RETRY_US, { type: 'MIRROR_RETRY', key });
+  setTimer(io, `mirror/${key}`, RETRY_US, { type: 'MIRROR_RETRY', key });
 }
 
 export function retryMirror(me: KubeletMemory, io: Io, key: string): void {

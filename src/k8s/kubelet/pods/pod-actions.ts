@@ -9,6 +9,7 @@ import type { KubeletMemory } from '../memory.ts';
 import { armRefresh, environmentView, fetchObjects, volumesRead } from '../objects.ts';
 import { recordPodEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
+import { setTimer } from '../timers.ts';
 import { unmountsRemotely } from '../volumes/remote-unmount.ts';
 import { pullSecrets, setUpVolumes, type VolumeProblem, volumeObjects } from '../volumes/volumes.ts';
 import type { PodContext } from './pod.machine.ts';
@@ -17,6 +18,7 @@ import {
   type ContainerEvent,
   type ContainerWorker,
   containerSpec,
+  type DelayEvent,
   instanceId,
   isBlockedByPostStart,
   type PodWorker,
@@ -105,11 +107,15 @@ export function forgetSandbox({ me, io, pod }: PodContext): void {
   if (old !== '') {
     retireSandbox(io, pod, old);
   }
-  for (const container of pod.containers) tellContainerOf({ me, io, pod }, container, { type: 'RESET' });
+  for (const container of pod.containers) sendToOwnContainer({ me, io, pod }, container, { type: 'RESET' });
 }
 
 /** Sends an event to a container. If its state changes, checks whether the next container can start. */
-export function tellContainerOf(context: PodContext, container: ContainerWorker, event: ContainerEvent): void {
+export function sendToOwnContainer(
+  context: PodContext,
+  container: ContainerWorker,
+  event: ContainerEvent | DelayEvent,
+): void {
   if (runContainer({ ...context, container }, event)) progress(context);
 }
 
@@ -134,7 +140,7 @@ export function progress({ me, io, pod }: PodContext): void {
       if (container.kind === 'init' && container.state === 'Error') {
         pod.finished = true;
         pod.next.push({ type: 'ALL_DONE' });
-      } else if (mayStart(container)) tellContainerOf({ me, io, pod }, container, { type: 'START' });
+      } else if (mayStart(container)) sendToOwnContainer({ me, io, pod }, container, { type: 'START' });
       return;
     }
     pod.next.push({ type: 'INITIALIZED' });
@@ -145,7 +151,7 @@ export function progress({ me, io, pod }: PodContext): void {
     if (container.kind === 'init' || container.kind === 'sidecar') continue;
     if (isBeingStarted(container)) return;
     if (!mayStart(container)) continue;
-    tellContainerOf({ me, io, pod }, container, { type: 'START' });
+    sendToOwnContainer({ me, io, pod }, container, { type: 'START' });
     return;
   }
   const mains = pod.containers.filter(({ kind }) => kind === 'main');
@@ -179,7 +185,7 @@ export function continueStop({ me, io, pod }: PodContext): void {
   for (const container of batch) {
     const runs = container.state === 'Running' && container.current?.state === 'CONTAINER_RUNNING';
     if (runs || container.state === 'PostStartHook')
-      tellContainerOf({ me, io, pod }, container, { type: 'KILL', message: '', graceSeconds });
+      sendToOwnContainer({ me, io, pod }, container, { type: 'KILL', message: '', graceSeconds });
     else if (container.state !== 'Stopping') {
       // It was created but not seen running yet, so its state is relisted first.
       me.relist.add(pod.uid);
@@ -195,8 +201,8 @@ export function stopSandbox({ io, pod }: PodContext): void {
 export function lookAgain({ me, io, pod }: PodContext): void {
   if (pod.stopped) return;
   pod.stopped = true;
-  const look = { type: 'POD_TIMER', uid: pod.uid, name: 'SEEN_STOPPED' };
-  io.setTimer(`pod/${pod.uid}/look`, untilRelistMs(me, io) * 1_000, look);
+  const look = { type: 'POD_TIMER', uid: pod.uid, name: 'SEEN_STOPPED' } as const;
+  setTimer(io, `pod/${pod.uid}/look`, untilRelistMs(me, io) * 1_000, look);
 }
 
 export function finishStop({ me, io, pod }: PodContext): void {
@@ -226,7 +232,7 @@ export function cleanedUp(context: PodContext): void {
 export function armRelist(me: KubeletMemory, io: Io): void {
   if (me.relistArmed) return;
   me.relistArmed = true;
-  io.setTimer('relist', untilRelistMs(me, io) * 1_000, { type: 'RELIST' });
+  setTimer(io, 'relist', untilRelistMs(me, io) * 1_000, { type: 'RELIST' });
 }
 
 /** Time until the next relist, of which there is one per second. */

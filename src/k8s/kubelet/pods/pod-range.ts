@@ -10,11 +10,11 @@ import { BRIDGE_CONFIG, deleteInterface, hostLinks } from '../../client/netlink.
 import type { KubeletMemory } from '../memory.ts';
 import { UNINITIALIZED } from '../node-status.ts';
 
-export function followPodRange({ config }: KubeletMemory, io: Io, { type, object, old }: Delta): void {
-  const { podCIDR, taints = [] } = (object as Node).spec ?? {};
+export function followPodRange({ config }: KubeletMemory, io: Io, { type, object, old }: Delta<Node>): void {
+  const { podCIDR, taints = [] } = object.spec ?? {};
   if (config?.isInCloud !== true || type === 'deleted' || podCIDR === undefined) return;
   // Only a new node follows, so that a restart of the kubelet keeps what the user has edited.
-  const isNew = old === undefined ? taints.some(({ key }) => key === UNINITIALIZED.key) : !(old as Node).spec?.podCIDR;
+  const isNew = old === undefined ? taints.some(({ key }) => key === UNINITIALIZED.key) : !old.spec?.podCIDR;
   const text = isNew ? io.readFile(BRIDGE_CONFIG) : undefined;
   if (text === undefined || text.includes(`"${podCIDR}"`)) return;
   io.writeFile(BRIDGE_CONFIG, text.replace(/"subnet": "[^"]*"/, `"subnet": "${podCIDR}"`));

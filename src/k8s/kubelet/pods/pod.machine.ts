@@ -63,6 +63,7 @@ export const podMachine = setup({
   },
 }).createMachine({
   id: 'pod',
+  description: 'Takes one pod from its volumes and its sandbox to its containers, and later removes them.',
   context: givenByKernel,
   initial: 'Pending',
   on: {
@@ -71,14 +72,17 @@ export const podMachine = setup({
     REJECT: '.Terminated',
   },
   states: {
-    /** Sets up the volumes. */
     Pending: {
+      description: "Reads the objects that the pod's volumes need, and sets up the volumes.",
       entry: 'prepareVolumes',
       on: { VOLUMES_READY: 'ContainerCreating', VOLUMES_FAILED: 'FailedMount' },
     },
-    FailedMount: { after: { mountRetry: 'Pending' } },
-    /** Creates the sandbox. */
+    FailedMount: {
+      description: 'Waits before it tries the volumes again, twice as long after each failure.',
+      after: { mountRetry: 'Pending' },
+    },
     ContainerCreating: {
+      description: "Asks the runtime for a sandbox, which holds the pod's network namespace and its IP address.",
       entry: 'runSandbox',
       on: {
         SANDBOX_READY: 'PodInitializing',
@@ -88,9 +92,16 @@ export const podMachine = setup({
         ALL_DONE: 'Terminating',
       },
     },
-    FailedCreatePodSandBox: { after: { resync: 'ContainerCreating' } },
-    NetworkNotReady: { after: { networkRetry: 'ContainerCreating' } },
+    FailedCreatePodSandBox: {
+      description: 'Waits 10 to 15 seconds before it asks for a sandbox again.',
+      after: { resync: 'ContainerCreating' },
+    },
+    NetworkNotReady: {
+      description: 'Waits until the runtime reports that its network plugin is ready.',
+      after: { networkRetry: 'ContainerCreating' },
+    },
     PodInitializing: {
+      description: 'Runs the init containers and starts the sidecars, one after another.',
       entry: 'progress',
       on: {
         INITIALIZED: 'Running',
@@ -100,6 +111,7 @@ export const podMachine = setup({
       },
     },
     Running: {
+      description: 'Starts the main containers, and watches for the end of the pod.',
       entry: 'progress',
       on: {
         SANDBOX_GONE: { target: 'ContainerCreating', actions: 'forgetSandbox' },
@@ -107,8 +119,8 @@ export const podMachine = setup({
         ALL_DONE: 'Terminating',
       },
     },
-    /** A restart rule restarts all containers. */
     RestartingContainers: {
+      description: 'Stops all containers, because a restart rule demands that all start again.',
       entry: 'stopForRestart',
       on: {
         CONTAINERS_STOPPED: { target: 'PodInitializing', actions: 'resetContainers' },
@@ -116,6 +128,7 @@ export const podMachine = setup({
       },
     },
     Terminating: {
+      description: 'Stops the containers within the grace period, and then the sandbox.',
       entry: 'stopContainers',
       on: {
         DELETE: { target: 'Terminating', reenter: true },
@@ -134,9 +147,13 @@ export const podMachine = setup({
         STOP_FAILED: 'FailedKillPod',
       },
     },
-    FailedKillPod: { on: { KILL: {} }, after: { resync: 'Terminating' } },
-    /** All containers have exited. The API object stays until the volumes and the cgroup are removed. */
+    FailedKillPod: {
+      description: 'Waits before it asks the runtime again to stop the pod.',
+      on: { KILL: {} },
+      after: { resync: 'Terminating' },
+    },
     Terminated: {
+      description: 'Unmounts the volumes; only then may the API object of a deleted pod be removed.',
       entry: 'confirmEnd',
       on: { DELETE: { actions: 'confirmEnd' }, KILL: {}, REJECT: {}, UNMOUNTED: { actions: 'cleanedUp' } },
       after: { [UNMOUNT_MS]: { actions: 'cleanedUp' } },

@@ -13,6 +13,7 @@ import { environmentView } from '../objects.ts';
 import { recordPodEvent } from '../record.ts';
 import { adoptInto } from '../relist.ts';
 import { criRequest } from '../runtime.ts';
+import { setTimer } from '../timers.ts';
 import { releasePodFiles } from '../volumes/remote-unmount.ts';
 import { setUpVolumes, showsMetadata } from '../volumes/volumes.ts';
 import { admit } from './admission.ts';
@@ -21,15 +22,15 @@ import { forgetPod } from './forget-pod.ts';
 import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
 import { armRelist, checkSandbox, progress } from './pod-actions.ts';
 import { resourcesChanged } from './resize.ts';
-import { settle, tellContainer, tellPod } from './run-pod-chart.ts';
+import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
 import { observedByApi } from './status-manager.ts';
 import { newContainerWorker, newPodWorker, type PodWorker } from './worker.ts';
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
 /** Handles a change from the watch on this node's pods. */
-export function podDelta(me: KubeletMemory, io: Io, delta: Delta): void {
-  const pod = delta.object as Pod;
+export function podDelta(me: KubeletMemory, io: Io, delta: Delta<Pod>): void {
+  const pod = delta.object;
   const mirrorHash = pod.metadata.annotations?.[MIRROR];
   if (mirrorHash !== undefined) {
     if (delta.type === 'deleted') mirrorGone(me, io, pod);
@@ -79,7 +80,7 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
       worker.verdict = { phase: 'Failed', reason: verdict.reason, message: `Pod was rejected: ${verdict.message}` };
       worker.rejected = true;
       recordPodEvent(me, io, worker, 'Warning', verdict.reason, verdict.message);
-      tellPod(me, io, worker, { type: 'REJECT' });
+      sendToPod(me, io, worker, { type: 'REJECT' });
       return;
     }
   }
@@ -94,13 +95,13 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
     worker.finished = true;
     worker.settled = true;
     worker.reported = worker.status = pod.status;
-    tellPod(me, io, worker, { type: 'REJECT' });
+    sendToPod(me, io, worker, { type: 'REJECT' });
   } else if (isOver) {
     // The pod had already failed or succeeded, but an earlier kubelet did not finish stopping it.
     const { phase, reason = '', message = '' } = pod.status ?? {};
     worker.verdict = { phase: phase === 'Failed' ? 'Failed' : 'Succeeded', reason, message };
-    tellPod(me, io, worker, { type: 'KILL' });
-  } else if (olderOfName(me, worker) === undefined) tellPod(me, io, worker, { type: 'BEGIN' });
+    sendToPod(me, io, worker, { type: 'KILL' });
+  } else if (olderOfName(me, worker) === undefined) sendToPod(me, io, worker, { type: 'BEGIN' });
   if (pod.spec.activeDeadlineSeconds !== undefined) armDeadline(io, worker, pod.spec.activeDeadlineSeconds);
   if (pod.metadata.deletionTimestamp !== undefined) deleted(me, io, worker);
   if (isStatic) reconcileMirror(me, io, worker);
@@ -118,7 +119,7 @@ export function failPod(
   if (worker.verdict !== undefined || worker.finished) return;
   worker.verdict = { phase: 'Failed', reason, message };
   worker.graceSeconds = graceSeconds;
-  tellPod(me, io, worker, { type: 'KILL' });
+  sendToPod(me, io, worker, { type: 'KILL' });
 }
 
 /** @source pkg/kubelet/active_deadline.go */
@@ -136,7 +137,7 @@ export function removeStaticPod(me: KubeletMemory, io: Io, worker: PodWorker): v
   worker.graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
   worker.removed = true;
   removeMirror(me, io, worker.key);
-  tellPod(me, io, worker, { type: 'KILL' });
+  sendToPod(me, io, worker, { type: 'KILL' });
 }
 
 /** Removes sandboxes whose pods were deleted while no kubelet was running. */
@@ -195,14 +196,14 @@ function imagesChanged(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod
     container.replaced = container.current?.state === 'CONTAINER_RUNNING';
     const message = `Container ${spec.name} definition changed, will be restarted`;
     const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
-    tellContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
+    sendToContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
   }
 }
 
 function deleted(me: KubeletMemory, io: Io, worker: PodWorker): void {
   klog(io, 'I', 'kubelet.go:2688', `"SyncLoop DELETE" source="api" pods=["${worker.key}"]`);
   worker.graceSeconds = worker.pod.metadata.deletionGracePeriodSeconds ?? 30;
-  tellPod(me, io, worker, { type: 'DELETE' });
+  sendToPod(me, io, worker, { type: 'DELETE' });
 }
 
 /** The API object is gone, although containers may still run (forced deletion). */
@@ -218,7 +219,7 @@ function removed(me: KubeletMemory, io: Io, worker: PodWorker): void {
   worker.pod = { ...worker.pod, metadata: { ...metadata, deletionTimestamp } };
   // No status can be reported any more, so the pod is forgotten as soon as it has terminated.
   me.removing.add(worker.uid);
-  tellPod(me, io, worker, { type: 'KILL' });
+  sendToPod(me, io, worker, { type: 'KILL' });
 }
 
 /** A static pod waits until the earlier one of its name has ended; other pods do not, so that a forced deletion makes room at once. */
@@ -230,7 +231,7 @@ function olderOfName(me: KubeletMemory, worker: PodWorker): string | undefined {
 
 function armDeadline(io: Io, worker: PodWorker, seconds: number): void {
   const restMs = worker.startedAtMs + seconds * 1_000 - io.wallMs();
-  io.setTimer(`pod/${worker.uid}/deadline`, Math.max(0, restMs) * 1_000, {
+  setTimer(io, `pod/${worker.uid}/deadline`, Math.max(0, restMs) * 1_000, {
     type: 'DEADLINE_EXCEEDED',
     uid: worker.uid,
   });

@@ -12,7 +12,7 @@ import type { KubeletMemory } from '../memory.ts';
 import { recordPodEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
 import { lackingResources } from './admission.ts';
-import { tellContainer } from './run-pod-chart.ts';
+import { sendToContainer } from './run-pod-chart.ts';
 import { containerSpec, type PodWorker } from './worker.ts';
 
 const PENDING = 'PodResizePending';
@@ -59,7 +59,7 @@ function resize(me: KubeletMemory, io: Io, worker: PodWorker): void {
       container.replaced = true;
       const message = `Container ${container.name} resize requires restart`;
       const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
-      tellContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
+      sendToContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
     } else {
       const request = {
         method: 'UpdateContainerResources',

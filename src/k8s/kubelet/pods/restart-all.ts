@@ -6,14 +6,14 @@ import type { CriContainer } from '../../api/protocols/cri.ts';
 import { RESTARTING_ALL } from '../containers/restart-policy.ts';
 import { criRequest } from '../runtime.ts';
 import type { PodContext } from './pod.machine.ts';
-import { isAlive, tellContainerOf } from './pod-actions.ts';
+import { isAlive, sendToOwnContainer } from './pod-actions.ts';
 
 /** Kills running containers without grace period or hooks. When none is left, the containers start again. */
 export function stopForRestart(context: PodContext): void {
   const running = context.pod.containers.filter(isAlive);
   for (const container of running)
     if (container.state !== 'Stopping')
-      tellContainerOf(context, container, { type: 'KILL', message: 'killing', graceSeconds: 0 });
+      sendToOwnContainer(context, container, { type: 'KILL', message: 'killing', graceSeconds: 0 });
   if (running.length === 0) context.pod.next.push({ type: 'CONTAINERS_STOPPED' });
 }
 
@@ -25,7 +25,7 @@ export function resetContainers(context: PodContext): void {
       criRequest<'RemoveContainer'>(context.io, { method: 'RemoveContainer', id: current.id });
       container.current = removed(current);
     }
-    tellContainerOf(context, container, { type: 'RESET' });
+    sendToOwnContainer(context, container, { type: 'RESET' });
   }
 }
 

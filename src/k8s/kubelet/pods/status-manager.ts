@@ -4,27 +4,28 @@
  * @source pkg/kubelet/status/status_manager.go
  */
 
+import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { Condition, Pod, PodStatus } from '../../api/types.ts';
 import { apiRequest, readReply } from '../../client/api-client.ts';
 import { klog } from '../../client/klog.ts';
 import type { KubeletMemory } from '../memory.ts';
+import { setTimer } from '../timers.ts';
 import { forgetPod } from './forget-pod.ts';
 import { OWN_CONDITIONS, podStatus } from './pod-status.ts';
 import type { PodWorker } from './worker.ts';
 
 /** Tag of a request that writes a status. */
-export interface StatusQuestion {
+export interface StatusTag {
   readonly for: 'status';
   readonly uid: string;
   readonly sent: PodStatus;
 }
 
 /** Tag of a request that deletes a terminated pod. */
-export interface DeletionQuestion {
+export interface DeletionTag {
   readonly for: 'deletion';
   readonly uid: string;
 }
@@ -40,7 +41,7 @@ export function flushStatuses(me: KubeletMemory, io: Io): void {
   }
 }
 
-export function deletionAnswered(me: KubeletMemory, io: Io, { uid }: DeletionQuestion, event: KernelEvent): void {
+export function handleDeletionReply(me: KubeletMemory, io: Io, { uid }: DeletionTag, event: ReplyEvent): void {
   const pod = me.pods.get(uid);
   if (pod === undefined) return;
   const reply = readReply(event);
@@ -77,7 +78,7 @@ function send(me: KubeletMemory, io: Io, pod: PodWorker): void {
     return;
   }
   pod.reporting = true;
-  const tag: StatusQuestion = { for: 'status', uid: pod.uid, sent: pod.status };
+  const tag: StatusTag = { for: 'status', uid: pod.uid, sent: pod.status };
   const body = { metadata: { uid: target.uid }, status: patchOf(pod.reported ?? pod.pod.status, pod.status) };
   const path = `/api/v1/namespaces/${target.namespace}/pods/${target.name}/status`;
   apiRequest(
@@ -89,14 +90,14 @@ function send(me: KubeletMemory, io: Io, pod: PodWorker): void {
   );
 }
 
-export function statusAnswered(me: KubeletMemory, io: Io, { uid, sent }: StatusQuestion, event: KernelEvent): void {
+export function handleStatusReply(me: KubeletMemory, io: Io, { uid, sent }: StatusTag, event: ReplyEvent): void {
   const pod = me.pods.get(uid);
   if (pod === undefined) return;
   pod.reporting = false;
-  const reply = readReply(event);
-  const seen = me.informers.pods.objects.get(pod.key) as Pod | undefined;
+  const reply = readReply<Pod>(event);
+  const seen = me.informers.pods.objects.get(pod.key);
   if (reply.ok) {
-    const { metadata, status } = reply.body as Pod;
+    const { metadata, status } = reply.body;
     // A write without an answer may have been stored. This patch then assumed another status than the one it changed.
     const isMixed = pod.isUnconfirmed && !semanticEqual(status?.containerStatuses, sent.containerStatuses);
     pod.reported = isMixed ? status : sent;
@@ -123,7 +124,7 @@ export function statusAnswered(me: KubeletMemory, io: Io, { uid, sent }: StatusQ
 }
 
 function retry(io: Io, pod: PodWorker): void {
-  io.setTimer(`pod/${pod.uid}/status`, 10 * SECOND, { type: 'STATUS_RETRY', uid: pod.uid });
+  setTimer(io, `pod/${pod.uid}/status`, 10 * SECOND, { type: 'STATUS_RETRY', uid: pod.uid });
 }
 
 /** Deletes the API object after the pod has terminated and its final status is stored. */
@@ -133,7 +134,7 @@ function confirm(me: KubeletMemory, io: Io, pod: PodWorker): void {
   pod.deleting = true;
   const { namespace, name } = pod.pod.metadata;
   const body = { apiVersion: 'v1', kind: 'DeleteOptions', gracePeriodSeconds: 0, preconditions: { uid: pod.uid } };
-  const tag: DeletionQuestion = { for: 'deletion', uid: pod.uid };
+  const tag: DeletionTag = { for: 'deletion', uid: pod.uid };
   apiRequest(
     me.client,
     io,
@@ -198,7 +199,7 @@ export function correctStatuses(me: KubeletMemory): void {
     const pod = me.pods.get(uid);
     if (pod?.reporting === true) continue;
     me.foreign.delete(uid);
-    const seen = pod && (me.informers.pods.objects.get(pod.key) as Pod | undefined);
+    const seen = pod && me.informers.pods.objects.get(pod.key);
     if (pod === undefined || pod.settled || seen?.status === undefined) continue;
     pod.reported = seen.status;
     me.dirty.add(uid);

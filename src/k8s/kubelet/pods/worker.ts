@@ -62,6 +62,9 @@ export interface ContainerWorker {
   readonly next: ContainerEvent[];
 }
 
+/** The end of a delay in the statechart of a pod or container. XState names its type. */
+export type DelayEvent = { readonly type: string; readonly isDelay: true };
+
 /** Events of the container statechart. */
 export type ContainerEvent =
   | {

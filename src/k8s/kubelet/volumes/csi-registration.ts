@@ -107,9 +107,9 @@ type Drivers = readonly { readonly name: string }[];
 /** The CSINode object is created with the first driver. */
 function* changeDrivers(me: KubeletMemory, change: (drivers: Drivers) => Drivers): Steps<void> {
   const name = nodeName(me);
-  const found = yield* api({ method: 'GET', path: `${CSI_NODES}/${name}` });
+  const found = yield* api<CsiNode>({ method: 'GET', path: `${CSI_NODES}/${name}` });
   if (found.ok) {
-    const known = found.body as CsiNode;
+    const known = found.body;
     const body = { ...known, spec: { drivers: change(known.spec?.drivers ?? []) } };
     yield* apiObject({ method: 'PUT', path: `${CSI_NODES}/${name}`, body });
     return;

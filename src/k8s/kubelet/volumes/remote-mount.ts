@@ -12,8 +12,9 @@ import { api, atOnce, csi, runTask, type Steps, sleep } from '../../client/steps
 import type { KubeletMemory } from '../memory.ts';
 import type { PodEvent, PodWorker } from '../pods/worker.ts';
 import { recordPodEvent } from '../record.ts';
+import { setTimer } from '../timers.ts';
 import { grow } from './remote-growth.ts';
-import { IN_USE, type RemoteVolume, remoteVolumes, stagingOf, uniqueName, writeNote } from './remote-volumes.ts';
+import { type RemoteVolume, remoteVolumes, stagingOf, uniqueName, writeNote } from './remote-volumes.ts';
 import { fsGroupOf, giveToGroup } from './volume-ownership.ts';
 
 /** @source pkg/kubelet/volumemanager/volume_manager.go podAttachAndMountTimeout */
@@ -109,8 +110,11 @@ function* mountCsi(
 }
 
 function* needsAttachment(driver: string): Steps<boolean> {
-  const found = yield* api({ method: 'GET', path: `/apis/storage.k8s.io/v1/csidrivers/${driver}` });
-  return !found.ok || (found.body as { spec?: { attachRequired?: boolean } }).spec?.attachRequired !== false;
+  const found = yield* api<{ spec?: { attachRequired?: boolean } }>({
+    method: 'GET',
+    path: `/apis/storage.k8s.io/v1/csidrivers/${driver}`,
+  });
+  return !found.ok || found.body.spec?.attachRequired !== false;
 }
 
 /** The controller manager reports attached volumes in the node's status, after the kubelet has reported that they are in use. */
@@ -118,7 +122,7 @@ function* waitForAttachment(me: KubeletMemory, io: Io, source: CsiSource): Steps
   const name = uniqueName(source);
   yield* atOnce(() => {
     me.volumesInUse.add(name);
-    io.setTimer(IN_USE, 0, { type: IN_USE });
+    setTimer(io, 'volumes-in-use', 0, { type: 'VOLUMES_IN_USE' });
   });
   for (let [waitedMs, delayMs] = [0, FIRST_RETRY_MS]; ; waitedMs += delayMs, delayMs *= 2) {
     const isAttached = () => {

@@ -7,7 +7,8 @@ import { klog } from '../../client/klog.ts';
 import { atOnce, csi, runTask, type Steps, sleep } from '../../client/steps.ts';
 import type { KubeletMemory } from '../memory.ts';
 import type { PodWorker } from '../pods/worker.ts';
-import { IN_USE, NOTE, readNote, remoteVolumes, STAGING, stagingOf, uniqueName } from './remote-volumes.ts';
+import { setTimer } from '../timers.ts';
+import { NOTE, readNote, remoteVolumes, STAGING, stagingOf, uniqueName } from './remote-volumes.ts';
 import { podDirectory, removePodFiles } from './volumes.ts';
 
 const FIRST_RETRY_MS = 500;
@@ -48,7 +49,7 @@ function releaseUnmounted(me: KubeletMemory, io: Io, uid: string): void {
     if ([...me.pods.values()].some(wantsIt)) continue;
     me.volumeTasks.delete(`mount/${uid}`);
     me.volumesInUse.delete(uniqueName(source));
-    io.setTimer(IN_USE, 0, { type: IN_USE });
+    setTimer(io, 'volumes-in-use', 0, { type: 'VOLUMES_IN_USE' });
   }
 }
 
@@ -74,7 +75,7 @@ function* unmountAll(me: KubeletMemory, io: Io, uid: string): Steps<void> {
     if (!(yield* atOnce(() => isPublished(io, source))))
       yield* atOnce(() => {
         me.volumesInUse.delete(uniqueName(source));
-        io.setTimer(IN_USE, 0, { type: IN_USE });
+        setTimer(io, 'volumes-in-use', 0, { type: 'VOLUMES_IN_USE' });
       });
   }
   const directory = podDirectory(uid);

@@ -29,8 +29,6 @@ export interface RemoteVolume {
   readonly claim?: PersistentVolumeClaim;
 }
 
-/** Event: the list of volumes in use has changed and must be reported. */
-export const IN_USE = 'VOLUMES_IN_USE';
 export const STAGING = '/var/lib/kubelet/plugins/kubernetes.io/csi';
 export const NOTE = 'vol_data.json';
 

@@ -4,7 +4,7 @@ import type { Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { taskAnswered } from '../../client/steps.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { tellPod } from '../pods/run-pod-chart.ts';
+import { sendToPod } from '../pods/run-pod-chart.ts';
 import { continuePlugin } from './csi-registration.ts';
 import { growVolumes } from './remote-growth.ts';
 import { mountRemoteVolumes } from './remote-mount.ts';
@@ -20,12 +20,12 @@ export function volumeTaskEvent(me: KubeletMemory, io: Io, event: KernelEvent): 
   if (kind === 'plugin') continuePlugin(me, io, subject);
   else if (kind === 'unmount') {
     if (pod === undefined) releasePodFiles(me, io, subject);
-    else if (unmountsRemotely(me, io, subject)) tellPod(me, io, pod, { type: 'UNMOUNTED' });
+    else if (unmountsRemotely(me, io, subject)) sendToPod(me, io, pod, { type: 'UNMOUNTED' });
   } else if (pod === undefined) me.volumeTasks.delete(task);
   else if (kind === 'grow') growVolumes(me, io, pod);
   else if (kind === 'mount') {
     const result = mountRemoteVolumes(me, io, pod);
-    if (result !== undefined) tellPod(me, io, pod, result);
+    if (result !== undefined) sendToPod(me, io, pod, result);
   }
   return true;
 }

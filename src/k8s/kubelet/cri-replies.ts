@@ -1,56 +1,58 @@
 /** Routes container-runtime replies to the pod or container that asked. */
 
+import { isOwnEvent, type StreamEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { CriResult, ExecOutput, ContainerEvent as RuntimeEvent } from '../api/protocols/cri.ts';
 import { stopLater } from './containers/container-actions.ts';
 import { hookDone } from './containers/hook-results.ts';
 import { commandError } from './containers/hooks.ts';
-import { imageStatusAnswered, pullAnswered } from './containers/image-results.ts';
-import { execProbeAnswered } from './containers/probes.ts';
+import { handleImageStatusReply, handlePullReply } from './containers/image-results.ts';
+import { handleExecProbeReply } from './containers/probes.ts';
 import type { KubeletMemory } from './memory.ts';
 import { runtimeGone, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
-import { tellContainer, tellPod } from './pods/run-pod-chart.ts';
+import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker, type ProbeKind } from './pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from './record.ts';
 import { containersListed, runtimeEvent } from './relist.ts';
-import { statsAnswered } from './resource-metrics.ts';
+import { handleStatsReply } from './resource-metrics.ts';
 import { type CriTag, criRequest, criResult, description, isUnavailable } from './runtime.ts';
-import { endFollowers, execAnswered, execWrote, runAnswered } from './server-streams.ts';
+import { endFollowers, execWrote, handleExecReply, handleRunReply } from './server-streams.ts';
 import { storageMeasured } from './volumes/storage-limits.ts';
 
 /** Handles a reply of the runtime, or one item of a streamed reply. */
-export function criAnswered(me: KubeletMemory, io: Io, tag: CriTag, event: KernelEvent): void {
+export function handleCriReply(me: KubeletMemory, io: Io, tag: CriTag, event: KernelEvent): void {
   if (tag.cri === 'GetContainerEvents') {
-    if (event.type === 'STREAM') runtimeEvent(me, io, event['item'] as RuntimeEvent);
+    if (isOwnEvent<StreamEvent<CriTag, RuntimeEvent>>(event, 'STREAM')) runtimeEvent(me, io, event.item);
     else runtimeGone(me, io);
     return;
   }
-  if (!nodeWideAnswered(me, io, tag, event)) {
+  if (!handleNodeWideReply(me, io, tag, event)) {
     const pod = me.pods.get(tag.uid);
     const container = pod?.containers.find(({ name }) => name === tag.container);
-    if (pod === undefined) orphanAnswered(io, tag, event);
-    else if (container === undefined) podAnswered(me, io, pod, tag, event);
-    else containerAnswered(me, io, pod, container, tag, event);
+    if (pod === undefined) handleOrphanReply(io, tag, event);
+    else if (container === undefined) handlePodReply(me, io, pod, tag, event);
+    else handleContainerReply(me, io, pod, container, tag, event);
   }
   const pod = me.pods.get(tag.uid);
   if (pod !== undefined) endFollowers(me, io, pod);
 }
 
 /** @returns whether the reply concerned the node, its images, or a client of the kubelet's server */
-function nodeWideAnswered(me: KubeletMemory, io: Io, tag: CriTag, event: KernelEvent): boolean {
+function handleNodeWideReply(me: KubeletMemory, io: Io, tag: CriTag, event: KernelEvent): boolean {
   const [purpose, id] = tag.detail.split('/');
   if (tag.cri === 'Status') runtimeStatus(me, io, criResult<'Status'>(event));
-  else if (tag.cri === 'PullImage') pullAnswered(me, io, tag.detail, criResult<'PullImage'>(event));
+  else if (tag.cri === 'PullImage') handlePullReply(me, io, tag.detail, criResult<'PullImage'>(event));
   else if (tag.cri === 'ListImages') imagesListed(me, criResult<'ListImages'>(event));
   else if (tag.cri === 'ListContainerStats') {
     const result = criResult<'ListContainerStats'>(event);
     if (tag.detail === 'storage') storageMeasured(me, io, tag.uid, result);
-    else statsAnswered(me, io, Number(tag.detail), result);
-  } else if (purpose === 'serve' && event.type === 'STREAM') execWrote(me, io, Number(id), event['item'] as ExecOutput);
-  else if (purpose === 'serve') execAnswered(me, io, Number(id), criResult<'Exec'>(event));
-  else if (purpose === 'run') runAnswered(me, io, Number(id), criResult<'ExecSync'>(event));
+    else handleStatsReply(me, io, Number(tag.detail), result);
+  } else if (purpose === 'serve' && isOwnEvent<StreamEvent<CriTag, ExecOutput>>(event, 'STREAM'))
+    execWrote(me, io, Number(id), event.item);
+  else if (purpose === 'serve') handleExecReply(me, io, Number(id), criResult<'Exec'>(event));
+  else if (purpose === 'run') handleRunReply(me, io, Number(id), criResult<'ExecSync'>(event));
   else return false;
   return true;
 }
@@ -62,7 +64,7 @@ function imagesListed(me: KubeletMemory, result: CriResult<'ListImages'>): void 
   me.imagesChanged = false;
 }
 
-function podAnswered(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, event: KernelEvent): void {
+function handlePodReply(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, event: KernelEvent): void {
   switch (tag.cri) {
     case 'RunPodSandbox': {
       const result = criResult<'RunPodSandbox'>(event);
@@ -71,7 +73,7 @@ function podAnswered(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, eve
         pod.ip = result.sandbox.ip;
         pod.additionalIps = result.sandbox.additionalIps ?? [];
         sandboxReady(me, io, pod);
-        tellPod(me, io, pod, { type: 'SANDBOX_READY' });
+        sendToPod(me, io, pod, { type: 'SANDBOX_READY' });
         return;
       }
       if (pod.state === 'ContainerCreating')
@@ -83,7 +85,7 @@ function podAnswered(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, eve
           'FailedCreatePodSandBox',
           `Failed to create pod sandbox: ${result.error}`,
         );
-      tellPod(me, io, pod, { type: 'SANDBOX_FAILED' });
+      sendToPod(me, io, pod, { type: 'SANDBOX_FAILED' });
       return;
     }
     case 'ListContainers':
@@ -94,7 +96,7 @@ function podAnswered(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, eve
       const isGone = result.ok
         ? result.sandbox.state !== 'SANDBOX_READY'
         : result.error.startsWith('rpc error: code = NotFound');
-      if (isGone && tag.detail === pod.sandboxId) tellPod(me, io, pod, { type: 'SANDBOX_GONE' });
+      if (isGone && tag.detail === pod.sandboxId) sendToPod(me, io, pod, { type: 'SANDBOX_GONE' });
       return;
     }
     case 'StopPodSandbox': {
@@ -108,12 +110,12 @@ function podAnswered(me: KubeletMemory, io: Io, pod: PodWorker, tag: CriTag, eve
           'FailedKillPod',
           `error killing pod: failed to "KillPodSandbox" for "${pod.uid}" with KillPodSandboxError: "${result.error}"`,
         );
-      tellPod(me, io, pod, { type: result.ok ? 'STOPPED' : 'STOP_FAILED' });
+      sendToPod(me, io, pod, { type: result.ok ? 'STOPPED' : 'STOP_FAILED' });
     }
   }
 }
 
-function containerAnswered(
+function handleContainerReply(
   me: KubeletMemory,
   io: Io,
   pod: PodWorker,
@@ -126,20 +128,20 @@ function containerAnswered(
   switch (tag.cri) {
     case 'ImageStatus':
       if (container.state === 'Pulling')
-        imageStatusAnswered(me, io, pod, container, spec, criResult<'ImageStatus'>(event));
+        handleImageStatusReply(me, io, pod, container, spec, criResult<'ImageStatus'>(event));
       return;
     case 'CreateContainer': {
       const result = criResult<'CreateContainer'>(event);
       if (result.ok) {
         container.createdId = result.id;
         recordContainerEvent(me, io, pod, container, 'Normal', 'Created', 'Container created');
-        tellContainer(me, io, pod, container, { type: 'CREATED' });
+        sendToContainer(me, io, pod, container, { type: 'CREATED' });
       } else {
         // The container may have been created although the reply was lost.
         me.relist.add(pod.uid);
         armRelist(me, io);
         checkSandbox(io, pod);
-        tellContainer(me, io, pod, container, {
+        sendToContainer(me, io, pod, container, {
           type: 'CREATE_FAILED',
           reason: 'CreateContainerError',
           message: description(result.error),
@@ -151,10 +153,10 @@ function containerAnswered(
       const result = criResult<'StartContainer'>(event);
       if (result.ok) {
         recordContainerEvent(me, io, pod, container, 'Normal', 'Started', 'Container started');
-        tellContainer(me, io, pod, container, { type: 'STARTED' });
+        sendToContainer(me, io, pod, container, { type: 'STARTED' });
       } else {
         checkSandbox(io, pod);
-        tellContainer(me, io, pod, container, {
+        sendToContainer(me, io, pod, container, {
           type: 'START_FAILED',
           reason: 'RunContainerError',
           message: description(result.error),
@@ -165,7 +167,7 @@ function containerAnswered(
     case 'StopContainer': {
       const result = criResult<'StopContainer'>(event);
       if (!result.ok && isUnavailable(result.error)) {
-        tellPod(me, io, pod, { type: 'STOP_FAILED' });
+        sendToPod(me, io, pod, { type: 'STOP_FAILED' });
         if (pod.state === 'Running' && container.state === 'Stopping') stopLater(io, pod, container);
       } else criRequest<'ListContainers'>(io, { method: 'ListContainers', podUid: pod.uid }, { uid: pod.uid });
       return;
@@ -185,7 +187,7 @@ function execDone(
 ): void {
   const result = criResult<'ExecSync'>(event);
   if (tag.detail.startsWith('probe/')) {
-    execProbeAnswered(me, io, pod, container, tag.detail.slice(6) as ProbeKind, result);
+    handleExecProbeReply(me, io, pod, container, tag.detail.slice(6) as ProbeKind, result);
     return;
   }
   const { preStop, postStart } = containerSpec(pod.pod, container.name)?.lifecycle ?? {};
@@ -194,7 +196,7 @@ function execDone(
 }
 
 /** The pod was deleted while its sandbox was being created: remove the sandbox. */
-function orphanAnswered(io: Io, tag: CriTag, event: KernelEvent): void {
+function handleOrphanReply(io: Io, tag: CriTag, event: KernelEvent): void {
   if (tag.cri === 'RunPodSandbox') {
     const result = criResult<'RunPodSandbox'>(event);
     if (result.ok)
