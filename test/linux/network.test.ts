@@ -30,7 +30,7 @@ function config(node: string): ProxyNodeConfig {
     nodeIP: nodeIp(node),
     localIPs: ['127.0.0.1', nodeIp(node)],
     ipFamily: 'IPv4',
-    localDetector: { by: 'cidr', cidr: '10.244.0.0/16' },
+    localDetector: { kind: 'cidr', cidr: '10.244.0.0/16' },
     masqueradeAll: false,
     masqueradeMark: '0x4000',
     randomFully: true,

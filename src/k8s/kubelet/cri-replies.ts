@@ -10,7 +10,7 @@ import { commandError } from './containers/hooks.ts';
 import { handleImageStatusReply, handlePullReply } from './containers/image-results.ts';
 import { handleExecProbeReply } from './containers/probes.ts';
 import type { KubeletMemory } from './memory.ts';
-import { runtimeGone, runtimeStatus } from './node-runtime.ts';
+import { handleRuntimeDown, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker, type ProbeKind } from './pods/worker.ts';
@@ -18,14 +18,14 @@ import { recordContainerEvent, recordPodEvent } from './record.ts';
 import { containersListed, runtimeEvent } from './relist.ts';
 import { handleStatsReply } from './resource-metrics.ts';
 import { type CriTag, criRequest, criResult, description, isUnavailable } from './runtime.ts';
-import { endFollowers, execWrote, handleExecReply, handleRunReply } from './server-streams.ts';
+import { endFollowers, handleExecReply, handleRunReply, streamExecOutput } from './server-streams.ts';
 import { storageMeasured } from './volumes/storage-limits.ts';
 
 /** Handles a reply of the runtime, or one item of a streamed reply. */
 export function handleCriReply(me: KubeletMemory, io: Io, tag: CriTag, event: KernelEvent): void {
   if (tag.cri === 'GetContainerEvents') {
     if (isOwnEvent<StreamEvent<CriTag, RuntimeEvent>>(event, 'STREAM')) runtimeEvent(me, io, event.item);
-    else runtimeGone(me, io);
+    else handleRuntimeDown(me, io);
     return;
   }
   if (!handleNodeWideReply(me, io, tag, event)) {
@@ -50,7 +50,7 @@ function handleNodeWideReply(me: KubeletMemory, io: Io, tag: CriTag, event: Kern
     if (tag.detail === 'storage') storageMeasured(me, io, tag.uid, result);
     else handleStatsReply(me, io, Number(tag.detail), result);
   } else if (purpose === 'serve' && isOwnEvent<StreamEvent<CriTag, ExecOutput>>(event, 'STREAM'))
-    execWrote(me, io, Number(id), event.item);
+    streamExecOutput(me, io, Number(id), event.item);
   else if (purpose === 'serve') handleExecReply(me, io, Number(id), criResult<'Exec'>(event));
   else if (purpose === 'run') handleRunReply(me, io, Number(id), criResult<'ExecSync'>(event));
   else return false;

@@ -23,7 +23,7 @@ import { hookDone } from './containers/hook-results.ts';
 import type { PodResponse } from './containers/http-get.ts';
 import { probeDue } from './containers/probes.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
-import { askRuntime } from './node-runtime.ts';
+import { requestRuntimeStatus } from './node-runtime.ts';
 import { readMachine } from './node-status.ts';
 import {
   completesRegistration,
@@ -48,7 +48,7 @@ import { addContainers, relist, sandboxesByPod } from './relist.ts';
 import { type KubeletTag, routeReply } from './replies.ts';
 import { criRequest, criResult } from './runtime.ts';
 import { clientDisconnected, handleRequest, listenAll, tlsProblem } from './server.ts';
-import { logGrew } from './server-streams.ts';
+import { streamNewLogLines } from './server-streams.ts';
 import { type KubeletTimer, type PodTimer, setTimer } from './timers.ts';
 import { isPluginFile, pluginChanged, watchPlugins } from './volumes/csi-registration.ts';
 import { findVolumesInUse } from './volumes/remote-unmount.ts';
@@ -248,7 +248,7 @@ function initialize(me: KubeletMemory, io: Io): void {
   ensureServingCertificate(io, config);
   if (!listenAll(io, config)) return;
   recordNodeEvent(me, io, 'Normal', 'Starting', 'Starting kubelet.');
-  askRuntime(io);
+  requestRuntimeStatus(io);
   watchManifests(me, io);
   watchPlugins(me, io);
   findVolumesInUse(me, io);
@@ -294,7 +294,7 @@ function syncLoopIteration({ context: { me, io }, event }: Args): void {
       return;
     case 'FILE_CHANGED': {
       const { path } = event;
-      if (path.startsWith('/var/log/pods/')) logGrew(me, io, path);
+      if (path.startsWith('/var/log/pods/')) streamNewLogLines(me, io, path);
       else if (isPluginFile(path)) pluginChanged(me, io, path);
       else readManifests(me, io);
       return;
@@ -314,7 +314,7 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
       return;
     case 'NODE':
       setTimer(io, 'node', NODE_PERIOD_US, { type: 'NODE' });
-      askRuntime(io);
+      requestRuntimeStatus(io);
       renewLease(me, io);
       correctStatuses(me);
       measureStorage(me, io);
@@ -324,7 +324,7 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
       syncNodeStatus(me, io);
       return;
     case 'ASK_RUNTIME':
-      askRuntime(io);
+      requestRuntimeStatus(io);
       return;
     case 'RENEW_LEASE':
       renewLease(me, io);

@@ -37,7 +37,7 @@ export interface MirrorPod {
 
 export interface PullJob {
   readonly image: string;
-  readonly waiting: { readonly uid: string; readonly container: string; readonly askedAtUs: number }[];
+  readonly waiting: { readonly uid: string; readonly container: string; readonly requestedAtUs: number }[];
   startedAtUs: number;
 }
 

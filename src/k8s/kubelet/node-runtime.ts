@@ -13,7 +13,7 @@ import { setTimer } from './timers.ts';
 
 const RETRY_US = 5 * SECOND;
 
-export function askRuntime(io: Io): void {
+export function requestRuntimeStatus(io: Io): void {
   criRequest<'Status'>(io, { method: 'Status' }, {}, 10_000);
 }
 
@@ -23,7 +23,7 @@ export function runtimeStatus(me: KubeletMemory, io: Io, result: CriResult<'Stat
     me.runtimeUp = true;
     me.lastRuntimeUs = io.now;
     me.runtimeConditions = result.conditions;
-    if (wasDown) runtimeBack(me, io);
+    if (wasDown) handleRuntimeUp(me, io);
   } else {
     if (me.runtimeUp)
       klog(io, 'E', 'kubelet.go:3132', `"Container runtime sanity check failed" err=${JSON.stringify(result.error)}`);
@@ -34,14 +34,14 @@ export function runtimeStatus(me: KubeletMemory, io: Io, result: CriResult<'Stat
 }
 
 /** The runtime's event stream broke off: treat the runtime as down. */
-export function runtimeGone(me: KubeletMemory, io: Io): void {
+export function handleRuntimeDown(me: KubeletMemory, io: Io): void {
   me.eventStream = 0;
   me.runtimeUp = false;
   setTimer(io, 'runtime', RETRY_US, { type: 'ASK_RUNTIME' });
 }
 
 /** The runtime answers again: subscribe to its events and relist, because events may have been missed. */
-function runtimeBack(me: KubeletMemory, io: Io): void {
+function handleRuntimeUp(me: KubeletMemory, io: Io): void {
   me.eventStream = criRequest<'GetContainerEvents'>(io, { method: 'GetContainerEvents' }, {}, 0);
   refreshImages(me, io);
   for (const pod of me.pods.values()) {

@@ -48,11 +48,11 @@ export function fetchObjects(
   names: readonly string[],
   container = VOLUMES,
 ): void {
-  let asked = false;
+  let hasRequested = false;
   for (const name of new Set(names)) {
     const key = `${container}|${name}`;
     if (pod.wanted.has(key)) {
-      asked = true;
+      hasRequested = true;
       continue;
     }
     const known = name === ROOT_CA ? me.rootCas.get(pod.pod.metadata.namespace ?? '') : undefined;
@@ -60,11 +60,11 @@ export function fetchObjects(
       pod.objects.set(name, known.object);
       continue;
     }
-    asked = true;
+    hasRequested = true;
     pod.wanted.add(key);
-    ask(me, io, pod, name, container);
+    requestObject(me, io, pod, name, container);
   }
-  if (!asked && container === VOLUMES) volumesRead(me, io, pod);
+  if (!hasRequested && container === VOLUMES) volumesRead(me, io, pod);
 }
 
 /** All objects are there: mounts the volumes that need requests to others. */
@@ -95,7 +95,7 @@ export function refreshToken(me: KubeletMemory, io: Io, pod: PodWorker, object: 
   fetchObjects(me, io, pod, [object], REFRESH);
 }
 
-function ask(me: KubeletMemory, io: Io, pod: PodWorker, object: string, purpose: string): void {
+function requestObject(me: KubeletMemory, io: Io, pod: PodWorker, object: string, purpose: string): void {
   const tag: ObjectTag = { for: 'object', object, uid: pod.uid, purpose };
   if (me.client === undefined) {
     io.setTimer(`object/${pod.uid}/${object}`, 0, {

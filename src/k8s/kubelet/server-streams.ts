@@ -48,7 +48,7 @@ export function serveLog(
 }
 
 /** Sends new lines of a log to the clients that follow it. */
-export function logGrew(me: KubeletMemory, io: Io, path: string): void {
+export function streamNewLogLines(me: KubeletMemory, io: Io, path: string): void {
   for (const served of me.served.values()) {
     if (served.log !== path) continue;
     const query = served.request.query ?? {};
@@ -71,7 +71,7 @@ export function endFollowers(me: KubeletMemory, io: Io, pod: PodWorker): void {
         current.state === 'CONTAINER_EXITED',
     );
     if (!ended) continue;
-    logGrew(me, io, served.log);
+    streamNewLogLines(me, io, served.log);
     finish(me, io, served, { status: 200, body: '' });
   }
 }
@@ -171,7 +171,7 @@ export function handleRunReply(me: KubeletMemory, io: Io, id: number, result: Cr
 }
 
 /** Streams output to the client, without the streams that it did not request. */
-export function execWrote(me: KubeletMemory, io: Io, id: number, output: ExecOutput): void {
+export function streamExecOutput(me: KubeletMemory, io: Io, id: number, output: ExecOutput): void {
   const served = me.served.get(id);
   const query = served?.request.query;
   const name = 'stdout' in output ? 'stdout' : 'stderr';

@@ -3,10 +3,12 @@
  * --hostname-override. With defaults and validation.
  * @source cmd/kube-proxy/app/options.go, pkg/proxy/apis/config/{v1alpha1/defaults.go,validation/validation.go}
  */
-import { load } from 'js-yaml';
+
 import { parseCidr, parseIp, splitHostPort } from '../../lib/address.ts';
 import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
+import { loadYaml } from '../../lib/yaml/load.ts';
 
 export interface ProxyConfiguration {
   readonly kubeconfig: string;
@@ -91,17 +93,12 @@ type Fields = Readonly<Record<string, unknown>>;
 
 function fromFile(path: string, text: string | undefined): ConfigurationResult {
   if (text === undefined) return { ok: false, error: `open ${path}: no such file or directory` };
-  let parsed: unknown;
-  try {
-    parsed = load(text);
-  } catch (problem) {
-    const why = problem instanceof Error ? problem.message.split('\n')[0] : String(problem);
-    return { ok: false, error: `couldn't get version/kind; json parse error: yaml: ${why}` };
-  }
-  const root = fields(parsed);
+  const loaded = loadYaml(text);
+  if (!loaded.ok) return { ok: false, error: `couldn't get version/kind; json parse error: yaml: ${loaded.summary}` };
+  const root = fields(loaded.value);
   const kind = textOf(root['kind']);
   const version = textOf(root['apiVersion']);
-  if (kind === '') return { ok: false, error: `Object 'Kind' is missing in '${JSON.stringify(parsed ?? null)}'` };
+  if (kind === '') return { ok: false, error: `Object 'Kind' is missing in '${JSON.stringify(loaded.value ?? null)}'` };
   if (version !== 'kubeproxy.config.k8s.io/v1alpha1' || kind !== 'KubeProxyConfiguration')
     return {
       ok: false,
@@ -207,7 +204,7 @@ function withPort(address: string, host: string, port: number): string {
 }
 
 function fields(value: unknown): Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+  return isRecord(value) ? value : {};
 }
 
 function textOf(value: unknown): string {

@@ -54,15 +54,15 @@ export function sysctlsOf(me: KubeProxy): Record<string, number> {
 function detector({ configuration }: KubeProxy, podCIDRs: readonly string[], isV6: boolean): LocalDetector {
   const byRange = (cidrs: readonly string[]): LocalDetector => {
     const cidr = cidrs.find((text) => text !== '' && isIpv6(text) === isV6);
-    return cidr === undefined ? { by: 'none' } : { by: 'cidr', cidr };
+    return cidr === undefined ? { kind: 'none' } : { kind: 'cidr', cidr };
   };
   switch (configuration?.detectLocalMode) {
     case 'NodeCIDR':
       return byRange(podCIDRs);
     case 'BridgeInterface':
-      return { by: 'bridge', interface: configuration.bridgeInterface };
+      return { kind: 'bridge', interface: configuration.bridgeInterface };
     case 'InterfaceNamePrefix':
-      return { by: 'interfaceNamePrefix', prefix: configuration.interfaceNamePrefix };
+      return { kind: 'interfaceNamePrefix', prefix: configuration.interfaceNamePrefix };
     default:
       return byRange((configuration?.clusterCIDR ?? '').split(','));
   }

@@ -97,7 +97,7 @@ function hintNames(hints: unknown): readonly string[] {
 }
 
 /** The node of a kube-proxy. */
-export interface NodePlace {
+export interface NodeTopology {
   readonly nodeName: string;
   /** The node's label topology.kubernetes.io/zone; '' = none. */
   readonly zone: string;
@@ -121,7 +121,7 @@ export interface CategorizedEndpoints {
 export function categorizeEndpoints(
   all: readonly EndpointInfo[],
   port: ServicePortInfo,
-  place: NodePlace,
+  place: NodeTopology,
 ): CategorizedEndpoints {
   let cluster: readonly EndpointInfo[] = [];
   let any = false;
@@ -153,7 +153,7 @@ function servesWhileTerminating(endpoint: EndpointInfo): boolean {
 type Topology = 'any' | 'sameNode' | 'sameZone';
 
 /** Topology hints are used only if all ready endpoints have them and at least one is for this node or zone. */
-function topologyFromHints(all: readonly EndpointInfo[], { nodeName, zone }: NodePlace): Topology {
+function topologyFromHints(all: readonly EndpointInfo[], { nodeName, zone }: NodeTopology): Topology {
   const ready = all.filter((endpoint) => endpoint.ready);
   if (ready.length === 0) return 'any';
   if (
@@ -166,7 +166,7 @@ function topologyFromHints(all: readonly EndpointInfo[], { nodeName, zone }: Nod
   return 'any';
 }
 
-function availableIn(topology: Topology, endpoint: EndpointInfo, { nodeName, zone }: NodePlace): boolean {
+function availableIn(topology: Topology, endpoint: EndpointInfo, { nodeName, zone }: NodeTopology): boolean {
   if (topology === 'sameNode') return endpoint.nodeHints.includes(nodeName);
   if (topology === 'sameZone') return endpoint.zoneHints.includes(zone);
   return true;

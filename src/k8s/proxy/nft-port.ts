@@ -151,7 +151,7 @@ export function masqueradeRule({ masqueradeMark }: ProxyNodeConfig): string {
 /** Matches traffic from local pods, or from elsewhere; undefined when it cannot be detected. */
 export function localMatch({ localDetector: detector, ipFamily }: ProxyNodeConfig, local: boolean): string | undefined {
   const not = local ? '' : '!= ';
-  switch (detector.by) {
+  switch (detector.kind) {
     case 'none':
       return undefined;
     case 'cidr':

@@ -17,14 +17,14 @@ export interface NftContent {
 
 export const EMPTY: NftContent = { chains: new Map(), affinitySets: new Map(), elements: new Map() };
 
-interface Known {
+interface CachedService {
   readonly service: Service;
   readonly slices: readonly EndpointSlice[];
   readonly config: ProxyNodeConfig;
   readonly ports: readonly NftPort[];
 }
 
-const known = new WeakMap<RuleSet['services'], Map<string, Known>>();
+const known = new WeakMap<RuleSet['services'], Map<string, CachedService>>();
 
 export function contentOf(set: RuleSet): NftContent {
   let cache = known.get(set.services);
@@ -45,7 +45,7 @@ export function contentOf(set: RuleSet): NftContent {
 }
 
 /** The ports of a Service; generated again only after the Service, its endpoints or the node have changed. */
-function portsOf(set: RuleSet, name: string, cache: Map<string, Known>): readonly NftPort[] {
+function portsOf(set: RuleSet, name: string, cache: Map<string, CachedService>): readonly NftPort[] {
   const service = set.services.get(name)!;
   const slices = [...(set.slices.get(name)?.values() ?? [])];
   const old = cache.get(name);

@@ -1,16 +1,16 @@
 /** The node data and settings that the rules depend on. */
 import { type Cidr, contains, formatIp, isLoopback, parseCidr, parseIp } from '../../lib/address.ts';
-import type { NodePlace } from './endpoints.ts';
+import type { NodeTopology } from './endpoints.ts';
 import type { IpFamily } from './service-port.ts';
 
 /** How kube-proxy recognizes traffic from local pods (`detectLocalMode`). */
 export type LocalDetector =
-  | { readonly by: 'none' }
-  | { readonly by: 'cidr'; readonly cidr: string }
-  | { readonly by: 'bridge'; readonly interface: string }
-  | { readonly by: 'interfaceNamePrefix'; readonly prefix: string };
+  | { readonly kind: 'none' }
+  | { readonly kind: 'cidr'; readonly cidr: string }
+  | { readonly kind: 'bridge'; readonly interface: string }
+  | { readonly kind: 'interfaceNamePrefix'; readonly prefix: string };
 
-export interface ProxyNodeConfig extends NodePlace {
+export interface ProxyNodeConfig extends NodeTopology {
   readonly nodeIP: string;
   /** All IP addresses of the node's interfaces. */
   readonly localIPs: readonly string[];
@@ -34,7 +34,7 @@ export interface ProxyNodeConfig extends NodePlace {
 /** The iptables match for traffic from local pods (or, with `local` false, from elsewhere); undefined when it cannot be detected. */
 export function localMatch(detector: LocalDetector, local: boolean): string | undefined {
   const not = local ? '' : '! ';
-  switch (detector.by) {
+  switch (detector.kind) {
     case 'none':
       return undefined;
     case 'cidr':

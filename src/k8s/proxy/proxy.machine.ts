@@ -315,7 +315,7 @@ function createProxier({ context: { me, io } }: Args): void {
   else klog(io, 'I', 'server.go:263', '"kube-proxy running in single-stack mode" ipFamily="IPv4"');
   if (me.nft === undefined) klog(io, 'I', 'server_linux.go:132', '"Using iptables Proxier"');
   else klog(io, 'I', 'server_linux.go:254', '"Using nftables Proxier"');
-  if (config.localDetector.by === 'none')
+  if (config.localDetector.kind === 'none')
     klog(
       io,
       'I',

@@ -115,13 +115,13 @@ function keyOf(
   config: ProxyNodeConfig,
   largeCluster: boolean,
 ): string {
-  const { by } = config.localDetector;
+  const { kind } = config.localDetector;
   const detector =
-    config.localDetector.by === 'cidr'
+    config.localDetector.kind === 'cidr'
       ? config.localDetector.cidr
-      : config.localDetector.by === 'bridge'
+      : config.localDetector.kind === 'bridge'
         ? config.localDetector.interface
-        : config.localDetector.by === 'interfaceNamePrefix'
+        : config.localDetector.kind === 'interfaceNamePrefix'
           ? config.localDetector.prefix
           : '';
   const local =
@@ -129,7 +129,7 @@ function keyOf(
   const node = local ? `${config.nodeName} ${config.zone}` : '';
   const nodeIp = (spec.loadBalancerSourceRanges ?? []).length > 0 ? config.nodeIP : '';
   const flags = `${config.ipFamily} ${config.masqueradeAll} ${config.localhostNodePorts} ${config.nfacct} ${largeCluster}`;
-  return `${flags} ${by} ${detector} ${config.nodePortAddresses.join(',')} ${node} ${nodeIp}`;
+  return `${flags} ${kind} ${detector} ${config.nodePortAddresses.join(',')} ${node} ${nodeIp}`;
 }
 
 const hinted = new WeakMap<EndpointSlice, boolean>();

@@ -9,7 +9,7 @@ import type { ProfilePlugins } from './profile-plugins.ts';
 import { type Status, unresolvable, withPlugin } from './status.ts';
 
 /** Result of the PreFilter plugins for one pod. */
-export interface Preparation {
+export interface PreFilterOutcome {
   /** Plugin → its PreFilter state. */
   readonly states: ReadonlyMap<string, unknown>;
   /** Plugins whose PreFilter returned Skip: their Filter does not run. */
@@ -22,13 +22,13 @@ export interface Preparation {
   readonly rejection: Status | undefined;
 }
 
-export function runPreFilter(plugins: ProfilePlugins, cycle: Cycle, pod: PodInfo): Preparation {
+export function runPreFilter(plugins: ProfilePlugins, cycle: Cycle, pod: PodInfo): PreFilterOutcome {
   const states = new Map<string, unknown>();
   const skipped = new Set<string>();
   const narrowedBy: string[] = [];
   let nodeNames: ReadonlySet<string> | undefined;
   let rejection: Status | undefined;
-  const done = (status: Status | undefined): Preparation => ({
+  const done = (status: Status | undefined): PreFilterOutcome => ({
     states,
     skipped,
     nodeNames,
@@ -39,12 +39,12 @@ export function runPreFilter(plugins: ProfilePlugins, cycle: Cycle, pod: PodInfo
     (plugin) => plugin.preFilter !== undefined && !plugins.preFilter.includes(plugin),
   );
   for (const plugin of [...plugins.preFilter, ...missing]) {
-    const answer = plugin.preFilter?.(cycle, pod);
-    if (answer === undefined) continue;
-    if (answer.kind === 'skip') {
+    const result = plugin.preFilter?.(cycle, pod);
+    if (result === undefined) continue;
+    if (result.kind === 'skip') {
       skipped.add(plugin.name);
-    } else if (answer.kind === 'rejected') {
-      const status = withPlugin(plugin.name, answer.status);
+    } else if (result.kind === 'rejected') {
+      const status = withPlugin(plugin.name, result.status);
       if (status.code === 'Error') {
         const reason = `running PreFilter plugin "${plugin.name}": ${status.reasons.join(', ')}`;
         return done({ ...status, reasons: [reason] });
@@ -52,9 +52,9 @@ export function runPreFilter(plugins: ProfilePlugins, cycle: Cycle, pod: PodInfo
       if (status.code === 'UnschedulableAndUnresolvable') return done(status);
       rejection = status;
     } else {
-      states.set(plugin.name, answer.state);
-      if (answer.nodeNames === undefined) continue;
-      const own = answer.nodeNames;
+      states.set(plugin.name, result.state);
+      if (result.nodeNames === undefined) continue;
+      const own = result.nodeNames;
       narrowedBy.push(plugin.name);
       nodeNames = nodeNames === undefined ? own : new Set([...nodeNames].filter((name) => own.has(name)));
       if (nodeNames.size > 0) continue;
@@ -74,18 +74,18 @@ interface ActiveFilter {
 
 /** The Filter plugins to run for every node. */
 export function activeFilters(plugins: ProfilePlugins, { states, skipped }: States): readonly ActiveFilter[] {
-  const asked: ActiveFilter[] = [];
+  const filters: ActiveFilter[] = [];
   for (const plugin of plugins.filter)
     if (plugin.filter !== undefined && !skipped.has(plugin.name))
-      asked.push({ plugin, state: states.get(plugin.name) });
-  return asked;
+      filters.push({ plugin, state: states.get(plugin.name) });
+  return filters;
 }
 
-type States = Pick<Preparation, 'states' | 'skipped'>;
+type States = Pick<PreFilterOutcome, 'states' | 'skipped'>;
 
 /**
  * Runs the Filter plugins until one rejects the node. Pods nominated for the node with equal or higher priority count as if they ran there.
- * @param asked  the plugins to run; the same for all nodes, so callers compute it once
+ * @param filters  the plugins to run; the same for all nodes, so callers compute it once
  */
 export function filterNode(
   plugins: ProfilePlugins,
@@ -93,11 +93,13 @@ export function filterNode(
   pod: PodInfo,
   node: NodeInfo,
   { states, skipped }: States,
-  asked: readonly ActiveFilter[] = activeFilters(plugins, { states, skipped }),
+  filters: readonly ActiveFilter[] = activeFilters(plugins, { states, skipped }),
 ): Status | undefined {
-  const promised = cycle.cluster.nominated.size === 0 ? undefined : cycle.cluster.nominated.get(node.name);
-  if (promised !== undefined) {
-    const rivals = [...promised.values()].filter((other) => other.priority >= pod.priority && other.key !== pod.key);
+  const nominatedPods = cycle.cluster.nominated.size === 0 ? undefined : cycle.cluster.nominated.get(node.name);
+  if (nominatedPods !== undefined) {
+    const rivals = [...nominatedPods.values()].filter(
+      (other) => other.priority >= pod.priority && other.key !== pod.key,
+    );
     if (rivals.length > 0) {
       const trial = copyForDryRun(plugins, cycle, pod, node, { states, skipped });
       for (const rival of rivals) trial.add(rival);
@@ -105,7 +107,7 @@ export function filterNode(
       if (status !== undefined) return status;
     }
   }
-  return runFilters(asked, cycle, pod, node);
+  return runFilters(filters, cycle, pod, node);
 }
 
 /** The input of PostFilter plugins: a cycle that found no feasible node. */
@@ -113,7 +115,7 @@ export function failedCycle(
   plugins: ProfilePlugins,
   cycle: Cycle,
   pod: PodInfo,
-  preparation: Pick<Preparation, 'states' | 'skipped'>,
+  preparation: Pick<PreFilterOutcome, 'states' | 'skipped'>,
   statusOf: (node: string) => Status | undefined,
 ): FailedCycle {
   const { skipped, states } = preparation;
@@ -125,8 +127,8 @@ export function failedCycle(
   return { cycle, pod, statusOf, hasPrepared, dryRun };
 }
 
-function runFilters(asked: readonly ActiveFilter[], cycle: Cycle, pod: PodInfo, node: NodeInfo): Status | undefined {
-  for (const { plugin, state } of asked) {
+function runFilters(filters: readonly ActiveFilter[], cycle: Cycle, pod: PodInfo, node: NodeInfo): Status | undefined {
+  for (const { plugin, state } of filters) {
     const status = plugin.filter?.(cycle, pod, node, state);
     if (status === undefined) continue;
     if (status.code !== 'Error') return withPlugin(plugin.name, status);
@@ -141,7 +143,7 @@ function copyForDryRun(
   cycle: Cycle,
   pod: PodInfo,
   node: NodeInfo,
-  { states, skipped }: Pick<Preparation, 'states' | 'skipped'>,
+  { states, skipped }: Pick<PreFilterOutcome, 'states' | 'skipped'>,
 ) {
   const own = cloneNodeInfo(node);
   const ownStates = new Map<string, unknown>();

@@ -27,16 +27,16 @@ export interface Cycle {
   random(below: number): number;
 }
 
-export type PreFilterAnswer<Filtering> =
+export type PreFilterResult<Filtering> =
   /** The plugin does not apply to this pod: its Filter does not run. */
   | { readonly kind: 'skip' }
   | { readonly kind: 'rejected'; readonly status: Status }
   /** `nodeNames`: only these nodes are filtered. */
   | { readonly kind: 'go'; readonly state: Filtering; readonly nodeNames?: ReadonlySet<string> };
 
-export type PreScoreAnswer<Scoring> = { readonly kind: 'skip' } | { readonly kind: 'go'; readonly state: Scoring };
+export type PreScoreResult<Scoring> = { readonly kind: 'skip' } | { readonly kind: 'go'; readonly state: Scoring };
 
-export interface PostFilterAnswer {
+export interface PostFilterResult {
   /** New nominated node; '' clears it, undefined keeps it. */
   readonly nominatedNode?: string;
   readonly victims: readonly PodInfo[];
@@ -69,14 +69,14 @@ export interface DryRun {
 export interface Plugin<Filtering = unknown, Scoring = unknown> {
   readonly name: string;
   preEnqueue?(pod: PodInfo): Status | undefined;
-  preFilter?(cycle: Cycle, pod: PodInfo): PreFilterAnswer<Filtering>;
+  preFilter?(cycle: Cycle, pod: PodInfo): PreFilterResult<Filtering>;
   filter?(cycle: Cycle, pod: PodInfo, node: NodeInfo, state: Filtering): Status | undefined;
   /** Updates the state when a dry run adds a pod to a node or removes it. */
   addPod?(cycle: Cycle, pod: PodInfo, state: Filtering, other: PodInfo, node: NodeInfo): void;
   removePod?(cycle: Cycle, pod: PodInfo, state: Filtering, other: PodInfo, node: NodeInfo): void;
   cloneState?(state: Filtering): Filtering;
-  postFilter?(failed: FailedCycle): PostFilterAnswer;
-  preScore?(cycle: Cycle, pod: PodInfo, nodes: readonly NodeInfo[], filtering: Filtering): PreScoreAnswer<Scoring>;
+  postFilter?(failed: FailedCycle): PostFilterResult;
+  preScore?(cycle: Cycle, pod: PodInfo, nodes: readonly NodeInfo[], filtering: Filtering): PreScoreResult<Scoring>;
   score?(cycle: Cycle, pod: PodInfo, node: NodeInfo, state: Scoring): number;
   /** Normalizes the raw scores to 0…100, in place, in the order of `nodes`. */
   normalize?(cycle: Cycle, pod: PodInfo, state: Scoring, nodes: readonly NodeInfo[], scores: number[]): void;

@@ -30,7 +30,7 @@ export type VictimTag = {
 };
 
 /** Parsed flags and configuration. */
-export interface Settings {
+export interface SchedulerSettings {
   readonly flags: ParsedFlags;
   readonly configuration: SchedulerConfiguration;
 }
@@ -72,7 +72,7 @@ export interface Preemption {
 export interface Scheduler {
   readonly args: readonly string[];
   readonly env: Readonly<Record<string, string>>;
-  settings: Settings | undefined;
+  settings: SchedulerSettings | undefined;
   /** Limited by --kube-api-qps: for bindings and status updates. */
   client: ApiClient | undefined;
   /** Not rate-limited: for the Lease, watches and events. */

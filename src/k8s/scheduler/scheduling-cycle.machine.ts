@@ -8,7 +8,7 @@ import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { listNodes } from './cache/cluster-cache.ts';
 import type { NodeInfo, PodInfo } from './cache/node-info.ts';
 import type { Profile } from './configuration.ts';
-import { activeFilters, failedCycle, filterNode, type Preparation, runPreFilter } from './filtering.ts';
+import { activeFilters, failedCycle, filterNode, type PreFilterOutcome, runPreFilter } from './filtering.ts';
 import { fitErrorMessage } from './fit-error.ts';
 import type { Cycle } from './framework.ts';
 import { type ProfilePlugins, pluginsOf } from './profile-plugins.ts';
@@ -41,7 +41,7 @@ export interface Decision {
   readonly processed: number;
 }
 
-export interface Search {
+export interface NodeSearch {
   /** Index of the first node to filter. */
   readonly startIndex: number;
   /** Stop after finding this many feasible nodes. */
@@ -55,9 +55,9 @@ interface CycleContext {
   readonly plugins: ProfilePlugins;
   readonly cycle: Cycle;
   readonly pod: PodInfo;
-  readonly search: Search;
+  readonly search: NodeSearch;
   nodes: readonly NodeInfo[];
-  preparation: Preparation;
+  preparation: PreFilterOutcome;
   feasible: readonly NodeInfo[];
   /** Status of all nodes without one in `decision.statuses`. */
   absent: Status | undefined;
@@ -130,7 +130,7 @@ export const schedulingCycleMachine = setup({
 
 /** For charts without `after`. */
 export const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
-const UNPREPARED: Preparation = {
+const UNPREPARED: PreFilterOutcome = {
   states: new Map(),
   skipped: new Set(),
   nodeNames: undefined,
@@ -139,7 +139,7 @@ const UNPREPARED: Preparation = {
 };
 
 /** Runs one scheduling cycle. */
-export function schedulePod(profile: Profile, cycle: Cycle, pod: PodInfo, search: Search): Decision {
+export function schedulePod(profile: Profile, cycle: Cycle, pod: PodInfo, search: NodeSearch): Decision {
   const plugins = pluginsOf(profile);
   const context: CycleContext = {
     profile,

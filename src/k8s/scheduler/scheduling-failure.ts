@@ -25,7 +25,7 @@ import type { ClusterEvent } from './queue/cluster-events.ts';
 import { activate, addUnschedulable, findQueued, type QueuedPod } from './queue/scheduling-queue.ts';
 import type { Decision } from './scheduling-cycle.machine.ts';
 
-export interface Failure {
+export interface SchedulingFailure {
   readonly message: string;
   readonly reason: 'Unschedulable' | 'SchedulerError';
   readonly rejectors: readonly string[];
@@ -37,7 +37,7 @@ export interface Failure {
 
 const MAX_NOTE = 1024;
 
-export function failScheduling(me: Scheduler, io: Io, pod: QueuedPod, failure: Failure): void {
+export function failScheduling(me: Scheduler, io: Io, pod: QueuedPod, failure: SchedulingFailure): void {
   const { message, reason, nominatedNode } = failure;
   countResult(me, pod.info, reason === 'Unschedulable' ? 'unschedulable' : 'error');
   if (reason !== 'Unschedulable') {

@@ -8,11 +8,11 @@ import {
   HEALTH_CHECKS_FILE,
 } from '../../k8s/api/protocols/cloud.ts';
 import { deleteRoutes, hostLinks, setRoute } from '../../k8s/client/netlink.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
 import { UPLINK } from '../network/host.ts';
@@ -23,22 +23,21 @@ interface CloudApi {
   addresses: Addresses;
 }
 
-type Ctx = Context<CloudApi, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type CreatedEvent = { readonly type: 'CREATED'; readonly machine: string };
+type CloudApiEvent = SystemEvent<unknown, AppRequest> | CreatedEvent;
+type Args<Type extends CloudApiEvent['type']> = ActionArgs<CloudApi, CloudApiEvent, Type>;
 
 /** The machines that the cloud can create, with their addresses. */
 export const ADDRESSES_FILE = '/etc/cloud/addresses.json';
 /** Time from the request for a machine until it boots. */
 const CREATION_US = 20 * SECOND;
 
-export const cloudApiMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: { start, answer, created },
-}).createMachine({
+export const cloudApiMachine = plainServer<CloudApi, CloudApiEvent>({
   id: 'cloud-api',
-  context: givenByKernel,
-  initial: 'serving',
-  states: { serving: { entry: 'start', on: { REQUEST: { actions: 'answer' }, CREATED: { actions: 'created' } } } },
+  description: "Serves the cloud's API for machines, disks, routes, load balancers and DNS records.",
+  state: 'serving',
+  start: ({ context }) => start(context),
+  on: { REQUEST: answer, CREATED: created },
 });
 
 export const cloudApiProgram: Program = {
@@ -47,7 +46,7 @@ export const cloudApiProgram: Program = {
   init: (): CloudApi => ({ data: undefined, addresses: [] }),
 };
 
-function start({ context: { me, io } }: Args): void {
+function start({ me, io }: Context<CloudApi, Io>): void {
   const text = io.readFile(CLOUD_FILE);
   if (text === undefined) {
     io.log(`cannot read ${CLOUD_FILE}`);
@@ -73,7 +72,7 @@ function forwardByTable({ routes, machines }: CloudData, io: Io): void {
 }
 
 function create(name: string, io: Io): void {
-  io.setTimer(`create:${name}`, CREATION_US, { type: 'CREATED', machine: name });
+  io.setTimer(`create:${name}`, CREATION_US, { type: 'CREATED', machine: name } satisfies CreatedEvent);
 }
 
 function save(me: CloudApi, io: Io, data: CloudData): void {
@@ -100,8 +99,8 @@ function save(me: CloudApi, io: Io, data: CloudData): void {
   io.writeFile(CLOUD_FILE, `${JSON.stringify(data, null, 2)}\n`);
 }
 
-function created({ context: { me, io }, event }: Args): void {
-  const name = event['machine'] as string;
+function created({ context: { me, io }, event }: Args<'CREATED'>): void {
+  const name = event.machine;
   const machine = me.data?.machines.find((each) => each.name === name);
   if (me.data === undefined || machine?.state !== 'creating') return;
   const machines = me.data.machines.map((each) => (each === machine ? { ...each, state: 'running' as const } : each));
@@ -111,12 +110,12 @@ function created({ context: { me, io }, event }: Args): void {
   io.note(`the cloud has created ${name}`);
 }
 
-function answer({ context: { me, io }, event }: Args): void {
+function answer({ context: { me, io }, event }: Args<'REQUEST'>): void {
   if (me.data === undefined) return;
-  const request = event['body'] as AppRequest;
+  const request = event.body;
   const { status, body, data, machine } = answerCloudRequest(me.data, me.addresses, request);
   if (request.method !== 'GET' || status >= 400)
-    io.log(`${event['fromIp']} ${request.method} ${decodeURIComponent(request.path)} ${status}`);
+    io.log(`${event.fromIp} ${request.method} ${decodeURIComponent(request.path)} ${status}`);
   const before = me.data.machines;
   if (data !== undefined) save(me, io, data);
   for (const each of me.data.machines) if (each.state === 'creating' && !before.includes(each)) create(each.name, io);
@@ -125,5 +124,5 @@ function answer({ context: { me, io }, event }: Args): void {
     io.note(`the cloud has changed ${machine.name}: ${machine.change}`);
   }
   const headers = { 'Content-Type': 'application/json' };
-  io.reply(event['call'] as CallId, { status, headers, body: `${JSON.stringify(body)}\n` });
+  io.reply(event.call, { status, headers, body: `${JSON.stringify(body)}\n` });
 }

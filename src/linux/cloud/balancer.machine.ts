@@ -2,51 +2,41 @@
  * The cloud's load balancers: each has an address of its own and sends connections to the node ports of its healthy machines. All machines
  * are checked every five seconds.
  */
+
 import { CLOUD_FILE, type CloudData, type CloudLoadBalancer, readCloud } from '../../k8s/api/protocols/cloud.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
+import { type CheckResponse, hasPassed } from '../network/health-check.ts';
 
 interface CloudBalancer {
   data: CloudData | undefined;
-  /** `load balancer/machine` of those that failed their last check. */
+  /** `load balancer/machine` of those that failed their last check. The name is in saved sessions. */
   readonly ill: Set<string>;
 }
 
 type Ctx = Context<CloudBalancer, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type BalancerEvent = SystemEvent<string, unknown, CheckResponse> | { readonly type: 'CHECK' };
 
 const CHECK_US = 5 * SECOND;
 
-export const cloudBalancerMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    start: ({ context }: Args) => {
-      context.io.watchFiles(CLOUD_FILE);
-      read(context);
-    },
-    read: ({ context }: Args) => read(context),
-    check: ({ context }: Args) => check(context),
-    checked,
-  },
-}).createMachine({
+export const cloudBalancerMachine = plainServer<CloudBalancer, BalancerEvent>({
   id: 'cloud-balancer',
-  context: givenByKernel,
-  initial: 'serving',
-  states: {
-    serving: {
-      entry: 'start',
-      on: {
-        FILE_CHANGED: { actions: 'read' },
-        CHECK: { actions: 'check' },
-        CONNECTED: { actions: 'checked' },
-        REPLY: { actions: 'checked' },
-      },
-    },
+  description: "Forwards connections to each load balancer's address to the node ports of its healthy machines.",
+  state: 'serving',
+  start: ({ context }) => {
+    context.io.watchFiles(CLOUD_FILE);
+    read(context);
+  },
+  on: {
+    FILE_CHANGED: ({ context }) => read(context),
+    CHECK: ({ context }) => check(context),
+    CONNECTED: recordCheck,
+    REPLY: recordCheck,
   },
 });
 
@@ -105,7 +95,7 @@ function forward(me: CloudBalancer, io: Io, { name, ip, ports, machines }: Cloud
 }
 
 function check({ me, io }: Ctx): void {
-  io.setTimer('check', CHECK_US, { type: 'CHECK' });
+  io.setTimer('check', CHECK_US, { type: 'CHECK' } satisfies BalancerEvent);
   for (const { name, ports, machines, healthPort } of balancersOf(me))
     for (const machine of machines) {
       const [ip, port] = [addressOf(me, machine), healthPort || ports[0]?.nodePort];
@@ -116,15 +106,17 @@ function check({ me, io }: Ctx): void {
     }
 }
 
-function checked({ context: { me, io }, event }: Args): void {
-  const tag = event['tag'] as string;
-  const status = (event['body'] as { readonly status?: number } | undefined)?.status ?? 200;
-  const isIll = event['ok'] !== true || status >= 400;
-  if (isIll === me.ill.has(tag)) return;
-  if (isIll) me.ill.add(tag);
+function recordCheck({
+  context: { me, io },
+  event,
+}: ActionArgs<CloudBalancer, BalancerEvent, 'REPLY' | 'CONNECTED'>): void {
+  const { tag } = event;
+  const isUnhealthy = !hasPassed(event);
+  if (isUnhealthy === me.ill.has(tag)) return;
+  if (isUnhealthy) me.ill.add(tag);
   else me.ill.delete(tag);
   const [name = '', machine = ''] = tag.split('/');
-  io.log(`${name}: ${machine} is ${isIll ? 'unhealthy' : 'healthy'}`);
+  io.log(`${name}: ${machine} is ${isUnhealthy ? 'unhealthy' : 'healthy'}`);
   const balancer = balancersOf(me).find((each) => each.name === name);
   if (balancer !== undefined) forward(me, io, balancer);
 }

@@ -1,4 +1,5 @@
 /** The cloud's name server: answers for its zone with the records of the cloud's API, and leaves out targets that fail their health check. */
+
 import {
   CLOUD_FILE,
   type CloudData,
@@ -6,59 +7,47 @@ import {
   HEALTH_CHECKS_FILE,
   readCloud,
 } from '../../k8s/api/protocols/cloud.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
+import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import type { DnsAnswer, DnsQuestion, DnsRecord, DnsType } from '../../lib/network/dns.ts';
 import { SECOND } from '../../lib/units.ts';
+import { type CheckResponse, hasPassed } from '../network/health-check.ts';
 
 interface CloudDns {
-  /** `record/target` of those that failed their last check. */
+  /** `record/target` of those that failed their last check. The name is in saved sessions. */
   readonly ill: Set<string>;
   /** Number of answers; each begins with the next target of a name, which spreads its visitors. */
   answers: number;
 }
 
 type Ctx = Context<CloudDns, Io>;
-type Args = { context: Ctx; event: KernelEvent };
+type CloudDnsEvent = SystemEvent<string, DnsQuestion, CheckResponse> | { readonly type: 'CHECK' };
 
 const CHECK_US = 10 * SECOND;
 
-export const cloudDnsMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  actions: {
-    start: ({ context }: Args) => {
-      context.io.listen(53, { ip: context.io.ip });
-      context.io.watchFiles(HEALTH_CHECKS_FILE);
-      check(context);
-    },
-    answer: ({ context: { me, io }, event }: Args) => {
+export const cloudDnsMachine = plainServer<CloudDns, CloudDnsEvent>({
+  id: 'cloud-dns',
+  description: "Answers DNS queries for the cloud's zone, without the targets that fail their health check.",
+  state: 'serving',
+  start: ({ context }) => {
+    context.io.listen(53, { ip: context.io.ip });
+    context.io.watchFiles(HEALTH_CHECKS_FILE);
+    check(context);
+  },
+  on: {
+    REQUEST: ({ context: { me, io }, event }) => {
       const text = io.readFile(CLOUD_FILE);
-      const question = event['body'] as DnsQuestion;
       const failed: DnsAnswer = { code: 'SERVFAIL', authoritative: false, answers: [] };
-      io.reply(event['call'] as CallId, text === undefined ? failed : answerFrom(readCloud(text), question, me));
+      io.reply(event.call, text === undefined ? failed : answerFrom(readCloud(text), event.body, me));
       me.answers++;
     },
-    check: ({ context }: Args) => check(context),
-    checked,
-  },
-}).createMachine({
-  id: 'cloud-dns',
-  context: givenByKernel,
-  initial: 'serving',
-  states: {
-    serving: {
-      entry: 'start',
-      on: {
-        REQUEST: { actions: 'answer' },
-        FILE_CHANGED: { actions: 'check' },
-        CHECK: { actions: 'check' },
-        CONNECTED: { actions: 'checked' },
-        REPLY: { actions: 'checked' },
-      },
-    },
+    FILE_CHANGED: ({ context }) => check(context),
+    CHECK: ({ context }) => check(context),
+    CONNECTED: recordCheck,
+    REPLY: recordCheck,
   },
 });
 
@@ -71,7 +60,7 @@ export const cloudDnsProgram: Program = {
 
 function check({ io }: Ctx): void {
   const records = JSON.parse(io.readFile(HEALTH_CHECKS_FILE) ?? '[]') as readonly CloudRecord[];
-  if (records.length > 0) io.setTimer('check', CHECK_US, { type: 'CHECK' });
+  if (records.length > 0) io.setTimer('check', CHECK_US, { type: 'CHECK' } satisfies CloudDnsEvent);
   for (const { name, targets, healthCheck = '' } of records)
     for (const target of targets) {
       const [port = '', ...path] = healthCheck.split('/');
@@ -81,34 +70,33 @@ function check({ io }: Ctx): void {
     }
 }
 
-function checked({ context: { me, io }, event }: Args): void {
-  const tag = event['tag'] as string;
-  const status = (event['body'] as { readonly status?: number } | undefined)?.status ?? 200;
-  const isIll = event['ok'] !== true || status >= 400;
-  if (isIll === me.ill.has(tag)) return;
-  if (isIll) me.ill.add(tag);
+function recordCheck({ context: { me, io }, event }: ActionArgs<CloudDns, CloudDnsEvent, 'REPLY' | 'CONNECTED'>): void {
+  const { tag } = event;
+  const isUnhealthy = !hasPassed(event);
+  if (isUnhealthy === me.ill.has(tag)) return;
+  if (isUnhealthy) me.ill.add(tag);
   else me.ill.delete(tag);
   const [name = '', target = ''] = tag.split('/');
-  io.log(`${name}: ${target} is ${isIll ? 'unhealthy' : 'healthy'}`);
+  io.log(`${name}: ${target} is ${isUnhealthy ? 'unhealthy' : 'healthy'}`);
 }
 
 function answerFrom(data: CloudData, { name, type }: DnsQuestion, me: CloudDns): DnsAnswer {
-  const asked = name.replace(/\.$/, '').toLowerCase();
-  if (asked !== data.dnsZone && !asked.endsWith(`.${data.dnsZone}`))
+  const queryName = name.replace(/\.$/, '').toLowerCase();
+  if (queryName !== data.dnsZone && !queryName.endsWith(`.${data.dnsZone}`))
     return { code: 'REFUSED', authoritative: false, answers: [] };
   const domainOf = (record: CloudRecord) => record.name.split(' ')[1];
-  const isThere = data.records.some((record) => domainOf(record) === asked);
+  const isThere = data.records.some((record) => domainOf(record) === queryName);
   // A record of *.example.org answers for all names without records of their own.
-  const owner = isThere ? asked : asked.replace(/^[^.]+/, '*');
+  const owner = isThere ? queryName : queryName.replace(/^[^.]+/, '*');
   const owned = data.records.filter((record) => domainOf(record) === owner);
   const recordsOf = (wanted: DnsType): DnsRecord[] => {
     const all = owned
       .filter((record) => record.name.startsWith(`${wanted} `))
       .flatMap((record) => record.targets.map((target) => ({ record, target })));
-    const healthy = all.filter(({ record, target }) => !isIll(me, record, target));
+    const healthy = all.filter(({ record, target }) => !isUnhealthy(me, record, target));
     // If none is healthy, the checks may be wrong.
     return rotated(healthy.length > 0 ? healthy : all, me.answers).map(({ record, target }) => ({
-      name: asked,
+      name: queryName,
       type: wanted,
       ttlSeconds: record.ttlSeconds,
       data: target,
@@ -124,7 +112,7 @@ function answerFrom(data: CloudData, { name, type }: DnsQuestion, me: CloudDns):
   return { code: owned.length > 0 ? 'NOERROR' : 'NXDOMAIN', authoritative: true, answers: recordsOf(type) };
 }
 
-function isIll({ ill }: CloudDns, { name, healthCheck }: CloudRecord, target: string): boolean {
+function isUnhealthy({ ill }: CloudDns, { name, healthCheck }: CloudRecord, target: string): boolean {
   return healthCheck !== undefined && ill.has(`${name}/${target}`);
 }
 

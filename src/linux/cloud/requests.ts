@@ -13,7 +13,7 @@ import {
 import type { MachineChange } from '../../kernel/io.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 
-export interface CloudAnswer {
+export interface CloudResponse {
   readonly status: number;
   readonly body: unknown;
   /** All that the cloud knows from now on; absent if nothing has changed. */
@@ -39,7 +39,7 @@ export function answerCloudRequest(
   data: CloudData,
   addresses: Addresses,
   { method, path, headers = {}, body = '' }: AppRequest,
-): CloudAnswer {
+): CloudResponse {
   const token = (headers['Authorization'] ?? headers['authorization'] ?? '').replace(/^Bearer /, '');
   if (!data.tokens.some(({ name }) => name === token)) return problem(401, 'unauthorized', 'unable to authenticate');
   const [, version, collection = '', encoded = ''] = path.split('/');
@@ -67,11 +67,11 @@ function fieldsOf(text: string): Fields {
   }
 }
 
-function problem(status: number, code: string, message: string): CloudAnswer {
+function problem(status: number, code: string, message: string): CloudResponse {
   return { status, body: { error: { code, message } } };
 }
 
-function change(data: CloudData, collection: CloudCollection, name: string, given: Fields): CloudAnswer {
+function change(data: CloudData, collection: CloudCollection, name: string, given: Fields): CloudResponse {
   switch (collection) {
     case 'machines':
       return changePower(data, name, given['state']);
@@ -100,7 +100,7 @@ function change(data: CloudData, collection: CloudCollection, name: string, give
   }
 }
 
-function changeRecord(data: CloudData, name: string, given: Fields): CloudAnswer {
+function changeRecord(data: CloudData, name: string, given: Fields): CloudResponse {
   const [type, domain, identifier] = name.split(' ');
   const isOther = (other: CloudRecord) => {
     const [otherType, otherDomain, otherIdentifier] = other.name.split(' ');
@@ -121,14 +121,14 @@ function put<Item extends { readonly name: string }>(
   data: CloudData,
   collection: CloudCollection,
   object: Item,
-): CloudAnswer {
+): CloudResponse {
   const known = data[collection] as readonly { readonly name: string }[];
   const isNew = !known.some(({ name }) => name === object.name);
   const all = isNew ? [...known, object] : known.map((each) => (each.name === object.name ? object : each));
   return { status: isNew ? 201 : 200, body: object, data: { ...data, [collection]: all } };
 }
 
-function remove(data: CloudData, collection: CloudCollection, name: string): CloudAnswer {
+function remove(data: CloudData, collection: CloudCollection, name: string): CloudResponse {
   if (collection === 'groups' || collection === 'quotas') return problem(405, 'method_not_allowed', 'it is permanent');
   const holder = collection === 'disks' ? data.disks.find((disk) => disk.name === name)?.machine : '';
   if (holder !== '') return problem(409, 'conflict', `disk ${name} is attached to ${holder}`);
@@ -139,14 +139,14 @@ function remove(data: CloudData, collection: CloudCollection, name: string): Clo
   return { ...answer, data: { ...answer.data, disks }, machine: { name, change: 'delete' } };
 }
 
-function overQuota(data: CloudData, name: CloudQuota['name']): CloudAnswer | undefined {
+function overQuota(data: CloudData, name: CloudQuota['name']): CloudResponse | undefined {
   const limit = data.quotas.find((quota) => quota.name === name)?.limit ?? 0;
   if (data[name].length < limit) return undefined;
   return problem(403, 'quota_exceeded', `quota exceeded: ${data[name].length} of ${limit} ${name} are in use`);
 }
 
 /** Creates one more machine of a group. */
-function create(data: CloudData, addresses: Addresses, group: string): CloudAnswer {
+function create(data: CloudData, addresses: Addresses, group: string): CloudResponse {
   const known = data.groups.find(({ name }) => name === group);
   if (known === undefined) return problem(404, 'not_found', `group ${group} not found`);
   const { maximum, type } = known;
@@ -173,7 +173,7 @@ export function machineOf(
   return { name, id: `cloud://${id}`, group, ip, type, zone, region: 'region-1', state };
 }
 
-function changePower(data: CloudData, name: string, state: unknown): CloudAnswer {
+function changePower(data: CloudData, name: string, state: unknown): CloudResponse {
   const machine = data.machines.find((each) => each.name === name);
   if (machine === undefined) return problem(404, 'not_found', `machine ${name} not found`);
   if (machine.state === 'creating') return problem(409, 'conflict', `machine ${name} is still being created`);
@@ -184,7 +184,7 @@ function changePower(data: CloudData, name: string, state: unknown): CloudAnswer
 }
 
 /** Creates, attaches, detaches or enlarges a disk. */
-function changeDisk(data: CloudData, name: string, given: Fields): CloudAnswer {
+function changeDisk(data: CloudData, name: string, given: Fields): CloudResponse {
   const known = data.disks.find((disk) => disk.name === name);
   const refused = known === undefined ? overQuota(data, 'disks') : undefined;
   if (refused !== undefined) return refused;
@@ -202,7 +202,7 @@ function changeDisk(data: CloudData, name: string, given: Fields): CloudAnswer {
 }
 
 /** A load balancer keeps its address as long as it exists. */
-function balance(data: CloudData, name: string, given: Fields): CloudAnswer {
+function balance(data: CloudData, name: string, given: Fields): CloudResponse {
   const known = data['load-balancers'].find((each) => each.name === name);
   const refused = known === undefined ? overQuota(data, 'load-balancers') : undefined;
   if (refused !== undefined) return refused;

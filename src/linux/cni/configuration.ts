@@ -5,6 +5,7 @@
 
 import type { Io } from '../../kernel/io.ts';
 import { jsonSyntaxError } from '../../lib/go-json.ts';
+import { isRecord } from '../../lib/is-record.ts';
 
 export const CNI_DIRECTORY = '/etc/cni/net.d';
 
@@ -46,7 +47,7 @@ export function readCniConfig(io: Io): CniConfig {
 }
 
 export function fieldsOf(value: unknown): Readonly<Record<string, unknown>> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Record<string, unknown>) : {};
+  return isRecord(value) ? value : {};
 }
 
 export function textOf(value: unknown): string | undefined {

@@ -100,13 +100,13 @@ function patternOf(path: string): string {
 }
 
 /** What a profile says about access to a file. `log` is the word in the kernel's log; undefined: nothing is logged. */
-export interface Judgement {
+export interface AccessDecision {
   readonly isRefused: boolean;
   readonly log: 'DENIED' | 'ALLOWED' | 'AUDIT' | undefined;
 }
 
 /** Rules that deny take precedence, and are silent unless they start with `audit`. Without a rule, nothing is allowed. */
-export function judgeFile({ mode, rules }: AppArmorProfile, path: string, access: 'r' | 'w' | 'x'): Judgement {
+export function judgeFile({ mode, rules }: AppArmorProfile, path: string, access: 'r' | 'w' | 'x'): AccessDecision {
   const matching = rules.filter((rule) => rule.access.includes(access) && matchesGoRegex(rule.pattern, path));
   const denying = matching.filter(({ isDenied }) => isDenied);
   const isAllowed = denying.length === 0 && matching.length > 0;

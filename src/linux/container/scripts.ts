@@ -11,7 +11,7 @@ const MOST_LINKS = 40;
 /** Where package managers install programs. */
 const PATHS = ['/usr/local/bin', '/usr/bin', '/bin'];
 
-interface Place {
+interface ScriptContainer {
   readonly id: string;
   readonly config: ContainerConfig;
 }
@@ -20,7 +20,12 @@ interface Place {
 export type Disk = Pick<Io, 'readFile' | 'readNode'>;
 
 /** Finds the program for a command line: a program of the image, or the interpreter in a script's `#!` line. A script takes precedence over a stand-in. */
-export function resolveIn(disk: Disk, container: Place, image: ImageConfig, argv: readonly string[]): CommandResult {
+export function resolveIn(
+  disk: Disk,
+  container: ScriptContainer,
+  image: ImageConfig,
+  argv: readonly string[],
+): CommandResult {
   const resolved = resolveCommand(image, argv);
   const [path = '', ...args] = argv;
   if (!resolved.ok && path !== '') {
@@ -55,7 +60,7 @@ function modeOf(disk: Disk, path: string): number {
 }
 
 /** Path on the node of a path in the container. */
-function machinePath({ id, config }: Place, path: string): string {
+function machinePath({ id, config }: ScriptContainer, path: string): string {
   const mount = config.mounts
     .filter(({ containerPath }) => path === containerPath || path.startsWith(`${containerPath}/`))
     .sort((a, b) => b.containerPath.length - a.containerPath.length)[0];

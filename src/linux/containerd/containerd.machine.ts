@@ -3,6 +3,7 @@
  * Containers run under shims, one per pod, so they survive a restart of containerd, which then reads its disk and asks the shims for their state.
  * Models containerd 2.x internal/cri/server.
  */
+
 import { CRI_PORT, type CriRequest, type StreamInput } from '../../k8s/api/protocols/cri.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -26,6 +27,7 @@ import { answerCri, forgetCall } from './cri-server.ts';
 import { type Attached, attachedOutput, type ExecCall, execDone, execOutput, hangUp, typeInto } from './exec.ts';
 import { pulled } from './pulls.ts';
 import { sandboxStarted, shimDied } from './sandboxes.ts';
+import type { ShimEvent } from './shim.machine.ts';
 
 export interface ContainerdMemory {
   /** Shims that have answered since containerd started. */
@@ -64,7 +66,7 @@ export type ShimTask = {
   readonly finishedAtMs: number;
 };
 
-type ContainerdEvent =
+export type ContainerdEvent =
   | { type: 'REQUEST'; call: CallId; body: CriRequest }
   | { type: 'CANCELLED'; call: CallId }
   | { type: 'INPUT'; call: CallId; item: StreamInput }
@@ -96,6 +98,7 @@ export const containerdMachine = setup({
   },
 }).createMachine({
   id: 'containerd',
+  description: 'Serves the CRI for the kubelet and crictl: images, sandboxes and containers.',
   context: givenByKernel,
   initial: 'starting',
   on: {
@@ -111,8 +114,13 @@ export const containerdMachine = setup({
     EXITED: { actions: ({ context, event }) => shimDied(context.me, context.io, event.process) },
   },
   states: {
-    starting: { entry: 'load', after: { 300: 'serving' } },
+    starting: {
+      description: 'Reads its configuration and that of CNI, and asks the shims of existing sandboxes for their tasks.',
+      entry: 'load',
+      after: { 300: 'serving' },
+    },
     serving: {
+      description: 'Answers CRI calls, and follows what the shims report about their containers.',
       entry: ['recover', 'serve'],
       on: {
         REQUEST: { actions: ({ context, event }) => answerCri(context.me, context.io, event.call, event.body) },
@@ -187,7 +195,7 @@ function load(me: ContainerdMemory, io: Io): void {
   me.cni = readCniConfig(io);
   io.watchFiles(CNI_DIRECTORY);
   for (const sandbox of containerdDisk(io).sandboxes.values())
-    if (sandbox.ready) io.send(sandbox.shim, { type: 'CONNECT' });
+    if (sandbox.ready) io.send(sandbox.shim, { type: 'CONNECT' } satisfies ShimEvent);
   if (!me.cni.ok)
     log(
       io,

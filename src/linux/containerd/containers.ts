@@ -1,16 +1,18 @@
 /** Lifecycle of a container in containerd: create, start, stop, remove, and recover after a restart. */
+
 import type { ContainerConfig, CriRequestOf } from '../../k8s/api/protocols/cri.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { appArmorProblem } from '../container/confinement.ts';
 import { profileProblem, readFilter, verdictOn } from '../container/seccomp.ts';
-import type { ContainerdMemory, ShimTask } from './containerd.machine.ts';
+import type { ContainerdEvent, ContainerdMemory, ShimTask } from './containerd.machine.ts';
 import { containerdDisk, findImage, newId, rootfs, type StoredContainer } from './containerd-state.ts';
-import { failed, notify, ok } from './cri-answer.ts';
+import { failed, notify, ok } from './cri-responses.ts';
 import { detach } from './exec.ts';
 import { imageRegistry } from './images.ts';
 import { mountProblem } from './mount-problem.ts';
 import { stopSandboxIfEmpty } from './sandbox-end.ts';
+import type { ShimEvent } from './shim.machine.ts';
 import { containerUser, cpuOf, taskSpec } from './task-spec.ts';
 
 const RUNC =
@@ -109,7 +111,7 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
     return;
   }
   me.starts.set(id, call);
-  io.send(sandbox.shim, { type: 'START_TASK', spec });
+  io.send(sandbox.shim, { type: 'START_TASK', spec } satisfies ShimEvent);
 }
 
 export function taskStarted(me: ContainerdMemory, io: Io, id: string, process: string): void {
@@ -143,7 +145,11 @@ export function cancelStart(me: ContainerdMemory, io: Io, call: CallId): void {
   const container = id === undefined ? undefined : disk.containers.get(id);
   if (id === undefined || container === undefined) return;
   me.starts.delete(id);
-  io.send(disk.sandboxes.get(container.sandboxId)?.shim ?? '', { type: 'KILL_TASK', container: id, signal: 'SIGKILL' });
+  io.send(disk.sandboxes.get(container.sandboxId)?.shim ?? '', {
+    type: 'KILL_TASK',
+    container: id,
+    signal: 'SIGKILL',
+  } satisfies ShimEvent);
   startFailed(me, io, container, undefined, `failed to start containerd task "${id}": context canceled`);
 }
 
@@ -195,15 +201,15 @@ export function stopContainer(me: ContainerdMemory, io: Io, call: CallId, id: st
   else waiting.push(call);
   const shim = disk.sandboxes.get(container.sandboxId)?.shim ?? '';
   if (timeoutSeconds <= 0) {
-    io.send(shim, { type: 'KILL_TASK', container: id, signal: 'SIGKILL' });
+    io.send(shim, { type: 'KILL_TASK', container: id, signal: 'SIGKILL' } satisfies ShimEvent);
     return;
   }
-  if (waiting === undefined) io.send(shim, { type: 'KILL_TASK', container: id, signal: 'SIGTERM' });
+  if (waiting === undefined) io.send(shim, { type: 'KILL_TASK', container: id, signal: 'SIGTERM' } satisfies ShimEvent);
   // With several StopContainer calls, the shortest timeout applies.
   const deadline = io.now + timeoutSeconds * SECOND;
   if (deadline >= (me.stopDeadlines.get(id) ?? Number.MAX_SAFE_INTEGER)) return;
   me.stopDeadlines.set(id, deadline);
-  io.setTimer(`stop/${id}`, timeoutSeconds * SECOND, { type: 'STOP_TIMEOUT', container: id });
+  io.setTimer(`stop/${id}`, timeoutSeconds * SECOND, { type: 'STOP_TIMEOUT', container: id } satisfies ContainerdEvent);
 }
 
 /** The grace period is over: send SIGKILL. */
@@ -211,7 +217,11 @@ export function stopTimedOut(io: Io, id: string): void {
   const disk = containerdDisk(io);
   const container = disk.containers.get(id);
   if (container?.state !== 'CONTAINER_RUNNING') return;
-  io.send(disk.sandboxes.get(container.sandboxId)?.shim ?? '', { type: 'KILL_TASK', container: id, signal: 'SIGKILL' });
+  io.send(disk.sandboxes.get(container.sandboxId)?.shim ?? '', {
+    type: 'KILL_TASK',
+    container: id,
+    signal: 'SIGKILL',
+  } satisfies ShimEvent);
 }
 
 export function updateContainer(io: Io, call: CallId, request: CriRequestOf<'UpdateContainerResources'>): void {
@@ -224,7 +234,12 @@ export function updateContainer(io: Io, call: CallId, request: CriRequestOf<'Upd
   }
   container.config = Object.freeze({ ...container.config, ...limits });
   const shim = disk.sandboxes.get(container.sandboxId)?.shim ?? '';
-  io.send(shim, { type: 'UPDATE_TASK', container: id, memoryLimitBytes: limits.memoryLimitBytes, cpu: cpuOf(limits) });
+  io.send(shim, {
+    type: 'UPDATE_TASK',
+    container: id,
+    memoryLimitBytes: limits.memoryLimitBytes,
+    cpu: cpuOf(limits),
+  } satisfies ShimEvent);
   ok(io, call, {});
 }
 
@@ -238,7 +253,7 @@ export function removeContainer(me: ContainerdMemory, io: Io, id: string): strin
   const sandbox = disk.sandboxes.get(container.sandboxId);
   if (sandbox !== undefined) {
     io.removeLog(`${sandbox.config.logDirectory}/${container.config.logPath}`);
-    io.send(sandbox.shim, { type: 'DELETE_TASK', container: id });
+    io.send(sandbox.shim, { type: 'DELETE_TASK', container: id } satisfies ShimEvent);
   }
   io.removeTree(rootfs(id));
   io.dropDisk(rootfs(id));
@@ -266,9 +281,9 @@ export function recoverContainers(me: ContainerdMemory, io: Io): void {
 export function shimReported(me: ContainerdMemory, io: Io, sandbox: string, tasks: readonly ShimTask[]): void {
   me.shims.add(sandbox);
   const disk = containerdDisk(io);
-  const told = new Set<string>();
+  const reported = new Set<string>();
   for (const task of tasks) {
-    told.add(task.container);
+    reported.add(task.container);
     if (!task.running) taskEnded(me, io, task);
     else if (disk.containers.get(task.container)?.state === 'CONTAINER_CREATED')
       taskStarted(me, io, task.container, task.process);

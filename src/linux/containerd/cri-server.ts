@@ -15,7 +15,7 @@ import {
   sandboxOf,
 } from './containerd-state.ts';
 import { createContainer, removeContainer, startContainer, stopContainer, updateContainer } from './containers.ts';
-import { failed, ok } from './cri-answer.ts';
+import { failed, ok } from './cri-responses.ts';
 import { attach, exec } from './exec.ts';
 import { pullImage } from './pulls.ts';
 import { removeSandbox, runSandbox, stopSandbox } from './sandboxes.ts';

@@ -1,4 +1,5 @@
 /** Runs commands in running containers (`kubectl exec`, probes, hooks) and forwards input, also for `kubectl attach`. */
+
 import type { CriRequestOf, ExecOutput, StreamInput } from '../../k8s/api/protocols/cri.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Piece } from '../../kernel/pipe.ts';
@@ -7,8 +8,9 @@ import { confinementOf, mayStart } from '../container/confinement.ts';
 import { resolveIn } from '../container/scripts.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, findImage } from './containerd-state.ts';
-import { failed, ok } from './cri-answer.ts';
+import { failed, ok } from './cri-responses.ts';
 import { imageRegistry } from './images.ts';
+import type { ShimEvent } from './shim.machine.ts';
 
 /** A pending Exec or ExecSync call. */
 export interface ExecCall {
@@ -69,8 +71,8 @@ export function exec(
   const shim = disk.sandboxes.get(container.sandboxId)?.shim ?? '';
   const { program, args } = resolved;
   const keepsStdin = !isSync && request.keepsStdin === true;
-  const asked = { program, args, stdin, keepsStdin, tty, ...(isSync && { isProbe: true }) };
-  io.send(shim, { type: 'EXEC', id: number, container: id, ...asked });
+  const execSpec = { program, args, stdin, keepsStdin, tty, ...(isSync && { isProbe: true as const }) };
+  io.send(shim, { type: 'EXEC', id: number, container: id, ...execSpec } satisfies ShimEvent);
   if (keepsStdin) io.takeInput(call);
 }
 

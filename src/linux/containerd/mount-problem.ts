@@ -4,7 +4,7 @@ import type { Io } from '../../kernel/io.ts';
 import { isWithin } from '../../lib/paths.ts';
 import type { ImageConfig } from './images.ts';
 
-type Kind = 'file' | 'directory' | undefined;
+type FileKind = 'file' | 'directory' | undefined;
 type MachineFiles = Pick<Io, 'isDirectory' | 'readFile'>;
 
 export function mountProblem(
@@ -38,7 +38,7 @@ function problemOf(
 }
 
 /** What exists at this path of the container without the mount. */
-function kindBelow(files: MachineFiles, mounts: readonly CriMount[], image: ImageConfig, mount: CriMount): Kind {
+function kindBelow(files: MachineFiles, mounts: readonly CriMount[], image: ImageConfig, mount: CriMount): FileKind {
   const path = mount.containerPath;
   const outer = mounts
     .filter((other) => other !== mount && other.image === undefined && isWithin(path, other.containerPath))
@@ -48,7 +48,7 @@ function kindBelow(files: MachineFiles, mounts: readonly CriMount[], image: Imag
   return Object.keys(image.files).some((file) => file.startsWith(`${path}/`)) ? 'directory' : undefined;
 }
 
-function kindOnMachine(files: MachineFiles, path: string): Kind {
+function kindOnMachine(files: MachineFiles, path: string): FileKind {
   if (files.isDirectory(path)) return 'directory';
   return files.readFile(path) === undefined ? undefined : 'file';
 }

@@ -1,10 +1,11 @@
 /** Pulls images. The time depends on their size and the node's bandwidth; calls for the same image share one download. */
+
 import type { CallId, Io } from '../../kernel/io.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
-import type { ContainerdMemory } from './containerd.machine.ts';
+import type { ContainerdEvent, ContainerdMemory } from './containerd.machine.ts';
 import { log } from './containerd-log.ts';
 import { containerdDisk, imageOf, storeImage } from './containerd-state.ts';
-import { ok } from './cri-answer.ts';
+import { ok } from './cri-responses.ts';
 import { imageRegistry } from './images.ts';
 
 /** Time to get a token and the manifest from a public registry. */
@@ -21,7 +22,7 @@ export function pullImage(me: ContainerdMemory, io: Io, call: CallId, image: str
   let delayUs = RESOLVE_US;
   if (found.ok && !containerdDisk(io).images.has(found.image.id))
     delayUs += Math.round((found.image.sizeBytes / me.registryBytesPerSecond) * SECOND);
-  io.setTimer(`pull/${image}`, delayUs, { type: 'PULLED', image });
+  io.setTimer(`pull/${image}`, delayUs, { type: 'PULLED', image } satisfies ContainerdEvent);
 }
 
 export function pulled(me: ContainerdMemory, io: Io, image: string): void {

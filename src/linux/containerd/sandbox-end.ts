@@ -1,10 +1,12 @@
 /** Ends a sandbox when all of its containers have exited. */
+
 import type { Io } from '../../kernel/io.ts';
 import { removeFromNetwork } from '../cni/chain.ts';
 import { mapPorts } from '../cni/portmap.ts';
 import type { ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, type StoredSandbox } from './containerd-state.ts';
-import { notify, ok } from './cri-answer.ts';
+import { notify, ok } from './cri-responses.ts';
+import type { ShimEvent } from './shim.machine.ts';
 
 /** Stops the sandbox if StopPodSandbox was called and no container runs any more. */
 export function stopSandboxIfEmpty(me: ContainerdMemory, io: Io, id: string): void {
@@ -17,7 +19,7 @@ export function stopSandboxIfEmpty(me: ContainerdMemory, io: Io, id: string): vo
   me.sandboxStops.delete(id);
   sandbox.ready = false;
   release(io, sandbox);
-  io.send(sandbox.shim, { type: 'SHUTDOWN' });
+  io.send(sandbox.shim, { type: 'SHUTDOWN' } satisfies ShimEvent);
   for (const call of calls) ok(io, call, {});
   notify(me, io, { type: 'SANDBOX_STOPPED', podUid: sandbox.config.uid, id });
 }

@@ -1,4 +1,5 @@
 /** Lifecycle of pod sandboxes: each has a shim and a network namespace with an address. */
+
 import { COPIED_NODE_FILE } from '../../k8s/api/protocols/copied-node.ts';
 import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
@@ -6,11 +7,12 @@ import { MILLISECOND } from '../../lib/units.ts';
 import { addToNetwork, removeFromNetwork } from '../cni/chain.ts';
 import { passReservation } from '../cni/host-local.ts';
 import { mapPorts } from '../cni/portmap.ts';
-import type { ContainerdMemory } from './containerd.machine.ts';
+import type { ContainerdEvent, ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, newId, type StoredSandbox, sandboxOf } from './containerd-state.ts';
 import { containerLost, removeContainer } from './containers.ts';
-import { failed, notify, ok } from './cri-answer.ts';
+import { failed, notify, ok } from './cri-responses.ts';
 import { release, stopSandboxIfEmpty } from './sandbox-end.ts';
+import type { ShimEvent } from './shim.machine.ts';
 
 /** Time to start a shim and run the CNI plugins. */
 const SETUP_US = 120 * MILLISECOND;
@@ -68,7 +70,7 @@ export function runSandbox(me: ContainerdMemory, io: Io, call: CallId, config: S
   else known.add(id);
   me.shims.add(id);
   me.sandboxStarts.set(id, call);
-  io.setTimer(`sandbox/${id}`, SETUP_US, { type: 'SANDBOX_NETWORK', sandbox: id });
+  io.setTimer(`sandbox/${id}`, SETUP_US, { type: 'SANDBOX_NETWORK', sandbox: id } satisfies ContainerdEvent);
 }
 
 export function shimName(sandbox: string): string {
@@ -96,7 +98,7 @@ export function stopSandbox(me: ContainerdMemory, io: Io, call: CallId, id: stri
   else waiting.push(call);
   for (const container of disk.bySandbox.get(id) ?? []) {
     if (disk.containers.get(container)?.state === 'CONTAINER_RUNNING')
-      io.send(sandbox.shim, { type: 'KILL_TASK', container, signal: 'SIGKILL' });
+      io.send(sandbox.shim, { type: 'KILL_TASK', container, signal: 'SIGKILL' } satisfies ShimEvent);
   }
   stopSandboxIfEmpty(me, io, id);
 }

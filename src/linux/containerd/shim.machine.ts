@@ -3,14 +3,14 @@
  * It holds the pod's network and cgroups, replaces the pause container, keeps the exit status of tasks, and applies memory limits as the kernel's OOM
  * killer does.
  */
+
 import type { ContainerUser, Expected, StreamInput } from '../../k8s/api/protocols/cri.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
 import type { Io, Mount } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import { drainPipe, type Piece } from '../../kernel/pipe.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
-import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { typeKeys } from '../../lib/linux/line-discipline.ts';
 import { isWithin } from '../../lib/paths.ts';
 import type { Confinement } from '../container/confinement.ts';
@@ -19,6 +19,7 @@ import { HOST_PIDS } from '../container/container-processes.ts';
 import { auditLine, STARTING, verdictOn } from '../container/seccomp.ts';
 import { takesScript } from '../container/takes-script.ts';
 import { closeTerminal, openTerminal, terminalOf } from '../container/terminal.ts';
+import type { ContainerdEvent } from './containerd.machine.ts';
 
 /** A container's main process, as containerd asks the shim to start it. */
 export interface TaskSpec {
@@ -60,7 +61,7 @@ export interface Task {
 }
 
 /** A command that containerd asks the shim to run in a running container. */
-export interface ExecSpec {
+export type ExecSpec = {
   readonly id: number;
   readonly program: string;
   readonly args: readonly string[];
@@ -70,7 +71,7 @@ export interface ExecSpec {
   readonly tty: boolean;
   /** Started by a probe or a lifecycle hook. */
   readonly isProbe?: true;
-}
+};
 
 /** Environment of programs with a terminal. */
 export const TERMINAL = Object.freeze({ TERM: 'xterm' });
@@ -107,7 +108,7 @@ export interface ShimMemory {
   readonly running?: readonly TaskSpec[];
 }
 
-type ShimEvent =
+export type ShimEvent =
   | { type: 'CONNECT' }
   | { type: 'START_TASK'; spec: TaskSpec }
   | { type: 'KILL_TASK'; container: string; signal: 'SIGTERM' | 'SIGKILL' }
@@ -124,40 +125,33 @@ type ShimEvent =
   | { type: 'SHUTDOWN' }
   | { type: 'SIGTERM' };
 
-type Args<E extends ShimEvent['type']> = { context: Context<ShimMemory, Io>; event: Extract<ShimEvent, { type: E }> };
+type Args<Type extends ShimEvent['type']> = ActionArgs<ShimMemory, ShimEvent, Type>;
 
-export const shimMachine = setup({
-  types: {} as { context: Context<ShimMemory, Io>; events: ShimEvent },
-}).createMachine({
+export const shimMachine = plainServer<ShimMemory, ShimEvent>({
   id: 'containerd-shim',
-  context: givenByKernel,
-  initial: 'Running',
-  on: { SIGTERM: {} },
-  states: {
-    Running: {
-      entry: ({ context }) => resumeTasks(context.me, context.io),
-      on: {
-        CONNECT: { actions: ({ context }) => report(context.me, context.io) },
-        START_TASK: { actions: startTask },
-        KILL_TASK: { actions: killTask },
-        UPDATE_TASK: { actions: updateTask },
-        TYPED: { actions: ({ context, event }) => type(context.me, context.io, event) },
-        HANG_UP: { actions: hangUp },
-        DELETE_TASK: { actions: ({ context, event }) => context.me.tasks.delete(event.container) },
-        EXEC: { actions: ({ context, event }) => exec(context.me, context.io, event.container, event) },
-        OUTPUT: { actions: ({ context, event }) => forwardOutput(context.me, context.io, event.pipe) },
-        FILE_CHANGED: {
-          actions: ({ context, event }) => {
-            forwardOutput(context.me, context.io, event.path);
-            chargeFiles(context.me, context.io, event.path);
-          },
-        },
-        MEMORY: { actions: memoryUsed },
-        OUT_OF_MEMORY: { actions: memoryExhausted },
-        EXITED: { actions: exited },
-        SHUTDOWN: { actions: shutDown },
-      },
+  description:
+    'Runs the processes of one pod as their parent, enforces their memory limits, and reports their exits to containerd.',
+  start: ({ context }) => resumeTasks(context.me, context.io),
+  on: {
+    CONNECT: ({ context }) => report(context.me, context.io),
+    START_TASK: startTask,
+    KILL_TASK: killTask,
+    UPDATE_TASK: updateTask,
+    TYPED: ({ context, event }) => passInput(context.me, context.io, event),
+    HANG_UP: hangUp,
+    DELETE_TASK: ({ context, event }) => context.me.tasks.delete(event.container),
+    EXEC: ({ context, event }) => exec(context.me, context.io, event.container, event),
+    OUTPUT: ({ context, event }) => forwardOutput(context.me, context.io, event.pipe),
+    FILE_CHANGED: ({ context, event }) => {
+      forwardOutput(context.me, context.io, event.path);
+      chargeFiles(context.me, context.io, event.path);
     },
+    MEMORY: memoryUsed,
+    OUT_OF_MEMORY: memoryExhausted,
+    EXITED: exited,
+    SHUTDOWN: shutDown,
+    // Its pod must outlive a stop of containerd.
+    SIGTERM: () => undefined,
   },
 });
 
@@ -174,6 +168,10 @@ export const shimProgram: Program = {
   }),
 };
 
+function notifyContainerd(me: ShimMemory, io: Io, event: ContainerdEvent): void {
+  io.send(me.containerd, event);
+}
+
 function resumeTasks(me: ShimMemory, io: Io): void {
   for (const spec of me.running ?? []) startTask({ context: { me, io }, event: { type: 'START_TASK', spec } });
 }
@@ -188,7 +186,7 @@ function report(me: ShimMemory, io: Io): void {
     oomKilled,
     finishedAtMs,
   }));
-  io.send(me.containerd, { type: 'SHIM_TASKS', sandbox: me.sandbox, tasks });
+  notifyContainerd(me, io, { type: 'SHIM_TASKS', sandbox: me.sandbox, tasks });
 }
 
 function startTask({ context: { me, io }, event: { spec } }: Args<'START_TASK'>): void {
@@ -237,13 +235,13 @@ function startTask({ context: { me, io }, event: { spec } }: Args<'START_TASK'>)
       me.tasks.set(spec.container, task);
       watchMemoryFiles(me, io, spec);
       auditStart(io, spec, pid);
-      io.send(me.containerd, { type: 'TASK_STARTED', container: spec.container, process: result.process });
+      notifyContainerd(me, io, { type: 'TASK_STARTED', container: spec.container, process: result.process });
       checkMemory(me, io, task);
       return;
     }
     error = result.error;
   }
-  io.send(me.containerd, { type: 'TASK_FAILED', container: spec.container, error });
+  notifyContainerd(me, io, { type: 'TASK_FAILED', container: spec.container, error });
 }
 
 /** How many pids the runtime uses to start a container. */
@@ -292,7 +290,7 @@ function killTask({ context: { me, io }, event }: Args<'KILL_TASK'>): void {
 }
 
 /** Passes input to a command, or to the main process of an attached container. */
-function type(me: ShimMemory, io: Io, { container, exec, input }: Extract<ShimEvent, { type: 'TYPED' }>): void {
+function passInput(me: ShimMemory, io: Io, { container, exec, input }: Extract<ShimEvent, { type: 'TYPED' }>): void {
   const gathering = me.gathering.get(exec ?? 0);
   if (gathering !== undefined) {
     gatherInput(me, io, gathering, input);
@@ -344,8 +342,8 @@ function hangUp({ context: { me, io }, event }: Args<'HANG_UP'>): void {
 }
 
 function show(me: ShimMemory, io: Io, container: string, exec: number | undefined, pieces: readonly Piece[]): void {
-  if (exec === undefined) io.send(me.containerd, { type: 'TERMINAL_OUTPUT', container, pieces });
-  else io.send(me.containerd, { type: 'EXEC_OUTPUT', id: exec, pieces });
+  if (exec === undefined) notifyContainerd(me, io, { type: 'TERMINAL_OUTPUT', container, pieces });
+  else notifyContainerd(me, io, { type: 'EXEC_OUTPUT', id: exec, pieces });
 }
 
 function screenOf(container: string): string {
@@ -364,7 +362,7 @@ function updateTask({ context: { me, io }, event }: Args<'UPDATE_TASK'>): void {
 
 function exec(me: ShimMemory, io: Io, container: string, spec: ExecSpec): void {
   const task = me.tasks.get(container);
-  const end = (exitCode: number) => io.send(me.containerd, { type: 'EXEC_DONE', id: spec.id, exitCode });
+  const end = (exitCode: number) => notifyContainerd(me, io, { type: 'EXEC_DONE', id: spec.id, exitCode });
   if (task === undefined || !task.running) {
     end(-1);
     return;
@@ -407,7 +405,7 @@ function exec(me: ShimMemory, io: Io, container: string, spec: ExecSpec): void {
     return;
   }
   const pieces: readonly Piece[] = [{ stream: 'stderr', text: `${result.error}\n` }];
-  io.send(me.containerd, { type: 'EXEC_OUTPUT', id: spec.id, pieces });
+  notifyContainerd(me, io, { type: 'EXEC_OUTPUT', id: spec.id, pieces });
   end(126);
 }
 
@@ -422,7 +420,7 @@ function forwardOutput(me: ShimMemory, io: Io, pipe: string): void {
     const logged = io.readLog(pipe).map(({ text }): Piece => ({ stream: 'stdout', text: `${text}\n` }));
     if (logged.length > 0) io.removeLog(pipe);
     const pieces = [...drainPipe(io, pipe), ...logged];
-    if (pieces.length > 0) io.send(me.containerd, { type: 'EXEC_OUTPUT', id: command.id, pieces });
+    if (pieces.length > 0) notifyContainerd(me, io, { type: 'EXEC_OUTPUT', id: command.id, pieces });
   }
 }
 
@@ -440,7 +438,7 @@ function memoryExhausted({ context: { me, io }, event }: Args<'OUT_OF_MEMORY'>):
 
 function reportMemory(me: ShimMemory, io: Io, task: Task): void {
   const bytes = task.memoryBytes + task.fileBytes;
-  io.send(me.containerd, { type: 'TASK_MEMORY', container: task.container, bytes });
+  notifyContainerd(me, io, { type: 'TASK_MEMORY', container: task.container, bytes });
   checkMemory(me, io, task);
 }
 
@@ -490,7 +488,7 @@ function exited({ context: { me, io }, event }: Args<'EXITED'>): void {
     io.unwatchFiles(command.pipe);
     if (command.terminal !== undefined) closeTerminal(io, command.terminal);
     me.execs.delete(event.process);
-    io.send(me.containerd, { type: 'EXEC_DONE', id: command.id, exitCode: event.exitCode });
+    notifyContainerd(me, io, { type: 'EXEC_DONE', id: command.id, exitCode: event.exitCode });
     return;
   }
   const task = typeof event.tag === 'string' ? me.tasks.get(event.tag) : undefined;
@@ -505,7 +503,7 @@ function exited({ context: { me, io }, event }: Args<'EXITED'>): void {
   const { container, exitCode, oomKilled, finishedAtMs } = task;
   // When process 1 of a container exits, Linux kills all others.
   for (const [process, command] of me.execs) if (command.container === container) io.kill(process, 'SIGKILL');
-  io.send(me.containerd, { type: 'TASK_EXIT', container, exitCode, oomKilled, finishedAtMs });
+  notifyContainerd(me, io, { type: 'TASK_EXIT', container, exitCode, oomKilled, finishedAtMs });
 }
 
 function shutDown({ context: { me, io } }: Args<'SHUTDOWN'>): void {

@@ -5,13 +5,13 @@
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { matchesGoRegex } from '../../lib/regex/go-regex.ts';
-import { giveUp, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
+import { exitIfInContainer, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
 
 export interface ProxyConfig {
   readonly server: Address;
@@ -36,6 +36,9 @@ interface ApiProxy extends TerminalProgram {
   readonly calls: Map<CallId, CallId>;
 }
 
+/** A forwarded request is tagged with the call of its client. */
+type ApiProxyEvent = SystemEvent<CallId, HttpRequest>;
+type Args<Type extends ApiProxyEvent['type']> = ActionArgs<ApiProxy, ApiProxyEvent, Type>;
 type Ctx = Context<ApiProxy, Io>;
 
 function listen({ me, io }: Ctx): void {
@@ -46,11 +49,10 @@ function listen({ me, io }: Ctx): void {
   else say(me, io, `Starting to serve on ${address}:${port}`);
 }
 
-function passOn({ me, io }: Ctx, event: KernelEvent): void {
+function forwardRequest({ context: { me, io }, event }: Args<'REQUEST'>): void {
   const { server, tls, as, prefix, filter } = me.config;
-  const call = event['call'] as CallId;
-  const request = event['body'] as HttpRequest;
-  const host = event['fromIp'] === '127.0.0.1' ? 'localhost' : me.config.address;
+  const { call, body: request } = event;
+  const host = event.fromIp === '127.0.0.1' ? 'localhost' : me.config.address;
   const matches = (text: string, patterns: readonly string[]) => patterns.some((each) => matchesGoRegex(each, text));
   const isRefused =
     filter !== undefined &&
@@ -66,50 +68,57 @@ function passOn({ me, io }: Ctx, event: KernelEvent): void {
   }
 }
 
-function answered({ me, io }: Ctx, event: KernelEvent): void {
-  const call = event['tag'] as CallId;
+function relayReply({ context: { me, io }, event }: Args<'REPLY'>): void {
+  const call = event.tag;
   me.calls.delete(call);
-  if (event['ok'] === true) {
-    io.reply(call, event['body']);
+  if (event.ok) {
+    io.reply(call, event.body);
     return;
   }
-  const error = String(event['error']);
+  const { error } = event;
   const text = klogLine(io, 'E', 'proxy_server.go:147', `Error while proxying request: ${error}`);
   say(me, io, text, true);
   io.reply(call, { status: 500, body: `${error}\n` });
 }
 
+function relayItem({ context: { io }, event }: Args<'STREAM'>): void {
+  io.push(event.tag, event.item);
+}
+
+function cancelRequest({ context: { me, io }, event }: Args<'CANCELLED'>): void {
+  const call = me.calls.get(event.call);
+  me.calls.delete(event.call);
+  if (call !== undefined) io.cancel(call);
+}
+
 export const apiProxyMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  guards: { isOver: ({ context: { me } }) => me.problem !== undefined },
+  types: {} as { context: Ctx; events: ApiProxyEvent },
+  guards: { hasFailed: ({ context: { me } }) => me.problem !== undefined },
   actions: {
     listen: ({ context }) => listen(context),
-    passOn: ({ context, event }) => passOn(context, event),
-    passBack: ({ context: { io }, event }) => io.push(event['tag'] as CallId, event['item']),
-    answered: ({ context, event }) => answered(context, event),
-    hungUp: ({ context: { me, io }, event }) => {
-      const call = me.calls.get(event['call'] as CallId);
-      me.calls.delete(event['call'] as CallId);
-      if (call !== undefined) io.cancel(call);
-    },
+    exitInContainer: ({ context: { me, io } }) => exitIfInContainer(me, io),
   },
 }).createMachine({
   id: 'kubectl proxy',
+  description: "Forwards requests on a local port to the API server, with the user's credentials.",
   context: givenByKernel,
   initial: 'serving',
   states: {
     serving: {
+      description: 'Forwards the requests that its filters allow.',
       entry: 'listen',
-      always: { guard: 'isOver', target: 'over' },
+      always: { guard: 'hasFailed', target: 'over' },
       on: {
-        REQUEST: { actions: 'passOn' },
-        STREAM: { actions: 'passBack' },
-        REPLY: { actions: 'answered' },
-        CANCELLED: { actions: 'hungUp' },
+        REQUEST: { actions: forwardRequest },
+        STREAM: { actions: relayItem },
+        REPLY: { actions: relayReply },
+        CANCELLED: { actions: cancelRequest },
       },
     },
-    /** Stays until the shell has printed its output; in a container it exits. */
-    over: { entry: ({ context: { me, io } }) => giveUp(me, io) },
+    over: {
+      description: 'Has failed, and stays until the shell has printed its output; in a container it exits.',
+      entry: 'exitInContainer',
+    },
   },
 });
 

@@ -15,7 +15,7 @@ export function say(me: TerminalProgram, io: Io, text: string, isError = false):
 }
 
 /** In a container, nobody reads the error from memory: log it and exit. */
-export function giveUp(me: TerminalProgram, io: Io): void {
+export function exitIfInContainer(me: TerminalProgram, io: Io): void {
   if (me.config.isLogged !== true || me.problem === undefined) return;
   io.log(`error: ${me.problem}`);
   io.exit(1);

@@ -3,14 +3,15 @@
  * the kubelet. Its output is kept in memory until the shell prints it.
  * @source staging/src/k8s.io/client-go/tools/portforward/portforward.go
  */
+
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { klogLine } from '../../k8s/client/klog.ts';
+import type { ReplyEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { giveUp, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
+import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { exitIfInContainer, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
 
 export interface ForwardedPort {
   /** 0 = any free port. */
@@ -36,14 +37,17 @@ interface PortForward extends TerminalProgram {
   readonly connections: Map<CallId, CallId>;
 }
 
+/** The request without a tag keeps the connection to the pod open. */
+type PortForwardEvent = SystemEvent<ConnectionTag | undefined, unknown, HttpResponse | undefined>;
+type Args<Type extends PortForwardEvent['type']> = ActionArgs<PortForward, PortForwardEvent, Type>;
 type Ctx = Context<PortForward, Io>;
 
-interface Tag {
+interface ConnectionTag {
   readonly connection: CallId;
   readonly local: number;
 }
 
-function ask({ me: { config }, io }: Ctx, body: unknown, tag?: Tag): CallId {
+function requestPod({ me: { config }, io }: Ctx, body: unknown, tag?: ConnectionTag): CallId {
   const { server, tls, request } = config;
   return io.request(server, { ...request, body }, { tls, tag, timeoutMs: 0 });
 }
@@ -72,54 +76,50 @@ function listen({ me, io }: Ctx): void {
   me.problem = `unable to listen on any of the requested ports: [${wanted}]`;
 }
 
-function connected(context: Ctx, event: KernelEvent): void {
+function forwardConnection({ context, event }: Args<'REQUEST'>): void {
   const { me, io } = context;
-  const local = Number(event['port']);
-  const connection = event['call'] as CallId;
+  const { port: local, call: connection } = event;
   say(me, io, `Handling connection for ${local}`);
-  const body = { port: me.open.get(local), request: event['body'], isOpen: true };
-  me.connections.set(connection, ask(context, body, { connection, local }));
+  const body = { port: me.open.get(local), request: event.body, isOpen: true };
+  me.connections.set(connection, requestPod(context, body, { connection, local }));
 }
 
-function answered({ me, io }: Ctx, event: KernelEvent): void {
-  const answer = event['body'] as HttpResponse | undefined;
-  const tag = event['tag'] as Tag | undefined;
-  const isGood = event['ok'] === true && answer?.status === 200;
+function relayReply({ context: { me, io }, event }: Args<'REPLY'>): void {
+  const { tag, body: response } = event;
   if (tag === undefined) {
-    me.problem = me.open.size > 0 ? 'lost connection to pod' : `error upgrading connection: ${reasonOf(event, answer)}`;
+    me.problem = me.open.size > 0 ? 'lost connection to pod' : `error upgrading connection: ${reasonOf(event)}`;
     return;
   }
   const { connection, local } = tag;
   if (!me.connections.delete(connection)) return;
-  if (isGood) {
-    io.reply(connection, answer.body);
+  if (response?.status === 200) {
+    io.reply(connection, response.body);
     return;
   }
   io.cancel(connection);
-  const why = `an error occurred forwarding ${local} -> ${me.open.get(local)}: ${reasonOf(event, answer)}`;
+  const why = `an error occurred forwarding ${local} -> ${me.open.get(local)}: ${reasonOf(event)}`;
   say(me, io, klogLine(io, 'E', 'portforward.go:522', `"Unhandled Error" err=${JSON.stringify(why)}`), true);
   me.problem = 'lost connection to pod';
 }
 
-function reasonOf(event: KernelEvent, answer: HttpResponse | undefined): string {
-  if (event['ok'] !== true) return String(event['error']);
-  const body = answer?.body;
+function reasonOf(event: ReplyEvent<unknown, HttpResponse | undefined>): string {
+  if (!event.ok) return event.error;
+  const body = event.body?.body;
   return typeof body === 'object' && body !== null && 'message' in body ? String(body.message) : String(body);
 }
 
+function closeConnection({ context: { me, io }, event }: Args<'CANCELLED'>): void {
+  const call = me.connections.get(event.call);
+  me.connections.delete(event.call);
+  if (call !== undefined) io.cancel(call);
+}
+
 export const portForwardMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
-  guards: { isOver: ({ context: { me } }) => me.problem !== undefined },
+  types: {} as { context: Ctx; events: PortForwardEvent },
+  guards: { hasFailed: ({ context: { me } }) => me.problem !== undefined },
   actions: {
-    open: ({ context }) => void ask(context, { opens: true, stays: true }),
+    open: ({ context }) => void requestPod(context, { opens: true, stays: true }),
     listen: ({ context }) => listen(context),
-    connected: ({ context, event }) => connected(context, event),
-    answered: ({ context, event }) => answered(context, event),
-    hungUp: ({ context: { me, io }, event }) => {
-      const call = me.connections.get(event['call'] as CallId);
-      me.connections.delete(event['call'] as CallId);
-      if (call !== undefined) io.cancel(call);
-    },
     close: ({ context: { me, io } }) => {
       for (const port of me.open.keys()) io.unlisten(port);
       for (const [connection, call] of me.connections) {
@@ -127,26 +127,35 @@ export const portForwardMachine = setup({
         io.cancel(call);
       }
       me.connections.clear();
-      giveUp(me, io);
+      exitIfInContainer(me, io);
     },
   },
 }).createMachine({
   id: 'kubectl port-forward',
+  description: 'Forwards connections on local ports to a pod, through the API server and the kubelet.',
   context: givenByKernel,
   initial: 'opening',
   states: {
     opening: {
+      description: 'Asks the API server to upgrade the connection to the pod.',
       entry: 'open',
-      always: { guard: 'isOver', target: 'over' },
-      on: { STREAM: 'forwarding', REPLY: { actions: 'answered' } },
+      always: { guard: 'hasFailed', target: 'over' },
+      on: { STREAM: 'forwarding', REPLY: { actions: relayReply } },
     },
     forwarding: {
+      description: 'Listens on the local ports, and forwards each connection.',
       entry: 'listen',
-      always: { guard: 'isOver', target: 'over' },
-      on: { REQUEST: { actions: 'connected' }, REPLY: { actions: 'answered' }, CANCELLED: { actions: 'hungUp' } },
+      always: { guard: 'hasFailed', target: 'over' },
+      on: {
+        REQUEST: { actions: forwardConnection },
+        REPLY: { actions: relayReply },
+        CANCELLED: { actions: closeConnection },
+      },
     },
-    /** Stays until the shell has printed its output. */
-    over: { entry: 'close' },
+    over: {
+      description: 'Has closed its ports after an error, and stays until the shell has printed its output.',
+      entry: 'close',
+    },
   },
 });
 

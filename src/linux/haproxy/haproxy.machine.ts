@@ -2,11 +2,13 @@
  * HAProxy as load balancer for the API servers: TCP mode, round robin over the servers that are up. Servers with `check` are checked every
  * two seconds (fall 3, rise 2): by a TCP connection, or with `option httpchk` by an HTTP request. The others always count as up.
  */
+
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { type CheckResponse, hasPassed, statusOfCheck } from '../network/health-check.ts';
 import { haproxyProblems } from './haproxy-config.ts';
 
 interface Backend {
@@ -35,7 +37,7 @@ const FALL = 3;
 const RISE = 2;
 
 export const haproxyMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+  types: {} as { context: Ctx; events: SystemEvent<string, unknown, CheckResponse> },
   actions: {
     readConfig: ({ context: { me, io } }) => {
       const text = io.readFile(CONFIG);
@@ -82,16 +84,17 @@ export const haproxyMachine = setup({
         else io.request(address, request, { ...options, ...(checkTls && { tls: checkTls }) });
       }
     },
-    checked: ({ context: { me, io }, event }) => {
-      const backend = me.backends.find(({ name }) => name === event['tag']);
+    recordCheck: ({ context: { me, io }, event }) => {
+      if (event.type !== 'REPLY' && event.type !== 'CONNECTED') return;
+      const backend = me.backends.find(({ name }) => name === event.tag);
       if (backend === undefined) return;
-      const status = (event['body'] as { readonly status?: number } | undefined)?.status ?? 200;
-      const ok = event['ok'] === true && status < 400;
+      const status = statusOfCheck(event);
+      const ok = hasPassed(event);
       backend.against = ok === backend.up ? 0 : backend.against + 1;
       if (backend.against < (backend.up ? FALL : RISE)) return;
       backend.up = ok;
       backend.against = 0;
-      backend.reason = ok ? '' : String(event['error']);
+      backend.reason = ok ? '' : String(event.error);
       const layer = me.checkPath === '' ? 'Layer4' : 'Layer7';
       io.log(
         `Server control-planes/${backend.name} is ${ok ? 'UP' : 'DOWN'}, reason: ${layer} ${ok ? 'check passed' : status >= 400 ? `wrong status, code: ${status}` : 'connection problem'}.`,
@@ -105,14 +108,20 @@ export const haproxyMachine = setup({
   },
 }).createMachine({
   id: 'haproxy',
+  description: 'Spreads TCP connections over the API servers that pass their health checks.',
   context: givenByKernel,
   initial: 'starting',
   states: {
-    starting: { entry: 'readConfig', always: 'checking' },
+    starting: {
+      description: 'Reads its configuration and opens its port; after a failed reload it keeps the old configuration.',
+      entry: 'readConfig',
+      always: 'checking',
+    },
     checking: {
+      description: 'Forwards connections, and checks each backend every two seconds.',
       entry: 'check',
       after: { 2000: { target: 'checking', reenter: true } },
-      on: { SIGHUP: { target: 'starting' }, CONNECTED: { actions: 'checked' }, REPLY: { actions: 'checked' } },
+      on: { SIGHUP: { target: 'starting' }, CONNECTED: { actions: 'recordCheck' }, REPLY: { actions: 'recordCheck' } },
     },
   },
 });

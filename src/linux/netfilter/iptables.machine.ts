@@ -2,14 +2,16 @@
  * Commands that show and change a host's network: `iptables`, `ip6tables`, `iptables-save`, `iptables-restore`, `nft`, `conntrack`, `ip`, `bridge`, `sysctl`.
  * Each runs once, prints its output and exits. kube-proxy runs iptables-restore too, with data instead of text as input.
  */
+
 import type { NetfilterChange } from '../../k8s/api/protocols/netfilter.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Kernel, Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import type { Process } from '../../kernel/state.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
-import { civilTime } from '../../lib/time/time.ts';
+import { givenByKernel, plainServer, setup } from '../../kernel/statechart.ts';
+import { isRecord } from '../../lib/is-record.ts';
+import { formatDate } from '../../lib/time/strftime.ts';
 import { networkOfProcess } from '../network/connection-routing.ts';
 import type { HostNetwork } from '../network/host.ts';
 import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
@@ -43,19 +45,30 @@ function asIp6tables({ stdout, stderr, exitCode }: CommandResult): CommandResult
 /** Run time of `iptables-restore` with few rules. Thousands of rules would take tens of milliseconds. */
 const RESTORE_MS = 8;
 
-function oneShot(name: string, delayMs: number, command: Command): Program {
+function oneShot(name: string, command: Command): Program {
   const run = ({ context: { me, io } }: { context: Ctx }) => {
     const { stdout, stderr, exitCode } = command(networkOfProcess(io), me, io);
     for (const text of [stdout, stderr])
       if (text !== '') for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
     io.exit(exitCode);
   };
-  const machine = setup({ types: {} as { context: Ctx; events: KernelEvent }, actions: { run } }).createMachine({
-    id: name,
-    context: givenByKernel,
-    initial: delayMs === 0 ? 'running' : 'starting',
-    states: { starting: { after: { [delayMs]: 'running' } }, running: { entry: 'run' } },
-  });
+  const description = `Runs the command ${name} once, prints its output and exits.`;
+  const machine =
+    name !== 'iptables-restore'
+      ? plainServer<OneShot, SystemEvent>({ id: name, description, state: 'running', start: run })
+      : setup({ types: {} as { context: Ctx; events: SystemEvent }, actions: { run } }).createMachine({
+          id: name,
+          description,
+          context: givenByKernel,
+          initial: 'starting',
+          states: {
+            starting: {
+              description: 'Spends the time that loading the rules takes.',
+              after: { [RESTORE_MS]: 'running' },
+            },
+            running: { description: 'Applies the rules and exits.', entry: 'run' },
+          },
+        });
   return {
     name,
     machine,
@@ -95,7 +108,7 @@ const commands = {
 export type NetworkCommand = keyof typeof commands;
 
 export const networkPrograms: readonly Program[] = Object.entries(commands).map(([name, command]) =>
-  oneShot(name, name === 'iptables-restore' ? RESTORE_MS : 0, command),
+  oneShot(name, command),
 );
 
 /** Runs a command for a user at a terminal, without a process of its own, and returns its output at once. */
@@ -135,15 +148,9 @@ function sysctl(network: HostNetwork, args: readonly string[]): CommandResult {
   return { stdout: '', stderr: '', exitCode: 0 };
 }
 
-const DAYS = ['Thu', 'Fri', 'Sat', 'Sun', 'Mon', 'Tue', 'Wed'];
-const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
 /** In the format of `date`: `Thu Jan  1 09:00:00 2026`. */
 function dateText(wallMs: number): string {
-  const t = civilTime(wallMs);
-  const two = (n: number) => String(n).padStart(2, '0');
-  const day = DAYS[Math.floor(wallMs / 86_400_000) % 7];
-  return `${day} ${MONTHS[t.month - 1]} ${String(t.day).padStart(2)} ${two(t.hour)}:${two(t.minute)}:${two(t.second)} ${t.year}`;
+  return formatDate(wallMs, '%a %b %e %H:%M:%S %Y');
 }
 
 function changeOf(config: unknown): NetfilterChange | undefined {
@@ -153,7 +160,6 @@ function changeOf(config: unknown): NetfilterChange | undefined {
 }
 
 function textOf(config: unknown, name: string): string {
-  const value =
-    typeof config === 'object' && config !== null ? (config as Readonly<Record<string, unknown>>)[name] : undefined;
+  const value = isRecord(config) ? config[name] : undefined;
   return typeof value === 'string' ? value : '';
 }

@@ -2,9 +2,9 @@
  * dnsmasq, the DNS server of the hosts' network: serves /etc/hosts and the records in /etc/dnsmasq.conf.
  * @source dnsmasq(8), dnsmasq.conf.example
  */
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/network/dns.ts';
@@ -21,6 +21,8 @@ interface Dnsmasq {
   hosts: DnsRecord[];
 }
 
+/** A forwarded question is tagged with the call of its client. */
+type DnsmasqEvent = SystemEvent<CallId, unknown, DnsAnswer>;
 type Ctx = Context<Dnsmasq, Io>;
 
 const CONFIG = '/etc/dnsmasq.conf';
@@ -32,7 +34,7 @@ const IGNORED = new Set(
 );
 
 export const dnsmasqMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+  types: {} as { context: Ctx; events: DnsmasqEvent },
   actions: {
     readConfig: ({ context: { me, io } }) => {
       for (const [i, line] of (io.readFile(CONFIG) ?? '').split('\n').entries()) {
@@ -60,33 +62,41 @@ export const dnsmasqMachine = setup({
       io.log(`read /etc/hosts - ${me.hosts.length} names`);
     },
     answer: ({ context: { me, io }, event }) => {
-      const question = event['body'];
+      if (event.type !== 'REQUEST') return;
+      const { call, body: question } = event;
       if (!isDnsQuestion(question)) {
-        io.cancel(event['call'] as CallId, 'EOF');
+        io.cancel(call, 'EOF');
         return;
       }
       const server = closest(me.servers, nameOf(question.name));
-      if (server === undefined) io.reply(event['call'] as CallId, answerFrom(me, question));
-      else io.request(`${server.ip}:53`, question, { tag: event['call'], timeoutMs: 4_000, protocol: 'udp' });
+      if (server === undefined) io.reply(call, answerFrom(me, question));
+      else io.request(`${server.ip}:53`, question, { tag: call, timeoutMs: 4_000, protocol: 'udp' });
     },
-    passOn: ({ context: { io }, event }) => {
+    relayAnswer: ({ context: { io }, event }) => {
+      if (event.type !== 'REPLY') return;
       const failed: DnsAnswer = { code: 'SERVFAIL', authoritative: false, answers: [] };
-      const answer = event['ok'] === true ? { ...(event['body'] as DnsAnswer), authoritative: false } : failed;
-      io.reply(event['tag'] as CallId, answer);
+      const answer = event.ok ? { ...event.body, authoritative: false } : failed;
+      io.reply(event.tag, answer);
     },
   },
 }).createMachine({
   id: 'dnsmasq',
+  description: "Answers the machines' DNS queries from /etc/hosts and its configuration.",
   context: givenByKernel,
   initial: 'starting',
   states: {
-    starting: { entry: 'readConfig', always: 'serving' },
+    starting: {
+      description: 'Reads /etc/dnsmasq.conf and opens port 53, or exits.',
+      entry: 'readConfig',
+      always: 'serving',
+    },
     serving: {
+      description: 'Answers queries or forwards them to other name servers, and reads /etc/hosts again on SIGHUP.',
       entry: 'readHosts',
       on: {
         SIGHUP: { target: 'serving', reenter: true },
         REQUEST: { actions: 'answer' },
-        REPLY: { actions: 'passOn' },
+        REPLY: { actions: 'relayAnswer' },
       },
     },
   },
@@ -142,17 +152,17 @@ function loopedName(records: readonly DnsRecord[]): string | undefined {
 }
 
 function answerFrom({ records, domains, hosts }: Omit<Dnsmasq, 'servers'>, { name, type }: DnsQuestion): DnsAnswer {
-  const asked = nameOf(name);
-  const known = [...records, ...hosts].filter((one) => one.name === asked);
+  const queryName = nameOf(name);
+  const known = [...records, ...hosts].filter((one) => one.name === queryName);
   const alias = known.find((one) => one.type === 'CNAME');
   if (alias !== undefined && type !== 'CNAME') {
     const behind = answerFrom({ records, domains, hosts }, { name: alias.data, type });
     return { ...behind, code: 'NOERROR', answers: [alias, ...behind.answers] };
   }
   const answers = known.filter((one) => one.type === type);
-  const domain = closest(domains, asked);
+  const domain = closest(domains, queryName);
   if (known.length === 0 && type === 'A' && domain !== undefined && domain.ip !== '')
-    answers.push(record(asked, 'A', domain.ip));
+    answers.push(record(queryName, 'A', domain.ip));
   const isKnown = known.length > 0 || answers.length > 0;
   return { code: isKnown ? 'NOERROR' : 'NXDOMAIN', authoritative: true, answers };
 }

@@ -11,11 +11,11 @@ import { freshPort, type HostNetwork, isOwn, UPLINK } from './host.ts';
 import { type Endpoint, ipOf, newPacket, type Protocol } from './packet.ts';
 import { travel } from './packet-forwarding.ts';
 import {
-  type Ended,
   type Hop,
   type Journey,
   type NetView,
   NO_HOPS,
+  type PacketOutcome,
   type PacketSizes,
   unlimitedSizes,
 } from './packet-path.ts';
@@ -93,7 +93,7 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
     };
   }
   const packet = newPacket(protocol, { ip: source, port: departure.sourcePort ?? freshPort(host) }, destination);
-  const asked: Endpoint = { ip: packet.source, port: packet.sourcePort };
+  const client: Endpoint = { ip: packet.source, port: packet.sourcePort };
   travel(journey, host, podIp, packet);
   const arrival = journey.ended;
   if (arrival === undefined || arrival.outcome !== 'delivered') return finish(journey);
@@ -106,7 +106,7 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
   const receiver = view.host(arrival.host)!;
   const answer = newPacket(protocol, { ip: arrival.ip, port: arrival.port }, seen, false);
   travel(journey, receiver, arrival.toPod ? arrival.ip : undefined, answer);
-  const back = journey.ended as Ended | undefined;
+  const back = journey.ended as PacketOutcome | undefined;
   if (back === undefined || back.outcome !== 'delivered')
     return finish({
       ...journey,
@@ -115,8 +115,8 @@ export function route(view: NetView, departure: Departure, options: RouteOptions
   if (
     answer.source !== destination.ip ||
     answer.sourcePort !== destination.port ||
-    back.ip !== asked.ip ||
-    back.port !== asked.port
+    back.ip !== client.ip ||
+    back.port !== client.port
   ) {
     const why = `the answer came from ${answer.source}:${answer.sourcePort}, which nobody had called`;
     return finish({ ...journey, ended: { outcome: 'dropped', host: back.host, why } });

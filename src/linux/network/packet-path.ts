@@ -37,7 +37,7 @@ export interface Hop {
   readonly rules: readonly MatchedRule[];
 }
 
-export type Ended =
+export type PacketOutcome =
   | {
       readonly outcome: 'delivered';
       readonly host: string;
@@ -55,7 +55,7 @@ export interface Journey {
   readonly touched: Connection[];
   /** Address of the pod that sent the packet. */
   sender?: string | undefined;
-  ended: Ended | undefined;
+  ended: PacketOutcome | undefined;
   sizes: PacketSizes;
 }
 

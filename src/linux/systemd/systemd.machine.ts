@@ -3,11 +3,12 @@
  * Only services are simulated. Each unit has a statechart of its own, with the states that `systemctl status` shows.
  */
 
+import type { ExitedEvent } from '../../kernel/events.ts';
 import { ON_NODES } from '../../kernel/files/base-directories.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import { type Context, chartOf, dispatch, start, type Timers } from '../../kernel/run-machine.ts';
-import { givenByKernel, setup } from '../../kernel/statechart.ts';
+import { chartOf, dispatch, start, type Timers } from '../../kernel/run-machine.ts';
+import { type ActionArgs, givenByKernel, plainServer, setup } from '../../kernel/statechart.ts';
 import { isWithin } from '../../lib/paths.ts';
 import { commandLine, lastModifiedMs, readService, type ServiceDefinition } from './unit-file.ts';
 
@@ -49,15 +50,18 @@ export interface SystemdMemory {
   readonly former: Readonly<Record<string, FormerUnit>> | undefined;
 }
 
+type UnitCommand = 'START' | 'STOP' | 'RESTART' | 'RELOAD' | 'RESET_FAILED';
+
 type SystemdEvent =
-  | { type: 'START' | 'STOP' | 'RESTART' | 'RELOAD' | 'RESET_FAILED'; unit: string }
+  | { [Type in UnitCommand]: { type: Type; unit: string } }[UnitCommand]
   | { type: 'DAEMON_RELOAD' }
   | { type: 'UNIT_TIMER'; unit: string; name: string }
-  | { type: 'EXITED'; process: string; tag: unknown; exitCode: number; signal?: string };
+  | ExitedEvent;
 
-type UnitEvent =
-  | { type: 'START' | 'STOP' | 'RESTART' | 'RELOAD' | 'RESET_FAILED' | 'STARTED' | 'SPAWN_FAILED' | 'START_LIMIT_HIT' }
-  | { type: 'EXITED'; exitCode: number; signal?: string };
+type UnitEvent = { type: UnitCommand | 'STARTED' | 'SPAWN_FAILED' | 'START_LIMIT_HIT' } | ExitedEvent;
+
+/** The end of a delay in a unit's statechart. XState names its type. */
+type DelayEvent = { type: string; isDelay: true };
 
 interface UnitContext {
   readonly me: SystemdMemory;
@@ -85,7 +89,7 @@ export const unitMachine = setup({
       io.kill(unit.process, 'SIGKILL');
     },
     recordExit: ({ context: { io, unit }, event }: UnitArgs) => recordExit(io, unit, event),
-    stopped: ({ context: { io, unit } }) => {
+    recordStop: ({ context: { io, unit } }) => {
       io.log(`${unit.name}: Deactivated successfully.`);
       io.log(`Stopped ${titled(unit)}.`);
       unit.result = 'success';
@@ -95,7 +99,7 @@ export const unitMachine = setup({
       unit.restarts++;
       io.log(`${unit.name}: Scheduled restart job, restart counter is at ${unit.restarts}.`);
     },
-    wantAgain: ({ context: { unit } }) => {
+    queueRestart: ({ context: { unit } }) => {
       unit.again = true;
     },
     forgetRestarts: ({ context: { unit } }) => {
@@ -106,68 +110,73 @@ export const unitMachine = setup({
       unit.startedUs = [];
       unit.startLimitHit = false;
     },
-    since: ({ context: { io, unit } }) => {
+    recordSince: ({ context: { io, unit } }) => {
       unit.sinceMs = io.wallMs();
     },
   },
   guards: {
-    restarts: ({ context: { unit }, event }) =>
+    shouldRestart: ({ context: { unit }, event }) =>
       unit.definition.restart === 'always' ||
       (unit.definition.restart === 'on-failure' && event.type === 'EXITED' && event.exitCode !== 0),
-    wantedAgain: ({ context: { unit } }) => unit.again,
-    clean: ({ event }) => event.type === 'EXITED' && event.exitCode === 0,
+    isRestartQueued: ({ context: { unit } }) => unit.again,
+    isCleanExit: ({ event }) => event.type === 'EXITED' && event.exitCode === 0,
   },
   delays: {
     restartDelay: ({ context: { unit } }) => unit.definition.restartMs,
   },
 }).createMachine({
   id: 'unit',
+  description: 'One service: starts its process, stops it, and restarts it as its unit file says.',
   context: givenByKernel,
   initial: 'inactive',
   states: {
     inactive: {
-      entry: 'since',
+      description: 'The service is stopped, or has exited with status 0.',
+      entry: 'recordSince',
       on: {
         START: { target: 'starting', actions: 'forgetRestarts' },
         RESTART: { target: 'starting', actions: 'forgetRestarts' },
       },
     },
     starting: {
+      description: 'Checks the start limit and spawns the process.',
       entry: 'spawn',
       on: {
         STARTED: 'active',
         START_LIMIT_HIT: 'failed',
-        SPAWN_FAILED: [{ guard: 'restarts', target: 'activating' }, { target: 'failed' }],
+        SPAWN_FAILED: [{ guard: 'shouldRestart', target: 'activating' }, { target: 'failed' }],
       },
     },
     active: {
-      entry: 'since',
+      description: 'The process is running.',
+      entry: 'recordSince',
       on: {
         STOP: 'deactivating',
-        RESTART: { target: 'deactivating', actions: 'wantAgain' },
+        RESTART: { target: 'deactivating', actions: 'queueRestart' },
         RELOAD: { actions: 'reload' },
         EXITED: [
-          { guard: 'restarts', target: 'activating', actions: 'recordExit' },
-          { guard: 'clean', target: 'inactive', actions: 'recordExit' },
+          { guard: 'shouldRestart', target: 'activating', actions: 'recordExit' },
+          { guard: 'isCleanExit', target: 'inactive', actions: 'recordExit' },
           { target: 'failed', actions: 'recordExit' },
         ],
       },
     },
     deactivating: {
+      description: 'Has sent SIGTERM and waits for the exit; sends SIGKILL after 90 seconds.',
       entry: 'terminate',
       on: {
-        START: { actions: 'wantAgain' },
-        RESTART: { actions: 'wantAgain' },
+        START: { actions: 'queueRestart' },
+        RESTART: { actions: 'queueRestart' },
         EXITED: [
-          { guard: 'wantedAgain', target: 'starting', actions: ['stopped', 'forgetRestarts'] },
-          { target: 'inactive', actions: 'stopped' },
+          { guard: 'isRestartQueued', target: 'starting', actions: ['recordStop', 'forgetRestarts'] },
+          { target: 'inactive', actions: 'recordStop' },
         ],
       },
       after: { 90000: { actions: 'kill' } },
     },
-    /** `activating (auto-restart)` */
     activating: {
-      entry: 'since',
+      description: 'Waits for RestartSec after an exit, shown as activating (auto-restart).',
+      entry: 'recordSince',
       after: { restartDelay: { target: 'starting', actions: 'countRestart' } },
       on: {
         START: { target: 'starting', actions: 'forgetRestarts' },
@@ -176,7 +185,8 @@ export const unitMachine = setup({
       },
     },
     failed: {
-      entry: 'since',
+      description: 'The process has failed or was started too often, and is not restarted.',
+      entry: 'recordSince',
       on: {
         START: { target: 'starting', actions: 'forgetRestarts' },
         RESTART: { target: 'starting', actions: 'forgetRestarts' },
@@ -187,48 +197,35 @@ export const unitMachine = setup({
   },
 });
 
-export const systemdMachine = setup({
-  types: {} as { context: Context<SystemdMemory, Io>; events: SystemdEvent },
-  actions: {
-    boot: ({ context: { me, io } }) => boot(me, io),
-    unitEvent: ({ context: { me, io }, event }) => {
-      if ('unit' in event) tell(me, io, event.unit, { type: event.type as 'START' });
-    },
-    reload: ({ context: { me, io } }) => reload(me, io),
-    exited: ({ context: { me, io }, event }) => {
-      if (event.type !== 'EXITED') return;
-      const unit = me.units.get(String(event.tag));
-      if (unit?.process !== event.process) return;
-      const { exitCode, signal } = event;
-      tell(me, io, unit.name, { type: 'EXITED', exitCode, ...(signal === undefined ? {} : { signal }) });
-    },
-  },
-}).createMachine({
+export const systemdMachine = plainServer<SystemdMemory, SystemdEvent>({
   id: 'systemd',
-  context: givenByKernel,
-  initial: 'running',
-  states: {
-    running: {
-      entry: 'boot',
-      on: {
-        START: { actions: 'unitEvent' },
-        STOP: { actions: 'unitEvent' },
-        RESTART: { actions: 'unitEvent' },
-        RELOAD: { actions: 'unitEvent' },
-        RESET_FAILED: { actions: 'unitEvent' },
-        DAEMON_RELOAD: { actions: 'reload' },
-        UNIT_TIMER: {
-          actions: ({ context: { me, io }, event }) => tell(me, io, event.unit, { type: event.name as 'START' }),
-        },
-        EXITED: { actions: 'exited' },
-      },
+  description:
+    'Starts the enabled services of a machine, and passes commands and exits on to the statechart of each unit.',
+  state: 'running',
+  start: ({ context: { me, io } }) => boot(me, io),
+  on: {
+    START: commandUnit,
+    STOP: commandUnit,
+    RESTART: commandUnit,
+    RELOAD: commandUnit,
+    RESET_FAILED: commandUnit,
+    DAEMON_RELOAD: ({ context: { me, io } }) => reload(me, io),
+    UNIT_TIMER: ({ context: { me, io }, event }) => sendToUnit(me, io, event.unit, { type: event.name, isDelay: true }),
+    EXITED: ({ context: { me, io }, event }) => {
+      const unit = me.units.get(String(event.tag));
+      if (unit?.process === event.process) sendToUnit(me, io, unit.name, event);
     },
   },
 });
 
+function commandUnit({ context: { me, io }, event }: ActionArgs<SystemdMemory, SystemdEvent, UnitCommand>): void {
+  sendToUnit(me, io, event.unit, event);
+}
+
 export const systemdProgram: Program = {
   name: 'systemd',
   machine: systemdMachine,
+  innerMachines: [unitMachine],
   init: ({ config }): SystemdMemory => ({
     units: new Map(),
     nextPid: 411,
@@ -244,7 +241,7 @@ function boot(me: SystemdMemory, io: Io): void {
     return;
   }
   io.log('Reached target network-online.target - Network is Online.');
-  for (const path of io.listFiles(ENABLED)) tell(me, io, path.slice(ENABLED.length + 1), { type: 'START' });
+  for (const path of io.listFiles(ENABLED)) sendToUnit(me, io, path.slice(ENABLED.length + 1), { type: 'START' });
 }
 
 /** Restores a unit from an image. A service that was running is started with the same pid and without journal lines. */
@@ -263,11 +260,12 @@ function restoreUnit(me: SystemdMemory, io: Io, name: string, former: FormerUnit
 }
 
 /** Sends an event to a unit's statechart; loads the unit first if needed. */
-function tell(me: SystemdMemory, io: Io, name: string, event: UnitEvent): void {
+function sendToUnit(me: SystemdMemory, io: Io, name: string, event: UnitEvent | DelayEvent): void {
   const unit = me.units.get(name) ?? load(me, io, name);
   if (unit === undefined) return;
   const timers: Timers = {
-    arm: (key, delayUs) => io.setTimer(`${name}/${key}`, delayUs, { type: 'UNIT_TIMER', unit: name, name: key }),
+    arm: (key, delayUs) =>
+      io.setTimer(`${name}/${key}`, delayUs, { type: 'UNIT_TIMER', unit: name, name: key } satisfies SystemdEvent),
     disarm: (key) => io.clearTimer(`${name}/${key}`),
   };
   const context: UnitContext = { me, io, unit };

@@ -365,6 +365,17 @@ describe('a node with a failure', () => {
     );
   });
 
+  it('has a kubelet that adopts its containers and registers again after a restart', () => {
+    const { world } = testCluster();
+    const since = world.now;
+    world.inject({ type: 'unit', host: 'node-1', verb: 'restart', unit: 'kubelet' });
+    world.advance(3 * SECOND);
+    const states = world.kernel.trace.rows
+      .filter(({ row, before, after }) => row.to === 'node-1/kubelet' && row.at >= since && before !== after)
+      .map(({ after }) => after);
+    expect(states).toEqual(['validating', 'adopting', 'registering', 'running']);
+  });
+
   it('keeps its pods while the kubelet is stopped, and then reports restarts that happened meanwhile', () => {
     cluster.create(simplePod('two', {}, { nodeName: 'node-1' }));
     cluster.run(6);

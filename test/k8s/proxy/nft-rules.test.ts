@@ -88,7 +88,7 @@ const CONFIG: ProxyNodeConfig = {
   nodeIP: '192.168.56.21',
   localIPs: ['127.0.0.1', '192.168.56.21'],
   ipFamily: 'IPv4',
-  localDetector: { by: 'cidr', cidr: '10.244.0.0/16' },
+  localDetector: { kind: 'cidr', cidr: '10.244.0.0/16' },
   masqueradeAll: false,
   masqueradeMark: '0x004000',
   randomFully: true,

@@ -42,7 +42,7 @@ export function configOf(node: OracleNode): ProxyNodeConfig {
     nodeIP: node.nodeIP,
     localIPs: node.localIPs,
     ipFamily: node.ipFamily,
-    localDetector: node.clusterCIDR === '' ? { by: 'none' } : { by: 'cidr', cidr: node.clusterCIDR },
+    localDetector: node.clusterCIDR === '' ? { kind: 'none' } : { kind: 'cidr', cidr: node.clusterCIDR },
     masqueradeAll: node.masqueradeAll,
     masqueradeMark: node.masqueradeMark,
     randomFully: false,

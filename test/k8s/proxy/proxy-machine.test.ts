@@ -92,6 +92,27 @@ describe('kube-proxy', () => {
     expect(world.save('node-1')).toContain('10.244.1.59:8080');
   });
 
+  it('syncs a change, and after a failed sync waits and then writes everything', () => {
+    const world = webWorld();
+    const statesDuring = (seconds: number, change: () => void) => {
+      const since = world.kernel.state.now;
+      change();
+      world.advance(seconds);
+      return world.kernel.trace.rows
+        .filter(({ row, before, after }) => row.to === 'node-1/kube-proxy' && row.at >= since && before !== after)
+        .map(({ after }) => after);
+    };
+    expect(statesDuring(2, () => world.put(slice('web', ['10.244.1.2'])))).toEqual([
+      'throttled',
+      'syncingRules',
+      'idle',
+    ]);
+    const { netfilter } = networkOf(world.kernel.state, 'node-1');
+    for (const flag of ['-F', '-X']) iptables(netfilter, ['-t', 'nat', flag]);
+    const states = statesDuring(35, () => world.put(service('other', '10.96.0.51')));
+    expect(states).toEqual(['throttled', 'syncingRules', 'retrying', 'syncingRules', 'idle']);
+  });
+
   it('restores its rules within the sync period after someone flushed them', () => {
     const world = webWorld();
     const { netfilter } = networkOf(world.kernel.state, 'node-1');

@@ -1,5 +1,7 @@
 /** `/configz`: the configuration with which the kubelet runs: file, flags and defaults. @source pkg/kubelet/apis/config/v1beta1/defaults.go */
+
 import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import { type Fields, fieldsOf } from './config-validation.ts';
 
 export const DEFAULTS: Fields = {
@@ -131,8 +133,7 @@ function withDefaults(given: Fields, defaults: Fields): Record<string, unknown> 
   for (const [key, value] of Object.entries(given)) {
     const fallback = defaults[key];
     const isUnset = value === null || value === '' || value === '0s' || value === 0;
-    if (typeof value === 'object' && value !== null && !Array.isArray(value) && key !== 'evictionHard')
-      merged[key] = withDefaults(fieldsOf(value), fieldsOf(fallback));
+    if (isRecord(value) && key !== 'evictionHard') merged[key] = withDefaults(fieldsOf(value), fieldsOf(fallback));
     else if (!isUnset || fallback === undefined) merged[key] = value;
   }
   return merged;

@@ -5,13 +5,14 @@
 
 import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { aggregateText } from '../../api/field-error.ts';
 
 export type Fields = Readonly<Record<string, unknown>>;
 
 export function fieldsOf(value: unknown): Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
+  return isRecord(value) ? value : {};
 }
 
 /** Numbers with their flags, and the range that they must be in. */

@@ -3,12 +3,11 @@
  * @source cmd/kubelet/app/server.go, pkg/kubelet/apis/config/v1beta1/defaults.go
  */
 
-import { load, YAMLException } from 'js-yaml';
 import type { Io } from '../../../kernel/io.ts';
 import { type ParsedFlags, parseFlags } from '../../../lib/flags/flag-table.ts';
 import { parentOf, resolvePath } from '../../../lib/paths.ts';
 import { durationMs } from '../../../lib/time/time.ts';
-import { goYamlProblem } from '../../../lib/yaml/problem.ts';
+import { loadYaml } from '../../../lib/yaml/load.ts';
 import type { Taint } from '../../api/types.ts';
 import { gateProblem } from '../../client/removed-gates.ts';
 import { configReport } from './config-report.ts';
@@ -154,14 +153,9 @@ function parseFileConfig(path: string, text: string | undefined): Fields | strin
   const failed = `failed to load Kubelet config file ${path}, error failed to`;
   if (text === undefined)
     return `${failed} read kubelet config file "${path}", error: open ${path}: no such file or directory`;
-  let value: unknown;
-  try {
-    value = load(text, { maxDepth: 30 });
-  } catch (error) {
-    const why = error instanceof YAMLException ? goYamlProblem(error) : String(error);
-    return `${failed} decode: yaml: ${why}`;
-  }
-  const fields = fieldsOf(value);
+  const loaded = loadYaml(text, { maxDepth: 30 });
+  if (!loaded.ok) return `${failed} decode: yaml: ${loaded.error}`;
+  const fields = fieldsOf(loaded.value);
   if (fields['kind'] === undefined)
     return `${failed} decode: Object 'Kind' is missing in '${text.slice(0, 60).trim()}'`;
   if (fields['kind'] !== 'KubeletConfiguration')

@@ -27,7 +27,7 @@ const FIRST_BACK_OFF_MS = 10_000;
 const RESYNC_MS = 10_000;
 const SYNC_FREQUENCY_MS = 60_000;
 
-export function askForImage(context: ContainerContext): void {
+export function requestImage(context: ContainerContext): void {
   ensureImages(context, specOf(context));
 }
 

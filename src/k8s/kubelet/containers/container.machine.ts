@@ -16,7 +16,6 @@ import {
 } from '../pods/worker.ts';
 import {
   adopt,
-  askForImage,
   backOffDelayMs,
   createContainer,
   fetchEnvironment,
@@ -26,6 +25,7 @@ import {
   recordExit,
   recordRunning,
   reportBackOff,
+  requestImage,
   resyncMs,
   setWaiting,
   startContainer,
@@ -45,7 +45,7 @@ type Args = { context: ContainerContext; event: ContainerEvent };
 export const containerMachine = setup({
   types: {} as { context: ContainerContext; events: ContainerEvent },
   actions: {
-    askForImage: ({ context }: Args) => askForImage(context),
+    requestImage: ({ context }: Args) => requestImage(context),
     setWaiting: ({ context, event }: Args) => setWaiting(context, event),
     fetchEnvironment: ({ context }: Args) => fetchEnvironment(context),
     create: ({ context }: Args) => createContainer(context),
@@ -117,7 +117,7 @@ export const containerMachine = setup({
     },
     Pulling: {
       description: 'Has the runtime pull the image, if the pull policy demands it.',
-      entry: 'askForImage',
+      entry: 'requestImage',
       on: {
         IMAGE_READY: 'Creating',
         IMAGE_FAILED: [

@@ -19,10 +19,10 @@ const plainRequest = memoByText(256, (path) => ({
 }));
 
 export function httpGetRequest({ path, httpHeaders = [] }: HttpGetAction, purpose: 'probe' | 'lifecycle'): AppRequest {
-  const asked = (path ?? '/').replace(/\?$/, '');
-  if (purpose === 'probe' && httpHeaders.length === 0) return plainRequest(asked);
+  const requestPath = (path ?? '/').replace(/\?$/, '');
+  if (purpose === 'probe' && httpHeaders.length === 0) return plainRequest(requestPath);
   const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
-  return { method: 'GET', path: asked, headers: { 'User-Agent': `kube-${purpose}/1.36`, ...headers } };
+  return { method: 'GET', path: requestPath, headers: { 'User-Agent': `kube-${purpose}/1.36`, ...headers } };
 }
 
 /** The certificates of containers are not verified. */

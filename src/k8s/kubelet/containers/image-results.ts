@@ -63,7 +63,7 @@ export function handlePullReply(me: KubeletMemory, io: Io, image: string, result
     // The refreshed list arrives too late for the container that is created now.
     if (!me.images.some(({ id }) => id === result.imageRef)) me.images = [...me.images, result.image];
   }
-  for (const { uid, container: name, askedAtUs } of job.waiting) {
+  for (const { uid, container: name, requestedAtUs } of job.waiting) {
     const pod = me.pods.get(uid);
     const container = pod?.containers.find((candidate) => candidate.name === name);
     const spec = pod && containerSpec(pod.pod, name);
@@ -72,7 +72,7 @@ export function handlePullReply(me: KubeletMemory, io: Io, image: string, result
     if (result.ok) {
       container.pullBackOffMs = 0;
       const took = duration(io.now - job.startedAtUs);
-      const waited = duration(io.now - askedAtUs);
+      const waited = duration(io.now - requestedAtUs);
       const message = `Successfully pulled image "${image}" in ${took} (${waited} including waiting). Image size: ${result.image.sizeBytes} bytes.`;
       recordImageEvent(me, io, pod, container, wanted, 'Normal', 'Pulled', message);
       imageReady({ me, io, pod, container }, spec, result.imageRef);

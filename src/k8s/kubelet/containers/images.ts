@@ -82,7 +82,7 @@ export function pull(me: KubeletMemory, io: Io, pod: PodWorker, container: Conta
     return;
   }
   recordImageEvent(me, io, pod, container, wanted, 'Normal', 'Pulling', `Pulling image "${image}"`);
-  const asking = { uid: pod.uid, container: container.name, askedAtUs: io.now };
+  const asking = { uid: pod.uid, container: container.name, requestedAtUs: io.now };
   const job: PullJob = { image, waiting: [asking], startedAtUs: -1 };
   me.pulls.push(job);
   startPulls(me, io);

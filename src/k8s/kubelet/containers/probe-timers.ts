@@ -17,7 +17,7 @@ export function beginProbes(me: KubeletMemory, io: Io, pod: PodWorker, container
   for (const kind of KINDS) {
     if (probeOf(spec, kind) === undefined) continue;
     hasAny = true;
-    container.probes.set(kind, { row: 0, passing: undefined, result: undefined, busy: false });
+    container.probes.set(kind, { streak: 0, passing: undefined, result: undefined, busy: false });
   }
   const wasStarted = container.started;
   container.started = spec.startupProbe === undefined || wasStarted;

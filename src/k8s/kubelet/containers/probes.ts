@@ -53,7 +53,7 @@ export function probeDue(
   arm(io, pod, container, event.probe, probe, false);
   if (state.busy) return;
   state.busy = true;
-  ask(me, io, pod, container, spec, event.probe, probe);
+  runProbe(me, io, pod, container, spec, event.probe, probe);
 }
 
 /** Handles the reply to a network probe. */
@@ -67,7 +67,7 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
   const probe = spec === undefined ? undefined : probeOf(spec, tag.probe);
   if (spec === undefined || probe === undefined) return;
   const problem = problemOf(event, pod, spec, probe);
-  judge(me, io, pod, container, tag.probe, probe, state, problem);
+  recordResult(me, io, pod, container, tag.probe, probe, state, problem);
 }
 
 /** Handles the result of an exec probe. */
@@ -84,7 +84,7 @@ export function handleExecProbeReply(
   const probe = spec === undefined ? undefined : probeOf(spec, kind);
   if (state === undefined || probe === undefined) return;
   state.busy = false;
-  judge(me, io, pod, container, kind, probe, state, commandProblem(result, probe));
+  recordResult(me, io, pod, container, kind, probe, state, commandProblem(result, probe));
 }
 
 /** A command that could not be run gives no result; one that times out is a failure. @source pkg/probe/exec/exec.go */
@@ -98,7 +98,7 @@ function commandProblem(result: CriResult<'ExecSync'>, probe: Probe): Problem {
 /** A string is a failure. `errored` means that the probe could not be run, so its result is unknown. */
 type Problem = string | { readonly errored: string } | undefined;
 
-function judge(
+function recordResult(
   me: KubeletMemory,
   io: Io,
   pod: PodWorker,
@@ -118,9 +118,9 @@ function judge(
     recordContainerEvent(me, io, pod, container, 'Warning', 'Unhealthy', message);
     return;
   }
-  state.row = state.passing === passing ? state.row + 1 : 1;
+  state.streak = state.passing === passing ? state.streak + 1 : 1;
   state.passing = passing;
-  if (state.row < (passing ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))) return;
+  if (state.streak < (passing ? (probe.successThreshold ?? 1) : (probe.failureThreshold ?? 3))) return;
   const before = state.result;
   state.result = passing;
   if (kind === 'readiness') {
@@ -160,7 +160,7 @@ function fail(
   sendToContainer(me, io, pod, container, { type: 'KILL', message, graceSeconds });
 }
 
-function ask(
+function runProbe(
   me: KubeletMemory,
   io: Io,
   pod: PodWorker,
@@ -184,7 +184,7 @@ function ask(
     const state = container.probes.get(kind);
     if (state === undefined) return;
     state.busy = false;
-    judge(me, io, pod, container, kind, probe, state, { errored: port });
+    recordResult(me, io, pod, container, kind, probe, state, { errored: port });
   } else if (httpGet !== undefined) {
     const address = `${httpGet.host ?? ip}:${port}`;
     io.request(address, httpGetRequest(httpGet, 'probe'), { tag, timeoutMs, tls: httpGetTls(httpGet) });
@@ -192,8 +192,8 @@ function ask(
   else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), { tag, timeoutMs });
   else {
     const request = { method: 'ExecSync', id: tag.id, command: staticCommand(spec, probe) } as const;
-    const asked = { uid: pod.uid, container: container.name, detail: `probe/${kind}` };
-    criRequest<'ExecSync'>(io, request, asked, timeoutMs);
+    const purpose = { uid: pod.uid, container: container.name, detail: `probe/${kind}` };
+    criRequest<'ExecSync'>(io, request, purpose, timeoutMs);
   }
 }
 

@@ -9,8 +9,8 @@ export function expectedOf(pod: Pod, spec: Container, kind: ContainerKind): Pick
     .filter(({ protocol = 'TCP' }) => protocol === 'TCP')
     .map((port) => port.containerPort);
   for (const probe of [spec.startupProbe, spec.readinessProbe, spec.livenessProbe]) {
-    const asked = probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port;
-    const port = asked === undefined ? undefined : containerPort(spec, asked);
+    const portOrName = probe?.httpGet?.port ?? probe?.tcpSocket?.port ?? probe?.grpc?.port;
+    const port = portOrName === undefined ? undefined : containerPort(spec, portOrName);
     if (typeof port === 'number') ports.push(port);
   }
   const isJob = pod.metadata.ownerReferences?.some((owner) => owner.kind === 'Job') === true;

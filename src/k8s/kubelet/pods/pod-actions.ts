@@ -198,7 +198,7 @@ export function stopSandbox({ io, pod }: PodContext): void {
   criRequest<'StopPodSandbox'>(io, { method: 'StopPodSandbox', id: pod.sandboxId }, { uid: pod.uid });
 }
 
-export function lookAgain({ me, io, pod }: PodContext): void {
+export function awaitRelist({ me, io, pod }: PodContext): void {
   if (pod.stopped) return;
   pod.stopped = true;
   const look = { type: 'POD_TIMER', uid: pod.uid, name: 'SEEN_STOPPED' } as const;

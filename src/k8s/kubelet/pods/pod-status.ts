@@ -226,7 +226,7 @@ export const OWN_CONDITIONS: ReadonlySet<string> = new Set([
   'AllContainersRestarting',
 ]);
 
-type Bare = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
+type ConditionWithoutTimes = Pick<Condition, 'type' | 'status' | 'reason' | 'message'>;
 
 function conditionsOf(
   worker: PodWorker,
@@ -241,7 +241,7 @@ function conditionsOf(
     ({ type }) => !OWN_CONDITIONS.has(type) && !worker.extraConditions.some((extra) => extra.type === type),
   );
   const containersReady = containersReadyCondition(worker, statuses, phase);
-  const own: Bare[] = [
+  const own: ConditionWithoutTimes[] = [
     {
       type: 'PodReadyToStartContainers',
       status: worker.sandboxId === '' || worker.state === 'Terminated' ? 'False' : 'True',
@@ -271,7 +271,11 @@ function conditionsOf(
   ];
 }
 
-function containersReadyCondition(worker: PodWorker, statuses: readonly ContainerStatus[], phase: string): Bare {
+function containersReadyCondition(
+  worker: PodWorker,
+  statuses: readonly ContainerStatus[],
+  phase: string,
+): ConditionWithoutTimes {
   const type = 'ContainersReady';
   if (phase === 'Succeeded') return { type, status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { type, status: 'False', reason: 'PodFailed' };
@@ -288,7 +292,11 @@ function containersReadyCondition(worker: PodWorker, statuses: readonly Containe
   };
 }
 
-function readyCondition(pod: Pod, containersReady: Bare, conditions: readonly Condition[]): Bare {
+function readyCondition(
+  pod: Pod,
+  containersReady: ConditionWithoutTimes,
+  conditions: readonly Condition[],
+): ConditionWithoutTimes {
   if (containersReady.status !== 'True') return { ...containersReady, type: 'Ready' };
   const messages: string[] = [];
   for (const { conditionType } of pod.spec.readinessGates ?? []) {
@@ -303,7 +311,7 @@ function readyCondition(pod: Pod, containersReady: Bare, conditions: readonly Co
 }
 
 /** @source pkg/kubelet/status/generate.go GenerateAllContainersRestartingCondition */
-function allRestartingCondition({ state }: PodWorker, phase: string): Bare {
+function allRestartingCondition({ state }: PodWorker, phase: string): ConditionWithoutTimes {
   const type = 'AllContainersRestarting';
   if (phase === 'Succeeded') return { type, status: 'False', reason: 'PodCompleted' };
   if (phase === 'Failed') return { type, status: 'False', reason: 'PodFailed' };
@@ -312,7 +320,11 @@ function allRestartingCondition({ state }: PodWorker, phase: string): Bare {
   return { type, status: 'True', reason: 'RestartAllContainersStarted', message };
 }
 
-function initializedCondition(worker: PodWorker, statuses: readonly ContainerStatus[], phase: string): Bare {
+function initializedCondition(
+  worker: PodWorker,
+  statuses: readonly ContainerStatus[],
+  phase: string,
+): ConditionWithoutTimes {
   const type = 'Initialized';
   if (phase === 'Succeeded') return { type, status: 'True', reason: 'PodCompleted' };
   if (

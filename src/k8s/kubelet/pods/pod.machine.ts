@@ -6,11 +6,11 @@ import type { Io } from '../../../kernel/io.ts';
 import { givenByKernel, setup } from '../../../kernel/statechart.ts';
 import type { KubeletMemory } from '../memory.ts';
 import {
+  awaitRelist,
   cleanedUp,
   confirmEnd,
   finishStop,
   forgetSandbox,
-  lookAgain,
   prepareVolumes,
   progress,
   runSandbox,
@@ -46,7 +46,7 @@ export const podMachine = setup({
     stopForRestart: ({ context }: Args) => stopForRestart(context),
     resetContainers: ({ context }: Args) => resetContainers(context),
     stopSandbox: ({ context }: Args) => stopSandbox(context),
-    lookAgain: ({ context }: Args) => lookAgain(context),
+    awaitRelist: ({ context }: Args) => awaitRelist(context),
     finishStop: ({ context }: Args) => finishStop(context),
     confirmEnd: ({ context }: Args) => confirmEnd(context),
     cleanedUp: ({ context }: Args) => cleanedUp(context),
@@ -140,7 +140,7 @@ export const podMachine = setup({
         ],
         // The kubelet notices only at its next relist that nothing runs any more.
         STOPPED: [
-          { guard: 'isDeleted', actions: 'lookAgain' },
+          { guard: 'isDeleted', actions: 'awaitRelist' },
           { target: 'Terminated', actions: 'finishStop' },
         ],
         SEEN_STOPPED: { target: 'Terminated', actions: 'finishStop' },

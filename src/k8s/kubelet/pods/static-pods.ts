@@ -3,9 +3,8 @@
  * @source pkg/kubelet/config/file.go, common.go
  */
 
-import { load, YAMLException } from 'js-yaml';
 import { memoByText } from '../../../lib/memo.ts';
-import { goYamlProblem } from '../../../lib/yaml/problem.ts';
+import { loadYaml } from '../../../lib/yaml/load.ts';
 import { decodeObject } from '../../api/encoding/decode.ts';
 import { aggregateText, fieldErrorText } from '../../api/field-error.ts';
 import { deepHash } from '../../api/hash.ts';
@@ -47,12 +46,9 @@ function parseManifest(path: string, text: string, nodeName: string): ManifestRe
 function parseUncached(path: string, text: string, nodeName: string): ManifestResult {
   const failed = (why: string) =>
     ({ ok: false, error: `${path}: couldn't parse as pod(${why}), please check config file` }) as const;
-  let value: unknown;
-  try {
-    value = load(text, { maxDepth: 60 });
-  } catch (error) {
-    return failed(`yaml: ${error instanceof YAMLException ? goYamlProblem(error) : String(error)}`);
-  }
+  const loaded = loadYaml(text, { maxDepth: 60 });
+  if (!loaded.ok) return failed(`yaml: ${loaded.error}`);
+  const { value } = loaded;
   const json = JSON.stringify(value ?? null);
   if (typeof value !== 'object' || value === null || Array.isArray(value))
     return failed(

@@ -18,8 +18,8 @@ export type ProbeKind = 'liveness' | 'readiness' | 'startup';
 
 export interface ProbeState {
   /** Number of consecutive equal results. */
-  row: number;
-  /** The result that `row` counts; undefined before the first one. */
+  streak: number;
+  /** The result that `streak` counts; undefined before the first one. */
   passing: boolean | undefined;
   /** Result after applying the thresholds. Readiness starts as false, the others as undefined. */
   result: boolean | undefined;

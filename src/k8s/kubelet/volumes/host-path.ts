@@ -8,10 +8,10 @@ import { parentOf } from '../../../lib/paths.ts';
 import { CRI_SOCKET } from '../../api/protocols/cri.ts';
 import type { Volume } from '../../api/types.ts';
 
-type Kind = 'directory' | 'file' | 'socket file' | 'character device' | 'block device';
+type FileKind = 'directory' | 'file' | 'socket file' | 'character device' | 'block device';
 
 /** Paths that exist on every Linux machine but have no content in this simulation. */
-const ALWAYS: Readonly<Record<string, Kind>> = {
+const ALWAYS: Readonly<Record<string, FileKind>> = {
   ...Object.fromEntries(
     ['/', '/boot', '/dev', '/dev/shm', '/etc', '/etc/ssl/certs', '/home', '/lib/modules', '/media', '/mnt', '/opt', '/proc', '/root', '/run',
       '/srv', '/sys', '/sys/fs/bpf', '/sys/fs/cgroup', '/tmp', '/usr', '/usr/share', '/var', '/var/lib', '/var/lib/kubelet', '/var/lib/kubelet/plugins',
@@ -32,7 +32,7 @@ const ALWAYS: Readonly<Record<string, Kind>> = {
   '/var/lib/kubelet/pod-resources/kubelet.sock': 'socket file',
 };
 
-const WANTED: Readonly<Record<string, Kind>> = {
+const WANTED: Readonly<Record<string, FileKind>> = {
   Directory: 'directory',
   DirectoryOrCreate: 'directory',
   File: 'file',
@@ -42,7 +42,7 @@ const WANTED: Readonly<Record<string, Kind>> = {
   BlockDevice: 'block device',
 };
 
-export function hostFileKind(io: Io, path: string): Kind | undefined {
+export function hostFileKind(io: Io, path: string): FileKind | undefined {
   if (io.readFile(path) !== undefined) return 'file';
   return io.isDirectory(path) ? 'directory' : ALWAYS[path.replace(/^\/var\/run\//, '/run/')];
 }

@@ -70,7 +70,7 @@ export function stagingOf({ driver, volumeHandle }: CsiSource): string {
   return `${STAGING}/${driver}/${sha256Hex(volumeHandle)}/globalmount`;
 }
 
-interface Note {
+interface VolumeData {
   readonly driverName: string;
   readonly volumeHandle: string;
 }
@@ -79,6 +79,6 @@ export function writeNote(io: Io, directory: string, { driver, volumeHandle }: C
   io.writeFile(`${directory}/${NOTE}`, JSON.stringify({ driverName: driver, specVolID: label, volumeHandle }));
 }
 
-export function readNote(io: Io, path: string): Note {
-  return JSON.parse(io.readFile(path) ?? '{}') as Note;
+export function readNote(io: Io, path: string): VolumeData {
+  return JSON.parse(io.readFile(path) ?? '{}') as VolumeData;
 }

@@ -2,6 +2,7 @@
  * Files of volumes with data from the API: ConfigMaps, Secrets, tokens and fields of the pod.
  * @source pkg/volume/{configmap,secret,downwardapi,projected}
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
 import { dataText, type EnvironmentView, fieldValue, resourceValue } from '../containers/environment.ts';
 import type { PodWorker } from '../pods/worker.ts';
@@ -115,5 +116,5 @@ function downward(pod: Pod, items: unknown, defaultMode: number, view: Environme
 }
 
 export function fieldsOf(value: unknown): Source {
-  return typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Source) : {};
+  return isRecord(value) ? value : {};
 }

@@ -122,7 +122,9 @@ function withLabelKeys(
     const value = labels?.[key];
     if (value !== undefined) own[key] = value;
   }
-  return Object.keys(own).length === 0 || selector.nothing ? selector : both(selectorOfMap(own), selector);
+  return Object.keys(own).length === 0 || selector.nothing
+    ? selector
+    : intersectSelectors(selectorOfMap(own), selector);
 }
 
 /** Combined selector of the pod's Services and controller; undefined when it has none. */
@@ -134,7 +136,7 @@ function selectorOfOwners(cluster: ClusterCache, pod: PodInfo): Selector | undef
     const own = service.spec.selector;
     if (!own) continue;
     const wanted = selectorOfMap(own);
-    if (matchesSelector(wanted, labels)) selector = both(selector, wanted);
+    if (matchesSelector(wanted, labels)) selector = intersectSelectors(selector, wanted);
   }
   const owner = pod.pod.metadata.ownerReferences?.find((each) => each.controller === true);
   if (owner !== undefined) {
@@ -142,19 +144,19 @@ function selectorOfOwners(cluster: ClusterCache, pod: PodInfo): Selector | undef
     if (owner.apiVersion === 'v1' && owner.kind === 'ReplicationController') {
       const controller = objects.ReplicationController.get(key);
       if (controller !== undefined)
-        selector = both(selector, selectorOfMap(controller.spec?.selector as StringMap | undefined));
+        selector = intersectSelectors(selector, selectorOfMap(controller.spec?.selector as StringMap | undefined));
     } else if (owner.apiVersion === 'apps/v1' && owner.kind === 'ReplicaSet') {
       const controller = objects.ReplicaSet.get(key);
-      if (controller !== undefined) selector = both(selector, selectorOf(controller.spec.selector));
+      if (controller !== undefined) selector = intersectSelectors(selector, selectorOf(controller.spec.selector));
     } else if (owner.apiVersion === 'apps/v1' && owner.kind === 'StatefulSet') {
       const controller = objects.StatefulSet.get(key);
       if (controller !== undefined)
-        selector = both(selector, selectorOf(controller.spec?.selector as LabelSelector | undefined));
+        selector = intersectSelectors(selector, selectorOf(controller.spec?.selector as LabelSelector | undefined));
     }
   }
   return selector.requirements.length === 0 ? undefined : selector;
 }
 
-function both(left: Selector, right: Selector): Selector {
+function intersectSelectors(left: Selector, right: Selector): Selector {
   return { requirements: [...left.requirements, ...right.requirements], nothing: left.nothing || right.nothing };
 }

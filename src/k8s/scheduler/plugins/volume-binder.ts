@@ -26,7 +26,7 @@ export interface PodVolumes {
   }[];
 }
 
-export type Found =
+export type VolumeSearchResult =
   | { readonly kind: 'found'; readonly volumes: PodVolumes }
   | { readonly kind: 'rejected'; readonly reasons: readonly string[] }
   | { readonly kind: 'error'; readonly message: string };
@@ -36,7 +36,7 @@ const BIND_CONFLICT = "node(s) didn't find available persistent volumes to bind"
 const NOT_ENOUGH_SPACE = 'node(s) did not have enough free storage';
 const NO_SUCH_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
 
-export function findPodVolumes(cluster: ClusterCache, claims: PodClaims, node: Node, _pod: Pod): Found {
+export function findPodVolumes(cluster: ClusterCache, claims: PodClaims, node: Node, _pod: Pod): VolumeSearchResult {
   const reasons: string[] = [];
   let volumeIsMissing = false;
   for (const claim of claims.bound) {
@@ -56,7 +56,7 @@ export function findPodVolumes(cluster: ClusterCache, claims: PodClaims, node: N
   return reasons.length > 0 ? { kind: 'rejected', reasons } : delayed;
 }
 
-function placeDelayed(cluster: ClusterCache, claims: readonly PersistentVolumeClaim[], node: Node): Found {
+function placeDelayed(cluster: ClusterCache, claims: readonly PersistentVolumeClaim[], node: Node): VolumeSearchResult {
   const toProvision: PersistentVolumeClaim[] = [];
   const toMatch: PersistentVolumeClaim[] = [];
   for (const claim of claims) {

@@ -6,7 +6,7 @@ import { semanticEqual } from '../../api/equal.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { classOfClaim, usesClaim } from '../cache/claims.ts';
 import type { StorageClass } from '../cache/storage-types.ts';
-import type { Plugin, PreFilterAnswer } from '../framework.ts';
+import type { Plugin, PreFilterResult } from '../framework.ts';
 import { unresolvable } from '../status.ts';
 
 interface VolumeTopology {
@@ -85,7 +85,7 @@ export const volumeZone: Plugin<readonly VolumeTopology[]> = {
   ],
 };
 
-function rejected(reason: string): PreFilterAnswer<never> {
+function rejected(reason: string): PreFilterResult<never> {
   return { kind: 'rejected', status: unresolvable(reason) };
 }
 

@@ -32,7 +32,7 @@ function directoriesOf({ files }: ImageConfig): ReadonlySet<string> {
 }
 
 /** The root directory that holds a path: the container's own, or that of another process, below `/proc/PID/root`. */
-interface Place {
+interface RootedPath {
   /** Empty for the container's own. */
   readonly root: string;
   /** The path below the root directory. */
@@ -41,7 +41,7 @@ interface Place {
   readonly image: ImageConfig | undefined;
 }
 
-function placeOf(run: ContainerContext, path: string): Place {
+function placeOf(run: ContainerContext, path: string): RootedPath {
   const [root] = /^\/proc\/\d+\/root(?=\/|$)/.exec(path) ?? [];
   if (root === undefined) return { root: '', path, image: imageOf(run) };
   const found = imageRegistry(run.io).lookUp(imageNameAt(run, run.io.sourceOf(root)) ?? '');
@@ -55,7 +55,7 @@ export function isImageDirectory(run: ContainerContext, path: string): boolean {
 }
 
 /** A volume hides the image's files below its mount point. */
-function isCovered({ io }: ContainerContext, { root, path }: Place): boolean {
+function isCovered({ io }: ContainerContext, { root, path }: RootedPath): boolean {
   return !io.sourceOf(root + path).startsWith(io.sourceOf(root || '/').replace(/\/$/, ''));
 }
 

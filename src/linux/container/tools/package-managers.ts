@@ -99,14 +99,14 @@ function isReadOnly(problem: string | undefined): boolean {
   return problem === 'Read-only file system';
 }
 
-interface Fetching {
+interface DownloadState {
   readonly action: string;
   readonly changed: readonly Package[];
   readonly isQuiet: boolean;
   readonly until: number;
 }
 
-export const apk: ContainerTool<Fetching> = {
+export const apk: ContainerTool<DownloadState> = {
   start(run, args) {
     const [action = '', ...names] = args.filter((arg, index) => !arg.startsWith('-') && args[index - 1] !== '-t');
     if (!['add', 'del', 'update', 'upgrade'].includes(action))

@@ -38,7 +38,7 @@ function reply({ io }: ContainerRun, { call, request }: IncomingRequest, text: s
   else io.cancel(call, text === '' ? 'EOF' : 'malformed HTTP response');
 }
 
-interface Listening {
+interface ListenerState {
   readonly port: number;
   /** Runs for each connection, which is its standard input and output. */
   readonly command: readonly string[];
@@ -49,7 +49,7 @@ interface Listening {
 }
 
 /** `nc -l -p PORT [-k] [-e COMMAND]` */
-export const ncListener: ContainerTool<Listening> = {
+export const ncListener: ContainerTool<ListenerState> = {
   start(run, args) {
     const at = args.findIndex((arg) => /^-[a-z]*e$/.test(arg));
     const command = at < 0 ? [] : args.slice(at + 1);
@@ -123,14 +123,14 @@ function decodePath(path: string): string {
 }
 
 /** A script in `/cgi-bin` that answers a request. */
-interface Answering {
+interface CgiRequest {
   readonly asked: IncomingRequest;
   readonly pid: number;
   readonly output: Extract<Stream, { k: 'capture' }>;
 }
 
 /** @source busybox:networking/httpd.c send_cgi_and_exit. @returns undefined if the request is not for a script */
-function startScript(run: ContainerRun, home: string, asked: IncomingRequest): Answering | undefined {
+function startScript(run: ContainerRun, home: string, asked: IncomingRequest): CgiRequest | undefined {
   const { method, path, headers = {}, body } = asked.request;
   const [name = '', query = ''] = path.split('?');
   const file = `${home.replace(/\/$/, '')}${decodePath(name)}`;
@@ -166,15 +166,15 @@ function scriptAnswer(text: string): AppResponse {
   return answerOf(whole) ?? { status: 502, body: '' };
 }
 
-interface Serving {
+interface HttpdState {
   readonly port: number;
   readonly home: string;
   hasStarted: boolean;
-  answering?: Answering | undefined;
+  answering?: CgiRequest | undefined;
 }
 
 /** busybox's `httpd`: serves the files of a directory, in the background unless `-f` is given. */
-export const httpd: ContainerTool<Serving> = {
+export const httpd: ContainerTool<HttpdState> = {
   start(run, args) {
     const options = readOptions(run, 'httpd', args, { letters: 'fvip:h:u:c:', others: 'rdem' });
     if (typeof options === 'number') return options;

@@ -39,17 +39,17 @@ export function evaluateRuleset(
   return ACCEPT;
 }
 
-interface Called {
+interface HookedChain {
   readonly table: Table;
   readonly name: string;
   readonly chain: Chain;
   readonly base: BaseChain;
 }
 
-const baseChains = new WeakMap<Table['chains'], readonly Called[]>();
+const baseChains = new WeakMap<Table['chains'], readonly HookedChain[]>();
 
 /** Cached, because a table of kube-proxy has a chain for each Service. Every transaction replaces the map of chains. */
-function baseChainsOf(table: Table): readonly Called[] {
+function baseChainsOf(table: Table): readonly HookedChain[] {
   let found = baseChains.get(table.chains);
   if (found === undefined) {
     found = [...table.chains].flatMap(([name, chain]) =>
