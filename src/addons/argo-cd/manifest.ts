@@ -3,7 +3,15 @@
  * @source argoproj/argo-cd:manifests/install.yaml
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { account, CLOSED, type Place, probe, rule, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
+import {
+  account,
+  type Identity,
+  probe,
+  RESTRICTED,
+  rule,
+  service,
+  workload,
+} from '../../k8s/manifests/monitoring-objects.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
 
 const GROUP = 'argoproj.io';
@@ -29,7 +37,7 @@ const SERVICES: readonly (readonly [string, string, Readonly<Record<string, numb
   ['server-metrics', 'server', { metrics: 8_083 }],
 ];
 
-function placeOf(name: string, component = name): Place {
+function identityOf(name: string, component = name): Identity {
   const selector = { 'app.kubernetes.io/name': `argocd-${component}` };
   return { name: `argocd-${name}`, selector, labels: { ...selector, 'app.kubernetes.io/part-of': 'argocd' } };
 }
@@ -37,7 +45,7 @@ function placeOf(name: string, component = name): Place {
 export function argoObjects(version: string): KubeObject[] {
   const pods = Object.entries(podsOf(`quay.io/argoproj/argocd:${version}`));
   const empty = (kind: string, name: string): KubeObject => {
-    const { name: full, labels } = placeOf(name);
+    const { name: full, labels } = identityOf(name);
     return { apiVersion: 'v1', kind, metadata: { name: full, labels } };
   };
   return [
@@ -47,18 +55,18 @@ export function argoObjects(version: string): KubeObject[] {
     }),
     definition('ApplicationSet', 'appset'),
     definition('AppProject', 'appproj'),
-    ...pods.flatMap(([name]) => account(placeOf(name))),
+    ...pods.flatMap(([name]) => account(identityOf(name))),
     ...['redis', 'server'].flatMap((name) => secretRights(`argocd-${name}`)),
     ...CONFIG_MAPS.map((name) => empty('ConfigMap', name)),
     ...['notifications-secret', 'secret'].map((name) => empty('Secret', name)),
     ...SERVICES.map(([name, component, ports]) =>
       service(
-        placeOf(name, component),
+        identityOf(name, component),
         Object.entries(ports).map(([own, port]) => ({ name: own, port, targetPort: name === 'server' ? 8_080 : port })),
       ),
     ),
     ...pods.map(([name, pod]) =>
-      workload(name === 'application-controller' ? 'StatefulSet' : 'Deployment', placeOf(name), pod),
+      workload(name === 'application-controller' ? 'StatefulSet' : 'Deployment', identityOf(name), pod),
     ),
   ];
 }
@@ -66,7 +74,7 @@ export function argoObjects(version: string): KubeObject[] {
 /** The pod of each component. */
 function podsOf(image: string): Readonly<Record<string, object>> {
   const pod = (container: object, more: object = {}) => ({
-    containers: [{ securityContext: CLOSED, ...container }],
+    containers: [{ securityContext: RESTRICTED, ...container }],
     securityContext: { runAsNonRoot: true, runAsUser: 999, seccompProfile: { type: 'RuntimeDefault' } },
     ...more,
   });
@@ -84,7 +92,7 @@ function podsOf(image: string): Readonly<Record<string, object>> {
     'applicationset-controller': own('applicationset-controller'),
     'dex-server': pod({ name: 'dex', image: 'ghcr.io/dexidp/dex:v2.45.1' }),
     'notifications-controller': own('notifications-controller', {}, 'notifications'),
-    redis: pod(redis, { initContainers: [{ name: 'secret-init', image, command, securityContext: CLOSED }] }),
+    redis: pod(redis, { initContainers: [{ name: 'secret-init', image, command, securityContext: RESTRICTED }] }),
     'repo-server': own('repo-server', checked(8_084)),
     server: own('server', checked(8_080)),
     'application-controller': own('application-controller', checked(8_082)),

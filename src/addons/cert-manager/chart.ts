@@ -2,7 +2,7 @@
 import { account, head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
 
 const NAME = 'cert-manager';
-const FULL = '{{ include "cert-manager.fullname" . }}';
+const FULL_NAME = '{{ include "cert-manager.fullname" . }}';
 
 const VALUES = `global:
   logLevel: 2
@@ -86,7 +86,7 @@ ${[
 ].join('---\n')}{{- end }}
 `;
 
-interface Part {
+interface Component {
   readonly suffix: string;
   readonly component: string;
   readonly container: string;
@@ -96,11 +96,11 @@ interface Part {
   readonly ports: string;
 }
 
-function deployment({ suffix, component, container, image, values, args, ports }: Part): string {
+function deployment({ suffix, component, container, image, values, args, ports }: Component): string {
   return `${head(NAME, 'apps/v1 Deployment', { suffix, component })}spec:
   replicas: {{ ${values}.replicaCount }}
 ${podLabels(NAME, component)}    spec:
-      serviceAccountName: ${FULL}${suffix}
+      serviceAccountName: ${FULL_NAME}${suffix}
       securityContext: {runAsNonRoot: true, seccompProfile: {type: RuntimeDefault}}
       containers:
         - name: ${container}

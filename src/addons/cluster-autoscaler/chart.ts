@@ -17,7 +17,7 @@ import { clusterAutoscalerObjects } from './manifest.ts';
 
 const NAME = 'cluster-autoscaler';
 const LABELS = { 'app.kubernetes.io/name': '{{ $name }}', 'app.kubernetes.io/instance': RELEASE };
-const PLACE = { name: '{{ $full }}', namespace: NAMESPACE, selector: LABELS, labels: LABELS };
+const IDENTITY = { name: '{{ $full }}', namespace: NAMESPACE, selector: LABELS, labels: LABELS };
 const HAS_GROUPS = 'or .Values.autoDiscovery.clusterName .Values.autoscalingGroups';
 
 const VALUES = `cloudProvider: aws
@@ -48,7 +48,7 @@ const NAMES = `{{- $name := .Values.nameOverride | default (print .Values.cloudP
 `;
 
 function objects(): string {
-  const all = changed(ownedBy(PLACE, NAME, clusterAutoscalerObjects()), {
+  const all = changed(ownedBy(IDENTITY, NAME, clusterAutoscalerObjects()), {
     Deployment: {
       'spec.replicas': '{{ .Values.replicaCount }}',
       [`${CONTAINER}.name`]: '{{ $name }}',

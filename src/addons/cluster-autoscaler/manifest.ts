@@ -40,14 +40,14 @@ function rule(group: string, resources: string[], verbs: string[]): object {
 
 function clusterRules(): object[] {
   const storage = ['storageclasses', 'csinodes', 'csidrivers', 'csistoragecapacities', 'volumeattachments'];
-  const looked = ['namespaces', 'pods', 'services', 'replicationcontrollers', 'persistentvolumeclaims'];
+  const watched = ['namespaces', 'pods', 'services', 'replicationcontrollers', 'persistentvolumeclaims'];
   return [
     rule('', ['events', 'endpoints'], ['create', 'patch']),
     rule('', ['pods/eviction'], ['create']),
     rule('', ['pods/status'], ['update']),
     { ...rule('', ['endpoints'], ['get', 'update']), resourceNames: [NAME] },
     rule('', ['nodes'], ['watch', 'list', 'get', 'update']),
-    rule('', [...looked, 'persistentvolumes'], READ),
+    rule('', [...watched, 'persistentvolumes'], READ),
     rule('policy', ['poddisruptionbudgets'], ['watch', 'list']),
     rule('apps', ['statefulsets', 'replicasets', 'daemonsets'], READ),
     rule('storage.k8s.io', storage, READ),

@@ -16,7 +16,7 @@ import { snapshotObjects } from '../snapshot-controller/manifest.ts';
 import { nfsClass, nfsController, nfsDriverInfo, nfsNode, nfsRights } from './manifest.ts';
 
 const NAME = 'csi-driver-nfs';
-const MOVED = { 'namespace: kube-system': `namespace: ${NAMESPACE}` };
+const RELEASE_NAMESPACE = { 'namespace: kube-system': `namespace: ${NAMESPACE}` };
 
 const VALUES = `kubeletDir: /var/lib/kubelet
 controller:
@@ -54,7 +54,7 @@ function driver(version: string): string {
     },
     DaemonSet: common('csi-nfs-node', 'node'),
   });
-  return template(objects, { ...MOVED, '/var/lib/kubelet': '{{ .Values.kubeletDir }}' });
+  return template(objects, { ...RELEASE_NAMESPACE, '/var/lib/kubelet': '{{ .Values.kubeletDir }}' });
 }
 
 function storageClass(): string {
@@ -77,7 +77,10 @@ export const csiDriverNfsChart: PublishedChart = {
   values: VALUES,
   files: (appVersion) => ({
     'templates/driver.yaml': driver(`v${appVersion}`),
-    'templates/snapshots.yaml': when('.Values.externalSnapshotter.enabled', template(snapshotObjects(), MOVED)),
+    'templates/snapshots.yaml': when(
+      '.Values.externalSnapshotter.enabled',
+      template(snapshotObjects(), RELEASE_NAMESPACE),
+    ),
     'templates/storageclass.yaml': storageClass(),
     'templates/NOTES.txt': `The CSI driver for NFS is starting. To see its pods:
 

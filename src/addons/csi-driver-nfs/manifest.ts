@@ -122,7 +122,7 @@ function workload(kind: 'DaemonSet' | 'Deployment', name: string, spec: object, 
 export function nfsController(version: string): KubeObject[] {
   const election = ['--leader-election', '--leader-election-namespace=$(POD_NAMESPACE)'];
   const address = '--csi-address=$(ADDRESS)';
-  const patience = ['--timeout=1200s', '--retry-interval-max=30m'];
+  const timeouts = ['--timeout=1200s', '--retry-interval-max=30m'];
   const gates = '--feature-gates=VolumeAttributesClass=false';
   const tolerate = (key: string) => ({ key, operator: 'Exists', effect: 'NoSchedule' });
   const spec = {
@@ -139,7 +139,7 @@ export function nfsController(version: string): KubeObject[] {
         ...election,
         '--extra-create-metadata=true',
         gates,
-        ...patience,
+        ...timeouts,
       ]),
       sidecar('csi-resizer', 'csi-resizer:v2.2.0', [
         '-v=2',
@@ -148,7 +148,7 @@ export function nfsController(version: string): KubeObject[] {
         '-handle-volume-inuse-error=false',
         gates,
       ]),
-      sidecar('csi-snapshotter', 'csi-snapshotter:v8.6.0', ['--v=2', address, ...election, ...patience]),
+      sidecar('csi-snapshotter', 'csi-snapshotter:v8.6.0', ['--v=2', address, ...election, ...timeouts]),
       probe(29_652),
       driver(version, 29_652),
     ],

@@ -201,7 +201,7 @@ function accountObjects(): KubeObject[] {
   ];
 }
 
-const TWO_WAY = { mountPropagation: 'Bidirectional' };
+const BIDIRECTIONAL = { mountPropagation: 'Bidirectional' };
 
 function driver(version: string): object {
   const healthz = { httpGet: { path: '/healthz', port: 9_898 }, initialDelaySeconds: 10, timeoutSeconds: 3 };
@@ -217,8 +217,8 @@ function driver(version: string): object {
     livenessProbe: { ...healthz, failureThreshold: 5, periodSeconds: 2 },
     volumeMounts: [
       SOCKET,
-      { name: 'mountpoint-dir', mountPath: `${KUBELET}/pods`, ...TWO_WAY },
-      { name: 'plugins-dir', mountPath: `${KUBELET}/plugins`, ...TWO_WAY },
+      { name: 'mountpoint-dir', mountPath: `${KUBELET}/pods`, ...BIDIRECTIONAL },
+      { name: 'plugins-dir', mountPath: `${KUBELET}/plugins`, ...BIDIRECTIONAL },
       { name: 'csi-data-dir', mountPath: '/csi-data-dir' },
     ],
   };

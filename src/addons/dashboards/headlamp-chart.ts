@@ -2,7 +2,7 @@
 import { head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
 
 const NAME = 'headlamp';
-const FULL = '{{ include "headlamp.fullname" . }}';
+const FULL_NAME = '{{ include "headlamp.fullname" . }}';
 
 const VALUES = `replicaCount: 1
 image:
@@ -31,7 +31,7 @@ ${head(NAME, 'rbac.authorization.k8s.io/v1 ClusterRoleBinding', { suffix: '-admi
   name: {{ .Values.clusterRoleBinding.clusterRoleName }}
 subjects:
   - kind: ServiceAccount
-    name: ${FULL}
+    name: ${FULL_NAME}
     namespace: {{ .Release.Namespace }}
 {{- end }}
 `;
@@ -39,7 +39,7 @@ subjects:
 const DEPLOYMENT = `${head(NAME, 'apps/v1 Deployment')}spec:
   replicas: {{ .Values.replicaCount }}
 ${podLabels(NAME)}    spec:
-      serviceAccountName: ${FULL}
+      serviceAccountName: ${FULL_NAME}
       containers:
         - name: headlamp
           image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default (print "v" .Chart.AppVersion) }}
@@ -66,9 +66,9 @@ const SERVICE = `${head(NAME, 'v1 Service')}spec:
 ${selector(NAME)}`;
 
 const NOTES = `1. Reach it at http://127.0.0.1:8080:
-  kubectl --namespace {{ .Release.Namespace }} port-forward svc/${FULL} 8080:{{ .Values.service.port }}
+  kubectl --namespace {{ .Release.Namespace }} port-forward svc/${FULL_NAME} 8080:{{ .Values.service.port }}
 2. Get a token:
-  kubectl create token ${FULL} --namespace {{ .Release.Namespace }}
+  kubectl create token ${FULL_NAME} --namespace {{ .Release.Namespace }}
 `;
 
 export const headlampChart: PublishedChart = {

@@ -3,19 +3,19 @@
  * @source aio/deploy/recommended.yaml of kubernetes/dashboard; kubernetes-headlamp.yaml and charts/headlamp of kubernetes-sigs/headlamp
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { type Place, placed, probe, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
+import { type Identity, metadataOf, probe, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
 
 const NAME = 'kubernetes-dashboard';
 
 export function dashboardObjects(version: string): KubeObject[] {
-  const place = (name: string): Place => ({
+  const identityOf = (name: string): Identity => ({
     name,
     namespace: NAME,
     selector: { 'k8s-app': name },
     labels: { 'k8s-app': name },
   });
-  const [own, scraper] = [place(NAME), place('dashboard-metrics-scraper')];
+  const [own, scraper] = [identityOf(NAME), identityOf('dashboard-metrics-scraper')];
   const account = [{ kind: 'ServiceAccount' as const, name: NAME, namespace: NAME }];
   const secrets = ['certs', 'csrf', 'key-holder'].map((part) => `${NAME}-${part}`);
   const scraped = ['heapster', 'dashboard-metrics-scraper'];
@@ -57,17 +57,22 @@ export function dashboardObjects(version: string): KubeObject[] {
   const role = (kind: 'Role' | 'ClusterRole', rules: readonly object[]): KubeObject => ({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind,
-    metadata: kind === 'Role' ? placed(own) : { name: NAME, labels: own.labels },
+    metadata: kind === 'Role' ? metadataOf(own) : { name: NAME, labels: own.labels },
     rules,
   });
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAME } },
-    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: placed(own) },
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(own) },
     service(own, [{ port: 443, targetPort: 8_443 }]),
     ...secrets.map(
-      (name): KubeObject => ({ apiVersion: 'v1', kind: 'Secret', metadata: { ...placed(own), name }, type: 'Opaque' }),
+      (name): KubeObject => ({
+        apiVersion: 'v1',
+        kind: 'Secret',
+        metadata: { ...metadataOf(own), name },
+        type: 'Opaque',
+      }),
     ),
-    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...placed(own), name: `${NAME}-settings` } },
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: { ...metadataOf(own), name: `${NAME}-settings` } },
     role('Role', [
       { apiGroups: [''], resources: ['secrets'], resourceNames: secrets, verbs: ['get', 'update', 'delete'] },
       { apiGroups: [''], resources: ['configmaps'], resourceNames: [`${NAME}-settings`], verbs: ['get', 'update'] },
@@ -100,11 +105,11 @@ export function headlampPod(image: string): object {
 /** The plain manifest, which runs with the namespace's default ServiceAccount. */
 export function headlampObjects(): KubeObject[] {
   const labels = { 'k8s-app': 'headlamp' };
-  const place = { name: 'headlamp', namespace: 'kube-system', selector: labels, labels: {} };
+  const identityOf = { name: 'headlamp', namespace: 'kube-system', selector: labels, labels: {} };
   const pod = {
     serviceAccountName: undefined,
     containers: [headlampPod('ghcr.io/headlamp-k8s/headlamp:latest')],
     nodeSelector: { 'kubernetes.io/os': 'linux' },
   };
-  return [service(place, [{ port: 80, targetPort: 4_466 }]), workload('Deployment', place, pod)];
+  return [service(identityOf, [{ port: 80, targetPort: 4_466 }]), workload('Deployment', identityOf, pod)];
 }

@@ -16,9 +16,9 @@ import {
 import { externalDnsObjects } from './manifest.ts';
 
 const NAME = 'external-dns';
-const FULL = `{{ include \`${NAME}.fullname\` . }}`;
+const FULL_NAME = `{{ include \`${NAME}.fullname\` . }}`;
 const LABELS = { 'app.kubernetes.io/name': NAME, 'app.kubernetes.io/instance': RELEASE };
-const PLACE = { name: FULL, namespace: NAMESPACE, selector: LABELS, labels: LABELS };
+const IDENTITY = { name: FULL_NAME, namespace: NAMESPACE, selector: LABELS, labels: LABELS };
 
 const VALUES = `logLevel: info
 interval: 1m
@@ -67,7 +67,7 @@ const PROVIDER = `{{- $provider := ternary (dict "name" .Values.provider) .Value
 `;
 
 function objects(): string {
-  const all = changed(ownedBy(PLACE, NAME, externalDnsObjects()), {
+  const all = changed(ownedBy(IDENTITY, NAME, externalDnsObjects()), {
     Deployment: {
       [`${CONTAINER}.args`]: ARGS,
       [`${CONTAINER}.env`]: optional('.Values.env'),
@@ -76,7 +76,7 @@ function objects(): string {
       [`${POD}.containers.1`]: optional('$webhook'),
     },
   });
-  return template([...all, service(PLACE, [{ name: 'http', port: 7_979, targetPort: 'http' }])]);
+  return template([...all, service(IDENTITY, [{ name: 'http', port: 7_979, targetPort: 'http' }])]);
 }
 
 const NOTES = `ExternalDNS {{ .Chart.AppVersion }} has been installed.

@@ -15,11 +15,11 @@ const object = (properties: object, required: readonly string[] = []) => ({
   ...(required.length > 0 && { required }),
 });
 const standard = (schema: object, value: unknown) => ({ ...schema, default: value });
-const ruled = (schema: object, rule: string, message: string) => ({
+const withValidation = (schema: object, rule: string, message: string) => ({
   ...schema,
   'x-kubernetes-validations': [{ message, rule }],
 });
-const fixed = (schema: object) => ruled(schema, 'self == oldSelf', 'Value is immutable');
+const fixed = (schema: object) => withValidation(schema, 'self == oldSelf', 'Value is immutable');
 const choice = (...values: string[]) => ({ ...text, enum: values });
 
 const port = { ...number, minimum: 1, maximum: 65_535 };
@@ -127,7 +127,7 @@ const rule = object({
     [{ path: ANY_PATH }],
   ),
   filters: { ...list(filter), maxItems: 16 },
-  backendRefs: { ...list(ruled(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
+  backendRefs: { ...list(withValidation(backend, NAMES_PORT, 'Must have port for Service reference')), maxItems: 16 },
   timeouts: any,
 });
 const REDIRECTS_OR_FORWARDS =
@@ -172,7 +172,7 @@ export function gatewayApiObjects(version: string): KubeObject[] {
   const minor = Number(version.split('.')[1]);
   const idle = (kind: string, since: number) =>
     minor < since ? [] : [make(kind, `${kind.toLowerCase()}s`, any, [AGE], { versions: ['v1'], isIdle: true })];
-  const tls = ruled(any, 'false', 'not simulated: certificates of clients, and for backends');
+  const tls = withValidation(any, 'false', 'not simulated: certificates of clients, and for backends');
   const addresses = list(object({ type: standard(text, 'IPAddress'), value: text }));
   return [
     make('BackendTLSPolicy', 'backendtlspolicies', any, [AGE], { versions: ['v1'], shortName: 'btlspolicy' }),
@@ -190,7 +190,13 @@ export function gatewayApiObjects(version: string): KubeObject[] {
         {
           gatewayClassName: text,
           listeners: {
-            ...list(ruled(listener, PLAIN_LACKS_TLS, "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']")),
+            ...list(
+              withValidation(
+                listener,
+                PLAIN_LACKS_TLS,
+                "tls must not be specified for protocols ['HTTP', 'TCP', 'UDP']",
+              ),
+            ),
             maxItems: 64,
           },
           addresses,
@@ -212,7 +218,13 @@ export function gatewayApiObjects(version: string): KubeObject[] {
     make(
       'HTTPRoute',
       'httproutes',
-      route(ruled(rule, REDIRECTS_OR_FORWARDS, 'RequestRedirect filter must not be used together with backendRefs')),
+      route(
+        withValidation(
+          rule,
+          REDIRECTS_OR_FORWARDS,
+          'RequestRedirect filter must not be used together with backendRefs',
+        ),
+      ),
       [HOSTS, AGE],
     ),
     ...idle('ListenerSet', 5),

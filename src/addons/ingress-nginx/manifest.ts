@@ -19,7 +19,7 @@ export function ingressNginxObjects(provider: Provider, version: string): KubeOb
   const account = (name: string) => ({ kind: 'ServiceAccount', name, namespace: NAME });
   const objects: KubeObject[] = [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAME } },
-    ...[NAME, ADMISSION].map((name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: placed(name) })),
+    ...[NAME, ADMISSION].map((name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(name) })),
     role('Role', NAME, controllerRules()),
     role('Role', ADMISSION, [{ apiGroups: [''], resources: ['secrets'], verbs: ['get', 'create'] }]),
     role('ClusterRole', NAME, [
@@ -33,7 +33,7 @@ export function ingressNginxObjects(provider: Provider, version: string): KubeOb
       binding('Role', name, name, [account(name)], NAME),
       binding('ClusterRole', name, name, [account(name)]),
     ]),
-    { apiVersion: 'v1', kind: 'ConfigMap', metadata: placed(CONTROLLER) },
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: metadataOf(CONTROLLER) },
     controllerService(provider),
     webhookService(),
     deployment(provider, version),
@@ -65,7 +65,7 @@ function withLabels(object: KubeObject, version: string): KubeObject {
   return { ...object, metadata: { ...metadata, labels }, ...(template && { spec: { ...spec, template } }) };
 }
 
-function placed(name: string): KubeObject['metadata'] {
+function metadataOf(name: string): KubeObject['metadata'] {
   return { name, namespace: NAME };
 }
 
@@ -74,7 +74,7 @@ function rule(group: string, resources: readonly string[], verbs: readonly strin
 }
 
 function role(kind: 'Role' | 'ClusterRole', name: string, rules: readonly object[]): KubeObject {
-  const metadata = kind === 'Role' ? placed(name) : { name };
+  const metadata = kind === 'Role' ? metadataOf(name) : { name };
   return { apiVersion: 'rbac.authorization.k8s.io/v1', kind, metadata, rules };
 }
 
@@ -100,7 +100,7 @@ function controllerService(provider: Provider): KubeObject {
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: placed(CONTROLLER),
+    metadata: metadataOf(CONTROLLER),
     spec: {
       ...(provider === 'baremetal' ? {} : { externalTrafficPolicy: 'Local' }),
       ipFamilies: ['IPv4'],
@@ -117,7 +117,7 @@ function webhookService(): KubeObject {
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: placed(WEBHOOK),
+    metadata: metadataOf(WEBHOOK),
     spec: { ports, selector: CONTROLLER_LABELS, type: 'ClusterIP' },
   };
 }
@@ -128,7 +128,7 @@ function deployment(provider: Provider, version: string): KubeObject {
   return {
     apiVersion: 'apps/v1',
     kind: 'Deployment',
-    metadata: placed(CONTROLLER),
+    metadata: metadataOf(CONTROLLER),
     spec: {
       minReadySeconds: 0,
       revisionHistoryLimit: 10,
@@ -244,7 +244,7 @@ function certificateJob(step: string): KubeObject {
   return {
     apiVersion: 'batch/v1',
     kind: 'Job',
-    metadata: placed(`${ADMISSION}-${step}`),
+    metadata: metadataOf(`${ADMISSION}-${step}`),
     spec: { template: { metadata: { name: `${ADMISSION}-${step}` }, spec }, ttlSecondsAfterFinished: 0 },
   };
 }

@@ -1,34 +1,41 @@
 /** @source prometheus-community/helm-charts charts/kube-prometheus-stack; grafana-community/helm-charts charts/grafana */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { account, type Place, placed, probe, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
+import {
+  account,
+  type Identity,
+  metadataOf,
+  probe,
+  service,
+  workload,
+} from '../../k8s/manifests/monitoring-objects.ts';
 import type { PublishedChart } from '../../k8s/manifests/published-chart.ts';
 import { inBlock, ingress, NAMESPACE, optional, RELEASE, template, when } from '../../k8s/manifests/templates.ts';
 import { SERVER_RULES } from '../prometheus/manifest.ts';
 import { exporterFiles } from './exporters.ts';
-import { FULL, GROUP, monitor, NAME, part, subchart } from './names.ts';
+import { FULL_NAME, GROUP, monitor, NAME, part, subchart } from './names.ts';
 import { operatorFiles } from './operator.ts';
 import { ruleFiles } from './rules.ts';
 import { SELECTED, VALUES } from './values.ts';
 
 const PORT = 'http-web';
 const SPEC = '.Values.prometheus.prometheusSpec';
-const SCRAPE_CONFIGS = `${FULL}-prometheus-scrape-confg`;
+const SCRAPE_CONFIGS = `${FULL_NAME}-prometheus-scrape-confg`;
 
 /** The Service, ServiceMonitor and Ingress of a program with a web page. @param key  of its values */
-function exposed(key: string, place: Place, selector: Place['selector'], targetPort: number): string {
+function exposed(key: string, identity: Identity, selector: Identity['selector'], targetPort: number): string {
   const values = `.Values.${key}.service`;
   const port = `{{ ${values}.port }}`;
   const nodePort = inBlock(`if and (eq ${values}.type \`NodePort\`) ${values}.nodePort`, `{{ ${values}.nodePort }}`);
   const ports = [{ name: PORT, nodePort, port, targetPort }];
-  const own = service({ ...place, selector }, ports, undefined, { type: `{{ ${values}.type }}` });
-  return `${template([own, monitor(place, [{ port: PORT }])])}${ingress(`.Values.${key}.ingress`, place.name, place.name, port)}`;
+  const own = service({ ...identity, selector }, ports, undefined, { type: `{{ ${values}.type }}` });
+  return `${template([own, monitor(identity, [{ port: PORT }])])}${ingress(`.Values.${key}.ingress`, identity.name, identity.name, port)}`;
 }
 
 /**
  * A Prometheus or an Alertmanager up to its spec. That is in `$spec`, where the given values replace the defaults.
  * @param converted  keys of the values that are not fields of the spec
  */
-function instance(kind: string, place: Place, defaults: object, converted: readonly string[] = []): string {
+function instance(kind: string, identity: Identity, defaults: object, converted: readonly string[] = []): string {
   const key = kind.toLowerCase();
   const given = `.Values.${key}.${key}Spec`;
   const omitted = ['image', ...converted].map((name) => `"${name}"`).join(' ');
@@ -38,7 +45,7 @@ function instance(kind: string, place: Place, defaults: object, converted: reado
     securityContext: { ...securityContext, seccompProfile: { type: 'RuntimeDefault' } },
     ...defaults,
   };
-  const object = { apiVersion: GROUP, kind, metadata: placed(place) };
+  const object = { apiVersion: GROUP, kind, metadata: metadataOf(identity) };
   return `{{- $spec := mergeOverwrite (fromJson \`${JSON.stringify(spec)}\`) (omit ${given} ${omitted}) }}
 {{- with ${given}.image }}
 {{- $_ := merge $spec (dict "version" .tag "image" (print .registry "/" .repository ":" .tag)) }}
@@ -73,36 +80,36 @@ const PROMETHEUS_SPEC = `${selectors.join('')}  {{- toYaml $spec | nindent 2 }}
   alerting:
     alertmanagers:
     - namespace: ${NAMESPACE}
-      name: ${FULL}-alertmanager
+      name: ${FULL_NAME}-alertmanager
       port: ${PORT}
       apiVersion: v2
   {{- end }}
 `;
 
 function prometheus(): string {
-  const place = part('prometheus');
+  const identity = part('prometheus');
   const own = ['storageSpec', 'additionalScrapeConfigs', ...SELECTED.map((kind) => `${kind}SelectorNilUsesHelmValues`)];
   const jobs = `${SPEC}.additionalScrapeConfigs`;
   const text = `ternary (toString ${jobs}) (toYaml ${jobs}) (kindIs \`string\` ${jobs})`;
-  const selector = { 'app.kubernetes.io/name': 'prometheus', 'operator.prometheus.io/name': place.name };
+  const selector = { 'app.kubernetes.io/name': 'prometheus', 'operator.prometheus.io/name': identity.name };
   return [
-    template(account(place, SERVER_RULES)),
-    instance('Prometheus', place, {}, own) + PROMETHEUS_SPEC,
+    template(account(identity, SERVER_RULES)),
+    instance('Prometheus', identity, {}, own) + PROMETHEUS_SPEC,
     when(
       jobs,
-      template([secret({ ...placed(place), name: SCRAPE_CONFIGS }, { 'additional-scrape-configs.yaml': text })]),
+      template([secret({ ...metadataOf(identity), name: SCRAPE_CONFIGS }, { 'additional-scrape-configs.yaml': text })]),
     ),
-    exposed('prometheus', place, selector, 9_090),
+    exposed('prometheus', identity, selector, 9_090),
   ].join('');
 }
 
 function alertmanager(): string {
-  const place = part('alertmanager');
-  const metadata = { ...placed(place), name: `alertmanager-${place.name}` };
+  const identity = part('alertmanager');
+  const metadata = { ...metadataOf(identity), name: `alertmanager-${identity.name}` };
   return [
-    template([...account(place), secret(metadata, { 'alertmanager.yaml': 'toYaml .Values.alertmanager.config' })]),
-    `${instance('Alertmanager', place, { alertmanagerConfigSelector: {} })}  {{- toYaml $spec | nindent 2 }}\n`,
-    exposed('alertmanager', place, { 'app.kubernetes.io/name': 'alertmanager', alertmanager: place.name }, 9_093),
+    template([...account(identity), secret(metadata, { 'alertmanager.yaml': 'toYaml .Values.alertmanager.config' })]),
+    `${instance('Alertmanager', identity, { alertmanagerConfigSelector: {} })}  {{- toYaml $spec | nindent 2 }}\n`,
+    exposed('alertmanager', identity, { 'app.kubernetes.io/name': 'alertmanager', alertmanager: identity.name }, 9_093),
   ].join('');
 }
 
@@ -112,8 +119,8 @@ const PASSWORD = `{{- $old := lookup "v1" "Secret" .Release.Namespace (print .Re
 `;
 
 function grafana(): string {
-  const place = subchart('grafana');
-  const { name } = place;
+  const identity = subchart('grafana');
+  const { name } = identity;
   const fromSecret = (variable: string, key: string) => ({
     name: variable,
     valueFrom: { secretKeyRef: { name, key } },
@@ -144,19 +151,20 @@ function grafana(): string {
   const claim = {
     apiVersion: 'v1',
     kind: 'PersistentVolumeClaim',
-    metadata: placed(place),
+    metadata: metadataOf(identity),
     spec: {
       accessModes: ['ReadWriteOnce'],
       resources: { requests: { storage: `{{ ${persistence}.size }}` } },
       storageClassName: optional(`${persistence}.storageClassName`),
     },
   };
-  const admin = placed(subchart('grafana', { 'app.kubernetes.io/component': 'admin-secret' }));
+  const admin = metadataOf(subchart('grafana', { 'app.kubernetes.io/component': 'admin-secret' }));
   const login = secret(admin, { 'admin-user': '.Values.grafana.adminUser', 'admin-password': '$password' });
   return [
-    PASSWORD + template([...account(place), login, workload('Deployment', place, pod)], { 'emptyDir: {}': volume }),
+    PASSWORD +
+      template([...account(identity), login, workload('Deployment', identity, pod)], { 'emptyDir: {}': volume }),
     when(`${persistence}.enabled`, template([claim])),
-    exposed('grafana', place, place.selector, 3_000),
+    exposed('grafana', identity, identity.selector, 3_000),
   ].join('');
 }
 
@@ -164,7 +172,7 @@ const NOTES = `${NAME} has been installed. To see its pods:
   kubectl --namespace ${NAMESPACE} get pods -l "release=${RELEASE}"
 
 To reach Prometheus at http://localhost:9090:
-  kubectl --namespace ${NAMESPACE} port-forward svc/${FULL}-prometheus 9090:{{ .Values.prometheus.service.port }}
+  kubectl --namespace ${NAMESPACE} port-forward svc/${FULL_NAME}-prometheus 9090:{{ .Values.prometheus.service.port }}
 {{- if .Values.grafana.enabled }}
 
 To read the password of Grafana's user '{{ .Values.grafana.adminUser }}', and to reach it:

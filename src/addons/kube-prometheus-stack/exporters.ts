@@ -4,7 +4,7 @@ import { service } from '../../k8s/manifests/monitoring-objects.ts';
 import { changed, template, when } from '../../k8s/manifests/templates.ts';
 import { nodeExporterObjects, stateMetricsObjects } from '../kube-state-metrics/manifest.ts';
 import { VERSIONS } from '../prometheus/manifest.ts';
-import { monitor, OF_RELEASE, part, subchart } from './names.ts';
+import { monitor, part, RELEASE_LABEL, subchart } from './names.ts';
 
 const ACCOUNT = '/var/run/secrets/kubernetes.io/serviceaccount';
 const PLAIN = { bearerTokenFile: `${ACCOUNT}/token` };
@@ -15,44 +15,44 @@ const inNamespace = (name: string) => ({ namespaceSelector: { matchNames: [name]
 /** A headless Service for pods in kube-system. Prometheus scrapes their pod address, also if they listen on 127.0.0.1 only. */
 function component(name: string, selector: StringMap, port: number, access: object): KubeObject[] {
   const own = part(name);
-  const place = { ...own, namespace: 'kube-system', selector, labels: { ...own.labels, jobLabel: name } };
+  const identity = { ...own, namespace: 'kube-system', selector, labels: { ...own.labels, jobLabel: name } };
   return [
-    service(place, [{ name: 'http-metrics', port, targetPort: port }], undefined, { clusterIP: 'None' }),
+    service(identity, [{ name: 'http-metrics', port, targetPort: port }], undefined, { clusterIP: 'None' }),
     monitor(own, [{ port: 'http-metrics', ...access }], { jobLabel: 'jobLabel', ...inNamespace('kube-system') }),
   ];
 }
 
 function apiServer(): KubeObject[] {
-  const place = { ...part('apiserver'), selector: { component: 'apiserver', provider: 'kubernetes' } };
+  const identity = { ...part('apiserver'), selector: { component: 'apiserver', provider: 'kubernetes' } };
   const endpoint = { port: 'https', ...secure({ serverName: 'kubernetes' }) };
-  return [monitor(place, [endpoint], { jobLabel: 'component', ...inNamespace('default') })];
+  return [monitor(identity, [endpoint], { jobLabel: 'component', ...inNamespace('default') })];
 }
 
 /** The operator maintains the Service of the kubelets. */
 function kubelets(): KubeObject[] {
-  const place = { ...part('kubelet'), selector: { 'app.kubernetes.io/name': 'kubelet', 'k8s-app': 'kubelet' } };
+  const identity = { ...part('kubelet'), selector: { 'app.kubernetes.io/name': 'kubelet', 'k8s-app': 'kubelet' } };
   const relabelings = [{ action: 'replace', sourceLabels: ['__metrics_path__'], targetLabel: 'metrics_path' }];
   const endpoint = { port: 'https-metrics', ...UNVERIFIED, honorLabels: true, relabelings };
   const endpoints = [endpoint, { ...endpoint, path: '/metrics/cadvisor' }];
-  return [monitor(place, endpoints, { jobLabel: 'k8s-app', ...inNamespace('kube-system') })];
+  return [monitor(identity, endpoints, { jobLabel: 'k8s-app', ...inNamespace('kube-system') })];
 }
 
 /** The chart names their port its own way, and needs no annotations for scraping. */
 const servicePort = (name: string) => ({ Service: { 'metadata.annotations': undefined, 'spec.ports.0.name': name } });
 
 function stateMetrics(): KubeObject[] {
-  const place = subchart('kube-state-metrics', OF_RELEASE);
+  const identity = subchart('kube-state-metrics', RELEASE_LABEL);
   return [
-    ...changed(stateMetricsObjects(place, VERSIONS.stateMetrics), servicePort('http')),
-    monitor(place, [{ port: 'http', honorLabels: true }], { jobLabel: 'app.kubernetes.io/name' }),
+    ...changed(stateMetricsObjects(identity, VERSIONS.stateMetrics), servicePort('http')),
+    monitor(identity, [{ port: 'http', honorLabels: true }], { jobLabel: 'app.kubernetes.io/name' }),
   ];
 }
 
 function nodeExporter(): KubeObject[] {
-  const place = subchart('prometheus-node-exporter', { ...OF_RELEASE, jobLabel: 'node-exporter' });
+  const identity = subchart('prometheus-node-exporter', { ...RELEASE_LABEL, jobLabel: 'node-exporter' });
   return [
-    ...changed(nodeExporterObjects(place, VERSIONS.nodeExporter), servicePort('http-metrics')),
-    monitor(place, [{ port: 'http-metrics' }], { jobLabel: 'jobLabel' }),
+    ...changed(nodeExporterObjects(identity, VERSIONS.nodeExporter), servicePort('http-metrics')),
+    monitor(identity, [{ port: 'http-metrics' }], { jobLabel: 'jobLabel' }),
   ];
 }
 

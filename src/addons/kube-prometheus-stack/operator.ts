@@ -4,12 +4,12 @@ import { probe } from '../../k8s/manifests/monitoring-objects.ts';
 import { CONTAINER, changed, NAMESPACE, POD, template, when } from '../../k8s/manifests/templates.ts';
 import { certificateHooks } from '../../k8s/manifests/webhook-certificate.ts';
 import { operatorDefinitions, operatorWorkload } from '../prometheus-operator/manifest.ts';
-import { FULL, monitor, NAME, part } from './names.ts';
+import { FULL_NAME, monitor, NAME, part } from './names.ts';
 
-const PLACE = part('operator');
-const ADMISSION = `${FULL}-admission`;
+const IDENTITY = part('operator');
+const ADMISSION = `${FULL_NAME}-admission`;
 const VALUES = '.Values.prometheusOperator';
-const KUBELETS = `--kubelet-service=kube-system/${FULL}-kubelet`;
+const KUBELETS = `--kubelet-service=kube-system/${FULL_NAME}-kubelet`;
 const TLS = [
   '--web.enable-tls=true',
   '--web.cert-file=/cert/cert',
@@ -18,16 +18,16 @@ const TLS = [
 ];
 
 function plain(version: string): KubeObject[] {
-  const objects = changed(operatorWorkload(PLACE, version, [KUBELETS]), {
+  const objects = changed(operatorWorkload(IDENTITY, version, [KUBELETS]), {
     Deployment: { [`${CONTAINER}.name`]: NAME },
     Service: { 'spec.clusterIP': undefined },
   });
-  return [...objects, monitor(PLACE, [{ port: 'http', honorLabels: true }])];
+  return [...objects, monitor(IDENTITY, [{ port: 'http', honorLabels: true }])];
 }
 
 /** The pod waits for the Secret that the hook creates, so it does not start if only the webhooks are turned off. */
 function withTls(version: string): KubeObject[] {
-  const objects = changed(operatorWorkload(PLACE, version, [KUBELETS, ...TLS]), {
+  const objects = changed(operatorWorkload(IDENTITY, version, [KUBELETS, ...TLS]), {
     Deployment: {
       [`${CONTAINER}.name`]: NAME,
       [`${CONTAINER}.ports`]: [{ name: 'https', containerPort: 10_250 }],
@@ -38,8 +38,8 @@ function withTls(version: string): KubeObject[] {
     },
     Service: { 'spec.ports': [{ name: 'https', port: 443, targetPort: 'https' }], 'spec.clusterIP': undefined },
   });
-  const tlsConfig = { serverName: PLACE.name, ca: { secret: { name: ADMISSION, key: 'ca' } } };
-  return [...objects, monitor(PLACE, [{ port: 'https', scheme: 'https', tlsConfig, honorLabels: true }])];
+  const tlsConfig = { serverName: IDENTITY.name, ca: { secret: { name: ADMISSION, key: 'ca' } } };
+  return [...objects, monitor(IDENTITY, [{ port: 'https', scheme: 'https', tlsConfig, honorLabels: true }])];
 }
 
 function webhook(kind: 'Mutating' | 'Validating', verb: string): KubeObject {
@@ -56,7 +56,7 @@ function webhook(kind: 'Mutating' | 'Validating', verb: string): KubeObject {
         rules: [
           { apiGroups: ['monitoring.coreos.com'], apiVersions: ['*'], resources: ['prometheusrules'], operations },
         ],
-        clientConfig: { service: { namespace: NAMESPACE, name: PLACE.name, path } },
+        clientConfig: { service: { namespace: NAMESPACE, name: IDENTITY.name, path } },
         admissionReviewVersions: ['v1'],
         sideEffects: 'None',
       },
@@ -67,7 +67,7 @@ function webhook(kind: 'Mutating' | 'Validating', verb: string): KubeObject {
 export function operatorFiles(version: string): Record<string, string> {
   const hooks = certificateHooks(NAME, {
     image: 'ghcr.io/jkroepke/kube-webhook-certgen:1.8.7',
-    service: PLACE.name,
+    service: IDENTITY.name,
     configurations: 'validatingwebhookconfigurations, mutatingwebhookconfigurations',
     patchArgs: [],
   });

@@ -5,10 +5,10 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import {
   account,
-  CLOSED,
+  type Identity,
   NOBODY,
-  type Place,
   probe,
+  RESTRICTED,
   rule,
   service,
   workload,
@@ -31,7 +31,7 @@ const WATCHED: Readonly<Record<string, string>> = {
   'coordination.k8s.io': 'leases',
 };
 
-export function stateMetricsObjects(place: Place, version: string): KubeObject[] {
+export function stateMetricsObjects(identity: Identity, version: string): KubeObject[] {
   const rules = Object.entries(WATCHED).map(([group, resources]) =>
     rule(group, resources.split(' '), ['list', 'watch']),
   );
@@ -45,7 +45,7 @@ export function stateMetricsObjects(place: Place, version: string): KubeObject[]
     ],
     livenessProbe: probe('/livez', 'http-metrics', after),
     readinessProbe: probe('/readyz', 'telemetry', after),
-    securityContext: CLOSED,
+    securityContext: RESTRICTED,
   };
   const pod = {
     containers: [container],
@@ -53,9 +53,9 @@ export function stateMetricsObjects(place: Place, version: string): KubeObject[]
     securityContext: { ...NOBODY, seccompProfile: { type: 'RuntimeDefault' } },
   };
   return [
-    ...account(place, rules),
-    service(place, [{ name: 'http-metrics', port: 8_080, targetPort: 'http-metrics' }], SCRAPED),
-    workload('Deployment', place, pod),
+    ...account(identity, rules),
+    service(identity, [{ name: 'http-metrics', port: 8_080, targetPort: 'http-metrics' }], SCRAPED),
+    workload('Deployment', identity, pod),
   ];
 }
 
@@ -63,15 +63,15 @@ export function stateMetricsObjects(place: Place, version: string): KubeObject[]
 export function stateMetricsFile(version: string, file: string): KubeObject[] {
   const name = 'kube-state-metrics';
   const selector = { 'app.kubernetes.io/name': name };
-  const place: Place = { name, namespace: 'kube-system', selector, labels: selector };
+  const identity: Identity = { name, namespace: 'kube-system', selector, labels: selector };
   const ports = ['http-metrics', 'telemetry'].map((port, i) => ({ name: port, port: 8_080 + i, targetPort: port }));
-  const objects = stateMetricsObjects(place, version).map((object) =>
-    object.kind === 'Service' ? service(place, ports, undefined, { clusterIP: 'None' }) : object,
+  const objects = stateMetricsObjects(identity, version).map((object) =>
+    object.kind === 'Service' ? service(identity, ports, undefined, { clusterIP: 'None' }) : object,
   );
   return objects.filter(({ kind }) => kind?.toLowerCase() === file.replaceAll('-', ''));
 }
 
-export function nodeExporterObjects(place: Place, version: string): KubeObject[] {
+export function nodeExporterObjects(identity: Identity, version: string): KubeObject[] {
   const directories = { proc: '/proc', sys: '/sys', root: '/' };
   const port = { containerPort: 9_100, name: 'metrics' };
   const container = {
@@ -100,8 +100,8 @@ export function nodeExporterObjects(place: Place, version: string): KubeObject[]
     volumes: Object.entries(directories).map(([name, path]) => ({ name, hostPath: { path } })),
   };
   return [
-    ...account(place),
-    service(place, [{ name: 'metrics', port: 9_100, targetPort: 9_100 }], SCRAPED),
-    workload('DaemonSet', place, pod),
+    ...account(identity),
+    service(identity, [{ name: 'metrics', port: 9_100, targetPort: 9_100 }], SCRAPED),
+    workload('DaemonSet', identity, pod),
   ];
 }

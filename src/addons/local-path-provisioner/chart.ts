@@ -4,7 +4,7 @@ import { account, head, type PublishedChart, podLabels } from '../../k8s/manifes
 import { localPathObjects } from './manifest.ts';
 
 const NAME = 'local-path-provisioner';
-const FULL = '{{ include "local-path-provisioner.fullname" . }}';
+const FULL_NAME = '{{ include "local-path-provisioner.fullname" . }}';
 const READ = 'verbs: [get, list, watch]';
 
 const VALUES = `replicaCount: 1
@@ -29,7 +29,7 @@ nodePathMap:
 const DEPLOYMENT = `${head(NAME, 'apps/v1 Deployment')}spec:
   replicas: {{ .Values.replicaCount }}
 ${podLabels(NAME)}    spec:
-      serviceAccountName: ${FULL}
+      serviceAccountName: ${FULL_NAME}
       containers:
         - name: local-path-provisioner
           image: {{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
@@ -41,7 +41,7 @@ ${podLabels(NAME)}    spec:
             - --config
             - /etc/config/config.json
             - --service-account-name
-            - ${FULL}
+            - ${FULL_NAME}
             - --provisioner-name
             - rancher.io/local-path
             - --configmap-name

@@ -15,21 +15,21 @@ const CONFIG_PATH = '/etc/config/';
 const PORT = 8080;
 
 const READ = ['get', 'list', 'watch'];
-const CHANGE = [...READ, 'create', 'patch', 'update', 'delete'];
+const WRITE = [...READ, 'create', 'patch', 'update', 'delete'];
 
 export function localPathObjects(version: string): KubeObject[] {
   const subjects = [{ kind: 'ServiceAccount', name: ACCOUNT, namespace: NAMESPACE }];
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE } },
     { apiVersion: 'v1', kind: 'ServiceAccount', metadata: { name: ACCOUNT, namespace: NAMESPACE } },
-    role('Role', [{ apiGroups: [''], resources: ['pods'], verbs: CHANGE }]),
+    role('Role', [{ apiGroups: [''], resources: ['pods'], verbs: WRITE }]),
     role('ClusterRole', [
       {
         apiGroups: [''],
         resources: ['nodes', 'persistentvolumeclaims', 'configmaps', 'pods', 'pods/log'],
         verbs: READ,
       },
-      { apiGroups: [''], resources: ['persistentvolumes'], verbs: CHANGE },
+      { apiGroups: [''], resources: ['persistentvolumes'], verbs: WRITE },
       { apiGroups: [''], resources: ['events'], verbs: ['create', 'patch'] },
       { apiGroups: ['storage.k8s.io'], resources: ['storageclasses'], verbs: READ },
     ]),

@@ -5,7 +5,7 @@ import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import { metallbObjects } from './manifest.ts';
 
 const NAME = 'metallb';
-const FULL = '{{ include "metallb.fullname" . }}';
+const FULL_NAME = '{{ include "metallb.fullname" . }}';
 const READ = 'verbs: [get, list, watch]';
 
 const VALUES = `controller:
@@ -40,7 +40,7 @@ const PROBES = `          livenessProbe: {httpGet: {path: /metrics, port: monito
           readinessProbe: {httpGet: {path: /metrics, port: monitoring}, initialDelaySeconds: 10}
 `;
 
-const placed = (part: string) => `      nodeSelector:
+const podPlacement = (part: string) => `      nodeSelector:
         kubernetes.io/os: linux
         {{- with .Values.${part}.nodeSelector }}
         {{- toYaml . | nindent 8 }}
@@ -52,7 +52,7 @@ const image = (part: string) =>
 
 const CONTROLLER = `${head(NAME, 'apps/v1 Deployment', { suffix: '-controller', component: 'controller' })}spec:
 ${podLabels(NAME, 'controller')}    spec:
-      serviceAccountName: ${FULL}-controller
+      serviceAccountName: ${FULL_NAME}-controller
       terminationGracePeriodSeconds: 0
       securityContext: {runAsNonRoot: true, runAsUser: 65534, fsGroup: 65534}
       containers:
@@ -60,8 +60,8 @@ ${podLabels(NAME, 'controller')}    spec:
           image: ${image('controller')}
           args: [--port=7472, --log-level={{ .Values.controller.logLevel }}]
           env:
-            - {name: METALLB_ML_SECRET_NAME, value: ${FULL}-memberlist}
-            - {name: METALLB_DEPLOYMENT, value: ${FULL}-controller}
+            - {name: METALLB_ML_SECRET_NAME, value: ${FULL_NAME}-memberlist}
+            - {name: METALLB_DEPLOYMENT, value: ${FULL_NAME}-controller}
           ports:
             - {name: monitoring, containerPort: 7472}
             - {name: webhook-server, containerPort: 9443}
@@ -73,7 +73,7 @@ ${PROBES}          securityContext:
             - {name: cert, mountPath: /tmp/k8s-webhook-server/serving-certs, readOnly: true}
       volumes:
         - {name: cert, secret: {secretName: metallb-webhook-cert}}
-${placed('controller')}      {{- with .Values.controller.tolerations }}
+${podPlacement('controller')}      {{- with .Values.controller.tolerations }}
       tolerations: {{- toYaml . | nindent 8 }}
       {{- end }}
 `;
@@ -81,7 +81,7 @@ ${placed('controller')}      {{- with .Values.controller.tolerations }}
 const SPEAKER = `{{- if .Values.speaker.enabled }}
 ${head(NAME, 'apps/v1 DaemonSet', { suffix: '-speaker', component: 'speaker' })}spec:
 ${podLabels(NAME, 'speaker')}    spec:
-      serviceAccountName: ${FULL}-speaker
+      serviceAccountName: ${FULL_NAME}-speaker
       terminationGracePeriodSeconds: 0
       hostNetwork: true
       containers:
@@ -104,9 +104,9 @@ ${PROBES}          securityContext:
             - {name: memberlist, mountPath: /etc/ml_secret_key}
             - {name: metallb-excludel2, mountPath: /etc/metallb}
       volumes:
-        - {name: memberlist, secret: {secretName: ${FULL}-memberlist}}
+        - {name: memberlist, secret: {secretName: ${FULL_NAME}-memberlist}}
         - {name: metallb-excludel2, configMap: {name: metallb-excludel2}}
-${placed('speaker')}      tolerations:
+${podPlacement('speaker')}      tolerations:
         - {key: node-role.kubernetes.io/master, effect: NoSchedule, operator: Exists}
         - {key: node-role.kubernetes.io/control-plane, effect: NoSchedule, operator: Exists}
         {{- with .Values.speaker.tolerations }}

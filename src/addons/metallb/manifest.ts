@@ -17,7 +17,7 @@ export function metallbObjects(version: string): KubeObject[] {
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAMESPACE, labels: Object.fromEntries(privileged) } },
     ...customResources(),
-    ...parts.map((name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: placed(name) })),
+    ...parts.map((name) => ({ apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(name) })),
     ...roles(),
     binding('Role', 'controller', 'controller', [account('controller')], NAMESPACE),
     binding('Role', 'pod-lister', 'pod-lister', parts.map(account), NAMESPACE),
@@ -40,7 +40,7 @@ export function metallbObjects(version: string): KubeObject[] {
   ];
 }
 
-function placed(name: string): KubeObject['metadata'] {
+function metadataOf(name: string): KubeObject['metadata'] {
   return { name, namespace: NAMESPACE, labels: LABELS };
 }
 
@@ -141,7 +141,7 @@ function roles(): KubeObject[] {
   const role = (kind: string, name: string, rules: readonly object[]): KubeObject => ({
     apiVersion: 'rbac.authorization.k8s.io/v1',
     kind,
-    metadata: kind === 'Role' ? placed(name) : { name, labels: LABELS },
+    metadata: kind === 'Role' ? metadataOf(name) : { name, labels: LABELS },
     rules,
   });
   const rule = (
@@ -341,11 +341,11 @@ export const ADDRESSES = '192.168.56.240-192.168.56.250';
 export const SECOND_ADDRESSES = '192.168.56.251-192.168.56.254';
 
 export function addressPool(addresses: string): KubeObject[] {
-  const made = (kind: string, spec: object): KubeObject => ({
+  const customResource = (kind: string, spec: object): KubeObject => ({
     apiVersion: 'metallb.io/v1beta1',
     kind,
     metadata: { name: 'machines', namespace: 'metallb-system' },
     spec,
   });
-  return [made('IPAddressPool', { addresses: [addresses] }), made('L2Advertisement', {})];
+  return [customResource('IPAddressPool', { addresses: [addresses] }), customResource('L2Advertisement', {})];
 }

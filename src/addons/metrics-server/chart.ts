@@ -2,7 +2,7 @@
 import { account, head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
 
 const NAME = 'metrics-server';
-const FULL = '{{ include "metrics-server.fullname" . }}';
+const FULL_NAME = '{{ include "metrics-server.fullname" . }}';
 
 const VALUES = `image:
   repository: registry.k8s.io/metrics-server/metrics-server
@@ -37,16 +37,16 @@ const DELEGATION = ['ClusterRole system:auth-delegator', 'Role extension-apiserv
   .map((role) => {
     const [kind = '', name = ''] = role.split(' ');
     const isRole = kind === 'Role';
-    const about = isRole
+    const options = isRole
       ? { suffix: '-auth-reader' }
       : ({ suffix: ':system:auth-delegator', isClusterWide: true } as const);
-    return `${head(NAME, rbac(`${kind}Binding`), about).replace('{{ .Release.Namespace }}', 'kube-system')}roleRef:
+    return `${head(NAME, rbac(`${kind}Binding`), options).replace('{{ .Release.Namespace }}', 'kube-system')}roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ${kind}
   name: ${name}
 subjects:
   - kind: ServiceAccount
-    name: ${FULL}
+    name: ${FULL_NAME}
     namespace: {{ .Release.Namespace }}
 `;
   })
@@ -55,7 +55,7 @@ subjects:
 const AGGREGATED = `apiVersion: rbac.authorization.k8s.io/v1
 kind: ClusterRole
 metadata:
-  name: system:${FULL}-aggregated-reader
+  name: system:${FULL_NAME}-aggregated-reader
   labels:
     {{- include "metrics-server.labels" . | nindent 4 }}
     rbac.authorization.k8s.io/aggregate-to-admin: "true"
@@ -68,7 +68,7 @@ rules:
 const DEPLOYMENT = `${head(NAME, 'apps/v1 Deployment')}spec:
   replicas: {{ .Values.replicas }}
 ${podLabels(NAME)}    spec:
-      serviceAccountName: ${FULL}
+      serviceAccountName: ${FULL_NAME}
       priorityClassName: system-cluster-critical
       {{- if .Values.hostNetwork.enabled }}
       hostNetwork: true
@@ -125,7 +125,7 @@ spec:
   groupPriorityMinimum: 100
   insecureSkipTLSVerify: {{ .Values.apiService.insecureSkipTLSVerify }}
   service:
-    name: ${FULL}
+    name: ${FULL_NAME}
     namespace: {{ .Release.Namespace }}
     port: 443
   version: v1beta1

@@ -16,12 +16,12 @@ import {
 import { subdirClass, subdirDeployment, subdirRights } from './manifest.ts';
 
 const NAME = 'nfs-subdir-external-provisioner';
-const FULL = `{{ include \`${NAME}.fullname\` . }}`;
+const FULL_NAME = `{{ include \`${NAME}.fullname\` . }}`;
 const CLASS = '.Values.storageClass';
 const PROVISIONER = `{{ ${CLASS}.provisionerName | default (print \`cluster.local/\` (include \`${NAME}.fullname\` .)) }}`;
 const SHARE = { server: '{{ .Values.nfs.server }}', path: '{{ .Values.nfs.path }}' };
 const LABELS = { app: NAME, release: RELEASE };
-const PLACE = { name: FULL, namespace: NAMESPACE, selector: LABELS, labels: LABELS };
+const IDENTITY = { name: FULL_NAME, namespace: NAMESPACE, selector: LABELS, labels: LABELS };
 
 const VALUES = `replicaCount: 1
 image:
@@ -51,7 +51,7 @@ tolerations: []
 `;
 
 function provisioner(): string {
-  const objects = changed([...subdirRights(PLACE), ...subdirDeployment(PLACE, PROVISIONER, SHARE)], {
+  const objects = changed([...subdirRights(IDENTITY), ...subdirDeployment(IDENTITY, PROVISIONER, SHARE)], {
     Deployment: {
       'spec.replicas': '{{ .Values.replicaCount }}',
       [`${CONTAINER}.name`]: NAME,

@@ -3,7 +3,7 @@
  * @source kubernetes-sigs/nfs-subdir-external-provisioner:deploy
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { account, type Place, rule, workload } from '../../k8s/manifests/monitoring-objects.ts';
+import { account, type Identity, rule, workload } from '../../k8s/manifests/monitoring-objects.ts';
 import { binding } from '../../k8s/manifests/objects.ts';
 import { type PublishedManifest, RAW_GITHUB } from '../addon.ts';
 
@@ -11,8 +11,8 @@ const NAME = 'nfs-subdir-external-provisioner';
 const RBAC = 'rbac.authorization.k8s.io/v1';
 const READ = ['get', 'list', 'watch'];
 
-export function subdirRights(place: Place): KubeObject[] {
-  const { name, namespace } = place;
+export function subdirRights(identity: Identity): KubeObject[] {
+  const { name, namespace } = identity;
   const subjects = [{ kind: 'ServiceAccount', name, namespace }];
   const [runner, locking] = [`${name}-runner`, `leader-locking-${name}`];
   const rules = [
@@ -24,7 +24,7 @@ export function subdirRights(place: Place): KubeObject[] {
   ];
   const lock = [rule('', ['endpoints'], [...READ, 'create', 'update', 'patch'])];
   return [
-    ...account(place),
+    ...account(identity),
     { apiVersion: RBAC, kind: 'ClusterRole', metadata: { name: runner }, rules },
     binding('ClusterRole', `run-${name}`, runner, subjects),
     { apiVersion: RBAC, kind: 'Role', metadata: { name: locking, namespace }, rules: lock },
@@ -33,19 +33,19 @@ export function subdirRights(place: Place): KubeObject[] {
 }
 
 export function subdirDeployment(
-  place: Place,
+  identity: Identity,
   provisioner: string,
   nfs: { readonly server: string; readonly path: string },
 ): KubeObject[] {
   const env = { PROVISIONER_NAME: provisioner, NFS_SERVER: nfs.server, NFS_PATH: nfs.path };
   const container = {
-    name: place.name,
+    name: identity.name,
     image: `registry.k8s.io/sig-storage/${NAME}:v4.0.2`,
     env: Object.entries(env).map(([name, value]) => ({ name, value })),
     volumeMounts: [{ name: 'nfs-client-root', mountPath: '/persistentvolumes' }],
   };
   const pod = { containers: [container], volumes: [{ name: 'nfs-client-root', nfs }] };
-  return [workload('Deployment', place, pod, { strategy: { type: 'Recreate' } })];
+  return [workload('Deployment', identity, pod, { strategy: { type: 'Recreate' } })];
 }
 
 export function subdirClass(provisioner: string): KubeObject[] {
@@ -72,11 +72,11 @@ function testPod(): KubeObject[] {
 }
 
 const LABELS = { app: 'nfs-client-provisioner' };
-const PLACE: Place = { name: LABELS.app, namespace: 'default', selector: LABELS, labels: LABELS };
+const IDENTITY: Identity = { name: LABELS.app, namespace: 'default', selector: LABELS, labels: LABELS };
 const PROVISIONER = `k8s-sigs.io/${NAME}`;
 const FILES: Readonly<Record<string, () => KubeObject[]>> = {
-  rbac: () => subdirRights(PLACE),
-  deployment: () => subdirDeployment(PLACE, PROVISIONER, { server: '10.3.243.101', path: '/ifs/kubernetes' }),
+  rbac: () => subdirRights(IDENTITY),
+  deployment: () => subdirDeployment(IDENTITY, PROVISIONER, { server: '10.3.243.101', path: '/ifs/kubernetes' }),
   class: () => subdirClass(PROVISIONER),
   'test-claim': testClaim,
   'test-pod': testPod,

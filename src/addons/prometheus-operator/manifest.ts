@@ -3,10 +3,10 @@
  * @source prometheus-operator/prometheus-operator:bundle.yaml
  */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import { account, CLOSED, type Place, rule, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
+import { account, type Identity, RESTRICTED, rule, service, workload } from '../../k8s/manifests/monitoring-objects.ts';
 
 const GROUP = 'monitoring.coreos.com';
-const PLACE: Place = {
+const IDENTITY: Identity = {
   name: 'prometheus-operator',
   namespace: 'default',
   selector: { 'app.kubernetes.io/component': 'controller', 'app.kubernetes.io/name': 'prometheus-operator' },
@@ -14,7 +14,7 @@ const PLACE: Place = {
 };
 
 export function prometheusOperatorObjects(version: string): KubeObject[] {
-  return [...operatorDefinitions(), ...operatorWorkload(PLACE, version, ['--kubelet-service=kube-system/kubelet'])];
+  return [...operatorDefinitions(), ...operatorWorkload(IDENTITY, version, ['--kubelet-service=kube-system/kubelet'])];
 }
 
 export function operatorDefinitions(): KubeObject[] {
@@ -22,13 +22,13 @@ export function operatorDefinitions(): KubeObject[] {
 }
 
 /** The operator with its rights and its Service. @param args  its first arguments */
-export function operatorWorkload(place: Place, version: string, args: readonly string[]): KubeObject[] {
+export function operatorWorkload(identity: Identity, version: string, args: readonly string[]): KubeObject[] {
   const image = 'quay.io/prometheus-operator/prometheus';
   const pod = {
     automountServiceAccountToken: true,
     containers: [
       {
-        name: PLACE.name,
+        name: IDENTITY.name,
         image: `${image}-operator:${version}`,
         args: [
           ...args,
@@ -39,32 +39,32 @@ export function operatorWorkload(place: Place, version: string, args: readonly s
         env: [{ name: 'GOGC', value: '30' }],
         ports: [{ name: 'http', containerPort: 8_080 }],
         resources: { limits: { cpu: '200m', memory: '200Mi' }, requests: { cpu: '100m', memory: '100Mi' } },
-        securityContext: CLOSED,
+        securityContext: RESTRICTED,
       },
     ],
     nodeSelector: { 'kubernetes.io/os': 'linux' },
     securityContext: { runAsNonRoot: true, runAsUser: 65_534, seccompProfile: { type: 'RuntimeDefault' } },
   };
   return [
-    ...account(place, RULES),
-    workload('Deployment', place, pod),
-    service(place, [{ name: 'http', port: 8_080, targetPort: 'http' }], undefined, { clusterIP: 'None' }),
+    ...account(identity, RULES),
+    workload('Deployment', identity, pod),
+    service(identity, [{ name: 'http', port: 8_080, targetPort: 'http' }], undefined, { clusterIP: 'None' }),
   ];
 }
 
-const CHANGE = ['get', 'create', 'update', 'delete'];
+const WRITE = ['get', 'create', 'update', 'delete'];
 const RULES = [
   rule(GROUP, ['*'], ['*']),
   rule('apps', ['statefulsets', 'daemonsets'], ['*']),
   rule('', ['configmaps', 'secrets'], ['*']),
   rule('', ['pods'], ['list', 'delete']),
-  rule('', ['services', 'services/finalizers', 'endpoints'], CHANGE),
+  rule('', ['services', 'services/finalizers', 'endpoints'], WRITE),
   rule('', ['nodes'], ['list', 'watch']),
   rule('', ['namespaces'], ['get', 'list', 'watch']),
   rule('events.k8s.io', ['events'], ['patch', 'create']),
   rule('networking.k8s.io', ['ingresses'], ['get', 'list', 'watch']),
   rule('storage.k8s.io', ['storageclasses'], ['get']),
-  rule('discovery.k8s.io', ['endpointslices'], ['list', ...CHANGE]),
+  rule('discovery.k8s.io', ['endpointslices'], ['list', ...WRITE]),
 ];
 
 interface Kind {

@@ -4,10 +4,10 @@ import type { Io } from '../../kernel/io.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
 import { formatMilliTime } from '../../lib/time/time.ts';
 import type { Prometheus } from './memory.ts';
-import { relabel } from './relabel.ts';
 import type { Alert, RuleGroup } from './rules.ts';
-import { accessOf, discovered } from './scraping.ts';
-import { targetsOf } from './targets.ts';
+import { relabel } from './scrape/relabel.ts';
+import { accessOf, discovered } from './scrape/scraping.ts';
+import { targetsOf } from './scrape/targets.ts';
 
 const RESEND_MS = 60_000;
 

@@ -18,7 +18,7 @@ import type { Selector } from './promql/syntax.ts';
 import { promDurationMs, QueryError } from './promql/tokens.ts';
 import type { Labels } from './promql/values.ts';
 import type { Alert, Rule } from './rules.ts';
-import { urlOf } from './targets.ts';
+import { urlOf } from './scrape/targets.ts';
 
 type Query = Readonly<Record<string, string>>;
 

@@ -1,6 +1,6 @@
 /** @source prometheus-community/helm-charts charts/{prometheus,kube-state-metrics,prometheus-node-exporter} */
 import type { KubeObject } from '../../k8s/api/types.ts';
-import type { Place } from '../../k8s/manifests/monitoring-objects.ts';
+import type { Identity } from '../../k8s/manifests/monitoring-objects.ts';
 import type { PublishedChart } from '../../k8s/manifests/published-chart.ts';
 import { changed, NAMESPACE, RELEASE, template, when } from '../../k8s/manifests/templates.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
@@ -16,7 +16,7 @@ import {
 } from './manifest.ts';
 import { SCRAPE_CONFIGS } from './scrape-configs.ts';
 
-function place(name: string, app: string, component?: string): Place {
+function identityOf(name: string, app: string, component?: string): Identity {
   const selector = {
     'app.kubernetes.io/name': app,
     'app.kubernetes.io/instance': RELEASE,
@@ -157,7 +157,7 @@ export const prometheusChart: PublishedChart = {
   values: VALUES,
   files: (appVersion) => ({
     'templates/cm.yaml': CONFIG,
-    'templates/server.yaml': template(serverObjects(place(SERVER, 'prometheus', 'server'), appVersion), {
+    'templates/server.yaml': template(serverObjects(identityOf(SERVER, 'prometheus', 'server'), appVersion), {
       'replicas: 1': 'replicas: {{ .Values.server.replicaCount }}',
       'retention.time=15d': 'retention.time={{ .Values.server.retention }}',
       'port: 80\n': 'port: {{ .Values.server.service.servicePort }}\n',
@@ -169,28 +169,28 @@ export const prometheusChart: PublishedChart = {
     'templates/pvc.yaml': CLAIM,
     'templates/alertmanager.yaml': whereEnabled(
       'alertmanager',
-      `${template(alertmanagerObjects(place(`${RELEASE}-alertmanager`, 'alertmanager')), {
+      `${template(alertmanagerObjects(identityOf(`${RELEASE}-alertmanager`, 'alertmanager')), {
         '      - emptyDir: {}\n        name: storage\n': NO_CLAIM,
       })}${CLAIM_TEMPLATES}`,
     ),
     'templates/kube-state-metrics.yaml': whereEnabled(
       'kube-state-metrics',
       template(
-        stateMetricsObjects(place(`${RELEASE}-kube-state-metrics`, 'kube-state-metrics'), VERSIONS.stateMetrics),
+        stateMetricsObjects(identityOf(`${RELEASE}-kube-state-metrics`, 'kube-state-metrics'), VERSIONS.stateMetrics),
       ),
     ),
     'templates/node-exporter.yaml': whereEnabled(
       'prometheus-node-exporter',
       template(
         nodeExporterObjects(
-          place(`${RELEASE}-prometheus-node-exporter`, 'prometheus-node-exporter'),
+          identityOf(`${RELEASE}-prometheus-node-exporter`, 'prometheus-node-exporter'),
           VERSIONS.nodeExporter,
         ),
       ),
     ),
     'templates/pushgateway.yaml': whereEnabled(
       'prometheus-pushgateway',
-      template(pushgatewayObjects(place(`${RELEASE}-prometheus-pushgateway`, 'prometheus-pushgateway'))),
+      template(pushgatewayObjects(identityOf(`${RELEASE}-prometheus-pushgateway`, 'prometheus-pushgateway'))),
     ),
     'templates/NOTES.txt': NOTES,
   }),
@@ -200,7 +200,7 @@ const exporter = (
   name: string,
   description: string,
   versions: PublishedChart['versions'],
-  objects: (place: Place, version: string) => readonly KubeObject[],
+  objects: (identityOf: Identity, version: string) => readonly KubeObject[],
 ): PublishedChart => ({
   name,
   description,
@@ -209,7 +209,7 @@ const exporter = (
   values: 'replicas: 1\n',
   files: (appVersion) => ({
     'templates/all.yaml': template(
-      changed(objects(place(`{{ include \`${name}.fullname\` . }}`, name), `v${appVersion}`), {
+      changed(objects(identityOf(`{{ include \`${name}.fullname\` . }}`, name), `v${appVersion}`), {
         Deployment: { 'spec.replicas': '{{ .Values.replicas }}' },
       }),
     ),

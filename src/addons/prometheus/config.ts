@@ -7,7 +7,7 @@ import { loadYaml } from '../../lib/yaml/load.ts';
 import { labelRegexProblem } from './promql/label-regex.ts';
 import { promDurationMs } from './promql/tokens.ts';
 import type { Labels } from './promql/values.ts';
-import { RELABEL_ACTIONS, type RelabelAction, type RelabelRule } from './relabel.ts';
+import { RELABEL_ACTIONS, type RelabelAction, type RelabelRule } from './scrape/relabel.ts';
 
 export interface Config {
   readonly scrapeIntervalMs: number;

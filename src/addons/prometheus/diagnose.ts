@@ -11,7 +11,7 @@ import {
   shorten,
 } from '../diagnosis.ts';
 import type { Prometheus } from './memory.ts';
-import { urlOf } from './targets.ts';
+import { urlOf } from './scrape/targets.ts';
 import { english } from './words.en.ts';
 import { spanish } from './words.es.ts';
 

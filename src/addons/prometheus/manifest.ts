@@ -5,9 +5,9 @@
 import type { KubeObject } from '../../k8s/api/types.ts';
 import {
   account,
+  type Identity,
+  metadataOf,
   NOBODY,
-  type Place,
-  placed,
   probe,
   rule,
   service,
@@ -40,7 +40,7 @@ export const SERVER_RULES = [
 ];
 
 /** Everything but its ConfigMap. */
-export function serverObjects(place: Place, version: string): KubeObject[] {
+export function serverObjects(identityOf: Identity, version: string): KubeObject[] {
   const config = { name: 'config-volume', mountPath: '/etc/config' };
   const pod = {
     containers: [
@@ -75,14 +75,14 @@ export function serverObjects(place: Place, version: string): KubeObject[] {
     securityContext: NOBODY,
     terminationGracePeriodSeconds: 300,
     volumes: [
-      { name: 'config-volume', configMap: { name: place.name } },
+      { name: 'config-volume', configMap: { name: identityOf.name } },
       { name: 'storage-volume', emptyDir: {} },
     ],
   };
   return [
-    ...account(place, SERVER_RULES),
-    service(place, [{ name: 'http', port: 80, targetPort: 9_090 }]),
-    workload('Deployment', place, pod, { strategy: { type: 'Recreate' } }),
+    ...account(identityOf, SERVER_RULES),
+    service(identityOf, [{ name: 'http', port: 80, targetPort: 9_090 }]),
+    workload('Deployment', identityOf, pod, { strategy: { type: 'Recreate' } }),
   ];
 }
 
@@ -106,7 +106,7 @@ export function alertmanagers(namespace: string, release: string): readonly obje
   ];
 }
 
-export function alertmanagerObjects(place: Place): KubeObject[] {
+export function alertmanagerObjects(identityOf: Identity): KubeObject[] {
   const settings = {
     global: {},
     receivers: [{ name: 'default-receiver' }],
@@ -125,26 +125,26 @@ export function alertmanagerObjects(place: Place): KubeObject[] {
     ],
   };
   const volumes = [
-    { name: 'config', configMap: { name: place.name } },
+    { name: 'config', configMap: { name: identityOf.name } },
     { name: 'storage', emptyDir: {} },
   ];
   const ports = [{ name: 'http', port: 9_093, targetPort: 'http' }];
-  const headless = { ...place, name: `${place.name}-headless` };
+  const headless = { ...identityOf, name: `${identityOf.name}-headless` };
   return [
-    ...account(place),
-    configMap(place.name, { 'alertmanager.yml': yamlOf(settings) }, place.namespace, place.labels),
-    service(place, ports),
+    ...account(identityOf),
+    configMap(identityOf.name, { 'alertmanager.yml': yamlOf(settings) }, identityOf.namespace, identityOf.labels),
+    service(identityOf, ports),
     service(headless, ports, undefined, { clusterIP: 'None' }),
     workload(
       'StatefulSet',
-      place,
+      identityOf,
       { containers: [container], securityContext: NOBODY, volumes },
       { serviceName: headless.name },
     ),
   ];
 }
 
-export function pushgatewayObjects(place: Place): KubeObject[] {
+export function pushgatewayObjects(identityOf: Identity): KubeObject[] {
   const after = { initialDelaySeconds: 10, timeoutSeconds: 10 };
   const container = {
     name: 'pushgateway',
@@ -154,9 +154,9 @@ export function pushgatewayObjects(place: Place): KubeObject[] {
     readinessProbe: probe('/-/ready', 9_091, after),
   };
   return [
-    ...account(place),
-    service(place, [{ name: 'http', port: 9_091, targetPort: 9_091 }], { 'prometheus.io/probe': 'pushgateway' }),
-    workload('Deployment', place, { containers: [container], securityContext: NOBODY }),
+    ...account(identityOf),
+    service(identityOf, [{ name: 'http', port: 9_091, targetPort: 9_091 }], { 'prometheus.io/probe': 'pushgateway' }),
+    workload('Deployment', identityOf, { containers: [container], securityContext: NOBODY }),
   ];
 }
 
@@ -164,11 +164,11 @@ export function pushgatewayObjects(place: Place): KubeObject[] {
 export function prometheusObjects(): KubeObject[] {
   const release = 'prometheus';
   const namespace = 'monitoring';
-  const place = (name: string, app: string, more = {}): Place => {
+  const identityOf = (name: string, app: string, more = {}): Identity => {
     const selector = { 'app.kubernetes.io/name': app, 'app.kubernetes.io/instance': release, ...more };
     return { name, namespace, selector, labels: selector };
   };
-  const server = place('prometheus-server', 'prometheus', { 'app.kubernetes.io/component': 'server' });
+  const server = identityOf('prometheus-server', 'prometheus', { 'app.kubernetes.io/component': 'server' });
   const config = {
     global: GLOBAL,
     rule_files: RULE_FILES,
@@ -176,13 +176,13 @@ export function prometheusObjects(): KubeObject[] {
     alerting: { alertmanagers: alertmanagers(namespace, release) },
   };
   const files = { 'alerting_rules.yml': '{}\n', 'prometheus.yml': yamlOf(config), 'recording_rules.yml': '{}\n' };
-  const exporter = place('prometheus-prometheus-node-exporter', 'prometheus-node-exporter');
+  const exporter = identityOf('prometheus-prometheus-node-exporter', 'prometheus-node-exporter');
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: namespace } },
-    { apiVersion: 'v1', kind: 'ConfigMap', metadata: placed(server), data: files },
+    { apiVersion: 'v1', kind: 'ConfigMap', metadata: metadataOf(server), data: files },
     ...serverObjects(server, VERSIONS.prometheus),
-    ...stateMetricsObjects(place('prometheus-kube-state-metrics', 'kube-state-metrics'), VERSIONS.stateMetrics),
+    ...stateMetricsObjects(identityOf('prometheus-kube-state-metrics', 'kube-state-metrics'), VERSIONS.stateMetrics),
     ...nodeExporterObjects(exporter, VERSIONS.nodeExporter),
-    ...alertmanagerObjects(place('prometheus-alertmanager', 'alertmanager')),
+    ...alertmanagerObjects(identityOf('prometheus-alertmanager', 'alertmanager')),
   ];
 }

@@ -7,7 +7,7 @@ import type { Evaluation } from './promql/evaluate.ts';
 import type { Labels } from './promql/values.ts';
 import type { Alert, RuleGroup } from './rules.ts';
 import { type Source, samplesOf } from './samples.ts';
-import type { Target } from './targets.ts';
+import type { Target } from './scrape/targets.ts';
 
 export interface Prometheus {
   readonly args: readonly string[];

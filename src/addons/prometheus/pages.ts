@@ -3,7 +3,7 @@ import { counter, gauge, metricsText, plain } from '../../k8s/api/protocols/prom
 import type { Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { Prometheus } from './memory.ts';
-import { secondsText, urlOf } from './targets.ts';
+import { secondsText, urlOf } from './scrape/targets.ts';
 
 export function frontPage(me: Prometheus, nowMs: number): string {
   const targets = [...me.targets.values()];

@@ -14,12 +14,12 @@ import { type ContextArgs, clientEvent, type HttpEvent } from '../shared/program
 import { notify } from './alerting.ts';
 import { answerWeb } from './api.ts';
 import { type Config, readConfig } from './config.ts';
-import { informers, pathsOf } from './informers.ts';
 import { evaluationAt, type Prometheus } from './memory.ts';
 import { readOptions } from './options.ts';
 import { fileAt, matchingFiles, withFiles } from './promtool.ts';
 import { evaluateGroup, type RuleGroup, readRules } from './rules.ts';
-import { SCRAPE, type ScrapeEvent, scrape, scrapeEvent, syncTargets } from './scraping.ts';
+import { informers, pathsOf } from './scrape/informers.ts';
+import { SCRAPE, type ScrapeEvent, scrape, scrapeEvent, syncTargets } from './scrape/scraping.ts';
 import { slog } from './slog.ts';
 
 type PrometheusEvent =

@@ -24,7 +24,7 @@ const immutable = (name: string) => ({
   'x-kubernetes-validations': [{ message: `${name} is immutable`, rule: 'self == oldSelf' }],
 });
 /** A source has one of two fields, which cannot be changed. */
-const either = (one: string, other: string) => ({
+const exactlyOneOf = (one: string, other: string) => ({
   ...fields({ [one]: immutable(one), [other]: immutable(other) }),
   'x-kubernetes-validations': [
     ...[one, other].map((name) => ({
@@ -76,7 +76,7 @@ const DEFINITIONS: Readonly<Record<string, Definition>> = {
         {
           deletionPolicy: policy,
           driver: text,
-          source: either('volumeHandle', 'snapshotHandle'),
+          source: exactlyOneOf('volumeHandle', 'snapshotHandle'),
           sourceVolumeMode: text,
           volumeSnapshotClassName: text,
           volumeSnapshotRef: fields({
@@ -112,7 +112,7 @@ const DEFINITIONS: Readonly<Record<string, Definition>> = {
     properties: {
       spec: fields(
         {
-          source: either('volumeSnapshotContentName', 'persistentVolumeClaimName'),
+          source: exactlyOneOf('volumeSnapshotContentName', 'persistentVolumeClaimName'),
           volumeSnapshotClassName: text,
         },
         ['source'],

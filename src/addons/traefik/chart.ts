@@ -5,7 +5,7 @@ import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import { OWN_RESOURCES, traefikResources } from './resources.ts';
 
 const NAME = 'traefik';
-const FULL = '{{ include "traefik.fullname" . }}';
+const FULL_NAME = '{{ include "traefik.fullname" . }}';
 const READ = 'verbs: [get, list, watch]';
 const GATEWAY = 'gateway.networking.k8s.io';
 
@@ -79,7 +79,7 @@ const DEPLOYMENT = `${head(NAME, 'apps/v1 Deployment')}spec:
     type: RollingUpdate
     rollingUpdate: {maxUnavailable: 0, maxSurge: 1}
 ${podLabels(NAME)}    spec:
-      serviceAccountName: ${FULL}
+      serviceAccountName: ${FULL_NAME}
       terminationGracePeriodSeconds: 60
       securityContext:
         runAsGroup: 65532
@@ -87,7 +87,7 @@ ${podLabels(NAME)}    spec:
         runAsUser: 65532
         seccompProfile: {type: RuntimeDefault}
       containers:
-        - name: ${FULL}
+        - name: ${FULL_NAME}
           image: {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }}
           imagePullPolicy: {{ .Values.image.pullPolicy }}
           args:
@@ -116,12 +116,12 @@ ${podLabels(NAME)}    spec:
             {{- if .Values.providers.kubernetesIngress.enabled }}
             - --providers.kubernetesingress
             {{- if and .Values.service.enabled .Values.providers.kubernetesIngress.publishedService.enabled }}
-            - --providers.kubernetesingress.ingressendpoint.publishedservice={{ .Release.Namespace }}/${FULL}
+            - --providers.kubernetesingress.ingressendpoint.publishedservice={{ .Release.Namespace }}/${FULL_NAME}
             {{- end }}
             {{- end }}
             {{- if .Values.providers.kubernetesGateway.enabled }}
             - --providers.kubernetesgateway
-            - --providers.kubernetesgateway.statusaddress.service.name=${FULL}
+            - --providers.kubernetesgateway.statusaddress.service.name=${FULL_NAME}
             - --providers.kubernetesgateway.statusaddress.service.namespace={{ .Release.Namespace }}
             {{- end }}
             - --entryPoints.websecure.http.tls=true
@@ -261,6 +261,6 @@ export const traefikChart: PublishedChart = {
       ],
     }),
     'templates/service.yaml': SERVICE,
-    'templates/NOTES.txt': `${FULL} with {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }} has been deployed successfully on {{ .Release.Namespace }} namespace!\n`,
+    'templates/NOTES.txt': `${FULL_NAME} with {{ .Values.image.registry }}/{{ .Values.image.repository }}:{{ .Values.image.tag | default .Chart.AppVersion }} has been deployed successfully on {{ .Release.Namespace }} namespace!\n`,
   }),
 };

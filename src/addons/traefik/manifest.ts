@@ -8,7 +8,7 @@ const LABELS = { 'app.kubernetes.io/name': NAME, 'app.kubernetes.io/instance': N
 const READ = ['get', 'list', 'watch'];
 
 export function traefikObjects(): KubeObject[] {
-  const placed = { name: NAME, namespace: NAME, labels: LABELS };
+  const metadata = { name: NAME, namespace: NAME, labels: LABELS };
   const rule = (group: string, resources: readonly string[], verbs: readonly string[]) => ({
     apiGroups: [group],
     resources,
@@ -28,7 +28,7 @@ export function traefikObjects(): KubeObject[] {
   return [
     { apiVersion: 'v1', kind: 'Namespace', metadata: { name: NAME } },
     ...traefikResources(),
-    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: placed },
+    { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadata },
     {
       apiVersion: 'rbac.authorization.k8s.io/v1',
       kind: 'ClusterRole',
@@ -40,7 +40,7 @@ export function traefikObjects(): KubeObject[] {
     {
       apiVersion: 'v1',
       kind: 'Service',
-      metadata: placed,
+      metadata: metadata,
       spec: { type: 'LoadBalancer', selector: LABELS, ports: [port('web', 80), port('websecure', 443)] },
     },
     {

@@ -10,8 +10,8 @@ const GROUP = 'traefik.io';
 const text = { type: 'string' };
 const flag = { type: 'boolean' };
 const number = { type: 'integer' };
-const any = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
-const either = { anyOf: [{ type: 'integer' }, { type: 'string' }], 'x-kubernetes-int-or-string': true };
+const anyObject = { type: 'object', 'x-kubernetes-preserve-unknown-fields': true };
+const intOrString = { anyOf: [{ type: 'integer' }, { type: 'string' }], 'x-kubernetes-int-or-string': true };
 const texts = { type: 'array', items: text };
 const map = { type: 'object', additionalProperties: text };
 const list = (items: object) => ({ type: 'array', items });
@@ -27,7 +27,7 @@ const service = object(
     name: text,
     namespace: text,
     kind: { ...text, enum: ['Service', 'TraefikService'] },
-    port: either,
+    port: intOrString,
     weight: { ...number, minimum: 0 },
     scheme: text,
     strategy: text,
@@ -35,10 +35,10 @@ const service = object(
     nativeLB: flag,
     nodePortLB: flag,
     serversTransport: text,
-    sticky: any,
-    healthCheck: any,
-    passiveHealthCheck: any,
-    responseForwarding: any,
+    sticky: anyObject,
+    healthCheck: anyObject,
+    passiveHealthCheck: anyObject,
+    responseForwarding: anyObject,
     middlewares: list(reference),
   },
   ['name'],
@@ -58,7 +58,7 @@ const INGRESS_ROUTE = object(
           syntax: text,
           services: list(service),
           middlewares: list(reference),
-          observability: any,
+          observability: anyObject,
         },
         ['match'],
       ),
@@ -97,7 +97,7 @@ const HEADERS = object({
   stsSeconds: number,
 });
 
-const allowList = object({ sourceRange: texts, ipStrategy: any, rejectStatusCode: number });
+const allowList = object({ sourceRange: texts, ipStrategy: anyObject, rejectStatusCode: number });
 const MIDDLEWARE = object({
   addPrefix: object({ prefix: { ...text, pattern: '^/' } }),
   basicAuth: object({ secret: text, realm: text, removeHeader: flag, headerField: text }),
@@ -105,7 +105,13 @@ const MIDDLEWARE = object({
   headers: HEADERS,
   ipAllowList: allowList,
   ipWhiteList: allowList,
-  rateLimit: object({ average: number, burst: number, period: either, sourceCriterion: any, redis: any }),
+  rateLimit: object({
+    average: number,
+    burst: number,
+    period: intOrString,
+    sourceCriterion: anyObject,
+    redis: anyObject,
+  }),
   redirectRegex: object({ regex: text, replacement: text, permanent: flag }),
   redirectScheme: object({ scheme: text, port: text, permanent: flag, forcePermanentRedirect: flag }),
   replacePath: object({ path: text }),
@@ -115,28 +121,28 @@ const MIDDLEWARE = object({
   ...Object.fromEntries(
     'buffering circuitBreaker compress contentType digestAuth encodedCharacters errors forwardAuth grpcWeb inFlightReq passTLSClientCert plugin retry'
       .split(' ')
-      .map((name) => [name, any]),
+      .map((name) => [name, anyObject]),
   ),
 });
 
 const TRAEFIK_SERVICE = object({
-  weighted: object({ services: list(service), sticky: any }),
-  mirroring: any,
-  highestRandomWeight: any,
-  failover: any,
+  weighted: object({ services: list(service), sticky: anyObject }),
+  mirroring: anyObject,
+  highestRandomWeight: anyObject,
+  failover: anyObject,
 });
 
 /** Kind → schema of its spec. */
 const KINDS: Readonly<Record<string, object>> = {
   IngressRoute: INGRESS_ROUTE,
-  IngressRouteTCP: any,
-  IngressRouteUDP: any,
+  IngressRouteTCP: anyObject,
+  IngressRouteUDP: anyObject,
   Middleware: MIDDLEWARE,
-  MiddlewareTCP: any,
-  ServersTransport: any,
-  ServersTransportTCP: any,
-  TLSOption: any,
-  TLSStore: any,
+  MiddlewareTCP: anyObject,
+  ServersTransport: anyObject,
+  ServersTransportTCP: anyObject,
+  TLSOption: anyObject,
+  TLSStore: anyObject,
   TraefikService: TRAEFIK_SERVICE,
 };
 

@@ -15,9 +15,9 @@ import {
   createApiClient,
   readReply,
 } from '../../k8s/client/api-client.ts';
+import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
@@ -29,35 +29,38 @@ interface Kubeadm {
   readonly spec: ClusterSpec;
   client: ApiClient | undefined;
   /** Remaining requests in order; undefined until the API server responds. */
-  todo: HttpRequest[] | undefined;
+  pending: HttpRequest[] | undefined;
 }
 
-type Ctx = Context<Kubeadm, Io>;
+type KubeadmTag = 'health' | 'apply';
+type KubeadmEvent = SystemEvent<KubeadmTag>;
 
 /** super-admin.conf, because the RBAC rules for admin.conf do not exist yet. */
 const KUBECONFIG = '/etc/kubernetes/super-admin.conf';
 const RETRY_MS = 500;
 
 export const kubeadmMachine = setup({
-  types: {} as { context: Ctx; events: KernelEvent },
+  types: {} as { context: Context<Kubeadm, Io>; events: KubeadmEvent },
   actions: {
     configure: ({ context: { me, io } }) => {
       const config = configFromKubeconfig(io.readFile(KUBECONFIG), KUBECONFIG, 'kubeadm');
       if (config.ok) me.client = createApiClient(config.config);
       else io.log(config.error);
     },
-    askHealth: ({ context: { me, io } }) => {
-      if (me.client !== undefined) apiRequest(me.client, io, { method: 'GET', path: '/readyz' }, 'health', 2_000);
+    checkHealth: ({ context: { me, io } }) => {
+      if (me.client !== undefined)
+        apiRequest(me.client, io, { method: 'GET', path: '/readyz' }, 'health' satisfies KubeadmTag, 2_000);
     },
-    ask: ({ context: { me, io } }) => {
-      me.todo ??= requests(me.spec);
-      const next = me.todo[0];
-      if (next !== undefined && me.client !== undefined) apiRequest(me.client, io, next, 'apply', 5_000);
+    sendNext: ({ context: { me, io } }) => {
+      me.pending ??= requests(me.spec);
+      const next = me.pending[0];
+      if (next !== undefined && me.client !== undefined)
+        apiRequest(me.client, io, next, 'apply' satisfies KubeadmTag, 5_000);
     },
-    answered: ({ context: { me, io }, event }) => {
+    takeReply: ({ context: { me, io }, event }) => {
       const reply = readReply(event);
-      if (!reply.ok && reply.status !== 409) io.log(`[kubeadm] ${me.todo?.[0]?.path}: ${reply.error}`);
-      if (reply.ok || reply.status === 409) me.todo?.shift();
+      if (!reply.ok && reply.status !== 409) io.log(`[kubeadm] ${me.pending?.[0]?.path}: ${reply.error}`);
+      if (reply.ok || reply.status === 409) me.pending?.shift();
     },
     finish: ({ context: { io } }) => {
       io.note('kubeadm: the control plane has initialized successfully');
@@ -66,7 +69,7 @@ export const kubeadmMachine = setup({
   },
   guards: {
     healthy: ({ event }) => readReply(event).ok,
-    done: ({ context }) => context.me.todo?.length === 0,
+    done: ({ context }) => context.me.pending?.length === 0,
     accepted: ({ event }) => {
       const reply = readReply(event);
       return reply.ok || reply.status === 409;
@@ -74,36 +77,40 @@ export const kubeadmMachine = setup({
   },
 }).createMachine({
   id: 'kubeadm',
+  description: 'The last phases of kubeadm init: it uploads the configuration and installs the add-ons.',
   context: givenByKernel,
   initial: 'starting',
   states: {
-    starting: { entry: 'configure', always: 'waiting' },
-    /** Waits for the API server. */
+    starting: { description: 'Reads its kubeconfig.', entry: 'configure', always: 'waiting' },
     waiting: {
-      entry: 'askHealth',
+      description: 'Asks the API server whether it is ready.',
+      entry: 'checkHealth',
       on: { REPLY: [{ guard: 'healthy', target: 'applying' }, { target: 'resting' }] },
     },
-    resting: { after: { [RETRY_MS]: 'waiting' } },
+    resting: { description: 'Waits before it asks the API server again.', after: { [RETRY_MS]: 'waiting' } },
     applying: {
-      entry: 'ask',
+      description: 'Creates the next object, or labels the next control plane node.',
+      entry: 'sendNext',
       always: { guard: 'done', target: 'done' },
       on: {
         REPLY: [
-          { guard: 'accepted', target: 'applying', reenter: true, actions: 'answered' },
-          { target: 'retrying', actions: 'answered' },
+          { guard: 'accepted', target: 'applying', reenter: true, actions: 'takeReply' },
+          { target: 'retrying', actions: 'takeReply' },
         ],
       },
     },
-    /** Retries when a node has not registered yet or the API server is briefly unavailable. */
-    retrying: { after: { [RETRY_MS]: 'applying' } },
-    done: { entry: 'finish' },
+    retrying: {
+      description: 'Waits to repeat a request, because a node has not registered yet or the API server is unavailable.',
+      after: { [RETRY_MS]: 'applying' },
+    },
+    done: { description: 'Reports success and exits.', entry: 'finish' },
   },
 });
 
 export const kubeadmProgram: Program = {
   name: 'kubeadm',
   machine: kubeadmMachine,
-  init: (start): Kubeadm => ({ spec: start.config as ClusterSpec, client: undefined, todo: undefined }),
+  init: (start): Kubeadm => ({ spec: start.config as ClusterSpec, client: undefined, pending: undefined }),
 };
 
 function requests(spec: ClusterSpec): HttpRequest[] {

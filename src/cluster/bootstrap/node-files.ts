@@ -305,12 +305,12 @@ function cniConfig({ podCidr, ipv6 }: HostSpec): string {
   return `${JSON.stringify(config, undefined, 2)}\n`;
 }
 
-const MOST_IN_HOSTS_FILE = 20;
+const MAX_HOSTS_FILE_ENTRIES = 20;
 
 function hostsFile(spec: ClusterSpec, host: HostSpec): string {
   const lines = [`127.0.0.1 localhost`, `::1 localhost ip6-localhost ip6-loopback`, `127.0.1.1 ${host.name}`];
   // Small clusters resolve host names by this file, large ones by DNS.
-  const hosts = spec.workers > MOST_IN_HOSTS_FILE ? [] : allHostsOf(spec);
-  if (hosts.length <= MOST_IN_HOSTS_FILE) for (const other of hosts) lines.push(`${other.ip} ${other.name}`);
+  const hosts = spec.workers > MAX_HOSTS_FILE_ENTRIES ? [] : allHostsOf(spec);
+  if (hosts.length <= MAX_HOSTS_FILE_ENTRIES) for (const other of hosts) lines.push(`${other.ip} ${other.name}`);
   return `${lines.join('\n')}\n`;
 }

@@ -125,14 +125,20 @@ export function leafCertificates(
     ...cluster.certSans,
   ];
   const etcdSans = (more: readonly string[] = []) => [...new Set([name, 'localhost', ip, '127.0.0.1', '::1', ...more])];
-  const both: readonly KeyUsage[] = ['server auth', 'client auth'];
+  const serverAndClient: readonly KeyUsage[] = ['server auth', 'client auth'];
   const client: readonly KeyUsage[] = ['client auth'];
   return [
     { name: 'apiserver', ca: 'ca', cn: 'kube-apiserver', usages: ['server auth'], sans: [...new Set(apiSans)] },
     { name: 'apiserver-kubelet-client', ca: 'ca', cn: 'kube-apiserver-kubelet-client', usages: client },
     { name: 'front-proxy-client', ca: 'frontProxyCa', cn: 'front-proxy-client', usages: client },
-    { name: 'etcd/server', ca: 'etcdCa', cn: name, usages: both, sans: etcdSans(cluster.etcd?.serverCertSANs) },
-    { name: 'etcd/peer', ca: 'etcdCa', cn: name, usages: both, sans: etcdSans(cluster.etcd?.peerCertSANs) },
+    {
+      name: 'etcd/server',
+      ca: 'etcdCa',
+      cn: name,
+      usages: serverAndClient,
+      sans: etcdSans(cluster.etcd?.serverCertSANs),
+    },
+    { name: 'etcd/peer', ca: 'etcdCa', cn: name, usages: serverAndClient, sans: etcdSans(cluster.etcd?.peerCertSANs) },
     { name: 'etcd/healthcheck-client', ca: 'etcdCa', cn: 'kube-etcd-healthcheck-client', usages: client },
     { name: 'apiserver-etcd-client', ca: 'etcdCa', cn: 'kube-apiserver-etcd-client', usages: client },
   ];

@@ -30,7 +30,7 @@ interface HostPath {
   readonly readOnly?: boolean | undefined;
 }
 
-interface Part {
+interface Component {
   readonly component: Exclude<FlaggedComponent, 'kubelet'>;
   readonly image: string;
   readonly flags: Readonly<Record<string, string>>;
@@ -76,7 +76,7 @@ export function staticPodManifests(
   return files;
 }
 
-function apiServer(cluster: ClusterConfiguration, node: ControlPlaneNode): Part {
+function apiServer(cluster: ClusterConfiguration, node: ControlPlaneNode): Component {
   const { ip, port = API_PORT } = node;
   return {
     component: 'kube-apiserver',
@@ -124,7 +124,7 @@ function apiServer(cluster: ClusterConfiguration, node: ControlPlaneNode): Part 
   };
 }
 
-function controllerManager(cluster: ClusterConfiguration): Part {
+function controllerManager(cluster: ClusterConfiguration): Component {
   const { podSubnet, serviceSubnet, nodeMask } = cluster;
   const kubeconfig = '/etc/kubernetes/controller-manager.conf';
   return {
@@ -166,7 +166,7 @@ function controllerManager(cluster: ClusterConfiguration): Part {
   };
 }
 
-function scheduler(cluster: ClusterConfiguration): Part {
+function scheduler(cluster: ClusterConfiguration): Component {
   const kubeconfig = '/etc/kubernetes/scheduler.conf';
   return {
     component: 'kube-scheduler',
@@ -195,7 +195,7 @@ function etcd(
   cluster: ClusterConfiguration,
   { name, ip }: ControlPlaneNode,
   { members, isExisting = false }: InitialCluster,
-): Part {
+): Component {
   const dataDir = etcdDataDir(cluster);
   return {
     component: 'etcd',
@@ -239,7 +239,7 @@ function etcd(
   };
 }
 
-function podOf(part: Part, { extraArgs, extraEnvs, extraVolumes }: ClusterConfiguration): object {
+function podOf(part: Component, { extraArgs, extraEnvs, extraVolumes }: ClusterConfiguration): object {
   const { component, probe } = part;
   const added = (extraVolumes?.[component] ?? []).map(
     ({ hostPath, pathType = '', ...rest }): HostPath => ({ ...rest, path: hostPath, type: pathType }),
@@ -288,7 +288,7 @@ function podOf(part: Part, { extraArgs, extraEnvs, extraVolumes }: ClusterConfig
 }
 
 function httpProbe(
-  { probe }: Part,
+  { probe }: Component,
   path: string,
   initialDelaySeconds: number | undefined,
   failureThreshold: number,

@@ -12,7 +12,7 @@ export const CLOUD_IP = '192.168.56.9';
 const SECOND_OFFSET = 100;
 const SECOND_BALANCER_IP = '192.168.56.110';
 /** Number of workers for which there are addresses in each of two clusters, machines of the cloud included. */
-export const MOST_WORKERS_OF_TWO = 70;
+export const MAX_WORKERS_OF_TWO = 70;
 export const API_PORT = 6443;
 /** The default of kube-controller-manager. */
 export const IPV6_NODE_MASK = 64;

@@ -40,10 +40,10 @@ export function readOwnImages(value: unknown, errors: string[]): OwnImages {
 }
 
 /** Returns the value in the form of `OwnImage`, or reports what is wrong with it. */
-type Reader = (value: unknown, where: string, errors: string[]) => unknown;
+type FieldReader = (value: unknown, where: string, errors: string[]) => unknown;
 
 /** @param read  undefined for a wrong value */
-function scalar(wanted: string, read: (value: unknown) => unknown): Reader {
+function scalar(wanted: string, read: (value: unknown) => unknown): FieldReader {
   return (value, where, errors) => {
     const result = read(value);
     if (result === undefined) errors.push(`${where}: must be ${wanted}, not ${JSON.stringify(value)}`);
@@ -52,27 +52,27 @@ function scalar(wanted: string, read: (value: unknown) => unknown): Reader {
 }
 
 /** YAML makes numbers of `cpu: 1` and `logs: [42]`. */
-function text(wanted: string, isGood: (text: string) => boolean = () => true): Reader {
+function text(wanted: string, isValid: (text: string) => boolean = () => true): FieldReader {
   return scalar(wanted, (value) =>
-    ['string', 'number'].includes(typeof value) && isGood(String(value)) ? String(value) : undefined,
+    ['string', 'number'].includes(typeof value) && isValid(String(value)) ? String(value) : undefined,
   );
 }
 
-function whole(what: string, low: number, high: number): Reader {
-  const isGood = (value: unknown) =>
+function whole(what: string, low: number, high: number): FieldReader {
+  const isValid = (value: unknown) =>
     typeof value === 'number' && Number.isInteger(value) && value >= low && value <= high;
-  return scalar(`${what} from ${low} to ${high}`, (value) => (isGood(value) ? value : undefined));
+  return scalar(`${what} from ${low} to ${high}`, (value) => (isValid(value) ? value : undefined));
 }
 
 /** One item stands for a list of it. */
-function listOf(read: Reader): Reader {
+function listOf(read: FieldReader): FieldReader {
   return (value, where, errors) =>
     Array.isArray(value)
       ? Array.from(value, (item, i) => read(item, `${where}[${i}]`, errors))
       : [read(value, where, errors)];
 }
 
-function mapOf(readKey: Reader, read: Reader): Reader {
+function mapOf(readKey: FieldReader, read: FieldReader): FieldReader {
   return (value, where, errors) => {
     const entries = Object.entries(fields(value, where, errors));
     const readEntry = ([key, item]: [string, unknown]) => [
@@ -83,7 +83,7 @@ function mapOf(readKey: Reader, read: Reader): Reader {
   };
 }
 
-function shape(readers: Readonly<Record<string, Reader>>): Reader {
+function shape(readers: Readonly<Record<string, FieldReader>>): FieldReader {
   return (value, where, errors) => {
     const given = fields(value, where, errors, Object.keys(readers));
     const present = Object.entries(readers).filter(([name]) => given[name] !== undefined);
@@ -103,7 +103,7 @@ const anyText = text('a text');
 const path = text('a path that starts with /', (given) => given.startsWith('/'));
 const status = whole('an HTTP status', 100, 599);
 const statusAndBody = shape({ status, body: anyText });
-const response: Reader = (value, ...rest) =>
+const response: FieldReader = (value, ...rest) =>
   (typeof value === 'number' ? status : typeof value === 'string' ? anyText : statusAndBody)(value, ...rest);
 const ports = listOf(whole('a port', 1, 65_535));
 
@@ -118,7 +118,7 @@ const PROGRAM = {
   needs: listOf(text('the name of an environment variable', (given) => /^[^=\s]+$/.test(given))),
   writes: mapOf(path, anyText),
   cpu: quantity('250m'),
-} satisfies Record<string, Reader>;
+} satisfies Record<string, FieldReader>;
 
 const image = shape({
   ...PROGRAM,
@@ -130,4 +130,4 @@ const image = shape({
     text('one word of a command line', (given) => /^\S+$/.test(given)),
     shape(PROGRAM),
   ),
-} satisfies Record<keyof OwnImage, Reader>);
+} satisfies Record<keyof OwnImage, FieldReader>);

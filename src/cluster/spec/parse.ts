@@ -6,7 +6,7 @@ import { formatCidr, isIpv6, parseCidr } from '../../lib/address.ts';
 import { booleanOf, readSettings } from '../../lib/yaml/settings.ts';
 import { OPTIONAL_ADDONS } from './addons.ts';
 import { type Fields, fields, givenFields, wholeNumber } from './fields.ts';
-import { allHostsOf, IPV6_NODE_MASK, MOST_WORKERS_OF_TWO } from './hosts.ts';
+import { allHostsOf, IPV6_NODE_MASK, MAX_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';
 import { readOwnImages } from './own-images.ts';
 import { KUBERNETES_VERSION, RELEASES } from './releases.ts';
@@ -20,8 +20,8 @@ import {
 } from './spec.ts';
 import { warningsOf } from './warnings.ts';
 
-const MOST_BYTES = 100_000;
-const MOST_WORKERS = 5_000;
+const MAX_BYTES = 100_000;
+const MAX_WORKERS = 5_000;
 
 export type SpecResult =
   /** `warnings`: about fields that have no effect. */
@@ -32,7 +32,7 @@ export type SpecResult =
 export function parseClusterSpec(text: string): SpecResult {
   if (Object.hasOwn(NAMED_CLUSTERS, text.trim()))
     return { ok: true, spec: NAMED_CLUSTERS[text.trim() as keyof typeof NAMED_CLUSTERS], warnings: [] };
-  if (text.length > MOST_BYTES) return { ok: false, errors: [`the file is larger than ${MOST_BYTES / 1_000} kB`] };
+  if (text.length > MAX_BYTES) return { ok: false, errors: [`the file is larger than ${MAX_BYTES / 1_000} kB`] };
   const read = readSettings(text);
   if (!read.ok) return { ok: false, errors: [`not YAML: line ${read.line}: ${read.problem}`] };
   // Only a tag such as `!!int` fails here.
@@ -84,7 +84,7 @@ function readSpec(document: unknown, written: Fields, errors: string[]): Cluster
   const spec: ClusterSpec = {
     name: nameOf(root['name'], errors),
     controlPlanes: whole(root, 'controlPlanes', '', 1, 5, SMALL.controlPlanes),
-    workers: whole(root, 'workers', '', 0, MOST_WORKERS, SMALL.workers),
+    workers: whole(root, 'workers', '', 0, MAX_WORKERS, SMALL.workers),
     capacity: { controlPlane, worker, hosts },
     zones: readZones(root['zones'], errors),
     cidrs: {
@@ -135,8 +135,8 @@ function checkTogether(spec: ClusterSpec, errors: string[]): void {
   const { pods, services, nodeMask } = spec.cidrs;
   const machines = (spec.cloud?.groups ?? []).reduce((sum, { maximum }) => sum + maximum, 0);
   const nodes = spec.controlPlanes + spec.workers + machines;
-  if (spec.cloud !== undefined && spec.workers + machines > MOST_CLOUD_MACHINES)
-    errors.push(`cloud: has addresses for ${MOST_CLOUD_MACHINES} workers, not for ${spec.workers + machines}`);
+  if (spec.cloud !== undefined && spec.workers + machines > MAX_CLOUD_MACHINES)
+    errors.push(`cloud: has addresses for ${MAX_CLOUD_MACHINES} workers, not for ${spec.workers + machines}`);
   for (const range of pods.split(',')) {
     const [prefix, mask] = [Number(range.split('/')[1]), isIpv6(range) ? IPV6_NODE_MASK : nodeMask];
     const room = mask < prefix ? 0 : 2 ** (mask - prefix);
@@ -148,9 +148,9 @@ function checkTogether(spec: ClusterSpec, errors: string[]): void {
   if (pods.includes(',') !== services.includes(','))
     errors.push('cidrs: pods and services must both have one range, or both an IPv4 and an IPv6 range');
   if (spec.secondCluster === spec.name) errors.push('secondCluster: must have another name than the first one');
-  if (spec.secondCluster !== undefined && spec.workers + machines > MOST_WORKERS_OF_TWO)
+  if (spec.secondCluster !== undefined && spec.workers + machines > MAX_WORKERS_OF_TWO)
     errors.push(
-      `secondCluster: there are addresses for ${MOST_WORKERS_OF_TWO} workers in each, not for ${spec.workers + machines}`,
+      `secondCluster: there are addresses for ${MAX_WORKERS_OF_TWO} workers in each, not for ${spec.workers + machines}`,
     );
   // The machines of a cluster that is wrong in itself cannot be listed.
   if (errors.length > 0) return;
@@ -160,7 +160,7 @@ function checkTogether(spec: ClusterSpec, errors: string[]): void {
 }
 
 /** The addresses after those of the workers are for the cloud's load balancers. */
-const MOST_CLOUD_MACHINES = 170;
+const MAX_CLOUD_MACHINES = 170;
 const TAKEN_NAMES = ['cp', 'node', 'laptop', 'lb', 'cloud'];
 
 function readCloud(value: unknown, worker: HostCapacity, errors: string[]): CloudSpec {
@@ -202,11 +202,11 @@ function readCapacity(value: unknown, where: string, errors: string[]): Partial<
   return result;
 }
 
-const MOST_CORES = 100_000;
+const MAX_CORES = 100_000;
 
 function sizeProblem(name: 'cpu' | 'memory' | 'disk', quantity: string): string | undefined {
   const value = quantityValue(quantity);
-  if (name === 'cpu') return value > MOST_CORES ? `is more than ${MOST_CORES} cores` : undefined;
+  if (name === 'cpu') return value > MAX_CORES ? `is more than ${MAX_CORES} cores` : undefined;
   if (value > 2 ** 60) return 'is more than 1Ei';
   return name === 'memory' && value < 2 ** 20 ? 'is less than 1Mi; give it a unit, as in 8Gi' : undefined;
 }

@@ -7,11 +7,15 @@ import { type Fields, fields } from './fields.ts';
 import { allHostsOf } from './hosts.ts';
 import type { ClusterSpec, HostCapacity } from './spec.ts';
 
-const LEAST_DISK_BYTES = 2 ** 20;
+const MIN_DISK_BYTES = 2 ** 20;
 
 /** @param file  the fields from which `spec` was read */
 export function warningsOf(file: Fields, spec: ClusterSpec): string[] {
-  const warnings = [...ofCapacity(spec), ...ofRanges(file, spec), ...(spec.machines === 'bare' ? ofBare(file) : [])];
+  const warnings = [
+    ...capacityWarnings(spec),
+    ...rangeWarnings(file, spec),
+    ...(spec.machines === 'bare' ? bareWarnings(file) : []),
+  ];
   if (file['domain'] !== undefined && file['domain'] !== spec.domain)
     warnings.push(`domain: ${JSON.stringify(file['domain'])} is not a name, so ${spec.domain} is used`);
   for (const { key, needsCloud } of installationsOf(spec.addons))
@@ -22,7 +26,7 @@ export function warningsOf(file: Fields, spec: ClusterSpec): string[] {
   return warnings;
 }
 
-function ofCapacity(spec: ClusterSpec): string[] {
+function capacityWarnings(spec: ClusterSpec): string[] {
   const { controlPlane, worker, hosts } = spec.capacity;
   const places: (readonly [string, Partial<HostCapacity>])[] = [
     ['capacity.controlPlane', controlPlane],
@@ -34,7 +38,7 @@ function ofCapacity(spec: ClusterSpec): string[] {
   for (const [where, { cpu = '1', disk }] of places) {
     const used = formatMilli(quantityMilliValue(cpu));
     if (compareQuantities(cpu, used) !== 0) warnings.push(`${where}.cpu: ${cpu} is rounded up to ${used}`);
-    if (disk !== undefined && quantityValue(disk) < LEAST_DISK_BYTES)
+    if (disk !== undefined && quantityValue(disk) < MIN_DISK_BYTES)
       warnings.push(`${where}.disk: ${disk} is a number of bytes; add a unit, as in 60Gi`);
   }
   for (const { name, role } of Object.keys(hosts).length === 0 ? [] : allHostsOf(spec))
@@ -43,7 +47,7 @@ function ofCapacity(spec: ClusterSpec): string[] {
   return warnings;
 }
 
-function ofRanges(file: Fields, { cidrs }: ClusterSpec): string[] {
+function rangeWarnings(file: Fields, { cidrs }: ClusterSpec): string[] {
   const given = fields(file['cidrs'], 'cidrs', []);
   const addresses = (ranges: string) => ranges.split(',').map((range) => canonicalIp(range.trim().split('/')[0] ?? ''));
   return (['pods', 'services'] as const)
@@ -52,7 +56,7 @@ function ofRanges(file: Fields, { cidrs }: ClusterSpec): string[] {
 }
 
 /** These are settings of `kubeadm init`, which the user runs. */
-function ofBare(file: Fields): string[] {
+function bareWarnings(file: Fields): string[] {
   const flags = Object.keys(fields(file['flags'], 'flags', [])).filter((component) => component !== 'kubelet');
   return [
     ...['zones', 'cidrs', 'domain', 'addons'].filter((name) => file[name] !== undefined),

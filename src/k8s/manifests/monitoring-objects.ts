@@ -2,7 +2,7 @@
 import type { KubeObject, StringMap } from '../api/types.ts';
 import { binding } from './objects.ts';
 
-export interface Place {
+export interface Identity {
   readonly name: string;
   /** Absent if `kubectl apply -n` chooses it. */
   readonly namespace?: string;
@@ -13,20 +13,20 @@ export interface Place {
 
 /** The user `nobody`. */
 export const NOBODY = { fsGroup: 65_534, runAsGroup: 65_534, runAsNonRoot: true, runAsUser: 65_534 };
-export const CLOSED = {
+export const RESTRICTED = {
   allowPrivilegeEscalation: false,
   capabilities: { drop: ['ALL'] },
   readOnlyRootFilesystem: true,
 };
 
-export function placed({ name, namespace, labels }: Place): KubeObject['metadata'] {
+export function metadataOf({ name, namespace, labels }: Identity): KubeObject['metadata'] {
   return { name, namespace, labels };
 }
 
 /** A ServiceAccount, and if it has any rules, its ClusterRole. */
-export function account(place: Place, rules: readonly object[] = []): KubeObject[] {
-  const { name, namespace, labels } = place;
-  const own: KubeObject = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: placed(place) };
+export function account(identity: Identity, rules: readonly object[] = []): KubeObject[] {
+  const { name, namespace, labels } = identity;
+  const own: KubeObject = { apiVersion: 'v1', kind: 'ServiceAccount', metadata: metadataOf(identity) };
   if (rules.length === 0) return [own];
   return [
     own,
@@ -40,7 +40,7 @@ export function rule(group: string, resources: readonly string[], verbs: readonl
 }
 
 export function service(
-  place: Place,
+  identity: Identity,
   ports: readonly object[],
   annotations?: StringMap,
   more: object = {},
@@ -48,28 +48,28 @@ export function service(
   return {
     apiVersion: 'v1',
     kind: 'Service',
-    metadata: { ...placed(place), ...(annotations && { annotations }) },
-    spec: { ports, selector: place.selector, ...more },
+    metadata: { ...metadataOf(identity), ...(annotations && { annotations }) },
+    spec: { ports, selector: identity.selector, ...more },
   };
 }
 
 export function workload(
   kind: 'DaemonSet' | 'Deployment' | 'StatefulSet',
-  place: Place,
+  identity: Identity,
   pod: object,
   more: object = {},
 ): KubeObject {
   return {
     apiVersion: 'apps/v1',
     kind,
-    metadata: placed(place),
+    metadata: metadataOf(identity),
     spec: {
       ...(kind === 'DaemonSet' ? {} : { replicas: 1 }),
       ...more,
-      selector: { matchLabels: place.selector },
+      selector: { matchLabels: identity.selector },
       template: {
-        metadata: { labels: { ...place.labels, ...place.selector } },
-        spec: { serviceAccountName: place.name, ...pod },
+        metadata: { labels: { ...identity.labels, ...identity.selector } },
+        spec: { serviceAccountName: identity.name, ...pod },
       },
     },
   };

@@ -24,7 +24,7 @@ export interface PublishedRepository {
   readonly absent?: string;
 }
 
-export interface Head {
+export interface HeadOptions {
   /** Follows the release's full name: `-controller`. */
   readonly suffix?: string;
   /** Value of the label `app.kubernetes.io/component`. */
@@ -37,7 +37,7 @@ export interface Head {
 export function head(
   chart: string,
   type: string,
-  { suffix = '', component, isClusterWide, annotations }: Head = {},
+  { suffix = '', component, isClusterWide, annotations }: HeadOptions = {},
 ): string {
   const [apiVersion, kind] = type.split(' ');
   return `apiVersion: ${apiVersion}
@@ -70,7 +70,7 @@ export function selector(chart: string, component?: string): string {
 ${component === undefined ? '' : `    app.kubernetes.io/component: ${component}\n`}`;
 }
 
-export interface Rights {
+export interface AccountOptions {
   readonly suffix?: string;
   readonly component?: string;
   /** Rules as YAML in flow style, one a line. */
@@ -80,8 +80,11 @@ export interface Rights {
 }
 
 /** A ServiceAccount with its roles and their bindings. */
-export function account(chart: string, { suffix = '', component, cluster, namespaced, annotations }: Rights): string {
-  const about = {
+export function account(
+  chart: string,
+  { suffix = '', component, cluster, namespaced, annotations }: AccountOptions,
+): string {
+  const options = {
     suffix,
     ...(component !== undefined && { component }),
     ...(annotations !== undefined && { annotations }),
@@ -89,11 +92,11 @@ export function account(chart: string, { suffix = '', component, cluster, namesp
   const name = `{{ include "${chart}.fullname" . }}${suffix}`;
   const roles = (kind: string, rules: readonly string[] | undefined) => {
     if (rules === undefined) return [];
-    const place = kind === 'ClusterRole' ? ({ isClusterWide: true } as const) : {};
+    const scope = kind === 'ClusterRole' ? ({ isClusterWide: true } as const) : {};
     const type = `rbac.authorization.k8s.io/v1 ${kind}`;
     return [
-      `${head(chart, type, { ...about, ...place })}rules:\n${rules.map((rule) => `  - {${rule}}\n`).join('')}`,
-      `${head(chart, `${type}Binding`, { ...about, ...place })}roleRef:
+      `${head(chart, type, { ...options, ...scope })}rules:\n${rules.map((rule) => `  - {${rule}}\n`).join('')}`,
+      `${head(chart, `${type}Binding`, { ...options, ...scope })}roleRef:
   apiGroup: rbac.authorization.k8s.io
   kind: ${kind}
   name: ${name}
@@ -104,7 +107,9 @@ subjects:
 `,
     ];
   };
-  return [head(chart, 'v1 ServiceAccount', about), ...roles('ClusterRole', cluster), ...roles('Role', namespaced)].join(
-    '---\n',
-  );
+  return [
+    head(chart, 'v1 ServiceAccount', options),
+    ...roles('ClusterRole', cluster),
+    ...roles('Role', namespaced),
+  ].join('---\n');
 }

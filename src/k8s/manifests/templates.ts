@@ -3,7 +3,7 @@
 import { isRecord } from '../../lib/is-record.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
 import type { KubeObject } from '../api/types.ts';
-import type { Place } from './monitoring-objects.ts';
+import type { Identity } from './monitoring-objects.ts';
 
 export const RELEASE = '{{ .Release.Name }}';
 export const NAMESPACE = '{{ .Release.Namespace }}';
@@ -67,25 +67,25 @@ function setField(parent: unknown, [name = '', ...rest]: readonly string[], valu
 }
 
 /** Moves the objects of a manifest with one workload to a release. @param name  the name of its objects in the manifest, or the start of it */
-export function ownedBy(place: Place, name: string, objects: readonly KubeObject[]): KubeObject[] {
-  const renamed = (old: string) => old.replace(name, () => place.name);
-  const subjects = [{ kind: 'ServiceAccount', name: place.name, namespace: place.namespace }];
-  const bound = { 'roleRef.name': place.name, subjects };
+export function ownedBy(identity: Identity, name: string, objects: readonly KubeObject[]): KubeObject[] {
+  const renamed = (old: string) => old.replace(name, () => identity.name);
+  const subjects = [{ kind: 'ServiceAccount', name: identity.name, namespace: identity.namespace }];
+  const bound = { 'roleRef.name': identity.name, subjects };
   const moved = objects.map(({ metadata, ...rest }) => ({
     ...rest,
     metadata: {
       name: renamed(metadata.name),
-      labels: place.labels,
-      ...(metadata.namespace && { namespace: place.namespace }),
+      labels: identity.labels,
+      ...(metadata.namespace && { namespace: identity.namespace }),
     },
   }));
   return changed(moved, {
     ClusterRoleBinding: bound,
     RoleBinding: bound,
     Deployment: {
-      'spec.selector.matchLabels': place.selector,
-      'spec.template.metadata.labels': place.labels,
-      [`${POD}.serviceAccountName`]: place.name,
+      'spec.selector.matchLabels': identity.selector,
+      'spec.template.metadata.labels': identity.labels,
+      [`${POD}.serviceAccountName`]: identity.name,
     },
   });
 }

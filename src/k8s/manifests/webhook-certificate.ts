@@ -19,8 +19,8 @@ const hook = (events: string) => `    helm.sh/hook: ${events}
 export function certificateHooks(chart: string, { image, service, configurations, patchArgs }: Webhooks): string {
   const name = `{{ include "${chart}.fullname" . }}-admission`;
   const job = (step: 'create' | 'patch', events: string, args: readonly string[]) => {
-    const about = { suffix: `-admission-${step}`, component: 'admission-webhook', annotations: hook(events) };
-    return `${head(chart, 'batch/v1 Job', about)}spec:
+    const options = { suffix: `-admission-${step}`, component: 'admission-webhook', annotations: hook(events) };
+    return `${head(chart, 'batch/v1 Job', options)}spec:
   ttlSecondsAfterFinished: 0
   template:
     metadata:

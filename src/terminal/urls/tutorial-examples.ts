@@ -12,12 +12,12 @@ function pod(name: string, container: Fields, spec: Fields = {}, labels?: Fields
   return { apiVersion: 'v1', kind: 'Pod', metadata, spec: { ...spec, containers: [container] } } as KubeObject;
 }
 
-const LOCKED = { allowPrivilegeEscalation: false };
+const NO_ESCALATION = { allowPrivilegeEscalation: false };
 const HOUR = ['sh', '-c', 'sleep 1h'];
 
 function seccompPod(name: string, seccompProfile: Fields, text: string): KubeObject {
   const args = [`-text=${text}`];
-  const container = { name: 'test-container', image: 'hashicorp/http-echo:1.0', args, securityContext: LOCKED };
+  const container = { name: 'test-container', image: 'hashicorp/http-echo:1.0', args, securityContext: NO_ESCALATION };
   return pod(name, container, { securityContext: { seccompProfile } }, { app: name });
 }
 
@@ -31,7 +31,7 @@ function groupsPod(policy?: string): KubeObject {
     ...(policy && { supplementalGroupsPolicy: policy }),
   };
   const image = 'registry.k8s.io/e2e-test-images/agnhost:2.45';
-  const container = { name: 'sec-ctx-demo', image, command: HOUR, securityContext: LOCKED };
+  const container = { name: 'sec-ctx-demo', image, command: HOUR, securityContext: NO_ESCALATION };
   return pod('security-context-demo', container, { securityContext });
 }
 
@@ -61,7 +61,7 @@ const WITH_VOLUME = pod(
     image: 'busybox:1.28',
     command: HOUR,
     volumeMounts: [{ name: 'sec-ctx-vol', mountPath: '/data/demo' }],
-    securityContext: LOCKED,
+    securityContext: NO_ESCALATION,
   },
   {
     securityContext: { runAsUser: 1_000, runAsGroup: 3_000, fsGroup: 2_000, supplementalGroups: [4_000] },
@@ -104,7 +104,7 @@ const MANIFESTS: Readonly<Record<string, KubeObject>> = {
   'pods/security/security-context': WITH_VOLUME,
   'pods/security/security-context-2': helloPod(
     2,
-    { runAsUser: 2_000, ...LOCKED },
+    { runAsUser: 2_000, ...NO_ESCALATION },
     { securityContext: { runAsUser: 1_000 } },
   ),
   'pods/security/security-context-3': helloPod(3),

@@ -2,9 +2,9 @@
 
 import { md5 } from '@noble/hashes/legacy.js';
 import { utf8ToBytes } from '@noble/hashes/utils.js';
-import { expanded } from './promql/functions.ts';
-import { labelRegex } from './promql/label-regex.ts';
-import type { Labels } from './promql/values.ts';
+import { expanded } from '../promql/functions.ts';
+import { labelRegex } from '../promql/label-regex.ts';
+import type { Labels } from '../promql/values.ts';
 
 export interface RelabelRule {
   readonly sourceLabels: readonly string[];

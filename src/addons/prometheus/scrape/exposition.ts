@@ -1,8 +1,8 @@
 /** Reads what a target answers. @source model/textparse/promparse.go, scrape/scrape.go of prometheus/prometheus */
-import { goQuote } from '../../lib/go-quote.ts';
-import type { Labels } from './promql/values.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { Labels } from '../promql/values.ts';
+import type { Layout } from '../samples.ts';
 import { type RelabelRule, relabel } from './relabel.ts';
-import type { Layout } from './samples.ts';
 
 export interface Scrape {
   readonly layout: Layout;

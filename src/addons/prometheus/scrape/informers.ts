@@ -1,10 +1,10 @@
 /** Caches of the objects that service discovery needs, one for each path. */
-import { inClusterNamespace } from '../../k8s/client/api-client.ts';
-import { defineInformers, type Informer } from '../../k8s/client/informer.ts';
-import type { Io } from '../../kernel/io.ts';
-import type { KubernetesDiscovery } from './config.ts';
+import { inClusterNamespace } from '../../../k8s/client/api-client.ts';
+import { defineInformers, type Informer } from '../../../k8s/client/informer.ts';
+import type { Io } from '../../../kernel/io.ts';
+import type { KubernetesDiscovery } from '../config.ts';
+import { slog } from '../slog.ts';
 import { type Cluster, PATHS, type Resource, WATCHED } from './discovery.ts';
-import { slog } from './slog.ts';
 
 export const informers = defineInformers<string>({}, (io, error) =>
   slog(io, 'ERROR', 'reflector.go:166', 'Failed to watch', { component: 'k8s_client_runtime', err: error }),

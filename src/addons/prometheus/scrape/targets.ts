@@ -1,8 +1,8 @@
 /** Targets: what the configuration and service discovery find, after relabelling. @source scrape/target.go of prometheus/prometheus */
-import type { ScrapeConfig } from './config.ts';
-import { type Labels, labelsKey } from './promql/values.ts';
+import type { ScrapeConfig } from '../config.ts';
+import { type Labels, labelsKey } from '../promql/values.ts';
+import type { Source } from '../samples.ts';
 import { relabel } from './relabel.ts';
-import type { Source } from './samples.ts';
 
 export interface Target {
   /** Job and labels: identifies it. */

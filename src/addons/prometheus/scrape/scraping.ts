@@ -1,20 +1,20 @@
 /** Keeps the list of targets up to date, and asks each of them for its metrics regularly. @source scrape/{manager,scrape}.go of prometheus/prometheus */
 
-import type { HttpResponse } from '../../k8s/api/http.ts';
-import { hasTag } from '../../kernel/events.ts';
-import { hashText } from '../../kernel/hash.ts';
-import type { ClientTls, Io } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
-import type { AppRequest } from '../../lib/network/http.ts';
-import { statusText } from '../../lib/network/http.ts';
-import { MILLISECOND, SECOND } from '../../lib/units.ts';
-import type { TargetConfig } from './config.ts';
+import type { HttpResponse } from '../../../k8s/api/http.ts';
+import { hasTag } from '../../../kernel/events.ts';
+import { hashText } from '../../../kernel/hash.ts';
+import type { ClientTls, Io } from '../../../kernel/io.ts';
+import type { KernelEvent } from '../../../kernel/queue.ts';
+import type { AppRequest } from '../../../lib/network/http.ts';
+import { statusText } from '../../../lib/network/http.ts';
+import { MILLISECOND, SECOND } from '../../../lib/units.ts';
+import type { TargetConfig } from '../config.ts';
+import type { Prometheus } from '../memory.ts';
+import type { Labels } from '../promql/values.ts';
+import { addBlock, endSource } from '../samples.ts';
 import { discover } from './discovery.ts';
 import { readScrape } from './exposition.ts';
 import { clusterOf } from './informers.ts';
-import type { Prometheus } from './memory.ts';
-import type { Labels } from './promql/values.ts';
-import { addBlock, endSource } from './samples.ts';
 import { type Target, targetsOf, urlOf } from './targets.ts';
 
 export const SCRAPE = 'SCRAPE';

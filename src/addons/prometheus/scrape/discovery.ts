@@ -1,7 +1,7 @@
 /** Finds targets among the objects of the cluster, with labels that say what is known about them. @source discovery/kubernetes of prometheus/prometheus */
-import type { EndpointSlice, KubeObject, Node, Pod, Service } from '../../k8s/api/types.ts';
-import type { KubernetesDiscovery, Role } from './config.ts';
-import type { Labels } from './promql/values.ts';
+import type { EndpointSlice, KubeObject, Node, Pod, Service } from '../../../k8s/api/types.ts';
+import type { KubernetesDiscovery, Role } from '../config.ts';
+import type { Labels } from '../promql/values.ts';
 
 /** The objects that one discovery watches, by `namespace/name`. */
 export interface Cluster {
