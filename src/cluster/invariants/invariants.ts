@@ -9,7 +9,12 @@ import { CLOUD_FILE, readCloud } from '../../k8s/api/protocols/cloud.ts';
 import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
 import { resourceBaseUnits } from '../../k8s/api/quantity.ts';
 import type { KubeObject, Node, Pod, Service } from '../../k8s/api/types.ts';
-import { checkEtcd, createEtcdLaws, type EtcdLaws, type EtcdMemberState } from '../../k8s/etcd/etcd-invariants.ts';
+import {
+  checkEtcd,
+  createEtcdChecker,
+  type EtcdChecker,
+  type EtcdMemberState,
+} from '../../k8s/etcd/etcd-invariants.ts';
 import { type Mvcc, previousValue, type StoredKeyValue } from '../../k8s/etcd/store/mvcc.ts';
 import { isEvent, type ReplyEvent, type RequestEvent } from '../../kernel/events.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
@@ -31,7 +36,7 @@ import type { Violation } from './violation.ts';
 import { checkVolumes } from './volumes.ts';
 
 export interface InvariantState {
-  readonly etcd: EtcdLaws;
+  readonly etcd: EtcdChecker;
   /** Sequence number of the last checked event. */
   row: number;
   readonly history: ObjectHistory;
@@ -45,7 +50,7 @@ export interface InvariantState {
 
 export function createInvariantState(): InvariantState {
   return {
-    etcd: createEtcdLaws(),
+    etcd: createEtcdChecker(),
     row: 0,
     history: createObjectHistory(),
     informers: new Map(),

@@ -63,14 +63,14 @@ export type ScalarType =
 
 export type TypeRef =
   | {
-      readonly form: 'scalar';
+      readonly kind: 'scalar';
       readonly scalar: ScalarType;
       /** The Go name of the type: `int32`, `v1.Protocol`. */
       readonly goName: string;
     }
-  | { readonly form: 'object'; readonly typeName: string; readonly goName: string }
-  | { readonly form: 'list'; readonly of: TypeRef; readonly goName: string }
-  | { readonly form: 'map'; readonly of: TypeRef; readonly goName: string };
+  | { readonly kind: 'object'; readonly typeName: string; readonly goName: string }
+  | { readonly kind: 'list'; readonly of: TypeRef; readonly goName: string }
+  | { readonly kind: 'map'; readonly of: TypeRef; readonly goName: string };
 
 export interface FieldSchema {
   readonly name: string;
@@ -187,8 +187,8 @@ export function isNull({ pointer, always, required }: FieldSchema): boolean {
 function isWritten(field: FieldSchema): boolean {
   const { pointer, omitZero, always, type } = field;
   if (pointer || omitZero) return isNull(field);
-  const isTime = type.form === 'scalar' && (type.scalar === 'Time' || type.scalar === 'MicroTime');
-  return always || isTime || type.form === 'object';
+  const isTime = type.kind === 'scalar' && (type.scalar === 'Time' || type.scalar === 'MicroTime');
+  return always || isTime || type.kind === 'object';
 }
 
 /** The schema of a type; throws when it is unknown. */
@@ -221,7 +221,7 @@ let choices: ReadonlyMap<string, readonly string[]> | undefined;
 
 /** The values of an enum type (`TCP`, `UDP`, `SCTP`); undefined for other types. */
 export function valuesOf(type: TypeRef): readonly string[] | undefined {
-  if (type.form !== 'scalar' || type.scalar !== 'string') return undefined;
+  if (type.kind !== 'scalar' || type.scalar !== 'string') return undefined;
   choices ??= new Map(
     valueTable.split('\n').map((line) => {
       const space = line.indexOf(' ');
@@ -233,8 +233,8 @@ export function valuesOf(type: TypeRef): readonly string[] | undefined {
 
 /** The struct type inside lists and maps; undefined for scalars. */
 export function objectTypeOf(type: TypeRef): string | undefined {
-  if (type.form === 'object') return type.typeName;
-  return type.form === 'scalar' ? undefined : objectTypeOf(type.of);
+  if (type.kind === 'object') return type.typeName;
+  return type.kind === 'scalar' ? undefined : objectTypeOf(type.of);
 }
 
 function linesOfGroup(group: string): ReadonlyMap<string, string> {
@@ -289,29 +289,29 @@ function parseField(group: string, token: string): FieldSchema {
     replaced: replace === '=',
     ...(mapList && { listKeys: list.split(',') }),
     listType: mapList ? 'map' : list === 'set' ? 'set' : 'atomic',
-    atomic: list === 'atomic' && type.form !== 'list',
+    atomic: list === 'atomic' && type.kind !== 'list',
   };
 }
 
 function parseType(group: string, text: string): TypeRef {
   if (text.startsWith('[]')) {
     const of = parseType(group, text.slice(2));
-    return { form: 'list', of, goName: `[]${of.goName}` };
+    return { kind: 'list', of, goName: `[]${of.goName}` };
   }
   if (text.startsWith('{}')) {
     const of = parseType(group, text.slice(2));
-    return { form: 'map', of, goName: text === '{}Quantity' ? 'v1.ResourceList' : `map[string]${of.goName}` };
+    return { kind: 'map', of, goName: text === '{}Quantity' ? 'v1.ResourceList' : `map[string]${of.goName}` };
   }
   if (SCALARS.has(text)) {
     const goName = text === 'bytes' ? '[]uint8' : text === 'Time' || text === 'MicroTime' ? `v1.${text}` : text;
-    return { form: 'scalar', scalar: text as ScalarType, goName };
+    return { kind: 'scalar', scalar: text as ScalarType, goName };
   }
-  if (ANYTHING.has(text)) return { form: 'scalar', scalar: 'any', goName: text };
+  if (ANYTHING.has(text)) return { kind: 'scalar', scalar: 'any', goName: text };
   const name = qualified(group, text);
   const [owner = '', own = ''] = splitName(name);
   const goName = `${owner === 'autoscaling' ? 'v2' : 'v1'}.${own}`;
-  if (linesOfGroup(owner).has(own)) return { form: 'object', typeName: name, goName };
-  return { form: 'scalar', scalar: 'string', goName };
+  if (linesOfGroup(owner).has(own)) return { kind: 'object', typeName: name, goName };
+  return { kind: 'scalar', scalar: 'string', goName };
 }
 
 function qualified(group: string, name: string): string {

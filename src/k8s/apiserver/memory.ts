@@ -19,7 +19,7 @@ import type { Conversion } from './convert/conversion.ts';
 import { createFlowControl, type Flow, type FlowControl } from './fairness/flow-control.ts';
 import { createRequestCounts, type RequestCounts } from './monitor/request-counts.ts';
 import type { Included } from './read/tables.ts';
-import type { Options } from './start/options.ts';
+import type { ServerOptions } from './start/options.ts';
 import type { ProvidersByResource } from './store/encryption-configuration.ts';
 import type { Wait } from './wait.ts';
 
@@ -32,7 +32,7 @@ export interface ApiServer {
   /** `v1.36.2` */
   readonly version: string;
   /** Set once the flags have been parsed. */
-  options: Options;
+  options: ServerOptions;
   credentials: Credentials;
   readonly etcd: EtcdConnection;
   readonly cache: WatchCache;
@@ -349,7 +349,7 @@ function versionOf(config: unknown): string {
   return typeof tag === 'string' && /^v\d+\.\d+\.\d+$/.test(tag) ? tag : 'v1.36.2';
 }
 
-export function createMemory(start: ProcessStart, options: Options): ApiServer {
+export function createMemory(start: ProcessStart, options: ServerOptions): ApiServer {
   return {
     args: start.args,
     ip: start.ip,

@@ -5,7 +5,7 @@ import type { Kind } from '../api/kind.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
 import { allKinds, otherVersions, previewVersions } from '../api/kinds.ts';
 import type { ApiServer } from './memory.ts';
-import { type Options, VERSION_SWITCHES } from './start/options.ts';
+import { type ServerOptions, VERSION_SWITCHES } from './start/options.ts';
 
 export const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions';
 
@@ -44,13 +44,13 @@ function isKindPrefix(prefix: string): boolean {
   return plural !== '' && group.includes('.');
 }
 
-export interface Place {
+export interface RegistryKey {
   readonly prefix: string;
   readonly key: string;
 }
 
 /** `/registry/pods/default/web` → `/registry/pods`, `default/web`; undefined for keys that are not resources. */
-export function placeOf(key: string): Place | undefined {
+export function parseRegistryKey(key: string): RegistryKey | undefined {
   const second = key.indexOf('/', 10);
   if (second < 0) return undefined;
   const short = key.slice(0, second);
@@ -90,7 +90,7 @@ export function isServed(me: ApiServer, group: string, version: string): boolean
 }
 
 /** Alpha and beta versions are off by default. @source staging/src/k8s.io/apiserver/pkg/server/resourceconfig/helpers.go */
-function isEnabled({ runtimeConfig }: Options, group: string, version: string): boolean {
+function isEnabled({ runtimeConfig }: ServerOptions, group: string, version: string): boolean {
   const isStandard = !/alpha|beta/.test(version);
   if (runtimeConfig.size === 0) return isStandard;
   const ownSwitch = runtimeConfig.get(`${group}/${version}`);

@@ -88,7 +88,7 @@ const SLEPT = 'TASK_SLEPT';
 /** A task's sleep is over, or its request could not be sent. */
 export type TaskEvent = { readonly type: typeof SLEPT; readonly tag: TaskTag; readonly error?: string };
 
-export type Outcome<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+export type TaskResult<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
 
 /** Runs a task until it waits for an answer, or ends. @returns undefined while it waits */
 export function runTask<T>(
@@ -97,7 +97,7 @@ export function runTask<T>(
   steps: () => Steps<T>,
   io: Io,
   client: ApiClient | undefined,
-): Outcome<T> | undefined {
+): TaskResult<T> | undefined {
   const answers = tasks.get(name) ?? [];
   tasks.set(name, answers);
   const running = steps();

@@ -53,16 +53,17 @@ function reconcile(name: string, view: View<Own>): ReconcileResult {
     return { writes: deletions(name, view), requeueAfterMs: SETTLE_MS };
   }
   const remaining = remainingIn(name, view);
-  const said = updateConditions(namespace, remaining, view);
+  const conditionWrites = updateConditions(namespace, remaining, view);
   if (remaining.length > 0) {
     // Objects with finalizers need time; delete the others again.
     own.delete(uid);
     const waits = remaining.some(({ metadata }) => (metadata.finalizers ?? []).length > 0);
-    return { writes: said, requeueAfterMs: waits ? retryMs(FINALIZERS_SECONDS) : 1_000 };
+    return { writes: conditionWrites, requeueAfterMs: waits ? retryMs(FINALIZERS_SECONDS) : 1_000 };
   }
   // A group whose API server does not respond may still have objects in this namespace.
-  if (unavailableGroups(view).length > 0) return { writes: said, requeueAfterMs: retryMs(FINALIZERS_SECONDS) };
-  if (said.length > 0) return { writes: said, requeueAfterMs: 0 };
+  if (unavailableGroups(view).length > 0)
+    return { writes: conditionWrites, requeueAfterMs: retryMs(FINALIZERS_SECONDS) };
+  if (conditionWrites.length > 0) return { writes: conditionWrites, requeueAfterMs: 0 };
   const checks = namespacedCollections(view).map(({ pathIn }): Write => {
     return {
       request: { method: 'GET', path: pathIn(name), query: { limit: '1' } },

@@ -9,7 +9,7 @@ import { type EtcdError, type EtcdRequest, etcdErrors } from '../api/protocols/e
 import type { AuthenticateRequest, UserAddRequest, UserChangePasswordRequest } from '../api/protocols/etcd-auth.ts';
 import { proposeFor } from './proposals.ts';
 import { refuse, type Server, zap } from './server-memory.ts';
-import type { Outcome } from './store/apply.ts';
+import type { ApplyResult } from './store/apply.ts';
 import { mayTransact } from './store/apply-auth.ts';
 import { type AuthInfo, hashPassword, isPasswordOf, mayAccess, mayAdminister, NOBODY } from './store/auth.ts';
 import type { AuthMutation, Mutation } from './store/mutation.ts';
@@ -105,9 +105,9 @@ export function authenticateRequest(
 }
 
 /** Checks the permission of a read with the rules at the time it is answered; they may have changed since it arrived. */
-export function deniedRead(server: Server, request: EtcdRequest, asker: AuthInfo): EtcdError | undefined {
+export function deniedRead(server: Server, request: EtcdRequest, caller: AuthInfo): EtcdError | undefined {
   const { auth } = server.disk.store;
-  const who = asker.username === '' ? asker : { username: asker.username, authRevision: auth.revision };
+  const who = caller.username === '' ? caller : { username: caller.username, authRevision: auth.revision };
   if (request.method === 'Range') return mayAccess(auth, who, 'READ', request.key, request.rangeEnd);
   return request.method === 'Txn' ? mayTransact(auth, who, request) : undefined;
 }
@@ -155,7 +155,7 @@ function randomText(io: Io, length: number): string {
 }
 
 /** Updates the tokens after a change was applied, and logs rejections for an old auth revision. */
-export function authApplied(server: Server, io: Io, mutation: Mutation, outcome: Outcome): void {
+export function authApplied(server: Server, io: Io, mutation: Mutation, outcome: ApplyResult): void {
   if (outcome.ok) updateTokens(server, io, mutation, outcome.body);
   else if (outcome.error === etcdErrors.authOldRevision) {
     zap(io, 'warn', 'auth/store.go:850', 'request auth revision is less than current node auth revision', {

@@ -3,7 +3,7 @@
  * at what is new since the last check, and changes nothing.
  */
 import type { EtcdId } from '../api/protocols/etcd.ts';
-import { checkRaft, createRaftLaws, type RaftLaws, type RaftMemberView } from './raft/invariants.ts';
+import { checkRaft, createRaftChecker, type RaftChecker, type RaftMemberView } from './raft/invariants.ts';
 import type { EtcdDisk, EtcdMemory } from './server-memory.ts';
 import { logPosition, type Mvcc, type StoredKeyValue } from './store/mvcc.ts';
 import type { Store } from './store/store.ts';
@@ -21,69 +21,69 @@ interface SeenStore {
   compactRevision: number;
 }
 
-export interface EtcdLaws {
-  readonly raft: RaftLaws;
+export interface EtcdChecker {
+  readonly raft: RaftChecker;
   readonly stores: Map<EtcdId, SeenStore>;
   /** Hash, revision and voters by applied index, as on the first member that reached it. */
   readonly states: Map<number, Pick<Mvcc, 'hash' | 'revision' | 'compactRevision'> & { readonly voters: string }>;
   newestState: number;
 }
 
-export function createEtcdLaws(): EtcdLaws {
-  return { raft: createRaftLaws(), stores: new Map(), states: new Map(), newestState: 0 };
+export function createEtcdChecker(): EtcdChecker {
+  return { raft: createRaftChecker(), stores: new Map(), states: new Map(), newestState: 0 };
 }
 
 /** @returns one sentence per violation, starting with the number of the invariant; usually none */
-export function checkEtcd(laws: EtcdLaws, members: readonly EtcdMemberState[]): string[] {
+export function checkEtcd(checker: EtcdChecker, members: readonly EtcdMemberState[]): string[] {
   const views: RaftMemberView[] = [];
-  const broken: string[] = [];
+  const violations: string[] = [];
   for (const { disk, memory, life } of members) {
     if (!disk.initialized) continue;
     const { appliedIndex: applied, voters } = disk.store;
     views.push({ id: disk.memberId, raft: memory?.server?.raft, disk: disk.wal, applied, voters, incarnation: life });
-    checkStore(laws, disk, broken);
+    checkStore(checker, disk, violations);
     // R12: raft panics only after a disk has lost data, so without such a loss a panic is a bug of ours.
-    if (disk.raftPanic !== undefined) broken.push(`R12: ${disk.memberId} panicked: ${disk.raftPanic}`);
+    if (disk.raftPanic !== undefined) violations.push(`R12: ${disk.memberId} panicked: ${disk.raftPanic}`);
   }
-  broken.push(...checkRaft(laws.raft, views));
-  return broken;
+  violations.push(...checkRaft(checker.raft, views));
+  return violations;
 }
 
 const STATES_SPAN = 10_000;
 
-function checkStore(laws: EtcdLaws, { memberId: id, store }: EtcdDisk, broken: string[]): void {
+function checkStore(checker: EtcdChecker, { memberId: id, store }: EtcdDisk, violations: string[]): void {
   const { mvcc, appliedIndex } = store;
-  let seen = laws.stores.get(id);
+  let seen = checker.stores.get(id);
   if (seen === undefined) {
     // First check of this member. Its data directory may have been restored from a snapshot, so start from the current values.
     seen = { applied: appliedIndex, revision: mvcc.revision, compactRevision: mvcc.compactRevision };
-    laws.stores.set(id, seen);
+    checker.stores.set(id, seen);
   }
   if (seen.applied === appliedIndex && seen.revision === mvcc.revision) return;
   const entries = appliedIndex - seen.applied;
-  if (entries < 0) broken.push(`E2: the store of ${id} went back from entry ${seen.applied} to ${appliedIndex}`);
-  if (mvcc.revision < seen.revision) broken.push(`E2: the store of ${id} went back to revision ${mvcc.revision}`);
+  if (entries < 0) violations.push(`E2: the store of ${id} went back from entry ${seen.applied} to ${appliedIndex}`);
+  if (mvcc.revision < seen.revision) violations.push(`E2: the store of ${id} went back to revision ${mvcc.revision}`);
   if (mvcc.revision - seen.revision > entries) {
-    broken.push(`E3: ${entries} entries made ${mvcc.revision - seen.revision} revisions on ${id}`);
+    violations.push(`E3: ${entries} entries made ${mvcc.revision - seen.revision} revisions on ${id}`);
   }
   if (mvcc.compactRevision < seen.compactRevision) {
-    broken.push(`E4: ${id} went back to compaction ${mvcc.compactRevision}`);
+    violations.push(`E4: ${id} went back to compaction ${mvcc.compactRevision}`);
   }
-  const known = laws.states.get(appliedIndex);
+  const known = checker.states.get(appliedIndex);
   // The hash covers all stored revisions, so as in etcd it is only comparable between stores with the same compact revision.
   const hasSameHash = known?.compactRevision !== mvcc.compactRevision || known.hash === mvcc.hash;
   if (known === undefined) {
     const { hash, revision, compactRevision } = mvcc;
-    laws.states.set(appliedIndex, { hash, revision, compactRevision, voters: store.voters.join() });
-    if (appliedIndex > laws.newestState) laws.newestState = appliedIndex;
-    laws.states.delete(laws.newestState - STATES_SPAN);
+    checker.states.set(appliedIndex, { hash, revision, compactRevision, voters: store.voters.join() });
+    if (appliedIndex > checker.newestState) checker.newestState = appliedIndex;
+    checker.states.delete(checker.newestState - STATES_SPAN);
   } else if (!hasSameHash || known.revision !== mvcc.revision) {
-    broken.push(`E5: ${id} has hash ${mvcc.hash} after entry ${appliedIndex}, another member ${known.hash}`);
+    violations.push(`E5: ${id} has hash ${mvcc.hash} after entry ${appliedIndex}, another member ${known.hash}`);
   } else if (known.voters !== store.voters.join()) {
-    broken.push(`E5: to ${id} others vote after entry ${appliedIndex} than to another member`);
+    violations.push(`E5: to ${id} others vote after entry ${appliedIndex} than to another member`);
   }
   for (let at = logPosition(mvcc, seen.revision + 1); at < mvcc.log.length; at++) {
-    checkChange(store, mvcc.log[at]!, id, broken);
+    checkChange(store, mvcc.log[at]!, id, violations);
   }
   seen.applied = appliedIndex;
   seen.revision = mvcc.revision;
@@ -91,7 +91,7 @@ function checkStore(laws: EtcdLaws, { memberId: id, store }: EtcdDisk, broken: s
 }
 
 /** E4: the version counts the changes since the key's creation. L2: a key is attached to the lease of its newest value only. */
-function checkChange(store: Store, change: StoredKeyValue, id: EtcdId, broken: string[]): void {
+function checkChange(store: Store, change: StoredKeyValue, id: EtcdId, violations: string[]): void {
   const { key, version, createRevision, modRevision } = change;
   const revisions = store.mvcc.keys.get(key)?.revisions ?? [];
   const at = revisions.indexOf(change);
@@ -101,7 +101,9 @@ function checkChange(store: Store, change: StoredKeyValue, id: EtcdId, broken: s
     const expected = isNew ? 1 : (before?.version ?? version - 1) + 1;
     const created = isNew ? modRevision : (before?.createRevision ?? createRevision);
     if (version !== expected || createRevision !== created) {
-      broken.push(`E4: ${key} has version ${version} created at ${createRevision} in revision ${modRevision} on ${id}`);
+      violations.push(
+        `E4: ${key} has version ${version} created at ${createRevision} in revision ${modRevision} on ${id}`,
+      );
     }
   }
   if (revisions.at(-1) !== change) return;
@@ -109,6 +111,6 @@ function checkChange(store: Store, change: StoredKeyValue, id: EtcdId, broken: s
     const hangs = lease !== '0' && store.leases.leases.get(lease)?.keys.has(key) === true;
     const should = lease !== '0' && version > 0 && lease === change.lease && store.leases.leases.has(lease);
     if (hangs !== should)
-      broken.push(`L2: ${key} ${hangs ? 'still hangs' : 'does not hang'} on lease ${lease} on ${id}`);
+      violations.push(`L2: ${key} ${hangs ? 'still hangs' : 'does not hang'} on lease ${lease} on ${id}`);
   }
 }

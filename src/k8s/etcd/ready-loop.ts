@@ -22,7 +22,7 @@ import {
 } from './raft/ready.ts';
 import { answerRead, readsConfirmed, requestReadIndex } from './reads.ts';
 import { answer, armTimeouts, countFsync, headerFor, type Pending, refuse, type Server, zap } from './server-memory.ts';
-import { applyMembership, applyMutation, confChangeError, memberList, type Outcome } from './store/apply.ts';
+import { type ApplyResult, applyMembership, applyMutation, confChangeError, memberList } from './store/apply.ts';
 import { demote, promote } from './store/lease.ts';
 import type { MemberChange, Proposal } from './store/mutation.ts';
 import type { StoredKeyValue } from './store/mvcc.ts';
@@ -186,7 +186,7 @@ function applyProposal(server: Server, io: Io, proposal: Proposal, index: number
   if (store.auth.enabled || server.tokens.size > 0) authApplied(server, io, proposal.mutation, outcome);
   if (outcome.ok && outcome.changes.length > 0) {
     if (server.raft.role === 'leader') noteChanges(io, outcome.changes);
-    tellWatchers(server, io, outcome.changes);
+    notifyWatchers(server, io, outcome.changes);
   }
   if (proposal.mutation.method === 'LeaseGrant') armExpiry(server, io);
   if (proposal.mutation.method === 'ClusterVersionSet' || proposal.mutation.method === 'DowngradeInfoSet')
@@ -206,12 +206,12 @@ function noteChanges(io: Io, changes: readonly StoredKeyValue[]): void {
   io.note(`Revision ${modRevision}: ${version === 0 ? 'delete' : 'put'} ${key}${more}`);
 }
 
-function tellWatchers(server: Server, io: Io, changes: readonly StoredKeyValue[]): void {
+function notifyWatchers(server: Server, io: Io, changes: readonly StoredKeyValue[]): void {
   const deliveries: readonly Delivery[] = notify(server.hub, server.disk.store.mvcc, changes);
   for (const delivery of deliveries) deliver(server, io, delivery);
 }
 
-function settle(server: Server, io: Io, pending: Pending, outcome: Outcome): void {
+function settle(server: Server, io: Io, pending: Pending, outcome: ApplyResult): void {
   if (pending.work.kind === 'mutation' && pending.work.mutation.method === 'ClusterMemberAttrSet') {
     becomeReady(server, io);
   }
@@ -252,7 +252,7 @@ function applyChange(server: Server, io: Io, entry: RaftEntry): boolean {
     applyConfChange(raft, change, io.now);
     store.voters = Object.freeze([...raft.voters]);
     store.learners = Object.freeze([...raft.learners]);
-    zap(io, 'info', 'membership/cluster.go:421', memberNews(change, details), {
+    zap(io, 'info', 'membership/cluster.go:421', memberChangeMessage(change, details), {
       'cluster-id': disk.clusterId,
       'local-member-id': disk.memberId,
       'member-id': change.id,
@@ -279,7 +279,7 @@ function applyChange(server: Server, io: Io, entry: RaftEntry): boolean {
   return true;
 }
 
-function memberNews(change: ConfChange, details: MemberChange): string {
+function memberChangeMessage(change: ConfChange, details: MemberChange): string {
   if (change.kind === 'RemoveNode') return 'removed member';
   if (change.kind === 'UpdateNode') return 'updated member';
   return details.isPromote ? 'promote member' : 'added member';

@@ -107,9 +107,9 @@ export function isCompatible(
   const isDowngrading = cluster.downgradeTarget !== '';
   const highest = release(version) + (isDowngrading ? 1 : 0);
   const lowest = isDowngrading ? highest : release(LOWEST);
-  const spoken = release(cluster.clusterVersion || LOWEST);
-  if (spoken >= lowest && spoken <= highest) return true;
-  const isLow = spoken < lowest;
+  const clusterRelease = release(cluster.clusterVersion || LOWEST);
+  if (clusterRelease >= lowest && clusterRelease <= highest) return true;
+  const isLow = clusterRelease < lowest;
   zap(
     io,
     'warn',

@@ -1,5 +1,5 @@
 /** User and groups of a container's programs: the pod's securityContext, or the USER of the image. */
-import type { AskedUser, ContainerUser } from '../../k8s/api/protocols/cri.ts';
+import type { ContainerUser, RequestedUser } from '../../k8s/api/protocols/cri.ts';
 
 /** Ids of users that Dockerfiles create. Users not listed get 1000, the first id of regular users. */
 const KNOWN: Readonly<Record<string, number>> = {
@@ -38,7 +38,7 @@ function idsOf(user: string): { readonly uid: number; readonly gid: number } {
 /** @param read  reads a file of the image */
 export function userOf(
   user: string,
-  asked: AskedUser | undefined,
+  asked: RequestedUser | undefined,
   read: (path: string) => string | undefined,
 ): ContainerUser {
   const own = idsOf(user);

@@ -184,7 +184,7 @@ function randomStruct(typeName: string, below: (n: number) => number, depth: num
 }
 
 function randomValue(field: FieldSchema, type: TypeRef, below: (n: number) => number, depth: number): unknown {
-  switch (type.form) {
+  switch (type.kind) {
     case 'object':
       return randomStruct(type.typeName, below, depth + 1);
     case 'list':

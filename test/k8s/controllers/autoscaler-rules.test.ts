@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { HorizontalPodAutoscaler, Pod } from '../../../src/k8s/api/types.ts';
 import { limitReplicas, rememberChange } from '../../../src/k8s/controllers/workloads/autoscaler-limits.ts';
 import {
+  type MetricQuery,
   type PodMetrics,
   proposeReplicas,
-  type Question,
 } from '../../../src/k8s/controllers/workloads/autoscaler-replicas.ts';
 
 const NOW = Date.parse('2026-01-01T10:00:00Z');
@@ -26,7 +26,11 @@ const uses = (name: string, cpu: string): PodMetrics => ({
   window: '15s',
   containers: [{ name: 'app', usage: { cpu, memory: '10Mi' } }],
 });
-const question = (pods: readonly Pod[], metrics: readonly PodMetrics[], more: Partial<Question> = {}): Question => ({
+const question = (
+  pods: readonly Pod[],
+  metrics: readonly PodMetrics[],
+  more: Partial<MetricQuery> = {},
+): MetricQuery => ({
   resource: 'cpu',
   container: '',
   target: { type: 'Utilization', averageUtilization: 50 },
@@ -78,9 +82,9 @@ describe('scaling limits of an autoscaler', () => {
   it('by default it at most doubles, and scales down only after five minutes of lower recommendations', () => {
     const history = { wishes: [], changes: [] };
     const up = limitReplicas(hpa(), 5, 40, history, 300_000, NOW);
-    expect([up.replicas, ...reasons(up.said)]).toEqual([10, 'ReadyForNewScale', 'ScaleUpLimit']);
+    expect([up.replicas, ...reasons(up.newConditions)]).toEqual([10, 'ReadyForNewScale', 'ScaleUpLimit']);
     const down = limitReplicas(hpa(), 10, 2, history, 300_000, NOW + 60_000);
-    expect([down.replicas, ...reasons(down.said)]).toEqual([20, 'ScaleDownStabilized', 'ScaleUpLimit']);
+    expect([down.replicas, ...reasons(down.newConditions)]).toEqual([20, 'ScaleDownStabilized', 'ScaleUpLimit']);
     expect(limitReplicas(hpa(), 10, 2, history, 300_000, NOW + 301_000).replicas).toBe(2);
   });
 

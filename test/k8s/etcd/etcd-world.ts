@@ -1,7 +1,7 @@
 /** A test cluster: etcd members on virtual hosts, and a client that waits for responses. */
 import type { EtcdMethod, EtcdRequests, EtcdResponses, EtcdResult } from '../../../src/k8s/api/protocols/etcd.ts';
 import { etcdProgram } from '../../../src/k8s/etcd/etcd.machine.ts';
-import { checkEtcd, createEtcdLaws, type EtcdMemberState } from '../../../src/k8s/etcd/etcd-invariants.ts';
+import { checkEtcd, createEtcdChecker, type EtcdMemberState } from '../../../src/k8s/etcd/etcd-invariants.ts';
 import { createEtcdDisk, type EtcdDisk, type EtcdMemory, type Server } from '../../../src/k8s/etcd/server-memory.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../../src/kernel/kernel.ts';
 import type { KernelEvent } from '../../../src/kernel/queue.ts';
@@ -17,7 +17,7 @@ export class EtcdWorld {
   broken: string[] = [];
   /** Set by tests that corrupt data on purpose: skips the invariant checks. */
   isDamaged = false;
-  private laws = createEtcdLaws();
+  private checker = createEtcdChecker();
 
   constructor(
     size: number,
@@ -89,7 +89,7 @@ export class EtcdWorld {
       if (disk === undefined) continue;
       members.push({ disk, memory: process?.memory as EtcdMemory | undefined, life: process?.life ?? 0 });
     }
-    this.broken.push(...checkEtcd(this.laws, members));
+    this.broken.push(...checkEtcd(this.checker, members));
   }
 
   call<M extends EtcdMethod>(name: string, request: EtcdRequests[M], timeoutMs = 5_000): number {

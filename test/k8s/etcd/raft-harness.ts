@@ -10,8 +10,8 @@ import {
 import {
   checkRaft,
   checkSent,
-  createRaftLaws,
-  type RaftLaws,
+  createRaftChecker,
+  type RaftChecker,
   type RaftMemberView,
 } from '../../../src/k8s/etcd/raft/invariants.ts';
 import { reportSnapshot, reportUnreachable } from '../../../src/k8s/etcd/raft/leader.ts';
@@ -56,7 +56,7 @@ interface Event {
 export class Cluster {
   nowUs = 0;
   members: Member[] = [];
-  laws: RaftLaws = createRaftLaws();
+  checker: RaftChecker = createRaftChecker();
   broken: string[] = [];
   cut = new Set<string>();
   lossPercent = 0;
@@ -244,7 +244,7 @@ export class Cluster {
       this.reads.push({ ...state, minimum: this.readMinimum.get(state.context) ?? 0 });
     }
     raft.notes.length = 0;
-    this.broken.push(...checkRaft(this.laws, this.members.map(viewOf)));
+    this.broken.push(...checkRaft(this.checker, this.members.map(viewOf)));
   }
 
   private write(member: Member, write: RaftWrite, after: readonly RaftMessage[]): void {

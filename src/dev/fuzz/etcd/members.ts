@@ -1,7 +1,12 @@
 /** An etcd cluster without Kubernetes, and the invariants checked after every step. */
 
 import { etcdProgram } from '../../../k8s/etcd/etcd.machine.ts';
-import { checkEtcd, createEtcdLaws, type EtcdLaws, type EtcdMemberState } from '../../../k8s/etcd/etcd-invariants.ts';
+import {
+  checkEtcd,
+  createEtcdChecker,
+  type EtcdChecker,
+  type EtcdMemberState,
+} from '../../../k8s/etcd/etcd-invariants.ts';
 import { writeRaftDisk } from '../../../k8s/etcd/raft/disk.ts';
 import { checkSent } from '../../../k8s/etcd/raft/invariants.ts';
 import type { RaftMessage } from '../../../k8s/etcd/raft/message.ts';
@@ -22,7 +27,7 @@ export interface Members {
   readonly used: Set<string>;
   /** Machines whose member was removed with its data. */
   readonly retired: Set<string>;
-  readonly laws: EtcdLaws;
+  readonly laws: EtcdChecker;
   /** All changes of the store in order, against which watches and clients are checked. */
   readonly history: StoredKeyValue[];
   /** The newest applied and the newest compacted revision of any member. */
@@ -59,7 +64,7 @@ export function createMembers(
     hosts,
     used: new Set(hosts.slice(0, size)),
     retired: new Set(),
-    laws: createEtcdLaws(),
+    laws: createEtcdChecker(),
     history: [],
     revision: 1,
     compactRevision: 0,

@@ -6,7 +6,7 @@ import { fail, Opaque } from './cel-values.ts';
 import { type Overload, overload } from './library/overload.ts';
 
 /** The attributes of a permission check, as far as the expression has set them. */
-export interface Asked {
+export interface ResourceCheck {
   readonly path?: string;
   readonly group?: string;
   readonly resource?: string;
@@ -22,25 +22,28 @@ export interface Verdict {
   readonly reason: string;
 }
 
-export type Judge = (asked: Asked, verb: string) => Verdict;
+export type Authorize = (resourceCheck: ResourceCheck, verb: string) => Verdict;
 
 /** One type for all steps of the chain, because they differ only in which attributes are set. */
 interface Check {
-  readonly judge: Judge;
-  readonly asked: Asked;
+  readonly authorize: Authorize;
+  readonly resourceCheck: ResourceCheck;
 }
 
 /**
  * The variables `authorizer` and `authorizer.requestResource`.
  * @param request  the resource of the request
  */
-export function authorizerVariables(judge: Judge, request: Asked): Readonly<Record<string, unknown>> {
-  const checkOf = (asked: Asked) => new Opaque('authorizer', { judge, asked });
+export function authorizerVariables(authorize: Authorize, request: ResourceCheck): Readonly<Record<string, unknown>> {
+  const checkOf = (resourceCheck: ResourceCheck) => new Opaque('authorizer', { authorize, resourceCheck });
   return { authorizer: checkOf({}), 'authorizer.requestResource': checkOf(request) };
 }
 
 export function authorization(): readonly Overload[] {
-  const narrowed = ({ judge, asked }: Check, more: Asked): Check => ({ judge, asked: { ...asked, ...more } });
+  const narrowed = ({ authorize, resourceCheck }: Check, more: ResourceCheck): Check => ({
+    authorize,
+    resourceCheck: { ...resourceCheck, ...more },
+  });
   return [
     ...['path', 'group', 'resource', 'subresource', 'namespace', 'name'].map((field) =>
       overload(`authorizer ${field}(string): authorizer`, (from: Check, value: string) => {
@@ -54,7 +57,9 @@ export function authorization(): readonly Overload[] {
     overload('authorizer serviceAccount(string, string): authorizer', (from: Check, namespace: string, name: string) =>
       narrowed(from, { account: { namespace, name } }),
     ),
-    overload('authorizer check(string): decision', ({ judge, asked }: Check, verb: string) => judge(asked, verb)),
+    overload('authorizer check(string): decision', ({ authorize, resourceCheck }: Check, verb: string) =>
+      authorize(resourceCheck, verb),
+    ),
     overload('decision allowed(): bool', ({ allowed }: Verdict) => allowed),
     overload('decision reason(): string', ({ reason }: Verdict) => reason),
     overload('decision errored(): bool', () => false),

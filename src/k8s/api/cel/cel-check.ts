@@ -60,7 +60,7 @@ function undeclared(scope: Scope, node: ExpressionOf<'name' | 'call'>): CelType 
 }
 
 function typeOf(node: Expression, scope: Scope): CelType {
-  switch (node.is) {
+  switch (node.kind) {
     case 'literal':
       return celType(typeNameOf(node.value));
     case 'name': {
@@ -98,11 +98,11 @@ function fieldType(node: ExpressionOf<'select' | 'optionalSelect' | 'has'>, scop
     node,
     holder.object ? `undefined field '${node.field}'` : `type '${typeText(holder)}' does not support field selection`,
   );
-  return node.is === 'optionalSelect' || operand !== holder ? celType('optional', type) : type;
+  return node.kind === 'optionalSelect' || operand !== holder ? celType('optional', type) : type;
 }
 
 /** @param isUniform  all items must have the same type */
-function literalType({ is, entries }: ExpressionOf<'list' | 'map'>, scope: Scope, isUniform: boolean): CelType {
+function literalType({ kind, entries }: ExpressionOf<'list' | 'map'>, scope: Scope, isUniform: boolean): CelType {
   const joined = (known: CelType, part: Expression, type: CelType) => {
     const common = commonType(known, type);
     const text = `expected type '${typeText(known)}' but found '${typeText(type)}'`;
@@ -115,7 +115,7 @@ function literalType({ is, entries }: ExpressionOf<'list' | 'map'>, scope: Scope
     const type = check(value, scope);
     values = joined(values, value, isOptional ? contentOf(type) : type);
   }
-  return is === 'map' ? celType('map', keys, values) : celType('list', values);
+  return kind === 'map' ? celType('map', keys, values) : celType('list', values);
 }
 
 /** The fields are checked later, against the schema of the object that is changed. */
@@ -149,7 +149,7 @@ function callType(node: ExpressionOf<'call'>, scope: Scope): CelType {
   }
   // The values for `format` may have different types.
   const args = node.args.map((arg) =>
-    name === 'format' && arg.is === 'list' ? literalType(arg, scope, false) : check(arg, scope),
+    name === 'format' && arg.kind === 'list' ? literalType(arg, scope, false) : check(arg, scope),
   );
   const known = [...overloadsOf(name), ...BUILT_IN.filter((each) => each.name === name)];
   if (known.length === 0) return undeclared(scope, node);
@@ -187,7 +187,8 @@ const VALID_LITERALS: Readonly<Record<string, (text: string) => boolean>> = {
 
 function checkLiteralArgument({ name, args }: ExpressionOf<'call'>, { literalProblems }: Scope): void {
   const last = args.at(-1);
-  if (last?.is !== 'literal' || typeof last.value !== 'string' || VALID_LITERALS[name]?.(last.value) !== false) return;
+  if (last?.kind !== 'literal' || typeof last.value !== 'string' || VALID_LITERALS[name]?.(last.value) !== false)
+    return;
   literalProblems.push({ at: last.at, text: `invalid ${name} argument` });
 }
 

@@ -46,14 +46,14 @@ function estimate(node: Expression, scope: Scope): Estimate & Sized {
   const found = bareEstimate(node, scope);
   const type = scope.types.get(node) ?? DYN;
   const isScalar = SCALARS.has((type.name === 'optional' ? (type.params[0] ?? DYN) : type).name);
-  const ofLoop = node.is === 'name' ? scope.locals.get(node.name)?.size : undefined;
+  const ofLoop = node.kind === 'name' ? scope.locals.get(node.name)?.size : undefined;
   const size = found.size ?? sizeAt(scope.root, found.path) ?? (isScalar ? 1 : ofLoop) ?? UNKNOWN;
   const itemSize = (found.path && sizeAt(scope.root, [...found.path, '@items'])) ?? UNKNOWN;
-  return { ...found, size, type, itemSize, literal: node.is === 'literal' ? node.value : undefined };
+  return { ...found, size, type, itemSize, literal: node.kind === 'literal' ? node.value : undefined };
 }
 
 function bareEstimate(node: Expression, scope: Scope): Estimate {
-  switch (node.is) {
+  switch (node.kind) {
     case 'literal': {
       const { value } = node;
       return { cost: 0, size: typeof value === 'string' || value instanceof Uint8Array ? [...value].length : 1 };
@@ -72,9 +72,9 @@ function bareEstimate(node: Expression, scope: Scope): Estimate {
     case 'map': {
       const keys = node.entries.flatMap(({ key }) => (key === undefined ? [] : [estimate(key, scope)]));
       const items = node.entries.map(({ value }) => estimate(value, scope));
-      const entry = { key: node.is === 'list' ? 1 : largest(keys), item: largest(items) };
+      const entry = { key: node.kind === 'list' ? 1 : largest(keys), item: largest(items) };
       return {
-        cost: (node.is === 'list' ? LIST_COST : MAP_COST) + total([...keys, ...items]),
+        cost: (node.kind === 'list' ? LIST_COST : MAP_COST) + total([...keys, ...items]),
         size: items.length,
         entry,
       };

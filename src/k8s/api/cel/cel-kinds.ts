@@ -45,7 +45,7 @@ function structSchema(typeName: string, outer: readonly string[]): Schema {
 }
 
 function schemaOf(type: TypeRef, outer: readonly string[]): Schema {
-  switch (type.form) {
+  switch (type.kind) {
     case 'object':
       return structSchema(type.typeName, outer);
     case 'list':

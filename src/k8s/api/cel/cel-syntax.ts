@@ -11,17 +11,17 @@ import { Opaque } from './cel-values.ts';
 
 /** `at` is the offset that error messages point to. */
 export type Expression = { readonly at: number } & (
-  | { readonly is: 'literal'; readonly value: unknown }
-  | { readonly is: 'name'; readonly name: string }
+  | { readonly kind: 'literal'; readonly value: unknown }
+  | { readonly kind: 'name'; readonly name: string }
   /** `a.b`, `a.?b` and `has(a.b)` */
-  | { readonly is: 'select' | 'optionalSelect' | 'has'; readonly operand: Expression; readonly field: string }
+  | { readonly kind: 'select' | 'optionalSelect' | 'has'; readonly operand: Expression; readonly field: string }
   /** Operators too: `_+_`, `_[_]`, `!_`. The receiver of a method is its first argument. */
-  | { readonly is: 'call'; readonly name: string; readonly isMethod: boolean; readonly args: readonly Expression[] }
+  | { readonly kind: 'call'; readonly name: string; readonly isMethod: boolean; readonly args: readonly Expression[] }
   /** An object literal of a mutating policy, `Object.spec{replicas: 3}`, is a map with a `typeName`. */
-  | { readonly is: 'list' | 'map'; readonly entries: readonly Entry[]; readonly typeName?: string }
+  | { readonly kind: 'list' | 'map'; readonly entries: readonly LiteralEntry[]; readonly typeName?: string }
   /** `range.macro(variables…, filter, body)` */
   | {
-      readonly is: 'loop';
+      readonly kind: 'loop';
       readonly macro: Macro;
       readonly range: Expression;
       readonly variables: readonly string[];
@@ -30,9 +30,9 @@ export type Expression = { readonly at: number } & (
     }
 );
 
-export type ExpressionOf<Is extends Expression['is']> = Expression & { readonly is: Is };
+export type ExpressionOf<Kind extends Expression['kind']> = Expression & { readonly kind: Kind };
 
-export interface Entry {
+export interface LiteralEntry {
   /** Undefined in a list. */
   readonly key: Expression | undefined;
   readonly value: Expression;
@@ -109,13 +109,13 @@ function converted(node: ASTNode, text: string, depth = 0): Expression {
   // The next token after an operand, which may be in parentheses.
   const after = ({ end }: ASTNode) => end + text.slice(end).search(/[^\s)]/);
   const operator = (name: string, at: number, args: readonly ASTNode[]): Expression => ({
-    is: 'call',
+    kind: 'call',
     at,
     name,
     isMethod: false,
     args: args.map(inner),
   });
-  const entry = (key: ASTNode | undefined, value: ASTNode): Entry => ({
+  const entry = (key: ASTNode | undefined, value: ASTNode): LiteralEntry => ({
     key: key && inner(key),
     value: inner(value),
     isOptional: text
@@ -125,27 +125,32 @@ function converted(node: ASTNode, text: string, depth = 0): Expression {
   });
   switch (node.op) {
     case 'value':
-      return { is: 'literal', at: node.start, value: literalOf(node.args) };
+      return { kind: 'literal', at: node.start, value: literalOf(node.args) };
     case 'id':
-      return { is: 'name', at: node.start, name: node.args };
+      return { kind: 'name', at: node.start, name: node.args };
     case '.':
     case '.?': {
       const [operand, field] = node.args;
-      return { is: node.op === '.' ? 'select' : 'optionalSelect', at: after(operand), operand: inner(operand), field };
+      return {
+        kind: node.op === '.' ? 'select' : 'optionalSelect',
+        at: after(operand),
+        operand: inner(operand),
+        field,
+      };
     }
     case 'list':
-      return { is: 'list', at: node.start, entries: node.args.map((item) => entry(undefined, item)) };
+      return { kind: 'list', at: node.start, entries: node.args.map((item) => entry(undefined, item)) };
     case 'map': {
       const [typeName] = TYPE_NAME_AT_END.exec(text.slice(0, node.start).trimEnd()) ?? [];
       if (typeName === undefined)
-        return { is: 'map', at: node.start, entries: node.args.map(([key, value]) => entry(key, value)) };
+        return { kind: 'map', at: node.start, entries: node.args.map(([key, value]) => entry(key, value)) };
       const field = ({ start, end }: ASTNode): Expression => ({
-        is: 'literal',
+        kind: 'literal',
         at: start,
         value: text.slice(start, end),
       });
       const entries = node.args.map(([key, value]) => ({ ...entry(key, value), key: field(key) }));
-      return { is: 'map', at: node.start, entries, typeName };
+      return { kind: 'map', at: node.start, entries, typeName };
     }
     case 'call':
       return functionCall(node.args[0], text.indexOf('(', node.start), node.args[1].map(inner));
@@ -161,7 +166,7 @@ function converted(node: ASTNode, text: string, depth = 0): Expression {
         node.args.op === 'value' &&
         (typeof node.args.args === 'bigint' || typeof node.args.args === 'number')
       )
-        return { is: 'literal', at: node.start, value: -node.args.args };
+        return { kind: 'literal', at: node.start, value: -node.args.args };
       return operator(node.op, node.start, [node.args]);
     default:
       return operator(OPERATOR_NAMES[node.op] ?? `_${node.op}_`, after(node.args[0]), node.args);
@@ -177,21 +182,21 @@ function literalOf(value: unknown): unknown {
 
 function functionCall(name: string, at: number, args: readonly Expression[]): Expression {
   const [first] = args;
-  if (name === 'has' && args.length === 1 && first?.is === 'select') return { ...first, is: 'has', at };
-  return { is: 'call', at, name, isMethod: false, args };
+  if (name === 'has' && args.length === 1 && first?.kind === 'select') return { ...first, kind: 'has', at };
+  return { kind: 'call', at, name, isMethod: false, args };
 }
 
 function methodCall(name: string, at: number, receiver: Expression, args: readonly Expression[]): Expression {
-  if (receiver.is === 'name' && QUALIFIED.test(`${receiver.name}.${name}`))
+  if (receiver.kind === 'name' && QUALIFIED.test(`${receiver.name}.${name}`))
     return functionCall(`${receiver.name}.${name}`, at, args);
   const counts: Readonly<Record<number, number>> = isMacro(name) ? MACROS[name] : {};
   const count = counts[args.length];
-  const variables = args.slice(0, count).flatMap((arg) => (arg.is === 'name' ? [arg.name] : []));
+  const variables = args.slice(0, count).flatMap((arg) => (arg.kind === 'name' ? [arg.name] : []));
   const body = args.at(-1);
   if (!isMacro(name) || variables.length !== count || body === undefined)
-    return { is: 'call', at, name, isMethod: true, args: [receiver, ...args] };
+    return { kind: 'call', at, name, isMethod: true, args: [receiver, ...args] };
   const filter = args.length - count === 2 ? args[count] : undefined;
-  return { is: 'loop', at, macro: name, range: receiver, variables, filter, body };
+  return { kind: 'loop', at, macro: name, range: receiver, variables, filter, body };
 }
 
 /** Declaring this name allows `cel.bind(variable, value, body)`. Only device selectors have it, and they are never evaluated. */
@@ -200,8 +205,8 @@ export const BIND = 'cel.bind';
 /** @returns undefined for any other call */
 export function bindingOf({ name, isMethod, args }: ExpressionOf<'call'>) {
   const [receiver, variable, value, body, ...more] = args;
-  const isBind = isMethod && receiver?.is === 'name' && `${receiver.name}.${name}` === BIND && more.length === 0;
-  return isBind && variable?.is === 'name' && value && body ? { variable: variable.name, value, body } : undefined;
+  const isBind = isMethod && receiver?.kind === 'name' && `${receiver.name}.${name}` === BIND && more.length === 0;
+  return isBind && variable?.kind === 'name' && value && body ? { variable: variable.name, value, body } : undefined;
 }
 
 function isMacro(name: string): name is Macro {

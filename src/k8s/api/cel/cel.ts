@@ -53,8 +53,8 @@ function counted(value: unknown, { work }: Scope): unknown {
 }
 
 function evaluate(node: Expression, scope: Scope): unknown {
-  if (node.is !== 'literal' && ++scope.work.steps > COST_LIMIT) fail(COST_EXCEEDED);
-  switch (node.is) {
+  if (node.kind !== 'literal' && ++scope.work.steps > COST_LIMIT) fail(COST_EXCEEDED);
+  switch (node.kind) {
     case 'literal':
       return node.value;
     case 'name':
@@ -62,7 +62,8 @@ function evaluate(node: Expression, scope: Scope): unknown {
       return new Opaque('type', TYPE_NAMES.get(node.name) ?? fail(`no such attribute(s): ${node.name}`));
     case 'select': {
       // The name of a variable can have a dot: `authorizer.requestResource`.
-      const qualified = node.operand.is === 'name' ? scope.variables[`${node.operand.name}.${node.field}`] : undefined;
+      const qualified =
+        node.operand.kind === 'name' ? scope.variables[`${node.operand.name}.${node.field}`] : undefined;
       return qualified ?? member(evaluate(node.operand, scope), node.field, false);
     }
     case 'optionalSelect':
@@ -75,7 +76,7 @@ function evaluate(node: Expression, scope: Scope): unknown {
         const item = mayLack ? unwrapped(evaluate(value, scope)) : evaluate(value, scope);
         return item === undefined ? [] : [[key && evaluate(key, scope), item] as const];
       });
-      return node.is === 'map' ? mapOf(entries) : entries.map(([, item]) => item);
+      return node.kind === 'map' ? mapOf(entries) : entries.map(([, item]) => item);
     }
     case 'call':
       return counted(call(node, scope), scope);
@@ -97,7 +98,7 @@ function member(container: unknown, key: unknown, mayLack: boolean): unknown {
 function call({ name, isMethod, args }: ExpressionOf<'call'>, scope: Scope): unknown {
   const argument = (i: number) => evaluate(args[i] ?? fail(NO_OVERLOAD), scope);
   if (name === '_||_' || name === '_&&_') return decided(args, name === '_||_', (arg) => evaluate(arg, scope), scope);
-  if (name === '_?_:_') return argument(truth(argument(0)) ? 1 : 2);
+  if (name === '_?_:_') return argument(toBool(argument(0)) ? 1 : 2);
   if (name === '_[_]' || name === '_[?_]') return member(argument(0), argument(1), name === '_[?_]');
   const values: unknown[] = [];
   for (const arg of args) {
@@ -131,7 +132,7 @@ function isOpaque(type: CelType | undefined): boolean {
   return type !== undefined && !isParameter(type) && !NATIVE.has(type.name);
 }
 
-function truth(value: unknown): boolean {
+function toBool(value: unknown): boolean {
   return typeof value === 'boolean' ? value : fail(NO_OVERLOAD);
 }
 
@@ -145,7 +146,7 @@ function decided<Part>(
   let firstError: unknown;
   for (const part of parts) {
     try {
-      if (truth(test(part)) === deciding) return deciding;
+      if (toBool(test(part)) === deciding) return deciding;
     } catch (error) {
       if (work.steps > COST_LIMIT) throw error;
       firstError ??= error;
@@ -156,7 +157,7 @@ function decided<Part>(
 }
 
 /** One pass of a loop. */
-interface Turn {
+interface Iteration {
   /** An index or a key. */
   readonly key: unknown;
   /** The value of the loop's last variable. */
@@ -166,11 +167,11 @@ interface Turn {
 function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
   const { macro, variables, filter } = node;
   const [first = '', second = first] = variables;
-  const inTurn = (part: Expression, { key, item }: Turn) => {
+  const inTurn = (part: Expression, { key, item }: Iteration) => {
     scope.work.steps++;
     return evaluate(part, { variables: { ...scope.variables, [first]: key, [second]: item }, work: scope.work });
   };
-  const body = (turn: Turn) => inTurn(node.body, turn);
+  const body = (turn: Iteration) => inTurn(node.body, turn);
   const range = evaluate(node.range, scope);
   if (macro === 'optMap' || macro === 'optFlatMap') {
     if (!isOptional(range)) return fail(NO_OVERLOAD);
@@ -178,16 +179,16 @@ function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
     const value = body({ key: undefined, item: range.value });
     return macro === 'optMap' ? optional(value) : value;
   }
-  const turns = turnsOf(range, variables.length).filter((turn) => filter === undefined || truth(inTurn(filter, turn)));
+  const turns = turnsOf(range, variables.length).filter((turn) => filter === undefined || toBool(inTurn(filter, turn)));
   switch (macro) {
     case 'all':
     case 'exists':
       return decided(turns, macro === 'exists', body, scope);
     case 'exists_one':
     case 'existsOne':
-      return turns.filter((turn) => truth(body(turn))).length === 1;
+      return turns.filter((turn) => toBool(body(turn))).length === 1;
     case 'filter':
-      return turns.filter((turn) => truth(body(turn))).map(({ item }) => item);
+      return turns.filter((turn) => toBool(body(turn))).map(({ item }) => item);
     case 'map':
     case 'transformList':
       return turns.map(body);
@@ -204,7 +205,7 @@ function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
 }
 
 /** A single variable takes the items of a list, but the keys of a map. */
-function turnsOf(range: unknown, variables: number): readonly Turn[] {
+function turnsOf(range: unknown, variables: number): readonly Iteration[] {
   if (Array.isArray(range)) return range.map((item: unknown, i) => ({ key: BigInt(i), item }));
   if (!isMap(range)) return fail(`got '${typeNameOf(range)}', expected iterable type`);
   return entriesOf(range).map(([key, value]) => ({ key, item: variables === 1 ? key : value }));

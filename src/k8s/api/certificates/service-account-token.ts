@@ -95,8 +95,8 @@ export function parseToken(token: string): ParsedToken | undefined {
   const parts = token.split('.');
   if (parts.length !== 3) return undefined;
   try {
-    const said: unknown = JSON.parse(decodeBase64(parts[1]!) ?? '');
-    const claims = isOfSecret(said) ? claimsOfSecretToken(said) : said;
+    const payload: unknown = JSON.parse(decodeBase64(parts[1]!) ?? '');
+    const claims = isOfSecret(payload) ? claimsOfSecretToken(payload) : payload;
     if (!isClaims(claims)) return undefined;
     return { claims, signed: `${parts[0]}.${parts[1]}`, signature: parts[2]! };
   } catch {

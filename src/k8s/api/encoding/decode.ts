@@ -138,12 +138,12 @@ function decodeField(decoding: Decoding, schema: TypeSchema, field: FieldSchema,
   decoding.fields.pop();
   decoding.holder = holder;
   if (field.off) return undefined;
-  if (field.pointer || field.always || type.form === 'object') return value;
+  if (field.pointer || field.always || type.kind === 'object') return value;
   return isZero(value) ? undefined : value;
 }
 
 function decodeValue(decoding: Decoding, type: TypeRef, given: unknown): unknown {
-  switch (type.form) {
+  switch (type.kind) {
     case 'scalar':
       return decodeScalar(decoding, type.scalar, type.goName, given);
     case 'object':
@@ -163,7 +163,7 @@ function decodeList(decoding: Decoding, type: TypeRef, given: readonly unknown[]
   for (let i = 0; i < given.length; i++) {
     const item = given[i];
     let kept: unknown;
-    if (item === null) kept = type.form === 'object' ? {} : zeroOf(type);
+    if (item === null) kept = type.kind === 'object' ? {} : zeroOf(type);
     else {
       decoding.path.push(i);
       kept = decodeValue(decoding, type, item);
@@ -280,8 +280,8 @@ function wrongTime(given: unknown, goName: string): string {
 function emptyOf(field: FieldSchema): unknown {
   if (field.pointer || field.omitZero) return isNull(field) ? null : undefined;
   const { type } = field;
-  if (type.form === 'object') return emptyStruct(type.typeName);
-  if (type.form === 'scalar' && (type.scalar === 'Time' || type.scalar === 'MicroTime')) return null;
+  if (type.kind === 'object') return emptyStruct(type.typeName);
+  if (type.kind === 'scalar' && (type.scalar === 'Time' || type.scalar === 'MicroTime')) return null;
   return field.always ? zeroOf(type) : undefined;
 }
 
@@ -307,8 +307,8 @@ function emptyStruct(typeName: string): Fields {
 }
 
 function zeroOf(type: TypeRef): unknown {
-  if (type.form === 'object') return emptyStruct(type.typeName);
-  if (type.form !== 'scalar') return null;
+  if (type.kind === 'object') return emptyStruct(type.typeName);
+  if (type.kind !== 'scalar') return null;
   switch (type.scalar) {
     case 'string':
       return '';

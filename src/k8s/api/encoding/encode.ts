@@ -83,11 +83,11 @@ function struct(typeName: string, value: Fields): Fields {
 
 function inOrder(type: TypeRef, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
-  switch (type.form) {
+  switch (type.kind) {
     case 'object':
       return isFields(value) ? struct(type.typeName, value) : value;
     case 'list':
-      return Array.isArray(value) && type.of.form !== 'scalar' ? value.map((item) => inOrder(type.of, item)) : value;
+      return Array.isArray(value) && type.of.kind !== 'scalar' ? value.map((item) => inOrder(type.of, item)) : value;
     case 'map':
       return keysSorted(value as Fields, (item) => inOrder(type.of, item));
     case 'scalar':

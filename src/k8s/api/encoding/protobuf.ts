@@ -125,7 +125,7 @@ function readMessage(bytes: Uint8Array, schema: TypeSchema, depth: number): Fiel
 function readField(fields: Fields, field: FieldSchema, reader: BinaryReader, wireType: WireType, depth: number): void {
   const { name, type } = field;
   const goName = goNameOf(name);
-  if (type.form === 'list') {
+  if (type.kind === 'list') {
     const before = fields[name];
     const list: unknown[] = Array.isArray(before) ? before : [];
     fields[name] = list;
@@ -133,7 +133,7 @@ function readField(fields: Fields, field: FieldSchema, reader: BinaryReader, wir
       const packed = new BinaryReader(reader.bytes());
       while (packed.pos < packed.len) list.push(Number(packed.int64()));
     } else list.push(readValue(type.of, reader, wireType, goName, depth));
-  } else if (type.form === 'map') {
+  } else if (type.kind === 'map') {
     const before = fields[name];
     const [key, value] = readEntry(type.of, delimited(reader, wireType, goName), depth);
     const map = isFields(before) ? before : {};
@@ -149,7 +149,7 @@ function readEntry(of: TypeRef, bytes: Uint8Array, depth: number): readonly [key
     if (number === 1) key = text(reader, wireType, 'Key');
     else if (number !== 2) reader.skip(wireType, number);
     // Protobuf maps cannot have lists as values, so lists are wrapped in a message.
-    else if (of.form === 'list') value = readList(of.of, delimited(reader, wireType, 'Value'), depth);
+    else if (of.kind === 'list') value = readList(of.of, delimited(reader, wireType, 'Value'), depth);
     else value = readValue(of, reader, wireType, 'Value', depth);
   });
   return [key, value];
@@ -162,10 +162,10 @@ function readList(of: TypeRef, bytes: Uint8Array, depth: number): readonly unkno
 }
 
 function readValue(type: TypeRef, reader: BinaryReader, wireType: WireType, goName: string, depth: number): unknown {
-  if (type.form === 'object') {
+  if (type.kind === 'object') {
     return readMessage(delimited(reader, wireType, goName), mustTypeSchema(type.typeName), depth + 1);
   }
-  if (type.form !== 'scalar') throw new Error(`${type.goName} cannot stand within a list or map`);
+  if (type.kind !== 'scalar') throw new Error(`${type.goName} cannot stand within a list or map`);
   switch (type.scalar) {
     case 'string':
       return text(reader, wireType, goName);
@@ -215,11 +215,11 @@ function readSpecial(
 
 /** Raw JSON, or a JSONSchemaPropsOr… type: a schema, or instead a list, boolean or strings. */
 function readAnything(goName: string, bytes: Uint8Array, depth: number): unknown {
-  const either = goName.startsWith('JSONSchemaPropsOr');
+  const isUnion = goName.startsWith('JSONSchemaPropsOr');
   const list: unknown[] = [];
   let value: unknown;
   eachField(bytes, goName, (number, wireType, reader) => {
-    if (!either) value = parseJson(text(reader, wireType, 'Raw'));
+    if (!isUnion) value = parseJson(text(reader, wireType, 'Raw'));
     else if (wireType === WireType.Varint) value ??= reader.bool();
     else if (number === 2 && goName.endsWith('StringArray')) list.push(reader.string());
     else {
@@ -280,7 +280,7 @@ function integer(reader: BinaryReader, wireType: WireType, goName: string): numb
 }
 
 function isInteger(type: TypeRef): boolean {
-  return type.form === 'scalar' && (type.scalar === 'int32' || type.scalar === 'int64');
+  return type.kind === 'scalar' && (type.scalar === 'int32' || type.scalar === 'int64');
 }
 
 function isFields(value: unknown): value is Fields {

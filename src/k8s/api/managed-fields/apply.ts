@@ -18,7 +18,7 @@ import {
   pathText,
   union,
 } from './field-set.ts';
-import { identityOf, type Managed, type Managers, NEVER_MANAGED, type Writer, type Writing } from './managers.ts';
+import { identityOf, type Managed, type Managers, NEVER_MANAGED, type WriteContext, type Writer } from './managers.ts';
 import { merge, remove } from './merge.ts';
 import { isDeclared, type Shape, shapeInside } from './shape.ts';
 
@@ -41,7 +41,12 @@ interface Conflict {
 
 export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
 
-export function applyConfig(writing: Writing, live: KubeObject, managers: Managers, application: Application): Applied {
+export function applyConfig(
+  writing: WriteContext,
+  live: KubeObject,
+  managers: Managers,
+  application: Application,
+): Applied {
   const { writer, config } = application;
   const isKubectl = writer.manager === 'kubectl';
   let attempt = tryToApply(writing, live, managers, application);
@@ -64,13 +69,13 @@ export function applyConfig(writing: Writing, live: KubeObject, managers: Manage
 
 type Attempt = { readonly object: unknown; readonly managers: Managers } | { readonly conflicts: readonly Conflict[] };
 
-function tryToApply(writing: Writing, live: unknown, managers: Managers, application: Application): Attempt {
+function tryToApply(writing: WriteContext, live: unknown, managers: Managers, application: Application): Attempt {
   const { shape, filter } = writing;
   const { writer, config, force, time } = application;
   const id = identityOf(writer);
   const last = managers.get(id);
-  const spoken = filter(fieldsSetBy(shape, config));
-  const all = new Map(managers).set(id, { writer, set: spoken, time: last?.time });
+  const appliedFields = filter(fieldsSetBy(shape, config));
+  const all = new Map(managers).set(id, { writer, set: appliedFields, time: last?.time });
   const merged = pruned(shape, merge(shape, live, config), all, last?.set);
   const changes = compare(shape, live, merged);
   const changed = filter(union(changes.added, changes.modified));
@@ -86,7 +91,7 @@ function tryToApply(writing: Writing, live: unknown, managers: Managers, applica
   }
   if (conflicts.length > 0 && !force) return { conflicts };
   const isSame = deepEqual(live, merged);
-  const own = difference(spoken, NEVER_MANAGED);
+  const own = difference(appliedFields, NEVER_MANAGED);
   if (!isEmptySet(own)) next.set(id, { writer, set: own, time: isSame ? last?.time : time });
   return { object: isSame ? live : merged, managers: next };
 }
@@ -111,7 +116,7 @@ function withNamedFields(shape: Shape, set: FieldSet): FieldSet {
     const name = element.slice(2);
     const isField = element.startsWith('f:');
     const declared = isField && isDeclared(shape, name);
-    const inside = isField ? shapeInside(shape, name) : shape.form === 'list' ? shape.of : undefined;
+    const inside = isField ? shapeInside(shape, name) : shape.kind === 'list' ? shape.of : undefined;
     named.set(element, {
       isMember: isMember || (declared && children.size > 0),
       children: inside === undefined ? children : withNamedFields(inside, children),

@@ -51,7 +51,7 @@ function note(changes: Changes, sort: keyof Changes, element: string, isMember: 
 }
 
 function compareInside(shape: Shape, before: unknown, after: unknown): Changes {
-  if (shape.form === 'list') return compareItems(shape, listOf(before), listOf(after));
+  if (shape.kind === 'list') return compareItems(shape, listOf(before), listOf(after));
   const changes: Changes = {};
   const old = fieldsOf(before);
   const now = fieldsOf(after);
@@ -101,7 +101,7 @@ export function fieldsSetBy(shape: Shape, value: unknown): FieldSet {
 
 function collect(collector: FieldCollector, shape: Shape, path: FieldPath, value: unknown): undefined {
   if (isAtomic(shape, value) || (value !== null && !isBranch(value))) collector.add(path);
-  else if (shape.form === 'list') {
+  else if (shape.kind === 'list') {
     for (const [element, items] of byElement(shape, listOf(value))) {
       if (items.length === 1) collect(collector, shape.of, [...path, element], items[0]);
       collector.add([...path, element]);
@@ -117,8 +117,8 @@ function collect(collector: FieldCollector, shape: Shape, path: FieldPath, value
 }
 
 export function isAtomic(shape: Shape, value: unknown): boolean {
-  if (shape.form === 'scalar') return true;
-  return shape.form === 'any' ? !isFields(value) : shape.atomic;
+  if (shape.kind === 'scalar') return true;
+  return shape.kind === 'any' ? !isFields(value) : shape.atomic;
 }
 
 function isBranch(value: unknown): boolean {

@@ -1,7 +1,7 @@
 /** Identifies items of associative lists, by their keys or by their value. */
 import type { Shape } from './shape.ts';
 
-export type ListShape = Extract<Shape, { readonly form: 'list' }>;
+export type ListShape = Extract<Shape, { readonly kind: 'list' }>;
 export type Fields = Readonly<Record<string, unknown>>;
 
 export type Element = { readonly ok: true; readonly element: string } | { readonly ok: false; readonly error: string };

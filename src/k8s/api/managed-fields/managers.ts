@@ -28,7 +28,7 @@ export interface Managed {
 export type Managers = ReadonlyMap<string, Managed>;
 
 /** How a resource or subresource is written. */
-export interface Writing {
+export interface WriteContext {
   readonly shape: Shape;
   /** Drops fields that a write to this (sub)resource cannot change. */
   readonly filter: (set: FieldSet) => FieldSet;
@@ -80,7 +80,7 @@ function compareManaged(left: Managed, right: Managed): number {
  * @param after   the object sent by the writer
  */
 export function managersAfterUpdate(
-  writing: Writing,
+  writing: WriteContext,
   managers: Managers,
   before: unknown,
   after: unknown,

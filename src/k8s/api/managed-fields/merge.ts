@@ -12,7 +12,7 @@ export function merge(shape: Shape, live: unknown, config: unknown): unknown {
   if (config === undefined) return live;
   if (live === undefined && (isAtomic(shape, config) || typeof config !== 'object')) return config;
   if (isAtomic(shape, config ?? live) || (isEmpty(live) && isEmpty(config))) return config;
-  if (shape.form === 'list') {
+  if (shape.kind === 'list') {
     const items = mergeItems(shape, listOf(live), listOf(config));
     return items.length === 0 ? undefined : items;
   }
@@ -75,7 +75,7 @@ export function remove(shape: Shape, value: unknown, fields: FieldSet): unknown 
     if (left !== null || typeof item !== 'object' || item === null) return left;
     return Array.isArray(item) ? [] : {};
   };
-  if (shape.form === 'list') {
+  if (shape.kind === 'list') {
     const kept: unknown[] = [];
     for (const item of listOf(value)) {
       const node = fields.get(mustElementOf(shape, item));

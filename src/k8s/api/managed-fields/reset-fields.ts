@@ -5,7 +5,7 @@
 import type { Schema } from '../custom/structural-schema.ts';
 import type { Kind } from '../kind.ts';
 import { below, type FieldPath, type FieldSet, setOf, without } from './field-set.ts';
-import type { Writing } from './managers.ts';
+import type { WriteContext } from './managers.ts';
 import { shapeOfCustom, shapeOfType } from './shape.ts';
 
 /** The properties of a kind needed to track managed fields: plain data, stored with the objects. */
@@ -29,9 +29,9 @@ export function writtenOf(kind: Kind): Written {
   return part;
 }
 
-const known = new WeakMap<Written, Map<string, Writing>>();
+const known = new WeakMap<Written, Map<string, WriteContext>>();
 
-export function writingOf(written: Written, subresource: string): Writing {
+export function writingOf(written: Written, subresource: string): WriteContext {
   let all = known.get(written);
   if (all === undefined) {
     all = new Map();
@@ -46,7 +46,7 @@ export function writingOf(written: Written, subresource: string): Writing {
   return writing;
 }
 
-function filterOf(kind: Written, subresource: string): Writing['filter'] {
+function filterOf(kind: Written, subresource: string): WriteContext['filter'] {
   // A custom resource can have its number of replicas anywhere in the spec.
   const only = subresource === 'scale' && kind.custom !== undefined ? [SPEC] : ONLY[subresource];
   if (only !== undefined) return (set: FieldSet) => below(set, only);

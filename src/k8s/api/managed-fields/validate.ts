@@ -19,11 +19,11 @@ function check(errors: string[], shape: Shape, value: unknown, path: string): un
   const say = (text: string): undefined => {
     errors.push(path === '' ? text : `${path}: ${text}`);
   };
-  if (value === null || value === undefined || shape.form === 'any') return;
-  if (shape.form === 'scalar') {
+  if (value === null || value === undefined || shape.kind === 'any') return;
+  if (shape.kind === 'scalar') {
     const wrong = wrongScalar(shape.scalar, value);
     if (wrong !== undefined) say(wrong);
-  } else if (shape.form === 'map') {
+  } else if (shape.kind === 'map') {
     if (!isFields(value)) return say(`expected map, got &{${goText(value)}}`);
     for (const [name, field] of Object.entries(value)) {
       const inside = shapeInside(shape, name);

@@ -42,20 +42,20 @@ function sorted(value: unknown, untouched: ReadonlySet<unknown>): unknown {
 export function unconvertible(typeName: string, value: unknown): string | undefined {
   if (!isFields(value)) return `cannot restore struct from: ${goKind(value)}`;
   for (const { name, type } of mustTypeSchema(typeName).fields) {
-    const problem = misfit(type, value[name]);
+    const problem = typeMismatch(type, value[name]);
     if (problem !== undefined) return problem;
   }
   return undefined;
 }
 
-function misfit(type: TypeRef, value: unknown): string | undefined {
+function typeMismatch(type: TypeRef, value: unknown): string | undefined {
   if (value === undefined || value === null) return undefined;
-  if (type.form === 'object') return unconvertible(type.typeName, value);
-  if (type.form !== 'scalar') {
-    const fits = type.form === 'list' ? Array.isArray(value) : isFields(value);
-    if (!fits) return `cannot restore ${type.form === 'list' ? 'slice' : 'map'} from ${goKind(value)}`;
+  if (type.kind === 'object') return unconvertible(type.typeName, value);
+  if (type.kind !== 'scalar') {
+    const fits = type.kind === 'list' ? Array.isArray(value) : isFields(value);
+    if (!fits) return `cannot restore ${type.kind === 'list' ? 'slice' : 'map'} from ${goKind(value)}`;
     for (const item of Object.values(value)) {
-      const problem = misfit(type.of, item);
+      const problem = typeMismatch(type.of, item);
       if (problem !== undefined) return problem;
     }
     return undefined;

@@ -195,18 +195,18 @@ function normalizeOrder(
       keys.indexOf(keyOf(a, mergeKey)) - keys.indexOf(keyOf(b, mergeKey));
   const fromPatch = list.filter((item) => patchKeys.includes(keyOf(item, mergeKey))).sort(byIndex(patchKeys));
   const serverOnly = list.filter((item) => !patchKeys.includes(keyOf(item, mergeKey))).sort(byIndex(serverKeys));
-  const woven: unknown[] = [];
+  const interleaved: unknown[] = [];
   let i = 0;
   for (const item of fromPatch) {
     const place = serverKeys.indexOf(keyOf(item, mergeKey));
     while (i < serverOnly.length && place >= 0) {
       const own = serverKeys.indexOf(keyOf(serverOnly[i], mergeKey));
       if (own < 0 || own >= place) break;
-      woven.push(serverOnly[i++]);
+      interleaved.push(serverOnly[i++]);
     }
-    woven.push(item);
+    interleaved.push(item);
   }
-  return [...woven, ...serverOnly.slice(i)];
+  return [...interleaved, ...serverOnly.slice(i)];
 }
 
 /** The value that identifies an item: its merge key, or for scalars the item itself. */

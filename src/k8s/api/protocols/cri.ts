@@ -94,7 +94,7 @@ export interface ContainerConfig extends ContainerLimits {
   /** What the container's processes may do, where it differs from the runtime's defaults. */
   readonly security?: SecurityConfig;
   /** User and groups that replace the image's user. */
-  readonly user?: AskedUser;
+  readonly user?: RequestedUser;
   /** Only mounted volumes are writable. */
   readonly readOnlyRoot?: true;
   /** What the pod expects of the program. Not part of the real CRI; needed to stand in for programs that are not simulated. */
@@ -129,7 +129,7 @@ export interface Expected {
   readonly ends: 'init' | 'job' | undefined;
 }
 
-export interface AskedUser {
+export interface RequestedUser {
   readonly uid?: number;
   readonly gid?: number;
   /** Supplementary groups. */

@@ -5,42 +5,42 @@
  */
 import type { PersistentVolume, StringMap } from '../types.ts';
 
-type Nothing = Readonly<Record<string, never>>;
+type Empty = Readonly<Record<string, never>>;
 
 interface Methods {
   // Identity
   /** `hasTopology`: a volume may only be usable on some nodes. */
-  GetPluginInfo: [Nothing, { readonly name: string; readonly hasTopology?: true }];
-  Probe: [Nothing, Nothing];
+  GetPluginInfo: [Empty, { readonly name: string; readonly hasTopology?: true }];
+  Probe: [Empty, Empty];
   // Controller
   CreateVolume: [VolumeRequest, { readonly volumeId: string; readonly sizeBytes: number } & VolumeDetails];
-  DeleteVolume: [VolumeId, Nothing];
+  DeleteVolume: [VolumeId, Empty];
   ControllerPublishVolume: [
     VolumeId & { readonly nodeId: string; readonly accessMode: string },
     { readonly context: StringMap },
   ];
-  ControllerUnpublishVolume: [VolumeId & { readonly nodeId: string }, Nothing];
+  ControllerUnpublishVolume: [VolumeId & { readonly nodeId: string }, Empty];
   ControllerExpandVolume: [VolumeId & Size, Size & { readonly needsNode: boolean }];
   CreateSnapshot: [
     VolumeId & { readonly name: string; readonly parameters: StringMap },
     { readonly snapshotId: string; readonly createdMs: number } & Size,
   ];
-  DeleteSnapshot: [{ readonly snapshotId: string }, Nothing];
+  DeleteSnapshot: [{ readonly snapshotId: string }, Empty];
   // Node
-  NodeGetInfo: [Nothing, { readonly nodeId: string; readonly maxVolumes?: number; readonly topology?: StringMap }];
-  NodeGetCapabilities: [Nothing, { readonly stages: boolean; readonly expands: boolean }];
-  NodeStageVolume: [VolumeId & VolumeDetails & { readonly stagingPath: string }, Nothing];
-  NodeUnstageVolume: [VolumeId & { readonly stagingPath: string }, Nothing];
+  NodeGetInfo: [Empty, { readonly nodeId: string; readonly maxVolumes?: number; readonly topology?: StringMap }];
+  NodeGetCapabilities: [Empty, { readonly stages: boolean; readonly expands: boolean }];
+  NodeStageVolume: [VolumeId & VolumeDetails & { readonly stagingPath: string }, Empty];
+  NodeUnstageVolume: [VolumeId & { readonly stagingPath: string }, Empty];
   NodePublishVolume: [
     VolumeId &
       VolumeDetails & { readonly stagingPath: string; readonly targetPath: string; readonly readOnly: boolean },
-    Nothing,
+    Empty,
   ];
-  NodeUnpublishVolume: [VolumeId & { readonly targetPath: string }, Nothing];
-  NodeExpandVolume: [VolumeId & Size & { readonly path: string }, Nothing];
+  NodeUnpublishVolume: [VolumeId & { readonly targetPath: string }, Empty];
+  NodeExpandVolume: [VolumeId & Size & { readonly path: string }, Empty];
   // Registration with the kubelet
-  GetInfo: [Nothing, PluginInfo];
-  NotifyRegistrationStatus: [{ readonly error: string }, Nothing];
+  GetInfo: [Empty, PluginInfo];
+  NotifyRegistrationStatus: [{ readonly error: string }, Empty];
 }
 
 export interface VolumeId {

@@ -137,8 +137,8 @@ function validateTarget(errors: FieldError[], target: MetricTarget | undefined, 
       errors.push(required(`${field}.target.averageValue`, 'must specify a positive target averageValue'));
     }
   } else if (value === undefined && averageValue === undefined) {
-    const either = source === 'object' ? 'value or averageValue' : 'value for metric or a per-pod target';
-    errors.push(required(`${field}.target.averageValue`, `must set either a target ${either}`));
+    const alternatives = source === 'object' ? 'value or averageValue' : 'value for metric or a per-pod target';
+    errors.push(required(`${field}.target.averageValue`, `must set either a target ${alternatives}`));
   } else if (source === 'external' && value !== undefined && averageValue !== undefined) {
     const detail = 'may not set both a target value for metric and a per-pod target';
     errors.push(forbiddenField(`${field}.target.value`, detail));

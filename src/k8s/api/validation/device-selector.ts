@@ -45,7 +45,7 @@ function validateExpression(expression: string, field: string): FieldError[] {
   if (typeof compiled === 'string') return [invalid(field, expression, compiled)];
   // The type of an attribute is unknown, which is not the same as `dyn(…)`.
   const { type, tree } = compiled;
-  const isUnknown = type.name === DYN.name && !(tree.is === 'call' && tree.name === 'dyn');
+  const isUnknown = type.name === DYN.name && !(tree.kind === 'call' && tree.name === 'dyn');
   if (type.name !== BOOL.name && !isUnknown)
     return [invalid(field, expression, `must evaluate to bool or the unknown type, not ${typeText(type)}`)];
   return estimateCost(compiled, DEVICE) > MAX_COST ? [forbiddenField(field, 'too complex, exceeds cost limit')] : [];

@@ -29,7 +29,7 @@ export function validateRuleFields(errors: FieldError[], schema: Schema, given: 
     errors.push(invalid(`${field}.fieldPath`, fieldPath, 'must be a valid path'));
 }
 
-interface Place {
+interface SchemaPosition {
   readonly field: string;
   /** How often a value can occur here in one object; undefined if the schema sets no limit. */
   readonly count: number | undefined;
@@ -61,9 +61,9 @@ export function compileRules(errors: FieldError[], root: Schema, field: string):
   errors.push(forbiddenField(field, overBudget(name, total / SCHEMA_BUDGET)));
 }
 
-function compileBelow(findings: Findings, schema: Schema, place: Place): void {
+function compileBelow(findings: Findings, schema: Schema, position: SchemaPosition): void {
   const { properties = {}, items, additionalProperties, 'x-kubernetes-validations': rules = [] } = schema;
-  const { field, count, unmatched } = place;
+  const { field, count, unmatched } = position;
   const times = (most: number | undefined) => (count === undefined || most === undefined ? undefined : count * most);
   if (typeof additionalProperties === 'object')
     compileBelow(findings, additionalProperties, {
@@ -72,7 +72,7 @@ function compileBelow(findings: Findings, schema: Schema, place: Place): void {
       unmatched,
     });
   for (const name of Object.keys(properties).sort())
-    compileBelow(findings, properties[name] ?? {}, { ...place, field: `${field}.properties[${name}]` });
+    compileBelow(findings, properties[name] ?? {}, { ...position, field: `${field}.properties[${name}]` });
   if (items) {
     const outermost = unmatched ?? (schema['x-kubernetes-list-type'] === 'map' ? undefined : field);
     compileBelow(findings, items, { field: `${field}.items`, count: times(schema.maxItems), unmatched: outermost });
@@ -82,7 +82,7 @@ function compileBelow(findings: Findings, schema: Schema, place: Place): void {
   const at = `${field}.x-kubernetes-validations`;
   if (type === undefined)
     findings.errors.push({ type: 'InternalError', field: at, body: `Internal error: ${UNTYPED}` });
-  else rules.forEach((rule, i) => void compileRule(findings, rule, type, { ...place, field: `${at}[${i}]` }));
+  else rules.forEach((rule, i) => void compileRule(findings, rule, type, { ...position, field: `${at}[${i}]` }));
 }
 
 const UNTYPED =
@@ -92,7 +92,7 @@ function compileRule(
   findings: Findings,
   given: ValidationRule,
   self: SchemaType,
-  { field, count, unmatched }: Place,
+  { field, count, unmatched }: SchemaPosition,
 ): void {
   const { errors } = findings;
   const { rule, messageExpression, optionalOldSelf } = given;

@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel/filter.go,webhook/matchconditions/matcher.go}
  */
 import { type CelResult, evaluateCel } from '../../api/cel/cel.ts';
-import { authorizerVariables, type Judge } from '../../api/cel/cel-authorizer.ts';
+import { type Authorize, authorizerVariables } from '../../api/cel/cel-authorizer.ts';
 import { fail } from '../../api/cel/cel-values.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { NamedExpression } from '../../api/validation/admission-policy.ts';
@@ -32,7 +32,7 @@ export function celVariables(admission: Admission, review: Review, params?: Kube
 
 /** The CEL `authorizer`: checks permissions of the requesting user or of a service account. */
 function authorizerOf({ server, user, kind, subresource, namespace, name }: Admission): Variables {
-  const judge: Judge = ({ account, ...asked }, verb) => {
+  const authorizeCheck: Authorize = ({ account, ...resourceCheck }, verb) => {
     const nothing = {
       group: '',
       version: '*',
@@ -45,9 +45,15 @@ function authorizerOf({ server, user, kind, subresource, namespace, name }: Admi
     };
     const who =
       account === undefined ? user : impersonated({ user: serviceAccountUser(account.namespace, account.name) });
-    return authorize(server.me, { ...nothing, ...asked, user: who, verb });
+    return authorize(server.me, { ...nothing, ...resourceCheck, user: who, verb });
   };
-  return authorizerVariables(judge, { group: kind.group, resource: kind.plural, subresource, namespace, name });
+  return authorizerVariables(authorizeCheck, {
+    group: kind.group,
+    resource: kind.plural,
+    subresource,
+    namespace,
+    name,
+  });
 }
 
 export function evaluated(expression: string | undefined, variables: Variables): CelResult {

@@ -22,16 +22,16 @@ export interface Violation {
 }
 
 /** A pod or a pod template. */
-export interface Judged {
+export interface CheckedPod {
   readonly annotations: StringMap;
   readonly spec: PodSpec;
 }
 
 type Fields = Readonly<Record<string, unknown>>;
 /** @param minor  of the rule's version; infinite for `latest` */
-type Check = (judged: Judged, all: readonly Container[], minor: number) => Violation | undefined;
+type Check = (judged: CheckedPod, all: readonly Container[], minor: number) => Violation | undefined;
 
-export function violations(judged: Judged, { level, version }: Rule): Violation[] {
+export function violations(judged: CheckedPod, { level, version }: Rule): Violation[] {
   if (level === 'privileged') return [];
   const { spec } = judged;
   const all = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])];
@@ -274,10 +274,10 @@ const volumeTypes: Check = ({ spec }) => {
 const nonRoot: Check = (judged, all) => {
   const reason = 'runAsNonRoot != true';
   const pod = securityOf(judged.spec)['runAsNonRoot'];
-  const saying = (value: unknown) => all.filter((container) => securityOf(container)['runAsNonRoot'] === value);
-  const setters = settersOf(pod === false, saying(false));
+  const containersWith = (value: unknown) => all.filter((container) => securityOf(container)['runAsNonRoot'] === value);
+  const setters = settersOf(pod === false, containersWith(false));
   if (setters !== '') return { reason, detail: `${setters} must not set securityContext.runAsNonRoot=false` };
-  const silent = pod === true ? [] : saying(undefined);
+  const silent = pod === true ? [] : containersWith(undefined);
   if (silent.length === 0) return undefined;
   return { reason, detail: `pod or ${named(silent)} must set securityContext.runAsNonRoot=true` };
 };

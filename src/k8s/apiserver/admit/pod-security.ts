@@ -9,7 +9,7 @@ import type { KubeObject, Pod, PodSpec, Status, StringMap } from '../../api/type
 import { cached, cachedIn } from '../watch/watch-cache.ts';
 import { DEFAULT_SETTINGS, isLevel, isVersion, type PodSecuritySettings } from './admission-configuration.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
-import { type Judged, LEVELS, type Level, type Rule, type Violation, violations } from './pod-security-checks.ts';
+import { type CheckedPod, LEVELS, type Level, type Rule, type Violation, violations } from './pod-security-checks.ts';
 
 interface Policy {
   readonly enforce: Rule;
@@ -81,8 +81,8 @@ function validateNamespaceLevels(admission: Admission, namespace: KubeObject): S
   const settings = settingsOf(admission);
   const policy = policyOf(labels, settings);
   const before = policyOf(old?.metadata.labels ?? {}, settings);
-  const isNews = JSON.stringify(policy.errors) !== JSON.stringify(before.errors);
-  if (policy.errors.length > 0 && (old === undefined || isNews)) return invalidObject(kind, name, policy.errors);
+  const hasChanged = JSON.stringify(policy.errors) !== JSON.stringify(before.errors);
+  if (policy.errors.length > 0 && (old === undefined || hasChanged)) return invalidObject(kind, name, policy.errors);
   const isExempt = settings.exempt.namespaces.includes(name);
   if (old === undefined && isExempt) warnings.push(...exemptionWarnings(namespace, policy, settings));
   if (old === undefined) return undefined;
@@ -169,7 +169,7 @@ interface Template {
   readonly spec?: PodSpec | undefined;
 }
 
-function judgedOf(object: KubeObject): Judged | undefined {
+function judgedOf(object: KubeObject): CheckedPod | undefined {
   const own = object['spec'] as { readonly template?: Template; readonly jobTemplate?: KubeObject } | undefined;
   if (own?.jobTemplate !== undefined) return judgedOf(own.jobTemplate);
   const pod: Template | undefined =

@@ -55,11 +55,11 @@ function applied(kind: Kind, object: KubeObject, patch: unknown): Patched {
 
 /** Setting an atomic value would drop what the object has there, such as the user's own tolerations. */
 function atomicPaths(shape: Shape | undefined, value: unknown, path: string): readonly string[] {
-  if (shape?.form === 'list' && Array.isArray(value)) {
+  if (shape?.kind === 'list' && Array.isArray(value)) {
     const inner = value.flatMap((item, index) => atomicPaths(shape.of, item, `${path}[${index}]`));
     return shape.atomic ? [path, ...inner] : inner;
   }
-  if (shape?.form !== 'map' || !isFields(value)) return [];
+  if (shape?.kind !== 'map' || !isFields(value)) return [];
   const inner = Object.entries(value).flatMap(([name, item]) =>
     atomicPaths(shapeInside(shape, name), item, `${path}.${name}`),
   );

@@ -176,13 +176,18 @@ function condition(status: 'True' | 'False', reason: string, message: string): C
   return { type: 'Available', status, reason, message };
 }
 
-function setAvailable(server: Server, service: APIService, said: Condition): undefined {
+function setAvailable(server: Server, service: APIService, newCondition: Condition): undefined {
   const known = findCondition(service.status?.conditions, 'Available');
-  if (known?.status === said.status && known.reason === said.reason && known.message === said.message) return;
+  if (
+    known?.status === newCondition.status &&
+    known.reason === newCondition.reason &&
+    known.message === newCondition.message
+  )
+    return;
   const lastTransitionTime =
-    known?.status === said.status && known.lastTransitionTime !== undefined
+    known?.status === newCondition.status && known.lastTransitionTime !== undefined
       ? known.lastTransitionTime
       : formatTime(server.io.wallMs());
-  const body = { ...service, status: { conditions: [{ ...said, lastTransitionTime }] } };
+  const body = { ...service, status: { conditions: [{ ...newCondition, lastTransitionTime }] } };
   requestSelf(server, { method: 'PUT', path: `${API_SERVICES_PATH}/${service.metadata.name}/status`, body }, SELF);
 }

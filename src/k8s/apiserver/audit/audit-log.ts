@@ -8,7 +8,7 @@ import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { goJson } from '../../api/field-error.ts';
 import { klog } from '../../client/klog.ts';
 import type { Server } from '../memory.ts';
-import type { Options } from '../start/options.ts';
+import type { ServerOptions } from '../start/options.ts';
 import type { Audit, AuditEvent } from './audit.ts';
 import { readAuditPolicy } from './audit-policy.ts';
 
@@ -19,7 +19,7 @@ const MAX_BACKUPS = 8;
 const DAY_MS = 24 * 3_600_000;
 
 /** Opens the audit log as the flags say. @returns an error text when the server cannot start; undefined when audit logging is off */
-export function openAudit({ io }: Server, options: Options): Audit | string | undefined {
+export function openAudit({ io }: Server, options: ServerOptions): Audit | string | undefined {
   const { policyFile, logPath, mode, format, maxMegabytes, maxBackups, maxAgeDays } = options.audit;
   const read = policyFile === '' ? undefined : readAuditPolicy(policyFile, io.readFile(policyFile));
   if (read?.ok === false) return `loading audit policy file: ${read.error}`;

@@ -167,13 +167,13 @@ function wrongClaims(
   return undefined;
 }
 
-const bearers = new WeakMap<TokenClaims, User>();
+const usersByToken = new WeakMap<TokenClaims, User>();
 
 function userOfClaims(claims: TokenClaims): User {
-  let user = bearers.get(claims);
+  let user = usersByToken.get(claims);
   if (user === undefined) {
     user = Object.freeze(describeBearer(claims));
-    bearers.set(claims, user);
+    usersByToken.set(claims, user);
   }
   return user;
 }

@@ -61,7 +61,7 @@ function goText({ uid = '', groups, extra }: WantedUser): string {
   return `&user.DefaultInfo{Name:"", UID:${goQuote(uid)}, Groups:${names}, Extra:${extras}}`;
 }
 
-function applies(mode: Mode, wanted: WantedUser, asker: User): boolean {
+function applies(mode: Mode, wanted: WantedUser, requester: User): boolean {
   if (mode === 'legacy') return true;
   const node = nodeOf(wanted.user);
   const account = accountOf(wanted.user);
@@ -70,7 +70,9 @@ function applies(mode: Mode, wanted: WantedUser, asker: User): boolean {
   if (mode === 'serviceaccount') return account !== undefined;
   if (node === undefined || mode === 'arbitrary-node') return node !== undefined;
   return (
-    accountOf(asker.name) !== undefined && asker.extra[NODE_NAME]?.length === 1 && asker.extra[NODE_NAME][0] === node
+    accountOf(requester.name) !== undefined &&
+    requester.extra[NODE_NAME]?.length === 1 &&
+    requester.extra[NODE_NAME][0] === node
   );
 }
 

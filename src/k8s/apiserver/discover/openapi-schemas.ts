@@ -171,9 +171,9 @@ function propertyOf(schemas: Schemas, typeName: string, field: FieldSchema): Ope
   const { default: zero, ...bare } = value;
   const description = fieldDescription(typeName, field.name);
   const more: OpenApiSchema = {
-    ...(type.form === 'object' && !field.pointer && { default: {} }),
+    ...(type.kind === 'object' && !field.pointer && { default: {} }),
     ...(field.required && !field.pointer && zero !== undefined && { default: zero }),
-    ...(type.form === 'list' && { 'x-kubernetes-list-type': field.listType }),
+    ...(type.kind === 'list' && { 'x-kubernetes-list-type': field.listType }),
     ...(field.listKeys !== undefined && { 'x-kubernetes-list-map-keys': field.listKeys }),
     ...(field.atomic && { 'x-kubernetes-map-type': 'atomic' }),
     ...(field.mergeKey !== undefined && field.mergeKey !== '' && { 'x-kubernetes-patch-merge-key': field.mergeKey }),
@@ -195,7 +195,7 @@ function patchStrategy(field: FieldSchema): OpenApiSchema {
 }
 
 function schemaOf(schemas: Schemas, type: TypeRef): OpenApiSchema {
-  switch (type.form) {
+  switch (type.kind) {
     case 'object':
       return schemaRef(addType(schemas, type.typeName));
     case 'list':

@@ -244,16 +244,16 @@ function identityOf(user: User): string {
   return identity;
 }
 
-function classify(me: ApiServer, asker: Pick<User, 'name' | 'groups'>, attributes: ApiRequest['attributes']): Flow {
+function classify(me: ApiServer, requester: Pick<User, 'name' | 'groups'>, attributes: ApiRequest['attributes']): Flow {
   const { flow, options } = me;
   if (!options.fairness) {
-    const isPrivileged = asker.groups.includes('system:masters');
+    const isPrivileged = requester.groups.includes('system:masters');
     const isReading = ['get', 'list', 'watch'].includes(attributes.verb);
     return flowFrom(me, '', '', isPrivileged ? 'exempt' : isReading ? 'readOnly' : 'mutating', {});
   }
-  const schema = flow.schemas?.find((one) => matchesSchema(one, asker, attributes));
+  const schema = flow.schemas?.find((one) => matchesSchema(one, requester, attributes));
   const method = schema?.spec?.distinguisherMethod?.type;
-  const distinguisher = method === 'ByUser' ? asker.name : method === 'ByNamespace' ? attributes.namespace : '';
+  const distinguisher = method === 'ByUser' ? requester.name : method === 'ByNamespace' ? attributes.namespace : '';
   const level = schema?.spec?.priorityLevelConfiguration?.name ?? 'catch-all';
   return flowFrom(me, schema?.metadata.name ?? 'catch-all', distinguisher, level, {
     'x-kubernetes-pf-flowschema-uid': schema?.metadata.uid ?? '',

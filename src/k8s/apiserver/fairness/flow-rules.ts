@@ -5,27 +5,27 @@
 import type { FlowRule, FlowSchema, FlowSubject } from '../../api/flow-control.ts';
 import type { Attributes, User } from '../memory.ts';
 
-type Asker = Pick<User, 'name' | 'groups'>;
+type Requester = Pick<User, 'name' | 'groups'>;
 
 export function byPrecedence(schemas: readonly FlowSchema[]): FlowSchema[] {
   const precedence = ({ spec }: FlowSchema) => spec?.matchingPrecedence ?? 0;
   return [...schemas].sort((a, b) => precedence(a) - precedence(b) || (a.metadata.name < b.metadata.name ? -1 : 1));
 }
 
-export function matchesSchema({ spec }: FlowSchema, user: Asker, request: Attributes): boolean {
+export function matchesSchema({ spec }: FlowSchema, user: Requester, request: Attributes): boolean {
   return (spec?.rules ?? []).some(
-    (rule) => (rule.subjects ?? []).some((subject) => isSubject(subject, user)) && isAsked(rule, request),
+    (rule) => (rule.subjects ?? []).some((subject) => isSubject(subject, user)) && matchesRequest(rule, request),
   );
 }
 
-function isSubject({ kind, user, group, serviceAccount }: FlowSubject, { name, groups }: Asker): boolean {
+function isSubject({ kind, user, group, serviceAccount }: FlowSubject, { name, groups }: Requester): boolean {
   if (kind === 'User') return user?.name === '*' || user?.name === name;
   if (kind === 'Group') return group?.name === '*' || groups.includes(group?.name ?? '');
   const prefix = `system:serviceaccount:${serviceAccount?.namespace}:`;
   return serviceAccount?.name === '*' ? name.startsWith(prefix) : name === `${prefix}${serviceAccount?.name}`;
 }
 
-function isAsked({ resourceRules = [], nonResourceRules = [] }: FlowRule, request: Attributes): boolean {
+function matchesRequest({ resourceRules = [], nonResourceRules = [] }: FlowRule, request: Attributes): boolean {
   const { verb, path, group, resource, subresource, namespace } = request;
   if (path !== '') {
     return nonResourceRules.some(

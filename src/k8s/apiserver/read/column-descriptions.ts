@@ -93,6 +93,6 @@ function described({ schema }: Kind, column: Column): Column {
 function descriptionAt(typeName: string, [step = '', ...rest]: readonly string[]): string | undefined {
   const field = typeSchema(typeName)?.fields.find(({ name }) => name.toLowerCase() === step.toLowerCase());
   if (field === undefined || rest.length === 0) return field && fieldDescription(typeName, field.name);
-  const type = field.type.form === 'list' ? field.type.of : field.type;
-  return type.form === 'object' ? descriptionAt(type.typeName, rest) : undefined;
+  const type = field.type.kind === 'list' ? field.type.of : field.type;
+  return type.kind === 'object' ? descriptionAt(type.typeName, rest) : undefined;
 }

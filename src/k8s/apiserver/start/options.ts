@@ -17,7 +17,7 @@ import { ALL_PLUGINS, DEFAULT_ON } from '../admit/admission-plugins.ts';
 import { flagTable } from './flag-table.ts';
 
 /** Frozen. */
-export interface Options {
+export interface ServerOptions {
   readonly advertiseAddress: string;
   readonly bindAddress: string;
   readonly securePort: number;
@@ -91,7 +91,7 @@ export interface Options {
 export type OptionsResult =
   | {
       readonly ok: true;
-      readonly options: Options;
+      readonly options: ServerOptions;
       readonly set: readonly (readonly [string, string])[];
       /** About deprecated flags. */
       readonly warnings: readonly string[];
@@ -124,9 +124,9 @@ export function parseOptions(args: readonly string[], hostIp: string): OptionsRe
 }
 
 /** Placeholder until the flags have been parsed. */
-export const NO_OPTIONS: Options = Object.freeze(optionsOf({ values: new Map(), set: new Set() }, ''));
+export const NO_OPTIONS: ServerOptions = Object.freeze(optionsOf({ values: new Map(), set: new Set() }, ''));
 
-function optionsOf(flags: ParsedFlags, hostIp: string): Options {
+function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
   const advertise = flagText(flags, 'advertise-address');
   const signsItself = flagText(flags, 'tls-cert-file') + flagText(flags, 'tls-private-key-file') === '';
   const issuers = flagList(flags, 'service-account-issuer');
@@ -358,7 +358,7 @@ function validateAdmission(flags: ParsedFlags, errors: string[]): undefined {
   for (const name of disabled) {
     if (!ALL_PLUGINS.includes(name)) errors.push(`disable-admission-plugins plugin ${goQuote(name)} is unknown`);
   }
-  const both = enabled.filter((name) => disabled.includes(name));
-  if (both.length > 0)
-    errors.push(`[${both.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
+  const conflicting = enabled.filter((name) => disabled.includes(name));
+  if (conflicting.length > 0)
+    errors.push(`[${conflicting.join(' ')}] in enable-admission-plugins and disable-admission-plugins overlapped`);
 }

@@ -31,7 +31,7 @@ import { logUnreadable } from '../store/unreadable.ts';
 import { applyEvent, loadCache } from '../watch/watch-cache.ts';
 import { closeWatch, expireWatches, fanOut } from '../watch/watchers.ts';
 import { concernsRanges } from '../write/service-ranges.ts';
-import { type Options, parseOptions } from './options.ts';
+import { parseOptions, type ServerOptions } from './options.ts';
 
 const REGISTRY = '/registry/';
 const SLICES = '/registry/endpointslices';
@@ -115,7 +115,7 @@ export function configure(server: Server): boolean {
 }
 
 /** @source staging/src/k8s.io/apiserver/pkg/server/options/serving.go (MaybeDefaultWithSelfSignedCerts) */
-function ensureServingCertificate(io: Io, options: Options): void {
+function ensureServingCertificate(io: Io, options: ServerOptions): void {
   const { signsItself, tlsCertFile, tlsKeyFile, advertiseAddress, serviceClusterIpRanges } = options;
   if (!signsItself || io.readFile(tlsCertFile) !== undefined) return;
   const serviceIp = serviceClusterIpRanges.flatMap((range) => parseCidr(range) ?? []).map((cidr) => addressAt(cidr, 1));
@@ -351,7 +351,7 @@ export function etcdWatchFailed(server: Server, error: string): undefined {
   io.setTimer('etcd', RETRY_US, { type: 'REWATCH' });
 }
 
-function readCredentials({ io }: Server, options: Options): Omit<Credentials, 'etcdTls'> | string {
+function readCredentials({ io }: Server, options: ServerOptions): Omit<Credentials, 'etcdTls'> | string {
   const missing = (path: string) => `open ${path}: no such file or directory`;
   const clientCa = options.clientCaFile === '' ? '' : io.readFile(options.clientCaFile);
   if (clientCa === undefined) return `unable to load client CA file: ${missing(options.clientCaFile)}`;
@@ -394,7 +394,7 @@ function readCredentials({ io }: Server, options: Options): Omit<Credentials, 'e
   return { clientCa, servingCertificate, servingKey, serviceAccountKeys, signingKey, kubeletTls, proxyClient };
 }
 
-function readEtcdTls({ io }: Server, options: Options): Credentials['etcdTls'] | string {
+function readEtcdTls({ io }: Server, options: ServerOptions): Credentials['etcdTls'] | string {
   const { etcdCaFile, etcdCertFile, etcdKeyFile } = options;
   if (etcdCaFile === '' && etcdCertFile === '' && etcdKeyFile === '') return undefined;
   for (const path of [etcdCertFile, etcdKeyFile, etcdCaFile]) {

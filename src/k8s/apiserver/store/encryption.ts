@@ -7,7 +7,7 @@ import { aggregateText } from '../../api/field-error.ts';
 import type { EtcdKeyValue, EtcdRequest, EtcdValue, PutRequest, TxnOp } from '../../api/protocols/etcd.ts';
 import { type Encryption, fromCiphertext, isEncrypted, withoutEncryption } from '../../client/encrypted-value.ts';
 import type { ApiServer, Server } from '../memory.ts';
-import { kindByPrefix, placeOf } from '../resources.ts';
+import { kindByPrefix, parseRegistryKey } from '../resources.ts';
 import type { Provider } from './encryption-configuration.ts';
 
 /** `stale`: not stored as the first provider would store it now, so even a write that changes nothing is carried out. */
@@ -85,7 +85,7 @@ export function encryptionOf(value: EtcdValue): Encryption | undefined {
 }
 
 function providersOf(me: ApiServer, key: string): readonly Provider[] | undefined {
-  const [prefix, providers] = [placeOf(key)?.prefix, me.encryption?.providers];
+  const [prefix, providers] = [parseRegistryKey(key)?.prefix, me.encryption?.providers];
   if (prefix === undefined || providers === undefined) return undefined;
   // The definition of a custom resource may not be loaded yet.
   const [, , customGroup, customPlural] = prefix.split('/');

@@ -10,7 +10,7 @@ import type { EtcdEvent, EtcdKeyValue } from '../../api/protocols/etcd.ts';
 import type { EndpointSlice, KubeObject } from '../../api/types.ts';
 import { rbacObjectChanged } from '../authorize/rbac-index.ts';
 import type { ApiServer, CacheEvent, ResourceCache, WatchCache } from '../memory.ts';
-import { kindOfObject, type Place, placeOf } from '../resources.ts';
+import { kindOfObject, parseRegistryKey, type RegistryKey } from '../resources.ts';
 import { decrypted } from '../store/encryption.ts';
 import { noteReading } from '../store/unreadable.ts';
 
@@ -117,7 +117,7 @@ export function loadCache(me: ApiServer, kvs: readonly EtcdKeyValue[], revision:
   }
   for (const kv of kvs) {
     seen.add(kv.key);
-    const place = placeOf(kv.key);
+    const place = parseRegistryKey(kv.key);
     if (place === undefined) special(me, kv.key, kv);
     else if (noteReading(me, place.prefix, kv.key, kv)) put(me, place, kv, now, first);
   }
@@ -149,7 +149,7 @@ export function applyEvent(
   const { kv } = event;
   const { cache } = me;
   if (kv.modRevision <= cache.revision) return undefined;
-  const place = placeOf(kv.key);
+  const place = parseRegistryKey(kv.key);
   if (place === undefined) {
     special(me, kv.key, event.type === 'PUT' ? kv : undefined);
     return undefined;
@@ -162,7 +162,7 @@ export function applyEvent(
   return changed === undefined ? undefined : { resource: resourceCache(cache, place.prefix), event: changed };
 }
 
-function put(me: ApiServer, place: Place, kv: EtcdKeyValue, now: Us, silent: boolean): CacheEvent | undefined {
+function put(me: ApiServer, place: RegistryKey, kv: EtcdKeyValue, now: Us, silent: boolean): CacheEvent | undefined {
   const resource = resourceCache(me.cache, place.prefix);
   const previous = resource.objects.get(place.key);
   const revision = String(kv.modRevision);

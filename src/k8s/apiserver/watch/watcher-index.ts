@@ -4,7 +4,7 @@ import type { ApiServer, Watcher, WatcherIndex } from '../memory.ts';
 import { kindByPrefix } from '../resources.ts';
 import type { WatchOptions } from './watchers.ts';
 
-export function placeOfWatcher(
+export function indexKeyOf(
   me: ApiServer,
   options: Pick<WatchOptions, 'prefix' | 'namespace' | 'fields'>,
 ): { index: keyof WatcherIndex; value: string } {

@@ -20,7 +20,7 @@ import { countWatch } from '../monitor/request-counts.ts';
 import { type Included, tableOf } from '../read/tables.ts';
 import { kindByPrefix, kindOfResource } from '../resources.ts';
 import { cachedIn, cachedOnNode, firstEventAfter, nodeOf, resourceCache, withRevision } from './watch-cache.ts';
-import { addTo, placeOfWatcher, removeFrom } from './watcher-index.ts';
+import { addTo, indexKeyOf, removeFrom } from './watcher-index.ts';
 
 export interface WatchOptions {
   readonly prefix: string;
@@ -55,7 +55,7 @@ export function openWatch(server: Server, call: CallId, options: WatchOptions): 
     io.reply(call, { status: 200, body: '' });
     return;
   }
-  const { index, value } = placeOfWatcher(me, options);
+  const { index, value } = indexKeyOf(me, options);
   const watcher: Watcher = {
     call,
     prefix: options.prefix,

@@ -15,8 +15,8 @@ export function fieldComplaints(http: HttpRequest, unknown: readonly string[]): 
     .map((text, i) => ({ text, place: fieldsBefore?.[i] ?? 0 }))
     // An unknown field is not also reported as duplicate.
     .filter(({ text }) => !unknown.some((path) => text.endsWith(` "${path}"`)));
-  const strange = unknown.map((path) => ({ text: unknownField(path), place: places.get(path) ?? places.size }));
-  return [...repeated, ...strange].sort((a, b) => a.place - b.place).map(({ text }) => text);
+  const unknownFields = unknown.map((path) => ({ text: unknownField(path), place: places.get(path) ?? places.size }));
+  return [...repeated, ...unknownFields].sort((a, b) => a.place - b.place).map(({ text }) => text);
 }
 
 /** Each duplicate key in YAML gets a warning of its own. */

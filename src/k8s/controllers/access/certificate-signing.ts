@@ -153,8 +153,13 @@ function sign(name: string, view: View): ReconcileResult {
   const problem = signer.problem(asked, usages);
   if (problem !== undefined) {
     const now = formatTime(view.nowMs);
-    const said = { type: 'Failed', status: 'True', reason: 'SignerValidationFailure', message: problem } as const;
-    const condition: Condition = { ...said, lastUpdateTime: now, lastTransitionTime: now };
+    const newCondition = {
+      type: 'Failed',
+      status: 'True',
+      reason: 'SignerValidationFailure',
+      message: problem,
+    } as const;
+    const condition: Condition = { ...newCondition, lastUpdateTime: now, lastTransitionTime: now };
     return statusPut(request, { conditions: [...(request.status?.conditions ?? []), condition] });
   }
   const authority = authorityFor(signer.flag, view);

@@ -82,9 +82,9 @@ function reconcile(key: string, view: View<TriggerTimes>): ReconcileResult {
 /** One subset per set of ports, with ready and not-ready addresses, sorted by IP. */
 function subsetsOf(service: Service, pods: readonly Pod[]): Subset[] {
   const groups = new Map<string, Subset>();
-  const everybody = service.spec.publishNotReadyAddresses === true;
+  const publishesNotReady = service.spec.publishNotReadyAddresses === true;
   for (const pod of pods) {
-    if (pod.metadata.deletionTimestamp !== undefined && !everybody) continue;
+    if (pod.metadata.deletionTimestamp !== undefined && !publishesNotReady) continue;
     const ip = podIpOf(pod, service.spec.ipFamilies?.[0] ?? 'IPv4');
     if (ip === undefined) continue;
     const ports = portsOf(service, pod);
@@ -102,7 +102,7 @@ function subsetsOf(service: Service, pods: readonly Pod[]): Subset[] {
       nodeName,
       targetRef: { kind: 'Pod', namespace, name: podName, uid },
     };
-    if (everybody || isReady(pod)) group.ready.push(address);
+    if (publishesNotReady || isReady(pod)) group.ready.push(address);
     else group.notReady.push(address);
   }
   for (const { ready, notReady } of groups.values()) {

@@ -99,11 +99,11 @@ function arrangeGroup(
   for (const entry of changed)
     entry.endpoints.push(...left.splice(0, Math.max(0, maxEndpoints - entry.endpoints.length)));
   while (left.length > 0) {
-    const roomy = left.length < maxEndpoints ? closestFit(unchanged, left.length, maxEndpoints) : undefined;
-    if (roomy === undefined) creates.push({ ports, endpoints: left.splice(0, maxEndpoints) });
+    const bestFit = left.length < maxEndpoints ? closestFit(unchanged, left.length, maxEndpoints) : undefined;
+    if (bestFit === undefined) creates.push({ ports, endpoints: left.splice(0, maxEndpoints) });
     else {
-      unchanged.splice(unchanged.indexOf(roomy), 1);
-      changed.push({ slice: roomy, ports, endpoints: [...(roomy.endpoints ?? []), ...left.splice(0)] });
+      unchanged.splice(unchanged.indexOf(bestFit), 1);
+      changed.push({ slice: bestFit, ports, endpoints: [...(bestFit.endpoints ?? []), ...left.splice(0)] });
     }
   }
   updates.push(...changed);

@@ -8,7 +8,7 @@ import type { CronJob } from '../../api/types.ts';
 const DELTA_MS = 100;
 const MANY = 100;
 
-export interface Due {
+export interface DueRun {
   /** Most recent scheduled time since the last start, epoch ms; undefined = none. */
   readonly atMs: number | undefined;
   readonly missedMany: boolean;
@@ -41,7 +41,7 @@ function clockChange(zone: string | undefined, fromMs: number, toMs: number): nu
   return after * 60_000;
 }
 
-export function dueTime(cronJob: CronJob, schedule: CronSchedule, zone: string | undefined, nowMs: number): Due {
+export function dueTime(cronJob: CronJob, schedule: CronSchedule, zone: string | undefined, nowMs: number): DueRun {
   const { startingDeadlineSeconds } = cronJob.spec;
   let earliestMs = startOf(cronJob);
   if (startingDeadlineSeconds !== undefined) earliestMs = Math.max(earliestMs, nowMs - startingDeadlineSeconds * 1_000);

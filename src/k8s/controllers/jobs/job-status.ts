@@ -13,7 +13,7 @@ import { judgeFailure, successBy } from './job-policy.ts';
 import { hasFailed, indexFields, isIndexed, isTracked, type Tally } from './job-tally.ts';
 
 /** The condition that announces the end of a Job; Complete or Failed later repeats its reason and message. */
-export interface End {
+export interface JobEnd {
   readonly type: 'SuccessCriteriaMet' | 'FailureTarget';
   readonly reason: string;
   readonly message: string;
@@ -40,13 +40,13 @@ export function deadlineMs(job: Job): number | undefined {
 }
 
 /** Why the Job ends: decided before, backoffLimit or deadline exceeded, or successPolicy met. Undefined = it goes on. */
-export function endOf(tally: Tally, nowMs: number): End | undefined {
+export function endOf(tally: Tally, nowMs: number): JobEnd | undefined {
   const { job, pods, failed, failedIndexes, succeededIndexes } = tally;
   for (const type of ['SuccessCriteriaMet', 'FailureTarget'] as const) {
-    const said = job.status?.conditions?.find((known) => known.type === type && known.status === 'True');
-    if (said !== undefined) return { type, reason: said.reason ?? '', message: said.message ?? '' };
+    const cause = job.status?.conditions?.find((known) => known.type === type && known.status === 'True');
+    if (cause !== undefined) return { type, reason: cause.reason ?? '', message: cause.message ?? '' };
   }
-  const failure = (reason: string, message: string): End => ({ type: 'FailureTarget', reason, message });
+  const failure = (reason: string, message: string): JobEnd => ({ type: 'FailureTarget', reason, message });
   for (const pod of pods) {
     const verdict = hasFailed(job, pod) ? judgeFailure(job, pod).failJob : undefined;
     if (verdict !== undefined) return failure('PodFailurePolicy', verdict);
@@ -87,7 +87,7 @@ function pastLimitOnFailure(job: Job, pods: readonly Pod[]): boolean {
  */
 export function statusOf(
   tally: Tally,
-  decided: End | undefined,
+  decided: JobEnd | undefined,
   counts: Counts,
   leaving: boolean,
   nowMs: number,
@@ -149,7 +149,7 @@ export function statusOf(
   return { write: { request, tolerate: [404], ...(event === undefined ? {} : { event }) }, events: others, settled };
 }
 
-const COMPLETED: End = Object.freeze({
+const COMPLETED: JobEnd = Object.freeze({
   type: 'SuccessCriteriaMet',
   reason: 'CompletionsReached',
   message: 'Reached expected number of succeeded pods',
@@ -161,7 +161,10 @@ function isDone({ job, succeeded }: Tally, { active }: Counts): boolean {
 }
 
 /** Adds newly finished pods to uncountedTerminatedPods. For an Indexed Job only failures: its successes are in completedIndexes. */
-function listUncounted(tally: Tally, end: End | undefined): { succeeded: string[]; failed: string[]; isNew: boolean } {
+function listUncounted(
+  tally: Tally,
+  end: JobEnd | undefined,
+): { succeeded: string[]; failed: string[]; isNew: boolean } {
   const { job, uncounted, newSucceeded, newFailed } = tally;
   const succeeded = [...uncounted.succeeded];
   const failed = [...uncounted.failed];
@@ -181,10 +184,10 @@ function suspension(conditions: Condition[], suspended: boolean, nowMs: number):
   const at = conditions.findIndex(({ type }) => type === 'Suspended');
   const status = suspended ? 'True' : 'False';
   if (at < 0 ? !suspended : conditions[at]?.status === status) return false;
-  const said = suspended
+  const cause = suspended
     ? { reason: 'JobSuspended', message: 'Job suspended' }
     : { reason: 'JobResumed', message: 'Job resumed' };
-  const condition = { ...trueCondition('Suspended', said, nowMs), status } as const;
+  const condition = { ...trueCondition('Suspended', cause, nowMs), status } as const;
   if (at < 0) conditions.push(condition);
   else conditions[at] = condition;
   return true;

@@ -8,7 +8,7 @@ import { byDeletionOrder, controllerOf, isReady } from '../workloads/pods.ts';
 import { type Backoff, countEnded, createBackoff, finishedMs, remainingMs } from './job-backoff.ts';
 import { failuresBefore, indexOf, pendingIndexes } from './job-indexes.ts';
 import { createPod, deletePod, discardPod, untrack } from './job-pods.ts';
-import { type Counts, deadlineMs, type End, endOf, finishedCondition, statusOf } from './job-status.ts';
+import { type Counts, deadlineMs, endOf, finishedCondition, type JobEnd, statusOf } from './job-status.ts';
 import {
   hasFailed,
   isIndexed,
@@ -107,7 +107,7 @@ interface Plan {
 const NO_PLAN: Plan = Object.freeze({ writes: [], removed: [], created: 0 });
 
 /** Order of the writes: pods, then the status that lists finished pods, then the removal of their finalizers. */
-function conclude(tally: Tally, end: End | undefined, plan: Plan, view: View): ReconcileResult {
+function conclude(tally: Tally, end: JobEnd | undefined, plan: Plan, view: View): ReconcileResult {
   const { job } = tally;
   const leaving = job.metadata.deletionTimestamp !== undefined;
   // After a failed write the status is sent first, before any of these pods exists.

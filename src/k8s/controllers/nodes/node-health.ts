@@ -59,7 +59,7 @@ export function markUnknown(node: Node, view: View): Write | undefined {
     const at = conditions.findIndex((condition) => condition.type === type);
     const known = conditions[at];
     if (known?.status === 'Unknown') continue;
-    const said: Condition = {
+    const newCondition: Condition = {
       type,
       status: 'Unknown',
       reason: known === undefined ? 'NodeStatusNeverUpdated' : 'NodeStatusUnknown',
@@ -67,8 +67,8 @@ export function markUnknown(node: Node, view: View): Write | undefined {
       lastHeartbeatTime: known?.lastHeartbeatTime ?? node.metadata.creationTimestamp,
       lastTransitionTime: now,
     };
-    if (known === undefined) conditions.push(said);
-    else conditions[at] = said;
+    if (known === undefined) conditions.push(newCondition);
+    else conditions[at] = newCondition;
   }
   if (before?.status === 'Unknown') return undefined;
   const body = { ...node, status: { ...node.status, conditions } };
@@ -89,8 +89,8 @@ export function markNotReady(pods: readonly Pod[], view: View): Write[] {
   for (const pod of pods) {
     const ready = pod.status?.conditions?.find(({ type }) => type === 'Ready');
     if (ready === undefined || ready.status === 'False') continue;
-    const said: Condition = { ...ready, status: 'False', lastTransitionTime: now };
-    const conditions = pod.status?.conditions?.map((condition) => (condition === ready ? said : condition));
+    const newCondition: Condition = { ...ready, status: 'False', lastTransitionTime: now };
+    const conditions = pod.status?.conditions?.map((condition) => (condition === ready ? newCondition : condition));
     const body = { ...pod, status: { ...pod.status, conditions } };
     writes.push({
       request: { method: 'PUT', path: `${objectPath('pods', pod)}/status`, body },

@@ -30,29 +30,29 @@ export const podGcController = defineController({
 
 function collect(view: View<Own>): ReconcileResult {
   const own = view.own;
-  const doomed: Pod[] = [];
+  const toDelete: Pod[] = [];
   const finished: Pod[] = [];
   const missing = new Set<string>();
   for (const pod of view.list('pods')) {
     if (hasEnded(pod) && pod.metadata.deletionTimestamp === undefined) finished.push(pod);
     const { nodeName = '' } = pod.spec;
     if (nodeName === '' || view.get('nodes', nodeName) !== undefined) {
-      if (forceDeleteReason(pod, view) !== undefined) doomed.push(pod);
+      if (forceDeleteReason(pod, view) !== undefined) toDelete.push(pod);
       continue;
     }
     missing.add(nodeName);
     const since = own.get(nodeName) ?? view.nowMs;
     own.set(nodeName, since);
-    if (view.nowMs - since >= QUARANTINE_MS) doomed.push(pod);
+    if (view.nowMs - since >= QUARANTINE_MS) toDelete.push(pod);
   }
   for (const node of [...own.keys()]) if (!missing.has(node)) own.delete(node);
   const threshold = Number(view.flag('terminated-pod-gc-threshold'));
   if (threshold > 0 && finished.length > threshold) {
     finished.sort((a, b) => Number(isEvicted(b)) - Number(isEvicted(a)) || createdMs(a) - createdMs(b));
     const surplus = finished.slice(0, finished.length - threshold);
-    return { writes: surplus.map((pod) => forceDelete(pod)), alsoKeys: doomed.map(keyOf) };
+    return { writes: surplus.map((pod) => forceDelete(pod)), alsoKeys: toDelete.map(keyOf) };
   }
-  return { writes: [], alsoKeys: doomed.map(keyOf) };
+  return { writes: [], alsoKeys: toDelete.map(keyOf) };
 }
 
 function remove(key: string, view: View): ReconcileResult {

@@ -46,13 +46,13 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     own.delete(key);
   if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return NOTHING_TO_DO;
   const node = view.get('nodes', pod.spec.nodeName ?? '');
-  const patience = patienceMs(node === undefined ? [] : noExecuteTaints(node), pod.spec.tolerations ?? []);
-  if (patience === undefined) {
+  const toleratedMs = minTolerationMs(node === undefined ? [] : noExecuteTaints(node), pod.spec.tolerations ?? []);
+  if (toleratedMs === undefined) {
     if (!own.delete(key)) return NOTHING_TO_DO;
     return { writes: [], events: [say(pod, `Cancelling deletion of Pod ${key}`)] };
   }
   // The toleration time starts when the taint is first seen, and does not restart.
-  const dueMs = patience === 0 ? view.monotonicMs : (own.get(key)?.dueMs ?? view.monotonicMs + patience);
+  const dueMs = toleratedMs === 0 ? view.monotonicMs : (own.get(key)?.dueMs ?? view.monotonicMs + toleratedMs);
   if (dueMs > view.monotonicMs) {
     own.set(key, { uid: pod.metadata.uid ?? '', dueMs });
     return { writes: [], requeueAfterMs: dueMs - view.monotonicMs };
@@ -88,7 +88,7 @@ function say({ metadata: { name, namespace } }: Pod, message: string): EventSpec
 }
 
 /** How long the pod may stay: 0 = evict now, undefined = forever. For each taint the first matching toleration counts. */
-function patienceMs(taints: readonly Taint[], tolerations: readonly Toleration[]): number | undefined {
+function minTolerationMs(taints: readonly Taint[], tolerations: readonly Toleration[]): number | undefined {
   let seconds: number | undefined;
   for (const taint of taints) {
     const used = tolerations.find((toleration) => tolerates(toleration, taint));

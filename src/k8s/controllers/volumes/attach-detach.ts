@@ -143,8 +143,8 @@ function detach(attachment: VolumeAttachment, source: CsiSource, view: View<Own>
   }
   own.unwantedSince.delete(place);
   const path = `${VOLUME_ATTACHMENTS}/${attachment.metadata.name}`;
-  const tell = node === undefined ? [] : [reportAttached(node, view, attachment)];
-  return { writes: [...tell, { request: { method: 'DELETE', path }, tolerate: [404] }] };
+  const statusWrites = node === undefined ? [] : [reportAttached(node, view, attachment)];
+  return { writes: [...statusWrites, { request: { method: 'DELETE', path }, tolerate: [404] }] };
 }
 
 function isReady(node: Node | undefined): boolean {
@@ -184,7 +184,10 @@ function attach(
   if (attachment !== undefined) return follow(attachment, source, pods, view);
   const others = existing.filter(({ spec }) => spec.nodeName !== nodeName);
   if (others.length > 0 && !allowsManyNodes(volume.spec.accessModes))
-    return { writes: [], events: tell(own, place, 'Multi-Attach', pods, () => multiAttachText(name, others, users)) };
+    return {
+      writes: [],
+      events: reportOnce(own, place, 'Multi-Attach', pods, () => multiAttachText(name, others, users)),
+    };
   own.attachingSince.set(place, view.nowMs);
   const body = {
     apiVersion: 'storage.k8s.io/v1',
@@ -212,23 +215,34 @@ function follow(attachment: VolumeAttachment, source: CsiSource, pods: readonly 
     const isKnown = node?.status?.volumesAttached?.some((other) => other.name === uniqueName(source)) === true;
     if (isKnown || node === undefined) return { writes: [] };
     const message = `AttachVolume.Attach succeeded for volume "${name}" `;
-    return { writes: [reportAttached(node, view)], events: tell(own, place, 'attached', pods, () => message) };
+    return { writes: [reportAttached(node, view)], events: reportOnce(own, place, 'attached', pods, () => message) };
   }
   const { message, time } = status.attachError ?? {};
-  if (message !== undefined) return { writes: [], events: tell(own, place, `${time}`, pods, () => failed(message)) };
+  if (message !== undefined)
+    return { writes: [], events: reportOnce(own, place, `${time}`, pods, () => failed(message)) };
   const waitedMs = view.nowMs - (own.attachingSince.get(place) ?? view.nowMs);
   if (waitedMs < ATTACH_TIMEOUT_MS) return { writes: [], againMs: ATTACH_TIMEOUT_MS - waitedMs + 100 };
   own.attachingSince.set(place, view.nowMs);
   const why = `timed out waiting for external-attacher of ${source.driver} CSI driver to attach volume ${source.volumeHandle}`;
-  return { writes: [], events: tell(own, place, `${view.nowMs}`, pods, () => failed(why)), againMs: ATTACH_TIMEOUT_MS };
+  return {
+    writes: [],
+    events: reportOnce(own, place, `${view.nowMs}`, pods, () => failed(why)),
+    againMs: ATTACH_TIMEOUT_MS,
+  };
 }
 
 /** Events for the pods that wait for the volume and do not know it yet. */
-function tell({ reported }: Own, place: string, what: string, pods: readonly Pod[], text: () => string): EventSpec[] {
+function reportOnce(
+  { reported }: Own,
+  place: string,
+  what: string,
+  pods: readonly Pod[],
+  text: () => string,
+): EventSpec[] {
   const isGood = what === 'attached';
-  const news = pods.filter(({ metadata }) => reported.get(`${place}/${metadata.uid}`) !== what);
-  for (const { metadata } of news) reported.set(`${place}/${metadata.uid}`, what);
-  return news.map((pod) => ({
+  const unreported = pods.filter(({ metadata }) => reported.get(`${place}/${metadata.uid}`) !== what);
+  for (const { metadata } of unreported) reported.set(`${place}/${metadata.uid}`, what);
+  return unreported.map((pod) => ({
     about: referenceTo(pod),
     type: isGood ? 'Normal' : 'Warning',
     reason: isGood ? 'SuccessfulAttachVolume' : 'FailedAttachVolume',

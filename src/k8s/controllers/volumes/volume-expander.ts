@@ -16,8 +16,8 @@ export const volumeExpanderController = defineController({
   startsOn: ({ resource, object }) => resource === 'persistentvolumeclaims' && wantsMore(object),
   workers: 1,
   keysOf({ key, object, old, type }) {
-    const isNews = old === undefined || requestOf(old) !== requestOf(object);
-    return type === 'updated' && isNews && wantsMore(object) ? [key] : [];
+    const hasChanged = old === undefined || requestOf(old) !== requestOf(object);
+    return type === 'updated' && hasChanged && wantsMore(object) ? [key] : [];
   },
   reconcile(key, view) {
     const claim = view.get('persistentvolumeclaims', key);

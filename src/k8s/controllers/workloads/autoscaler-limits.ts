@@ -20,7 +20,7 @@ export interface NewCondition {
 
 export interface Limited {
   readonly replicas: number;
-  readonly said: readonly NewCondition[];
+  readonly newConditions: readonly NewCondition[];
 }
 
 const HOUR_MS = 3_600_000;
@@ -51,20 +51,20 @@ export function limitReplicas(
     reason,
     message,
   };
-  return { replicas, said: [stabilized(wanted, stable), limited] };
+  return { replicas, newConditions: [stabilized(wanted, stable), limited] };
 }
 
 function stabilized(wanted: number, stable: number): NewCondition {
-  const said = (reason: string, message: string): NewCondition => ({
+  const condition = (reason: string, message: string): NewCondition => ({
     type: 'AbleToScale',
     status: 'True',
     reason,
     message,
   });
-  if (stable === wanted) return said('ReadyForNewScale', 'recommended size matches current size');
+  if (stable === wanted) return condition('ReadyForNewScale', 'recommended size matches current size');
   const [which, how] = wanted > stable ? ['lower', 'lowest'] : ['higher', 'highest'];
   const message = `recent recommendations were ${which} than current one, applying the ${how} recent recommendation`;
-  return said(wanted > stable ? 'ScaleUpStabilized' : 'ScaleDownStabilized', message);
+  return condition(wanted > stable ? 'ScaleUpStabilized' : 'ScaleDownStabilized', message);
 }
 
 function within(

@@ -15,7 +15,7 @@ export interface PodMetrics {
   readonly containers: readonly { readonly name: string; readonly usage: Readonly<Record<string, string>> }[];
 }
 
-export interface Question {
+export interface MetricQuery {
   readonly resource: string;
   /** Container to measure in each pod; '' = all containers. */
   readonly container: string;
@@ -42,30 +42,30 @@ interface Measured {
 }
 
 /** @returns the proposed replicas, or the error message */
-export function proposeReplicas(question: Question): Proposal | string {
-  const { resource, pods, metrics, target } = question;
+export function proposeReplicas(query: MetricQuery): Proposal | string {
+  const { resource, pods, metrics, target } = query;
   if (metrics.length === 0) {
     return `unable to get metrics for resource ${resource}: no metrics returned from resource metrics API`;
   }
   if (pods.length === 0) return 'no pods returned by selector while calculating replica count';
-  const usage = new Map(metrics.flatMap((pod) => measured(pod, question)));
-  const { ready, unready, missing, ignored } = grouped(pods, usage, question);
+  const usage = new Map(metrics.flatMap((pod) => measured(pod, query)));
+  const { ready, unready, missing, ignored } = grouped(pods, usage, query);
   for (const name of [...unready, ...ignored]) usage.delete(name);
   if (usage.size === 0) return 'did not receive metrics for targeted pods (pods might be unready)';
   const requests = new Map<string, number>();
   if (target.averageValue === undefined) {
     for (const pod of pods) {
-      const request = requestOf(pod, question);
+      const request = requestOf(pod, query);
       if (typeof request === 'string') return request;
       requests.set(pod.metadata.name, request);
     }
   }
   const first = ratioOf(usage, requests, target);
   const current = currentOf(first, resource);
-  const stay: Proposal = { replicas: question.currentReplicas, current };
+  const stay: Proposal = { replicas: query.currentReplicas, current };
   const growsWithUnready = unready.length > 0 && first.ratio > 1;
   if (!growsWithUnready && missing.length === 0) {
-    if (Math.abs(1 - first.ratio) <= question.tolerance) return stay;
+    if (Math.abs(1 - first.ratio) <= query.tolerance) return stay;
     return { replicas: Math.ceil(first.ratio * ready), current };
   }
   // Pods without metrics must only dampen the change: assume they use their target when scaling down, nothing when scaling up.
@@ -77,13 +77,13 @@ export function proposeReplicas(question: Question): Proposal | string {
   if (growsWithUnready) for (const name of unready) usage.set(name, { milli: 0, atMs: 0, windowMs: 0 });
   const { ratio } = ratioOf(usage, requests, target);
   const turns = (first.ratio < 1 && ratio > 1) || (first.ratio > 1 && ratio < 1);
-  if (Math.abs(1 - ratio) <= question.tolerance || turns) return stay;
+  if (Math.abs(1 - ratio) <= query.tolerance || turns) return stay;
   const replicas = Math.ceil(ratio * usage.size);
-  const isBackwards = ratio < 1 ? replicas > question.currentReplicas : replicas < question.currentReplicas;
+  const isBackwards = ratio < 1 ? replicas > query.currentReplicas : replicas < query.currentReplicas;
   return isBackwards ? stay : { replicas, current };
 }
 
-function measured(pod: PodMetrics, { resource, container }: Question): readonly (readonly [string, Measured])[] {
+function measured(pod: PodMetrics, { resource, container }: MetricQuery): readonly (readonly [string, Measured])[] {
   const counted = pod.containers.filter(({ name }) => container === '' || name === container);
   if (counted.length === 0 || counted.some(({ usage }) => usage[resource] === undefined)) return [];
   const milli = counted.reduce((sum, { usage }) => sum + quantityMilliValue(usage[resource]!), 0);
@@ -91,7 +91,7 @@ function measured(pod: PodMetrics, { resource, container }: Question): readonly 
   return [[pod.metadata.name, { milli, atMs: parseTime(pod.timestamp) ?? 0, windowMs }]];
 }
 
-function grouped(pods: readonly Pod[], usage: ReadonlyMap<string, Measured>, question: Question) {
+function grouped(pods: readonly Pod[], usage: ReadonlyMap<string, Measured>, query: MetricQuery) {
   const groups = { ready: 0, unready: [] as string[], missing: [] as string[], ignored: [] as string[] };
   for (const pod of pods) {
     const { name, deletionTimestamp } = pod.metadata;
@@ -100,24 +100,24 @@ function grouped(pods: readonly Pod[], usage: ReadonlyMap<string, Measured>, que
     if (deletionTimestamp !== undefined || phase === 'Failed') groups.ignored.push(name);
     else if (phase === 'Pending') groups.unready.push(name);
     else if (found === undefined) groups.missing.push(name);
-    else if (question.resource === 'cpu' && isWarmingUp(pod, found, question)) groups.unready.push(name);
+    else if (query.resource === 'cpu' && isWarmingUp(pod, found, query)) groups.unready.push(name);
     else groups.ready++;
   }
   return groups;
 }
 
 /** CPU usage during startup does not reflect the load, so such pods count as unready. */
-function isWarmingUp({ status }: Pod, { atMs, windowMs }: Measured, question: Question): boolean {
+function isWarmingUp({ status }: Pod, { atMs, windowMs }: Measured, query: MetricQuery): boolean {
   const ready = status?.conditions?.find(({ type }) => type === 'Ready');
   const startedMs = parseTime(status?.startTime);
   if (ready === undefined || startedMs === undefined) return true;
   const changedMs = parseTime(ready.lastTransitionTime) ?? 0;
   const isUnready = ready.status === 'False';
-  if (startedMs + question.initializationMs > question.nowMs) return isUnready || atMs < changedMs + windowMs;
-  return isUnready && startedMs + question.readinessDelayMs > changedMs;
+  if (startedMs + query.initializationMs > query.nowMs) return isUnready || atMs < changedMs + windowMs;
+  return isUnready && startedMs + query.readinessDelayMs > changedMs;
 }
 
-function requestOf({ metadata, spec }: Pod, { resource, container }: Question): number | string {
+function requestOf({ metadata, spec }: Pod, { resource, container }: MetricQuery): number | string {
   const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
   const counted = [...spec.containers, ...sidecars].filter(({ name }) => container === '' || name === container);
   if (counted.length === 0) return `container ${container} not found in Pod ${metadata.name}`;

@@ -87,9 +87,9 @@ function replace(daemons: Daemons, maxUnavailable: number, nowMs: number): Steps
   let unavailable = 0;
   for (const { pods, shouldRun } of daemons.nodes) {
     if (pods.length === 0 && !shouldRun) continue;
-    const both = oldAndNew(daemons, pods);
-    const { old, fresh } = both ?? {};
-    if (both === undefined || (old === undefined) === (fresh === undefined)) unavailable++;
+    const pair = oldAndNew(daemons, pods);
+    const { old, fresh } = pair ?? {};
+    if (pair === undefined || (old === undefined) === (fresh === undefined)) unavailable++;
     else if (fresh !== undefined) {
       if (!isAvailable(fresh, minReady, nowMs)) unavailable++;
     } else if (old !== undefined && !isAvailable(old, minReady, nowMs)) {
@@ -110,12 +110,12 @@ function surge(daemons: Daemons, maxSurge: number, desired: number, nowMs: numbe
   const candidates: string[] = [];
   let [surging, available] = [0, 0];
   for (const { name, pods, shouldRun } of daemons.nodes) {
-    const both = oldAndNew(daemons, pods);
-    if (both === undefined) {
+    const pair = oldAndNew(daemons, pods);
+    if (pair === undefined) {
       surging++;
       continue;
     }
-    const { old, fresh } = both;
+    const { old, fresh } = pair;
     const serving = old ?? fresh;
     if (serving !== undefined && isAvailable(serving, minReady, nowMs)) available++;
     if (old === undefined) continue;

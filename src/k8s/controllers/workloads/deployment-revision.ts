@@ -71,8 +71,8 @@ export function syncRevision(rollout: Rollout, nowMs: number): Write[] {
   let conditions = deployment.status?.conditions ?? [];
   if (found) {
     const message = `Found new replica set "${newSet.metadata.name}"`;
-    const said = { type: 'Progressing', status: 'True', reason: 'FoundNewReplicaSet', message } as const;
-    conditions = withCondition(conditions, said, nowMs);
+    const newCondition = { type: 'Progressing', status: 'True', reason: 'FoundNewReplicaSet', message } as const;
+    conditions = withCondition(conditions, newCondition, nowMs);
   }
   return [statusWith(deployment, { ...deployment.status, conditions }, revision)];
 }
@@ -157,14 +157,14 @@ export function createNewSet(rollout: Rollout, view: View): ReconcileResult {
   writes.push(creation);
   // Reporting the failure changes the status, so the next reconcile writes the rest.
   if (complaint === undefined) {
-    const said = {
+    const newCondition = {
       type: 'Progressing',
       status: 'True',
       reason: 'NewReplicaSetCreated',
       message: `Created new replica set "${name}"`,
     } as const;
     const before = status?.conditions ?? [];
-    const conditions = hasProgressDeadline(deployment) ? withCondition(before, said, view.nowMs) : before;
+    const conditions = hasProgressDeadline(deployment) ? withCondition(before, newCondition, view.nowMs) : before;
     writes.push(statusWith(deployment, { ...status, conditions }, annotations[REVISION]));
   }
   return { writes };
@@ -179,8 +179,8 @@ function reportCreateError(
   if (!hasProgressDeadline(deployment) || failure.reason === 'AlreadyExists') return undefined;
   const message = `Failed to create new replica set "${name}": ${failure.message}`;
   const before = deployment.status?.conditions ?? [];
-  const said = { type: 'Progressing', status: 'False', reason: 'ReplicaSetCreateError', message } as const;
-  const conditions = withCondition(before, said, nowMs);
+  const newCondition = { type: 'Progressing', status: 'False', reason: 'ReplicaSetCreateError', message } as const;
+  const conditions = withCondition(before, newCondition, nowMs);
   return conditions === before ? undefined : statusWith(deployment, { ...deployment.status, conditions });
 }
 

@@ -76,10 +76,10 @@ export function pausedStatus(deployment: Deployment, nowMs: number): Status | un
   if (current?.reason === 'ProgressDeadlineExceeded') return undefined;
   const paused = deployment.spec.paused === true;
   if (paused === (current?.reason === 'DeploymentPaused')) return undefined;
-  const said: NewCondition = paused
+  const newCondition: NewCondition = paused
     ? { type: 'Progressing', status: 'Unknown', reason: 'DeploymentPaused', message: 'Deployment is paused' }
     : { type: 'Progressing', status: 'Unknown', reason: 'DeploymentResumed', message: 'Deployment is resumed' };
-  return { ...deployment.status, conditions: withCondition(conditions, said, nowMs) };
+  return { ...deployment.status, conditions: withCondition(conditions, newCondition, nowMs) };
 }
 
 /** Counts and the Available condition only, used while paused, scaling or being deleted. Undefined = unchanged. */
@@ -124,7 +124,7 @@ function calculateStatus({ deployment, sets, newSet }: Rollout, nowMs: number): 
   for (const [name, value] of Object.entries(counts)) if (value === 0) delete counts[name];
   const minimum = (deployment.spec.replicas ?? 1) - surgeAndUnavailable(deployment).unavailable;
   const enough = available >= minimum;
-  const said: NewCondition = {
+  const newCondition: NewCondition = {
     type: 'Available',
     status: enough ? 'True' : 'False',
     reason: enough ? 'MinimumReplicasAvailable' : 'MinimumReplicasUnavailable',
@@ -135,7 +135,7 @@ function calculateStatus({ deployment, sets, newSet }: Rollout, nowMs: number): 
     ...counts,
     terminatingReplicas: total((set) => set.status?.terminatingReplicas),
     ...(collisionCount === undefined ? {} : { collisionCount }),
-    conditions: withCondition(conditions ?? [], said, nowMs),
+    conditions: withCondition(conditions ?? [], newCondition, nowMs),
   };
 }
 
@@ -154,8 +154,8 @@ function progress(rollout: Rollout, status: Status, before: readonly Condition[]
     const now = formatTime(nowMs);
     const lastTransitionTime = current?.status === 'True' ? current.lastTransitionTime : now;
     const message = `${name} is progressing.`;
-    const said = { type, status: 'True', reason: 'ReplicaSetUpdated', message } as const;
-    return [...without(before, type), { ...said, lastUpdateTime: now, lastTransitionTime }];
+    const newCondition = { type, status: 'True', reason: 'ReplicaSetUpdated', message } as const;
+    return [...without(before, type), { ...newCondition, lastUpdateTime: now, lastTransitionTime }];
   }
   if (!hasTimedOut(deployment, current, nowMs)) return before;
   const message = `${name} has timed out progressing.`;
@@ -216,12 +216,12 @@ function without(conditions: readonly Condition[], unwanted: string): readonly C
 /** Replaces a condition and moves it to the end; same status and reason = unchanged. @source util SetDeploymentCondition */
 export function withCondition(
   conditions: readonly Condition[],
-  said: NewCondition,
+  newCondition: NewCondition,
   nowMs: number,
 ): readonly Condition[] {
-  const current = find(conditions, said.type);
-  if (current?.status === said.status && current.reason === said.reason) return conditions;
+  const current = find(conditions, newCondition.type);
+  if (current?.status === newCondition.status && current.reason === newCondition.reason) return conditions;
   const now = formatTime(nowMs);
-  const lastTransitionTime = current?.status === said.status ? current.lastTransitionTime : now;
-  return [...without(conditions, said.type), { ...said, lastUpdateTime: now, lastTransitionTime }];
+  const lastTransitionTime = current?.status === newCondition.status ? current.lastTransitionTime : now;
+  return [...without(conditions, newCondition.type), { ...newCondition, lastUpdateTime: now, lastTransitionTime }];
 }

@@ -63,8 +63,8 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   if (typeof target === 'string') {
     const message = `the HPA controller was unable to get the target's current scale: ${target}`;
     const event: EventSpec = { about, type: 'Warning', reason: 'FailedGetScale', message: target };
-    const said: NewCondition = { type: 'AbleToScale', status: 'False', reason: 'FailedGetScale', message };
-    return { writes: updateStatus(hpa, {}, [said], view), events: [event] };
+    const failed: NewCondition = { type: 'AbleToScale', status: 'False', reason: 'FailedGetScale', message };
+    return { writes: updateStatus(hpa, {}, [failed], view), events: [event] };
   }
   const current = (target.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 1;
   const { minReplicas = 1, maxReplicas } = hpa.spec;
@@ -79,7 +79,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     return rescale(hpa, target, current, minReplicas ?? 1, `${NUMBER} below Spec.MinReplicas`, {}, [], view);
   const selector = selectorOfTarget(target);
   const asks = hpa.spec.metrics?.some(({ type }) => type === 'Resource' || type === 'ContainerResource') === true;
-  if (view.readReply === undefined && asks) return { writes: [], read: usageQuestion(hpa, selector) };
+  if (view.readReply === undefined && asks) return { writes: [], read: metricsRequest(hpa, selector) };
   return byMetrics(hpa, target, current, selector, view);
 }
 
@@ -101,7 +101,7 @@ function byMetrics(
   const results = metrics.map((metric) => evaluateMetric(metric, pods, current, view));
   const problems = results.flatMap((result) => ('problem' in result ? [result] : []));
   const proposals = results.flatMap((result) => ('problem' in result ? [] : [result]));
-  const best = proposals.reduce<Judged | undefined>(
+  const best = proposals.reduce<MetricsResult | undefined>(
     (most, one) => (most === undefined || one.replicas > most.replicas ? one : most),
     undefined,
   );
@@ -124,12 +124,12 @@ function byMetrics(
   const limited = limitReplicas(hpa, current, best.replicas, history, stabilizationMs, view.nowMs);
   const message = `the HPA was able to successfully calculate a replica count from ${best.metric}`;
   const active: NewCondition = { type: 'ScalingActive', status: 'True', reason: 'ValidMetricFound', message };
-  const said = [ABLE, active, ...limited.said];
+  const newConditions = [ABLE, active, ...limited.newConditions];
   const counts = { currentReplicas: current, desiredReplicas: current, currentMetrics };
-  if (limited.replicas === current) return { writes: updateStatus(hpa, counts, said, view), events };
+  if (limited.replicas === current) return { writes: updateStatus(hpa, counts, newConditions, view), events };
   const reason = best.replicas > current ? `${best.metric} above target` : 'All metrics below target';
   rememberChange(history, limited.replicas - current, view.nowMs);
-  return { ...rescale(hpa, target, current, limited.replicas, reason, counts, said, view), events };
+  return { ...rescale(hpa, target, current, limited.replicas, reason, counts, newConditions, view), events };
 }
 
 /** Starts with the current replicas as the first recommendation, so that a new HPA does not scale down at once. */
@@ -154,12 +154,12 @@ function selectorOfTarget({ object }: Target): Selector {
   return parsed.ok ? parsed.selector : { requirements: [], nothing: true };
 }
 
-function usageQuestion({ metadata }: HorizontalPodAutoscaler, selector: Selector) {
+function metricsRequest({ metadata }: HorizontalPodAutoscaler, selector: Selector) {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${metadata.namespace}/pods`;
   return { method: 'GET', path, query: { labelSelector: formatSelector(selector) } } as const;
 }
 
-interface Judged {
+interface MetricsResult {
   readonly replicas: number;
   /** `cpu resource utilization (percentage of request)` */
   readonly metric: string;
@@ -178,7 +178,7 @@ function evaluateMetric(
   pods: readonly Pod[],
   currentReplicas: number,
   view: View,
-): Judged | Problem {
+): MetricsResult | Problem {
   const source = metric.resource ?? metric.containerResource;
   if (source == null) return missingApiProblem(metric);
   const { name, target } = source;
@@ -254,7 +254,7 @@ function rescale(
   desired: number,
   reason: string,
   counts: object,
-  said: readonly NewCondition[],
+  newConditions: readonly NewCondition[],
   view: View,
 ): ReconcileResult {
   const message = `New size: ${desired}; reason: ${reason}`;
@@ -279,7 +279,7 @@ function rescale(
     desiredReplicas: desired,
     lastScaleTime: formatTime(view.nowMs),
   };
-  return { writes: [write, ...updateStatus(hpa, status, [...said, able], view)] };
+  return { writes: [write, ...updateStatus(hpa, status, [...newConditions, able], view)] };
 }
 
 /** The cluster has no API server for custom and external metrics. */
@@ -307,11 +307,11 @@ function missingApiProblem(metric: MetricSpec): Problem {
 function updateStatus(
   hpa: HorizontalPodAutoscaler,
   counts: object,
-  said: readonly NewCondition[],
+  newConditions: readonly NewCondition[],
   view: View,
 ): Write[] {
   const conditions = [...(hpa.status?.conditions ?? [])];
-  for (const one of said) {
+  for (const one of newConditions) {
     const at = conditions.findIndex(({ type }) => type === one.type);
     const before = conditions[at];
     const lastTransitionTime = before?.status === one.status ? before.lastTransitionTime : formatTime(view.nowMs);

@@ -34,7 +34,7 @@ import {
 const BURST = 500;
 
 /** The differences between the two kinds. */
-interface Flavour {
+interface SetKind {
   readonly kind: 'ReplicaSet' | 'ReplicationController';
   readonly resource: 'replicasets' | 'replicationcontrollers';
   /** Converts the object to the shape of a ReplicaSet. */
@@ -46,8 +46,8 @@ interface Replicated extends KubeObject {
   readonly status?: ReplicaSet['status'];
 }
 
-const replicaSets: Flavour = { kind: 'ReplicaSet', resource: 'replicasets', setOf: (object) => object as ReplicaSet };
-const replicationControllers: Flavour = {
+const replicaSets: SetKind = { kind: 'ReplicaSet', resource: 'replicasets', setOf: (object) => object as ReplicaSet };
+const replicationControllers: SetKind = {
   kind: 'ReplicationController',
   resource: 'replicationcontrollers',
   setOf(object) {
@@ -72,36 +72,36 @@ export const replicationController = defineController({
   workersFlag: 'concurrent-rc-syncs',
 });
 
-function common(flavour: Flavour): Pick<Controller, 'watches' | 'workers' | 'keysOf' | 'delayMs' | 'reconcile'> {
+function common(setKind: SetKind): Pick<Controller, 'watches' | 'workers' | 'keysOf' | 'delayMs' | 'reconcile'> {
   return {
-    watches: [flavour.resource, 'pods'],
+    watches: [setKind.resource, 'pods'],
     workers: 5,
-    keysOf: (change, view) => (change.resource === 'pods' ? keysOfPod(flavour, change, view) : [change.key]),
+    keysOf: (change, view) => (change.resource === 'pods' ? keysOfPod(setKind, change, view) : [change.key]),
     delayMs(resource, key, view) {
-      const set = resource === 'pods' ? view.get(flavour.resource, key) : undefined;
+      const set = resource === 'pods' ? view.get(setKind.resource, key) : undefined;
       return collectingMs(set?.status?.replicas ?? 0);
     },
-    reconcile: (key, view) => reconcile(flavour, key, view),
+    reconcile: (key, view) => reconcile(setKind, key, view),
   };
 }
 
-function keysOfPod(flavour: Flavour, delta: Delta, view: View): readonly string[] {
-  const keys = controllerKeys(delta, flavour.kind);
+function keysOfPod(setKind: SetKind, delta: Delta, view: View): readonly string[] {
+  const keys = controllerKeys(delta, setKind.kind);
   const pod = delta.object;
   if (controllerOf(pod) !== undefined || pod.metadata.deletionTimestamp !== undefined || delta.type === 'deleted')
     return keys;
   // An orphan: every set of the namespace whose selector matches may adopt it.
-  for (const object of view.byIndex(flavour.resource, 'byNamespace', pod.metadata.namespace ?? '')) {
-    if (matchesSelector(selectorOf(flavour.setOf(object).spec.selector), pod.metadata.labels)) keys.push(keyOf(object));
+  for (const object of view.byIndex(setKind.resource, 'byNamespace', pod.metadata.namespace ?? '')) {
+    if (matchesSelector(selectorOf(setKind.setOf(object).spec.selector), pod.metadata.labels)) keys.push(keyOf(object));
   }
   return keys;
 }
 
 /** @source pkg/controller/replicaset/replica_set.go syncReplicaSet, manageReplicas */
-function reconcile(flavour: Flavour, key: string, view: View): ReconcileResult {
-  const object = view.get(flavour.resource, key);
+function reconcile(setKind: SetKind, key: string, view: View): ReconcileResult {
+  const object = view.get(setKind.resource, key);
   if (object === undefined) return NOTHING_TO_DO;
-  const set = flavour.setOf(object);
+  const set = setKind.setOf(object);
   const claimed = claim(set, 'pods', selectorOf(set.spec.selector), view, (pod) => isActive(pod));
   if (claimed.writes.length > 0) return { writes: claimed.writes };
   const pods = claimed.objects;
@@ -109,7 +109,7 @@ function reconcile(flavour: Flavour, key: string, view: View): ReconcileResult {
   const wanted = set.spec.replicas ?? 1;
   const missing = set.metadata.deletionTimestamp === undefined ? wanted - active.length : 0;
   const next = statusOf(set, pods, active, missing, view);
-  const statusWrites = next === undefined ? [] : [statusWrite(flavour, object, next)];
+  const statusWrites = next === undefined ? [] : [statusWrite(setKind, object, next)];
   const requeueAfterMs = nextAvailableMs(set, active, view);
   let writes: Write[] = [];
   if (missing > 0) writes = Array.from({ length: Math.min(missing, BURST) }, () => create(set));
@@ -162,7 +162,7 @@ function nextAvailableMs(set: Replicated, active: readonly Pod[], view: View): n
   return Number.isFinite(next) ? next : undefined;
 }
 
-function statusWrite({ resource }: Flavour, object: KubeObject, status: object): Write {
+function statusWrite({ resource }: SetKind, object: KubeObject, status: object): Write {
   const path = `${objectPath(resource, object)}/status`;
   return { request: { method: 'PUT', path, body: { ...object, status } }, tolerate: [404] };
 }

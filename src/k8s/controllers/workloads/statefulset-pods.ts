@@ -74,7 +74,7 @@ export function podOf(set: StatefulSet, template: PodTemplateSpec, revision: str
 export function createPod(set: StatefulSet, revision: ControllerRevision, ordinal: number, view: View): Write[] {
   const name = podName(set, ordinal);
   const about = referenceTo(set);
-  const said = `Create Pod ${name} in StatefulSet ${set.metadata.name}`;
+  const action = `Create Pod ${name} in StatefulSet ${set.metadata.name}`;
   return [
     ...createClaims(set, ordinal, view),
     {
@@ -83,8 +83,8 @@ export function createPod(set: StatefulSet, revision: ControllerRevision, ordina
         path: collectionPath('pods', set.metadata.namespace),
         body: podOf(set, templateOf(revision), revision.metadata.name, ordinal),
       },
-      event: { about, type: 'Normal', reason: 'SuccessfulCreate', message: `${said} successful` },
-      failureEvent: { about, type: 'Warning', reason: 'FailedCreate', message: `${said} failed error: {error}` },
+      event: { about, type: 'Normal', reason: 'SuccessfulCreate', message: `${action} successful` },
+      failureEvent: { about, type: 'Warning', reason: 'FailedCreate', message: `${action} failed error: {error}` },
     },
   ];
 }
@@ -159,12 +159,12 @@ export function retainClaims(set: StatefulSet, ordinal: number, condemned: Pod |
 
 export function deletePod(set: StatefulSet, pod: Pod): Write {
   const about = referenceTo(set);
-  const said = `Delete Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
+  const action = `Delete Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
   return {
     request: { method: 'DELETE', path: objectPath('pods', pod), body: { preconditions: { uid: pod.metadata.uid } } },
     tolerate: [404, 409],
-    event: { about, type: 'Normal', reason: 'SuccessfulDelete', message: `${said} successful` },
-    failureEvent: { about, type: 'Warning', reason: 'FailedDelete', message: `${said} failed error: {error}` },
+    event: { about, type: 'Normal', reason: 'SuccessfulDelete', message: `${action} successful` },
+    failureEvent: { about, type: 'Warning', reason: 'FailedDelete', message: `${action} failed error: {error}` },
   };
 }
 

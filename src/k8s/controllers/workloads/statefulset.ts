@@ -51,7 +51,7 @@ function adopters({ object, type }: Delta, view: View): string[] {
     .map(keyOf);
 }
 
-interface Situation {
+interface SyncState {
   readonly set: StatefulSet;
   readonly current: ControllerRevision;
   readonly update: ControllerRevision;
@@ -84,9 +84,9 @@ function reconcile(key: string, view: View): ReconcileResult {
   if (history.writes.length > 0 || history.current === undefined) return { writes: history.writes };
   const update = history.current;
   const current = history.old.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? update;
-  const situation = situationOf(set, current, update, claimed.objects, view);
-  const writes = set.metadata.deletionTimestamp === undefined ? nextSteps(situation) : [];
-  const status = statusOf(situation);
+  const sync = syncStateOf(set, current, update, claimed.objects, view);
+  const writes = set.metadata.deletionTimestamp === undefined ? nextSteps(sync) : [];
+  const status = statusOf(sync);
   const statusWrites = semanticEqual(status, set.status) ? [] : [statusPut(set, status)];
   const used = new Set(claimed.objects.map((pod) => pod.metadata.labels?.[REVISION_LABEL]));
   statusWrites.push(
@@ -101,13 +101,13 @@ function reconcile(key: string, view: View): ReconcileResult {
   return { writes, statusWrites, requeueAfterMs: waits ? minReady * 1_000 : undefined };
 }
 
-function situationOf(
+function syncStateOf(
   set: StatefulSet,
   current: ControllerRevision,
   update: ControllerRevision,
   pods: readonly Pod[],
   view: View,
-): Situation {
+): SyncState {
   const start = set.spec.ordinals?.start ?? 0;
   const count = set.spec.replicas ?? 1;
   const replicas: (Pod | undefined)[] = new Array(Math.min(count, pods.length + MOST_MISSING)).fill(undefined);
@@ -125,15 +125,15 @@ function situationOf(
 }
 
 /** Creates missing pods first, then deletes condemned ones, then updates outdated ones. @source updateStatefulSet */
-function nextSteps(situation: Situation): Write[] {
-  const { set, replicas, start, condemned, view } = situation;
+function nextSteps(sync: SyncState): Write[] {
+  const { set, replicas, start, condemned, view } = sync;
   const inOrder = set.spec.podManagementPolicy !== 'Parallel';
   const writes: Write[] = [];
   for (const [i, pod] of replicas.entries()) {
     const ordinal = start + i;
     if (pod === undefined) {
       if (hasStaleClaim(set, ordinal, view)) return writes;
-      writes.push(...createPod(set, revisionFor(situation, ordinal), ordinal, view));
+      writes.push(...createPod(set, revisionFor(sync, ordinal), ordinal, view));
       if (inOrder) return writes;
       continue;
     }
@@ -144,30 +144,30 @@ function nextSteps(situation: Situation): Write[] {
       continue;
     }
     if (pod.status?.phase === 'Pending') writes.push(...createClaims(set, ordinal, view));
-    if (inOrder && (pod.metadata.deletionTimestamp !== undefined || !isHealthy(situation, pod))) return writes;
+    if (inOrder && (pod.metadata.deletionTimestamp !== undefined || !isHealthy(sync, pod))) return writes;
     writes.push(...restoreIdentity(set, pod), ...retainClaims(set, ordinal, undefined, view));
   }
   if (replicas.some((pod) => pod === undefined)) return writes;
   for (const pod of condemned) writes.push(...retainClaims(set, ordinalOf(set, pod) ?? 0, pod, view));
   const firstUnhealthy = [...replicas, ...[...condemned].reverse()].find(
-    (pod) => pod !== undefined && !isHealthy(situation, pod),
+    (pod) => pod !== undefined && !isHealthy(sync, pod),
   );
   for (const pod of condemned) {
     if (pod.metadata.deletionTimestamp !== undefined) {
       if (inOrder) return writes;
       continue;
     }
-    if (inOrder && !isHealthy(situation, pod) && pod !== firstUnhealthy) return writes;
+    if (inOrder && !isHealthy(sync, pod) && pod !== firstUnhealthy) return writes;
     writes.push(deletePod(set, pod));
     if (inOrder) return writes;
   }
   if (condemned.some(({ metadata }) => metadata.deletionTimestamp === undefined)) return writes;
-  return [...writes, ...rollOut(situation)];
+  return [...writes, ...rollOut(sync)];
 }
 
 /** Rolling update from the last ordinal down to the partition; each replacement must be available before the next pod is deleted. */
-function rollOut(situation: Situation): Write[] {
-  const { set, replicas, update } = situation;
+function rollOut(sync: SyncState): Write[] {
+  const { set, replicas, update } = sync;
   const { updateStrategy } = set.spec;
   if (updateStrategy?.type === 'OnDelete') return [];
   for (let i = replicas.length - 1; i >= (updateStrategy?.rollingUpdate?.partition ?? 0); i--) {
@@ -175,13 +175,13 @@ function rollOut(situation: Situation): Write[] {
     if (pod === undefined) return [];
     if (revisionName(pod) !== update.metadata.name && pod.metadata.deletionTimestamp === undefined)
       return [deletePod(set, pod)];
-    if (!isHealthy(situation, pod)) return [];
+    if (!isHealthy(sync, pod)) return [];
   }
   return [];
 }
 
 /** Pods below the partition are recreated from their current revision, not the update revision. */
-function revisionFor({ set, current, update, start }: Situation, ordinal: number): ControllerRevision {
+function revisionFor({ set, current, update, start }: SyncState, ordinal: number): ControllerRevision {
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
   const partition = rollingUpdate?.partition ?? (rollingUpdate === undefined ? (set.status?.currentReplicas ?? 0) : 0);
   return type !== 'OnDelete' && ordinal < start + partition ? current : update;
@@ -191,7 +191,7 @@ function hasEnded({ status }: Pod): boolean {
   return status?.phase === 'Failed' || status?.phase === 'Succeeded';
 }
 
-function isHealthy({ set, view }: Situation, pod: Pod): boolean {
+function isHealthy({ set, view }: SyncState, pod: Pod): boolean {
   return (
     pod.status?.phase === 'Running' &&
     pod.metadata.deletionTimestamp === undefined &&
@@ -211,7 +211,7 @@ function statusOf({
   later,
   condemned,
   view,
-}: Situation): NonNullable<StatefulSet['status']> {
+}: SyncState): NonNullable<StatefulSet['status']> {
   let [count, ready, available, currents, updates] = [0, 0, 0, 0, 0];
   for (const pod of [...replicas, ...later, ...condemned]) {
     if (pod === undefined) continue;

@@ -34,7 +34,7 @@ interface Seen {
   diskCommit: number;
 }
 
-export interface RaftLaws {
+export interface RaftChecker {
   leaders: Map<number, EtcdId>;
   seen: Map<EtcdId, Seen>;
   /** All entries seen, by index and term, with the term of the entry before: if these match, the logs match up to there by induction. */
@@ -48,7 +48,7 @@ export interface RaftLaws {
   newestVoters: { readonly applied: number; readonly ids: readonly EtcdId[] };
 }
 
-export function createRaftLaws(): RaftLaws {
+export function createRaftChecker(): RaftChecker {
   return {
     leaders: new Map(),
     seen: new Map(),
@@ -61,100 +61,116 @@ export function createRaftLaws(): RaftLaws {
 }
 
 /** Checks R1 … R11 on all members. @returns one sentence per violation, starting with the number of the invariant; usually none */
-export function checkRaft(laws: RaftLaws, members: readonly RaftMemberView[]): string[] {
-  const broken: string[] = [];
+export function checkRaft(checker: RaftChecker, members: readonly RaftMemberView[]): string[] {
+  const violations: string[] = [];
   for (const member of members) {
-    if (member.raft !== undefined) checkMember(laws, member, member.raft, members, broken);
+    if (member.raft !== undefined) checkMember(checker, member, member.raft, members, violations);
   }
-  checkQuorumHolds(laws, members, broken);
-  return broken;
+  checkQuorumHolds(checker, members, violations);
+  return violations;
 }
 
 function checkMember(
-  laws: RaftLaws,
+  checker: RaftChecker,
   member: RaftMemberView,
   raft: RaftMemory,
   members: readonly RaftMemberView[],
-  broken: string[],
+  violations: string[],
 ): void {
   const { log } = raft;
-  let seen = laws.seen.get(raft.id);
+  let seen = checker.seen.get(raft.id);
   if (seen === undefined) {
     seen = newSeen(member, raft);
-    laws.seen.set(raft.id, seen);
+    checker.seen.set(raft.id, seen);
   }
   const restarted = seen.incarnation !== member.incarnation;
-  checkPersistence(seen, raft, member.disk, restarted, broken);
-  if (raft.role === 'leader') checkLeader(laws, seen, raft, restarted, broken);
+  checkPersistence(seen, raft, member.disk, restarted, violations);
+  if (raft.role === 'leader') checkLeader(checker, seen, raft, restarted, violations);
   if (
     raft.vote !== NONE &&
     raft.vote !== raft.id &&
     (raft.vote !== seen.vote || raft.term !== seen.term) &&
     !restarted
   ) {
-    checkVote(raft, members, broken);
+    checkVote(raft, members, violations);
   }
-  checkNewEntries(laws, seen, log, raft.id, restarted, broken);
-  checkCommitted(laws, seen, raft, broken);
+  checkNewEntries(checker, seen, log, raft.id, restarted, violations);
+  checkCommitted(checker, seen, raft, violations);
   remember(seen, member, raft);
 }
 
 /** R10: term, vote and commit index never go back, not even across restarts. */
-function checkPersistence(seen: Seen, raft: RaftMemory, disk: RaftDisk, restarted: boolean, broken: string[]): void {
+function checkPersistence(
+  seen: Seen,
+  raft: RaftMemory,
+  disk: RaftDisk,
+  restarted: boolean,
+  violations: string[],
+): void {
   const term = restarted ? seen.diskTerm : seen.term;
   const vote = restarted ? seen.diskVote : seen.vote;
-  if (raft.term < term) broken.push(`R10: ${raft.id} went back from term ${term} to ${raft.term}`);
+  if (raft.term < term) violations.push(`R10: ${raft.id} went back from term ${term} to ${raft.term}`);
   if (raft.term === term && vote !== NONE && raft.vote !== vote) {
-    broken.push(`R10: ${raft.id} changed its vote in term ${term} from ${vote} to ${raft.vote}`);
+    violations.push(`R10: ${raft.id} changed its vote in term ${term} from ${vote} to ${raft.vote}`);
   }
   const commit = restarted ? seen.diskCommit : seen.commit;
   if (raft.log.committed < commit)
-    broken.push(`R10: ${raft.id} went back from commit ${commit} to ${raft.log.committed}`);
-  if (disk.term < seen.diskTerm) broken.push(`R10: the disk of ${raft.id} went back to term ${disk.term}`);
+    violations.push(`R10: ${raft.id} went back from commit ${commit} to ${raft.log.committed}`);
+  if (disk.term < seen.diskTerm) violations.push(`R10: the disk of ${raft.id} went back to term ${disk.term}`);
 }
 
-function checkLeader(laws: RaftLaws, seen: Seen, raft: RaftMemory, restarted: boolean, broken: string[]): void {
+function checkLeader(
+  checker: RaftChecker,
+  seen: Seen,
+  raft: RaftMemory,
+  restarted: boolean,
+  violations: string[],
+): void {
   const { log } = raft;
-  const known = laws.leaders.get(raft.term);
+  const known = checker.leaders.get(raft.term);
   if (known === undefined) {
-    laws.leaders.set(raft.term, raft.id);
-    const needed = laws.committedTerms.get(laws.committedTo);
-    if (laws.committedInTerm < raft.term && needed !== undefined && laws.committedTo > log.offset) {
-      if (termAt(log, laws.committedTo) !== needed) {
-        broken.push(`R4: leader ${raft.id} of term ${raft.term} lacks committed entry ${laws.committedTo}/${needed}`);
+    checker.leaders.set(raft.term, raft.id);
+    const needed = checker.committedTerms.get(checker.committedTo);
+    if (checker.committedInTerm < raft.term && needed !== undefined && checker.committedTo > log.offset) {
+      if (termAt(log, checker.committedTo) !== needed) {
+        violations.push(
+          `R4: leader ${raft.id} of term ${raft.term} lacks committed entry ${checker.committedTo}/${needed}`,
+        );
       }
     }
   } else if (known !== raft.id) {
-    broken.push(`R1: ${known} and ${raft.id} both lead in term ${raft.term}`);
+    violations.push(`R1: ${known} and ${raft.id} both lead in term ${raft.term}`);
   }
   const sameReign = !restarted && seen.role === 'leader' && seen.term === raft.term;
   if (sameReign && seen.rewriteCount !== log.rewriteCount) {
-    broken.push(`R2: leader ${raft.id} of term ${raft.term} rewrote its log from ${log.rewriteFrom}`);
+    violations.push(`R2: leader ${raft.id} of term ${raft.term} rewrote its log from ${log.rewriteFrom}`);
   }
   if (log.committed > log.stable) {
-    broken.push(`R9: leader ${raft.id} committed ${log.committed} beyond its durable log ${log.stable}`);
+    violations.push(`R9: leader ${raft.id} committed ${log.committed} beyond its durable log ${log.stable}`);
   }
   if (sameReign && log.committed > seen.commit && termAt(log, log.committed) !== raft.term) {
-    broken.push(`R11: leader ${raft.id} of term ${raft.term} committed ${log.committed} of an older term by counting`);
+    violations.push(
+      `R11: leader ${raft.id} of term ${raft.term} committed ${log.committed} of an older term by counting`,
+    );
   }
 }
 
-function checkVote(raft: RaftMemory, members: readonly RaftMemberView[], broken: string[]): void {
+function checkVote(raft: RaftMemory, members: readonly RaftMemberView[], violations: string[]): void {
   const candidate = members.find((other) => other.id === raft.vote)?.raft;
   if (candidate === undefined || candidate.term !== raft.term) return;
   if (!isUpToDate(raft.log, lastIndex(candidate.log), lastTerm(candidate.log))) {
-    broken.push(`R8: ${raft.id} voted in term ${raft.term} for ${raft.vote}, whose log is behind`);
+    violations.push(`R8: ${raft.id} voted in term ${raft.term} for ${raft.vote}, whose log is behind`);
   }
 }
 
 /** R3: the same index and term mean the same entry with the same predecessor on every member. */
 function checkNewEntries(
-  laws: RaftLaws,
+  checker: RaftChecker,
   seen: Seen,
   log: RaftLog,
   id: EtcdId,
   restarted: boolean,
-  broken: string[],
+  violations: string[],
 ): void {
   let from = seen.checkedTo;
   if (restarted || log.rewriteCount > seen.rewriteCount + 1) from = log.offset;
@@ -164,16 +180,16 @@ function checkNewEntries(
   for (let index = from + 1; index <= last; index++) {
     const entry = log.entries[index - log.offset - 1]!;
     const previousTerm = termAt(log, index - 1);
-    let terms = laws.ledger.get(index);
+    let terms = checker.ledger.get(index);
     if (terms === undefined) {
       terms = new Map();
-      laws.ledger.set(index, terms);
+      checker.ledger.set(index, terms);
     }
     const known = terms.get(entry.term);
     if (known === undefined) {
       terms.set(entry.term, { entry, previousTerm });
     } else if (!isSameEntry(known.entry, entry) || known.previousTerm !== previousTerm) {
-      broken.push(`R3: entry ${index}/${entry.term} of ${id} differs from another member's`);
+      violations.push(`R3: entry ${index}/${entry.term} of ${id} differs from another member's`);
     }
   }
   seen.checkedTo = last;
@@ -184,35 +200,36 @@ function isSameEntry(left: RaftEntry, right: RaftEntry): boolean {
 }
 
 /** R5, R6: a member applies only committed entries, and all members commit the same entry at an index. */
-function checkCommitted(laws: RaftLaws, seen: Seen, raft: RaftMemory, broken: string[]): void {
+function checkCommitted(checker: RaftChecker, seen: Seen, raft: RaftMemory, violations: string[]): void {
   const { log } = raft;
   for (let index = Math.max(seen.commit, log.offset) + 1; index <= log.committed; index++) {
     const term = termAt(log, index);
-    const known = laws.committedTerms.get(index);
-    if (known === undefined) laws.committedTerms.set(index, term);
-    else if (known !== term) broken.push(`R6: ${raft.id} committed ${index}/${term}, another member ${index}/${known}`);
+    const known = checker.committedTerms.get(index);
+    if (known === undefined) checker.committedTerms.set(index, term);
+    else if (known !== term)
+      violations.push(`R6: ${raft.id} committed ${index}/${term}, another member ${index}/${known}`);
   }
-  if (log.committed > laws.committedTo) {
-    laws.committedTo = log.committed;
-    if (raft.term > laws.committedInTerm) laws.committedInTerm = raft.term;
-    forgetOld(laws);
+  if (log.committed > checker.committedTo) {
+    checker.committedTo = log.committed;
+    if (raft.term > checker.committedInTerm) checker.committedInTerm = raft.term;
+    forgetOld(checker);
   }
   if (log.applied > log.committed)
-    broken.push(`R5: ${raft.id} applied ${log.applied}, committed only ${log.committed}`);
-  if (log.applied > log.stable) broken.push(`R5: ${raft.id} applied ${log.applied} before it was durable`);
+    violations.push(`R5: ${raft.id} applied ${log.applied}, committed only ${log.committed}`);
+  if (log.applied > log.stable) violations.push(`R5: ${raft.id} applied ${log.applied} before it was durable`);
 }
 
 /**
  * R7: the members that lack the newest committed entry are fewer than a quorum. Entries of term 1 are excluded: they are the initial
  * configuration, which every member writes at its first start.
  */
-function checkQuorumHolds(laws: RaftLaws, members: readonly RaftMemberView[], broken: string[]): void {
-  const index = laws.committedTo;
-  const term = laws.committedTerms.get(index);
+function checkQuorumHolds(checker: RaftChecker, members: readonly RaftMemberView[], violations: string[]): void {
+  const index = checker.committedTo;
+  const term = checker.committedTerms.get(index);
   if (term === undefined || term === 1) return;
   for (const { applied, voters: ids } of members)
-    if (applied > laws.newestVoters.applied) laws.newestVoters = { applied, ids };
-  const { ids: voters } = laws.newestVoters;
+    if (applied > checker.newestVoters.applied) checker.newestVoters = { applied, ids };
+  const { ids: voters } = checker.newestVoters;
   let lacking = 0;
   for (const id of voters) {
     const member = members.find((candidate) => candidate.id === id);
@@ -220,7 +237,7 @@ function checkQuorumHolds(laws: RaftLaws, members: readonly RaftMemberView[], br
   }
   const quorum = (voters.length >> 1) + 1;
   if (voters.length > 0 && lacking >= quorum)
-    broken.push(`R7: a quorum may form without committed entry ${index}/${term}`);
+    violations.push(`R7: a quorum may form without committed entry ${index}/${term}`);
 }
 
 function diskHolds(disk: RaftDisk, index: number, term: number): boolean {
@@ -274,8 +291,8 @@ function remember(seen: Seen, { disk, incarnation }: RaftMemberView, raft: RaftM
 const LEDGER_SPAN = 20_000;
 
 /** Limits the checker's memory: entries this old are no longer compared. */
-function forgetOld(laws: RaftLaws): void {
-  const old = laws.committedTo - LEDGER_SPAN;
-  laws.ledger.delete(old);
-  laws.committedTerms.delete(old);
+function forgetOld(checker: RaftChecker): void {
+  const old = checker.committedTo - LEDGER_SPAN;
+  checker.ledger.delete(old);
+  checker.committedTerms.delete(old);
 }

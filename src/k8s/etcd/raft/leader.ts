@@ -50,8 +50,8 @@ function appendRefused(raft: RaftMemory, message: RaftMessage, progress: Progres
 }
 
 function appendAcknowledged(raft: RaftMemory, message: RaftMessage, progress: Progress): void {
-  const isNews = maybeUpdate(progress, message.index);
-  if (!isNews && !(progress.match === message.index && progress.state === 'probe')) return;
+  const hasAdvanced = maybeUpdate(progress, message.index);
+  if (!hasAdvanced && !(progress.match === message.index && progress.state === 'probe')) return;
   if (progress.state === 'probe') {
     becomeReplicate(progress);
   } else if (progress.state === 'snapshot') {

@@ -7,7 +7,7 @@ import {
   type TxnRequest,
 } from '../../api/protocols/etcd.ts';
 import type { Permission, RoleGrantPermissionRequest } from '../../api/protocols/etcd-auth.ts';
-import type { Outcome } from './apply.ts';
+import type { ApplyResult } from './apply.ts';
 import type { MakeHeader } from './apply-kv.ts';
 import { type AuthInfo, type AuthStore, type EtcdUser, mayAccess, mayAdminister, ROOT } from './auth.ts';
 import type { AuthMutation, Mutation } from './mutation.ts';
@@ -96,7 +96,7 @@ function mayDoOp(auth: AuthStore, who: AuthInfo, op: TxnOp): EtcdError | undefin
 }
 
 /** @param index  index of the log entry; part of every token */
-export function applyAuth(store: Store, mutation: AuthMutation, index: number, header: MakeHeader): Outcome {
+export function applyAuth(store: Store, mutation: AuthMutation, index: number, header: MakeHeader): ApplyResult {
   const result = changeAuth(store.auth, mutation, index);
   if ('code' in result) return { ok: false, error: result };
   const body = { header: header(store.mvcc.revision), ...result } as EtcdResponse;

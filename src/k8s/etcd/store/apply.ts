@@ -13,7 +13,7 @@ import { beginWrite, compact, deleteRange, endWrite, type StoredKeyValue } from 
 import { isEtcdError } from './range.ts';
 import type { Store } from './store.ts';
 
-export type Outcome =
+export type ApplyResult =
   | { readonly ok: true; readonly body: EtcdResponse; readonly changes: readonly StoredKeyValue[] }
   | { readonly ok: false; readonly error: EtcdError };
 
@@ -28,7 +28,7 @@ export interface ApplyContext {
 
 const none: readonly StoredKeyValue[] = [];
 
-export function applyMutation(store: Store, mutation: Mutation, context: ApplyContext): Outcome {
+export function applyMutation(store: Store, mutation: Mutation, context: ApplyContext): ApplyResult {
   const { header } = context;
   const { mvcc } = store;
   if (store.alarms.length > 0) {
@@ -88,7 +88,7 @@ export function applyMutation(store: Store, mutation: Mutation, context: ApplyCo
   }
 }
 
-function done(body: EtcdResponse): Outcome {
+function done(body: EtcdResponse): ApplyResult {
   return { ok: true, body, changes: none };
 }
 
@@ -106,7 +106,7 @@ function isBlockedByQuota(store: Store, mutation: Mutation): boolean {
 }
 
 /** Revokes a lease and deletes all its keys in one revision. */
-function applyRevoke(store: Store, id: EtcdId, header: MakeHeader): Outcome {
+function applyRevoke(store: Store, id: EtcdId, header: MakeHeader): ApplyResult {
   const keys = revoke(store.leases, id);
   if (keys === undefined) return { ok: false, error: etcdErrors.leaseNotFound };
   const txn = beginWrite(store.mvcc);
@@ -115,7 +115,7 @@ function applyRevoke(store: Store, id: EtcdId, header: MakeHeader): Outcome {
   return { ok: true, body: { header: header(store.mvcc.revision) }, changes };
 }
 
-function applyAlarm(store: Store, request: AlarmRequest, header: MakeHeader): Outcome {
+function applyAlarm(store: Store, request: AlarmRequest, header: MakeHeader): ApplyResult {
   const { action, alarm, memberId = '0' } = request;
   const matches = (candidate: { memberId: EtcdId; alarm: AlarmType }): boolean =>
     (memberId === '0' || candidate.memberId === memberId) && (alarm === 'NONE' || candidate.alarm === alarm);

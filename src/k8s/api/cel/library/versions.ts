@@ -2,15 +2,17 @@
  * Semantic versions.
  * @source staging/src/k8s.io/apiserver/pkg/cel/library/semverlib.go
  */
+
 import { goQuote } from '../../../../lib/go-quote.ts';
-import { compare, fail } from '../cel-values.ts';
+import { compareVersions } from '../../../../lib/semver.ts';
+import { fail } from '../cel-values.ts';
 import { type Overload, overload } from './overload.ts';
 import { comparingMethods } from './quantities.ts';
 
 interface Version {
   /** Major, minor and patch. */
   readonly numbers: readonly bigint[];
-  readonly prerelease: readonly (bigint | string)[];
+  readonly prerelease: string;
 }
 
 const NUMBER = '(?:0|[1-9]\\d*)';
@@ -21,8 +23,8 @@ const VERSION = new RegExp(
 );
 
 export function versions(): readonly Overload[] {
-  const mustVersion = (text: string, isLenient?: boolean) =>
-    versionOf(text, isLenient) ??
+  const mustVersion = (text: string, normalize?: boolean) =>
+    versionOf(text, normalize) ??
     fail(
       text.split('.').length < 3 ? 'No Major.Minor.Patch elements found' : `invalid semantic version ${goQuote(text)}`,
     );
@@ -31,22 +33,21 @@ export function versions(): readonly Overload[] {
       overload(`semver(${params}): semver`, mustVersion),
       overload(
         `isSemver(${params}): bool`,
-        (text: string, isLenient?: boolean) => versionOf(text, isLenient) !== undefined,
+        (text: string, normalize?: boolean) => versionOf(text, normalize) !== undefined,
       ),
     ]),
     ...['major', 'minor', 'patch'].map((name, i) =>
       overload(`semver ${name}(): int`, ({ numbers }: Version) => numbers[i]),
     ),
-    ...comparingMethods('semver', compareVersions),
+    ...comparingMethods('semver', (a: Version, b: Version) => Math.sign(compareVersions(a, b))),
   ];
 }
 
-/** @param isLenient  accept a `v`, leading zeros and missing numbers, as in `v1.02` */
-function versionOf(text: string, isLenient = false): Version | undefined {
-  const [, numbers, prerelease] = VERSION.exec(isLenient ? normalized(text) : text) ?? [];
+/** @param normalize  accept a `v`, leading zeros and missing numbers, as in `v1.02` */
+function versionOf(text: string, normalize = false): Version | undefined {
+  const [, numbers, prerelease] = VERSION.exec(normalize ? normalized(text) : text) ?? [];
   if (numbers === undefined) return undefined;
-  const labels = prerelease?.split('.').map((label) => (/^\d+$/.test(label) ? BigInt(label) : label));
-  return { numbers: numbers.split('.').map(BigInt), prerelease: labels ?? [] };
+  return { numbers: numbers.split('.').map(BigInt), prerelease: prerelease ?? '' };
 }
 
 function normalized(text: string): string {
@@ -54,20 +55,4 @@ function normalized(text: string): string {
   const parts = numbers.split('.').map((part) => part.replace(/^0+(?=\d)/, ''));
   while (rest === '' && parts.length < 3) parts.push('0');
   return parts.join('.') + rest;
-}
-
-function compareVersions(left: Version, right: Version): number {
-  const [a, b] = [left.prerelease, right.prerelease];
-  // A release comes after its prereleases.
-  return (
-    compareParts(left.numbers, right.numbers) ||
-    (a.length === 0 || b.length === 0 ? compare(b.length, a.length) : compareParts(a, b))
-  );
-}
-
-/** Numbers come before words. */
-function compareParts(left: readonly (bigint | string)[], right: readonly (bigint | string)[]): number {
-  const i = left.findIndex((part, at) => at < right.length && part !== right[at]);
-  if (i < 0) return compare(left.length, right.length);
-  return compare(typeof left[i], typeof right[i]) || compare(left[i], right[i]);
 }

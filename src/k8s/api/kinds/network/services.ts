@@ -33,10 +33,10 @@ export const services = defineKind<Service>({
   revalidateOnUpdate: false,
   validateUpdate: validateServiceUpdate,
   validateStatusUpdate({ spec, status }) {
-    const entrances = status?.loadBalancer?.ingress ?? [];
+    const ingressPoints = status?.loadBalancer?.ingress ?? [];
     const errors: FieldError[] = [];
-    if (spec.type === 'LoadBalancer') validateLoadBalancerIngress(errors, entrances);
-    else if (entrances.length > 0) {
+    if (spec.type === 'LoadBalancer') validateLoadBalancerIngress(errors, ingressPoints);
+    else if (ingressPoints.length > 0) {
       const detail = "may only be used when `spec.type` is 'LoadBalancer'";
       errors.push(forbiddenField('status.loadBalancer.ingress', detail));
     }
@@ -81,10 +81,10 @@ function defaultService(service: Service): Service {
   if (type === 'LoadBalancer') {
     next = withFields(next, { allocateLoadBalancerNodePorts: next.allocateLoadBalancerNodePorts ?? true });
   }
-  const entrances = service.status?.loadBalancer?.ingress;
-  if (type !== 'LoadBalancer' || entrances === undefined) return withFields(service, { spec: next });
-  const ingress = mapSame(entrances, (entrance) =>
-    entrance.ip ? withFields(entrance, { ipMode: entrance.ipMode ?? 'VIP' }) : entrance,
+  const ingressPoints = service.status?.loadBalancer?.ingress;
+  if (type !== 'LoadBalancer' || ingressPoints === undefined) return withFields(service, { spec: next });
+  const ingress = mapSame(ingressPoints, (point) =>
+    point.ip ? withFields(point, { ipMode: point.ipMode ?? 'VIP' }) : point,
   );
   const loadBalancer = withFields(service.status?.loadBalancer ?? {}, { ingress });
   return withFields(service, { spec: next, status: withFields(service.status ?? {}, { loadBalancer }) });

@@ -66,7 +66,7 @@ function defaultRule(rule: FailureRule): FailureRule {
 
 /** Defaults for the spec of a Job or of a CronJob's template: completions, parallelism, backoffLimit and so on. */
 export function defaultJobSpec(spec: Job['spec']): Job['spec'] {
-  const both = spec.completions === undefined && spec.parallelism === undefined;
+  const hasNeither = spec.completions === undefined && spec.parallelism === undefined;
   const policy = spec['podFailurePolicy'] as { readonly rules: readonly FailureRule[] | null } | undefined;
   const defaulted = withFields(spec, {
     podFailurePolicy: policy?.rules ? withFields(policy, { rules: mapSame(policy.rules, defaultRule) }) : policy,
@@ -79,7 +79,7 @@ export function defaultJobSpec(spec: Job['spec']): Job['spec'] {
       spec['podReplacementPolicy'] ?? (spec['podFailurePolicy'] === undefined ? 'TerminatingOrFailed' : 'Failed'),
     template: defaultTemplate(spec.template),
   });
-  return both ? { ...defaulted, completions: 1 } : defaulted;
+  return hasNeither ? { ...defaulted, completions: 1 } : defaulted;
 }
 
 function withTemplateLabels(job: Job): Job {
