@@ -3,9 +3,9 @@
 import { latest, type ObjectTarget } from '../addons/diagnosis.ts';
 import { kubeadmFiles } from '../cluster/bootstrap/files.ts';
 import { definitionOf, describeFault, type Fault } from '../cluster/faults/faults.ts';
-import { isChange } from '../cluster/input-effect.ts';
-import type { Input, LoggedInput } from '../cluster/inputs.ts';
 import { clusterStore } from '../cluster/observe/etcd.ts';
+import type { Input, LoggedInput } from '../cluster/world.ts';
+import { isChange } from '../cluster/world.ts';
 import { findKind, storageKey } from '../k8s/api/kinds.ts';
 import { parseApiPath } from '../k8s/api/path.ts';
 import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';

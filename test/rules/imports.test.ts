@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join, posix, relative, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { DOCUMENTED, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
+import { DOCUMENTED, EXCEPTIONS, type Folder, GROUPS, HOSTED, PORTABLE, SIMULATION } from './folders.ts';
 
 const MOST_LOOSE_FILES = 25;
 const FOLDERS = [...SIMULATION, ...PORTABLE, ...HOSTED];
@@ -55,7 +55,12 @@ describe('imports', () => {
   const listed = (wrong: typeof imports) => wrong.map(({ from, to }) => `${from} imports ${to}`);
 
   it('follow the table', () => {
-    expect(listed(imports.filter(({ from, to }) => !mayImport(from, to)))).toEqual([]);
+    const others = imports.filter(({ from, to }) => !mayImport(from, to));
+    const matches = ({ from, to }: (typeof imports)[number], [folder, file]: (typeof EXCEPTIONS)[number]) =>
+      isBelow(from, folder) && to === file;
+    expect(listed(others.filter((one) => !EXCEPTIONS.some((exception) => matches(one, exception))))).toEqual([]);
+    const unneeded = EXCEPTIONS.filter((exception) => !others.some((one) => matches(one, exception)));
+    expect(unneeded, 'exceptions to delete').toEqual([]);
   });
 
   it("never reach another add-on's or application's machine", () => {
@@ -168,6 +173,10 @@ function foldersInMarkdown(): string {
     ...table('on Node and in a browser', PORTABLE),
     ...table('on one platform', HOSTED),
     ...Object.entries(GROUPS).map(([name, paths]) => `- ${name}: ${names(paths)}`),
+    '',
+    '| exception | imports | reason |',
+    '|---|---|---|',
+    ...EXCEPTIONS.map(([folder, file, reason]) => `| \`src/${folder}\` | \`${file}\` | ${reason} |`),
     '',
     '',
   ].join('\n');

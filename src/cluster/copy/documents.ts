@@ -1,5 +1,5 @@
 /** Splits what kubectl has printed, in one command or several, into YAML or JSON documents. */
-import { loadAll } from 'js-yaml';
+import { loadYamlDocuments } from '../../lib/yaml/load.ts';
 
 /** CustomResourceDefinitions nest deeply. */
 const MAX_DEPTH = 200;
@@ -19,8 +19,11 @@ const JSON_STARTS = /(?=[{[])(?:(?<=^[}\]]\s*)|^(?<=^\{.*\}\s*))/m;
 export function documentsIn(output: string): readonly unknown[] {
   // The lines stay, so that errors have the right line number.
   const content = output.replace(LOGS, (logs) => logs.replace(/.+/g, '')).replace(MESSAGES, '');
-  if (!/^\s*[{[]\s*["{]/.test(content))
-    return loadAll(separated(content), { maxDepth: MAX_DEPTH, maxAliases: MAX_ALIASES });
+  if (!/^\s*[{[]\s*["{]/.test(content)) {
+    const loaded = loadYamlDocuments(separated(content), { maxDepth: MAX_DEPTH, maxAliases: MAX_ALIASES });
+    if (!loaded.ok) throw new Error(loaded.summary);
+    return loaded.value;
+  }
   const parts = content.split(JSON_STARTS);
   return parts.map((part, index): unknown => {
     try {

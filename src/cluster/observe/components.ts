@@ -1,6 +1,7 @@
 /** Questions about single components of the control plane, which only their own code can answer. */
 
-import type { PolicyRule } from '../../k8s/api/types.ts';
+import type { Pod, PolicyRule } from '../../k8s/api/types.ts';
+import { violations } from '../../k8s/apiserver/admit/pod-security-checks.ts';
 import { ruleAllows } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { NOT_SIMULATED } from '../../k8s/apiserver/start/startup.ts';
@@ -36,4 +37,10 @@ export function rulesAllow(
 ): boolean {
   const user = { name: '', groups: [], uid: '', extra: {} };
   return rules.some((rule) => ruleAllows(rule, { ...request, user, version: '', name: '', path: '', fields: [] }));
+}
+
+/** Whether Pod Security admits a pod, or a template, at the level `baseline`. */
+export function isBaseline({ metadata, spec }: Pod): boolean {
+  const pod = { annotations: metadata?.annotations ?? {}, spec };
+  return violations(pod, { level: 'baseline', version: 'latest' }).length === 0;
 }

@@ -1,8 +1,8 @@
 /** Keeps the rights that a lesson gets on a real cluster inside its namespace. */
+import { isBaseline } from '../../cluster/observe/components.ts';
 import { decodeObject } from '../../k8s/api/encoding/decode.ts';
 import { findKind, kindOf } from '../../k8s/api/kinds.ts';
 import type { Pod } from '../../k8s/api/types.ts';
-import { violations } from '../../k8s/apiserver/admit/pod-security-checks.ts';
 import { at, list, objects, text } from '../../lib/fields.ts';
 
 const ENFORCE = 'pod-security.kubernetes.io/enforce';
@@ -57,9 +57,5 @@ function meetsBaseline(object: unknown): boolean {
   const decoded = kind && decodeObject(kind.schema, object);
   const pod = decoded?.ok ? (kind?.kind === 'Pod' ? decoded.value : at(decoded.value, 'spec', 'template')) : undefined;
   if (list(pod, 'spec', 'containers').length === 0) return true;
-  const { metadata, spec } = pod as Pod;
-  return (
-    violations({ annotations: metadata?.annotations ?? {}, spec }, { level: 'baseline', version: 'latest' }).length ===
-    0
-  );
+  return isBaseline(pod as Pod);
 }

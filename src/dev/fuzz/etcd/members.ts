@@ -1,5 +1,6 @@
 /** An etcd cluster without Kubernetes, and the invariants checked after every step. */
 
+import { memoryOf } from '../../../cluster/observe/processes.ts';
 import { etcdProgram } from '../../../k8s/etcd/etcd.machine.ts';
 import {
   checkEtcd,
@@ -10,7 +11,7 @@ import {
 import { writeRaftDisk } from '../../../k8s/etcd/raft/disk.ts';
 import { checkSent } from '../../../k8s/etcd/raft/invariants.ts';
 import type { RaftMessage } from '../../../k8s/etcd/raft/message.ts';
-import type { EtcdDisk, EtcdMemory } from '../../../k8s/etcd/server-memory.ts';
+import type { EtcdDisk } from '../../../k8s/etcd/server-memory.ts';
 import { logPosition, type StoredKeyValue } from '../../../k8s/etcd/store/mvcc.ts';
 import { clonePlain } from '../../../kernel/clone.ts';
 import { addHost, createKernel, createKernelState, EXTERNAL, type Kernel } from '../../../kernel/kernel.ts';
@@ -85,7 +86,7 @@ function watchPost(members: Members, random: RandomStream): void {
   const { io, state } = kernel;
   const { post } = io;
   io.post = (address, event) => {
-    const { server } = state.processes.get(io.self)!.memory as EtcdMemory;
+    const server = memoryOf(state.processes.get(io.self), 'etcd')?.server;
     const wrong = server && checkSent(server.raft, server.disk.wal, event as RaftMessage);
     if (wrong !== undefined) broken.push(wrong);
     post(address, event);
@@ -128,7 +129,7 @@ export function startMember(members: Members, host: string, cluster: readonly st
 
 /** Sends SIGKILL. A write in progress may leave some log entries on disk without the matching hard state. */
 export function killMember(members: Members, host: string, random: RandomStream): void {
-  const { server } = (processOf(members, host)?.memory ?? {}) as Partial<EtcdMemory>;
+  const server = memoryOf(processOf(members, host), 'etcd')?.server;
   const write = server?.writing?.write;
   if (server !== undefined && write !== undefined && write.snapshot === undefined && write.entries.length > 0) {
     const { wal } = server.disk;
@@ -163,7 +164,7 @@ export function checkMembers(members: Members): void {
     const disk = diskOf(members, host);
     if (disk === undefined || !disk.initialized) continue;
     const process = kernel.state.processes.get(`${host}/etcd`);
-    views.push({ disk, memory: process?.memory as EtcdMemory | undefined, life: process?.life ?? 0 });
+    views.push({ disk, memory: memoryOf(process, 'etcd'), life: process?.life ?? 0 });
     if (newest === undefined || disk.store.appliedIndex > newest.store.appliedIndex) newest = disk;
   }
   if (!members.hasLost) broken.push(...checkEtcd(laws, views));
