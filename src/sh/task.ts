@@ -1,6 +1,7 @@
 /**
  * State of a shell, as plain data. It consists of tasks: its first command, members of pipelines, subshells, background jobs and children of tools.
  * `$$`, `ps` and `kill` see each task as a process. Each has its own variables, open files and stack of frames, and waits independently.
+ * Saved sessions contain this state, so its field names are fixed, and its unions stay tagged by `k`.
  */
 
 import type { ProcessConfig } from '../lib/linux/process-config.ts';

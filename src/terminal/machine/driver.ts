@@ -3,8 +3,8 @@
  * It works as long as a line or a background job does.
  */
 
+import { type FetchEvent } from '../../sh/tools/network/http-client.ts';
 import type { AnswerEvent } from '../../cluster/world.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { Host } from '../../sh/host.ts';
 import { hasFatalSignal } from '../../sh/interpreter/handle-signals.ts';
 import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
@@ -24,9 +24,9 @@ export interface Driver {
   /** Lets a command wait for the tasks. @returns false if it was interrupted */
   until(gateway: Gateway, signal: AbortSignal, isOver: () => boolean): Promise<boolean>;
   /** Passes the answer to a request to the `fetch` of a task. */
-  expectAnswer(pid: number, call: number, convert?: (event: AnswerEvent) => KernelEvent): void;
+  expectAnswer(pid: number, call: number, convert?: (event: AnswerEvent) => FetchEvent): void;
   /** The same for an answer that is known already. */
-  answer(pid: number, event: KernelEvent, delayMs: number): void;
+  answer(pid: number, event: FetchEvent, delayMs: number): void;
   /** Aborts the asynchronous commands of these tasks. @returns whether all of them have ended */
   abortCalls(tasks: readonly Task[]): boolean;
   isForeground(task: Task): boolean;
@@ -67,7 +67,7 @@ export function createDriver(options: DriverOptions): Driver {
   const calls = new Map<Task, AbortController>();
   /** Open requests by call. */
   const requests = new Map<number, { readonly pid: number; readonly stop: () => void }>();
-  const answers = new Set<{ readonly pid: number; readonly event: KernelEvent; readonly atUs: number }>();
+  const answers = new Set<{ readonly pid: number; readonly event: FetchEvent; readonly atUs: number }>();
   /** Commands that wait in `until`; each returns whether it has been woken. */
   const waiters = new Set<() => boolean>();
   let isRunning = false;

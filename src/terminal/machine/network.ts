@@ -1,9 +1,9 @@
 /** The network of a machine's shell. Requests are logged inputs; pings and connections only follow a packet to its end. */
 
+import { type FetchEvent } from '../../sh/tools/network/http-client.ts';
 import { inGoOrder } from '../../k8s/api/encoding/encode.ts';
 import type { RequestOptions } from '../../kernel/io.ts';
 import { certificateFor } from '../../kernel/network/dial.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { ECHO_REPLY } from '../../lib/network/icmp.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
@@ -40,7 +40,7 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     return result.call;
   }
 
-  function answer(tag: unknown, event: KernelEvent, delayMs = 0): number {
+  function answer(tag: unknown, event: FetchEvent, delayMs = 0): number {
     driver().answer(Number(tag), { ...event, call: NO_CALL }, delayMs);
     return NO_CALL;
   }

@@ -154,12 +154,12 @@ export class DescribeWriter {
 
   /** `16s`, or `12s (x2 over 19s)` for a repeated event. */
   eventInterval(event: JsonObject): string {
-    const first = has(event, 'eventTime') ? this.age(event['eventTime']) : this.age(event['firstTimestamp']);
+    const first = has(event, 'eventTime') ? this.age(at(event, 'eventTime')) : this.age(at(event, 'firstTimestamp'));
     if (has(event, 'series')) {
       return `${this.age(at(event, 'series', 'lastObservedTime'))} (x${integer(event, 'series', 'count')} over ${first})`;
     }
     const count = integer(event, 'count');
-    return count > 1 ? `${this.age(event['lastTimestamp'])} (x${count} over ${first})` : first;
+    return count > 1 ? `${this.age(at(event, 'lastTimestamp'))} (x${count} over ${first})` : first;
   }
 }
 

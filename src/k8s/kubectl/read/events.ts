@@ -3,6 +3,7 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/events
  */
 
+import { at } from '../../../lib/fields.ts';
 import { objects, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
@@ -90,9 +91,9 @@ function* selectorFor(session: Session): Task<string> {
 function seenMs(event: JsonObject): number {
   return (
     timeMs(text(event, 'series', 'lastObservedTime')) ??
-    timeMs(event['lastTimestamp']) ??
-    timeMs(event['eventTime']) ??
-    timeMs(event['firstTimestamp']) ??
+    timeMs(at(event, 'lastTimestamp')) ??
+    timeMs(at(event, 'eventTime')) ??
+    timeMs(at(event, 'firstTimestamp')) ??
     0
   );
 }

@@ -25,6 +25,7 @@ import { isCompressed } from './gzip.ts';
 import { AFTER_ERRORS, failed, fatal, matchesMember, type Selection } from './tar-messages.ts';
 
 export interface PackState {
+  /** Tagged by `k`, which saved sessions contain. */
   readonly k: 'packing';
   readonly files: readonly { readonly path: string; readonly name: string }[];
   at: number;

@@ -26,6 +26,7 @@ import { isCompressed } from './gzip.ts';
 import { AFTER_ERRORS, failed, fatal, matchesMember, memberLine, type Selection } from './tar-messages.ts';
 
 export interface UnpackState {
+  /** Tagged by `k`, which saved sessions contain. */
   readonly k: 'unpacking';
   readonly mode: 'x' | 't';
   readonly directory: string;

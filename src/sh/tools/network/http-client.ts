@@ -1,7 +1,6 @@
 /** The network client of all tools: resolves a name with /etc/resolv.conf, sends one request, and records how that ended. It prints nothing. */
 
 import type { ClientTls } from '../../../kernel/io.ts';
-import type { KernelEvent } from '../../../kernel/queue.ts';
 import { joinHostPort } from '../../../lib/address.ts';
 import type { DnsAnswer, DnsType } from '../../../lib/network/dns.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
@@ -68,6 +67,7 @@ export interface DnsSettings {
   readonly isExact?: true;
 }
 
+/** Tagged by `k`, which saved sessions contain. */
 export type FetchOutcome =
   /** The answer for the first name that has records, or else for the last name. */
   | { readonly k: 'lookedUp'; readonly name: string; readonly answer: DnsAnswer }
@@ -105,12 +105,25 @@ export function startFetch(fetch: Fetch, io: Host): void {
   else sendDnsQuery(fetch, io);
 }
 
-/** Handles a REPLY, STREAM or CONNECTED event. */
-export function continueFetch(fetch: Fetch, io: Host, event: KernelEvent): void {
-  if (fetch.call !== undefined && event['call'] !== fetch.call) return;
-  if (event.type === 'STREAM') fetch.pieces = (fetch.pieces ?? '') + pieceText(event['item'], io.inFieldOrder);
-  else if (fetch.ip === '' && event['ok'] === true) handleDnsAnswer(fetch, io, event['body'] as DnsAnswer);
-  else if (fetch.ip === '') retryDnsQuery(fetch, io, String(event['error']));
+/** What the host's network sends back for a fetch. The body is that of the protocol in use: DNS while `ip` is empty, then the server's. */
+export type FetchEvent =
+  | { readonly type: 'STREAM'; readonly call?: number; readonly item: unknown }
+  | {
+      readonly type: 'REPLY' | 'CONNECTED';
+      readonly call?: number;
+      readonly ok: boolean;
+      readonly body?: unknown;
+      readonly error?: string | undefined;
+      readonly certificate?: string | undefined;
+      /** The round trip of a ping, if the host answers at once instead of after that time. */
+      readonly tripUs?: number;
+    };
+
+export function continueFetch(fetch: Fetch, io: Host, event: FetchEvent): void {
+  if (fetch.call !== undefined && event.call !== fetch.call) return;
+  if (event.type === 'STREAM') fetch.pieces = (fetch.pieces ?? '') + pieceText(event.item, io.inFieldOrder);
+  else if (fetch.ip === '' && event.ok) handleDnsAnswer(fetch, io, event.body as DnsAnswer);
+  else if (fetch.ip === '') retryDnsQuery(fetch, io, String(event.error));
   else {
     const outcome = outcomeOfEvent(fetch, io, event);
     const isRejected = outcome.k === 'failed' && (outcome.kind === 'refused' || outcome.kind === 'unreachable');
@@ -179,12 +192,12 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
   else fetch.call = io.request(address, request, { tag, timeoutMs, ...(tls && { tls }) });
 }
 
-function outcomeOfEvent(fetch: Fetch, io: Host, event: KernelEvent): FetchOutcome {
+function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { type: 'STREAM' }>): FetchOutcome {
   const { error, certificate, tripUs, body } = event;
-  if (error === ECHO_REPLY) return { k: 'echoed', tripUs: typeof tripUs === 'number' ? tripUs : io.now - fetch.sentAt };
-  if (event['ok'] !== true) return { k: 'failed', ...failureOf(String(error)) };
+  if (error === ECHO_REPLY) return { k: 'echoed', tripUs: tripUs ?? io.now - fetch.sentAt };
+  if (!event.ok) return { k: 'failed', ...failureOf(String(error)) };
   if (event.type === 'CONNECTED')
-    return { k: 'connected', certificate: typeof certificate === 'string' ? certificate : undefined };
+    return { k: 'connected', certificate };
   if (!isWeb(fetch)) return { k: 'heard', reply: isRawText(body) ? body : (body as AppResponse) };
   const answer = io.web === undefined ? answerOf(body, io.inFieldOrder) : (body as HttpAnswer);
   const pieces = fetch.pieces ?? '';

@@ -9,6 +9,7 @@ import { idOf } from '../system/accounts.ts';
 import { readGnuDate } from '../time/parse-gnu-date.ts';
 import { regexOf } from './regex.ts';
 
+/** Tagged by `k`, which saved sessions contain. */
 export type FindTest =
   | { readonly k: 'and' | 'or'; readonly parts: readonly FindTest[] }
   | { readonly k: 'not'; readonly part: FindTest }
