@@ -2,7 +2,6 @@
 
 import type { Software } from '../apps/app.ts';
 import type { KubeObject } from '../k8s/api/types.ts';
-import type { PublishedRepository } from '../k8s/manifests/published-chart.ts';
 import type { Diagnosis } from './diagnosis.ts';
 
 export interface Addon<Key extends string = never> extends Software {
@@ -14,8 +13,6 @@ export interface Addon<Key extends string = never> extends Software {
   readonly manifests?: readonly PublishedManifest[];
   /** Files for `curl URL | sh`. */
   readonly scripts?: readonly { readonly url: RegExp; readonly text: string }[];
-  /** The Helm repository with its charts. Add-ons that name the same repository share it. */
-  readonly repository?: PublishedRepository;
   /** Files that every laptop has, by path. */
   readonly examples?: Readonly<Record<string, string>>;
   /** Its rules for `why`. */

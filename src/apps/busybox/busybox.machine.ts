@@ -1,10 +1,10 @@
 /** busybox: `sh -c …`, `sleep 3600` and other commands, all in one binary. */
 
-import type { EventOf, SignalEvent, SystemEvent } from '../../kernel/events.ts';
+import type { SignalEvent, SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
-import { plainServer } from '../../kernel/statechart.ts';
+import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
 import { containerHost, runShell } from '../../linux/container/container-host.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
@@ -34,10 +34,7 @@ type BusyboxEvent =
   | { readonly type: 'STDIN_EOF' };
 
 type ShellContext = Context<ContainerShell, Io>;
-type Args<Type extends BusyboxEvent['type']> = {
-  readonly context: ShellContext;
-  readonly event: EventOf<BusyboxEvent, Type>;
-};
+type Args<Type extends BusyboxEvent['type']> = ActionArgs<ContainerShell, BusyboxEvent, Type>;
 
 function defineMachine(commands: Commands) {
   /** Runs the tasks until all of them wait again. */

@@ -323,13 +323,13 @@ function onRequest(run: MongodRun, { call, fromIp, body }: IncomingRequest): voi
   else io.setTimer(`reply ${call}`, pauseMs * MILLISECOND, { type: 'LATE_REPLY', call, response: reply });
 }
 
-const MOST_CONNECTIONS = 100;
+const MAX_CONNECTIONS = 100;
 
 /** Clients may disconnect without notice, so the connection idle for longest is dropped when there are too many. */
 function keepConnection({ connections }: MongodState, session: MongoSession): void {
   connections.set(session.id, session);
   const [oldest] = connections.keys();
-  if (connections.size > MOST_CONNECTIONS && oldest !== undefined) connections.delete(oldest);
+  if (connections.size > MAX_CONNECTIONS && oldest !== undefined) connections.delete(oldest);
 }
 
 function replyFor(

@@ -30,7 +30,7 @@ import { newMysqlStore } from '../sql/new-store.ts';
 import { MYSQL_SETTINGS } from '../sql/settings.ts';
 import { mysqlConfig } from './config.ts';
 import { authenticate } from './login.ts';
-import { asMariadbMessage } from './mariadb-words.ts';
+import { asMariadbMessage } from './mariadb-messages.ts';
 import {
   type CopyReply,
   isCopyRequest,

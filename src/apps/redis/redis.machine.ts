@@ -325,7 +325,7 @@ function begin(me: ClientMemory, io: Io): void {
   const { options } = me;
   const other = [...options.keys()].find((option) => !WITH_VALUE.includes(option) && !SWITCHES.includes(option));
   const repeats = options.get('-r') ?? '1';
-  const isCount = /^\d+$/.test(repeats) && Number(repeats) * me.commands.length <= MOST_REPEATS;
+  const isCount = /^\d+$/.test(repeats) && Number(repeats) * me.commands.length <= MAX_REPEATS;
   const refused = other ?? (options.has('-r') && !isCount ? `-r ${repeats}` : undefined);
   if (refused !== undefined) {
     print(me, io, 'stderr', `not simulated: redis-cli ${refused}\n`);
@@ -390,7 +390,7 @@ function print({ config }: ClientMemory, io: Io, stream: 'stdout' | 'stderr', te
 /** The options that are simulated. The server has one database and one user, and is never a part of a cluster (`-c`). */
 const WITH_VALUE = ['-h', '-p', '-a', '--pass', '-n', '--user', '-r'];
 const SWITCHES = ['--raw', '--no-raw', '--no-auth-warning', '-e', '-c', '-2', '-4'];
-const MOST_REPEATS = 100_000;
+const MAX_REPEATS = 100_000;
 
 function readArguments(args: readonly string[]): { options: Map<string, string>; command: string[] } {
   const options = new Map<string, string>();

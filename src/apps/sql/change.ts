@@ -24,7 +24,7 @@ import { fieldOf, findColumn, missingColumn, type Scope } from './scope.ts';
 import { expandStars, scopeOf, select } from './select.ts';
 import type { Session } from './session.ts';
 import { type Database, type Row, type StoredValue, type Table, withTable } from './store.ts';
-import { foreignKeyText } from './table-words.ts';
+import { foreignKeyText } from './table-definition.ts';
 import { fromStored, sameKey, textOf, toBoolean, toNumber, toStored } from './values.ts';
 
 const STEPS_PER_COMPARISON = 2;

@@ -2,26 +2,26 @@
 import { checkLimit } from '../../lib/limit.ts';
 import type { Session } from './session.ts';
 
-const MOST_SQL_ROWS = 1_000_000;
-const MOST_SQL_STEPS = 5_000_000;
-const MOST_SQL_CHARACTERS = 16_000_000;
+const MAX_SQL_ROWS = 1_000_000;
+const MAX_SQL_STEPS = 5_000_000;
+const MAX_SQL_CHARACTERS = 16_000_000;
 
 const CHARACTERS_PER_STEP = 64;
 
 export function spend(session: Session, steps: number): void {
   session.steps += steps;
-  checkLimit(session.steps, MOST_SQL_STEPS, 'steps in one statement');
+  checkLimit(session.steps, MAX_SQL_STEPS, 'steps in one statement');
 }
 
 /** @returns the count */
 export function checkedRows(count: number): number {
-  checkLimit(count, MOST_SQL_ROWS, 'rows in a table or a join');
+  checkLimit(count, MAX_SQL_ROWS, 'rows in a table or a join');
   return count;
 }
 
 /** @returns the length */
 export function checkedLength(length: number): number {
-  checkLimit(length, MOST_SQL_CHARACTERS, 'characters in a value');
+  checkLimit(length, MAX_SQL_CHARACTERS, 'characters in a value');
   return length;
 }
 

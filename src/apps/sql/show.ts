@@ -5,7 +5,7 @@ import type { Statement } from './parse/syntax.ts';
 import type { SqlResult } from './result.ts';
 import type { Session } from './session.ts';
 import type { Table } from './store.ts';
-import { bareDefault, createStatement, isNow, typeText } from './table-words.ts';
+import { bareDefault, createStatement, isNow, typeText } from './table-definition.ts';
 import { isLike } from './values.ts';
 
 type Show = Extract<Statement, { kind: 'show' }>;

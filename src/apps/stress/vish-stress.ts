@@ -50,8 +50,7 @@ export const vishStress: Server<Allocation> = {
     const chunks = `"${canonicalQuantity(step)}" chunks, with a ${formatGoDuration(state.sleepUs)} sleep between allocations`;
     glog(run, 'main.go:26', `Allocating "${state.total}" memory, in ${chunks}`);
     const cpus = flagInt(flags, 'cpus');
-    for (let cpu = 0; cpu < cpus && cpu < MOST_LINES; cpu++)
-      glog(run, 'main.go:39', 'Spawning a thread to consume CPU');
+    for (let cpu = 0; cpu < cpus && cpu < MAX_LINES; cpu++) glog(run, 'main.go:39', 'Spawning a thread to consume CPU');
     io.spin(cpus);
     allocate(run);
   },
@@ -59,7 +58,7 @@ export const vishStress: Server<Allocation> = {
 };
 
 /** Maximum number of threads that are logged. */
-const MOST_LINES = 100;
+const MAX_LINES = 100;
 
 function allocate(run: ServerRun<Allocation>): void {
   const { io, me, state } = run;

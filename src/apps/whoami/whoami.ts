@@ -118,13 +118,13 @@ const ROUTES: Routes<Whoami> = {
 };
 
 /** Maximum size of a response. */
-const MOST_BYTES = 1_048_576;
+const MAX_BYTES = 1_048_576;
 
 /** The requested number of characters, between two bars. */
 function dataAnswer({ size = '', unit = '' }: HttpCall['form']): HandlerResponse {
   const units: Readonly<Record<string, number>> = { kb: 1_024, mb: 1_048_576, gb: 1_073_741_824 };
   const wanted = (/^-?\d+$/.test(size) ? Math.max(0, Number(size)) : 1) * (units[unit.toLowerCase()] ?? 1);
-  if (wanted > MOST_BYTES) return httpError(`not simulated: more than ${MOST_BYTES} bytes of data`, 501);
+  if (wanted > MAX_BYTES) return httpError(`not simulated: more than ${MAX_BYTES} bytes of data`, 501);
   const letters = '-ABCDEFGHIJKLMNOPQRSTUVWXYZ';
   const text = letters.repeat(Math.ceil(wanted / letters.length)).slice(1, wanted - 1);
   return { body: wanted > 1 ? `|${text}|` : '' };

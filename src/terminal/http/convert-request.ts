@@ -30,7 +30,7 @@ const WATCH_TYPES = 'application/json;stream=watch, application/vnd.kubernetes.p
 /** Cache of parsed requests. Clients repeat requests and every input is kept in the log, so equal requests share one object. */
 const known = new Map<string, ParsedRequest>();
 const HEADERS = ['accept', 'authorization', 'user-agent', 'if-none-match'] as const;
-const MOST_KNOWN = 2_000;
+const MAX_KNOWN = 2_000;
 
 /** @returns undefined for a method that API servers do not support */
 export function parseRequest(method: string, url: string, headers: RequestHeaders): ParsedRequest | undefined {
@@ -40,7 +40,7 @@ export function parseRequest(method: string, url: string, headers: RequestHeader
   if (asked === undefined) {
     asked = read(method, url, headers);
     if (asked === undefined) return undefined;
-    if (known.size >= MOST_KNOWN) known.clear();
+    if (known.size >= MAX_KNOWN) known.clear();
     known.set(key, asked);
   }
   return asked;

@@ -94,15 +94,15 @@ function headersOf(body: unknown): Record<string, string> {
   return { 'content-type': 'application/json', ...(seconds > 0 && { 'retry-after': String(seconds) }) };
 }
 
-const MOST_WARNING_CHARACTERS = 4_096;
+const MAX_WARNING_CHARACTERS = 4_096;
 const SHORTENED_WARNING = 256;
 
 /** Clients limit the size of headers. @source staging/src/k8s.io/apiserver/pkg/endpoints/filters/warning.go */
 function withinLimit(warnings: readonly string[]): readonly string[] {
-  if (warnings.join('').length <= MOST_WARNING_CHARACTERS) return warnings;
+  if (warnings.join('').length <= MAX_WARNING_CHARACTERS) return warnings;
   const kept: string[] = [];
   for (const warning of warnings)
-    if (kept.join('').length < MOST_WARNING_CHARACTERS) kept.push([...warning].slice(0, SHORTENED_WARNING).join(''));
+    if (kept.join('').length < MAX_WARNING_CHARACTERS) kept.push([...warning].slice(0, SHORTENED_WARNING).join(''));
   return kept;
 }
 

@@ -10,7 +10,7 @@
 const NEWLINE = 10;
 /** Earlier bytes are indexed in blocks of this size. */
 const BLOCK = 32;
-const MOST_CANDIDATES = 32;
+const MAX_CANDIDATES = 32;
 /** A copy from the same distance as the last one is cheap to write. */
 const SHORTEST_COPY = 8;
 /** Any other copy must be longer by this many bytes; the compression that follows is better at short repetitions. */
@@ -121,7 +121,7 @@ function copyFinder(bytes: Uint8Array): (from: number, at: number, lastDistance:
     let needed = next.length + SHIFT_COST;
     for (let offset = 0; offset < (best ? BLOCK : 1) && at + offset + BLOCK <= bytes.length; offset++) {
       let block = latest[hashAt(at + offset)]!;
-      for (let tried = 0; block > 0 && tried < MOST_CANDIDATES; tried++, block = earlier[block]!) {
+      for (let tried = 0; block > 0 && tried < MAX_CANDIDATES; tried++, block = earlier[block]!) {
         const copy = copyAround(from, at, at + offset - (block - 1) * BLOCK);
         if (copy.length > needed) [best, needed] = [copy, copy.length];
       }

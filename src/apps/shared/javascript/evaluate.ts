@@ -69,8 +69,8 @@ type Completion =
   | { readonly kind: 'break' | 'continue' }
   | { readonly kind: 'return'; readonly value: Value };
 
-const MOST_SCRIPT_STEPS = 300_000;
-const MOST_CALLS = 1_000;
+const MAX_SCRIPT_STEPS = 300_000;
+const MAX_CALLS = 1_000;
 
 export function runProgram(run: Evaluation, program: tree.Program, scope: Scope): void {
   runBlock(run, program.body as readonly tree.Statement[], scope);
@@ -93,7 +93,7 @@ function runBlock(run: Evaluation, body: readonly tree.Statement[], scope: Scope
 
 function execute(run: Evaluation, node: tree.Statement | tree.ModuleDeclaration, scope: Scope): Completion {
   run.line = node.loc?.start.line ?? run.line;
-  if (++run.steps > MOST_SCRIPT_STEPS) throw new Busy();
+  if (++run.steps > MAX_SCRIPT_STEPS) throw new Busy();
   const value = (of: tree.Expression) => evaluate(run, of, scope);
   switch (node.type) {
     case 'EmptyStatement':
@@ -262,7 +262,7 @@ export function evaluate(
   node: tree.Expression | tree.PrivateIdentifier | tree.Super,
   scope: Scope,
 ): Value {
-  if (++run.steps > MOST_SCRIPT_STEPS) throw new Busy();
+  if (++run.steps > MAX_SCRIPT_STEPS) throw new Busy();
   const value = (of: tree.Expression) => evaluate(run, of, scope);
   switch (node.type) {
     case 'Literal':
@@ -540,7 +540,7 @@ export function call(run: Evaluation, value: Value, self: Value, args: readonly 
   const callable = asCallable(value);
   if (callable === undefined) throw new Thrown(errorOf(`${source} is not a function`, 'TypeError'), run.line);
   if (isNative(callable)) return run.callNative(callable.name, self, args);
-  if (run.depth > MOST_CALLS) throw new Thrown(errorOf('Maximum call stack size exceeded', 'RangeError'), run.line);
+  if (run.depth > MAX_CALLS) throw new Thrown(errorOf('Maximum call stack size exceeded', 'RangeError'), run.line);
   run.depth++;
   try {
     return callScript(run, callable.node, callable.scope, args);

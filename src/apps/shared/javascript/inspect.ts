@@ -17,7 +17,7 @@ const MAX_WIDTH = 80;
 /** At most this many levels of nested objects fit on one line. */
 const LEVELS_PER_LINE = 3;
 const SHORTEST_SPLIT_TEXT = 16;
-const MOST_ITEMS = 100;
+const MAX_ITEMS = 100;
 
 export function inspect(value: Value, maxDepth = 2, special: ShowSpecial = () => undefined): string {
   return show(value, 0, { maxDepth, special, indentation: 0, lastDepth: 0 });
@@ -44,7 +44,7 @@ function showList(list: readonly Value[], depth: number, place: Nesting): string
   if (list.length === 0) return '[]';
   if (depth > place.maxDepth) return '[Array]';
   place.lastDepth = depth;
-  const parts = list.slice(0, MOST_ITEMS).map((item) => showPart(item, depth, place));
+  const parts = list.slice(0, MAX_ITEMS).map((item) => showPart(item, depth, place));
   const hidden = list.length - parts.length;
   const rest = hidden > 0 ? [`... ${hidden} more item${hidden > 1 ? 's' : ''}`] : [];
   const areNumbers = list.every((item) => typeof item === 'number');

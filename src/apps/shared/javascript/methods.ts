@@ -6,11 +6,11 @@ type ToCallback = (value: Value) => (...args: Value[]) => Value;
 type Method<Self> = (self: Self, args: readonly Value[], back: ToCallback) => Value;
 
 /** Limit for the length of strings and arrays, which protects the memory of the simulator. */
-const MOST_SCRIPT_LENGTH = 10_000_000;
+const MAX_SCRIPT_LENGTH = 10_000_000;
 
 /** @returns the length, if a string or an array may have it */
 export function checkedLength(length: number): number {
-  checkLimit(length, MOST_SCRIPT_LENGTH, 'characters or items in a value of a script');
+  checkLimit(length, MAX_SCRIPT_LENGTH, 'characters or items in a value of a script');
   return length;
 }
 

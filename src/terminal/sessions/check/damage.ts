@@ -24,7 +24,7 @@ export class DamagedSession extends Error {
 }
 
 /** More events than a day of simulating makes. */
-const MOST_STEPS = 10_000_000_000;
+const MAX_STEPS = 10_000_000_000;
 const LONGEST_REASON = 200;
 
 const history = fields({
@@ -32,7 +32,7 @@ const history = fields({
   seed: count,
   spec,
   inputs: listOf(loggedInput),
-  step: between(0, MOST_STEPS, Number.isInteger),
+  step: between(0, MAX_STEPS, Number.isInteger),
   at: time,
   hash: text,
 });
