@@ -1,6 +1,8 @@
 /** `systemctl` and `journalctl` for callers outside the simulation: send commands to systemd, read unit states and the journal. */
+
 import { filesBelow } from '../../kernel/files/disk-files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
+import type { Process } from '../../kernel/state.ts';
 import { ENABLED, type SystemdMemory, type Unit } from './systemd.machine.ts';
 import { lastModifiedMs, readService, type ServiceDefinition } from './unit-file.ts';
 
@@ -156,7 +158,12 @@ export function journal(kernel: Kernel, host: string, unit?: string): JournalLin
 }
 
 function memoryOf(kernel: Kernel, host: string): SystemdMemory | undefined {
-  return kernel.state.processes.get(`${host}/systemd`)?.memory as SystemdMemory | undefined;
+  const process = kernel.state.processes.get(`${host}/systemd`);
+  return isSystemd(process) ? process.memory : undefined;
+}
+
+function isSystemd(process: Process | undefined): process is Process & { readonly memory: SystemdMemory } {
+  return process?.program === 'systemd';
 }
 
 function activeText(unit: Unit): string {
