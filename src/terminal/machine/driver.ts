@@ -3,14 +3,13 @@
  * It works as long as a line or a background job does.
  */
 
-import { type FetchEvent } from '../../sh/tools/network/http-client.ts';
 import type { AnswerEvent } from '../../cluster/world.ts';
 import type { Host } from '../../sh/host.ts';
 import { hasFatalSignal } from '../../sh/interpreter/handle-signals.ts';
 import { isThrottled, runTasks } from '../../sh/interpreter/scheduler.ts';
 import type { Frame, ShellMemory, Task, Wait } from '../../sh/task.ts';
 import type { Commands } from '../../sh/tool.ts';
-import { continueFetch } from '../../sh/tools/network/http-client.ts';
+import { continueFetch, type FetchEvent } from '../../sh/tools/network/http-client.ts';
 import type { Gateway } from '../gateway.ts';
 import { createTurns } from '../turns.ts';
 

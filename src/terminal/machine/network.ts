@@ -1,6 +1,5 @@
 /** The network of a machine's shell. Requests are logged inputs; pings and connections only follow a packet to its end. */
 
-import { type FetchEvent } from '../../sh/tools/network/http-client.ts';
 import { inGoOrder } from '../../k8s/api/encoding/encode.ts';
 import type { RequestOptions } from '../../kernel/io.ts';
 import { certificateFor } from '../../kernel/network/dial.ts';
@@ -9,6 +8,7 @@ import { ECHO_REPLY } from '../../lib/network/icmp.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
 import type { Network } from '../../sh/host.ts';
 import { ShellError } from '../../sh/task.ts';
+import type { FetchEvent } from '../../sh/tools/network/http-client.ts';
 import type { Gateway } from '../gateway.ts';
 import { appAnswer, exchangeFor } from '../http/exchange.ts';
 import { listenerAt } from '../listener.ts';

@@ -3,8 +3,7 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/events
  */
 
-import { at } from '../../../lib/fields.ts';
-import { objects, text } from '../../../lib/fields.ts';
+import { at, objects, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
 import { isFailure } from '../client.ts';

@@ -196,8 +196,7 @@ function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { typ
   const { error, certificate, tripUs, body } = event;
   if (error === ECHO_REPLY) return { k: 'echoed', tripUs: tripUs ?? io.now - fetch.sentAt };
   if (!event.ok) return { k: 'failed', ...failureOf(String(error)) };
-  if (event.type === 'CONNECTED')
-    return { k: 'connected', certificate };
+  if (event.type === 'CONNECTED') return { k: 'connected', certificate };
   if (!isWeb(fetch)) return { k: 'heard', reply: isRawText(body) ? body : (body as AppResponse) };
   const answer = io.web === undefined ? answerOf(body, io.inFieldOrder) : (body as HttpAnswer);
   const pieces = fetch.pieces ?? '';
