@@ -3,7 +3,8 @@
  * the whole session.
  */
 
-import { type RestoreOptions, readSnapshot, restoredDisk } from '../k8s/etcd/start/restore.ts';
+import { readSnapshot } from '../k8s/api/protocols/etcd-maintenance.ts';
+import { type RestoreOptions, restoredDisk } from '../k8s/etcd/start/restore.ts';
 import { hostOf, wallMs } from '../kernel/hosts.ts';
 import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';

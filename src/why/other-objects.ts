@@ -2,8 +2,8 @@
 
 import { latest, shorten } from '../addons/diagnosis.ts';
 import { isTrue, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
+import { nextTime } from '../k8s/api/cronjob-schedule.ts';
 import type { CronJob, KubeObject, Pod } from '../k8s/api/types.ts';
-import { nextTime } from '../k8s/controllers/jobs/cronjob-schedule.ts';
 import { wallMs } from '../kernel/kernel.ts';
 import { parseCron } from '../lib/time/cron-schedule.ts';
 import { whyNoInstance } from './control-plane/components.ts';

@@ -128,11 +128,6 @@ export const HOSTED: readonly Folder[] = [
 
 /** Single files that a client or a host of the simulation imports against the table, each with its reason. */
 export const EXCEPTIONS: readonly (readonly [folder: string, file: string, reason: string])[] = [
-  ['why', 'k8s/controllers/jobs/cronjob-schedule.ts', "computes a CronJob's next run as its controller does"],
-  ['why', 'k8s/controllers/volumes/volume-match.ts', 'says why a volume does not match a claim'],
-  ['terminal', 'k8s/apiserver/resources.ts', 'finds the kind of a request, to decode its body'],
-  ['terminal', 'k8s/controllers/access/bootstrap-tokens.ts', "`kubeadm join` checks the controller's signature"],
-  ['terminal', 'k8s/etcd/start/restore.ts', "etcdctl reads etcd's snapshots"],
   ['terminal', 'addons/coredns/manifest.ts', 'kubeadm installs CoreDNS'],
   ['terminal', 'addons/nfs-server/exports.ts', '`exportfs` parses `/etc/exports`'],
   ['terminal', 'addons/prometheus/promtool.ts', 'promtool also runs on the laptop'],

@@ -1,7 +1,7 @@
 /** Questions about single components of the control plane, which only their own code can answer. */
 
+import { violations } from '../../k8s/api/pods/pod-security-checks.ts';
 import type { Pod, PolicyRule } from '../../k8s/api/types.ts';
-import { violations } from '../../k8s/apiserver/admit/pod-security-checks.ts';
 import { ruleAllows } from '../../k8s/apiserver/authorize/rbac.ts';
 import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { NOT_SIMULATED } from '../../k8s/apiserver/start/startup.ts';

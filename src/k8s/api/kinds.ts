@@ -220,3 +220,12 @@ function sortKinds(kinds: readonly Kind[]): readonly Kind[] {
   const key = (kind: Kind): string => `${kind.group === '' ? '0' : `1${kind.group}`}/${kind.plural}`;
   return [...kinds].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 }
+
+const byVersionedResource = new Map(
+  [...allKinds, ...otherVersions, ...previewVersions].map((kind) => [`${kind.apiVersion}/${kind.plural}`, kind]),
+);
+
+/** Built-in kinds only, so it needs no cluster. */
+export function builtInKind(group: string, version: string, plural: string): Kind | undefined {
+  return byVersionedResource.get(group === '' ? `${version}/${plural}` : `${group}/${version}/${plural}`);
+}

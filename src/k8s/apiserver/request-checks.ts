@@ -1,12 +1,11 @@
 /** Refusals that depend only on the method and the query of a request. */
 
 import { badGoDuration, parseGoDuration } from '../../lib/time/time.ts';
-import { allKinds } from '../api/kinds.ts';
+import { allKinds, builtInKind } from '../api/kinds.ts';
 import { badRequest, methodNotAllowed } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import type { ApiRequest } from './memory.ts';
 import { isProxied } from './request.ts';
-import { builtInKind } from './resources.ts';
 
 /**
  * Checked before authentication. Long-running requests have no deadline, so theirs is not read.

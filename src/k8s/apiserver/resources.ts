@@ -3,20 +3,18 @@
 import { kindsOfDefinition } from '../api/custom/custom-kind.ts';
 import type { Kind } from '../api/kind.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
-import { allKinds, otherVersions, previewVersions } from '../api/kinds.ts';
+import { allKinds, builtInKind, otherVersions, previewVersions } from '../api/kinds.ts';
 import type { ApiServer } from './memory.ts';
 import { type ServerOptions, VERSION_SWITCHES } from './start/options.ts';
 
 export const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions';
 
 const byPrefix = new Map<string, Kind>();
-const byResource = new Map<string, Kind>();
 const byName = new Map<string, Kind>();
 const builtInVersions = new Map<string, readonly Kind[]>();
 const groupVersions = new Set<string>();
 for (const kind of [...allKinds, ...otherVersions, ...previewVersions]) {
   if (kind.stored && !byPrefix.has(kind.storagePrefix)) byPrefix.set(kind.storagePrefix, kind);
-  byResource.set(`${kind.apiVersion}/${kind.plural}`, kind);
   byName.set(`${kind.apiVersion}/${kind.kind}`, kind);
   builtInVersions.set(kind.storagePrefix, [...(builtInVersions.get(kind.storagePrefix) ?? []), kind]);
   groupVersions.add(kind.apiVersion);
@@ -65,11 +63,6 @@ export function kindOfResource(me: ApiServer, group: string, version: string, pl
   const builtIn = builtInKind(group, version, plural);
   if (builtIn !== undefined || group === '') return builtIn;
   return customKinds(me, group, plural).find((kind) => kind.version === version);
-}
-
-/** Built-in kinds only, so it needs no cluster. */
-export function builtInKind(group: string, version: string, plural: string): Kind | undefined {
-  return byResource.get(group === '' ? `${version}/${plural}` : `${group}/${version}/${plural}`);
 }
 
 /** A CustomResourceDefinition is named `plural.group`, so it is looked up directly. */

@@ -3,10 +3,10 @@
 import { decodeProtobuf } from '../../k8s/api/encoding/protobuf.ts';
 import { type HttpRequest, YAML_COMPLAINTS } from '../../k8s/api/http.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
+import { builtInKind } from '../../k8s/api/kinds.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
 import { badRequest, unsupportedMediaType } from '../../k8s/api/status.ts';
 import type { Status } from '../../k8s/api/types.ts';
-import { builtInKind } from '../../k8s/apiserver/resources.ts';
 import { jsonSyntaxError } from '../../lib/go-json.ts';
 import { YamlError } from '../../lib/yaml/cursor.ts';
 import { readYaml } from '../../lib/yaml/nodes.ts';

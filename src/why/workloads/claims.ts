@@ -3,7 +3,7 @@
 import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import { compareQuantities } from '../../k8s/api/quantity.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod } from '../../k8s/api/types.ts';
-import { mismatch } from '../../k8s/controllers/volumes/volume-match.ts';
+import { mismatch } from '../../k8s/api/volume-match.ts';
 import { whyRefusedByCloud } from '../control-plane/cloud.ts';
 import { type Finding, finding, type Investigation, nameOf, remark } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';

@@ -1,7 +1,7 @@
 /** Pod Security applies the checks of the version that a namespace or the API server's configuration names. */
 import { describe, expect, it } from 'vitest';
+import { type Level, violations } from '../../../src/k8s/api/pods/pod-security-checks.ts';
 import type { PodSpec } from '../../../src/k8s/api/types.ts';
-import { type Level, violations } from '../../../src/k8s/apiserver/admit/pod-security-checks.ts';
 import { createCluster } from '../../../src/library/create-cluster.ts';
 
 const HARDENED = {

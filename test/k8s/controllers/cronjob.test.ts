@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { dueTime, nextTime } from '../../../src/k8s/api/cronjob-schedule.ts';
 import type { CronJob } from '../../../src/k8s/api/types.ts';
-import { dueTime, nextTime } from '../../../src/k8s/controllers/jobs/cronjob-schedule.ts';
 import { parseCron } from '../../../src/lib/time/cron-schedule.ts';
 import { createCluster, type TestCluster } from './cluster.ts';
 

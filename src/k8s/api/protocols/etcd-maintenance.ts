@@ -147,3 +147,14 @@ export interface DowngradeResponse {
   /** The current cluster version: `3.6` */
   readonly version: string;
 }
+
+/** Parses a snapshot file; undefined when it is not one. */
+export function readSnapshot(text: string): EtcdSnapshotBlob | undefined {
+  try {
+    const value: unknown = JSON.parse(text);
+    const isOne = typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'EtcdSnapshot';
+    return isOne ? (value as EtcdSnapshotBlob) : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -7,7 +7,7 @@ import { normalPath, parentOf } from '../../../lib/paths.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { loadYaml } from '../../../lib/yaml/load.ts';
 import { aggregateText, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
-import { LEVELS, type Level, type Rule } from './pod-security-checks.ts';
+import { LEVELS, type Level, type Rule } from '../../api/pods/pod-security-checks.ts';
 
 /** How PodSecurity treats namespaces without labels, and who is exempt. */
 export interface PodSecuritySettings {

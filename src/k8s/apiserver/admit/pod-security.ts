@@ -4,12 +4,19 @@
  * @source staging/src/k8s.io/pod-security-admission/admission/admission.go, api/helpers.go
  */
 import { type FieldError, invalid } from '../../api/field-error.ts';
+import {
+  type CheckedPod,
+  LEVELS,
+  type Level,
+  type Rule,
+  type Violation,
+  violations,
+} from '../../api/pods/pod-security-checks.ts';
 import { invalidObject } from '../../api/status.ts';
 import type { KubeObject, Pod, PodSpec, Status, StringMap } from '../../api/types.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
 import { DEFAULT_SETTINGS, isLevel, isVersion, type PodSecuritySettings } from './admission-configuration.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
-import { type CheckedPod, LEVELS, type Level, type Rule, type Violation, violations } from './pod-security-checks.ts';
 
 interface Policy {
   readonly enforce: Rule;

@@ -2,10 +2,10 @@
  * Bootstrap tokens: deletes expired ones, and signs the ConfigMap cluster-info with the signing ones, so that a joining node can verify it.
  * Models pkg/controller/bootstrap (tokencleaner.go, bootstrapsigner.go).
  */
-import { hmac } from '@noble/hashes/hmac.js';
-import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToBase64Url, decodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+
+import { decodeBase64 } from '../../../lib/base64.ts';
 import { parseTime } from '../../../lib/time/time.ts';
+import { detachedSignature } from '../../api/certificates/cluster-info-signature.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { Secret } from '../../api/types.ts';
 import { defineController, NOTHING_TO_DO, type View } from '../controller.ts';
@@ -76,12 +76,4 @@ function signingTokens(view: View): [string, string][] {
     tokens.push([textOf(secret, 'token-id'), textOf(secret, 'token-secret')]);
   }
   return tokens.sort(([a], [b]) => (a < b ? -1 : 1));
-}
-
-/** A JSON Web Signature with detached payload: the payload is the kubeconfig stored next to it. */
-export function detachedSignature(content: string, id: string, secret: string): string {
-  const header = bytesToBase64Url(utf8Bytes(JSON.stringify({ alg: 'HS256', kid: id })));
-  const payload = bytesToBase64Url(utf8Bytes(content));
-  const signature = hmac(sha256, utf8Bytes(`${id}.${secret}`), utf8Bytes(`${header}.${payload}`));
-  return `${header}..${bytesToBase64Url(signature)}`;
 }

@@ -1,6 +1,7 @@
 /** CronJob controller: creates a Job at each scheduled time. Models pkg/controller/cronjob/cronjob_controllerv2.go. */
 import { parseCron } from '../../../lib/time/cron-schedule.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { dueTime, untilNextMs } from '../../api/cronjob-schedule.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { CronJob, Job, ObjectReference } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
@@ -15,7 +16,6 @@ import {
 import { collectionPath, objectPath } from '../resources.ts';
 import { controllerKeys } from '../workloads/claim.ts';
 import { controllerOf, ownerReference } from '../workloads/pods.ts';
-import { dueTime, untilNextMs } from './cronjob-schedule.ts';
 import { finishedCondition } from './job-status.ts';
 
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp';

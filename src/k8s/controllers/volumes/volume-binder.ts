@@ -6,6 +6,7 @@
 import { formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.ts';
+import { bestMatch, classOfClaim, isBoundTo, mismatch } from '../../api/volume-match.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { keyOf } from '../../client/informer.ts';
 import {
@@ -17,7 +18,6 @@ import {
   type Write,
 } from '../controller.ts';
 import { objectPath } from '../resources.ts';
-import { bestMatch, classOfClaim, isBoundTo, mismatch } from './volume-match.ts';
 
 const BOUND_BY_US = 'pv.kubernetes.io/bound-by-controller';
 const COMPLETED = 'pv.kubernetes.io/bind-completed';

@@ -17,17 +17,6 @@ export interface RestoreOptions {
   readonly markCompacted: boolean;
 }
 
-/** Parses a snapshot file; undefined when it is not one. */
-export function readSnapshot(text: string): EtcdSnapshotBlob | undefined {
-  try {
-    const value: unknown = JSON.parse(text);
-    const isOne = typeof value === 'object' && value !== null && 'kind' in value && value.kind === 'EtcdSnapshot';
-    return isOne ? (value as EtcdSnapshotBlob) : undefined;
-  } catch {
-    return undefined;
-  }
-}
-
 /** The restored data directory: keys, revisions, leases and users. The members come from etcd's flags at the next start. */
 export function restoredDisk(blob: EtcdSnapshotBlob, { bumpRevision, markCompacted }: RestoreOptions): EtcdDisk {
   const disk = createEtcdDisk();

@@ -1,9 +1,11 @@
 /** `etcdutl snapshot restore` in a container: restores a saved snapshot into a data directory. @source etcd:etcdutl/etcdutl/snapshot_command.go */
+
 import type { SystemEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { Program } from '../../../kernel/kernel.ts';
 import { plainServer } from '../../../kernel/statechart.ts';
-import { readSnapshot, restoredDisk } from '../start/restore.ts';
+import { readSnapshot } from '../../api/protocols/etcd-maintenance.ts';
+import { restoredDisk } from '../start/restore.ts';
 
 interface Etcdutl {
   readonly args: readonly string[];

@@ -2,7 +2,7 @@
 
 import type { ResponseHeader } from '../../../k8s/api/protocols/etcd.ts';
 import type { AlarmMember, EtcdMember } from '../../../k8s/api/protocols/etcd-maintenance.ts';
-import { readSnapshot } from '../../../k8s/etcd/start/restore.ts';
+import { readSnapshot } from '../../../k8s/api/protocols/etcd-maintenance.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import type { CommandIo } from '../../command.ts';
 import type { EtcdClient } from './client.ts';

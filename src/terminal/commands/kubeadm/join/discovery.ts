@@ -3,8 +3,8 @@
  * @source cmd/kubeadm/app/discovery/token/token.go
  */
 
+import { detachedSignature } from '../../../../k8s/api/certificates/cluster-info-signature.ts';
 import { fieldErrorText, invalid } from '../../../../k8s/api/field-error.ts';
-import { detachedSignature } from '../../../../k8s/controllers/access/bootstrap-tokens.ts';
 import { KubectlError, RawExit } from '../../../../k8s/kubectl/errors.ts';
 import type { Flags } from '../../../../k8s/kubectl/flags.ts';
 import { decodeBase64 } from '../../../../lib/base64.ts';

@@ -1,7 +1,7 @@
 /** Finds the best PersistentVolume for a claim. @source staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go FindMatchingVolume */
-import { quantityValue } from '../../api/quantity.ts';
-import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { PersistentVolume, PersistentVolumeClaim } from '../../api/types.ts';
+import { quantityValue } from './quantity.ts';
+import { matchesSelector, selectorOf } from './selector.ts';
+import type { PersistentVolume, PersistentVolumeClaim } from './types.ts';
 
 const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 

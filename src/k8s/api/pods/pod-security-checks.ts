@@ -2,7 +2,7 @@
  * The Pod Security Standards `baseline` and `restricted`: one function per check, with the messages, order and versions of the real ones.
  * @source staging/src/k8s.io/pod-security-admission/policy/check_*.go, registry.go
  */
-import type { Container, PodSpec, StringMap } from '../../api/types.ts';
+import type { Container, PodSpec, StringMap } from '../types.ts';
 
 export type Level = 'privileged' | 'baseline' | 'restricted';
 

@@ -1,8 +1,8 @@
 /** CronJob schedule times: the most recent missed start, and the next one. Models pkg/controller/cronjob/utils.go. */
-import { type CronSchedule, nextCronTime } from '../../../lib/time/cron-schedule.ts';
-import { parseTime } from '../../../lib/time/time.ts';
-import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
-import type { CronJob } from '../../api/types.ts';
+import { type CronSchedule, nextCronTime } from '../../lib/time/cron-schedule.ts';
+import { parseTime } from '../../lib/time/time.ts';
+import { zoneOffsetMs } from '../../lib/time/time-zones.ts';
+import type { CronJob } from './types.ts';
 
 /** Added to the requeue delay, so that the scheduled time has passed for certain. */
 const DELTA_MS = 100;
