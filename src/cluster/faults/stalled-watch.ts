@@ -8,7 +8,7 @@ export const stalledWatch = defineFault({
   kind: 'stalled-watch',
   fields: { process },
   words: {
-    en: { what: 'the watches of a process tell it nothing', heals: 'it is args all that it has missed' },
+    en: { what: 'the watches of a process tell it nothing', heals: 'it is told all that it has missed' },
     es: { what: 'los watches de un proceso no le cuentan nada', heals: 'le cuentan todo lo que se ha perdido' },
   },
   inject(kernel, args) {
