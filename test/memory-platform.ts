@@ -31,7 +31,7 @@ export function memoryFiles(): Files {
     remove(path) {
       for (const each of [...texts.keys()]) if (each === path || isBelow(path)(each)) texts.delete(each);
     },
-    look(path) {
+    stat(path) {
       const text = texts.get(path);
       if (text !== undefined) return { kind: 'file', bytes: text.length, changedAtMs: 0 };
       return [...texts.keys()].some(isBelow(path)) ? { kind: 'folder', bytes: 0, changedAtMs: 0 } : undefined;

@@ -6,22 +6,22 @@ import { nameOf, namespaceOf, record, text, withField } from '../lib/fields.ts';
 import type { JsonObject } from '../lib/is-record.ts';
 import { type Api, type Applied, connect } from './api.ts';
 import { checkDependents } from './dependents.ts';
-import type { Found } from './documents.ts';
+import type { ParsedDocument } from './documents.ts';
 import { dumpNotes } from './dump-notes.ts';
 import { inOrder, POLICY_KINDS, parametersAmong, SETTING_KINDS } from './order.ts';
 import { isForeignKind, neededBy, type Skipping, skipOfKind, skipReason } from './skips.ts';
-import type { Answer, Given, Report, Result } from './verdict.ts';
+import type { Answer, Report, Result, SourceObject } from './verdict.ts';
 import { replaceAbsentWebhooks, serversAmong, WEBHOOK_KINDS, waitForServers, withoutMarker } from './webhooks.ts';
 
-interface Run extends Skipping {
+interface CheckRun extends Skipping {
   readonly api: Api;
   /** For objects without one. */
   readonly namespace: string;
   /** What has not been sent yet. */
-  readonly waiting: Set<Given>;
-  readonly results: Map<Given, Result>;
+  readonly waiting: Set<SourceObject>;
+  readonly results: Map<SourceObject, Result>;
   /** The last definition of each object, by uid. */
-  readonly seen: Map<string, Given>;
+  readonly seen: Map<string, SourceObject>;
 }
 
 /** Time for the API server's caches, and for controllers to create a namespace's account and a quota's status. */
@@ -33,13 +33,13 @@ const SETTLING_SECONDS = 2;
  */
 export async function check(
   world: World,
-  found: readonly Found[],
+  found: readonly ParsedDocument[],
   namespace = 'default',
   skipping: Skipping = { skips: [], ignoresUnknownKinds: false },
 ): Promise<Report> {
   const notes = dumpNotes(world);
   const given = found.filter((each) => 'object' in each);
-  const run: Run = {
+  const run: CheckRun = {
     ...skipping,
     api: await connect(world),
     namespace,
@@ -79,12 +79,12 @@ export async function check(
   return { ok: counts.refused === 0, counts, notes, results };
 }
 
-function leaveOut({ waiting, results }: Run, given: Given, reason: string): void {
+function leaveOut({ waiting, results }: CheckRun, given: SourceObject, reason: string): void {
   waiting.delete(given);
   results.set(given, resultOf(given, given.object, 'skipped', [reason]));
 }
 
-async function leaveOutUnknownKinds(run: Run): Promise<void> {
+async function leaveOutUnknownKinds(run: CheckRun): Promise<void> {
   for (const each of [...run.waiting])
     if (isForeignKind(each.object, run.api.world) && (await run.api.resourceOf(each.object)) === undefined)
       leaveOut(
@@ -95,7 +95,7 @@ async function leaveOutUnknownKinds(run: Run): Promise<void> {
 }
 
 /** Objects of a skipped kind are managed elsewhere, so those that other objects need are created empty. @returns those that are new */
-async function createSkipped(run: Run): Promise<JsonObject[]> {
+async function createSkipped(run: CheckRun): Promise<JsonObject[]> {
   if (run.skips.length === 0) return [];
   const needed = new Map<string, JsonObject>();
   for (const { object } of run.waiting)
@@ -121,8 +121,8 @@ function skipNotes(skips: readonly string[], results: readonly Result[], assumed
 }
 
 /** Sends what policies and webhooks need in order to work: parameters, servers, and their Namespaces. */
-async function sendPrerequisites(run: Run): Promise<Given[]> {
-  const placed = new Map<JsonObject, Given>();
+async function sendPrerequisites(run: CheckRun): Promise<SourceObject[]> {
+  const placed = new Map<JsonObject, SourceObject>();
   for (const each of run.waiting) placed.set(await inNamespace(run, each.object), each);
   const all = [...placed.keys()];
   const needed = new Set([...parametersAmong(all), ...serversAmong(all, run.api.world)]);
@@ -139,8 +139,8 @@ async function sendPrerequisites(run: Run): Promise<Given[]> {
 }
 
 /** @returns those that are new in the cluster */
-async function sendAll(run: Run, given: readonly Given[]): Promise<Given[]> {
-  const created: Given[] = [];
+async function sendAll(run: CheckRun, given: readonly SourceObject[]): Promise<SourceObject[]> {
+  const created: SourceObject[] = [];
   for (const each of inOrder(given)) {
     const { stored, old } = await send(run, each);
     if (stored !== undefined && old === undefined) created.push(each);
@@ -149,7 +149,7 @@ async function sendAll(run: Run, given: readonly Given[]): Promise<Given[]> {
   return created;
 }
 
-async function send(run: Run, given: Given): Promise<Applied> {
+async function send(run: CheckRun, given: SourceObject): Promise<Applied> {
   run.waiting.delete(given);
   const object = await inNamespace(run, given.object);
   const applied = await run.api.apply(object);
@@ -165,7 +165,7 @@ async function send(run: Run, given: Given): Promise<Applied> {
 }
 
 function resultOf(
-  { file, line }: Given,
+  { file, line }: SourceObject,
   object: JsonObject,
   verdict: Result['verdict'],
   warnings: readonly string[],
@@ -175,13 +175,13 @@ function resultOf(
   return { file, line, apiVersion, kind, namespace: namespaceOf(object), name, verdict, warnings };
 }
 
-async function sendWithDependents(run: Run, given: Given): Promise<void> {
+async function sendWithDependents(run: CheckRun, given: SourceObject): Promise<void> {
   const { stored, old } = await send(run, given);
   if (stored !== undefined) addAnswer(run, given, await checkDependents(run.api, stored, old));
 }
 
 /** Objects that came before the policies must pass them too. Admission runs before the API server finds that the object exists. */
-async function askAgain(run: Run, given: Given): Promise<void> {
+async function askAgain(run: CheckRun, given: SourceObject): Promise<void> {
   const object = await inNamespace(run, given.object);
   const { refusal, warnings } = await run.api.create(object, { isDryRun: true });
   // A Service's own addresses and ports are taken by now.
@@ -193,7 +193,7 @@ async function askAgain(run: Run, given: Given): Promise<void> {
     addAnswer(run, given, await checkDependents(run.api, stored, withField(stored, ['spec', 'template'], {})));
 }
 
-function addAnswer({ results }: Run, given: Given, { refusal, warnings }: Answer): void {
+function addAnswer({ results }: CheckRun, given: SourceObject, { refusal, warnings }: Answer): void {
   const result = results.get(given);
   if (result === undefined) return;
   // The object is converted for storage after it has passed admission and validation.
@@ -223,7 +223,7 @@ function idlePolicyWarnings({ kernel: { state } }: World, object: JsonObject): s
 }
 
 /** The object with the namespace that kubectl would give it. */
-async function inNamespace({ api, namespace }: Run, object: JsonObject): Promise<JsonObject> {
+async function inNamespace({ api, namespace }: CheckRun, object: JsonObject): Promise<JsonObject> {
   const resource = await api.resourceOf(object);
   if (resource === undefined) return object;
   const { namespace: _, ...metadata } = record(object, 'metadata');

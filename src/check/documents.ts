@@ -10,7 +10,7 @@ import { MAX_YAML_BYTES, readYaml, type YamlNode } from '../lib/yaml/nodes.ts';
 import { parseYaml, toValue } from '../lib/yaml/values.ts';
 import { fileNameOf } from '../platform/path.ts';
 import { skipReason } from './skips.ts';
-import type { Given, Place, Result } from './verdict.ts';
+import type { Result, SourceObject, SourcePosition } from './verdict.ts';
 
 export interface SourceFile {
   readonly file: string;
@@ -22,12 +22,12 @@ export interface SourceFile {
 }
 
 /** An object, or already the result for a document that is none. */
-export type Found = Given | Result;
+export type ParsedDocument = SourceObject | Result;
 
 const NO_OBJECT = { apiVersion: '', kind: '', namespace: '', name: '' };
 const NO_KIND = 'it has no kind, so it is not a Kubernetes object';
 
-export function objectsIn(source: SourceFile): Found[] {
+export function objectsIn(source: SourceFile): ParsedDocument[] {
   if (source.skip !== undefined)
     return [{ file: source.file, line: 1, ...NO_OBJECT, verdict: 'skipped', warnings: [skipReason(source.skip)] }];
   return documentsOf(source.text).flatMap(({ content, line }) => {
@@ -40,7 +40,7 @@ export function objectsIn(source: SourceFile): Found[] {
 }
 
 /** A folder may have files of other tools that look like manifests. */
-function withSkipHint(found: Found): Found {
+function withSkipHint(found: ParsedDocument): ParsedDocument {
   if ('object' in found || found.refusal === undefined) return found;
   const { hint = `if this file is no manifest: --skip ${found.file}` } = found.refusal;
   return { ...found, refusal: { ...found.refusal, hint } };
@@ -61,7 +61,7 @@ function documentsOf(whole: string): { readonly content: string; readonly line: 
   return documents.map(({ lines, line }) => ({ content: lines.join('\n'), line }));
 }
 
-function read(content: string, { file, line }: Place): Found[] {
+function read(content: string, { file, line }: SourcePosition): ParsedDocument[] {
   try {
     const manifests = parseManifests(content, file, true);
     const lines = manifests.length === 0 ? [] : linesOfObjects(content);

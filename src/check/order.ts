@@ -2,7 +2,7 @@
 
 import { at, nameOf, namespaceOf, record, text } from '../lib/fields.ts';
 import { isRecord, type JsonObject } from '../lib/is-record.ts';
-import type { Given } from './verdict.ts';
+import type { SourceObject } from './verdict.ts';
 import { WEBHOOK_KINDS } from './webhooks.ts';
 
 export const POLICY_KINDS = ['Validating', 'Mutating'].flatMap((type) => [
@@ -35,8 +35,8 @@ const FIRST = [
 ];
 
 /** Objects of the same rank stay in the order of the files. */
-export function inOrder(given: readonly Given[]): Given[] {
-  const rank = ({ object }: Given) => {
+export function inOrder(given: readonly SourceObject[]): SourceObject[] {
+  const rank = ({ object }: SourceObject) => {
     const kind = text(object, 'kind');
     if (WEBHOOK_KINDS.includes(kind)) return FIRST.length + 1;
     return FIRST.includes(kind) ? FIRST.indexOf(kind) : FIRST.length;

@@ -1,14 +1,14 @@
 /** The results of `check`. `-o json` prints them as they are, so fields may be added but not changed (docs/FORMATS.md). */
 import type { JsonObject } from '../lib/is-record.ts';
 
-export interface Place {
+export interface SourcePosition {
   readonly file: string;
   /** From 1. */
   readonly line: number;
 }
 
 /** An object of the user's files. */
-export interface Given extends Place {
+export interface SourceObject extends SourcePosition {
   readonly object: JsonObject;
 }
 
@@ -29,7 +29,7 @@ export interface Answer {
   readonly warnings: readonly string[];
 }
 
-export interface Result extends Place, Answer {
+export interface Result extends SourcePosition, Answer {
   /** These four are empty if the object has none, or could not be read. */
   readonly apiVersion: string;
   readonly kind: string;

@@ -1,5 +1,7 @@
 /** Parses the flags of every command. */
+
 import { didYouMean } from '../lessons/schema/did-you-mean.ts';
+import { type ArityOf, scanFlags } from '../lib/flags/scan.ts';
 
 export interface Flag {
   readonly name: string;
@@ -35,35 +37,35 @@ export function parseFlags(flags: readonly Flag[], words: readonly string[], ope
   const lists = new Map<string, string[]>();
   const operands: string[] = [];
   const fail = (message: string): ParseResult => ({ ok: false, message });
-  for (let index = 0; index < words.length; index++) {
-    const word = words[index] ?? '';
-    if (word === '--') {
-      operands.push(...words.slice(index + 1));
-      break;
-    }
-    if (!word.startsWith('-') || word === '-') {
-      operands.push(word);
+  const flagNamed = (name: string, isShort: boolean) =>
+    flags.find((each) => (isShort ? each.short : each.name) === name);
+  const arityOf: ArityOf = (name, isShort) => {
+    const flag = flagNamed(name, isShort);
+    return flag && (flag.value === undefined ? 'none' : 'required');
+  };
+  for (const token of scanFlags('pflag', words, arityOf)) {
+    if (token.kind === 'terminator') continue;
+    if (token.kind === 'operand') {
+      operands.push(token.value);
       continue;
     }
-    const equals = word.startsWith('--') ? word.indexOf('=') : -1;
-    const name = equals === -1 ? word : word.slice(0, equals);
-    const flag = flags.find(
-      (candidate) => name === `--${candidate.name}` || (candidate.short && name === `-${candidate.short}`),
-    );
-    if (!flag)
+    const flag = flagNamed(token.name, token.isShort);
+    if (flag === undefined) {
+      const typed = token.isShort ? token.arg : `--${token.name}`;
       return fail(
-        `unknown flag ${name}${didYouMean(
-          name,
-          flags.map((candidate) => `--${candidate.name}`),
+        `unknown flag ${typed}${didYouMean(
+          typed,
+          flags.map(({ name }) => `--${name}`),
         )}`,
       );
-    if (flag.value === undefined) {
-      if (equals !== -1) return fail(`--${flag.name} takes no value`);
+    }
+    if (token.kind === 'error') return fail(`--${flag.name} needs a value: --${flag.name} ${flag.value}`);
+    const { value } = token;
+    if (value === undefined) {
       switches.add(flag.name);
       continue;
     }
-    const value = equals === -1 ? words[++index] : word.slice(equals + 1);
-    if (value === undefined) return fail(`--${flag.name} needs a value: --${flag.name} ${flag.value}`);
+    if (flag.value === undefined) return fail(`--${flag.name} takes no value`);
     if (flag.choices && !flag.choices.includes(value)) {
       return fail(
         `--${flag.name} takes ${flag.choices.join(' or ')}, not ${JSON.stringify(value)}${didYouMean(value, flag.choices)}`,

@@ -60,7 +60,7 @@ export interface ProcessStart {
 /** Where a connection goes, decided by `linux/network` (routes, netfilter). */
 export type RouteResult =
   | {
-      readonly to: 'listener';
+      readonly kind: 'listener';
       readonly host: string;
       readonly key: string;
       /** Source address that the server sees; differs from the caller's after SNAT (masquerade). */
@@ -69,9 +69,9 @@ export type RouteResult =
       readonly sourcePort?: number | undefined;
       readonly largest?: LargestMessages | undefined;
     }
-  | { readonly to: 'refused' }
-  | { readonly to: 'dropped' }
-  | { readonly to: 'unreachable'; readonly error: string };
+  | { readonly kind: 'refused' }
+  | { readonly kind: 'dropped' }
+  | { readonly kind: 'unreachable'; readonly error: string };
 
 export interface KernelHooks {
   /** Routes a connection from this process to ip:port. Without this hook only hosts' own addresses are reachable. */

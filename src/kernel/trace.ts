@@ -19,15 +19,15 @@ export interface Trace {
   /** Oldest first. */
   readonly rows: TraceRow[];
   /** Number of rows, from the oldest, that have been filtered already. */
-  sifted: number;
-  /** Grows with each row for which `tells` is true. */
-  told: number;
+  filtered: number;
+  /** Grows with each row for which `isNotable` is true. */
+  notableCount: number;
   /**
-   * For each row not yet filtered: seq, cause, and 1 if `tells` is true for it. Kept apart because rows are scattered in memory.
+   * For each row not yet filtered: seq, cause, and 1 if `isNotable` is true for it. Kept apart because rows are scattered in memory.
    * Allocated at full length: an array that grew again after each filtering would leave a large one to garbage collection each time.
    */
   readonly links: Float64Array;
-  readonly tells: (row: TraceRow) => boolean;
+  readonly isNotable: (row: TraceRow) => boolean;
 }
 
 export const NO_NOTES: readonly string[] = Object.freeze([]);
@@ -46,61 +46,61 @@ const MOST_LINKS = 2 * WHOLE_ROWS * LINK;
 /** @param tells  whether a row is interesting enough to keep */
 export function createTrace(
   capacity: number,
-  tells: Trace['tells'] = ({ before, after, notes }) => notes.length > 0 || before !== after,
+  isNotable: Trace['isNotable'] = ({ before, after, notes }) => notes.length > 0 || before !== after,
 ): Trace {
-  return { capacity, rows: [], sifted: 0, told: 0, links: new Float64Array(MOST_LINKS), tells };
+  return { capacity, rows: [], filtered: 0, notableCount: 0, links: new Float64Array(MOST_LINKS), isNotable };
 }
 
 /** A trace with these rows, as `record` has left them. */
-export function restoreTrace({ capacity, rows, sifted, tells }: Omit<Trace, 'links' | 'told'>): Trace {
-  const trace = { ...createTrace(capacity, tells), rows: rows.slice(0, sifted), sifted };
-  for (const row of rows.slice(sifted)) record(trace, row);
+export function restoreTrace({ capacity, rows, filtered, isNotable }: Omit<Trace, 'links' | 'notableCount'>): Trace {
+  const trace = { ...createTrace(capacity, isNotable), rows: rows.slice(0, filtered), filtered };
+  for (const row of rows.slice(filtered)) record(trace, row);
   return trace;
 }
 
 export function record(trace: Trace, traced: TraceRow): void {
-  const { rows, sifted, links } = trace;
-  const link = (rows.length - sifted) * LINK;
+  const { rows, filtered, links } = trace;
+  const link = (rows.length - filtered) * LINK;
   rows.push(traced);
   links[link] = traced.row.seq;
   links[link + 1] = traced.row.cause;
-  links[link + 2] = trace.tells(traced) ? 1 : 0;
-  trace.told += links[link + 2]!;
+  links[link + 2] = trace.isNotable(traced) ? 1 : 0;
+  trace.notableCount += links[link + 2]!;
   if (link + LINK === MOST_LINKS) filterOldRows(trace, WHOLE_ROWS);
 }
 
 /** @param whole  number of newest rows to keep unfiltered */
 function filterOldRows(trace: Trace, whole: number): void {
-  const { capacity, rows, sifted, links } = trace;
-  const end = Math.max(sifted, rows.length - whole);
+  const { capacity, rows, filtered, links } = trace;
+  const end = Math.max(filtered, rows.length - whole);
   /** seq of a row that caused an interesting one → number of further causes to keep behind it. */
   const causes = new Map<number, number>();
   const kept: number[] = [];
-  for (let i = rows.length - 1; i >= sifted; i--) {
-    const link = (i - sifted) * LINK;
+  for (let i = rows.length - 1; i >= filtered; i--) {
+    const link = (i - filtered) * LINK;
     const reach = links[link + 2] === 1 ? LONGEST_CHAIN : causes.get(links[link]!);
     if (reach === undefined) continue;
     if (i < end) kept.push(i);
     const cause = links[link + 1]!;
     if (reach > 0 && reach > (causes.get(cause) ?? 0)) causes.set(cause, reach - 1);
   }
-  let to = sifted;
+  let to = filtered;
   for (let i = kept.length - 1; i >= 0; i--) rows[to++] = rows[kept[i]!]!;
-  trace.sifted = to;
+  trace.filtered = to;
   for (let i = end; i < rows.length; i++) rows[to++] = rows[i]!;
   rows.length = to;
-  links.copyWithin(0, (end - sifted) * LINK);
-  const excess = Math.min(rows.length - capacity, trace.sifted);
+  links.copyWithin(0, (end - filtered) * LINK);
+  const excess = Math.min(rows.length - capacity, trace.filtered);
   // Removing from the front moves all rows, so it waits until there is enough to remove.
   if (excess < capacity / 8) return;
   rows.splice(0, excess);
-  trace.sifted -= excess;
+  trace.filtered -= excess;
 }
 
-export function copyTrace({ capacity, rows, sifted, told, links, tells }: Trace): Trace {
+export function copyTrace({ capacity, rows, filtered, notableCount, links, isNotable }: Trace): Trace {
   const all = new Float64Array(MOST_LINKS);
   all.set(links);
-  return { capacity, rows: rows.slice(), sifted, told, links: all, tells };
+  return { capacity, rows: rows.slice(), filtered, notableCount, links: all, isNotable };
 }
 
 /** A smaller copy, for snapshots of the world. */
@@ -121,6 +121,6 @@ export function isAfter({ row }: TraceRow, other: TraceRow | undefined): boolean
 }
 
 /** The time since which the trace is complete. */
-export function completeSince({ rows, sifted }: Trace): number {
-  return sifted === 0 ? 0 : rows[sifted]!.row.at;
+export function completeSince({ rows, filtered }: Trace): number {
+  return filtered === 0 ? 0 : rows[filtered]!.row.at;
 }

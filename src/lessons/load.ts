@@ -111,7 +111,7 @@ function lessonFolders(files: Files, root: string, depth = 0): string[] {
   const folders: string[] = [];
   for (const name of files.list(root) ?? []) {
     const folder = joinPath(root, name);
-    if (name.startsWith('.') || name === 'node_modules' || files.look(folder)?.kind !== 'folder') continue;
+    if (name.startsWith('.') || name === 'node_modules' || files.stat(folder)?.kind !== 'folder') continue;
     if (isLesson(files, folder)) folders.push(folder);
     else if (depth < deepest) folders.push(...lessonFolders(files, folder, depth + 1));
   }
@@ -119,12 +119,12 @@ function lessonFolders(files: Files, root: string, depth = 0): string[] {
 }
 
 function isLesson(files: Files, folder: string): boolean {
-  return files.look(joinPath(folder, 'lesson.yaml')) !== undefined;
+  return files.stat(joinPath(folder, 'lesson.yaml')) !== undefined;
 }
 
 /** A lesson in one language shows that one to everybody. */
 function textsIn(files: Files, folder: string, data: LessonData, complaints: SchemaError[]): Lesson['texts'] {
-  const has = (language: LessonLanguage) => files.look(joinPath(folder, `${language}.md`)) !== undefined;
+  const has = (language: LessonLanguage) => files.stat(joinPath(folder, `${language}.md`)) !== undefined;
   const read = (language: LessonLanguage) => textIn(files, folder, language, data, complaints);
   if (has('en') && has('es')) return { en: read('en'), es: read('es') };
   const only = read(has('es') ? 'es' : 'en');
@@ -167,7 +167,7 @@ function readText(files: Files, file: string, complaints: SchemaError[]): string
     complaints.push({ file, line: 1, field: '', message });
     return undefined;
   };
-  const found = files.look(file);
+  const found = files.stat(file);
   // A link could point to any file on the machine.
   if (found !== undefined && found.kind !== 'file')
     return fail('is no file but a link or the like; a lesson holds its own files only');

@@ -3,10 +3,10 @@
  * cluster does not depend on the speed of this machine.
  */
 
-import type { CallId, KernelEvent, World } from '../cluster/world.ts';
+import type { AnswerEvent, CallId, World } from '../cluster/world.ts';
 import type { Us } from '../lib/units.ts';
 import { BROKEN, lastEventsOf } from '../serve/last-events.ts';
-import type { Asking, LiveWorld } from '../serve/live-world.ts';
+import type { ClientRequest, LiveWorld } from '../serve/live-world.ts';
 import { reportOpenedStreams } from '../serve/streams/opened-streams.ts';
 
 export interface ClientCalls {
@@ -35,15 +35,15 @@ export interface ClientCalls {
 }
 
 interface Call {
-  readonly asking: Asking;
-  readonly hear: (event: KernelEvent) => void;
+  readonly clientRequest: ClientRequest;
+  listener(event: AnswerEvent): void;
   /** Undefined until it is admitted. */
   id?: CallId;
   askedAt?: Us;
   fedAt?: Us;
   stopListening?: (() => void) | undefined;
   /** Only for streams. */
-  tellOpen?: () => void;
+  onOpen?: () => void;
 }
 
 /** @param onRequest  called whenever a client sends something */
@@ -51,7 +51,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
   const calls = new Map<CallId, Call>();
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
-  const movers: ((isElsewhere: boolean) => void)[] = [];
+  const moveListeners: ((isElsewhere: boolean) => void)[] = [];
   let asked: CallId[] = [];
   let followUps: { readonly ticket: CallId; readonly act: (id: CallId) => void }[] = [];
   const responses: (() => void)[] = [];
@@ -60,7 +60,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
   let spokeAt: Us | undefined;
 
   function open(ticket: CallId, call: Call): void {
-    const result = world.inject(call.asking);
+    const result = world.inject(call.clientRequest);
     if (!result.ok || result.call === undefined) {
       respond(ticket, call, BROKEN);
       return;
@@ -69,12 +69,12 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
     call.askedAt = world.now;
     call.stopListening = world.onAnswer(call.id, (event) => respond(ticket, call, event));
     awaited.add(call.id);
-    if (call.tellOpen !== undefined) opening.set(call.id, call.tellOpen);
+    if (call.onOpen !== undefined) opening.set(call.id, call.onOpen);
   }
 
-  function respond(ticket: CallId, call: Call, event: KernelEvent): void {
+  function respond(ticket: CallId, call: Call, event: AnswerEvent): void {
     if (event.type === 'REPLY') forget(ticket);
-    responses.push(() => call.hear(event));
+    responses.push(() => call.listener(event));
   }
 
   function forget(ticket: CallId): void {
@@ -95,8 +95,8 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
   const live: LiveWorld = {
     world,
     isShown: () => true,
-    ask(asking, hear) {
-      calls.set(++tickets, { asking, hear });
+    ask(clientRequest, listener) {
+      calls.set(++tickets, { clientRequest, listener });
       asked.push(tickets);
       onRequest();
       return tickets;
@@ -109,7 +109,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
     whenOpen(ticket, tell) {
       const call = calls.get(ticket);
       if (call === undefined) return;
-      call.tellOpen = () => {
+      call.onOpen = () => {
         spokeAt = world.now;
         responses.push(tell);
       };
@@ -119,7 +119,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
         forget(ticket);
         world.inject({ type: 'cancel', call });
       }),
-    onMove: (listener) => movers.push(listener),
+    onMove: (listener) => moveListeners.push(listener),
     stop() {},
   };
 
@@ -143,7 +143,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
     deliver() {
       delivered += responses.length;
       for (const respond of responses.splice(0)) respond();
-      for (const listener of movers) listener(false);
+      for (const listener of moveListeners) listener(false);
     },
     isOpening() {
       reportOpenedStreams(world, opening, awaited);
@@ -160,11 +160,11 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
       for (const [ticket, call] of calls) {
         call.stopListening = undefined;
         if (call.id !== undefined)
-          for (const event of lastEventsOf(call.asking, call.tellOpen !== undefined)) respond(ticket, call, event);
+          for (const event of lastEventsOf(call.clientRequest, call.onOpen !== undefined)) respond(ticket, call, event);
       }
       spokeAt = undefined;
       // The port opens at once if the API server is back.
-      for (const listener of movers) listener(true);
+      for (const listener of moveListeners) listener(true);
     },
   };
 }
@@ -172,7 +172,7 @@ export function createClientCalls(world: World, onRequest: () => void): ClientCa
 function sorted(tickets: readonly CallId[], calls: ReadonlyMap<CallId, Call>): [CallId, Call][] {
   const keyed = tickets.map((ticket) => {
     const call = calls.get(ticket)!;
-    return { ticket, call, key: tickets.length > 1 ? JSON.stringify(call.asking.body) : '' };
+    return { ticket, call, key: tickets.length > 1 ? JSON.stringify(call.clientRequest.body) : '' };
   });
   return keyed.sort((a, b) => Number(a.key > b.key) - Number(a.key < b.key)).map(({ ticket, call }) => [ticket, call]);
 }

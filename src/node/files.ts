@@ -16,7 +16,7 @@ export const nodeFiles: Files = {
     saveFile(path, text, { mode: isPrivate ? 0o600 : 0o666, makesFolders: true }),
   rename: (from, to) => attempt(() => renameSync(from, to) ?? true) ?? false,
   remove,
-  look: (path) => attempt(() => infoOf(path)),
+  stat: (path) => attempt(() => infoOf(path)),
   list: (folder) => attempt(() => readdirSync(folder).sort()),
   watch: (folder, onChange) => void watch(folder, onChange),
   asset: (name) => attempt(() => readFileSync(join(programFolder, name), 'utf8')),

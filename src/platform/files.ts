@@ -15,7 +15,7 @@ export interface Files {
   /** Deletes a file, or a folder with its contents. Errors are ignored. */
   remove(path: string): void;
   /** @returns undefined if nothing exists there. Does not follow links */
-  look(path: string): FileInfo | undefined;
+  stat(path: string): FileInfo | undefined;
   /** @returns sorted names; undefined if the folder does not exist */
   list(folder: string): readonly string[] | undefined;
   /** Calls `onChange` when something in the folder changes. Undefined on platforms where no other program changes files. */

@@ -1,10 +1,10 @@
 /** Sends a real client's request into the simulation and writes the response, whole or as a stream. */
 
+import type { AnswerEvent } from '../cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../k8s/api/http.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
 import type { ParsedRequest } from '../terminal/http/convert-request.ts';
 import { eventLine, LOG_HEADERS, STREAM_HEADERS, wireOf } from '../terminal/http/reply.ts';
-import type { Asking, LiveWorld } from './live-world.ts';
+import type { ClientRequest, LiveWorld } from './live-world.ts';
 import type { Response } from './local-port.ts';
 
 /** Unread output and time without reading after which a client is disconnected, as the API server does with slow watchers. */
@@ -13,7 +13,7 @@ const PATIENCE_MS = 10_000;
 
 export function answerCall(
   live: LiveWorld,
-  from: Pick<Asking, 'host' | 'address' | 'tls'>,
+  from: Pick<ClientRequest, 'host' | 'address' | 'tls'>,
   { request, form, isPretty, streams }: ParsedRequest,
   response: Response,
   /** Closes the connection without a response, when the simulated server dies. */
@@ -30,21 +30,21 @@ export function answerCall(
     // Send the headers now, so that the client knows its request was accepted.
     response.flushHeaders?.();
   };
-  const hear = (event: KernelEvent) => {
+  const listener = (event: AnswerEvent<HttpResponse>) => {
     if (event.type === 'STREAM') {
       begin();
       const now = performance.now();
       if (unreadBytes === 0 || response.writableLength < unreadBytes) readAtMs = now;
-      for (const line of linesOf(event['item'], form)) response.write(line);
+      for (const line of linesOf(event.item, form)) response.write(line);
       unreadBytes = response.writableLength;
       if (unreadBytes > MOST_UNREAD_BYTES && now - readAtMs > PATIENCE_MS) response.destroy();
       return;
     }
     isOver = true;
-    if (event['ok'] !== true) breakOff();
+    if (!event.ok) breakOff();
     else if (response.headersSent) response.end('');
     else {
-      const given = event['body'] as HttpResponse;
+      const given = event.body;
       const answer = { ...given, body: translate(given.body) };
       const { status, headers, content } = wireOf(answer, form, isPretty || request.path === '/version');
       if (streams !== undefined && status === 200 && content.length === 0) {
@@ -56,7 +56,7 @@ export function answerCall(
       response.end(content);
     }
   };
-  const call = live.ask(askingOf(from, request), hear);
+  const call = live.ask(askingOf(from, request), listener);
   if (typeof call === 'string') {
     breakOff();
     return;
@@ -73,12 +73,12 @@ function linesOf(item: unknown, form: ParsedRequest['form']): readonly (string |
 }
 
 /** The last input made from a request. A repeated request reuses it. */
-const askings = new WeakMap<HttpRequest, Asking>();
+const clientRequests = new WeakMap<HttpRequest, ClientRequest>();
 
-function askingOf(from: Pick<Asking, 'host' | 'address' | 'tls'>, request: HttpRequest): Asking {
-  const last = askings.get(request);
+function askingOf(from: Pick<ClientRequest, 'host' | 'address' | 'tls'>, request: HttpRequest): ClientRequest {
+  const last = clientRequests.get(request);
   if (last !== undefined && last.address === from.address && last.tls === from.tls) return last;
-  const asking: Asking = { type: 'request', ...from, body: request, timeoutMs: 0 };
-  askings.set(request, asking);
-  return asking;
+  const clientRequest: ClientRequest = { type: 'request', ...from, body: request, timeoutMs: 0 };
+  clientRequests.set(request, clientRequest);
+  return clientRequest;
 }

@@ -2,15 +2,17 @@
  * A restored cluster uses its revisions again. A client whose watch broke before the restore would resume at a revision that now means
  * something else, and silently keep a wrong cache. So it gets the same 410 Expired as the watches that were open.
  */
-import { type HttpRequest, type HttpResponse, isOn } from '../k8s/api/http.ts';
+
+import type { AnswerEvent } from '../cluster/world.ts';
+import { type HttpRequest, isOn } from '../k8s/api/http.ts';
 import type { CallId } from '../kernel/io.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
+import { at } from '../lib/fields.ts';
 import { isRecord } from '../lib/is-record.ts';
 import { lastEventsOf } from './last-events.ts';
-import type { Asking, LiveWorld } from './live-world.ts';
+import type { ClientRequest, LiveWorld } from './live-world.ts';
 
 interface Watch {
-  readonly asking: Asking;
+  readonly clientRequest: ClientRequest;
   /** A restore or rewind replaces it. */
   readonly kernel: object;
   /** Where its client will resume. */
@@ -33,26 +35,29 @@ export function expireBrokenWatches<Live extends LiveWorld>(live: Live): Live {
 
   function takeBroken(path: string, resourceVersion: string | undefined): Watch | undefined {
     const index = broken.findIndex(
-      (watch) => watch.resourceVersion === resourceVersion && requestOf(watch.asking).path === path,
+      (watch) => watch.resourceVersion === resourceVersion && requestOf(watch.clientRequest).path === path,
     );
     return index < 0 ? undefined : broken.splice(index, 1)[0];
   }
 
-  function askWatch(asking: Asking, hear: (event: KernelEvent) => void): CallId | string {
-    const { path, query } = requestOf(asking);
+  function askWatch(
+    clientRequest: ClientRequest,
+    { listener }: { listener(event: AnswerEvent): void },
+  ): CallId | string {
+    const { path, query } = requestOf(clientRequest);
     const from = query?.['resourceVersion'];
     const resumed = takeBroken(path, from);
     // A watch that begins with the whole state needs no history.
     if (resumed !== undefined && resumed.kernel !== world.kernel && !isOn(query, 'sendInitialEvents')) {
-      for (const event of lastEventsOf(asking, true)) hear(event);
+      for (const event of lastEventsOf(clientRequest, true)) listener(event);
       return NO_CALL;
     }
-    const watch: Watch = { asking, kernel: world.kernel, resourceVersion: Number(from) > 0 ? from : undefined };
-    const call = live.ask(asking, (event) => {
-      const item = event['item'];
+    const watch: Watch = { clientRequest, kernel: world.kernel, resourceVersion: Number(from) > 0 ? from : undefined };
+    const call = live.ask(clientRequest, (event) => {
+      const item = event.type === 'STREAM' ? event.item : undefined;
       if (Array.isArray(item) && item.length > 0) watch.resourceVersion = versionOf(item.at(-1).object);
-      if (event.type === 'REPLY' && typeof call !== 'string') end(call, event['ok'] !== true);
-      hear(event);
+      if (event.type === 'REPLY' && typeof call !== 'string') end(call, !event.ok);
+      listener(event);
     });
     if (typeof call !== 'string') open.set(call, watch);
     return call;
@@ -60,19 +65,19 @@ export function expireBrokenWatches<Live extends LiveWorld>(live: Live): Live {
 
   // The port closes with its API server, before the simulated connections time out.
   live.onMove(() => {
-    for (const [call, { asking, kernel }] of open)
-      if (kernel === world.kernel && !world.kernel.state.listeners.has(asking.address)) end(call, true);
+    for (const [call, { clientRequest, kernel }] of open)
+      if (kernel === world.kernel && !world.kernel.state.listeners.has(clientRequest.address)) end(call, true);
   });
 
   const own: Pick<LiveWorld, 'ask' | 'closeConnections'> = {
-    ask(asking, hear) {
-      const { method, path, query } = requestOf(asking);
-      if (method !== 'GET') return live.ask(asking, hear);
-      if (isOn(query, 'watch')) return askWatch(asking, hear);
-      return live.ask(asking, (event) => {
+    ask<Body, Item>(clientRequest: ClientRequest, listener: (event: AnswerEvent<Body, Item>) => void) {
+      const { method, path, query } = requestOf(clientRequest);
+      if (method !== 'GET') return live.ask(clientRequest, listener);
+      if (isOn(query, 'watch')) return askWatch(clientRequest, { listener });
+      return live.ask<Body, Item>(clientRequest, (event) => {
         // A client that has just listed may watch from there.
-        takeBroken(path, versionOf((event['body'] as HttpResponse | undefined)?.body));
-        hear(event);
+        takeBroken(path, versionOf(event.type === 'REPLY' ? at(event.body, 'body') : undefined));
+        listener(event);
       });
     },
     closeConnections(call) {
@@ -83,7 +88,7 @@ export function expireBrokenWatches<Live extends LiveWorld>(live: Live): Live {
   return { ...live, ...own };
 }
 
-function requestOf({ body }: Asking): HttpRequest {
+function requestOf({ body }: ClientRequest): HttpRequest {
   return body as HttpRequest;
 }
 

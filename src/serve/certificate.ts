@@ -14,7 +14,7 @@ export interface Subject {
   readonly o?: readonly string[];
 }
 
-export interface CertificateWish {
+export interface CertificateTemplate {
   readonly subject: Subject;
   readonly usage: 'authority' | 'server' | 'client';
   /** Epoch milliseconds. */
@@ -53,14 +53,14 @@ export function makeCertificates(
 }
 
 /** Creates a key and its certificate, signed by `authority`, or self-signed without one. */
-export function makeCertificate(wish: CertificateWish, authority?: RealPair): RealPair {
+export function makeCertificate(template: CertificateTemplate, authority?: RealPair): RealPair {
   const { publicKey, privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
   const publicBytes = publicKey.export({ type: 'spki', format: 'der' });
   const keyId = keyIdOf(publicBytes);
-  const issuer = authority ?? { subject: wish.subject, privateKey, keyId };
+  const issuer = authority ?? { subject: template.subject, privateKey, keyId };
   return {
-    subject: wish.subject,
-    certificate: certify(publicBytes, wish, issuer),
+    subject: template.subject,
+    certificate: certify(publicBytes, template, issuer),
     key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString(),
     privateKey,
     keyId,
@@ -70,7 +70,7 @@ export function makeCertificate(wish: CertificateWish, authority?: RealPair): Re
 /** @param publicBytes  the key to certify, as SubjectPublicKeyInfo @returns PEM */
 export function certify(
   publicBytes: Uint8Array,
-  wish: CertificateWish,
+  template: CertificateTemplate,
   issuer: Pick<RealPair, 'subject' | 'privateKey' | 'keyId'>,
 ): string {
   const algorithm = sequence(identifier(ECDSA_WITH_SHA256));
@@ -79,10 +79,10 @@ export function certify(
     integer(randomBytes(15)),
     algorithm,
     nameOf(issuer.subject),
-    sequence(time(wish.notBefore), time(wish.notAfter)),
-    nameOf(wish.subject),
+    sequence(time(template.notBefore), time(template.notAfter)),
+    nameOf(template.subject),
     publicBytes,
-    explicit(3, sequence(...extensionsOf(wish, keyIdOf(publicBytes), issuer.keyId))),
+    explicit(3, sequence(...extensionsOf(template, keyIdOf(publicBytes), issuer.keyId))),
   );
   return pem('CERTIFICATE', sequence(content, algorithm, bits(sign('sha256', content, issuer.privateKey))));
 }
@@ -96,7 +96,7 @@ function nameOf({ cn, o = [] }: Subject): Buffer {
   return sequence(...o.map((group) => part('2.5.4.10', group)), part('2.5.4.3', cn));
 }
 
-function extensionsOf({ usage, names = [] }: CertificateWish, own: Buffer, signer: Buffer): Buffer[] {
+function extensionsOf({ usage, names = [] }: CertificateTemplate, own: Buffer, signer: Buffer): Buffer[] {
   const extension = (id: string, content: Buffer, critical = false) =>
     sequence(identifier(id), ...(critical ? [yes()] : []), octets(content));
   const list = [

@@ -4,11 +4,12 @@
  */
 
 import type { DetailedPeerCertificate, PeerCertificate, TLSSocket } from 'node:tls';
-import { load } from 'js-yaml';
 import { firstControlPlane } from '../cluster/spec/hosts.ts';
 import { type World, wallMs } from '../cluster/world.ts';
 import type { ClientTls } from '../kernel/io.ts';
 import { issue } from '../lib/certificates/certificate.ts';
+import { objects, text } from '../lib/fields.ts';
+import { loadYaml } from '../lib/yaml/load.ts';
 import type { Subject } from './certificate.ts';
 
 /** The user of real clients that present no certificate of their own. */
@@ -70,12 +71,10 @@ export function exchangeIdentities(world: World, of: keyof typeof AUTHORITIES = 
 
 /** The key pair in the laptop's own kubeconfig, if it belongs to this user. */
 function laptopPair(world: World, user: string): { certificate: string; key: string } | undefined {
-  const config = load(fileOf(world, 'laptop', '/root/.kube/config') ?? '') as
-    | { users?: readonly { name: string; user: Record<string, string> }[] }
-    | undefined;
-  const found = config?.users?.find(({ name }) => name === user)?.user;
-  const [certificate, key] = [found?.['client-certificate-data'], found?.['client-key-data']];
-  if (certificate === undefined || key === undefined) return undefined;
+  const config = loadYaml(fileOf(world, 'laptop', '/root/.kube/config') ?? '');
+  const found = objects(config.ok ? config.value : undefined, 'users').find((each) => text(each, 'name') === user);
+  const [certificate, key] = [text(found, 'user', 'client-certificate-data'), text(found, 'user', 'client-key-data')];
+  if (certificate === '' || key === '') return undefined;
   return { certificate: Buffer.from(certificate, 'base64').toString(), key: Buffer.from(key, 'base64').toString() };
 }
 

@@ -3,19 +3,22 @@
  * latency: the world runs slightly ahead of the clock until the response is there, then pauses until the clock catches up.
  */
 
-import type { Input, World } from '../cluster/world.ts';
+import type { AnswerEvent, Input, World } from '../cluster/world.ts';
+import type { HttpResponse } from '../k8s/api/http.ts';
 import type { CallId } from '../kernel/io.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
 import { reportOpenedStreams } from './streams/opened-streams.ts';
 
-export type Asking = Extract<Input, { type: 'request' }>;
+export type ClientRequest = Extract<Input, { type: 'request' }>;
 
 export interface LiveWorld {
   readonly world: World;
   /** While false, requests are refused. */
   isShown(): boolean;
-  /** Sends a request; `hear` gets every STREAM event and the REPLY. @returns the call, or an error message */
-  ask(asking: Asking, hear: (event: KernelEvent) => void): CallId | string;
+  /** Sends a request; `listener` gets every STREAM event and the REPLY. @returns the call, or an error message */
+  ask<Body = HttpResponse, Item = unknown>(
+    clientRequest: ClientRequest,
+    listener: (event: AnswerEvent<Body, Item>) => void,
+  ): CallId | string;
   /** Sends more input to an open call. */
   feed(call: CallId, item: unknown): void;
   /** Calls back when a streaming call has been accepted. After that it may be silent for long, so the world stops running ahead for it. */
@@ -44,7 +47,7 @@ const LONGEST_REST_MS = 100;
 export function runInRealTime(world: World, speed: number): RealTimeWorld {
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
-  const movers: ((isElsewhere: boolean) => void)[] = [];
+  const moveListeners: ((isElsewhere: boolean) => void)[] = [];
   let originMs = performance.now();
   let originUs = world.now;
   let rest: NodeJS.Timeout | undefined;
@@ -75,7 +78,7 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
     const clock = clockUs();
     const limit = awaited.size > 0 ? clock + LEAD_US : clock;
     if (world.now < limit) run(clock, limit);
-    for (const listener of movers) listener(false);
+    for (const listener of moveListeners) listener(false);
     reportOpenedStreams(world, opening, awaited);
     const isBusy = world.now < clock || (awaited.size > 0 && world.now < limit);
     if (isBusy) wake();
@@ -96,17 +99,17 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
   return {
     world,
     isShown: () => true,
-    ask(asking, hear) {
+    ask<Body, Item>(clientRequest: ClientRequest, listener: (event: AnswerEvent<Body, Item>) => void) {
       const clock = clockUs();
       if (world.now < clock) run(clock, clock);
-      const result = world.inject(asking);
+      const result = world.inject(clientRequest);
       if (!result.ok || result.call === undefined) return result.ok ? 'no call was opened' : result.error;
       const { call } = result;
       awaited.add(call);
-      const stop = world.onAnswer(call, (event) => {
+      const stop = world.onAnswer<Body, Item>(call, (event) => {
         awaited.delete(call);
         if (event.type === 'REPLY') stop();
-        hear(event);
+        listener(event);
       });
       wake();
       return call;
@@ -123,12 +126,12 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
       world.inject({ type: 'cancel', call });
       wake();
     },
-    onMove: (listener) => movers.push(listener),
+    onMove: (listener) => moveListeners.push(listener),
     setClock() {
       originMs = performance.now();
       originUs = world.now;
       reportOpenedStreams(world, opening, awaited);
-      for (const listener of movers) listener(false);
+      for (const listener of moveListeners) listener(false);
       wake();
     },
     stop() {

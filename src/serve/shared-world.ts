@@ -3,9 +3,10 @@
  * command in the shell.
  */
 
+import type { AnswerEvent } from '../cluster/world.ts';
 import type { CallId } from '../kernel/io.ts';
 import type { Gateway } from '../terminal/gateway.ts';
-import type { LiveWorld } from './live-world.ts';
+import type { ClientRequest, LiveWorld } from './live-world.ts';
 import { reportOpenedStreams } from './streams/opened-streams.ts';
 
 const LOOK_MS = 50;
@@ -15,7 +16,7 @@ export function shareWorld({ world, wait }: Gateway, isShown: () => boolean): Li
   const open = new Set<CallId>();
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
-  const movers: ((isElsewhere: boolean) => void)[] = [];
+  const moveListeners: ((isElsewhere: boolean) => void)[] = [];
   let { kernel } = world;
 
   /** After a rewind, open calls no longer exist and their IDs are reused: forget them. */
@@ -24,27 +25,27 @@ export function shareWorld({ world, wait }: Gateway, isShown: () => boolean): Li
     ({ kernel } = world);
     if (isElsewhere) for (const calls of [open, awaited, opening]) calls.clear();
     reportOpenedStreams(world, opening, awaited);
-    for (const listener of movers) listener(isElsewhere);
+    for (const listener of moveListeners) listener(isElsewhere);
   }
 
   const looking = setInterval(look, LOOK_MS);
   return {
     world,
     isShown,
-    ask(asking, hear) {
+    ask<Body, Item>(clientRequest: ClientRequest, listener: (event: AnswerEvent<Body, Item>) => void) {
       look();
-      const result = world.inject(asking);
+      const result = world.inject(clientRequest);
       if (!result.ok || result.call === undefined) return result.ok ? 'no call was opened' : result.error;
       const { call } = result;
       open.add(call);
       awaited.add(call);
-      const stop = world.onAnswer(call, (event) => {
+      const stop = world.onAnswer<Body, Item>(call, (event) => {
         awaited.delete(call);
         if (event.type === 'REPLY') {
           open.delete(call);
           stop();
         }
-        hear(event);
+        listener(event);
       });
       void wait(() => !awaited.has(call));
       return call;
@@ -66,7 +67,7 @@ export function shareWorld({ world, wait }: Gateway, isShown: () => boolean): Li
       awaited.delete(call);
       if (open.delete(call)) world.inject({ type: 'cancel', call });
     },
-    onMove: (listener) => movers.push(listener),
+    onMove: (listener) => moveListeners.push(listener),
     stop: () => clearInterval(looking),
   };
 }

@@ -24,14 +24,14 @@ export function certificateTranslator(authority: RealPair): (body: unknown) => u
     let real = issued.get(known);
     if (real === undefined) {
       const notBefore = realNowMs() - BACKDATE_MS;
-      const wish = {
+      const template = {
         subject: certificate.subject,
         usage: certificate.usages.includes('client auth') ? 'client' : 'server',
         notBefore,
         notAfter: notBefore + certificate.notAfter - certificate.notBefore,
         names: certificate.sans,
       } as const;
-      real = Buffer.from(certify(key, wish, authority)).toString('base64');
+      real = Buffer.from(certify(key, template, authority)).toString('base64');
       issued.set(known, real);
     }
     return { ...request, status: { ...request.status, certificate: real } };

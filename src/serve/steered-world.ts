@@ -1,14 +1,13 @@
 /** A world in real time that a test in another process can also advance, snapshot and restore. */
 
-import type { World } from '../cluster/world.ts';
+import type { AnswerEvent, World } from '../cluster/world.ts';
 import type { CallId } from '../kernel/io.ts';
-import type { KernelEvent } from '../kernel/queue.ts';
 import type { Us } from '../lib/units.ts';
 import { realSleep } from '../node/real-time.ts';
 import { nextTurn } from '../platform/next-turn.ts';
 import { expireBrokenWatches } from './broken-watches.ts';
 import { lastEventsOf } from './last-events.ts';
-import type { Asking, LiveWorld, RealTimeWorld } from './live-world.ts';
+import type { ClientRequest, LiveWorld, RealTimeWorld } from './live-world.ts';
 
 export interface SteeredWorld extends LiveWorld {
   /** Lets this much time pass as fast as clients can follow; less if the signal is aborted. */
@@ -21,8 +20,8 @@ export interface SteeredWorld extends LiveWorld {
 
 interface OpenCall {
   readonly id: CallId;
-  readonly asking: Asking;
-  readonly hear: (event: KernelEvent) => void;
+  readonly clientRequest: ClientRequest;
+  listener(event: AnswerEvent): void;
   isStream: boolean;
 }
 
@@ -45,15 +44,15 @@ export function steerWorld(live: RealTimeWorld): SteeredWorld {
 
   return expireBrokenWatches<SteeredWorld>({
     ...live,
-    ask(asking, hear) {
+    ask<Body, Item>(clientRequest: ClientRequest, listener: (event: AnswerEvent<Body, Item>) => void) {
       const ticket = ++tickets;
-      const id = live.ask(asking, (event) => {
+      const id = live.ask<Body, Item>(clientRequest, (event) => {
         if (event.type === 'REPLY') calls.delete(ticket);
         else streamed++;
-        hear(event);
+        listener(event);
       });
       if (typeof id === 'string') return id;
-      calls.set(ticket, { id, asking, hear, isStream: false });
+      calls.set(ticket, { id, clientRequest, listener, isStream: false });
       return ticket;
     },
     feed(ticket, item) {
@@ -82,9 +81,9 @@ export function steerWorld(live: RealTimeWorld): SteeredWorld {
       return copy;
     },
     restore(snapshot) {
-      for (const [ticket, { asking, hear, isStream }] of [...calls]) {
+      for (const [ticket, { clientRequest, listener, isStream }] of [...calls]) {
         closeConnections(ticket);
-        for (const event of lastEventsOf(asking, isStream)) hear(event);
+        for (const event of lastEventsOf(clientRequest, isStream)) listener(event);
       }
       world.become(snapshot.fork());
       live.setClock();

@@ -22,7 +22,7 @@ it('creates certificates that other libraries can parse and verify', () => {
 
 it('writes the user name and groups into a client certificate', () => {
   const o = ['kubeadm:cluster-admins', 'a group whose name is far longer than sixty-four characters, with ñ and 中'];
-  const wish = { subject: { cn: 'ana', o }, usage: 'client', notBefore: 0, notAfter: DAY } as const;
-  const { certificate } = makeCertificate(wish);
+  const template = { subject: { cn: 'ana', o }, usage: 'client', notBefore: 0, notAfter: DAY } as const;
+  const { certificate } = makeCertificate(template);
   expect(new X509Certificate(certificate).toLegacyObject().subject).toEqual({ O: o, CN: 'ana' });
 });

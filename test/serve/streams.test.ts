@@ -42,15 +42,15 @@ describe.each(Object.entries(carriers))('over %s', (_name, env) => {
   it('sends output as soon as it is written, and stderr separately', async () => {
     const args = ['exec', 'box', '--', 'sh', '-c', 'echo one; echo wrong >&2; sleep 2; echo two'];
     const child = spawn(unpacked('kubectl'), args, { env: { ...environmentFor(cluster.kubeconfig), ...env } });
-    const heard: [text: string, ms: number][] = [];
-    child.stdout.on('data', (text) => heard.push([String(text), performance.now()]));
+    const received: [text: string, ms: number][] = [];
+    child.stdout.on('data', (text) => received.push([String(text), performance.now()]));
     let errors = '';
     child.stderr.on('data', (text) => {
       errors += String(text);
     });
     await new Promise((resolve) => child.on('close', resolve));
-    expect(heard.map(([text]) => text)).toEqual(['one\n', 'two\n']);
-    expect((heard[1]?.[1] ?? 0) - (heard[0]?.[1] ?? 0)).toBeGreaterThan(1_000);
+    expect(received.map(([text]) => text)).toEqual(['one\n', 'two\n']);
+    expect((received[1]?.[1] ?? 0) - (received[0]?.[1] ?? 0)).toBeGreaterThan(1_000);
     expect(errors).toBe('wrong\n');
   });
 

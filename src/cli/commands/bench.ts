@@ -18,7 +18,7 @@ export const runBench: CommandRun = async (parsed, context) => {
   const json = parsed.switches.has('json');
   const results: BenchResult[] = [];
   for (const benchmark of benchmarksFor(parsed.operands)) {
-    const lacking = benchmark.lacks?.();
+    const lacking = benchmark.missingTool?.();
     if (lacking !== undefined) {
       context.stderr.write(`${benchmark.name} is skipped: it needs ${lacking}.\n`);
       continue;

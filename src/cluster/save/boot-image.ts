@@ -15,15 +15,15 @@ export interface Booted {
   readonly trace: Trace;
 }
 
-type Content = Pick<Booted, 'state'> & Pick<Trace, 'capacity' | 'rows' | 'sifted'>;
+type Content = Pick<Booted, 'state'> & Pick<Trace, 'capacity' | 'rows' | 'filtered'>;
 
-export function writeBootImage({ state, trace: { capacity, rows, sifted } }: Booted): string {
-  return pack({ state, capacity, rows, sifted } satisfies Content, [LEDGER]);
+export function writeBootImage({ state, trace: { capacity, rows, filtered } }: Booted): string {
+  return pack({ state, capacity, rows, filtered } satisfies Content, [LEDGER]);
 }
 
 export function readBootImage(text: string): Booted {
-  const { state, capacity, rows, sifted } = unpack(text, [LEDGER]) as Content;
-  return { state, trace: restoreTrace({ capacity, rows, sifted, tells: isWorthKeeping }) };
+  const { state, capacity, rows, filtered } = unpack(text, [LEDGER]) as Content;
+  return { state, trace: restoreTrace({ capacity, rows, filtered, isNotable: isWorthKeeping }) };
 }
 
 /** The seed with which the copy of a real cluster is booted on trial. */

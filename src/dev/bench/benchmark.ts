@@ -18,7 +18,7 @@ export interface Benchmark {
   /** What is measured and why; `bench --help` prints it. */
   readonly what: string;
   /** @returns the program that it needs and that this machine does not have; it is then skipped */
-  readonly lacks?: () => string | undefined;
+  readonly missingTool?: () => string | undefined;
   /** It takes so long that it runs only when it is asked for by its whole name. */
   readonly onlyWhenNamed?: true;
   run(): Promise<BenchResult>;

@@ -22,8 +22,8 @@ interface Member {
 }
 
 async function ourMember(): Promise<Member> {
-  const { said, end } = await startServe('single', '--etcd');
-  const setting = (name: string) => steadyRegex(`ETCDCTL_${name}=(.*)`).exec(said)?.[1] ?? '';
+  const { output, end } = await startServe('single', '--etcd');
+  const setting = (name: string) => steadyRegex(`ETCDCTL_${name}=(.*)`).exec(output)?.[1] ?? '';
   const [ca, cert, key] = ['CACERT', 'CERT', 'KEY'].map((name) => readFileSync(setting(name)));
   return memberAt(setting('ENDPOINTS'), { ca, cert, key }, end);
 }

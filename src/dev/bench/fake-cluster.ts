@@ -13,7 +13,7 @@ const part = (host: string, name: string, state: string, health: Health = 'good'
 const onNodes = (host: string) => ['kubelet', 'kube-proxy', 'containerd'].map((name) => part(host, name, 'running'));
 
 /** Unhealthy nodes, by number. */
-const unwell: Readonly<Record<number, readonly [Health, string]>> = {
+const unhealthy: Readonly<Record<number, readonly [Health, string]>> = {
   17: ['broken', 'NotReady'],
   41: ['off', 'powered off'],
   78: ['warning', 'Ready,SchedulingDisabled'],
@@ -37,7 +37,7 @@ export function bigCluster(workers: number, podCount: number): ClusterView {
   );
   const nodes = Array.from({ length: workers }, (_, index): NodeView => {
     const name = `node-${index + 1}`;
-    const [health, state] = unwell[index + 1] ?? ['good', 'Ready'];
+    const [health, state] = unhealthy[index + 1] ?? ['good', 'Ready'];
     return { name, role: 'worker', health, state, parts: onNodes(name) };
   });
   return {

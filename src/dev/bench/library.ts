@@ -102,7 +102,7 @@ const BENCHMARKS: readonly Benchmark[] = [
 
 export const libraryBenchmarks: readonly Benchmark[] = BENCHMARKS.map((benchmark) => ({
   ...benchmark,
-  lacks: () => (existsSync(new URL('library.js', import.meta.url)) ? undefined : 'the built package'),
+  missingTool: () => (existsSync(new URL('library.js', import.meta.url)) ? undefined : 'the built package'),
 }));
 
 async function measurePods(): Promise<BenchResult> {

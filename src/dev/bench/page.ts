@@ -34,49 +34,49 @@ const startingMs = 2_000;
 const measuredMs = 5_000;
 const runs = 3;
 
-const lacks = () => (findChromium() === undefined ? 'Chromium, in PATH or in CHROMIUM' : undefined);
+const missingTool = () => (findChromium() === undefined ? 'Chromium, in PATH or in CHROMIUM' : undefined);
 
 export const pageBenchmarks: readonly Benchmark[] = [
   {
     name: 'page-first-screen',
     what: 'Real time from navigation to the first screen of the web page.',
-    lacks,
+    missingTool,
     run: async () => atMost('page-first-screen', await timeUntil('firstScreen', '#lang=en'), 'ms', 1_500),
   },
   {
     name: 'page-lesson-text',
     what: 'Real time from navigation until the first step of a linked lesson can be read.',
-    lacks,
+    missingTool,
     run: async () => atMost('page-lesson-text', await timeUntil('lessonText', lessonLink), 'ms', 1_500),
   },
   {
     name: 'page-lesson-open',
     what: 'Real time from navigation to the first step of a linked lesson, with its cluster booted.',
-    lacks,
+    missingTool,
     run: async () => atMost('page-lesson-open', await timeUntil('lesson', lessonLink), 'ms', 1_500),
   },
   {
     name: 'page-download',
     what: 'What the page loads until a lesson is open, compressed with Brotli. The rest follows in the background, for use offline.',
-    lacks,
+    missingTool,
     run: async () => atMost('page-download', await downloadMegabytes(), 'MB', 1.5),
   },
   {
     name: 'page-key-to-screen',
     what: "Real time from a key in a lesson's shell to its letter in the page.",
-    lacks,
+    missingTool,
     run: async () => atMost('page-key-to-screen', median(await inPage(lessonLink, typeCommand)), 'ms', 30),
   },
   {
     name: 'page-long-tasks',
     what: "How often the page's main thread is blocked for more than 50 ms after the first screen, while a lesson opens and a command runs.",
-    lacks,
+    missingTool,
     run: async () => atMost('page-long-tasks', await inPage('#lang=en', countLongTasks), 'tasks', 0),
   },
   {
     name: 'page-idle-cpu',
     what: 'CPU use of the whole browser with a lesson open and time paused, in percent of one core.',
-    lacks,
+    missingTool,
     run: async () => atMost('page-idle-cpu', await inPage(lessonLink, measureIdle), '% of a core', 5),
   },
   {

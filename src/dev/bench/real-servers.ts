@@ -42,7 +42,7 @@ export async function startRealApiServer(): Promise<RealServer | string> {
   return startServers(startApiServer).catch((problem: Error) => problem.message);
 }
 
-async function startApiServer(place: Place): Promise<string> {
+async function startApiServer(place: ServerFolder): Promise<string> {
   const etcd = await startEtcd(place);
   const { directory, file } = place;
   const port = await freePort();
@@ -72,14 +72,14 @@ async function startApiServer(place: Place): Promise<string> {
 }
 
 /** A temporary folder with certificates, and the processes that use it. */
-interface Place {
+interface ServerFolder {
   readonly directory: string;
   file(name: string): string;
   /** Starts a program and waits until `health` answers with status 200. */
   start(program: string, flags: Readonly<Record<string, string>>, health: string): Promise<void>;
 }
 
-async function startEtcd({ file, start }: Place): Promise<string> {
+async function startEtcd({ file, start }: ServerFolder): Promise<string> {
   const [own, peer] = [`https://127.0.0.1:${await freePort()}`, `http://127.0.0.1:${await freePort()}`];
   const flags = {
     'data-dir': file('data'),
@@ -98,7 +98,7 @@ async function startEtcd({ file, start }: Place): Promise<string> {
 }
 
 /** @param startAll  returns the URL for clients */
-async function startServers(startAll: (place: Place) => Promise<string>): Promise<RealServer> {
+async function startServers(startAll: (place: ServerFolder) => Promise<string>): Promise<RealServer> {
   const directory = mkdtempSync(join(tmpdir(), 'k8sd-real-'));
   const file = (name: string) => join(directory, name);
   const pairs = makeCertificates('bench-ca', { server: 'bench', client: { cn: 'bench', o: ['system:masters'] } });
@@ -115,7 +115,7 @@ async function startServers(startAll: (place: Place) => Promise<string>): Promis
     remove(directory);
   };
   process.on('exit', end);
-  const start: Place['start'] = (program, flags, health) => {
+  const start: ServerFolder['start'] = (program, flags, health) => {
     const words = Object.entries(flags).map(([name, value]) => `--${name}=${value}`);
     const child = spawn(findProgram(program) ?? program, words, { stdio: ['ignore', 'ignore', 'pipe'] });
     children.push(child);

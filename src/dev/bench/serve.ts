@@ -19,18 +19,18 @@ interface Client {
   end(): void;
 }
 
-export interface Apart {
+export interface ServeProcess {
   readonly directory: string;
   readonly kubeconfig: string;
   /** Milliseconds from process start until it printed that it is ready. */
   readonly readyMs: number;
   /** What it printed when it was ready. */
-  readonly said: string;
+  readonly output: string;
   end(): void;
 }
 
 /** Runs this program with `serve` in a child process. */
-export async function startServe(cluster: string, ...more: readonly string[]): Promise<Apart> {
+export async function startServe(cluster: string, ...more: readonly string[]): Promise<ServeProcess> {
   const directory = mkdtempSync(join(tmpdir(), 'k8sd-bench-'));
   const kubeconfig = join(directory, 'kubeconfig');
   const args = [
@@ -47,14 +47,14 @@ export async function startServe(cluster: string, ...more: readonly string[]): P
   const from = performance.now();
   const env = { ...process.env, XDG_STATE_HOME: directory };
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'], env });
-  const said = await untilReady(child);
+  const output = await untilReady(child);
   const readyMs = performance.now() - from;
   const end = () => {
     // It may still write there until it has exited.
     child.once('exit', () => rmSync(directory, { recursive: true, force: true }));
     child.kill();
   };
-  return { directory, kubeconfig, readyMs, said, end };
+  return { directory, kubeconfig, readyMs, output, end };
 }
 
 /** Serves a cluster and connects to it with the kubeconfig that `serve` writes. */
@@ -241,7 +241,7 @@ async function timeOf(work: () => Promise<unknown>): Promise<number> {
 }
 
 /** Ends the server. */
-function readyMsOf({ readyMs, end }: Pick<Apart, 'readyMs' | 'end'>): number {
+function readyMsOf({ readyMs, end }: Pick<ServeProcess, 'readyMs' | 'end'>): number {
   end();
   return readyMs;
 }

@@ -33,7 +33,7 @@ import { type CommittedWrite, findCommittedWrite } from './kill-after-commit.ts'
 import { POLICY_KINDS, wronglyRouted } from './network-policies.ts';
 import { FAULT_KINDS, randomFault } from './random-fault.ts';
 import { ask, randomRequest, WORK_KINDS, type WorkKind } from './random-requests.ts';
-import { checkSaving } from './saving-law.ts';
+import { checkSaving } from './saving-invariant.ts';
 
 export interface FuzzOptions {
   readonly stormSeconds?: number | undefined;
@@ -42,9 +42,9 @@ export interface FuzzOptions {
   /** Only these requests and faults, at a high rate; by default a random selection. */
   readonly only?: { readonly works: readonly WorkKind[]; readonly faults: readonly Fault['kind'][] } | undefined;
   /** Called with each action as it happens. */
-  readonly tell?: ((line: string) => void) | undefined;
+  readonly log?: ((line: string) => void) | undefined;
   /** Called with the world before the start; tests use it to plant a bug. */
-  readonly look?: ((world: World) => void) | undefined;
+  readonly onStart?: ((world: World) => void) | undefined;
   /** Changes the saved image of law S; tests use it to plant a loss. */
   readonly changeImage?: ((json: string) => string) | undefined;
 }
@@ -71,7 +71,7 @@ export interface SeedResult {
   readonly history: readonly string[];
 }
 
-interface Run {
+interface FuzzRun {
   world: World;
   readonly random: RandomStream;
   laws: InvariantState;
@@ -86,7 +86,7 @@ interface Run {
   readonly works: readonly WorkKind[];
   /** Maximum pause between two actions. */
   readonly pauseUs: number;
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 const SECOND = 1_000_000;
@@ -101,7 +101,7 @@ const MAX_IDLE_ROWS = 80;
 /** Every tenth seed is replayed to check determinism; the fifth after each continues from a saved image. */
 const REPLAY_EVERY = 10;
 const REOPEN_AT = 5;
-/** These seeds end with law S, see saving-law.ts. The period shares no factor with the others, so it meets every kind of cluster. */
+/** These seeds end with law S, see saving-invariant.ts. The period shares no factor with the others, so it meets every kind of cluster. */
 const SAVE_EVERY = 3;
 /** The third after each has a storage driver, and StatefulSets with volumes. */
 const VOLUMES_AT = 3;
@@ -116,7 +116,7 @@ const KUBE_ROUTER_AT = 10;
 export function fuzzSeed(seed: number, options: FuzzOptions = {}): SeedResult {
   const run = begin(seed, options);
   const { violations } = run;
-  options.look?.(run.world);
+  options.onStart?.(run.world);
   let notConverged: string[] = [];
   try {
     notConverged = runPhases(run, options);
@@ -150,7 +150,7 @@ export function fuzzSeed(seed: number, options: FuzzOptions = {}): SeedResult {
 
 /** Boots the cluster, waits until it is idle, injects faults, heals them and waits again. @returns the remaining problems */
 function runPhases(
-  run: Run,
+  run: FuzzRun,
   { stormSeconds = STORM_SECONDS, patienceSeconds = PATIENCE_SECONDS }: FuzzOptions,
 ): string[] {
   const early = settle(run, BOOT_SECONDS);
@@ -158,12 +158,12 @@ function runPhases(
   storm(run, stormSeconds);
   if (run.world.seed % REPLAY_EVERY === REOPEN_AT) reopen(run);
   for (const fault of run.broken.splice(0)) heal(run, fault);
-  run.tell('all is healed');
+  run.log('all is healed');
   const late = settle(run, patienceSeconds);
   return late.length > 0 ? late : busyProcesses(run.world);
 }
 
-function begin(seed: number, { tell, only }: FuzzOptions): Run {
+function begin(seed: number, { log, only }: FuzzOptions): FuzzRun {
   const random = randomStream(seed, 'fuzz');
   const spec = randomSpec(random, seed);
   const world = createWorld(spec, seed);
@@ -180,10 +180,10 @@ function begin(seed: number, { tell, only }: FuzzOptions): Run {
     faults: only?.faults ?? some(random, FAULT_KINDS),
     works: only?.works ?? [...some(random, WORK_KINDS), ...(enforcesPolicies(spec) ? POLICY_KINDS : [])],
     pauseUs: only === undefined ? nextInt(random, 1, 9) * SECOND : SECOND,
-    tell: (line) => {
+    log: (line) => {
       const text = `${(world.now / SECOND).toFixed(3)} s  ${line}`;
       history.push(text);
-      tell?.(text);
+      log?.(text);
     },
   };
 }
@@ -214,7 +214,7 @@ function some<T>(random: RandomStream, all: readonly T[]): T[] {
 }
 
 /** Injects and heals faults and sends requests at random. */
-function storm(run: Run, seconds: number): void {
+function storm(run: FuzzRun, seconds: number): void {
   const { world, random, violations } = run;
   const end = world.now + seconds * SECOND;
   while (world.now < end && violations.length === 0) {
@@ -225,15 +225,15 @@ function storm(run: Run, seconds: number): void {
 }
 
 /** Continues from a saved image, with active faults, as another simulator version would. */
-function reopen(run: Run): void {
+function reopen(run: FuzzRun): void {
   const { image } = JSON.parse(JSON.stringify(run.world.save())) as Session;
   run.world = worldFromImage(run.world.spec, run.world.seed, image).world;
   run.laws = createInvariantState();
-  run.tell('saved, and reopened by another simulator');
+  run.log('saved, and reopened by another simulator');
 }
 
-function act(run: Run): void {
-  const { world, random, broken, reached, tell } = run;
+function act(run: FuzzRun): void {
+  const { world, random, broken, reached, log } = run;
   const dice = nextFloat(random);
   if (dice < 0.04 && run.faults.includes('kill')) run.killsAfterCommit = true;
   if (dice < 0.5) {
@@ -241,22 +241,22 @@ function act(run: Run): void {
     const done = randomRequest(world, random, kind);
     if (done === undefined) return;
     reached.add(`work ${kind}`);
-    tell(done);
+    log(done);
   } else if (dice < 0.8 || broken.length === 0) {
     const kind = run.faults[nextInt(random, 0, Math.max(1, run.faults.length))];
     const fault = kind === undefined ? undefined : randomFault(world, random, kind);
     if (fault === undefined || !world.inject({ type: 'fault', fault, heal: false }).ok) return;
     reached.add(`fault ${fault.kind}`);
     broken.push(fault);
-    tell(describeFault(fault));
+    log(describeFault(fault));
   } else {
     heal(run, broken.splice(nextInt(random, 0, broken.length), 1)[0]!);
   }
 }
 
-function heal({ world, tell }: Run, fault: Fault): void {
+function heal({ world, log }: FuzzRun, fault: Fault): void {
   world.inject({ type: 'fault', fault, heal: true });
-  tell(`heal ${describeFault(fault)}`);
+  log(`heal ${describeFault(fault)}`);
   if ('path' in fault && fault.path.startsWith('/etc/cni/')) leaveOtherNetwork(world, fault.host);
   // Processes that have read a broken kubeconfig or CA keep it in memory, so restart them, as after a certificate renewal.
   if (!('path' in fault) || !READ_ONCE.test(fault.path)) return;
@@ -275,7 +275,7 @@ function leaveOtherNetwork(world: World, host: string): void {
 const READ_ONCE = /\.conf$|\/ca\.(crt|key)$|front-proxy|\/sa\.|kubelet-client-current/;
 
 /** Runs the world and checks the invariants after every event. */
-function watched(run: Run, until: number): void {
+function watched(run: FuzzRun, until: number): void {
   const { world, laws } = run;
   let write: CommittedWrite | undefined;
   world.runUntil(until, () => {
@@ -293,21 +293,21 @@ function watched(run: Run, until: number): void {
   run.killsAfterCommit = false;
   run.reached.add('fault kill before the reply');
   world.inject({ type: 'fault', fault: { kind: 'kill', process }, heal: false });
-  run.tell(
+  run.log(
     `kill ${process} between commit and reply${asked === undefined ? '' : `; again: ${asked.method} ${asked.path}`}`,
   );
   if (asked !== undefined) ask(world, asked);
   watched(run, until);
 }
 
-function note({ violations, world }: Run, found: readonly Violation[]): void {
+function note({ violations, world }: FuzzRun, found: readonly Violation[]): void {
   for (const { invariant: law, detail } of found) {
     if (!violations.some((known) => known.law === law)) violations.push({ law, detail, at: world.now });
   }
 }
 
 /** Runs until the idle invariants hold and only heartbeats and events are written; returns the remaining problems. */
-function settle(run: Run, seconds: number): string[] {
+function settle(run: FuzzRun, seconds: number): string[] {
   const { world, violations } = run;
   const end = world.now + seconds * SECOND;
   let wrong: string[] = [];
@@ -385,7 +385,7 @@ function unreachableServices(world: World): string[] {
 }
 
 /** Checks determinism: replays the session from a saved file and from a keyframe in the middle. */
-function replay({ world, random, violations }: Run): void {
+function replay({ world, random, violations }: FuzzRun): void {
   const session = JSON.parse(JSON.stringify(world.save())) as Session;
   const again = replaySession(session);
   const differ = (what: string) => violations.push({ law: 'D', at: world.now, detail: `${what} lived another life` });

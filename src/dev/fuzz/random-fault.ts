@@ -11,8 +11,8 @@ export const FAULT_KINDS: readonly FaultKind[] = FAULTS.filter(({ random }) => r
 
 /** @returns undefined if a fault of this kind is not possible now */
 export function randomFault(world: World, random: RandomStream, kind: FaultKind): Fault | undefined {
-  const told = definitionOf(kind).random?.(drawFrom(world, random));
-  return told === undefined ? undefined : ({ kind, ...(told as object) } as Fault);
+  const args = definitionOf(kind).random?.(drawFrom(world, random));
+  return args === undefined ? undefined : ({ kind, ...(args as object) } as Fault);
 }
 
 function drawFrom({ kernel: { state } }: World, random: RandomStream): Draw {

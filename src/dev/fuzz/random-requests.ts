@@ -45,9 +45,9 @@ const TIMEOUT_MS = 20_000;
 export function randomRequest(world: World, random: RandomStream, kind: WorkKind): string | undefined {
   const name = NAMES[nextInt(random, 0, NAMES.length)]!;
   const namespace = NAMESPACES[nextInt(random, 0, NAMESPACES.length)]!;
-  const rude = UNUSUAL_KINDS.find((each) => each === kind);
-  const asked = rude === undefined ? undefined : unusualRequest(world, random, rude);
-  const request = rude === undefined ? requestFor(world, random, kind, name, namespace) : asked?.request;
+  const unusual = UNUSUAL_KINDS.find((each) => each === kind);
+  const asked = unusual === undefined ? undefined : unusualRequest(world, random, unusual);
+  const request = unusual === undefined ? requestFor(world, random, kind, name, namespace) : asked?.request;
   if (request === undefined || !ask(world, request, asked?.tls)) return undefined;
   return `${kind}: ${request.method} ${request.path} ${request.body === undefined ? '' : JSON.stringify(request.body)}`;
 }

@@ -53,7 +53,7 @@ export interface Files {
   removeHost(host: string, path: string): void;
 }
 
-type Place =
+type FileLocation =
   | { readonly host: Host; readonly path: string; readonly readOnly?: boolean | undefined }
   | { readonly data: string | undefined; readonly readOnly: true; readonly problem?: string };
 
@@ -89,14 +89,14 @@ export function createFiles(kernel: Kernel): Files {
   }
 
   /** @param followLast  follow the last path element too: the file itself, through symbolic and hard links */
-  function locate(process: Process, given: string, followLast = true): Place | undefined {
+  function locate(process: Process, given: string, followLast = true): FileLocation | undefined {
     const found = locateName(process, given, followLast);
     return followLast && found !== undefined && 'host' in found
       ? { ...found, path: contentPath(found.host, found.path) }
       : found;
   }
 
-  function locateName(process: Process, given: string, followLast: boolean): Place | undefined {
+  function locateName(process: Process, given: string, followLast: boolean): FileLocation | undefined {
     const place = locateOnHost(process, given, followLast);
     if (place === undefined || !('host' in place) || mountsOf(place.host).size === 0) return place;
     const { host, path, readOnly, isLost } = throughMounts(state, place.host, place.path);
@@ -104,11 +104,11 @@ export function createFiles(kernel: Kernel): Files {
     return { host, path, readOnly: place.readOnly === true || readOnly };
   }
 
-  function locateOnHost(process: Process, given: string, followLast: boolean): Place | undefined {
+  function locateOnHost(process: Process, given: string, followLast: boolean): FileLocation | undefined {
     const host = hostOf(state, process.host);
     const path = resolveLinks(process, given, followLast);
     if (process.mounts === undefined) return { host, path };
-    let best: Place | undefined;
+    let best: FileLocation | undefined;
     let length = -1;
     for (const mount of process.mounts) {
       if (mount.path.length <= length || !isWithin(path, mount.path)) continue;

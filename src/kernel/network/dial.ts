@@ -157,7 +157,7 @@ export function createDialer(kernel: Kernel): Dialer {
   /** Asks the host's routing. @param sourcePort  of a connection that is still open, whose packets conntrack recognizes */
   function routed(from: Process, ip: string, port: number, protocol: Protocol, sourcePort?: number): Found | Failed {
     const route = kernel.hooks.route!(kernel, from, ip, port, protocol, sourcePort);
-    switch (route.to) {
+    switch (route.kind) {
       case 'listener':
         return {
           host: route.host,

@@ -62,9 +62,9 @@ export function routeConnection(
   const end = simulateConnection(state, from, ip, port, protocol, false, sourcePort);
   // Pings are answered by the host or pod itself, without a listener.
   if (protocol === 'icmp' && end.outcome === 'refused')
-    return { to: 'listener', host: end.host, key: '', fromIp: from.ip };
+    return { kind: 'listener', host: end.host, key: '', fromIp: from.ip };
   const result = resultOf(state, end);
-  return result.to === 'listener' ? { ...result, sourcePort } : result;
+  return result.kind === 'listener' ? { ...result, sourcePort } : result;
 }
 
 /** For `KernelHooks.isFiltered`. */
@@ -99,7 +99,7 @@ function directRoute(state: KernelState, from: Process, ip: string, port: number
   if (!state.listeners.has(key)) return undefined;
   if (!isPlain(networkOf(state, from.host).netfilter)) return undefined;
   if (host !== from.host && !isPlain(networkOf(state, host).netfilter)) return undefined;
-  return { to: 'listener', host, key, fromIp: from.ip };
+  return { kind: 'listener', host, key, fromIp: from.ip };
 }
 
 const HOOKS = ['PREROUTING', 'INPUT', 'OUTPUT', 'POSTROUTING'] as const;
@@ -124,7 +124,7 @@ function resultOf(state: KernelState, end: RouteOutcome): RouteResult {
   switch (end.outcome) {
     case 'delivered':
       return {
-        to: 'listener',
+        kind: 'listener',
         host: end.host,
         key: listenerKey(state, end.host, end.ip, end.port, end.toPod),
         fromIp: end.source.ip,
@@ -132,11 +132,11 @@ function resultOf(state: KernelState, end: RouteOutcome): RouteResult {
       };
     case 'refused':
     case 'rejected':
-      return { to: 'refused' };
+      return { kind: 'refused' };
     case 'dropped':
-      return { to: 'dropped' };
+      return { kind: 'dropped' };
     case 'noRoute':
-      return { to: 'unreachable', error: end.why.startsWith('connect: ') ? end.why : 'connect: no route to host' };
+      return { kind: 'unreachable', error: end.why.startsWith('connect: ') ? end.why : 'connect: no route to host' };
   }
 }
 

@@ -19,11 +19,11 @@ export function openCall(rpc: Rpc, caller: Caller, line: Line): Call {
         line.end(notSimulated(rpc.method));
         return;
       }
-      closeConnections = ask(caller, request, (heard) => {
-        if ('item' in heard) return;
-        if (heard.ok) rememberPassword(caller.live, request);
-        if (heard.ok) line.send(asClientsSee(heard.body, caller));
-        line.end(heard.ok ? undefined : heard.error);
+      closeConnections = ask(caller, request, (received) => {
+        if ('item' in received) return;
+        if (received.ok) rememberPassword(caller.live, request);
+        if (received.ok) line.send(asClientsSee(received.body, caller));
+        line.end(received.ok ? undefined : received.error);
       });
     },
     finish: () => {},

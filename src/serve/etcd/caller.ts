@@ -1,8 +1,8 @@
 /** The client of an etcd member, and how its requests enter the simulation. */
 
 import { type EtcdError, type EtcdRequest, type EtcdResult, etcdErrors } from '../../k8s/api/protocols/etcd.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import type { ClientTls } from '../../kernel/io.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
 import type { GrpcError } from '../../terminal/etcd-messages/codes.ts';
 import type { Fields } from '../../terminal/etcd-messages/fields.ts';
 import type { LiveWorld } from '../live-world.ts';
@@ -36,10 +36,10 @@ export interface Call {
   closeConnections(): void;
 }
 
-export type Heard = { readonly item: object } | EtcdResult;
+export type CallEvent = { readonly item: object } | EtcdResult;
 
 /** Sends a request to the member. @returns a function that cancels it */
-export function ask(caller: Caller, request: Fields, hear: (heard: Heard) => void): () => void {
+export function ask(caller: Caller, request: Fields, listener: (received: CallEvent) => void): () => void {
   const { live, address, tls, token, isGateway } = caller;
   const body = {
     ...request,
@@ -47,15 +47,18 @@ export function ask(caller: Caller, request: Fields, hear: (heard: Heard) => voi
     ...(isGateway && { isGateway }),
   } as unknown as EtcdRequest;
   let isOver = false;
-  const call = live.ask({ type: 'request', host: 'laptop', address, tls, body, timeoutMs: 0 }, (event) => {
-    if (event.type === 'STREAM') hear({ item: event['item'] as object });
-    else {
-      isOver = true;
-      hear(resultOf(event, request));
-    }
-  });
+  const call = live.ask<EtcdResult, object>(
+    { type: 'request', host: 'laptop', address, tls, body, timeoutMs: 0 },
+    (event) => {
+      if (event.type === 'STREAM') listener({ item: event.item });
+      else {
+        isOver = true;
+        listener(resultOf(event, request));
+      }
+    },
+  );
   if (typeof call === 'string') {
-    queueMicrotask(() => hear({ ok: false, error: { code: 'Unavailable', message: call } }));
+    queueMicrotask(() => listener({ ok: false, error: { code: 'Unavailable', message: call } }));
     return () => {};
   }
   return () => {
@@ -64,9 +67,9 @@ export function ask(caller: Caller, request: Fields, hear: (heard: Heard) => voi
   };
 }
 
-function resultOf(event: KernelEvent, { method }: Fields): EtcdResult {
-  if (event['ok'] === true) return event['body'] as EtcdResult;
-  const message = String(event['error']);
+function resultOf(event: ReplyEvent<unknown, EtcdResult>, { method }: Fields): EtcdResult {
+  if (event.ok) return event.body;
+  const message = event.error;
   if (message.startsWith('not simulated')) return { ok: false, error: notSimulated(String(method)) };
   // The member is down. Its connections close when the next check finds that nothing listens on its port.
   return { ok: false, error: { ...etcdErrors.stopped, message: `connection error: desc = "${message}"` } };

@@ -44,10 +44,10 @@ export async function serveHttp(caller: Caller, request: IncomingMessage, respon
 }
 
 function servePage(caller: Caller, request: HttpRequest, response: ServerResponse): void {
-  const closeConnections = ask(caller, { ...request }, (heard) => {
-    if ('item' in heard) return;
+  const closeConnections = ask(caller, { ...request }, (received) => {
+    if ('item' in received) return;
     // Pages are responses without an `ok` field.
-    const page = heard as unknown as HttpResponse;
+    const page = received as unknown as HttpResponse;
     if (page.status === undefined) {
       response.destroy();
       return;

@@ -12,7 +12,7 @@ const CLIENT_PORT = 2379;
 /** The first local port, if it is free. */
 const FIRST_PORT = 12_379;
 
-export interface EtcdDoor {
+export interface EtcdListener {
   readonly name: string;
   readonly address: string;
   readonly localPort: LocalPort;
@@ -22,10 +22,10 @@ export async function openEtcdPorts(
   live: LiveWorld,
   { authority, server }: Certificates,
   anyPort: boolean,
-): Promise<EtcdDoor[]> {
+): Promise<EtcdListener[]> {
   const tls = { certificate: server.certificate, key: server.key, ca: authority.certificate };
   const identities = exchangeIdentities(live.world, 'etcd');
-  const localPorts: EtcdDoor[] = [];
+  const localPorts: EtcdListener[] = [];
   const reachable = (url: string) => {
     const found = localPorts.find(({ address }) => url === `https://${address}`);
     return found === undefined ? url : urlOf(found);
@@ -40,12 +40,15 @@ export async function openEtcdPorts(
   return localPorts;
 }
 
-export function urlOf({ localPort }: EtcdDoor): string {
+export function urlOf({ localPort }: EtcdListener): string {
   return `https://127.0.0.1:${localPort.port}`;
 }
 
 /** @param directory  folder of the certificates */
-export function etcdctlSettings(localPorts: readonly EtcdDoor[], directory: string): Readonly<Record<string, string>> {
+export function etcdctlSettings(
+  localPorts: readonly EtcdListener[],
+  directory: string,
+): Readonly<Record<string, string>> {
   return {
     ETCDCTL_API: '3',
     ETCDCTL_ENDPOINTS: localPorts.map(urlOf).join(','),

@@ -14,13 +14,13 @@ export function keepAlive(caller: Caller, line: Line): Call {
   };
   return {
     take(request) {
-      const giveUp = ask(caller, { ...request, method: 'LeaseKeepAlive' }, (heard) => {
-        if ('item' in heard) return;
+      const giveUp = ask(caller, { ...request, method: 'LeaseKeepAlive' }, (received) => {
+        if ('item' in received) return;
         waiting.delete(giveUp);
-        if (heard.ok) line.send(heard.body);
-        if (!heard.ok) {
+        if (received.ok) line.send(received.body);
+        if (!received.ok) {
           closeConnections();
-          line.end(heard.error);
+          line.end(received.error);
         } else if (isFinished && waiting.size === 0) line.end();
       });
       waiting.add(giveUp);
@@ -40,9 +40,9 @@ export function takeSnapshot(caller: Caller, line: Line): Call {
   let closeConnections = () => {};
   return {
     take() {
-      closeConnections = ask(caller, { method: 'Snapshot' }, (heard) => {
-        if ('item' in heard) sendPieces(caller, line, heard.item as SnapshotResponse);
-        else line.end(heard.ok ? undefined : heard.error);
+      closeConnections = ask(caller, { method: 'Snapshot' }, (received) => {
+        if ('item' in received) sendPieces(caller, line, received.item as SnapshotResponse);
+        else line.end(received.ok ? undefined : received.error);
       });
     },
     finish: () => {},

@@ -2,7 +2,7 @@
 
 import { etcdErrors, type ResponseHeader, type WatchResponse } from '../../k8s/api/protocols/etcd.ts';
 import type { Fields } from '../../terminal/etcd-messages/fields.ts';
-import { ask, type Call, type Caller, type Heard, type Line } from './caller.ts';
+import { ask, type Call, type CallEvent, type Caller, type Line } from './caller.ts';
 
 /** Watch ID that stands for all watches of the stream, or for a watch that was not created. */
 const NO_WATCH = -1;
@@ -39,20 +39,20 @@ export function watch(caller: Caller, line: Line): Call {
     while (watchers.has(nextId)) nextId++;
     const watchId = wanted === 0 ? nextId++ : wanted;
     const asked = { ...request, watchId, requireLeader: caller.requiresLeader };
-    const giveUp = ask(caller, asked, (heard) => hear(watchId, heard));
+    const giveUp = ask(caller, asked, (received) => listener(watchId, received));
     watchers.set(watchId, { closeConnections: giveUp, wantsProgress: request['progressNotify'] === true });
   }
 
-  function hear(watchId: number, heard: Heard): void {
+  function listener(watchId: number, received: CallEvent): void {
     if (isOver) return;
-    if (!('item' in heard)) {
+    if (!('item' in received)) {
       // A cancelled watch has already sent its response; any other error ends the whole stream.
-      if (!watchers.delete(watchId) || heard.ok) return;
+      if (!watchers.delete(watchId) || received.ok) return;
       closeConnections();
-      line.end(heard.error);
+      line.end(received.error);
       return;
     }
-    let response = heard.item as WatchResponse;
+    let response = received.item as WatchResponse;
     // When the leader is lost, the whole stream ends, not only this watch.
     if (response.cancelReason === etcdErrors.noLeader.message) return;
     lastHeader = response.header;

@@ -3,14 +3,14 @@
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import type { StreamInput } from '../../k8s/api/protocols/cri.ts';
 import { internalError, success } from '../../k8s/api/status.ts';
-import type { KernelEvent } from '../../kernel/queue.ts';
+import type { ReplyEvent } from '../../kernel/events.ts';
 import { bytesOf, openBytes, textOf } from '../../lib/bytes.ts';
-import type { Asking, LiveWorld } from '../live-world.ts';
+import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import type { Channels } from './channels.ts';
 
 export interface ExecOptions {
   readonly live: LiveWorld;
-  readonly from: Pick<Asking, 'host' | 'address' | 'tls'>;
+  readonly from: Pick<ClientRequest, 'host' | 'address' | 'tls'>;
   /** The request with the client's token and impersonation headers; its path ends in `/exec` or `/attach`. */
   readonly request: HttpRequest;
   readonly command: readonly string[];
@@ -27,19 +27,22 @@ interface Output {
 export function runExec(options: ExecOptions, channels: Channels): void {
   const { live, from, request, command, container, hasInput, isTerminal } = options;
   const body = { container, command, isOpen: true, ...(hasInput && { keepsStdin: true }) };
-  const call = live.ask({ type: 'request', ...from, body: { ...request, body }, timeoutMs: 0 }, (event) => {
-    if (event.type !== 'STREAM') {
-      channels.end(endOf(event));
-      return;
-    }
-    const item = event['item'];
-    // Attaching to a container without a terminal returns its log as text.
-    const { stdout = '', stderr = '' } = (typeof item === 'string' ? { stdout: item } : item) as Output;
-    // A terminal needs \r\n to start a new line at the left edge.
-    const shown = (text: string) => bytesOf(isTerminal ? text.replace(/\r?\n/g, '\r\n') : text);
-    if (stdout !== '') channels.out(shown(stdout));
-    if (stderr !== '') channels.out(shown(stderr), 'stderr');
-  });
+  const call = live.ask<HttpResponse, Output | string>(
+    { type: 'request', ...from, body: { ...request, body }, timeoutMs: 0 },
+    (event) => {
+      if (event.type !== 'STREAM') {
+        channels.end(endOf(event));
+        return;
+      }
+      const item = event.item;
+      // Attaching to a container without a terminal returns its log as text.
+      const { stdout = '', stderr = '' } = typeof item === 'string' ? { stdout: item } : item;
+      // A terminal needs \r\n to start a new line at the left edge.
+      const shown = (text: string) => bytesOf(isTerminal ? text.replace(/\r?\n/g, '\r\n') : text);
+      if (stdout !== '') channels.out(shown(stdout));
+      if (stderr !== '') channels.out(shown(stderr), 'stderr');
+    },
+  );
   if (typeof call === 'string') {
     channels.end(internalError(call));
     return;
@@ -62,9 +65,9 @@ function readInput(channels: Channels, feed: (input: StreamInput) => void): void
   });
 }
 
-function endOf(event: KernelEvent): object {
-  if (event['ok'] !== true) return internalError(String(event['error']));
-  const { body, status } = event['body'] as HttpResponse;
+function endOf(event: ReplyEvent<unknown, HttpResponse>): object {
+  if (!event.ok) return internalError(event.error);
+  const { body, status } = event.body;
   if (typeof body === 'object' && body !== null) return body;
   return status < 400 ? success() : internalError(String(body));
 }

@@ -4,14 +4,14 @@
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
-import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
+import type { HttpRequest } from '../../k8s/api/http.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
-import type { Asking, LiveWorld } from '../live-world.ts';
+import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { takeBody } from '../take-body.ts';
 
 export interface ForwardOptions {
   readonly live: LiveWorld;
-  readonly from: Pick<Asking, 'host' | 'address' | 'tls'>;
+  readonly from: Pick<ClientRequest, 'host' | 'address' | 'tls'>;
   /** The request, whose path ends in `/portforward`. */
   readonly request: HttpRequest;
   readonly port: number;
@@ -49,9 +49,9 @@ async function pass(
   };
   const whole = { ...opened, body: { port, request: asked, isOpen: true } };
   const call = live.ask({ type: 'request', ...from, body: whole, timeoutMs: 0 }, (event) => {
-    const answer = event['body'] as HttpResponse | undefined;
-    if (event['ok'] !== true || answer === undefined || answer.status !== 200) {
-      complain(event['ok'] === true ? textOf(answer?.body) : String(event['error']));
+    const answer = event.type === 'REPLY' ? event.body : undefined;
+    if (answer?.status !== 200) {
+      complain(event.type === 'REPLY' && !event.ok ? event.error : textOf(answer?.body));
       connection.destroy();
       return;
     }

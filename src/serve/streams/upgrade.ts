@@ -10,7 +10,7 @@ import { type HttpRequest, type HttpResponse, isOn } from '../../k8s/api/http.ts
 import { badRequest, serviceUnavailable } from '../../k8s/api/status.ts';
 import { parseRequest } from '../../terminal/http/convert-request.ts';
 import { PLAIN_FORM, wireOf } from '../../terminal/http/reply.ts';
-import type { Asking, LiveWorld } from '../live-world.ts';
+import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { framesOf, spdyChannels, websocketChannels } from './channels.ts';
 import { runExec } from './exec.ts';
 import { forwardSpdyStreams, forwardWebsocket } from './port-forward-streams.ts';
@@ -19,7 +19,7 @@ import { serveWatch } from './watch-socket.ts';
 
 export interface UpgradeOptions {
   readonly live: LiveWorld;
-  readonly from: Pick<Asking, 'host' | 'address' | 'tls'>;
+  readonly from: Pick<ClientRequest, 'host' | 'address' | 'tls'>;
 }
 
 const TUNNEL = 'SPDY/3.1+portforward.k8s.io';
@@ -75,11 +75,11 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
   const query = new URLSearchParams(url.slice(url.indexOf('?') + 1 || url.length));
   const container = query.get('container') ?? undefined;
   const opening: HttpRequest = { ...asked, method: 'POST', body: { opens: true, container } };
-  const asking: Asking = { type: 'request', ...options.from, body: opening, timeoutMs: 0 };
-  const call = options.live.ask(asking, (event) => {
+  const clientRequest: ClientRequest = { type: 'request', ...options.from, body: opening, timeoutMs: 0 };
+  const call = options.live.ask(clientRequest, (event) => {
     if (event.type !== 'REPLY') return;
-    const answer = event['body'] as HttpResponse | undefined;
-    if (event['ok'] !== true || answer === undefined) socket.destroy();
+    const answer = event.body;
+    if (answer === undefined) socket.destroy();
     else if (answer.status !== 101) refuse(socket, answer);
     else upgrade();
   });

@@ -161,7 +161,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     gateway,
     get revision() {
       // Heartbeats, probes and leases change nothing on the screen that cannot wait for the clock's next second.
-      return Math.floor(world.now / 1_000_000) + world.kernel.trace.told + changes;
+      return Math.floor(world.now / 1_000_000) + world.kernel.trace.notableCount + changes;
     },
     get repro() {
       const { spec, seed, now, inputs } = world;

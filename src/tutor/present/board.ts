@@ -53,7 +53,7 @@ export function readBoard(files: Files, directory: string): Presentation | undef
 
 /** @returns when the file was last written, in epoch milliseconds */
 export function boardTime(files: Files, directory: string): number {
-  return files.look(boardPath(directory))?.changedAtMs ?? 0;
+  return files.stat(boardPath(directory))?.changedAtMs ?? 0;
 }
 
 /** Written atomically; errors are ignored, so as not to disturb the presentation. */
@@ -69,7 +69,7 @@ export function rehearsalOf(files: Files, directory: string, lesson: string): re
 
 export function keepRehearsal(files: Files, directory: string, lesson: string, seconds: readonly number[]): void {
   const path = joinPath(directory, 'rehearsals.json');
-  if (files.look(path) !== undefined && readJson(files, path) === undefined) setAside(files, path, 'damaged');
+  if (files.stat(path) !== undefined && readJson(files, path) === undefined) setAside(files, path, 'damaged');
   writeJson(files, path, { ...rehearsals(files, directory), [lesson]: seconds });
 }
 

@@ -39,7 +39,7 @@ export function keepLastMoment(files: Files, directory: string, text: string): v
 }
 
 export function hasLastMoment(files: Files, directory: string): boolean {
-  return files.look(lastMomentPath(directory)) !== undefined;
+  return files.stat(lastMomentPath(directory)) !== undefined;
 }
 
 /** @returns the lesson's folder, or the problem if saving failed */
@@ -62,7 +62,7 @@ export function savedMoments(files: Files, directory: string): readonly SavedMom
   return (files.list(directory) ?? [])
     .filter((name) => name.endsWith(ending))
     .map((name) => ({ name: momentName(name), path: joinPath(directory, name) }))
-    .map((moment) => ({ moment, changedAtMs: files.look(moment.path)?.changedAtMs ?? 0 }))
+    .map((moment) => ({ moment, changedAtMs: files.stat(moment.path)?.changedAtMs ?? 0 }))
     .sort((a, b) => b.changedAtMs - a.changedAtMs)
     .map(({ moment }) => moment);
 }
@@ -70,6 +70,6 @@ export function savedMoments(files: Files, directory: string): readonly SavedMom
 function freePath(files: Files, directory: string, name: string): string {
   for (let number = 1; ; number++) {
     const candidate = joinPath(directory, `${name}${number === 1 ? '' : `-${number}`}${ending}`);
-    if (files.look(candidate) === undefined) return candidate;
+    if (files.stat(candidate) === undefined) return candidate;
   }
 }

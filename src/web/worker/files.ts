@@ -45,7 +45,7 @@ export function createBrowserFiles(
     remove(path) {
       for (const each of [path, ...below(path)]) if (files.has(each)) change(each, undefined);
     },
-    look(path) {
+    stat(path) {
       const file = files.get(path);
       if (file) return { kind: 'file', bytes: file.text.length, changedAtMs: file.changedAtMs };
       return below(path).length > 0 ? { kind: 'folder', bytes: 0, changedAtMs: 0 } : undefined;

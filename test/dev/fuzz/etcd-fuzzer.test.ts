@@ -190,24 +190,25 @@ describe('the etcd fuzzer', { timeout: 120_000 }, () => {
 });
 
 describe('linearizability', () => {
-  const write = { kind: 'put', value: 1, expected: 0, asked: 0, answered: 3, saw: undefined } as const;
+  const write = { kind: 'put', value: 1, expected: 0, asked: 0, answered: 3, observed: undefined } as const;
   const read = { ...write, kind: 'get', value: 0 } as const;
 
   it('a read during a write may see the old or the new value', () => {
-    for (const saw of [0, 1]) expect(isLinearizable([write, { ...read, asked: 1, answered: 2, saw }])).toBe(true);
+    for (const observed of [0, 1])
+      expect(isLinearizable([write, { ...read, asked: 1, answered: 2, observed }])).toBe(true);
   });
 
   it('a later read must not return an older value', () => {
     const readers: Operation[] = [
-      { ...read, asked: 1, answered: 2, saw: 1 },
-      { ...read, asked: 4, answered: 5, saw: 0 },
+      { ...read, asked: 1, answered: 2, observed: 1 },
+      { ...read, asked: 4, answered: 5, observed: 0 },
     ];
     expect(isLinearizable([write, ...readers])).toBe(false);
   });
 
   it('a write with an unknown result may take effect late or never', () => {
     const unknown = { ...write, answered: Number.POSITIVE_INFINITY };
-    expect(isLinearizable([unknown, { ...read, asked: 8, answered: 9, saw: 1 }])).toBe(true);
-    expect(isLinearizable([unknown, { ...read, asked: 8, answered: 9, saw: 0 }])).toBe(true);
+    expect(isLinearizable([unknown, { ...read, asked: 8, answered: 9, observed: 1 }])).toBe(true);
+    expect(isLinearizable([unknown, { ...read, asked: 8, answered: 9, observed: 0 }])).toBe(true);
   });
 });

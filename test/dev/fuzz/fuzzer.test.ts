@@ -23,7 +23,7 @@ const SEEDS = [4, 1, 5];
 /** Findings of the first of these seeds that has any. */
 function found(seeds: readonly number[], bug?: Bug): string[] {
   for (const seed of seeds) {
-    const { violations, notConverged } = fuzzSeed(seed, { look: bug, ...LIFE });
+    const { violations, notConverged } = fuzzSeed(seed, { onStart: bug, ...LIFE });
     const texts = [...violations.map(({ law, detail }) => `${law}: ${detail}`), ...notConverged];
     if (texts.length > 0) return texts;
   }
@@ -94,7 +94,7 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
 
   it('finds a cloud that gives an address to two load balancers, and reports the requests that led to it', () => {
     const only = { works: ['create service', 'delete service'], faults: [] } as const;
-    const report = seedReport(fuzzSeed(31, { look: sharesAddress, only, stormSeconds: 30 })).split('\n');
+    const report = seedReport(fuzzSeed(31, { onStart: sharesAddress, only, stormSeconds: 30 })).split('\n');
     expect(report).toContainEqual(expect.stringMatching(/^ {2}[\d.]+ s {2}create service: POST .*LoadBalancer/));
     expect(report.slice(-3)).toEqual([
       expect.stringMatching(/^ {2}K6 at [\d.]+ s: \w+ and \w+ both have IP 192\.168\.56\.200$/),
@@ -105,7 +105,7 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
 
   it('finds a network plugin that does not enforce policies', () => {
     const only = { works: ['create deployment', 'create policy'], faults: [] } as const;
-    const { notConverged } = fuzzSeed(26, { look: forgetsPolicies, only, stormSeconds: 20, patienceSeconds: 60 });
+    const { notConverged } = fuzzSeed(26, { onStart: forgetsPolicies, only, stormSeconds: 20, patienceSeconds: 60 });
     expect(notConverged).toContainEqual(
       expect.stringMatching(/^K17: a packet from .* arrives, although it is forbidden$/),
     );
@@ -121,7 +121,7 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
   });
 
   it('detects randomness that does not come from the seed', () => {
-    const { violations } = fuzzSeed(10, { look: usesUnseededRandomness, stormSeconds: 5 });
+    const { violations } = fuzzSeed(10, { onStart: usesUnseededRandomness, stormSeconds: 5 });
     expect(violations.map(({ detail }) => detail)).toContain('the same session lived another life');
   });
 });

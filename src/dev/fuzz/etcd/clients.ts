@@ -1,4 +1,5 @@
 /** Clients that read and write a few keys, one request at a time each, and record the results. */
+
 import {
   type EtcdKeyValue,
   type EtcdRequest,
@@ -6,6 +7,7 @@ import {
   type EtcdResult,
   etcdErrors,
 } from '../../../k8s/api/protocols/etcd.ts';
+import { isOwnEvent, type ReplyEvent } from '../../../kernel/events.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { nextInt, type RandomStream } from '../../../kernel/random.ts';
 import { isLinearizable, type Operation } from './linearizability.ts';
@@ -13,7 +15,7 @@ import { CLIENT, ipOf, type Members, positionOf } from './members.ts';
 
 const KEYS = ['a', 'b', 'c'] as const;
 
-interface Asked {
+interface OpenRequest {
   readonly operation: Operation;
   readonly key: string;
   /** The reply must reflect at least this revision, which was returned before the request. */
@@ -21,7 +23,7 @@ interface Asked {
 }
 
 /** A read of an old revision. */
-interface LookBack {
+interface HistoricalRead {
   readonly client: number;
   readonly key: string;
   readonly revision: number;
@@ -33,14 +35,16 @@ export interface Clients {
   readonly members: Members;
   readonly random: RandomStream;
   readonly byKey: Map<string, Operation[]>;
-  readonly open: Map<number, { readonly client: number; readonly asked: Asked }>;
-  readonly past: Map<number, LookBack>;
+  readonly open: Map<number, { readonly client: number; readonly asked: OpenRequest }>;
+  readonly past: Map<number, HistoricalRead>;
   order: number;
   nextValue: number;
   /** The newest revision returned to any client. */
   known: number;
   resting: boolean;
 }
+
+type AskEvent = { readonly type: 'ASK'; readonly client: number };
 
 const TIMEOUT_MS = 3_000;
 
@@ -77,27 +81,29 @@ export function askMember(
 
 function later({ members, random }: Clients, client: number): void {
   const pause = nextInt(random, 1_000, 300_000);
-  members.kernel.enqueue(pause, `${CLIENT}/${CLIENT}`, { type: 'ASK', client });
+  members.kernel.enqueue(pause, `${CLIENT}/${CLIENT}`, { type: 'ASK', client } satisfies AskEvent);
 }
 
 /** @returns true if the event belonged to these clients */
 export function handleClientEvent(clients: Clients, event: KernelEvent): boolean {
-  if (event.type === 'ASK') {
-    if (!clients.resting) ask(clients, event['client'] as number);
+  if (isOwnEvent<AskEvent>(event, 'ASK')) {
+    if (!clients.resting) ask(clients, event.client);
     return true;
   }
-  const past = event.type === 'REPLY' ? clients.past.get(event['call'] as number) : undefined;
+  if (!isOwnEvent<ReplyEvent<undefined, EtcdResult>>(event, 'REPLY')) return false;
+  const past = clients.past.get(event.call);
   if (past !== undefined) {
-    clients.past.delete(event['call'] as number);
-    if (event['ok'] === true) checkOldRevision(clients.members, past, event['body'] as EtcdResult<'Range'>);
+    clients.past.delete(event.call);
+    // Only Range requests read the past.
+    if (event.ok) checkOldRevision(clients.members, past, event.body as EtcdResult<'Range'>);
     later(clients, past.client);
     return true;
   }
-  const open = event.type === 'REPLY' ? clients.open.get(event['call'] as number) : undefined;
+  const open = clients.open.get(event.call);
   if (open === undefined) return false;
-  clients.open.delete(event['call'] as number);
-  if (event['ok'] === true) answered(clients, open.asked, event['body'] as EtcdResult);
-  else if (isRefused(String(event['error']))) forget(clients, open.asked);
+  clients.open.delete(event.call);
+  if (event.ok) answered(clients, open.asked, event.body);
+  else if (isRefused(event.error)) forget(clients, open.asked);
   later(clients, open.client);
   return true;
 }
@@ -127,7 +133,7 @@ function ask(clients: Clients, client: number): void {
     expected,
     asked: clients.order++,
     answered: Number.POSITIVE_INFINITY,
-    saw: undefined,
+    observed: undefined,
   };
   byKey.get(key)!.push(operation);
   const call = askMember(members, host, requestFor(operation, key));
@@ -158,7 +164,7 @@ function isRefused(error: string): boolean {
 
 const notDone: ReadonlySet<string> = new Set([etcdErrors.learnerUnsupported.message, etcdErrors.noSpace.message]);
 
-function answered(clients: Clients, asked: Asked, result: EtcdResult): void {
+function answered(clients: Clients, asked: OpenRequest, result: EtcdResult): void {
   const { operation } = asked;
   if (!result.ok) {
     if (notDone.has(result.error.message) || operation.kind === 'get') forget(clients, asked);
@@ -167,7 +173,7 @@ function answered(clients: Clients, asked: Asked, result: EtcdResult): void {
   const { members } = clients;
   const { revision } = result.body.header;
   operation.answered = clients.order++;
-  operation.saw = seenIn(operation, result.body);
+  operation.observed = seenIn(operation, result.body);
   if (members.hasLost) return;
   // E1 across all keys: revisions never go backwards for any client.
   if (revision < asked.floor)
@@ -175,7 +181,8 @@ function answered(clients: Clients, asked: Asked, result: EtcdResult): void {
       `E1: ${operation.kind} ${asked.key} was answered as of ${revision}, after ${asked.floor} was told`,
     );
   clients.known = Math.max(clients.known, revision);
-  const isWritten = operation.kind === 'put' || (operation.kind === 'swap' && operation.saw === operation.expected);
+  const isWritten =
+    operation.kind === 'put' || (operation.kind === 'swap' && operation.observed === operation.expected);
   const change = members.history[positionOf(members, revision)];
   const isThere =
     change?.modRevision === revision && change.key === asked.key && change.value === String(operation.value);
@@ -198,13 +205,17 @@ function seenIn({ kind }: Operation, body: EtcdResponses[keyof EtcdResponses]): 
 }
 
 /** Removes an operation that had no effect. */
-function forget({ byKey }: Clients, { key, operation }: Asked): void {
+function forget({ byKey }: Clients, { key, operation }: OpenRequest): void {
   const operations = byKey.get(key)!;
   operations.splice(operations.indexOf(operation), 1);
 }
 
 /** E4: old revisions never change, and compacted ones cannot be read. */
-function checkOldRevision(members: Members, { key, revision, compacted }: LookBack, result: EtcdResult<'Range'>): void {
+function checkOldRevision(
+  members: Members,
+  { key, revision, compacted }: HistoricalRead,
+  result: EtcdResult<'Range'>,
+): void {
   const { history, broken, compactRevision, hasLost } = members;
   if (hasLost) return;
   if (!result.ok) {

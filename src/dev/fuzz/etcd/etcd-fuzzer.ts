@@ -18,11 +18,11 @@ export interface EtcdFuzzOptions {
   readonly faults?: readonly EtcdFault[] | undefined;
   readonly stormSeconds?: number | undefined;
   /** Called with the members before the start; tests use it to plant a bug. */
-  readonly look?: ((members: Members) => void) | undefined;
-  readonly tell?: ((line: string) => void) | undefined;
+  readonly onStart?: ((members: Members) => void) | undefined;
+  readonly log?: ((line: string) => void) | undefined;
 }
 
-interface Run {
+interface FuzzRun {
   readonly members: Members;
   readonly random: RandomStream;
   readonly clients: Clients;
@@ -30,7 +30,7 @@ interface Run {
   readonly leases: Leases;
   readonly reached: Set<string>;
   readonly history: string[];
-  readonly tell: (line: string) => void;
+  readonly log: (line: string) => void;
 }
 
 const STORM_SECONDS = 25;
@@ -64,16 +64,16 @@ export function fuzzEtcdSeed(seed: number, options: EtcdFuzzOptions = {}): SeedR
   };
 }
 
-function begin(seed: number, { look, tell }: EtcdFuzzOptions): Run {
+function begin(seed: number, { onStart, log }: EtcdFuzzOptions): FuzzRun {
   const random = randomStream(seed, 'fuzz etcd');
-  const hear = (event: KernelEvent) =>
+  const listener = (event: KernelEvent) =>
     handleClientEvent(run.clients, event) ||
     handleWatchEvent(run.watchers, event) ||
     handleLeaseEvent(run.leases, event);
-  const members = createMembers(seed, random, [1, 3, 3, 3, 5][nextInt(random, 0, 5)]!, hear);
-  look?.(members);
+  const members = createMembers(seed, random, [1, 3, 3, 3, 5][nextInt(random, 0, 5)]!, listener);
+  onStart?.(members);
   const history: string[] = [];
-  const run: Run = {
+  const run: FuzzRun = {
     members,
     random,
     clients: createClients(members, random, nextInt(random, 2, 6)),
@@ -81,16 +81,16 @@ function begin(seed: number, { look, tell }: EtcdFuzzOptions): Run {
     leases: createLeases(members, random),
     reached: new Set(),
     history,
-    tell: (line) => {
+    log: (line) => {
       const text = `${(members.kernel.state.now / SECOND).toFixed(3)} s  ${line}`;
       history.push(text);
-      tell?.(text);
+      log?.(text);
     },
   };
   return run;
 }
 
-function live(run: Run, { faults, stormSeconds = STORM_SECONDS }: EtcdFuzzOptions): string[] {
+function live(run: FuzzRun, { faults, stormSeconds = STORM_SECONDS }: EtcdFuzzOptions): string[] {
   const { members, clients } = run;
   const { kernel, broken } = members;
   runUntil(run, 3 * SECOND);
@@ -118,8 +118,8 @@ function live(run: Run, { faults, stormSeconds = STORM_SECONDS }: EtcdFuzzOption
 }
 
 /** Injects and heals random faults; finally heals all. */
-function storm(run: Run, end: number, only: readonly EtcdFault[] | undefined): void {
-  const { members, random, reached, tell } = run;
+function storm(run: FuzzRun, end: number, only: readonly EtcdFault[] | undefined): void {
+  const { members, random, reached, log } = run;
   const { kernel, broken } = members;
   const some = ETCD_FAULTS.filter((kind) => nextFloat(random) < (kind === 'lost fsync' ? 0.1 : 0.6));
   const kinds = only ?? some;
@@ -129,24 +129,24 @@ function storm(run: Run, end: number, only: readonly EtcdFault[] | undefined): v
     if (heals.length > 0 && nextFloat(random) < 0.45) {
       const [{ kind, heal }] = heals.splice(nextInt(random, 0, heals.length), 1) as [(typeof heals)[number]];
       heal();
-      tell(`heal ${kind}`);
+      log(`heal ${kind}`);
     } else {
       const kind = kinds[nextInt(random, 0, Math.max(1, kinds.length))];
       const heal = kind === undefined ? undefined : injectFault(members, random, kind);
       if (kind !== undefined && heal !== undefined) {
         heals.push({ kind, heal });
         reached.add(`fault ${kind}`);
-        tell(kind);
+        log(kind);
       }
     }
     manageMembers(members);
     runUntil(run, kernel.state.now + nextInt(random, 20_000, pauseUs));
   }
   for (const { heal } of heals) heal();
-  tell('all is healed');
+  log('all is healed');
 }
 
-function runUntil({ members, leases }: Run, time: number): void {
+function runUntil({ members, leases }: FuzzRun, time: number): void {
   const { kernel, broken } = members;
   for (let at = kernel.nextAt(); at !== undefined && at <= time && broken.length === 0; at = kernel.nextAt()) {
     kernel.step();

@@ -1,5 +1,7 @@
 /** Clients that renew leases and eventually stop. Checks that no key expires early (L1) and that all keys of a lease expire together (L2). */
+
 import type { EtcdId, EtcdResponses, EtcdResult } from '../../../k8s/api/protocols/etcd.ts';
+import { isOwnEvent, type ReplyEvent } from '../../../kernel/events.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { nextInt, type RandomStream } from '../../../kernel/random.ts';
 import { SECOND, type Us } from '../../../lib/units.ts';
@@ -24,25 +26,27 @@ export interface Leases {
     { readonly at: Us; readonly id: EtcdId; readonly method: 'LeaseGrant' | 'LeaseKeepAlive' }
   >;
   /** Number of changes checked so far. */
-  judged: number;
+  checked: number;
   expired: number;
 }
 
+type LeaseEvent = { readonly type: 'LEASE'; readonly id: EtcdId };
+
 export function createLeases(members: Members, random: RandomStream): Leases {
   wake(members, 2 * SECOND, '');
-  return { members, random, holders: new Map(), open: new Map(), judged: 0, expired: 0 };
+  return { members, random, holders: new Map(), open: new Map(), checked: 0, expired: 0 };
 }
 
 function wake({ kernel }: Members, delay: Us, id: EtcdId): void {
-  kernel.enqueue(delay, `${CLIENT}/${CLIENT}`, { type: 'LEASE', id });
+  kernel.enqueue(delay, `${CLIENT}/${CLIENT}`, { type: 'LEASE', id } satisfies LeaseEvent);
 }
 
 export function handleLeaseEvent(leases: Leases, event: KernelEvent): boolean {
   const { members, random, open, holders } = leases;
   const { now } = members.kernel.state;
   const host = members.hosts[nextInt(random, 0, members.hosts.length)]!;
-  if (event.type === 'LEASE') {
-    const holder = holders.get(event['id'] as EtcdId);
+  if (isOwnEvent<LeaseEvent>(event, 'LEASE')) {
+    const holder = holders.get(event.id);
     const id = holder?.id ?? (now + 1).toString(16);
     const method = holder === undefined ? 'LeaseGrant' : 'LeaseKeepAlive';
     const request =
@@ -55,10 +59,11 @@ export function handleLeaseEvent(leases: Leases, event: KernelEvent): boolean {
     if (holder === undefined) wake(members, nextInt(random, 1, 6) * SECOND, '');
     return true;
   }
-  const asked = event.type === 'REPLY' ? open.get(event['call'] as number) : undefined;
+  if (!isOwnEvent<ReplyEvent<undefined, EtcdResult<'LeaseGrant'>>>(event, 'REPLY')) return false;
+  const asked = open.get(event.call);
   if (asked === undefined) return false;
-  open.delete(event['call'] as number);
-  const result = event['body'] as EtcdResult<'LeaseGrant'> | undefined;
+  open.delete(event.call);
+  const result = event.body;
   if (result?.ok === true) renewed(leases, asked, host, result.body);
   const holder = holders.get(asked.id);
   if (holder !== undefined && holder.left-- > 0) wake(members, Math.floor(holder.ttlUs / 3), holder.id);
@@ -85,8 +90,8 @@ function renewed(
 export function checkLeases(leases: Leases): void {
   const { members, holders } = leases;
   const { history, broken, kernel } = members;
-  for (; leases.judged < history.length; leases.judged++) {
-    const { key, version, modRevision } = history[leases.judged]!;
+  for (; leases.checked < history.length; leases.checked++) {
+    const { key, version, modRevision } = history[leases.checked]!;
     if (version > 0 || !key.startsWith('lease/')) continue;
     leases.expired++;
     const [, id = '', name] = key.split('/');
@@ -96,7 +101,7 @@ export function checkLeases(leases: Leases): void {
       broken.push(
         `L1: lease ${id} ended ${(at - holder.renewedAt) / SECOND} s after it was renewed for ${holder.ttlUs / SECOND} s`,
       );
-    if (name === 'x' && history[leases.judged + 1]?.modRevision !== modRevision)
+    if (name === 'x' && history[leases.checked + 1]?.modRevision !== modRevision)
       broken.push(`L2: only one of the keys of lease ${id} went in revision ${modRevision}`);
   }
 }

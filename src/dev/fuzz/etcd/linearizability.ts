@@ -13,7 +13,7 @@ export interface Operation {
   /** Position of the reply; Infinity if the result is unknown. */
   answered: number;
   /** get, swap: the previous value; delete: 1 if the key existed. Undefined if unknown. */
-  saw: number | undefined;
+  observed: number | undefined;
 }
 
 /** Value of a missing key. */
@@ -72,16 +72,16 @@ export function isLinearizable(operations: readonly Operation[]): boolean {
 }
 
 /** The value after an operation; undefined if its result contradicts the current value. */
-function after({ kind, value, expected, saw }: Operation, state: number): number | undefined {
+function after({ kind, value, expected, observed }: Operation, state: number): number | undefined {
   switch (kind) {
     case 'get':
-      return saw === undefined || saw === state ? state : undefined;
+      return observed === undefined || observed === state ? state : undefined;
     case 'put':
       return value;
     case 'delete':
-      return saw === undefined || saw === (state === ABSENT ? 0 : 1) ? ABSENT : undefined;
+      return observed === undefined || observed === (state === ABSENT ? 0 : 1) ? ABSENT : undefined;
     case 'swap':
-      if (saw !== undefined && saw !== state) return undefined;
+      if (observed !== undefined && observed !== state) return undefined;
       return state === expected && state !== ABSENT ? value : state;
   }
 }

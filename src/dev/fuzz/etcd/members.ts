@@ -47,18 +47,18 @@ export interface Members {
 const DATA = '/var/lib/etcd';
 export const CLIENT = 'client';
 
-/** @param hear  receives the clients' events */
+/** @param listener  receives the clients' events */
 export function createMembers(
   seed: number,
   random: RandomStream,
   size: number,
-  hear: (event: KernelEvent) => void,
+  listener: (event: KernelEvent) => void,
 ): Members {
   // High jitter reorders messages.
   const state = createKernelState(seed, createNetwork(300, [200, 5_000, 60_000][nextInt(random, 0, 3)]!));
   const hosts = Array.from({ length: size + 4 }, (_, i) => `m${i + 1}`);
   for (const [i, host] of [...hosts, CLIENT].entries()) addHost(state, host, `10.0.0.${i + 11}`);
-  const kernel = createKernel(state, new Map([['etcd', etcdProgram]]), { external: (_, event) => hear(event) });
+  const kernel = createKernel(state, new Map([['etcd', etcdProgram]]), { external: (_, event) => listener(event) });
   kernel.processes.spawn(CLIENT, { name: CLIENT, program: EXTERNAL, args: [], log: CLIENT });
   const members: Members = {
     kernel,
@@ -87,12 +87,16 @@ function watchPost(members: Members, random: RandomStream): void {
   const { post } = io;
   io.post = (address, event) => {
     const server = memoryOf(state.processes.get(io.self), 'etcd')?.server;
-    const wrong = server && checkSent(server.raft, server.disk.wal, event as RaftMessage);
+    const wrong = server && isRaftMessage(event) ? checkSent(server.raft, server.disk.wal, event) : undefined;
     if (wrong !== undefined) broken.push(wrong);
     post(address, event);
     // A duplicated proposal would be applied twice; raft does not prevent that, but the streams between members do.
     if (members.twice > 0 && event.type !== 'MsgProp' && nextFloat(random) < members.twice) post(address, event);
   };
+}
+
+function isRaftMessage(event: KernelEvent): event is KernelEvent & RaftMessage {
+  return event.type.startsWith('Msg');
 }
 
 export function ipOf({ kernel }: Members, host: string): string {

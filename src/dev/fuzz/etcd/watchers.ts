@@ -1,4 +1,5 @@
 /** Checks watches against the store's history (W1 … W8): each must deliver all changes in order, exactly once. */
+
 import {
   type EtcdEvent,
   type EtcdKeyValue,
@@ -8,6 +9,7 @@ import {
   type WatchResponse,
 } from '../../../k8s/api/protocols/etcd.ts';
 import type { StoredKeyValue } from '../../../k8s/etcd/store/mvcc.ts';
+import { isOwnEvent, type ReplyEvent, type StreamEvent } from '../../../kernel/events.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import { nextInt, type RandomStream } from '../../../kernel/random.ts';
 import { askMember } from './clients.ts';
@@ -28,6 +30,8 @@ export interface Watchers {
   compacted: number;
 }
 
+type ResumeEvent = { readonly type: 'WATCH'; readonly watch: Watch };
+
 export function createWatchers(members: Members, random: RandomStream): Watchers {
   const watchers = { members, random, open: new Map(), resumed: 0, compacted: 0 };
   const all = { method: 'Watch', key: '\0', rangeEnd: '\0', startRevision: 2 } as const;
@@ -47,21 +51,23 @@ function openWatch({ members, random, open }: Watchers, watch: Watch): void {
 
 /** @returns true if the event belonged to these watches */
 export function handleWatchEvent(watchers: Watchers, event: KernelEvent): boolean {
-  if (event.type === 'WATCH') {
+  if (isOwnEvent<ResumeEvent>(event, 'WATCH')) {
     watchers.resumed++;
-    openWatch(watchers, event['watch'] as Watch);
+    openWatch(watchers, event.watch);
     return true;
   }
-  const call = event['call'] as number;
+  const isItem = isOwnEvent<StreamEvent<undefined, WatchResponse>>(event, 'STREAM');
+  if (!isItem && !isOwnEvent<ReplyEvent<undefined, EtcdResult>>(event, 'REPLY')) return false;
+  const { call } = event;
   const watch = watchers.open.get(call);
   if (watch === undefined) return false;
   if (event.type === 'STREAM') {
-    if (!watchers.members.hasLost) received(watchers, watch, event['item'] as WatchResponse);
+    if (!watchers.members.hasLost) received(watchers, watch, event.item);
   } else {
     watchers.open.delete(call);
-    const result = event['body'] as EtcdResult | undefined;
+    const result = event.body;
     const delay = result?.ok === false ? 500_000 : nextInt(watchers.random, 10_000, 900_000);
-    watchers.members.kernel.enqueue(delay, `${CLIENT}/${CLIENT}`, { type: 'WATCH', watch });
+    watchers.members.kernel.enqueue(delay, `${CLIENT}/${CLIENT}`, { type: 'WATCH', watch } satisfies ResumeEvent);
   }
   return true;
 }
