@@ -1,6 +1,6 @@
 /** Follows the recipes of CONTRIBUTING.md in a copy of the sources: a new file, its import, and a line where its like are listed. */
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative } from 'node:path';
 import { afterAll, beforeAll, expect, test } from 'vitest';
@@ -21,13 +21,54 @@ interface Recipe {
 
 const recipes: readonly Recipe[] = [
   {
-    file: 'src/sim/api/kinds/lamps.ts',
+    file: 'src/addons/beacon/index.ts',
+    exports: 'beacon',
+    list: 'src/addons/addons.ts',
+    after: '  prometheus,',
+    text: `
+      import type { SystemEvent } from '../../kernel/events.ts';
+      import { plainServer } from '../../kernel/statechart.ts';
+      import type { Addon } from '../addon.ts';
+      const machine = plainServer<object, SystemEvent>({
+        id: 'beacon', description: 'Says that it shines.', start: ({ context: { io } }) => io.log('shining'),
+      });
+      const objects = (version: string) => [{
+        apiVersion: 'v1', kind: 'Pod', metadata: { name: 'beacon', namespace: 'default' },
+        spec: { containers: [{ name: 'beacon', image: 'example/beacon:' + version }] },
+      }];
+      export const beacon: Addon<'beacon'> = {
+        name: 'beacon',
+        programs: [{ name: 'beacon', machine, init: () => ({}) }],
+        images: () => ({
+          'docker.io/example/beacon': { tags: 'v1.0', megabytes: 5, memoryMegabytes: 5, cmd: ['beacon'], programs: { beacon: 'beacon' } },
+        }),
+        install: { key: 'beacon', objects: () => objects('v1.0') },
+        manifests: [{ urls: ['https://beacon.example/VERSION/beacon.yaml'], newest: 'v1.0', objects }],
+      };`,
+  },
+  {
+    file: 'src/apps/hello/index.ts',
+    exports: 'helloApp',
+    list: 'src/apps/apps.ts',
+    after: '  pauseApp,',
+    text: `
+      import type { App } from '../app.ts';
+      import { goListen, routedServer } from '../shared/go-http.ts';
+      export const helloApp: App = {
+        servers: { greeting: routedServer((run) => goListen(run, 80), { '/': () => ({ body: 'hello' }) }) },
+        images: () => ({
+          'docker.io/example/hello': { tags: 'latest', megabytes: 3, memoryMegabytes: 4, cmd: ['/hello'], programs: { hello: 'greeting' } },
+        }),
+      };`,
+  },
+  {
+    file: 'src/k8s/api/kinds/cluster/lamps.ts',
     exports: 'lamps',
     list: 'src/k8s/api/kinds.ts',
     after: '  jobs,',
     text: `
-      import { defineKind } from '../kind.ts';
-      import { age, columns } from '../table.ts';
+      import { defineKind } from '../../kind.ts';
+      import { age, columns } from '../../table.ts';
       export const lamps = defineKind({
         group: 'home.example', kind: 'Lamp', plural: 'lamps', namespaced: true, schema: 'core.ConfigMap',
         columns: columns('Name,Age'),
@@ -35,14 +76,14 @@ const recipes: readonly Recipe[] = [
       });`,
   },
   {
-    file: 'src/sim/controllers/greeter.ts',
+    file: 'src/k8s/controllers/nodes/greeter.ts',
     exports: 'greeter',
     list: 'src/k8s/controllers/controllers.ts',
     after: '  ttlController,',
     text: `
-      import { NOTHING_TO_DO } from './controller.ts';
-      import { objectPath } from './resources.ts';
-      export const greeter = {
+      import { defineController, NOTHING_TO_DO } from '../controller.ts';
+      import { objectPath } from '../resources.ts';
+      export const greeter = defineController({
         name: 'greeter-controller', account: 'ttl-controller', watches: ['nodes'], workers: 1,
         keysOf: ({ key }) => [key],
         reconcile(key, view) {
@@ -52,110 +93,90 @@ const recipes: readonly Recipe[] = [
           const contentType = 'application/merge-patch+json';
           return { writes: [{ request: { method: 'PATCH', path: objectPath('nodes', node), body, contentType } }] };
         },
-      };`,
-  },
-  {
-    file: 'src/sim/faults/rename.ts',
-    exports: 'rename',
-    list: 'src/cluster/faults/faults.ts',
-    after: '  kill,',
-    text: `
-      import { defineFault, host } from './define.ts';
-      import { hostOf } from '../kernel/kernel.ts';
-      export const rename = defineFault({
-        kind: 'rename', fields: { host },
-        words: { en: { what: 'a machine forgets its name', heals: 'it knows it' }, es: { what: 'una máquina olvida su nombre', heals: 'lo sabe' } },
-        inject({ files }, told) { files.writeHost(told.host, '/etc/hostname', 'nobody\\n'); return undefined; },
       });`,
   },
   {
-    file: 'src/shell/commands/shout.ts',
-    exports: 'shout',
-    list: 'src/terminal/commands.ts',
-    after: '  kubectl,',
+    file: 'src/cluster/faults/lose-config.ts',
+    exports: 'loseConfig',
+    list: 'src/cluster/faults/faults.ts',
+    after: '  kill,',
     text: `
-      export const shout = {
-        name: 'shout',
-        run(args, io) { io.stdout(args.join(' ').toUpperCase() + '\\n'); return 0; },
-      };`,
+      import { changeFile, restoreFile } from './changed-file.ts';
+      import { defineFault, host } from './define.ts';
+      const path = '/var/lib/kubelet/config.yaml';
+      export const loseConfig = defineFault({
+        kind: 'lose-config', fields: { host },
+        words: { en: { what: 'a kubelet loses its configuration', heals: 'it is back' }, es: { what: 'un kubelet pierde su configuración', heals: 'vuelve' } },
+        inject: (kernel, args) => changeFile(kernel, { host: args.host, path }, () => undefined),
+        heal: (kernel, args) => restoreFile(kernel, { host: args.host, path }),
+      });`,
   },
   {
-    file: 'src/sim/kubectl/greet.ts',
+    file: 'src/cluster/invariants/greetings.ts',
+    exports: 'checkGreetings',
+    list: 'src/cluster/invariants/invariants.ts',
+    after: '  checkVolumes,',
+    text: `
+      import type { KernelState } from '../../kernel/state.ts';
+      import { objectsOf } from '../observe/objects.ts';
+      export const checkGreetings = (state: KernelState) => objectsOf(state, 'nodes')
+        .filter(({ metadata }) => metadata.annotations?.greeted === 'yes')
+        .map(({ metadata }) => ({ invariant: 'K99', detail: metadata.name + ' was greeted' }));`,
+  },
+  {
+    file: 'src/linux/cni/picky.ts',
+    exports: 'attachToPicky',
+    list: 'src/linux/cni/chain.ts',
+    after: '  flannel: attachToFlannel,',
+    entry: 'picky: attachToPicky',
+    text: `
+      import type { Io } from '../../kernel/io.ts';
+      import type { PluginConfig } from './configuration.ts';
+      export const attachToPicky = (_io: Io, network: string, config: PluginConfig) =>
+        ({ ok: false, error: network + ' wants ' + config.wants }) as const;`,
+  },
+  {
+    file: 'src/k8s/kubectl/read/greet.ts',
     exports: 'greetCommand',
     list: 'src/k8s/kubectl/commands.ts',
     after: '      configCommand,',
     text: `
-      export const greetCommand = {
+      import type { Subcommand } from '../subcommand.ts';
+      export const greetCommand: Subcommand = {
         name: 'greet', aliases: ['hi'], short: 'Greet a node', usage: 'kubectl greet NODE [options]',
         examples: ['kubectl greet node-1'], flags: ["w word='hello'"], flagHelp: { word: 'What to say.' },
         run(session) { session.out(session.flags.text('word') + ' ' + session.flags.args[0] + '\\n'); },
       };`,
   },
   {
-    file: 'src/sim/runtime/tools/host-id.ts',
+    file: 'src/sh/tools/system/host-id.ts',
     exports: 'hostid',
     list: 'src/sh/tools/tools.ts',
     after: '      grep,',
     text: `
-      import { write } from '../shell/streams.ts';
-      export const hostid = { start(run) { write(run, 'id of ' + run.io.hostname + '\\n'); return 0; } };`,
+      import { write } from '../../streams.ts';
+      import type { Tool } from '../../tool.ts';
+      export const hostid: Tool = { start(run) { write(run, 'id of ' + run.io.hostname + '\\n'); return 0; } };`,
   },
   {
-    file: 'src/sim/runtime/cni/picky.ts',
-    exports: 'attachToPicky',
-    list: 'src/linux/cni/chain.ts',
-    after: '  flannel: attachToFlannel,',
-    entry: 'picky: attachToPicky',
+    file: 'src/terminal/commands/shout.ts',
+    exports: 'shout',
+    list: 'src/terminal/commands.ts',
+    after: '  kubectl,',
     text: `
-      export const attachToPicky = (io, network, config) => ({ ok: false, error: network + ' wants ' + config.wants });`,
-  },
-  {
-    file: 'src/sim/greeting-invariants.ts',
-    exports: 'checkGreetings',
-    list: 'src/cluster/invariants/invariants.ts',
-    after: '  checkVolumes,',
-    text: `
-      import { objectsOf } from './observe.ts';
-      export const checkGreetings = (state) => objectsOf(state, 'nodes')
-        .filter(({ metadata }) => metadata.annotations?.greeted === 'yes')
-        .map(({ metadata }) => ({ invariant: 'K99', detail: metadata.name + ' was greeted' }));`,
-  },
-  {
-    file: 'src/sim/addons/beacon.machine.ts',
-    exports: 'beaconProgram',
-    list: 'src/cluster/programs.ts',
-    after: '  birdProgram,',
-    text: `
-      import { createMachine } from 'xstate';
-      import { givenByKernel, setup } from '../kernel/statechart.ts';
-      const machine = createMachine({
-        id: 'beacon', context: givenByKernel, initial: 'Running',
-        states: { Running: { entry: 'shine' } },
-      }, { actions: { shine: ({ context: { io } }) => io.log('shining') } });
-      export const beaconProgram = { name: 'beacon', machine, init: () => ({}) };`,
-  },
-  {
-    file: 'src/sim/kubeadm/beacon.ts',
-    exports: 'beaconAddon',
-    list: 'src/addons/addons.ts',
-    after: '  prometheusAddon,',
-    text: `
-      const objects = (version) => [{
-        apiVersion: 'v1', kind: 'Pod', metadata: { name: 'beacon', namespace: 'default' },
-        spec: { containers: [{ name: 'beacon', image: 'example/beacon:' + version }] },
-      }];
-      export const beaconAddon = {
-        option: { name: 'beacon', objects: () => objects('v1.0') },
-        published: [{ urls: ['https://beacon.example/VERSION/beacon.yaml'], newest: 'v1.0', objects }],
+      import type { ShellCommand } from '../command.ts';
+      export const shout: ShellCommand = {
+        name: 'shout',
+        run(args, io) { io.stdout(args.join(' ').toUpperCase() + '\\n'); return 0; },
       };`,
   },
 ];
 
 const images = `
-  'docker.io/example/beacon': { tags: 'v1.0', megabytes: 5, memoryMegabytes: 5, cmd: ['beacon'], programs: { beacon: 'beacon' } },
   'docker.io/example/lamp': { tags: '1.0', megabytes: 5, memoryMegabytes: 5, cmd: ['lamp'] },`;
 
 function add({ file, exports, text, list, after, entry = exports }: Recipe): void {
+  mkdirSync(join(copy, dirname(file)), { recursive: true });
   writeFileSync(join(copy, file), text);
   const path = join(copy, list);
   const listed = readFileSync(path, 'utf8');
@@ -174,28 +195,26 @@ function shell(script: string, cluster = 'single'): string {
   return execFileSync(process.execPath, [program, 'shell', '--cluster', cluster, '-c', script], options);
 }
 
+function npmRun(script: string) {
+  const { status, stdout, stderr } = spawnSync('npm', ['run', '-s', script], { ...options, cwd: copy });
+  return status === 0 ? { status } : { status: `${stdout}${stderr}` };
+}
+
 beforeAll(() => {
-  for (const name of [
-    'bin',
-    'lessons-content',
-    'package.json',
-    'package-lock.json',
-    'LICENSE',
-    'scripts',
-    'src',
-    'tsconfig.json',
-  ])
+  for (const name of readdirSync(root).filter((each) => !['.git', 'dist', 'node_modules'].includes(each)))
     cpSync(join(root, name), join(copy, name), { recursive: true });
-  symlinkSync(join(root, 'packages'), join(copy, 'packages'));
-  symlinkSync(join(root, 'node_modules'), join(copy, 'node_modules'));
+  // Without the caches, which the running tests read.
+  mkdirSync(join(copy, 'node_modules'));
+  for (const name of readdirSync(join(root, 'node_modules')).filter((each) => !/^\.(cache|vite)/.test(each)))
+    symlinkSync(join(root, 'node_modules', name), join(copy, 'node_modules', name));
   for (const recipe of recipes) add(recipe);
   const tools = join(copy, 'src/apps/catalogue/images/tools.ts');
   writeFileSync(
     tools,
     readFileSync(tools, 'utf8').replace('(): Images => ({', (start) => start + images),
   );
-  execFileSync(process.execPath, ['scripts/build.mjs'], { cwd: copy });
-}, 120_000);
+  for (const script of ['generate', 'build']) expect(npmRun(script)).toMatchObject({ status: 0 });
+}, 600_000);
 
 afterAll(() => rmSync(copy, { recursive: true }));
 
@@ -208,8 +227,21 @@ test('a new controller runs', () => {
   expect(shell("kubectl get node node-1 -o jsonpath='{.metadata.annotations.greeted}'")).toBe('yes');
 });
 
-test('a new fault can be injected', () => {
-  expect(shell('fault inject rename node-1 >/dev/null; ssh node-1 cat /etc/hostname')).toBe('nobody\n');
+test('the types are right', { timeout: 600_000 }, () => {
+  expect(npmRun('typecheck')).toEqual({ status: 0 });
+});
+
+test('a new fault can be injected, why names it, and the generated lists have it', () => {
+  const script = 'fault inject lose-config node-1; ssh node-1 sudo systemctl restart kubelet; sleep 90';
+  expect(shell(`{ ${script}; } >/dev/null; why node/node-1`, 'small')).toContain('lose-config node-1');
+  for (const file of ['src/library/api.ts', 'lessons-content/lesson.schema.json', 'docs/TESTING-WITH-IT.md'])
+    expect(readFileSync(join(copy, file), 'utf8')).toContain('lose-config');
+});
+
+test('a new application answers', () => {
+  const run = 'kubectl run hello --image=example/hello; kubectl wait --for=condition=Ready pod/hello';
+  const address = "$(kubectl get pod hello -o jsonpath='{.status.podIP}')";
+  expect(shell(`{ ${run}; } >/dev/null; ssh node-1 curl -s ${address}`)).toBe('hello');
 });
 
 test('a new image can be pulled', () => {
