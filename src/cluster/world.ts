@@ -435,7 +435,6 @@ export { deepFreeze } from '../kernel/clone.ts';
 export { wallMs } from '../kernel/hosts.ts';
 export type { CallId } from '../kernel/io.ts';
 export type { Kernel } from '../kernel/kernel.ts';
-export type { KernelEvent } from '../kernel/queue.ts';
 export type { Host, KernelState, Process } from '../kernel/state.ts';
 export type { Trace } from '../kernel/trace.ts';
 export { rememberKubeadmFiles } from './bootstrap/files.ts';

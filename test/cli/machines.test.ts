@@ -1,8 +1,10 @@
 import { afterAll, expect, test } from 'vitest';
 import { createActor, createMachine } from 'xstate';
-import { removeTemporaryFolder, run } from '../released/run-line.ts';
+import { removeTemporaryFolder, run as runLine } from '../released/run-line.ts';
 
 afterAll(removeTemporaryFolder);
+
+const run = (words: string) => runLine(`k8s-descompuesto ${words}`);
 
 test('machines lists the statecharts with their states', async () => {
   const { out } = await run('machines');
@@ -22,7 +24,7 @@ test('XState starts a machine from its JSON', async () => {
 });
 
 test.each([
-  ['machines kublet', 'there is no machine "kublet"; did you mean'],
+  ['machines kublet', 'there is no machine "kublet", did you mean kubelet?'],
   ['machines --json --mermaid', 'use either --json or --mermaid.'],
 ])('%s is refused in one sentence', async (line, sentence) => {
   expect(await run(line)).toMatchObject({ status: 2, out: '', errors: expect.stringContaining(sentence) });
