@@ -29,7 +29,7 @@ interface Progress {
   readonly hints: string[];
   readonly typed: string[];
   /** What the tutor has said last about the goals, so that it says nothing twice. */
-  told: string;
+  lastNews: string;
 }
 
 const WIDTH = 80;
@@ -41,7 +41,7 @@ const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
 /** Returns when the learner quits or interrupts it. */
 export async function converse(dialogue: Dialogue): Promise<void> {
   const { shell, lesson, language, namespace, place, prompt } = dialogue;
-  const progress: Progress = { step: 0, hints: [], typed: [], told: '' };
+  const progress: Progress = { step: 0, hints: [], typed: [], lastNews: '' };
   const words = ON_CLUSTER_TEXT[language];
   const { title, summary } = lesson.texts[language];
   show(dialogue, `# ${title}\n\n${summary}\n\n${words.intro(namespace, `\`${place.cwd}\``)}\n\n${words.help}`);
@@ -105,7 +105,7 @@ async function tutorWord(dialogue: Dialogue, progress: Progress, word: string): 
       const isOver = () => watch.observe().then(() => watch.isSolved() || watch.shortCut() !== undefined);
       await pollUntil(isOver, word === ':wait' ? WAIT_LIMIT_MS : 0, shell.signal);
       showGoals(dialogue, Object.keys(lesson.goals));
-      progress.told = progress.told === SOLVED ? SOLVED : '';
+      progress.lastNews = progress.lastNews === SOLVED ? SOLVED : '';
       return tellNews(dialogue, progress);
     }
     case ':hint':
@@ -156,8 +156,8 @@ function showGoals({ shell, lesson, language, watch }: Dialogue, goals: readonly
 async function tellNews(dialogue: Dialogue, progress: Progress): Promise<void> {
   const { shell, watch, lesson, language } = dialogue;
   const news = watch.isSolved() ? SOLVED : (watch.shortCut()?.[language] ?? '');
-  if (news === progress.told || shell.signal.aborted) return;
-  progress.told = news;
+  if (news === progress.lastNews || shell.signal.aborted) return;
+  progress.lastNews = news;
   if (news !== SOLVED) return news === '' ? undefined : shell.say(`✗ ${news}`);
   shell.say(ON_CLUSTER_TEXT[language].solved);
   for (const remark of await weakFixRemarks(lesson, await situationOf(dialogue, progress)))

@@ -75,8 +75,8 @@ export function handleWatchEvent(watchers: Watchers, event: KernelEvent): boolea
 function received(watchers: Watchers, watch: Watch, response: WatchResponse): void {
   const { members } = watchers;
   const { header, events, created, canceled, compactRevision } = response;
-  const wrong = (law: string, what: string) =>
-    members.broken.push(`${law}: the watch of ${JSON.stringify(watch.request.key)} from ${watch.next} ${what}`);
+  const wrong = (invariant: string, what: string) =>
+    members.broken.push(`${invariant}: the watch of ${JSON.stringify(watch.request.key)} from ${watch.next} ${what}`);
   if (canceled) {
     if (compactRevision === 0) return;
     if (compactRevision > members.compactRevision) wrong('W3', `is told of a compaction at ${compactRevision}`);
