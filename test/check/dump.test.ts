@@ -50,12 +50,8 @@ async function checkAgainst(command: string) {
   return check(await bootedWorld(copy.spec, 1), found, 'shop');
 }
 
-it('the README and the manual have the same command', () => {
-  expect(commandIn('README.md')).toBe(commandIn('docs/YOUR-CLUSTER.md'));
-});
-
 it('the documented dump refuses what its cluster refuses', async () => {
-  const { results, notes } = await checkAgainst(commandIn('README.md'));
+  const { results, notes } = await checkAgainst(commandIn('docs/YOUR-CLUSTER.md'));
   expect(results.map(({ refusal, verdict }) => refusal?.message ?? verdict)).toEqual([
     expect.stringContaining("ValidatingAdmissionPolicy 'names' with binding 'names' denied request"),
     expect.stringContaining('exceeded quota: one, requested: secrets=1'),

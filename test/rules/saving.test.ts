@@ -13,7 +13,7 @@ const OTHERS: Readonly<Record<string, string>> = {
 
 test('files that users keep are saved atomically by src/node/save-file.ts', () => {
   const writing = readdirSync(root, { recursive: true, encoding: 'utf8' })
-    .filter((file) => /\.tsx?$/.test(file) && !/^bench\//.test(file))
+    .filter((file) => /\.tsx?$/.test(file) && !/^dev\/bench\//.test(file))
     .filter((file) => /\b(writeFileSync|appendFileSync|writeSync|createWriteStream|copyFileSync)\b/.test(textOf(file)))
     .filter((file) => /from 'node:fs(\/promises)?'/.test(textOf(file)));
   expect(writing.filter((file) => OTHERS[file] === undefined)).toEqual([]);
