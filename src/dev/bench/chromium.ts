@@ -50,7 +50,10 @@ export async function inChromium<Result>(work: (tab: Tab) => Promise<Result>): P
       call: (method, params) => send(method, params, sessionId),
       async evaluate<Value>(expression: string) {
         const params = { expression, awaitPromise: true, returnByValue: true };
-        return (await send<{ result: { value: Value } }>('Runtime.evaluate', params, sessionId)).result.value;
+        type Evaluated = { result: { value: Value }; exceptionDetails?: object };
+        const { result, exceptionDetails } = await send<Evaluated>('Runtime.evaluate', params, sessionId);
+        if (exceptionDetails !== undefined) throw new Error(`${expression}: ${result.value}`);
+        return result.value;
       },
       async cpuSeconds() {
         const { processInfo } = await send<{ processInfo: { cpuTime: number }[] }>('SystemInfo.getProcessInfo');

@@ -15,7 +15,8 @@ const probe = `
   window.tasks = [];
   new PerformanceObserver((list) => tasks.push(...list.getEntries())).observe({ type: 'longtask' });
   addEventListener('keydown', (event) => { window.pressedAt = event.timeStamp; }, true);
-  window.sees = (text) => new Promise((resolve) => {
+  window.sees = (text) => new Promise((resolve, reject) => {
+    setTimeout(reject, 60000, 'the page has not shown ' + JSON.stringify(text));
     const look = () => {
       if (!document.body?.textContent.replaceAll('\\u00a0', ' ').includes(text)) return;
       observer.disconnect();
@@ -26,7 +27,7 @@ const probe = `
     look();
   });
   window.firstScreen = sees('learn it by fixing it');
-  window.lessonText = sees('A fresh cluster is coming up');
+  window.lessonText = sees('broken on purpose');
   window.lesson = sees('step 1 of');`;
 const lessonLink = '#lesson=first-look&lang=en';
 /** A browser that has just started is still busy with itself. */
