@@ -54,6 +54,7 @@ const { metafile } = await build({
     library: 'src/library/index.ts',
   },
 });
+if (process.env.K8SD_ENTRY === undefined) checkSimulationIsOneFile(metafile);
 await Promise.all(Object.keys(metafile.outputs).map((path) => shortenVariables(join(root, path))));
 copyFileSync(join(root, 'src/library/require.cjs'), join(outdir, 'library.cjs'));
 copyFileSync(join(root, 'src/library/import.cjs'), join(outdir, 'import.cjs'));
@@ -69,6 +70,15 @@ data['page-files.json'] = JSON.stringify(['page.js', 'style.css', ...workerFiles
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = { outputs: { ...metafile.outputs, ...page.outputs } };
 writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
+
+/** Calls between two files of the bundle are slower. A command that loads a part of the simulation without `world.ts` would split it. */
+function checkSimulationIsOneFile({ outputs }) {
+  const parts = ['src/cluster/world.ts', 'src/cluster/programs.ts', 'src/k8s/client/informer.ts'];
+  if (!Object.values(outputs).some(({ inputs }) => parts.every((path) => path in inputs)))
+    throw new Error(
+      'The simulation is split: let each command that loads a part of it also import src/cluster/world.ts.',
+    );
+}
 
 /** Functions and classes keep their names, because stack traces, profiles and the X-ray show them. */
 async function shortenVariables(path) {
