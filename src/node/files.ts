@@ -24,7 +24,8 @@ export const nodeFiles: Files = {
     let folder = programFolder;
     for (let i = 0; i < 4; i++) {
       const candidate = join(folder, 'lessons-content');
-      if (existsSync(candidate)) return candidate;
+      // The package has this folder too, but only with the files that its docs link to.
+      if (existsSync(join(candidate, 'placement'))) return candidate;
       folder = dirname(folder);
     }
     return undefined;
