@@ -6,8 +6,14 @@ import type { Theme } from '../theme.ts';
 const mostPaths = 3;
 
 /** @returns at most `height` lines */
-export function drawChart({ program, states, paths }: Chart, width: number, height: number, theme: Theme): string[] {
-  const isWhole = states.length < height;
+export function drawChart(
+  { program, states: all, paths }: Chart,
+  width: number,
+  height: number,
+  theme: Theme,
+): string[] {
+  const states = all.length < height ? all : stillReachable(all);
+  const isWhole = states.length > 0 && states.length < height;
   const nameWidth = Math.max(...states.map(({ name }) => cells(name))) + 2;
   const hostWidth = Math.max(...states.map(({ hosts }) => cells(hostsOf(hosts))));
   const chart = states.map(({ name, targets, hosts }) => {
@@ -35,4 +41,11 @@ function walk(name: string, states: readonly string[], width: number, theme: The
   };
   const from = states.findIndex((_, index) => cells(line(index)) <= width);
   return line(from < 0 ? states.length - 1 : from);
+}
+
+/** Without the states that every copy has left for good, such as those of its start. */
+function stillReachable(states: Chart['states']): Chart['states'] {
+  const reached = new Set(states.filter(({ hosts }) => hosts.length > 0));
+  for (const { targets } of reached) for (const state of states) if (targets.includes(state.name)) reached.add(state);
+  return states.filter((state) => reached.has(state));
 }
