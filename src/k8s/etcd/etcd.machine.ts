@@ -20,7 +20,7 @@ import { reportSnapshot } from './raft/leader.ts';
 import { electionDeadlineUs, tickElection, tickHeartbeat, transferLeader } from './raft/raft.ts';
 import type { RaftRole } from './raft/state.ts';
 import { retryReads } from './reads.ts';
-import { advance, leadershipGained, leadershipLost, receive, written } from './ready-loop.ts';
+import { advance, armHeartbeat, leadershipGained, leadershipLost, receive, written } from './ready-loop.ts';
 import { handleRequest } from './requests.ts';
 import { type EtcdMemory, refuse, type Server, zap } from './server-memory.ts';
 import {
@@ -89,7 +89,7 @@ function heartbeatTimer({ context }: { readonly context: EtcdContext }): void {
   running(context, (server, io) => {
     tickHeartbeat(server.raft, io.now);
     advance(server, io);
-    if (server.raft.role === 'leader') io.setTimer('heartbeat', server.config.heartbeatUs, { type: 'HEARTBEAT' });
+    armHeartbeat(server, io);
   });
 }
 

@@ -248,8 +248,10 @@ function applyChange(server: Server, io: Io, entry: RaftEntry): boolean {
     return false;
   }
   if (error === undefined) {
+    const wasAlone = isAlone(server);
     applyMembership(store, change, details);
     applyConfChange(raft, change, io.now);
+    if (wasAlone) armHeartbeat(server, io);
     store.voters = Object.freeze([...raft.voters]);
     store.learners = Object.freeze([...raft.learners]);
     zap(io, 'info', 'membership/cluster.go:421', memberChangeMessage(change, details), {
@@ -336,11 +338,22 @@ function publish(server: Server, io: Io): void {
   });
 }
 
+/** Learners count as peers. */
+function isAlone({ raft }: Server): boolean {
+  return raft.progress.size < 2;
+}
+
+/** A leader without peers has nobody to send heartbeats to, and is its own quorum. */
+export function armHeartbeat(server: Server, io: Io): void {
+  if (server.raft.role !== 'leader' || isAlone(server)) return;
+  io.setTimer('heartbeat', server.config.heartbeatUs, { type: 'HEARTBEAT' });
+}
+
 export function leadershipGained(server: Server, io: Io): void {
   const { store } = server.disk;
   promote(store.leases, server.config.electionTimeoutUs, io.now);
   io.note(`Became leader at term ${server.raft.term}`);
-  io.setTimer('heartbeat', server.config.heartbeatUs, { type: 'HEARTBEAT' });
+  armHeartbeat(server, io);
   armExpiry(server, io);
 }
 

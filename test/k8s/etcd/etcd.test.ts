@@ -256,6 +256,37 @@ describe('leases on a cluster', () => {
 });
 
 describe('membership', () => {
+  it('runs no heartbeat timer while its only member has no peers', () => {
+    const world = new EtcdWorld(1);
+    const hasTimer = () => world.kernel.state.processes.get('cp-1/etcd')?.timers.has('heartbeat');
+    world.run(10);
+    expect(hasTimer()).toBe(false);
+
+    const peerUrls = [`http://${world.ip('extra')}:2380`];
+    const { member } = world.good<'MemberAdd'>('cp-1', { method: 'MemberAdd', peerUrls, isLearner: true });
+    expect(hasTimer()).toBe(true);
+    world.start('extra', world.args('extra', ['cp-1', 'extra'], 'existing'));
+    world.run(3);
+    world.good<'MemberPromote'>('cp-1', { method: 'MemberPromote', id: member.id });
+    const { term } = world.server('cp-1')!.raft;
+    world.run(10);
+    expect(world.server('extra')?.raft).toMatchObject({ role: 'follower', term });
+
+    world.good<'MemberRemove'>('cp-1', { method: 'MemberRemove', id: member.id });
+    world.run(3);
+    expect(hasTimer()).toBe(false);
+    world.good<'Put'>('cp-1', { method: 'Put', key: 'k', value: '1' });
+  });
+
+  it('loses its leader when the second member is added but never starts', () => {
+    const world = new EtcdWorld(1);
+    world.run(10);
+    const peerUrls = [`http://${world.ip('extra')}:2380`];
+    world.good<'MemberAdd'>('cp-1', { method: 'MemberAdd', peerUrls, isLearner: false });
+    world.run(3);
+    expect(world.state('cp-1')).not.toBe('leader');
+  });
+
   it('adds a learner, promotes it when it is in sync, and removes a member', () => {
     const world = new EtcdWorld(3);
     world.run(10);
