@@ -48,8 +48,23 @@ const USUAL_NEED: CpuNeed = { idleMillis: 0, eventUs: 200 };
 /** Default weight of a systemd unit, on the scale of requests in millicores. */
 const USUAL_SHARE: CpuShare = { limitMillis: 0, weight: 1_000 };
 
-export function createCpu(now: Us, need: CpuNeed = USUAL_NEED, share: CpuShare = USUAL_SHARE): ProcessCpu {
-  return { joined: [], usedUs: START_US, wants: 0, gets: 0, since: now, busyUntil: now, ...need, ...share };
+/** @param isInside  its parent counts the time to load it, within their common limit */
+export function createCpu(now: Us, isInside: boolean, need = USUAL_NEED, share = USUAL_SHARE): ProcessCpu {
+  return {
+    joined: [],
+    usedUs: isInside ? 0 : START_US,
+    wants: 0,
+    gets: 0,
+    since: now,
+    busyUntil: now,
+    ...need,
+    ...share,
+  };
+}
+
+/** Counts the CPU time for an event. A process with unfinished work has no time to spare, so the event is part of that work. */
+export function countEvent(cpu: ProcessCpu, now: Us): void {
+  if (cpu.busyUntil <= now) cpu.usedUs += cpu.eventUs;
 }
 
 /** The CPU functions of Io. */

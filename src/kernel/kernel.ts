@@ -7,7 +7,7 @@ import type { AnyStateMachine } from 'xstate';
 import { isWithin, resolvePath } from '../lib/paths.ts';
 import { EPOCH_MS, type Us } from '../lib/units.ts';
 import { type Calls, createCalls } from './calls.ts';
-import { type CpuNeed, cpuIo } from './cpu.ts';
+import { type CpuNeed, countEvent, cpuIo } from './cpu.ts';
 import type { InternalEvent } from './events.ts';
 import { createFiles, type Files } from './files/files.ts';
 import { mountsOf } from './files/mounts.ts';
@@ -272,7 +272,7 @@ export function createKernel(
       return;
     }
     const before = process.state;
-    process.cpu.usedUs += process.cpu.eventUs;
+    countEvent(process.cpu, state.now);
     try {
       if (kernel.calls.arrived(row)) handle(process, row.event);
     } catch (error) {

@@ -108,7 +108,7 @@ export function createProcesses(kernel: Kernel): Processes {
         flows: new Map(),
         names: undefined,
         exitCode: undefined,
-        cpu: createCpu(state.now, program?.cpu, share),
+        cpu: createCpu(state.now, inside !== undefined, program?.cpu, share),
       };
       state.processes.set(id, process);
       state.processes.get(share?.joins ?? '')?.cpu.joined.push(id);

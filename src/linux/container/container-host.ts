@@ -18,6 +18,7 @@ import { otherProcesses, signalOther } from './container-processes.ts';
 import { findProgram, whereIs } from './container-programs.ts';
 import type { ContainerContext, ContainerHost, ContainerRun, ContainerShell } from './container-run.ts';
 import { containerSystem } from './container-system.ts';
+import { loadProgram, throttledUs } from './program-load.ts';
 import { terminalOf } from './terminal.ts';
 import { imageOf } from './tools/container-image.ts';
 import { imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
@@ -56,6 +57,7 @@ function portOn(io: Io): Omit<Host, keyof Io> {
     findProgram,
     whereIs,
     programNames: (run: ContainerRun) => Object.keys(imageOf(run).binaries),
+    loadProgram: (me, name, kind) => loadProgram(me, io, name, kind),
     print: (me: ContainerShell, text, to) => print(me, io, text, to),
     isOutputFull: ({ config }: ContainerShell) => config?.output !== undefined && isPipeFull(io, config.output),
     hasTerminal: ({ config }: ContainerShell) => config?.terminal !== undefined,
@@ -83,6 +85,11 @@ function portOn(io: Io): Omit<Host, keyof Io> {
 /** Runs the tasks within the container's share of the CPU, and sets the timers that wake them. */
 export function runShell(me: ContainerShell, io: Io, commands: Commands): void {
   if (me.restsUntil > io.now) return;
+  const waitUs = throttledUs(me, io.now);
+  if (waitUs > 0) {
+    io.setTimer('cpu', waitUs, { type: 'WOKEN' });
+    return;
+  }
   if (me.restsUntil !== io.now && io.now - me.pausedAt >= PAUSE_US) {
     me.burst = 0;
     me.rests = 0;

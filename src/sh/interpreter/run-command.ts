@@ -8,7 +8,7 @@ import { expandFields } from '../expansion/expand.ts';
 import { AssignmentError } from '../expansion/variables.ts';
 import type { FunctionDefNode, GroupNode, SimpleCommandNode, StatementNode } from '../parse/tree.ts';
 import { read, write } from '../streams.ts';
-import type { CommandFrame, ShellRun } from '../task.ts';
+import type { CommandFrame, ShellRun, Wait } from '../task.ts';
 import type { Tool } from '../tool.ts';
 import { findCommand, whereIs } from './find-command.ts';
 import { popFrame, setLine } from './frames.ts';
@@ -26,7 +26,15 @@ export function runCommand(run: ShellRun, frame: CommandFrame): void {
   const outcome = advance(run, frame);
   if (outcome === undefined) return;
   if (typeof outcome === 'number') finishCommand(run, frame, outcome);
-  else task.wait = outcome;
+  else waitFor(run, frame, outcome);
+}
+
+/** A program that waits for the world outside takes only a few steps, so steps do not tell how much CPU time it needs. */
+function waitFor({ me, io, task }: ShellRun, frame: CommandFrame, wait: Wait): void {
+  task.wait = wait;
+  if (frame.isLoaded || (wait.k !== 'fetch' && wait.k !== 'question' && wait.k !== 'process')) return;
+  frame.isLoaded = true;
+  io.loadProgram?.(me, frame.tool, wait.k);
 }
 
 function advance(run: ShellRun, frame: CommandFrame): ReturnType<typeof start> {

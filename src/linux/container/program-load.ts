@@ -1,0 +1,29 @@
+/**
+ * The CPU time that a script needs to start programs. As under the CFS bandwidth control of Linux, a script may run ahead of its CPU time
+ * by one period and is then throttled. So a few commands take no time, and a loop of them runs as fast as one core or its limit allows.
+ */
+
+import type { Io } from '../../kernel/io.ts';
+import { baseName } from '../../lib/paths.ts';
+import { MILLISECOND, type Us } from '../../lib/units.ts';
+import type { ShellMemory } from '../../sh/task.ts';
+
+const PERIOD_US = 100 * MILLISECOND;
+
+/** Estimates for fork, exec, libraries and the first connection: of a network tool, a database client and any other program. */
+const USUAL_MS = { fetch: 5, question: 10, process: 15 };
+const LARGER_MS: ReadonlyMap<string, number> = new Map([
+  ['curl', 10],
+  ['kubectl', 50],
+]);
+
+export function loadProgram(me: ShellMemory, io: Io, name: string, kind: keyof typeof USUAL_MS): void {
+  const us = (LARGER_MS.get(baseName(name)) ?? USUAL_MS[kind]) * MILLISECOND;
+  const onOneCore = Math.max(me.loadsUntil ?? 0, io.now) + us;
+  me.loadsUntil = Math.max(onOneCore, io.now + io.compute(us));
+}
+
+/** How long the script has to wait before it runs on; 0 unless it is throttled. */
+export function throttledUs({ loadsUntil = 0 }: ShellMemory, now: Us): Us {
+  return loadsUntil - now > PERIOD_US ? loadsUntil - now : 0;
+}
