@@ -1,6 +1,6 @@
 // Builds dist/: the sources as ES modules without dependencies, and data that is computed now to make every start faster.
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
@@ -35,6 +35,7 @@ const options = {
     'process.env.NODE_ENV': '"production"',
     'process.env.DEV': '"false"',
     K8SD_VERSION: JSON.stringify(version),
+    K8SD_BUILD: JSON.stringify(buildId()),
     K8SD_SIMULATOR: JSON.stringify(await simulatorId()),
   },
   // CommonJS packages load Node's built-in modules with `require`. A browser has no `process`, and loads none of those packages.
@@ -52,6 +53,7 @@ const { metafile } = await build({
     main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts',
     worker: 'src/web/worker/worker.ts',
     library: 'src/library/index.ts',
+    'image-maker': 'src/cli/image-maker.ts',
   },
 });
 if (process.env.K8SD_ENTRY === undefined) checkSimulationIsOneFile(metafile);
@@ -107,4 +109,13 @@ async function simulatorId() {
   const hash = createHash('sha256');
   for (const path of Object.keys(metafile.inputs).sort()) hash.update(path).update(readFileSync(join(root, path)));
   return hash.digest('hex').slice(0, 16);
+}
+
+/** Hash of all sources and of the versions of all libraries. An image of a cluster is valid only for the build that made it. */
+function buildId() {
+  const sources = readdirSync(join(root, 'src'), { recursive: true }).filter((path) => /\.(tsx?|json)$/.test(path));
+  const hash = createHash('sha256');
+  for (const path of ['../package-lock.json', ...sources.sort()])
+    hash.update(path).update(readFileSync(join(root, 'src', path)));
+  return hash.digest('hex').slice(0, 12);
 }

@@ -5,8 +5,9 @@ import { createWorld, NAMED_CLUSTERS } from '../src/cluster/world.ts';
 import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
 import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
-import { bootImages } from '../src/lessons/start/booted-world.ts';
+import { DEFAULT_IMAGE } from '../src/lessons/start/booted-world.ts';
 import { lessonAssets } from '../src/lessons/start/build-output.ts';
+import { makeImage } from '../src/lessons/start/make-image.ts';
 import { nodeFiles } from '../src/node/files.ts';
 import { createClusterReader } from '../src/tutor/cluster/cluster-view.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
@@ -21,7 +22,7 @@ export async function precompute(root: string): Promise<Record<string, string>> 
   if (complaints.length > 0) throw new Error(complaints.map(formatSchemaError).join('\n'));
   return {
     ...lessonAssets(lessons),
-    ...(await bootImages()),
+    [DEFAULT_IMAGE.file]: await makeImage(DEFAULT_IMAGE.recipe),
     [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
     'placement.json': JSON.stringify(placement),
     // The files of kubeadm, because signing their certificates takes a while.

@@ -12,7 +12,7 @@ const root = dirname(import.meta.dirname);
 const source = join(root, 'src');
 const bundle = join(root, 'node_modules/.cache/source-for-tests.js');
 /** These start the program when they are loaded, or need a browser. */
-const apart = /^(cli\/main\.ts|web\/(page|worker)\/)/;
+const apart = /^(cli\/(main|image-maker)\.ts|web\/(page|worker)\/)/;
 
 export function bundledSource(): Plugin {
   const paths = readdirSync(source, { recursive: true, encoding: 'utf8' }).filter(

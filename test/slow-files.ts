@@ -46,6 +46,7 @@ export const SLOW_FILES = [
   'test/released/unfinished/unfinished.test.ts',
   'test/terminal/golden/golden.test.ts',
   'test/cli/closed-pipe.test.ts',
+  'test/cli/cached-clusters.test.ts',
   'test/library/clients.test.ts',
   'test/apps/busybox.test.ts',
   'test/cluster/image.test.ts',

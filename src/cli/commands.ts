@@ -390,7 +390,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'doctor',
-    about: 'check the terminal, Node, colours, locale and progress file',
+    about: 'check the terminal, Node, colours, locale, progress file and cache',
     operands: '',
     flags: [json, language],
     operandLimit: 0,

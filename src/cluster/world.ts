@@ -112,17 +112,18 @@ export function createWorld(spec: ClusterSpec, seed = 1): World {
 }
 
 /**
- * Continues a copy of a world that has this spec and seed and has had no input.
+ * Continues a copy of a world that has this spec and seed.
  * @param booted  becomes the first keyframe, so it must not change any more; many worlds may share it
  */
 export function worldAfterBoot(spec: ClusterSpec, seed: number, booted: Booted): World {
   const { state, size } = cloneState(booted.state);
+  const { inputs = [] } = booted;
   return createWorldFrom(
     Object.freeze(spec),
     seed,
     state,
-    [],
-    [{ ...booted, size, inputs: 0 }],
+    [...inputs],
+    [{ ...booted, size, inputs: inputs.length }],
     copyTrace(booted.trace),
   );
 }

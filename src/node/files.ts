@@ -2,13 +2,15 @@
 
 import { existsSync, lstatSync, readdirSync, readFileSync, renameSync, watch } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import type { FileInfo, Files } from '../platform/files.ts';
+import { attempt } from './attempt.ts';
+import { programFolder } from './program-folder.ts';
 import { readText } from './read-text.ts';
 import { remove } from './remove.ts';
 import { saveFile } from './save-file.ts';
 
-const programFolder = dirname(fileURLToPath(import.meta.url));
+/** The first frame and the default cluster do not need this code. */
+const images = () => import('./images.ts');
 
 export const nodeFiles: Files = {
   read: (path) => attempt(() => readText(path)),
@@ -20,6 +22,10 @@ export const nodeFiles: Files = {
   list: (folder) => attempt(() => readdirSync(folder).sort()),
   watch: (folder, onChange) => void watch(folder, onChange),
   asset: (name) => attempt(() => readFileSync(join(programFolder, name), 'utf8')),
+  images: {
+    read: async (recipe) => (await images()).read(recipe),
+    order: async (recipe) => (await images()).order(recipe),
+  },
   get lessonSources() {
     let folder = programFolder;
     for (let i = 0; i < 4; i++) {
@@ -36,13 +42,4 @@ function infoOf(path: string): FileInfo {
   const found = lstatSync(path);
   const kind = found.isFile() ? 'file' : found.isDirectory() ? 'folder' : 'other';
   return { kind, bytes: found.size, changedAtMs: found.mtimeMs };
-}
-
-/** @returns undefined on an error */
-function attempt<T>(action: () => T): T | undefined {
-  try {
-    return action();
-  } catch {
-    return undefined;
-  }
 }

@@ -1,4 +1,5 @@
 /** File access for lessons and UI. */
+import type { Images } from './images.ts';
 import type { SaveProblem } from './save-problem.ts';
 
 export interface Files {
@@ -22,6 +23,7 @@ export interface Files {
   readonly watch?: (folder: string, onChange: () => void) => void;
   /** @returns a file that the build ships with the program; undefined in the source tree */
   asset(name: string): string | undefined;
+  readonly images?: Images;
   /** Folder `lessons-content` of the source tree; undefined in the package. */
   readonly lessonSources: string | undefined;
 }

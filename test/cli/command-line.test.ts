@@ -149,6 +149,7 @@ describe('the command line', () => {
       'characters',
       'language',
       'save file',
+      'cache',
     ]);
   });
   test('doctor reports a damaged progress file without moving it', async () => {

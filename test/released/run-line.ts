@@ -37,6 +37,7 @@ export function run(line: string): Promise<Ended> {
     LANG: 'en_US.UTF-8',
     XDG_STATE_HOME: join(folder, 'state'),
     XDG_CACHE_HOME: place,
+    K8SD_NO_CACHE: '1',
   };
   return new Promise((resolve) => {
     const options = { cwd: folder, env, maxBuffer: 100_000_000 };

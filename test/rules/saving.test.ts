@@ -6,6 +6,7 @@ const root = join(import.meta.dirname, '../../src');
 
 /** Files that may write without save-file.ts, and why. */
 const OTHERS: Readonly<Record<string, string>> = {
+  'node/image-orders.ts': 'an order in the cache, which only one process may create',
   'node/save-file.ts': 'it is how the others save',
   'node/device.ts': 'the terminal',
   'node/recorder.ts': 'a recording grows line by line',

@@ -1,12 +1,16 @@
 /** `doctor`: checks whether the tutor can run on this machine and terminal. */
 
-import { accessSync, constants, existsSync } from 'node:fs';
+import { accessSync, constants, existsSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { PROJECT_ADDRESS } from '../../lib/project-address.ts';
+import { cacheFolder } from '../../node/cache-folder.ts';
 import { terminalSize } from '../../node/device.ts';
+import { cachedFiles, MOST_CACHE_BYTES } from '../../node/image-cache.ts';
 import { readText } from '../../node/read-text.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
+import { IMAGE_ENDING } from '../../platform/image-name.ts';
 import { progressPath, progressVersion } from '../../tutor/saving/progress-file.ts';
+import { type DoctorText, doctorText } from '../../tutor/text/doctor.ts';
 import { decideLanguage } from '../../tutor/text/language.ts';
 import { decideAscii, decideColour } from '../../ui/theme.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
@@ -17,78 +21,97 @@ interface Check {
   readonly detail: string;
 }
 
+interface Cache {
+  readonly folder: string;
+  readonly images: number;
+  readonly bytes: number;
+}
+
+const MEGABYTE = 1_000_000;
+
 export const runDoctor: CommandRun = async (parsed, context) => {
   const language = decideLanguage(parsed.values.get('lang'), context.environment);
   if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
-  const checks = examine(context, language);
+  const isJson = parsed.switches.has('json');
+  // Scripts look for the English names.
+  const text = doctorText[isJson ? 'en' : language];
+  const cache = cacheOf(context);
+  const checks = [...examine(context, language, text), cacheCheck(cache, text)];
   const ok = checks.every((check) => check.ok);
-  if (parsed.switches.has('json')) {
-    context.stdout.write(`${JSON.stringify({ ok, checks }, undefined, 2)}\n`);
+  if (isJson) {
+    context.stdout.write(`${JSON.stringify({ ok, checks, cache: cache ?? null }, undefined, 2)}\n`);
   } else {
     for (const check of checks)
-      context.stdout.write(`${check.ok ? 'ok  ' : 'BAD '} ${check.name.padEnd(10)} ${check.detail}\n`);
-    if (PROJECT_ADDRESS !== undefined) context.stdout.write(`Report bugs at ${PROJECT_ADDRESS}\n`);
+      context.stdout.write(`${(check.ok ? text.good : text.bad).padEnd(4)} ${check.name.padEnd(10)} ${check.detail}\n`);
+    if (PROJECT_ADDRESS !== undefined) context.stdout.write(`${text.reportAt(PROJECT_ADDRESS)}\n`);
   }
   return ok ? exitStatus.good : exitStatus.failed;
 };
 
-function examine(context: CommandContext, language: string): Check[] {
+function examine(context: CommandContext, language: string, text: DoctorText): Check[] {
   const { environment } = context;
-  const colour = decideColour(environment, context.stdout.isTTY);
+  const { names } = text;
+  const hasColour = decideColour(environment, context.stdout.isTTY);
   return [
     // The program in `bin` does not start on a version that is too old.
-    { name: 'node', ok: true, detail: process.versions.node },
-    terminalCheck(context),
-    {
-      name: 'colour',
-      ok: true,
-      detail: colour ? 'on' : 'off (NO_COLOR, FORCE_COLOR=0, CLICOLOR=0, TERM=dumb or no terminal)',
-    },
-    {
-      name: 'characters',
-      ok: true,
-      detail: decideAscii(environment) ? 'ASCII only: the locale is not UTF-8' : 'UTF-8',
-    },
-    { name: 'language', ok: true, detail: language },
-    saveCheck(progressPath(progressDirectory(environment))),
+    { name: names.node, ok: true, detail: process.versions.node },
+    terminalCheck(context, text),
+    { name: names.colour, ok: true, detail: hasColour ? text.colourOn : text.colourOff },
+    { name: names.characters, ok: true, detail: decideAscii(environment) ? text.ascii : 'UTF-8' },
+    { name: names.language, ok: true, detail: language },
+    saveCheck(progressPath(progressDirectory(environment)), text),
   ];
 }
 
-function terminalCheck({ environment, stdin, stdout }: CommandContext): Check {
-  const name = environment['TERM'] ?? '';
-  if (!stdin.isTTY || !stdout.isTTY)
-    return { name: 'terminal', ok: true, detail: 'none here (a pipe): the tutor needs one, the other commands do not' };
-  if (name === 'dumb')
-    return { name: 'terminal', ok: true, detail: 'TERM=dumb cannot place text: the tutor talks in plain lines' };
+function terminalCheck({ environment, stdin, stdout }: CommandContext, text: DoctorText): Check {
+  const name = text.names.terminal;
+  const { TERM = '' } = environment;
+  if (!stdin.isTTY || !stdout.isTTY) return { name, ok: true, detail: text.noTerminal };
+  if (TERM === 'dumb') return { name, ok: true, detail: text.dumbTerminal };
   const { columns, rows } = terminalSize();
   const isSilent = columns !== process.stdout.columns || rows !== process.stdout.rows;
   const ok = columns >= 40 && rows >= 10;
-  return {
-    name: 'terminal',
-    ok,
-    detail: `${name} ${columns}×${rows}${isSilent ? ', assumed: the terminal does not tell its size' : ''}${ok ? (columns < 80 || rows < 24 ? ': steps take more pages; 80×24 is good' : '') : ': at least 40×10 is needed'}`,
-  };
+  const advice = ok ? (columns < 80 || rows < 24 ? text.small : '') : text.tooSmall;
+  return { name, ok, detail: `${TERM} ${columns}×${rows}${isSilent ? text.assumedSize : ''}${advice}` };
 }
 
-function saveCheck(path: string): Check {
-  try {
-    let directory = dirname(path);
-    while (!existsSync(directory) && dirname(directory) !== directory) directory = dirname(directory);
-    accessSync(directory, constants.W_OK);
-  } catch {
-    return {
-      name: 'save file',
-      ok: false,
-      detail: `${path} cannot be written: set XDG_STATE_HOME to a directory that can`,
-    };
-  }
-  if (!existsSync(path)) return { name: 'save file', ok: true, detail: `${path} (none yet)` };
+function saveCheck(path: string, text: DoctorText): Check {
+  const name = text.names.saveFile;
+  if (!canWriteIn(dirname(path))) return { name, ok: false, detail: text.unwritable(path) };
+  if (!existsSync(path)) return { name, ok: true, detail: text.noneYet(path) };
   try {
     const value: unknown = JSON.parse(readText(path));
     const version = typeof value === 'object' && value !== null && 'version' in value ? value.version : undefined;
-    if (typeof version === 'number' && version <= progressVersion) return { name: 'save file', ok: true, detail: path };
-    return { name: 'save file', ok: false, detail: `${path} comes from a newer version; the tutor will put it aside` };
+    if (typeof version === 'number' && version <= progressVersion) return { name, ok: true, detail: path };
+    return { name, ok: false, detail: text.newer(path) };
   } catch {
-    return { name: 'save file', ok: false, detail: `${path} is damaged; the tutor will put it aside` };
+    return { name, ok: false, detail: text.damaged(path) };
+  }
+}
+
+function cacheOf({ environment }: CommandContext): Cache | undefined {
+  const folder = cacheFolder(environment);
+  if (folder === undefined) return undefined;
+  const images = cachedFiles(folder).filter(({ name }) => name.endsWith(IMAGE_ENDING));
+  return { folder, images: images.length, bytes: images.reduce((sum, { bytes }) => sum + bytes, 0) };
+}
+
+/** Never fails, because everything works without the cache. */
+function cacheCheck(cache: Cache | undefined, text: DoctorText): Check {
+  const check = { name: text.names.cache, ok: true };
+  if (cache === undefined) return { ...check, detail: text.cacheOff };
+  const { folder, images, bytes } = cache;
+  if (!canWriteIn(folder)) return { ...check, detail: text.cacheUnwritable(folder) };
+  return { ...check, detail: text.cache(folder, images, (bytes / MEGABYTE).toFixed(1), MOST_CACHE_BYTES / MEGABYTE) };
+}
+
+/** @param folder  need not exist yet */
+function canWriteIn(folder: string): boolean {
+  if (!existsSync(folder) && dirname(folder) !== folder) return canWriteIn(dirname(folder));
+  try {
+    accessSync(folder, constants.W_OK);
+    return statSync(folder).isDirectory();
+  } catch {
+    return false;
   }
 }

@@ -1,5 +1,5 @@
 /**
- * The exact state and trace of a world that has had no input yet, as text. The build writes it, so that a new process need not boot the cluster.
+ * The exact state, trace and input log of a world, as text, so that a new process need not run it again.
  * Unlike the documented image of a saved session (`image/`), only the same simulator can read it.
  */
 
@@ -7,23 +7,26 @@ import { LEDGER } from '../../k8s/api/managed-fields/ledger.ts';
 import { pack, unpack } from '../../kernel/pack.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { restoreTrace, type Trace } from '../../kernel/trace.ts';
+import type { LoggedInput } from '../inputs.ts';
 import { isWorthKeeping } from '../observe/trace.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 
 export interface Booted {
   readonly state: KernelState;
   readonly trace: Trace;
+  /** The inputs that led here; default none. */
+  readonly inputs?: readonly LoggedInput[] | undefined;
 }
 
-type Content = Pick<Booted, 'state'> & Pick<Trace, 'capacity' | 'rows' | 'filtered'>;
+type Content = Pick<Booted, 'state' | 'inputs'> & Pick<Trace, 'capacity' | 'rows' | 'filtered'>;
 
-export function writeBootImage({ state, trace: { capacity, rows, filtered } }: Booted): string {
-  return pack({ state, capacity, rows, filtered } satisfies Content, [LEDGER]);
+export function writeBootImage({ state, trace: { capacity, rows, filtered }, inputs }: Booted): string {
+  return pack({ state, capacity, rows, filtered, inputs } satisfies Content, [LEDGER]);
 }
 
 export function readBootImage(text: string): Booted {
-  const { state, capacity, rows, filtered } = unpack(text, [LEDGER]) as Content;
-  return { state, trace: restoreTrace({ capacity, rows, filtered, isNotable: isWorthKeeping }) };
+  const { state, capacity, rows, filtered, inputs } = unpack(text, [LEDGER]) as Content;
+  return { state, inputs, trace: restoreTrace({ capacity, rows, filtered, isNotable: isWorthKeeping }) };
 }
 
 /** The seed with which the copy of a real cluster is booted on trial. */

@@ -1,4 +1,4 @@
-/** Provides clusters that are ready for use: from the build's image, from an earlier boot in this process, or by booting them. */
+/** Provides clusters that are ready for use: from an earlier boot in this process, from an image in the package or the cache, or by booting them. */
 
 import { isTrue, objectsOf } from '../../cluster/observe/objects.ts';
 import { lacksPodNetwork } from '../../cluster/spec/spec.ts';
@@ -13,15 +13,17 @@ import {
   type World,
   watchForRest,
   worldAfterBoot,
-  writeBootImage,
 } from '../../cluster/world.ts';
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import { bootFailure } from './boot-failure.ts';
+import { bootRecipe, imageOf } from './recipe.ts';
 
-/** The default of every command, of the library and of lessons. An image takes about 180 kB of the package, so no other cluster has one. */
-const IMAGE = { file: 'small-booted.json', spec: NAMED_CLUSTERS.small, seed: 1 };
+/** The default of every command, of the library and of lessons. The page keeps this image for use without a connection. */
+export const DEFAULT_IMAGE = { file: 'small-booted.json', recipe: bootRecipe(NAMED_CLUSTERS.small, 1) };
+/** Making the image of a larger cluster beside it would take too much memory. */
+const MOST_CACHED_WORKERS = 100;
 /** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
 const MOST_KEPT_HOSTS = 160;
 const SECOND = 1_000_000;
@@ -29,42 +31,40 @@ const PIECE_US = 250_000;
 const BOOT_LIMIT_SECONDS = 300;
 const USAGE_STATUS = 2;
 
-/** By `keyOf`. The one that was used longest ago comes first. */
+/** By recipe. The one that was used longest ago comes first. */
 const kept = new Map<string, Booted>();
 
 /**
  * A new world in exactly the state that `bootUntilReady` leaves.
- * @param files  the package's files; without them, the first world of each spec and seed is booted
- * @throws       InputError if the cluster does not come up
+ * @param files     where images are; without them, the first world of each spec and seed is booted
+ * @param isCached  whether a cluster that must boot is added to the cache
+ * @throws          InputError if the cluster does not come up
  */
-export async function bootedWorld(spec: ClusterSpec, seed: number, files?: Pick<Files, 'asset'>): Promise<World> {
-  const key = keyOf(spec, seed);
+export async function bootedWorld(
+  spec: ClusterSpec,
+  seed: number,
+  files?: Pick<Files, 'asset' | 'images'>,
+  isCached = true,
+): Promise<World> {
+  const recipe = bootRecipe(spec, seed);
   const tried = seed === TRIAL_SEED ? afterTrial(spec) : undefined;
-  let booted = kept.get(key) ?? tried ?? (key === keyOf(IMAGE.spec, IMAGE.seed) ? imageIn(files) : undefined);
+  // The copy of a real cluster may hold secrets, so it never reaches the disk.
+  const images = spec.copy === undefined && spec.workers <= MOST_CACHED_WORKERS ? files?.images : undefined;
+  let booted = kept.get(recipe) ?? tried ?? defaultImage(recipe, files) ?? (await imageOf(recipe, images));
   if (booted === undefined) {
+    if (isCached) await images?.order?.(recipe);
     const world = createWorld(spec, seed);
     await bootUntilReady(world);
     // A copy would not report the crashes.
     if (world.crashes.length > 0) return world;
     booted = { state: world.kernel.state, trace: world.kernel.trace };
   }
-  keep(key, booted);
+  keep(recipe, booted);
   return worldAfterBoot(spec, seed, booted);
 }
 
-/** Equal for clusters that boot in the same way. */
-function keyOf(spec: ClusterSpec, seed: number): string {
-  const { images = {}, ...others } = spec;
-  // Without optional add-ons, a boot pulls only from this registry, so the user's images elsewhere cannot change it.
-  const isPlain =
-    spec.copy === undefined &&
-    JSON.stringify(spec.addons) === JSON.stringify(NAMED_CLUSTERS.small.addons) &&
-    !Object.keys(images).some((name) => name.startsWith('registry.k8s.io'));
-  return `${seed} ${JSON.stringify(isPlain ? others : spec)}`;
-}
-
-function imageIn(files: Pick<Files, 'asset'> | undefined): Booted | undefined {
-  const text = files?.asset(IMAGE.file);
+function defaultImage(recipe: string, files: Pick<Files, 'asset'> | undefined): Booted | undefined {
+  const text = recipe === DEFAULT_IMAGE.recipe ? files?.asset(DEFAULT_IMAGE.file) : undefined;
   return text === undefined ? undefined : readBootImage(text);
 }
 
@@ -77,15 +77,6 @@ function keep(key: string, booted: Booted): void {
     kept.delete(oldest);
     hosts -= state.hosts.size;
   }
-}
-
-/** For the build. @returns the images that `bootedWorld` reads, by file name */
-export async function bootImages(): Promise<Record<string, string>> {
-  const world = createWorld(IMAGE.spec, IMAGE.seed);
-  await bootUntilReady(world);
-  const [crash] = world.crashes;
-  if (crash !== undefined) throw new Error(`${crash.process} crashed during the boot: ${crash.error}`);
-  return { [IMAGE.file]: writeBootImage(world.kernel) };
 }
 
 /**

@@ -42,7 +42,8 @@ export async function prepare(
 /** @param cluster  a name or a spec, as in `lesson.yaml` */
 export async function boot(cluster: string, seed: number, files?: Files): Promise<World> {
   const parsed = parseClusterSpec(cluster);
-  if (parsed.ok) return bootedWorld(parsed.spec, seed, files);
+  // Proofs and exams use many seeds, each of them once.
+  if (parsed.ok) return bootedWorld(parsed.spec, seed, files, false);
   const problem = cluster.includes(':') ? parsed.errors.join('; ') : `there is no cluster '${cluster.trim()}'`;
   throw new InputError(`world.cluster: ${problem}`, FAILED_STATUS);
 }

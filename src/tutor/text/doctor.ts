@@ -1,0 +1,70 @@
+/** What `doctor` says. */
+import type { Language } from './language.ts';
+
+const en = {
+  good: 'ok',
+  bad: 'BAD',
+  names: {
+    node: 'node',
+    terminal: 'terminal',
+    colour: 'colour',
+    characters: 'characters',
+    language: 'language',
+    saveFile: 'save file',
+    cache: 'cache',
+  },
+  reportAt: (address: string) => `Report bugs at ${address}`,
+  colourOn: 'on',
+  colourOff: 'off (NO_COLOR, FORCE_COLOR=0, CLICOLOR=0, TERM=dumb or no terminal)',
+  ascii: 'ASCII only: the locale is not UTF-8',
+  noTerminal: 'none here (a pipe): the tutor needs one, the other commands do not',
+  dumbTerminal: 'TERM=dumb cannot place text: the tutor talks in plain lines',
+  assumedSize: ', assumed: the terminal does not tell its size',
+  small: ': steps take more pages; 80×24 is good',
+  tooSmall: ': at least 40×10 is needed',
+  unwritable: (path: string) => `${path} cannot be written: set XDG_STATE_HOME to a directory that can`,
+  noneYet: (path: string) => `${path} (none yet)`,
+  newer: (path: string) => `${path} comes from a newer version; the tutor will put it aside`,
+  damaged: (path: string) => `${path} is damaged; the tutor will put it aside`,
+  cache: (folder: string, clusters: number, megabytes: string, most: number) =>
+    `${folder} (${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}, ${megabytes} of ${most} MB); K8SD_NO_CACHE=1 turns it off`,
+  cacheOff: 'off (K8SD_NO_CACHE, or no home folder): clusters and lessons start more slowly',
+  cacheUnwritable: (folder: string) =>
+    `${folder} cannot be written, so clusters and lessons start more slowly: set XDG_CACHE_HOME to a directory that can`,
+};
+
+export type DoctorText = typeof en;
+
+const es: DoctorText = {
+  good: 'ok',
+  bad: 'MAL',
+  names: {
+    node: 'node',
+    terminal: 'terminal',
+    colour: 'color',
+    characters: 'caracteres',
+    language: 'idioma',
+    saveFile: 'progreso',
+    cache: 'caché',
+  },
+  reportAt: (address) => `Informa de los errores en ${address}`,
+  colourOn: 'activado',
+  colourOff: 'desactivado (NO_COLOR, FORCE_COLOR=0, CLICOLOR=0, TERM=dumb o sin terminal)',
+  ascii: 'solo ASCII: la configuración regional no es UTF-8',
+  noTerminal: 'ninguna aquí (una tubería): el tutor la necesita, los demás comandos no',
+  dumbTerminal: 'TERM=dumb no puede colocar texto: el tutor habla en líneas simples',
+  assumedSize: ', supuesto: la terminal no indica su tamaño',
+  small: ': los pasos ocupan más páginas; 80×24 va bien',
+  tooSmall: ': hace falta al menos 40×10',
+  unwritable: (path) => `no se puede escribir ${path}: pon en XDG_STATE_HOME un directorio donde sí se pueda`,
+  noneYet: (path) => `${path} (aún no existe)`,
+  newer: (path) => `${path} es de una versión más nueva; el tutor lo apartará`,
+  damaged: (path) => `${path} está dañado; el tutor lo apartará`,
+  cache: (folder, clusters, megabytes, most) =>
+    `${folder} (${clusters} ${clusters === 1 ? 'clúster' : 'clústeres'}, ${megabytes} de ${most} MB); K8SD_NO_CACHE=1 la desactiva`,
+  cacheOff: 'desactivada (K8SD_NO_CACHE, o sin carpeta personal): los clústeres y las lecciones tardan más en abrir',
+  cacheUnwritable: (folder) =>
+    `no se puede escribir en ${folder}, así que los clústeres y las lecciones tardan más en abrir: pon en XDG_CACHE_HOME un directorio donde sí se pueda`,
+};
+
+export const doctorText: Readonly<Record<Language, DoctorText>> = { en, es };
