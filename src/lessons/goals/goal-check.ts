@@ -26,6 +26,14 @@ export async function checkGoal(lesson: Goals, id: string, check: Checker): Prom
   return { met: true, detail: noDetail };
 }
 
+/** False if reading the cluster shows that the goal is unmet, whatever its requests would bring. */
+export async function mayBeMet({ goals, weak }: Goals, id: string, check: Checker): Promise<boolean> {
+  const readable = weak.filter(({ when }) => when.every(({ kind }) => kind !== 'tried'));
+  const read: Checker = async (predicate) =>
+    isPassive(predicate) ? check(predicate) : { met: true, detail: noDetail };
+  return (await checkGoal({ goals, weak: readable }, id, read)).met;
+}
+
 /** True if checking the goal may send requests, which costs a copy of the cluster. */
 export function sendsRequests(lesson: Goals, id: string): boolean {
   return (

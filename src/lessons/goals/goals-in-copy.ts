@@ -2,24 +2,27 @@
 
 import type { World } from '../../cluster/world.ts';
 import type { Gateway } from '../../terminal/gateway.ts';
-import type { Lesson } from '../lesson.ts';
+import type { Lesson, Predicate } from '../lesson.ts';
 import type { LocalizedText } from './findings.ts';
-import { type Checker, checkGoal, sendsRequests } from './goal-check.ts';
+import { type Checker, checkGoal, mayBeMet, sendsRequests } from './goal-check.ts';
 import { check, checkByRequest, violation } from './goals.ts';
 
+/** These checks store nothing, so they need no further copy of the world. */
+const READING_REQUESTS: readonly Predicate['kind'][] = ['reach', 'answers', 'canI'];
+
 /**
- * Yields the ids of the unmet goals, first those that need no request, so that a caller who needs only one can stop early.
+ * Yields the ids of the unmet goals, first those that reading reveals, so that a caller who needs only one can stop early.
  * @param copy  connected to a world that nobody else uses; requests let its time pass
  */
 export async function* unmetIn(copy: Gateway, lesson: Pick<Lesson, 'goals' | 'weak'>): AsyncGenerator<string, void> {
-  const ids = Object.keys(lesson.goals);
-  // Reading needs no further copy. Other checks write to the API.
   const checker: Checker = (predicate) =>
-    predicate.kind === 'reach' || predicate.kind === 'answers'
-      ? checkByRequest(copy, predicate)
-      : check(copy.world, predicate);
-  for (const id of ids.sort((a, b) => Number(sendsRequests(lesson, a)) - Number(sendsRequests(lesson, b))))
-    if (!(await checkGoal(lesson, id, checker)).met) yield id;
+    READING_REQUESTS.includes(predicate.kind) ? checkByRequest(copy, predicate) : check(copy.world, predicate);
+  const undecided: string[] = [];
+  for (const id of Object.keys(lesson.goals)) {
+    if (!(await mayBeMet(lesson, id, checker))) yield id;
+    else if (sendsRequests(lesson, id)) undecided.push(id);
+  }
+  for (const id of undecided) if (!(await checkGoal(lesson, id, checker)).met) yield id;
 }
 
 /** How long all goals must hold together. */

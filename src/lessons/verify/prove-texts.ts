@@ -7,7 +7,8 @@ import { LANGUAGES, type Lesson, type LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { focusOn, isSequence } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
-import { type CheckResult, result, typeLine } from './proving.ts';
+import { type CheckResult, result, type Typed, typeLine } from './proving.ts';
+import { type Typist, typistsFor } from './typist.ts';
 
 /** In a sequence, time for a solution to take effect before the next step. */
 const SETTLE_US = 30_000_000;
@@ -18,10 +19,17 @@ const SETTLE_US = 30_000_000;
  */
 export async function proveTexts(lesson: Lesson, again: () => Prepared, withTexts: boolean): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
+  const newTypist = typistsFor(again);
   // Both languages usually have the same commands, which then run once.
   const areSame = JSON.stringify(commandsOf(lesson, 'en')) === JSON.stringify(commandsOf(lesson, 'es'));
   const languages = withTexts && !areSame ? LANGUAGES : LANGUAGES.slice(0, 1);
-  if (withTexts) for (const lang of languages) results.push(...(await commandsRun(again(), lesson, lang)));
+  if (withTexts)
+    for (const lang of languages)
+      results.push(
+        ...(await (isSequence(lesson)
+          ? commandsRunInSequence(again(), lesson, lang)
+          : commandsRun(newTypist(), lesson, lang))),
+      );
   for (const [what, wasCreated] of await created(again, lesson))
     results.push(
       result(`${what} is created by its step`, wasCreated, 'it exists from the start, or not even afterwards'),
@@ -30,13 +38,13 @@ export async function proveTexts(lesson: Lesson, again: () => Prepared, withText
     const unseen = isSequence(lesson) ? await unseenInSequence(again(), lesson, lang) : undefined;
     for (const { id, ask } of lesson.steps) {
       if (ask === undefined || ask.evidence.length === 0) continue;
-      const isSeen = unseen ? !unseen.has(ask.evidence) : await canBeSeen(again, lesson, id, ask.evidence, lang);
+      const isSeen = unseen ? !unseen.has(ask.evidence) : await canBeSeen(newTypist, lesson, id, ask.evidence, lang);
       const detail = `no command of the texts up to this step, nor of a solution, prints ${ask.evidence.join(' or ')}`;
       results.push(result(`evidence for ${id} can be seen`, isSeen, detail, lang));
     }
     for (const { id, ask } of lesson.steps) {
       if (ask === undefined || ask.shownBy.length === 0) continue;
-      const isShown = unseen ? !unseen.has(ask.shownBy) : await canBeShown(again(), lesson, id, lang);
+      const isShown = unseen ? !unseen.has(ask.shownBy) : await canBeShown(newTypist(), lesson, id, lang);
       const detail = `no command after it, up to ${ask.observeAt}, prints ${ask.shownBy.join(' or ')}`;
       results.push(result(`how ${id} went can be seen`, isShown, detail, lang));
     }
@@ -71,7 +79,7 @@ function settleAfter({ world }: Prepared, { steps }: Lesson, index: number): voi
 
 /** True if the commands shown before a question, or a solution's own checks, print its evidence. */
 export async function canBeSeen(
-  again: () => Prepared,
+  newTypist: () => Typist,
   lesson: Lesson,
   question: string,
   evidence: readonly string[],
@@ -81,9 +89,9 @@ export async function canBeSeen(
   const before = lesson.steps.slice(0, lesson.steps.findIndex(({ id }) => id === question) + 1);
   const shown = before.flatMap(({ id }) => commandsIn(lesson.texts[lang].steps[id] ?? ''));
   for (const script of [shown, ...lesson.solutions]) {
-    const prepared = again();
+    const type = newTypist();
     for (const line of script) {
-      recorder.hear(`${(await typeLine(prepared, line)).output}\n`);
+      recorder.hear(`${(await type(line)).output}\n`);
       if (recorder.seen(evidence) !== undefined) return true;
     }
   }
@@ -91,17 +99,12 @@ export async function canBeSeen(
 }
 
 /** True if the commands between a prediction and the end of the step with its outcome print what the verdict waits for. */
-async function canBeShown(
-  prepared: Prepared,
-  lesson: Lesson,
-  question: string,
-  lang: LessonLanguage,
-): Promise<boolean> {
+async function canBeShown(type: Typist, lesson: Lesson, question: string, lang: LessonLanguage): Promise<boolean> {
   const recorder = createEvidenceRecorder(lesson);
   const from = lesson.steps.findIndex(({ id }) => id === question);
   const { shownBy = [], observeAt } = lesson.steps[from]?.ask ?? {};
   for (const [index, { id }] of lesson.steps.entries()) {
-    for (const line of commandsAt(lesson, index, lang)) recorder.hear(`${(await typeLine(prepared, line)).output}\n`);
+    for (const line of commandsAt(lesson, index, lang)) recorder.hear(`${(await type(line)).output}\n`);
     if (index === from) recorder.predicted(shownBy);
     if (id === observeAt || (index > from && recorder.shown(shownBy) !== undefined)) break;
   }
@@ -130,25 +133,28 @@ function commandsOf({ texts }: Lesson, lang: LessonLanguage): string[][] {
   return [steps, hints, notes].flatMap((part) => Object.values(part)).map(commandsIn);
 }
 
-/** Checks that all commands in the texts exist and are well-formed. They may fail: in a broken cluster that is often the point. */
-async function commandsRun(prepared: Prepared, lesson: Lesson, lang: LessonLanguage): Promise<CheckResult[]> {
+async function commandsRun(type: Typist, lesson: Lesson, lang: LessonLanguage): Promise<CheckResult[]> {
   const results: CheckResult[] = [];
-  const run = async (command: string) => {
-    const { exitCode, output } = await typeLine(prepared, command);
-    const wrong = [2, 64, 126, 127].includes(exitCode) || (exitCode !== 0 && /unknown (flag|command)/.test(output));
-    const detail = wrong ? `${command}: ${output.trim().split('\n')[0]}` : command;
-    results.push({ name: 'command in the text runs', lang, ok: !wrong, detail });
-  };
-  if (!isSequence(lesson)) {
-    for (const command of new Set(commandsOf(lesson, lang).flat())) await run(command);
-    return results;
-  }
+  for (const command of new Set(commandsOf(lesson, lang).flat()))
+    results.push(commandCheck(command, await type(command), lang));
+  return results;
+}
+
+async function commandsRunInSequence(prepared: Prepared, lesson: Lesson, lang: LessonLanguage): Promise<CheckResult[]> {
+  const results: CheckResult[] = [];
   const { hints, notes } = lesson.texts[lang];
   for (const [index, { id }] of lesson.steps.entries()) {
     const ofHints = focusOn(lesson, index).hints.flatMap(({ say }) => commandsIn(hints[say] ?? ''));
     for (const command of [...ofHints, ...commandsAt(lesson, index, lang), ...commandsIn(notes[id] ?? '')])
-      await run(command);
+      results.push(commandCheck(command, await typeLine(prepared, command), lang));
     settleAfter(prepared, lesson, index);
   }
   return results;
+}
+
+/** A command of the texts must exist and be well-formed. It may fail: in a broken cluster that is often the point. */
+function commandCheck(command: string, { exitCode, output }: Typed, lang: LessonLanguage): CheckResult {
+  const wrong = [2, 64, 126, 127].includes(exitCode) || (exitCode !== 0 && /unknown (flag|command)/.test(output));
+  const detail = wrong ? `${command}: ${output.trim().split('\n')[0]}` : command;
+  return { name: 'command in the text runs', lang, ok: !wrong, detail };
 }

@@ -17,6 +17,12 @@ export interface Check extends CheckResult {
   readonly seed: number;
 }
 
+/** What a typed line gave. */
+export interface Typed {
+  readonly exitCode: number;
+  readonly output: string;
+}
+
 /** A command that still runs after this time is interrupted, as with Ctrl-C. */
 const LONGEST_COMMAND_SECONDS = 3_600;
 
@@ -72,7 +78,7 @@ export async function typeLine(
   { gateway, shell, world }: Prepared,
   line: string,
   pauseSeconds = readingSeconds,
-): Promise<{ exitCode: number; output: string }> {
+): Promise<Typed> {
   let output = '';
   const write = (text: string) => {
     output += text;

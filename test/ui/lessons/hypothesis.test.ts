@@ -6,6 +6,7 @@ import { loadLessons } from '../../../src/lessons/load.ts';
 import { createRun, type LessonPlay } from '../../../src/lessons/run.ts';
 import { enter, type Prepared, prepare } from '../../../src/lessons/start/prepare.ts';
 import { canBeSeen } from '../../../src/lessons/verify/prove-texts.ts';
+import { typistsFor } from '../../../src/lessons/verify/typist.ts';
 import { nodeFiles } from '../../../src/node/files.ts';
 import { viewOf } from '../../../src/tutor/lessons/lesson-view.ts';
 import { notesOn } from '../../../src/tutor/notes.ts';
@@ -61,8 +62,8 @@ describe('a hypothesis', () => {
   });
 
   test('passes verify only if a command of the lesson prints its evidence', async () => {
-    const again = () => enter(start.world.fork());
-    expect(await canBeSeen(again, lesson, 'suspect', ['0/0'], 'es')).toBe(true);
-    expect(await canBeSeen(again, lesson, 'suspect', ['CrashLoopBackOff'], 'es')).toBe(false);
+    const newTypist = typistsFor(() => enter(start.world.fork()));
+    expect(await canBeSeen(newTypist, lesson, 'suspect', ['0/0'], 'es')).toBe(true);
+    expect(await canBeSeen(newTypist, lesson, 'suspect', ['CrashLoopBackOff'], 'es')).toBe(false);
   });
 });
