@@ -2,13 +2,12 @@
 
 import { createWorld, NAMED_CLUSTERS } from '../cluster/world.ts';
 import { bootedWorld, bootUntilReady } from '../lessons/start/booted-world.ts';
-import { openSession } from '../terminal/sessions/open-session.ts';
 import type { TutorOpening } from '../tutor/set-up.ts';
 import type { Language } from '../tutor/text/language.ts';
 import { clusterFromFlags } from './cluster-flags.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
-import { type Refusal, withSession } from './saved-session.ts';
+import { openGivenSession, type Refusal } from './saved-session.ts';
 
 const defaultSeed = 1;
 const mostWorkersTried = 50;
@@ -30,6 +29,6 @@ export async function openMoment(
   language: Language,
   context: CommandContext,
 ): Promise<TutorOpening | Refusal> {
-  const opened = await withSession(path, context, language, openSession);
+  const opened = await openGivenSession(path, context, language);
   return opened.ok ? { world: opened.world, continued: opened.continued, isOld: true } : opened;
 }

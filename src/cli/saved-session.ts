@@ -1,6 +1,8 @@
 /** Opens a saved session from a file or from the text that `share` prints. */
 import { readText } from '../node/read-text.ts';
-import type { OpenedSession } from '../terminal/sessions/open-session.ts';
+import { progressDirectory } from '../node/state-folder.ts';
+import type { KeyFolder } from '../terminal/sessions/exact-state.ts';
+import { type OpenedSession, openSession } from '../terminal/sessions/open-session.ts';
 import { type OpenFailure, type SavedSession, sessionFromText } from '../terminal/sessions/session-text.ts';
 import { trySession } from '../terminal/sessions/try-session.ts';
 import { formatMoment } from '../tutor/format-time.ts';
@@ -17,6 +19,15 @@ export interface Refusal {
 /** Shared text, or a link of the web page with it, is accepted in place of a file name, but it cannot be saved to. */
 export function isSharedText(given: string): boolean {
   return /^\W*(https?:\S*moment=)?k8sd\d+\./.test(given);
+}
+
+export function keyFolderOf({ environment, platform }: CommandContext): KeyFolder {
+  return { files: platform.files, directory: progressDirectory(environment) };
+}
+
+export function openGivenSession(given: string, context: CommandContext, language: Language) {
+  const keyFolder = keyFolderOf(context);
+  return withSession(given, context, language, (session, onShare) => openSession(session, { onShare, keyFolder }));
 }
 
 /** Reads and checks a session, then passes it to `use`, with a function that shows the progress of a long replay. */

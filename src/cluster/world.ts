@@ -60,6 +60,11 @@ export interface World {
    * @param inputs  how many inputs to keep; by default none at exactly `time` or later
    */
   rewind(time: Us, inputs?: number): void;
+  /**
+   * A world that began with a saved state runs the history before that when a rewind or fork first goes there. This does so in steps, beforehand.
+   * @param time  does nothing if this moment is within reach
+   */
+  rebuildPast(time: Us): Generator<number, void, void>;
   /** A copy of this world, now or at an earlier time. */
   fork(time?: Us): World;
   /** Like `fork`, but in steps; `time` defaults to the time of the first step. */
@@ -96,6 +101,8 @@ interface Keyframe {
   readonly size: number;
   readonly inputs: number;
   readonly trace: Trace;
+  /** The history starts here. */
+  readonly isBeginning?: boolean;
 }
 
 /** Minimum number of events between two keyframes. They are further apart if copying would cost more than running. */
@@ -150,10 +157,34 @@ export function replaySession(session: Replay, until: Us = session.at): World {
 }
 
 export function* replayInPieces(session: Replay, until: Us = session.at): WorldInSteps {
-  const { spec, seed, origin } = session;
-  const world = origin === undefined ? createWorld(spec, seed) : worldFromImage(spec, seed, origin).world;
+  const world = beginningOf(session);
   yield* replayInputs(world, session.inputs, until, session.step, true);
   return world;
+}
+
+/**
+ * Gives what `replayInPieces` gives, from a state on the way.
+ * @param inputs  number of the session's inputs before that state
+ */
+export function* resumeInPieces(session: Replay, saved: Booted, inputs: number): WorldInSteps {
+  const { spec, seed, origin } = session;
+  const { state, size } = cloneState(saved.state);
+  const earlier = session.inputs.slice(0, inputs);
+  const keyframes = [{ ...saved, size, inputs }];
+  const world = createWorldFrom(Object.freeze(spec), seed, state, earlier, keyframes, copyTrace(saved.trace), origin);
+  yield* replayInputs(world, session.inputs.slice(inputs), session.at, session.step, true);
+  return world;
+}
+
+function beginningOf({ spec, seed, origin }: Pick<Replay, 'spec' | 'seed' | 'origin'>): World {
+  return origin === undefined ? createWorld(spec, seed) : worldFromImage(spec, seed, origin).world;
+}
+
+/** Runs a world's history from its beginning up to a keyframe. @returns the keyframes on the way */
+function* keyframesBefore(world: World, { state, inputs }: Keyframe): Generator<number, readonly Keyframe[], void> {
+  const past = beginningOf(world);
+  yield* replayInputs(past, world.inputs.slice(0, inputs), state.now, state.steps);
+  return (past as Replayable).keyframes;
 }
 
 export function runAllSteps<Result>(steps: Generator<number, Result, void>): Result {
@@ -231,6 +262,11 @@ function inputsBefore(inputs: readonly LoggedInput[], time: Us): number {
   return count;
 }
 
+/** Whether a keyframe is later than the moment with this time and number of inputs. */
+function isAfter({ state, inputs }: Keyframe, time: Us, count: number): boolean {
+  return state.now > time || inputs > count;
+}
+
 /**
  * Drops the keyframe whose removal leaves the smallest gap relative to its age, so that recent moments are close to a keyframe and old ones
  * further away. Keeps the first and the last.
@@ -275,6 +311,7 @@ function createWorldFrom(
   let inputs = keptInputs;
   let keyframes: Keyframe[] = [...earlier];
   let savesKeyframes = true;
+  let rebuilding: ReturnType<typeof keyframesBefore> | undefined;
   if (earlier.length === 0) takeKeyframe();
 
   function crashed(process: string, error: unknown): void {
@@ -287,7 +324,8 @@ function createWorldFrom(
 
   function takeKeyframe(): void {
     const { state, size } = cloneState(kernel.state);
-    keyframes.push({ state, size, inputs: inputs.length, trace: snapshotTrace(kernel.trace) });
+    const isBeginning = keyframes.length === 0;
+    keyframes.push({ state, size, inputs: inputs.length, trace: snapshotTrace(kernel.trace), isBeginning });
     const most = Math.min(MAX_KEYFRAMES, Math.max(4, MAX_KEYFRAME_OBJECTS / size));
     while (keyframes.length > most) dropKeyframe(keyframes);
   }
@@ -298,11 +336,14 @@ function createWorldFrom(
     if (savesKeyframes && sinceThen >= KEYFRAME_STEPS && sinceThen >= 4 * last.size) takeKeyframe();
   }
 
-  /** A world that began after its boot gets the keyframe of time 0 only when it is needed. */
-  function reachBackTo(time: Us): void {
-    if (origin !== undefined || time >= keyframes[0]!.state.now || keyframes[0]!.state.now === 0) return;
-    const { state, size } = cloneState(initialState(spec, seed));
-    keyframes.unshift({ state, size, inputs: 0, trace: createTrace(TRACE_ROWS, isWorthKeeping) });
+  /** Several callers may be at it in turns, so they share one run. */
+  function* rebuildPast(time: Us, count = inputsBefore(inputs, time)): Generator<number, void, void> {
+    while (keyframes[0]!.isBeginning !== true && isAfter(keyframes[0]!, time, count)) {
+      rebuilding ??= keyframesBefore(world, keyframes[0]!);
+      const piece = rebuilding.next();
+      if (piece.done === true) keyframes.unshift(...piece.value);
+      else yield piece.value;
+    }
   }
 
   function restore(keyframe: Keyframe): void {
@@ -374,14 +415,14 @@ function createWorldFrom(
     rewind(time, count = inputsBefore(inputs, time)) {
       const { steps } = kernel.state;
       const past = inputs;
-      reachBackTo(time);
-      const isAfter = ({ state, inputs: known }: Keyframe) => state.now > time || known > count;
-      while (keyframes.length > 1 && isAfter(keyframes.at(-1)!)) keyframes.pop();
+      runAllSteps(rebuildPast(time, count));
+      while (keyframes.length > 1 && isAfter(keyframes.at(-1)!, time, count)) keyframes.pop();
       const keyframe = keyframes.at(-1)!;
       restore(keyframe);
       listeners.clear();
       runAllSteps(replayInputs(world, past.slice(keyframe.inputs, count), Math.max(time, keyframe.state.now), steps));
     },
+    rebuildPast,
     fork: (time) => runAllSteps(world.forkInPieces(time)),
     *forkInPieces(time = kernel.state.now) {
       const { steps, now } = kernel.state;
@@ -396,9 +437,9 @@ function createWorldFrom(
           origin,
         );
       }
-      reachBackTo(time);
+      yield* rebuildPast(time);
       const count = inputsBefore(inputs, time);
-      const earlier = keyframes.filter(({ state, inputs: known }) => state.now <= time && known <= count);
+      const earlier = keyframes.filter((keyframe) => !isAfter(keyframe, time, count));
       const last = earlier.at(-1) ?? keyframes[0]!;
       const past = inputs.slice(0, last.inputs);
       const copy = createWorldFrom(
@@ -421,6 +462,7 @@ function createWorldFrom(
       kernel = createKernel(state, programs, hooks, trace);
       inputs = [...other.inputs];
       keyframes = [...(other as Replayable).keyframes];
+      rebuilding = undefined;
       listeners.clear();
     },
     crashes,

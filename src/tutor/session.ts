@@ -2,9 +2,11 @@
  * Runs the tutor's machine. The session holds what is not plain data (the cluster, the lesson's run, the shell), carries out the effects that the
  * machine emits, and reports back what they changed.
  */
+
 import { type Actor, createActor } from 'xstate';
 import type { World } from '../cluster/world.ts';
 import { InputError } from '../platform/input-error.ts';
+import { keyFolderBeside } from '../terminal/sessions/exact-state.ts';
 import { lastChange } from './cluster/trace-scroll.ts';
 import { type CommandId, type Commands, createCommands } from './commands/commands.ts';
 import { createExamSession, type ExamSession } from './exam/exam-session.ts';
@@ -258,7 +260,8 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       enterSandbox();
     },
     keepSandbox() {
-      if (home.history.marks().some(({ kind }) => kind === 'command')) keepLastMoment(files, directory, home.save());
+      if (home.history.marks().some(({ kind }) => kind === 'command'))
+        keepLastMoment(files, directory, home.save(keyFolderBeside(files, options.progressPath)));
     },
     restart() {
       const { run } = session;

@@ -8,6 +8,7 @@ import type { MoveView } from '../cluster/observe/transitions.ts';
 import type { Crash } from '../cluster/world.ts';
 import type { Cure } from '../lessons/cure.ts';
 import type { SaveProblem } from '../platform/save-problem.ts';
+import type { KeyFolder } from '../terminal/sessions/exact-state.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { Picture } from './pictures/picture.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
@@ -367,8 +368,11 @@ export interface ClusterProvider {
   seek(onArrival: (mark: MarkView | undefined) => void): void;
   readonly history: HistoryProvider;
   readonly faults: FaultProvider;
-  /** @returns the session as text, which `--state` can open from a file */
-  save(): string;
+  /**
+   * @param keyFolder  adds the exact state, with which this user opens it without a long replay
+   * @returns          the session as text, which `--state` can open from a file
+   */
+  save(keyFolder?: KeyFolder): string;
   /**
    * Gives real clients access; absent in a browser.
    * @param directory  directory for the kubeconfig and certificates

@@ -7,7 +7,7 @@ import { readText } from '../../node/read-text.ts';
 import { saveFile } from '../../node/save-file.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
-import { openSession } from '../../terminal/sessions/open-session.ts';
+import { sessionWithState } from '../../terminal/sessions/exact-state.ts';
 import type { Shell } from '../../terminal/shell.ts';
 import { reportCrashes } from '../../tutor/cluster/crash-report.ts';
 import { decideLanguage } from '../../tutor/text/language.ts';
@@ -16,7 +16,7 @@ import { type CommandContext, type CommandRun, complain, exitStatus } from '../c
 import type { Parsed } from '../flags.ts';
 import { runInteractiveShell } from '../interactive-shell.ts';
 import { wholeNumber } from '../numbers.ts';
-import { aboutContinued, isSharedText, withSession } from '../saved-session.ts';
+import { aboutContinued, isSharedText, keyFolderOf, openGivenSession } from '../saved-session.ts';
 
 /** How long a script may go on when nobody reads its output. It may have no end. */
 const UNREAD_LIMIT_MS = 5_000;
@@ -37,7 +37,7 @@ export const runShell: CommandRun = async (parsed, context) => {
         );
   context.stderr.write(reportCrashes(world, progressDirectory(context.environment), context.platform));
   const file = parsed.values.get('state');
-  const problem = file === undefined || isSharedText(file) ? undefined : save(file, world);
+  const problem = file === undefined || isSharedText(file) ? undefined : save(file, world, context);
   return problem === undefined ? status : complain(context, problem, exitStatus.failed);
 };
 
@@ -69,7 +69,7 @@ async function worldOf(parsed: Parsed, context: CommandContext): Promise<World |
   const { environment, platform, stderr } = context;
   const state = values.get('state');
   if (state !== undefined) {
-    const opened = await withSession(state, context, decideLanguage(undefined, environment) ?? 'en', openSession);
+    const opened = await openGivenSession(state, context, decideLanguage(undefined, environment) ?? 'en');
     if (opened.ok && opened.continued !== undefined) stderr.write(`${aboutContinued(opened)}\n`);
     if (opened.ok) return opened.world;
     if (opened.isMissing !== true) return opened.message;
@@ -103,7 +103,7 @@ async function runScript(shell: Shell, script: string, context: CommandContext):
 }
 
 /** @returns an error message when it could not be saved */
-function save(file: string, world: World): string | undefined {
-  const problem = saveFile(file, `${JSON.stringify(world.save())}\n`);
+function save(file: string, world: World, context: CommandContext): string | undefined {
+  const problem = saveFile(file, `${JSON.stringify(sessionWithState(world, keyFolderOf(context), 0))}\n`);
   return problem && explainSaveProblem(problem);
 }

@@ -20,10 +20,14 @@ import {
   describeFault,
   type Fault,
   NAMED_CLUSTERS,
+  readBootImage,
   replaySession,
+  resumeInPieces,
+  runAllSteps,
   type Session,
   type World,
   worldFromImage,
+  writeBootImage,
 } from '../../cluster/world.ts';
 import type { EndpointSlice, Node, Service } from '../../k8s/api/types.ts';
 import { nextFloat, nextInt, type RandomStream, randomStream } from '../../kernel/random.ts';
@@ -384,7 +388,7 @@ function unreachableServices(world: World): string[] {
   });
 }
 
-/** Checks determinism: replays the session from a saved file and from a keyframe in the middle. */
+/** Checks determinism: replays the session from a saved file, and from a keyframe and a written state in the middle. */
 function replay({ world, random, violations }: FuzzRun): void {
   const session = JSON.parse(JSON.stringify(world.save())) as Session;
   const again = replaySession(session);
@@ -393,6 +397,9 @@ function replay({ world, random, violations }: FuzzRun): void {
   const middle = nextInt(random, 1, world.now);
   const fork = world.fork(middle);
   const fresh = replaySession(session, middle);
+  const written = readBootImage(writeBootImage(fresh.kernel));
+  const resumed = runAllSteps(resumeInPieces(session, written, fresh.inputs.length));
+  if (JSON.stringify(resumed.save()) !== JSON.stringify(session)) differ(`the state written at ${middle}`);
   for (const copy of [fork, fresh]) copy.advance(20 * SECOND);
   if (fork.hashChain() !== fresh.hashChain() || storeHash(fork) !== storeHash(fresh)) differ(`a fork at ${middle}`);
 }

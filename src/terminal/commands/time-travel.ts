@@ -1,7 +1,7 @@
 /** `rewind`, `fork` and `share`: go back in time, try something in a copy, and export the session. */
 
 import { quote } from '../bash-text.ts';
-import { fail, type ShellCommand } from '../command.ts';
+import { fail, INTERRUPTED, type ShellCommand } from '../command.ts';
 import { createGateway } from '../gateway.ts';
 import { ownWords } from '../own-messages.ts';
 import { sessionToText } from '../sessions/session-text.ts';
@@ -9,12 +9,16 @@ import { durationMs } from './clock.ts';
 
 const rewind: ShellCommand = {
   name: 'rewind',
-  run(args, io) {
+  async run(args, io) {
     const ms = durationMs(args.join(''));
     if (ms === undefined || ms <= 0) return fail(io, 'rewind: expected a duration, for example: rewind 30s', 2);
     const { world } = io.gateway;
     const from = world.now;
     const to = Math.max(0, from - ms * 1_000);
+    for (const _ of world.rebuildPast(to)) {
+      await io.gateway.takeTurn();
+      if (io.signal.aborted) return INTERRUPTED;
+    }
     world.rewind(to);
     const seconds = Math.round((from - world.now) / 1_000) / 1_000;
     io.stdout(`${ownWords(io.memory.language()).wentBack(seconds, elapsed(world.now))}\n`);

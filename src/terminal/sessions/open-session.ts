@@ -1,6 +1,6 @@
 /**
- * Opens a session saved by any version. If a replay arrives at the saved cluster, the whole history can be rewound; otherwise it continues from
- * the session's image.
+ * Opens a session saved by any version. If it has a valid exact state, or a replay arrives at the saved cluster, the whole history can be rewound;
+ * otherwise it continues from the session's image.
  */
 
 import { completeImage, isComplete, withUsers } from '../../cluster/save/complete-image.ts';
@@ -10,6 +10,7 @@ import { type ClusterImage, replayInPieces, type World, worldFromImage } from '.
 import type { FirstSession } from '../../released/simulator-0.1.0.js';
 import { inSlices } from '../run-in-slices.ts';
 import { DamagedSession } from './check/damage.ts';
+import { type KeyFolder, resumeSession } from './exact-state.ts';
 import { exactSession, type SavedSession, wholeImage, withCredentials } from './session-text.ts';
 import { type History, runTwin } from './twin-session.ts';
 
@@ -24,17 +25,23 @@ export interface OpenedSession {
   };
 }
 
-/**
- * @param onShare   called regularly with the completed share, 0…1
- * @param mostRows  longer histories are not replayed: the session continues from its image, which is immediate if that is complete
- */
+export interface OpenOptions {
+  /** Called regularly with the completed share, 0…1. */
+  readonly onShare?: (share: number) => void;
+  /** Longer histories are not replayed: the session continues from its image, which is immediate if that is complete. */
+  readonly mostRows?: number;
+  /** Without it, the session's exact state is not used. */
+  readonly keyFolder?: KeyFolder;
+}
+
 export async function openSession(
   saved: SavedSession,
-  onShare: (share: number) => void = () => {},
-  mostRows = Number.POSITIVE_INFINITY,
+  { onShare = () => {}, mostRows = Number.POSITIVE_INFINITY, keyFolder }: OpenOptions = {},
 ): Promise<OpenedSession> {
   if (saved.version === 1) return openFirst(saved, onShare);
   const history = await exactSession(saved);
+  const resumed = keyFolder && (await resumeSession(history, keyFolder, onShare));
+  if (resumed !== undefined) return { world: resumed };
   const world = saved.step <= mostRows ? await inSlices(replayInPieces(history), onShare) : undefined;
   const hasSameEvents = world !== undefined && world.hashChain() === saved.hash;
   if (hasSameEvents && saved.simulator === SIMULATOR_ID) return { world };

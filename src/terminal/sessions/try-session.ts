@@ -1,18 +1,13 @@
 /** Opens a session from a user's file or text, so that whatever is wrong with it is a message and not a crash. */
 
 import { DamagedSession, damageIn } from './check/damage.ts';
-import { type OpenedSession, openSession } from './open-session.ts';
+import { type OpenedSession, type OpenOptions, openSession } from './open-session.ts';
 import { exactSession, type OpenFailure, type ReadSession, type SavedSession, wholeImage } from './session-text.ts';
 
 export type OpenResult<Result> = ({ readonly ok: true } & Result) | OpenFailure;
 
-/** The parameters after the first are those of `openSession`. */
-export function tryToOpen(
-  read: ReadSession,
-  onShare?: (share: number) => void,
-  mostRows?: number,
-): Promise<OpenResult<OpenedSession>> {
-  return trySession(read, (session) => openSession(session, onShare, mostRows));
+export function tryToOpen(read: ReadSession, options?: OpenOptions): Promise<OpenResult<OpenedSession>> {
+  return trySession(read, (session) => openSession(session, options));
 }
 
 /** The check of its shape does not reach into API objects and requests, so an exception while it is used counts as damage too. */

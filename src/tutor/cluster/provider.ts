@@ -8,6 +8,8 @@ import { traceRowsOf, wordsFor } from '../../cluster/observe/trace.ts';
 import { lacksPodNetwork } from '../../cluster/spec/spec.ts';
 import { describeFault, FAULTS, type World } from '../../cluster/world.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
+import { oneSlice } from '../../terminal/run-in-slices.ts';
+import { isResumed, sessionWithState } from '../../terminal/sessions/exact-state.ts';
 import { why, whyAll } from '../../why/why.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
@@ -125,6 +127,8 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     changes += 1_000_000;
   };
   const history = createHistory(world, options.earliestUs, onWorldChanged, options.commands);
+  /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
+  const missingPast = isResumed(world) ? world.rebuildPast(options.earliestUs) : undefined;
   const traffic = createTraffic(() => history.shown);
   const goTo = (atUs: number, inputs?: number) => {
     world.rewind(atUs, inputs);
@@ -196,7 +200,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
       next: (words) => nextFaultWord(world.kernel.state, words),
       about: (kind, language) => FAULTS.find((fault) => fault.kind === kind)?.words[language].what ?? '',
     },
-    save: () => JSON.stringify(world.save()),
+    save: (keyFolder) => JSON.stringify(keyFolder ? sessionWithState(world, keyFolder) : world.save()),
     attach: attach && ((directory, isShown) => attach(gateway, directory, isShown)),
     lesson: async (id) =>
       (await import('../../lessons/from-session.ts')).lessonFromSession(id, world, history.commands),
@@ -231,6 +235,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
         changes++;
         return;
       }
+      if (missingPast) oneSlice(missingPast, start + budgetMs / 2);
       const mark = history.catchUp();
       // Show a booting cluster at full speed.
       if (isBooting() && !isPaused) {

@@ -1,6 +1,7 @@
 /** Commands of the sandbox menus: inject a fault; save, share and reopen a cluster. */
 
 import { createWorld, NAMED_CLUSTERS } from '../../cluster/world.ts';
+import { keyFolderBeside } from '../../terminal/sessions/exact-state.ts';
 import { sessionFromText } from '../../terminal/sessions/session-text.ts';
 import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import { withFilter, withInputLine } from '../find.ts';
@@ -12,6 +13,7 @@ import type { Session } from '../session.ts';
 
 export function menuCommands(session: Session) {
   const { brotli, download, files } = session.options.platform;
+  const keyFolder = () => keyFolderBeside(files, session.options.progressPath);
   const directory = () => sandboxDirectory(session.options.progressPath);
   const show = (menu: MenuState) => session.move({ menu, find: withFilter(session.state.find, 'menu', '') });
   const open = (kind: MenuKind) => {
@@ -53,7 +55,7 @@ export function menuCommands(session: Session) {
   const proposedName = () => `${session.cluster.cluster().name}-${timeNow()}`;
   /** @returns the path; undefined after showing an error */
   const saveAs = (name: string) => {
-    const path = saveMoment(files, directory(), name, session.cluster.save());
+    const path = saveMoment(files, directory(), name, session.cluster.save(keyFolder()));
     if (typeof path === 'string') return path;
     session.say(session.text().save.problem(path));
     return undefined;
@@ -66,9 +68,11 @@ export function menuCommands(session: Session) {
     session.say(download ? sharedInBrowser : shared(path));
   };
   const openFile = async (path: string) => {
-    const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), (share) =>
-      session.send({ type: 'loading.progress', sticky: session.text().sandbox.opening(Math.floor(100 * share)) }),
-    );
+    const opened = await tryToOpen(await sessionFromText(files.read(path) ?? '', brotli), {
+      keyFolder: keyFolder(),
+      onShare: (share) =>
+        session.send({ type: 'loading.progress', sticky: session.text().sandbox.opening(Math.floor(100 * share)) }),
+    });
     const { sandbox, save } = session.text();
     if (!opened.ok) {
       const aside = path === lastMomentPath(directory()) ? keepLastAside(files, directory(), opened) : undefined;

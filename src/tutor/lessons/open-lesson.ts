@@ -142,7 +142,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     const startMs = performance.now();
     const { commands } = cluster.history;
     const lesson = { ...begun, seed, run: run.keep(), commands };
-    saveProblem = keepLesson(files, path, world, lesson) ?? saveProblem;
+    saveProblem = keepLesson(files, options.progressPath, first.id, world, lesson) ?? saveProblem;
     const atMs = performance.now();
     kept = { what: achieved(), inputs: world.inputs.length, atMs, tookMs: atMs - startMs };
   };

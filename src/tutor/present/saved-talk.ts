@@ -118,7 +118,7 @@ export async function openTalk(
     return refuse({ ok: false, problem: 'damaged', place: invalidPath(shape, saved) || undefined }, isWhole);
   if (!read.ok) return refuse(read, isWhole);
   if (resumed === undefined) return undefined;
-  const opened = await tryToOpen(read);
+  const opened = await tryToOpen(read, { keyFolder: { files, directory } });
   return opened.ok ? { talk: withReachableBookmarks(resumed, opened), opened } : refuse(opened, false);
 }
 

@@ -140,7 +140,7 @@ export function present(session: Session, talk: Talk): Presenter {
           progress,
           steps: stepsOfBeats(script),
           screen: session.shell?.terminal.scrollback.lines.filter((line) => typeof line === 'string') ?? [''],
-          session: cluster.save(),
+          session: cluster.save({ files, directory }),
         });
       };
       // Draw the frame first, because saving the cluster takes a moment.

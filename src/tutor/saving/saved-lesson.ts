@@ -8,6 +8,7 @@ import type { SavedRun } from '../../lessons/run.ts';
 import type { Files } from '../../platform/files.ts';
 import { folderOf, joinPath } from '../../platform/path.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
+import { keyFolderBeside, sessionWithState } from '../../terminal/sessions/exact-state.ts';
 import { type OpenFailure, sessionFromJson } from '../../terminal/sessions/session-text.ts';
 import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import type { TypedCommand } from '../cluster/history.ts';
@@ -27,7 +28,7 @@ export interface SavedLesson {
   readonly commands: readonly TypedCommand[];
 }
 
-/** Sessions with more events are opened from their image, without undo, because replaying them takes more than a few seconds. */
+/** Without an exact state, sessions with more events are opened from their image, without undo, because replaying them takes more than a few seconds. */
 const MOST_ROWS = 500_000;
 
 /** @returns the path of the saved lesson, beside the progress file */
@@ -35,8 +36,15 @@ export function savedLessonPath(progressPath: string, id: string): string {
   return joinPath(folderOf(progressPath), 'lessons', `${id}.json`);
 }
 
-export function keepLesson(files: Files, path: string, world: World, lesson: SavedLesson): SaveProblem | undefined {
-  return files.save(path, `${JSON.stringify({ ...world.save(), lesson })}\n`, true);
+export function keepLesson(
+  files: Files,
+  progressPath: string,
+  id: string,
+  world: World,
+  lesson: SavedLesson,
+): SaveProblem | undefined {
+  const session = sessionWithState(world, keyFolderBeside(files, progressPath));
+  return files.save(savedLessonPath(progressPath, id), `${JSON.stringify({ ...session, lesson })}\n`, true);
 }
 
 export interface OpenedLesson {
@@ -68,7 +76,11 @@ export async function openSavedLesson(
     return keepAside(files, path, why, copy);
   };
   if (lesson === undefined) return refuse(read.ok ? { ok: false, problem: 'damaged', place: 'lesson' } : read);
-  const opened = await tryToOpen(read, onShare, MOST_ROWS);
+  const opened = await tryToOpen(read, {
+    onShare,
+    mostRows: MOST_ROWS,
+    keyFolder: keyFolderBeside(files, progressPath),
+  });
   if (!opened.ok) return refuse(opened);
   const { world, continued } = opened;
   // When restored from an image, earlier commands can no longer be undone. The shell's `rewind` may have gone back to before the start.

@@ -72,7 +72,10 @@ async function openLink(
   const text = link.moment ?? (saved && files.read(saved.path));
   if (text === undefined) return words.notSavedHere;
   const { sandbox, save } = textFor(language);
-  const opened = await tryToOpen(await readMoment(text), createProgressLine(sandbox.opening));
+  const opened = await tryToOpen(await readMoment(text), {
+    onShare: createProgressLine(sandbox.opening),
+    keyFolder: { files, directory },
+  });
   if (opened.ok) return { world: opened.world, continued: opened.continued, isOld: true };
   const isLast = link.moment === undefined && link.saved === lastMoment;
   const aside = isLast ? keepLastAside(files, folder, opened) : undefined;
@@ -101,7 +104,8 @@ function watchSandbox(remote: Remote, { platform, directory }: TutorSettings, op
   let isChanged = false;
   const keep = () => {
     if (!remote.isInSandbox() || !isChanged) return;
-    keepLastMoment(platform.files, sandboxDirectory(progressPath(directory)), remote.cluster().save());
+    const { files } = platform;
+    keepLastMoment(files, sandboxDirectory(progressPath(directory)), remote.cluster().save({ files, directory }));
     link = { saved: lastMoment };
   };
   setInterval(() => {
