@@ -399,7 +399,8 @@ function replay({ world, random, violations }: FuzzRun): void {
   const fresh = replaySession(session, middle);
   const written = readBootImage(writeBootImage(fresh.kernel));
   const resumed = runAllSteps(resumeInPieces(session, written, fresh.inputs.length));
-  if (JSON.stringify(resumed.save()) !== JSON.stringify(session)) differ(`the state written at ${middle}`);
+  if (resumed.hashChain() !== world.hashChain() || storeHash(resumed) !== storeHash(world))
+    differ(`the state written at ${middle}`);
   for (const copy of [fork, fresh]) copy.advance(20 * SECOND);
   if (fork.hashChain() !== fresh.hashChain() || storeHash(fork) !== storeHash(fresh)) differ(`a fork at ${middle}`);
 }
