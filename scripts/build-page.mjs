@@ -46,8 +46,9 @@ export function inkHost(root) {
 }
 
 /** @returns the names of all files that the Web Worker may load; throws if one of them needs Node */
-export function workerFiles({ outputs }) {
-  const reached = new Set(Object.keys(outputs).filter((path) => basename(path) === 'worker.js'));
+export function workerFiles({ outputs }, lazyFiles) {
+  const entries = ['worker.js', ...lazyFiles];
+  const reached = new Set(Object.keys(outputs).filter((path) => entries.includes(basename(path))));
   for (const file of reached)
     for (const { path, external } of outputs[file].imports) {
       if (!external) reached.add(path);

@@ -6,6 +6,7 @@ import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 import { minify } from 'rolldown/utils';
 import { buildPage, inkHost, workerFiles } from './build-page.mjs';
+import { lazyFiles } from './lazy-files.mjs';
 import { thirdPartyLicenses } from './licenses.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -46,17 +47,20 @@ const options = {
 
 rmSync(outdir, { recursive: true, force: true });
 mkdirSync(outdir, { recursive: true });
+const lazy = lazyFiles(root);
 const { metafile } = await build({
   ...options,
+  plugins: [...options.plugins, lazy.plugin],
+  define: { ...options.define, ...lazy.define },
   // The page's Web Worker and the library share their chunks with the terminal, so that the package contains the tutor once.
   entryPoints: {
     main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts',
     worker: 'src/web/worker/worker.ts',
     library: 'src/library/index.ts',
     'image-maker': 'src/cli/image-maker.ts',
+    ...lazy.entryPoints,
   },
 });
-if (process.env.K8SD_ENTRY === undefined) checkSimulationIsOneFile(metafile);
 await Promise.all(Object.keys(metafile.outputs).map((path) => shortenVariables(join(root, path))));
 copyFileSync(join(root, 'src/library/require.cjs'), join(outdir, 'library.cjs'));
 copyFileSync(join(root, 'src/library/import.cjs'), join(outdir, 'import.cjs'));
@@ -68,19 +72,15 @@ const data = await precomputed().catch((error) => {
   console.error(error.stack);
   process.exit(1);
 });
-data['page-files.json'] = JSON.stringify(['page.js', 'style.css', ...workerFiles(metafile), ...Object.keys(data)]);
+data['page-files.json'] = JSON.stringify([
+  'page.js',
+  'style.css',
+  ...workerFiles(metafile, lazy.shared),
+  ...Object.keys(data),
+]);
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = { outputs: { ...metafile.outputs, ...page.outputs } };
 writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
-
-/** Calls between two files of the bundle are slower. A command that loads a part of the simulation without `world.ts` would split it. */
-function checkSimulationIsOneFile({ outputs }) {
-  const parts = ['src/cluster/world.ts', 'src/cluster/programs.ts', 'src/k8s/client/informer.ts'];
-  if (!Object.values(outputs).some(({ inputs }) => parts.every((path) => path in inputs)))
-    throw new Error(
-      'The simulation is split: let each command that loads a part of it also import src/cluster/world.ts.',
-    );
-}
 
 /** Functions and classes keep their names, because stack traces, profiles and the X-ray show them. */
 async function shortenVariables(path) {

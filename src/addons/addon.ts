@@ -13,8 +13,6 @@ export interface Addon<Key extends string = never> extends Software {
   readonly manifests?: readonly PublishedManifest[];
   /** Files for `curl URL | sh`. */
   readonly scripts?: readonly { readonly url: RegExp; readonly text: string }[];
-  /** Files that every laptop has, by path. */
-  readonly examples?: Readonly<Record<string, string>>;
   /** Its rules for `why`. */
   readonly diagnosis?: Diagnosis;
 }

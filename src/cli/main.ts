@@ -8,6 +8,7 @@ import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
 import { removeOldCache } from '../node/old-cache.ts';
 import { createNodePlatform } from '../node/platform.ts';
 import { InputError } from '../platform/input-error.ts';
+import { loadLazyFilesOnOldNode } from '../platform/lazy-files.ts';
 import { explainSaveProblem, saveProblem } from '../platform/save-problem.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
 import { commands, tutorCommand } from './commands.ts';
@@ -28,6 +29,7 @@ export async function run(words: readonly string[]): Promise<void> {
     stderr: { write: (text) => process.stderr.write(text) },
   };
   removeOldCache(process.env);
+  await loadLazyFilesOnOldNode();
   describeWith(() => platform.files.asset('descriptions') ?? '');
   const command = commands.find(({ name }) => name === words[0]) ?? tutorCommand;
   process.stdout.on('error', (error) => {

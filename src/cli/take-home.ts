@@ -1,9 +1,11 @@
 /** Plays the lessons of a talk for its take-home page in a worker thread, which runs this file too, so that the talk need not wait. */
+
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { describeWith } from '../k8s/api/encoding/description-source.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { nodeFiles } from '../node/files.ts';
+import { loadLazyFilesOnOldNode } from '../platform/lazy-files.ts';
 import type { Language } from '../tutor/text/language.ts';
 
 const ROLE = 'take-home';
@@ -24,6 +26,7 @@ export async function takeHomePage(talk: TakeHome): Promise<string> {
 }
 
 async function played({ lessons, language, site }: TakeHome): Promise<string> {
+  await loadLazyFilesOnOldNode();
   const { exportLessons } = await import('./export/export.ts');
   return (await exportLessons(lessons, language, 'html', site)).text;
 }

@@ -1,4 +1,5 @@
 /** Verifies lessons and exam tasks on several cores. Each worker thread runs this file too, and answers one trial after the other. */
+
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { describeWith } from '../k8s/api/encoding/description-source.ts';
@@ -6,6 +7,7 @@ import { runTaskTrial, type TaskTrial } from '../lessons/exam/verify.ts';
 import type { Check } from '../lessons/verify/proving.ts';
 import { runTrial, type Trial } from '../lessons/verify/verify.ts';
 import { nodeFiles } from '../node/files.ts';
+import { loadLazyFilesOnOldNode } from '../platform/lazy-files.ts';
 
 const ROLE = 'verifier';
 
@@ -38,7 +40,8 @@ export function openVerifiers(count: number): Verifiers {
   };
 }
 
-function verifyHere(trial: Trial | TaskTrial): Promise<readonly Check[]> {
+async function verifyHere(trial: Trial | TaskTrial): Promise<readonly Check[]> {
+  await loadLazyFilesOnOldNode();
   return 'task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles);
 }
 

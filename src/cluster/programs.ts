@@ -1,10 +1,14 @@
-/** All programs that a simulated process can run. */
+/** All programs that a simulated process can run, and their images. Those of a plain cluster are always loaded, the others when they are needed. */
 
-import { ADDONS } from '../addons/addons.ts';
-import { APPS } from '../apps/apps.ts';
+import { allAddons } from '../addons/addons.lazy.ts';
+import { coredns } from '../addons/coredns/index.ts';
+import type { Software } from '../apps/app.ts';
+import { allApps, appPrograms, otherImages } from '../apps/apps.lazy.ts';
 import { createCatalogue } from '../apps/catalogue/catalogue.ts';
+import { kubernetes } from '../apps/catalogue/images/kubernetes.ts';
 import { createRegistries } from '../apps/catalogue/registry.ts';
-import { programsOf } from '../apps/programs.ts';
+import { nginxApp } from '../apps/nginx/index.ts';
+import { pauseApp } from '../apps/pause/index.ts';
 import { apiserverProgram } from '../k8s/apiserver/program.ts';
 import { controllerManagerProgram } from '../k8s/controllers/manager/controller-manager.machine.ts';
 import { etcdProgram } from '../k8s/etcd/etcd.machine.ts';
@@ -14,7 +18,8 @@ import { grpcProxyProgram } from '../k8s/etcd/tools/grpc-proxy.machine.ts';
 import { kubeletProgram } from '../k8s/kubelet/kubelet.machine.ts';
 import { proxyProgram } from '../k8s/proxy/proxy.machine.ts';
 import { schedulerProgram } from '../k8s/scheduler/scheduler.machine.ts';
-import type { Program } from '../kernel/kernel.ts';
+import { EXTERNAL } from '../kernel/hosts.ts';
+import type { Program, Programs } from '../kernel/kernel.ts';
 import { cloudApiProgram } from '../linux/cloud/api.machine.ts';
 import { cloudBalancerProgram } from '../linux/cloud/balancer.machine.ts';
 import { cloudDnsProgram } from '../linux/cloud/dns.machine.ts';
@@ -28,7 +33,10 @@ import { dnsmasqProgram } from '../linux/network/dnsmasq.machine.ts';
 import { systemdProgram } from '../linux/systemd/systemd.machine.ts';
 import { kubeadmProgram } from './bootstrap/kubeadm.machine.ts';
 
-const all: readonly Program[] = [
+/** A plain cluster runs CoreDNS and `pause`, and nearly every example nginx. */
+const PLAIN_SOFTWARE: readonly Software[] = [coredns, nginxApp, pauseApp];
+
+const PLAIN_PROGRAMS: readonly Program[] = [
   apiProxyProgram,
   apiserverProgram,
   cloudApiProgram,
@@ -50,12 +58,52 @@ const all: readonly Program[] = [
   ...networkPrograms,
   containerdProgram,
   shimProgram,
-  ...programsOf(APPS),
-  ...ADDONS.flatMap(({ programs = [] }) => programs),
+  ...programsIn(PLAIN_SOFTWARE),
 ];
 
-export const programs: ReadonlyMap<string, Program> = new Map(all.map((program) => [program.name, program]));
+const loaded = new Map(PLAIN_PROGRAMS.map((program) => [program.name, program]));
+/** In the order in which they are searched for a program. */
+const groupsToLoad: (() => readonly Program[])[] = [appPrograms, () => programsIn(allAddons())];
 
-export const catalogue = createCatalogue([...ADDONS, ...APPS]);
+/** @returns false if all groups are loaded */
+function loadNextGroup(): boolean {
+  const [group] = groupsToLoad;
+  if (group === undefined) return false;
+  for (const program of group()) loaded.set(program.name, program);
+  groupsToLoad.shift();
+  return true;
+}
+
+export const programs: Programs = {
+  get(name) {
+    if (name === EXTERNAL) return undefined;
+    return loaded.get(name) ?? (loadNextGroup() ? programs.get(name) : undefined);
+  },
+  // Every start of a process asks for a subcommand, so those with a program of their own are all plain.
+  has: (subcommand) => loaded.has(subcommand),
+};
+
+export function allPrograms(): Program[] {
+  while (loadNextGroup());
+  return [...loaded.values()];
+}
+
+export const catalogue = createCatalogue([
+  () => [kubernetes, ...imagesIn(PLAIN_SOFTWARE)],
+  () => [...imagesIn(allApps().filter(isNotPlain)), ...otherImages()],
+  () => imagesIn(allAddons().filter(isNotPlain)),
+]);
 /** The image registries as a cluster sees them, given the images that its cluster file describes. */
 export const registryOf = createRegistries(catalogue);
+
+function isNotPlain(software: Software): boolean {
+  return !PLAIN_SOFTWARE.includes(software);
+}
+
+function programsIn(software: readonly Software[]): Program[] {
+  return software.flatMap(({ programs = [] }) => programs);
+}
+
+function imagesIn(software: readonly Software[]) {
+  return software.flatMap(({ images }) => images ?? []);
+}

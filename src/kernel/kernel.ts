@@ -73,6 +73,12 @@ export type RouteResult =
   | { readonly kind: 'dropped' }
   | { readonly kind: 'unreachable'; readonly error: string };
 
+export interface Programs {
+  get(name: string): Program | undefined;
+  /** Whether a subcommand, such as `etcd gateway`, has a program of its own. */
+  has(subcommand: string): boolean;
+}
+
 export interface KernelHooks {
   /** Routes a connection from this process to ip:port. Without this hook only hosts' own addresses are reachable. */
   route?(kernel: Kernel, from: Process, ip: string, port: number, protocol: Protocol, sourcePort?: number): RouteResult;
@@ -103,7 +109,7 @@ export interface KernelHooks {
 
 export interface Kernel {
   readonly state: KernelState;
-  readonly programs: ReadonlyMap<string, Program>;
+  readonly programs: Programs;
   readonly hooks: KernelHooks;
   readonly trace: Trace;
   readonly io: Io;
@@ -175,7 +181,7 @@ const DEADLY: Readonly<Record<string, number>> = { SIGTERM: 143, SIGINT: 130, SI
 
 export function createKernel(
   state: KernelState,
-  programs: ReadonlyMap<string, Program>,
+  programs: Programs,
   hooks: KernelHooks = {},
   trace: Trace = createTrace(20_000),
 ): Kernel {

@@ -8,7 +8,7 @@ import { expireBrokenWatches } from '../serve/broken-watches.ts';
 import type { Outside } from '../terminal/gateway.ts';
 import { type ClientCalls, createClientCalls } from './client-calls.ts';
 import type { Connections } from './connections.ts';
-import { type Endpoint, openEndpoint } from './endpoint.ts';
+import { type Endpoint, openEndpoint } from './endpoint.lazy.ts';
 import type { FakeClock } from './fake-clock.ts';
 import { watchShortTimers } from './short-timers.ts';
 import { hasOperations, silence } from './silence.ts';

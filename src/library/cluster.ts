@@ -1,6 +1,7 @@
 /** The `Cluster` that a test holds. */
 
 import type { World } from '../cluster/world.ts';
+import { createShell } from '../terminal/shell.lazy.ts';
 import type { Shell } from '../terminal/shell.ts';
 import type { Cluster, Snapshot } from './api.ts';
 import { checkNamespace, checkOptions, checkSwitch, durationUs, shown } from './arguments.ts';
@@ -9,7 +10,7 @@ import { createClock } from './clock.ts';
 import type { FakeClock } from './fake-clock.ts';
 import { healFaults, injectFault } from './faults.ts';
 import { getObject, listObjects } from './objects.ts';
-import { applyManifests, openShell, runScript, USUAL_TIMEOUT_US } from './scripts.ts';
+import { applyManifests, runScript, USUAL_TIMEOUT_US } from './scripts.ts';
 import { waitUntil } from './until.ts';
 
 const snapshots = new WeakMap<Snapshot, World>();
@@ -18,8 +19,8 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
   world.stopKeyframes();
   const clock = createClock(world, fakeClock);
   const { clients, signal } = clock;
-  let opened: Promise<Shell> | undefined;
-  const shell = () => (opened ??= openShell(clock));
+  let opened: Shell | undefined;
+  const shell = () => (opened ??= createShell(clock.gateway));
 
   function checkOpen(method: string): void {
     if (signal.aborted) throw new Error(`${method}: the cluster is closed.`);

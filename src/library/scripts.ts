@@ -26,21 +26,15 @@ const LAST_OUTPUT = 500;
 /** A manifest has a space or a brace. */
 const PATH = /^(?=.*[./])[^\s{]+$/;
 
-/** The shell is loaded on first use, because a test with its own client does not need it. */
-export async function openShell({ gateway }: Clock): Promise<Shell> {
-  return (await import('../terminal/shell.ts')).createShell(gateway);
-}
-
 /** @throws if the script has not ended within its timeout */
-export function runScript(clock: Clock, shell: Promise<Shell>, { text, stdin, timeoutUs }: Script): Promise<RunResult> {
+export function runScript(clock: Clock, shell: Shell, { text, stdin, timeoutUs }: Script): Promise<RunResult> {
   return clock.drive(async (gateway) => {
-    const opened = await shell;
     const interrupt = new AbortController();
     const stop = () => interrupt.abort();
     const cancelAlarm = gateway.alarm(gateway.world.now + timeoutUs, stop);
     const forget = clock.onClose(stop);
     const options = { signal: interrupt.signal, ...(stdin !== undefined && { stdin }) };
-    const result = await gateway.waitOutside(opened.runScript(userText('run', text), options)).finally(() => {
+    const result = await gateway.waitOutside(shell.runScript(userText('run', text), options)).finally(() => {
       cancelAlarm();
       forget();
     });
@@ -58,7 +52,7 @@ function timeoutText(script: string, timeoutUs: Us, { stdout, stderr }: RunResul
 
 export async function applyManifests(
   clock: Clock,
-  shell: Promise<Shell>,
+  shell: Shell,
   manifests: unknown,
   { namespace, serverSide }: ApplyOptions,
 ): Promise<Applied> {

@@ -5,16 +5,16 @@ import type { ShellCommand } from './command.ts';
 import { clockCommands } from './commands/clock.ts';
 import { cloud } from './commands/cloud.ts';
 import { componentCommands } from './commands/components.ts';
-import { crictl } from './commands/crictl/command.ts';
-import { etcdctl, etcdutl } from './commands/etcdctl/command.ts';
+import { completeCrictl, crictlReadsStdin, runCrictl } from './commands/crictl/command.lazy.ts';
+import { completeEtcdctl, etcdctlReadsStdin, runEtcdctl, runEtcdutl } from './commands/etcdctl/command.lazy.ts';
 import { explain } from './commands/explain.ts';
 import { fault } from './commands/fault.ts';
-import { helm } from './commands/helm/command.ts';
+import { completeHelm, runHelmCommand } from './commands/helm/command.lazy.ts';
 import { helpCommands } from './commands/help.ts';
-import { kubeadm } from './commands/kubeadm/command.ts';
+import { completeKubeadm, runKubeadm } from './commands/kubeadm/command.lazy.ts';
 import { kubectl } from './commands/kubectl.ts';
 import { hostnamectl, machineCommands } from './commands/machine.ts';
-import { promtool } from './commands/promtool.ts';
+import { runPromtool } from './commands/promtool.lazy.ts';
 import { securityCommands } from './commands/system/app-armor.ts';
 import { containerd } from './commands/system/containerd.ts';
 import { gpg } from './commands/system/gpg.ts';
@@ -31,13 +31,13 @@ import { swapCommands } from './commands/system/swap.ts';
 import { service, systemctl } from './commands/system/systemctl.ts';
 import { timeTravel } from './commands/time-travel.ts';
 import { trace } from './commands/trace.ts';
-import { whyCommand } from './commands/why.ts';
+import { completeWhy, runWhy } from './commands/why.lazy.ts';
 
 const all: readonly ShellCommand[] = [
   kubectl,
-  helm,
-  etcdctl,
-  etcdutl,
+  { name: 'helm', on: 'laptop', run: runHelmCommand, complete: completeHelm },
+  { name: 'etcdctl', run: runEtcdctl, complete: completeEtcdctl, readsStdin: etcdctlReadsStdin },
+  { name: 'etcdutl', on: 'controlPlanes', run: runEtcdutl },
   ssh,
   scp,
   sshCopyId,
@@ -45,11 +45,11 @@ const all: readonly ShellCommand[] = [
   systemctl,
   service,
   journalctl,
-  crictl,
-  kubeadm,
+  { name: 'crictl', on: 'nodes', run: runCrictl, complete: completeCrictl, readsStdin: crictlReadsStdin },
+  { name: 'kubeadm', on: 'nodes', run: runKubeadm, complete: completeKubeadm },
   ...componentCommands,
   haproxy,
-  promtool,
+  { name: 'promtool', on: 'laptop', run: runPromtool },
   cloud,
   ...networkTools,
   ...machineCommands,
@@ -59,7 +59,7 @@ const all: readonly ShellCommand[] = [
   fault,
   trace,
   explain,
-  whyCommand,
+  { name: 'why', run: runWhy, complete: completeWhy },
   ...timeTravel,
   ...helpCommands,
   // These replace the commands of the same names that are not simulated on the laptop.

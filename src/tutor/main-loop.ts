@@ -1,4 +1,5 @@
 /** Starts a session: opens its first screen, lets real time pass in the cluster on screen, and checks the goals. */
+import { areLazyFilesLoaded, loadLazyFiles } from '../platform/lazy-files.ts';
 import type { Session } from './session.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
@@ -12,6 +13,11 @@ export function startClock(session: Session): () => void {
   const clock = setInterval(() => {
     const now = performance.now();
     const { isLoading, screen } = session.scene();
+    // The first screen is shown before most programs are loaded. Time begins when they are.
+    if (!areLazyFilesLoaded()) {
+      if (!isLoading) loadLazyFiles().catch(session.options.onBug);
+      return;
+    }
     // While a lesson is being opened, the cluster on the screen stands still, so that the new one boots as fast as possible.
     // After a suspend (Ctrl-Z, a sleeping laptop), do not catch up.
     const running = screen === 'exam' ? session.exam : session.cluster;

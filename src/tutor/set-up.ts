@@ -6,9 +6,11 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { readBuildOutput } from '../lessons/start/build-output.ts';
 import type { Files } from '../platform/files.ts';
+import { loadLazyFiles } from '../platform/lazy-files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { OpenedSession } from '../terminal/sessions/open-session.ts';
+import { createShell } from '../terminal/shell.lazy.ts';
 import { type Attach, createWorldProvider } from './cluster/provider.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
@@ -109,6 +111,7 @@ export async function setUpTutor(
         const [{ enter, prepare }, { createRun }] = await Promise.all([
           import('../lessons/start/prepare.ts'),
           import('../lessons/run.ts'),
+          loadLazyFiles(),
         ]);
         if (left) {
           const { inputsBefore, run } = left.lesson;
@@ -135,7 +138,7 @@ export async function setUpTutor(
         attach,
         hasBooted: isOld,
         openShell: (gateway) => ({
-          ...laptopShell(async () => (await import('../terminal/shell.ts')).createShell(gateway, shellOptions)),
+          ...laptopShell(async () => createShell(gateway, shellOptions)),
           lost,
         }),
         speed: speed ?? homeSpeed,
@@ -146,7 +149,7 @@ export async function setUpTutor(
       return provider;
     },
     async beginExam(plan) {
-      const { beginExamRun } = await import('./exam/exam-run.ts');
+      const [{ beginExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
       return beginExamRun(plan, { files, lessons: { heads, lessonOf }, shellOptions, speed: speed ?? 1 });
     },
     exam: opening.exam,

@@ -2,6 +2,7 @@
  * The tutor as plain lines of text, for screen readers and terminals without cursor positioning. It is a second view of the same session: it says
  * what the screen shows, but only appends lines and never redraws them.
  */
+import { loadLazyFiles } from '../platform/lazy-files.ts';
 import { neutralise } from '../tutor/line.ts';
 import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
 import type { TutorOptions } from '../tutor/options.ts';
@@ -26,6 +27,7 @@ export async function startPlainTutor(options: Omit<TutorOptions, 'onQuit'>): Pr
   const conversation = await options.platform.openConversation({
     onLine(line) {
       if (!isWorking) isInLine = false;
+      work = work.then(() => loadLazyFiles());
       void inTurn(() => handleLine(line, session, view));
     },
     onInterrupt: () => (session.shell?.terminal.isBusy ? session.shell.interrupt() : conversation.end()),

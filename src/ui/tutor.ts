@@ -1,4 +1,6 @@
 /** The tutor on a full-screen terminal: connects a session to the keys, the mouse and the frame rate. */
+
+import { loadLazyFiles } from '../platform/lazy-files.ts';
 import type { Device } from '../platform/terminal.ts';
 import { autoplay } from '../tutor/autoplay.ts';
 import type { TutorSnapshot } from '../tutor/machine.ts';
@@ -10,6 +12,7 @@ import type { TutorScene } from '../tutor/scene.ts';
 import { createSession, type Session } from '../tutor/session.ts';
 import { remoteOf } from '../tutor/session-remote.ts';
 import { createFrameGate } from './frame-gate.ts';
+import { createEarlyInput } from './input/early-input.ts';
 import { createInput } from './input/input.ts';
 import { listenForKeys } from './input/key-input.ts';
 import type { Input } from './input/keys.ts';
@@ -53,9 +56,10 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
     onLoaded: () => input(typedAhead.release()),
   });
   const typedAhead = createTypedAhead(scene);
+  const early = createEarlyInput(scene, (inputs) => input(inputs), options.onBug);
   const handle = createInput(session, scene, () => device);
   const input = (inputs: readonly Input[]) => {
-    for (const item of inputs) if (!typedAhead.holds(item)) handle(item);
+    for (const item of inputs) if (!typedAhead.holds(item) && !early.holds(item)) handle(item);
     draw(true);
   };
 
@@ -63,6 +67,7 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
     const [{ present: createPresenter }, { tickMs }] = await Promise.all([
       import('../tutor/present/talk.ts'),
       import('../tutor/present/presenter.ts'),
+      loadLazyFiles(),
     ]);
     const presenter = createPresenter(session, talk);
     session.presenter = presenter;
@@ -87,7 +92,10 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
       terminal.onResize(resize);
       terminal.onResume(resize);
       if (options.talk) present(options.talk).catch(options.onBug);
-      else if (options.isAuto) autoplay(session);
+      else if (options.isAuto)
+        loadLazyFiles()
+          .then(() => autoplay(session))
+          .catch(options.onBug);
       return startClock(session);
     },
   };

@@ -1,7 +1,7 @@
 import { existsSync, readdirSync } from 'node:fs';
 import { expect, it } from 'vitest';
 import { ADDONS } from '../../src/addons/addons.ts';
-import { OPTIONAL_ADDONS } from '../../src/cluster/spec/addons.ts';
+import { optionalAddons } from '../../src/cluster/spec/addons.ts';
 
 const ROOT = new URL('../../src/addons/', import.meta.url);
 
@@ -12,5 +12,5 @@ it('lists every folder that has an index.ts once, under its name', () => {
 
 it('has each key and each program once', () => {
   const programs = ADDONS.flatMap(({ programs = [] }) => programs.map(({ name }) => name));
-  for (const names of [OPTIONAL_ADDONS, programs]) expect(names).toEqual([...new Set(names)]);
+  for (const names of [optionalAddons(), programs]) expect(names).toEqual([...new Set(names)]);
 });

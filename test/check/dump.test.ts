@@ -7,7 +7,7 @@ import { objectsIn } from '../../src/check/documents.ts';
 import { copyCluster } from '../../src/cluster/copy/copy-cluster.ts';
 import { bootedWorld } from '../../src/lessons/start/booted-world.ts';
 import type { Cluster } from '../../src/library/api.ts';
-import { createCluster } from '../../src/library/create-cluster.ts';
+import { createCluster } from '../../src/library/create-cluster.lazy.ts';
 
 const commandIn = (page: string) =>
   /(kubectl get all.*?) > dump\.yaml/.exec(readFileSync(join(import.meta.dirname, '../..', page), 'utf8'))?.[1] ?? '';

@@ -86,6 +86,7 @@ export const PORTABLE: readonly Folder[] = [
       'apps/apps.ts',
       'addons/addon.ts',
       'addons/addons.ts',
+      'addons/addons.lazy.ts',
       'cluster/bootstrap',
       'cluster/save',
     ],

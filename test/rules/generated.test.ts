@@ -5,7 +5,7 @@ import { expect, test } from 'vitest';
 import type { FaultField } from '../../src/cluster/faults/define.ts';
 import { FAULTS } from '../../src/cluster/faults/faults.ts';
 import { findStatechart, machineMermaid, statecharts } from '../../src/cluster/observe/statecharts.ts';
-import { OPTIONAL_ADDONS } from '../../src/cluster/spec/addons.ts';
+import { optionalAddons } from '../../src/cluster/spec/addons.ts';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -36,7 +36,7 @@ test("the library's types have every fault", () => {
 });
 
 test("the library's types have every add-on of cluster files", () => {
-  const members = OPTIONAL_ADDONS.map((name) => `  | '${name}'`);
+  const members = optionalAddons().map((name) => `  | '${name}'`);
   expectGenerated('src/library/api.ts', 'add-ons', `\nexport type AddonName =\n${members.join('\n')};\n`);
 });
 

@@ -115,8 +115,11 @@ describe('code that also runs in a browser', () => {
       process: /\bprocess\.(arch|argv|cwd|env|exit|kill|nextTick|off|on|once|pid|platform|std\w+|versions?)\b/,
       'a global of Node': /\b(setImmediate|__dirname|__filename)\b|\bimport\.meta\b/,
     };
-    // It uses setImmediate where that exists.
-    expect(uses(portable, forbidden)).toEqual(['platform/next-turn.ts uses a global of Node']);
+    // They use `require` and `setImmediate` where those exist.
+    expect(uses(portable, forbidden)).toEqual([
+      'platform/lazy-files.ts uses a global of Node',
+      'platform/next-turn.ts uses a global of Node',
+    ]);
   });
 
   it('uses Buffer only in the terminal, for which the Web Worker provides it', () => {

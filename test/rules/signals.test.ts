@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest';
-import { programs } from '../../src/cluster/programs.ts';
+import { allPrograms } from '../../src/cluster/programs.ts';
 
 interface StateConfig {
   readonly on?: object;
@@ -17,6 +17,6 @@ function deafStates(name: string, { on = {}, states = {} }: StateConfig, isHandl
 }
 
 it('every program that handles SIGTERM does so in all of its states', () => {
-  const found = [...programs.values()].flatMap(({ name, machine }) => deafStates(name, machine.config as StateConfig));
+  const found = allPrograms().flatMap(({ name, machine }) => deafStates(name, machine.config as StateConfig));
   expect(found).toEqual([]);
 });

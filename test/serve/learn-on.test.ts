@@ -7,7 +7,7 @@ import { load } from 'js-yaml';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { objectsOf } from '../../src/cluster/observe/objects.ts';
 import type { Pod } from '../../src/k8s/api/types.ts';
-import { createCluster } from '../../src/library/create-cluster.ts';
+import { createCluster } from '../../src/library/create-cluster.lazy.ts';
 import { hasRealControlPlane, startRealControlPlane } from './real-control-plane.ts';
 import { environmentFor, runReal, unpacked } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';

@@ -1,68 +1,8 @@
-/** All images by full name, such as `docker.io/library/nginx`. An application or an add-on lists its own; add any other to the file here that fits its subject. */
+/** All images by full name, such as `docker.io/library/nginx`. An application or an add-on lists its own; `other-images.ts` has the rest. */
 import { editDistance } from '../../lib/edit-distance.ts';
-import type { Software } from '../app.ts';
-import { databaseTools } from './data/database-tools.ts';
-import { documentDatabases } from './data/document-databases.ts';
-import { keyValueStores } from './data/key-value-stores.ts';
-import { queues } from './data/queues.ts';
-import { searchEngines } from './data/search-engines.ts';
-import { sqlDatabases } from './data/sql-databases.ts';
-import { storage } from './data/storage.ts';
+import { publishedImage } from '../apps.lazy.ts';
 import type { ImageData, Images } from './image-data.ts';
-import { business } from './images/business.ts';
-import { dashboards } from './images/dashboards.ts';
-import { delivery } from './images/delivery.ts';
-import { demos } from './images/demos.ts';
-import { homeServers } from './images/home-servers.ts';
-import { kubernetes } from './images/kubernetes.ts';
-import { kubernetesExamples } from './images/kubernetes-examples.ts';
-import { kubernetesTests } from './images/kubernetes-tests.ts';
-import { languages } from './images/languages.ts';
-import { logs } from './images/logs.ts';
-import { machineLearning } from './images/machine-learning.ts';
-import { metrics } from './images/metrics.ts';
-import { microserviceDemos } from './images/microservice-demos.ts';
-import { networking } from './images/networking.ts';
-import { security } from './images/security.ts';
-import { selfHosted } from './images/self-hosted.ts';
-import { systems } from './images/systems.ts';
-import { tools } from './images/tools.ts';
-import { tracing } from './images/tracing.ts';
-import { tutorials } from './images/tutorials.ts';
-import { webServers } from './images/web-servers.ts';
-import { websites } from './images/websites.ts';
-import { publishedImage } from './publishers.ts';
 
-const OTHER_IMAGES: readonly (() => Images)[] = [
-  webServers,
-  systems,
-  languages,
-  sqlDatabases,
-  documentDatabases,
-  keyValueStores,
-  searchEngines,
-  databaseTools,
-  kubernetesExamples,
-  kubernetesTests,
-  microserviceDemos,
-  tutorials,
-  demos,
-  tools,
-  websites,
-  business,
-  homeServers,
-  machineLearning,
-  selfHosted,
-  delivery,
-  metrics,
-  logs,
-  tracing,
-  dashboards,
-  networking,
-  queues,
-  security,
-  storage,
-];
 /** Registries that mirror others, as pairs of prefixes: mirror, original. */
 const MIRRORS: readonly (readonly [string, string])[] = [
   ['k8s.gcr.io/', 'registry.k8s.io/'],
@@ -113,26 +53,26 @@ export interface Catalogue {
   isTypo(repository: string): boolean;
 }
 
-export function createCatalogue(software: readonly Software[]): Catalogue {
-  // A list is built at the first search in it, so what every cluster needs comes first.
-  const lists = [kubernetes, ...software.flatMap(({ images }) => images ?? []), ...OTHER_IMAGES];
-  const built: Images[] = [];
+/** @param groups  return lists of images. A search asks for a group, and builds a list, only if the ones before it lack the image */
+export function createCatalogue(groups: readonly (() => readonly (() => Images)[])[]): Catalogue {
+  const built = new Map<() => Images, Images>();
 
-  function imagesIn(list: number): Images {
-    built[list] ??= lists[list]!();
-    return built[list];
+  function* lists(): Generator<Images> {
+    for (const group of groups)
+      for (const build of group()) {
+        const images = built.get(build) ?? build();
+        built.set(build, images);
+        yield images;
+      }
   }
 
   function listed(repository: string): ImageData | undefined {
-    for (let list = 0; list < lists.length; list++) {
-      const images = imagesIn(list);
-      if (Object.hasOwn(images, repository)) return images[repository];
-    }
+    for (const images of lists()) if (Object.hasOwn(images, repository)) return images[repository];
     return undefined;
   }
 
   function names(): string[] {
-    return lists.flatMap((_, list) => Object.keys(imagesIn(list))).sort();
+    return [...lists()].flatMap((images) => Object.keys(images)).sort();
   }
 
   function isTypo(repository: string): boolean {

@@ -1,6 +1,4 @@
 /** `images`: lists the container images that the simulator knows. */
-// Keeps the simulation in one file of the bundle; see scripts/build.mjs.
-import '../../cluster/world.ts';
 import { knownImages } from '../../cluster/observe/images.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
 

@@ -1,6 +1,4 @@
 /** `machines`: lists the simulation's statecharts, or prints one as text, as a Mermaid diagram or as XState's JSON. */
-// Keeps the simulation in one file of the bundle; see scripts/build.mjs.
-import '../../cluster/world.ts';
 import {
   edgesOf,
   findStatechart,

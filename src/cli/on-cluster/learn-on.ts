@@ -1,6 +1,4 @@
 /** `learn LESSON --on CONTEXT`: runs a lesson on a real cluster, in a namespace of its own that is deleted at the end. */
-// Keeps the simulation in one file of the bundle; see scripts/build.mjs.
-import '../../cluster/world.ts';
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';

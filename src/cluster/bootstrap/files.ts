@@ -1,6 +1,6 @@
 /** All files that `kubeadm init` and `kubeadm join` create on every machine: the disks before anything is started. */
 
-import { ADDONS } from '../../addons/addons.ts';
+import { ETCD_OPERATOR_EXAMPLES } from '../../addons/etcd-operator/manifest.ts';
 import { CLOUD_IP, clustersOf, controlPlaneEndpoint, hostsOf } from '../spec/hosts.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { CLOUD_TOKEN_FILE, cloudFiles, cloudToken } from './cloud.ts';
@@ -49,7 +49,7 @@ function filesOfCluster(spec: ClusterSpec): ReadonlyMap<string, HostFiles> {
       case 'laptop':
         all.set(host.name, {
           ...plainFiles(spec, host),
-          ...Object.fromEntries(ADDONS.flatMap(({ examples = {} }) => Object.entries(examples))),
+          ...ETCD_OPERATOR_EXAMPLES,
           '/etc/dnsmasq.conf': nameServerConfig(spec),
           '/usr/lib/systemd/system/dnsmasq.service': NAME_SERVER_UNIT,
           '/etc/systemd/system/multi-user.target.wants/dnsmasq.service': '/usr/lib/systemd/system/dnsmasq.service\n',

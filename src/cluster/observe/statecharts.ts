@@ -1,7 +1,7 @@
 /** All statecharts of the simulation, for `machines` and the docs. */
 import type { AnyStateMachine } from 'xstate';
 import { type MachineJson, machineJson } from '../../kernel/describe-machine.ts';
-import { programs } from '../programs.ts';
+import { allPrograms, programs } from '../programs.ts';
 
 export { edgesOf, machineMermaid, type StateJson } from '../../kernel/describe-machine.ts';
 
@@ -15,7 +15,7 @@ export interface Statechart {
 /** Sorted by id. */
 export function statecharts(): Statechart[] {
   const users = new Map<AnyStateMachine, string[]>();
-  for (const { name, machine, innerMachines = [] } of programs.values())
+  for (const { name, machine, innerMachines = [] } of allPrograms())
     for (const each of [machine, ...innerMachines]) users.set(each, [...(users.get(each) ?? []), name]);
   return [...users]
     .map(([machine, names]) => ({ machine, json: machineJson(machine), programs: names }))

@@ -1,6 +1,6 @@
 /** Follows a streaming call (a watch, `logs -f`, `exec`) through the API server, the kubelet and containerd. */
 
-import { terminalReader } from '../../apps/busybox/busybox.machine.ts';
+import { terminalReader } from '../../apps/apps.lazy.ts';
 import { passedOnBy } from '../../k8s/apiserver/wait.ts';
 import type { CallId } from '../../kernel/io.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';

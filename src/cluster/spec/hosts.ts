@@ -1,7 +1,7 @@
 /** Derives the machines of a cluster from its specification, with their names, addresses and pod ranges. */
 
 import { addressAt, formatCidr, ofFamily, parseCidr, subnetAt } from '../../lib/address.ts';
-import { INSTALLATIONS } from './addons.ts';
+import { installationsOf } from './addons.ts';
 import { WORKER } from './named-clusters.ts';
 import { type ClusterSpec, type HostSpec, isDualStack } from './spec.ts';
 
@@ -22,7 +22,7 @@ export function clustersOf(spec: ClusterSpec): readonly ClusterSpec[] {
   const { secondCluster, cidrs, cloud, addons, ...shared } = spec;
   if (secondCluster === undefined) return [spec];
   const otherAddons = { ...addons };
-  for (const { key, isFirstClusterOnly } of INSTALLATIONS) if (isFirstClusterOnly) delete otherAddons[key];
+  for (const { key, isFirstClusterOnly } of installationsOf(addons)) if (isFirstClusterOnly) delete otherAddons[key];
   const second: ClusterSpec = {
     ...shared,
     name: secondCluster,

@@ -3,8 +3,9 @@
 import { FAILSAFE_SCHEMA } from 'js-yaml';
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../k8s/api/quantity.ts';
 import { formatCidr, isIpv6, parseCidr } from '../../lib/address.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { booleanOf, readSettings } from '../../lib/yaml/settings.ts';
-import { OPTIONAL_ADDONS } from './addons.ts';
+import { KUBEADM_ADDONS, namesOtherAddons, optionalAddons } from './addons.ts';
 import { type Fields, fields, givenFields, wholeNumber } from './fields.ts';
 import { allHostsOf, IPV6_NODE_MASK, MAX_WORKERS_OF_TWO } from './hosts.ts';
 import { CONTROL_PLANE, NAMED_CLUSTERS, SMALL, WORKER } from './named-clusters.ts';
@@ -232,9 +233,10 @@ function readFlags(value: unknown, written: Fields, errors: string[]): ClusterSp
 }
 
 function readAddons(value: unknown, errors: string[]): ClusterSpec['addons'] {
-  const given = givenFields(value, 'addons', errors, ['coredns', 'kubeProxy', ...OPTIONAL_ADDONS]);
+  const optional = isRecord(value) && namesOtherAddons(value) ? optionalAddons() : [];
+  const given = givenFields(value, 'addons', errors, [...KUBEADM_ADDONS, ...optional]);
   const dns = booleanOf(given['coredns']) ?? given['coredns'];
-  for (const name of ['kubeProxy', ...OPTIONAL_ADDONS])
+  for (const name of ['kubeProxy', ...optional])
     if (given[name] !== undefined && booleanOf(given[name]) === undefined)
       errors.push(`addons.${name}: must be true or false`);
   const replicas = givenFields(typeof dns === 'boolean' ? undefined : dns, 'addons.coredns', errors, ['replicas'])[
@@ -243,9 +245,7 @@ function readAddons(value: unknown, errors: string[]): ClusterSpec['addons'] {
   return {
     coredns: dns === false ? false : { replicas: wholeNumber(replicas, 'addons.coredns.replicas', 0, 100, 2, errors) },
     kubeProxy: booleanOf(given['kubeProxy']) !== false,
-    ...Object.fromEntries(
-      OPTIONAL_ADDONS.filter((name) => booleanOf(given[name]) === true).map((name) => [name, true]),
-    ),
+    ...Object.fromEntries(optional.filter((name) => booleanOf(given[name]) === true).map((name) => [name, true])),
   };
 }
 

@@ -11,6 +11,7 @@ import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import { matchesSelector, parseSelector } from '../../k8s/api/selector.ts';
 import type { KubeObject, Node, Pod } from '../../k8s/api/types.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
+import { createShell } from '../../terminal/shell.lazy.ts';
 import { type Forbidden, isPassive, type PassivePredicate, type Predicate } from '../lesson.ts';
 import { withinLimit } from '../time-limit.ts';
 import { type FetchResult, fetchUrl, type RequestOrigin } from './fetch-url.ts';
@@ -280,8 +281,6 @@ function isAnswer(content: string, { words, areNames }: Extract<Predicate, { kin
 }
 
 async function succeeds(trial: Gateway, script: string): Promise<boolean> {
-  // Most users of this file need no shell, which is large.
-  const { createShell } = await import('../../terminal/shell.ts');
   const { exitCode } = await withinLimit(trial, SCRIPT_TIMEOUT_SECONDS, (signal) =>
     createShell(trial).runScript(script, { signal }),
   );

@@ -3,12 +3,18 @@
 import { matchesGoRegex } from './go-regex.ts';
 import { quoteRegex } from './quote.ts';
 
+const SPECIAL = /[*?[\\]/;
 const WILDCARDS: Readonly<Record<string, string>> = { '*': '[^/]*', '?': '[^/]' };
 const EXTENSIONS: Readonly<Record<string, string>> = { '**': '.*', '{': '(?:', '}': ')' };
 
 /** `*` and `?` do not match a slash, and `[a-z]` is a set. An invalid pattern matches nothing. */
 export function matchesGlob(glob: string, name: string): boolean {
-  return /[*?[\\]/.test(glob) ? matchesGoRegex(globSource(glob, false), name) : glob === name;
+  if (!SPECIAL.test(glob)) return glob === name;
+  // Every nginx includes `*.conf`, and should not load re2js for that.
+  const end = glob.slice(1);
+  if (glob.startsWith('*') && !SPECIAL.test(end))
+    return name.endsWith(end) && !name.slice(0, name.length - end.length).includes('/');
+  return matchesGoRegex(globSource(glob, false), name);
 }
 
 /**

@@ -1,6 +1,7 @@
 /** Regular expressions of programs that are written in Go: Go's syntax and error messages, in linear time. @source Go's package regexp */
-import { RE2JS, RE2JSException } from 're2js';
+import type { RE2JS } from 're2js';
 import { cached } from './cached.ts';
+import { compileRe2 } from './re2.lazy.ts';
 
 export interface GoMatch {
   readonly start: number;
@@ -74,12 +75,8 @@ export class GoRegex {
 
 /** @returns Go's error message if the pattern is invalid */
 export const compileGoRegex = cached((pattern): GoRegex | string => {
-  try {
-    return new GoRegex(RE2JS.compile(pattern));
-  } catch (error) {
-    if (error instanceof RE2JSException) return error.message;
-    throw error;
-  }
+  const compiled = compileRe2(pattern);
+  return typeof compiled === 'string' ? compiled : new GoRegex(compiled);
 });
 
 /** @throws Error with Go's message */

@@ -11,7 +11,8 @@ export const componentCommands: readonly ShellCommand[] = NAMES.map((name) => ({
   on: 'nodes',
   run(args, io) {
     const { programs } = io.gateway.world.kernel;
-    const program = programs.get(`${name} ${args[0]}`) ?? programs.get(name);
+    const subcommand = `${name} ${args[0]}`;
+    const program = programs.get(programs.has(subcommand) ? subcommand : name);
     const help = program && helpFor(program, args);
     if (help === undefined && (name === 'etcd' || !args.includes('--version'))) return runComponent(name, args, io);
     io.stdout(help ?? `Kubernetes ${versionOf(io, 'kubelet')}\n`);

@@ -13,9 +13,9 @@ import { COMPONENTS, componentCalled } from '../accounts/accounts.ts';
 import { type CommandIo, fail, type ShellCommand } from '../command.ts';
 import { decisionText } from '../decision-text.ts';
 import { stateOf } from '../machine-state.ts';
-import { splitNamespace } from '../namespace-flag.ts';
 import { ownWords } from '../own-messages.ts';
 import { explainComponent } from './explain-component.ts';
+import { splitNamespace } from './namespace-flag.ts';
 import { moment } from './trace.ts';
 
 export const explain: ShellCommand = {

@@ -1,12 +1,15 @@
 /** Opens a session from a user's file or text, so that whatever is wrong with it is a message and not a crash. */
 
+import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import { DamagedSession, damageIn } from './check/damage.ts';
 import { type OpenedSession, type OpenOptions, openSession } from './open-session.ts';
 import { exactSession, type OpenFailure, type ReadSession, type SavedSession, wholeImage } from './session-text.ts';
 
 export type OpenResult<Result> = ({ readonly ok: true } & Result) | OpenFailure;
 
-export function tryToOpen(read: ReadSession, options?: OpenOptions): Promise<OpenResult<OpenedSession>> {
+/** For the tutor, whose cluster may need any program. */
+export async function tryToOpen(read: ReadSession, options?: OpenOptions): Promise<OpenResult<OpenedSession>> {
+  await loadLazyFiles();
   return trySession(read, (session) => openSession(session, options));
 }
 

@@ -1,6 +1,6 @@
 /** Manifests and other files that people get from well-known URLs; they are built in, because the simulation has no Internet access. */
 
-import { ADDONS } from '../../addons/addons.ts';
+import { allAddons } from '../../addons/addons.lazy.ts';
 import { RELEASE_KEY } from '../../cluster/bootstrap/package-repository.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
@@ -8,10 +8,12 @@ import { tutorialExample } from './tutorial-examples.ts';
 
 /** The file at a URL: a manifest, an installer, or the key of the packages of Kubernetes. Undefined if the URL is unknown. */
 export function knownUrl(url: string): string | undefined {
-  const script = ADDONS.flatMap(({ scripts = [] }) => scripts).find((each) => each.url.test(url));
+  const script = allAddons()
+    .flatMap(({ scripts = [] }) => scripts)
+    .find((each) => each.url.test(url));
   if (script !== undefined) return script.text;
   if (/^https:\/\/pkgs\.k8s\.io\/core:\/stable:\/v1\.\d+\/deb\/Release\.key$/.test(url)) return RELEASE_KEY;
-  for (const { urls, newest, objects } of ADDONS.flatMap(({ manifests = [] }) => manifests))
+  for (const { urls, newest, objects } of allAddons().flatMap(({ manifests = [] }) => manifests))
     for (const known of urls) {
       const pattern = known
         .replace(/[.]/g, '\\.')

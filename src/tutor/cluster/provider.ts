@@ -10,7 +10,7 @@ import { describeFault, FAULTS, type World } from '../../cluster/world.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
 import { oneSlice } from '../../terminal/run-in-slices.ts';
 import { isResumed, sessionWithState } from '../../terminal/sessions/exact-state.ts';
-import { why, whyAll } from '../../why/why.ts';
+import { why, whyAll } from '../../why/why.lazy.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
 import { inspect } from '../xray/inspect.ts';

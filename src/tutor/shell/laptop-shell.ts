@@ -1,5 +1,7 @@
 /** The shell of the simulated laptop, loaded lazily but usable from the first key. */
+
 import { InputError } from '../../platform/input-error.ts';
+import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import type { ShellSession } from '../view.ts';
 
 /** The first prompt, which is also shown until the shell is loaded. */
@@ -13,10 +15,12 @@ export function laptopShell(load: () => Promise<Shell>): ShellSession {
   let shell: Shell | undefined;
   let loading: Promise<Shell> | undefined;
   const open = () => {
-    loading ??= load().then((loaded) => {
-      shell = loaded;
-      return loaded;
-    });
+    loading ??= loadLazyFiles()
+      .then(load)
+      .then((loaded) => {
+        shell = loaded;
+        return loaded;
+      });
     return loading;
   };
   // If loading fails, the first command reports it.

@@ -2,6 +2,7 @@
 
 import { type OpenedLessons, openLessons } from '../../lessons/open-lessons.ts';
 import { similarTo } from '../../lessons/schema/did-you-mean.ts';
+import { loadLazyFiles } from '../../platform/lazy-files.ts';
 import { tryToOpen } from '../../terminal/sessions/try-session.ts';
 import type { TutorOptions } from '../../tutor/options.ts';
 import { createFollower } from '../../tutor/present/follow.ts';
@@ -149,9 +150,9 @@ function followSpeaker(remote: Remote, { lessonOf }: OpenedLessons): void {
   const follower = createFollower(remote, lessonOf);
   const [sendFollowing, sendReport] = [createSender(), createSender()];
   let isReporting = false;
-  onMessage('catchUp', () => void follower.catchUp());
+  onMessage('catchUp', () => void loadLazyFiles().then(() => follower.catchUp()));
   onMessage('speaker', ({ place }) => {
-    void follower.speakerAt(place);
+    void loadLazyFiles().then(() => follower.speakerAt(place));
     if (isReporting) return;
     isReporting = true;
     setInterval(() => {

@@ -10,7 +10,7 @@ import type { KubeObject, Node, Pod } from '../../../src/k8s/api/types.ts';
 import { bootedWorld } from '../../../src/lessons/start/booted-world.ts';
 import { enter } from '../../../src/lessons/start/prepare.ts';
 import { clusterFor } from '../../../src/library/cluster-for.ts';
-import { createCluster } from '../../../src/library/create-cluster.ts';
+import { createCluster } from '../../../src/library/create-cluster.lazy.ts';
 import { createNodePlatform } from '../../../src/node/platform.ts';
 import { openSession } from '../../../src/terminal/sessions/open-session.ts';
 import { CLOUD_OBJECTS, listOf, NODES, PASSWORD } from './cloud-dump.ts';

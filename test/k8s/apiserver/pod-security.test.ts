@@ -2,7 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { type Level, violations } from '../../../src/k8s/api/pods/pod-security-checks.ts';
 import type { PodSpec } from '../../../src/k8s/api/types.ts';
-import { createCluster } from '../../../src/library/create-cluster.ts';
+import { createCluster } from '../../../src/library/create-cluster.lazy.ts';
 
 const HARDENED = {
   allowPrivilegeEscalation: false,

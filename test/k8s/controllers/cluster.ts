@@ -8,7 +8,7 @@ import { kubeadmFiles } from '../../../src/cluster/bootstrap/files.ts';
 import { routeConnection, wireNetwork } from '../../../src/cluster/network.ts';
 import { revisionOf } from '../../../src/cluster/observe/etcd.ts';
 import { objectNamed, objectsOf } from '../../../src/cluster/observe/objects.ts';
-import { programs } from '../../../src/cluster/programs.ts';
+import { allPrograms } from '../../../src/cluster/programs.ts';
 import { hostsOf } from '../../../src/cluster/spec/hosts.ts';
 import { NAMED_CLUSTERS } from '../../../src/cluster/spec/named-clusters.ts';
 import type { ClusterSpec } from '../../../src/cluster/spec/spec.ts';
@@ -63,7 +63,7 @@ export interface Shape {
   readonly flags?: readonly string[];
 }
 
-const all = new Map([...programs, ['fake-kubelet', fakeKubeletProgram]]);
+const all = new Map([...allPrograms(), fakeKubeletProgram].map((program) => [program.name, program]));
 const booted = new Map<string, KernelState>();
 const ADMIN = 'laptop/admin';
 

@@ -3,7 +3,7 @@
  * you update memory-fields.txt.
  */
 import { expect, test } from 'vitest';
-import { programs } from '../../../src/cluster/programs.ts';
+import { allPrograms } from '../../../src/cluster/programs.ts';
 
 const START = { id: 'node-1/p', host: 'node-1', ip: '10.244.1.2', args: [], env: {}, config: undefined };
 
@@ -16,7 +16,7 @@ function fieldsOf(value: unknown, depth: number): string {
 }
 
 test('saved programs have the states and fields of their version', async () => {
-  const lines = [...programs.values()].flatMap(({ name, saving, machine, init }) =>
+  const lines = allPrograms().flatMap(({ name, saving, machine, init }) =>
     saving === undefined
       ? []
       : [`${name} ${saving.version} [${Object.keys(machine.states).join(' ')}] ${fieldsOf(init(START), 3)}\n`],

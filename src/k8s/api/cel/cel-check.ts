@@ -4,7 +4,7 @@
  */
 import { goRegexProblem } from '../../../lib/regex/go-regex.ts';
 import { parseGoDuration, parseMicroTime } from '../../../lib/time/time.ts';
-import { BIND, bindingOf, type Expression, type ExpressionOf, type Problem } from './cel-syntax.ts';
+import { bindingOf, type Expression, type ExpressionOf, type Problem } from './cel-syntax.ts';
 import {
   type Bindings,
   BOOL,
@@ -20,6 +20,7 @@ import {
   WRONG,
 } from './cel-types.ts';
 import { typeNameOf } from './cel-values.ts';
+import { BIND } from './cel-words.ts';
 import { overloadsOf, TYPE_NAMES } from './library/library.ts';
 import { type Overload, overload } from './library/overload.ts';
 

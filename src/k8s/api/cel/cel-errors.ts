@@ -2,17 +2,16 @@
  * Compiles CEL expressions, with the error messages of the real compiler.
  * @source github.com/google/cel-go/common/errors.go
  */
+
 import { type Checked, checkTypes } from './cel-check.ts';
 import { type Expression, type Problem, parseCel } from './cel-syntax.ts';
 import { type CelType, DYN, typeText } from './cel-types.ts';
+import { COMPILATION_FAILED } from './cel-words.ts';
 
 export interface Compiled extends Pick<Checked, 'types' | 'used'> {
   readonly tree: Expression;
   readonly type: CelType;
 }
-
-/** The start of every error. */
-export const COMPILATION_FAILED = 'compilation failed: ';
 
 /** @returns the error as a text, if there is one */
 export function compileCel(expression: string, variables: ReadonlyMap<string, CelType>): Compiled | string {

@@ -8,6 +8,7 @@ import { memoByText } from '../../../lib/memo.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { isStackOverflow } from '../../../lib/stack-overflow.ts';
 import { Opaque } from './cel-values.ts';
+import { BIND } from './cel-words.ts';
 
 /** `at` is the offset that error messages point to. */
 export type Expression = { readonly at: number } & (
@@ -198,9 +199,6 @@ function methodCall(name: string, at: number, receiver: Expression, args: readon
   const filter = args.length - count === 2 ? args[count] : undefined;
   return { kind: 'loop', at, macro: name, range: receiver, variables, filter, body };
 }
-
-/** Declaring this name allows `cel.bind(variable, value, body)`. Only device selectors have it, and they are never evaluated. */
-export const BIND = 'cel.bind';
 
 /** @returns undefined for any other call */
 export function bindingOf({ name, isMethod, args }: ExpressionOf<'call'>) {

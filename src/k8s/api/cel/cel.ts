@@ -17,8 +17,9 @@ import {
   unwrapped,
   valueIn,
 } from './cel-values.ts';
+import { COST_EXCEEDED, NO_OVERLOAD } from './cel-words.ts';
 import { overloadsOf, TYPE_NAMES } from './library/library.ts';
-import { COST_EXCEEDED, COST_LIMIT } from './library/lists.ts';
+import { COST_LIMIT } from './library/lists.ts';
 
 export type CelResult = { readonly ok: true; readonly value: unknown } | { readonly ok: false; readonly error: string };
 
@@ -27,8 +28,6 @@ interface Scope {
   /** Shared by all scopes of one evaluation. */
   readonly work: { steps: number };
 }
-
-export const NO_OVERLOAD = 'no such overload';
 
 /** Evaluates an expression. `cel-values.ts` describes the values of the variables and of the result. */
 export function evaluateCel(expression: string, variables: Readonly<Record<string, unknown>>): CelResult {

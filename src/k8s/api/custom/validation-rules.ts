@@ -2,9 +2,9 @@
  * Validation rules of custom resources (`x-kubernetes-validations`): CEL expressions about a value.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apiserver/schema/cel/validation.go
  */
-import { evaluateCel, NO_OVERLOAD } from '../cel/cel.ts';
+import { evaluateCel } from '../cel/cel.lazy.ts';
 import { optional } from '../cel/cel-values.ts';
-import { COST_EXCEEDED } from '../cel/library/lists.ts';
+import { COST_EXCEEDED, NO_OVERLOAD } from '../cel/cel-words.ts';
 import { type FieldError, type FieldErrorType, fieldErrorText, goValue, invalid } from '../field-error.ts';
 import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
 import { celValue } from './rule-variables.ts';

@@ -4,8 +4,8 @@
  */
 
 import { mapSame, withFields } from '../../../lib/map-same.ts';
+import { celError, compileCel } from '../cel/cel.lazy.ts';
 import { admissionVariables, type Declared, withPatchTypes, withVariable } from '../cel/cel-admission.ts';
-import { celError, compileCel } from '../cel/cel-errors.ts';
 import { DYN } from '../cel/cel-types.ts';
 import {
   duplicate,

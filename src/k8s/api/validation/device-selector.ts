@@ -2,10 +2,9 @@
  * Validates the CEL expressions that select devices.
  * @source pkg/apis/resource/validation/validation.go, staging/src/k8s.io/dynamic-resource-allocation/cel/compile.go
  */
-import { estimateCost } from '../cel/cel-cost.ts';
-import { compileCel } from '../cel/cel-errors.ts';
-import { BIND } from '../cel/cel-syntax.ts';
+import { compileCel, estimateCost } from '../cel/cel.lazy.ts';
 import { BOOL, type CelType, celType, DYN, STRING, typeText } from '../cel/cel-types.ts';
+import { BIND } from '../cel/cel-words.ts';
 import { type FieldError, forbiddenField, invalid, required, tooLong } from '../field-error.ts';
 
 export interface DeviceSelector {

@@ -2,8 +2,8 @@
  * Validation of the CEL rules in a schema: their fields, their types, and their estimated cost.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go
  */
-import { estimateCost } from '../cel/cel-cost.ts';
-import { type Compiled, compileCel } from '../cel/cel-errors.ts';
+import { compileCel, estimateCost } from '../cel/cel.lazy.ts';
+import type { Compiled } from '../cel/cel-errors.ts';
 import { celType } from '../cel/cel-types.ts';
 import { REQUEST_BYTES, type SchemaType, typeOfSchema } from '../custom/rule-variables.ts';
 import { type Schema, schemaAt, type ValidationRule } from '../custom/structural-schema.ts';

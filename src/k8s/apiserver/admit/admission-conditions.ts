@@ -2,7 +2,9 @@
  * The variables available to CEL expressions of admission policies and webhook `matchConditions`, and the evaluation of such conditions.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/{cel/filter.go,webhook/matchconditions/matcher.go}
  */
-import { type CelResult, evaluateCel } from '../../api/cel/cel.ts';
+
+import { evaluateCel } from '../../api/cel/cel.lazy.ts';
+import type { CelResult } from '../../api/cel/cel.ts';
 import { type Authorize, authorizerVariables } from '../../api/cel/cel-authorizer.ts';
 import { fail } from '../../api/cel/cel-values.ts';
 import type { KubeObject } from '../../api/types.ts';

@@ -3,10 +3,12 @@
  * do not change what the policy admits. In a real cluster the controller manager does this.
  * @source pkg/controller/validatingadmissionpolicystatus, staging/src/k8s.io/apiserver/pkg/admission/plugin/policy/validating/typechecking.go
  */
+
+import { compileCel } from '../../api/cel/cel.lazy.ts';
 import { admissionVariables, type Declared, withVariable } from '../../api/cel/cel-admission.ts';
-import { COMPILATION_FAILED, compileCel } from '../../api/cel/cel-errors.ts';
 import { typeOfKind } from '../../api/cel/cel-kinds.ts';
 import { DYN } from '../../api/cel/cel-types.ts';
+import { COMPILATION_FAILED } from '../../api/cel/cel-words.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { AdmissionPolicy } from '../../api/validation/admission-policy.ts';
 import type { ApiServer, Server } from '../memory.ts';

@@ -2,7 +2,9 @@
  * Functions on lists, sets and optional values.
  * @source staging/src/k8s.io/apiserver/pkg/cel/library/lists.go, github.com/google/cel-go/ext/{lists,sets}.go, cel/library.go
  */
+
 import { compare, entriesOf, equal, fail, includes, isMap, unwrapped } from '../cel-values.ts';
+import { COST_EXCEEDED } from '../cel-words.ts';
 import { ORDERED } from './operators.ts';
 import { type Overload, overload } from './overload.ts';
 
@@ -10,7 +12,6 @@ type List = readonly unknown[];
 
 /** Kubernetes ends an expression after this much work. */
 export const COST_LIMIT = 1_000_000;
-export const COST_EXCEEDED = 'operation cancelled: actual cost limit exceeded';
 
 export function lists(): readonly Overload[] {
   return [

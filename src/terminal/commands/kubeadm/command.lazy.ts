@@ -3,7 +3,7 @@
 import { KubectlError, RawExit } from '../../../k8s/kubectl/errors.ts';
 import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
 import { clientVersionOf } from '../../../k8s/kubectl/read/cluster-info.ts';
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../command.ts';
 import { certsCommand } from './certs.ts';
 import { commandHelp } from './command-help.ts';
 import { configCommand } from './config.ts';
@@ -55,38 +55,34 @@ const LINES = [
   'upgrade plan',
 ];
 
-export const kubeadm: ShellCommand = {
-  name: 'kubeadm',
-  on: 'nodes',
-  async run(args, io) {
-    const wantsHelp =
-      args.length === 0 || args[0] === 'help' || args.some((word) => word === '-h' || word === '--help');
-    const help = wantsHelp && args[0] !== 'certs' ? commandHelp(args) : undefined;
-    if (help !== undefined) {
-      io.stdout(help);
-      return 0;
-    }
-    const at = args.findIndex((word) => !word.startsWith('-'));
-    const part = Object.hasOwn(SUBCOMMANDS, args[at] ?? '') ? SUBCOMMANDS[args[at] ?? ''] : undefined;
-    if (part === undefined) return notSimulated(io, `kubeadm ${args.join(' ')}`.trim());
-    try {
-      return await part(args.toSpliced(at, 1), io);
-    } catch (error) {
-      if (!(error instanceof KubectlError)) throw error;
-      if (!(error instanceof RawExit))
-        return fail(io, `error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher`);
-      io.stderr(error.message);
-      return error.exitCode;
-    }
-  },
-  complete(words) {
-    const before = words.slice(1, -1).join(' ');
-    const next = LINES.filter((line) => `${line} `.startsWith(before === '' ? '' : `${before} `)).map(
-      (line) => line.split(' ')[words.length - 2] ?? '',
-    );
-    return [...new Set(next)].filter((word) => word !== '' && word.startsWith(words.at(-1) ?? ''));
-  },
-};
+export async function runKubeadm(args: readonly string[], io: CommandIo): Promise<number> {
+  const wantsHelp = args.length === 0 || args[0] === 'help' || args.some((word) => word === '-h' || word === '--help');
+  const help = wantsHelp && args[0] !== 'certs' ? commandHelp(args) : undefined;
+  if (help !== undefined) {
+    io.stdout(help);
+    return 0;
+  }
+  const at = args.findIndex((word) => !word.startsWith('-'));
+  const part = Object.hasOwn(SUBCOMMANDS, args[at] ?? '') ? SUBCOMMANDS[args[at] ?? ''] : undefined;
+  if (part === undefined) return notSimulated(io, `kubeadm ${args.join(' ')}`.trim());
+  try {
+    return await part(args.toSpliced(at, 1), io);
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    if (!(error instanceof RawExit))
+      return fail(io, `error: ${error.message}\nTo see the stack trace of this error execute with --v=5 or higher`);
+    io.stderr(error.message);
+    return error.exitCode;
+  }
+}
+
+export function completeKubeadm(words: readonly string[]): readonly string[] {
+  const before = words.slice(1, -1).join(' ');
+  const next = LINES.filter((line) => `${line} `.startsWith(before === '' ? '' : `${before} `)).map(
+    (line) => line.split(' ')[words.length - 2] ?? '',
+  );
+  return [...new Set(next)].filter((word) => word !== '' && word.startsWith(words.at(-1) ?? ''));
+}
 
 async function printVersion(words: readonly string[], io: CommandIo): Promise<number> {
   const clientVersion = clientVersionOf(versionOf(io, 'kubeadm'));

@@ -1,5 +1,5 @@
 /** `crictl`: queries containerd on the same machine. @source sigs.k8s.io/cri-tools cmd/crictl */
-import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
+import { type CommandIo, fail, notSimulated } from '../../command.ts';
 import { eachContainer, eachPod, exec, pull, removeImages } from './change.ts';
 import { CrictlError, callRuntime, readFlags, short } from './client.ts';
 import { info, inspect, inspectImage, inspectPod, showLogs } from './inspect.ts';
@@ -33,27 +33,27 @@ const VERBS = [
   'version',
 ];
 
-export const crictl: ShellCommand = {
-  name: 'crictl',
-  readsStdin: (args) => args.some((word) => /^-[a-z]*i|^--interactive/.test(word)),
-  on: 'nodes',
-  async run(args, io) {
-    const words = withoutGlobals(args);
-    const [verb = 'help', ...rest] = words;
-    try {
-      return await dispatch(verb, rest, io);
-    } catch (error) {
-      if (!(error instanceof CrictlError)) throw error;
-      return fail(io, `FATA[0000] ${error.message}`);
-    }
-  },
-  async complete(words, io) {
-    const word = words.at(-1) ?? '';
-    if (words.length <= 2) return VERBS.filter((verb) => verb.startsWith(word));
-    const containers = await callRuntime(io, 'ListContainers', { method: 'ListContainers' }).catch(() => undefined);
-    return (containers?.containers ?? []).map(({ id }) => short(id)).filter((id) => id.startsWith(word));
-  },
-};
+export function crictlReadsStdin(args: readonly string[]): boolean {
+  return args.some((word) => /^-[a-z]*i|^--interactive/.test(word));
+}
+
+export async function runCrictl(args: readonly string[], io: CommandIo): Promise<number> {
+  const words = withoutGlobals(args);
+  const [verb = 'help', ...rest] = words;
+  try {
+    return await dispatch(verb, rest, io);
+  } catch (error) {
+    if (!(error instanceof CrictlError)) throw error;
+    return fail(io, `FATA[0000] ${error.message}`);
+  }
+}
+
+export async function completeCrictl(words: readonly string[], io: CommandIo): Promise<readonly string[]> {
+  const word = words.at(-1) ?? '';
+  if (words.length <= 2) return VERBS.filter((verb) => verb.startsWith(word));
+  const containers = await callRuntime(io, 'ListContainers', { method: 'ListContainers' }).catch(() => undefined);
+  return (containers?.containers ?? []).map(({ id }) => short(id)).filter((id) => id.startsWith(word));
+}
 
 function withoutGlobals(args: readonly string[]): string[] {
   const words: string[] = [];

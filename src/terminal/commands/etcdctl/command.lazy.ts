@@ -2,7 +2,7 @@
  * `etcdctl` 3.6 and `etcdutl`: finds the command, reads its flags and ETCDCTL_* variables, runs it and returns etcdctl's exit status.
  * @source etcd:etcdctl/ctlv3/ctl.go, etcd:pkg/cobrautl/error.go
  */
-import { type CommandIo, INTERRUPTED, notSimulated, type ShellCommand } from '../../command.ts';
+import { type CommandIo, INTERRUPTED, notSimulated } from '../../command.ts';
 import { CANCELED, openClient } from './client.ts';
 import { commands, type EtcdCommand, GROUPS } from './commands.ts';
 import { EtcdctlError } from './errors.ts';
@@ -14,47 +14,45 @@ import { commandUsage, groupUsage } from './usage.ts';
 const NOT_SIMULATED = ['completion'];
 const VERSION = 'etcdctl version: 3.6.8\nAPI version: 3.6\n';
 
-export const etcdctl: ShellCommand = {
-  name: 'etcdctl',
-  readsStdin(args) {
-    const { name, rest } = findCommand(args);
-    const isPut = name === 'put' && rest.filter((word) => !word.startsWith('-')).length < 2;
-    return isPut || /^(txn|user)/.test(name) || args.some((word) => /^--(user|interactive)|^-i$/.test(word));
-  },
-  async run(args, io) {
-    const { name, rest } = findCommand(args);
-    const found = commands[name];
-    try {
-      if (found === undefined) return noCommand(name, rest, io);
-      const options = parseOptions(found.flags, rest, io);
-      if (options.is('help')) {
-        io.stdout(commandUsage(found));
-        return 0;
-      }
-      if (name === 'version') {
-        io.stdout(VERSION);
-        return 0;
-      }
-      const isHex = options.is('hex') && options.text('write-out') === 'fields';
-      const shown = isHex ? { ...io, stdout: (text: string) => io.stdout(hexFields(text)) } : io;
-      return (await found.run?.(await openClient(io, options), options, shown)) ?? 0;
-    } catch (error) {
-      if (!(error instanceof EtcdctlError)) throw error;
-      // After Ctrl-C only `lock` and `elect` print an error.
-      if (io.signal.aborted && !(error.message === CANCELED && (name === 'lock' || name === 'elect')))
-        return INTERRUPTED;
-      return failed(error, found, io);
+export function etcdctlReadsStdin(args: readonly string[]): boolean {
+  const { name, rest } = findCommand(args);
+  const isPut = name === 'put' && rest.filter((word) => !word.startsWith('-')).length < 2;
+  return isPut || /^(txn|user)/.test(name) || args.some((word) => /^--(user|interactive)|^-i$/.test(word));
+}
+
+export async function runEtcdctl(args: readonly string[], io: CommandIo): Promise<number> {
+  const { name, rest } = findCommand(args);
+  const found = commands[name];
+  try {
+    if (found === undefined) return noCommand(name, rest, io);
+    const options = parseOptions(found.flags, rest, io);
+    if (options.is('help')) {
+      io.stdout(commandUsage(found));
+      return 0;
     }
-  },
-  complete(words) {
-    const word = words.at(-1) ?? '';
-    const before = words.slice(1, -1).filter((each) => !each.startsWith('-'));
-    const names = word.startsWith('--')
-      ? GLOBAL_FLAGS.concat(commands[before.join(' ')]?.flags ?? []).map(({ name }) => `--${name}`)
-      : nextWords(before);
-    return names.filter((each) => each.startsWith(word));
-  },
-};
+    if (name === 'version') {
+      io.stdout(VERSION);
+      return 0;
+    }
+    const isHex = options.is('hex') && options.text('write-out') === 'fields';
+    const shown = isHex ? { ...io, stdout: (text: string) => io.stdout(hexFields(text)) } : io;
+    return (await found.run?.(await openClient(io, options), options, shown)) ?? 0;
+  } catch (error) {
+    if (!(error instanceof EtcdctlError)) throw error;
+    // After Ctrl-C only `lock` and `elect` print an error.
+    if (io.signal.aborted && !(error.message === CANCELED && (name === 'lock' || name === 'elect'))) return INTERRUPTED;
+    return failed(error, found, io);
+  }
+}
+
+export function completeEtcdctl(words: readonly string[]): readonly string[] {
+  const word = words.at(-1) ?? '';
+  const before = words.slice(1, -1).filter((each) => !each.startsWith('-'));
+  const names = word.startsWith('--')
+    ? GLOBAL_FLAGS.concat(commands[before.join(' ')]?.flags ?? []).map(({ name }) => `--${name}`)
+    : nextWords(before);
+  return names.filter((each) => each.startsWith(word));
+}
 
 const utilities: Readonly<
   Record<string, EtcdCommand & { work(options: EtcdctlOptions, io: CommandIo): Promise<number> }>
@@ -73,28 +71,24 @@ const utilities: Readonly<
   },
 };
 
-export const etcdutl: ShellCommand = {
-  name: 'etcdutl',
-  on: 'controlPlanes',
-  async run(args, io) {
-    const { name, rest } = splitWords(args);
-    try {
-      if (name === 'version') {
-        io.stdout('etcdutl version: 3.6.8\nAPI version: 3.6\n');
-        return 0;
-      }
-      const found = utilities[name];
-      if (found === undefined) return notSimulated(io, `etcdutl ${name || args.join(' ')}`.trim());
-      const options = parseOptions(found.flags, rest, io);
-      if (!options.is('help')) return await found.work(options, io);
-      io.stdout(commandUsage(found, 'etcdutl'));
+export async function runEtcdutl(args: readonly string[], io: CommandIo): Promise<number> {
+  const { name, rest } = splitWords(args);
+  try {
+    if (name === 'version') {
+      io.stdout('etcdutl version: 3.6.8\nAPI version: 3.6\n');
       return 0;
-    } catch (error) {
-      if (!(error instanceof EtcdctlError)) throw error;
-      return failed(error, undefined, io);
     }
-  },
-};
+    const found = utilities[name];
+    if (found === undefined) return notSimulated(io, `etcdutl ${name || args.join(' ')}`.trim());
+    const options = parseOptions(found.flags, rest, io);
+    if (!options.is('help')) return await found.work(options, io);
+    io.stdout(commandUsage(found, 'etcdutl'));
+    return 0;
+  } catch (error) {
+    if (!(error instanceof EtcdctlError)) throw error;
+    return failed(error, undefined, io);
+  }
+}
 
 /** Kubernetes' documentation puts flags before the command; cobra then takes the next word as the flag's value. */
 function splitWords(args: readonly string[]): { readonly name: string; readonly rest: readonly string[] } {

@@ -4,7 +4,7 @@ import { mix } from '../../../kernel/hash.ts';
 import { fnv32a } from '../../../lib/fnv.ts';
 import { statusText } from '../../../lib/network/http.ts';
 import { otherScheme, parseUrl } from '../../../sh/tools/network/http-messages.ts';
-import type { CommandIo, ShellCommand } from '../../command.ts';
+import type { CommandIo } from '../../command.ts';
 import { fetchUrl } from '../../http-fetch.ts';
 import { contextOf } from '../kubectl.ts';
 import { complete } from './complete.ts';
@@ -13,12 +13,13 @@ import { runHelm } from './helm.ts';
 import { publishedFile } from './repositories/internet.ts';
 import type { HelmContext } from './run.ts';
 
-export const helm: ShellCommand = {
-  name: 'helm',
-  on: 'laptop',
-  run: (args, io) => runHelm(args, helmContext(io)),
-  complete: (words, io) => complete(words.slice(1), helmContext(io)),
-};
+export function runHelmCommand(args: readonly string[], io: CommandIo): Promise<number> {
+  return runHelm(args, helmContext(io));
+}
+
+export function completeHelm(words: readonly string[], io: CommandIo): Promise<readonly string[]> {
+  return complete(words.slice(1), helmContext(io));
+}
 
 function helmContext(io: CommandIo): HelmContext {
   const { gateway, host } = io;

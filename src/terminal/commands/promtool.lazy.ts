@@ -3,26 +3,22 @@
 import { queryAnswer, promtool as work } from '../../addons/prometheus/promtool.ts';
 import { resolvePath } from '../../lib/paths.ts';
 import { parseUrl } from '../../sh/tools/network/http-messages.ts';
-import type { CommandIo, ShellCommand } from '../command.ts';
+import type { CommandIo } from '../command.ts';
 import { fetchUrl } from '../http-fetch.ts';
 
-export const promtool: ShellCommand = {
-  name: 'promtool',
-  on: 'laptop',
-  async run(args, io) {
-    const running = work(args);
-    let step = running.next();
-    while (step.done !== true) {
-      const { kind, path } = step.value;
-      step = running.next(await fileAt(io, kind, path));
-    }
-    const { value } = step;
-    const said = 'status' in value ? value : queryAnswer(await queryServer(io, value.server, value.form));
-    io.stdout(said.stdout);
-    io.stderr(said.stderr);
-    return said.status;
-  },
-};
+export async function runPromtool(args: readonly string[], io: CommandIo): Promise<number> {
+  const running = work(args);
+  let step = running.next();
+  while (step.done !== true) {
+    const { kind, path } = step.value;
+    step = running.next(await fileAt(io, kind, path));
+  }
+  const { value } = step;
+  const said = 'status' in value ? value : queryAnswer(await queryServer(io, value.server, value.form));
+  io.stdout(said.stdout);
+  io.stderr(said.stderr);
+  return said.status;
+}
 
 async function fileAt({ fs, cwd }: CommandIo, kind: 'read' | 'list', path: string): Promise<string | undefined> {
   const full = resolvePath(cwd, path);
