@@ -1,5 +1,5 @@
 // Writes the results of `bench --json` into docs/PERFORMANCE.md: node scripts/performance-table.mjs FILE…
-// A benchmark without a result loses its figure, so that the table never mixes two machines.
+// A benchmark without a result keeps its figure, unless that is from another machine: the table never mixes two.
 import { readFileSync, writeFileSync } from 'node:fs';
 
 const page = new URL('../docs/PERFORMANCE.md', import.meta.url);
@@ -11,9 +11,15 @@ if (machines.size !== 1) {
 }
 const results = new Map(reports.flatMap((report) => report.results).map((result) => [result.name, result]));
 
-const text = readFileSync(page, 'utf8')
-  .replace(/^(Measured on:).*$/m, `$1 ${[...machines].join()}.`)
-  .replace(/^(\| `([\w-]+)` \|[^|\n]+\|)[^|\n]+\|[^|\n]+\|$/gm, (_row, start, name) => `${start} ${cells(name)} |`);
+const before = readFileSync(page, 'utf8');
+const machineLine = `Measured on: ${[...machines].join()}.`;
+const isSameMachine = before.split('\n').includes(machineLine);
+
+const text = before
+  .replace(/^Measured on:.*$/m, () => machineLine)
+  .replace(/^(\| `([\w-]+)` \|[^|\n]+\|)[^|\n]+\|[^|\n]+\|$/gm, (row, start, name) =>
+    isSameMachine && !results.has(name) ? row : `${start} ${cells(name)} |`,
+  );
 writeFileSync(page, text);
 
 /** @returns the goal and the figure of a row */
@@ -22,9 +28,10 @@ function cells(name) {
     console.error(`${name} has no result.`);
     return '– | –';
   }
-  const { goal, ok, value, unit, peer } = results.get(name);
+  const { goal, ok, value, unit, peer, ratio } = results.get(name);
   const comparison = peer === undefined ? '' : ` (${peer.name}: ${rounded(peer.value)})`;
-  return `${goal.replace(/\d{4,}/g, rounded)}${ok ? '' : ' ✗'} | ${rounded(value)} ${unit}${comparison}`;
+  const factor = ratio === undefined || ratio === value ? '' : `**${ratio} ×**: `;
+  return `${goal.replace(/\d{4,}/g, rounded)}${ok ? '' : ' ✗'} | ${factor}${rounded(value)} ${unit}${comparison}`;
 }
 
 function rounded(value) {

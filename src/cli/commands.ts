@@ -361,7 +361,15 @@ export const commands: readonly Command[] = [
     name: 'bench',
     about: 'run the benchmarks',
     operands: '[NAME…]',
-    flags: [json],
+    flags: [
+      {
+        name: 'against',
+        value: 'DIR',
+        about:
+          'the base for goals that are ratios: a built checkout or an installed package of another version; both are measured in turns',
+      },
+      json,
+    ],
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto bench first-frame-warm',
     more: {

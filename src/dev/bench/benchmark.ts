@@ -10,7 +10,10 @@ export interface BenchResult {
   readonly note?: string;
   /** For example `≤ 150` or `≥ 1000`. */
   readonly goal: string;
+  /** False if the goal is missed. */
   readonly ok: boolean;
+  /** It has no goal, or one that needs the other version. */
+  readonly unjudged?: true;
 }
 
 export interface Benchmark {
@@ -21,7 +24,8 @@ export interface Benchmark {
   readonly missingTool?: () => string | undefined;
   /** It takes so long that it runs only when it is asked for by its whole name. */
   readonly onlyWhenNamed?: true;
-  run(): Promise<BenchResult>;
+  /** @param base  the folder of the version to compare with, if the goal is a ratio to one */
+  run(base?: string): Promise<BenchResult>;
 }
 
 /** @returns the CPU time in milliseconds that this process spends on `work` */
@@ -45,6 +49,6 @@ export function atLeast(name: string, value: number, unit: string, limit: number
   return { name, value: round(value), unit, goal: `≥ ${limit}`, ok: value >= limit };
 }
 
-function round(value: number): number {
+export function round(value: number): number {
   return Math.round(value * 100) / 100;
 }

@@ -1,5 +1,6 @@
 /** All benchmarks, in the order in which they run. */
 import type { Benchmark } from './benchmark.ts';
+import { commandBenchmarks } from './commands.ts';
 import { etcdBenchmarks } from './etcd.ts';
 import { etcdGrpcBenchmarks } from './etcd-grpc.ts';
 import { firstFrameBenchmarks } from './first-frame.ts';
@@ -21,6 +22,7 @@ export const benchmarks: readonly Benchmark[] = [
   ...idleBenchmarks,
   ...tutorBenchmarks,
   ...lessonBenchmarks,
+  ...commandBenchmarks,
   ...pageBenchmarks,
   ...simulationBenchmarks,
   ...savingBenchmarks,

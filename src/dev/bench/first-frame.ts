@@ -1,10 +1,9 @@
 /** Time from start to the first frame, compared with the start of Node itself. */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { atMost, type Benchmark, type BenchResult, median } from './benchmark.ts';
 import { firstFrameVariable } from './first-frame-variable.ts';
+import { inTemporaryFolder } from './processes.ts';
 
 const rounds = 9;
 
@@ -22,19 +21,16 @@ export const firstFrameBenchmarks: readonly Benchmark[] = [
 ];
 
 async function measureFirstFrame(name: string, isCold: boolean, limit: number): Promise<BenchResult> {
-  const cache = mkdtempSync(join(tmpdir(), 'k8sd-bench-'));
   const script = process.argv[1] ?? '';
   const ours: number[] = [];
   const bare: number[] = [];
-  try {
+  await inTemporaryFolder(async (cache) => {
     if (!isCold) await start([script], cache);
     for (let round = 0; round < rounds; round++) {
       bare.push(await start(['-e', '0'], cache));
       ours.push(await start([script], isCold ? join(cache, String(round)) : cache));
     }
-  } finally {
-    rmSync(cache, { recursive: true, force: true });
-  }
+  });
   const peer = { name: 'node -e 0', value: Math.round(median(bare)) };
   const ratio = median(ours) / median(bare);
   const judged = atMost(name, ratio, '× node -e 0', limit);
@@ -53,7 +49,13 @@ function start(args: readonly string[], cache: string): Promise<number> {
   const from = performance.now();
   const child = spawn(process.execPath, args, {
     stdio: ['ignore', 'pipe', 'ignore'],
-    env: { ...process.env, [firstFrameVariable]: '120x40', NODE_COMPILE_CACHE: cache, XDG_STATE_HOME: cache },
+    env: {
+      ...process.env,
+      [firstFrameVariable]: '120x40',
+      NODE_COMPILE_CACHE: cache,
+      XDG_STATE_HOME: cache,
+      XDG_CACHE_HOME: cache,
+    },
   });
   let seenAt: number | undefined;
   child.stdout.on('data', () => {

@@ -9,6 +9,7 @@ import { openRoom, roomLimits } from '../../serve/page/room.ts';
 import { createSite, type Site } from '../../serve/page/site.ts';
 import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 import { findChromium, inChromium, type Tab } from './chromium.ts';
+import { comparedByBench } from './comparison.ts';
 
 /** Runs in the page before its own code. `sees` resolves with the time since navigation at which a text is in the DOM. */
 const probe = `
@@ -50,18 +51,28 @@ export const pageBenchmarks: readonly Benchmark[] = [
     missingTool,
     run: async () => atMost('page-lesson-text', await timeUntil('lessonText', lessonLink), 'ms', 1_500),
   },
-  {
-    name: 'page-lesson-open',
-    what: 'Real time from navigation to the first step of a linked lesson, with its cluster booted.',
-    missingTool,
-    run: async () => atMost('page-lesson-open', await timeUntil('lesson', lessonLink), 'ms', 1_500),
-  },
-  {
-    name: 'page-download',
-    what: 'What the page loads until a lesson is open, compressed with Brotli. The rest follows in the background, for use offline.',
-    missingTool,
-    run: async () => atMost('page-download', await downloadMegabytes(), 'MB', 1.5),
-  },
+  comparedByBench(
+    {
+      name: 'page-lesson-open',
+      what: 'Real time from navigation to the first step of a linked lesson, with its cluster booted.',
+      missingTool,
+      unit: 'ms',
+      goal: { faster: 2 },
+      rounds: 3,
+    },
+    () => timeUntil('lesson', lessonLink),
+  ),
+  comparedByBench(
+    {
+      name: 'page-download',
+      what: 'What the page loads until a lesson is open, compressed with Brotli. The rest follows in the background, for use offline.',
+      missingTool,
+      unit: 'MB',
+      goal: { share: 0.65 },
+      rounds: 1,
+    },
+    downloadMegabytes,
+  ),
   {
     name: 'page-key-to-screen',
     what: "Real time from a key in a lesson's shell to its letter in the page.",

@@ -45,7 +45,7 @@ export async function startServe(cluster: string, ...more: readonly string[]): P
     ...more,
   ];
   const from = performance.now();
-  const env = { ...process.env, XDG_STATE_HOME: directory };
+  const env = { ...process.env, XDG_STATE_HOME: directory, XDG_CACHE_HOME: directory };
   const child = spawn(process.execPath, args, { stdio: ['ignore', 'pipe', 'inherit'], env });
   const output = await untilReady(child);
   const readyMs = performance.now() - from;

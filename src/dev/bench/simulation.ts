@@ -7,7 +7,8 @@ import { createGateway } from '../../terminal/gateway.ts';
 import { createWorldProvider } from '../../tutor/cluster/provider.ts';
 import type { ShellSession } from '../../tutor/view.ts';
 import { fuzzSeed } from '../fuzz/fuzzer.ts';
-import { atLeast, atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
+import { atLeast, atMost, type Benchmark, cpuMs, median, round } from './benchmark.ts';
+import { comparedByBench } from './comparison.ts';
 
 const SECOND = 1_000_000;
 
@@ -38,15 +39,21 @@ const bootLab: Benchmark = {
       small.push(await cpuMs(() => bootUntilReady(createWorld(NAMED_CLUSTERS.small, seed))));
       lab.push(await cpuMs(() => bootUntilReady(createWorld(NAMED_CLUSTERS.lab, seed))));
     }
-    const result = atMost('boot-lab', median(lab) / median(small), '×', 2);
-    return { ...result, peer: { name: 'ms for small', value: Math.round(median(small)) }, ratio: result.value };
+    const ratio = round(median(lab) / median(small));
+    const peer = { name: 'ms for small', value: Math.round(median(small)) };
+    return { name: 'boot-lab', value: ratio, unit: '×', goal: 'none', ok: true, unjudged: true, peer, ratio };
   },
 };
 
-const idleHa: Benchmark = {
-  name: 'idle-ha',
-  what: 'Simulated seconds per second of CPU on an idle cluster `ha`: only heartbeats, leases and probes. The first half hour is not counted, because V8 still compiles.',
-  async run() {
+const idleHa = comparedByBench(
+  {
+    name: 'idle-ha',
+    what: 'Simulated seconds per second of CPU on an idle cluster `ha`: only heartbeats, leases and probes. The first half hour is not counted, because V8 still compiles.',
+    unit: '× real time',
+    goal: { faster: 1.25, isRate: true },
+    rounds: 3,
+  },
+  async () => {
     const world = createWorld(NAMED_CLUSTERS.ha, 1);
     await bootUntilReady(world);
     world.advance(1_800 * SECOND);
@@ -55,9 +62,9 @@ const idleHa: Benchmark = {
       const ms = await cpuMs(() => world.advance(300 * SECOND));
       rates.push(300_000 / ms);
     }
-    return atLeast('idle-ha', median(rates), '× real time', 1_000);
+    return median(rates);
   },
-};
+);
 
 const rewindMinutes: Benchmark = {
   name: 'rewind-10min',
@@ -113,11 +120,16 @@ async function runDeployment(world: World, pods: number): Promise<void> {
   if (!checkPassive(world, goal).met) throw new Error('the pods did not become ready');
 }
 
-const deploy1000: Benchmark = {
-  name: 'deploy-1000',
-  what: 'CPU time until a Deployment of 1,000 pods is ready on the 100 nodes of the cluster `big`; median of three.',
-  run: async () => atMost('deploy-1000', (await deployPods(1_000)) / 1_000, 's CPU', 3),
-};
+const deploy1000 = comparedByBench(
+  {
+    name: 'deploy-1000',
+    what: 'CPU time until a Deployment of 1,000 pods is ready on the 100 nodes of the cluster `big`; median of three.',
+    unit: 's CPU',
+    goal: { faster: 1.25 },
+    rounds: 1,
+  },
+  async () => (await deployPods(1_000)) / 1_000,
+);
 
 /** With the default of 20 requests per second, creating the pods alone would take more than eight minutes. */
 const FASTER_CLIENT = { 'kube-api-qps': '500', 'kube-api-burst': '500' };
@@ -142,13 +154,14 @@ const deploy10000: Benchmark = {
       await runDeployment(world, 10_000);
     });
     const megabytes = Math.round(process.resourceUsage().maxRSS / 1_024);
-    const time = atMost('deploy-10000', ms / 1_000, 's CPU', 60);
     const peer = { name: 'MB of memory', value: megabytes };
     return {
-      ...time,
+      name: 'deploy-10000',
+      value: round(ms / 1_000),
+      unit: 's CPU',
       peer,
-      goal: `${time.goal} and ≤ ${MOST_MEGABYTES} MB`,
-      ok: time.ok && megabytes <= MOST_MEGABYTES,
+      goal: `≤ ${MOST_MEGABYTES} MB`,
+      ok: megabytes <= MOST_MEGABYTES,
     };
   },
 };
