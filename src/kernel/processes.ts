@@ -2,7 +2,7 @@
 
 import { type CpuShare, cpuEnded, createCpu } from './cpu.ts';
 import { callOf } from './events.ts';
-import { sourceOf } from './files/files.ts';
+import { sourceOf } from './files/resolve-path.ts';
 import { EXTERNAL, hostOf } from './hosts.ts';
 import type { ProcessInfo, SpawnOptions } from './io.ts';
 import type { Kernel, Program } from './kernel.ts';

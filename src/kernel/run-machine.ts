@@ -68,7 +68,7 @@ const charts = new Map<AnyStateMachine, Chart>();
 export function chartOf(machine: AnyStateMachine): Chart {
   let chart = charts.get(machine);
   if (chart === undefined) {
-    chart = compile(machine);
+    chart = compile(machine, withoutDryRun);
     charts.set(machine, chart);
   }
   return chart;
@@ -145,8 +145,18 @@ function settle(chart: Chart, instance: Instance, args: Args, timers: Timers): v
 
 type Resolved = AnyStateMachine['root'];
 
-function compile(machine: AnyStateMachine): Chart {
-  const root = machine.root;
+/** A machine, and which function to call in place of each of its own. */
+interface Source extends Pick<AnyStateMachine, 'id' | 'root' | 'implementations'> {
+  readonly unwrap: (given: unknown) => unknown;
+}
+
+/** The kernel makes no dry runs, so it calls the functions that `statechart.ts` has wrapped. */
+function withoutDryRun(given: unknown): unknown {
+  return typeof given === 'function' && 'real' in given ? given.real : given;
+}
+
+export function compile({ id, root, implementations }: AnyStateMachine, unwrap: Source['unwrap']): Chart {
+  const machine: Source = { id, root, implementations, unwrap };
   const states = new Map<string, StateRow>();
   for (const [name, node] of Object.entries(root.states) as [string, Resolved][]) {
     if (Object.keys(node.states).length > 0) throw new Error(`machine ${machine.id}: state ${name} is not flat`);
@@ -164,7 +174,7 @@ function compile(machine: AnyStateMachine): Chart {
 }
 
 /** Transitions on the root always exit and re-enter, even when the target is the current state. */
-function rootTransitions(machine: AnyStateMachine): Map<string, Transition[]> {
+function rootTransitions(machine: Source): Map<string, Transition[]> {
   const on = transitionsOf(machine, machine.root);
   for (const [type, transitions] of on)
     on.set(
@@ -174,7 +184,7 @@ function rootTransitions(machine: AnyStateMachine): Map<string, Transition[]> {
   return on;
 }
 
-function transitionsOf(machine: AnyStateMachine, node: Resolved): Map<string, Transition[]> {
+function transitionsOf(machine: Source, node: Resolved): Map<string, Transition[]> {
   const on = new Map<string, Transition[]>();
   for (const [type, transitions] of node.transitions)
     on.set(
@@ -188,7 +198,7 @@ function transitionsOf(machine: AnyStateMachine, node: Resolved): Map<string, Tr
 
 type ResolvedTransition = Resolved['after'][number] | NonNullable<Resolved['always']>[number];
 
-function transitionOf(machine: AnyStateMachine, t: ResolvedTransition): Transition {
+function transitionOf(machine: Source, t: ResolvedTransition): Transition {
   return {
     guard: guardOf(machine, t.guard),
     target: t.target?.[0]?.key,
@@ -197,41 +207,41 @@ function transitionOf(machine: AnyStateMachine, t: ResolvedTransition): Transiti
   };
 }
 
-function actionsOf(machine: AnyStateMachine, actions: readonly unknown[]): Action[] {
+function actionsOf(machine: Source, actions: readonly unknown[]): Action[] {
   const result: Action[] = [];
   for (const action of actions) {
     if (typeof action === 'function') {
       // XState implements `after` with a delayed raise on entry and a cancel on exit. Skipped, because `Timers` does that.
       const type = (action as { type?: unknown }).type;
       if (type === 'xstate.raise' || type === 'xstate.cancel') continue;
-      result.push(action as Action);
+      result.push(machine.unwrap(action) as Action);
       continue;
     }
     const { name, params } = named(action);
-    const implementation: unknown = machine.implementations.actions[name];
+    const implementation = machine.unwrap(machine.implementations.actions[name]);
     if (typeof implementation !== 'function') throw new Error(`machine ${machine.id}: no action '${name}'`);
     result.push(params === undefined ? (implementation as Action) : (args) => (implementation as Action)(args, params));
   }
   return result;
 }
 
-function guardOf(machine: AnyStateMachine, guard: unknown): Guard | undefined {
+function guardOf(machine: Source, guard: unknown): Guard | undefined {
   if (guard === undefined) return undefined;
   if (typeof guard === 'function') {
     if ('check' in guard)
       throw new Error(`machine ${machine.id}: and/or/not guards are not used; write a guard of its own`);
-    return guard as Guard;
+    return machine.unwrap(guard) as Guard;
   }
   const { name, params } = named(guard);
-  const implementation: unknown = machine.implementations.guards[name];
+  const implementation = machine.unwrap(machine.implementations.guards[name]);
   if (typeof implementation !== 'function') throw new Error(`machine ${machine.id}: no guard '${name}'`);
   return params === undefined ? (implementation as Guard) : (args) => (implementation as Guard)(args, params);
 }
 
 /** XState's delays are milliseconds. */
-function delayOf(machine: AnyStateMachine, delay: unknown): (args: Args) => Us {
+function delayOf(machine: Source, delay: unknown): (args: Args) => Us {
   if (typeof delay === 'number') return () => delay * MILLISECOND;
-  const implementation: unknown = machine.implementations.delays[String(delay)];
+  const implementation = machine.unwrap(machine.implementations.delays[String(delay)]);
   if (typeof implementation === 'number') return () => implementation * MILLISECOND;
   if (typeof implementation !== 'function') throw new Error(`machine ${machine.id}: no delay '${String(delay)}'`);
   return (args) => Math.round((implementation as (args: Args) => number)(args) * MILLISECOND);

@@ -72,7 +72,7 @@ export interface Host {
   /** Mounted disks: directory → size in bytes. Everything else is on the host's own disk. */
   readonly smallDisks: Map<string, number>;
   readonly files: ReadonlyMap<string, HostFile>;
-  /** Type, mode and owner by path. Plain files of root, and directories that contain files, have no entry. */
+  /** Type, mode and owner by path. Plain files of root, and directories that contain files, have no entry. Links are set with `putNode`. */
   readonly nodes: Map<string, FileNode>;
   /** Durable data by path, see Io.disk. */
   readonly disks: Map<string, unknown>;

@@ -41,7 +41,7 @@ function withDryRun(value: unknown, section: string, key: string): unknown {
     return section === 'delays' ? DRY_RUN_DELAY_MS : undefined;
   };
   const either: Implementation = (args, params) => (args.context.isDryRun ? dry(args) : real(args, params));
-  return Object.defineProperty(either, 'name', { value: name });
+  return Object.defineProperties(either, { name: { value: name }, real: { value: real } });
 }
 
 /** XState's `setup`, for machines that can also make a dry run. */

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { type AnyStateMachine, createActor, createMachine, transition } from 'xstate';
 import { statecharts } from '../../src/cluster/observe/statecharts.ts';
 import { type MachineJson, machineJson } from '../../src/kernel/describe-machine.ts';
-import { type Chart, chartOf, dispatch, start, type Timers } from '../../src/kernel/run-machine.ts';
+import { type Chart, chartOf, compile, dispatch, start, type Timers } from '../../src/kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../src/kernel/statechart.ts';
 
 const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
@@ -87,7 +87,10 @@ const DRY_RUN = givenByKernel({ input: undefined });
 describe.each(statecharts().map(({ machine, json }) => [json.id, machine, json] as const))('%s', (_, machine, json) => {
   it('chooses the same state and actions as XState, for every state and event', () => {
     const ran: unknown[] = [];
-    const chart = recording(chartOf(machine), ran);
+    const chart = recording(
+      compile(machine, (same) => same),
+      ran,
+    );
     const choices = guardChoices(json);
     for (const [state, row] of chart.states) {
       const snapshot = machine.resolveState({ value: state, context: DRY_RUN });

@@ -7,6 +7,7 @@ import { writePipe } from '../../kernel/pipe.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { checkKeyPair, newKeyId } from '../../lib/certificates/certificate.ts';
 import { hasCapability } from '../../lib/linux/capabilities.ts';
+import { memoizeLast } from '../../lib/memoize-last.ts';
 import type { DnsAnswer, DnsQuestion } from '../../lib/network/dns.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { hostsEntry, readResolver, searchNames } from '../../lib/network/resolver.ts';
@@ -151,7 +152,7 @@ function signal(me: NginxMemory, io: Io, name: string): void {
   }
   const main = io.self.replace(/\/exec-\d+$/, '');
   if (name !== 'reopen') io.kill(main, name === 'reload' ? 'SIGHUP' : 'SIGTERM');
-  end(me, io, 0, `${formatDate(io.wallMs(), '%Y/%m/%d %T')} [notice] 1#1: signal process started`);
+  end(me, io, 0, `${errorLogTime(io)} [notice] 1#1: signal process started`);
 }
 
 const BITNAMI_HOME = '/opt/bitnami/nginx/conf';
@@ -233,7 +234,7 @@ function ready(me: NginxMemory, io: Io): void {
   const failed = workerProblem(runOf(me, io));
   if (failed !== undefined) {
     me.lacksWorkers = true;
-    const at = formatDate(io.wallMs(), '%Y/%m/%d %T');
+    const at = errorLogTime(io);
     io.log(`${at} [emerg] 29#29: ${failed}(${WORKER.uid}) failed (1: Operation not permitted)`);
     notice(io, 'signal 17 (SIGCHLD) received from 29');
     io.log(`${at} [alert] 1#1: worker process 29 exited with fatal code 2 and cannot be respawned`);
@@ -245,7 +246,7 @@ function reload(me: NginxMemory, io: Io): void {
   notice(io, 'signal 1 (SIGHUP) received, reconfiguring');
   const result = readNginxConfig(configPath(me), filesOf(me, io));
   if (!result.ok) {
-    io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [emerg] 1#1: ${result.error}`);
+    io.log(`${errorLogTime(io)} [emerg] 1#1: ${result.error}`);
     return;
   }
   const before = portsOf(me);
@@ -355,7 +356,7 @@ function serve({ context: { me, io }, event: { call, body: request, port, fromIp
     ip: fromIp,
     turn: me.connections,
     serverIp: io.ip,
-    time: formatDate(io.wallMs(), '%d/%b/%Y:%T %z'),
+    time: accessLogTime(io),
     newId: () => newKeyId(() => io.random()) + newKeyId(() => io.random()),
   };
   const answer = withinPatternLimits<NginxAnswer>(
@@ -375,7 +376,7 @@ function serve({ context: { me, io }, event: { call, body: request, port, fromIp
   }
   if (answer.problem !== undefined) {
     const about = `client: ${fromIp}, server: ${answer.server}, request: "${request.method} ${request.path} HTTP/1.1", host: "${request.headers?.['Host'] ?? ''}"`;
-    io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [error] 29#29: *${me.connections} ${answer.problem}, ${about}`);
+    io.log(`${errorLogTime(io)} [error] 29#29: *${me.connections} ${answer.problem}, ${about}`);
   }
   reply(io, call, request, fromIp, answer.response);
 }
@@ -396,7 +397,7 @@ function onReply({ context: { me, io }, event }: Args<'REPLY'>): void {
     ? 'upstream timed out (110: Operation timed out)'
     : 'connect() failed (111: Connection refused)';
   io.log(
-    `${formatDate(io.wallMs(), '%Y/%m/%d %T')} [error] 29#29: *${me.connections} ${why} while connecting to upstream, client: ${fromIp}, request: "${request.method} ${request.path} HTTP/1.1", upstream: "${upstream}"`,
+    `${errorLogTime(io)} [error] 29#29: *${me.connections} ${why} while connecting to upstream, client: ${fromIp}, request: "${request.method} ${request.path} HTTP/1.1", upstream: "${upstream}"`,
   );
   reply(io, call, request, fromIp, nginxError(me.version, isTimeout ? 504 : 502));
 }
@@ -406,17 +407,26 @@ function reply(io: Io, call: CallId, request: AppRequest, fromIp: string, respon
   // Probes of the kubelet are not logged, because they would hide other requests.
   if (!agent.startsWith('kube-probe'))
     io.log(
-      `${fromIp} - - [${formatDate(io.wallMs(), '%d/%b/%Y:%T %z')}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${response.body.length} "-" "${agent}" "-"`,
+      `${fromIp} - - [${accessLogTime(io)}] "${request.method} ${request.path} HTTP/1.1" ${response.status} ${response.body.length} "-" "${agent}" "-"`,
     );
   io.reply(call, response);
 }
 
+/** Like nginx, it formats the time once a second. */
+function clock(format: string): (io: Io) => string {
+  const last = memoizeLast<string>();
+  return (io) => last([Math.floor(io.wallMs() / 1_000)], () => formatDate(io.wallMs(), format));
+}
+
+const errorLogTime = clock('%Y/%m/%d %T');
+const accessLogTime = clock('%d/%b/%Y:%T %z');
+
 function notice(io: Io, text: string): void {
-  io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [notice] 1#1: ${text}`);
+  io.log(`${errorLogTime(io)} [notice] 1#1: ${text}`);
 }
 
 function emergency(me: NginxMemory, io: Io, text: string): void {
-  io.log(`${formatDate(io.wallMs(), '%Y/%m/%d %T')} [emerg] 1#1: ${text}`);
+  io.log(`${errorLogTime(io)} [emerg] 1#1: ${text}`);
   end(me, io, 1, `nginx: [emerg] ${text}`);
 }
 

@@ -61,6 +61,8 @@ function isForbidden(run: ContainerContext, path: string): boolean {
   const info = stat(run, path);
   if (info !== undefined && !allows(run, info, 4)) return true;
   for (let above = parentOf(absolute(run, path)); above !== '/'; above = parentOf(above)) {
+    // Without a node of its own, a directory has the default mode, which keeps others out of /root only.
+    if (above !== '/root' && run.io.readNode(above) === undefined) continue;
     const directory = stat(run, above);
     if (directory !== undefined && !allows(run, directory, 1)) return true;
   }

@@ -1,4 +1,5 @@
 /** Converts directories, links and file owners of a machine to their image and back. */
+import { putNode } from '../../kernel/files/resolve-path.ts';
 import type { FileNode, Host } from '../../kernel/state.ts';
 import type { ClusterImage, HostImage, NodeImage } from './cluster-image.ts';
 
@@ -34,7 +35,7 @@ function usualMode(kind: FileNode['kind']): number {
 }
 
 export function restoreNodes({ nodes }: Host, image: HostImage): void {
-  for (const [path, node] of Object.entries(image.nodes ?? {})) nodes.set(path, Object.freeze(nodeOf(node)));
+  for (const [path, node] of Object.entries(image.nodes ?? {})) putNode(nodes, path, Object.freeze(nodeOf(node)));
 }
 
 function nodeOf(image: NodeImage): FileNode {

@@ -221,11 +221,11 @@ function sortKinds(kinds: readonly Kind[]): readonly Kind[] {
   return [...kinds].sort((a, b) => (key(a) < key(b) ? -1 : 1));
 }
 
-const byVersionedResource = new Map(
-  [...allKinds, ...otherVersions, ...previewVersions].map((kind) => [`${kind.apiVersion}/${kind.plural}`, kind]),
-);
+const byPlural = new Map<string, Kind[]>();
+for (const kind of [...allKinds, ...otherVersions, ...previewVersions])
+  byPlural.set(kind.plural, [kind, ...(byPlural.get(kind.plural) ?? [])]);
 
 /** Built-in kinds only, so it needs no cluster. */
 export function builtInKind(group: string, version: string, plural: string): Kind | undefined {
-  return byVersionedResource.get(group === '' ? `${version}/${plural}` : `${group}/${version}/${plural}`);
+  return byPlural.get(plural)?.find((kind) => kind.group === group && kind.version === version);
 }

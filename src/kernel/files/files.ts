@@ -1,6 +1,6 @@
 /** The file system of a host as its processes see it through their mounts, its durable data, and its logs. */
 
-import { baseName, isWithin, normalPath, parentOf } from '../../lib/paths.ts';
+import { baseName, isWithin, parentOf } from '../../lib/paths.ts';
 import { hostOf, wallMs } from '../hosts.ts';
 import type { Kernel } from '../kernel.ts';
 import type { FileNode, Host, HostFile, LogLine, Process } from '../state.ts';
@@ -8,10 +8,9 @@ import { deleteFile, entriesOf, filesBelow, putFile, sizeOf } from './disk-files
 import { type DiskSpace, diskSpace, isFull, memoryDirectories } from './disks.ts';
 import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
 import { type HostMount, mountsOf, setMount, throughMounts } from './mounts.ts';
+import { followLinks, mountAt, putNode, sourceOf, within } from './resolve-path.ts';
 
 const LOG_LINES = 2_000;
-/** Symbolic links followed before Linux reports ELOOP. */
-const MOST_HOPS = 40;
 
 export interface Files {
   read(process: Process, path: string): string | undefined;
@@ -84,16 +83,15 @@ export function createFiles(kernel: Kernel): Files {
 
   /** Resolves symbolic links; the last path element only with `followLast`. A path in a loop of links is returned as it is. */
   function resolveLinks(process: Process, path: string, followLast: boolean): string {
-    const onHost = process.mounts === undefined ? undefined : (link: string) => files.hostPath(process, link);
-    return followLinks(hostOf(state, process.host), path, followLast, onHost);
+    return followLinks(hostOf(state, process.host), path, followLast, process.mounts);
   }
 
   /** @param followLast  follow the last path element too: the file itself, through symbolic and hard links */
   function locate(process: Process, given: string, followLast = true): FileLocation | undefined {
     const found = locateName(process, given, followLast);
-    return followLast && found !== undefined && 'host' in found
-      ? { ...found, path: contentPath(found.host, found.path) }
-      : found;
+    if (!followLast || found === undefined || !('host' in found)) return found;
+    const path = contentPath(found.host, found.path);
+    return path === found.path ? found : { ...found, path };
   }
 
   function locateName(process: Process, given: string, followLast: boolean): FileLocation | undefined {
@@ -106,26 +104,21 @@ export function createFiles(kernel: Kernel): Files {
 
   function locateOnHost(process: Process, given: string, followLast: boolean): FileLocation | undefined {
     const host = hostOf(state, process.host);
-    const path = resolveLinks(process, given, followLast);
-    if (process.mounts === undefined) return { host, path };
-    let best: FileLocation | undefined;
-    let length = -1;
-    for (const mount of process.mounts) {
-      if (mount.path.length <= length || !isWithin(path, mount.path)) continue;
-      length = mount.path.length;
-      const rest = path.slice(mount.path.length).replace(/^\//, '');
-      if (mount.files !== undefined) best = { data: mount.files[rest], readOnly: true };
-      else if (mount.source !== undefined)
-        best = { host, path: rest === '' ? mount.source : within(mount.source, rest), readOnly: mount.readOnly };
-    }
+    const { mounts } = process;
+    const path = followLinks(host, given, followLast, mounts);
+    if (mounts === undefined) return { host, path };
+    const mount = mountAt(mounts, path);
+    const rest = path.slice(mount?.path.length).replace(/^\//, '');
+    if (mount?.files !== undefined) return { data: mount.files[rest], readOnly: true };
+    if (mount?.source !== undefined)
+      return { host, path: rest === '' ? mount.source : within(mount.source, rest), readOnly: mount.readOnly };
     // Outside every mount is the container's writable layer, kept on the host under the process's name.
-    return best ?? { host, path: `/var/lib/containerd/rootfs/${process.name}${path}` };
+    return { host, path: `/var/lib/containerd/rootfs/${process.name}${path}` };
   }
 
   /** The mount that holds a path. Hard links and renames only work within one. */
-  function deviceOf({ mounts = [] }: Process, path: string): string {
-    const above = mounts.filter((mount) => isWithin(path, mount.path)).sort((a, b) => b.path.length - a.path.length);
-    return above[0]?.path ?? '/';
+  function deviceOf({ mounts }: Process, path: string): string {
+    return mountAt(mounts, path)?.path ?? '/';
   }
 
   function changed(host: Host, path: string): void {
@@ -141,7 +134,7 @@ export function createFiles(kernel: Kernel): Files {
     const beside = host.fileWatches.filter((watch) => isWithin(watch.path, directory));
     const before = beside.map((watch) => contentOf(watch.path));
     deleteFile(host.files, path);
-    host.nodes.set(path, link);
+    putNode(host.nodes, path, link);
     for (const [index, watch] of beside.entries())
       if (watch.path === directory || contentOf(watch.path) !== before[index])
         kernel.enqueue(1_000, watch.process, { type: 'FILE_CHANGED', path: watch.path });
@@ -192,7 +185,7 @@ export function createFiles(kernel: Kernel): Files {
       const found = locate(process, directory, false);
       if (found === undefined || !('host' in found) || found.readOnly === true) return;
       const { host } = found;
-      for (const path of host.nodes.keys()) if (isWithin(path, found.path)) host.nodes.delete(path);
+      for (const path of [found.path, ...nodesBelow(host, found.path)]) host.nodes.delete(path);
       for (const path of host.smallDisks.keys()) if (isWithin(path, found.path)) host.smallDisks.delete(path);
       for (const path of filesBelow(host.files, found.path)) files.removeHost(host.name, path);
     },
@@ -254,7 +247,8 @@ export function createFiles(kernel: Kernel): Files {
       };
       if (found !== undefined && 'host' in found) {
         for (const entry of entriesOf(found.host.files, found.path)) names.add(baseName(entry));
-        for (const [node, { kind }] of found.host.nodes) if (kind !== 'removed') add(node, found.path);
+        for (const node of nodesBelow(found.host, found.path))
+          if (found.host.nodes.get(node)?.kind !== 'removed') add(node, found.path);
       } else for (const file of files.list(process, path)) add(file, path);
       for (const mount of process.mounts ?? []) add(mount.path, path);
       return [...names].sort();
@@ -300,8 +294,8 @@ export function createFiles(kernel: Kernel): Files {
       const names: string[] = [];
       const add = (path: string) => names.push(within(directory, path.slice(top.length)));
       for (const path of filesBelow(host.files, top)) if (path !== top) add(path);
-      for (const [path, { kind, target }] of host.nodes) {
-        if (path === top || !isWithin(path, top)) continue;
+      for (const path of nodesBelow(host, top)) {
+        const { kind, target } = host.nodes.get(path)!;
         const isLink = kind === 'link' && host.files.has(contentPath(host, followLinks(host, path, true)));
         if (isLink || (kind === 'file' && target !== '')) add(path);
       }
@@ -381,65 +375,19 @@ export function createFiles(kernel: Kernel): Files {
   return files;
 }
 
+/** Paths of the nodes in a directory and its subdirectories. */
+function nodesBelow({ nodes }: Host, directory: string): string[] {
+  const prefix = directory.endsWith('/') ? directory : `${directory}/`;
+  const found: string[] = [];
+  // Most paths begin alike, so the end of the prefix is compared first.
+  for (const path of nodes.keys())
+    if (path[prefix.length - 1] === '/' && path !== directory && path.startsWith(prefix)) found.push(path);
+  return found;
+}
+
 /** The inode number of the file at a path of the host. */
 export function inodeAt(path: string): number {
   let hash = 7;
   for (let at = 0; at < path.length; at++) hash = (Math.imul(hash, 31) + path.charCodeAt(at)) >>> 0;
   return 1_000_000 + (hash % 9_000_000);
-}
-
-/** Translates a path of a process with these mounts to the path on the host's disk. */
-export function sourceOf(mounts: Process['mounts'], path: string): string {
-  let best: string | undefined;
-  let length = -1;
-  for (const mount of mounts ?? []) {
-    if (mount.source === undefined || mount.path.length <= length || !isWithin(path, mount.path)) continue;
-    length = mount.path.length;
-    best = path === mount.path ? mount.source : within(mount.source, path.slice(mount.path.length));
-  }
-  return best ?? path;
-}
-
-/**
- * Resolves the symbolic links in a path. A path in a loop of links is returned as it is.
- * @param followLast  follow the last path element too
- * @param onHost     translates a path to the host's disk, for a process that has mounts
- */
-export function followLinks(
-  { nodes }: Pick<Host, 'nodes'>,
-  path: string,
-  followLast: boolean,
-  onHost: (path: string) => string = (same) => same,
-): string {
-  let result = path;
-  for (let hops = 0; nodes.size > 0 && hops < MOST_HOPS; hops++) {
-    const next = firstLink(nodes, result, followLast, onHost);
-    if (next === undefined) return result;
-    result = next;
-  }
-  return result;
-}
-
-/** Follows the first symbolic link in a path; undefined when there is none. */
-function firstLink(
-  nodes: ReadonlyMap<string, FileNode>,
-  path: string,
-  followLast: boolean,
-  onHost: (path: string) => string,
-): string | undefined {
-  for (let end = path.indexOf('/', 1); ; end = path.indexOf('/', end + 1)) {
-    if (end < 0 && !followLast) return undefined;
-    const link = end < 0 ? path : path.slice(0, end);
-    const node = nodes.get(onHost(link));
-    if (node?.kind === 'link') {
-      const from = node.target.startsWith('/') ? '' : link.slice(0, link.lastIndexOf('/'));
-      return normalPath(`${from}/${node.target}${end < 0 ? '' : path.slice(end)}`);
-    }
-    if (end < 0) return undefined;
-  }
-}
-
-/** Joins a directory, which may be `/`, and a relative path. */
-function within(directory: string, rest: string): string {
-  return `${directory === '/' ? '' : directory}${rest.startsWith('/') ? '' : '/'}${rest}`;
 }

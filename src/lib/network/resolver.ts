@@ -2,6 +2,7 @@
  * Name resolution of a process: /etc/hosts, then the name server and search list of /etc/resolv.conf.
  * @source resolv.conf(5), hosts(5), go:net/dnsclient_unix.go
  */
+import { memoByText } from '../memo.ts';
 
 export interface Resolver {
   /** '' when resolv.conf names none. */
@@ -14,14 +15,17 @@ export interface Resolver {
 type ReadFile = (path: string) => string | undefined;
 
 export function readResolver(read: ReadFile): Resolver {
-  const text = read('/etc/resolv.conf') ?? '';
+  return parseResolver(read('/etc/resolv.conf') ?? '');
+}
+
+const parseResolver = memoByText(100, (text): Resolver => {
   const nameservers = [...text.matchAll(/^nameserver\s+(\S+)/gm)].map(([, address = '']) => address);
   return {
     nameserver: nameservers.find(isIpv4) ?? '',
     search: (/^search\s+(.*)$/m.exec(text)?.[1] ?? '').split(/\s+/).filter((domain) => domain !== '' && domain !== '.'),
     ndots: Number(/ndots:(\d+)/.exec(text)?.[1] ?? 1),
   };
-}
+});
 
 /** Whether a text is an IPv4 address rather than a host name. Leading zeros are not accepted, as in Go. */
 export function isIpv4(text: string): boolean {
@@ -47,6 +51,7 @@ export function searchNames(host: string, { search, ndots }: Resolver): string[]
 export function hostsEntry(read: ReadFile, host: string): string | undefined {
   if (host === 'localhost') return '127.0.0.1';
   for (const line of (read('/etc/hosts') ?? '').split('\n')) {
+    if (!line.includes(host)) continue;
     const [ip, ...names] = line.replace(/#.*/, '').trim().split(/\s+/);
     if (ip !== undefined && isIpv4(ip) && names.includes(host)) return ip;
   }

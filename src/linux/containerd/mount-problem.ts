@@ -45,7 +45,8 @@ function kindBelow(files: MachineFiles, mounts: readonly CriMount[], image: Imag
     .sort((a, b) => b.containerPath.length - a.containerPath.length)[0];
   if (outer !== undefined) return kindOnMachine(files, outer.hostPath + path.slice(outer.containerPath.length));
   if (image.files[path] !== undefined) return 'file';
-  return Object.keys(image.files).some((file) => file.startsWith(`${path}/`)) ? 'directory' : undefined;
+  const prefix = `${path}/`;
+  return Object.keys(image.files).some((file) => file.startsWith(prefix)) ? 'directory' : undefined;
 }
 
 function kindOnMachine(files: MachineFiles, path: string): FileKind {

@@ -34,7 +34,8 @@ export function patchObject(
   const target = changesManagedFields(patch) ? withManagedFields(object) : object;
   const patched = applyPatch(type, target, patch, kind.schema);
   if (!patched.ok) return patched;
-  const problem = tooDeep(patched.value);
+  // A merged object is no deeper than the object and the patch, which have both been checked.
+  const problem = type === 'json' ? tooDeep(patched.value) : undefined;
   if (problem !== undefined) return { ok: false, status: problem };
   return { ok: true, object: patched.value as KubeObject };
 }
