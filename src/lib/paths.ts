@@ -27,7 +27,7 @@ export function baseName(path: string): string {
 }
 
 export function isWithin(path: string, directory: string): boolean {
-  return (
-    path === directory || (path.startsWith(directory) && (directory.endsWith('/') || path[directory.length] === '/'))
-  );
+  const { length } = directory;
+  if (path.length <= length) return path === directory;
+  return (path[length] === '/' || directory[length - 1] === '/') && path.startsWith(directory);
 }
