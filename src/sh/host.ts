@@ -101,7 +101,7 @@ export interface Programs {
   /** Its path, as `type` and `which` print it. */
   whereIs(run: ShellRun, name: string): string | undefined;
   programNames(run: ShellRun): readonly string[];
-  /** Counts the CPU time for the start of a network client or a separate process. Absent where commands take none. */
+  /** Counts the time for the start of a network client or a separate process. Absent where commands take none. */
   loadProgram?(me: ShellMemory, name: string, kind: 'fetch' | 'question' | 'process'): void;
 }
 

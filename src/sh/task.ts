@@ -275,7 +275,7 @@ export interface CommandFrame {
   state: ToolState | undefined;
   /** Characters that the command has written to a pipe. */
   piped?: number;
-  /** The host has counted the CPU time for the start of its program. */
+  /** The host has counted the time for the start of its program. */
   isLoaded?: true;
 }
 
@@ -391,7 +391,7 @@ export interface ShellMemory<Config extends ProcessConfig = ProcessConfig> {
   /** How often in a row the CPU share of a second was used up, and until when the process is throttled. */
   rests: number;
   restsUntil: number;
-  /** When the CPU time for the programs that it has started so far is used up. */
+  /** When the programs that it has started so far have had their time to load. */
   loadsUntil?: number;
   wakesAt: number;
 }

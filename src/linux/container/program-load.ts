@@ -1,6 +1,6 @@
 /**
- * The CPU time that a script needs to start programs. As under the CFS bandwidth control of Linux, a script may run ahead of its CPU time
- * by one period and is then throttled. So a few commands take no time, and a loop of them runs as fast as one core or its limit allows.
+ * The time that a script needs to start programs. As under the CFS bandwidth control of Linux, a script may run ahead by one period and is
+ * then throttled. So a few commands take no time, and a loop of them runs as fast as their starts and the container's CPU limit allow.
  */
 
 import type { Io } from '../../kernel/io.ts';
@@ -11,16 +11,18 @@ import type { ShellMemory } from '../../sh/task.ts';
 const PERIOD_US = 100 * MILLISECOND;
 
 /** Estimates for fork, exec, libraries and the first connection: of a network tool, a database client and any other program. */
-const USUAL_MS = { fetch: 5, question: 10, process: 15 };
+const USUAL_MS = { fetch: 10, question: 15, process: 20 };
 const LARGER_MS: ReadonlyMap<string, number> = new Map([
-  ['curl', 10],
-  ['kubectl', 50],
+  ['curl', 15],
+  ['kubectl', 80],
 ]);
+/** The part of that time in which the program computes. For the rest it waits. */
+const CPU_SHARE = 0.3;
 
 export function loadProgram(me: ShellMemory, io: Io, name: string, kind: keyof typeof USUAL_MS): void {
   const us = (LARGER_MS.get(baseName(name)) ?? USUAL_MS[kind]) * MILLISECOND;
-  const onOneCore = Math.max(me.loadsUntil ?? 0, io.now) + us;
-  me.loadsUntil = Math.max(onOneCore, io.now + io.compute(us));
+  const withoutLimit = Math.max(me.loadsUntil ?? 0, io.now) + us;
+  me.loadsUntil = Math.max(withoutLimit, io.now + io.compute(us * CPU_SHARE));
 }
 
 /** How long the script has to wait before it runs on; 0 unless it is throttled. */
