@@ -8,7 +8,7 @@ import { hop, type Journey, lose, NO_RULES } from '../network/packet-path.ts';
 import { type Connection, confirm, findConnection, isTaken, newConnection, refresh, reverse } from './conntrack.ts';
 import type { Netfilter } from './iptables.ts';
 import { evaluateRuleset } from './nft/evaluate.ts';
-import { type EvaluationContext, evaluateTable, type MatchedRule, type Verdict } from './rule-evaluation.ts';
+import { type EvaluationContext, evaluateTable, hasEffect, type MatchedRule, type Verdict } from './rule-evaluation.ts';
 
 export interface Tracked {
   readonly connection: Connection;
@@ -53,8 +53,9 @@ export function filterTables(
   packet: Packet,
   tables: readonly FilterTable[],
 ): boolean {
+  const netfilter = netfilterFor(host, packet);
   for (const table of tables) {
-    if (!netfilterFor(host, packet).tables.has(table)) continue;
+    if (!hasEffect(netfilter.tables.get(table)?.chains.get(hook))) continue;
     const { verdict, rules } = walk(journey, host, table, hook, packet);
     if (!passes(journey, host, verdict, `${table} ${hook}`, rules)) return false;
   }
@@ -192,8 +193,7 @@ function setDestination(
   packet.destination = ip;
   packet.destinationPort = port;
   if (journey.hops !== undefined)
-    if (journey.hops !== undefined)
-      hop(journey, host, `nat ${hook}`, `DNAT to ${ip}:${port}${why === '' ? '' : `, ${why}`}`, rules);
+    hop(journey, host, `nat ${hook}`, `DNAT to ${ip}:${port}${why === '' ? '' : `, ${why}`}`, rules);
 }
 
 function translates(host: HostNetwork, packet: Packet): boolean {

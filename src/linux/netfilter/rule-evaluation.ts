@@ -43,13 +43,18 @@ const DROP: Verdict = Object.freeze({ verdict: 'DROP' });
 /** Evaluates one table at one hook. A missing table accepts. */
 export function evaluateTable(context: EvaluationContext, table: TableName, hook: string, packet: Packet): Verdict {
   const chain = context.netfilter.tables.get(table)?.chains.get(hook);
-  if (chain === undefined || (chain.rules.length === 0 && chain.policy === 'ACCEPT')) return ACCEPT;
+  if (chain === undefined || !hasEffect(chain)) return ACCEPT;
   const verdict = walkChain(context, table, hook, chain, packet, 0);
   if (verdict !== undefined) return verdict;
   countPacket(context.netfilter, table, hook, chain.rules.length);
   if (chain.policy !== 'DROP') return ACCEPT;
   context.trace?.push({ table, chain: hook, number: 0, rule: undefined });
   return DROP;
+}
+
+/** False for a built-in chain that is missing, or accepts every packet without a rule. */
+export function hasEffect(chain: Chain | undefined): boolean {
+  return chain !== undefined && (chain.rules.length > 0 || chain.policy !== 'ACCEPT');
 }
 
 /** Limits nested jumps, against loops. The real kernel rejects loops when rules are loaded. */
