@@ -1,8 +1,9 @@
 // The parts of the build that the web page needs.
-import { basename, join } from 'node:path';
+import { isBuiltin } from 'node:module';
+import { dirname, join } from 'node:path';
 import { build } from 'esbuild';
 
-/** Bundles what runs in the page's main thread, its style sheet and its service worker. @returns esbuild's metafile */
+/** Bundles what runs in the page's main thread, its style sheet and its service worker. @returns the paths of the bundled modules */
 export async function buildPage(root, outdir) {
   const { metafile } = await build({
     absWorkingDir: root,
@@ -16,43 +17,39 @@ export async function buildPage(root, outdir) {
     logLevel: 'warning',
     metafile: true,
   });
-  return metafile;
+  return Object.keys(metafile.inputs).map((path) => join(root, path));
 }
 
 /** Packages in Ink's bundle that import modules of Node. */
 const OF_INK =
   /node_modules[\\/](ink|ansi-escapes|chalk|cli-cursor|cli-truncate|is-in-ci|restore-cursor|stack-utils)[\\/]/;
 
-/** An esbuild plugin that makes the bundle of Ink run in a browser too; `src/web/ink-host` has the replacements. */
+export const isOfInk = (path = '') => OF_INK.test(path);
+
+/** A plugin that makes the bundle of Ink run in a browser too; `src/web/ink-host` has the replacements. */
 export function inkHost(root) {
-  const own = (name) => ({ path: join(root, 'src/web/ink-host', name) });
-  return {
-    name: 'ink-host',
-    setup({ onResolve }) {
-      onResolve({ filter: /^(signal-exit|patch-console|terminal-size)$/ }, () => own('unused-package.ts'));
-      onResolve({ filter: /^string-width$/ }, () => own('string-width.ts'));
-      onResolve({ filter: /^@alcalzone\/ansi-tokenize$/ }, ({ importer }) =>
-        OF_INK.test(importer) ? own('ansi-tokenize.ts') : undefined,
-      );
-      onResolve({ filter: /^(node:|module$)/ }, ({ importer, path }) =>
-        OF_INK.test(importer) ? own(path === 'node:process' ? 'process.ts' : 'node-modules.ts') : undefined,
-      );
-      // The package's variant for Node has the dictionary uncompressed, ten times as large.
-      onResolve({ filter: /^#dictionary-data$/ }, ({ resolveDir }) => ({
-        path: join(resolveDir, 'dictionary-browser.js'),
-      }));
-    },
-  };
+  const own = (name) => join(root, 'src/web/ink-host', name);
+  function handler(name, importer) {
+    if (/^(signal-exit|patch-console|terminal-size)$/.test(name)) return own('unused-package.ts');
+    if (name === 'string-width') return own('string-width.ts');
+    // The package's variant for Node has the dictionary uncompressed, ten times as large.
+    if (name === '#dictionary-data') return join(dirname(importer), 'dictionary-browser.js');
+    if (!isOfInk(importer)) return undefined;
+    if (name === '@alcalzone/ansi-tokenize') return own('ansi-tokenize.ts');
+    if (name === 'node:process') return own('process.ts');
+    return isBuiltin(name) ? own('node-modules.ts') : undefined;
+  }
+  return { name: 'ink-host', resolveId: { filter: { id: /^[^./]/ }, handler } };
 }
 
 /** @returns the names of all files that the Web Worker may load; throws if one of them needs Node */
-export function workerFiles({ outputs }, lazyFiles) {
-  const entries = ['worker.js', ...lazyFiles];
-  const reached = new Set(Object.keys(outputs).filter((path) => entries.includes(basename(path))));
+export function workerFiles(chunks, lazyFiles) {
+  const byName = new Map(chunks.map((chunk) => [chunk.fileName, chunk]));
+  const reached = new Set(['worker.js', ...lazyFiles]);
   for (const file of reached)
-    for (const { path, external } of outputs[file].imports) {
-      if (!external) reached.add(path);
-      else if (path !== 'react-devtools-core') throw new Error(`build: ${file} runs in a browser, but imports ${path}`);
+    for (const name of [...byName.get(file).imports, ...byName.get(file).dynamicImports]) {
+      if (byName.has(name)) reached.add(name);
+      else if (name !== 'react-devtools-core') throw new Error(`build: ${file} runs in a browser, but imports ${name}`);
     }
-  return [...reached].map((path) => basename(path));
+  return [...reached];
 }

@@ -1,11 +1,12 @@
 // Builds dist/: the sources as ES modules without dependencies, and data that is computed now to make every start faster.
 import { createHash } from 'node:crypto';
-import { copyFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { isBuiltin } from 'node:module';
+import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { build } from 'esbuild';
-import { minify } from 'rolldown/utils';
-import { buildPage, inkHost, workerFiles } from './build-page.mjs';
+import { build } from 'rolldown';
+import { buildPage, inkHost, isOfInk, workerFiles } from './build-page.mjs';
+import { codeSplitting } from './chunks.mjs';
 import { lazyFiles } from './lazy-files.mjs';
 import { thirdPartyLicenses } from './licenses.mjs';
 
@@ -14,54 +15,50 @@ const root = dirname(dirname(fileURLToPath(import.meta.url)));
 const outdir = process.env.K8SD_OUT ?? join(root, 'dist');
 const { version } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8'));
 
-const options = {
-  absWorkingDir: root,
-  outdir,
-  bundle: true,
-  // esbuild would also shorten the names of functions; see shortenVariables.
-  minifyWhitespace: true,
-  minifySyntax: true,
-  splitting: true,
-  format: 'esm',
-  platform: 'node',
-  target: 'node20.19',
-  jsx: 'automatic',
-  plugins: [inkHost(root)],
-  // Ink's developer tools, which are imported only if DEV is set.
-  external: ['react-devtools-core'],
-  legalComments: 'none',
-  logLevel: 'warning',
-  metafile: true,
-  define: {
-    'process.env.NODE_ENV': '"production"',
-    'process.env.DEV': '"false"',
-    K8SD_VERSION: JSON.stringify(version),
-    K8SD_BUILD: JSON.stringify(buildId()),
-    K8SD_SIMULATOR: JSON.stringify(await simulatorId()),
-  },
-  // CommonJS packages load Node's built-in modules with `require`. A browser has no `process`, and loads none of those packages.
-  banner: {
-    js: "const require = globalThis.process?.getBuiltinModule('module').createRequire(import.meta.url);",
-  },
+const define = {
+  'process.env.NODE_ENV': '"production"',
+  'process.env.DEV': '"false"',
+  K8SD_VERSION: JSON.stringify(version),
+  K8SD_BUILD: JSON.stringify(buildId()),
+  K8SD_SIMULATOR: JSON.stringify(await simulatorId()),
 };
+// Stack traces, profiles and the X-ray show the names of functions and classes.
+const keepNames = { function: true, class: true };
 
 rmSync(outdir, { recursive: true, force: true });
-mkdirSync(outdir, { recursive: true });
 const lazy = lazyFiles(root);
-const { metafile } = await build({
-  ...options,
-  plugins: [...options.plugins, lazy.plugin],
-  define: { ...options.define, ...lazy.define },
+const { output: chunks } = await build({
+  cwd: root,
   // The page's Web Worker and the library share their chunks with the terminal, so that the package contains the tutor once.
-  entryPoints: {
+  input: {
     main: process.env.K8SD_ENTRY ?? 'src/cli/main.ts',
     worker: 'src/web/worker/worker.ts',
     library: 'src/library/index.ts',
     'image-maker': 'src/cli/image-maker.ts',
-    ...lazy.entryPoints,
+    ...lazy.input,
+  },
+  platform: 'neutral',
+  resolve: { conditionNames: ['node', 'import', 'default'], mainFields: ['module', 'main'] },
+  checks: { ineffectiveDynamicImport: false, pluginTimings: false },
+  preserveEntrySignatures: 'allow-extension',
+  plugins: [inkHost(root), lazy.plugin],
+  // Ink imports its developer tools only if DEV is set.
+  external: (id, importer) => id === 'react-devtools-core' || (isBuiltin(id) && !isOfInk(importer)),
+  transform: { target: 'node20.19', define: { ...define, ...lazy.define } },
+  output: {
+    dir: outdir,
+    codeSplitting: codeSplitting(root),
+    comments: false,
+    // CommonJS packages load Node's built-in modules with `require`. A browser has no `process`, and loads none of those packages.
+    banner: "const require = globalThis.process?.getBuiltinModule('module').createRequire(import.meta.url);",
+    minify: {
+      compress: { keepNames },
+      mangle: { toplevel: true, keepNames },
+      // A file with only ASCII is read faster and takes half the memory.
+      codegen: { asciiOnly: true },
+    },
   },
 });
-await Promise.all(Object.keys(metafile.outputs).map((path) => shortenVariables(join(root, path))));
 copyFileSync(join(root, 'src/library/require.cjs'), join(outdir, 'library.cjs'));
 copyFileSync(join(root, 'src/library/import.cjs'), join(outdir, 'import.cjs'));
 for (const types of ['library.d.ts', 'library.d.cts'])
@@ -75,27 +72,26 @@ const data = await precomputed().catch((error) => {
 data['page-files.json'] = JSON.stringify([
   'page.js',
   'style.css',
-  ...workerFiles(metafile, lazy.shared),
+  ...workerFiles(chunks, lazy.shared),
   ...Object.keys(data),
 ]);
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
-const bundled = { outputs: { ...metafile.outputs, ...page.outputs } };
+const bundled = [
+  ...chunks.flatMap(({ modules }) => Object.keys(modules).filter((id) => modules[id].renderedLength > 0)),
+  ...page,
+];
 writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
 
-/** Functions and classes keep their names, because stack traces, profiles and the X-ray show them. */
-async function shortenVariables(path) {
-  const mangle = { toplevel: true, keepNames: { function: true, class: true } };
-  // A file with only ASCII is read faster and takes half the memory.
-  const settings = { module: true, compress: false, mangle, codegen: { asciiOnly: true } };
-  const { code, errors } = await minify(path, readFileSync(path, 'utf8'), settings);
-  if (errors.length > 0) throw new Error(`${path} cannot be minified: ${errors[0].message}`);
-  writeFileSync(path, code);
-}
-
-/** Runs scripts/precompute.ts, bundled in the same way as the program. */
+/** Runs scripts/precompute.ts, bundled with the same ids as the program. */
 async function precomputed() {
   const place = join(outdir, 'build');
-  await build({ ...options, entryPoints: ['scripts/precompute.ts'], outdir: place });
+  await build({
+    cwd: root,
+    input: 'scripts/precompute.ts',
+    platform: 'node',
+    transform: { define },
+    output: { dir: place },
+  });
   const { precompute } = await import(pathToFileURL(join(place, 'precompute.js')).href);
   const files = await precompute(root);
   rmSync(place, { recursive: true });
@@ -104,10 +100,16 @@ async function precomputed() {
 
 /** Hash of every file that the simulation imports, also from libraries. A simulator with the same hash replays a session exactly. */
 async function simulatorId() {
-  const entry = { absWorkingDir: root, entryPoints: ['src/cluster/world.ts'], platform: 'node', format: 'esm' };
-  const { metafile } = await build({ ...entry, bundle: true, write: false, metafile: true });
+  let paths = [];
+  const plugin = {
+    name: 'list-modules',
+    buildEnd() {
+      paths = [...this.getModuleIds()].filter(isAbsolute).map((id) => relative(root, id));
+    },
+  };
+  await build({ cwd: root, input: 'src/cluster/world.ts', platform: 'node', plugins: [plugin], write: false });
   const hash = createHash('sha256');
-  for (const path of Object.keys(metafile.inputs).sort()) hash.update(path).update(readFileSync(join(root, path)));
+  for (const path of paths.sort()) hash.update(path).update(readFileSync(join(root, path)));
   return hash.digest('hex').slice(0, 16);
 }
 

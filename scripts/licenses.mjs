@@ -1,8 +1,8 @@
-// Writes THIRD_PARTY_LICENSES: the licences of all bundled packages, found through esbuild's metafile.
+// Writes THIRD_PARTY_LICENSES: the licences of all bundled packages.
 import { readdirSync, readFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative, sep } from 'node:path';
 
-/** The API's field descriptions are extracted from these packages, which are not in the metafile. */
+/** The API's field descriptions are extracted from these packages, which are not bundled. */
 const DESCRIBED = ['kubernetes-models', '@kubernetes-models/apimachinery'];
 
 /** Normalized text of the Apache License up to the end of its terms. */
@@ -14,16 +14,13 @@ const termsOf = (text) =>
 
 const NO_FILE = '(the package carries no licence file)';
 
-/** @returns the content of THIRD_PARTY_LICENSES; throws if a bundled package declares no licence */
-export function thirdPartyLicenses(root, metafile) {
-  const folders = new Set();
-  for (const output of Object.values(metafile.outputs)) {
-    for (const [input, { bytesInOutput }] of Object.entries(output.inputs)) {
-      if (bytesInOutput === 0) continue;
-      const folder = /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(input);
-      if (folder) folders.add(folder[0]);
-    }
-  }
+/**
+ * @param modules  the absolute paths of everything that was bundled
+ * @returns the content of THIRD_PARTY_LICENSES; throws if a bundled package declares no licence
+ */
+export function thirdPartyLicenses(root, modules) {
+  const paths = modules.map((path) => relative(root, path).replaceAll(sep, '/'));
+  const folders = new Set(paths.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+(?=\/)/.exec(path) ?? []));
   for (const name of DESCRIBED) folders.add(`node_modules/${name}`);
   const ours = termsOf(readFileSync(join(root, 'LICENSE'), 'utf8'));
   /** Licence text without copyright lines → the packages that use it, with their copyright holders. */

@@ -1,7 +1,8 @@
 /** Reads the value of `--cluster` and of the option `cluster`: a name, a cluster file, or the dump of a real cluster. */
 import { statSync } from 'node:fs';
 import { relative } from 'node:path';
-import { type CopyOptions, copyCluster } from '../cluster/copy/copy-cluster.ts';
+import { copyCluster } from '../cluster/copy/copy.lazy.ts';
+import type { CopyOptions } from '../cluster/copy/copy-cluster.ts';
 import { type DumpFolder, isDump } from '../cluster/copy/read-dump.ts';
 import { type ClusterSpec, NAMED_CLUSTERS, parseClusterSpec } from '../cluster/world.ts';
 import { didYouMean } from '../lessons/schema/did-you-mean.ts';

@@ -35,17 +35,20 @@ test('a lazy file exports only functions, because the build wraps each export in
   }
 });
 
-test('a plain cluster boots and runs nginx behind a Service without any lazy file', () => {
+test('a plain cluster boots and runs nginx behind a Service with no lazy file but the shell', () => {
   const script = `kubectl create deployment web --image=nginx; kubectl expose deployment web --port=80
     kubectl rollout status deployment/web; ssh node-1 ps aux; kubectl get pods`;
-  const { stdout, lazy } = run(program, 'shell', '--cluster', 'ha', '-c', script);
+  const { stdout, lazy, urls } = run(program, 'shell', '--cluster', 'ha', '-c', script);
   expect(stdout).toMatch(/web-\S+ +1\/1 +Running/);
-  expect(lazy).toEqual([]);
+  expect(lazy).toEqual(['terminal.shell.js']);
+  const files = urls.map((url) => /dist\/([a-z]+)-/.exec(url)?.[1]);
+  expect(files).toEqual(expect.arrayContaining(['cluster', 'sh']));
+  for (const name of ['apps', 'addons', 'tutor']) expect(files).not.toContain(name);
 });
 
 test('an application does not load the add-ons', () => {
   const script = 'kubectl run db --image=redis; kubectl wait --for=condition=Ready pod/db';
-  expect(run(program, 'shell', '-c', script).lazy).toEqual(['apps.apps.js']);
+  expect(run(program, 'shell', '-c', script).lazy).toEqual(['apps.apps.js', 'terminal.shell.js']);
 });
 
 test('the library loads neither the shell nor a server until they are used', () => {
@@ -54,6 +57,7 @@ test('the library loads neither the shell nor a server until they are used', () 
   const { lazy, urls } = run('--input-type=module', '-e', script);
   expect(lazy).toEqual(['library.create-cluster.js']);
   expect(urls).not.toContain('node:http2');
+  expect(urls.filter((url) => /dist\/(sh|shell|apps|addons|tutor)-/.test(url))).toEqual([]);
 });
 
 test('a run is the same whether code is loaded at its start or in the middle of a step', () => {
