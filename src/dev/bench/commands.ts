@@ -88,9 +88,9 @@ export const commandBenchmarks: readonly Benchmark[] = [
       goal: { faster: 3 },
       rounds: 3,
     },
-    async (version, folder) => {
+    async (version, state) => {
       const shell = (...args: string[]) =>
-        runProgram(version, ['shell', '--state', join(folder, 'hour.k8sd'), ...args]);
+        runProgram(version, ['shell', '--state', join(state, 'hour.k8sd'), ...args], { state });
       await shell('-c', 'kubectl create deployment web --image=nginx:1.27 --replicas=3; sleep 3600');
       return async () => (await shell(...GET_NODES)).cpuMs;
     },

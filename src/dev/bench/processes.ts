@@ -22,6 +22,8 @@ export interface Usage {
 export interface RunOptions {
   /** The folder for its cache; without one, the cache is off. */
   readonly cache?: string;
+  /** The folder for its progress and the key that signs its sessions; default an empty one. */
+  readonly state?: string;
   /** It takes its pipes for a terminal, and is measured and ended as soon as it shows this text. */
   readonly until?: string;
   /** After that text, it may first finish what it does in the background. */
@@ -76,9 +78,9 @@ export function runProgram(version: string, args: readonly string[], options: Ru
 
 /** @throws InputError if the process fails */
 export function runNode(args: readonly string[], options: RunOptions = {}): Promise<Usage> {
-  const { cache, mayFail = false } = options;
+  const { cache, state, mayFail = false } = options;
   return inTemporaryFolder(async (home) => {
-    const folders = { XDG_STATE_HOME: home, XDG_CACHE_HOME: cache ?? home, K8SD_NO_CACHE: cache ? '' : '1' };
+    const folders = { XDG_STATE_HOME: state ?? home, XDG_CACHE_HOME: cache ?? home, K8SD_NO_CACHE: cache ? '' : '1' };
     const preload = `data:text/javascript,${encodeURIComponent(probe(options))}`;
     const child = spawn(process.execPath, ['--import', preload, ...args], {
       stdio: ['pipe', 'pipe', 'pipe', 'pipe'],
