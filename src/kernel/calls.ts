@@ -387,6 +387,7 @@ export function createCalls(kernel: Kernel): Calls {
     },
 
     arrived({ event }) {
+      if (callOf(event) === undefined) return true;
       if (isEvent(event, 'STREAM')) return state.calls.has(event.call);
       if (isEvent(event, 'INPUT')) return inputArrived(event.call, event.item);
       if (isEvent(event, 'REQUEST')) {

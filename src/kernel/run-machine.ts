@@ -46,6 +46,7 @@ interface Transition {
 }
 
 interface StateRow {
+  /** The state's own transitions, then those of the root. */
   readonly on: ReadonlyMap<string, readonly Transition[]>;
   readonly always: readonly Transition[];
   readonly entry: readonly Action[];
@@ -58,7 +59,6 @@ export interface Chart {
   readonly id: string;
   readonly initial: string;
   readonly states: ReadonlyMap<string, StateRow>;
-  readonly root: ReadonlyMap<string, readonly Transition[]>;
 }
 
 /** Compiled charts. Never evicted, because machines are constants. */
@@ -98,14 +98,10 @@ export function dispatch(
   const row = chart.states.get(before);
   if (row === undefined) return false;
   const args: Args = { context, event };
-  const transition = choose(row.on, args) ?? choose(chart.root, args);
+  const transition = pick(row.on.get(event.type) ?? row.on.get('*'), args);
   if (transition !== undefined) follow(chart, instance, transition, args, timers);
   if (row.always.length > 0 || instance.state !== before) settle(chart, instance, args, timers);
   return transition !== undefined;
-}
-
-function choose(on: ReadonlyMap<string, readonly Transition[]>, args: Args): Transition | undefined {
-  return pick(on.get(args.event.type) ?? on.get('*'), args);
 }
 
 function pick(transitions: readonly Transition[] | undefined, args: Args): Transition | undefined {
@@ -157,11 +153,12 @@ function withoutDryRun(given: unknown): unknown {
 
 export function compile({ id, root, implementations }: AnyStateMachine, unwrap: Source['unwrap']): Chart {
   const machine: Source = { id, root, implementations, unwrap };
+  const onRoot = rootTransitions(machine);
   const states = new Map<string, StateRow>();
   for (const [name, node] of Object.entries(root.states) as [string, Resolved][]) {
     if (Object.keys(node.states).length > 0) throw new Error(`machine ${machine.id}: state ${name} is not flat`);
     states.set(name, {
-      on: transitionsOf(machine, node),
+      on: joined(transitionsOf(machine, node), onRoot),
       always: (node.always ?? []).map((t) => transitionOf(machine, t)),
       entry: actionsOf(machine, node.entry),
       exit: actionsOf(machine, node.exit),
@@ -170,7 +167,13 @@ export function compile({ id, root, implementations }: AnyStateMachine, unwrap: 
   }
   const initial = root.initial.target[0]?.key;
   if (initial === undefined) throw new Error(`machine ${machine.id} has no initial state`);
-  return { id: machine.id, initial, states, root: rootTransitions(machine) };
+  return { id: machine.id, initial, states };
+}
+
+function joined(first: StateRow['on'], second: StateRow['on']): StateRow['on'] {
+  const forType = (on: StateRow['on'], type: string) => on.get(type) ?? on.get('*') ?? [];
+  const types = [...first.keys(), ...second.keys()];
+  return new Map(types.map((type) => [type, [...forType(first, type), ...forType(second, type)]]));
 }
 
 /** Transitions on the root always exit and re-enter, even when the target is the current state. */

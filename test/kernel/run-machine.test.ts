@@ -71,7 +71,6 @@ function recording(chart: Chart, ran: unknown[]): Chart {
   });
   return {
     ...chart,
-    root: on(chart.root),
     states: new Map([...chart.states].map(([name, row]) => [name, rowOf(row)])),
   };
 }
@@ -95,7 +94,7 @@ describe.each(statecharts().map(({ machine, json }) => [json.id, machine, json] 
     for (const [state, row] of chart.states) {
       const snapshot = machine.resolveState({ value: state, context: DRY_RUN });
       let compared = 0;
-      for (const type of new Set([...row.on.keys(), ...chart.root.keys(), 'SOMETHING_ELSE']))
+      for (const type of new Set([...row.on.keys(), ...Object.keys(json.on ?? {}), 'SOMETHING_ELSE']))
         for (const guards of choices) {
           const event = { type: type === '*' ? 'ANYTHING' : type, guards };
           const instance = { state };

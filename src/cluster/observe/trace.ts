@@ -136,6 +136,7 @@ export function wordsFor({ row, before, after, notes }: KernelRow, state: Kernel
  */
 export function isWorthKeeping({ row, before, after, notes }: KernelRow): boolean {
   const { event, cause } = row;
+  if (before === after && notes.length === 0 && !TELLING_EVENTS.has(event.type)) return false;
   if (isSpawned(event) || isEvent(event, 'EXITED')) return !isHelper(event.process);
   if (before !== after || notes.some((note) => !renewal.test(note))) return true;
   if (isEvent(event, 'REQUEST')) return cause === 0 || isWrite(event.body);
@@ -151,6 +152,9 @@ export function isWorthKeeping({ row, before, after, notes }: KernelRow): boolea
   const call = event.tag.kind === 'request' ? event.tag.call : undefined;
   return call?.method === 'Txn' && !isOfLease(call);
 }
+
+/** The only events that can be worth keeping without a note or a change of state. */
+const TELLING_EVENTS: ReadonlySet<string> = new Set(['SPAWNED', 'EXITED', 'REQUEST', 'STREAM', 'REPLY']);
 
 /** Whether a request to an API server or a container runtime changes something other than a lease. */
 function isWrite(request: unknown): boolean {
