@@ -3,7 +3,15 @@ import { loadLazyFilesOnOldNode } from '../platform/lazy-files.ts';
 import type * as api from './api.ts';
 import { createCluster as create } from './create-cluster.lazy.ts';
 
+/** From Node 22 on. */
+interface CompileCache {
+  enableCompileCache?(): unknown;
+}
+
 export const createCluster: typeof api.createCluster = async (options) => {
+  // The cache applies to the whole process, and V8 reports less exact coverage for cached code.
+  if (!process.env['NODE_V8_COVERAGE'] && !process.env['K8SD_NO_CACHE'])
+    (process.getBuiltinModule('node:module') as CompileCache).enableCompileCache?.();
   await loadLazyFilesOnOldNode();
   return create(options);
 };
