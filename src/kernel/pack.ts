@@ -21,6 +21,12 @@ interface Packed {
   readonly columns: readonly (readonly [name: string, tokens: number[]])[];
 }
 
+/** Finds what is known about a shape by its parts, one at a time. Joining them to a text for every object would take most of the time. */
+interface ShapeTree {
+  readonly branches: Map<unknown, ShapeTree>;
+  index?: number;
+}
+
 interface Column {
   readonly tokens: number[];
   /** The number that the previous token of each kind stood for. */
@@ -50,14 +56,15 @@ const columnOf = (tokens: number[]): Column => ({ tokens, last: [0, 0, 0], next:
  * @throws         if the value is not plain data
  */
 export function pack(root: unknown, symbols: readonly symbol[] = []): string {
-  const shapes = new Map<string, number>();
+  const shapes: Shape[] = [];
+  const shapeTree: ShapeTree = { branches: new Map() };
   const columns = new Map<string, Column>();
   const primitives = new Map(NOT_JSON.map((primitive, index) => [primitive, index]));
   const objects = new Map<unknown, number>();
 
   function write(value: unknown, name: string): void {
-    const column = columns.get(name) ?? columnOf([]);
-    columns.set(name, column);
+    if (!columns.has(name)) columns.set(name, columnOf([]));
+    const column = columns.get(name)!;
     if (isSmallInteger(value)) writeDifference(column, INTEGER, value);
     else if (objects.has(value)) writeDifference(column, KNOWN_OBJECT, objects.get(value)!);
     else if (!isPrimitive(value)) writeObject(value as object, name, column);
@@ -70,11 +77,11 @@ export function pack(root: unknown, symbols: readonly symbol[] = []): string {
 
   function writeObject(object: object, name: string, { tokens }: Column): void {
     const shape = shapeOf(object, symbols);
-    const text = JSON.stringify(shape);
-    if (!shapes.has(text)) shapes.set(text, shapes.size);
-    tokens.push(KINDS * shapes.get(text)! + NEW_OBJECT);
+    const [form, isFrozen, keys] = shape;
+    const leaf = keys.reduce(branchOf, branchOf(branchOf(shapeTree, form), isFrozen));
+    leaf.index ??= shapes.push(shape) - 1;
+    tokens.push(KINDS * leaf.index + NEW_OBJECT);
     objects.set(object, objects.size);
-    const [form, , keys] = shape;
     for (const key of keys) write((object as Fields)[typeof key === 'number' ? symbols[key]! : key], String(key));
     if (form === 'object') return;
     const items = itemsOf(object);
@@ -84,10 +91,15 @@ export function pack(root: unknown, symbols: readonly symbol[] = []): string {
 
   write(root, '');
   return JSON.stringify({
-    shapes: [...shapes.keys()].map((text) => JSON.parse(text)),
+    shapes,
     primitives: [...primitives.keys()].slice(NOT_JSON.length),
     columns: [...columns].map(([name, { tokens }]) => [name, tokens]),
   } satisfies Packed);
+}
+
+function branchOf({ branches }: ShapeTree, part: unknown): ShapeTree {
+  if (!branches.has(part)) branches.set(part, { branches: new Map() });
+  return branches.get(part)!;
 }
 
 function itemsOf(object: object | bigint): readonly unknown[] {
@@ -105,7 +117,13 @@ function isSmallInteger(value: unknown): value is number {
 }
 
 function isPrimitive(value: unknown): value is Primitive {
-  return value === null || ['string', 'number', 'boolean', 'undefined'].includes(typeof value);
+  return (
+    value === null ||
+    value === undefined ||
+    typeof value === 'string' ||
+    typeof value === 'number' ||
+    typeof value === 'boolean'
+  );
 }
 
 function shapeOf(object: object, symbols: readonly symbol[]): Shape {
@@ -116,8 +134,9 @@ function shapeOf(object: object, symbols: readonly symbol[]): Shape {
   if (object instanceof Map) return ['map', isFrozen, []];
   if (object instanceof Set) return ['set', isFrozen, []];
   if (Object.getPrototypeOf(object) !== Object.prototype) throw new Error(`not plain data: ${String(object)}`);
-  const keys = Reflect.ownKeys(object).map((key) => (typeof key === 'symbol' ? symbols.indexOf(key) : key));
-  return ['object', isFrozen, keys.filter((key) => key !== -1)];
+  const keys: (string | number)[] = Object.keys(object);
+  for (const [index, symbol] of symbols.entries()) if (symbol in object) keys.push(index);
+  return ['object', isFrozen, keys];
 }
 
 /** @param symbols  the same as for `pack` */
