@@ -73,7 +73,8 @@ data['page-files.json'] = JSON.stringify([
   'page.js',
   'style.css',
   ...workerFiles(chunks, lazy.shared),
-  ...Object.keys(data),
+  // The page fetches a lesson's image only when it opens that lesson.
+  ...Object.keys(data).filter((name) => !name.endsWith('.image')),
 ]);
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = [

@@ -1,19 +1,26 @@
-/** Data that the build computes once to make every start faster: parsed lessons, the first cluster, a booted cluster, the field descriptions. */
+/** Data that the build computes once to make every start faster: parsed lessons, the first cluster, images of clusters, the field descriptions. */
 import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
 import { kubeadmFiles } from '../src/cluster/bootstrap/files.ts';
 import { createWorld, NAMED_CLUSTERS } from '../src/cluster/world.ts';
 import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
+import type { Lesson } from '../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
 import { DEFAULT_IMAGE } from '../src/lessons/start/booted-world.ts';
 import { lessonAssets } from '../src/lessons/start/build-output.ts';
 import { makeImage } from '../src/lessons/start/make-image.ts';
+import { lessonRecipe } from '../src/lessons/start/recipe.ts';
 import { nodeFiles } from '../src/node/files.ts';
+import { imageName } from '../src/platform/image-name.ts';
 import { createClusterReader } from '../src/tutor/cluster/cluster-view.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
+/** They open at once from a fresh installation. Each takes 0.2 to 0.4 MB of the package. */
+const PACKAGED_LESSONS = ['first-look', 'first-pod', 'descomponiendo'];
+
 /** @returns file contents by name; throws if a lesson has errors */
-export async function precompute(root: string): Promise<Record<string, string>> {
+export async function precompute(root: string): Promise<Record<string, string | Uint8Array>> {
   const folder = join(root, 'lessons-content');
   const { lessons, complaints: found } = loadLessons(nodeFiles, [folder]);
   const complaints = [...found];
@@ -23,6 +30,7 @@ export async function precompute(root: string): Promise<Record<string, string>> 
   return {
     ...lessonAssets(lessons),
     [DEFAULT_IMAGE.file]: await makeImage(DEFAULT_IMAGE.recipe),
+    ...(await lessonImages(lessons.filter(({ id }) => PACKAGED_LESSONS.includes(id)))),
     [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
     'placement.json': JSON.stringify(placement),
     // The files of kubeadm, because signing their certificates takes a while.
@@ -31,4 +39,11 @@ export async function precompute(root: string): Promise<Record<string, string>> 
     'first-cluster.json': JSON.stringify(createClusterReader(() => createWorld(NAMED_CLUSTERS.small, 1))()),
     descriptions: kubernetesDescriptions(root),
   };
+}
+
+async function lessonImages(lessons: readonly Lesson[]): Promise<Record<string, Uint8Array>> {
+  const images: Record<string, Uint8Array> = {};
+  for (const recipe of lessons.map((lesson) => lessonRecipe(lesson)))
+    images[imageName(recipe)] = gzipSync(await makeImage(recipe), { level: 9 });
+  return images;
 }

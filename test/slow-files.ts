@@ -20,6 +20,7 @@ export const SLOW_FILES = [
   'test/recipes/recipes.test.ts',
   'test/e2e/fake-tutor.test.ts',
   'test/e2e/talk.test.ts',
+  'test/e2e/prepared-lessons.test.ts',
   'test/e2e/sandbox.test.ts',
   'test/lessons/goals/true-goals.test.ts',
   'test/ui/present.test.ts',

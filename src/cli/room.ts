@@ -3,6 +3,7 @@ import type { Lesson } from '../lessons/lesson.ts';
 import { type Listening, servePage } from '../serve/page/page-server.ts';
 import { openRoom } from '../serve/page/room.ts';
 import { createSite } from '../serve/page/site.ts';
+import { createSiteImages, imagePath } from '../serve/page/site-images.ts';
 import type { Room } from '../tutor/present/room.ts';
 import { invitationTo } from '../tutor/present/room-stage.ts';
 import type { LinkSlide } from '../tutor/state.ts';
@@ -38,8 +39,11 @@ export async function startRoom(
   { environment, platform, stdout }: CommandContext,
 ): Promise<StartedRoom | string> {
   const site = new Map(createSite(platform.files, { language, lessons, hasRoom: true }));
-  const served = await servePage(site, listening);
+  // Only those of the talk, so that the audience cannot keep the speaker's machine busy.
+  const images = createSiteImages(presented, 1);
+  const served = await servePage(site, listening, images);
   if (typeof served === 'string') return served;
+  for (const lesson of presented) void images.get(imagePath(lesson));
   const room = openRoom(served);
   const { present } = textFor(language);
   stdout.write(`${served.address}\n${served.isPublic ? present.roomIsPublic : present.roomIsLocal}\n`);

@@ -25,6 +25,7 @@ export const nodeFiles: Files = {
   images: {
     read: async (recipe) => (await images()).read(recipe),
     order: async (recipe) => (await images()).order(recipe),
+    prepare: async (recipes) => (await images()).prepare(recipes),
   },
   get lessonSources() {
     let folder = programFolder;

@@ -43,20 +43,19 @@ export function readImageFile(path: string): ImageFile | undefined {
   });
 }
 
+/** Deletes a damaged image, so that it is made again. */
 export function readCached(folder: string, name: string): ImageFile | undefined {
   const path = join(folder, name);
   const image = readImageFile(path);
   const nowSeconds = realNowMs() / 1_000;
-  if (image !== undefined) attempt(() => utimesSync(path, nowSeconds, nowSeconds));
+  if (image === undefined) remove(path);
+  else attempt(() => utimesSync(path, nowSeconds, nowSeconds));
   return image;
 }
 
 /** Two processes may do this at once: each renames a complete file into place. */
 export function writeCached(folder: string, name: string, compressed: Uint8Array, mostBytes = MOST_CACHE_BYTES): void {
-  const path = join(folder, name);
-  // What is there is damaged, and may be a link or read-only.
-  if (readImageFile(path) === undefined) remove(path);
-  saveFile(path, compressed, { mode: 0o600, makesFolders: true });
+  saveFile(join(folder, name), compressed, { mode: 0o600, makesFolders: true });
   let bytes = 0;
   for (const file of cachedFiles(folder)) {
     if (!isOutdated(file)) bytes += file.bytes;

@@ -1,17 +1,43 @@
-/** Finds images on Node, in the user's cache, and has missing ones made. */
-import { BUILD_ID, imageName } from '../platform/image-name.ts';
-import { cacheFolder } from './cache-folder.ts';
-import { readCached } from './image-cache.ts';
+/** The platform's `Images` on Node. */
+import { imageName } from '../platform/image-name.ts';
+import { activeCache, findImage, hasImage } from './image-places.ts';
+import type { ImageThreads } from './image-threads.ts';
 
-/** Without a build, nothing tells one version of the code from the next. */
-const folderNow = () => (BUILD_ID === 'source' ? undefined : cacheFolder(process.env));
+/** After this time, the thread is further than a new start would get by the time that the thread is done. */
+const WORTH_WAITING_MS = 1_000;
+/** The thread may be stuck, or have no core. */
+const LONGEST_WAIT_MS = 5_000;
 
-export function read(recipe: string): string | undefined {
-  const folder = folderNow();
-  return folder && readCached(folder, imageName(recipe))?.text;
+let thread: ImageThreads | undefined;
+let wanted: string[] = [];
+let making: { readonly recipe: string; readonly sinceMs: number; readonly done: Promise<unknown> } | undefined;
+/** A lesson that cannot be staged is not tried again. */
+const tried = new Set<string>();
+let isCacheWritable = true;
+
+export async function read(recipe: string): Promise<string | undefined> {
+  if (making?.recipe === recipe && performance.now() - making.sinceMs > WORTH_WAITING_MS)
+    await Promise.race([making.done, new Promise((resolve) => setTimeout(resolve, LONGEST_WAIT_MS).unref())]);
+  return findImage(imageName(recipe))?.text;
 }
 
 export async function order(recipe: string): Promise<void> {
-  const folder = folderNow();
-  if (folder !== undefined) (await import('./image-orders.ts')).orderImage(folder, imageName(recipe), recipe);
+  const cache = activeCache();
+  if (cache !== undefined) (await import('./image-orders.ts')).orderImage(cache, imageName(recipe), recipe);
+}
+
+export async function prepare(recipes: readonly string[]): Promise<void> {
+  if (activeCache() === undefined) return;
+  const { createImageThreads } = await import('./image-threads.ts');
+  thread ??= createImageThreads(1);
+  wanted = [...recipes];
+  if (making !== undefined) return;
+  for (let recipe = wanted.shift(); recipe !== undefined; recipe = wanted.shift()) {
+    const name = imageName(recipe);
+    if (!isCacheWritable || tried.has(name) || hasImage(name)) continue;
+    tried.add(name);
+    making = { recipe, sinceMs: performance.now(), done: thread.make(recipe) };
+    isCacheWritable = (await making.done) === undefined || hasImage(name);
+    making = undefined;
+  }
 }

@@ -38,6 +38,16 @@ export async function loadLazyFilesOnOldNode(): Promise<void> {
   if (!canLoadAtOnce) await importAll([...shared, ...library]);
 }
 
+/** For work without effects that seldom needs a lazy file: if it fails, it runs again when they are loaded. */
+export async function withLazyFilesIfNeeded<Result>(work: () => Result): Promise<Result> {
+  try {
+    return work();
+  } catch {
+    await loadLazyFiles();
+    return work();
+  }
+}
+
 export function areLazyFilesLoaded(): boolean {
   return shared.every((name) => loaded.has(name));
 }

@@ -1,5 +1,6 @@
 /** Starts a session: opens its first screen, lets real time pass in the cluster on screen, and checks the goals. */
 import { areLazyFilesLoaded, loadLazyFiles } from '../platform/lazy-files.ts';
+import { prepareAhead } from './lessons/lessons-ahead.ts';
 import type { Session } from './session.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
@@ -31,7 +32,11 @@ export function startClock(session: Session): () => void {
     if (session.cluster.revision !== seen) session.view.onChange();
     seen = session.cluster.revision;
   }, passEveryMs);
-  return () => clearInterval(clock);
+  const stopPreparing = prepareAhead(session);
+  return () => {
+    clearInterval(clock);
+    stopPreparing();
+  };
 }
 
 /** Opens what the command line or the link named. */

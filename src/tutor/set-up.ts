@@ -5,6 +5,8 @@ import type { ExamPlan } from '../lessons/exam/plan.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
 import { readBuildOutput } from '../lessons/start/build-output.ts';
+import { openCluster } from '../lessons/start/open-cluster.ts';
+import { enter } from '../lessons/start/prepare.ts';
 import type { Files } from '../platform/files.ts';
 import { loadLazyFiles } from '../platform/lazy-files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
@@ -106,24 +108,16 @@ export async function setUpTutor(
       progressPath: path,
       keepsProgress: opening.talk === undefined,
       speed: speed ?? 1,
-      // Load the shell, goals and hints only when a lesson is opened.
+      // Load the goals and hints only when a lesson is opened.
       begin: async (lesson, seed, left) => {
-        const [{ enter, prepare }, { createRun }] = await Promise.all([
-          import('../lessons/start/prepare.ts'),
-          import('../lessons/run.ts'),
-          loadLazyFiles(),
-        ]);
-        if (left) {
-          const { inputsBefore, run } = left.lesson;
-          const earlier = { history: run.typed, inputsBefore };
-          return createRun(lesson, enter(left.world, { ...shellOptions, earlier }), undefined, run);
-        }
-        const before = resumed?.talk.lesson === lesson.id ? resumed.opened.world : undefined;
+        const before = left?.world ?? (resumed?.talk.lesson === lesson.id ? resumed.opened.world : undefined);
         resumed = undefined;
-        return createRun(
-          lesson,
-          before ? enter(before, shellOptions) : await prepare(lesson, seed, shellOptions, files),
-        );
+        const earlier = left && { history: left.lesson.run.typed, inputsBefore: left.lesson.inputsBefore };
+        const { createRun } = await import('../lessons/run.ts');
+        const prepared = before
+          ? enter(before, { ...shellOptions, earlier })
+          : await openCluster(lesson, seed, shellOptions, files);
+        return createRun(lesson, prepared, undefined, left?.lesson.run);
       },
       openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
       now: () => new Date().toISOString(),

@@ -406,6 +406,8 @@ export interface LessonProvider {
    * @returns the lesson once its cluster has booted; undefined if there is no such lesson
    */
   start(id: string, onShare?: (share: number) => void): Promise<LessonRun | undefined>;
+  /** Prepares these lessons in the background, so that they open at once. Their errors show only when they are opened. */
+  prepare?(ids: readonly string[]): void;
   /** Saves the open lesson's cluster before the learner leaves it. */
   keep(): void;
   /** Starts the placement test, which finds out which lessons may be skipped; `cluster` is shown beside it. */

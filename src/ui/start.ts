@@ -6,6 +6,7 @@ import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform, Program } from '../platform/platform.ts';
 import { crashText } from '../tutor/cluster/crash-report.ts';
 import type { TutorOptions } from '../tutor/options.ts';
+import { until } from '../tutor/remote.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
 import type { Theme } from './theme.ts';
@@ -21,8 +22,8 @@ export interface StartOptions {
   readonly outside?: OutsideEditor | undefined;
   /** @returns the frame to show while the tutor is loading */
   readonly first: (width: number, height: number) => readonly string[];
-  /** Whether that frame stays until the lesson with which the tutor starts is open. Keys wait meanwhile. */
-  readonly waitsForLesson?: boolean;
+  /** How long that frame may stay until the lesson with which the tutor starts is open. Keys wait meanwhile. */
+  readonly lessonWaitMs?: number;
   /** Loads the simulator and creates the tutor, which takes a moment. */
   readonly setUp: () => Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>>;
 }
@@ -91,7 +92,8 @@ export async function startTutor({ platform, outside, ...options }: StartOptions
     outside.handOver = (action) => device.handOver(action);
     outside.tell = (problem, command) => session.say(session.text().outsideEditor[problem](command));
   }
-  if (options.waitsForLesson && settings.lessonId !== undefined) await created.remote.open(settings.lessonId);
+  const endMs = performance.now() + (options.lessonWaitMs ?? 0);
+  await until(() => !session.scene().isLoading || performance.now() >= endMs);
   session.set({ width: device.width, height: device.height });
   painter = mountApp(device, created, fail);
   created.start(device, painter.redraw);

@@ -40,7 +40,7 @@ test.each([
 test('--out writes a page with the chosen lesson, and does not overwrite another page', () => {
   const [out, other] = [folder(), folder()];
   expect(built('web', '--out', out, '--lesson', 'first-look').status).toBe(0);
-  expect(readdirSync(out).sort()).toEqual([expect.stringMatching(/^app-/), 'index.html', 'offline.js']);
+  expect(readdirSync(out).sort()).toEqual([expect.stringMatching(/^app-/), 'images', 'index.html', 'offline.js']);
   expect(readFileSync(join(out, 'index.html'), 'utf8')).toContain('data-lesson="first-look"');
   writeFileSync(join(other, 'index.html'), 'my course');
   expect(built('web', '--out', other)).toMatchObject({ status: 1, stderr: expect.stringContaining('another page') });

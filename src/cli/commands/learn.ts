@@ -2,25 +2,14 @@
 
 import { closeSync, existsSync, openSync, statSync } from 'node:fs';
 import { join, parse } from 'node:path';
-import { createInterface } from 'node:readline/promises';
-import { commandsBeforeAnswer, demonstrate } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { openLessons } from '../../lessons/open-lessons.ts';
-import { optionOrder } from '../../lessons/option-order.ts';
-import { createRun } from '../../lessons/run.ts';
-import { prepare } from '../../lessons/start/prepare.ts';
-import { isSequence } from '../../lessons/tasks.ts';
 import { versionsFor } from '../../lessons/texts/short-version.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
 import { systemReason } from '../../platform/save-problem.ts';
-import { beatsOf } from '../../tutor/present/beats.ts';
-import { forgetTalk, readTalk, type SavedTalk } from '../../tutor/present/saved-talk.ts';
+import type { SavedTalk } from '../../tutor/present/saved-talk.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
-import { composeMarkdown } from '../../ui/parts/markdown.ts';
-import { createTheme } from '../../ui/theme.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
-import { exportLessons } from '../export/export.ts';
-import { waitUntilMet } from '../export/played-lesson.ts';
 import { isWebAddress } from '../export/way-back.ts';
 import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
@@ -28,22 +17,17 @@ import { noSuchLesson } from '../no-such-lesson.ts';
 import { wholeNumber } from '../numbers.ts';
 import { openTutor, settle } from './tutor.ts';
 
-const transcriptWidth = 80;
-/** Simulated time after which a solution that has not met the goals counts as failed. */
-const solutionTimeoutSeconds = 600;
-
 export const runLearn = withPlainOutput(async (parsed, context) => {
   const ids = parsed.operands;
   const [id] = ids;
   const settled = settle(parsed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
-  const { lessons: read, lessonOf, complaint } = await openLessons(context.platform.files, settled.lessonFolders);
-  const lessons = read();
+  const { lessons, lessonOf, complaint } = await openLessons(context.platform.files, settled.lessonFolders);
   const unknown = ids.find((each) => !lessonOf(each));
   if (unknown !== undefined) {
     // The lesson may exist but fail to load: then the load error helps more.
     if (complaint !== '') return complain(context, complaint, exitStatus.failed);
-    return complain(context, noSuchLesson(unknown, lessons), exitStatus.usage);
+    return complain(context, noSuchLesson(unknown, lessons()), exitStatus.usage);
   }
   const named = ids.flatMap((each) => lessonOf(each) ?? []);
   const asked = parsed.values.get('minutes');
@@ -51,7 +35,7 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
   const chosen = minutes === undefined ? named : versionsFor(named, minutes);
   const chosenIds = chosen.map((lesson) => lesson.id);
   if (parsed.values.has('on'))
-    return (await import('../on-cluster/learn-on.ts')).learnOn(parsed, lessons, settled.language, context);
+    return (await import('../on-cluster/learn-on.ts')).learnOn(parsed, lessons(), settled.language, context);
   const misuse = misuseOfRoomOrExport(parsed) ?? misuseOfMinutes(parsed, minutes, named);
   const listening = misuse ?? listeningFrom(parsed);
   if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
@@ -64,6 +48,7 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       exitStatus.usage,
     );
   if (format === 'html' || format === 'md') {
+    const { exportLessons } = await import('../export/export.ts');
     const { text, isSolved } = await exportLessons(chosen, settled.language, format, link);
     context.stdout.write(text);
     return isSolved
@@ -84,15 +69,13 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
       return complain(context, '--room needs the full-screen tutor: leave out --screen-reader.', exitStatus.usage);
     const isWatched = parsed.switches.has('watch');
     const resumed =
-      isPresented && !isAuto
-        ? await talkToResume(chosenIds, [...chosen, ...lessons], settled.language, context)
-        : undefined;
+      isPresented && !isAuto ? await talkToResume(chosenIds, lessonOf, settled.language, context) : undefined;
     const { language, lessonFolders } = settled;
     const roomOptions = {
       listening,
       language,
       presented: chosen,
-      lessons: lessonFolders.length > 0 ? lessons : undefined,
+      lessons: lessonFolders.length > 0 ? lessons() : undefined,
     };
     const opened = parsed.switches.has('room')
       ? await (await import('../room.ts')).startRoom(roomOptions, context)
@@ -117,9 +100,9 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     context.stdout.write(textFor(settled.language).noTerminal);
     return exitStatus.good;
   }
-  const played = chosen[0] ?? lessons[0];
+  const played = chosen[0] ?? lessons()[0];
   if (!played) return complain(context, 'there are no lessons.', exitStatus.failed);
-  return transcribe(played, settled.language, context);
+  return (await import('../export/transcript.ts')).transcribe(played, settled.language, context);
 });
 
 function misuseOfMinutes(parsed: Parsed, minutes: number | undefined, [lesson]: readonly Lesson[]): string | undefined {
@@ -173,14 +156,17 @@ function freeName(path: string): string {
 /** Asks whether to continue an interrupted talk. */
 async function talkToResume(
   ids: readonly string[],
-  lessons: readonly Lesson[],
+  lessonOf: (id: string) => Lesson | undefined,
   language: Language,
   { environment, platform }: CommandContext,
 ): Promise<SavedTalk | undefined> {
   const directory = progressDirectory(environment);
+  const { forgetTalk, readTalk } = await import('../../tutor/present/saved-talk.ts');
   const kept = readTalk(platform.files, directory, ids, Date.now());
-  const lesson = lessons.find((each) => each.id === kept?.lesson);
+  const lesson = kept && lessonOf(kept.lesson);
   if (!kept || !lesson) return undefined;
+  const { beatsOf } = await import('../../tutor/present/beats.ts');
+  const { createInterface } = await import('node:readline/promises');
   const { resume } = textFor(language).present;
   const minutes = Math.floor((Date.now() - kept.keptAtMs) / 60_000);
   const beats = beatsOf(lesson, language).length;
@@ -191,51 +177,4 @@ async function talkToResume(
   if (!/^\s*n/i.test(answer)) return kept;
   forgetTalk(platform.files, directory);
   return undefined;
-}
-
-/** Prints all steps of the lesson as plain text, with the output of the solution's commands. @returns the exit status */
-async function transcribe(lesson: Lesson, language: Language, context: CommandContext): Promise<number> {
-  const text = textFor(language);
-  const words = lesson.texts[language];
-  const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-  const say = (line = '') => context.stdout.write(`${line}\n`);
-  const show = (markdown: string) => {
-    for (const line of composeMarkdown(markdown, transcriptWidth, theme)) say(line.trimEnd());
-  };
-  const run = createRun(lesson, await prepare(lesson, undefined, {}, context.platform.files));
-  show(`# ${words.title}\n\n${words.summary}`);
-  const typed = new Set<string>();
-  for (const [index, step] of lesson.steps.entries()) {
-    say();
-    say(`── ${text.lesson.step(index + 1, lesson.steps.length)} ${'─'.repeat(40)}`);
-    show(words.steps[step.id] ?? '');
-    const wordsOf = (option: string) => (words.options[`${step.id}/${option}`] ?? option).replaceAll('`', '');
-    if (index === 0 && lesson.changeLog.length > 0) {
-      say(`\n${text.lesson.changeLog}`);
-      for (const entry of lesson.changeLog) say(`· ${entry[language]}`);
-    }
-    for (const option of optionOrder(lesson, step, lesson.world.seed)) say(`  · ${wordsOf(option)}`);
-    for (const line of commandsBeforeAnswer(lesson, index, language)) {
-      // Stop once the evidence for the answer has been printed, and do not repeat commands.
-      if (step.ask && run.seen(step.ask) !== undefined && !isSequence(lesson)) break;
-      if (step.goals.length === 0 && typed.has(line) && !isSequence(lesson)) continue;
-      typed.add(line);
-      await demonstrate(run.prepared, line, (output) => context.stdout.write(output));
-    }
-    if (step.ask) {
-      const seen = run.seen(step.ask);
-      run.answer(step.ask.answer);
-      say(`  ✓ ${wordsOf(step.ask.answer)}`);
-      if (seen !== undefined) say(`    ${text.learning.inOutput} ${seen}`);
-    }
-    if (step.goals.length > 0) await waitUntilMet(run, solutionTimeoutSeconds);
-    for (const goal of step.goals) {
-      const isMet = run.state.goals[goal]?.met === true;
-      const detail = run.state.goals[goal]?.detail[language];
-      const state = isMet ? text.lesson.goal.met : `${text.lesson.goal.open}${detail ? ` (${detail})` : ''}`;
-      say(`${isMet ? '✓' : '✗'} ${(words.goals[goal] ?? goal).replaceAll('`', '')} ${state}`);
-    }
-    run.next();
-  }
-  return run.isFinished() ? exitStatus.good : exitStatus.failed;
 }

@@ -40,6 +40,9 @@ interface Opening extends TutorOpening {
   readonly first?: ((width: number, height: number) => string[]) | undefined;
 }
 
+/** Enough for a lesson that has an image, so that the first screen is not drawn just to be replaced. */
+const lessonWaitMs = 400;
+
 export const runTutor: CommandRun = async (parsed, context) => {
   const settled = settle(parsed, context);
   if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
@@ -111,6 +114,7 @@ export async function openTutor(
         opening.first ??
         ((width, height) =>
           opening.world || opening.exam || opening.talk ? [] : firstFrame(firstOf(settled, context), width, height)),
+      lessonWaitMs,
       setUp: load,
     });
   return new Promise<number>(() => {});

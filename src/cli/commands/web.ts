@@ -1,14 +1,22 @@
 /** `web`: serves the tutor as a web page, or writes the page's files for any static host. */
+import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import type { Lesson } from '../../lessons/lesson.ts';
 import { openLessons } from '../../lessons/open-lessons.ts';
+import { activeCache } from '../../node/image-places.ts';
+import { saveFile } from '../../node/save-file.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
 import { servePage, usualPort } from '../../serve/page/page-server.ts';
 import { createSite, type Site } from '../../serve/page/site.ts';
+import { createSiteImages, imagePath } from '../../serve/page/site-images.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { listeningFrom } from '../listening.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { waitForEnd } from '../wait-for-end.ts';
+
+/** Each takes up to 300 MB. */
+const MOST_THREADS = 16;
 
 export const runWeb: CommandRun = async (parsed, context) => {
   const { values, lists } = parsed;
@@ -29,11 +37,14 @@ export const runWeb: CommandRun = async (parsed, context) => {
     language: values.get('lang'),
     lessons: folders.length > 0 ? lessons() : undefined,
   });
-  if (out !== undefined) return writeSite(site, out, context);
+  if (out !== undefined) return writeSite(site, lessons(), out, context);
 
   const { ended } = waitForEnd(false);
-  const served = await servePage(site, listening);
+  // One core stays free for the browser.
+  const images = createSiteImages(lessons(), Math.max(1, threadCount() - 1));
+  const served = await servePage(site, listening, images);
   if (typeof served === 'string') return complain(context, served, exitStatus.failed);
+  for (const first of lessons().filter(({ id }) => id === lesson)) void images.get(imagePath(first));
   const isMoved = listening.port === undefined && !served.address.endsWith(`:${usualPort}/`);
   const lines = [
     `The tutor is at ${served.address}`,
@@ -49,16 +60,55 @@ export const runWeb: CommandRun = async (parsed, context) => {
   return exitStatus.good;
 };
 
-function writeSite(site: Site, folder: string, context: CommandContext): number {
+const threadCount = () => Math.min(MOST_THREADS, availableParallelism());
+
+async function writeSite(
+  site: Site,
+  lessons: readonly Lesson[],
+  folder: string,
+  context: CommandContext,
+): Promise<number> {
   const index = join(folder, 'index.html');
   if (context.platform.files.read(index)?.includes('<title>k8s-descompuesto</title>') === false)
     return complain(context, `${index} is another page and stays as it is: name an empty folder.`, exitStatus.failed);
-  for (const [path, text] of site) {
-    const problem = context.platform.files.save(join(folder, path), text);
+  for (const [path, content] of site) {
+    const problem = saveFile(join(folder, path), content, { makesFolders: true });
     if (problem) return complain(context, explainSaveProblem(problem), exitStatus.failed);
   }
   context.stdout.write(
     `Wrote ${site.size} files to ${folder}. Any static web server can serve that folder; a browser cannot open it as a file.\n`,
   );
+  if (activeCache() !== undefined) return writeImages(lessons, folder, context);
+  context.stdout.write('The cache is off, so no lesson was prepared: most will take some seconds to open.\n');
+  return exitStatus.good;
+}
+
+/** Last, because the site already works without them. */
+async function writeImages(lessons: readonly Lesson[], folder: string, context: CommandContext): Promise<number> {
+  const { stdout } = context;
+  stdout.write(
+    `Preparing ${lessons.length} lessons so that they open at once. The site works without that: Ctrl-C skips the rest.\n`,
+  );
+  const images = createSiteImages(lessons, threadCount());
+  const jobs = lessons.map((lesson) => ({
+    id: lesson.id,
+    path: imagePath(lesson),
+    image: images.get(imagePath(lesson)),
+  }));
+  const failed: string[] = [];
+  try {
+    for (const [index, { id, path, image }] of jobs.entries()) {
+      const content = await image;
+      if (content === undefined) failed.push(id);
+      const problem = content && saveFile(join(folder, path), content, { makesFolders: true });
+      if (problem) return complain(context, explainSaveProblem(problem), exitStatus.failed);
+      const done = index + 1;
+      const end = stdout.isTTY && done < jobs.length ? '\r' : '\n';
+      if (stdout.isTTY || done % 20 === 0 || done === jobs.length) stdout.write(`${done} of ${jobs.length}${end}`);
+    }
+  } finally {
+    images.close();
+  }
+  if (failed.length > 0) stdout.write(`Not prepared: ${failed.join(', ')}. verify says what is wrong with a lesson.\n`);
   return exitStatus.good;
 }

@@ -4,7 +4,7 @@ import { demonstrate, demonstrationOf, goalLimitUs } from '../../lessons/demonst
 import type { Lesson } from '../../lessons/lesson.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
 import { createRun, type LessonPlay } from '../../lessons/run.ts';
-import { prepare } from '../../lessons/start/prepare.ts';
+import { openCluster } from '../../lessons/start/open-cluster.ts';
 import { solutionAt } from '../../lessons/tasks.ts';
 import { nodeFiles } from '../../node/files.ts';
 import { createClusterReader } from '../../tutor/cluster/cluster-view.ts';
@@ -34,7 +34,7 @@ const mapSize = { width: 76, height: 19 };
 export async function playLesson(lesson: Lesson, language: Language, site?: string): Promise<PlayedLesson> {
   const text = textFor(language);
   const words = lesson.texts[language];
-  const run = createRun(lesson, await prepare(lesson, undefined, { language: () => language }, nodeFiles));
+  const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, { language: () => language }, nodeFiles));
   const commands = demonstrationOf(lesson, language);
   const { command, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [

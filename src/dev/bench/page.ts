@@ -105,7 +105,11 @@ async function withServer<Result>(site: Site, work: (served: PageServer) => Prom
 }
 
 /** @param onRequest  called with the content of each file that the browser asks for */
-function inPage<Result>(link: string, work: (tab: Tab) => Promise<Result>, onRequest = (_text: string) => {}) {
+function inPage<Result>(
+  link: string,
+  work: (tab: Tab) => Promise<Result>,
+  onRequest = (_content: string | Uint8Array) => {},
+) {
   const site = new Map(createSite(nodeFiles, {}));
   // Without the service worker, whose download in the background is not part of any figure.
   site.delete('offline.js');
@@ -128,7 +132,7 @@ async function timeUntil(promise: 'firstScreen' | 'lessonText' | 'lesson', link:
 }
 
 async function downloadMegabytes(): Promise<number> {
-  const loaded = new Set<string>();
+  const loaded = new Set<string | Uint8Array>();
   await inPage(
     lessonLink,
     (tab) => tab.evaluate('lesson'),

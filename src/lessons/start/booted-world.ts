@@ -18,10 +18,11 @@ import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import { bootFailure } from './boot-failure.ts';
-import { bootRecipe, imageOf } from './recipe.ts';
+import { readImage } from './read-image.ts';
+import { bootRecipe } from './recipe.ts';
 
 /** The default of every command, of the library and of lessons. The page keeps this image for use without a connection. */
-export const DEFAULT_IMAGE = { file: 'small-booted.json', recipe: bootRecipe(NAMED_CLUSTERS.small, 1) };
+export const DEFAULT_IMAGE = { file: 'small-booted.json', recipe: recipeOf(NAMED_CLUSTERS.small, 1) };
 /** Making the image of a larger cluster beside it would take too much memory. */
 const MOST_CACHED_WORKERS = 100;
 /** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
@@ -46,11 +47,11 @@ export async function bootedWorld(
   files?: Pick<Files, 'asset' | 'images'>,
   isCached = true,
 ): Promise<World> {
-  const recipe = bootRecipe(spec, seed);
+  const recipe = recipeOf(spec, seed);
   const tried = seed === TRIAL_SEED ? afterTrial(spec) : undefined;
   // The copy of a real cluster may hold secrets, so it never reaches the disk.
   const images = spec.copy === undefined && spec.workers <= MOST_CACHED_WORKERS ? files?.images : undefined;
-  let booted = kept.get(recipe) ?? tried ?? defaultImage(recipe, files) ?? (await imageOf(recipe, images));
+  let booted = kept.get(recipe) ?? tried ?? defaultImage(recipe, files) ?? (await readImage(recipe, images));
   if (booted === undefined) {
     if (isCached) await images?.order?.(recipe);
     const world = createWorld(spec, seed);
@@ -61,6 +62,17 @@ export async function bootedWorld(
   }
   keep(recipe, booted);
   return worldAfterBoot(spec, seed, booted);
+}
+
+/** Equal for clusters that boot in the same way. */
+function recipeOf(spec: ClusterSpec, seed: number): string {
+  const { images = {}, ...others } = spec;
+  // Without optional add-ons, a boot pulls only from this registry, so the user's images elsewhere cannot change it.
+  const isPlain =
+    spec.copy === undefined &&
+    JSON.stringify(spec.addons) === JSON.stringify(NAMED_CLUSTERS.small.addons) &&
+    !Object.keys(images).some((name) => name.startsWith('registry.k8s.io'));
+  return bootRecipe(isPlain ? others : spec, seed);
 }
 
 function defaultImage(recipe: string, files: Pick<Files, 'asset'> | undefined): Booted | undefined {

@@ -1,14 +1,21 @@
 /** Computes the image that a recipe describes. */
-import { createWorld, writeBootImage } from '../../cluster/world.ts';
-import { bootUntilReady } from './booted-world.ts';
+import { writeBootImage } from '../../cluster/world.ts';
+import type { Files } from '../../platform/files.ts';
+import { bootedWorld } from './booted-world.ts';
+import { prepare } from './prepare.ts';
 import type { Recipe } from './recipe.ts';
 
-/** @throws if the cluster does not come up, or if a process crashed, which an image would not report */
-export async function makeImage(recipe: string): Promise<string> {
-  const { spec, seed }: Recipe = JSON.parse(recipe);
-  const world = createWorld(spec, seed);
-  await bootUntilReady(world);
-  const [crash] = world.crashes;
+/**
+ * @param files  see `bootedWorld`
+ * @throws       if the cluster does not come up or the lesson cannot be staged, and if a process crashed, which an image would not report
+ */
+export async function makeImage(text: string, files?: Files): Promise<string> {
+  const recipe: Recipe = JSON.parse(text);
+  const { crashes, inputs, kernel } =
+    'spec' in recipe
+      ? await bootedWorld(recipe.spec, recipe.seed, files, false)
+      : (await prepare({ id: 'image', world: recipe.world }, recipe.seed, {}, files)).world;
+  const [crash] = crashes;
   if (crash !== undefined) throw new Error(`${crash.process} crashed: ${crash.error}`);
-  return writeBootImage(world.kernel);
+  return writeBootImage({ state: kernel.state, trace: kernel.trace, inputs });
 }

@@ -1,12 +1,14 @@
-/** Serves the files of the web page over HTTP, from memory: no request can reach the disk. */
+/** Serves the files of the web page over HTTP, from memory: no request can name a file on the disk. */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { isIPv6 } from 'node:net';
 import { networkInterfaces } from 'node:os';
 import { extname } from 'node:path';
+import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { systemReason } from '../../platform/save-problem.ts';
 import { contentSecurityPolicy, type Site } from './site.ts';
+import { IMAGES_FOLDER, type SiteImages } from './site-images.ts';
 
 export interface PageServer {
   readonly server: Server;
@@ -29,6 +31,9 @@ export const usualPort = 8036;
 const portsToTry = 20;
 /** A browser opens up to six connections while it loads the page. */
 const mostConnections = 4_000;
+/** If its image takes longer, the page stages the lesson itself. */
+const longestImageWaitMs = 8_000;
+const forEver = 'max-age=31536000, immutable';
 
 const contentTypes: Readonly<Record<string, string>> = {
   '.css': 'text/css',
@@ -46,9 +51,13 @@ const compressors = {
 type Encoding = keyof typeof compressors;
 
 /** @returns an error message if it cannot listen */
-export async function servePage(site: Site, { host = '127.0.0.1', port }: Listening): Promise<PageServer | string> {
+export async function servePage(
+  site: Site,
+  { host = '127.0.0.1', port }: Listening,
+  images?: SiteImages,
+): Promise<PageServer | string> {
   const timeouts = { headersTimeout: 10_000, requestTimeout: 10_000, connectionsCheckingInterval: 5_000 };
-  const server = createServer(timeouts, createHandler(site));
+  const server = createServer(timeouts, createHandler(site, images));
   server.maxConnections = mostConnections;
   let error: NodeJS.ErrnoException | undefined;
   for (const each of port === undefined ? Array.from({ length: portsToTry }, (_, i) => usualPort + i) : [port]) {
@@ -67,19 +76,24 @@ export async function servePage(site: Site, { host = '127.0.0.1', port }: Listen
     close() {
       server.close();
       server.closeAllConnections();
+      images?.close();
     },
   };
 }
 
-function createHandler(site: Site): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
+function createHandler(
+  site: Site,
+  images: SiteImages | undefined,
+): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
   const encoded = new Map<string, Promise<Buffer>>();
   return async (request, response) => {
     const [asked = ''] = (request.url ?? '').split('?');
     const path = asked === '/' ? 'index.html' : asked.slice(1);
-    const text = site.get(path);
     if (request.method !== 'GET' && request.method !== 'HEAD')
       return void response.writeHead(405, { allow: 'GET, HEAD', connection: 'close' }).end();
+    const text = site.get(path) ?? (await imageInTime(path, images));
     if (text === undefined) return void response.writeHead(404).end('Not found\n');
+    if (typeof text !== 'string') return sendImage(text, response);
     const encoding = encodingFor(request);
     const key = `${encoding} ${path}`;
     if (!encoded.has(key)) encoded.set(key, compressors[encoding](text));
@@ -88,7 +102,7 @@ function createHandler(site: Site): (request: IncomingMessage, response: ServerR
       'content-type': `${contentTypes[extname(path)] ?? 'text/plain'}; charset=utf-8`,
       'content-length': body?.length,
       ...(encoding !== 'identity' && { 'content-encoding': encoding }),
-      'cache-control': path.startsWith('app-') ? 'max-age=31536000, immutable' : 'no-cache',
+      'cache-control': path.startsWith('app-') ? forEver : 'no-cache',
       // A worker follows the policy of its own response, not that of the page. Exported lessons state their own.
       ...((path === 'index.html' || path.endsWith('.js')) && { 'content-security-policy': contentSecurityPolicy }),
       'x-content-type-options': 'nosniff',
@@ -96,6 +110,21 @@ function createHandler(site: Site): (request: IncomingMessage, response: ServerR
     });
     response.end(body);
   };
+}
+
+async function imageInTime(path: string, images: SiteImages | undefined): Promise<Uint8Array | undefined> {
+  if (!path.startsWith(IMAGES_FOLDER) || images === undefined) return undefined;
+  return Promise.race([images.get(path), wait(longestImageWaitMs, undefined, { ref: false })]);
+}
+
+function sendImage(image: Uint8Array, response: ServerResponse): void {
+  response.writeHead(200, {
+    'content-type': 'application/octet-stream',
+    'content-length': image.length,
+    'cache-control': forEver,
+    'x-content-type-options': 'nosniff',
+  });
+  response.end(image);
 }
 
 /** For a browser on this machine, compressing would take longer than sending. */

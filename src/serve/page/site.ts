@@ -2,10 +2,12 @@
 import { createHash } from 'node:crypto';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { builtInLessonHeads, lessonAssets } from '../../lessons/start/build-output.ts';
+import { packagedImages } from '../../node/image-places.ts';
 import type { Files } from '../../platform/files.ts';
+import { IMAGES_FOLDER } from './site-images.ts';
 
 /** File contents by relative path. */
-export type Site = ReadonlyMap<string, string>;
+export type Site = ReadonlyMap<string, string | Uint8Array>;
 
 export interface SiteOptions {
   /** The lesson that the page opens if the link names nothing. */
@@ -44,8 +46,9 @@ export function createSite(files: Files, options: SiteOptions): Site {
   const folder = `app-${hash.digest('hex').slice(0, 12)}`;
   const versioned = [...app].map(([name, text]) => [`${folder}/${name}`, text] as const);
   const paths = versioned.map(([path]) => path);
-  return new Map([
+  return new Map<string, string | Uint8Array>([
     ...versioned,
+    ...[...packagedImages()].map(([name, image]) => [IMAGES_FOLDER + name, image] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
     ['index.html', indexPage(folder, options)],
   ]);

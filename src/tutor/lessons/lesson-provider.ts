@@ -3,7 +3,9 @@
 import type { Lesson, LessonHead } from '../../lessons/lesson.ts';
 import type { LessonPlay } from '../../lessons/run.ts';
 import type { Prepared } from '../../lessons/start/prepare.ts';
+import { lessonRecipe } from '../../lessons/start/recipe.ts';
 import type { Files } from '../../platform/files.ts';
+import { withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { Gateway } from '../../terminal/gateway.ts';
@@ -13,7 +15,7 @@ import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { LessonProvider, ShellSession } from '../view.ts';
 import { listLessons } from './lesson-list.ts';
 import type { Watch } from './lesson-reload.ts';
-import { type OpenLesson, openLesson } from './open-lesson.ts';
+import { type OpenLesson, openLesson, seedOf } from './open-lesson.ts';
 
 export interface LessonProviderOptions {
   readonly files: Files;
@@ -94,8 +96,17 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
         known: () => progress.lessons[id],
         save: (change) => save(id, change),
       });
+      const { run } = open;
+      // The lesson is shown before the lazy files are loaded, unless its first screen needs one.
+      await withLazyFilesIfNeeded(() => [run.view('en'), run.cluster.cluster()]);
       await keysRead();
-      return open.run;
+      return run;
+    },
+    prepare(ids) {
+      const lessons = ids.flatMap((id) => options.lessonOf(id) ?? []);
+      void options.files.images?.prepare?.(
+        lessons.map((lesson) => lessonRecipe(lesson, seedOf(lesson, progress.lessons[lesson.id]))),
+      );
     },
     keep: () => open?.keep(),
   };

@@ -61,8 +61,6 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   const { files, keepsProgress = true, known: progress, save } = options;
   /** The progress when this run began. */
   let known = progress();
-  // Use another seed after each success, so that the same fault looks different.
-  const seedOf = ({ world }: Lesson) => world.seed + (known?.unaided.length ?? 0);
   const path = savedLessonPath(options.progressPath, first.id);
   const opened = keepsProgress
     ? await openSavedLesson(files, options.progressPath, first.id, options.onShare)
@@ -72,7 +70,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   // Without its cluster, the later steps of a sequence have nothing to build on.
   const resumeAt = known && !known.done && !isSequence(first) ? savedStep(first, known) : 0;
 
-  let seed = left?.lesson.seed ?? seedOf(first);
+  let seed = left?.lesson.seed ?? seedOf(first, known);
   let run = await options.begin(first, seed, left);
   const rewriting = createLessonReload(first, { rewrite: (lesson) => run.rewrite(lesson) }, options.watch);
   const task = () => taskOf(run, run.state.farthest);
@@ -211,7 +209,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     nameCause: (cause) => run.nameCause(cause),
     async restart() {
       known = progress();
-      seed = seedOf(rewriting.lesson);
+      seed = seedOf(rewriting.lesson, known);
       const { stepIndex } = run.state;
       run = await options.begin(rewriting.lesson, seed);
       rewriting.restarted();
@@ -265,6 +263,11 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     },
   };
   return { run: lessonRun, keep: keepCluster };
+}
+
+/** Another seed after each success, so that the same fault looks different. */
+export function seedOf({ world }: Lesson, known: LessonProgress | undefined): number {
+  return world.seed + (known?.unaided.length ?? 0);
 }
 
 function describe({ world }: Lesson): string {

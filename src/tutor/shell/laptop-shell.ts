@@ -2,10 +2,9 @@
 
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import { laptopPrompt } from '../../terminal/machine/laptop-prompt.ts';
 import type { ShellSession } from '../view.ts';
 
-/** The first prompt, which is also shown until the shell is loaded. */
-export const laptopPrompt = 'kubernetes-admin@laptop:~$ ';
 /** Load the shell in the background after this delay, so that loading does not block the first keys. */
 const warmUpAfterMs = 400;
 

@@ -1,7 +1,8 @@
 /** Draws the shell's output with the tutor's notes, and the prompt. */
+
+import { laptopPrompt } from '../../terminal/machine/laptop-prompt.ts';
 import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
-import { laptopPrompt } from '../../tutor/shell/laptop-shell.ts';
 import { type Editor, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note, Scrollback } from '../../tutor/shell/scrollback.ts';
 import type { TerminalState } from '../../tutor/shell/shell-pane.ts';

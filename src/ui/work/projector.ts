@@ -1,5 +1,5 @@
 /** What large print changes on the work screen: the picture takes the room that the text and the last output leave. */
-import { laptopPrompt } from '../../tutor/shell/laptop-shell.ts';
+import { laptopPrompt } from '../../terminal/machine/laptop-prompt.ts';
 import type { Scrollback } from '../../tutor/shell/scrollback.ts';
 import { largeRows } from '../picture/draw-large.ts';
 import type { Scene } from '../scene.ts';

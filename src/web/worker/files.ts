@@ -1,6 +1,7 @@
 /** The tutor's files in a browser. They are in memory, because the tutor reads them synchronously; the page stores each change. */
 import type { Files } from '../../platform/files.ts';
 import type { StoredFile } from '../messages.ts';
+import { createBrowserImages } from './images.ts';
 
 /** Exists in Web Workers, which may wait for a response. */
 declare const XMLHttpRequest: new () => {
@@ -58,6 +59,7 @@ export function createBrowserFiles(
       if (!assets.has(name)) assets.set(name, download(name));
       return assets.get(name);
     },
+    images: createBrowserImages(),
     lessonSources: undefined,
   };
 }

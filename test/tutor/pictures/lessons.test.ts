@@ -1,4 +1,4 @@
-/** The picture of a lesson about one repair is broken at the start and whole after the first solution. */
+/** The picture of a lesson about one repair is broken at the start and whole after the first solution. While each lesson is staged anyway, its image is checked too. */
 import { expect, test } from 'vitest';
 import { prepare } from '../../../src/lessons/start/prepare.ts';
 import { isSequence } from '../../../src/lessons/tasks.ts';
@@ -6,14 +6,21 @@ import { componentOf, pictureOf } from '../../../src/tutor/pictures/lesson-pictu
 import { hasTrouble } from '../../../src/tutor/pictures/picture.ts';
 import { inspect } from '../../../src/tutor/xray/inspect.ts';
 import { lessons } from '../../lessons/all-lessons.ts';
+import { expectSameFromImage } from '../../lessons/same-run.ts';
 import { goalsNow } from './scene.ts';
 
 const SECOND = 1_000_000;
 
 const repairs = lessons.filter((lesson) => !isSequence(lesson));
 
+test.each(lessons.filter(isSequence))('$id opens from its image', async (lesson) => {
+  expectSameFromImage((await prepare(lesson)).world);
+});
+
 test.each(repairs)('$id', { timeout: 300_000 }, async (lesson) => {
-  const { world, shell } = await prepare(lesson);
+  const staged = await prepare(lesson);
+  expectSameFromImage(staged.world);
+  const { world, shell } = staged;
   world.stopKeyframes();
   const troubled = async (isSecret: boolean) => {
     const goals = await goalsNow(world, lesson);

@@ -1,0 +1,66 @@
+/** Opens a lesson's cluster for the learner. With an image, that needs neither the shell nor a single event. */
+import { type Booted, parseClusterSpec, type World, worldAfterBoot } from '../../cluster/world.ts';
+import type { Files } from '../../platform/files.ts';
+import { loadLazyFiles, withLazyFilesIfNeeded } from '../../platform/lazy-files.ts';
+import { createGateway, type Gateway } from '../../terminal/gateway.ts';
+import { laptopPrompt } from '../../terminal/machine/laptop-prompt.ts';
+import { createShell } from '../../terminal/shell.lazy.ts';
+import type { Shell, ShellOptions } from '../../terminal/shell.ts';
+import type { Lesson } from '../lesson.ts';
+import { type Prepared, prepare } from './prepare.ts';
+import { readImage } from './read-image.ts';
+import { lessonRecipe } from './recipe.ts';
+
+/** The state in which the last lesson opened, for starting it again. */
+let last: { readonly recipe: string; readonly opened: Booted } | undefined;
+
+/**
+ * Like `prepare`, but from an image if there is one. The shell is new either way, so the learner cannot tell.
+ * @throws InputError if the lesson cannot be staged
+ */
+export async function openCluster(
+  lesson: Pick<Lesson, 'id' | 'world'>,
+  seed: number,
+  options: ShellOptions,
+  files: Files,
+): Promise<Prepared> {
+  const world = await openedWorld(lesson, seed, files);
+  const gateway = createGateway(world);
+  const earlier = { history: [], inputsBefore: world.inputs.length };
+  return { world, gateway, shell: shellOnDemand(gateway, { ...options, earlier }) };
+}
+
+async function openedWorld(lesson: Pick<Lesson, 'id' | 'world'>, seed: number, files: Files): Promise<World> {
+  const recipe = lessonRecipe(lesson, seed);
+  const parsed = await withLazyFilesIfNeeded(() => parseClusterSpec(lesson.world.cluster));
+  const opened = last?.recipe === recipe ? last.opened : await readImage(recipe, files.images);
+  if (opened !== undefined && parsed.ok) {
+    last = { recipe, opened };
+    return worldAfterBoot(parsed.spec, seed, opened);
+  }
+  await loadLazyFiles();
+  const { world } = await prepare(lesson, seed, {}, files);
+  // A copy would not report the crashes.
+  if (world.crashes.length > 0) return world;
+  const { kernel, inputs } = world;
+  last = { recipe, opened: { state: kernel.state, trace: kernel.trace, inputs } };
+  return worldAfterBoot(world.spec, seed, last.opened);
+}
+
+/** Creates the shell at the first command. */
+function shellOnDemand(gateway: Gateway, options: ShellOptions): Shell {
+  let shell: Shell | undefined;
+  const open = () => {
+    shell ??= createShell(gateway, options);
+    return shell;
+  };
+  return {
+    prompt: () => shell?.prompt() ?? laptopPrompt,
+    history: () => shell?.history() ?? [],
+    forgetHistory: () => open().forgetHistory(),
+    run: (line, write, signal) => open().run(line, write, signal),
+    runScript: (text, how) => open().runScript(text, how),
+    complete: (line, cursor) => open().complete(line, cursor),
+    warmUp: () => open().warmUp(),
+  };
+}

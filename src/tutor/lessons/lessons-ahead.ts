@@ -1,0 +1,45 @@
+/** Has the lessons that the learner will probably open next prepared in the background. */
+import type { TutorScene } from '../scene.ts';
+import type { Session } from '../session.ts';
+import { homeChoices } from './home-choices.ts';
+import { lessonAfter, nextLesson } from './lesson-order.ts';
+
+/** A lesson is prepared when it has been the likely one at two looks, so not while the learner scrolls past it. */
+const lookEveryMs = 500;
+
+/** @returns a function that stops it */
+export function prepareAhead(session: Session): () => void {
+  const { lessons, talk } = session.options;
+  let seen = '';
+  let looks = 0;
+  const timer = setInterval(() => {
+    const ids = lessonsAhead(session.scene(), talk?.lessons);
+    looks = ids.join() === seen ? looks + 1 : 1;
+    seen = ids.join();
+    if (looks === 2) lessons.prepare?.(ids);
+  }, lookEveryMs);
+  return () => clearInterval(timer);
+}
+
+/** @param talk  the lessons of the talk, if one is being given */
+export function lessonsAhead(scene: TutorScene, talk: readonly string[] = []): readonly string[] {
+  const { allLessons, isLoading, lesson, screen, state } = scene;
+  if (isLoading) return [];
+  if (screen === 'welcome') return allLessons.filter(({ isNext }) => isNext).map(({ id }) => id);
+  if (screen === 'list') {
+    const choice = homeChoices(scene)[state.homeRow];
+    return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
+  }
+  if (lesson === undefined) return [];
+  const later = talk.slice(talk.indexOf(lesson.id) + 1);
+  const next = screen === 'talk' ? later[0] : (scene.following?.id ?? afterSolving(scene, lesson.id));
+  // The open one too, for the next time that it starts from its beginning.
+  return next === undefined ? [lesson.id] : [lesson.id, next];
+}
+
+function afterSolving({ allLessons, state, text }: TutorScene, id: string): string | undefined {
+  const solved = allLessons.map((each) => (each.id === id ? { ...each, standing: 'solved' as const } : each));
+  const recommended = nextLesson(solved, [id]);
+  const lessons = solved.map((each) => ({ ...each, isNext: each === recommended }));
+  return lessonAfter(lessons, id, state.arrangement, text)?.id;
+}

@@ -1,0 +1,106 @@
+/** Images of lessons through the built program: the tutor's thread, `web` and `web --out`. */
+import { execFile, spawn } from 'node:child_process';
+import { once } from 'node:events';
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  statSync,
+  utimesSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { promisify } from 'node:util';
+import { gunzipSync, gzipSync } from 'node:zlib';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { readBootImage } from '../../src/cluster/world.ts';
+import type { Lesson } from '../../src/lessons/lesson.ts';
+import { loadLessons } from '../../src/lessons/load.ts';
+import { prepare } from '../../src/lessons/start/prepare.ts';
+import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
+import { nodeFiles } from '../../src/node/files.ts';
+import { imageName } from '../../src/platform/image-name.ts';
+import { lessons } from '../lessons/all-lessons.ts';
+import { bin, openTerminal } from './terminal.ts';
+
+const patienceMs = 120_000;
+const packaged = readdirSync(join(bin, '../../dist')).filter((name) => name.endsWith('.image'));
+const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
+/** With the id of the build, which the sources do not know. */
+const nameOf = (lesson: Lesson) => imageName(lessonRecipe(lesson)).replace(/^\w+/, packaged[0]!.split('-')[0]!);
+
+function newHome() {
+  const home = mkdtempSync(join(tmpdir(), 'k8sd-images-'));
+  const env = { XDG_CACHE_HOME: home, XDG_STATE_HOME: home, K8SD_NO_CACHE: '' };
+  const cache = join(home, 'k8s-descompuesto/images');
+  const run = (...args: string[]) =>
+    promisify(execFile)(process.execPath, [bin, ...args], { cwd: home, env: { ...process.env, ...env } });
+  const tutor = (...args: string[]) => {
+    const learner = openTerminal(process.execPath, [bin, ...args], { env });
+    onTestFinished(() => learner.stop());
+    return learner;
+  };
+  async function prepared(lesson: Lesson): Promise<string> {
+    const path = join(cache, nameOf(lesson));
+    await vi.waitFor(() => expect(existsSync(path)).toBe(true), patienceMs);
+    return path;
+  }
+  /** Writes a pack with one lesson, `broken`, whose cluster cannot be staged. */
+  async function brokenPack(): Promise<Lesson> {
+    await run('new-lesson', 'broken');
+    const [lesson] = loadLessons(nodeFiles, [join(home, 'broken')]).lessons;
+    for (const { name } of lesson!.world.manifests)
+      writeFileSync(join(lesson!.folder, name), 'apiVersion: v1\nkind: Nothing\nmetadata: { name: a }\n');
+    return lesson!;
+  }
+  return { home, env, cache, run, tutor, prepared, brokenPack };
+}
+
+test('the package has the images of the first lessons and of the talk', () => {
+  expect(packaged.sort()).toEqual(['first-look', 'first-pod', 'descomponiendo'].map(lessonOf).map(nameOf).sort());
+});
+
+test('the next lesson is prepared while the learner works, and opens from its image', async () => {
+  const { tutor, prepared } = newHome();
+  const first = tutor('learn', 'first-pod');
+  await first.sees('step 1 of', patienceMs);
+  const path = await prepared(lessonOf('inside-a-pod'));
+  await first.stop();
+  utimesSync(path, 1, 1);
+  await tutor('learn', 'inside-a-pod').sees('step 1 of', patienceMs);
+  expect(statSync(path).mtimeMs).toBeGreaterThan(1_000);
+});
+
+test('web makes an image when it is asked for, and knows no other', async () => {
+  const { env, prepared } = newHome();
+  const server = spawn(process.execPath, [bin, 'web', '--port', '0'], { env: { ...process.env, ...env } });
+  onTestFinished(() => void server.kill());
+  const [address] = /http:\S+/.exec(String(await once(server.stdout, 'data'))) ?? [];
+  const lesson = lessonOf('first-labels');
+  const get = (name: string) => fetch(`${address}images/${name}`);
+  void get(nameOf(lesson)).catch(() => {});
+  expect((await get(nameOf({ ...lesson, world: { ...lesson.world, seed: 99 } }))).status).toBe(404);
+  await prepared(lesson);
+  const { state } = readBootImage(gunzipSync(await (await get(nameOf(lesson))).arrayBuffer()).toString());
+  expect(state.hashLow).toBe((await prepare(lesson)).world.kernel.state.hashLow);
+  server.kill('SIGINT');
+  expect(await once(server, 'exit')).toEqual([0, null]);
+});
+
+test('web --out takes images from the cache, makes the others, and names a lesson that cannot be staged', async () => {
+  const { home, cache, run, brokenPack } = newHome();
+  const missing = lessonOf('first-labels');
+  const cached = gzipSync('from the cache');
+  mkdirSync(cache, { recursive: true });
+  for (const lesson of lessons) if (lesson !== missing) writeFileSync(join(cache, nameOf(lesson)), cached);
+  const { folder } = await brokenPack();
+  const { stdout } = await run('web', '--out', 'site', '--lessons', folder);
+  expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
+  const written = (lesson: Lesson) => readFileSync(join(home, 'site/images', nameOf(lesson)));
+  expect(readdirSync(join(home, 'site/images')).sort()).toEqual(lessons.map(nameOf).sort());
+  expect(written(lessonOf('first-job'))).toEqual(cached);
+  expect(readBootImage(gunzipSync(written(missing)).toString()).state.hosts.has('cp-1')).toBe(true);
+});

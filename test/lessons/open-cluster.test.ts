@@ -1,0 +1,90 @@
+import { describe, expect, it, vi } from 'vitest';
+import { traceRowsOf } from '../../src/cluster/observe/trace.ts';
+import { replaySession, type World } from '../../src/cluster/world.ts';
+import type { Lesson } from '../../src/lessons/lesson.ts';
+import { makeImage } from '../../src/lessons/start/make-image.ts';
+import { openCluster } from '../../src/lessons/start/open-cluster.ts';
+import { type Prepared, prepare } from '../../src/lessons/start/prepare.ts';
+import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
+import { nodeFiles } from '../../src/node/files.ts';
+import { lessons } from './all-lessons.ts';
+import { hashesOf } from './same-run.ts';
+
+const SECOND = 1_000_000;
+const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
+const tiny = (changes: Partial<Lesson['world']>) => ({
+  id: 'tiny',
+  world: { cluster: 'single', seed: 1, manifests: [], files: {}, settleSeconds: 0, timeline: [], ...changes },
+});
+
+/** Opens it with a store of images that has only this text. */
+function open(lesson: Pick<Lesson, 'id' | 'world'>, text: string | undefined, seed = lesson.world.seed) {
+  return openCluster(lesson, seed, {}, { ...nodeFiles, images: { read: async () => text } });
+}
+
+/** The last lesson stays in memory, so another one is opened first. */
+async function openAnew(lesson: Pick<Lesson, 'id' | 'world'>, text: string | undefined) {
+  await open(tiny({ files: { other: '' } }), undefined);
+  return open(lesson, text);
+}
+
+async function typed({ shell }: Prepared, line: string): Promise<string> {
+  let output = shell.prompt();
+  const write = (text: string) => {
+    output += text;
+  };
+  await shell.run(line, write, new AbortController().signal);
+  return output;
+}
+
+describe.each(['first-look', 'port-6443', 'first-ingress'].map(lessonOf))('$id', (lesson) => {
+  it('runs in the same way from an image, from a cold start and as verify stages it', async () => {
+    const fromImage = await openAnew(lesson, await makeImage(lessonRecipe(lesson)));
+    const all = [fromImage, await openAnew(lesson, undefined), await prepare(lesson)];
+    const expectSame = (look: (world: World) => unknown) =>
+      expect(all.map(({ world }) => look(world))).toEqual(all.map(() => look(fromImage.world)));
+    const openedAt = fromImage.world.now;
+    expectSame(hashesOf);
+    expectSame((world) => traceRowsOf(world, 200));
+    const outputs = new Set<string>();
+    for (const prepared of all)
+      outputs.add(await typed(prepared, `history; fault list; why; ${lesson.solutions[0]?.[0]}; sleep 20`));
+    expect([...outputs]).toHaveLength(1);
+    expectSame(hashesOf);
+    expect(replaySession(fromImage.world.save()).hashChain()).toBe(fromImage.world.hashChain());
+    for (const time of [openedAt + 5 * SECOND, openedAt - 5 * SECOND]) {
+      for (const { world } of all) world.rewind(time);
+      expectSame(hashesOf);
+    }
+  });
+});
+
+it('takes the state from the image, and starts again from memory', async () => {
+  const other = await makeImage(lessonRecipe(tiny({ files: { note: 'from the image' } })));
+  const lesson = tiny({ files: { note: 'staged' } });
+  const first = await openAnew(lesson, other);
+  expect(await typed(first, 'cat note; rm note')).toContain('from the image');
+  const read = vi.fn(async () => undefined);
+  const again = await openCluster(lesson, 1, {}, { ...nodeFiles, images: { read } });
+  expect(await typed(again, 'cat note')).toContain('from the image');
+  expect(read).not.toHaveBeenCalled();
+  expect(await typed(await open(lesson, undefined, 2), 'cat note')).toContain('staged');
+});
+
+it.each(['<!doctype html>', '{"columns":[]}'])('stages the lesson if its image is %s', async (text) => {
+  expect(await typed(await openAnew(tiny({ files: { note: 'staged' } }), text), 'cat note')).toContain('staged');
+});
+
+it("leaves the learner nothing of the timeline's shell", async () => {
+  const lesson = tiny({ timeline: [{ atSeconds: 0, run: 'export A=1; cd /tmp; (sleep 3; touch /root/late) &' }] });
+  const line = 'sleep 5 & echo $! "[$A]"; pwd; jobs; wait; ls /root';
+  const cold = await typed(await openAnew(lesson, undefined), line);
+  expect(cold).toContain('[]\n/root\n');
+  expect(await typed(await openAnew(lesson, await makeImage(lessonRecipe(lesson))), line)).toBe(cold);
+});
+
+it('makes no image of a lesson that cannot be staged, and says why when it is opened', async () => {
+  const lesson = tiny({ manifests: [{ name: 'bad.yaml', text: 'kind: Nothing' }] });
+  await expect(makeImage(lessonRecipe(lesson))).rejects.toThrow();
+  await expect(open(lesson, undefined)).rejects.toThrow('tiny: bad.yaml cannot be applied');
+});

@@ -1,0 +1,20 @@
+/** Compares worlds that were opened in different ways. */
+import { expect } from 'vitest';
+import { readBootImage, type World, worldAfterBoot, writeBootImage } from '../../src/cluster/world.ts';
+
+/**
+ * `hashState` also counts which objects are one and the same, and in that a world may differ from any copy of it, such as a fork: `cloneState`
+ * copies a call's tag, but not the queued message that refers to it too. Neither changes again. So this hashes the state of a copy.
+ */
+export function hashesOf(world: World) {
+  return { now: world.now, inputs: world.inputs.length, chain: world.hashChain(), state: world.fork().hashState() };
+}
+
+/** Checks that an image of this world runs on as the world would, which stays unchanged. */
+export function expectSameFromImage(staged: World): void {
+  const { state, trace } = staged.kernel;
+  const image = readBootImage(writeBootImage({ state, trace, inputs: staged.inputs }));
+  const [opened, cold] = [worldAfterBoot(staged.spec, staged.seed, image), staged.fork()];
+  for (const world of [opened, cold]) world.advance(10_000_000);
+  expect([opened.hashChain(), opened.hashState(), opened.crashes]).toEqual([cold.hashChain(), cold.hashState(), []]);
+}
