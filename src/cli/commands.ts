@@ -128,7 +128,11 @@ export const commands: readonly Command[] = [
     flags: [
       ...listening,
       { name: 'lesson', value: 'ID', about: 'lesson that the page opens first' },
-      { name: 'out', value: 'DIR', about: 'write the page as static files for any web server, instead of serving it' },
+      {
+        name: 'out',
+        value: 'DIR',
+        about: 'write the page and its prepared lessons as static files for any web server',
+      },
       { ...language, about: "language (default: that of the visitor's browser)" },
       lessonFolders,
     ],

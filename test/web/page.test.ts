@@ -159,6 +159,28 @@ inBrowser('a link shows the first step while its cluster starts', async () => {
   expect(await learner.sees('Preparing the cluster')).toContain('broken on purpose');
 });
 
+inBrowser(
+  'a lesson opens from its image before the shell has arrived, and is staged if the image is damaged',
+  async () => {
+    const address = await serveWeb();
+    const learner = await visit('about:blank');
+    const context = learner.page.context();
+    const images: string[] = [];
+    context.on('request', (request) => request.url().endsWith('.image') && images.push(request.url()));
+    await context.route(/terminal\.shell\.js/, () => {});
+    await learner.page.goto(`${address}#lesson=first-look`);
+    await learner.sees('step 1 of 6');
+    expect(images).toHaveLength(1);
+
+    const other = await visit('about:blank');
+    await other.page.context().route(/\.image$/, (route) => route.fulfill({ body: '<!doctype html>' }));
+    await other.page.goto(`${address}#lesson=first-look`);
+    await other.sees('step 1 of 6');
+    await other.enters('kubectl get deployment web');
+    await other.sees(/web +0\/0/);
+  },
+);
+
 inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {
   const out = folder();
   run(['web', '--out', join(out, 'course')]);
