@@ -39,7 +39,12 @@ export function inkHost(root) {
     if (name === 'node:process') return own('process.ts');
     return isBuiltin(name) ? own('node-modules.ts') : undefined;
   }
-  return { name: 'ink-host', resolveId: { filter: { id: /^[^./]/ }, handler } };
+  return {
+    name: 'ink-host',
+    resolveId: { filter: { id: /^[^./]/ }, handler },
+    // Yoga would fetch its own data: URL. Node loads its whole HTTP client for that, and the page's policy refuses it.
+    transform: { filter: { id: /yoga-wasm-base64-esm\.js$/ }, handler: (code) => `const fetch = undefined;\n${code}` },
+  };
 }
 
 /** @returns the names of all files that the Web Worker may load; throws if one of them needs Node */

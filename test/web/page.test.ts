@@ -159,6 +159,32 @@ inBrowser('a link shows the first step while its cluster starts', async () => {
   expect(await learner.sees('Preparing the cluster')).toContain('broken on purpose');
 });
 
+inBrowser('a command that is typed while the programs are still arriving runs when they are there', async () => {
+  const address = await serveWeb();
+  const learner = await visit('about:blank');
+  let letThrough = () => {};
+  const held = new Promise<void>((resolve) => {
+    letThrough = resolve;
+  });
+  await learner.page.context().route(/apps\.apps\.js/, (route) => held.then(() => route.continue()));
+  await learner.page.goto(`${address}#lesson=first-look`);
+  await learner.sees('step 1 of');
+  await learner.enters('kubectl get nodes');
+  await learner.enters('echo $((6 * 7))');
+  expect(await learner.sees('~$ kubectl get nodes')).not.toContain('control-plane');
+  letThrough();
+  await learner.sees('control-plane');
+  await learner.sees(/^\s*42\b/m);
+});
+
+inBrowser('if the programs cannot be loaded, the page says so', async () => {
+  const address = await serveWeb();
+  const learner = await visit('about:blank');
+  await learner.page.context().route(/apps\.apps\.js/, (route) => route.abort());
+  await learner.page.goto(`${address}#lesson=first-look`);
+  await learner.sees('Check your connection');
+});
+
 inBrowser(
   'a lesson opens from its image before the shell has arrived, and is staged if the image is damaged',
   async () => {
