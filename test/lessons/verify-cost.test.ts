@@ -1,9 +1,13 @@
 /** `verify` copies the world and runs commands only where that can tell it something new. */
-import { beforeAll, expect, test, vi } from 'vitest';
+import { beforeAll, expect, type MockInstance, test, vi } from 'vitest';
+import { wallMs } from '../../src/cluster/world.ts';
 import { unmetIn } from '../../src/lessons/goals/goals-in-copy.ts';
 import type { Lesson, Predicate, WeakFix } from '../../src/lessons/lesson.ts';
 import { boot, enter, type Prepared } from '../../src/lessons/start/prepare.ts';
+import { proveTask } from '../../src/lessons/verify/prove-task.ts';
+import { runScripts } from '../../src/lessons/verify/proving.ts';
 import { typistsFor } from '../../src/lessons/verify/typist.ts';
+import { lessons } from './all-lessons.ts';
 
 let start: Prepared;
 beforeAll(async () => {
@@ -52,4 +56,29 @@ test('commands that were typed before in the same order do not run again', async
   expect(again).toHaveBeenCalledTimes(1);
   expect(await outputOf(append, append, append, show)).toBe('x\nx\nx\n');
   expect(again).toHaveBeenCalledTimes(2);
+});
+
+/** Proves a decoy after which a goal that needs a copy holds for a while; the goal demands six seconds. */
+async function proveDecoy(fromSeconds: number, forSeconds: number) {
+  const from = Math.floor(wallMs(start.world.kernel.state, 'laptop') / 1_000) + fromSeconds;
+  const script = `now=$(date +%s); [ $now -ge ${from} ] && [ $now -lt ${from + forSeconds} ]`;
+  const goals = { works: { predicate: { kind: 'succeeds', script }, stableForSeconds: 6 } } as const;
+  const lesson = { ...lessons[0]!, goals, solutions: [], weak: [], forbid: [], decoys: [['true']] };
+  const forks: MockInstance[] = [];
+  const copy = async () => {
+    const prepared = enter(start.world.fork());
+    forks.push(vi.spyOn(prepared.world, 'fork'));
+    return prepared;
+  };
+  const results = await proveTask(lesson, { start, copy, type: runScripts });
+  return { isRefused: results.at(-1)?.ok, copies: forks.at(-1)?.mock.calls.length };
+}
+
+test('a decoy that never passes costs one copy for each time that it could have', async () => {
+  expect(await proveDecoy(0, 0)).toEqual({ isRefused: true, copies: 120 / 8 });
+});
+
+test.each([10, 12, 14, 16])('a decoy passes if the goal holds just long enough, from second %d on', async (from) => {
+  expect((await proveDecoy(from, 8)).isRefused).toBe(false);
+  expect((await proveDecoy(from, 6)).isRefused).toBe(true);
 });

@@ -4,7 +4,7 @@
  */
 
 import { cureProblem } from '../cure.ts';
-import { checkGoal } from '../goals/goal-check.ts';
+import { checkGoal, mayBeMet, sendsRequests } from '../goals/goal-check.ts';
 import { check } from '../goals/goals.ts';
 import { firstShortCut, stableSeconds, unmetIn } from '../goals/goals-in-copy.ts';
 import { findingIn, weakFixRemarks } from '../hints.ts';
@@ -38,10 +38,9 @@ export async function proveTask(lesson: Lesson, stage: Stage, withSuccess = true
     results.push(...(await proveSolution(lesson, stage, index, withSuccess && index === 0)));
   for (const fix of lesson.weak) results.push(...(await proveWeakFix(lesson, stage, fix)));
   for (const [index, script] of lesson.decoys.entries()) {
-    const prepared = await stage.copy();
-    await stage.type(prepared, script);
-    const met = await metWithin(prepared, lesson, WATCH_SECONDS);
-    const refused = !met || (await shortCut(prepared, lesson)) !== undefined;
+    const again = () => afterFix(stage, script);
+    const passing = await passingCluster(await again(), lesson, again);
+    const refused = passing === undefined || (await shortCut(passing, lesson)) !== undefined;
     results.push(result(`decoy ${index + 1} does not pass`, refused, script.join('; ')));
   }
   return results;
@@ -89,10 +88,14 @@ async function proveWeakFix(lesson: Lesson, stage: Stage, { say, run, keepsOpen 
   if (keepsOpen !== undefined) {
     const isTriggered = await showsReason(prepared, lesson, keepsOpen, say);
     const detail = isTriggered ? '' : `${(await unmet(prepared, lesson)) || 'every goal is met'}; ${output}`;
-    const passes = await metWithin(prepared, lesson, WATCH_SECONDS);
+    const passing = await passingCluster(prepared, lesson, async () => {
+      const again = await afterFix(stage, run);
+      await showsReason(again, lesson, keepsOpen, say);
+      return again;
+    });
     return [
       result(`${name} brings its remark`, isTriggered, detail),
-      result(`${name} does not pass`, !passes, run.join('; ')),
+      result(`${name} does not pass`, passing === undefined, run.join('; ')),
     ];
   }
   const cut = await shortCut(prepared, lesson);
@@ -103,6 +106,35 @@ async function proveWeakFix(lesson: Lesson, stage: Stage, { say, run, keepsOpen 
     result(`${name} passes`, met && cut === undefined, detail),
     result(`${name} brings its remark`, left.includes(say), `brings ${left.join(', ') || 'none'}`),
   ];
+}
+
+async function afterFix(stage: Stage, fix: readonly string[]): Promise<Prepared> {
+  const prepared = await stage.copy();
+  await stage.type(prepared, fix);
+  return prepared;
+}
+
+/**
+ * Watches a fix that should not pass. Requests are expensive, so at first they count as successful until the goals would have held long enough.
+ * That misses no pass, but may see one where there is none: then the fix is watched again, with requests at every look.
+ * @param again  gives another cluster in the state of `prepared`
+ * @returns      the cluster in which the goals are met; undefined if they never are
+ */
+async function passingCluster(
+  prepared: Prepared,
+  lesson: Lesson,
+  again: () => Promise<Prepared>,
+): Promise<Prepared | undefined> {
+  if (!(await metWithin(prepared, lesson, WATCH_SECONDS, mayAllGoalsBeMet))) return undefined;
+  if (!Object.keys(lesson.goals).some((id) => sendsRequests(lesson, id))) return prepared;
+  const second = await again();
+  return (await metWithin(second, lesson, WATCH_SECONDS)) ? second : undefined;
+}
+
+async function mayAllGoalsBeMet({ world }: Prepared, lesson: Lesson): Promise<boolean> {
+  for (const id of Object.keys(lesson.goals))
+    if (!(await mayBeMet(lesson, id, (predicate) => check(world, predicate)))) return false;
+  return true;
 }
 
 async function areAllGoalsMet({ gateway }: Prepared, lesson: Lesson): Promise<boolean> {
@@ -117,13 +149,22 @@ async function isBroken(prepared: Prepared, lesson: Lesson): Promise<boolean> {
   );
 }
 
-/** True if all goals hold at the same time, each for its required duration. */
-async function metWithin(prepared: Prepared, lesson: Lesson, seconds: number): Promise<boolean> {
+/**
+ * True if all goals hold at the same time, each for its required duration.
+ * @param meanwhile  checks the goals before that duration is over
+ */
+async function metWithin(
+  prepared: Prepared,
+  lesson: Lesson,
+  seconds: number,
+  meanwhile = areAllGoalsMet,
+): Promise<boolean> {
   const stable = stableSeconds(lesson);
   const end = prepared.world.now + seconds * SECOND;
   let since: number | undefined;
   while (prepared.world.now < end) {
-    if (!(await areAllGoalsMet(prepared, lesson))) since = undefined;
+    const isOver = prepared.world.now - (since ?? prepared.world.now) >= stable * SECOND;
+    if (!(await (isOver ? areAllGoalsMet : meanwhile)(prepared, lesson))) since = undefined;
     else since ??= prepared.world.now;
     if (since !== undefined && prepared.world.now - since >= stable * SECOND) return true;
     // Too little time is left for the goals to hold long enough.
