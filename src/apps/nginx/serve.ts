@@ -138,6 +138,7 @@ export function answerNginx(
 
 /** The first `allow` or `deny` that matches decides. Those of an inner block replace those of the outer ones. */
 function isDenied(scopes: NginxServer['scopes'], client: string): boolean {
+  if (inherited(scopes, 'deny') === undefined) return false;
   const rules = scopes.map((scope) => scope.filter(({ name }) => name === 'allow' || name === 'deny'));
   const ip = parseIp(client);
   const matches = ({ args: [range = ''] }: Directive) => {
@@ -371,16 +372,21 @@ export function nginxError(version: string, status: number): AppResponse {
   return nginxPage(status, `nginx/${version}`);
 }
 
+/** A cache: the first directive of each name in a block. */
+const firstDirectives = new WeakMap<readonly Directive[], ReadonlyMap<string, Directive>>();
+
 function directive(scope: readonly Directive[], name: string): Directive | undefined {
-  return scope.find((each) => each.name === name);
+  let byName = firstDirectives.get(scope);
+  if (byName === undefined) {
+    byName = new Map(scope.toReversed().map((each) => [each.name, each]));
+    firstDirectives.set(scope, byName);
+  }
+  return byName.get(name);
 }
 
 function inherited(scopes: NginxServer['scopes'], name: string): Directive | undefined {
-  for (const scope of scopes.toReversed()) {
-    const found = directive(scope, name);
-    if (found !== undefined) return found;
-  }
-  return undefined;
+  const scope = scopes.findLast((each) => directive(each, name) !== undefined);
+  return scope && directive(scope, name);
 }
 
 function valuesOf(scope: readonly Directive[], name: string): string[] {

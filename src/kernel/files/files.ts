@@ -8,7 +8,7 @@ import { deleteFile, entriesOf, filesBelow, putFile, sizeOf } from './disk-files
 import { type DiskSpace, diskSpace, isFull, memoryDirectories } from './disks.ts';
 import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
 import { type HostMount, mountsOf, setMount, throughMounts } from './mounts.ts';
-import { followLinks, mountAt, putNode, sourceOf, within } from './resolve-path.ts';
+import { followLinks, mountedPath, putNode, sourceOf, within } from './resolve-path.ts';
 
 const LOG_LINES = 2_000;
 
@@ -107,18 +107,16 @@ export function createFiles(kernel: Kernel): Files {
     const { mounts } = process;
     const path = followLinks(host, given, followLast, mounts);
     if (mounts === undefined) return { host, path };
-    const mount = mountAt(mounts, path);
-    const rest = path.slice(mount?.path.length).replace(/^\//, '');
+    const { mount, rest, onHost } = mountedPath(mounts, path);
     if (mount?.files !== undefined) return { data: mount.files[rest], readOnly: true };
-    if (mount?.source !== undefined)
-      return { host, path: rest === '' ? mount.source : within(mount.source, rest), readOnly: mount.readOnly };
+    if (onHost !== undefined) return { host, path: onHost, readOnly: mount?.readOnly };
     // Outside every mount is the container's writable layer, kept on the host under the process's name.
     return { host, path: `/var/lib/containerd/rootfs/${process.name}${path}` };
   }
 
   /** The mount that holds a path. Hard links and renames only work within one. */
-  function deviceOf({ mounts }: Process, path: string): string {
-    return mountAt(mounts, path)?.path ?? '/';
+  function deviceOf({ mounts = [] }: Process, path: string): string {
+    return mountedPath(mounts, path).mount?.path ?? '/';
   }
 
   function changed(host: Host, path: string): void {

@@ -1,5 +1,6 @@
 /** Resolves a path through symbolic links and the mounts of a process. */
 
+import { memoByText } from '../../lib/memo.ts';
 import { isWithin, normalPath } from '../../lib/paths.ts';
 import type { Mount } from '../io.ts';
 import type { FileNode, Host, Process } from '../state.ts';
@@ -59,7 +60,7 @@ export function followLinks(
 function firstLink(nodes: Nodes, path: string, followLast: boolean, mounts: Process['mounts']): string | undefined {
   const names = linkNamesOf(nodes);
   // On the host, a mount point has another name.
-  const mountEnd = mountAt(mounts, path)?.path.length ?? 0;
+  const mountEnd = mounts === undefined ? 0 : (mountedPath(mounts, path).mount?.path.length ?? 0);
   for (let start = 0; start < path.length; ) {
     const slash = path.indexOf('/', start + 1);
     if (slash < 0 && !followLast) return undefined;
@@ -73,12 +74,36 @@ function firstLink(nodes: Nodes, path: string, followLast: boolean, mounts: Proc
   return undefined;
 }
 
-/** The innermost mount that holds a path. */
-export function mountAt(mounts: Process['mounts'], path: string): Mount | undefined {
-  let best: Mount | undefined;
-  for (const mount of mounts ?? [])
-    if (mount.path.length > (best?.path.length ?? -1) && isWithin(path, mount.path)) best = mount;
-  return best;
+/** Where the mounts of a process lead a path. */
+interface MountedPath {
+  /** The innermost mount that holds it. */
+  readonly mount: Mount | undefined;
+  /** The path below that mount; empty for the mount point. */
+  readonly rest: string;
+  /** Undefined unless the mount is a part of the host's disk. */
+  readonly onHost: string | undefined;
+}
+
+/** A cache, because mounts never change and a server opens the same few files for each request. */
+const mountedPaths = new WeakMap<readonly Mount[], (path: string) => MountedPath>();
+const MOST_PATHS = 50;
+
+export function mountedPath(mounts: readonly Mount[], path: string): MountedPath {
+  let find = mountedPaths.get(mounts);
+  if (find === undefined) {
+    find = memoByText(MOST_PATHS, (each) => findMount(mounts, each));
+    mountedPaths.set(mounts, find);
+  }
+  return find(path);
+}
+
+function findMount(mounts: readonly Mount[], path: string): MountedPath {
+  let mount: Mount | undefined;
+  for (const each of mounts)
+    if (each.path.length > (mount?.path.length ?? -1) && isWithin(path, each.path)) mount = each;
+  const rest = path.slice(mount?.path.length).replace(/^\//, '');
+  if (mount?.source === undefined) return { mount, rest, onHost: undefined };
+  return { mount, rest, onHost: rest === '' ? mount.source : within(mount.source, rest) };
 }
 
 /** Translates a path of a process with these mounts to the path on the host's disk. */

@@ -1,5 +1,6 @@
 /** The programs that a container's shell finds: tools, scripts, and the programs of its image. */
 
+import { memoByText } from '../../lib/memo.ts';
 import { absolute, readText, stat } from '../../sh/files.ts';
 import { isExecutable, scriptAt } from '../../sh/interpreter/find-command.ts';
 import type { Tool } from '../../sh/tool.ts';
@@ -57,8 +58,10 @@ function programAt(path: string): string {
 
 const SYSTEM_DIRECTORY = /^\/(usr\/)?(local\/)?s?bin$/;
 
-function directoriesOf({ task }: ContainerRun): string[] {
-  return (task.vars.get('PATH') ?? '').split(':').filter((directory) => directory !== '');
+const splitPath = memoByText(100, (text): readonly string[] => text.split(':').filter((directory) => directory !== ''));
+
+function directoriesOf({ task }: ContainerRun): readonly string[] {
+  return splitPath(task.vars.get('PATH') ?? '');
 }
 
 /** A file that is not executable counts only if there is no other. */

@@ -80,14 +80,22 @@ export function findConnection(
   nowUs: number,
 ): { readonly connection: Connection; readonly isReply: boolean } | undefined {
   if (conntrack.count === 0) return undefined;
-  const key = keyOf(packet.protocol, packet);
-  const connection = conntrack.byTuple.get(key);
+  const connection = conntrack.byTuple.get(keyOf(packet.protocol, packet));
   if (connection === undefined) return undefined;
   if (connection.expiresUs <= nowUs) {
     forget(conntrack, connection);
     return undefined;
   }
-  return { connection, isReply: keyOf(connection.protocol, connection.original) !== key };
+  return { connection, isReply: !isSameTuple(connection.original, packet) };
+}
+
+function isSameTuple(one: Tuple, other: Tuple): boolean {
+  return (
+    one.sourcePort === other.sourcePort &&
+    one.destinationPort === other.destinationPort &&
+    one.source === other.source &&
+    one.destination === other.destination
+  );
 }
 
 /** Creates a connection. It is added to the table (`confirm`) only when its first packet leaves the host. */

@@ -190,7 +190,8 @@ function matches(context: EvaluationContext, rule: Rule, packet: Packet): boolea
   if (rule.source !== undefined && !inNet(rule.source, packet.source)) return false;
   if (rule.inInterface !== undefined && !isInterface(rule.inInterface, packet.inInterface)) return false;
   if (rule.outInterface !== undefined && !isInterface(rule.outInterface, packet.outInterface)) return false;
-  for (const match of rule.matches) if (!matchesOne(context, match, packet)) return false;
+  // V8 has no fast `for…of` for frozen arrays.
+  for (let i = 0; i < rule.matches.length; i++) if (!matchesOne(context, rule.matches[i]!, packet)) return false;
   return true;
 }
 
