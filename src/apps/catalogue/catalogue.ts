@@ -76,8 +76,12 @@ export function createCatalogue(groups: readonly (() => readonly (() => Images)[
   }
 
   function isTypo(repository: string): boolean {
+    // One edit leaves at least one of the two halves as it is.
+    const middle = Math.floor(repository.length / 2);
+    const [start, end] = [repository.slice(0, middle), repository.slice(middle + 1)];
     return names().some(
       (known) =>
+        (known.startsWith(start) || known.endsWith(end)) &&
         Math.abs(known.length - repository.length) <= 1 &&
         editDistance(repository, known) <= 1 &&
         known.replace(/\d+/g, '') !== repository.replace(/\d+/g, ''),

@@ -66,7 +66,8 @@ function ensureAddress(
 ): string | undefined {
   const interfaces = interfacesLike(links, gateway);
   const known = interfaces.get(bridge);
-  const hasOtherMask = links.routes.some(({ to, dev, src }) => dev === bridge && src === gateway && to !== subnet);
+  const route = links.routes.find(({ dev, src }) => dev === bridge && src === gateway);
+  const hasOtherMask = route !== undefined && route.to !== subnet;
   if (known === gateway && !hasOtherMask) return undefined;
   if (known !== undefined) {
     const wanted = `${gateway}/${subnet.split('/')[1]}`;

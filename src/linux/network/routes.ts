@@ -4,12 +4,15 @@ import type { Route } from '../../k8s/client/netlink.ts';
 import { type Ip, isIpv6, networkOf, parseCidr } from '../../lib/address.ts';
 import { ipOf } from './packet.ts';
 
+/** A number for IPv4, which takes no memory of its own. */
+type NetworkKey = number | string;
+
 interface Lookup {
   /** Longest prefix first. */
   readonly prefixes: readonly {
     readonly family: 4 | 6;
     readonly prefix: number;
-    readonly routes: ReadonlyMap<string, Route>;
+    readonly routes: ReadonlyMap<NetworkKey, Route>;
   }[];
 }
 
@@ -53,21 +56,24 @@ function printRoute({ to, via, dev, src, protocol, isOnLink }: Route): string {
   return `${text} `;
 }
 
-function networkKey(ip: Ip, prefix: number): string {
-  return ip.family === 4
-    ? String(prefix === 0 ? 0 : (ip.words[0]! & (0xffffffff << (32 - prefix))) >>> 0)
-    : networkOf(ip, prefix).join();
+function networkKey(ip: Ip, prefix: number): NetworkKey {
+  if (ip.family === 6) return networkOf(ip, prefix).join();
+  return prefix === 0 ? 0 : ip.words[0]! & (0xffffffff << (32 - prefix));
 }
 
 function lookupOf(routes: readonly Route[]): Lookup {
   let lookup = lookups.get(routes);
   if (lookup !== undefined) return lookup;
-  const byPrefix = new Map<string, { family: 4 | 6; prefix: number; routes: Map<string, Route> }>();
+  const byPrefix = new Map<string, { family: 4 | 6; prefix: number; routes: Map<NetworkKey, Route> }>();
   for (const route of routes) {
     const cidr = parseCidr(route.to);
     if (cidr === undefined) continue;
     const key = `${cidr.family} ${cidr.prefix}`;
-    const entry = byPrefix.get(key) ?? { family: cidr.family, prefix: cidr.prefix, routes: new Map<string, Route>() };
+    const entry = byPrefix.get(key) ?? {
+      family: cidr.family,
+      prefix: cidr.prefix,
+      routes: new Map<NetworkKey, Route>(),
+    };
     const network = networkKey(cidr, cidr.prefix);
     if (!entry.routes.has(network)) entry.routes.set(network, route);
     byPrefix.set(key, entry);

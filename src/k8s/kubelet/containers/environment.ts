@@ -25,8 +25,13 @@ export interface EnvironmentView {
   readonly seccompDefault: boolean;
 }
 
+interface Variable {
+  readonly name: string;
+  readonly value: string;
+}
+
 export type EnvironmentResult =
-  | { readonly ok: true; readonly env: readonly { readonly name: string; readonly value: string }[] }
+  | { readonly ok: true; readonly env: readonly Variable[] }
   /** The message of the container's waiting state. */
   | { readonly ok: false; readonly error: string };
 
@@ -44,10 +49,10 @@ export function environmentOf(
   view: EnvironmentView,
   readVolume: VolumeReader,
 ): EnvironmentResult {
-  const env = new Map<string, string>();
+  const env = new Map<string, Variable>();
   try {
-    for (const [name, value] of serviceVariables(pod, view)) env.set(name, value);
-    const services = new Map(env);
+    for (const service of linkedServices(pod, view))
+      for (const variable of serviceVariables(service)) env.set(variable.name, variable);
     const declared = new Map<string, string>();
     for (const source of container.envFrom ?? []) {
       const reference = source.configMapRef ?? source.secretRef;
@@ -62,16 +67,16 @@ export function environmentOf(
         variable,
         view,
         readVolume,
-        (name) => declared.get(name) ?? services.get(name),
+        (name) => declared.get(name) ?? env.get(name)?.value,
       );
       if (value !== undefined) declared.set(variable.name, value);
     }
-    for (const [name, value] of declared) env.set(name, value);
+    for (const [name, value] of declared) env.set(name, { name, value });
   } catch (problem) {
     if (problem instanceof Missing) return { ok: false, error: problem.message };
     throw problem;
   }
-  return { ok: true, env: [...env].map(([name, value]) => ({ name, value })) };
+  return { ok: true, env: [...env.values()] };
 }
 
 /** Expands `$(NAME)`. Escaped (`$$(NAME)`) and unknown references stay as they are. */
@@ -236,33 +241,45 @@ function fallbackAmount(list: string, name: string, view: EnvironmentView): numb
   return name === 'cpu' ? view.nodeCpuMillis : name === 'memory' ? view.nodeMemoryBytes : 0;
 }
 
-/** Environment variables for Services, in the format of Docker links: `WEB_SERVICE_HOST`, `WEB_PORT_80_TCP_ADDR`. */
-function serviceVariables(pod: Pod, view: EnvironmentView): [string, string][] {
-  const links = pod.spec.enableServiceLinks !== false;
-  const variables: [string, string][] = [];
-  for (const service of view.services) {
-    const { name, namespace } = service.metadata;
-    const ip = service.spec.clusterIP;
-    if (ip === undefined || ip === '' || ip === 'None') continue;
-    const isMaster = namespace === 'default' && name === 'kubernetes';
-    if (!isMaster && (!links || namespace !== pod.metadata.namespace)) continue;
-    const prefix = name.toUpperCase().replaceAll('-', '_');
-    const ports = service.spec.ports ?? [];
-    variables.push([`${prefix}_SERVICE_HOST`, ip], [`${prefix}_SERVICE_PORT`, String(ports[0]?.port ?? '')]);
-    for (const port of ports)
-      if (port.name !== undefined && port.name !== '')
-        variables.push([`${prefix}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port)]);
-    for (const [index, { port, protocol = 'TCP' }] of ports.entries()) {
-      const lower = protocol.toLowerCase();
-      const long = `${prefix}_PORT_${port}_${protocol}`;
-      if (index === 0) variables.push([`${prefix}_PORT`, `${lower}://${ip}:${port}`]);
-      variables.push(
-        [long, `${lower}://${ip}:${port}`],
-        [`${long}_PROTO`, lower],
-        [`${long}_PORT`, String(port)],
-        [`${long}_ADDR`, ip],
-      );
-    }
+function linkedServices({ metadata, spec }: Pod, view: EnvironmentView): Service[] {
+  return view.services.filter(
+    ({ metadata: { name, namespace } }) =>
+      (namespace === 'default' && name === 'kubernetes') ||
+      (spec.enableServiceLinks !== false && namespace === metadata.namespace),
+  );
+}
+
+/** Every container of a namespace gets the variables of all its Services, so they share them. */
+const variablesByService = new WeakMap<Service, readonly Variable[]>();
+
+function serviceVariables(service: Service): readonly Variable[] {
+  const variables =
+    variablesByService.get(service) ?? dockerLinks(service).map(([name, value]) => Object.freeze({ name, value }));
+  variablesByService.set(service, variables);
+  return variables;
+}
+
+/** Names and values in the format of Docker links: `WEB_SERVICE_HOST`, `WEB_PORT_80_TCP_ADDR`. */
+function dockerLinks({ metadata, spec: { clusterIP: ip, ports = [] } }: Service): [string, string][] {
+  if (ip === undefined || ip === '' || ip === 'None') return [];
+  const prefix = metadata.name.toUpperCase().replaceAll('-', '_');
+  const variables: [string, string][] = [
+    [`${prefix}_SERVICE_HOST`, ip],
+    [`${prefix}_SERVICE_PORT`, String(ports[0]?.port ?? '')],
+  ];
+  for (const port of ports)
+    if (port.name !== undefined && port.name !== '')
+      variables.push([`${prefix}_SERVICE_PORT_${port.name.toUpperCase().replaceAll('-', '_')}`, String(port.port)]);
+  for (const [index, { port, protocol = 'TCP' }] of ports.entries()) {
+    const lower = protocol.toLowerCase();
+    const long = `${prefix}_PORT_${port}_${protocol}`;
+    if (index === 0) variables.push([`${prefix}_PORT`, `${lower}://${ip}:${port}`]);
+    variables.push(
+      [long, `${lower}://${ip}:${port}`],
+      [`${long}_PROTO`, lower],
+      [`${long}_PORT`, String(port)],
+      [`${long}_ADDR`, ip],
+    );
   }
   return variables;
 }
