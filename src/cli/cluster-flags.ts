@@ -6,12 +6,18 @@ import { decideLanguage } from '../tutor/text/language.ts';
 import type { CommandContext } from './command.ts';
 import type { Parsed } from './flags.ts';
 
-/** For a dump, prints to stderr what its copy lacks. @returns the cluster, or an error message */
+/**
+ * For a dump, prints to stderr what its copy lacks.
+ * @param startMs  when the copy of a dump boots
+ * @returns        the cluster, or an error message
+ */
 export function clusterFromFlags(
   { values, switches }: Parsed,
   { environment, stderr }: CommandContext,
+  startMs?: number,
 ): ClusterSpec | string {
   return clusterFor(values.get('cluster') ?? 'small', {
+    startMs,
     withSecrets: switches.has('with-secrets'),
     language: decideLanguage(values.get('lang'), environment),
     onNotice: (notice) => stderr.write(notice),

@@ -1,6 +1,13 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
 import { join, resolve } from 'node:path';
-import { afterTrial, createWorld } from '../../cluster/world.ts';
+import {
+  afterTrial,
+  type ClusterSpec,
+  createWorld,
+  TRIAL_SEED,
+  type World,
+  worldAfterBoot,
+} from '../../cluster/world.ts';
 import { bootUntilReady } from '../../lessons/start/booted-world.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
 import { runInRealTime } from '../../serve/live-world.ts';
@@ -38,13 +45,11 @@ export const runServe: CommandRun = async (parsed, context) => {
     numbers[name] = value;
   }
   const { port = 0, speed = 1, seed = 1 } = numbers;
-  const spec = clusterFromFlags(parsed, context);
+  const spec = clusterFromFlags(parsed, context, Date.now() - BOOT_MS);
   if (typeof spec === 'string') return complain(context, spec, exitStatus.usage);
-  const startMs = Date.now() - Math.max(BOOT_MS, (afterTrial(spec)?.state.now ?? 0) / 1_000);
-  const world = createWorld({ ...spec, startMs }, seed);
-  await bootUntilReady(world);
+  const world = await bootedByNow(spec, seed);
   // Clients compute ages from their own clock, so the cluster's clock must match it.
-  world.runUntil((Date.now() - startMs) * 1_000);
+  world.runUntil((Date.now() - world.kernel.state.startMs) * 1_000);
   const given = values.get('kubeconfig');
   const folders = join(progressDirectory(context.environment), 'serve');
   const directory = join(folders, String(process.pid));
@@ -81,6 +86,16 @@ export const runServe: CommandRun = async (parsed, context) => {
   served.close();
   return exitStatus.good;
 };
+
+/** A cluster whose boot has ended before the present time. A copy need not boot again if its trial did so. */
+async function bootedByNow(spec: ClusterSpec, seed: number): Promise<World> {
+  const trial = afterTrial(spec);
+  const trialMs = (trial?.state.now ?? 0) / 1_000;
+  if (trial && seed === TRIAL_SEED && trial.state.startMs + trialMs <= Date.now()) return worldAfterBoot(spec, seed, trial);
+  const world = createWorld({ ...spec, startMs: Date.now() - Math.max(BOOT_MS, trialMs) }, seed);
+  await bootUntilReady(world);
+  return world;
+}
 
 function greeting(name: string, { kubeconfig, endpoints, etcd }: Served): string {
   return `The cluster ${name} is ready:

@@ -7,12 +7,14 @@ import type { OwnImages } from '../../k8s/api/protocols/own-image.ts';
 import type { Container, Node, Pod } from '../../k8s/api/types.ts';
 import { text } from '../../lib/fields.ts';
 import { AT_PROJECT_ADDRESS } from '../../lib/project-address.ts';
+import { keepTrial } from '../save/boot-image.ts';
 import type { ClusterCopy } from '../spec/copy.ts';
 import { SMALL } from '../spec/named-clusters.ts';
 import { KUBERNETES_VERSION, minorOf, RELEASES, versionsOf } from '../spec/releases.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
 import { defineCustomResources } from './custom-resources.ts';
 import { all, allObjects, containersOf, type Dump, nameOf, note, put } from './dump.ts';
+import { writeNotice } from './install.ts';
 import { leaveOutControlPlane } from './left-out.ts';
 import { addressesInUse, machinesOf } from './machines.ts';
 import { addMissingNodes, isApiServer } from './nodes.ts';
@@ -27,7 +29,7 @@ import { correctAddresses } from './services.ts';
 import { chooseStandIns, statusOf } from './stand-ins.ts';
 import { storeOf } from './store.ts';
 import { runSystemPods, systemAppOf } from './system-pods.ts';
-import { bootOnTrial } from './trial.ts';
+import { bootOnTrial, type Trial } from './trial.ts';
 import { standInVolumes } from './volumes.ts';
 import { disarmWebhooks } from './webhooks.ts';
 
@@ -38,6 +40,8 @@ export interface CopyOptions {
   readonly language?: NoticeLanguage | undefined;
   /** Descriptions of images, which then need no stand-in. */
   readonly images?: OwnImages | undefined;
+  /** Wall-clock time of its boot. Default: just after the dump was made. */
+  readonly startMs?: number | undefined;
 }
 
 export type CopyResult =
@@ -55,44 +59,58 @@ const MOST_TRIALS = 3;
  * @param content  output of `kubectl get … -A -o yaml` or `-o json`
  */
 export function copyCluster(content: string | DumpFolder, options: CopyOptions = {}): CopyResult {
-  const read = readDump(content);
-  if (typeof read === 'string') return { ok: false, errors: [read] };
   const failed = new Set<string>();
   for (let trial = 1; ; trial++) {
-    const dump = createDump(read);
-    const withoutNotice = specOf(dump, options, failed);
-    const taken = withoutNotice.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
-    if (taken !== undefined)
-      return {
-        ok: false,
-        errors: [`the simulation has its own machine "${taken.name}"; rename that node in the dump`],
-      };
-    const copy = withNotice(withoutNotice, dump, options);
-    const failing = bootOnTrial(copy.spec);
-    if (failing === undefined)
+    const draft = draftOf(content, options, failed);
+    if (typeof draft === 'string') return { ok: false, errors: [draft] };
+    const tried = bootOnTrial(draft.spec);
+    if (tried === undefined)
       return {
         ok: false,
         errors: [
           `the control plane of the copy does not start; please report this${AT_PROJECT_ADDRESS}, with the kind of your cluster`,
         ],
       };
-    if (failing.length === 0) return copy;
-    const more = failing.flatMap(failedKeys).filter((key) => !failed.has(key) && !(key in withoutNotice.copy.standIns));
+    const more = tried.failing
+      .flatMap(failedKeys)
+      .filter((key) => !failed.has(key) && !(key in draft.spec.copy.standIns));
     for (const key of more) failed.add(key);
-    if (more.length > 0 && trial < MOST_TRIALS) continue;
-    for (const pod of failing) note(dump, 'failing', nameOf(pod));
-    return withNotice(withoutNotice, dump, options);
+    if (more.length === 0 || trial === MOST_TRIALS) return withNotice(draft, tried, options);
   }
 }
 
-/** The spec has the notice with all names, and the result the short one. */
-function withNotice(spec: CopySpec, dump: Dump, { language = 'en' }: CopyOptions) {
-  const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: allObjects(dump).length };
-  const notice = (isShort: boolean) => noticeOf(counts, dump.notes, language, isShort);
-  return { ok: true, spec: { ...spec, copy: { ...spec.copy, notice: notice(false) } }, notice: notice(true) } as const;
+type CopySpec = ClusterSpec & { readonly copy: ClusterCopy };
+
+/** A copy without its notice, and what that needs of the dump. */
+interface Draft extends Pick<Dump, 'notes'> {
+  readonly spec: CopySpec;
+  readonly counts: Parameters<typeof noticeOf>[0];
 }
 
-type CopySpec = ClusterSpec & { readonly copy: ClusterCopy };
+/** Each trial reads the dump again, so that its objects take no memory during the boot. @returns an error message if it cannot be copied */
+function draftOf(content: string | DumpFolder, options: CopyOptions, failed: ReadonlySet<string>): Draft | string {
+  const read = readDump(content);
+  if (typeof read === 'string') return read;
+  const dump = createDump(read);
+  const spec = specOf(dump, options, failed);
+  const taken = spec.copy.machines.find(({ name }) => TAKEN_NAMES.includes(name));
+  if (taken !== undefined) return `the simulation has its own machine "${taken.name}"; rename that node in the dump`;
+  const counts = { nodes: all(dump, 'Node').length, pods: all(dump, 'Pod').length, objects: allObjects(dump).length };
+  return { spec: { ...spec, startMs: options.startMs ?? dump.takenMs + 1_000 }, counts, notes: dump.notes };
+}
+
+/** The spec has the notice with all names, and the result the short one. */
+function withNotice(draft: Draft, { failing, booted }: Trial, { language = 'en' }: CopyOptions): CopyResult {
+  for (const pod of failing) note(draft, 'failing', nameOf(pod));
+  const notice = (isShort: boolean) => noticeOf(draft.counts, draft.notes, language, isShort);
+  const spec = { ...draft.spec, copy: { ...draft.spec.copy, notice: notice(false) } };
+  if (booted !== undefined) {
+    // No boot reads the notice, so with it the trial is what this spec would boot to.
+    writeNotice(booted.state, spec.copy);
+    keepTrial(spec, booted);
+  }
+  return { ok: true, spec, notice: notice(true) };
+}
 
 function specOf(dump: Dump, { withSecrets = false, images = {} }: CopyOptions, failed: ReadonlySet<string>): CopySpec {
   const dumped = new Set(dump.objects.keys());
@@ -138,7 +156,6 @@ function clusterOf(dump: Dump): CopySpec {
       // A control plane that is no node has no kube-proxy, and so cannot reach cluster IPs.
       ...(machines[0]?.isHidden && { 'kube-apiserver': { 'enable-aggregator-routing': 'true' } }),
     },
-    startMs: dump.takenMs + 1_000,
     copy: { machines, store: {}, standIns: {}, claims: [], hostPaths: [], notice: '' },
   };
 }

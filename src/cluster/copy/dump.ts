@@ -66,7 +66,7 @@ export function asStored(given: KubeObject, nowMs: number): KubeObject {
   return hasStatus ? complete : kind.prepareCreate(complete);
 }
 
-export function note(dump: Dump, kind: NoteKind, name: string): void {
+export function note(dump: Pick<Dump, 'notes'>, kind: NoteKind, name: string): void {
   dump.notes.set(kind, (dump.notes.get(kind) ?? new Set<string>()).add(name));
 }
 

@@ -1,7 +1,13 @@
 /** Puts the data of a copied cluster on the disks of its machines, before their first boot. */
 
 import { SYSTEM_CLASSES } from '../../k8s/api/kinds/cluster/priorityclasses.ts';
-import { COPIED_NODE_FILE, type CopiedNode } from '../../k8s/api/protocols/copied-node.ts';
+import {
+  COPIED_NODE_FILE,
+  type CopiedCluster,
+  ORIGINAL_NODE_FILE,
+  type OriginalNode,
+  standInKeys,
+} from '../../k8s/api/protocols/copied-node.ts';
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { createEtcdDisk, type EtcdDisk } from '../../k8s/etcd/server-memory.ts';
 import { loadKeys } from '../../k8s/etcd/store/mvcc.ts';
@@ -14,13 +20,15 @@ import { IPAM_DISK, type IpamState } from '../../linux/cni/host-local.ts';
 import { PKI } from '../bootstrap/pki.ts';
 import { MANIFESTS } from '../bootstrap/static-pods.ts';
 import type { ClusterCopy, CopiedMachine } from '../spec/copy.ts';
+import { containersOf } from './dump.ts';
 
 export const ROOT_CA = 'kube-root-ca.crt';
 /** On the laptop. */
 const NOTICE_FILE = '/root/copy.txt';
 const CONTAINERD_CONFIG = '/etc/containerd/config.toml';
 
-export function installCopy({ hosts }: KernelState, copy: ClusterCopy): void {
+export function installCopy(state: KernelState, copy: ClusterCopy): void {
+  const { hosts } = state;
   const { machines, standIns, claims, hostPaths } = copy;
   const laptop = hosts.get('laptop');
   const store = { ...withRootCa(copy.store, laptop?.files.get(`${PKI}/ca.crt`)?.content ?? '') };
@@ -28,17 +36,25 @@ export function installCopy({ hosts }: KernelState, copy: ClusterCopy): void {
   const objects = Object.values(store);
   const started = objects.filter((object): object is Pod => object.kind === 'Pod' && hasStarted(object as Pod));
   const runtimes = runtimeSections(objects);
+  const cluster = JSON.stringify({ standIns, claims, hostPaths } satisfies CopiedCluster);
+  const podIps = podAddresses(machines);
   for (const machine of machines) {
     const host = hosts.get(machine.name);
     if (host === undefined) continue;
-    const pods = started.filter(({ spec }) => spec.nodeName === machine.name).map(({ metadata }) => metadata.uid ?? '');
-    write(host, COPIED_NODE_FILE, JSON.stringify({ pods, standIns, claims, hostPaths } satisfies CopiedNode));
+    const pods = started.filter(({ spec }) => spec.nodeName === machine.name);
+    write(host, COPIED_NODE_FILE, cluster);
+    write(host, ORIGINAL_NODE_FILE, JSON.stringify(originalNode(pods, standIns)));
     write(host, CONTAINERD_CONFIG, `${host.files.get(CONTAINERD_CONFIG)?.content}${runtimes}`);
-    host.disks.set(IPAM_DISK, reservations(machine, machines));
+    host.disks.set(IPAM_DISK, reservations(machine, podIps));
     if (machine.role === 'controlPlane') host.disks.set('/var/lib/etcd', restoredDisk(store));
     if (machine.isOff === true) host.powered = false;
   }
-  if (laptop !== undefined) write(laptop, NOTICE_FILE, copy.notice);
+  writeNotice(state, copy);
+}
+
+export function writeNotice({ hosts }: KernelState, { notice }: ClusterCopy): void {
+  const laptop = hosts.get('laptop');
+  if (laptop !== undefined) write(laptop, NOTICE_FILE, notice);
 }
 
 /** Pods need the simulated cluster's CA in their namespace before the controller manager has started. */
@@ -74,6 +90,15 @@ function hasStarted({ status }: Pod): boolean {
   return status?.startTime !== undefined || status?.phase === 'Running';
 }
 
+function originalNode(pods: readonly Pod[], standIns: ClusterCopy['standIns']): OriginalNode {
+  const images = pods.flatMap(({ metadata: { namespace = '' }, spec }) =>
+    containersOf(spec).flatMap((container) =>
+      standInKeys(namespace, container)[0] in standIns ? (container.image ?? []) : [],
+    ),
+  );
+  return { pods: pods.map(({ metadata }) => metadata.uid ?? ''), images: [...new Set(images)] };
+}
+
 function write({ files }: Host, path: string, content: string): void {
   putFile(files, path, Object.freeze({ content, modifiedMs: 0 }));
 }
@@ -89,17 +114,17 @@ function restoredDisk(store: ClusterCopy['store']): EtcdDisk {
   return disk;
 }
 
+function podAddresses(machines: readonly CopiedMachine[]) {
+  return machines.flatMap((machine) =>
+    Object.entries(machine.podIps).map(([uid, text]) => ({ machine, uid, text, ip: parseIp(text) })),
+  );
+}
+
 /** Reserves the addresses of the machine's pods under their uids, and those in its range that pods on other machines have. */
-function reservations(own: CopiedMachine, machines: readonly CopiedMachine[]): IpamState {
+function reservations(own: CopiedMachine, addresses: ReturnType<typeof podAddresses>): IpamState {
   const range = parseCidr(own.podCidr);
-  const isInRange = (text: string) => {
-    const ip = parseIp(text);
-    return range !== undefined && ip !== undefined && contains(range, ip);
-  };
-  const reserved = new Map<string, string>();
-  for (const machine of machines)
-    for (const [uid, ip] of Object.entries(machine.podIps)) if (machine === own || isInRange(ip)) reserved.set(ip, uid);
-  return { last: 0, reserved };
+  const taken = addresses.filter(({ machine, ip }) => machine === own || (range && ip && contains(range, ip)));
+  return { last: 0, reserved: new Map(taken.map(({ text, uid }) => [text, uid])) };
 }
 
 /** Configures containerd for the handlers of all RuntimeClasses. */

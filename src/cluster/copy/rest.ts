@@ -17,8 +17,12 @@ const PASSING_REASONS = ['ContainerCreating', 'PodInitializing'];
 /** @returns a function to call once per simulated second; it returns true when the copy is at rest */
 export function watchForRest(copy: ClusterCopy): (state: KernelState) => boolean {
   let busyAtUs = 0;
+  let endpoints = 0;
   return (state) => {
-    if (!isUp(state, copy) || isStarting(state, copy)) busyAtUs = state.now;
+    // Most dumps lack Endpoints, and the controller creates only twenty a second.
+    const before = endpoints;
+    endpoints = objectsOf(state, 'endpoints').length;
+    if (endpoints > before || !isUp(state, copy) || isStarting(state, copy)) busyAtUs = state.now;
     return state.now - busyAtUs >= QUIET_US || state.now >= REST_LIMIT_US;
   };
 }

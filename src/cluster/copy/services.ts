@@ -1,8 +1,10 @@
-/** Gives new addresses to the Services whose own cannot work in the copy. */
+/** Gives Services what they need to work in the copy: usable addresses, and EndpointSlices. */
 
-import type { Service } from '../../k8s/api/types.ts';
+import { templateHash } from '../../k8s/api/hash.ts';
+import type { EndpointSlice, KubeObject, Node, Pod, Service } from '../../k8s/api/types.ts';
+import { firstSlices, SERVICE_NAME } from '../../k8s/controllers/endpoints/endpointslice.ts';
 import { addressAt, parseCidr, parseIp } from '../../lib/address.ts';
-import { all, type Dump, nameOf, note, put } from './dump.ts';
+import { all, asStored, type Dump, find, nameOf, note, put } from './dump.ts';
 import { clusterIpsOf } from './ranges.ts';
 
 /** Where kubeadm puts kube-dns. The addresses before it are left to Services that ask for one. */
@@ -35,4 +37,27 @@ export function* freeAddresses(dump: Dump, range: string, from: number): Generat
     const address = addressAt(parseCidr(range)!, index);
     if (!taken.has(address)) yield address;
   }
+}
+
+/** Most dumps lack them. The controller would create twenty a second, and every kube-proxy would write its rules again each time. */
+export function missingSlices(dump: Dump): KubeObject[] {
+  const served = new Set(
+    all<EndpointSlice>(dump, 'EndpointSlice').map(
+      ({ metadata }) => `${metadata.namespace}/${metadata.labels?.[SERVICE_NAME]}`,
+    ),
+  );
+  const pods = all<Pod>(dump, 'Pod');
+  return all<Service>(dump, 'Service').flatMap((service) => {
+    const { name, namespace } = service.metadata;
+    if (served.has(`${namespace}/${name}`)) return [];
+    const neighbours = pods.filter(({ metadata }) => metadata.namespace === namespace);
+    return firstSlices(service, neighbours, (node) => find<Node>(dump, 'Node', node)).map((slice, index) => {
+      const metadata = {
+        ...slice.metadata,
+        name: `${name}-${templateHash(service.metadata.uid, index).slice(-5)}`,
+        generation: 1,
+      };
+      return asStored({ ...slice, metadata }, dump.takenMs);
+    });
+  });
 }

@@ -8,12 +8,12 @@ import type { ClusterCopy } from '../spec/copy.ts';
 import { definitionsByType } from './custom-resources.ts';
 import { addMissing, all, allObjects, type Dump, nameOf, put, typeOf } from './dump.ts';
 import { clusterIpsOf } from './ranges.ts';
-import { DNS_INDEX, freeAddresses } from './services.ts';
+import { DNS_INDEX, freeAddresses, missingSlices } from './services.ts';
 
 export function storeOf(dump: Dump, serviceRange: string): ClusterCopy['store'] {
   allocateAddresses(dump, serviceRange);
   const definitions = definitionsByType(dump);
-  const entries = allObjects(dump).map((object): [string, unknown] => {
+  const entries = [...allObjects(dump), ...missingSlices(dump)].map((object): [string, unknown] => {
     const { name, namespace } = object.metadata;
     const kind = kindOf(object.apiVersion, object.kind);
     if (kind !== undefined) return [storageKey(kind, namespace, name), object];

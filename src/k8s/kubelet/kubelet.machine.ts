@@ -255,11 +255,12 @@ function initialize(me: KubeletMemory, io: Io): void {
   io.raise({ type: 'SERVING' } satisfies KubeletEvent);
 }
 
-function startInformers({ informers: caches, config, client }: KubeletMemory, io: Io): void {
+function startInformers({ informers: caches, config, client, copy }: KubeletMemory, io: Io): void {
   if (config === undefined || client === undefined) return;
   caches.pods.extraQuery = { fieldSelector: `spec.nodeName=${config.nodeName}` };
   caches.nodes.extraQuery = { fieldSelector: `metadata.name=${config.nodeName}` };
-  informers.start(caches, client, io);
+  // A copied node has its images, so its containers would be created before the long list of Services has arrived, and fail.
+  informers.start(caches, client, io, copy && ['nodes', 'services']);
 }
 
 /** Stores the certificate that the bootstrap has got, and creates a client with it. */
@@ -386,6 +387,7 @@ function informerEvent(me: KubeletMemory, io: Io, event: KubeletEvent): boolean 
   }
   if (me.client === undefined) return false;
   const hadPods = me.informers.pods.synced;
+  const hadServices = me.informers.services.synced;
   const hadNode = me.node !== undefined;
   const isHandled = informers.event(me.informers, me.client, io, event, (name, delta) => {
     if (name === 'pods') podDelta(me, io, delta);
@@ -395,6 +397,7 @@ function informerEvent(me: KubeletMemory, io: Io, event: KubeletEvent): boolean 
     }
   });
   if (!isHandled) return false;
+  if (me.copy && !hadServices && me.informers.services.synced) informers.start(me.informers, me.client, io, ['pods']);
   if (!hadPods && me.informers.pods.synced) cleanUpOrphans(me, io);
   if ((!hadPods && me.informers.pods.synced) || (!hadNode && me.node !== undefined)) reconcileMirrors(me, io);
   return true;

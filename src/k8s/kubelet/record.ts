@@ -15,6 +15,7 @@ export function recordContainerEvent(
   reason: string,
   message: string,
 ): void {
+  if (pod.isReturning && type === 'Normal') return;
   record(me, io, containerReference(pod, container), type, reason, message);
 }
 

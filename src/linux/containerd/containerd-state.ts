@@ -1,4 +1,5 @@
 /** What containerd keeps on disk: images, sandboxes and containers. It survives restarts of containerd and of the node. */
+import { ORIGINAL_NODE_FILE, type OriginalNode, parseCopyFile } from '../../k8s/api/protocols/copied-node.ts';
 import type {
   ContainerConfig,
   ContainerUser,
@@ -79,6 +80,10 @@ export function containerdDisk(io: Io): ContainerdDisk {
     const isBare = io.readFile('/var/lib/kubelet/config.yaml') === undefined;
     for (const name of isBare ? [] : [...PREPULLED, ...staticPodImages(io)]) {
       const found = imageRegistry(io).lookUpPublic(name);
+      if (found.ok) storeImage(disk, found.image);
+    }
+    for (const name of parseCopyFile<OriginalNode>(io.readFile(ORIGINAL_NODE_FILE))?.images ?? []) {
+      const found = imageRegistry(io).lookUp(name);
       if (found.ok) storeImage(disk, found.image);
     }
     return disk;

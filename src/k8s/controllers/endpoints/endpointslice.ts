@@ -23,6 +23,8 @@ const ZONE = 'topology.kubernetes.io/zone';
 const SLICE_DELAY_MS = 1_000;
 /** Retry delay for a pod whose node is not in the cache yet. */
 const NODE_RETRY_MS = 1_000;
+/** The default of `--max-endpoints-per-slice`. */
+const MAX_ENDPOINTS = 100;
 interface Own {
   readonly triggerTimes: TriggerTimes;
   /** By Service: the slices of its last sync that the cache has not shown yet. */
@@ -113,7 +115,10 @@ function selects(selector: Service['spec']['selector'], pod: Pod): boolean {
 
 /** Pods selected by a Service that have an IP and have not finished. */
 export function selectedPods(service: Service, view: View): Pod[] {
-  const pods = view.byIndex('pods', 'byNamespace', service.metadata.namespace ?? '');
+  return selectedAmong(view.byIndex('pods', 'byNamespace', service.metadata.namespace ?? ''), service);
+}
+
+function selectedAmong(pods: readonly Pod[], service: Service): Pod[] {
   return pods.filter((pod) => {
     if (!selects(service.spec.selector, pod) || (pod.status?.podIP ?? '') === '') return false;
     const phase = pod.status?.phase;
@@ -136,9 +141,13 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   const pods = selectedPods(service, view);
   const triggerTime = firstChangeTime(triggerTimes, key, service, pods);
   const families = service.spec.ipFamilies ?? ['IPv4'];
+  const cluster = {
+    nodeOf: (name: string) => view.get('nodes', name),
+    maxEndpoints: Number(view.flag('max-endpoints-per-slice')) || MAX_ENDPOINTS,
+  };
   const outcomes = families.map((family) => {
     const known = ours.filter(({ addressType }) => addressType === family);
-    return reconcileFamily(family, service, pods, known, triggerTime, view);
+    return reconcileFamily(family, service, pods, known, triggerTime, cluster);
   });
   const unwanted = ours.filter(({ addressType }) => !families.includes(addressType));
   const deletions = unwanted.map((slice) => ({
@@ -154,6 +163,19 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   };
 }
 
+/** The IPv4 slices that the controller would create for a Service that has none, still without names. @param pods  those of its namespace */
+export function firstSlices(service: Service, pods: readonly Pod[], nodeOf: Cluster['nodeOf']): EndpointSlice[] {
+  if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return [];
+  const cluster = { nodeOf, maxEndpoints: MAX_ENDPOINTS };
+  const { writes = [] } = reconcileFamily('IPv4', service, selectedAmong(pods, service), [], '', cluster);
+  return writes.map(({ request }) => request.body as EndpointSlice);
+}
+
+interface Cluster {
+  readonly nodeOf: (name: string) => Node | undefined;
+  readonly maxEndpoints: number;
+}
+
 /** A slice holds addresses of one family. */
 function reconcileFamily(
   family: string,
@@ -161,13 +183,13 @@ function reconcileFamily(
   pods: readonly Pod[],
   slices: readonly EndpointSlice[],
   triggerTime: string,
-  view: View,
+  { nodeOf, maxEndpoints }: Cluster,
 ): ReconcileResult {
   let requeueAfterMs: number | undefined;
   // Pods may resolve named ports to different numbers: one group of slices per set of ports.
   const groups = new Map<string, PortGroup>();
   for (const pod of pods) {
-    const node = view.get('nodes', pod.spec.nodeName ?? '');
+    const node = nodeOf(pod.spec.nodeName ?? '');
     if (node === undefined && service.spec.publishNotReadyAddresses !== true) {
       requeueAfterMs = NODE_RETRY_MS;
       continue;
@@ -184,7 +206,6 @@ function reconcileFamily(
     const endpoint = endpointOf(service, pod, node, address);
     group.endpoints.set(endpointKey(endpoint), endpoint);
   }
-  const maxEndpoints = Number(view.flag('max-endpoints-per-slice')) || 100;
   const owner = { object: service, labels: labelsFor(service), addressType: family, maxEndpoints, triggerTime };
   return { writes: arrangeSlices(owner, slices, [...groups.values()]), requeueAfterMs };
 }

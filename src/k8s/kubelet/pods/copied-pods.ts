@@ -5,10 +5,15 @@
 
 import { deepFreeze } from '../../../kernel/clone.ts';
 import type { Io } from '../../../kernel/io.ts';
+import { memoizeLast } from '../../../lib/memoize-last.ts';
 import {
   COPIED_NODE_FILE,
   type ContainerStandIn,
+  type CopiedCluster,
   type CopiedNode,
+  ORIGINAL_NODE_FILE,
+  type OriginalNode,
+  parseCopyFile,
   revisionKey,
   STAND_IN_COMMAND,
   standInKeys,
@@ -30,14 +35,15 @@ const LOCAL_SOURCES = [
 /** Nothing listens on this port. */
 const FAILING_PROBE = { tcpSocket: { port: 1 } };
 
+/** Its size grows with the cluster, so all nodes share it. */
+const lastCluster = memoizeLast<CopiedCluster | undefined>();
+
 /** @returns undefined unless the node belongs to a copy */
 export function readCopiedNode(io: Io): CopiedNode | undefined {
   const text = io.readFile(COPIED_NODE_FILE);
-  try {
-    return text === undefined ? undefined : deepFreeze(JSON.parse(text) as CopiedNode);
-  } catch {
-    return undefined;
-  }
+  const cluster = lastCluster([text], () => deepFreeze(parseCopyFile<CopiedCluster>(text)));
+  const own = parseCopyFile<OriginalNode>(io.readFile(ORIGINAL_NODE_FILE));
+  return cluster && deepFreeze({ pods: [], ...cluster, ...own });
 }
 
 /** The pod with stand-ins for the programs and volumes that the copy lacks. */

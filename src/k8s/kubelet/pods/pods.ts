@@ -22,6 +22,7 @@ import { forgetPod } from './forget-pod.ts';
 import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
 import { armRelist, checkSandbox, progress } from './pod-actions.ts';
 import { resourcesChanged } from './resize.ts';
+import { expectReturn } from './returning-pods.ts';
 import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
 import { observedByApi } from './status-manager.ts';
 import { newContainerWorker, newPodWorker, type PodWorker } from './worker.ts';
@@ -71,7 +72,10 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
   const adopted = me.adopted?.get(worker.uid);
   me.adopted?.delete(worker.uid);
   const isOver = pod.status?.phase === 'Failed' || pod.status?.phase === 'Succeeded';
-  if (me.copy !== undefined) makeClaimDirectories(io, pod);
+  if (me.copy !== undefined) {
+    makeClaimDirectories(io, pod);
+    expectReturn(io, worker);
+  }
   // A copied pod was admitted by the original node.
   const isAdmitted = adopted !== undefined || me.copy?.pods.includes(worker.uid) === true;
   if (!isOver && !isAdmitted && pod.metadata.deletionTimestamp === undefined) {

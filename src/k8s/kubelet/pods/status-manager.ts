@@ -15,6 +15,7 @@ import type { KubeletMemory } from '../memory.ts';
 import { setTimer } from '../timers.ts';
 import { forgetPod } from './forget-pod.ts';
 import { OWN_CONDITIONS, podStatus } from './pod-status.ts';
+import { isStillReturning } from './returning-pods.ts';
 import type { PodWorker } from './worker.ts';
 
 /** Tag of a request that writes a status. */
@@ -59,6 +60,7 @@ function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
   if (!pod.settled) {
     const hostIps = me.config?.nodeIps ?? [me.ip];
     const status = podStatus(pod, { hostIps, nowMs: io.wallMs(), images: me.images });
+    if (isStillReturning(io, pod, status)) return;
     if (pod.status === undefined || !semanticEqual(pod.status, status)) pod.status = Object.freeze(status);
   }
   send(me, io, pod);

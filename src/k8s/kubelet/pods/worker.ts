@@ -142,6 +142,8 @@ export interface PodWorker {
   rejected: boolean;
   /** It had finished before the kubelet started, so its status stays as it is. */
   settled: boolean;
+  /** In a copy, it starts for the first time: see returning-pods.ts. */
+  isReturning: boolean;
   /** All containers have exited, but the kubelet has not relisted them yet. */
   stopped: boolean;
   /** Nothing of the pod is left on the node, so its API object can be deleted. */
@@ -257,6 +259,7 @@ export function newPodWorker(pod: Pod, isStatic: boolean, nowMs: number): PodWor
     hasStorageLimit: limitsStorage(pod.spec),
     rejected: false,
     settled: false,
+    isReturning: false,
     stopped: false,
     cleaned: false,
     granted: undefined,
