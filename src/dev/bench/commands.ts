@@ -8,16 +8,16 @@ import { runProgram, type Usage } from './processes.ts';
 
 const unit = 'ms CPU';
 const GET_NODES = ['-c', 'kubectl get nodes'];
-/** The base has these with the same clusters and goals, and as many fixes. */
+/** The base has these with the same clusters and goals, and as many fixes. None has a weak fix, which the base watches less long. */
 const VERIFIED = [
   'terminating',
   'service-selector',
-  'three-readers',
-  'kubelet-is-fine',
+  'since-the-move',
+  'kubelet-exits',
   'api-crashloop',
   'nine-of-ten',
   'etcd-is-fine',
-  'etcd-quorum',
+  'etcd-farewell',
 ];
 
 /** Measures a command after a first run, which may fill the cache. */

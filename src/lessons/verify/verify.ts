@@ -57,10 +57,11 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
   } catch (problem) {
     return withSeed(seed, [failedStart(problem)]);
   }
-  const worlds = [start.world];
+  // Each world adds to its list; the worlds themselves need not stay in memory.
+  const crashLists = [start.world.crashes];
   const copyOf = ({ world }: Prepared) => {
     const prepared = enter(world.fork());
-    worlds.push(prepared.world);
+    crashLists.push(prepared.world.crashes);
     return prepared;
   };
   const again = () => copyOf(start);
@@ -68,7 +69,7 @@ export async function runTrial({ lesson, seed, withTexts }: Trial, files?: Files
     ? await proveSequence(lesson, again(), copyOf)
     : await proveSingleTask(lesson, start, copyOf);
   results.push(...(await proveTexts(lesson, again, withTexts)));
-  return withSeed(seed, [...results, ...crashCheck(worlds.flatMap(({ crashes }) => crashes))]);
+  return withSeed(seed, [...results, ...crashCheck(crashLists.flat())]);
 }
 
 /** Solutions run from the start of the lesson. If that fails, they may need what the commands of the earlier steps did. */
