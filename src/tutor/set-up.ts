@@ -1,6 +1,6 @@
 /** Creates the tutor on any platform: lessons, clusters, shells and saved progress. */
 
-import { createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../cluster/world.ts';
+import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../cluster/world.ts';
 import type { ExamPlan } from '../lessons/exam/plan.ts';
 import type { Lesson } from '../lessons/lesson.ts';
 import { openLessons } from '../lessons/open-lessons.ts';
@@ -8,7 +8,7 @@ import { readBuildOutput } from '../lessons/start/build-output.ts';
 import { openCluster } from '../lessons/start/open-cluster.ts';
 import { enter } from '../lessons/start/prepare.ts';
 import type { Files } from '../platform/files.ts';
-import { loadLazyFiles } from '../platform/lazy-files.ts';
+import { loadLazyFiles, withLazyFilesIfNeeded } from '../platform/lazy-files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
 import type { Platform } from '../platform/platform.ts';
 import type { OpenedSession } from '../terminal/sessions/open-session.ts';
@@ -117,6 +117,8 @@ export async function setUpTutor(
         const prepared = before
           ? enter(before, { ...shellOptions, earlier })
           : await openCluster(lesson, seed, shellOptions, files);
+        // The machines of some clusters follow from their add-ons.
+        await withLazyFilesIfNeeded(() => allHostsOf(prepared.world.spec));
         return createRun(lesson, prepared, undefined, left?.lesson.run);
       },
       openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),

@@ -6,7 +6,7 @@ import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
 import { extname, join } from 'node:path';
-import { expect, onTestFinished } from 'vitest';
+import { expect, onTestFinished, vi } from 'vitest';
 import { bin } from '../e2e/terminal.ts';
 import { playByScreen } from '../ui/screen-player.ts';
 import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor, visitorOf } from './browser.ts';
@@ -206,6 +206,23 @@ inBrowser(
     await other.sees(/web +0\/0/);
   },
 );
+
+inBrowser('a lesson whose first screen needs the add-ons waits for them', async () => {
+  vi.stubEnv('K8SD_NO_CACHE', '');
+  const address = await serveWeb('--lesson', 'two-clusters').finally(vi.unstubAllEnvs);
+  const learner = await visit('about:blank');
+  const images: number[] = [];
+  await learner.page.context().route(/\.image$/, async (route) => {
+    // On a busy machine, making the image takes longer than the server lets a request wait.
+    let response = await route.fetch();
+    for (let tries = 0; tries < 10 && !response.ok(); tries++) response = await route.fetch();
+    images.push(response.status());
+    await route.fulfill({ response });
+  });
+  await learner.page.goto(address);
+  await learner.sees('step 1 of');
+  expect(images).toEqual([200]);
+});
 
 inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {
   const out = folder();
