@@ -41,7 +41,7 @@ interface Opening extends TutorOpening {
 }
 
 /** Enough for a lesson that has an image, so that the first screen is not drawn just to be replaced. */
-const lessonWaitMs = 400;
+const lessonWaitMs = 600;
 
 export const runTutor: CommandRun = async (parsed, context) => {
   const settled = settle(parsed, context);

@@ -6,7 +6,7 @@
 import { LEDGER } from '../../k8s/api/managed-fields/ledger.ts';
 import { pack, unpack } from '../../kernel/pack.ts';
 import type { KernelState } from '../../kernel/state.ts';
-import { restoreTrace, type Trace } from '../../kernel/trace.ts';
+import { restoreTrace, type Trace, type TraceRow } from '../../kernel/trace.ts';
 import type { LoggedInput } from '../inputs.ts';
 import { isWorthKeeping } from '../observe/trace.ts';
 import type { ClusterSpec } from '../spec/spec.ts';
@@ -18,15 +18,20 @@ export interface Booted {
   readonly inputs?: readonly LoggedInput[] | undefined;
 }
 
-type Content = Pick<Booted, 'state' | 'inputs'> & Pick<Trace, 'capacity' | 'rows' | 'filtered'>;
+interface Content extends Pick<Booted, 'state' | 'inputs'>, Pick<Trace, 'capacity' | 'rows' | 'filtered'> {
+  /** The unfiltered rows that are worth keeping. Deciding that again would take a quarter of the time to read an image. */
+  readonly notable: ReadonlySet<TraceRow>;
+}
 
 export function writeBootImage({ state, trace: { capacity, rows, filtered }, inputs }: Booted): string {
-  return pack({ state, capacity, rows, filtered, inputs } satisfies Content, [LEDGER]);
+  const notable = new Set(rows.slice(filtered).filter(isWorthKeeping));
+  return pack({ state, capacity, rows, filtered, notable, inputs } satisfies Content, [LEDGER]);
 }
 
 export function readBootImage(text: string): Booted {
-  const { state, capacity, rows, filtered, inputs } = unpack(text, [LEDGER]) as Content;
-  return { state, inputs, trace: restoreTrace({ capacity, rows, filtered, isNotable: isWorthKeeping }) };
+  const { state, capacity, rows, filtered, notable, inputs } = unpack(text, [LEDGER]) as Content;
+  const trace = restoreTrace({ capacity, rows, filtered, isNotable: (row) => notable.has(row) });
+  return { state, inputs, trace: { ...trace, isNotable: isWorthKeeping } };
 }
 
 /** The seed with which the copy of a real cluster is booted on trial. */
