@@ -61,22 +61,36 @@ const MOST_TRIALS = 3;
 export function copyCluster(content: string | DumpFolder, options: CopyOptions = {}): CopyResult {
   const failed = new Set<string>();
   for (let trial = 1; ; trial++) {
-    const draft = draftOf(content, options, failed);
-    if (typeof draft === 'string') return { ok: false, errors: [draft] };
-    const tried = bootOnTrial(draft.spec);
-    if (tried === undefined)
-      return {
-        ok: false,
-        errors: [
-          `the control plane of the copy does not start; please report this${AT_PROJECT_ADDRESS}, with the kind of your cluster`,
-        ],
-      };
-    const more = tried.failing
-      .flatMap(failedKeys)
-      .filter((key) => !failed.has(key) && !(key in draft.spec.copy.standIns));
-    for (const key of more) failed.add(key);
-    if (more.length === 0 || trial === MOST_TRIALS) return withNotice(draft, tried, options);
+    const result = tryCopy(content, options, failed, trial === MOST_TRIALS);
+    if (result !== undefined) return result;
   }
+}
+
+/**
+ * One trial. Nothing of it outlives this call unless it is the result, because two large clusters would take twice the memory.
+ * @returns undefined if it has added containers to `failed`, and another trial is due
+ */
+function tryCopy(
+  content: string | DumpFolder,
+  options: CopyOptions,
+  failed: Set<string>,
+  isLast: boolean,
+): CopyResult | undefined {
+  const draft = draftOf(content, options, failed);
+  if (typeof draft === 'string') return { ok: false, errors: [draft] };
+  const tried = bootOnTrial(draft.spec);
+  if (tried === undefined)
+    return {
+      ok: false,
+      errors: [
+        `the control plane of the copy does not start; please report this${AT_PROJECT_ADDRESS}, with the kind of your cluster`,
+      ],
+    };
+  const more = tried.failing
+    .flatMap(failedKeys)
+    .filter((key) => !failed.has(key) && !(key in draft.spec.copy.standIns));
+  for (const key of more) failed.add(key);
+  return more.length === 0 || isLast ? withNotice(draft, tried, options) : undefined;
 }
 
 type CopySpec = ClusterSpec & { readonly copy: ClusterCopy };
