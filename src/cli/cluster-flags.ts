@@ -20,7 +20,13 @@ export function clusterFromFlags(
     startMs,
     withSecrets: switches.has('with-secrets'),
     language: decideLanguage(values.get('lang'), environment),
+    onDump: collectGarbageSooner,
     onNotice: (notice) => stderr.write(notice),
     onWarning: (warning) => stderr.write(`k8s-descompuesto: ${warning}\n`),
   });
+}
+
+/** By default, V8 lets the heap grow to four times what is in use. With a large dump, that is most of the process's memory. */
+function collectGarbageSooner(): void {
+  process.getBuiltinModule('node:v8').setFlagsFromString('--heap-growing-percent=30');
 }

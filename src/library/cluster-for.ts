@@ -10,6 +10,8 @@ import { objectFilesAt } from '../node/object-files.ts';
 import { readText } from '../node/read-text.ts';
 
 export interface DumpOptions extends CopyOptions {
+  /** Called before a dump is copied. */
+  readonly onDump?: () => void;
   /** Gets the short notice about what the copy lacks. */
   readonly onNotice?: (notice: string) => void;
   /** Gets a sentence for each field of a cluster file that has no effect. */
@@ -28,6 +30,7 @@ export function clusterFor(nameOrFile: string, options: DumpOptions = {}): Clust
     return `there is no cluster and no file ${JSON.stringify(nameOrFile)}${hint || `; clusters are ${names.join(', ')}.`}`;
   }
   if (typeof content === 'string' && !isDump(content)) return specOf(content, nameOrFile, options);
+  options.onDump?.();
   const copy = copyCluster(content, options);
   if (!copy.ok) return `${nameOrFile}: ${copy.errors.join('; ')}.`.replace(/\?\.$/, '?');
   options.onNotice?.(copy.notice);
