@@ -8,7 +8,7 @@ import { expect, test } from 'vitest';
 const program = join(import.meta.dirname, '../../bin/k8s-descompuesto.cjs');
 
 function run(line: string, input = '') {
-  const env = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-')) };
+  const env = { XDG_STATE_HOME: mkdtempSync(join(tmpdir(), 'k8sd-')), K8SD_NO_CACHE: '1' };
   return spawnSync(process.execPath, [program, ...line.split(' ')], { env, input, encoding: 'utf8' });
 }
 
