@@ -1,6 +1,8 @@
 /** Benchmarks whose goal is a ratio to another version of the program, the base. */
+import { attempt } from '../../node/attempt.ts';
+import { InputError } from '../../platform/input-error.ts';
 import { type Benchmark, type BenchResult, median, round } from './benchmark.ts';
-import { inTemporaryFolder, missingBuild, ownVersion, runProgram } from './processes.ts';
+import { FAILED_STATUS, inTemporaryFolder, missingBuild, ownVersion, runProgram } from './processes.ts';
 
 type Measure = () => Promise<number>;
 
@@ -33,7 +35,10 @@ export function comparedByBench(comparison: Comparison, measure: Measure): Bench
   const { name, what, missingTool = () => undefined } = comparison;
   const both = compared(comparison, async (version) => async () => {
     const { output } = await runProgram(version, ['bench', name, '--json'], { mayFail: true });
-    return JSON.parse(output).results.find((result: BenchResult) => result.name === name).value;
+    const value = attempt(() => JSON.parse(output).results.find((result: BenchResult) => result.name === name).value);
+    if (typeof value !== 'number')
+      throw new InputError(`\`bench ${name}\` gives no figure in ${version}.`, FAILED_STATUS);
+    return value;
   });
   return {
     name,

@@ -40,7 +40,7 @@ export const missingBuild = () => (isBuilt(ownVersion) ? undefined : 'the built 
 
 const LONGEST_RUN_MS = 900_000;
 const LONGEST_ORDER_MS = 120_000;
-const FAILED_STATUS = 1;
+export const FAILED_STATUS = 1;
 
 /** Runs in the process before its own code, and writes the usage to descriptor 3. */
 const probe = ({ until, mayFinish = false }: RunOptions) => `
