@@ -4,6 +4,7 @@ import { type ClusterSpec, parseClusterSpec } from '../cluster/world.ts';
 import { describeWith, descriptionSource } from '../k8s/api/encoding/description-source.ts';
 import { bootedWorld } from '../lessons/start/booted-world.ts';
 import { nodeFiles } from '../node/files.ts';
+import { nextTurn } from '../platform/next-turn.ts';
 import type { Cluster, ClusterOptions } from './api.ts';
 import { checkOptions, checkSwitch, isPlainObject, shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';
@@ -26,7 +27,9 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
   const fakeClock = timers === undefined ? undefined : fakeClockOf(timers);
   const own = images === undefined ? undefined : parsed({ images }).images;
   const spec = withImages(specOf(cluster, { images: own, withSecrets: withSecrets === true }), own);
-  return clusterOf(await bootedWorld(spec, seed, nodeFiles), fakeClock);
+  // Not at the exit, because test runners kill their workers.
+  const world = await bootedWorld(spec, seed, nodeFiles, (write) => void nextTurn().then(write));
+  return clusterOf(world, fakeClock);
 }
 
 function specOf(cluster: unknown, options: DumpOptions): ClusterSpec {

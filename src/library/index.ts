@@ -10,7 +10,7 @@ interface CompileCache {
 
 export const createCluster: typeof api.createCluster = async (options) => {
   // The cache applies to the whole process, and V8 reports less exact coverage for cached code.
-  if (!process.env['NODE_V8_COVERAGE'] && !process.env['K8SD_NO_CACHE'])
+  if (!process.env['NODE_V8_COVERAGE'])
     (process.getBuiltinModule('node:module') as CompileCache).enableCompileCache?.();
   await loadLazyFilesOnOldNode();
   return create(options);

@@ -24,7 +24,7 @@ export const nodeFiles: Files = {
   asset: (name) => attempt(() => readFileSync(join(programFolder, name), 'utf8')),
   images: {
     read: async (recipe) => (await images()).read(recipe),
-    order: async (recipe) => (await images()).order(recipe),
+    keep: async (recipe, text, later) => (await images()).keep(recipe, text, later),
     prepare: async (recipes) => (await images()).prepare(recipes),
   },
   get lessonSources() {

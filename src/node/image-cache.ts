@@ -27,9 +27,9 @@ const MOST_TEXT_BYTES = 200_000_000;
 const MINUTE_MS = 60_000;
 /** A project's tests may use another version than the user's tutor, so the images of other builds stay for a while. */
 const OTHER_BUILDS_MS = 7 * 24 * 60 * MINUTE_MS;
-/** After this time, an order or a temporary file belongs to a process that was killed. */
-export const ABANDONED_MS = 2 * MINUTE_MS;
-/** Images, orders and temporary files. Whatever else is in the folder is not ours. */
+/** After this time, a temporary file belongs to a process that was killed. */
+const ABANDONED_MS = 2 * MINUTE_MS;
+/** Images and temporary files. Whatever else is in the folder is not ours. */
 const OWN_NAME = /^\w+-[0-9a-f]{32}\.image/;
 
 /** @returns undefined if it is missing or damaged */

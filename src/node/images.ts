@@ -1,5 +1,9 @@
 /** The platform's `Images` on Node. */
+import { gzipSync } from 'node:zlib';
 import { imageName } from '../platform/image-name.ts';
+import type { Later } from '../platform/images.ts';
+import { attempt } from './attempt.ts';
+import { writeCached } from './image-cache.ts';
 import { activeCache, findImage, hasImage } from './image-places.ts';
 import type { ImageThreads } from './image-threads.ts';
 
@@ -7,7 +11,10 @@ import type { ImageThreads } from './image-threads.ts';
 const WORTH_WAITING_MS = 1_000;
 /** The thread may be stuck, or have no core. */
 const LONGEST_WAIT_MS = 5_000;
+/** A test that tries one random seed after the other would spend its time on images that nobody reads. */
+const MOST_KEPT = 4;
 
+let keptCount = 0;
 let thread: ImageThreads | undefined;
 let wanted: string[] = [];
 let making: { readonly recipe: string; readonly sinceMs: number; readonly done: Promise<unknown> } | undefined;
@@ -21,9 +28,10 @@ export async function read(recipe: string): Promise<string | undefined> {
   return findImage(imageName(recipe))?.text;
 }
 
-export async function order(recipe: string): Promise<void> {
+export function keep(recipe: string, text: () => string, later: Later): void {
   const cache = activeCache();
-  if (cache !== undefined) (await import('./image-orders.ts')).orderImage(cache, imageName(recipe), recipe);
+  if (cache === undefined || ++keptCount > MOST_KEPT) return;
+  later(() => attempt(() => writeCached(cache, imageName(recipe), gzipSync(text()))));
 }
 
 export async function prepare(recipes: readonly string[]): Promise<void> {

@@ -131,7 +131,7 @@ function linkedPath(path: string): string {
 }
 
 /** Replaces Node's recursive mkdir, which hangs if the system reports "no such file" when creating a folder, as in /proc. */
-export function makeFolder(path: string, mode: number): void {
+function makeFolder(path: string, mode: number): void {
   if (existsSync(path)) return;
   makeFolder(dirname(path), mode);
   mkdirSync(path, { mode });

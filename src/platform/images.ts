@@ -6,8 +6,11 @@
 export interface Images {
   /** @returns the image's text; undefined if there is none or it is damaged */
   read(recipe: string): Promise<string | undefined>;
-  /** Has another process make the image for later ones; this process never waits for it. */
-  readonly order?: (recipe: string) => Promise<void>;
+  /** Adds an image to the cache. Its text takes half a second to write, so that happens `later`. */
+  readonly keep?: (recipe: string, text: () => string, later: Later) => Promise<void>;
   /** Has another thread make these images, one after the other, instead of those that it has not begun yet. */
   readonly prepare?: (recipes: readonly string[]) => Promise<void>;
 }
+
+/** Runs work when the user has the answer. */
+export type Later = (work: () => void) => void;

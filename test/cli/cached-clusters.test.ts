@@ -4,7 +4,7 @@ import { existsSync, mkdtempSync, readdirSync, readFileSync, statSync, utimesSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
-import { expect, test, vi } from 'vitest';
+import { expect, test } from 'vitest';
 
 const root = join(import.meta.dirname, '../..');
 const program = join(root, 'bin/k8s-descompuesto.cjs');
@@ -21,9 +21,9 @@ function newCache(more: Record<string, string> = {}) {
     folder,
     names,
     run: async (...args: string[]) => (await promisify(execFile)(process.execPath, args, { env })).stdout,
-    /** @returns the path of the only image, once it is complete */
-    async image() {
-      await vi.waitFor(() => expect(names()).toEqual([expect.stringMatching(/\.image$/)]), 120_000);
+    /** @returns the path of the only image */
+    image() {
+      expect(names()).toEqual([expect.stringMatching(/\.image$/)]);
       return join(folder, names().join());
     },
   };
@@ -33,12 +33,12 @@ test('a cluster is cached once, read by commands and the library, and made again
   const cache = newCache();
   const [booted, atOnce] = await Promise.all([cache.run(...shell), cache.run(...shell)]);
   expect(atOnce).toBe(booted);
-  const path = await cache.image();
+  const path = cache.image();
   const { ino } = statSync(path);
   const isReadBy = async (run: () => Promise<unknown>) => {
     utimesSync(path, 1, 1);
     await run();
-    return statSync(await cache.image()).ino === ino && statSync(path).mtimeMs > 1_000;
+    return statSync(cache.image()).ino === ino && statSync(path).mtimeMs > 1_000;
   };
   expect(await isReadBy(async () => expect(await cache.run(...shell)).toBe(booted))).toBe(true);
   const library = `require(${JSON.stringify(join(root, 'dist/library.cjs'))}).createCluster({ cluster: 'single' })`;
@@ -51,7 +51,16 @@ test('a cluster is cached once, read by commands and the library, and made again
 
   writeFileSync(path, whole.subarray(0, -100));
   expect(await cache.run(...shell)).toBe(booted);
-  expect(readFileSync(await cache.image()).equals(whole)).toBe(true);
+  expect(readFileSync(cache.image()).equals(whole)).toBe(true);
+});
+
+test('the library caches a cluster without waiting for the exit, which a killed worker never reaches', async () => {
+  const cache = newCache();
+  const library = `require(${JSON.stringify(join(root, 'dist/library.cjs'))}).createCluster({ cluster: 'single' })`;
+  await expect(
+    cache.run('-e', `${library}.then(() => setTimeout(() => process.kill(process.pid), 10))`),
+  ).rejects.toThrow();
+  expect(statSync(cache.image()).mode & 0o777).toBe(0o600);
 });
 
 test('with K8SD_NO_CACHE nothing is written', async () => {

@@ -86,8 +86,8 @@ test("unused images of other builds and the leftovers of killed processes are re
   const month = 30 * 24 * 60;
   const [ours, recent, old] = [imageName('b'), name.replace(/^\w+/, 'recent'), name.replace(/^\w+/, 'old')];
   for (const file of [ours, old, 'notes.txt']) put(folder, file, month);
-  for (const file of [recent, `${ours}.order`, `${ours}.12-abc.tmp`]) put(folder, file, 60);
-  put(folder, `${recent}.order`, 0);
+  for (const file of [recent, `${ours}.12-abc.tmp`]) put(folder, file, 60);
+  put(folder, `${recent}.13-abc.tmp`, 0);
   writeCached(folder, name, image);
-  expect(readdirSync(folder).sort()).toEqual([name, ours, recent, `${recent}.order`, 'notes.txt'].sort());
+  expect(readdirSync(folder).sort()).toEqual([name, ours, recent, `${recent}.13-abc.tmp`, 'notes.txt'].sort());
 });

@@ -37,7 +37,7 @@ export const runCheck: CommandRun = async (parsed, context) => {
       `there is no Kubernetes object in ${paths.map((path) => (path === '-' ? 'standard input' : path)).join(', ')}${why}.`,
     );
   }
-  const world = await bootedWorld(spec, 1, context.platform.files);
+  const world = await bootedWorld(spec, 1, context.platform.files, context.platform.program.onExit);
   const report = await check(world, found, namespace, {
     skips,
     ignoresUnknownKinds: switches.has('ignore-unknown-kinds'),

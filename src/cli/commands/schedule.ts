@@ -13,8 +13,8 @@ import type { KubeObject, Pod, PriorityClass } from '../../k8s/api/types.ts';
 import { KubectlError } from '../../k8s/kubectl/errors.ts';
 import { parseManifests } from '../../k8s/kubectl/manifest.ts';
 import { bootedWorld } from '../../lessons/start/booted-world.ts';
-import { nodeFiles } from '../../node/files.ts';
 import { readText } from '../../node/read-text.ts';
+import type { Platform } from '../../platform/platform.ts';
 import { decisionText } from '../../terminal/decision-text.ts';
 import { clusterFromFlags } from '../cluster-flags.ts';
 import { type CommandRun, complain, exitStatus } from '../command.ts';
@@ -46,7 +46,7 @@ export const runSchedule: CommandRun = async (parsed, context) => {
     const explainPod = schedulingWith(parsed.values.get('config'));
     // Without nodes in the files, use the objects of a simulated cluster.
     const isWhole = objects.some(({ kind }) => kind === 'Node');
-    const around = isWhole ? [] : await clusterObjects(clusterFromFlags(parsed, context));
+    const around = isWhole ? [] : await clusterObjects(clusterFromFlags(parsed, context), context.platform);
     const [name] = parsed.operands;
     const pods = files.length === 0 ? [podOfCluster(around, name)] : pendingPods(objects, around, name);
     const isExplained = ({ kind, metadata }: KubeObject) =>
@@ -103,9 +103,12 @@ function schedulingWith(configurationFile: string | undefined): Scheduling {
   return made.explain;
 }
 
-async function clusterObjects(spec: ClusterSpec | string): Promise<readonly KubeObject[]> {
+async function clusterObjects(
+  spec: ClusterSpec | string,
+  { files, program }: Platform,
+): Promise<readonly KubeObject[]> {
   if (typeof spec === 'string') throw new KubectlError(spec.replace(/\.$/, ''));
-  const world = await bootedWorld(spec, 1, nodeFiles);
+  const world = await bootedWorld(spec, 1, files, program.onExit);
   return KINDS.flatMap((kind) => objectsOf(world.kernel.state, kind));
 }
 

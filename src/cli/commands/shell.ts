@@ -78,7 +78,7 @@ async function worldOf(parsed: Parsed, context: CommandContext): Promise<World |
   if (seed === undefined) return `--seed takes a whole number, not ${JSON.stringify(values.get('seed'))}.`;
   const spec = clusterFromFlags(parsed, context);
   if (typeof spec === 'string') return spec;
-  return bootedWorld(spec, seed, platform.files);
+  return bootedWorld(spec, seed, platform.files, platform.program.onExit);
 }
 
 async function runScript(shell: Shell, script: string, context: CommandContext): Promise<number> {

@@ -1,12 +1,10 @@
 /** Runs a version of the program in a new process and measures it, away from the user's progress and cache. A version is the folder of a built package. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readdirSync } from 'node:fs';
+import { existsSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { setTimeout as wait } from 'node:timers/promises';
-import { ORDER_ENDING } from '../../node/image-orders.ts';
 import { programFolder } from '../../node/program-folder.ts';
 import { remove } from '../../node/remove.ts';
 import { InputError } from '../../platform/input-error.ts';
@@ -39,7 +37,6 @@ export const isBuilt = (version: string) => existsSync(programOf(version)) && ex
 export const missingBuild = () => (isBuilt(ownVersion) ? undefined : 'the built package');
 
 const LONGEST_RUN_MS = 900_000;
-const LONGEST_ORDER_MS = 120_000;
 export const FAILED_STATUS = 1;
 
 /** Runs in the process before its own code, and writes the usage to descriptor 3. */
@@ -96,7 +93,6 @@ export function runNode(args: readonly string[], options: RunOptions = {}): Prom
       text(child.stderr),
       once(child, 'close'),
     ]);
-    if (cache !== undefined) await untilOrdersAreDone(cache);
     if (usage !== '' && (status === 0 || (mayFail && status === FAILED_STATUS)))
       return { output, ...JSON.parse(usage) };
     throw new InputError(
@@ -109,13 +105,6 @@ export function runNode(args: readonly string[], options: RunOptions = {}): Prom
 function reasonIn(output: string): string {
   const lines = output.trim().split('\n');
   return (lines.find((line) => /^\w*Error\b|^BAD /.test(line)) ?? lines.at(-1) ?? '').slice(0, 200);
-}
-
-/** The process that writes an image would slow down the next run, and that run would not find the image. */
-async function untilOrdersAreDone(cache: string): Promise<void> {
-  const deadline = performance.now() + LONGEST_ORDER_MS;
-  const names = () => readdirSync(cache, { recursive: true, encoding: 'utf8' });
-  while (names().some((name) => name.endsWith(ORDER_ENDING)) && performance.now() < deadline) await wait(100);
 }
 
 export async function inTemporaryFolder<Result>(work: (folder: string) => Promise<Result>): Promise<Result> {

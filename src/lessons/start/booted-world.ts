@@ -13,8 +13,10 @@ import {
   type World,
   watchForRest,
   worldAfterBoot,
+  writeBootImage,
 } from '../../cluster/world.ts';
 import type { Files } from '../../platform/files.ts';
+import type { Later } from '../../platform/images.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { nextTurn } from '../../platform/next-turn.ts';
 import { bootFailure } from './boot-failure.ts';
@@ -23,7 +25,7 @@ import { bootRecipe } from './recipe.ts';
 
 /** The default of every command, of the library and of lessons. The page keeps this image for use without a connection. */
 export const DEFAULT_IMAGE = { file: 'small-booted.json', recipe: recipeOf(NAMED_CLUSTERS.small, 1) };
-/** Making the image of a larger cluster beside it would take too much memory. */
+/** The image of a larger cluster would take seconds to write. */
 const MOST_CACHED_WORKERS = 100;
 /** Machines in all booted clusters that the process keeps; each takes about 1 MB. */
 const MOST_KEPT_HOSTS = 160;
@@ -38,14 +40,14 @@ const kept = new Map<string, Booted>();
 /**
  * A new world in exactly the state that `bootUntilReady` leaves.
  * @param files     where images are; without them, the first world of each spec and seed is booted
- * @param isCached  whether a cluster that must boot is added to the cache
+ * @param later     when a cluster that had to boot is added to the cache; by default never
  * @throws          InputError if the cluster does not come up
  */
 export async function bootedWorld(
   spec: ClusterSpec,
   seed: number,
   files?: Pick<Files, 'asset' | 'images'>,
-  isCached = true,
+  later?: Later,
 ): Promise<World> {
   const recipe = recipeOf(spec, seed);
   const tried = seed === TRIAL_SEED ? afterTrial(spec) : undefined;
@@ -53,12 +55,13 @@ export async function bootedWorld(
   const images = spec.copy === undefined && spec.workers <= MOST_CACHED_WORKERS ? files?.images : undefined;
   let booted = kept.get(recipe) ?? tried ?? defaultImage(recipe, files) ?? (await readImage(recipe, images));
   if (booted === undefined) {
-    if (isCached) await images?.order?.(recipe);
     const world = createWorld(spec, seed);
     await bootUntilReady(world);
     // A copy would not report the crashes.
     if (world.crashes.length > 0) return world;
-    booted = { state: world.kernel.state, trace: world.kernel.trace };
+    const { state, trace } = world.kernel;
+    booted = { state, trace };
+    if (later) await images?.keep?.(recipe, () => writeBootImage({ state, trace }), later);
   }
   keep(recipe, booted);
   return worldAfterBoot(spec, seed, booted);

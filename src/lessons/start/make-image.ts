@@ -13,7 +13,7 @@ export async function makeImage(text: string, files?: Files): Promise<string> {
   const recipe: Recipe = JSON.parse(text);
   const { crashes, inputs, kernel } =
     'spec' in recipe
-      ? await bootedWorld(recipe.spec, recipe.seed, files, false)
+      ? await bootedWorld(recipe.spec, recipe.seed, files)
       : (await prepare({ id: 'image', world: recipe.world }, recipe.seed, {}, files)).world;
   const [crash] = crashes;
   if (crash !== undefined) throw new Error(`${crash.process} crashed: ${crash.error}`);

@@ -44,7 +44,7 @@ export async function prepare(
 export async function boot(cluster: string, seed: number, files?: Files): Promise<World> {
   const parsed = parseClusterSpec(cluster);
   // Proofs and exams use many seeds, each of them once.
-  if (parsed.ok) return bootedWorld(parsed.spec, seed, files, false);
+  if (parsed.ok) return bootedWorld(parsed.spec, seed, files);
   const problem = cluster.includes(':') ? parsed.errors.join('; ') : `there is no cluster '${cluster.trim()}'`;
   throw new InputError(`world.cluster: ${problem}`, FAILED_STATUS);
 }
