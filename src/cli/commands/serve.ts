@@ -91,7 +91,8 @@ export const runServe: CommandRun = async (parsed, context) => {
 async function bootedByNow(spec: ClusterSpec, seed: number): Promise<World> {
   const trial = afterTrial(spec);
   const trialMs = (trial?.state.now ?? 0) / 1_000;
-  if (trial && seed === TRIAL_SEED && trial.state.startMs + trialMs <= Date.now()) return worldAfterBoot(spec, seed, trial);
+  if (trial && seed === TRIAL_SEED && trial.state.startMs + trialMs <= Date.now())
+    return worldAfterBoot(spec, seed, trial);
   const world = createWorld({ ...spec, startMs: Date.now() - Math.max(BOOT_MS, trialMs) }, seed);
   await bootUntilReady(world);
   return world;
