@@ -4,25 +4,36 @@ import { join } from 'node:path';
 const PROGRAM = ['cli/main.ts', 'library/index.ts'];
 const FRAME = ['cli/commands/tutor.ts', 'ui/lesson-preview.ts'];
 const CLUSTER = ['cluster/world.ts'];
-const COMMAND = ['cli/commands/shell.ts', 'library/create-cluster.lazy.ts'];
+const LIBRARY = ['library/create-cluster.lazy.ts'];
 const SHELL = ['terminal/shell.ts'];
 const TUTOR = ['tutor/set-up.ts', 'ui/tutor.ts', 'lessons/run.ts', 'lessons/start/prepare.ts', 'cli/commands/learn.ts'];
 const APPS = ['apps/apps.lazy.ts'];
+const ADDONS = ['addons/addons.lazy.ts'];
+/** What runs without the tutor. */
+const COMMANDS = [
+  ...['shell', 'check', 'serve'].map((name) => `cli/commands/${name}.ts`),
+  ...SHELL,
+  ...LIBRARY,
+  ...APPS,
+  ...ADDONS,
+  'why/why.ts',
+];
 
 /** A module goes to the first file whose lists of sources all import it. So no file imports one below it. Rolldown places all other modules. */
 const FILES = [
-  ['basics', [...PROGRAM, ...FRAME], [...CLUSTER, ...SHELL, 'library/create-cluster.lazy.ts']],
+  ['basics', [...PROGRAM, ...FRAME], [...CLUSTER, ...SHELL, ...LIBRARY]],
   ['program', PROGRAM],
-  ['texts', FRAME, COMMAND],
+  ['texts', FRAME, COMMANDS],
   ['frame', FRAME],
   ['cluster', CLUSTER],
-  ['gateway', [...TUTOR, ...SHELL], ['library/create-cluster.lazy.ts']],
-  ['sessions', TUTOR, [...SHELL, ...COMMAND]],
+  ['gateway', [...TUTOR, ...SHELL], LIBRARY],
+  ['sessions', TUTOR, COMMANDS],
   ['tutor', TUTOR],
+  ['transport', SHELL, ['cli/commands/serve.ts']],
   ['sh', SHELL, APPS],
   ['shell', SHELL],
   ['apps', APPS],
-  ['addons', ['addons/addons.lazy.ts']],
+  ['addons', ADDONS],
 ];
 
 /** @returns Rolldown's option `codeSplitting` */

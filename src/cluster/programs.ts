@@ -79,8 +79,11 @@ export const programs: Programs = {
     if (name === EXTERNAL) return undefined;
     return loaded.get(name) ?? (loadNextGroup() ? programs.get(name) : undefined);
   },
-  // Every start of a process asks for a subcommand, so those with a program of their own are all plain.
-  has: (subcommand) => loaded.has(subcommand),
+  has(subcommand) {
+    // Most subcommands have no program. So only the group of their command is loaded, which is about to run anyway.
+    if (!loaded.has(subcommand)) programs.get(subcommand.split(' ', 1)[0]!);
+    return loaded.has(subcommand);
+  },
 };
 
 export function allPrograms(): Program[] {

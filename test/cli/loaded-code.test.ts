@@ -51,6 +51,17 @@ test('an application does not load the add-ons', () => {
   expect(run(program, 'shell', '-c', script).lazy).toEqual(['apps.apps.js', 'terminal.shell.js']);
 });
 
+test('no command of the shell loads the tutor', () => {
+  const { lazy, urls } = run(
+    program,
+    'shell',
+    '-c',
+    'helm version; why; promtool --help; ssh cp-1 "kubeadm version; etcdctl version; crictl ps"',
+  );
+  expect(lazy).toContain('terminal.commands.kubeadm.command.js');
+  expect(urls.filter((url) => /dist\/(tutor|frame|mount)-/.test(url))).toEqual([]);
+});
+
 test('the library loads neither the shell nor a server until they are used', () => {
   const script = `const { createCluster } = await import('${pathToFileURL(join(root, 'dist/library.js'))}');
     await (await createCluster()).advance('1m');`;

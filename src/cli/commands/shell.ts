@@ -14,7 +14,6 @@ import { decideLanguage } from '../../tutor/text/language.ts';
 import { clusterFromFlags } from '../cluster-flags.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import type { Parsed } from '../flags.ts';
-import { runInteractiveShell } from '../interactive-shell.ts';
 import { wholeNumber } from '../numbers.ts';
 import { aboutContinued, isSharedText, keyFolderOf, openGivenSession } from '../saved-session.ts';
 
@@ -29,7 +28,7 @@ export const runShell: CommandRun = async (parsed, context) => {
   const language = decideLanguage(undefined, context.environment) ?? 'en';
   const status =
     script === undefined
-      ? await runInteractiveShell(world, context)
+      ? await (await import('../interactive-shell.ts')).runInteractiveShell(world, context)
       : await runScript(
           enter(world, { brotli: context.platform.brotli, language: () => language }).shell,
           script,
