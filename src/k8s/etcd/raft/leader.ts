@@ -18,7 +18,7 @@ import {
 import { acknowledgeReads, heartbeatContext, releasePostponedReads } from './read-index.ts';
 import { becomeFollower, quorumSize, type RaftMemory, send } from './state.ts';
 
-const noEntries: readonly RaftEntry[] = [];
+const noEntries: readonly RaftEntry[] = Object.freeze([]);
 
 /** Handles a member's response on the leader. @source raft:raft.go stepLeader */
 export function stepLeader(raft: RaftMemory, message: RaftMessage): void {

@@ -70,7 +70,7 @@ export type RaftMessage = {
   readonly snapshot: RaftSnapshot | undefined;
 };
 
-const noEntries: readonly RaftEntry[] = [];
+const noEntries: readonly RaftEntry[] = Object.freeze([]);
 
 /** Creates a message; `RaftMessage` says what the fields mean for each type. */
 export function raftMessage(
