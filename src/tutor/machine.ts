@@ -121,10 +121,10 @@ const shows = (overlay: Overlay) => ({ guard: { type: 'isOnTop', params: overlay
 const takeLesson = change<'lesson.change'>((draft, { lesson, pages }) => {
   const before = draft.lesson;
   const isOtherStep = before?.id !== lesson?.id || before?.stepIndex !== lesson?.stepIndex;
-  if (isOtherStep || before?.commands.join('\n') !== lesson?.commands.join('\n')) {
+  if (isOtherStep || before?.commands.join('\n') !== lesson?.commands.join('\n'))
     draft.reading.ran = [...(lesson?.ranBefore ?? [])];
-    draft.reading.offered = undefined;
-  }
+  // A command of a solution stays in the prompt when the goals are met without it.
+  if (isOtherStep) draft.reading.offered = undefined;
   // The commands of a solution, and goals that were just met, are pinned on the last page.
   const isDecided =
     lesson?.kind === 'do' &&

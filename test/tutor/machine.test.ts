@@ -83,6 +83,14 @@ describe('in a lesson', () => {
     expect(tutor.where().step).toBe('read');
   });
 
+  test('an offered command stays offered when the commands of its step change, but not at another step', () => {
+    const tutor = at({ ...text, commands: ['kubectl get pods'] });
+    tutor.send({ type: 'command.offer' }, change({ ...text, commands: [] }, [0]));
+    expect(tutor.state().reading.offered).toBe(0);
+    tutor.send(change({ ...text, stepIndex: 3 }, [0]));
+    expect(tutor.state().reading.offered).toBeUndefined();
+  });
+
   test('a goal that only needs time is not waited for after a forbidden short cut', () => {
     expect(at({ ...holding, shortCut: 'It may read Secrets.' }).where().step).toBe('task');
   });
