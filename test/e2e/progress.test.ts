@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeAll, beforeEach, expect, test } from 'vitest';
+import { afterEach, beforeAll, beforeEach, expect, test, vi } from 'vitest';
 import { openTerminal, type TerminalUser } from './terminal.ts';
 
 const root = join(import.meta.dirname, '..', '..');
@@ -73,7 +73,8 @@ test('the cluster is restored after quitting and after the program was killed', 
   back.type('kubectl create namespace yours');
   back.press('enter');
   await back.sees('namespace/yours created', timeoutMs);
-  await new Promise((resolve) => setTimeout(resolve, 5_000));
+  const saved = join(home, 'k8s-descompuesto/lessons/first-look.json');
+  await vi.waitFor(() => expect(readFileSync(saved, 'utf8').includes('namespace yours')).toBe(true), timeoutMs);
   process.kill(back.pid, 'SIGKILL');
   await back.stop();
 

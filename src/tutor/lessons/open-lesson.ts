@@ -133,7 +133,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     const { goals: _, ...state } = run.state;
     return JSON.stringify([state, commandsEnded]);
   };
-  let kept = { what: '', inputs: 0, atMs: 0, tookMs: 0 };
+  // Until the learner does something, the lesson can be opened again as it was now.
+  let kept = { what: achieved(), inputs: run.prepared.world.inputs.length, atMs: 0, tookMs: 0 };
   const keepCluster = () => {
     if (!keepsProgress || isOver) return;
     const { world } = run.prepared;
