@@ -126,7 +126,7 @@ const deploy1000 = comparedByBench(
     what: 'CPU time until a Deployment of 1,000 pods is ready on the 100 nodes of the cluster `big`; median of three.',
     unit: 's CPU',
     goal: { faster: 1.25 },
-    rounds: 1,
+    rounds: 3,
   },
   async () => (await deployPods(1_000)) / 1_000,
 );
