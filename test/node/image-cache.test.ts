@@ -81,7 +81,7 @@ test('a full cache drops the images that were used longest ago', () => {
   expect(readdirSync(folder).sort()).toEqual(['a', 'read again', 'recent'].map(imageName).sort());
 });
 
-test("unused images of other builds and the leftovers of killed processes are removed, but nobody else's files", () => {
+test('writing an image removes old images of other builds and old temporary files, and keeps unrelated files', () => {
   const folder = newFolder();
   const month = 30 * 24 * 60;
   const [ours, recent, old] = [imageName('b'), name.replace(/^\w+/, 'recent'), name.replace(/^\w+/, 'old')];

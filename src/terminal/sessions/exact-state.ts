@@ -1,6 +1,6 @@
 /**
  * The simulator's exact state inside a saved session, so that opening it replays only the events after that state. Nothing checks its content,
- * so it is signed with a key of the user: one that is damaged, from another simulator or from somebody else is ignored, and the session is replayed.
+ * so it is signed with the user's key. If the signature does not match, the state is ignored and the session is replayed.
  */
 
 import { hmac } from '@noble/hashes/hmac.js';
