@@ -6,6 +6,10 @@ import type { FaultField } from '../../src/cluster/faults/define.ts';
 import { FAULTS } from '../../src/cluster/faults/faults.ts';
 import { findStatechart, machineMermaid, statecharts } from '../../src/cluster/observe/statecharts.ts';
 import { optionalAddons } from '../../src/cluster/spec/addons.ts';
+import { entriesOf } from '../../src/lib/flags/support.ts';
+import { COMPONENT_TABLES } from './support/component-tables.ts';
+import { supportSections } from './support/support-page.ts';
+import { TOOL_TABLES } from './support/tool-tables.ts';
 
 const root = join(import.meta.dirname, '../..');
 
@@ -53,4 +57,16 @@ test('COMPONENTS.md draws the statecharts as they are', () => {
     if (chart === undefined) throw new Error(`there is no machine ${name}`);
     expectGenerated(path, name, `\n\`\`\`mermaid\n${machineMermaid(chart.json)}\`\`\`\n`);
   }
+});
+
+test('flags.md lists the tables of flags and fields, in which no name occurs twice', () => {
+  for (const [title, support] of Object.entries({ ...COMPONENT_TABLES, ...TOOL_TABLES })) {
+    const names = entriesOf(support).flatMap((entry) => entry.names);
+    expect(
+      names.filter((name, index) => names.indexOf(name) !== index),
+      title,
+    ).toEqual([]);
+  }
+  expectGenerated('docs/fidelity/flags.md', 'components', `${supportSections(COMPONENT_TABLES)}\n`);
+  expectGenerated('docs/fidelity/flags.md', 'tools', `${supportSections(TOOL_TABLES)}\n`);
 });
