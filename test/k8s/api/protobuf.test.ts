@@ -63,6 +63,17 @@ describe('protobuf bodies built by the test', () => {
     });
   });
 
+  it('lose the empty fields that Go writes into nested schemas', () => {
+    const string = Buffer.concat([message(1, ''), message(4, ''), message(5, 'string')]);
+    const schema = Buffer.concat([message(24, message(1, string)), message(30, message(2, string))]);
+    const definition = message(2, message(7, message(4, message(1, schema))));
+    const decoded = decodeProtobuf(body('apiextensions.k8s.io/v1', 'CustomResourceDefinition', definition));
+    expect(decoded).toHaveProperty('value.spec.versions.0.schema.openAPIV3Schema', {
+      items: { type: 'string' },
+      additionalProperties: { type: 'string' },
+    });
+  });
+
   it('without a kind get that of the path; DeleteOptions are accepted from any group', () => {
     const options = new BinaryWriter()
       .tag(1, WireType.Varint)

@@ -233,8 +233,21 @@ function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, gi
     case 'bytes':
       return decodeBytes(decoding, given, goName);
     case 'any':
-      return given;
+      return goName.startsWith('JSONSchemaPropsOr') ? decodeNestedSchema(decoding, goName, given) : given;
   }
+}
+
+/**
+ * A schema below `items`, `additionalProperties` and the like. These types decode themselves, so their unknown fields are dropped without a report.
+ * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/v1/marshal.go
+ */
+function decodeNestedSchema(decoding: Decoding, goName: string, given: unknown): unknown {
+  const unknownBefore = decoding.unknown.length;
+  const schema = mustTypeSchema('apiextensions.JSONSchemaProps');
+  const decode = (value: unknown): unknown => (isFields(value) ? decodeStruct(decoding, schema, value) : value);
+  const decoded = goName === 'JSONSchemaPropsOrArray' && Array.isArray(given) ? given.map(decode) : decode(given);
+  decoding.unknown.length = unknownBefore;
+  return decoded;
 }
 
 function decodeBytes(decoding: Decoding, given: unknown, goName: string): unknown {
