@@ -4,7 +4,7 @@ import type { AppResponse } from '../../src/lib/network/http.ts';
 import type { TestNode } from './node.ts';
 import { booted, runPod } from './run-pod.ts';
 
-const IMAGE = 'registry.k8s.io/e2e-test-images/agnhost:2.57';
+const IMAGE = 'registry.k8s.io/e2e-test-images/agnhost:2.63.0';
 
 function agnhost(node: TestNode, name: string, args: readonly string[], env: readonly string[] = []) {
   const variables = env.map((pair) => ({ name: pair.split('=')[0]!, value: pair.slice(pair.indexOf('=') + 1) }));
@@ -222,3 +222,23 @@ function processOf(node: TestNode, container: string): string {
     if ((config as { container?: string } | undefined)?.container === container) return id;
   throw new Error(`no process of ${container}`);
 }
+
+describe('the images of the end-to-end tests', () => {
+  it("accepts klog's flags before and after any subcommand", () => {
+    const node = booted();
+    const lines = [
+      ['-v=4', 'netexec'],
+      ['netexec', '-v', '4'],
+      ['netexec', '--vmodule=a=1', '--log-flush-frequency', '1s', '-v2'],
+    ];
+    for (const [at, args] of lines.entries()) expect(agnhost(node, `p${at}`, args).get('/hostname')).toBe(`200 p${at}`);
+  });
+
+  it('serves the name of its picture from nautilus', () => {
+    const node = booted();
+    const pod = runPod(node, 'demo', 'registry.k8s.io/e2e-test-images/nautilus:1.8');
+    node.run(0.1);
+    const { body } = node.ask(`${pod.box.ip}:80`, { method: 'GET', path: '/data.json' }) as AppResponse;
+    expect(JSON.parse(body)).toEqual({ image: 'nautilus.jpg' });
+  });
+});

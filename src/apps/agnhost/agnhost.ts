@@ -41,9 +41,18 @@ const NOT_SIMULATED = [
 
 /** Name such as `agnhost netexec` → program. */
 export const AGNHOST: Readonly<Record<string, Server>> = {
-  agnhost: { holdsData: true, init: () => ({}), start: (run) => explain(run) },
+  agnhost: { holdsData: true, init: () => ({}), withoutRootFlags, start: (run) => explain(run) },
+  nnp: AGNHOST_TOOLS['nonewprivs']!,
   ...Object.fromEntries(Object.entries(COMMANDS).map(([name, server]) => [`agnhost ${name}`, server])),
 };
+
+/** klog's flags, which every subcommand accepts. They only add lines for debugging. @source k8s.io/component-base/logs AddFlags */
+const LOG_FLAG = /^(?:-v=?|--(?:v|vmodule|log[-_]flush[-_]frequency)(?:=|$))(.*)$/;
+
+function withoutRootFlags(args: readonly string[]): string[] {
+  const takesNext = (arg = '') => LOG_FLAG.exec(arg)?.[1] === '' && !arg.endsWith('=');
+  return args.filter((arg, at) => !LOG_FLAG.test(arg) && !takesNext(args[at - 1]));
+}
 
 /** Prints the usage, or an error for an unknown command. */
 function explain(run: ServerRun): void {

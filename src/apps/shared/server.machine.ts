@@ -56,10 +56,11 @@ export function serverPrograms(servers: ReadonlyMap<string, Server>): Program[] 
       machine,
       saving: { version: 1, holdsData: server.holdsData === true },
       init: (start) => {
-        const subcommand = `${name} ${start.args[0]}`;
+        const args = server.withoutRootFlags?.(start.args) ?? start.args;
+        const subcommand = `${name} ${args[0]}`;
         const selected = servers.get(subcommand);
-        if (selected === undefined) return memoryOf(name, server, start);
-        return memoryOf(subcommand, selected, { ...start, args: start.args.slice(1) });
+        if (selected === undefined) return memoryOf(name, server, { ...start, args });
+        return memoryOf(subcommand, selected, { ...start, args: args.slice(1) });
       },
     }));
 }
