@@ -20,6 +20,11 @@ const lessonFolders: Flag = {
   isList: true,
   about: 'folder with more lessons (repeatable)',
 };
+export const examplesFlag: Flag = {
+  name: 'examples',
+  value: 'DIR',
+  about: 'your checkout of kubernetes/website, for the files at k8s.io/examples (default: K8SD_EXAMPLES)',
+};
 const listening: readonly Flag[] = [
   {
     name: 'host',
@@ -46,6 +51,7 @@ export const tutorCommand: Command = {
     { ...cluster, about: `start in a sandbox with this cluster: ${clusters}` },
     withSecrets,
     { name: 'state', value: 'FILE', about: 'start in a sandbox from a saved session or a shared text' },
+    examplesFlag,
     ...screen,
   ],
   operandLimit: 0,
@@ -97,6 +103,7 @@ export const commands: readonly Command[] = [
       speed,
       lessonFolders,
       { name: 'watch', about: 'reload the lesson when its files change, keeping your place' },
+      examplesFlag,
       ...screen,
     ],
     operandLimit: Number.POSITIVE_INFINITY,
@@ -114,6 +121,7 @@ export const commands: readonly Command[] = [
       { ...json, about: 'print the result as one JSON document; everything else goes to stderr' },
       language,
       lessonFolders,
+      examplesFlag,
       ...screen.filter(({ name }) => name !== 'large'),
     ],
     operandLimit: 1,
@@ -211,6 +219,7 @@ export const commands: readonly Command[] = [
       withSecrets,
       seed,
       { name: 'state', value: 'FILE', about: 'saved session to continue; it is saved again at the end' },
+      examplesFlag,
     ],
     operandLimit: 1,
     example: "k8s-descompuesto shell -c 'kubectl get nodes'",
@@ -402,7 +411,7 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'doctor',
-    about: 'check the terminal, Node, colours, locale, progress file and cache',
+    about: 'check the terminal, Node, colours, locale, progress file, cache and K8SD_EXAMPLES',
     operands: '',
     flags: [json, language],
     operandLimit: 0,

@@ -57,6 +57,7 @@ export async function runInteractiveShell(
   const openShell = (opened: World): Shell => {
     const entered = enter(opened, {
       brotli: platform.brotli,
+      examples: platform.examples,
       edit: outside.edit,
       language: () => language,
       replacements: host?.replacements,

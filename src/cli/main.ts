@@ -5,13 +5,14 @@ import { describeWith } from '../k8s/api/encoding/description-source.ts';
 import { didYouMean } from '../lessons/schema/did-you-mean.ts';
 import { plainText } from '../lessons/schema/plain-text.ts';
 import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
+import { openExamples } from '../node/examples.ts';
 import { removeOldCache } from '../node/old-cache.ts';
 import { createNodePlatform } from '../node/platform.ts';
 import { InputError } from '../platform/input-error.ts';
 import { loadLazyFilesOnOldNode } from '../platform/lazy-files.ts';
 import { explainSaveProblem, saveProblem } from '../platform/save-problem.ts';
 import { type Command, type CommandContext, complain, exitStatus } from './command.ts';
-import { commands, tutorCommand } from './commands.ts';
+import { commands, examplesFlag, tutorCommand } from './commands.ts';
 import { parseFlags } from './flags.ts';
 import { withSystemLocale } from './user-system.ts';
 
@@ -92,9 +93,13 @@ async function runCommand(command: Command, words: readonly string[], context: C
       exitStatus.usage,
     );
   }
+  const examples = command.flags.includes(examplesFlag)
+    ? openExamples(result.parsed.values.get('examples'), context.environment)
+    : undefined;
+  if (typeof examples === 'string') return complain(context, examples, exitStatus.usage);
   const start = await command.load();
   try {
-    return await start(result.parsed, context);
+    return await start(result.parsed, { ...context, platform: { ...context.platform, examples } });
   } catch (error) {
     if (!(error instanceof InputError)) throw error;
     return complain(context, error.message, error.status);

@@ -1,6 +1,7 @@
 /** The `Cluster` that a test holds. */
 
 import type { World } from '../cluster/world.ts';
+import { openExamples } from '../node/examples.ts';
 import { createShell } from '../terminal/shell.lazy.ts';
 import type { Shell } from '../terminal/shell.ts';
 import type { Cluster, Snapshot } from './api.ts';
@@ -20,7 +21,14 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
   const clock = createClock(world, fakeClock);
   const { clients, signal } = clock;
   let opened: Shell | undefined;
-  const shell = () => (opened ??= createShell(clock.gateway));
+
+  function shell(): Shell {
+    if (opened !== undefined) return opened;
+    const examples = openExamples(undefined, process.env);
+    if (typeof examples === 'string') throw new Error(examples);
+    opened = createShell(clock.gateway, { examples });
+    return opened;
+  }
 
   function checkOpen(method: string): void {
     if (signal.aborted) throw new Error(`${method}: the cluster is closed.`);

@@ -2,6 +2,7 @@
  * Everything that lessons, shell and UI need from the platform. `src/node` implements it for Node; the entry point creates it once and
  * passes it on. `src/web/worker` implements it for a browser.
  */
+import type { Examples } from './examples.ts';
 import type { Files } from './files.ts';
 import type { Conversation, ConversationOptions, Device, DeviceOptions } from './terminal.ts';
 
@@ -10,6 +11,8 @@ export interface Platform {
   readonly program: Program;
   /** Compression for shared sessions; without it, as in a browser, they are compressed with deflate. */
   readonly brotli?: Brotli;
+  /** The checkout that `--examples` names; `browser` where there can be none. */
+  readonly examples?: Examples | 'browser' | undefined;
   /** Hands a file to the user, on a platform whose own files they cannot reach. */
   readonly download?: (name: string, text: string) => void;
   /** False if the terminal is known to ignore OSC 52 (copy to clipboard). */

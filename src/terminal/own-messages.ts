@@ -1,10 +1,24 @@
 /** Messages of our own commands. Usage lines and the output of real programs are always English. */
 import type { Language } from './command.ts';
 
+const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
+
 const english = {
   wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
   insteadOfDocker:
     'The nodes run containerd. List containers with `kubectl get pods -A`, or on a node (`ssh NODE`) with `crictl ps`.',
+  examples: {
+    noCheckout: (url: string) =>
+      `the Internet. ${url} is not built in.
+To use all examples of kubernetes.io, run this on your own computer:
+  ${CLONE}
+Then start k8s-descompuesto with --examples website, or set K8SD_EXAMPLES to that folder.`,
+    inBrowser: (url: string, file: string) =>
+      `the Internet. ${url} is not built in.
+Open that address in another tab, copy its text, paste it into \`nano ${file}\`, and use that file instead.`,
+    noFile: (path: string, folder: string) =>
+      `the Internet. There is no file ${path} in ${folder}; check the address, or update your checkout.`,
+  },
   undecided: (pod: string) =>
     `No scheduler remembers a decision about ${pod}: it was bound too long ago, named its node itself, or has not been tried yet.`,
   decided: (pod: string, node: string, attempt: number, at: string) =>
@@ -38,6 +52,18 @@ const spanish: typeof english = {
   wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
   insteadOfDocker:
     'Los nodos usan containerd. Lista los contenedores con `kubectl get pods -A`, o en un nodo (`ssh NODO`) con `crictl ps`.',
+  examples: {
+    noCheckout: (url) =>
+      `Internet. ${url} no viene incluido.
+Para usar todos los ejemplos de kubernetes.io, ejecuta esto en tu propio equipo:
+  ${CLONE}
+Luego inicia k8s-descompuesto con --examples website, o pon esa carpeta en K8SD_EXAMPLES.`,
+    inBrowser: (url, file) =>
+      `Internet. ${url} no viene incluido.
+Abre esa dirección en otra pestaña, copia su texto, pégalo en \`nano ${file}\` y usa ese archivo en su lugar.`,
+    noFile: (path, folder) =>
+      `Internet. No hay ningún archivo ${path} en ${folder}; revisa la dirección o actualiza tu copia del repositorio.`,
+  },
   undecided: (pod) =>
     `Ningún scheduler recuerda una decisión sobre ${pod}: se asignó hace demasiado, eligió él mismo su nodo o todavía no le ha tocado.`,
   decided: (pod, node, attempt, at) =>

@@ -2,7 +2,7 @@
 
 import { type ActiveFault, activeFaults, type World } from '../cluster/world.ts';
 import type { CallResult } from '../k8s/kubectl/connection.ts';
-import type { Brotli } from '../platform/platform.ts';
+import type { Brotli, Platform } from '../platform/platform.ts';
 import type { Language } from './command.ts';
 import type { Gateway } from './gateway.ts';
 import type { MachineShell } from './machine/shell.ts';
@@ -24,6 +24,8 @@ export interface SessionMemory {
   clearScreen(): void;
   /** Compresses the output of `share`. */
   readonly brotli: Brotli | undefined;
+  /** Where the example files of kubernetes.io are read. */
+  readonly examples: Platform['examples'];
   /** Runs the tutor's editor. @returns the new text; undefined if it was not saved */
   readonly edit: ((text: string, path: string, asked?: string) => Promise<string | undefined>) | undefined;
   /**

@@ -2,7 +2,7 @@
  * The learner's shell: a terminal on the laptop that can move to other machines (`ssh NODE`) and into pods (`kubectl exec -it POD -- sh`), and back with
  * `exit`. Virtual time passes while a command waits for the cluster.
  */
-import type { Brotli } from '../platform/platform.ts';
+import type { Brotli, Platform } from '../platform/platform.ts';
 import { isUnfinished } from '../sh/parse/parse.ts';
 import { CLEAR_SCREEN, cleanText } from './clean-text.ts';
 import { INTERRUPTED, type Language, type ShellCommand } from './command.ts';
@@ -20,6 +20,8 @@ export interface ShellOptions {
   readonly edit?: ((text: string, path: string, asked?: string) => Promise<string | undefined>) | undefined;
   /** Compresses the output of `share`; without it, sessions cannot be shared as text. */
   readonly brotli?: Brotli | undefined;
+  /** Where the example files of kubernetes.io are read; without it, only a few are built in. */
+  readonly examples?: Platform['examples'];
   /** Returns the learner's current language; English by default. */
   readonly language?: (() => Language) | undefined;
   /** Take the place of the commands of the same names, on every machine. */
@@ -75,7 +77,7 @@ export const LEARNER = 'kubernetes-admin';
 /** @param print  for output that no line waits for */
 export function createSessionMemory(
   gateway: Gateway,
-  { brotli, edit, earlier, language = () => 'en', replacements = [] }: ShellOptions = {},
+  { brotli, edit, earlier, examples, language = () => 'en', replacements = [] }: ShellOptions = {},
   print: (text: string) => void = () => {},
 ): SessionMemory {
   const memory: SessionMemory = {
@@ -88,6 +90,7 @@ export function createSessionMemory(
     show: (text) => print(cleanText(text)),
     clearScreen: () => print(CLEAR_SCREEN),
     brotli,
+    examples,
     edit,
     enter: undefined,
     open(host, user, other = gateway) {

@@ -75,7 +75,7 @@ export async function setUpTutor(
   opening: TutorOpening,
 ): Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>> {
   const { attach, directory, outside, platform, speed } = settings;
-  const { brotli, files } = platform;
+  const { brotli, examples, files } = platform;
   const path = progressPath(directory);
   const loaded = opening.talk ? freshProgress : loadProgress(files, path);
   const { heads, lessons, lessonOf, complaint } = await openLessons(files, settings.lessonFolders, opening.isWatched);
@@ -84,7 +84,7 @@ export async function setUpTutor(
   let editInside: Edit | undefined;
   const edit: OutsideEditor['edit'] = async (text, path, command) =>
     editInside && !outside?.wants(command) ? editInside(text, path) : outside?.edit(text, path, command);
-  const shellOptions = { brotli, edit: settings.edit ?? edit, language: () => language };
+  const shellOptions = { brotli, examples, edit: settings.edit ?? edit, language: () => language };
   const interrupted =
     opening.talk && (await (await import('./present/saved-talk.ts')).openTalk(files, directory, opening.talk.resumed));
   /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */

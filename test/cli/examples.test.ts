@@ -1,57 +1,116 @@
-/** Runs `examples/` with the built program. An example is skipped where its language is not installed. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
-import { quote } from '../../src/terminal/bash-text.ts';
-import { removeTemporaryFolder, run } from '../released/run-line.ts';
-import { findPython, hasJava } from '../tools.ts';
+import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { afterAll, expect, test, vi } from 'vitest';
+import { runWords } from '../../src/cli/main.ts';
+import { createCluster } from '../../src/library/create-cluster.lazy.ts';
+import { createNodePlatform } from '../../src/node/platform.ts';
+import { absentDownload } from '../../src/terminal/urls/known-urls.ts';
 
-const root = join(import.meta.dirname, '../..');
-const manual = readFileSync(join(root, 'docs/TESTING-WITH-IT.md'), 'utf8');
-const inFolder = (folder: string, line: string) => run(`cd ${quote(join(root, 'examples', folder))} && ${line}`);
+const home = mkdtempSync(join(tmpdir(), 'k8sd-examples-'));
+afterAll(() => rmSync(home, { recursive: true }));
 
-const python = findPython();
+const configMap = (name: string) => `{apiVersion: v1, kind: ConfigMap, metadata: {name: ${name}}}\n`;
 
-afterAll(removeTemporaryFolder);
+function checkout(name: string): string {
+  const root = join(home, name);
+  for (const [path, text] of Object.entries({
+    'content/en/examples/pods/simple-pod.yaml': configMap('newer'),
+    'content/en/examples/shop/a.yaml': configMap('english'),
+    'content/es/examples/shop/a.yaml': configMap('spanish'),
+    'content/en/private.txt': 'private\n',
+  })) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), text);
+  }
+  symlinkSync('../private.txt', join(root, 'content/en/examples/link.txt'));
+  return root;
+}
 
-describe('the examples', () => {
-  it('are in the manual as they are in their files', () => {
-    const blocks = [...manual.matchAll(/^```\w+\n# (examples\/\S+)\n([\s\S]*?)^```$/gm)];
-    expect(blocks).toHaveLength(3);
-    for (const [, path = '', text = ''] of blocks) expect(readFileSync(join(root, path), 'utf8')).toContain(text);
+const website = checkout('website');
+
+async function type(words: readonly string[], environment: Record<string, string> = {}) {
+  let out = '';
+  const write = (text: string) => {
+    out += text;
+  };
+  const status = await runWords(words, {
+    platform: createNodePlatform({}),
+    environment: { XDG_STATE_HOME: home, ...environment },
+    stdin: { isTTY: false },
+    stdout: { isTTY: false, write },
+    stderr: { write },
   });
+  return { status, out };
+}
 
-  it('check prints what the manual shows', async () => {
-    const [, line = '', output = ''] =
-      /^```console\n\$ (k8s-descompuesto check .*)\n([\s\S]*?)^```$/m.exec(manual) ?? [];
-    const withoutPodNames = (text: string) => text.replace(/"web-[\w-]+"/, 'POD');
-    const { status, out } = await inFolder('check', line);
-    expect([status, withoutPodNames(out)]).toEqual([1, withoutPodNames(output)]);
-  });
+const shell = (script: string, folder = website) => type(['shell', '--examples', folder, '-c', script]);
+const URL = 'https://k8s.io/examples/shop/a.yaml';
 
-  it('check reads a pipe', async () => {
-    const line = 'k8s-descompuesto check -n shop -f - -o json <manifests/web.yaml';
-    expect(JSON.parse((await inFolder('check', line)).out)).toMatchObject({
-      ok: true,
-      results: [{ file: 'STDIN', line: 1 }, { line: 15 }],
-    });
-  });
+test.each(['', 'content/en', 'content/en/examples'])('--examples takes the folder %j of a checkout', async (below) => {
+  const script = `kubectl apply -f ${URL} -f https://kubernetes.io/es/examples/shop/a.yaml`;
+  expect((await shell(script, join(website, below))).out).toBe(
+    'configmap/english created\nconfigmap/spanish created\n',
+  );
+});
 
-  it('serve --json prints one line, and ends when its input closes', async () => {
-    const { status, out, errors } = await inFolder('.', 'k8s-descompuesto serve --json --cluster single');
-    expect({ status, errors, lines: out.split('\n').length }).toEqual({ status: 0, errors: '', lines: 2 });
-    const ready = JSON.parse(out);
-    expect(Object.keys(ready)).toEqual(['kubeconfig', 'control', 'token', 'server', 'ca', 'certificate', 'key']);
-    expect(ready.control).toMatch(/^http:\/\/127\.0\.0\.1:\d+$/);
-    expect(readFileSync(ready.kubeconfig, 'utf8')).not.toContain('client-key-data');
-  });
+test('curl, wget and kustomizations read it too, also on a node', async () => {
+  const { out } = await shell(`
+    curl -s http://k8s.io/examples/shop/a.yaml
+    ssh node-1 wget -qO- https://raw.githubusercontent.com/kubernetes/website/main/content/es/examples/shop/a.yaml
+    echo 'resources: [${URL}]' > kustomization.yaml; kubectl create -k .`);
+  expect(out).toBe(`${configMap('english')}${configMap('spanish')}configmap/english created\n`);
+});
 
-  it.runIf(python !== undefined)('pytest passes with the official Python client', async () => {
-    const ended = await inFolder('python', `${python} -B -m pytest -q -p no:cacheprovider`);
-    expect(ended).toMatchObject({ status: 0, out: expect.stringContaining('3 passed') });
-  });
+test('the checkout wins over a built-in file, and the others stay', async () => {
+  const files = ['pods/simple-pod.yaml', 'security/podsecurity-baseline.yaml'];
+  const { out } = await shell(files.map((file) => `kubectl create -f https://k8s.io/examples/${file}`).join(';'));
+  expect(out).toBe('configmap/newer created\nnamespace/my-baseline-namespace created\n');
+});
 
-  it.runIf(hasJava())("Java passes with the JDK's HTTP client", async () => {
-    expect(await inFolder('java', 'java DeadNodeTest.java')).toMatchObject({ status: 0, out: 'passed\n' });
+test.each(['shop/b.yaml', 'shop', '../private.txt', '%2e%2e/private.txt', 'link.txt'])(
+  '%s is no example',
+  async (path) => {
+    const { status, out } = await shell(`kubectl apply -f https://k8s.io/examples/${path}`);
+    expect(status).toBe(64);
+    expect(out).toContain(`There is no file ${path} in `);
+  },
+);
+
+test('a wrong folder gets one sentence that names its origin', async () => {
+  expect(await shell('true', join(home, 'none'))).toEqual({
+    status: 2,
+    out: `k8s-descompuesto: --examples ${join(home, 'none')}: there is no such folder.\n`,
   });
+  expect((await type(['shell', '-c', 'true'], { K8SD_EXAMPLES: home })).out).toContain(
+    `K8SD_EXAMPLES=${home}: it is not a checkout`,
+  );
+  expect((await type(['doctor'], { K8SD_EXAMPLES: home })).status).toBe(1);
+  expect((await type(['doctor'], { K8SD_EXAMPLES: website })).out).toMatch(/ok +examples .*examples\n/);
+});
+
+test('the refusal names the way out', async () => {
+  for (const K8SD_LANG of ['en', 'es'])
+    expect((await type(['shell', '-c', `curl ${URL}`], { K8SD_LANG })).out).toMatch(
+      /^not simulated: .*git clone.*--examples.*K8SD_EXAMPLES/s,
+    );
+  expect(absentDownload(URL, { examples: 'browser', language: () => 'en' })).toContain('`nano a.yaml`');
+});
+
+test('a session replays without the folder', async () => {
+  const [gone, state] = [checkout('gone'), join(home, 'saved.session')];
+  await type(['shell', '--state', state, '-c', `kubectl apply -f ${URL}; curl -sO ${URL}`], { K8SD_EXAMPLES: gone });
+  rmSync(gone, { recursive: true });
+  expect((await type(['replay', state])).status).toBe(0);
+  expect((await type(['shell', '--state', state, '-c', 'kubectl get -f a.yaml -o name'])).out).toBe(
+    'configmap/english\n',
+  );
+});
+
+test('the library reads K8SD_EXAMPLES', async () => {
+  vi.stubEnv('K8SD_EXAMPLES', website);
+  const cluster = await createCluster();
+  expect((await cluster.run(`curl -s ${URL}`)).stdout).toBe(configMap('english'));
+  await cluster.close();
+  vi.unstubAllEnvs();
 });

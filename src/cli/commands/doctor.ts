@@ -5,6 +5,7 @@ import { dirname } from 'node:path';
 import { PROJECT_ADDRESS } from '../../lib/project-address.ts';
 import { cacheFolder } from '../../node/cache-folder.ts';
 import { terminalSize } from '../../node/device.ts';
+import { openExamples } from '../../node/examples.ts';
 import { cachedFiles, MOST_CACHE_BYTES } from '../../node/image-cache.ts';
 import { readText } from '../../node/read-text.ts';
 import { progressDirectory } from '../../node/state-folder.ts';
@@ -36,7 +37,7 @@ export const runDoctor: CommandRun = async (parsed, context) => {
   // Scripts look for the English names.
   const text = doctorText[isJson ? 'en' : language];
   const cache = cacheOf(context);
-  const checks = [...examine(context, language, text), cacheCheck(cache, text)];
+  const checks = [...examine(context, language, text), cacheCheck(cache, text), ...examplesChecks(context, text)];
   const ok = checks.every((check) => check.ok);
   if (isJson) {
     context.stdout.write(`${JSON.stringify({ ok, checks, cache: cache ?? null }, undefined, 2)}\n`);
@@ -103,6 +104,15 @@ function cacheCheck(cache: Cache | undefined, text: DoctorText): Check {
   const { folder, images, bytes } = cache;
   if (!canWriteIn(folder)) return { ...check, detail: text.cacheUnwritable(folder) };
   return { ...check, detail: text.cache(folder, images, (bytes / MEGABYTE).toFixed(1), MOST_CACHE_BYTES / MEGABYTE) };
+}
+
+/** No check without K8SD_EXAMPLES. */
+function examplesChecks({ environment }: CommandContext, text: DoctorText): Check[] {
+  const examples = openExamples(undefined, environment);
+  if (examples === undefined) return [];
+  const ok = typeof examples !== 'string';
+  const detail = ok ? examples.folderOf('en') : text.noCheckout(environment['K8SD_EXAMPLES'] ?? '');
+  return [{ name: text.names.examples, ok, detail }];
 }
 
 /** @param folder  need not exist yet */

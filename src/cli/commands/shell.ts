@@ -26,14 +26,11 @@ export const runShell: CommandRun = async (parsed, context) => {
   const world = await worldOf(parsed, context);
   if (typeof world === 'string') return complain(context, world, exitStatus.usage);
   const language = decideLanguage(undefined, context.environment) ?? 'en';
+  const { brotli, examples } = context.platform;
   const status =
     script === undefined
       ? await (await import('../interactive-shell.ts')).runInteractiveShell(world, context)
-      : await runScript(
-          enter(world, { brotli: context.platform.brotli, language: () => language }).shell,
-          script,
-          context,
-        );
+      : await runScript(enter(world, { brotli, examples, language: () => language }).shell, script, context);
   context.stderr.write(reportCrashes(world, progressDirectory(context.environment), context.platform));
   const file = parsed.values.get('state');
   const problem = file === undefined || isSharedText(file) ? undefined : save(file, world, context);

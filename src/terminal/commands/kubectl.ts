@@ -91,7 +91,7 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
       io.stderr(output.stderr);
       return output;
     }),
-    download,
+    download: (url) => download(io, url),
     version: versionOf(io, 'kubectl'),
     signal,
   };
@@ -112,9 +112,9 @@ function enterPod(io: CommandIo, terminal: PodTerminal): Promise<CallResult> {
   );
 }
 
-function download(url: string): string | undefined {
-  const file = knownUrl(url);
-  const absent = file === undefined ? absentDownload(url) : undefined;
+function download({ memory }: CommandIo, url: string): string | undefined {
+  const file = knownUrl(url, memory.examples);
+  const absent = file === undefined ? absentDownload(url, memory) : undefined;
   if (absent !== undefined) throw new RawExit(`not simulated: ${absent}`, 64);
   return file;
 }

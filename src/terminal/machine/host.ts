@@ -11,6 +11,7 @@ import { endTask, exitShell, MAX_TASKS } from '../../sh/interpreter/processes.ts
 import { returnToPrompt } from '../../sh/session.ts';
 import { ShellError, type ShellRun } from '../../sh/task.ts';
 import type { Gateway } from '../gateway.ts';
+import type { Downloader } from '../urls/known-urls.ts';
 import type { MachineDisk } from './disk.ts';
 import type { Driver } from './driver.ts';
 import { machineNetwork } from './network.ts';
@@ -25,6 +26,7 @@ export interface HostOptions extends Pick<Host, 'print' | 'isOutputFull' | 'hasT
   readonly disk: MachineDisk;
   readonly programs: ReadonlySet<string>;
   readonly driver: () => Driver;
+  readonly downloader: Downloader;
 }
 
 /** The signals that the simulated components distinguish. */
@@ -59,7 +61,7 @@ export function createHost(options: HostOptions): Host {
     },
     ...disk,
     ...machineSystem(options),
-    ...machineNetwork(gateway, host, options.driver),
+    ...machineNetwork(gateway, host, options.driver, options.downloader),
     ...machinePrograms(
       programs,
       systemFiles(() => hostOf(state(), host), options.user),

@@ -12,7 +12,7 @@ import type { FetchEvent } from '../../sh/tools/network/http-client.ts';
 import type { Gateway } from '../gateway.ts';
 import { appAnswer, exchangeFor } from '../http/exchange.ts';
 import { listenerAt } from '../listener.ts';
-import { absentDownload, knownUrl } from '../urls/known-urls.ts';
+import { absentDownload, type Downloader, knownUrl } from '../urls/known-urls.ts';
 import type { Driver } from './driver.ts';
 
 const ERRORS = {
@@ -24,7 +24,7 @@ const ERRORS = {
 /** The call of an answer that needed no request. */
 const NO_CALL = -1;
 
-export function machineNetwork(gateway: Gateway, host: string, driver: () => Driver): Network {
+export function machineNetwork(gateway: Gateway, host: string, driver: () => Driver, downloader: Downloader): Network {
   const state = () => gateway.world.kernel.state;
 
   function send(
@@ -74,10 +74,10 @@ export function machineNetwork(gateway: Gateway, host: string, driver: () => Dri
     },
     web: {
       published(url) {
-        const body = knownUrl(url);
+        const body = knownUrl(url, downloader.examples);
         return body === undefined ? undefined : appAnswer({ status: 200, body });
       },
-      absent: absentDownload,
+      absent: (url) => absentDownload(url, downloader),
       send(ip, port, request, { tag, tls, limits }) {
         driver().flush();
         const exchange = exchangeFor(gateway, { host, ip, port, request, tls, limits });

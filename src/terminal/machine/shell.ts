@@ -86,6 +86,7 @@ export function createMachineShell({ gateway, host, user, memory, commands: own 
   const programs = programsOf(commands);
   const disk = createDisk(gateway, host);
   const io = createHost({
+    downloader: memory,
     gateway,
     host,
     user,

@@ -4,10 +4,20 @@ import { allAddons } from '../../addons/addons.lazy.ts';
 import { RELEASE_KEY } from '../../cluster/bootstrap/package-repository.ts';
 import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { yamlOf } from '../../lib/yaml/sorted-yaml.ts';
+import { ownWords } from '../own-messages.ts';
+import type { SessionMemory } from '../session-memory.ts';
+import { exampleAddressOf } from './example-address.ts';
 import { tutorialExample } from './tutorial-examples.ts';
 
-/** The file at a URL: a manifest, an installer, or the key of the packages of Kubernetes. Undefined if the URL is unknown. */
-export function knownUrl(url: string): string | undefined {
+export type Downloader = Pick<SessionMemory, 'examples' | 'language'>;
+
+/** The file at a URL: an example of kubernetes.io, a manifest, an installer, or the key of the packages of Kubernetes. Undefined if the URL is unknown. */
+export function knownUrl(url: string, examples?: Downloader['examples']): string | undefined {
+  const example = exampleAddressOf(url);
+  if (example !== undefined) {
+    const own = typeof examples === 'object' ? examples.read(example.language, example.path) : undefined;
+    return own ?? tutorialExample(example.path);
+  }
   const script = allAddons()
     .flatMap(({ scripts = [] }) => scripts)
     .find((each) => each.url.test(url));
@@ -25,7 +35,7 @@ export function knownUrl(url: string): string | undefined {
       const found = objects(version, groups?.['variant'] ?? '');
       return found.length === 0 ? undefined : found.map(yamlOf).join('---\n');
     }
-  return tutorialExample(url);
+  return undefined;
 }
 
 const PROGRAMS =
@@ -38,7 +48,14 @@ const PUBLISHERS =
  * Some files of these hosts are built in, so "no such host" would be a confusing answer for the others.
  * @returns what is not simulated; undefined for other hosts
  */
-export function absentDownload(url: string): string | undefined {
+export function absentDownload(url: string, { examples, language }: Downloader): string | undefined {
+  const example = exampleAddressOf(url);
+  if (example !== undefined) {
+    const words = ownWords(language()).examples;
+    if (examples === undefined) return words.noCheckout(url);
+    if (examples === 'browser') return words.inBrowser(url, example.path.split('/').at(-1) ?? '');
+    return words.noFile(example.path, examples.folderOf(example.language));
+  }
   if (/^https:\/\/dl\.k8s\.io\/.*\/bin\//.test(url)) return PROGRAMS;
   const host = /^https?:\/\/([^/:]+)/.exec(url)?.[1] ?? '';
   return PUBLISHERS.test(host) ? `the Internet. ${url} is not built in; write the file yourself` : undefined;

@@ -117,13 +117,8 @@ const MANIFESTS: Readonly<Record<string, KubeObject>> = {
   'security/podsecurity-restricted': namespace('restricted', ['enforce', 'warn']),
 };
 
-const BASES =
-  /^https:\/\/(?:k8s\.io|kubernetes\.io|raw\.githubusercontent\.com\/kubernetes\/website\/[\w.-]+\/content\/en)\/examples\//;
-
-/** The file at a URL; undefined if the URL is unknown. */
-export function tutorialExample(url: string): string | undefined {
-  if (!BASES.test(url)) return undefined;
-  const path = url.replace(BASES, '');
+/** The file at a path below `examples/`; undefined if it is not built in. */
+export function tutorialExample(path: string): string | undefined {
   const profile = /^pods\/security\/seccomp\/profiles\/([\w-]+)\.json$/.exec(path)?.[1] ?? '';
   if (Object.hasOwn(PROFILES, profile)) return `${JSON.stringify(PROFILES[profile], null, 4)}\n`;
   const name = path.replace(/\.yaml$/, '');

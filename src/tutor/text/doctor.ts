@@ -12,6 +12,7 @@ const en = {
     language: 'language',
     saveFile: 'save file',
     cache: 'cache',
+    examples: 'examples',
   },
   reportAt: (address: string) => `Report bugs at ${address}`,
   colourOn: 'on',
@@ -28,6 +29,7 @@ const en = {
   damaged: (path: string) => `${path} is damaged; the tutor will put it aside`,
   cache: (folder: string, clusters: number, megabytes: string, most: number) =>
     `${folder} (${clusters} ${clusters === 1 ? 'cluster' : 'clusters'}, ${megabytes} of ${most} MB); K8SD_NO_CACHE=1 turns it off`,
+  noCheckout: (folder: string) => `K8SD_EXAMPLES=${folder} is not a checkout of github.com/kubernetes/website`,
   cacheOff: 'off (K8SD_NO_CACHE, or no home folder): clusters and lessons start more slowly',
   cacheUnwritable: (folder: string) =>
     `${folder} cannot be written, so clusters and lessons start more slowly: set XDG_CACHE_HOME to a directory that can`,
@@ -46,6 +48,7 @@ const es: DoctorText = {
     language: 'idioma',
     saveFile: 'progreso',
     cache: 'caché',
+    examples: 'ejemplos',
   },
   reportAt: (address) => `Informa de los errores en ${address}`,
   colourOn: 'activado',
@@ -62,6 +65,7 @@ const es: DoctorText = {
   damaged: (path) => `${path} está dañado; el tutor lo apartará`,
   cache: (folder, clusters, megabytes, most) =>
     `${folder} (${clusters} ${clusters === 1 ? 'clúster' : 'clústeres'}, ${megabytes} de ${most} MB); K8SD_NO_CACHE=1 la desactiva`,
+  noCheckout: (folder) => `K8SD_EXAMPLES=${folder} no es una copia de github.com/kubernetes/website`,
   cacheOff: 'desactivada (K8SD_NO_CACHE, o sin carpeta personal): los clústeres y las lecciones tardan más en abrir',
   cacheUnwritable: (folder) =>
     `no se puede escribir en ${folder}, así que los clústeres y las lecciones tardan más en abrir: pon en XDG_CACHE_HOME un directorio donde sí se pueda`,

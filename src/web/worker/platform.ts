@@ -12,6 +12,7 @@ export function createWorkerPlatform(start: Start): Platform {
     files,
     program: createProgram(),
     canCopy: true,
+    examples: 'browser',
     download: (name, text) => send({ type: 'download', name, text }),
     openDevice: (_options, first) => openDevice(start, first),
     openConversation: async (options) => openConversation(options),
