@@ -14,6 +14,7 @@ import { helpCommands } from './commands/help.ts';
 import { completeKubeadm, runKubeadm } from './commands/kubeadm/command.lazy.ts';
 import { kubectl } from './commands/kubectl.ts';
 import { hostnamectl, machineCommands } from './commands/machine.ts';
+import { completeMinikube, runMinikube } from './commands/minikube/command.lazy.ts';
 import { runPromtool } from './commands/promtool.lazy.ts';
 import { securityCommands } from './commands/system/app-armor.ts';
 import { containerd } from './commands/system/containerd.ts';
@@ -50,6 +51,7 @@ const all: readonly ShellCommand[] = [
   ...componentCommands,
   haproxy,
   { name: 'promtool', on: 'laptop', run: runPromtool },
+  { name: 'minikube', on: 'laptop', run: runMinikube, complete: completeMinikube },
   cloud,
   ...networkTools,
   ...machineCommands,

@@ -1,5 +1,26 @@
 /** The images that contain the programs of this folder. */
-import type { Images } from '../catalogue/image-data.ts';
+import type { ImageData, Images } from '../catalogue/image-data.ts';
+
+/** The tutorial has its reader look at this file. */
+const SERVER_JS = `// Not the original file: a summary of what the simulated server does.
+const http = require('http');
+const os = require('os');
+
+http.createServer((request, response) => {
+  response.end(\`Hello Kubernetes bootcamp! | Running on: \${os.hostname()} | v={version}\\n\`);
+}).listen(8080);
+`;
+
+const BOOTCAMP: ImageData = {
+  tags: 'v1 v2',
+  megabytes: 80,
+  memoryMegabytes: 25,
+  base: 'debian',
+  programs: { node: 'kubernetes-bootcamp', curl: 'busybox' },
+  cmd: ['node', 'server.js'],
+  files: { '/server.js': SERVER_JS.replace('{version}', '1') },
+  whereTag: { v2: { files: { '/server.js': SERVER_JS.replace('{version}', '2') } } },
+};
 
 export const pageServersImages = (): Images => ({
   'docker.io/dgkanatsios/simpleapp': {
@@ -41,14 +62,8 @@ export const pageServersImages = (): Images => ({
     cmd: ['/usr/bin/hello-go'],
     programs: { 'hello-go': 'hello-go' },
   },
-  'gcr.io/google-samples/kubernetes-bootcamp': {
-    tags: 'v1 v2',
-    megabytes: 80,
-    memoryMegabytes: 25,
-    base: 'debian',
-    programs: { node: 'kubernetes-bootcamp', curl: 'busybox' },
-    cmd: ['node', 'server.js'],
-  },
+  'gcr.io/google-samples/kubernetes-bootcamp': BOOTCAMP,
+  'docker.io/jocatalin/kubernetes-bootcamp': BOOTCAMP,
   'gcr.io/google-samples/node-hello': {
     tags: '1.0',
     megabytes: 250,
