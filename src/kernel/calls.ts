@@ -334,8 +334,10 @@ export function createCalls(kernel: Kernel): Calls {
         options.forward === undefined
           ? undefined
           : { addresses: options.forward, next: 0, tellsRefusals: options.tellsRefusals === true };
+      const { protocol = 'tcp' } = options;
+      const only = protocol === 'both' ? undefined : protocol;
       for (const key of keys) {
-        state.listeners.set(key, { process, isOpen: true, tls: options.tls, forward });
+        state.listeners.set(key, { process, isOpen: true, only, tls: options.tls, forward });
         process.ports.add(key);
       }
       return true;

@@ -51,13 +51,15 @@ export interface RequestOptions {
   readonly tls?: ClientTls | undefined;
   /** TLS handshake timeout against a frozen server; without it only `timeoutMs` applies. */
   readonly handshakeMs?: number | undefined;
-  /** Default tcp. Listeners accept udp too. */
+  /** Default tcp. */
   readonly protocol?: Protocol | undefined;
 }
 
 export interface ListenOptions {
   /** Default: every address of this process. */
   readonly ip?: string | undefined;
+  /** Default tcp. One process has a port for both protocols. */
+  readonly protocol?: 'tcp' | 'udp' | 'both' | undefined;
   readonly tls?: ServerTls | undefined;
   /** Makes this a TCP load balancer: connections are forwarded to these addresses round-robin. */
   readonly forward?: readonly Address[] | undefined;
@@ -144,8 +146,8 @@ export interface Io {
   wallMs(): number;
   /** A random number in [0, 1) from this process's own generator. */
   random(): number;
-  /** Writes a line to the process's log. */
-  log(line: string): void;
+  /** Writes a line to the process's log. @param isPartial  no newline follows */
+  log(line: string, isPartial?: true): void;
   /** Writes to the log of the machine's kernel, which `dmesg` prints. */
   kernelLog(text: string): void;
   /** Adds a sentence about this step to the event trace that people read: "Scheduled default/web to node-1". */

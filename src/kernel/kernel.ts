@@ -341,7 +341,7 @@ export function createKernel(
     },
     wallMs: () => wallMs(state, running().host),
     random: () => nextFloat(running().random),
-    log: (line) => kernel.files.log(running().host, running().log, line),
+    log: (line, isPartial) => kernel.files.log(running().host, running().log, line, isPartial),
     kernelLog: (text) => kernel.files.log(running().host, 'dmesg', text),
     note: (text) => {
       if (notes === undefined) notes = [text];

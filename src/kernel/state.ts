@@ -110,6 +110,8 @@ export interface LogLine {
   readonly at: Us;
   readonly wallMs: number;
   readonly text: string;
+  /** No newline follows: the output of its process ended here. */
+  readonly isPartial?: true;
 }
 
 export interface Process {
@@ -174,6 +176,8 @@ export interface PooledConnection {
 export interface Listener {
   readonly process: Process;
   isOpen: boolean;
+  /** Absent: it accepts both protocols. */
+  readonly only?: 'tcp' | 'udp' | undefined;
   readonly tls: ServerTls | undefined;
   /** Set for a TCP load balancer: connections are forwarded instead of served. */
   readonly forward: Forward | undefined;

@@ -138,7 +138,7 @@ describe('other subcommands of agnhost', () => {
     expect(output(node, ['entrypoint-tester', 'a', '--b=c'])).toEqual(['[/agnhost entrypoint-tester a --b=c]', 0]);
     expect(output(node, ['nonewprivs'])).toEqual(['Effective uid: 0', 0]);
     expect(output(node, ['nope'])).toEqual(['Error: unknown command "nope" for "app"', 1]);
-    expect(output(node, ['nettest'])).toEqual(['not simulated: agnhost nettest', 64]);
+    expect(output(node, ['nettest', '--peers=2'])).toEqual(['not simulated: agnhost nettest --peers', 64]);
     expect(output(node, ['netexec', '--port=1'])).toEqual(['Error: unknown flag: --port', 1]);
     expect(output(node, ['logs-generator', '--log-lines-total=3', '-d', '2s'])).toEqual([
       expect.stringMatching(

@@ -133,6 +133,8 @@ describe('nc', () => {
     const client = runPod(node, 'client', 'busybox:1.36', ['sh', '-c', script]);
     node.run(2);
     const lines = node.log(client.log).map((line) => line.trimEnd());
-    expect([lines[0], lines.at(-2), lines.at(-1)]).toEqual(['HTTP/1.1 200 OK', 'hi', '0']);
+    const answers = lines.filter((line) => /^(HTTP|hi)/.test(line));
+    expect(answers).toEqual(['HTTP/1.1 200 OK', 'hi', 'HTTP/1.1 400 Bad Request']);
+    expect(lines.at(-1)).toBe('400 Bad Request0');
   });
 });

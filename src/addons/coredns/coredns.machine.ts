@@ -209,7 +209,7 @@ function readCorefile(io: Io, text: string, path: string): CorefileResult {
 
 function serve({ context: { me, io } }: Args): void {
   for (const { zones, port } of me.blocks) {
-    io.listen(port);
+    io.listen(port, { protocol: 'both' });
     for (const zone of zones) io.log(`${zone}.:${port}`);
   }
   if (plugin(me, 'prometheus') !== undefined) io.listen(METRICS_PORT);

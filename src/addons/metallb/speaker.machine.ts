@@ -119,7 +119,8 @@ function start({ context: { me, io } }: Args): void {
   me.client = createApiClient(found.config, 20, 30);
   // Speakers write Events at the same moment, which must have different names.
   me.recorder.nextId = Math.floor(io.random() * 900_000);
-  for (const port of [7_472, 9_120, 17_472, GOSSIP_PORT]) io.listen(port);
+  for (const port of [7_472, 9_120, 17_472, GOSSIP_PORT])
+    io.listen(port, { protocol: port === GOSSIP_PORT ? 'both' : 'tcp' });
   informers.start(me.caches, me.client, io, ['services', 'slices', 'nodes']);
   informers.startIn(namespaceOf(me.env, io), me.caches, me.client, io, ['pools', 'advertisements']);
 }

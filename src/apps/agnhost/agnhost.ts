@@ -8,9 +8,11 @@ import { vishStress } from '../stress/vish-stress.ts';
 import { crdConversionWebhook } from './conversion.ts';
 import { grpcHealthChecking } from './grpc.ts';
 import { guestbook } from './guestbook.ts';
+import { issuerDiscovery } from './issuer-discovery.ts';
 import { netexec } from './netexec.ts';
+import { nettest } from './nettest.ts';
 import { AGNHOST_SERVERS } from './servers.ts';
-import { AGNHOST_TOOLS } from './tools.ts';
+import { AGNHOST_TOOLS, setuidProgram } from './tools.ts';
 import { webhook } from './webhook.ts';
 
 const COMMANDS: Readonly<Record<string, Server>> = {
@@ -18,7 +20,9 @@ const COMMANDS: Readonly<Record<string, Server>> = {
   'grpc-health-checking': grpcHealthChecking,
   guestbook,
   netexec,
+  nettest,
   stress: vishStress,
+  'test-service-account-issuer-discovery': issuerDiscovery,
   webhook,
   ...AGNHOST_SERVERS,
   ...AGNHOST_TOOLS,
@@ -32,17 +36,15 @@ const NOT_SIMULATED = [
   'mtlsclient',
   'mtlsserver',
   'net',
-  'nettest',
   'podcertificatesigner',
   'port-forward-tester',
   'resource-consumer-controller',
-  'test-service-account-issuer-discovery',
 ];
 
 /** Name such as `agnhost netexec` → program. */
 export const AGNHOST: Readonly<Record<string, Server>> = {
   agnhost: { holdsData: true, init: () => ({}), withoutRootFlags, start: (run) => explain(run) },
-  nnp: AGNHOST_TOOLS['nonewprivs']!,
+  nnp: setuidProgram,
   ...Object.fromEntries(Object.entries(COMMANDS).map(([name, server]) => [`agnhost ${name}`, server])),
 };
 

@@ -1,5 +1,6 @@
 /** The images that contain the programs of this folder. */
 
+import { ALPINE_NETWORK_TOOLS } from '../catalogue/base-systems.ts';
 import type { ImageData, Images } from '../catalogue/image-data.ts';
 import { localhostFiles } from '../catalogue/localhost-certificate.ts';
 
@@ -14,9 +15,17 @@ function agnhost(): ImageData {
     base: 'alpine',
     entrypoint: ['/agnhost'],
     cmd: ['pause'],
-    programs: { agnhost: 'agnhost', 'agnhost-2': 'agnhost', bash: 'busybox', curl: 'busybox' },
+    programs: {
+      agnhost: 'agnhost',
+      'agnhost-2': 'agnhost',
+      bash: 'busybox',
+      curl: 'busybox',
+      host: 'busybox',
+      ss: 'busybox',
+    },
     files: {
       ...localhostFiles(),
+      ...ALPINE_NETWORK_TOOLS,
       '/uploads/.keep': '',
       '/etc/passwd': `root:x:0:0:root:/root:/bin/sh\nnobody:x:65534:65534:nobody:/:/sbin/nologin\n${IMAGE_USER}:x:1000:1000::/home/${IMAGE_USER}:/bin/sh\n`,
       '/etc/group': `root:x:0:root\nnogroup:x:65533:\n${IMAGE_USER}:x:1000:\ngroup-defined-in-image:x:50000:${IMAGE_USER}\n`,

@@ -125,12 +125,12 @@ function start(run: ServerRun<Netexec>): void {
     return;
   }
   goLog(run, `Started HTTP server on port ${state.httpPort}`);
-  if (!io.listen(state.httpPort, { tls })) {
+  if (!io.listen(state.httpPort, { tls, protocol: state.udpPort === state.httpPort ? 'both' : 'tcp' })) {
     goFatal(run, `listen tcp :${state.httpPort}: bind: address already in use`);
     return;
   }
   if (state.udpPort === -1) return;
-  if (state.udpPort === state.httpPort || io.listen(state.udpPort))
+  if (state.udpPort === state.httpPort || io.listen(state.udpPort, { protocol: 'udp' }))
     goLog(run, `Started UDP server on port  ${state.udpPort}`);
   else
     goFatal(
@@ -153,7 +153,7 @@ export function tlsOf({ me, io }: ServerRun, flags: ParsedFlags): ServerTls | st
 function onRequest(run: ServerRun<Netexec>, incoming: IncomingRequest): void {
   const { state, io } = run;
   const { body, port, call } = incoming;
-  if (isRawText(body) && port === state.udpPort) {
+  if (isRawText(body) && body.isDatagram === true) {
     datagram(run, incoming, body.text);
     return;
   }

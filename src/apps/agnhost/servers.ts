@@ -66,9 +66,12 @@ const serveHostname: Server<{ speaksHttp: boolean }> = {
     if (flags === undefined) return;
     run.state.speaksHttp = flagBool(flags, 'http');
     const port = flagInt(flags, 'port');
-    if (run.state.speaksHttp && (flagBool(flags, 'tcp') || flagBool(flags, 'udp')))
+    const [isTcp, isUdp] = [flagBool(flags, 'tcp'), flagBool(flags, 'udp')];
+    const protocol = isUdp ? (isTcp ? 'both' : 'udp') : 'tcp';
+    if (run.state.speaksHttp && (isTcp || isUdp))
       goFatal(run, "Can't server TCP/UDP mode and HTTP mode at the same time");
-    else if (goListen(run, port)) goLog(run, `Serving on port ${port}.`);
+    else if (!(run.state.speaksHttp || isTcp || isUdp) || goListen(run, port, '', protocol))
+      goLog(run, `Serving on port ${port}.`);
   },
   onRequest(run, incoming) {
     const { io, state } = run;
@@ -79,8 +82,8 @@ const serveHostname: Server<{ speaksHttp: boolean }> = {
       if (!isProbe(request)) goLog(run, `HTTP request from ${fromIp}:${clientPort(call)}`);
       io.reply(call, responseOf(io, { body: io.hostname }));
     } else {
-      goLog(run, `TCP request from ${fromIp}:${clientPort(call)}`);
-      if (isRawText(body)) io.reply(call, { text: io.hostname });
+      goLog(run, `${isRawText(body) && body.isDatagram ? 'UDP' : 'TCP'} request from ${fromIp}:${clientPort(call)}`);
+      if (isRawText(body)) io.reply(call, { text: io.hostname, closes: true });
       else io.cancel(call, 'malformed HTTP response');
     }
   },
@@ -143,14 +146,14 @@ const porter: Server<{ readonly texts: Record<number, string>; isJson: boolean }
       const certificate = files.read(me.env['CERT_FILE'] || '/localhost.crt') ?? '';
       const key = files.read(me.env['KEY_FILE'] || '/localhost.key') ?? '';
       const tls = kind === 'TLS' ? ({ certificate, key, clientAuth: 'none' } as const) : undefined;
-      if (io.listen(port, { tls })) state.texts[port] = text;
+      if (io.listen(port, { tls, protocol: kind === 'UDP' ? 'udp' : 'tcp' })) state.texts[port] = text;
       else goLog(run, `server on port "${port}" failed: listen tcp 0.0.0.0:${port}: bind: address already in use`);
     }
   },
   onRequest(run, incoming) {
     const { io, state } = run;
     const text = state.texts[incoming.port] ?? '';
-    if (isRawText(incoming.body)) {
+    if (isRawText(incoming.body) && incoming.body.isDatagram === true) {
       io.reply(incoming.call, { text });
       return;
     }

@@ -5,6 +5,7 @@ import { klogLine } from '../../k8s/client/klog.ts';
 import { bytesToBase64Url, utf8Bytes } from '../../lib/base64.ts';
 import { type FlagTable, flagInt, flagMs, flagText } from '../../lib/flags/flag-table.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { cobraFlags, splitArguments } from '../shared/cobra.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { clientPort, goFatal } from '../shared/go-http.ts';
@@ -57,7 +58,7 @@ const connect: Server<{ isUdp: boolean }> = {
       state.isUdp = protocol === 'udp';
       const timeoutMs = flagMs(flags, 'timeout') || (state.isUdp ? 0 : TCP_TIMEOUT_MS);
       const text = state.isUdp ? `${flagText(flags, 'udp-data')}\n` : '';
-      io.request(target, { text }, { tag: target, timeoutMs, protocol });
+      io.request(target, { text, ...(state.isUdp && { isDatagram: true }) }, { tag: target, timeoutMs, protocol });
     }
   },
   onReply(run, { ok, error, tag }) {
@@ -162,13 +163,25 @@ function klog(run: ServerRun, severity: 'I' | 'E', source: string, text: string)
   print(run, `${klogLine(run.io, severity, source, text, 1)}\n`, 'stderr');
 }
 
+/** Go's `os.Args`. The image has the program under two names. */
+function commandLine({ me, io }: ServerRun): readonly string[] {
+  const [path = ''] =
+    io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.containers.get(me.config?.container ?? '')?.config.command ?? [];
+  const args = io.processes().find(({ id }) => id === io.self)?.args ?? [];
+  return [me.config?.isInit === true && path.includes('agnhost') ? path : '/agnhost', ...args];
+}
+
+/** `nnp`, a setuid program of root: it runs as root, unless `allowPrivilegeEscalation` is false. */
+export const setuidProgram = command((run) => {
+  const { confinement, user } = run.me.config ?? {};
+  end(run, 0, `Effective uid: ${confinement?.noNewPrivs === true ? (user?.uid ?? 0) : 0}`, 'stdout');
+});
+
 export const AGNHOST_TOOLS: Readonly<Record<string, Server>> = {
   connect,
   'dns-server-list': command((run) => resolverLine(run, 'nameserver')),
   'dns-suffix': command((run) => resolverLine(run, 'search')),
-  'entrypoint-tester': command((run) =>
-    end(run, 0, `[${['/agnhost', 'entrypoint-tester', ...run.me.args].join(' ')}]`, 'stdout'),
-  ),
+  'entrypoint-tester': command((run) => end(run, 0, `[${commandLine(run).join(' ')}]`, 'stdout')),
   'etc-hosts': command((run) => end(run, 0, containerFiles(run).read('/etc/hosts') ?? '', 'stdout')),
   inclusterclient: inClusterClient,
   'logs-generator': logsGenerator,

@@ -6,6 +6,7 @@ import type { ProcessStart, Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
 import { isRawText } from '../../lib/network/raw-text.ts';
+import { baseName } from '../../lib/paths.ts';
 import { containerHost, runShell } from '../../linux/container/container-host.ts';
 import { containerConfigOf } from '../../linux/container/container-process.ts';
 import type { ContainerShell } from '../../linux/container/container-run.ts';
@@ -197,7 +198,7 @@ function initialMemory({ args, env, config: given }: ProcessStart): ContainerShe
     exported: new Set(vars.keys()),
     umask: 0o022,
   });
-  const name = args[0] ?? '';
+  const name = baseName(args[0] ?? '');
   task.isBash = name === 'bash';
   task.title = args.join(' ');
   pushArgv(task, /^(sh|ash|bash)$/.test(name) ? ['sh-inside', ...args.slice(1)] : args);

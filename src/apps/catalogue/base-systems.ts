@@ -167,3 +167,9 @@ function ubuntu(tag: string): Readonly<Record<string, ImageFile>> {
     '/etc/os-release': `${osRelease('Ubuntu', 'ubuntu', number, `Ubuntu ${number} LTS`)}VERSION_CODENAME=${name}\nID_LIKE=debian\n`,
   };
 }
+
+/** Alpine's packages bind-tools and netcat-openbsd, whose commands replace those of busybox. */
+export const ALPINE_NETWORK_TOOLS: Readonly<Record<string, ImageFile>> = Object.freeze({
+  '/usr/bin/dig': Object.freeze({ text: '', mode: 0o755 }),
+  '/usr/bin/nc': Object.freeze({ text: '', mode: 0o755 }),
+});

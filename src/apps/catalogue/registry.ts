@@ -184,6 +184,7 @@ function imageOf(
       ...(hasOwnTools(data, base) && CLIENTS),
       ...toolsOf[base],
       ...(data.standIn?.tools?.split(' ').includes('dig') === true && { dig: 'busybox' }),
+      ...(data.standIn?.tools?.split(' ').includes('host') === true && { host: 'busybox' }),
       ...(data.standIn?.tools?.split(' ').includes('jq') === true && { jq: 'busybox' }),
       ...opensslOf(base, data),
       ...data.programs,

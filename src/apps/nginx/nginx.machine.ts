@@ -18,7 +18,7 @@ import { fileProblem, mayListen } from '../../linux/container/confinement.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
-import { isHttpRequest } from '../shared/server.ts';
+import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
 import { type ConfigFiles, type Directive, readNginxConfig } from './config.ts';
 import { answerNginx, type NginxAnswer, type NginxServer, nginxError, serversOf, upstreamHosts } from './serve.ts';
 
@@ -346,7 +346,9 @@ function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io)))
 
 function serve({ context: { me, io }, event: { call, body: request, port, fromIp } }: Args<'REQUEST'>): void {
   if (!isHttpRequest(request)) {
-    io.cancel(call, 'malformed HTTP response');
+    const { body } = nginxError(me.version, 400);
+    const headers = `Server: nginx/${me.version}\r\nContent-Type: text/html\r\nContent-Length: ${body.length}\r\nConnection: close`;
+    refuseOtherProtocol(io, call, request, `${headers}\r\n\r\n${body}`);
     return;
   }
   if (me.lacksWorkers === true) return;

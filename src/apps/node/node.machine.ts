@@ -21,7 +21,7 @@ import { exchangeOf, globalsFor, natives, type Pending } from '../shared/javascr
 import { parseJavaScript } from '../shared/javascript/parse.ts';
 import type { Fields, Scope, Value } from '../shared/javascript/values.ts';
 import { end, print } from '../shared/script-output.ts';
-import { isHttpRequest } from '../shared/server.ts';
+import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
 
 interface NodeMemory {
   readonly args: readonly string[];
@@ -175,7 +175,7 @@ function fireTimer({ context: { me, io }, event: { id } }: Args<'TIMER'>): void 
 }
 
 function serve({ context: { me, io }, event: { call, fromIp, port, body } }: Args<'REQUEST'>): void {
-  if (!isHttpRequest(body)) io.cancel(call, 'malformed HTTP response');
+  if (!isHttpRequest(body)) refuseOtherProtocol(io, call, body, 'Connection: close\r\n\r\n');
   else
     attempt(me, io, (run) =>
       callFunction(run, me.pending.servers.get(port)?.['handler'], undefined, exchangeOf(call, fromIp, body)),

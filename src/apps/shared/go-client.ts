@@ -33,7 +33,7 @@ export function lookupProblem({ ok, error }: ReplyEvent): string | undefined {
 
 /** Sends a UDP datagram and waits for a response. */
 export function sendDatagram(io: Io, hostPort: string, text: string, tag: unknown, timeoutMs = 5_000): void {
-  const datagram: RawText = { text };
+  const datagram: RawText = { text, isDatagram: true };
   io.request(hostPort, datagram, { tag, timeoutMs, protocol: 'udp' });
 }
 

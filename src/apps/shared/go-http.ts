@@ -1,7 +1,7 @@
 /** Behaviour of Go's packages net/http, log and flag, which many small servers share. */
 
 import { readQuery } from '../../k8s/api/http.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { CallId, Io, ListenOptions } from '../../kernel/io.ts';
 import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { type AppRequest, type AppResponse, statusText } from '../../lib/network/http.ts';
 import { formatDate } from '../../lib/time/strftime.ts';
@@ -173,12 +173,12 @@ export function goFlags(run: ServerRun, table: FlagTable): ParsedFlags | undefin
 }
 
 /** @returns false after exiting because the port is in use */
-export function goListen(run: ServerRun, port: number, what = ''): boolean {
+export function goListen(run: ServerRun, port: number, what = '', protocol?: ListenOptions['protocol']): boolean {
   if (!(port >= 0 && port < 65_536)) {
     goFatal(run, `${what}listen tcp: address ${port}: invalid port`);
     return false;
   }
-  if (run.io.listen(port)) return true;
+  if (run.io.listen(port, { protocol })) return true;
   goFatal(run, `${what}listen tcp :${port}: bind: address already in use`);
   return false;
 }

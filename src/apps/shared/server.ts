@@ -5,6 +5,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import type { ProcessStart } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
+import { badRequestTo } from '../../lib/network/raw-text.ts';
 import type { Us } from '../../lib/units.ts';
 import { type ContainerProcessConfig, containerConfigOf } from '../../linux/container/container-process.ts';
 
@@ -105,8 +106,15 @@ export function isHttpRequest(body: unknown): body is AppRequest {
 /** @returns undefined, after closing the connection, if the request is not HTTP */
 export function httpRequestOf({ io }: ServerRun, { call, body }: IncomingRequest): AppRequest | undefined {
   if (isHttpRequest(body)) return body;
-  io.cancel(call, 'malformed HTTP response');
+  refuseOtherProtocol(io, call, body);
   return undefined;
+}
+
+/** A web server's reaction to a request that is not HTTP. @param rest  the headers and body of its 400 */
+export function refuseOtherProtocol(io: Io, call: CallId, body: unknown, rest?: string): void {
+  const answer = badRequestTo(body, rest);
+  if (answer === undefined) io.cancel(call, 'malformed HTTP response');
+  else io.reply(call, answer);
 }
 
 /** Whether a request is a probe of the kubelet. Probes are not logged, because they would hide other requests. */

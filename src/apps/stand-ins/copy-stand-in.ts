@@ -12,7 +12,7 @@ export const copyStandIn: Server = {
       return;
     }
     // Another container of the pod may have taken a port already.
-    const open = numbers.map(Number).filter((port) => run.io.listen(port));
+    const open = numbers.map(Number).filter((port) => run.io.listen(port, { protocol: 'both' }));
     print(run, `${NOT_SIMULATED} A stand-in ${open.length === 0 ? 'runs' : `listens on ${open.join(', ')}`}.\n`);
   },
   onRequest(run, incoming) {

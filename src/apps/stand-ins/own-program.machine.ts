@@ -161,7 +161,7 @@ function getReady(me: OwnMemory, io: Io): void {
   }
   // A task that shares the pod's network with a server must not take its ports.
   const ports = isTask(io, me.config) && program.exits?.after === undefined ? [] : (listens ?? likelyPorts(me.config));
-  const [taken] = isExec(io) ? [] : ports.filter((port) => !io.listen(port));
+  const [taken] = isExec(io) ? [] : ports.filter((port) => !io.listen(port, { protocol: 'both' }));
   // Guessed ports may belong to another container of the pod.
   if (taken !== undefined && listens !== undefined)
     exitWith(io, me.config, 1, `listen tcp 0.0.0.0:${taken}: bind: address already in use`);

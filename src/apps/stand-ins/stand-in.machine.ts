@@ -211,7 +211,9 @@ function listen(me: StandInMemory, io: Io): void {
   if (isLocal) for (const line of local.says.split('\n')) io.log(line);
   const tlsOf = (port: number): ServerTls | undefined =>
     port === image?.standIn.alsoHttps ? { ...localhostPair(), clientAuth: 'none', acceptsPlain: true } : undefined;
-  const open = all.filter((port) => io.listen(port, { ip: isLocal ? '127.0.0.1' : undefined, tls: tlsOf(port) }));
+  const open = all.filter((port) =>
+    io.listen(port, { ip: isLocal ? '127.0.0.1' : undefined, protocol: 'both', tls: tlsOf(port) }),
+  );
   if (all.length > 0 && open.length === 0 && image?.standIn.isUnlisted !== true) {
     end(me, io, 1, `listen tcp 0.0.0.0:${all[0]}: bind: address already in use`);
     return;

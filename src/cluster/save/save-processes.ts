@@ -91,7 +91,9 @@ function checkpointOf(state: KernelState, process: Process, own: ProcessResource
     listeners: new Map(
       [...process.ports].flatMap((key) => {
         const listener = state.listeners.get(key);
-        return listener?.process === process ? [[key, { tls: listener.tls, forward: listener.forward }] as const] : [];
+        if (listener?.process !== process) return [];
+        const { only, tls, forward } = listener;
+        return [[key, { only, tls, forward }] as const];
       }),
     ),
     arp: [...state.network.arp].flatMap(([ip, speakers]) => (speakers.includes(process) ? [ip] : [])),

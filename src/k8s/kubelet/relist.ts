@@ -158,9 +158,11 @@ function withMessage(io: Io, pod: PodWorker, worker: ContainerWorker, container:
     const { namespace, name } = pod.pod.metadata;
     const lines = io.readLog(`/var/log/pods/${namespace}_${name}_${pod.uid}/${container.config.logPath}`).slice(-80);
     message = lines
-      .map(({ text }) => `${text}\n`)
+      .map(({ text, isPartial }) => (isPartial ? text : `${text}\n`))
       .join('')
       .slice(-2_048);
   }
-  return message === '' ? container : { ...container, message: message.slice(0, 4_096) };
+  // The end of the file counts, and all containers of a pod share 12 KiB.
+  const share = Math.floor(12_288 / pod.containers.length);
+  return message === '' ? container : { ...container, message: message.slice(-4_096).slice(0, share) };
 }

@@ -246,8 +246,9 @@ function newLines(lines: readonly LogLine[], since: number): LogLine[] {
   return fresh;
 }
 
-function lineText({ at, wallMs, text }: LogLine, query: Readonly<Record<string, string>>): string {
-  if (!isOn(query, 'timestamps')) return `${text}\n`;
+function lineText({ at, wallMs, text, isPartial }: LogLine, query: Readonly<Record<string, string>>): string {
+  const line = isPartial ? text : `${text}\n`;
+  if (!isOn(query, 'timestamps')) return line;
   const nanos = (((wallMs % 1_000) + 1_000) % 1_000) * 1_000_000 + (at % 1_000) * 1_000;
-  return `${formatTime(wallMs).replace('Z', '')}.${String(nanos).padStart(9, '0')}Z ${text}\n`;
+  return `${formatTime(wallMs).replace('Z', '')}.${String(nanos).padStart(9, '0')}Z ${line}`;
 }

@@ -46,7 +46,7 @@ export interface Files {
   squashesRoot(process: Process, path: string): boolean;
   /** Mounts a file system, or with undefined unmounts it. */
   mount(process: Process, directory: string, mount: HostMount | undefined): void;
-  log(host: string, name: string, line: string): void;
+  log(host: string, name: string, line: string, isPartial?: true): void;
   /** Writes by host path, for inputs from outside the simulation: an editor, a fault. */
   writeHost(host: string, path: string, content: string, size?: number): string | undefined;
   removeHost(host: string, path: string): void;
@@ -55,6 +55,12 @@ export interface Files {
 type FileLocation =
   | { readonly host: Host; readonly path: string; readonly readOnly?: boolean | undefined }
   | { readonly data: string | undefined; readonly readOnly: true; readonly problem?: string };
+
+/** @source containerd pkg/oci/mounts.go */
+const KERNEL_MOUNTS = `proc /proc proc rw,nosuid,nodev,noexec,relatime 0 0
+sysfs /sys sysfs ro,nosuid,nodev,noexec,relatime 0 0
+cgroup /sys/fs/cgroup cgroup2 ro,nosuid,nodev,noexec,relatime 0 0
+`;
 
 /** /proc/mounts of a container. */
 function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string {
@@ -73,7 +79,7 @@ function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string 
     const isReadOnly = readOnly === true || files !== undefined || mounted?.readOnly === true;
     const options = [isReadOnly ? 'ro' : 'rw', 'relatime'];
     if (room !== undefined) options.push(`size=${Math.ceil(room / 1_024)}k`);
-    return `${device} ${path} ${type} ${options.join()} 0 0\n`;
+    return `${device} ${path} ${type} ${options.join()} 0 0\n${path === '/' ? KERNEL_MOUNTS : ''}`;
   });
   return rows.join('');
 }
@@ -336,7 +342,7 @@ export function createFiles(kernel: Kernel): Files {
     mount(process, directory, mount) {
       setMount(state, hostOf(state, process.host), files.hostPath(process, directory), mount);
     },
-    log(hostName, name, text) {
+    log(hostName, name, text, isPartial) {
       const host = hostOf(state, hostName);
       const { logs } = host;
       let lines = logs.get(name);
@@ -344,7 +350,7 @@ export function createFiles(kernel: Kernel): Files {
         lines = [];
         logs.set(name, lines);
       }
-      const line: LogLine = { at: state.now, wallMs: wallMs(state, hostName), text };
+      const line: LogLine = { at: state.now, wallMs: wallMs(state, hostName), text, ...(isPartial && { isPartial }) };
       lines.push(line);
       if (lines.length > LOG_LINES * 1.25) lines.splice(0, lines.length - LOG_LINES);
       // `kubectl logs -f` and the like watch a log as a file; systemd unit logs are not files.

@@ -189,7 +189,7 @@ export function createDialer(kernel: Kernel): Dialer {
     const delay = streamDelay(network, state.random, from.host, target.host);
     if (protocol === 'icmp') return { error: ECHO_REPLY, afterUs: 2 * delay };
     const { listener } = target;
-    if (listener === undefined) {
+    if (listener === undefined || (listener.only ?? protocol) !== protocol) {
       const where = hostPort(target.ip, target.port);
       return { error: `dial tcp ${where}: connect: connection refused`, afterUs: 2 * delay };
     }
@@ -203,7 +203,7 @@ export function createDialer(kernel: Kernel): Dialer {
     for (let tries = forward.tellsRefusals ? forward.addresses.length : 1; tries > 0; tries--) {
       const backend = forward.addresses[forward.next++ % Math.max(1, forward.addresses.length)];
       if (backend === undefined) break;
-      const behind = dial(server, backend);
+      const behind = dial(server, backend, protocol);
       if (behind.error === undefined) return { ...behind, delay: delay + behind.delay, via: server };
       if (behind.afterUs < 0) return behind;
       lostUs += behind.afterUs;

@@ -73,7 +73,8 @@ function read({ me, io }: Ctx): void {
     interfaces.set(name, ip);
     io.answerArp(ip, true);
   }
-  for (const [ip, port] of [...wanted].filter((key) => !old.has(key)).map(split)) io.listen(port, { ip, forward: [] });
+  for (const [ip, port] of [...wanted].filter((key) => !old.has(key)).map(split))
+    io.listen(port, { ip, protocol: 'both', forward: [] });
   for (const balancer of now) forward(me, io, balancer);
   if (now.length > 0) check({ me, io });
   else io.clearTimer('check');

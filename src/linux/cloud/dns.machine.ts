@@ -33,7 +33,7 @@ export const cloudDnsMachine = plainServer<CloudDns, CloudDnsEvent>({
   description: "Answers DNS queries for the cloud's zone, without the targets that fail their health check.",
   state: 'serving',
   start: ({ context }) => {
-    context.io.listen(53, { ip: context.io.ip });
+    context.io.listen(53, { ip: context.io.ip, protocol: 'both' });
     context.io.watchFiles(HEALTH_CHECKS_FILE);
     check(context);
   },

@@ -76,7 +76,7 @@ function portOn(io: Io): Omit<Host, keyof Io> {
       exitShell(run, 2);
     },
     exitShell(me, status) {
-      for (const text of [me.partial.stdout, me.partial.stderr]) if (text !== '') io.log(text);
+      for (const text of [me.partial.stdout, me.partial.stderr]) if (text !== '') io.log(text, true);
       io.exit(status);
     },
   };

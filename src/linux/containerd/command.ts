@@ -48,6 +48,8 @@ export function resolveCommand(image: ImageConfig, argv: readonly string[]): Com
   const args = argv.slice(1);
   if (program === 'stand-in')
     return { ok: true, program: image.own === undefined ? program : 'own-program', args: [image.name, name, ...args] };
+  // A shell begins its messages with the path by which it was called.
+  if (program === 'busybox' && /^(\/usr)?\/bin\/(a|ba)?sh$/.test(first)) return { ok: true, program, args: argv };
   // These programs expect their own name as the first argument, because busybox is one binary with many names.
   return { ok: true, program, args: ['busybox', 'kubectl'].includes(program) ? [name, ...args] : args };
 }

@@ -50,7 +50,7 @@ export const dnsmasqMachine = setup({
         io.exit(1);
         return;
       }
-      if (io.listen(53)) return;
+      if (io.listen(53, { protocol: 'both' })) return;
       io.log('dnsmasq: failed to create listening socket for port 53: Address already in use');
       io.exit(2);
     },

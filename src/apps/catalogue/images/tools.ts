@@ -1,5 +1,6 @@
 /** Small images for trying something out: clients, echo servers, stress tests. */
 
+import { ALPINE_NETWORK_TOOLS } from '../base-systems.ts';
 import type { Images } from '../image-data.ts';
 import { frontPage } from '../pages.ts';
 
@@ -235,7 +236,8 @@ export const tools = (): Images => ({
     memoryMegabytes: 2,
     base: 'alpine',
     cmd: ['zsh'],
-    programs: { bash: 'busybox', zsh: 'busybox', curl: 'busybox', openssl: 'busybox' },
+    programs: { bash: 'busybox', zsh: 'busybox', curl: 'busybox', openssl: 'busybox', host: 'busybox', ss: 'busybox' },
+    files: ALPINE_NETWORK_TOOLS,
     standIn: { tools: 'dig jq tcpdump iperf3 nmap mtr socat tshark' },
   },
   'docker.io/radial/busyboxplus': {

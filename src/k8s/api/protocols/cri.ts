@@ -83,6 +83,8 @@ export interface ContainerConfig extends ContainerLimits {
   readonly annotations: StringMap;
   /** Below the sandbox's log directory: `nginx/0.log`. */
   readonly logPath: string;
+  /** For `/proc/PID/oom_score_adj`. */
+  readonly oomScoreAdjust?: number;
   /** Keeps stdin open; otherwise the program reads end-of-file at once. */
   readonly stdin: boolean;
   /** The PID namespace that it shares: that of its pod, its node or another container. By default, it has its own. */
@@ -288,6 +290,11 @@ export type CriFailure = { readonly ok: false; readonly error: string };
 export type CriResult<M extends CriMethod> = ({ readonly ok: true } & CriMethods[M]['response']) | CriFailure;
 
 /** A line of a container's log file. */
-export function criLogLine({ wallMs, text }: { readonly wallMs: number; readonly text: string }): string {
-  return `${formatMicroTime(Math.floor(wallMs) * 1_000).replace('Z', '000Z')} stdout F ${text}\n`;
+export function criLogLine(line: {
+  readonly wallMs: number;
+  readonly text: string;
+  readonly isPartial?: true;
+}): string {
+  const time = formatMicroTime(Math.floor(line.wallMs) * 1_000).replace('Z', '000Z');
+  return `${time} stdout ${line.isPartial ? 'P' : 'F'} ${line.text}\n`;
 }

@@ -71,6 +71,7 @@ const processFiles: Readonly<Record<string, (run: ContainerContext, row: Process
   gid_map: userMap,
   limits: () => limits,
   mounts: ({ io }) => io.readFile('/proc/mounts') ?? '',
+  oom_score_adj: (run) => `${containerOf(run)?.config.oomScoreAdjust ?? 0}\n`,
   status: statusOf,
   uid_map: userMap,
 };
@@ -89,7 +90,7 @@ function variablesOf(
   return Object.entries({ ...env, HOME: env?.['HOME'] ?? (uid === 0 ? '/root' : '/') });
 }
 
-function statusOf({ me }: ContainerContext, { pid, parent, uid, command, isTool }: ProcessRow): string {
+function statusOf({ me, io }: ContainerContext, { pid, parent, uid, command, isTool }: ProcessRow): string {
   const gid = me.config?.user?.gid ?? 0;
   const four = (id: number) => `${id}\t${id}\t${id}\t${id}`;
   const { confinement } = me.config ?? {};
@@ -119,6 +120,7 @@ CapAmb:\t0000000000000000
 NoNewPrivs:\t${confinement?.noNewPrivs === true ? 1 : 0}
 Seccomp:\t${isFiltered ? 2 : 0}
 Seccomp_filters:\t${isFiltered ? 1 : 0}
+Cpus_allowed_list:\t${cpuList(io)}
 `;
 }
 
@@ -150,6 +152,7 @@ const limits = [
 
 const CGROUP = '/sys/fs/cgroup';
 const PERIOD_US = 100_000;
+const MIN_QUOTA_US = 1_000;
 
 type CgroupFile = (run: ContainerContext, container: StoredContainer | undefined) => string;
 
@@ -163,7 +166,7 @@ const cgroupFiles: Readonly<Record<string, CgroupFile>> = {
   'cgroup.type': () => 'domain\n',
   'cpu.max': (_run, container) => {
     const { cpuLimitMillis = 0 } = container?.config ?? {};
-    return `${cpuLimitMillis === 0 ? 'max' : (cpuLimitMillis * PERIOD_US) / 1_000} ${PERIOD_US}\n`;
+    return `${cpuLimitMillis === 0 ? 'max' : Math.max(MIN_QUOTA_US, (cpuLimitMillis * PERIOD_US) / 1_000)} ${PERIOD_US}\n`;
   },
   'cpu.stat': ({ io }, container) => {
     const used = Math.round(io.cpuTime(container?.process ?? io.self));
@@ -171,10 +174,7 @@ const cgroupFiles: Readonly<Record<string, CgroupFile>> = {
     return `usage_usec ${used}\nuser_usec ${user}\nsystem_usec ${system}\nnr_periods 0\nnr_throttled 0\nthrottled_usec 0\n`;
   },
   'cpu.weight': (_run, container) => `${cpuWeight(container?.config.cpuRequestMillis ?? 0)}\n`,
-  'cpuset.cpus.effective': ({ io }) => {
-    const cores = io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
-    return `${cores > 1 ? `0-${cores - 1}` : 0}\n`;
-  },
+  'cpuset.cpus.effective': ({ io }) => `${cpuList(io)}\n`,
   'memory.current': (_run, container) => `${pages(container?.memoryBytes ?? 0)}\n`,
   'memory.events': () => 'low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0\n',
   'memory.high': () => 'max\n',
@@ -188,6 +188,11 @@ const cgroupFiles: Readonly<Record<string, CgroupFile>> = {
   'pids.current': (run) => `${pidsOf(run).length}\n`,
   'pids.max': () => '9437\n',
 };
+
+function cpuList(io: ContainerContext['io']): string {
+  const cores = io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
+  return cores > 1 ? `0-${cores - 1}` : '0';
+}
 
 const PAGE_BYTES = 4_096;
 

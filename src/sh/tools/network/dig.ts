@@ -89,6 +89,7 @@ function startDig(run: ShellRun, args: readonly string[]): Fetch | number {
   return startQuery(run, name, type, server, {
     port,
     tries,
+    isOverTcp: args.findLast((arg) => /^\+(no)?tcp$/.test(arg)) === '+tcp',
     timeoutMs: Math.min(number(/^\+time/) || 5, 65_535) * 1_000,
   });
 }
@@ -97,7 +98,7 @@ export const dig = querying('dig', startDig, (run, { args, fetch }, { name, answ
   const { nameserver, question, startedAt, dns } = fetch;
   const statistics = `
 ;; Query time: ${Math.round((run.io.now - startedAt) / 1_000)} msec
-;; SERVER: ${nameserver}#${dns?.port ?? 53}(${nameserver}) (${args.includes('+tcp') ? 'TCP' : 'UDP'})
+;; SERVER: ${nameserver}#${dns?.port ?? 53}(${nameserver}) (${dns?.isOverTcp ? 'TCP' : 'UDP'})
 ;; WHEN: ${formatDate(run.io.wallMs(), '%a %b %d %H:%M:%S UTC %Y')}
 ;; MSG SIZE  rcvd: ${64 + answer.answers.length * 32}
 

@@ -63,6 +63,7 @@ export interface DnsSettings {
   readonly tries: number;
   readonly port?: number;
   readonly timeoutMs?: number;
+  readonly isOverTcp?: boolean;
   /** Asks only for the given type, and accepts any record, such as a CNAME. */
   readonly isExact?: true;
 }
@@ -143,9 +144,9 @@ export function recordsOf({ answers }: DnsAnswer, wanted: DnsType): string[] {
 const isWeb = ({ tool }: Fetch) => tool === 'curl' || tool === 'wget';
 
 function sendDnsQuery(fetch: Fetch, io: Host): void {
-  const { port = 53, timeoutMs = 5_000 } = fetch.dns ?? {};
+  const { port = 53, timeoutMs = 5_000, isOverTcp } = fetch.dns ?? {};
   const question = { name: fetch.names[0] ?? '', type: fetch.question };
-  const options = { tag: fetch.tag, timeoutMs, protocol: 'udp' } as const;
+  const options = { tag: fetch.tag, timeoutMs, protocol: isOverTcp ? 'tcp' : 'udp' } as const;
   fetch.call = io.request(joinHostPort(fetch.nameserver, port), question, options);
 }
 
@@ -187,6 +188,8 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
   else if (tool === 'openssl' || fetch.opensFor !== undefined)
     io.connect(address, { tag, timeoutMs, serverName: fetch.tls.serverName ?? fetch.host });
   else if (tool === 'ping') fetch.call = io.request(address, undefined, { tag, timeoutMs, protocol: 'icmp' });
+  else if (isRawText(request) && request.isDatagram === true)
+    fetch.call = io.request(address, request, { tag, timeoutMs, protocol: 'udp' });
   else if (io.web !== undefined && isWeb(fetch) && 'method' in request)
     fetch.call = io.web.send(ip, fetch.port, request, { tag, tls, limits });
   else fetch.call = io.request(address, request, { tag, timeoutMs, ...(tls && { tls }) });

@@ -3,6 +3,8 @@
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import { statusText } from '../../../lib/network/http.ts';
 import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
+import { MILLISECOND } from '../../../lib/units.ts';
+import { stat } from '../../files.ts';
 import { read, write } from '../../streams.ts';
 import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
@@ -35,16 +37,31 @@ interface Conversation extends Target {
   fetch: Fetch | undefined;
 }
 
+/** `nc -u`. Each piece of input is a datagram. */
+interface Datagrams extends Target {
+  /** How long it waits for more after its input has ended; undefined: without end. */
+  readonly lingerMs: number | undefined;
+  /** Only tests whether the port is refused. */
+  readonly isScan: boolean;
+  fetch: Fetch | undefined;
+  endsAt: number | undefined;
+}
+
+/** `-t` answers the negotiations of telnet, which no simulated server begins. */
+const OPTIONS = {
+  busybox: { letters: 'w:znvuq:i:p:ke:s:N4', others: 'lofb6CdUx' },
+  openbsd: { letters: 'w:znvuq:i:p:ke:s:N4td', others: 'lb6CUxXDFhIMmOPrSTVWZ' },
+};
+
 /** With input, it exchanges data with a server; otherwise it only tests the port. */
-function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversation> {
+function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversation | Datagrams> {
   return {
     start(run, args) {
-      const options = readOptions(run, 'nc', args, { letters: 'w:znvuq:i:p:ke:s:N4', others: 'lofb6CdUx' });
+      const isBusybox = dialectOf(run) === 'busybox';
+      const options = readOptions(run, 'nc', args, isBusybox ? OPTIONS.busybox : OPTIONS.openbsd);
       if (typeof options === 'number') return options;
       if (options.has('e')) return notSimulated(run, 'nc -e without -l');
-      const isBusybox = dialectOf(run) === 'busybox';
-      if (options.has('u') && !isBusybox) return notSimulated(run, 'nc -u');
-      const timeoutMs = options.has('w') ? millisecondsOf(run, 'nc', options.get('w')) : TCP_CONNECT_TIMEOUT_MS;
+      const timeoutMs = options.has('w') ? millisecondsOf(run, 'nc', options.get('w')) : 0;
       if (timeoutMs === undefined) return 1;
       const [host, port] = options.rest;
       if (/^\d+-\d+$/.test(port ?? '') && !isBusybox) return notSimulated(run, 'nc with a range of ports');
@@ -56,12 +73,19 @@ function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversatio
         timeoutMs: timeoutMs || TCP_CONNECT_TIMEOUT_MS,
         verbosity: options.all('v').length,
       };
+      if (options.has('u')) {
+        const quitMs = Number(options.get('q')) * 1_000;
+        const lingerMs = quitMs >= 0 ? quitMs : timeoutMs || undefined;
+        const isScan = options.has('z');
+        return { ...target, timeoutMs: timeoutMs || ANSWER_MS, lingerMs, isScan, fetch: undefined, endsAt: undefined };
+      }
       const [input] = run.task.files;
-      if (input !== undefined && input.k !== 'device' && !options.has('z'))
+      if (input !== undefined && input.k !== 'device' && !options.has('z') && !options.has('d'))
         return startConversation(run, target, false);
-      return beginFetch(run, 'nc', target, { ...target, ...(!isBusybox && { opensFor: 'nc' as const }) });
+      return beginFetch(run, 'nc', target, { ...target, opensFor: 'nc' as const });
     },
     go(run, state) {
+      if ('isScan' in state) return exchangeDatagrams(run, state, dialectOf(run));
       if ('isTelnet' in state) return converse(run, state, dialectOf(run));
       const outcome = outcomeOf(run, state);
       return outcome === undefined
@@ -71,7 +95,10 @@ function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversatio
   };
 }
 
-export const ncClient = netcat((run) => (hasCoreutils(run) ? 'openbsd' : 'busybox'));
+/** Alpine's package netcat-openbsd replaces busybox's command. */
+export const ncClient = netcat((run) =>
+  hasCoreutils(run) || stat(run, '/usr/bin/nc') !== undefined ? 'openbsd' : 'busybox',
+);
 export const bashConnection = netcat(() => 'bash');
 
 export const telnet: Tool<Conversation> = {
@@ -108,7 +135,7 @@ function reportOpening(
   };
   const failure = outcome.k === 'failed' ? outcome : undefined;
   const isTimeout = failure?.kind === 'timeout' || failure?.kind === 'unconnected';
-  const unknown = 'Name or service not known';
+  const unknown = hasCoreutils(run) ? 'Name or service not known' : 'Name does not resolve';
   if (dialect === 'bash') return isAccepted(outcome) ? 0 : say(0, `connect: ${failure?.text ?? unknown}`, 1);
   if (dialect === 'openbsd') {
     const where = host === ip ? host : `${host} (${ip})`;
@@ -124,6 +151,38 @@ function reportOpening(
   return say(failure.kind === 'refused' ? 2 : 1, `nc: ${host} (${ip}:${port}): ${why}`, 1);
 }
 
+/** How long `nc -u` without `-w` waits for an answer before it sends more, or calls a port open. */
+const ANSWER_MS = 3_000;
+
+/** UDP has no connection: only a refusal shows that a port is closed, and only a timeout ends the wait for answers. */
+function exchangeDatagrams(run: ShellRun, state: Datagrams, dialect: Dialect): number | Wait {
+  const { host, port, fetch, isScan, lingerMs, timeoutMs, verbosity } = state;
+  if (fetch !== undefined) {
+    const outcome = outcomeOf(run, fetch);
+    if (outcome === undefined) return { k: 'fetch', fetch };
+    state.fetch = undefined;
+    if (fetch.ip === '') return reportOpening(run, dialect, state, '', outcome);
+    if (outcome.k === 'failed' && outcome.kind === 'refused') return isScan ? 1 : 0;
+    if (isScan) {
+      const where = host === fetch.ip ? host : `${host} (${fetch.ip})`;
+      const open = `Connection to ${where} ${port} port [udp/*] succeeded!`;
+      if (verbosity > 0) write(run, `${dialect === 'busybox' ? `${host} (${fetch.ip}:${port}) open` : open}\n`, 2);
+      return 0;
+    }
+    if (outcome.k === 'heard' && isRawText(outcome.reply)) write(run, outcome.reply.text);
+    state.endsAt = (outcome.k === 'heard' ? run.io.now : fetch.sentAt) + (lingerMs ?? 0) * MILLISECOND;
+  }
+  const text = isScan ? 'X' : read(run);
+  if (text === null) return INPUT;
+  if (text !== undefined) {
+    state.fetch = beginFetch(run, 'nc', state, { timeoutMs, request: { text, isDatagram: true } });
+    return exchangeDatagrams(run, state, dialect);
+  }
+  if (lingerMs === undefined) return { k: 'forever' };
+  state.endsAt ??= run.io.now + lingerMs * MILLISECOND;
+  return state.endsAt > run.io.now ? { k: 'sleep', until: state.endsAt } : 0;
+}
+
 /** Connects, sends the available input, prints the answer, and continues until the input or the server ends. */
 function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): number | Wait {
   const { timeoutMs } = conversation;
@@ -137,6 +196,8 @@ function converse(run: ShellRun, conversation: Conversation, dialect: Dialect): 
     const outcome = outcomeOf(run, fetch);
     if (outcome === undefined) return { k: 'fetch', fetch };
     conversation.fetch = undefined;
+    // A server that says nothing in time is no error.
+    if (conversation.isOpen && outcome.k === 'failed' && outcome.kind === 'timeout') return 0;
     if (!conversation.isOpen || !isAccepted(outcome)) {
       if (reportOpening(run, dialect, conversation, fetch.ip, outcome) !== 0) return 1;
       if (conversation.isTelnet) write(run, `Connected to ${conversation.host}\n`);

@@ -1,5 +1,6 @@
 /** The network tools of every host, each in the dialect of its system. */
 
+import { stat } from '../../files.ts';
 import { CONNECT } from '../../interpreter/connection-file.ts';
 import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
@@ -34,7 +35,12 @@ export const NETWORK_CLIENTS: Readonly<Record<string, Tool>> = {
   nc: ncClient,
   netstat: { start: netstat },
   nslookup: byDialect(
-    (run) => (hasCoreutils(run) ? bindNslookup : hasOldNslookup(run) ? oldNslookup : busyboxNslookup),
+    (run) =>
+      hasCoreutils(run) || stat(run, '/usr/bin/dig') !== undefined
+        ? bindNslookup
+        : hasOldNslookup(run)
+          ? oldNslookup
+          : busyboxNslookup,
     (state) => ('args' in state ? bindNslookup : 'addresses' in state ? oldNslookup : busyboxNslookup),
   ),
   openssl,

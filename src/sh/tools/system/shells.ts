@@ -32,7 +32,7 @@ const shell: Tool<{ readonly pid: number }> = {
 const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: number } | Session> = {
   start(run, args) {
     const { task } = run;
-    task.name = task.isBash ? 'bash' : 'sh';
+    task.name = /^\/\S*sh(?= |$)/.exec(task.title)?.[0] ?? (task.isBash ? 'bash' : 'sh');
     if (task.isBash) task.origin = { name: '', linesBefore: 0 };
     startVariables(task);
     delete task.disabled;

@@ -5,6 +5,7 @@ import { hasTerminal, write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
+import { fileSystems } from '../files/file-systems.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
 import { cat } from '../text/head-tail.ts';
 import { date } from '../time/date.ts';
@@ -114,11 +115,14 @@ function mayMount(run: ShellRun): boolean {
 }
 
 const mount: SimpleTool = (run, args) => {
-  if (args.length > 0)
+  const [, types] = /^(?:-[lv] ?)*(?:(?:-t ?|--types[= ])(\S+))?$/.exec(args.join(' ')) ?? [undefined, null];
+  if (types === null)
     return mayMount(run)
       ? notSimulated(run, 'mount in a container')
       : fail(run, 'mount: permission denied (are you root?)');
-  write(run, (run.io.readFile('/proc/mounts') ?? '').replace(/^(\S+) (\S+) (\S+) (\S+).*$/gm, '$1 on $2 type $3 ($4)'));
+  const isShown = (type: string) => types?.replace(/^no/, '').split(',').includes(type) !== types?.startsWith('no');
+  for (const { device, path, type, options } of fileSystems(run))
+    if (types === undefined || isShown(type)) write(run, `${device} on ${path} type ${type} (${options})\n`);
   return 0;
 };
 
