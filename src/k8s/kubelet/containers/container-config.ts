@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { hostPortsOf } from '../../api/pods/host-ports.ts';
 import type { ContainerConfig, ContainerLimits, CriMount, SandboxConfig } from '../../api/protocols/cri.ts';
 import { cpuMillicores, memoryBytes } from '../../api/quantity.ts';
 import type { Container, Pod } from '../../api/types.ts';
@@ -11,6 +12,7 @@ import type { KubeletConfig } from '../config/config.ts';
 import type { ContainerWorker, PodWorker } from '../pods/worker.ts';
 import { mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
+import { oomScoreAdjust } from './oom-score.ts';
 import { rootProblem, securityFields } from './security-context.ts';
 import { expectedOf } from './stand-in-behaviour.ts';
 
@@ -37,16 +39,12 @@ export function sandboxConfig(worker: PodWorker, config: KubeletConfig): Sandbox
     },
     annotations,
     logDirectory: logDirectory(pod),
-    portMappings: pod.spec.containers.flatMap((container) =>
-      (container.ports ?? [])
-        .filter(({ hostPort }) => hostPort !== undefined && hostPort > 0)
-        .map(({ hostPort = 0, containerPort, protocol = 'TCP', hostIP = '' }) => ({
-          hostPort,
-          containerPort,
-          protocol,
-          hostIp: hostIP,
-        })),
-    ),
+    portMappings: hostPortsOf(pod).map(({ hostPort = 0, containerPort, protocol = 'TCP', hostIP = '' }) => ({
+      hostPort,
+      containerPort,
+      protocol,
+      hostIp: hostIP,
+    })),
   };
 }
 
@@ -70,14 +68,15 @@ export function containerConfig(
   const expand = (text: string) => expandReferences(text, (name) => values.get(name));
   const mounts: CriMount[] = [];
   for (const [index, mount] of (spec.volumeMounts ?? []).entries()) {
-    const subPath = mount.subPathExpr === undefined ? mount.subPath : expand(mount.subPathExpr);
+    const { subPath, error } = subPathOf(mount, values);
+    if (error !== undefined) return { ok: false, error };
     const image = container.volumeImages.get(mount.name);
     if (image !== undefined) {
       const containerPath = mount.mountPath.replace(/(.)\/+$/, '$1');
-      mounts.push({ containerPath, hostPath: '', readOnly: true, image: { id: image, subPath: subPath ?? '' } });
+      mounts.push({ containerPath, hostPath: '', readOnly: true, image: { id: image, subPath } });
       continue;
     }
-    const source = mountSource(io, worker, mount.name, subPath ?? '', `${spec.name}/${index}`);
+    const source = mountSource(io, worker, mount.name, subPath, `${spec.name}/${index}`);
     if (source === undefined)
       return { ok: false, error: `cannot find volume "${mount.name}" to mount into container "${spec.name}"` };
     mounts.push({
@@ -94,6 +93,7 @@ export function containerConfig(
     mounts.push({ containerPath: '/etc/resolv.conf', hostPath: `${directory}/resolv.conf`, readOnly: false });
   const log = terminationLog(worker.uid, spec.name, container.attempt);
   io.writeFile(log, '');
+  io.writeNode(log, { kind: 'file', mode: 0o666, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() });
   mounts.push({ containerPath: spec.terminationMessagePath ?? '/dev/termination-log', hostPath: log, readOnly: false });
   const { name, namespace = 'default' } = pod.metadata;
   return {
@@ -117,6 +117,7 @@ export function containerConfig(
       annotations: { 'io.kubernetes.container.restartCount': String(container.attempt) },
       logPath: `${spec.name}/${container.attempt}.log`,
       ...limitsOf(worker.granted?.get(spec.name) ?? spec.resources),
+      oomScoreAdjust: oomScoreAdjust(pod, spec, view.nodeMemoryBytes),
       stdin: spec.stdin === true,
       ...pidsOf(worker, spec),
       ...(spec.tty === true && { tty: true }),
@@ -124,6 +125,23 @@ export function containerConfig(
       ...expectedOf(pod, spec, container.kind),
     },
   };
+}
+
+/** Variables can give a `subPathExpr` a value that the API server would have refused. @source pkg/kubelet/container/helpers.go ExpandContainerVolumeMounts */
+function subPathOf(
+  { subPath: plain = '', subPathExpr }: NonNullable<Container['volumeMounts']>[number],
+  values: ReadonlyMap<string, string>,
+): { readonly subPath: string; readonly error?: string } {
+  if (!subPathExpr) return { subPath: plain };
+  const missing = new Set<string>();
+  const subPath = expandReferences(subPathExpr, (name) => {
+    if (!values.get(name)) missing.add(name);
+    return values.get(name);
+  });
+  if (missing.size > 0) return { subPath, error: `missing value for ${[...missing].sort().join(', ')}` };
+  if (subPath.startsWith('/')) return { subPath, error: `error SubPath \`${subPath}\` must not be an absolute path` };
+  if (!subPath.split('/').includes('..')) return { subPath };
+  return { subPath, error: `unable to provision SubPath \`${subPath}\`: must not contain '..'` };
 }
 
 /** The RuntimeClass, as an object that the pod needs. */

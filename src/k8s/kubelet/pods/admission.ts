@@ -2,10 +2,11 @@
  * Pod admission on the node. The scheduler may have used outdated data, or have been bypassed with `spec.nodeName`.
  * @source pkg/kubelet/lifecycle/predicate.go
  */
+import { hostPortsOf } from '../../api/pods/host-ports.ts';
 import { matchesRequiredNodeAffinity } from '../../api/pods/node-selector.ts';
 import { type Amounts, podRequests } from '../../api/pods/pod-resources.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { Container, PodSpec } from '../../api/types.ts';
+import type { Container, ContainerPort, PodSpec } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { nodeCapacity } from '../node-status.ts';
 import { forbiddenSysctl } from './sysctls.ts';
@@ -85,18 +86,21 @@ function affinity(me: KubeletMemory, { pod, isStatic }: PodWorker): Rejection | 
 }
 
 function ports(worker: PodWorker, others: readonly PodWorker[]): Rejection | undefined {
-  const wanted = hostPorts(worker);
-  if (wanted.size === 0) return undefined;
-  for (const other of others) {
-    if (other.state === 'Terminating' || other.state === 'Terminated') continue;
-    for (const port of hostPorts(other))
-      if (wanted.has(port))
-        return {
-          reason: 'NodePorts',
-          message: "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports",
-        };
-  }
-  return undefined;
+  const wanted = hostPortsOf(worker.pod);
+  if (wanted.length === 0) return undefined;
+  const used = others
+    .filter(({ state }) => state !== 'Terminating' && state !== 'Terminated')
+    .flatMap(({ pod }) => hostPortsOf(pod));
+  if (!wanted.some((port) => used.some((other) => collide(port, other)))) return undefined;
+  const message = "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports";
+  return { reason: 'NodePorts', message };
+}
+
+/** Two addresses of a node each have their own ports. */
+function collide(a: ContainerPort, b: ContainerPort): boolean {
+  const isAny = ({ hostIP }: ContainerPort) => !hostIP || hostIP === '0.0.0.0';
+  const isSamePort = a.hostPort === b.hostPort && (a.protocol ?? 'TCP') === (b.protocol ?? 'TCP');
+  return isSamePort && (isAny(a) || isAny(b) || a.hostIP === b.hostIP);
 }
 
 /** @source pkg/kubelet/eviction/eviction_manager.go Admit */
@@ -107,14 +111,6 @@ function diskPressure(me: KubeletMemory, worker: PodWorker): Rejection | undefin
 
 export function isCritical({ pod, isStatic }: PodWorker): boolean {
   return isStatic || (pod.spec.priority ?? 0) >= 2_000_000_000;
-}
-
-function hostPorts({ pod }: PodWorker): Set<string> {
-  const used = new Set<string>();
-  for (const container of pod.spec.containers)
-    for (const { hostPort, protocol = 'TCP' } of container.ports ?? [])
-      if (hostPort !== undefined && hostPort > 0) used.add(`${protocol}:${hostPort}`);
-  return used;
 }
 
 function add(to: Record<string, number>, amounts: Amounts): void {

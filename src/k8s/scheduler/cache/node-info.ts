@@ -2,7 +2,8 @@
  * A node in the scheduler's cache: the Node object, its pods and the sum of their requests, updated with every pod.
  * @source pkg/scheduler/framework/types.go NodeInfo, PodInfo
  */
-import type { Container, ContainerPort, Node, Pod } from '../../api/types.ts';
+import { hostPortsOf } from '../../api/pods/host-ports.ts';
+import type { ContainerPort, Node, Pod } from '../../api/types.ts';
 import { type AffinityTerm, affinityTerms, type WeightedAffinityTerm } from '../affinity-terms.ts';
 import { amounts, emptyResource, podResource, type Resource, toResource } from '../resources.ts';
 
@@ -116,7 +117,7 @@ function newPodInfo(pod: Pod): PodInfo {
       'preferredAntiAffinityTerms',
       affinity?.podAntiAffinity?.preferredDuringSchedulingIgnoredDuringExecution,
     ),
-    hostPorts: hostPorts(pod),
+    hostPorts: hostPortsOf(pod),
     family: familyOf(pod),
     parseError: errors.length === 0 ? undefined : errors.length === 1 ? errors[0] : `[${errors.join(', ')}]`,
   });
@@ -223,17 +224,6 @@ export function isPortTaken(info: NodeInfo, port: ContainerPort): boolean {
   if (ip !== ANY_IP) return (info.usedPorts.get(ANY_IP)?.has(wanted) || info.usedPorts.get(ip)?.has(wanted)) ?? false;
   for (const ports of info.usedPorts.values()) if (ports.has(wanted)) return true;
   return false;
-}
-
-/** Host ports of the containers and sidecars. */
-export function hostPorts(pod: Pod): ContainerPort[] {
-  const ports: ContainerPort[] = [];
-  const collect = (container: Container) => {
-    for (const port of container.ports ?? []) if ((port.hostPort ?? 0) > 0) ports.push(port);
-  };
-  for (const container of pod.spec.initContainers ?? []) if (container.restartPolicy === 'Always') collect(container);
-  for (const container of pod.spec.containers ?? []) collect(container);
-  return ports;
 }
 
 function protocolPort(port: ContainerPort): string {

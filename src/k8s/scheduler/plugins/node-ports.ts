@@ -3,7 +3,8 @@
  * @source pkg/scheduler/framework/plugins/nodeports/node_ports.go
  */
 
-import { addPodToNode, hostPorts, isPortTaken, newNodeInfo, podInfoOf } from '../cache/node-info.ts';
+import { hostPortsOf } from '../../api/pods/host-ports.ts';
+import { addPodToNode, isPortTaken, newNodeInfo, podInfoOf } from '../cache/node-info.ts';
 import type { Plugin } from '../framework.ts';
 import { unschedulable } from '../status.ts';
 
@@ -26,7 +27,7 @@ export const nodePorts: Plugin<undefined> = {
         if (event.kind !== 'Pod' || event.before === undefined) return 'Skip';
         const gone = event.before;
         if (!gone.spec.nodeName && !gone.status?.nominatedNodeName) return 'Skip';
-        if (hostPorts(gone).length === 0) return 'Skip';
+        if (hostPortsOf(gone).length === 0) return 'Skip';
         const freed = newNodeInfo({ apiVersion: 'v1', kind: 'Node', metadata: { name: gone.spec.nodeName ?? '' } });
         addPodToNode(freed, podInfoOf(gone));
         return pod.hostPorts.some((port) => isPortTaken(freed, port)) ? 'Queue' : 'Skip';

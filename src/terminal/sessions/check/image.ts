@@ -100,6 +100,7 @@ const container = fields<ContainerImage>({
     labels: textMap,
     annotations: textMap,
     logPath: text,
+    oomScoreAdjust: optional(number),
     stdin: flag,
     security: optional(fields({ addCapabilities: optional(texts), dropCapabilities: optional(texts) })),
     user: optional(fields({})),
