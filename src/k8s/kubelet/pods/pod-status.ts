@@ -35,6 +35,26 @@ export function restartsAfter(pod: Pod, container: Container | undefined, kind: 
 }
 
 export function podStatus(worker: PodWorker, view: StatusView): PodStatus {
+  const status = observedStatus(worker, view);
+  const hasNeverRun = worker.state === 'Terminated' && status.phase === 'Pending' && !worker.isStatic;
+  return hasNeverRun ? abandoned(status) : status;
+}
+
+/**
+ * A pod that is deleted before it has run ends as Failed. A Job with a failure policy waits for that.
+ * @source pkg/kubelet/status/status_manager.go TerminatePod
+ */
+function abandoned(status: PodStatus): PodStatus {
+  const isInitialized = status.conditions?.some((each) => each.type === 'Initialized' && each.status === 'True');
+  const message = 'The container could not be located when the pod was terminated';
+  const terminated = { exitCode: 137, reason: 'ContainerStatusUnknown', message };
+  const containerStatuses = (status.containerStatuses ?? []).map((each) =>
+    isInitialized && each.state?.terminated === undefined ? { ...each, state: { terminated } } : each,
+  );
+  return { ...status, phase: 'Failed', containerStatuses };
+}
+
+function observedStatus(worker: PodWorker, view: StatusView): PodStatus {
   const { pod } = worker;
   const old = worker.status ?? pod.status;
   const generation = pod.metadata.generation;
