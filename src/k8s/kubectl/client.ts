@@ -140,6 +140,8 @@ export interface CommandContext {
   /** All of standard input; '' if there is none. */
   readStdin(): Task<string>;
   readonly stdinIsTerminal?: boolean;
+  /** Standard input is a terminal, but the output goes elsewhere: `-t` is no mistake, although nothing can be typed. */
+  readonly hasOnlyKeyboard?: boolean;
   stdout(text: string): void;
   stderr(text: string): void;
   /** Declares that the command now only prints, so that `| head` may end it when it closes the pipe. */

@@ -201,6 +201,7 @@ function* fetchOne(
   namespace: string,
   name: string,
 ): Task<JsonObject> {
+  if (name === '') throw new KubectlError('resource name may not be empty');
   if (query.fetch === 'none') return stubObject(resource, namespace, name);
   return yield* session.object({
     method: 'GET',

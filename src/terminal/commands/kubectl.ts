@@ -45,7 +45,8 @@ async function isExecutable({ fs }: CommandIo, path: string): Promise<boolean> {
 export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
   const { gateway, host, fs, signal } = io;
   const absolute = (path: string) => resolvePath(io.cwd, path);
-  const isTerminal = io.isTerminal && io.isInteractive && io.stdin === '' && !io.isPiped;
+  const hasKeyboard = io.isInteractive && io.stdin === '' && !io.isPiped;
+  const isTerminal = io.isTerminal && hasKeyboard;
   return {
     fs: {
       readFile: asTask(async (path) => {
@@ -71,6 +72,7 @@ export function contextOf(io: CommandIo, userAgent?: string): CommandContext {
     cwd: io.cwd,
     readStdin: asTask(() => io.readStdin()),
     stdinIsTerminal: isTerminal,
+    hasOnlyKeyboard: hasKeyboard && !isTerminal,
     stdout: (text) => io.stdout(text),
     stderr: (text) => io.stderr(text),
     follow: () => io.follow(),

@@ -3,9 +3,16 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/debug/profiles.go
  */
 
-import { list, objects, record, withField } from '../../../lib/fields.ts';
-import type { JsonObject } from '../../../lib/is-record.ts';
+import { list, objects, record, text, withField } from '../../../lib/fields.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
+import { YamlError } from '../../../lib/yaml/cursor.ts';
+import { parseYaml } from '../../../lib/yaml/values.ts';
+import { applyLocally } from '../change/strategic.ts';
+import { KubectlError } from '../errors.ts';
 import type { Flags } from '../flags.ts';
+import { resolvePath } from '../paths.ts';
+import type { Session } from '../session.ts';
+import type { Task } from '../task.ts';
 
 export const debugProfiles = ['legacy', 'general', 'baseline', 'restricted', 'netadmin', 'sysadmin'];
 
@@ -41,6 +48,37 @@ export function withProfile(container: JsonObject, profile: string, style: Debug
   }
 }
 
+/** The fields of a container in the file of `--custom`. */
+export function* readCustomProfile({ context, flags }: Session): Task<JsonObject> {
+  const file = flags.text('custom');
+  if (file === '') return {};
+  const path = resolvePath(context, file);
+  if (!(yield* context.fs.exists(path)) || (yield* context.fs.isDirectory(path)))
+    throw new KubectlError(
+      `must pass a container spec json file for custom profile: open ${file}: no such file or directory`,
+    );
+  const custom = yamlValueOf(yield* context.fs.readFile(path));
+  if (!isRecord(custom)) throw new KubectlError(`${file} does not contain a valid container spec`);
+  if (['name', 'command', 'image', 'lifecycle', 'volumeDevices'].some((field) => custom[field]))
+    throw new KubectlError('name, command, image, lifecycle and volume devices are not modifiable via custom profile');
+  return custom;
+}
+
+function yamlValueOf(content: string): unknown {
+  try {
+    return parseYaml(content) ?? {};
+  } catch (error) {
+    if (error instanceof YamlError) return undefined;
+    throw error;
+  }
+}
+
+export function withCustomProfile(container: JsonObject, custom: JsonObject): JsonObject {
+  const podOf = (only: JsonObject) => ({ spec: { containers: [{ ...only, name: text(container, 'name') }] } });
+  const patched = applyLocally({ group: '', kind: 'Pod' }, podOf(container), 'strategic', podOf(custom));
+  return objects(patched, 'spec', 'containers')[0] ?? container;
+}
+
 /** Removes labels and probes from a copied pod unless flags keep them, so that Services do not select it and probes do not restart it. */
 export function copyForDebugging(pod: JsonObject, profile: string, flags: Flags): JsonObject {
   const { labels, annotations, ...metadata } = record(pod, 'metadata');
@@ -74,7 +112,9 @@ export function onNode(container: JsonObject, profile: string): JsonObject {
   const mounts = ['legacy', 'general', 'sysadmin'].includes(profile);
   const volumeMounts = [{ mountPath: '/host', name: 'host-root' }];
   return {
-    containers: [mounts ? { ...container, volumeMounts } : container],
+    containers: [
+      mounts ? { ...container, volumeMounts: [...volumeMounts, ...objects(container, 'volumeMounts')] } : container,
+    ],
     ...(mounts ? { volumes: [{ name: 'host-root', hostPath: { path: '/' } }] } : {}),
     ...(mounts || profile === 'netadmin' ? { hostIPC: true, hostNetwork: true, hostPID: true } : {}),
   };

@@ -10,13 +10,21 @@ import { twoWayPatch } from '../change/strategic.ts';
 import { generatedSuffix } from '../create/generated-suffix.ts';
 import { isImageName } from '../create/run.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, notSimulated, throwAll } from '../errors.ts';
+import { KubectlError, throwAll } from '../errors.ts';
 import { deadlineAfter, waitFor } from '../read/waiting.ts';
 import { type ResourceInfo, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
-import { copyForDebugging, debugProfiles, onNode, withProfile } from './debug-profiles.ts';
+import {
+  copyForDebugging,
+  type DebugStyle,
+  debugProfiles,
+  onNode,
+  readCustomProfile,
+  withCustomProfile,
+  withProfile,
+} from './debug-profiles.ts';
 import { attachOrLog, stateOf } from './exec.ts';
 import { containersOf } from './target-pod.ts';
 
@@ -26,19 +34,26 @@ interface DebugResult {
   readonly container: string;
 }
 
+/** What the debugging container runs, and the fields of `--custom` for it. */
+interface Wanted {
+  readonly command: readonly string[];
+  readonly custom: JsonObject;
+}
+
 function* debug(session: Session): Task<number> {
   const { flags } = session;
   const before = flags.argsBeforeDash === -1 ? flags.args.length : flags.argsBeforeDash;
   const targets = flags.args.slice(0, before);
   const command = flags.args.slice(before);
   const files = flags.list('filename');
+  const custom = yield* readCustomProfile(session);
   checkFlags(session, targets.length + files.length, command);
   let exitCode = 0;
   // Process the targets one at a time, because the first one that does not exist ends the command.
   for (const args of files.length > 0 ? [[]] : targets.map((target) => [target])) {
     const { infos, errors } = yield* select(session, { args, files, defaultType: 'pods', latest: true });
     for (const info of infos) {
-      const { pod, container } = yield* debugOne(session, info, command);
+      const { pod, container } = yield* debugOne(session, info, { command, custom });
       const attaching = flags.changed('attach') ? flags.is('attach') : flags.is('stdin');
       if (attaching && container !== '') exitCode = yield* attachWhenRunning(session, pod, container);
     }
@@ -51,7 +66,6 @@ function checkFlags(session: Session, targets: number, command: readonly string[
   const { flags } = session;
   const profile = flags.text('profile');
   if (!debugProfiles.includes(profile)) throw new KubectlError(`unknown profile: ${profile}`);
-  if (flags.text('custom') !== '') throw notSimulated('debug --custom');
   const problem =
     wrongFlags(session, command) ?? (targets === 0 ? 'NAME or filename is required for debug' : undefined);
   if (problem !== undefined) throw new KubectlError(problem);
@@ -74,7 +88,7 @@ function checkFlags(session: Session, targets: number, command: readonly string[
     throw new KubectlError('-i/--stdin is required for containers with -t/--tty=true');
   if (profile === 'legacy') {
     session.err(
-      '--profile=legacy is deprecated and will be removed in the future. It is recommended to explicitly specify a profile, for example "--profile=general".\n',
+      '--profile=legacy is deprecated and planned to be removed in v1.39. It is recommended to specify other profile, for example "--profile=general".\n',
     );
   }
 }
@@ -100,20 +114,20 @@ function wrongFlags({ flags }: Session, command: readonly string[]): string | un
   return image === '' || isImageName(image) ? undefined : `invalid image name "${image}": invalid reference format`;
 }
 
-function debugOne(session: Session, info: ResourceInfo, command: readonly string[]): Task<DebugResult> {
+function debugOne(session: Session, info: ResourceInfo, wanted: Wanted): Task<DebugResult> {
   const { kind, group, version } = info.resource;
-  if (kind === 'Node') return debugNode(session, info, command);
+  if (kind === 'Node') return debugNode(session, info, wanted);
   if (kind !== 'Pod')
     throw new KubectlError(`"${group === '' ? '' : `${group}/`}${version}, Kind=${kind}" not supported by debug`);
-  return session.flags.text('copy-to') === '' ? debugWithin(session, info, command) : debugCopy(session, info, command);
+  return session.flags.text('copy-to') === '' ? debugWithin(session, info, wanted) : debugCopy(session, info, wanted);
 }
 
-function* debugWithin(session: Session, info: ResourceInfo, command: readonly string[]): Task<DebugResult> {
+function* debugWithin(session: Session, info: ResourceInfo, wanted: Wanted): Task<DebugResult> {
   const { flags } = session;
   const name = containerName(session, info.object);
   const targetContainer = flags.text('target');
   const container = {
-    ...withProfile(debugContainer(session, name, command), flags.text('profile'), 'ephemeral'),
+    ...profiledContainer(session, name, wanted, 'ephemeral'),
     ...(targetContainer === '' ? {} : { targetContainerName: targetContainer }),
   };
   const present = objects(info.object, 'spec', 'ephemeralContainers');
@@ -124,7 +138,7 @@ function* debugWithin(session: Session, info: ResourceInfo, command: readonly st
   return { pod, container: name };
 }
 
-function* debugCopy(session: Session, info: ResourceInfo, command: readonly string[]): Task<DebugResult> {
+function* debugCopy(session: Session, info: ResourceInfo, wanted: Wanted): Task<DebugResult> {
   const { flags } = session;
   const { ephemeralContainers: _left, nodeName, ...spec } = record(info.object, 'spec');
   const images = new Map(pairs(flags.list('set-image')));
@@ -146,13 +160,13 @@ function* debugCopy(session: Session, info: ResourceInfo, command: readonly stri
       containers,
     },
   };
-  const wanted = flags.text('container');
-  const existing = containers.find((container) => wanted !== '' && text(container, 'name') === wanted);
+  const given = flags.text('container');
+  const existing = containers.find((container) => given !== '' && text(container, 'name') === given);
   const onlyImages = existing === undefined && flags.text('image') === '';
   if (onlyImages && images.size === 0) throw new KubectlError('you must specify image when creating new container');
-  const name = onlyImages ? '' : (existing && wanted) || containerName(session, copy);
+  const name = onlyImages ? '' : (existing && given) || containerName(session, copy);
   const profile = flags.text('profile');
-  const added = withProfile(debugContainer(session, name, command, existing), profile, 'copy');
+  const added = profiledContainer(session, name, wanted, 'copy', existing);
   const others = containers.map((container) => (container === existing ? added : container));
   const all = onlyImages || existing !== undefined ? others : [...others, added];
   const changed = { ...copy, spec: { ...copy.spec, containers: all } };
@@ -164,7 +178,7 @@ function* debugCopy(session: Session, info: ResourceInfo, command: readonly stri
   return { pod, container: name };
 }
 
-function* debugNode(session: Session, { name: node }: ResourceInfo, command: readonly string[]): Task<DebugResult> {
+function* debugNode(session: Session, { name: node }: ResourceInfo, wanted: Wanted): Task<DebugResult> {
   const { flags } = session;
   const container = flags.text('container') || 'debugger';
   const profile = flags.text('profile');
@@ -175,7 +189,7 @@ function* debugNode(session: Session, { name: node }: ResourceInfo, command: rea
     kind: 'Pod',
     metadata: { name, labels: { 'app.kubernetes.io/managed-by': 'kubectl-debug' } },
     spec: {
-      ...onNode(withProfile(debugContainer(session, container, command), profile, 'node'), profile),
+      ...onNode(profiledContainer(session, container, wanted, 'node'), profile),
       nodeName: node,
       restartPolicy: 'Never',
       tolerations: [{ operator: 'Exists' }],
@@ -209,6 +223,17 @@ function containerName(session: Session, pod: JsonObject): string {
     if (!flags.is('quiet')) session.out(`Defaulting debug container name to ${name}.\n`);
     return name;
   }
+}
+
+function profiledContainer(
+  session: Session,
+  name: string,
+  { command, custom }: Wanted,
+  style: DebugStyle,
+  existing?: JsonObject,
+): JsonObject {
+  const container = debugContainer(session, name, command, existing);
+  return withCustomProfile(withProfile(container, session.flags.text('profile'), style), custom);
 }
 
 /** The container with the fields that the flags set. In a copied pod, an existing container keeps its other fields. */
@@ -259,7 +284,7 @@ export const debugCommand: Subcommand = {
     'keep-liveness=false',
     'keep-readiness=false',
     'keep-startup=false',
-    "profile='legacy'",
+    "profile='general'",
     'q quiet=false',
     'replace=false',
     'same-node=false',

@@ -9,7 +9,7 @@ import { parseTime } from '../../../lib/time/time.ts';
 import { parseSelector } from '../../api/selector.ts';
 import { dryRunOf, patchObject, resultPrinter, writeQuery } from '../change/changes.ts';
 import { pathOf } from '../discovery.ts';
-import { KubectlError, lineFor, ManyErrors, RawExit, StatusError, usageError } from '../errors.ts';
+import { Interrupted, KubectlError, lineFor, ManyErrors, RawExit, StatusError, usageError } from '../errors.ts';
 import { goDuration } from '../output/time-text.ts';
 import { type ResourceInfo, selectAll } from '../resources.ts';
 import type { Session } from '../session.ts';
@@ -135,7 +135,8 @@ function* evictAll(session: Session, pods: readonly JsonObject[]): Task<void> {
   const failures: KubectlError[] = [];
   let leaving: PendingEviction[] = pods.map((pod) => ({ pod, nextMs: connection.now() }));
   const deleting = flags.is('disable-eviction');
-  while (leaving.length > 0 && session.context.signal?.aborted !== true) {
+  while (leaving.length > 0) {
+    if (session.context.signal?.aborted === true) throw new Interrupted();
     const requested: PendingEviction[] = [];
     for (const each of leaving) if (yield* advance(session, each, deleting, deadlineMs, failures)) requested.push(each);
     leaving = [];

@@ -61,7 +61,7 @@ export function* stream(session: Session, options: StreamOptions): Task<number> 
   let tty = options.tty && options.stdin;
   if (tty && context.stdinIsTerminal !== true) {
     tty = false;
-    if (!session.flags.is('quiet'))
+    if (!session.flags.is('quiet') && context.hasOnlyKeyboard !== true)
       session.err('Unable to use a TTY - input is not a terminal or the right kind of file\n');
   }
   const resource = yield* session.mapping('pods');
@@ -149,7 +149,7 @@ function* attachTo(session: Session, pod: JsonObject, container: string): Task<n
     session.err(`error: Unable to use a TTY - container ${container} did not allocate one\n`);
   const stdin = flags.is('stdin');
   const tty = stdin && allocated && context.stdinIsTerminal === true;
-  if (stdin && allocated && !tty && !quiet)
+  if (stdin && allocated && !tty && !quiet && context.hasOnlyKeyboard !== true)
     session.err('Unable to use a TTY - input is not a terminal or the right kind of file\n');
   if (!quiet) {
     session.err(
