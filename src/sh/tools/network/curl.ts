@@ -21,7 +21,7 @@ import {
   type Transfer,
   transfersOf,
 } from './curl-options.ts';
-import { absentDownload, beginFetch, outcomeOf } from './fetching.ts';
+import { absentDownload, beginFetch, noteInternet, outcomeOf } from './fetching.ts';
 import type { Fetch, FetchOutcome } from './http-client.ts';
 import { type HttpAnswer, headerOf, headerPairs, headOf, redirectOf, type Url, urlOf } from './http-messages.ts';
 
@@ -191,7 +191,10 @@ function report(run: ShellRun, state: Curl, { given }: Transfer, fetch: Fetch, o
     return fail(run, `curl: Failed to open ${dumpHeader}`, 23);
   if (outcome.k === 'failed') return curlError(run, quiet, problemOf(run, state, fetch, outcome));
   if (outcome.k !== 'answered')
-    return absentDownload(run, fetch) ?? curlError(run, quiet, [6, `Could not resolve host: ${fetch.host}`]);
+    return (
+      absentDownload(run, fetch) ??
+      noteInternet(run, fetch, curlError(run, quiet, [6, `Could not resolve host: ${fetch.host}`]))
+    );
   const { answer } = outcome;
   if (given.follows && redirectOf(fetch, answer) !== undefined)
     return curlError(run, quiet, [47, `Maximum (${fetch.redirects}) redirects followed`]);

@@ -54,6 +54,15 @@ export function absentDownload(run: ShellRun, fetch: Fetch): number | undefined 
   return absent === undefined ? undefined : notSimulated(run, absent);
 }
 
+/** Names below the common domains of the Internet, but not those reserved for examples. */
+const PUBLIC_NAME = /(?<!\bexample)\.(com|org|net|edu|gov|io|dev|sh|ch|de|es|uk)\.?$/;
+
+/** Follows a tool's own error for an unknown name, which would otherwise pass for a fault of the cluster. @returns `status` */
+export function noteInternet(run: ShellRun, { host, result }: Fetch, status: number): number {
+  const isPublic = result?.k === 'lookedUp' && PUBLIC_NAME.test(host);
+  return isPublic ? fail(run, `not simulated: the Internet, in case you expect ${host} there`, status) : status;
+}
+
 export const MAX_SECONDS = 2 ** 31 - 1;
 
 /** Parses a number of seconds as busybox does. @returns milliseconds; undefined after an error message */

@@ -15,7 +15,7 @@ import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { fail, notSimulated, type OptionTable, readOptions, type ToolOptions } from '../options.ts';
 import { gnuWgetProblem } from '../tls-problems.ts';
-import { absentDownload, beginFetch, MAX_SECONDS, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
+import { absentDownload, beginFetch, MAX_SECONDS, noteInternet, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
 import type { Fetch, FetchOutcome } from './http-client.ts';
 import {
   type FetchFailure,
@@ -230,7 +230,8 @@ function report(run: ShellRun, state: Wget, url: Url, fetch: Fetch, outcome: Fet
   }
   if (outcome.k !== 'answered')
     return (
-      absentDownload(run, fetch) ?? failWith(`wget: unable to resolve host address '${fetch.host}'\n`, NETWORK_FAILURE)
+      absentDownload(run, fetch) ??
+      noteInternet(run, fetch, failWith(`wget: unable to resolve host address '${fetch.host}'\n`, NETWORK_FAILURE))
     );
   const { answer } = outcome;
   if (redirectOf(fetch, answer) !== undefined)

@@ -6,7 +6,7 @@ import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { fail, readOptions, usage } from '../options.ts';
 import { ALPINE_WGET_PROBLEM } from '../tls-problems.ts';
-import { beginFetch, millisecondsOf, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
+import { beginFetch, millisecondsOf, noteInternet, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
 import {
   type FetchFailure,
@@ -72,7 +72,8 @@ export const busyboxWget: Tool<Download> = {
       const outcome = outcomeOf(run, download);
       if (outcome === undefined) return { k: 'fetch', fetch: download };
       if (outcome.k === 'failed') return fail(run, problemOf(download, outcome));
-      if (outcome.k !== 'answered') return fail(run, `wget: bad address '${download.written}'`);
+      if (outcome.k !== 'answered')
+        return noteInternet(run, download, fail(run, `wget: bad address '${download.written}'`));
       const next = download.redirects < MAX_REDIRECTS ? redirectOf(download, outcome.answer) : undefined;
       if (next === undefined) return save(run, download, outcome.answer);
       const { tls, timeoutMs, redirects } = download;
