@@ -1,7 +1,7 @@
 /** Interface of the small servers: an object with a method for each kind of event. */
 
 import type { ConnectedEvent, ReplyEvent } from '../../kernel/events.ts';
-import type { CallId, Io } from '../../kernel/io.ts';
+import type { CallId, Io, ProcessPart } from '../../kernel/io.ts';
 import type { ProcessStart } from '../../kernel/kernel.ts';
 import { writePipe } from '../../kernel/pipe.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
@@ -47,6 +47,8 @@ export interface Server<State extends object = object, Tag = unknown, Response =
   readonly holdsData?: true;
   /** Removes the flags that may stand before or after any of its subcommands. */
   withoutRootFlags?(args: readonly string[]): readonly string[];
+  /** The processes that `ps` shows for it, if they are not just its command line. */
+  parts?(me: ServerMemory): readonly ProcessPart[];
   /** Its initial state. */
   init(start: ProcessStart): State;
   start(run: ServerRun<State>): void;

@@ -5,6 +5,7 @@ import { ipv6OfPod } from '../../k8s/client/pod-interfaces.ts';
 import type { Io } from '../../kernel/io.ts';
 import { isPipeFull, writePipe } from '../../kernel/pipe.ts';
 import type { FileNode } from '../../kernel/state.ts';
+import { parentOf } from '../../lib/paths.ts';
 import { SECOND } from '../../lib/units.ts';
 import { printError } from '../../sh/errors.ts';
 import { readText } from '../../sh/files.ts';
@@ -19,8 +20,9 @@ import { findProgram, whereIs } from './container-programs.ts';
 import type { ContainerContext, ContainerHost, ContainerRun, ContainerShell } from './container-run.ts';
 import { containerSystem } from './container-system.ts';
 import { loadProgram, throttledUs } from './program-load.ts';
+import { PROGRAM_DIRECTORIES } from './scripts.ts';
 import { terminalOf } from './terminal.ts';
-import { imageOf } from './tools/container-image.ts';
+import { containerOf, imageOf } from './tools/container-image.ts';
 import { imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
 
 /** A pause of this length restores the full number of steps. */
@@ -137,6 +139,8 @@ function remove(run: ContainerContext, path: string): string | undefined {
   const problem = io.writeNode(path, REMOVED);
   if (problem !== undefined) return problem;
   if (path !== '/' && !isLink) io.removeFile(path);
+  const container = isBrought && PROGRAM_DIRECTORIES.includes(parentOf(path)) ? containerOf(run) : undefined;
+  if (container !== undefined) container.hasLostProgram = true;
   io.writeNode(path, isBrought ? REMOVED : undefined);
   return undefined;
 }

@@ -7,8 +7,9 @@ import type { Tool } from '../../sh/tool.ts';
 import { notSimulated } from '../../sh/tools/options.ts';
 import type { ContainerRun } from './container-run.ts';
 import { installedName, startInstalled } from './installed-program.ts';
+import { PROGRAM_DIRECTORIES } from './scripts.ts';
 import { takesScript } from './takes-script.ts';
-import { imageOf } from './tools/container-image.ts';
+import { containerOf, imageOf } from './tools/container-image.ts';
 import { isOnNode, NODE_TOOLS } from './tools/enter-root.ts';
 import { foreignProgram, ownProcess } from './tools/image-programs.ts';
 
@@ -21,6 +22,7 @@ export function findProgram(run: ContainerRun, name: string): Tool | undefined {
   const { tools } = run.commands;
   const isPath = name.includes('/');
   const { binaries } = imageOf(run);
+  if (isRemoved(run, name)) return undefined;
   if (!isPath && Object.hasOwn(binaries, name) && binaries[name] === 'busybox' && !isShadowed(run, name))
     return tools.get(name) ?? { start: (own) => notSimulated(own, name) };
   const path = isPath ? (stat(run, name) === undefined ? undefined : name) : inPath(run, name);
@@ -38,6 +40,13 @@ export function findProgram(run: ContainerRun, name: string): Tool | undefined {
     return { start: (own) => notSimulated(own, `${name} in a container: use ssh ${own.io.host} ${name}`) };
   if (!isPath && KNOWN_ELSEWHERE.has(name)) return { start: (own) => notSimulated(own, name) };
   return undefined;
+}
+
+/** Whether a program of the image has been deleted or moved away, and no other file has its name. */
+function isRemoved(run: ContainerRun, name: string): boolean {
+  if (containerOf(run)?.hasLostProgram !== true) return false;
+  const isMarked = (directory: string) => run.io.readNode(`${directory}/${programAt(name)}`)?.kind === 'removed';
+  return PROGRAM_DIRECTORIES.some(isMarked) && inPath(run, programAt(name)) === undefined;
 }
 
 /** A program that a package manager has installed. */
@@ -84,6 +93,7 @@ function isShadowed(run: ContainerRun, name: string): boolean {
 
 /** Path of a command, as `type` and `which` print it. */
 export function whereIs(run: ContainerRun, name: string): string | undefined {
+  if (isRemoved(run, name)) return undefined;
   if (name.includes('/')) {
     const isThere =
       stat(run, name) !== undefined ||

@@ -1,8 +1,8 @@
 /** Resolves scripts that were written or mounted into a container and are run by path. */
 import type { ContainerConfig } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
-import { normalPath, parentOf } from '../../lib/paths.ts';
-import { type CommandResult, isStandIn, resolveCommand } from '../containerd/command.ts';
+import { baseName, normalPath, parentOf } from '../../lib/paths.ts';
+import { type CommandResult, isStandIn, missingProgram, resolveCommand } from '../containerd/command.ts';
 import { rootfs } from '../containerd/containerd-state.ts';
 import type { ImageConfig } from '../containerd/images.ts';
 import { installedName, startInstalled } from './installed-program.ts';
@@ -16,6 +16,9 @@ interface ScriptContainer {
   readonly config: ContainerConfig;
 }
 
+/** Where an image has its programs. */
+export const PROGRAM_DIRECTORIES = ['/bin', '/usr/bin'];
+
 /** Files of the node. */
 export type Disk = Pick<Io, 'readFile' | 'readNode'>;
 
@@ -26,8 +29,9 @@ export function resolveIn(
   image: ImageConfig,
   argv: readonly string[],
 ): CommandResult {
-  const resolved = resolveCommand(image, argv);
   const [path = '', ...args] = argv;
+  const isGone = isRemoved(disk, container, baseName(path));
+  const resolved = isGone ? missingProgram(path) : resolveCommand(image, argv);
   if (!resolved.ok && path !== '') {
     const places = path.includes('/') ? [path] : PATHS.map((directory) => `${directory}/${path}`);
     const installed = places.map((place) => installedName(disk.readFile(machinePath(container, place))));
@@ -46,6 +50,13 @@ export function resolveIn(
   if (interpreter === undefined) return { ok: false, error: `exec ${path}: exec format error` };
   const started = resolveCommand(image, [interpreter, ...(option === undefined ? [] : [option]), path, ...args]);
   return started.ok ? started : { ok: false, error: `exec ${path}: no such file or directory` };
+}
+
+/** Whether a program of the image has been deleted or moved away in this container. */
+function isRemoved(disk: Disk, container: ScriptContainer, name: string): boolean {
+  return PROGRAM_DIRECTORIES.some(
+    (directory) => disk.readNode(machinePath(container, `${directory}/${name}`))?.kind === 'removed',
+  );
 }
 
 /** File mode, following symbolic links. */

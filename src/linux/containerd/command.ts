@@ -34,10 +34,7 @@ export function resolveCommand(image: ImageConfig, argv: readonly string[]): Com
   }
   const isListed = hasProgram(image, name) && !(image.own !== undefined && isOutsidePath(first));
   const program = isListed ? image.binaries[name] : unlistedProgram(image, first, name);
-  if (program === undefined) {
-    const why = first.includes('/') ? `stat ${first}: no such file or directory` : 'executable file not found in $PATH';
-    return { ok: false, error: `exec: "${first}": ${why}` };
-  }
+  if (program === undefined) return missingProgram(first);
   if (ENTRYPOINTS.test(name)) {
     const next = argv[1];
     const isOwn =
@@ -52,6 +49,11 @@ export function resolveCommand(image: ImageConfig, argv: readonly string[]): Com
   if (program === 'busybox' && /^(\/usr)?\/bin\/(a|ba)?sh$/.test(first)) return { ok: true, program, args: argv };
   // These programs expect their own name as the first argument, because busybox is one binary with many names.
   return { ok: true, program, args: ['busybox', 'kubectl'].includes(program) ? [name, ...args] : args };
+}
+
+export function missingProgram(first: string): CommandResult {
+  const why = first.includes('/') ? `stat ${first}: no such file or directory` : 'executable file not found in $PATH';
+  return { ok: false, error: `exec: "${first}": ${why}` };
 }
 
 /** Whether a program replaces one that is not simulated. Its first argument is the name of the image. */

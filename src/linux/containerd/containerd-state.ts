@@ -53,6 +53,8 @@ export interface StoredContainer {
   memoryBytes: number;
   readonly user?: ContainerUser;
   notSimulated?: string;
+  /** Set when a program of its image is deleted. Until then, its shells need not look for the files of their commands. */
+  hasLostProgram?: true;
 }
 
 export interface ContainerdDisk {

@@ -1,5 +1,6 @@
 /** Files of a container's image, below those written since. */
 
+import { baseName, parentOf } from '../../../lib/paths.ts';
 import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
@@ -74,15 +75,20 @@ export function imageFile(
     const file = files[place.path]!;
     return typeof file === 'string' ? { text: file, mode: 0o644 } : file;
   }
-  const isBinary = place.path.startsWith('/bin/') && Object.hasOwn(binaries, place.path.slice(5));
+  const isBinary = holdsPrograms(files, parentOf(place.path)) && Object.hasOwn(binaries, baseName(place.path));
   return isBinary ? { text: '', mode: 0o755 } : undefined;
+}
+
+/** In a distribution, an image's programs are also in /usr/bin. */
+function holdsPrograms(files: ImageConfig['files'], directory: string): boolean {
+  return directory === '/bin' || (directory === '/usr/bin' && files['/etc/os-release'] !== undefined);
 }
 
 export function imageNames(run: ContainerContext, directory: string): string[] {
   const place = placeOf(run, directory);
   const { image, path: at } = place;
   if (image === undefined) return [];
-  const names = new Set(at === '/bin' ? Object.keys(image.binaries) : []);
+  const names = new Set(holdsPrograms(image.files, at) ? Object.keys(image.binaries) : []);
   const below = at === '/' ? '/' : `${at}/`;
   const brought = isCovered(run, place) ? [] : [...directoriesOf(image), ...Object.keys(image.files)];
   for (const path of [...brought, '/etc/hostname', ...DEVICES])
