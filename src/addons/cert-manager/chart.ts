@@ -1,5 +1,6 @@
 /** @source cert-manager/cert-manager deploy/charts/cert-manager */
 import { account, head, type PublishedChart, podLabels, selector } from '../../k8s/manifests/published-chart.ts';
+import { when } from '../../k8s/manifests/templates.ts';
 
 const NAME = 'cert-manager';
 const FULL_NAME = '{{ include "cert-manager.fullname" . }}';
@@ -69,8 +70,7 @@ const SHORT: Readonly<Record<string, string>> = {
 
 const state: Column = { name: 'State', path: '.status.state' };
 
-const DEFINITIONS = `{{- if or .Values.crds.enabled .Values.installCRDs }}
-${[
+export const definitions = () => [
   definition('Certificate', 'certificates', [condition('Ready'), { name: 'Secret', path: '.spec.secretName' }]),
   definition('CertificateRequest', 'certificaterequests', [
     condition('Approved'),
@@ -83,8 +83,7 @@ ${[
   definition('ClusterIssuer', 'clusterissuers', [condition('Ready')], '', 'Cluster'),
   definition('Order', 'orders', [state], 'acme.'),
   definition('Challenge', 'challenges', [state, { name: 'Domain', path: '.spec.dnsName' }], 'acme.'),
-].join('---\n')}{{- end }}
-`;
+];
 
 interface Component {
   readonly suffix: string;
@@ -131,7 +130,7 @@ export const certManagerChart: PublishedChart = {
   versions: { 'v1.21.1': 'v1.21.1', 'v1.20.3': 'v1.20.3', 'v1.19.2': 'v1.19.2' },
   values: VALUES,
   files: () => ({
-    'templates/crds.yaml': DEFINITIONS,
+    'templates/crds.yaml': when('or .Values.crds.enabled .Values.installCRDs', definitions().join('---\n')),
     'templates/controller.yaml': deployment({
       suffix: '',
       component: 'controller',

@@ -1,7 +1,7 @@
 /** Decides the next steps of cert-manager's controller for an object. */
 
 import type { HttpRequest } from '../../k8s/api/http.ts';
-import type { KubeObject } from '../../k8s/api/types.ts';
+import type { KubeObject, StringMap } from '../../k8s/api/types.ts';
 import type { InformerSet } from '../../k8s/client/informer.ts';
 import { decodeBase64, encodeBase64 } from '../../lib/base64.ts';
 import {
@@ -12,7 +12,7 @@ import {
   privateKeyPem,
   signingRequestPem,
 } from '../../lib/certificates/certificate.ts';
-import { formatTime } from '../../lib/time/time.ts';
+import { durationMs, formatTime } from '../../lib/time/time.ts';
 
 export type CertManagerCaches = InformerSet<
   'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'
@@ -62,21 +62,32 @@ interface CertificateSpec {
   readonly isCA?: boolean;
   /** Duration such as `2160h`. */
   readonly duration?: string;
+  readonly renewBefore?: string;
+  readonly renewBeforePercentage?: number;
+  readonly subject?: { readonly organizations?: readonly string[] };
+  readonly usages?: readonly string[];
+  readonly secretTemplate?: { readonly labels?: StringMap; readonly annotations?: StringMap };
 }
+
+/** The fields of a Certificate that have an effect. */
+const SIMULATED =
+  /^(secretName|issuerRef|dnsNames|ipAddresses|commonName|isCA|duration|renewBefore(Percentage)?|subject\.organizations|usages|secretTemplate)$/;
 
 interface RequestSpec {
   readonly request: string;
   readonly issuerRef: IssuerRef;
   readonly isCA?: boolean;
   readonly duration?: string;
+  readonly usages?: readonly string[];
 }
 
-const HOUR_MS = 3_600_000;
-const DEFAULT_HOURS = 90 * 24;
+const DEFAULT_DURATION_MS = 90 * 24 * 3_600_000;
+/** The real webhook refuses less. */
+const SHORTEST_DURATION_MS = 3_600_000;
 const GROUP = '/apis/cert-manager.io/v1';
 
 const specOf = <Spec>(object: KubeObject) => object['spec'] as Spec;
-const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { readonly conditions?: readonly (Condition & { readonly lastTransitionTime?: string })[]; readonly certificate?: string; readonly ca?: string; readonly revision?: number }; // biome-ignore format: a type
+const statusOf = (object: KubeObject) => (object['status'] ?? {}) as { readonly conditions?: readonly (Condition & { readonly lastTransitionTime?: string })[]; readonly certificate?: string; readonly ca?: string; readonly revision?: number; readonly renewalTime?: string }; // biome-ignore format: a type
 const keyOf = ({ metadata }: KubeObject) => `${metadata.namespace ?? ''}/${metadata.name}`.replace(/^\//, '');
 const isTrue = (object: KubeObject, type: string) => statusOf(object).conditions?.some((one) => one.type === type && one.status === 'True') === true; // biome-ignore format: one expression
 
@@ -173,13 +184,34 @@ function issuingReason(
   if (certificate === undefined) return ['MissingData', 'Issuing certificate as Secret does not contain a certificate'];
   const names = [...(spec.dnsNames ?? []), ...(spec.ipAddresses ?? [])];
   if (names.join() !== certificate.sans.join()) return ['SecretMismatch', 'Existing issued Secret is not up to date for spec: [spec.dnsNames]']; // biome-ignore format: a message
-  if (nowMs >= renewalMs(certificate)) return ['Renewing', `Renewing certificate as renewal was scheduled at ${formatTime(renewalMs(certificate))}`]; // biome-ignore format: a message
+  const renewal = renewalMs(certificate, spec);
+  if (nowMs >= renewal) return ['Renewing', `Renewing certificate as renewal was scheduled at ${formatTime(renewal)}`]; // biome-ignore format: a message
   return undefined;
 }
 
-/** Renewal time: after two thirds of the certificate's lifetime. */
-function renewalMs({ notBefore, notAfter }: { readonly notBefore: number; readonly notAfter: number }): number {
-  return notBefore + ((notAfter - notBefore) * 2) / 3;
+/** By default, after two thirds of the certificate's lifetime. @source cert-manager/cert-manager pkg/util/pki/renewaltime.go */
+function renewalMs(
+  { notBefore, notAfter }: { readonly notBefore: number; readonly notAfter: number },
+  { renewBefore = '', renewBeforePercentage: percentage = 0 }: CertificateSpec,
+): number {
+  const lifetimeMs = notAfter - notBefore;
+  const givenMs = durationMs(String(renewBefore)) ?? 0;
+  const share = percentage > 0 && percentage < 100 ? percentage / 100 : 1 / 3;
+  const renewal = notAfter - (givenMs > 0 && givenMs < lifetimeMs ? givenMs : Math.round(lifetimeMs * share));
+  // At least a second, so that a new certificate is not due at once.
+  return Math.max(renewal - (renewal % 1_000), notBefore + 1_000);
+}
+
+function notSimulatedEvents(certificate: KubeObject): IssuanceStep[] {
+  const { subject, ...spec } = specOf<CertificateSpec>(certificate);
+  const fields = [...Object.keys(spec), ...Object.keys(subject ?? {}).map((field) => `subject.${field}`)];
+  const message = fields
+    .filter((field) => !SIMULATED.test(field))
+    .map((field) => `spec.${field}`)
+    .join(', ');
+  return message === ''
+    ? []
+    : [event('certificates-trigger', certificate, 'NotSimulated', `not simulated: ${message}`, 'Warning')];
 }
 
 function certificateSteps(certificate: KubeObject, context: ReconcileContext): IssuanceStep[] {
@@ -196,6 +228,7 @@ function certificateSteps(certificate: KubeObject, context: ReconcileContext): I
     // During a renewal, the old certificate stays Ready.
     const conditions = reason === 'Renewing' ? [issuing] : [issuing, { ...issuing, type: 'Ready', status: 'False' } as const]; // biome-ignore format: one list
     return [
+      ...notSimulatedEvents(certificate),
       event('certificates-trigger', certificate, 'Issuing', message),
       event(
         'certificates-key-manager',
@@ -224,10 +257,11 @@ function readySteps(
 ): IssuanceStep[] {
   const [issued] = parseCertificates(decoded(secret, 'tls.crt'));
   if (issued === undefined) return [];
-  const renewal = renewalMs(issued);
+  const renewal = renewalMs(issued, specOf<CertificateSpec>(certificate));
   const later: IssuanceStep = { kind: 'later', delayMs: renewal - context.nowMs };
   const isIssuing = isTrue(certificate, 'Issuing');
-  if (isTrue(certificate, 'Ready') && !isIssuing) return [later];
+  const isReported = statusOf(certificate).renewalTime === formatTime(renewal);
+  if (isTrue(certificate, 'Ready') && !isIssuing && isReported) return [later];
   const ready: Condition = { type: 'Ready', status: 'True', reason: 'Ready', message: 'Certificate is up to date and has not expired' }; // biome-ignore format: one object
   const status = {
     notBefore: formatTime(issued.notBefore),
@@ -260,10 +294,16 @@ function newRequest(certificate: KubeObject, { keys, random, namespace: own }: R
     ipAddresses = [],
     isCA,
     duration,
+    subject,
+    usages,
   } = specOf<CertificateSpec>(certificate);
   const keyId = newKeyId(random);
   keys.set(keyOf(certificate), keyId);
-  const csr = signingRequestPem({ subject: { cn: commonName, o: [] }, sans: [...dnsNames, ...ipAddresses], keyId });
+  const csr = signingRequestPem({
+    subject: { cn: commonName, o: subject?.organizations ?? [] },
+    sans: [...dnsNames, ...ipAddresses],
+    keyId,
+  });
   const owner = {
     apiVersion: 'cert-manager.io/v1',
     kind: 'Certificate',
@@ -290,6 +330,7 @@ function newRequest(certificate: KubeObject, { keys, random, namespace: own }: R
         username: `system:serviceaccount:${own}:cert-manager`,
         ...(isCA === true && { isCA }),
         ...(duration && { duration }),
+        ...(usages && { usages }),
       },
     },
   };
@@ -302,19 +343,20 @@ function storeCertificate(
   { keys }: ReconcileContext,
 ): IssuanceStep[] {
   const { namespace = '', name } = certificate.metadata;
-  const { secretName, issuerRef, dnsNames = [] } = specOf<CertificateSpec>(certificate);
+  const { secretName, issuerRef, dnsNames = [], secretTemplate } = specOf<CertificateSpec>(certificate);
   const { certificate: pem = '', ca = '' } = statusOf(request);
   const keyId = keys.get(keyOf(certificate));
   // The private key is only in memory, so a request whose key was lost in a restart is deleted.
   if (keyId === undefined) return [{ kind: 'write', request: { method: 'DELETE', path: `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}` } }]; // biome-ignore format: one list
   const annotations = {
+    ...secretTemplate?.annotations,
     'cert-manager.io/alt-names': dnsNames.join(','),
     'cert-manager.io/certificate-name': name,
     'cert-manager.io/issuer-kind': issuerRef.kind ?? 'Issuer',
     'cert-manager.io/issuer-name': issuerRef.name,
   };
   const data = { 'ca.crt': ca, 'tls.crt': pem, 'tls.key': encodeBase64(privateKeyPem(keyId)) };
-  const labels = { 'controller.cert-manager.io/fao': 'true' };
+  const labels = { ...secretTemplate?.labels, 'controller.cert-manager.io/fao': 'true' };
   const path = `/api/v1/namespaces/${namespace}/secrets`;
   const body = { apiVersion: 'v1', kind: 'Secret', metadata: { name: secretName, namespace, annotations, labels }, type: 'kubernetes.io/tls', data }; // biome-ignore format: one object
   const write: HttpRequest =
@@ -357,12 +399,15 @@ function sign(
   issuer: KubeObject,
   { caches, nowMs, namespace: own }: ReconcileContext,
 ): { certificate: string; ca: string } | undefined {
-  const { request: text, isCA = false, duration } = specOf<RequestSpec>(request);
+  const { request: text, isCA = false, duration = '', usages = [] } = specOf<RequestSpec>(request);
   const csr = parseSigningRequest(decodeBase64(text) ?? '');
   if (csr === undefined) return undefined;
-  const hours = Number(/^(\d+)h/.exec(duration ?? '')?.[1] ?? DEFAULT_HOURS);
+  const lifetimeMs = Math.max(durationMs(String(duration)) ?? DEFAULT_DURATION_MS, SHORTEST_DURATION_MS);
+  // A certificate that names neither use is good for both.
+  const both = ['server auth', 'client auth'] as const;
+  const named = both.filter((usage) => usages.includes(usage));
   const notBefore = nowMs - (nowMs % 1_000);
-  const wanted = { subject: csr.subject, keyId: csr.keyId, notBefore, notAfter: notBefore + hours * HOUR_MS, sans: csr.sans, isCa: isCA, usages: ['server auth'] as const }; // biome-ignore format: one object
+  const wanted = { subject: csr.subject, keyId: csr.keyId, notBefore, notAfter: notBefore + lifetimeMs, sans: csr.sans, isCa: isCA, usages: named.length > 0 ? named : both }; // biome-ignore format: one object
   const { ca } = specOf<{ readonly ca?: { readonly secretName: string } }>(issuer);
   if (ca === undefined) {
     const own = encodeBase64(issue('self', wanted));
