@@ -4,6 +4,8 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/chain.go
  */
 
+import { text } from '../../../lib/fields.ts';
+import { isRecord } from '../../../lib/is-record.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { kindOfChange } from '../request.ts';
@@ -12,11 +14,16 @@ import { type Admission, type AdmissionResult, isRefusal, type Refusal } from '.
 import { validatingPlugins } from './admission-validating.ts';
 
 export function runMutatingPlugins(admission: Admission, object: KubeObject): AdmissionResult {
+  // The real server generates a name only after these plugins, so their errors have its prefix.
+  const { generateName } = object.metadata;
+  const { body } = admission.request.http;
+  const isUnnamed = admission.operation === 'CREATE' && isRecord(body) && text(body, 'metadata', 'name') === '';
+  const named = isUnnamed && generateName ? { ...admission, name: generateName } : admission;
   let admitted = object;
   for (const name of admission.server.me.options.admissionPlugins) {
     const plugin = mutatingPlugins.get(name);
     if (plugin === undefined) continue;
-    const result = plugin(admission, admitted);
+    const result = plugin(named, admitted);
     if (isRefusal(result)) return result;
     admitted = result;
   }
