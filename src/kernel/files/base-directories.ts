@@ -6,5 +6,5 @@ export const ALWAYS = [
 ]; // biome-ignore format: a list of names reads best as running text
 export const ON_NODES = [
   ...ALWAYS, '/etc/apparmor.d', '/etc/kubernetes/manifests', '/etc/modules-load.d', '/etc/ssh', '/etc/sysctl.d', '/etc/systemd/system',
-  '/var/lib/kubelet', '/var/log/pods',
+  '/var/lib/kubelet', '/var/log/containers', '/var/log/pods',
 ]; // biome-ignore format: a list of names reads best as running text

@@ -41,7 +41,7 @@ export function containerHost(io: Io): ContainerHost {
   return host;
 }
 
-function portOn(io: Io): Omit<Host, keyof Io> {
+function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles'>> {
   return {
     ...containerSystem(io),
     appendFile(path, text) {
@@ -49,6 +49,10 @@ function portOn(io: Io): Omit<Host, keyof Io> {
       return io.writeFile(path, before + text, Math.max(before.length, io.fileSize(path)) + text.length);
     },
     remove,
+    watchFiles(path) {
+      // A file in /var/log/containers changes together with the log that it stands for.
+      io.watchFiles(io.sourceOf(path).startsWith('/var/log/containers/') ? `${parentOf(parentOf(path))}/pods` : path);
+    },
     listedSize: io.fileSize,
     baseFile: imageFile,
     baseNames: imageNames,

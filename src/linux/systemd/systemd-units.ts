@@ -2,7 +2,7 @@
 
 import { filesBelow } from '../../kernel/files/disk-files.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
-import type { Process } from '../../kernel/state.ts';
+import type { LogLine, Process } from '../../kernel/state.ts';
 import { ENABLED, type SystemdMemory, type Unit } from './systemd.machine.ts';
 import { lastModifiedMs, readService, type ServiceDefinition } from './unit-file.ts';
 
@@ -28,6 +28,9 @@ export interface UnitStatus {
   readonly startedAtMs: number;
   readonly restarts: number;
 }
+
+/** The logs of a host, by name. */
+export type Logs = ReadonlyMap<string, readonly LogLine[]>;
 
 export interface JournalLine {
   readonly wallMs: number;
@@ -133,18 +136,28 @@ export function loadedUnits(kernel: Kernel, host: string): string[] {
 /** The journal of a unit: its output and systemd's messages about it, in order; without `unit`, of all services. */
 export function journal(kernel: Kernel, host: string, unit?: string): JournalLine[] {
   const logs = kernel.state.hosts.get(host)?.logs;
-  if (logs === undefined) return [];
+  return logs === undefined ? [] : journalOf(logs, memoryOf(kernel, host), unit);
+}
+
+/** @param systemd  knows the pids of the services; without it, their lines have none */
+export function journalOf(logs: Logs, systemd: SystemdMemory | undefined, unit?: string): JournalLine[] {
   const names = unit === undefined ? [...logs.keys()].filter((name) => name.endsWith('.service')) : [fullName(unit)];
   // Order of lines with the same time: last output, exit, new start, first output, failure.
   const lines: (JournalLine & { readonly at: number; readonly rank: number })[] = [];
   for (const name of names) {
-    const pids = memoryOf(kernel, host)?.units.get(name)?.pids ?? [];
+    const pids = systemd?.units.get(name)?.pids ?? [];
     const short = name.replace(/\.service$/, '');
     let next = 0;
     for (const { at, wallMs, text } of logs.get(name) ?? []) {
       while (next < pids.length && pids[next]!.atUs <= at) next++;
       const { pid, atUs } = pids[Math.max(0, next - 1)] ?? { pid: 700, atUs: 0 };
-      lines.push({ at, rank: atUs === at ? 3 : 0, wallMs, identifier: `${short}[${pid}]`, text });
+      lines.push({
+        at,
+        rank: atUs === at ? 3 : 0,
+        wallMs,
+        identifier: systemd === undefined ? short : `${short}[${pid}]`,
+        text,
+      });
     }
   }
   for (const { at, wallMs, text } of logs.get('systemd') ?? []) {

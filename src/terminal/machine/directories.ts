@@ -5,7 +5,8 @@ import { entriesOf } from '../../kernel/files/disk-files.ts';
 import type { Host } from '../../kernel/state.ts';
 import { baseName, isWithin } from '../../lib/paths.ts';
 import { reservationPaths } from '../../linux/cni/reservation-files.ts';
-import { SYSLOG } from '../syslog.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
+import { containerLogPaths, SYSLOG } from '../../linux/systemd/log-files.ts';
 
 const DEVICES = ['full', 'null', 'random', 'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'];
 /** Where faults keep the files that they have replaced. */
@@ -20,6 +21,8 @@ export function sysctlsOf({ linux }: Host): ReadonlyMap<unknown, unknown> {
   const sysctls = typeof network === 'object' && network !== null && 'sysctls' in network ? network.sysctls : undefined;
   return sysctls instanceof Map ? sysctls : new Map();
 }
+
+export const containerdOf = ({ disks }: Host) => disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
 
 /** The directories that stand for the data of a program, such as etcd's. */
 export function dataDirectories({ disks }: Host, disk: string): string[] {
@@ -44,7 +47,7 @@ function* otherPaths(host: Host, directory: string): Generator<string> {
   // The image's own files are not on the machine's disk, so a container's changes to them are not shown either.
   for (const [path, { kind }] of host.nodes)
     if (kind !== 'removed' && !path.startsWith('/var/lib/containerd/rootfs/')) yield path;
-  if (isWithin(directory, '/var/log')) yield* host.logs.keys();
+  if (isWithin(directory, '/var/log')) yield* containerLogPaths(host.logs, containerdOf(host));
   if (isWithin(directory, '/var/lib/cni')) yield* reservationPaths(host);
   if (isWithin(directory, '/proc'))
     for (const name of sysctlsOf(host).keys()) yield SYSCTL + String(name).replaceAll('.', '/');

@@ -1,7 +1,6 @@
 /** A machine's files for its shell: those on its disk, its logs and its kernel's settings. Every change is a logged input of the world. */
 
 import type { Input } from '../../cluster/world.ts';
-import { criLogLine } from '../../k8s/api/protocols/cri.ts';
 import { sizeOf } from '../../kernel/files/disk-files.ts';
 import { diskSpace, isFull } from '../../kernel/files/disks.ts';
 import { inodeAt } from '../../kernel/files/files.ts';
@@ -15,10 +14,11 @@ import { EPOCH_MS } from '../../lib/units.ts';
 import { ipamAt, readReservation } from '../../linux/cni/reservation-files.ts';
 import { FRESH, LOADED } from '../../linux/container/app-armor.ts';
 import { installedName } from '../../linux/container/installed-program.ts';
+import { containerLogText, SYSLOG, syslogText } from '../../linux/systemd/log-files.ts';
+import { journal } from '../../linux/systemd/systemd-units.ts';
 import type { Disk } from '../../sh/host.ts';
 import type { Gateway } from '../gateway.ts';
-import { SYSLOG, syslogSince } from '../syslog.ts';
-import { dataDirectories, isDirectory, isPermanent, namesIn, SYSCTL, sysctlsOf } from './directories.ts';
+import { containerdOf, dataDirectories, isDirectory, isPermanent, namesIn, SYSCTL, sysctlsOf } from './directories.ts';
 
 export interface MachineDisk extends Disk {
   /** Logs the writes that have been collected. Call it before anything else can see the world. */
@@ -72,10 +72,13 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     const file = stored(path);
     if (path === SYSLOG && host !== 'laptop') {
       flush();
-      return (file?.content ?? '') + syslogSince(gateway.world, host, machine().files.get(path)?.modifiedMs ?? 0);
+      const { logs, files } = machine();
+      return (
+        (file?.content ?? '') + syslogText(host, logs, journal(gateway.world.kernel, host), files.get(path)?.modifiedMs)
+      );
     }
     if (file !== undefined) return file.content;
-    if (path.startsWith('/var/log/')) return machine().logs.get(path)?.map(criLogLine).join('');
+    if (path.startsWith('/var/log/')) return containerLogText(machine().logs, containerdOf(machine()), path);
     const setting = path.startsWith(SYSCTL) ? sysctlsOf(machine()).get(settingAt(path)) : undefined;
     return setting === undefined ? (KERNEL_FILES.get(path) ?? readReservation(machine(), path)) : `${setting}\n`;
   }

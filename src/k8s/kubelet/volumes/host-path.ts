@@ -15,7 +15,7 @@ const ALWAYS: Readonly<Record<string, FileKind>> = {
   ...Object.fromEntries(
     ['/', '/boot', '/dev', '/dev/shm', '/etc', '/etc/ssl/certs', '/home', '/lib/modules', '/media', '/mnt', '/opt', '/proc', '/root', '/run',
       '/srv', '/sys', '/sys/fs/bpf', '/sys/fs/cgroup', '/tmp', '/usr', '/usr/share', '/var', '/var/lib', '/var/lib/kubelet', '/var/lib/kubelet/plugins',
-      '/var/lib/kubelet/plugins_registry', '/var/lib/kubelet/pods', '/var/log', '/var/run', '/var/tmp'
+      '/var/lib/kubelet/plugins_registry', '/var/lib/kubelet/pods', '/var/log', '/var/log/containers', '/var/log/pods', '/var/run', '/var/tmp'
     ].map((path) => [path, 'directory' as const]),
   ), // biome-ignore format: a list of names reads best as running text
   '/etc/localtime': 'file',

@@ -5,6 +5,7 @@ import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
 import { isKernelDirectory, kernelFile, kernelNames } from './kernel-files.ts';
+import { isNodeDirectory, nodeFile, nodeNames } from './node-files.ts';
 
 const DIRECTORIES: ReadonlySet<string> = new Set([
   '/', '/bin', '/dev', '/dev/pts', '/dev/shm', '/etc', '/home', '/lib', '/mnt', '/opt', '/proc', '/proc/self', '/proc/sys', '/root', '/run', '/sbin',
@@ -51,7 +52,7 @@ function placeOf(run: ContainerContext, path: string): RootedPath {
 
 export function isImageDirectory(run: ContainerContext, path: string): boolean {
   const place = placeOf(run, path);
-  if (place.root === '' && isKernelDirectory(run, path)) return true;
+  if (place.root === '' && (isKernelDirectory(run, path) || isNodeDirectory(run.io, path))) return true;
   return place.image !== undefined && directoriesOf(place.image).has(place.path) && !isCovered(run, place);
 }
 
@@ -66,7 +67,7 @@ export function imageFile(
 ): { readonly text: string; readonly mode: number } | undefined {
   const place = placeOf(run, path);
   if (place.root === '') {
-    const own = kernelFile(run, path);
+    const own = kernelFile(run, path) ?? nodeFile(run.io, path);
     if (own !== undefined) return { text: own, mode: 0o444 };
     if (path === '/etc/hostname') return { text: `${run.task.vars.get('HOSTNAME') ?? run.io.host}\n`, mode: 0o644 };
   }
@@ -94,7 +95,7 @@ export function imageNames(run: ContainerContext, directory: string): string[] {
   for (const path of [...brought, '/etc/hostname', ...DEVICES])
     if (path.length > below.length && path.startsWith(below) && !path.includes('/', below.length))
       names.add(path.slice(below.length));
-  if (place.root === '') for (const name of kernelNames(run, at)) names.add(name);
+  if (place.root === '') for (const name of [...kernelNames(run, at), ...nodeNames(run.io, at)]) names.add(name);
   return [...names].sort();
 }
 
