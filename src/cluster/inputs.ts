@@ -10,7 +10,7 @@ import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import { removeReservation } from '../linux/cni/reservation-files.ts';
 import { type NetworkCommand, runNetworkCommand } from '../linux/netfilter/iptables.machine.ts';
-import type { CommandResult } from '../linux/netfilter/iptables-command.ts';
+import type { CommandResult } from '../linux/netfilter/tool-flags.ts';
 import type { RouteOutcome } from '../linux/network/network.ts';
 import { controlUnit, enableUnit, reloadUnits, type UnitVerb } from '../linux/systemd/systemd-units.ts';
 import { applyFault, type Fault } from './faults/faults.ts';

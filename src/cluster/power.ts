@@ -1,11 +1,13 @@
 /** Creates, boots and removes machines. */
 
-import { deleteFile, putFile } from '../kernel/files/disk-files.ts';
+import { deleteFile, filesBelow, putFile } from '../kernel/files/disk-files.ts';
 import { SWAPS, swapsOf } from '../kernel/files/swap.ts';
 import { wallMs } from '../kernel/hosts.ts';
 import type { MachineChange } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
 import type { Host, KernelState } from '../kernel/state.ts';
+import { BOOT_MODULES, listedModules, MODULES, withModules } from '../lib/linux/kernel-modules.ts';
+import { parameterAt, parameterPath, TUNABLE_PARAMETERS } from '../lib/linux/kernel-parameters.ts';
 import { sysctlFiles, sysctlSettings } from '../lib/linux/sysctl-files.ts';
 import { SUBNET_FILE } from '../linux/cni/flannel.ts';
 import { setSysctl } from '../linux/netfilter/iptables-restore.ts';
@@ -17,20 +19,30 @@ import type { ClusterSpec } from './spec/spec.ts';
 
 const UNITS = ['kubelet.service', 'haproxy.service', 'dnsmasq.service', 'cloud-api.service'];
 
-/** Switches on the swap space that /etc/fstab lists, sets the kernel parameters of /etc/sysctl.d, and starts systemd, which starts the enabled units. */
+/** Applies the settings that a boot reads from /etc, and starts systemd, which starts the enabled units. */
 export function powerOn(kernel: Kernel, host: string): void {
   const files = kernel.state.hosts.get(host)?.files;
-  const fstab = files?.get('/etc/fstab')?.content;
-  if (files !== undefined && fstab !== undefined)
-    putFile(files, SWAPS, Object.freeze({ content: swapsOf(fstab), modifiedMs: 0 }));
-  for (const path of sysctlFiles(files?.keys() ?? [])) {
-    const network = networkOf(kernel.state, host);
-    for (const [name, value] of sysctlSettings(files?.get(path)?.content ?? ''))
-      if (network.sysctls.has(name)) setSysctl(network, name, Number(value));
-  }
+  if (files !== undefined) configureKernel(kernel, host, files);
   const hasUnits = UNITS.some((unit) => files?.has(`/usr/lib/systemd/system/${unit}`) === true);
   if (hasUnits) {
     kernel.processes.spawn(host, { name: 'systemd', program: 'systemd', args: [], log: 'systemd' });
+  }
+}
+
+/** Switches on the swap space of /etc/fstab, loads the modules of /etc/modules-load.d and sets the parameters of /etc/sysctl.d. */
+function configureKernel(kernel: Kernel, host: string, files: Host['files']): void {
+  const read = (path: string) => files.get(path)?.content ?? '';
+  const put = (path: string, content: string) => putFile(files, path, Object.freeze({ content, modifiedMs: 0 }));
+  if (files.has('/etc/fstab')) put(SWAPS, swapsOf(read('/etc/fstab')));
+  for (const path of filesBelow(files, '/proc'))
+    if (path === MODULES || TUNABLE_PARAMETERS.has(parameterAt(path))) deleteFile(files, path);
+  const lists = filesBelow(files, '/etc/modules-load.d').filter((path) => path.endsWith('.conf'));
+  const modules = withModules(BOOT_MODULES, listedModules(lists.sort().map(read)));
+  if (modules !== BOOT_MODULES) put(MODULES, modules);
+  for (const [name, value] of sysctlFiles(files.keys()).map(read).flatMap(sysctlSettings)) {
+    const network = networkOf(kernel.state, host);
+    if (network.sysctls.has(name)) setSysctl(network, name, Number(value));
+    else if (TUNABLE_PARAMETERS.has(name)) put(parameterPath(name), `${value}\n`);
   }
 }
 

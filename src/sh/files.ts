@@ -96,6 +96,8 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
   if (run.io.isBaseDirectory(run, path)) return info(node, 'directory', '', IMAGE_MS, defaultMode(path));
   const baseEntry = run.io.baseFile(run, path);
   if (baseEntry === undefined) return undefined;
+  if (baseEntry.target !== undefined && !follows)
+    return { ...info(node, 'link', '', IMAGE_MS, 0o777), target: baseEntry.target };
   return { ...info(node, 'file', baseEntry.text, IMAGE_MS, baseEntry.mode), sizeOnDisk: io.listedSize(path) };
 }
 

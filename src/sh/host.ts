@@ -80,9 +80,17 @@ export interface Disk
   listedSize(path: string): number;
 }
 
+export interface BaseFile {
+  readonly text: string;
+  readonly mode: number;
+  /** Of a link of the kernel that leads to no path, such as `net:[4026531840]`. */
+  readonly target?: string;
+}
+
 /** Files below those on the disk: a container's image, a machine's programs, and what the kernel shows. */
 export interface BaseFiles {
-  baseFile(run: TaskContext, path: string): { readonly text: string; readonly mode: number } | undefined;
+  /** @throws ShellError if real Linux has this file and it is not simulated */
+  baseFile(run: TaskContext, path: string): BaseFile | undefined;
   baseNames(run: TaskContext, directory: string): readonly string[];
   isBaseDirectory(run: TaskContext, path: string): boolean;
 }

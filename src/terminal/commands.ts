@@ -5,7 +5,7 @@ import type { ShellCommand } from './command.ts';
 import { clockCommands } from './commands/clock.ts';
 import { cloud } from './commands/cloud.ts';
 import { componentCommands } from './commands/components.ts';
-import { completeCrictl, crictlReadsStdin, runCrictl } from './commands/crictl/command.lazy.ts';
+import { completeCrictl, runCrictl } from './commands/crictl/command.lazy.ts';
 import { completeEtcdctl, etcdctlReadsStdin, runEtcdctl, runEtcdutl } from './commands/etcdctl/command.lazy.ts';
 import { explain } from './commands/explain.ts';
 import { fault } from './commands/fault.ts';
@@ -46,7 +46,7 @@ const all: readonly ShellCommand[] = [
   systemctl,
   service,
   journalctl,
-  { name: 'crictl', on: 'nodes', run: runCrictl, complete: completeCrictl, readsStdin: crictlReadsStdin },
+  { name: 'crictl', on: 'nodes', run: runCrictl, complete: completeCrictl },
   { name: 'kubeadm', on: 'nodes', run: runKubeadm, complete: completeKubeadm },
   ...componentCommands,
   haproxy,

@@ -67,7 +67,7 @@ async function files(machine: MachineShell, word: string): Promise<string[]> {
   const directory = parentOf(path);
   const shown = word.slice(0, word.lastIndexOf('/') + 1);
   const start = word.slice(shown.length);
-  if (!(await fs.exists(directory)) || !(await fs.stat(directory)).isDirectory) return [];
+  if ((await fs.stat(directory).catch(() => undefined))?.isDirectory !== true) return [];
   const candidates: string[] = [];
   for (const name of await fs.readdir(directory)) {
     if (!name.startsWith(start) || (name.startsWith('.') && !start.startsWith('.'))) continue;

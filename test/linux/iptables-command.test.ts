@@ -1,8 +1,9 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { newNetfilter } from '../../src/linux/netfilter/iptables.ts';
-import { type CommandResult, iptables, iptablesSave } from '../../src/linux/netfilter/iptables-command.ts';
+import { iptables, iptablesSave } from '../../src/linux/netfilter/iptables-command.ts';
 import { splitWords } from '../../src/linux/netfilter/iptables-parse.ts';
+import type { CommandResult } from '../../src/linux/netfilter/tool-flags.ts';
 
 /** Recorded session with the real commands: `$ command`, its output, `= exit code`. */
 const recorded = readFileSync(new URL('iptables-recorded.txt', import.meta.url), 'utf8');

@@ -25,9 +25,8 @@ export function containerSystem(io: Io): System {
         ];
       return hasCapability(run.me.config, 'SYSLOG') ? io.readLog('dmesg') : undefined;
     },
-    sysctlNames: () => Object.keys(USUAL_SYSCTLS),
-    sysctl: (run: ContainerContext, name) =>
-      sysctlValue(run, name) ?? (/^(fs|kernel|net|vm)\.\w/.test(name) ? '0' : undefined),
+    sysctlNames: () => [...USUAL_SYSCTLS.keys()].sort(),
+    sysctl: sysctlValue,
     // There is no real kernel, so a new value is accepted without effect.
     setSysctl(run: ContainerContext) {
       if (containerOf(run)?.config.security?.privileged !== true) return 'Read-only file system';

@@ -1,5 +1,8 @@
 /** The commands `iptables` and `iptables-save`: from arguments to output and exit code. */
+
 import { formatIp } from '../../lib/address.ts';
+import { type FlagError, flagErrorText } from '../../lib/flags/scan.ts';
+import { entriesOf, findEntry } from '../../lib/flags/support.ts';
 import {
   appendRule,
   deleteChain,
@@ -25,12 +28,7 @@ import {
 import { parseRule } from './iptables-parse.ts';
 import { type ListOptions, listHeading, listRule, printRule } from './iptables-print.ts';
 import type { Rule } from './iptables-rule.ts';
-
-export interface CommandResult {
-  readonly stdout: string;
-  readonly stderr: string;
-  readonly exitCode: number;
-}
+import { type CommandResult, IPTABLES_FLAGS, IPTABLES_SAVE_FLAGS, notSimulated, toolFlags } from './tool-flags.ts';
 
 export const IPTABLES_VERSION = 'v1.8.9 (nf_tables)';
 
@@ -99,7 +97,7 @@ function readArguments(args: readonly string[]): Request | CommandResult {
   const operands: string[] = [];
   const rule: string[] = [];
   const list = { numeric: false, verbose: false, lineNumbers: false };
-  const words = args.flatMap(splitCluster);
+  const words = args.flatMap((word, at) => (args[at - 1] === '--comment' ? [word] : splitCluster(fullName(word))));
   for (let i = 0; i < words.length; i++) {
     const word = words[i]!;
     const known = COMMANDS.get(word);
@@ -128,10 +126,24 @@ function readArguments(args: readonly string[]): Request | CommandResult {
     } else if (word === '-V' || word === '--version')
       return { stdout: `iptables ${IPTABLES_VERSION}\n`, stderr: '', exitCode: 0 };
     else if (word === '-h' || word === '--help') return { stdout: HELP, stderr: '', exitCode: 0 };
+    else if (findEntry(IPTABLES_FLAGS, word)?.verdict === 'notSimulated') return notSimulated(`iptables ${word}`);
     else rule.push(word);
   }
+  if (rule[0] !== undefined && !/^[ACDIR]?$/.test(command))
+    return usage(
+      findEntry(IPTABLES_FLAGS, rule[0])
+        ? `Illegal option \`${rule[0]}' with this command`
+        : `unknown option "${rule[0]}"`,
+    );
   if (command === '') return usage(rule[0] === undefined ? 'no command specified' : `unknown option "${rule[0]}"`);
   return { table, command, operands, rule, list };
+}
+
+/** A long option may be cut short, as long as no other begins like it: `--line` is `--line-numbers`. */
+function fullName(word: string): string {
+  if (!word.startsWith('--') || findEntry(IPTABLES_FLAGS, word) !== undefined) return word;
+  const found = entriesOf(IPTABLES_FLAGS).flatMap(({ names }) => names.find((name) => name.startsWith(word)) ?? []);
+  return found.length === 1 ? (found[0] ?? word) : word;
 }
 
 /** `-nvL` means `-n -v -L`. */
@@ -192,7 +204,8 @@ function edit(netfilter: Netfilter, { table, command, operands, rule: words }: R
     return done(deleteRuleAt(netfilter, table, chain, number - 1));
   }
   const parsed = parseRule(words);
-  if (!parsed.ok) return usage(parsed.error);
+  if (!parsed.ok)
+    return parsed.error.startsWith('not simulated') ? failure(64, `${parsed.error}\n`) : usage(parsed.error);
   const { source, destination } = parsed.rule;
   const foreign = [source, destination].find((net) => net !== undefined && net.cidr.family !== family);
   if (foreign !== undefined) return usage(`host/network \`${formatIp(foreign.cidr)}' not found`);
@@ -253,7 +266,11 @@ function list(netfilter: Netfilter, { table, operands, list: options }: Request)
     const rules = chain.rules.map(
       (rule, i) => `${listRule(rule, i + 1, packetsOf(netfilter, table, name, i), options)}\n`,
     );
-    parts.push(`${head}${listHeading(options)}\n${rules.join('')}`);
+    parts.push(
+      operands[1] === undefined
+        ? `${head}${listHeading(options)}\n${rules.join('')}`
+        : (rules[Number(operands[1]) - 1] ?? ''),
+    );
   }
   return parts.join('\n');
 }
@@ -296,9 +313,10 @@ function chainsInOrder(netfilter: Netfilter, table: TableName) {
  * @param date as `date` prints it, for the comment lines
  */
 export function iptablesSave(netfilter: Netfilter, args: readonly string[], date: string): CommandResult {
-  const at = args.findIndex((arg) => arg === '-t' || arg === '--table');
-  const only = at < 0 ? undefined : args[at + 1];
-  const withCounters = args.includes('-c') || args.includes('--counters');
+  const flags = toolFlags('iptables-save', IPTABLES_SAVE_FLAGS, args, (error) => badOption('iptables-save', error));
+  if ('exitCode' in flags) return flags;
+  const only = flags.get('--table');
+  const withCounters = flags.has('--counters');
   if (only !== undefined) {
     if (!isTableName(only)) return failure(1, `Table \`${only}' does not exist\n`);
     tableOf(netfilter, only);
@@ -319,6 +337,10 @@ export function iptablesSave(netfilter: Netfilter, args: readonly string[], date
     text += `${rules}COMMIT\n# Completed on ${date}\n`;
   }
   return success(text);
+}
+
+export function badOption(tool: string, error: FlagError): CommandResult {
+  return failure(1, `${tool}: ${flagErrorText('getopt', error)}\n`);
 }
 
 const TABLE_ORDER: readonly TableName[] = ['mangle', 'raw', 'security', 'filter', 'nat'];

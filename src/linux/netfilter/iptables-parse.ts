@@ -1,4 +1,5 @@
 /** Parses a rule from the arguments of iptables or the input of iptables-restore. */
+
 import { deepFreeze } from '../../kernel/clone.ts';
 import {
   type Match,
@@ -27,6 +28,7 @@ import {
   readNet,
   states,
 } from './iptables-values.ts';
+import { OTHER_MATCHES, OTHER_TARGETS } from './tool-flags.ts';
 
 export type Parsed = { readonly ok: true; readonly rule: Rule } | { readonly ok: false; readonly error: string };
 
@@ -201,10 +203,12 @@ class Reader {
   }
 
   private jump(name: string, goto: boolean): void {
+    if (OTHER_TARGETS.test(name)) throw new RuleError(`not simulated: iptables -j ${name}`);
     this.rule.target = goto ? { target: 'jump', chain: name, goto: true } : freshTarget(name);
   }
 
   private load(name: string): void {
+    if (OTHER_MATCHES.test(name)) throw new RuleError(`not simulated: iptables -m ${name}`);
     const match = freshMatch(name);
     if (match === undefined) throw new RuleError(`Couldn't load match \`${name}':No such file or directory\n`);
     this.matches.push(match);
@@ -327,8 +331,8 @@ class Reader {
   }
 
   private multiport(match: Draft<Extract<Match, { match: 'multiport' }>>, option: string): boolean {
-    const which = option.replace(/^--/, '');
-    if (which !== 'sports' && which !== 'dports' && which !== 'ports') return false;
+    const which = (['sports', 'dports', 'ports'] as const).find((name) => option === `--${name}`);
+    if (which === undefined) return false;
     const protocol = this.rule.protocol?.name;
     if (protocol !== 'tcp' && protocol !== 'udp' && protocol !== 'sctp')
       throw new RuleError("multiport needs `-p tcp', `-p udp', `-p udplite', `-p sctp' or `-p dccp'");
@@ -380,7 +384,8 @@ class Reader {
         const [value, mask] = /^--(set-mark|set-xmark)$/.test(option) ? masked(this.value(option)) : [0, 0];
         if (option === '--set-xmark') this.rule.target = { target: 'MARK', value, mask };
         else if (option === '--set-mark') this.rule.target = { target: 'MARK', value, mask: (mask | value) >>> 0 };
-        else if (/^--(or|xor|and)-mark$/.test(option)) this.rule.target = bitMark(option, number(this.value(option)));
+        else if (['--or-mark', '--xor-mark', '--and-mark'].includes(option))
+          this.rule.target = bitMark(option, number(this.value(option)));
         else return false;
         return true;
       }

@@ -24,8 +24,9 @@ import {
   type TableName,
   tableOf,
 } from './iptables.ts';
-import { type CommandResult, IPTABLES_VERSION, iptables } from './iptables-command.ts';
+import { badOption, IPTABLES_VERSION, iptables } from './iptables-command.ts';
 import { parseRuleText, splitWords } from './iptables-parse.ts';
+import { type CommandResult, IPTABLES_RESTORE_FLAGS, toolFlags } from './tool-flags.ts';
 
 const TABLES: readonly NetfilterTable[] = ['mangle', 'filter', 'nat'];
 
@@ -99,8 +100,12 @@ export function iptablesRestore(
   input: string,
   family: 4 | 6 = 4,
 ): CommandResult {
-  const noFlush = args.includes('-n') || args.includes('--noflush');
-  const test = args.includes('-t') || args.includes('--test');
+  const flags = toolFlags('iptables-restore', IPTABLES_RESTORE_FLAGS, args, (error) =>
+    badOption('iptables-restore', error),
+  );
+  if ('exitCode' in flags) return flags;
+  const noFlush = flags.has('--noflush');
+  const test = flags.has('--test');
   let table: TableName | undefined;
   let number = 0;
   for (const line of input.split('\n')) {
@@ -145,6 +150,7 @@ function restoreLine(
   if (words[0]?.startsWith('-') !== true) return wrong(`Bad argument \`${words[0] ?? ''}'`, number, '');
   const result = iptables(netfilter, ['-t', table, ...words], family);
   if (result.exitCode === 0) return undefined;
+  if (result.exitCode === 64) return result;
   const kernel = /^iptables: (.*)\n$/.exec(result.stderr)?.[1];
   if (kernel !== undefined)
     return { stdout: '', stderr: `iptables-restore: line ${number} failed: ${kernel}\n`, exitCode: 1 };

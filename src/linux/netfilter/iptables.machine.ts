@@ -17,10 +17,11 @@ import type { HostNetwork } from '../network/host.ts';
 import { bridgeCommand, ipCommand } from '../network/ip-command.ts';
 import { conntrackCommand } from './conntrack-command.ts';
 import type { Netfilter } from './iptables.ts';
-import { type CommandResult, iptables, iptablesSave } from './iptables-command.ts';
+import { iptables, iptablesSave } from './iptables-command.ts';
 import { applyChange, iptablesRestore, setSysctl } from './iptables-restore.ts';
 import { nft } from './nft/command.ts';
 import { iptablesTables } from './nft/iptables-tables.ts';
+import type { CommandResult } from './tool-flags.ts';
 
 interface OneShot {
   readonly args: readonly string[];

@@ -1,6 +1,6 @@
 /** `ip` and `bridge`: show and change a host's interfaces, addresses and routes. */
 
-import { deleteInterface, interfacesLike, mtuOf, type Tunnel } from '../../k8s/client/netlink.ts';
+import { deleteInterface, interfacesLike, mtuOf, type Route, type Tunnel } from '../../k8s/client/netlink.ts';
 import {
   NETNS_DISK,
   type NetworkNamespaces,
@@ -10,32 +10,56 @@ import {
 import { hashText } from '../../kernel/hash.ts';
 import type { Io } from '../../kernel/io.ts';
 import { canonicalIp, isIpv6, parseCidr } from '../../lib/address.ts';
-import type { CommandResult } from '../netfilter/iptables-command.ts';
+import { readFlags } from '../../lib/flags/read-flags.ts';
+import type { Support } from '../../lib/flags/support.ts';
+import { type CommandResult, notSimulated } from '../netfilter/tool-flags.ts';
 import { type HostNetwork, UPLINK } from './host.ts';
 import { findRoute, printRoutes } from './routes.ts';
 
 const SHOWS = /^(s(h(ow?)?)?|l(s|ist)?)$/;
 
+const OBJECTS =
+  'address addrlabel fou help ila ioam l2tp link macsec maddress monitor mptcp mroute mrule neighbor neighbour netconf netns nexthop ntable route rule sr stats tap tcp_metrics token tunnel tuntap vrf xfrm';
+
+export const IP_FLAGS: Support = {
+  works: '-4 -6 -br|-brief -d|-details',
+  harmless: { 'there are no colours': '-c|-color' },
+  notSimulated: `-V|-Version -h|-human|-human-readable -help -iec -s|-stats|-statistics -r|-resolve -j|-json -p|-pretty -f|-family -M -B -0 -l|-loops -o|-oneline
+    -t|-timestamp -ts|-tshort -b|-batch -force -rc|-rcvbuf -n|-netns -N|-Numeric -a|-all -echo`,
+};
+
 export function ipCommand(network: HostNetwork, args: readonly string[], io: Io): CommandResult {
-  const [object = '', verb = 'show', ...rest] = args.filter((arg) => !/^-(4|6|br|d|details)$/.test(arg));
-  const family = args.includes('-6') ? 6 : args.includes('-4') ? 4 : undefined;
-  const isBrief = args.includes('-br');
-  const device = rest.findLast((word) => word !== 'dev');
+  const read = readFlags(IP_FLAGS, args, { dialect: 'go', stops: true });
+  if (read.kind === 'notSimulated') return notSimulated(`ip ${read.flag}`);
+  if (read.kind === 'error') return unknown(`Option "-${read.name}"`, '-help', 255);
+  const { flags } = read;
+  const [object = '', verb = 'show', ...rest] = flags.operands;
+  if (!OBJECTS.split(' ').some((name) => name.startsWith(object))) return unknown(`Object "${object}"`, 'help', 1);
+  const family = flags.has('-6') ? 6 : flags.has('-4') ? 4 : undefined;
+  const isBrief = flags.has('-brief');
+  const [device, ...selectors] = rest[0] === 'dev' ? rest.slice(1) : rest;
   if (/^r(o(u(te?)?)?)?$/.test(object)) return ipRoute(network, verb, rest, family ?? 4);
+  if (verb !== 'set' && (selectors.length > 0 || /^(up|dynamic|permanent|primary|secondary)$/.test(device ?? '')))
+    return notSimulated(`ip ${flags.operands.join(' ')}`);
   if (/^a(d(d(r(ess)?)?)?)?$/.test(object) && SHOWS.test(verb)) return addresses(network, device, family, isBrief, io);
   if (/^n(e(i(gh(bou?r)?)?)?)?$/.test(object) && SHOWS.test(verb)) return neighbours(network, device);
   if (/^l(i(nk?)?)?$/.test(object)) {
-    if (SHOWS.test(verb)) return links(network, device, args.includes('-d') || args.includes('-details'), isBrief, io);
+    if (SHOWS.test(verb)) return links(network, device, flags.has('-details'), isBrief, io);
     if (verb === 'set') return setLink(network, rest, io);
     if (verb === 'delete' || verb === 'del') return deleteLink(network, device ?? '', io);
   }
   return notSimulated(`ip ${[object, verb, ...rest].join(' ')}`);
 }
 
+function unknown(what: string, help: string, exitCode: number): CommandResult {
+  return { stdout: '', stderr: `${what} is unknown, try "ip ${help}".\n`, exitCode };
+}
+
 /** `bridge fdb`, with the entries of VXLAN interfaces. */
 export function bridgeCommand({ tunnels }: HostNetwork, args: readonly string[]): CommandResult {
   const [object, verb = 'show', ...rest] = args;
-  if (object !== 'fdb' || !SHOWS.test(verb)) return notSimulated(`bridge ${args.join(' ')}`);
+  if (object !== 'fdb' || !SHOWS.test(verb) || !/^(dev \S+)?$/.test(rest.join(' ')))
+    return notSimulated(`bridge ${args.join(' ')}`);
   const wanted = rest.findLast((word) => word !== 'dev');
   const lines = [...tunnels].flatMap(([device, tunnel]) =>
     tunnel.kind === 'vxlan' && (wanted ?? device) === device
@@ -50,21 +74,27 @@ function ipRoute(network: HostNetwork, verb: string, words: readonly string[], f
     const at = words.indexOf(name);
     return at < 0 ? undefined : words[at + 1];
   };
-  if (SHOWS.test(verb)) {
-    const device = option('dev');
-    return success(
-      printRoutes(
-        network.routes.filter(({ dev }) => device === undefined || dev === device),
-        family,
-      ),
-    );
-  }
-  if (verb === 'get') return routeTo(network, words[0] ?? '');
-  const [word = ''] = words;
+  // A destination, then pairs of a keyword and its value.
+  const others = words.filter((each, at) => !/^(dev|via)$/.test(each) && !/^(dev|via)$/.test(words[at - 1] ?? ''));
+  const [word = ''] = others;
+  if (others.length > 1 || (verb === 'get' && words.length > 1))
+    return notSimulated(`ip route ${verb} ${words.join(' ')}`);
+  if (verb === 'get') return routeTo(network, word);
+  const isSelected = (route: Route) =>
+    (option('dev') ?? route.dev) === route.dev && (option('via') ?? route.via) === route.via;
+  if (SHOWS.test(verb) && word === '') return success(printRoutes(network.routes.filter(isSelected), family));
+  if (!SHOWS.test(verb) && !/^(add|replace|del(ete)?)$/.test(verb)) return notSimulated(`ip route ${verb}`);
   const everything = family === 6 || isIpv6(option('via') ?? '') ? '::/0' : '0.0.0.0/0';
   const to = word === 'default' ? everything : word;
   const cidr = to.includes('/') ? to : `${to}/${isIpv6(to) ? 128 : 32}`;
   if (parseCidr(cidr) === undefined) return invalid('any valid prefix', word);
+  if (SHOWS.test(verb))
+    return success(
+      printRoutes(
+        network.routes.filter((route) => route.to === cidr && isSelected(route)),
+        family,
+      ),
+    );
   const via = option('via');
   if (via !== undefined && canonicalIp(via) === undefined) return invalid('inet address', via);
   const known = network.routes.some((route) => route.to === cidr);
@@ -74,12 +104,10 @@ function ipRoute(network: HostNetwork, verb: string, words: readonly string[], f
     network.routes = Object.freeze([...network.routes.filter((other) => other.to !== cidr), route]);
     return success('');
   }
-  if (verb === 'del' || verb === 'delete') {
-    if (!known) return { stdout: '', stderr: 'RTNETLINK answers: No such process\n', exitCode: 2 };
-    network.routes = Object.freeze(network.routes.filter((other) => other.to !== cidr));
-    return success('');
-  }
-  return notSimulated(`ip route ${verb}`);
+  if (!network.routes.some((route) => route.to === cidr && isSelected(route)))
+    return { stdout: '', stderr: 'RTNETLINK answers: No such process\n', exitCode: 2 };
+  network.routes = Object.freeze(network.routes.filter((other) => other.to !== cidr));
+  return success('');
 }
 
 function invalid(expected: string, word: string): CommandResult {
@@ -274,10 +302,6 @@ function deleteLink(network: HostNetwork, name: string, io: Io): CommandResult {
 
 function noDevice(name: string): CommandResult {
   return { stdout: '', stderr: `Cannot find device "${name}"\n`, exitCode: 1 };
-}
-
-function notSimulated(command: string): CommandResult {
-  return { stdout: '', stderr: `not simulated: ${command}\n`, exitCode: 64 };
 }
 
 function success(stdout: string): CommandResult {

@@ -195,8 +195,9 @@ function failed(run: ShellRun, frame: Frame, error: unknown): void {
   else exitShell(run, status === 127 && !task.isScript && !isStrict && task.pid === task.shellPid ? 127 : 1);
 }
 
-/** Such a tool fails alone at a limit, as it does in `notSimulated`. */
+/** Such a tool fails alone at a limit, as it does in `notSimulated`. So does a command whose redirection is refused. */
 function isToolOnMachine(run: ShellRun, frame: Frame): frame is CommandFrame {
+  if (frame.k === 'command' && frame.stage === 'redirections') return run.me.config === undefined;
   const hasStarted = frame.k === 'command' && (frame.stage === 'called' || frame.stage === 'tool');
   const [name = ''] = hasStarted ? frame.words.fields : [];
   return hasStarted && run.me.config === undefined && !isBuiltin(run, name) && !run.task.functions.has(name);

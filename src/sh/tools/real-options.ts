@@ -92,6 +92,7 @@ stat -Lcft cached dereference file-system format printf terse
 stdbuf -eio error input output
 strings -TUVadefhnostvw all bytes data encoding include-all-whitespace output-separator print-file-name radix target unicode
 sync -df data file-system
+sysctl -ANVXabdefhnopqrwx all binary deprecated dry-run ignore load names pattern quiet system values write
 tac -brs before regex separator
 tail -Fcfnqsvz bytes follow lines max-unchanged-stats pid quiet retry silent sleep-interval verbose zero-terminated
 tar -ABCFGHIJKLMNOPRSTUVWXZabcdfghijklmnoprstuvwxz absolute-names acls add-file after-date anchored append atime-preserve auto-compress backup

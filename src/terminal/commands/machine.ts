@@ -1,19 +1,39 @@
 /** Small commands about the machine itself: its name, power and editors. */
 
 import { HOSTNAME_FILE, hostnameOf } from '../../kernel/hosts.ts';
+import type { Support } from '../../lib/flags/support.ts';
 import { parentOf, resolvePath } from '../../lib/paths.ts';
 import { quote } from '../bash-text.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../command.ts';
 import { machineOf } from '../machine-state.ts';
+import { commandFlags } from './command-flags.ts';
+
+export const HOSTNAMECTL_FLAGS: Support = {
+  works: '--static -h|--help',
+  harmless: { 'there are no passwords': '--no-ask-password' },
+  notSimulated: '--transient --pretty --json -j -H|--host -M|--machine --version',
+};
+
+export const REBOOT_FLAGS: Support = {
+  works: '--help',
+  harmless: {
+    'a machine always stops at once, and nobody else is logged in': '-f|--force -n|--no-sync -d|--no-wtmp --no-wall',
+  },
+  notSimulated: '--halt -p|--poweroff --reboot -w|--wtmp-only',
+};
 
 export const hostnamectl: ShellCommand = {
   name: 'hostnamectl',
   on: 'cluster',
-  async run([verb = 'status', name], io) {
+  async run(args, io) {
+    const flags = commandFlags(io, 'hostnamectl', HOSTNAMECTL_FLAGS, args);
+    if (typeof flags === 'number') return flags;
+    const [verb = 'status', name] = flags.operands;
     const read = (path: string) => machineOf(io).files.get(path)?.content.trim() ?? '';
     if (name !== undefined && (verb === 'set-hostname' || verb === 'hostname'))
       await io.fs.writeFile(HOSTNAME_FILE, `${name}\n`);
-    else if (verb === 'hostname') io.stdout(`${hostnameOf(machineOf(io))}\n`);
+    else if (verb === 'hostname' || (verb === 'status' && flags.has('--static')))
+      io.stdout(`${hostnameOf(machineOf(io))}\n`);
     else if (verb !== 'status') return notSimulated(io, `hostnamectl ${verb}`);
     else
       io.stdout(` Static hostname: ${hostnameOf(machineOf(io))}
@@ -32,7 +52,9 @@ Operating System: ${/^PRETTY_NAME="(.*)"$/m.exec(read('/etc/os-release'))?.[1] ?
 
 const reboot: ShellCommand = {
   name: 'reboot',
-  async run(_args, io) {
+  async run(args, io) {
+    const flags = commandFlags(io, 'reboot', REBOOT_FLAGS, args);
+    if (typeof flags === 'number') return flags;
     if (io.host === 'laptop') return notSimulated(io, 'reboot of the laptop');
     const { host } = io;
     io.gateway.inject({ type: 'fault', fault: { kind: 'power', host }, heal: false });
@@ -44,7 +66,9 @@ const reboot: ShellCommand = {
 
 const poweroff: ShellCommand = {
   name: 'poweroff',
-  run(_args, io) {
+  run(args, io) {
+    const flags = commandFlags(io, 'poweroff', REBOOT_FLAGS, args);
+    if (typeof flags === 'number') return flags;
     if (io.host === 'laptop') return notSimulated(io, 'poweroff of the laptop');
     io.gateway.inject({ type: 'fault', fault: { kind: 'power', host: io.host }, heal: false });
     return hangUp(io);
@@ -84,7 +108,8 @@ const sudo: ShellCommand = {
 
 const clear = (name: string): ShellCommand => ({
   name,
-  run(_args, io) {
+  run([option], io) {
+    if (option !== undefined && option !== '-x') return notSimulated(io, `${name} ${option}`);
     if (io.isTerminal) io.memory.clearScreen();
     return 0;
   },
@@ -93,7 +118,10 @@ const clear = (name: string): ShellCommand => ({
 const editor = (name: string): ShellCommand => ({
   name,
   async run(args, io) {
-    const path = args.filter((word) => !word.startsWith('-') && !word.startsWith('+')).at(-1);
+    // `+N` only places the cursor.
+    const option = args.find((word) => /^(-|\+\D)/.test(word));
+    if (option !== undefined) return notSimulated(io, `${name} ${option}`);
+    const path = args.findLast((word) => !word.startsWith('+'));
     if (path === undefined) return fail(io, `${name}: say which file: ${name} FILE`);
     const full = resolvePath(io.cwd, path);
     const isDirectory = async (each: string) => (await io.fs.exists(each)) && (await io.fs.stat(each)).isDirectory;

@@ -50,7 +50,8 @@ async function runCommand(command: ShellCommand, args: readonly string[], io: Co
     return io.signal.aborted ? INTERRUPTED : await command.run(args, { ...io, stdin });
   } catch (error) {
     if (error instanceof Interrupted) return INTERRUPTED;
-    if (error instanceof LimitError) return fail(io, error.message, 64);
+    if (error instanceof LimitError || (error instanceof ShellError && error.status === 64))
+      return fail(io, error.message, 64);
     if (error instanceof OutOfMemory) return fail(io, `not simulated: ${command.name} with this much text`, 64);
     if (error instanceof ShellError || (error instanceof Error && 'code' in error))
       return fail(io, `${command.name}: ${error.message}`);

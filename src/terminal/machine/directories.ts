@@ -3,24 +3,18 @@
 import { ALWAYS, ON_NODES } from '../../kernel/files/base-directories.ts';
 import { entriesOf } from '../../kernel/files/disk-files.ts';
 import type { Host } from '../../kernel/state.ts';
+import { parameterPath } from '../../lib/linux/kernel-parameters.ts';
 import { baseName, isWithin } from '../../lib/paths.ts';
 import { reservationPaths } from '../../linux/cni/reservation-files.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { containerLogPaths, SYSLOG } from '../../linux/systemd/log-files.ts';
+import { parameterNames } from './kernel-settings.ts';
 
 const DEVICES = ['full', 'null', 'random', 'stderr', 'stdin', 'stdout', 'tty', 'urandom', 'zero'];
 /** Where faults keep the files that they have replaced. */
 const HIDDEN = '/.before-fault';
 
-export const SYSCTL = '/proc/sys/';
-
 const isNode = ({ files }: Host) => files.has('/usr/lib/systemd/system/kubelet.service');
-
-export function sysctlsOf({ linux }: Host): ReadonlyMap<unknown, unknown> {
-  const network = linux.get('network');
-  const sysctls = typeof network === 'object' && network !== null && 'sysctls' in network ? network.sysctls : undefined;
-  return sysctls instanceof Map ? sysctls : new Map();
-}
 
 export const containerdOf = ({ disks }: Host) => disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined;
 
@@ -49,8 +43,7 @@ function* otherPaths(host: Host, directory: string): Generator<string> {
     if (kind !== 'removed' && !path.startsWith('/var/lib/containerd/rootfs/')) yield path;
   if (isWithin(directory, '/var/log')) yield* containerLogPaths(host.logs, containerdOf(host));
   if (isWithin(directory, '/var/lib/cni')) yield* reservationPaths(host);
-  if (isWithin(directory, '/proc'))
-    for (const name of sysctlsOf(host).keys()) yield SYSCTL + String(name).replaceAll('.', '/');
+  if (isWithin(directory, '/proc')) yield* parameterNames(host).map(parameterPath);
 }
 
 export function isDirectory(host: Host, path: string): boolean {

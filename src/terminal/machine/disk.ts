@@ -9,6 +9,7 @@ import { followLinks } from '../../kernel/files/resolve-path.ts';
 import { hashText } from '../../kernel/hash.ts';
 import { hostOf } from '../../kernel/hosts.ts';
 import type { FileNode } from '../../kernel/state.ts';
+import { parameterAt, SYSCTL } from '../../lib/linux/kernel-parameters.ts';
 import { baseName, isWithin } from '../../lib/paths.ts';
 import { EPOCH_MS } from '../../lib/units.ts';
 import { ipamAt, readReservation } from '../../linux/cni/reservation-files.ts';
@@ -18,7 +19,8 @@ import { containerLogText, SYSLOG, syslogText } from '../../linux/systemd/log-fi
 import { journal } from '../../linux/systemd/systemd-units.ts';
 import type { Disk } from '../../sh/host.ts';
 import type { Gateway } from '../gateway.ts';
-import { containerdOf, dataDirectories, isDirectory, isPermanent, namesIn, SYSCTL, sysctlsOf } from './directories.ts';
+import { containerdOf, dataDirectories, isDirectory, isPermanent, namesIn } from './directories.ts';
+import { parameterChange, parameterOf } from './kernel-settings.ts';
 
 export interface MachineDisk extends Disk {
   /** Logs the writes that have been collected. Call it before anything else can see the world. */
@@ -49,8 +51,8 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
   let unwritten: Unwritten | undefined;
   // A rewind replaces the state.
   const machine = () => hostOf(gateway.world.kernel.state, host);
-  const named = (path: string) => followLinks(machine(), path, false);
-  const real = (path: string) => contentPath(machine(), followLinks(machine(), path, true));
+  const named = (path: string) => followLinks(machine(), merged(path), false);
+  const real = (path: string) => contentPath(machine(), followLinks(machine(), merged(path), true));
   const stored = (path: string) => (unwritten?.path === path ? unwritten : machine().files.get(path));
 
   function flush(): void {
@@ -79,15 +81,16 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     }
     if (file !== undefined) return file.content;
     if (path.startsWith('/var/log/')) return containerLogText(machine().logs, containerdOf(machine()), path);
-    const setting = path.startsWith(SYSCTL) ? sysctlsOf(machine()).get(settingAt(path)) : undefined;
+    const setting = path.startsWith(SYSCTL) ? parameterOf(machine(), parameterAt(path)) : undefined;
     return setting === undefined ? (KERNEL_FILES.get(path) ?? readReservation(machine(), path)) : `${setting}\n`;
   }
 
   function write(given: string, content: string, size: number, added: string | undefined): string | undefined {
     const path = real(given);
     if (path.startsWith(SYSCTL)) {
-      const args = ['-w', `${settingAt(path)}=${(added ?? content).trim()}`];
-      return content === '' ? undefined : change({ type: 'run', host, program: 'sysctl', args, stdin: '' });
+      const [line = ''] = (added ?? content).split('\n');
+      const input = content === '' ? undefined : parameterChange(machine(), parameterAt(path), line);
+      return typeof input === 'object' ? change(input) : input;
     }
     if (isFull(machine(), path, Math.max(size, content.length))) return 'no space left on device';
     if (unwritten?.path !== path) flush();
@@ -201,4 +204,5 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
   };
 }
 
-const settingAt = (path: string) => path.slice(SYSCTL.length).replaceAll('/', '.');
+/** In Debian, /lib is a link to /usr/lib. */
+const merged = (path: string) => (isWithin(path, '/lib') ? `/usr${path}` : path);

@@ -51,6 +51,8 @@ export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin 
     return info;
   }
 
+  const isDirectory = (path: string) => files.stat(run, path)?.kind === 'directory';
+
   function check(problem: string | undefined, verb: string, path: string): void {
     changed();
     if (problem !== undefined) throw fsError(problem, verb, path);
@@ -76,11 +78,11 @@ export function machineFiles(run: TaskContext, { changed, awaitWhole, readStdin 
       write({ ...run, task: { ...run.task, files: [undefined, stream] } }, text);
       return undefined;
     }
-    return run.io.isDirectory(parentOf(path)) ? run.io.writeFile(path, text) : 'no such file or directory';
+    return isDirectory(parentOf(path)) ? run.io.writeFile(path, text) : 'no such file or directory';
   }
 
   async function mkdir(path: string, { recursive } = { recursive: false }): Promise<void> {
-    if (recursive && run.io.isDirectory(path)) return;
+    if (recursive && isDirectory(path)) return;
     if (recursive) await mkdir(parentOf(path), { recursive });
     check(files.makeDirectory(run, path), 'mkdir', path);
   }

@@ -1,14 +1,23 @@
 /** The programs of a machine: every tool is a file in /usr/bin, and the user's scripts are found through $PATH. */
+import { isMachinePath } from '../../lib/linux/absent-files.ts';
 import { baseName, parentOf } from '../../lib/paths.ts';
 import { installedName, programFile } from '../../linux/container/installed-program.ts';
 import { absolute, readText, stat } from '../../sh/files.ts';
 import type { BaseFiles, Programs } from '../../sh/host.ts';
 import { isExecutable, scriptAt } from '../../sh/interpreter/find-command.ts';
-import type { ShellRun } from '../../sh/task.ts';
+import { processes } from '../../sh/interpreter/process-list.ts';
+import { ShellError, type ShellRun, type TaskContext } from '../../sh/task.ts';
 import { notSimulated } from '../../sh/tools/options.ts';
+import { ADMIN_PROGRAMS, isStandardProgram } from './other-programs.ts';
 
-/** /bin leads to the same programs, as in Debian. */
-const PROGRAM = /^\/(?:usr\/)?bin\/([^/]+)$/;
+/** /bin leads to the same programs as /usr/bin, and /sbin to those of /usr/sbin, as in Debian. */
+const PROGRAM = /^\/(?:usr\/)?(s?)bin\/([^/]+)$/;
+
+/** Directories that guides put files into, or that hold files which are not simulated. */
+const DIRECTORIES = [
+  '/boot', '/dev/shm', '/etc/apt', '/etc/apt/keyrings', '/etc/apt/sources.list.d', '/etc/bash_completion.d', '/etc/profile.d', '/etc/ssl', '/etc/ssl/certs',
+  '/etc/ssl/private', '/lib', '/sbin', '/usr/local/sbin', '/usr/local/share', '/usr/local/share/ca-certificates', '/usr/share', '/usr/share/keyrings',
+]; // biome-ignore format: a list of names reads best as running text
 
 /** @param others  further base files, by path */
 export function machinePrograms(
@@ -16,17 +25,21 @@ export function machinePrograms(
   others: ReadonlyMap<string, () => string>,
 ): BaseFiles & Programs {
   return {
-    baseFile(_run, path) {
+    baseFile(run, path) {
       const text = others.get(path)?.();
       if (text !== undefined) return { text, mode: 0o644 };
-      const [, name = ''] = PROGRAM.exec(path) ?? [];
-      return names.has(name) ? { text: programFile(name), mode: 0o755 } : undefined;
+      const [, admin, name = ''] = PROGRAM.exec(path) ?? [];
+      const isThere = names.has(name) || isStandardProgram(name);
+      if (isThere && (admin === '' || ADMIN_PROGRAMS.has(name))) return { text: programFile(name), mode: 0o755 };
+      if (isMachinePath(path) && !isOfEndedProcess(run, path)) throw new ShellError(`not simulated: ${path}`, 64);
+      return undefined;
     },
     baseNames: (_run, directory) =>
       directory === '/usr/bin' || directory === '/bin'
         ? [...names]
-        : [...others.keys()].filter((path) => parentOf(path) === directory).map(baseName),
-    isBaseDirectory: () => false,
+        : [...others.keys(), ...DIRECTORIES].filter((path) => parentOf(path) === directory).map(baseName),
+    isBaseDirectory: (run, path) =>
+      DIRECTORIES.includes(path) || (/^\/proc\/(\d+|self)$/.test(path) && !isOfEndedProcess(run, path)),
     isGnu: () => true,
     programNames: () => [...names],
     whereIs,
@@ -38,6 +51,11 @@ export function machinePrograms(
       return run.commands.tools.get(installedName(text) ?? '') ?? { start: (own) => notSimulated(own, name) };
     },
   };
+}
+
+function isOfEndedProcess(run: TaskContext, path: string): boolean {
+  const pid = /^\/proc\/(\d+)(\/|$)/.exec(path)?.[1];
+  return pid !== undefined && !processes(run).some((row) => row.pid === Number(pid));
 }
 
 function whereIs(run: ShellRun, name: string): string | undefined {

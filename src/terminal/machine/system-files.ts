@@ -1,6 +1,9 @@
-/** Files that every machine has without storing them: its accounts, the settings of sshd and its table of mounts. */
+/** Files that every machine has without storing them: its accounts, the settings of sshd, and the kernel's tables. */
+
 import { TMPFS } from '../../kernel/files/disks.ts';
+import { SWAPS, SWAPS_HEADER } from '../../kernel/files/swap.ts';
 import type { Host } from '../../kernel/state.ts';
+import { BOOT_MODULES, MODULES } from '../../lib/linux/kernel-modules.ts';
 
 const USERS = `root:x:0:0:root:/root:/bin/bash
 www-data:x:33:33:www-data:/var/www:/usr/sbin/nologin
@@ -13,10 +16,15 @@ const KERNEL_MOUNTS = ['proc /proc proc rw', 'sysfs /sys sysfs rw', 'cgroup2 /sy
 /** @param user  the shell's user, who has an account besides those of every Debian */
 export function systemFiles(machine: () => Host, user: string): ReadonlyMap<string, () => string> {
   return new Map([
+    ['/etc/debian_version', () => '13.1\n'],
+    ['/etc/fstab', () => '/dev/vda1 / ext4 errors=remount-ro 0 1\n'],
     ['/etc/group', () => GROUPS + (user === 'root' ? '' : `${user}:x:1000:\n`)],
     ['/etc/passwd', () => USERS + (user === 'root' ? '' : `${user}:x:1000:1000::/root:/bin/bash\n`)],
     ['/etc/ssh/sshd_config', () => SSHD],
+    [MODULES, () => BOOT_MODULES],
     ['/proc/mounts', () => mountTable(machine())],
+    [SWAPS, () => SWAPS_HEADER],
+    ['/sys/fs/cgroup/cgroup.controllers', () => 'cpuset cpu io memory hugetlb pids rdma misc\n'],
   ]);
 }
 

@@ -2,15 +2,15 @@
 
 import { allHostsOf } from '../../cluster/world.ts';
 import { hostOf } from '../../kernel/hosts.ts';
+import { parameterPath } from '../../lib/linux/kernel-parameters.ts';
 import { commandLineOf } from '../../linux/container/container-processes.ts';
 import { usedMemoryBytes } from '../../linux/container/container-system.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
-import { networkOf } from '../../linux/network/connection-routing.ts';
 import type { Disk, Host, System } from '../../sh/host.ts';
 import { taskRows } from '../../sh/interpreter/process-list.ts';
 import type { CommandIo } from '../command.ts';
 import { binaryOf, openPorts, pidOf, processesOf } from '../machine-state.ts';
-import { SYSCTL } from './directories.ts';
+import { parameterNames, parameterOf } from './kernel-settings.ts';
 import { NODE_PACKAGES } from './packages.ts';
 
 export function machineSystem(
@@ -18,7 +18,6 @@ export function machineSystem(
 ): System & Pick<Host, 'otherProcesses'> {
   const { gateway, host, user, disk } = place;
   const machine = () => hostOf(gateway.world.kernel.state, host);
-  const sysctls = () => networkOf(gateway.world.kernel.state, host).sysctls;
   const role = allHostsOf(gateway.world.spec).find(({ name }) => name === host)?.role;
   const uid = user === 'root' ? 0 : 1_000;
   return {
@@ -26,9 +25,9 @@ export function machineSystem(
     bootedAt: () => processesOf(place)[0]?.startedAt ?? 0,
     usedMemoryBytes: () => usedMemoryBytes(machine().disks.get(CONTAINERD_DISK) as ContainerdDisk | undefined),
     kernelMessages: () => machine().logs.get('dmesg') ?? [],
-    sysctlNames: () => [...sysctls().keys()].sort(),
-    sysctl: (_run, name) => sysctls().get(name)?.toString(),
-    setSysctl: (_run, name, value) => disk.writeFile(SYSCTL + name.replaceAll('.', '/'), value),
+    sysctlNames: () => parameterNames(machine()),
+    sysctl: (_run, name) => parameterOf(machine(), name),
+    setSysctl: (_run, name, value) => disk.writeFile(parameterPath(name), value),
     listeningPorts: () => openPorts(place),
     packages: role === 'controlPlane' || role === 'worker' ? NODE_PACKAGES : undefined,
     otherProcesses({ me }) {

@@ -1,10 +1,11 @@
 /** Files of a container's image, below those written since. */
 
 import { baseName, parentOf } from '../../../lib/paths.ts';
+import type { BaseFile } from '../../../sh/host.ts';
 import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
-import { isKernelDirectory, kernelFile, kernelNames } from './kernel-files.ts';
+import { isKernelDirectory, kernelFile, kernelNames, namespaceLink, refuseAbsentFile } from './kernel-files.ts';
 import { isNodeDirectory, nodeFile, nodeNames } from './node-files.ts';
 
 const DIRECTORIES: ReadonlySet<string> = new Set([
@@ -61,14 +62,13 @@ function isCovered({ io }: ContainerContext, { root, path }: RootedPath): boolea
   return !io.sourceOf(root + path).startsWith(io.sourceOf(root || '/').replace(/\/$/, ''));
 }
 
-export function imageFile(
-  run: ContainerContext,
-  path: string,
-): { readonly text: string; readonly mode: number } | undefined {
+export function imageFile(run: ContainerContext, path: string): BaseFile | undefined {
   const place = placeOf(run, path);
   if (place.root === '') {
     const own = kernelFile(run, path) ?? nodeFile(run.io, path);
     if (own !== undefined) return { text: own, mode: 0o444 };
+    const target = namespaceLink(run, path);
+    if (target !== undefined) return { text: '', mode: 0o444, target };
     if (path === '/etc/hostname') return { text: `${run.task.vars.get('HOSTNAME') ?? run.io.host}\n`, mode: 0o644 };
   }
   const { files = {}, binaries = {} } = place.image ?? {};
@@ -76,6 +76,7 @@ export function imageFile(
     const file = files[place.path]!;
     return typeof file === 'string' ? { text: file, mode: 0o644 } : file;
   }
+  if (place.root === '') refuseAbsentFile(run, path);
   const isBinary = holdsPrograms(files, parentOf(place.path)) && Object.hasOwn(binaries, baseName(place.path));
   return isBinary ? { text: '', mode: 0o755 } : undefined;
 }

@@ -1,9 +1,12 @@
 /** Files that the kernel provides in a container: `/proc`, and the limits of its cgroup below `/sys/fs/cgroup`. */
 
+import { fnv32a } from '../../../lib/fnv.ts';
+import { isKernelPath } from '../../../lib/linux/absent-files.ts';
 import { capabilityMask } from '../../../lib/linux/capabilities.ts';
 import { environmentOf } from '../../../sh/expansion/variables.ts';
 import { type ProcessRow, processes, programOf } from '../../../sh/interpreter/process-list.ts';
-import type { StoredContainer } from '../../containerd/containerd-state.ts';
+import { ShellError } from '../../../sh/task.ts';
+import { CONTAINERD_DISK, type ContainerdDisk, type StoredContainer } from '../../containerd/containerd-state.ts';
 import { appArmorLabel } from '../confinement.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { containerOf } from './container-image.ts';
@@ -24,10 +27,41 @@ function sysctlFile(run: ContainerContext, path: string): string | undefined {
   return value && `${value}\n`;
 }
 
+/** Inodes of the node's own namespaces. */
+const NAMESPACES: Readonly<Record<string, number>> = {
+  cgroup: 4_026_531_835,
+  net: 4_026_531_840,
+  time: 4_026_531_834,
+  user: 4_026_531_837,
+};
+
+/** The target of a link such as /proc/self/ns/user, which tells whether two processes share a namespace. */
+export function namespaceLink(run: ContainerContext, path: string): string | undefined {
+  const kind = /^\/proc\/self\/ns\/(cgroup|mnt|net|time|user)$/.exec(path)?.[1];
+  const container = kind === undefined ? undefined : containerOf(run);
+  if (kind === undefined || container === undefined) return undefined;
+  const { privileged, firstHostUser } = container.config.security ?? {};
+  const sandbox = run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.sandboxes.get(container.sandboxId);
+  const owner = {
+    cgroup: privileged ? undefined : container.id,
+    mnt: container.id,
+    net: sandbox?.config.hostNetwork === true ? undefined : container.sandboxId,
+    user: firstHostUser === undefined ? undefined : container.sandboxId,
+  }[kind];
+  return `${kind}:[${owner === undefined ? NAMESPACES[kind] : 4_026_532_000 + (fnv32a(owner + kind) % 100_000)}]`;
+}
+
 /** Which users of the node those of the container are. */
 function userMap(run: ContainerContext): string {
   const first = containerOf(run)?.config.security?.firstHostUser;
   return `${[0, first ?? 0, first === undefined ? 2 ** 32 - 1 : 65_536].map((id) => String(id).padStart(10)).join(' ')}\n`;
+}
+
+/** @throws ShellError if a real kernel has this file, which `kernelFile` lacks */
+export function refuseAbsentFile(run: ContainerContext, path: string): void {
+  if (!isKernelPath(path)) return;
+  const pid = /^\/proc\/(\d+)\//.exec(path)?.[1];
+  if (pid === undefined || pidsOf(run).includes(pid)) throw new ShellError(`not simulated: ${path}`, 64);
 }
 
 export function kernelNames(run: ContainerContext, directory: string): readonly string[] {

@@ -1,5 +1,6 @@
 /** The command `nft`: from arguments to output, exit code and the changed ruleset. */
-import type { CommandResult } from '../iptables-command.ts';
+import { badOption } from '../iptables-command.ts';
+import { type CommandResult, NFT_FLAGS, toolFlags } from '../tool-flags.ts';
 import { change, takeFamily, takeName } from './change.ts';
 import { type PrintOptions, rulesetText, tableText } from './print.ts';
 import { copyRuleset, newRuleset, type Ruleset } from './ruleset.ts';
@@ -25,55 +26,22 @@ export interface NftResult extends CommandResult {
 
 /** @param stdin  the content of the file after `-f` */
 export function nft(host: NftHost, args: readonly string[], stdin: string): NftResult {
-  const options = { handles: false, numeric: false, stateless: false, terse: false, nowUs: host.nowUs };
-  let file: string | undefined;
-  let isCheck = false;
-  let at = 0;
-  for (; args[at]?.startsWith('-') === true; at++) {
-    const arg = args[at]!;
-    for (const letter of LONG.get(arg) ?? (arg.startsWith('--') ? '?' : arg.slice(1)))
-      switch (letter) {
-        case 'a':
-          options.handles = true;
-          break;
-        case 'n':
-        case 'y':
-          options.numeric = true;
-          break;
-        case 's':
-          options.stateless = true;
-          break;
-        case 't':
-          options.terse = true;
-          break;
-        case 'c':
-          isCheck = true;
-          break;
-        case 'f':
-          file = args[++at] ?? '';
-          break;
-        case 'v':
-          return { stdout: `nftables ${NFT_VERSION}\n`, stderr: '', exitCode: 0 };
-        default:
-          return { stdout: '', stderr: `not simulated: nft ${arg}\n`, exitCode: NOT_SIMULATED };
-      }
-  }
-  const input = file === undefined ? args.slice(at).join(' ') : stdin;
+  const flags = toolFlags('nft', NFT_FLAGS, args, (error) => badOption('nft', error));
+  if ('exitCode' in flags) return flags;
+  if (flags.has('--version')) return { stdout: `nftables ${NFT_VERSION}\n`, stderr: '', exitCode: 0 };
+  const options = {
+    handles: flags.has('--handle'),
+    numeric: flags.has('--numeric') || flags.has('--numeric-priority'),
+    stateless: flags.has('--stateless'),
+    terse: flags.has('--terse'),
+    nowUs: host.nowUs,
+  };
+  const file = flags.get('--file');
+  const input = file === undefined ? flags.operands.join(' ') : stdin;
   if (file === undefined && input === '') return { stdout: '', stderr: 'nft: no command specified\n', exitCode: 1 };
   const result = run(host, input, options, file === '-' ? '/dev/stdin' : file);
-  return isCheck ? { ...result, ruleset: undefined } : result;
+  return flags.has('--check') ? { ...result, ruleset: undefined } : result;
 }
-
-const LONG: ReadonlyMap<string, string> = new Map([
-  ['--handle', 'a'],
-  ['--numeric', 'n'],
-  ['--numeric-priority', 'y'],
-  ['--stateless', 's'],
-  ['--terse', 't'],
-  ['--check', 'c'],
-  ['--file', 'f'],
-  ['--version', 'v'],
-]);
 
 function run(host: NftHost, input: string, options: PrintOptions, file: string | undefined): NftResult {
   const words = new Words(input);

@@ -2,7 +2,6 @@
 
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { readText } from '../../files.ts';
 import { nameOfProcess, processes } from '../../interpreter/process-list.ts';
 import { hasTerminal, write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
@@ -14,7 +13,7 @@ import { stateOf } from './ps.ts';
 
 /** In kB. */
 function memoryOf(run: ShellRun) {
-  const text = readText(run, '/proc/meminfo') ?? '';
+  const text = run.io.readFile('/proc/meminfo') ?? '';
   const total = Number(/MemTotal:\s+(\d+)/.exec(text)?.[1] ?? 4_030_000);
   const used = Math.min(total, Math.round(run.io.usedMemoryBytes() / 1_024));
   const available = total - used;

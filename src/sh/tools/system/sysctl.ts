@@ -1,51 +1,80 @@
 /** `sysctl`: reads and sets kernel parameters. */
 
+import { isRealParameter, parameterPath } from '../../../lib/linux/kernel-parameters.ts';
 import { sysctlFiles, sysctlSettings } from '../../../lib/linux/sysctl-files.ts';
 import { readText } from '../../files.ts';
 import { write } from '../../streams.ts';
-import type { ShellRun } from '../../task.ts';
+import { ShellError, type ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
 import { NO_FILE, report } from '../files/file-messages.ts';
-import { forEach, pathsIn } from '../operands.ts';
-import { inDialect, readOptions, type ToolOptions } from '../options.ts';
+import { pathsIn } from '../operands.ts';
+import { inDialect, notSimulated, readOptions, type ToolOptions } from '../options.ts';
 
-const LONG = { all: 'a', ignore: 'e', load: '?', quiet: 'q', system: '', values: 'n', write: 'w' };
+const LONG = { all: 'a', ignore: 'e', load: '?', names: 'N', quiet: 'q', system: '', values: 'n', write: 'w' };
+
+const worst = (statuses: readonly number[]) => statuses.reduce((a, b) => Math.max(a, b), 0);
 
 export const sysctl: SimpleTool = (run, args) => {
-  const known = inDialect(run, { letters: 'neqwap::' }, { long: LONG, others: 'ANXbdfor' });
+  const known = inDialect(run, { letters: 'neqwap::' }, { letters: 'N', long: LONG });
   const options = readOptions(run, 'sysctl', args, known);
   if (typeof options === 'number') return options;
-  const load = (file: string) => loadFile(run, options, file);
-  if (options.has('system'))
-    return forEach(sysctlFiles([...pathsIn(run, '/etc/sysctl.d'), ...pathsIn(run, '/etc')]), load);
+  const load = (files: readonly string[]) => worst(files.map((file) => loadFile(run, options, file)));
+  if (options.has('system')) return load(sysctlFiles([...pathsIn(run, '/etc/sysctl.d'), ...pathsIn(run, '/etc')]));
   const file = options.get('p') ?? options.get('load');
-  if (file !== undefined) return load(file || options.rest[0] || '/etc/sysctl.conf');
-  return forEach([...(options.has('a') ? run.io.sysctlNames() : []), ...options.rest], (word) => {
-    const [name = '', ...values] = word.split('=').map((part) => part.trim());
-    return showOrSet(run, options, name.replaceAll('/', '.'), values.length === 0 ? undefined : values.join('='));
-  });
+  const files = [...(file ? [file] : []), ...options.rest];
+  if (file !== undefined) return load(files.length === 0 ? ['/etc/sysctl.conf'] : files);
+  const words = options.has('a') ? run.io.sysctlNames() : options.rest;
+  return worst(words.map((word) => runWord(run, options, word)));
 };
+
+/** A word is `name=value`, a name, or a directory of names. */
+function runWord(run: ShellRun, options: ToolOptions, word: string): number {
+  const [given = '', ...values] = word.split('=').map((part) => part.trim());
+  const name = given.replaceAll('/', '.');
+  if (values.length > 0) return showOrSet(run, options, name, values.join('='));
+  if (options.has('w'))
+    return report(run, 'sysctl', `"${word}" must be of the form name=value`, `error: malformed setting '${word}'`);
+  const below = run.io.sysctlNames().filter((each) => each.startsWith(`${name}.`));
+  return worst((below.length > 0 ? below : [name]).map((each) => showOrSet(run, options, each, undefined)));
+}
 
 function loadFile(run: ShellRun, options: ToolOptions, file: string): number {
   const text = readText(run, file);
   if (text === undefined)
     return report(run, 'sysctl', `cannot open "${file}": ${NO_FILE}`, `can't open '${file}': ${NO_FILE}`);
   if (options.has('system') && !options.has('q')) write(run, `* Applying ${file} ...\n`);
-  return sysctlSettings(text).reduce((status, [name, value]) => showOrSet(run, options, name, value) || status, 0);
+  return worst(sysctlSettings(text).map(([name, value]) => showOrSet(run, options, name, value)));
 }
 
 function showOrSet(run: ShellRun, options: ToolOptions, name: string, newValue: string | undefined): number {
   const value = run.io.sysctl(run, name);
   if (value === undefined) {
+    if (isRealParameter(name)) return notSimulated(run, `the kernel parameter ${name}`);
     if (options.has('e')) return 0;
-    const path = `/proc/sys/${name.replaceAll('.', '/')}`;
-    return report(run, 'sysctl', `cannot stat ${path}: ${NO_FILE}`, `error: '${name}' is an unknown key`);
+    return report(
+      run,
+      'sysctl',
+      `cannot stat ${parameterPath(name)}: ${NO_FILE}`,
+      `error: '${name}' is an unknown key`,
+    );
   }
   if (newValue !== undefined) {
-    const problem = run.io.setSysctl(run, name, newValue);
-    if (problem !== undefined) return report(run, 'sysctl', `error setting key '${name}': ${problem}`);
-    if (options.has('q')) return 0;
+    const status = set(run, name, newValue);
+    if (status !== 0 || options.has('q')) return status;
   }
-  write(run, `${options.has('n') ? '' : `${name} = `}${newValue ?? value}\n`);
+  write(run, options.has('N') ? `${name}\n` : `${options.has('n') ? '' : `${name} = `}${newValue ?? value}\n`);
   return 0;
+}
+
+/** A value that is refused does not keep the others of its file from being set. */
+function set(run: ShellRun, name: string, value: string): number {
+  try {
+    const problem = run.io.setSysctl(run, name, value)?.replace(/^./, (first) => first.toUpperCase());
+    if (problem === undefined) return 0;
+    return report(run, 'sysctl', `setting key "${name}": ${problem}`, `error setting key '${name}': ${problem}`);
+  } catch (error) {
+    if (!(error instanceof ShellError)) throw error;
+    write(run, `${error.message}\n`, 2);
+    return error.status;
+  }
 }

@@ -35,7 +35,7 @@ const uname: SimpleTool = (run, args) => {
   });
   if (typeof options === 'number') return options;
   const parts = Object.entries({
-    s: 'Linux', n: hostName(run), r: readText(run, '/proc/sys/kernel/osrelease')?.trim() ?? RELEASE,
+    s: 'Linux', n: hostName(run), r: run.io.readFile('/proc/sys/kernel/osrelease')?.trim() ?? RELEASE,
     v: '#1 SMP PREEMPT_DYNAMIC Debian 6.12.48-1 (2025-09-20)', m: 'x86_64', p: 'unknown', i: 'unknown', o: 'GNU/Linux',
   }); // biome-ignore format: a table reads best as running text
   const shown = parts.filter(([letter, value]) => (options.has('a') ? value !== 'unknown' : options.has(letter)));
@@ -174,7 +174,7 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   logger: { start: () => 0 },
   more: pager,
   mount: { start: mount },
-  nproc: prints((run) => `${readText(run, '/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 4}\n`),
+  nproc: prints((run) => `${run.io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 4}\n`),
   pager,
   pgrep: { start: pgrep },
   pidof: { start: pidof },

@@ -1,62 +1,74 @@
 /** `crictl stop`, `rm`, `stopp`, `rmp`, `exec`, `pull`, `rmi`. */
-import type { ExecOutput } from '../../../k8s/api/protocols/cri.ts';
-import { type CommandIo, fail } from '../../command.ts';
-import { allContainers, allPods, CrictlError, type CrictlFlags, callRuntime, containerOf, podOf } from './client.ts';
 
-export async function eachContainer(verb: 'stop' | 'rm', flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const all = verb === 'rm' && flags.has('-a', '--all') ? await allContainers(io) : [];
-  const targets =
-    all.length > 0
-      ? all.filter((container) => container.state !== 'CONTAINER_RUNNING')
-      : await Promise.all(flags.words.map((id) => containerOf(id, io)));
-  if (targets.length === 0) throw new CrictlError('ID cannot be empty');
-  for (const { id, state } of targets) {
-    if (verb === 'stop')
-      await callRuntime(io, 'StopContainer', {
-        method: 'StopContainer',
-        id,
-        timeoutSeconds: Number(flags.value('-t', '--timeout') ?? 0),
-      });
-    else {
-      if (state === 'CONTAINER_RUNNING') {
-        if (!flags.has('-f', '--force')) throw new CrictlError(`container "${id}" is running, please stop it first`);
-        await callRuntime(io, 'StopContainer', { method: 'StopContainer', id, timeoutSeconds: 0 });
-      }
-      await callRuntime(io, 'RemoveContainer', { method: 'RemoveContainer', id });
-    }
+import type { ExecOutput } from '../../../k8s/api/protocols/cri.ts';
+import type { GivenFlags } from '../../../lib/flags/read-flags.ts';
+import { type CommandIo, fail } from '../../command.ts';
+import { allContainers, allPods, CrictlError, callRuntime, containerOf, imageNamed, podOf } from './client.ts';
+
+export async function stopContainers(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const isAll = flags.has('--all');
+  if (isAll && flags.operands.length > 0) return fail(io, 'cannot specify CONTAINER-ID(s) when using --all');
+  if (!isAll && flags.operands.length === 0) return fail(io, 'you must specify at least one CONTAINER-ID or use --all');
+  const targets = isAll
+    ? (await allContainers(io)).filter(({ state }) => state === 'CONTAINER_RUNNING')
+    : await Promise.all(flags.operands.map((id) => containerOf(id, io)));
+  if (targets.length === 0) io.stdout('No running containers found.\n');
+  const timeoutSeconds = Number(flags.get('--timeout') ?? 0);
+  for (const { id } of targets) {
+    await callRuntime(io, 'StopContainer', { method: 'StopContainer', id, timeoutSeconds });
     io.stdout(`${id}\n`);
   }
   return 0;
 }
 
-export async function eachPod(verb: 'stopp' | 'rmp', flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const targets = flags.has('-a', '--all')
-    ? await allPods(io)
-    : await Promise.all(flags.words.map((id) => podOf(id, io)));
-  for (const { id, state } of targets) {
-    if (verb === 'stopp') {
-      await callRuntime(io, 'StopPodSandbox', { method: 'StopPodSandbox', id });
-      io.stdout(`Stopped sandbox ${id}\n`);
-      continue;
-    }
-    if (state === 'SANDBOX_READY') {
-      if (!flags.has('-f', '--force')) throw new CrictlError(`pod sandbox "${id}" is running, please stop it first`);
-      await callRuntime(io, 'StopPodSandbox', { method: 'StopPodSandbox', id });
-    }
-    await callRuntime(io, 'RemovePodSandbox', { method: 'RemovePodSandbox', id });
-    io.stdout(`Removed sandbox ${id}\n`);
+export async function removeContainers(flags: GivenFlags, io: CommandIo): Promise<number> {
+  if (!flags.has('--all') && flags.operands.length === 0) throw new CrictlError('ID cannot be empty');
+  const targets = await (flags.has('--all')
+    ? allContainers(io)
+    : Promise.all(flags.operands.map((id) => containerOf(id, io))));
+  const running = flags.has('--force') ? [] : targets.filter(({ state }) => state === 'CONTAINER_RUNNING');
+  for (const { id, state } of targets.filter((target) => !running.includes(target))) {
+    if (state === 'CONTAINER_RUNNING')
+      await callRuntime(io, 'StopContainer', { method: 'StopContainer', id, timeoutSeconds: 0 });
+    await callRuntime(io, 'RemoveContainer', { method: 'RemoveContainer', id });
+    io.stdout(`${id}\n`);
+  }
+  return refuseRunning('container', running);
+}
+
+export async function stopPods(flags: GivenFlags, io: CommandIo): Promise<number> {
+  for (const { id } of await Promise.all(flags.operands.map((each) => podOf(each, io)))) {
+    await callRuntime(io, 'StopPodSandbox', { method: 'StopPodSandbox', id });
+    io.stdout(`Stopped sandbox ${id}\n`);
   }
   return 0;
 }
 
-export async function exec(args: readonly string[], io: CommandIo): Promise<number> {
-  const words = args.filter(
-    (word, i) => !(word.startsWith('-') && args.slice(0, i).every((before) => before.startsWith('-'))),
-  );
-  const container = await containerOf(words[0], io);
-  const command = words.slice(1).filter((word, i) => !(i === 0 && word === '--'));
+export async function removePods(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const targets = await (flags.has('--all') ? allPods(io) : Promise.all(flags.operands.map((id) => podOf(id, io))));
+  const running = flags.has('--force') ? [] : targets.filter(({ state }) => state === 'SANDBOX_READY');
+  for (const { id, state } of targets.filter((target) => !running.includes(target))) {
+    if (state === 'SANDBOX_READY') await callRuntime(io, 'StopPodSandbox', { method: 'StopPodSandbox', id });
+    await callRuntime(io, 'RemovePodSandbox', { method: 'RemovePodSandbox', id });
+    io.stdout(`Removed sandbox ${id}\n`);
+  }
+  return refuseRunning('pod sandbox', running);
+}
+
+function refuseRunning(kind: string, running: readonly { readonly id: string }[]): number {
+  if (running.length === 0) return 0;
+  throw new CrictlError(running.map(({ id }) => `${kind} "${id}" is running, please stop it first`).join('\n'));
+}
+
+export async function exec(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const [id, ...words] = flags.operands;
+  const container = await containerOf(id, io);
+  const command = words[0] === '--' ? words.slice(1) : words;
   if (command.length === 0) throw new CrictlError('execing command in container: command cannot be empty');
-  const stdin = io.stdin === '' ? {} : { stdin: io.stdin };
+  if (flags.has('--tty') && !io.isPiped && command.length === 1 && /(^|\/)(ba|a)?sh$/.test(command[0] ?? ''))
+    throw new CrictlError('a shell with a terminal in crictl exec; give it a command, or use kubectl exec -it', 64);
+  const input = flags.has('--interactive') ? await io.readStdin() : '';
+  const stdin = input === '' ? {} : { stdin: input };
   const request = { method: 'Exec', id: container.id, command, tty: false, ...stdin } as const;
   const { exitCode } = await callRuntime(io, 'Exec', request, (item) => {
     const output = item as ExecOutput;
@@ -68,21 +80,25 @@ export async function exec(args: readonly string[], io: CommandIo): Promise<numb
     : fail(io, `FATA[0000] execing command in container: command terminated with exit code ${exitCode}`);
 }
 
-export async function pull(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const [image = ''] = flags.words;
+export async function pull(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const [image = ''] = flags.operands;
   const { imageRef } = await callRuntime(io, 'PullImage', { method: 'PullImage', image });
   io.stdout(`Image is up to date for ${imageRef}\n`);
   return 0;
 }
 
-export async function removeImages(flags: CrictlFlags, io: CommandIo): Promise<number> {
+export async function removeImages(flags: GivenFlags, io: CommandIo): Promise<number> {
   const { images } = await callRuntime(io, 'ListImages', { method: 'ListImages' });
-  for (const name of flags.words) {
-    const image = images.find(
-      ({ id, repoTags }) =>
-        id.replace('sha256:', '').startsWith(name) || repoTags.some((tag) => tag === name || tag.endsWith(`/${name}`)),
-    );
+  const used = flags.has('--prune') ? (await allContainers(io)).map(({ config }) => config.imageRef) : undefined;
+  const targets = images.filter(({ id, pinned }) =>
+    used === undefined ? flags.has('--all') : !pinned && !used.includes(id),
+  );
+  for (const name of flags.operands) {
+    const image = await imageNamed(name, io);
     if (image === undefined) throw new CrictlError(`unable to remove the image: no such image ${name}`);
+    if (!targets.some(({ id }) => id === image.id)) targets.push(image);
+  }
+  for (const image of targets) {
     await callRuntime(io, 'RemoveImage', { method: 'RemoveImage', image: image.repoTags[0] ?? image.id });
     io.stdout(image.repoTags.map((tag) => `Deleted: ${tag}\n`).join(''));
   }

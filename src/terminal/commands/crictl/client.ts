@@ -1,9 +1,10 @@
-/** crictl's connection to containerd, its flags, the lookup of abbreviated ids, and its tables. */
+/** crictl's connection to containerd, the lookup of abbreviated ids, and its tables. */
 
 import {
   CRI_PORT,
   type CriContainer,
   type CriFailure,
+  type CriImage,
   type CriMethod,
   type CriMethods,
   type CriRequestOf,
@@ -14,7 +15,14 @@ import type { CallResult } from '../../../k8s/kubectl/connection.ts';
 import { columns } from '../../../lib/text-columns.ts';
 import type { CommandIo } from '../../command.ts';
 
-export class CrictlError extends Error {}
+/** With status 64, the message names what is not simulated. */
+export class CrictlError extends Error {
+  readonly status: number;
+  constructor(message: string, status = 1) {
+    super(message);
+    this.status = status;
+  }
+}
 
 /** @param hear  called with streamed items before the final response */
 export async function callRuntime<M extends CriMethod>(
@@ -53,51 +61,6 @@ export const VERB_TEXTS: Partial<Record<CriMethod, string>> = {
   Exec: 'execing command in container',
   PullImage: 'pulling image',
 };
-
-export interface CrictlFlags {
-  readonly words: readonly string[];
-  has(...names: string[]): boolean;
-  value(...names: string[]): string | undefined;
-}
-
-export const WITH_VALUE = [
-  '--name',
-  '--pod',
-  '-p',
-  '--state',
-  '-s',
-  '--label',
-  '-o',
-  '--output',
-  '--tail',
-  '-t',
-  '--timeout',
-  '--namespace',
-  '-n',
-  '--last',
-  '--image',
-  '--since',
-  '--id',
-];
-
-export function readFlags(args: readonly string[]): CrictlFlags {
-  const words: string[] = [];
-  const given = new Map<string, string>();
-  for (let i = 0; i < args.length; i++) {
-    const word = args[i] ?? '';
-    const [, name = word, inline] = /^(--?[\w-]+)=(.*)$/s.exec(word) ?? [];
-    if (!word.startsWith('-')) words.push(word);
-    else if (WITH_VALUE.includes(name)) given.set(name, inline ?? args[++i] ?? '');
-    // `-aq` is `-a -q`.
-    else if (/^-[a-zA-Z]{2,}$/.test(name)) for (const letter of name.slice(1)) given.set(`-${letter}`, 'true');
-    else given.set(name, inline ?? 'true');
-  }
-  return {
-    words,
-    has: (...names) => names.some((name) => given.has(name)),
-    value: (...names) => names.map((name) => given.get(name)).find((value) => value !== undefined),
-  };
-}
 
 export const WIDTH = 20;
 
@@ -153,4 +116,12 @@ export async function podOf(id: string | undefined, io: CommandIo): Promise<Sand
       `getting the pod sandbox status of "${id}": rpc error: code = NotFound desc = an error occurred when try to find sandbox: not found`,
     );
   return found;
+}
+
+/** By its name, or by the beginning of its id. */
+export async function imageNamed(name: string, io: CommandIo): Promise<CriImage | undefined> {
+  const { image } = await callRuntime(io, 'ImageStatus', { method: 'ImageStatus', image: name });
+  if (image !== undefined || name === '') return image;
+  const { images } = await callRuntime(io, 'ListImages', { method: 'ListImages' });
+  return images.find(({ id }) => id.startsWith(name) || id.startsWith(`sha256:${name}`));
 }

@@ -1,49 +1,111 @@
 /** `crictl logs`, `inspect`, `inspectp`, `inspecti`, `info`. */
-import type { CriContainer } from '../../../k8s/api/protocols/cri.ts';
+
+import type { CriContainer, Sandbox } from '../../../k8s/api/protocols/cri.ts';
+import { fillGoTemplate } from '../../../k8s/kubectl/output/go-template.ts';
+import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
+import type { LogLine } from '../../../kernel/state.ts';
+import type { GivenFlags } from '../../../lib/flags/read-flags.ts';
 import { capabilitiesIn, capabilityMask } from '../../../lib/linux/capabilities.ts';
+import { durationMs, formatMicroTime, parseTime } from '../../../lib/time/time.ts';
 import { DEFAULT_PROFILE } from '../../../linux/container/app-armor.ts';
 import { confinementOf } from '../../../linux/container/confinement.ts';
 import { DEFAULT_SECCOMP } from '../../../linux/container/seccomp.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
-import { CrictlError, type CrictlFlags, callRuntime, containerOf, podOf, short } from './client.ts';
+import { CrictlError, callRuntime, containerOf, imageNamed, podOf } from './client.ts';
+import { chosenContainers, chosenPods } from './filters.ts';
+import { imageJson } from './lists.ts';
 
-export async function showLogs(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const container = await containerOf(flags.words[0], io);
-  const pod = await podOf(container.sandboxId, io);
-  const path = `${pod.config.logDirectory}/${container.config.logPath}`;
-  const read = () => machineOf(io).logs.get(path) ?? [];
-  const tail = flags.value('--tail', '-t');
-  const lines = read();
-  const first = tail === undefined || Number(tail) < 0 ? 0 : Math.max(0, lines.length - Number(tail));
-  io.stdout(
-    lines
-      .slice(first)
-      .map(({ text }) => `${text}\n`)
-      .join(''),
-  );
-  let last = lines.at(-1);
+export async function showLogs(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const { sandboxId, config } = await containerOf(flags.operands[0], io);
+  const pod = await podOf(sandboxId, io);
+  const isPrevious = flags.has('--previous');
+  if (isPrevious && config.attempt === 0)
+    throw new CrictlError(`previous terminated container ${config.name} not found`);
+  const file = isPrevious ? config.logPath.replace(/\d+\.log$/, `${config.attempt - 1}.log`) : config.logPath;
+  const read = () => machineOf(io).logs.get(`${pod.config.logDirectory}/${file}`) ?? [];
+  const sinceMs = sinceOf(flags.get('--since'), io);
+  const limitOf = (text = '-1') => (Number(text) < 0 ? Number.POSITIVE_INFINITY : Number(text));
+  let room = limitOf(flags.get('--limit-bytes'));
+  const stamp = (wallMs: number) =>
+    flags.has('--timestamps') ? `${formatMicroTime(Math.floor(wallMs) * 1_000).replace('Z', '000Z')} ` : '';
+  const print = (lines: readonly LogLine[]) => {
+    const shown = lines
+      .filter(({ wallMs }) => wallMs >= sinceMs)
+      .map(({ wallMs, text }) => `${stamp(wallMs)}${text}\n`);
+    const text = shown.join('').slice(0, room);
+    room -= text.length;
+    io.stdout(text);
+  };
+  print(read().slice(Math.max(0, read().length - limitOf(flags.get('--tail')))));
+  let last = read().at(-1);
   const from = io.gateway.world.now;
-  while (flags.has('-f', '--follow') && !io.signal.aborted) {
+  while (flags.has('--follow') && room > 0 && !io.signal.aborted) {
     if (!(await io.gateway.wait(() => read().at(-1) !== last, io.signal, from))) return 0;
     const now = read();
-    io.stdout(
-      now
-        .slice(last === undefined ? 0 : now.lastIndexOf(last) + 1)
-        .map(({ text }) => `${text}\n`)
-        .join(''),
-    );
+    print(now.slice(last === undefined ? 0 : now.lastIndexOf(last) + 1));
     last = now.at(-1);
   }
   return 0;
+}
+
+/** A duration before now, or a time in RFC 3339, whose zone may be left out. */
+function sinceOf(text: string | undefined, io: CommandIo): number {
+  if (text === undefined) return 0;
+  const ago = durationMs(text);
+  const ms = ago === undefined ? (parseTime(text) ?? parseTime(`${text}Z`)) : io.gateway.now(io.host) - ago;
+  if (ms === undefined) throw new CrictlError(`failed to parse value as time or duration: "${text}"`);
+  return ms;
+}
+
+interface Status {
+  readonly info?: object;
+  readonly status: object;
+}
+
+/** One status is printed alone, several as a list. */
+function printStatuses(statuses: readonly Status[], flags: GivenFlags, io: CommandIo): number {
+  if (statuses.length === 0) throw new CrictlError('No IDs provided or nothing found per filter');
+  const shown = flags.has('--quiet') ? statuses.map(({ status }) => ({ status })) : statuses;
+  const json = JSON.stringify(shown.length === 1 ? shown[0] : shown, undefined, 2);
+  const format = flags.get('--output') ?? 'json';
+  if (format === 'json') io.stdout(`${json}\n`);
+  else if (format === 'yaml') io.stdout(`${toYaml(JSON.parse(json))}\n`);
+  else if (format === 'go-template') io.stdout(`${filled(flags.get('--template') ?? '', JSON.parse(json))}\n`);
+  else if (format === 'table') throw new CrictlError('the status as a table in crictl', 64);
+  else throw new CrictlError(`unsupported format: "${format}"`);
+  return 0;
+}
+
+/** The real status has more fields, so a missing one is not the user's mistake. */
+function filled(template: string, status: unknown): string {
+  const own = /[{(|]\s*(json|title|lower|upper)\b/.exec(template)?.[1];
+  if (own !== undefined) throw new CrictlError(`the function ${own} in crictl's templates`, 64);
+  const { text, error } = fillGoTemplate(template, status, false);
+  if (error === undefined) return text;
+  const field = /no entry for key ("\w+")/.exec(error.message)?.[1];
+  throw field === undefined
+    ? new CrictlError(`execute template: ${error.message}`)
+    : new CrictlError(`the field ${field} of this status`, 64);
 }
 
 export function isoTime(ms: number): string {
   return ms === 0 ? '0001-01-01T00:00:00Z' : new Date(ms).toISOString();
 }
 
-export async function inspect(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const container = await containerOf(flags.words[0], io);
+export async function inspect(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const { operands } = flags;
+  const containers = await (operands.length > 0
+    ? Promise.all(operands.map((id) => containerOf(id, io)))
+    : chosenContainers(flags, io));
+  return printStatuses(
+    containers.map((container) => containerStatus(container, io)),
+    flags,
+    io,
+  );
+}
+
+function containerStatus(container: CriContainer, io: CommandIo): Status {
   const { config } = container;
   const status = {
     id: container.id,
@@ -77,8 +139,7 @@ export async function inspect(flags: CrictlFlags, io: CommandIo): Promise<number
     },
     runtimeSpec: runtimeSpecOf(container, io),
   };
-  io.stdout(`${JSON.stringify({ info: runtime, status }, undefined, 2)}\n`);
-  return 0;
+  return { info: runtime, status };
 }
 
 /** The security settings of the OCI specification that containerd gives to runc. */
@@ -103,8 +164,13 @@ function runtimeSpecOf({ config, user }: CriContainer, io: CommandIo): object {
   };
 }
 
-export async function inspectPod(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const { id, config, state, createdAtMs, ip } = await podOf(flags.words[0], io);
+export async function inspectPod(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const { operands } = flags;
+  const pods = await (operands.length > 0 ? Promise.all(operands.map((id) => podOf(id, io))) : chosenPods(flags, io));
+  return printStatuses(pods.map(podStatus), flags, io);
+}
+
+function podStatus({ id, config, state, createdAtMs, ip }: Sandbox): Status {
   const status = {
     id,
     metadata: { attempt: config.attempt, name: config.name, namespace: config.namespace, uid: config.uid },
@@ -114,30 +180,28 @@ export async function inspectPod(flags: CrictlFlags, io: CommandIo): Promise<num
     linux: { namespaces: { options: { network: config.hostNetwork ? 'NODE' : 'POD' } } },
     labels: config.labels,
     annotations: config.annotations,
-    runtimeHandler: '',
+    runtimeHandler: config.runtimeHandler ?? '',
   };
-  io.stdout(
-    `${JSON.stringify({ info: { config: { hostname: config.hostname, log_directory: config.logDirectory } }, status }, undefined, 2)}\n`,
-  );
-  return 0;
+  return { info: { config: { hostname: config.hostname, log_directory: config.logDirectory } }, status };
 }
 
-export async function inspectImage(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const [name = ''] = flags.words;
-  const { image } = await callRuntime(io, 'ImageStatus', { method: 'ImageStatus', image: name });
-  const { images } = await callRuntime(io, 'ListImages', { method: 'ListImages' });
-  const found = image ?? images.find(({ id }) => short(id).startsWith(name) || id.startsWith(name));
-  if (found === undefined) throw new CrictlError(`no such image "${name}" present`);
-  io.stdout(
-    `${JSON.stringify({ status: { id: found.id, pinned: found.pinned, repoDigests: found.repoDigests, repoTags: found.repoTags, size: String(found.sizeBytes) } }, undefined, 2)}\n`,
-  );
-  return 0;
+export async function inspectImage(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const statuses: Status[] = [];
+  for (const name of flags.operands) {
+    const image = await imageNamed(name, io);
+    if (image === undefined) throw new CrictlError(`no such image "${name}" present`);
+    statuses.push({ status: imageJson(image) });
+  }
+  return printStatuses(statuses, flags, io);
 }
 
-export async function info(io: CommandIo): Promise<number> {
-  const { conditions } = await callRuntime(io, 'Status', { method: 'Status' });
-  io.stdout(
-    `${JSON.stringify({ status: { conditions: conditions.map(({ type, status, reason, message }) => ({ message, reason, status, type })) } }, undefined, 2)}\n`,
-  );
-  return 0;
+export async function info(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const response = await callRuntime(io, 'Status', { method: 'Status' });
+  const conditions = response.conditions.map(({ type, status, reason, message }) => ({
+    message,
+    reason,
+    status,
+    type,
+  }));
+  return printStatuses([{ status: { conditions } }], flags, io);
 }

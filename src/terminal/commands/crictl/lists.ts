@@ -1,108 +1,159 @@
 /** `crictl ps`, `pods`, `images`, `stats`. */
 
-import type { CriContainer, Sandbox } from '../../../k8s/api/protocols/cri.ts';
-import { matchesGoRegex } from '../../../lib/regex/go-regex.ts';
+import type { CriContainer, CriImage, Sandbox } from '../../../k8s/api/protocols/cri.ts';
+import { toYaml } from '../../../k8s/kubectl/output/yaml.ts';
+import type { GivenFlags } from '../../../lib/flags/read-flags.ts';
+import { formatDate } from '../../../lib/time/strftime.ts';
 import type { CommandIo } from '../../command.ts';
-import { ago, allContainers, allPods, type CrictlFlags, callRuntime, short, tableText } from './client.ts';
+import { ago, allContainers, CrictlError, callRuntime, short, tableText } from './client.ts';
+import { chosenContainers, chosenImages, chosenPods, labelFilter, POD_NAMESPACE, stateWord } from './filters.ts';
 
-export async function listContainers(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const pods = new Map((await allPods(io)).map((pod) => [pod.id, pod]));
-  const state = flags.value('--state', '-s')?.toLowerCase();
-  const name = flags.value('--name');
-  const wantedPod = flags.value('--pod', '-p');
-  const found = (await allContainers(io)).filter((container) => {
-    const word = stateWord(container);
-    if (state !== undefined ? word.toLowerCase() !== state : !flags.has('-a', '--all') && word !== 'Running')
-      return false;
-    if (name !== undefined && !matchesGoRegex(name, container.config.name)) return false;
-    return wantedPod === undefined || container.sandboxId.startsWith(wantedPod);
-  });
-  if (flags.has('-q', '--quiet')) {
-    io.stdout(found.map(({ id }) => `${id}\n`).join(''));
-    return 0;
-  }
-  if (flags.value('-o', '--output') === 'json') {
-    io.stdout(
-      `${JSON.stringify({ containers: found.map((container) => ({ id: container.id, podSandboxId: container.sandboxId, metadata: { name: container.config.name, attempt: container.config.attempt }, image: { image: container.config.imageRef }, state: container.state, createdAt: String(container.createdAtMs * 1e6), labels: container.config.labels, annotations: container.config.annotations })) }, undefined, 2)}\n`,
-    );
-    return 0;
-  }
-  const rows = found.map((container) => {
-    const pod = pods.get(container.sandboxId);
-    return [
-      short(container.id),
-      short(container.config.imageRef),
-      ago(io, container.createdAtMs),
-      stateWord(container),
-      container.config.name,
-      String(container.config.attempt),
-      short(container.sandboxId),
-      pod?.config.name ?? 'unknown',
-      pod?.config.namespace ?? 'unknown',
-    ];
-  });
-  io.stdout(
-    tableText([['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'], ...rows]),
-  );
+interface Listing<Item> {
+  /** The field of the CRI's response that holds the items. */
+  readonly field: string;
+  readonly json: (item: Item) => object;
+  readonly heading: readonly string[];
+  readonly rows: (item: Item, cut: (id: string) => string) => (readonly string[])[];
+  /** Lines of `--verbose`. */
+  readonly details?: (item: Item) => readonly string[];
+}
+
+function print<Item extends { readonly id: string }>(
+  items: readonly Item[],
+  { field, json, heading, rows, details }: Listing<Item>,
+  flags: GivenFlags,
+  io: CommandIo,
+): number {
+  const format = flags.get('--output') ?? 'table';
+  const cut = (id: string) => (flags.has('--no-trunc') ? id : short(id));
+  if (format === 'json') io.stdout(`${JSON.stringify({ [field]: items.map(json) }, undefined, 2)}\n`);
+  else if (format === 'yaml') io.stdout(`${toYaml({ [field]: items.map(json) })}\n`);
+  else if (format !== 'table') throw new CrictlError(`unsupported output format "${format}"`);
+  else if (flags.has('--quiet')) io.stdout(items.map(({ id }) => `${id}\n`).join(''));
+  else if (details && flags.has('--verbose'))
+    io.stdout(items.map((item) => `${details(item).join('\n')}\n\n`).join(''));
+  else io.stdout(tableText([heading, ...items.flatMap((item) => rows(item, cut))]));
   return 0;
 }
 
-export function stateWord({ state }: CriContainer): string {
-  return {
-    CONTAINER_CREATED: 'Created',
-    CONTAINER_RUNNING: 'Running',
-    CONTAINER_EXITED: 'Exited',
-    CONTAINER_UNKNOWN: 'Unknown',
-  }[state];
+function labelLines({ config }: CriContainer | Sandbox): string[] {
+  const lines = (map: Readonly<Record<string, string>>) =>
+    Object.keys(map)
+      .sort()
+      .map((key) => `\t${key} -> ${map[key]}`);
+  return ['Labels:', ...lines(config.labels), 'Annotations:', ...lines(config.annotations)];
 }
 
-export async function listPods(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const name = flags.value('--name');
-  const namespace = flags.value('--namespace', '-n');
-  const state = flags.value('--state', '-s')?.toLowerCase();
-  const word = (pod: Sandbox) => (pod.state === 'SANDBOX_READY' ? 'Ready' : 'NotReady');
-  const found = (await allPods(io)).filter(
-    (pod) =>
-      (name === undefined || matchesGoRegex(name, pod.config.name)) &&
-      (namespace === undefined || pod.config.namespace === namespace) &&
-      (state === undefined || word(pod).toLowerCase() === state),
-  );
-  if (flags.has('-q', '--quiet')) {
-    io.stdout(found.map(({ id }) => `${id}\n`).join(''));
-    return 0;
-  }
-  const rows = found.map((pod) => [
-    short(pod.id),
-    ago(io, pod.createdAtMs),
-    word(pod),
-    pod.config.name,
-    pod.config.namespace,
-    String(pod.config.attempt),
-    '(default)',
-  ]);
-  io.stdout(tableText([['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'], ...rows]));
-  return 0;
+export async function listContainers(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const found = await chosenContainers(flags, io);
+  const resolves = flags.has('--resolve-image-path');
+  const { images } = resolves ? await callRuntime(io, 'ListImages', { method: 'ListImages' }) : { images: [] };
+  const listing: Listing<CriContainer> = {
+    field: 'containers',
+    json: ({ id, sandboxId, config, state, createdAtMs }) => ({
+      id,
+      podSandboxId: sandboxId,
+      metadata: { name: config.name, attempt: config.attempt },
+      image: { image: config.imageRef },
+      state,
+      createdAt: String(createdAtMs * 1e6),
+      labels: config.labels,
+      annotations: config.annotations,
+    }),
+    heading: ['CONTAINER', 'IMAGE', 'CREATED', 'STATE', 'NAME', 'ATTEMPT', 'POD ID', 'POD', 'NAMESPACE'],
+    rows(container, cut) {
+      const { imageRef, name, attempt, labels } = container.config;
+      const image = images.find(({ id }) => id === imageRef)?.repoTags[0] ?? cut(imageRef);
+      const pod = [
+        cut(container.sandboxId),
+        labels['io.kubernetes.pod.name'] ?? 'unknown',
+        labels[POD_NAMESPACE] ?? 'unknown',
+      ];
+      return [
+        [cut(container.id), image, ago(io, container.createdAtMs), stateWord(container), name, String(attempt), ...pod],
+      ];
+    },
+    details: (container) => [
+      `ID: ${container.id}`,
+      `PodID: ${container.sandboxId}`,
+      `Namespace: ${container.config.labels[POD_NAMESPACE] ?? 'unknown'}`,
+      `Name: ${container.config.name}`,
+      `Attempt: ${container.config.attempt}`,
+      `State: ${stateWord(container)}`,
+      `Image: ${container.config.imageRef}`,
+      `Created: ${ago(io, container.createdAtMs)}`,
+      ...labelLines(container),
+    ],
+  };
+  return print(found, listing, flags, io);
 }
 
-export async function listImages(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const { images } = await callRuntime(io, 'ListImages', { method: 'ListImages' });
-  if (flags.has('-q', '--quiet')) {
-    io.stdout(images.map(({ id }) => `${id}\n`).join(''));
-    return 0;
-  }
-  const [filter] = flags.words;
-  const rows = images
-    .flatMap((image) =>
-      (image.repoTags.length === 0 ? ['<none>:<none>'] : image.repoTags).map((tag) => ({ tag, image })),
-    )
-    .filter(({ tag }) => filter === undefined || tag.startsWith(filter) || tag.includes(`/${filter}`))
-    .sort((a, b) => (a.tag < b.tag ? -1 : 1))
-    .map(({ tag, image }) => {
-      const colon = tag.lastIndexOf(':');
-      return [tag.slice(0, colon), tag.slice(colon + 1), short(image.id), `${sizeText(image.sizeBytes)}`];
-    });
-  io.stdout(tableText([['IMAGE', 'TAG', 'IMAGE ID', 'SIZE'], ...rows]));
-  return 0;
+export async function listPods(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const runtime = ({ config }: Sandbox) => config.runtimeHandler || '(default)';
+  const listing: Listing<Sandbox> = {
+    field: 'items',
+    json: ({ id, config, state, createdAtMs }) => ({
+      id,
+      metadata: { name: config.name, uid: config.uid, namespace: config.namespace, attempt: config.attempt },
+      state,
+      createdAt: String(createdAtMs * 1e6),
+      labels: config.labels,
+      annotations: config.annotations,
+      runtimeHandler: config.runtimeHandler ?? '',
+    }),
+    heading: ['POD ID', 'CREATED', 'STATE', 'NAME', 'NAMESPACE', 'ATTEMPT', 'RUNTIME'],
+    rows(pod, cut) {
+      const { name, namespace, attempt } = pod.config;
+      return [[cut(pod.id), ago(io, pod.createdAtMs), stateWord(pod), name, namespace, String(attempt), runtime(pod)]];
+    },
+    details: (pod) => [
+      `ID: ${pod.id}`,
+      `Name: ${pod.config.name}`,
+      `UID: ${pod.config.uid}`,
+      `Namespace: ${pod.config.namespace}`,
+      ...(pod.config.attempt === 0 ? [] : [`Attempt: ${pod.config.attempt}`]),
+      `Status: ${stateWord(pod)}`,
+      `Created: ${formatDate(pod.createdAtMs, '%Y-%m-%d %H:%M:%S.%3N +0000 UTC')}`,
+      ...labelLines(pod),
+      `Runtime: ${runtime(pod)}`,
+    ],
+  };
+  return print(await chosenPods(flags, io), listing, flags, io);
+}
+
+export async function listImages(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const row = (name: string, tag: string, digest: string, id: string, size: string, pinned: string) => [
+    name,
+    tag,
+    ...(flags.has('--digests') ? [digest] : []),
+    id,
+    size,
+    ...(flags.has('--pinned') ? [pinned] : []),
+  ];
+  const listing: Listing<CriImage> = {
+    field: 'images',
+    json: imageJson,
+    heading: row('IMAGE', 'TAG', 'DIGEST', 'IMAGE ID', 'SIZE', 'PINNED'),
+    rows: ({ id, repoTags, repoDigests, sizeBytes, pinned }, cut) => {
+      const [name = '<none>', digest = '<none>'] = repoDigests[0]?.split('@') ?? [];
+      return (repoTags.length === 0 ? [`${name}:<none>`] : repoTags).map((tag) => {
+        const colon = tag.lastIndexOf(':');
+        return row(
+          tag.slice(0, colon),
+          tag.slice(colon + 1),
+          cut(digest),
+          cut(id),
+          sizeText(sizeBytes),
+          String(pinned),
+        );
+      });
+    },
+  };
+  return print(await chosenImages(flags, io), listing, flags, io);
+}
+
+export function imageJson({ id, pinned, repoDigests, repoTags, sizeBytes }: CriImage): object {
+  return { id, pinned, repoDigests, repoTags, size: String(sizeBytes) };
 }
 
 /** Formats a size with three significant digits, as docker/go-units does. */
@@ -114,22 +165,26 @@ export function sizeText(bytes: number): string {
   return `${Number(value.toPrecision(3))}${units[unit]}`;
 }
 
-/** Reads the counters twice, one second apart, because CPU usage is a rate. */
-export async function stats(flags: CrictlFlags, io: CommandIo): Promise<number> {
-  const [wanted = ''] = flags.words;
+/** Reads the counters twice, because CPU usage is a rate. */
+export async function stats(flags: GivenFlags, io: CommandIo): Promise<number> {
+  const wanted = flags.get('--id') ?? flags.operands[0] ?? '';
+  const pod = flags.get('--pod');
+  const inPod =
+    pod === undefined ? undefined : (await allContainers(io)).filter(({ sandboxId }) => sandboxId.startsWith(pod));
+  const hasLabels = labelFilter(flags);
+  const sampleMs = Math.max(1, Number(flags.get('--seconds') ?? 1)) * 1_000;
   const { stats: before } = await callRuntime(io, 'ListContainerStats', { method: 'ListContainerStats' });
-  await io.gateway.sleep(SAMPLE_MS, io.signal);
+  await io.gateway.sleep(sampleMs, io.signal);
   const { stats: now } = await callRuntime(io, 'ListContainerStats', { method: 'ListContainerStats' });
   const rows = [['CONTAINER', 'NAME', 'CPU %', 'MEM', 'DISK', 'INODES']];
   for (const { id, labels, cpuSeconds, memoryBytes } of now) {
     const earlier = before.find((one) => one.id === id);
-    if (earlier === undefined || !id.startsWith(wanted)) continue;
-    const percent = ((cpuSeconds - earlier.cpuSeconds) * 100_000) / SAMPLE_MS;
+    if (earlier === undefined || !id.startsWith(wanted) || !hasLabels(labels)) continue;
+    if (inPod?.some((container) => container.id === id) === false) continue;
+    const percent = ((cpuSeconds - earlier.cpuSeconds) * 100_000) / sampleMs;
     const name = labels['io.kubernetes.container.name'] ?? '';
     rows.push([short(id), name, percent.toFixed(2), sizeText(memoryBytes), '0B', '0']);
   }
   io.stdout(tableText(rows));
   return 0;
 }
-
-const SAMPLE_MS = 1_000;

@@ -1,5 +1,6 @@
 /** `apparmor_parser` and `aa-status` on the nodes, and `capsh --decode`. @source gitlab.com/apparmor parser/parser_main.c, binutils/aa_status.c */
 
+import type { Support } from '../../../lib/flags/support.ts';
 import { capabilitiesIn } from '../../../lib/linux/capabilities.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import {
@@ -15,30 +16,45 @@ import { containerConfigOf } from '../../../linux/container/container-process.ts
 import { capabilityList } from '../../../linux/container/tools/privileges.ts';
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
 import { pidOf, processesOf } from '../../machine-state.ts';
+import { commandFlags } from '../command-flags.ts';
 
 async function loaded({ fs }: CommandIo): Promise<Map<string, Mode>> {
   const text = (await fs.exists(LOADED)) ? await fs.readFile(LOADED) : FRESH;
   return new Map(loadedProfiles({ readFile: () => text }));
 }
 
+function writeKernelFile({ gateway, host }: CommandIo, path: string, content: string): void {
+  gateway.inject({ type: 'write-file', host, path, content });
+}
+
 const policyFile = (name: string) => `${POLICIES}/${name.replaceAll('/', '.')}`;
 
-/** The single letters among the options, and the long ones. */
-const CHANGES = { a: 'add', r: 'replace', R: 'remove' } as const;
+export const APPARMOR_PARSER_FLAGS: Support = {
+  works: '-a|--add -r|--replace -R|--remove -C|--Complain -Q|--skip-kernel-load -h|--help',
+  harmless: {
+    'there are no warnings and no cache':
+      '-q|--quiet -K|--skip-cache -T|--skip-read-cache -W|--write-cache -L|--cache-loc:',
+  },
+  notSimulated: `-B|--binary -N|--names -S|--stdout -o|--ofile -b|--base -I|--Include -f|--subdomainfs -m|--match-string -M|--features-file -n|--namespace
+    -X|--readimpliesX -k|--show-cache --purge-cache -v|--verbose -V|--version -d|--debug -p|--preprocess -D|--dump -O|--Optimize -j|--jobs --warn --config-file`,
+};
 
 const parser: ShellCommand = {
   name: 'apparmor_parser',
   on: 'nodes',
   readsStdin: (args) => args.every((arg) => arg.startsWith('-')),
   async run(args, io) {
-    const options = args.filter((arg) => arg.startsWith('-'));
-    const letters = options.filter((arg) => !arg.startsWith('--')).join('');
-    const wanted = Object.entries(CHANGES).find(
-      ([letter, word]) => letters.includes(letter) || options.includes(`--${word}`),
-    );
-    const change = wanted?.[1] ?? 'add';
-    const isComplaining = letters.includes('C') || options.includes('--Complain');
-    const files = args.filter((arg) => !arg.startsWith('-'));
+    const flags = commandFlags(io, 'apparmor_parser', APPARMOR_PARSER_FLAGS, args);
+    if (typeof flags === 'number') return flags;
+    const change = flags.has('--add')
+      ? 'add'
+      : flags.has('--replace')
+        ? 'replace'
+        : flags.has('--remove')
+          ? 'remove'
+          : 'add';
+    const isComplaining = flags.has('--Complain');
+    const files = flags.operands;
     let status = 0;
     for (const file of files.length === 0 ? [''] : files) {
       const path = resolvePath(io.cwd, file);
@@ -52,6 +68,7 @@ const parser: ShellCommand = {
         status = fail(io, `AppArmor parser error for ${place} in ${place} at line 1: ${profiles}`);
         continue;
       }
+      if (flags.has('--skip-kernel-load') || profiles.length === 0) continue;
       const known = await loaded(io);
       for (const { name, mode, text } of profiles) {
         const isKnown = known.has(name);
@@ -62,10 +79,9 @@ const parser: ShellCommand = {
         }
         if (change === 'remove') known.delete(name);
         else known.set(name, isComplaining ? 'complain' : mode);
-        await io.fs.mkdir(POLICIES, { recursive: true });
-        await io.fs.writeFile(policyFile(name), change === 'remove' ? '' : text);
+        writeKernelFile(io, policyFile(name), change === 'remove' ? '' : text);
       }
-      await io.fs.writeFile(LOADED, Array.from(known, ([name, mode]) => `${name} (${mode})\n`).join(''));
+      writeKernelFile(io, LOADED, Array.from(known, ([name, mode]) => `${name} (${mode})\n`).join(''));
     }
     return status;
   },

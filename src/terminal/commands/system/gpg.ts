@@ -8,7 +8,9 @@ export const gpg: ShellCommand = {
   name: 'gpg',
   readsStdin: (args) => operandsOf(args).length === 0,
   async run(args, io) {
-    if (!args.includes('--dearmor')) return notSimulated(io, `gpg ${args.join(' ')}`.trim());
+    const isOther = (word: string) =>
+      /^-/.test(word) && !/^(--(dearmor|output|yes|batch|no-tty|quiet)|-[oq])$/.test(word);
+    if (!args.includes('--dearmor') || args.some(isOther)) return notSimulated(io, `gpg ${args.join(' ')}`.trim());
     const [file] = operandsOf(args);
     const path = file === undefined ? undefined : resolvePath(io.cwd, file);
     if (path !== undefined && !(await io.fs.exists(path)))

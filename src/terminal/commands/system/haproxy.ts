@@ -13,6 +13,8 @@ export const haproxy: ShellCommand = {
       io.stdout('HAProxy version 3.0.11-1+deb13u1 - https://haproxy.org/\n');
       return 0;
     }
+    const other = args.find((word) => word.startsWith('-') && !['-c', '-f', '-V'].includes(word));
+    if (other !== undefined) return notSimulated(io, `haproxy ${other}`);
     if (!args.includes('-c') || !args.includes('-f') || path === undefined)
       return notSimulated(io, 'haproxy by hand; systemctl starts it, and haproxy -c -f FILE checks a configuration');
     const full = resolvePath(io.cwd, path);

@@ -3,19 +3,30 @@
  * @source openssh-portable scp.c, which speaks SFTP since 9.0
  */
 
+import type { Support } from '../../../lib/flags/support.ts';
 import { baseName, parentOf, resolvePath } from '../../../lib/paths.ts';
 import { matchesGlob } from '../../../lib/regex/glob.ts';
-import { type CommandIo, fail, INTERRUPTED, type ShellCommand } from '../../command.ts';
-import { hostBehind, unreachable } from './ssh.ts';
+import { type CommandIo, fail, INTERRUPTED, notSimulated, type ShellCommand } from '../../command.ts';
+import { machineOf } from '../../machine-state.ts';
+import { commandFlags } from '../command-flags.ts';
+import { connectTimeoutOf, hostBehind, optionProblem, unreachable } from './ssh.ts';
 
 const usage = `usage: scp [-346ABCOpqRrsTv] [-c cipher] [-D sftp_server_path] [-F ssh_config]
            [-i identity_file] [-J destination] [-l limit] [-o ssh_option]
            [-P port] [-S program] [-X sftp_option] source ... target`;
 /** Home directory after login. */
 const home = '/root';
-const connectTimeoutMs = 130_000;
 /** Width of the file name in a terminal of 80 columns. */
 const nameWidth = 45;
+
+export const SCP_FLAGS: Support = {
+  works: '-r -q -p -o: -P:',
+  harmless: {
+    'every login is root, and needs no key': '-i: -A -B',
+    'the files arrive the same by any protocol or route': '-3 -4 -c: -C -O -R -s -T',
+  },
+  notSimulated: '-6 -D -F -J -l -S -v -X',
+};
 
 /** Source or destination of a copy. */
 interface End {
@@ -31,16 +42,20 @@ interface Copy {
   readonly io: CommandIo;
   readonly isRecursive: boolean;
   readonly isQuiet: boolean;
+  readonly keepsTimes: boolean;
 }
 
 export const scp: ShellCommand = {
   name: 'scp',
   async run(args, io) {
-    const read = readArguments(args);
-    if (read === undefined) return fail(io, usage);
+    const flags = commandFlags(io, 'scp', SCP_FLAGS, args, { refusal: (error) => `${optionProblem(error)}\n${usage}` });
+    if (typeof flags === 'number') return flags;
+    const connectTimeoutMs = connectTimeoutOf(flags, flags.get('-P'));
+    if (typeof connectTimeoutMs === 'string') return notSimulated(io, connectTimeoutMs);
+    const how: Copy = { io, isRecursive: flags.has('-r'), isQuiet: flags.has('-q'), keepsTimes: flags.has('-p') };
     const ends: End[] = [];
-    for (const name of read.names) {
-      const end = await openEnd(io, name);
+    for (const name of flags.operands) {
+      const end = await openEnd(io, name, connectTimeoutMs);
       if (typeof end === 'number') return end;
       ends.push(end);
     }
@@ -56,7 +71,7 @@ export const scp: ShellCommand = {
     let status = 0;
     for (const source of sources) {
       const full = isFolder ? `${target.full}/${source.full.split('/').at(-1) ?? ''}` : target.full;
-      status = Math.max(status, await copy({ io, ...read }, source, { ...target, full }));
+      status = Math.max(status, await copy(how, source, { ...target, full }));
     }
     return status;
   },
@@ -68,21 +83,8 @@ export const scp: ShellCommand = {
   },
 };
 
-function readArguments(args: readonly string[]) {
-  const names: string[] = [];
-  let flags = '';
-  for (let at = 0; at < args.length; at++) {
-    const word = args[at] ?? '';
-    if (!word.startsWith('-') || word === '-') names.push(word);
-    else if (/^-[cDFiJloPSX]$/.test(word)) at++;
-    else if (/^-[346ABCOpqRrsTv]+$/.test(word)) flags += word;
-    else return undefined;
-  }
-  return { names, isRecursive: flags.includes('r'), isQuiet: flags.includes('q') };
-}
-
 /** @returns the exit status if the machine is unreachable */
-async function openEnd(io: CommandIo, name: string): Promise<End | number> {
+async function openEnd(io: CommandIo, name: string, connectTimeoutMs: number): Promise<End | number> {
   const [, target, path = ''] = /^(?:[^@/:]+@)?([^/:]+):(.*)$/s.exec(name) ?? [];
   if (target === undefined) {
     const full = resolvePath(io.cwd, name);
@@ -136,7 +138,7 @@ async function copy(how: Copy, from: End, to: End): Promise<number> {
   return status;
 }
 
-async function copyFile({ io, isQuiet }: Copy, from: End, to: End): Promise<number> {
+async function copyFile({ io, isQuiet, keepsTimes }: Copy, from: End, to: End): Promise<number> {
   const content = await from.fs.readFileBuffer(from.full);
   try {
     await to.fs.writeFile(to.full, content);
@@ -147,6 +149,9 @@ async function copyFile({ io, isQuiet }: Copy, from: End, to: End): Promise<numb
     const where = to.remote === undefined ? `open local "${to.path}"` : `dest open "${to.full}"`;
     return fail(io, `scp: ${where}: ${why}`);
   }
+  const modifiedMs = machineOf({ ...io, host: from.remote ?? io.host }).files.get(from.full)?.modifiedMs;
+  if (keepsTimes && modifiedMs !== undefined)
+    io.gateway.inject({ type: 'touch-file', host: to.remote ?? io.host, path: to.full, modifiedMs });
   if (io.isTerminal && !isQuiet)
     io.stdout(`${(from.full.split('/').at(-1) ?? '').padEnd(nameWidth)} 100% ${String(content.length).padStart(4)}\n`);
   return 0;

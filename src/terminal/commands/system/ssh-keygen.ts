@@ -2,8 +2,12 @@
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { hashText } from '../../../kernel/hash.ts';
+import type { GivenFlags } from '../../../lib/flags/read-flags.ts';
+import type { Support } from '../../../lib/flags/support.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { type CommandIo, fail, type ShellCommand } from '../../command.ts';
+import { commandFlags } from '../command-flags.ts';
+import { optionProblem } from './ssh.ts';
 
 /** Type → name in the public key, default bits, and bytes of the public key. */
 const TYPES: Readonly<Record<string, readonly [name: string, bits: number, bytes: number]>> = {
@@ -12,37 +16,33 @@ const TYPES: Readonly<Record<string, readonly [name: string, bits: number, bytes
   ecdsa: ['ecdsa-sha2-nistp256', 256, 104],
 };
 
-const WITH_VALUE = 'tbCfNPamE';
+export const SSH_KEYGEN_FLAGS: Support = {
+  works: '-t: -b: -C: -f: -q -y -l',
+  harmless: { 'nothing reads a private key, so its passphrase and format do not matter': '-N: -P: -a: -m: -o' },
+  notSimulated: '-A -B -c -D -E -e -F -g -H -h -I -i -K -k -L -M -n -O -p -Q -R -r -s -U -u -V -v -w -X -x -Y -Z -z',
+};
 
 export const sshKeygen: ShellCommand = {
   name: 'ssh-keygen',
   async run(args, io) {
-    const options = new Map<string, string>();
-    for (let i = 0; i < args.length; i++) {
-      const word = args[i] ?? '';
-      if (!word.startsWith('-')) return fail(io, 'Too many arguments.');
-      for (let at = 1; at < word.length; at++) {
-        const letter = word[at]!;
-        if (!`${WITH_VALUE}qylB`.includes(letter)) return fail(io, `not simulated: ssh-keygen -${letter}`, 64);
-        options.set(letter, WITH_VALUE.includes(letter) ? word.slice(at + 1) || (args[++i] ?? '') : '');
-        if (WITH_VALUE.includes(letter)) break;
-      }
-    }
-    return options.has('y') || options.has('l') ? show(options, io) : create(options, io);
+    const options = commandFlags(io, 'ssh-keygen', SSH_KEYGEN_FLAGS, args, { refusal: optionProblem });
+    if (typeof options === 'number') return options;
+    if (options.operands.length > 0) return fail(io, 'Too many arguments.');
+    return options.has('-y') || options.has('-l') ? show(options, io) : create(options, io);
   },
 };
 
-async function create(options: ReadonlyMap<string, string>, io: CommandIo): Promise<number> {
-  const type = options.get('t') ?? 'ed25519';
+async function create(options: GivenFlags, io: CommandIo): Promise<number> {
+  const type = options.get('-t') ?? 'ed25519';
   const kind = TYPES[type];
   if (kind === undefined) return fail(io, `unknown key type ${type}`);
   const [name, usualBits, usualBytes] = kind;
-  const bits = Number(options.get('b') ?? usualBits);
-  const isQuiet = options.has('q');
+  const bits = Number(options.get('-b') ?? usualBits);
+  const isQuiet = options.has('-q');
   const say = (text: string) => {
     if (!isQuiet) io.stdout(`${text}\n`);
   };
-  const path = options.get('f') ?? `${io.env.get('HOME') ?? '/root'}/.ssh/id_${type}`;
+  const path = options.get('-f') ?? `${io.env.get('HOME') ?? '/root'}/.ssh/id_${type}`;
   const full = resolvePath(io.cwd, path);
   say(`Generating public/private ${type} key pair.`);
   if (await io.fs.exists(full)) {
@@ -52,7 +52,7 @@ async function create(options: ReadonlyMap<string, string>, io: CommandIo): Prom
   await io.fs.mkdir(full.slice(0, full.lastIndexOf('/')) || '/', { recursive: true });
   const bytes = type === 'rsa' ? Math.round(usualBytes * (bits / usualBits)) : usualBytes;
   const body = bytesFor(`${io.gateway.world.now} ${io.host} ${full}`, bytes, name);
-  const comment = options.get('C') ?? `${io.user}@${io.host}`;
+  const comment = options.get('-C') ?? `${io.user}@${io.host}`;
   const key = `${name} ${body}`;
   const secret = bytesFor(key, bytes * 4, 'openssh-key-v1').replace(/.{1,70}/g, '$&\n');
   await io.fs.writeFile(full, `-----BEGIN OPENSSH PRIVATE KEY-----\n${secret}-----END OPENSSH PRIVATE KEY-----\n`);
@@ -65,14 +65,14 @@ async function create(options: ReadonlyMap<string, string>, io: CommandIo): Prom
 }
 
 /** `-y` prints the public key of a private one, `-l` its fingerprint. */
-async function show(options: ReadonlyMap<string, string>, io: CommandIo): Promise<number> {
-  const path = options.get('f') ?? `${io.env.get('HOME') ?? '/root'}/.ssh/id_ed25519`;
+async function show(options: GivenFlags, io: CommandIo): Promise<number> {
+  const path = options.get('-f') ?? `${io.env.get('HOME') ?? '/root'}/.ssh/id_ed25519`;
   const full = resolvePath(io.cwd, path.replace(/\.pub$/, ''));
   if (!(await io.fs.exists(`${full}.pub`))) return fail(io, `${path}: No such file or directory`, 255);
   const line = (await io.fs.readFile(`${full}.pub`)).trim();
   const [name = '', body = '', ...comment] = line.split(' ');
   const [type = '', [, bits] = []] = Object.entries(TYPES).find(([, [known]]) => known === name) ?? [];
-  if (options.has('y')) io.stdout(`${line}\n`);
+  if (options.has('-y')) io.stdout(`${line}\n`);
   else io.stdout(`${bits} ${fingerprint(body)} ${comment.join(' ')} (${type.toUpperCase()})\n`);
   return 0;
 }

@@ -1,17 +1,16 @@
 /** `systemctl edit`: changes a unit's drop-in `override.conf`, or with `--full` a copy of the unit file in /etc. */
 
+import type { GivenFlags } from '../../../lib/flags/read-flags.ts';
 import { parentOf } from '../../../lib/paths.ts';
 import { unitStatus } from '../../../linux/systemd/systemd-units.ts';
-import { type CommandIo, fail, notSimulated } from '../../command.ts';
+import { type CommandIo, fail } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import { editorOf, runEditor } from '../../run-editor.ts';
 
 const startMark = '### Anything between here and the comment below will become the contents of the drop-in file';
 const endMark = '### Edits below this comment will be discarded';
 
-export async function editUnits(units: readonly string[], flags: ReadonlySet<string>, io: CommandIo): Promise<number> {
-  const other = [...flags].find((flag) => !['--full', '--force', '--no-pager'].includes(flag));
-  if (other !== undefined) return notSimulated(io, `systemctl edit ${other}`);
+export async function editUnits(units: readonly string[], flags: GivenFlags, io: CommandIo): Promise<number> {
   if (units.length === 0) return fail(io, 'Too few arguments.');
   for (const unit of units) {
     const exitCode = await editUnit(unit, flags, io);
@@ -20,7 +19,7 @@ export async function editUnits(units: readonly string[], flags: ReadonlySet<str
   return (await io.run('systemctl daemon-reload')).exitCode;
 }
 
-async function editUnit(unit: string, flags: ReadonlySet<string>, io: CommandIo): Promise<number> {
+async function editUnit(unit: string, flags: GivenFlags, io: CommandIo): Promise<number> {
   const read = (path: string) => machineOf(io).files.get(path)?.content ?? '';
   const definition = unitStatus(io.gateway.world.kernel, io.host, unit)?.definition;
   if (unit.includes('/') || (definition === undefined && !flags.has('--force')))

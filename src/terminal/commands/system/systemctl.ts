@@ -1,4 +1,8 @@
 /** `systemctl`: queries and controls the machine's systemd. */
+
+import type { GivenFlags } from '../../../lib/flags/read-flags.ts';
+import type { Support } from '../../../lib/flags/support.ts';
+import { matchesGlob } from '../../../lib/regex/glob.ts';
 import { columns } from '../../../lib/text-columns.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { exitText } from '../../../linux/systemd/systemd.machine.ts';
@@ -6,45 +10,57 @@ import { loadedUnits, type UnitStatus, type UnitVerb, unitStatus } from '../../.
 import { type CommandIo, fail, notSimulated, type ShellCommand } from '../../command.ts';
 import { machineOf, stateOf, systemdAge, systemdOf } from '../../machine-state.ts';
 import { syslogTime } from '../../syslog.ts';
-import { journalLines } from './journalctl.ts';
+import { commandFlags } from '../command-flags.ts';
+import { absentAmong, journalLines } from './journalctl.ts';
 import { editUnits } from './systemctl-edit.ts';
 
 const ACTIONS = ['start', 'stop', 'restart', 'reload', 'reset-failed'];
-/** Services of every Debian whose work is done without a process here. */
-const BUILT_IN = /^(sshd?|systemd-hostnamed)\.service$/;
+const OTHER_VERBS =
+  'add-requires add-wants bind cancel clean condrestart daemon-reexec default emergency exit force-reload freeze get-default halt help hibernate hybrid-sleep import-environment is-system-running isolate kexec kill link list-automounts list-dependencies list-jobs list-machines list-paths list-sockets list-timers log-level log-target mask mount-image preset preset-all reenable reload-or-restart rescue revert service-log-level service-log-target service-watchdogs set-default set-environment set-property show-environment sleep soft-reboot suspend suspend-then-hibernate switch-root thaw try-reload-or-restart try-restart unmask unset-environment whoami';
+
+export const SYSTEMCTL_FLAGS: Support = {
+  works: `-t|--type: --state: --failed -a|--all --no-legend --plain -p|--property: -P: --value -n|--lines: -l|--full -f|--force --now --no-block -q|--quiet
+    --version -h|--help`,
+  harmless: { 'there is no pager, no other user and no password': '--no-pager --system --no-wall --no-ask-password' },
+  notSimulated: `--user -C|--capsule -H|--host -M|--machine -r|--recursive --reverse --after --before --with-dependencies --job-mode -T|--show-transaction
+    --show-types --check-inhibitors -i --kill-whom --kill-value -s|--signal --what --dry-run --no-warn --wait --no-reload --legend --global --runtime
+    --preset-mode --root --image --image-policy -o|--output --firmware-setup --boot-loader-menu --boot-loader-entry --reboot-argument --timestamp --read-only
+    --mkdir --marked --drop-in --when --stdin --message`,
+};
 
 export const systemctl: ShellCommand = {
   name: 'systemctl',
   async run(args, io) {
+    const flags = commandFlags(io, 'systemctl', SYSTEMCTL_FLAGS, args);
+    if (typeof flags === 'number') return flags;
+    if (flags.has('--version')) {
+      io.stdout('systemd 257 (257.8-1~deb13u2)\n');
+      return 0;
+    }
     if (systemdOf(io) === undefined) {
       return fail(
         io,
         "System has not been booted with systemd as init system (PID 1). Can't operate.\nFailed to connect to system scope bus via local transport: Host is down",
       );
     }
-    const words: string[] = [];
-    const flags = new Set<string>();
-    let journalSize = 10;
-    for (let i = 0; i < args.length; i++) {
-      const word = args[i] ?? '';
-      const lines = /^(?:-n|--lines=?)(\d*)$/.exec(word);
-      if (lines !== null) journalSize = Number(lines[1] === '' ? args[++i] : lines[1]);
-      else if (word === '-t' || word === '--type' || word === '--state') i++;
-      else if (word.startsWith('-')) flags.add(word);
-      else words.push(word);
-    }
-    const [verb = 'list-units', ...names] = words;
-    const units = names.map(fullName);
-    const builtIn = units.find((unit) => BUILT_IN.test(unit) && !unitStatus(io.gateway.world.kernel, io.host, unit));
-    if (builtIn !== undefined)
-      return notSimulated(io, `${builtIn}. What it does always works, so go on without this step`);
+    const [verb = 'list-units', ...names] = flags.operands;
+    if (OTHER_VERBS.split(' ').includes(verb)) return notSimulated(io, `systemctl ${verb}`);
+    const units = names.flatMap((name) => unitsNamed(name, io));
+    const absent = absentAmong(units, io);
+    if (absent !== undefined) return notSimulated(io, absent);
+    const type = listIn(flags, '--type').find((each) => each !== 'service');
+    if (type !== undefined) return notSimulated(io, `units of the type ${type}`);
+    const lines = flags.get('--lines') ?? '10';
+    if (!/^\d+$/.test(lines)) return fail(io, `Failed to parse lines '${lines}'`);
+    const isWanted = (unit: string) => names.length === 0 || names.some((name) => matchesGlob(fullName(name), unit));
+    if (names.length > 0 && units.length === 0 && !verb.startsWith('list-')) return 0;
     switch (verb) {
       case 'status':
-        return showStatus(units, journalSize, io);
+        return showStatus(units, Number(lines), io);
       case 'list-units':
-        return listUnits(flags, io);
+        return listUnits(loadedUnits(io.gateway.world.kernel, io.host).filter(isWanted), flags, io);
       case 'list-unit-files':
-        return listUnitFiles(io);
+        return listUnitFiles(unitFiles(io).filter(isWanted), flags, io);
       case 'is-active':
         return each(
           units,
@@ -68,7 +84,7 @@ export const systemctl: ShellCommand = {
       case 'edit':
         return editUnits(units, flags, io);
       case 'show':
-        return showProperties(units, io);
+        return showProperties(units, flags, io);
       case 'daemon-reload':
         io.gateway.inject({ type: 'unit', host: io.host, verb: 'daemon-reload', unit: '' });
         await io.gateway.sleep(200, io.signal);
@@ -80,13 +96,10 @@ export const systemctl: ShellCommand = {
       case 'poweroff':
         return (await io.run(verb)).exitCode;
     }
-    if (!ACTIONS.includes(verb)) {
-      return ['mask', 'unmask', 'kill', 'isolate', 'get-default', 'list-timers', 'list-sockets'].includes(verb)
-        ? notSimulated(io, `systemctl ${verb}`)
-        : fail(io, `Unknown command verb '${verb}'.`);
-    }
+    if (!ACTIONS.includes(verb)) return fail(io, `Unknown command verb '${verb}'.`);
     if (units.length === 0 && verb !== 'reset-failed') return fail(io, 'Too few arguments.');
-    return act(verb as UnitVerb, units, io);
+    const targets = units.length === 0 ? loadedUnits(io.gateway.world.kernel, io.host) : units;
+    return act(verb as UnitVerb, targets, !flags.has('--no-block'), io);
   },
   complete(words, io) {
     const word = words.at(-1) ?? '';
@@ -114,6 +127,7 @@ export const systemctl: ShellCommand = {
 export const service: ShellCommand = {
   name: 'service',
   run([unit, verb], io) {
+    if (unit === '--status-all' || verb === '--full-restart') return notSimulated(io, `service ${verb ?? unit}`);
     if (unit === undefined || verb === undefined)
       return fail(io, 'Usage: service < option > | --status-all | [ service_name [ command | --full-restart ] ]');
     return systemctl.run([verb, unit], io);
@@ -123,11 +137,19 @@ export const service: ShellCommand = {
 /** Debian has a second name for the NFS server. */
 function fullName(unit: string): string {
   const name = unit.replace(/^nfs-kernel-server\b/, 'nfs-server');
-  return name.includes('.') ? name : `${name}.service`;
+  return /[.*]/.test(name) ? name : `${name}.service`;
 }
 
+/** A pattern stands for the loaded units that it matches. */
+function unitsNamed(name: string, io: CommandIo): string[] {
+  if (!/[*?[]/.test(name)) return [fullName(name)];
+  return loadedUnits(io.gateway.world.kernel, io.host).filter((unit) => matchesGlob(fullName(name), unit));
+}
+
+const listIn = (flags: GivenFlags, name: string) => flags.all(name).flatMap((list) => list.split(','));
+
 /** Starting returns when systemd has started the process; stopping returns when the process has exited. */
-async function act(verb: UnitVerb, units: readonly string[], io: CommandIo): Promise<number> {
+async function act(verb: UnitVerb, units: readonly string[], waits: boolean, io: CommandIo): Promise<number> {
   let exitCode = 0;
   for (const unit of units) {
     const stale = unitStatus(io.gateway.world.kernel, io.host, unit)?.stale === true;
@@ -141,6 +163,7 @@ async function act(verb: UnitVerb, units: readonly string[], io: CommandIo): Pro
       io.stderr(
         `Warning: The unit file, source configuration file or drop-ins of ${unit} changed on disk. Run 'systemctl daemon-reload' to reload units.\n`,
       );
+    if (!waits) continue;
     const began = io.gateway.world.now;
     const limit = began + 95e6;
     for (let ms = 5; io.gateway.world.now < limit && !io.signal.aborted; ms = Math.min(ms * 2, 500)) {
@@ -171,12 +194,7 @@ function startLimitText(unit: string, result: UnitStatus['result']): string {
   }`;
 }
 
-function enable(
-  verb: 'enable' | 'disable',
-  units: readonly string[],
-  flags: ReadonlySet<string>,
-  io: CommandIo,
-): number {
+function enable(verb: 'enable' | 'disable', units: readonly string[], flags: GivenFlags, io: CommandIo): number {
   let exitCode = 0;
   for (const unit of units) {
     const before = unitStatus(io.gateway.world.kernel, io.host, unit);
@@ -185,7 +203,7 @@ function enable(
     if (!result.ok) {
       io.stderr(`${result.error}\n`);
       exitCode = 1;
-    } else if (before?.enabled !== (verb === 'enable')) {
+    } else if (before?.enabled !== (verb === 'enable') && !flags.has('--quiet')) {
       io.stderr(
         verb === 'enable' ? `Created symlink '${link}' → '${before?.definition.path}'.\n` : `Removed '${link}'.\n`,
       );
@@ -206,13 +224,13 @@ function each(
   io: CommandIo,
   ask: (unit: string) => string,
   good: string,
-  flags: ReadonlySet<string>,
+  flags: GivenFlags,
 ): number {
   let anyGood = false;
   for (const unit of units) {
     const text = ask(unit);
     anyGood ||= text === good;
-    if (!flags.has('-q') && !flags.has('--quiet')) io.stdout(`${text}\n`);
+    if (!flags.has('--quiet')) io.stdout(`${text}\n`);
   }
   return anyGood ? 0 : good === 'active' ? 3 : 1;
 }
@@ -295,27 +313,31 @@ function documentation(path: string, io: CommandIo): string {
     .join(' ');
 }
 
-function listUnits(flags: ReadonlySet<string>, io: CommandIo): number {
+function listUnits(units: readonly string[], flags: GivenFlags, io: CommandIo): number {
   const { kernel } = io.gateway.world;
-  const rows = [['  UNIT', 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION']];
-  for (const name of loadedUnits(kernel, io.host)) {
+  const states = [...listIn(flags, '--state'), ...(flags.has('--failed') ? ['failed'] : [])];
+  const showsAll = flags.has('--all') || states.length > 0;
+  const marked = (mark: string, name: string) => (flags.has('--plain') ? name : `${mark} ${name}`);
+  const rows = units.flatMap((name) => {
     const status = unitStatus(kernel, io.host, name);
-    if (status === undefined) continue;
+    if (status === undefined) return [];
     const [active = '', sub = active] = status.active.replace(')', '').split(' (');
-    if (flags.has('--failed') && active !== 'failed') continue;
-    if (active === 'inactive' && !flags.has('-a') && !flags.has('--all')) continue;
-    rows.push([
-      `${active === 'failed' ? '●' : ' '} ${name}`,
-      'loaded',
-      active,
-      sub === 'inactive' ? 'dead' : sub,
-      status.definition.description,
-    ]);
-  }
-  io.stdout(columns(rows, 1));
-  io.stdout(
-    `\nLegend: LOAD   → Reflects whether the unit definition was properly loaded.\n        ACTIVE → The high-level unit activation state, i.e. generalization of SUB.\n        SUB    → The low-level unit activation state, values depend on unit type.\n\n${rows.length - 1} loaded units listed.${flags.has('-a') || flags.has('--all') ? '' : ' Pass --all to see loaded but inactive units, too.'}\n`,
-  );
+    const isShown =
+      states.length > 0
+        ? ['loaded', active, sub].some((state) => states.includes(state))
+        : showsAll || active !== 'inactive';
+    return isShown
+      ? [[marked(active === 'failed' ? '●' : ' ', name), 'loaded', active, sub, status.definition.description]]
+      : [];
+  });
+  const legend = `Legend: LOAD   → Reflects whether the unit definition was properly loaded.\n        ACTIVE → The high-level unit activation state, i.e. generalization of SUB.\n        SUB    → The low-level unit activation state, values depend on unit type.\n\n${rows.length} loaded units listed.${showsAll ? '' : ' Pass --all to see loaded but inactive units, too.'}`;
+  return printTable([marked(' ', 'UNIT'), 'LOAD', 'ACTIVE', 'SUB', 'DESCRIPTION'], rows, legend, flags, io);
+}
+
+function printTable(heading: string[], rows: string[][], legend: string, flags: GivenFlags, io: CommandIo): number {
+  const isBare = flags.has('--no-legend') || flags.has('--quiet');
+  if (!isBare) io.stdout(`${columns([heading, ...rows], 1)}\n${legend}\n`);
+  else if (rows.length > 0) io.stdout(columns(rows, 1));
   return 0;
 }
 
@@ -326,13 +348,12 @@ function unitFiles(io: CommandIo): string[] {
   return [...new Set(names)].sort();
 }
 
-function listUnitFiles(io: CommandIo): number {
-  const rows = [
-    ['UNIT FILE', 'STATE', 'PRESET'],
-    ...unitFiles(io).map((name) => [name, enabledText(name, io), 'enabled']),
-  ];
-  io.stdout(`${columns(rows, 1)}\n${rows.length - 1} unit files listed.\n`);
-  return 0;
+function listUnitFiles(units: readonly string[], flags: GivenFlags, io: CommandIo): number {
+  const states = listIn(flags, '--state');
+  const rows = units
+    .filter((name) => states.length === 0 || states.includes(enabledText(name, io)))
+    .map((name) => [name, enabledText(name, io), 'enabled']);
+  return printTable(['UNIT FILE', 'STATE', 'PRESET'], rows, `${rows.length} unit files listed.`, flags, io);
 }
 
 function showFiles(units: readonly string[], io: CommandIo): number {
@@ -345,13 +366,40 @@ function showFiles(units: readonly string[], io: CommandIo): number {
   return 0;
 }
 
-function showProperties(units: readonly string[], io: CommandIo): number {
-  for (const unit of units) {
-    const status = unitStatus(io.gateway.world.kernel, io.host, unit);
-    const [active = 'inactive', sub = 'dead'] = status?.active.replace(')', '').split(' (') ?? [];
-    io.stdout(
-      `Restart=${status?.definition.restart ?? 'no'}\nNRestarts=${status?.restarts ?? 0}\nMainPID=${status?.process === '' ? 0 : (status?.pid ?? 0)}\nExecMainStatus=${status?.exitCode ?? 0}\nId=${unit}\nDescription=${status?.definition.description ?? unit}\nLoadState=${status === undefined ? 'not-found' : 'loaded'}\nActiveState=${active}\nSubState=${sub}\nFragmentPath=${status?.definition.path ?? ''}\nUnitFileState=${status === undefined ? '' : status.enabled ? 'enabled' : 'disabled'}\n`,
-    );
-  }
+function showProperties(units: readonly string[], flags: GivenFlags, io: CommandIo): number {
+  if (units.length === 0) return notSimulated(io, 'the properties of systemd itself');
+  const wanted = [...listIn(flags, '--property'), ...listIn(flags, '-P')];
+  const isBare = flags.has('--value') || flags.has('-P');
+  const all = units.map((unit) => propertiesOf(unit, io));
+  const absent = wanted.find((name) => !Object.hasOwn(all[0] ?? {}, name));
+  if (absent !== undefined) return notSimulated(io, `the property ${absent} of a unit`);
+  const blocks = all.map((properties) =>
+    Object.entries(properties)
+      .filter(([name]) => wanted.length === 0 || wanted.includes(name))
+      .map(([name, value]) => `${isBare ? '' : `${name}=`}${value}\n`),
+  );
+  io.stdout(blocks.map((lines) => lines.join('')).join('\n'));
   return 0;
+}
+
+function propertiesOf(unit: string, io: CommandIo): Record<string, string | number> {
+  const status = unitStatus(io.gateway.world.kernel, io.host, unit);
+  const definition = status?.definition;
+  const [active = 'inactive', sub = status?.active ?? 'dead'] = status?.active.replace(')', '').split(' (') ?? [];
+  return {
+    Restart: definition?.restart ?? 'no',
+    NRestarts: status?.restarts ?? 0,
+    MainPID: status?.process === '' ? 0 : (status?.pid ?? 0),
+    Result: status?.result ?? 'success',
+    ExecMainStatus: status?.exitCode ?? 0,
+    Environment: definition?.environment.join(' ') ?? '',
+    Id: unit,
+    Description: definition?.description ?? unit,
+    LoadState: status === undefined ? 'not-found' : 'loaded',
+    ActiveState: active,
+    SubState: sub,
+    FragmentPath: definition?.path ?? '',
+    DropInPaths: definition?.dropIns.join(' ') ?? '',
+    UnitFileState: status === undefined ? '' : enabledText(unit, io),
+  };
 }
