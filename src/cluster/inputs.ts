@@ -115,6 +115,7 @@ export type Input =
       readonly config: unknown;
       /** Its working directory. */
       readonly directory?: string;
+      readonly env?: Readonly<Record<string, string>>;
     }
   /** Closes the stdin of a process. */
   | { readonly type: 'end-input'; readonly process: string }
@@ -217,10 +218,10 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       return error === undefined ? { ok: true } : { ok: false, error };
     }
     case 'start': {
-      const { host, program, args, config, directory } = input;
+      const { host, program, args, config, directory, env } = input;
       if (!kernel.state.hosts.has(host)) return { ok: false, error: `no host ${host}` };
       const name = `${program}-${kernel.state.nextLife}`;
-      return kernel.processes.spawn(host, { name, program, args, config, directory, log: name });
+      return kernel.processes.spawn(host, { name, program, args, config, directory, env, log: name });
     }
     case 'signal': {
       const { processes, state } = kernel;

@@ -10,6 +10,7 @@ import { commandsFor } from './commands.ts';
 import { completeLine } from './complete-line.ts';
 import type { Gateway } from './gateway.ts';
 import type { Screen } from './machine/console.ts';
+import { createSettingNotices } from './machine/setting-notices.ts';
 import { createMachineShell, type MachineShell, type RunResult } from './machine/shell.ts';
 import type { SessionMemory, ShellLocation } from './session-memory.ts';
 
@@ -119,6 +120,8 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
   /** Whether typed text is a command line for a machine's shell, not input for a running program. */
   const isAtPrompt = () => last().pod === undefined && last().question === undefined;
   let unfinished = '';
+  // Scripts run unseen, such as those of a lesson, must not use up the notices of the prompt.
+  const notices = { prompt: createSettingNotices(gateway, memory), scripts: createSettingNotices(gateway, memory) };
 
   /** Waits until a line ends or moves the terminal to another place. */
   async function follow(running: Running, write: (text: string) => void, signal: AbortSignal): Promise<number> {
@@ -231,6 +234,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       try {
         const status =
           text.trim() === '' && isAtPrompt() ? last().machine.task.status : await runHere(text, write, signal);
+        if (isAtPrompt()) notices.prompt(write);
         return signal.aborted ? INTERRUPTED : status;
       } catch (error) {
         if (signal.aborted) return INTERRUPTED;
@@ -266,6 +270,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       const before = memory.unattended.length;
       const { exitCode } = await machine.runScript(text, collect, signal, stdin);
       for (const each of memory.unattended.splice(before)) each.hangUp();
+      notices.scripts(collect.err);
       return { stdout, stderr, exitCode };
     },
     history: () => memory.history,
@@ -275,7 +280,7 @@ export function createShell(gateway: Gateway, options: ShellOptions = {}): Shell
       memory.isNewcomer = true;
     },
     async warmUp() {
-      await shell.runScript(':');
+      await open(firstHost, userOn(firstHost)).runScript(':', { out() {}, err() {} }, new AbortController().signal);
     },
   };
   return shell;

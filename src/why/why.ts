@@ -295,10 +295,7 @@ function investigate(context: Investigation, name: string): Finding | undefined 
       (first[1] === 'kube-apiserver' ? (whyUndecryptable(context) ?? whyServersDiffer(context)) : undefined) ??
       findings[0] ??
       (first[1] === 'etcd' ? whyEmptyData(context) : undefined) ??
-      finding(
-        (words) => words.well(first.join('/')),
-        ...(first[1] === 'kube-apiserver' ? flagsWithoutEffect(context) : []),
-      );
+      finding((words) => words.well(first.join('/')), ...flagsWithoutEffect(context, first[1]));
     return withRetired(found, parts.length === 1 ? retiredInUse(context, ...first) : []);
   }
   const host = hostsOf(context.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));

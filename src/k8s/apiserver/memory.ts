@@ -3,6 +3,7 @@
 import type { CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { ProcessStart } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 import type { Us } from '../../lib/units.ts';
 import type { TokenClaims } from '../api/certificates/service-account-token.ts';
 import type { FieldSelector } from '../api/field-selector.ts';
@@ -63,6 +64,10 @@ export interface ApiServer {
   audit: Audit | undefined;
   /** From --authentication-config; absent when that file leaves it to --anonymous-auth. */
   anonymousAccess?: AnonymousAccess;
+  /** From --token-auth-file, by token. */
+  staticTokens?: ReadonlyMap<string, User>;
+  /** From --authorization-policy-file. */
+  abacPolicies?: readonly JsonObject[];
   /** From --admission-control-config-file. */
   podSecurity?: PodSecuritySettings;
   /** From --encryption-provider-config. `text` is the file's content when it was last read. */

@@ -49,7 +49,11 @@ export const resourceQuotaController = defineController({
       ? view.byIndex('resourcequotas', 'byNamespace', change.object.metadata.namespace ?? '').map(keyOf)
       : [];
   },
-  every: { periodMs: RESYNC_MS, keys: (view) => [...view.list('resourcequotas')].map(keyOf) },
+  every: {
+    periodMs: RESYNC_MS,
+    flag: 'resource-quota-sync-period',
+    keys: (view) => [...view.list('resourcequotas')].map(keyOf),
+  },
   reconcile,
 });
 

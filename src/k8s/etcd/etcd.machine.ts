@@ -376,8 +376,9 @@ export const etcdProgram: Program = {
   help: etcdHelp,
   cpu: { idleMillis: 10, eventUs: 500 },
   machine: etcdMachine,
-  init: ({ args, config }): EtcdMemory => ({
+  init: ({ args, env, config }): EtcdMemory => ({
     args,
+    env,
     version: versionOf(config),
     server: undefined,
     search: undefined,

@@ -143,6 +143,7 @@ export interface Server {
 
 export interface EtcdMemory {
   readonly args: readonly string[];
+  readonly env: Readonly<Record<string, string>>;
   /** Version of this binary, such as `3.6.8`. */
   readonly version: string;
   /** Undefined until the flags are parsed and the cluster is known. */

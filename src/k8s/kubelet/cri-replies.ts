@@ -9,6 +9,7 @@ import { hookDone } from './containers/hook-results.ts';
 import { commandError } from './containers/hooks.ts';
 import { handleImageStatusReply, handlePullReply } from './containers/image-results.ts';
 import { handleExecProbeReply } from './containers/probes.ts';
+import { memoryMeasured } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
 import { handleRuntimeDown, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
@@ -48,6 +49,7 @@ function handleNodeWideReply(me: KubeletMemory, io: Io, tag: CriTag, event: Kern
   else if (tag.cri === 'ListContainerStats') {
     const result = criResult<'ListContainerStats'>(event);
     if (tag.detail === 'storage') storageMeasured(me, io, tag.uid, result);
+    else if (tag.detail === 'memory') memoryMeasured(me, io, result);
     else handleStatsReply(me, io, Number(tag.detail), result);
   } else if (purpose === 'serve' && isOwnEvent<StreamEvent<CriTag, ExecOutput>>(event, 'STREAM'))
     streamExecOutput(me, io, Number(id), event.item);

@@ -1,17 +1,20 @@
 /**
- * Evicts pods under disk pressure. While the disk is too full, the node reports DiskPressure, admits no pods and evicts one pod per round: first pods that use
+ * Evicts pods while disk space or memory is low. The node then reports the pressure, admits fewer pods and evicts one pod per round: first pods that use
  * more than they requested, then lower priority, then higher usage.
  * @source pkg/kubelet/eviction/eviction_manager.go, helpers.go
  */
 
 import type { Io } from '../../kernel/io.ts';
 import { formatTime } from '../../lib/time/time.ts';
+import { MILLISECOND, type Us } from '../../lib/units.ts';
 import { podRequests } from '../api/pods/pod-resources.ts';
+import { type CriResult, SYSTEM_BYTES } from '../api/protocols/cri.ts';
 import { canonicalQuantity, formatBytes, quantityValue } from '../api/quantity.ts';
 import type { Container } from '../api/types.ts';
 import { klog } from '../client/klog.ts';
+import type { Threshold } from './config/thresholds.ts';
 import type { KubeletMemory } from './memory.ts';
-import { threshold } from './node-status.ts';
+import { amountOf } from './node-status.ts';
 import { isCritical } from './pods/admission.ts';
 import { failPod } from './pods/pods.ts';
 import { isEnding, type PodWorker } from './pods/worker.ts';
@@ -22,9 +25,11 @@ import { removePodFiles } from './volumes/volumes.ts';
 
 const STORAGE = 'ephemeral-storage';
 
-/** Bytes that a pod uses on the node's disk. */
+type Resource = Threshold['resource'];
+
+/** Bytes that a pod uses on the node's disk, or in its memory. */
 export interface StorageUse {
-  /** Writable layer and logs of each container. */
+  /** On the disk: writable layer and logs of each container. */
   readonly containers: ReadonlyMap<string, number>;
   readonly volumes: number;
 }
@@ -32,32 +37,99 @@ export interface StorageUse {
 /** True while the disk is too full, and for the transition period after that. Uses the monotonic clock, so setting the time has no effect. */
 export function hasDiskPressure(me: KubeletMemory, io: Io): boolean {
   if (isDiskLow(me, io)) {
-    me.diskPressureUntil = io.now + (me.config?.pressureTransitionMs ?? 300_000) * 1_000;
+    me.diskPressureUntil = endOfTransition(me, io);
     return true;
   }
   return io.now < me.diskPressureUntil;
 }
 
-export function isDiskLow(me: KubeletMemory, io: Io): boolean {
-  if (me.config?.evictionHard['nodefs.available'] === undefined) return false;
-  const { sizeBytes, usedBytes } = io.diskSpace('/');
-  return sizeBytes - usedBytes < threshold(me, 'nodefs.available', sizeBytes);
+function endOfTransition({ config }: KubeletMemory, io: Io): Us {
+  return io.now + (config?.pressureTransitionMs ?? 0) * MILLISECOND;
 }
+
+export function isDiskLow(me: KubeletMemory, io: Io): boolean {
+  return diskShortages(me, io).length > 0;
+}
+
+/** A threshold that is met. */
+interface Shortage {
+  readonly threshold: Threshold;
+  readonly wantedBytes: number;
+  readonly availableBytes: number;
+  /** Its grace period is over. */
+  readonly isDue: boolean;
+}
+
+function diskShortages(me: KubeletMemory, io: Io): Shortage[] {
+  const { sizeBytes, usedBytes } = io.diskSpace('/');
+  return shortages(me, io, STORAGE, sizeBytes, sizeBytes - usedBytes);
+}
+
+/** Also notes since when each threshold has been met. */
+function shortages(
+  me: KubeletMemory,
+  io: Io,
+  resource: Resource,
+  capacityBytes: number,
+  availableBytes: number,
+): Shortage[] {
+  return (me.config?.thresholds ?? []).flatMap((threshold, index) => {
+    if (threshold.resource !== resource) return [];
+    const since = me.thresholdsMet.get(index);
+    const wantedBytes = amountOf(threshold.value, capacityBytes);
+    const reclaimBytes = since === undefined ? 0 : amountOf(threshold.minimumReclaim, capacityBytes);
+    if (availableBytes >= wantedBytes + reclaimBytes) {
+      me.thresholdsMet.delete(index);
+      return [];
+    }
+    me.thresholdsMet.set(index, since ?? io.now);
+    const isDue = io.now - (since ?? io.now) >= (threshold.graceMs ?? 0) * MILLISECOND;
+    return { threshold, wantedBytes, availableBytes, isDue };
+  });
+}
+
+export function measureMemory({ config }: KubeletMemory, io: Io): void {
+  if (config?.thresholds.some(({ resource }) => resource === 'memory'))
+    criRequest<'ListContainerStats'>(io, { method: 'ListContainerStats' }, { detail: 'memory' }, 10_000);
+}
+
+/** Evicts one pod if memory is low. */
+export function memoryMeasured(me: KubeletMemory, io: Io, result: CriResult<'ListContainerStats'>): void {
+  if (!result.ok) return;
+  const bytesById = new Map(result.stats.map(({ id, memoryBytes }) => [id, memoryBytes]));
+  const capacityBytes = me.machine?.memoryBytes ?? 0;
+  const usedBytes = result.stats.reduce((sum, { memoryBytes }) => sum + memoryBytes, SYSTEM_BYTES);
+  const met = shortages(me, io, 'memory', capacityBytes, capacityBytes - usedBytes);
+  // The condition is computed in the next round at the latest.
+  if (met.length > 0) me.memoryPressureUntil = Math.max(endOfTransition(me, io), io.now + NEXT_ROUND_US);
+  reclaim(me, io, met, ({ containers }) => ({
+    containers: new Map(containers.map(({ name, current }) => [name, bytesById.get(current?.id ?? '') ?? 0])),
+    volumes: 0,
+  }));
+}
+
+const NEXT_ROUND_US = 11_000 * MILLISECOND;
 
 /** Evicts one pod if the disk is still too full. */
 export function reclaimStorage(me: KubeletMemory, io: Io, usageOf: (pod: PodWorker) => StorageUse): void {
-  if (!isDiskLow(me, io)) return;
-  klog(io, 'W', 'eviction_manager.go:383', `"Eviction manager: attempting to reclaim" resourceName="${STORAGE}"`);
-  recordNodeEvent(me, io, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${STORAGE}`);
-  if (removeDeadContainers(me, io)) return;
+  reclaim(me, io, diskShortages(me, io), usageOf);
+}
+
+function reclaim(me: KubeletMemory, io: Io, met: readonly Shortage[], usageOf: (pod: PodWorker) => StorageUse): void {
+  const shortage = met.find(({ isDue }) => isDue);
+  if (shortage === undefined) return;
+  const { resource, graceMs } = shortage.threshold;
+  klog(io, 'W', 'eviction_manager.go:383', `"Eviction manager: attempting to reclaim" resourceName="${resource}"`);
+  recordNodeEvent(me, io, 'Warning', 'EvictionThresholdMet', `Attempting to reclaim ${resource}`);
+  if (resource === STORAGE && removeDeadContainers(me, io)) return;
   const candidates = [...me.pods.values()].filter((pod) => !isCritical(pod) && !isEnding(pod));
-  const [victim] = candidates.map((pod) => ranked(pod, usageOf(pod))).sort(byRank);
+  const [victim] = candidates.map((pod) => ranked(pod, resource, usageOf(pod))).sort(byRank);
   if (victim === undefined) {
     klog(io, 'E', 'eviction_manager.go:434', '"Eviction manager: no pods are active to evict"');
     return;
   }
   const { pod, use } = victim;
-  const message = `${shortage(me, io)}${largestConsumers(pod, use)}`;
+  const message = `${shortageText(shortage)}${largestConsumers(pod, resource, use)}`;
   recordPodEvent(me, io, pod, 'Warning', 'Evicted', message);
   pod.extraConditions = [
     {
@@ -69,7 +141,11 @@ export function reclaimStorage(me: KubeletMemory, io: Io, usageOf: (pod: PodWork
       message,
     },
   ];
-  failPod(me, io, pod, 'Evicted', message, 1);
+  const softSeconds = Math.min(
+    me.config?.softEvictionGraceSeconds ?? 0,
+    pod.pod.spec.terminationGracePeriodSeconds ?? 30,
+  );
+  failPod(me, io, pod, 'Evicted', message, graceMs === undefined ? 1 : Math.max(1, softSeconds));
 }
 
 /** Removing finished pods may free enough space to avoid an eviction. @source pkg/kubelet/eviction/eviction_manager.go reclaimNodeLevelResources */
@@ -95,10 +171,10 @@ interface Ranked {
   readonly excess: number;
 }
 
-function ranked(pod: PodWorker, use: StorageUse): Ranked {
+function ranked(pod: PodWorker, resource: Resource, use: StorageUse): Ranked {
   let written = use.volumes;
   for (const bytes of use.containers.values()) written += bytes;
-  return { pod, use, excess: written - (podRequests(pod.pod.spec)[STORAGE] ?? 0) };
+  return { pod, use, excess: written - (podRequests(pod.pod.spec)[resource] ?? 0) };
 }
 
 function byRank(a: Ranked, b: Ranked): number {
@@ -110,21 +186,20 @@ function byRank(a: Ranked, b: Ranked): number {
   );
 }
 
-function shortage(me: KubeletMemory, io: Io): string {
-  const { sizeBytes, usedBytes } = io.diskSpace('/');
-  const wanted = Math.floor(threshold(me, 'nodefs.available', me.machine?.diskBytes ?? 0));
-  const available = Math.floor(Math.max(0, sizeBytes - usedBytes) / 1_024);
-  return `The node was low on resource: ${STORAGE}. Threshold quantity: ${wanted}, available: ${available === 0 ? 0 : `${available}Ki`}. `;
+function shortageText({ threshold: { resource, value }, wantedBytes, availableBytes }: Shortage): string {
+  const wanted = value.endsWith('%') ? Math.floor(wantedBytes) : canonicalQuantity(value);
+  const available = Math.floor(Math.max(0, availableBytes) / 1_024);
+  return `The node was low on resource: ${resource}. Threshold quantity: ${wanted}, available: ${available === 0 ? 0 : `${available}Ki`}. `;
 }
 
 /** Lists the containers that use more than they requested, for the eviction message. */
-function largestConsumers({ pod: { spec } }: PodWorker, { containers }: StorageUse): string {
+function largestConsumers({ pod: { spec } }: PodWorker, resource: Resource, { containers }: StorageUse): string {
   const sentence = ({ name, resources }: Container): string => {
     const written = containers.get(name) ?? 0;
-    const request = resources?.requests?.[STORAGE];
+    const request = resources?.requests?.[resource];
     if (written <= (request === undefined ? 0 : quantityValue(request))) return '';
     const requested = request === undefined ? '0' : canonicalQuantity(request);
-    return `Container ${name} was using ${formatBytes(written)}, request is ${requested}, has larger consumption of ${STORAGE}. `;
+    return `Container ${name} was using ${formatBytes(written)}, request is ${requested}, has larger consumption of ${resource}. `;
   };
   return [...spec.containers, ...(spec.initContainers ?? [])].map(sentence).join('');
 }

@@ -15,13 +15,16 @@ import type { HttpRequest } from '../api/http.ts';
 import { apiClientEvent } from '../client/api-client.ts';
 import { eventRecorderEvent } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
+import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate } from './config/bootstrap.ts';
 import { readConfig } from './config/config.ts';
 import { kubeletHelp } from './config/help.ts';
 import { containerMachine } from './containers/container.machine.ts';
 import { hookDone } from './containers/hook-results.ts';
 import type { PodResponse } from './containers/http-get.ts';
+import { collectImages } from './containers/image-collection.ts';
 import { probeDue } from './containers/probes.ts';
+import { measureMemory } from './eviction.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
 import { requestRuntimeStatus } from './node-runtime.ts';
 import { readMachine } from './node-status.ts';
@@ -31,6 +34,8 @@ import {
   recordRegistration,
   registerNode,
   renewLease,
+  renewLeaseIfDue,
+  roundUs,
   syncNodeStatus,
 } from './node-sync.ts';
 import { refreshObjects, refreshToken } from './objects.ts';
@@ -201,7 +206,10 @@ function configure(me: KubeletMemory, io: Io): void {
   const { config } = result;
   me.config = config;
   me.startedAtMs = io.wallMs();
-  for (const line of config.deprecations) io.log(line);
+  for (const line of result.deprecations) io.log(line);
+  for (const error of result.unknownFields)
+    klog(io, 'I', 'codec.go:103', `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(error)}`);
+  reportUnsimulated(io, 'kubelet', result.unsimulated);
   const problem = tlsProblem(io, config);
   if (problem !== undefined) {
     fail(io, `failed to construct kubelet dependencies: ${problem}`);
@@ -211,7 +219,7 @@ function configure(me: KubeletMemory, io: Io): void {
   const copy = readCopiedNode(io);
   if (copy !== undefined) me.copy = copy;
   klog(io, 'I', 'server.go:525', `"Kubelet version" kubeletVersion="${me.machine.kubeletVersion}"`);
-  if (config.runtimeEndpoint !== '' && !CONTAINERD_SOCKET.test(config.runtimeEndpoint)) {
+  if (!CONTAINERD_SOCKET.test(config.runtimeEndpoint)) {
     const problem = `dial unix ${config.runtimeEndpoint.replace('unix://', '')}: connect: no such file or directory`;
     const error = `rpc error: code = Unavailable desc = connection error: desc = "transport: Error while dialing: ${problem}"`;
     fail(io, noRuntime(config.runtimeEndpoint, error));
@@ -314,11 +322,13 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
       relist(me, io);
       return;
     case 'NODE':
-      setTimer(io, 'node', NODE_PERIOD_US, { type: 'NODE' });
+      setTimer(io, 'node', roundUs(me), { type: 'NODE' });
       requestRuntimeStatus(io);
-      renewLease(me, io);
+      renewLeaseIfDue(me, io);
       correctStatuses(me);
       measureStorage(me, io);
+      measureMemory(me, io);
+      collectImages(me, io);
       retryResizes(me, io);
       return;
     case 'VOLUMES_IN_USE':

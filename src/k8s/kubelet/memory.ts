@@ -11,6 +11,7 @@ import { type Caches, defineInformers } from '../client/informer.ts';
 import type { Tasks } from '../client/steps.ts';
 import type { Bootstrap } from './config/bootstrap.ts';
 import type { KubeletConfig } from './config/config.ts';
+import type { ImageCollection } from './containers/image-collection.ts';
 import type { ContainerWorker, PodWorker } from './pods/worker.ts';
 
 type Watched = { pods: Pod; nodes: Node; services: Service };
@@ -107,6 +108,12 @@ export interface KubeletMemory {
   leaseFailures: number;
   /** End of the transition period during which DiskPressure is still reported. */
   diskPressureUntil: number;
+  memoryPressureUntil: number;
+  /** Index of an eviction threshold → since when it has been met. */
+  readonly thresholdsMet: Map<number, number>;
+  imageCollection?: ImageCollection;
+  /** When the Lease must be renewed, if not in every round. */
+  leaseDueAt?: number;
   machine: MachineInfo | undefined;
   /** Requests on port 10250 that are still being served. */
   readonly served: Map<number, ServedCall>;
@@ -201,6 +208,8 @@ export function newKubelet(args: readonly string[], host: string, ip: string): K
     leaseMissing: false,
     leaseFailures: 0,
     diskPressureUntil: 0,
+    memoryPressureUntil: 0,
+    thresholdsMet: new Map(),
     machine: undefined,
     served: new Map(),
     nextServed: 1,

@@ -15,7 +15,6 @@ import type { KubeletMemory, MachineInfo } from './memory.ts';
 const VERSION = 'v1.36.2';
 const RUNTIME_DOWN_MS = 30_000;
 const RELIST_THRESHOLD_MS = 180_000;
-const MAX_IMAGES = 50;
 
 export function readMachine(io: Io): MachineInfo {
   const read = (path: string) => io.readFile(path) ?? '';
@@ -39,7 +38,7 @@ export function nodeCapacity(me: KubeletMemory): {
   readonly allocatable: ResourceList;
 } {
   const { cpuMillis = 0, memoryBytes = 0, diskBytes = 0 } = me.machine ?? {};
-  const pods = String(me.config?.maxPods ?? 110);
+  const pods = String(podCapacity(me));
   const huge = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' };
   const extended = extendedResources(me);
   const reserved = (resource: string) => [me.config?.systemReserved[resource], me.config?.kubeReserved[resource]];
@@ -69,6 +68,11 @@ export function nodeCapacity(me: KubeletMemory): {
   };
 }
 
+export function podCapacity({ config, machine }: KubeletMemory): number {
+  const byCores = (config?.podsPerCore ?? 0) * Math.ceil((machine?.cpuMillis ?? 0) / 1_000);
+  return Math.min(config?.maxPods ?? 110, byCores || Infinity);
+}
+
 /** Extended resources such as `example.com/dongle`, which an administrator adds to the node's capacity. */
 export function extendedResources(
   { node }: KubeletMemory,
@@ -78,10 +82,14 @@ export function extendedResources(
   return Object.fromEntries(Object.entries(resources).filter(([name]) => isExtendedResource(name)));
 }
 
-/** An eviction threshold, in the unit of the resource. */
-export function threshold(me: KubeletMemory, signal: string, capacity: number): number {
-  const text = me.config?.evictionHard[signal];
-  if (text === undefined) return 0;
+/** A hard eviction threshold, in the unit of the resource. */
+function threshold({ config }: KubeletMemory, signal: string, capacity: number): number {
+  const text = config?.evictionHard[signal];
+  return text === undefined || text === '100%' ? 0 : amountOf(text, capacity);
+}
+
+/** @param text  `100Mi` or `10%` */
+export function amountOf(text: string, capacity: number): number {
   return text.endsWith('%') ? (capacity * Number(text.slice(0, -1))) / 100 : quantityValue(text);
 }
 
@@ -111,7 +119,9 @@ export function nodeConditions(me: KubeletMemory, io: Io, diskPressure: boolean)
   const problems = readinessProblems(me, io.now);
   const text = problems.length === 1 ? problems[0]! : `[${problems.join(', ')}]`;
   const bare: readonly (readonly [string, 'True' | 'False', string, string])[] = [
-    ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
+    io.now < me.memoryPressureUntil
+      ? ['MemoryPressure', 'True', 'KubeletHasInsufficientMemory', 'kubelet has insufficient memory available']
+      : ['MemoryPressure', 'False', 'KubeletHasSufficientMemory', 'kubelet has sufficient memory available'],
     diskPressure
       ? ['DiskPressure', 'True', 'KubeletHasDiskPressure', 'kubelet has disk pressure']
       : ['DiskPressure', 'False', 'KubeletHasNoDiskPressure', 'kubelet has no disk pressure'],
@@ -152,7 +162,7 @@ export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]):
     ...(hasVolumes && { volumesInUse: [...me.volumesInUse] }),
     images: [...me.images]
       .sort((a, b) => b.sizeBytes - a.sizeBytes)
-      .slice(0, MAX_IMAGES)
+      .slice(0, config?.statusMaxImages === -1 ? undefined : config?.statusMaxImages)
       .map(({ repoTags, repoDigests, sizeBytes }) => ({ names: [...repoDigests, ...repoTags], sizeBytes })),
   };
 }

@@ -49,6 +49,14 @@ export function syncNodeStatus(me: KubeletMemory, io: Io): void {
   for (const { status, reason, message } of conditions) text += `|${status} ${reason} ${message}`;
   for (const volume of me.volumesInUse) text += `|${volume}`;
   const isOld = io.wallMs() - me.sentNodeStatusMs >= (me.config?.statusReportMs ?? 300_000);
+  const updateMs = me.config?.statusUpdateMs ?? 0;
+  // A period that is longer than a round holds changes back. A node that is not Ready yet does not wait for it.
+  if (
+    updateMs * MILLISECOND > NODE_PERIOD_US &&
+    me.sentNodeStatus.includes('KubeletReady') &&
+    io.wallMs() - me.sentNodeStatusMs < updateMs
+  )
+    return;
   const isKnown = text === me.sentNodeStatus && isSeen(me, conditions);
   if ((isKnown && !isOld) || me.client === undefined || me.writingStatus) return;
   const gone = Object.keys(extendedResources(me, 'allocatable')).filter((name) => extended[name] === undefined);
@@ -265,3 +273,18 @@ function tagOf(node: NodeTag['node']): NodeTag {
 }
 
 export const NODE_PERIOD_US = 10 * SECOND;
+
+/** Time between two rounds, in each of which the kubelet looks at its node. */
+export function roundUs(me: KubeletMemory): number {
+  return Math.min(NODE_PERIOD_US, (me.config?.statusUpdateMs ?? Infinity) * MILLISECOND, leasePeriodUs(me));
+}
+
+function leasePeriodUs({ config }: KubeletMemory): number {
+  return ((config?.leaseSeconds ?? 40) * SECOND) / 4;
+}
+
+export function renewLeaseIfDue(me: KubeletMemory, io: Io): void {
+  if (io.now < (me.leaseDueAt ?? 0)) return;
+  if (leasePeriodUs(me) > roundUs(me)) me.leaseDueAt = io.now + leasePeriodUs(me);
+  renewLease(me, io);
+}

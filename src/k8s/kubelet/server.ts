@@ -31,9 +31,9 @@ export interface AccessTag {
   readonly tried: number;
 }
 
-const ALLOWED_MS = 300_000;
-const DENIED_MS = 30_000;
-const TOKEN_MS = 120_000;
+/** What `enableDebuggingHandlers` switches. */
+const DEBUG_PATHS = /^\/(run|exec|attach|portForward|containerLogs|runningpods|logs|configz)(\/|$)/;
+const READ_ONLY_PATHS = /^\/(healthz|pods|metrics|stats)(\/|$)/;
 
 /** Why the files of the server cannot be used; undefined if they can. */
 export function tlsProblem(io: Io, { clientCaFile, tlsFiles }: KubeletConfig): string | undefined {
@@ -62,7 +62,8 @@ export function listenAll(io: Io, config: KubeletConfig): boolean {
     io.exit(1);
     return false;
   }
-  io.listen(healthzPort, healthzAddress === '0.0.0.0' ? {} : { ip: healthzAddress });
+  if (config.readOnlyPort > 0) io.listen(config.readOnlyPort, config.address === '' ? {} : { ip: address });
+  if (healthzPort > 0) io.listen(healthzPort, healthzAddress === '0.0.0.0' ? {} : { ip: healthzAddress });
   klog(io, 'I', 'server.go:180', `"Starting to listen" address="${address}" port=${port}`);
   return true;
 }
@@ -70,7 +71,7 @@ export function listenAll(io: Io, config: KubeletConfig): boolean {
 export function handleRequest(
   me: KubeletMemory,
   io: Io,
-  { call, body, clientCertificate }: RequestEvent<HttpRequest>,
+  { call, body, clientCertificate, port }: RequestEvent<HttpRequest>,
 ): void {
   if (typeof body !== 'object' || body === null || typeof body.path !== 'string') {
     io.cancel(call, 'malformed HTTP request');
@@ -82,6 +83,10 @@ export function handleRequest(
     return;
   }
   const config = me.config;
+  if (port === config?.readOnlyPort) {
+    serveReadOnly(me, io, { call, request: body, log: '', sent: 0 });
+    return;
+  }
   const token = tokenOf(body);
   if (clientCertificate === undefined && token !== undefined && config?.tokenAuth === true) {
     authenticateToken(me, io, call, body, token);
@@ -104,6 +109,14 @@ export function handleRequest(
   const groups = subject === undefined ? ['system:unauthenticated'] : [...subject.o, 'system:authenticated'];
   if (config.authorizationMode === 'AlwaysAllow') serve(me, io, id, waiting);
   else authorize(me, io, id, waiting, user, groups);
+}
+
+/** The read-only port asks for no credentials. */
+function serveReadOnly(me: KubeletMemory, io: Io, waiting: ServedCall): void {
+  const id = me.nextServed++;
+  me.served.set(id, waiting);
+  if (READ_ONLY_PATHS.test(waiting.request.path)) serve(me, io, id, waiting);
+  else finish(me, io, waiting, { status: 404, body: '404 page not found\n' });
 }
 
 /** Authenticates a bearer token with a TokenReview. */
@@ -139,7 +152,7 @@ export function handleTokenReply(me: KubeletMemory, io: Io, { served: id }: Toke
     return;
   }
   const token = tokenOf(waiting.request) ?? '';
-  me.tokens.set(token, { user: username, groups, untilMs: io.wallMs() + TOKEN_MS });
+  me.tokens.set(token, { user: username, groups, untilMs: io.wallMs() + (me.config?.reviewCacheMs.token ?? 0) });
   authorize(me, io, id, waiting, username, groups);
 }
 
@@ -153,7 +166,8 @@ export function handleAccessReply(me: KubeletMemory, io: Io, tag: AccessTag, eve
   const reply = readReply<{ readonly status?: { readonly allowed?: boolean } }>(event);
   const status = reply.ok ? reply.body.status : undefined;
   const allowed = status?.allowed === true;
-  if (reply.ok) me.authorized.set(tag.access, { allowed, untilMs: io.wallMs() + (allowed ? ALLOWED_MS : DENIED_MS) });
+  const cacheMs = me.config?.reviewCacheMs[allowed ? 'allowed' : 'denied'] ?? 0;
+  if (reply.ok) me.authorized.set(tag.access, { allowed, untilMs: io.wallMs() + cacheMs });
   if (waiting === undefined) return;
   if (!reply.ok) finish(me, io, waiting, { status: 500, body: `Authorization error (${tag.access})` });
   else decided(me, io, waiting, tag, allowed);
@@ -223,6 +237,10 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
   const request = waiting.request;
   const [, verb = '', namespace = '', name = '', containerName = ''] = request.path.split('/');
   const answer = (response: HttpResponse) => finish(me, io, waiting, response);
+  if (me.config?.hasDebugHandlers === false && DEBUG_PATHS.test(request.path)) {
+    answer({ status: 405, body: 'Debug endpoints are disabled.\n' });
+    return;
+  }
   switch (verb) {
     case 'healthz':
       answer({ status: 200, body: 'ok' });
@@ -237,7 +255,8 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
       answer({ status: 200, body: me.config?.report ?? {} });
       return;
     case 'logs':
-      answer(nodeLog(io, request.path.slice('/logs'.length)));
+      if (me.config?.hasSystemLogs === false) answer({ status: 405, body: 'logs endpoint is disabled.\n' });
+      else answer(nodeLog(io, request.path.slice('/logs'.length)));
       return;
     case 'metrics':
     case 'stats':

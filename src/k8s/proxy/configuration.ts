@@ -1,17 +1,22 @@
 /**
  * The configuration of kube-proxy: its flags, or the KubeProxyConfiguration file named by `--config`, which replaces all flags except
- * --hostname-override. With defaults and validation.
+ * --hostname-override, --master and --feature-gates. With defaults and validation.
  * @source cmd/kube-proxy/app/options.go, pkg/proxy/apis/config/{v1alpha1/defaults.go,validation/validation.go}
  */
 
 import { parseCidr, parseIp, splitHostPort } from '../../lib/address.ts';
 import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
+import { checkFields, unsimulatedFlags } from '../../lib/flags/settings.ts';
 import { isRecord } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
+import { checkGates, gatesOfFile } from '../client/settings/feature-gates.ts';
+import { PROXY_FIELDS, PROXY_FLAGS } from './flags.ts';
 
 export interface ProxyConfiguration {
   readonly kubeconfig: string;
+  /** `host:port` of the API server; '' = the kubeconfig's. */
+  readonly master: string;
   readonly qps: number;
   readonly burst: number;
   /** '' = the host name. */
@@ -38,7 +43,13 @@ export interface ProxyConfiguration {
 }
 
 export type ConfigurationResult =
-  | { readonly ok: true; readonly configuration: ProxyConfiguration }
+  | {
+      readonly ok: true;
+      readonly configuration: ProxyConfiguration;
+      readonly unsimulated: readonly string[];
+      /** It starts in spite of them. */
+      readonly unknownFields: readonly string[];
+    }
   | { readonly ok: false; readonly error: string };
 
 /** @param readFile  reads a file as the process sees it */
@@ -47,28 +58,31 @@ export function readConfiguration(
   readFile: (path: string) => string | undefined,
 ): ConfigurationResult {
   const path = flagText(flags, 'config');
-  let configuration = fromFlags(flags);
-  if (path !== '') {
-    const file = fromFile(path, readFile(path));
-    if (!file.ok) return { ok: false, error: `failed complete: ${file.error}` };
-    const override = flagText(flags, 'hostname-override').trim().toLowerCase();
-    configuration = override === '' ? file.configuration : { ...file.configuration, hostnameOverride: override };
-  }
+  const read = path === '' ? fromFlags(flags) : fromFile(path, readFile(path));
+  if (!read.ok) return { ok: false, error: `failed complete: ${read.error}` };
+  const gates = checkGates(flagList(flags, 'feature-gates'));
+  if (typeof gates === 'string') return { ok: false, error: `failed complete: ${gates}` };
+  let configuration = {
+    ...read.configuration,
+    hostnameOverride: flagText(flags, 'hostname-override').trim().toLowerCase() || read.configuration.hostnameOverride,
+    master: flagText(flags, 'master').replace(/^https?:\/\//, ''),
+  };
   // In nftables mode NodePorts are open only on the node's own address, unless configured otherwise.
   if (configuration.mode === 'nftables' && configuration.nodePortAddresses.length === 0)
     configuration = { ...configuration, nodePortAddresses: ['primary'] };
   const errors = validate(configuration);
-  if (errors.length === 0) return { ok: true, configuration };
+  if (errors.length === 0) return { ...read, configuration, unsimulated: [...read.unsimulated, ...gates] };
   const [first = ''] = errors;
   return { ok: false, error: `failed validate: ${errors.length === 1 ? first : `[${errors.join(', ')}]`}` };
 }
 
-function fromFlags(flags: ParsedFlags): ProxyConfiguration {
-  return {
+function fromFlags(flags: ParsedFlags): ConfigurationResult {
+  const configuration = {
+    master: '',
     kubeconfig: flagText(flags, 'kubeconfig'),
     qps: Number(flagText(flags, 'kube-api-qps')),
     burst: flagInt(flags, 'kube-api-burst'),
-    hostnameOverride: flagText(flags, 'hostname-override').trim().toLowerCase(),
+    hostnameOverride: '',
     mode: flagText(flags, 'proxy-mode'),
     detectLocalMode: flagText(flags, 'detect-local-mode') || 'ClusterCIDR',
     clusterCIDR: flagText(flags, 'cluster-cidr'),
@@ -87,6 +101,7 @@ function fromFlags(flags: ParsedFlags): ProxyConfiguration {
     conntrackTCPBeLiberal: flagBool(flags, 'conntrack-tcp-be-liberal'),
     conntrackTCPEstablishedSeconds: flagMs(flags, 'conntrack-tcp-timeout-established') / 1_000,
   };
+  return { ok: true, configuration, unsimulated: unsimulatedFlags(PROXY_FLAGS, flags), unknownFields: [] };
 }
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -104,6 +119,10 @@ function fromFile(path: string, text: string | undefined): ConfigurationResult {
       ok: false,
       error: `no kind "${kind}" is registered for version "${version}" in scheme "pkg/proxy/apis/config/scheme/scheme.go:30"`,
     };
+  const { unknown, mistyped, unsimulated } = checkFields(PROXY_FIELDS, root);
+  if (mistyped[0] !== undefined) return { ok: false, error: `failed to decode: ${mistyped[0]}` };
+  const gates = checkGates(gatesOfFile(fields(root['featureGates'])));
+  if (typeof gates === 'string') return { ok: false, error: gates };
   const connection = fields(root['clientConnection']);
   const iptables = fields(root['iptables']);
   const own = root['mode'] === 'nftables' ? fields(root['nftables']) : iptables;
@@ -112,7 +131,10 @@ function fromFile(path: string, text: string | undefined): ConfigurationResult {
   const addresses = root['nodePortAddresses'];
   return {
     ok: true,
+    unsimulated: [...unsimulated, ...gates],
+    unknownFields: unknown,
     configuration: {
+      master: '',
       kubeconfig: textOf(connection['kubeconfig']),
       qps: numberOf(connection['qps'], 0) || 5,
       burst: numberOf(connection['burst'], 0) || 10,

@@ -1,65 +1,55 @@
-/** kube-proxy's flags. @source cmd/kube-proxy/app/options.go */
-import type { FlagTable } from '../../lib/flags/flag-table.ts';
+/** The flags and the configuration file of kube-proxy. @source cmd/kube-proxy/app/options.go, staging/src/k8s.io/kube-proxy/config/v1alpha1 */
+import { flagTableOf } from '../../lib/flags/settings.ts';
+import type { Support } from '../../lib/flags/support.ts';
+import { COMMAND, LOG_FLAGS, LOGS, MEMORY, METRICS, PROFILES, TUNING, WIRE } from '../client/settings/common-flags.ts';
+
+const IPVS = 'they adjust the mode ipvs, which is not simulated';
+
+export const PROXY_FLAGS: Support = {
+  works: `--kubeconfig --config --hostname-override --proxy-mode --cluster-cidr --detect-local-mode --pod-bridge-interface --pod-interface-name-prefix
+    --masquerade-all:bool --iptables-masquerade-bit:int=14 --nodeport-addresses:strings --iptables-localhost-nodeports:bool=true
+    --iptables-sync-period:duration=30s --iptables-min-sync-period:duration=1s --conntrack-max-per-core:int=32768 --conntrack-min:int=131072
+    --conntrack-tcp-be-liberal:bool --conntrack-tcp-timeout-established:duration=24h --cleanup:bool --kube-api-qps=5 --kube-api-burst:int=10
+    --healthz-bind-address=0.0.0.0:10256 --metrics-bind-address=127.0.0.1:10249 --feature-gates:map --master`,
+  harmless: {
+    [COMMAND]: `--version:bool`,
+    [LOGS]: LOG_FLAGS,
+    [PROFILES]: `--profiling:bool`,
+    [METRICS]: `--show-hidden-metrics-for-version`,
+    [WIRE]: `--kube-api-content-type`,
+    [TUNING]: `--config-sync-period:duration=15m`,
+    [MEMORY]: `--oom-score-adj:int=-999`,
+    [IPVS]: `--ipvs-sync-period:duration=30s --ipvs-min-sync-period:duration=1s --ipvs-scheduler --ipvs-exclude-cidrs:strings --ipvs-strict-arp:bool
+      --ipvs-tcp-timeout:duration --ipvs-tcpfin-timeout:duration --ipvs-udp-timeout:duration`,
+    'the real program ignores them': `--boot-id-file --machine-id-file --healthz-port:int=10256 --metrics-port:int=10249`,
+  },
+  notSimulated: `--write-config-to --init-only:bool --bind-address=0.0.0.0 --bind-address-hard-fail:bool --conntrack-tcp-timeout-close-wait:duration=1h
+    --conntrack-udp-timeout:duration --conntrack-udp-timeout-stream:duration`,
+};
 
 const LATER = 'This flag is deprecated and will be removed in a future release.';
 
-export const proxyFlags: FlagTable = {
-  config: { type: 'string' },
-  'write-config-to': { type: 'string' },
-  cleanup: { type: 'bool', default: 'false' },
-  'feature-gates': { type: 'map' },
-  kubeconfig: { type: 'string' },
-  master: { type: 'string' },
-  'kube-api-content-type': { type: 'string' },
-  'kube-api-burst': { type: 'int', default: '10' },
-  'kube-api-qps': { type: 'string', default: '5' },
-  'hostname-override': { type: 'string' },
-  'bind-address': { type: 'string', default: '0.0.0.0' },
-  'healthz-bind-address': { type: 'string', default: '0.0.0.0:10256' },
-  'metrics-bind-address': { type: 'string', default: '127.0.0.1:10249' },
-  'bind-address-hard-fail': { type: 'bool', default: 'false' },
-  profiling: { type: 'bool', default: 'false' },
-  'show-hidden-metrics-for-version': { type: 'string' },
-  'init-only': { type: 'bool', default: 'false' },
-  'proxy-mode': { type: 'string' },
-  'iptables-masquerade-bit': { type: 'int', default: '14' },
-  'masquerade-all': { type: 'bool', default: 'false' },
-  'iptables-localhost-nodeports': { type: 'bool', default: 'true' },
-  'iptables-sync-period': { type: 'duration', default: '30s' },
-  'iptables-min-sync-period': { type: 'duration', default: '1s' },
-  'ipvs-sync-period': { type: 'duration', default: '30s' },
-  'ipvs-min-sync-period': { type: 'duration', default: '1s' },
-  'ipvs-scheduler': { type: 'string' },
-  'ipvs-exclude-cidrs': { type: 'strings' },
-  'ipvs-strict-arp': { type: 'bool', default: 'false' },
-  'ipvs-tcp-timeout': { type: 'duration', default: '0s' },
-  'ipvs-tcpfin-timeout': { type: 'duration', default: '0s' },
-  'ipvs-udp-timeout': { type: 'duration', default: '0s' },
-  'detect-local-mode': { type: 'string' },
-  'pod-bridge-interface': { type: 'string' },
-  'pod-interface-name-prefix': { type: 'string' },
-  'cluster-cidr': { type: 'string' },
-  'nodeport-addresses': { type: 'strings' },
-  'oom-score-adj': { type: 'int', default: '-999' },
-  'conntrack-max-per-core': { type: 'int', default: '32768' },
-  'conntrack-min': { type: 'int', default: '131072' },
-  'conntrack-tcp-timeout-established': { type: 'duration', default: '24h' },
-  'conntrack-tcp-timeout-close-wait': { type: 'duration', default: '1h' },
-  'conntrack-tcp-be-liberal': { type: 'bool', default: 'false' },
-  'conntrack-udp-timeout': { type: 'duration', default: '0s' },
-  'conntrack-udp-timeout-stream': { type: 'duration', default: '0s' },
-  'config-sync-period': { type: 'duration', default: '15m' },
-  'healthz-port': { type: 'int', default: '10256', deprecated: `${LATER} Please use --healthz-bind-address instead.` },
-  'metrics-port': { type: 'int', default: '10249', deprecated: `${LATER} Please use --metrics-bind-address instead.` },
-  'boot-id-file': { type: 'string' },
-  'machine-id-file': { type: 'string' },
-  'log-flush-frequency': { type: 'duration', default: '5s' },
-  'log-json-info-buffer-size': { type: 'string', default: '0' },
-  'log-json-split-stream': { type: 'bool', default: 'false' },
-  'log-text-info-buffer-size': { type: 'string', default: '0' },
-  'log-text-split-stream': { type: 'bool', default: 'false' },
-  'logging-format': { type: 'string', default: 'text' },
-  v: { type: 'int', default: '0' },
-  vmodule: { type: 'string' },
-  version: { type: 'bool', default: 'false' },
+export const proxyFlags = flagTableOf(PROXY_FLAGS, {
+  'healthz-port': `${LATER} Please use --healthz-bind-address instead.`,
+  'metrics-port': `${LATER} Please use --metrics-bind-address instead.`,
+});
+
+export const PROXY_FIELDS: Support = {
+  works: `featureGates:map clientConnection.kubeconfig clientConnection.qps:float=5 clientConnection.burst:int=10 hostnameOverride healthzBindAddress
+    metricsBindAddress mode iptables.masqueradeBit:int=14 iptables.masqueradeAll:bool iptables.localhostNodePorts:bool=true iptables.syncPeriod:duration=30s
+    iptables.minSyncPeriod:duration=1s nftables.masqueradeBit:int=14 nftables.masqueradeAll:bool nftables.syncPeriod:duration=30s
+    nftables.minSyncPeriod:duration=1s detectLocalMode detectLocal.bridgeInterface detectLocal.interfaceNamePrefix clusterCIDR nodePortAddresses:strings
+    conntrack.maxPerCore:int=32768 conntrack.min:int=131072 conntrack.tcpEstablishedTimeout:duration=24h conntrack.tcpBeLiberal:bool`,
+  harmless: {
+    [LOGS]: 'logging:any',
+    [PROFILES]: 'enableProfiling:bool',
+    [METRICS]: 'showHiddenMetricsForVersion',
+    [WIRE]: 'clientConnection.acceptContentTypes clientConnection.contentType',
+    [TUNING]: 'configSyncPeriod:duration',
+    [MEMORY]: 'oomScoreAdj:int',
+    [IPVS]: 'ipvs:any',
+    'the real program ignores them on Linux': 'portRange winkernel:any windowsRunAsService:bool',
+  },
+  notSimulated: `bindAddress=0.0.0.0 bindAddressHardFail:bool conntrack.tcpCloseWaitTimeout:duration=1h conntrack.udpTimeout:duration
+    conntrack.udpStreamTimeout:duration`,
 };

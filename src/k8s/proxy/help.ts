@@ -1,5 +1,5 @@
 /** `kube-proxy --help` */
-import { type FlagHelp, helpText } from '../client/flag-help.ts';
+import { type FlagHelp, helpText } from '../client/settings/flag-help.ts';
 
 const PURPOSE = "Writes the rules that send connections for a Service's address to its pods.";
 

@@ -9,6 +9,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import { flagBool, parseFlags } from '../../lib/flags/flag-table.ts';
+import { strictError } from '../../lib/flags/settings.ts';
 import { MILLISECOND, SECOND, type Us } from '../../lib/units.ts';
 import {
   type ApiClient,
@@ -20,6 +21,7 @@ import {
 import type { Change } from '../client/informer.ts';
 import { klog } from '../client/klog.ts';
 import { hostLinks } from '../client/netlink.ts';
+import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { readConfiguration } from './configuration.ts';
 import { configOf } from './derive-node-config.ts';
 import { proxyFlags } from './flags.ts';
@@ -260,6 +262,14 @@ function readFlags({ context: { me, io } }: Args): void {
     return;
   }
   const { configuration } = read;
+  if (read.unknownFields.length > 0)
+    klog(
+      io,
+      'I',
+      'options.go:452',
+      `"Using lenient decoding as strict decoding failed" err=${JSON.stringify(strictError(read.unknownFields))}`,
+    );
+  reportUnsimulated(io, 'kube-proxy', read.unsimulated);
   me.configuration = configuration;
   me.nodeName = configuration.hostnameOverride === '' ? io.hostname : configuration.hostnameOverride;
   me.cleanup = flagBool(flags, 'cleanup');
@@ -268,7 +278,7 @@ function readFlags({ context: { me, io } }: Args): void {
   if (configuration.mode === 'ipvs') {
     klog(io, 'I', 'server_linux.go:194', '"Using ipvs Proxier"');
     klog(io, 'E', 'server_linux.go:196', `"${IPVS_DEPRECATED}"`);
-    io.log('not simulated: proxy mode ipvs');
+    reportUnsimulated(io, 'kube-proxy', ['proxy mode ipvs'], true);
     io.exit(NOT_SIMULATED);
     return;
   }
@@ -281,7 +291,8 @@ function readFlags({ context: { me, io } }: Args): void {
     fail(io, config.error);
     return;
   }
-  me.client = createApiClient(config.config, configuration.qps, configuration.burst);
+  const server = configuration.master || config.config.server;
+  me.client = createApiClient({ ...config.config, server }, configuration.qps, configuration.burst);
   me.caches.nodes.extraQuery = { fieldSelector: `metadata.name=${me.nodeName}` };
   listenForHealth(me, io);
 }

@@ -30,15 +30,20 @@ export interface KubeSchedulerConfiguration {
   readonly percentageOfNodesToScore?: number | undefined;
   readonly podInitialBackoffSeconds?: number | undefined;
   readonly podMaxBackoffSeconds?: number | undefined;
-  /** Scheduler extenders (webhooks); not simulated. */
-  readonly extenders?: readonly unknown[] | undefined;
-  readonly clientConnection?: { readonly kubeconfig?: string | undefined } | undefined;
+  readonly clientConnection?:
+    | {
+        readonly kubeconfig?: string | undefined;
+        readonly qps?: number | undefined;
+        readonly burst?: number | undefined;
+      }
+    | undefined;
   readonly leaderElection?:
     | {
         readonly leaderElect?: boolean | undefined;
         readonly leaseDuration?: string | undefined;
         readonly renewDeadline?: string | undefined;
         readonly retryPeriod?: string | undefined;
+        readonly resourceLock?: string | undefined;
         readonly resourceName?: string | undefined;
         readonly resourceNamespace?: string | undefined;
       }

@@ -1,65 +1,62 @@
-/**
- * Flags of kube-scheduler v1.36. An unknown flag, such as one removed since older versions, ends the process, as in the real one.
- * @source cmd/kube-scheduler/app/options
- */
-import type { FlagTable } from '../../lib/flags/flag-table.ts';
+/** The flags and the configuration file of kube-scheduler v1.36. @source cmd/kube-scheduler/app/options, staging/src/k8s.io/kube-scheduler/config/v1 */
+import { flagTableOf } from '../../lib/flags/settings.ts';
+import type { Support } from '../../lib/flags/support.ts';
+import {
+  COMMAND,
+  DELEGATION,
+  ELECTION_FLAGS,
+  LOG_FLAGS,
+  LOGS,
+  METRIC_FLAGS,
+  METRICS,
+  PROFILES,
+  SOCKET_FLAGS,
+  TUNING,
+  VERSION_FLAGS,
+  WIRE,
+} from '../client/settings/common-flags.ts';
+import { EXTENSION_POINTS } from './registry.ts';
 
-export const schedulerFlags: FlagTable = {
-  'allow-metric-labels': { type: 'strings' },
-  'allow-metric-labels-manifest': { type: 'string' },
-  'authentication-kubeconfig': { type: 'string' },
-  'authentication-skip-lookup': { type: 'bool', default: 'false' },
-  'authentication-token-webhook-cache-ttl': { type: 'duration', default: '10s' },
-  'authentication-tolerate-lookup-failure': { type: 'bool', default: 'true' },
-  'authorization-always-allow-paths': { type: 'strings', default: '/healthz,/readyz,/livez' },
-  'authorization-kubeconfig': { type: 'string' },
-  'authorization-webhook-cache-authorized-ttl': { type: 'duration', default: '10s' },
-  'authorization-webhook-cache-unauthorized-ttl': { type: 'duration', default: '10s' },
-  'bind-address': { type: 'string', default: '0.0.0.0' },
-  'cert-dir': { type: 'string' },
-  'client-ca-file': { type: 'string' },
-  config: { type: 'string' },
-  'contention-profiling': { type: 'bool', default: 'true' },
-  'disabled-metrics': { type: 'strings' },
-  'disable-http2-serving': { type: 'bool', default: 'false' },
-  'emulated-version': { type: 'strings' },
-  'feature-gates': { type: 'map' },
-  'http2-max-streams-per-connection': { type: 'int', default: '0' },
-  'kube-api-burst': { type: 'int', default: '100' },
-  'kube-api-content-type': { type: 'string', default: 'application/vnd.kubernetes.protobuf' },
-  'kube-api-qps': { type: 'string', default: '50' },
-  kubeconfig: { type: 'string' },
-  'leader-elect': { type: 'bool', default: 'true' },
-  'leader-elect-lease-duration': { type: 'duration', default: '15s' },
-  'leader-elect-renew-deadline': { type: 'duration', default: '10s' },
-  'leader-elect-resource-lock': { type: 'string', default: 'leases' },
-  'leader-elect-resource-name': { type: 'string', default: 'kube-scheduler' },
-  'leader-elect-resource-namespace': { type: 'string', default: 'kube-system' },
-  'leader-elect-retry-period': { type: 'duration', default: '2s' },
-  'log-flush-frequency': { type: 'duration', default: '5s' },
-  'log-text-info-buffer-size': { type: 'string', default: '0' },
-  'log-text-split-stream': { type: 'bool', default: 'false' },
-  'logging-format': { type: 'string', default: 'text' },
-  master: { type: 'string' },
-  'min-compatibility-version': { type: 'strings' },
-  'permit-address-sharing': { type: 'bool', default: 'false' },
-  'permit-port-sharing': { type: 'bool', default: 'false' },
-  'pod-max-in-unschedulable-pods-duration': { type: 'duration', default: '5m0s' },
-  profiling: { type: 'bool', default: 'true' },
-  'requestheader-allowed-names': { type: 'strings' },
-  'requestheader-client-ca-file': { type: 'string' },
-  'requestheader-extra-headers-prefix': { type: 'strings', default: 'x-remote-extra-' },
-  'requestheader-group-headers': { type: 'strings', default: 'x-remote-group' },
-  'requestheader-uid-headers': { type: 'strings' },
-  'requestheader-username-headers': { type: 'strings', default: 'x-remote-user' },
-  'secure-port': { type: 'int', default: '10259' },
-  'show-hidden-metrics-for-version': { type: 'string' },
-  'tls-cert-file': { type: 'string' },
-  'tls-cipher-suites': { type: 'strings' },
-  'tls-min-version': { type: 'string' },
-  'tls-private-key-file': { type: 'string' },
-  'tls-sni-cert-key': { type: 'strings' },
-  v: { type: 'int', default: '0' },
-  vmodule: { type: 'strings' },
-  'write-config-to': { type: 'string' },
+export const SCHEDULER_FLAGS: Support = {
+  works: `${DELEGATION.works} ${ELECTION_FLAGS} --kubeconfig --config --master --feature-gates:map --pod-max-in-unschedulable-pods-duration:duration=5m0s
+    --leader-elect-resource-name=kube-scheduler --kube-api-qps=50 --kube-api-burst:int=100 --secure-port:int=10259`,
+  harmless: {
+    [COMMAND]: `--version:bool`,
+    [LOGS]: LOG_FLAGS,
+    [PROFILES]: `--profiling:bool=true --contention-profiling:bool=true`,
+    [METRICS]: METRIC_FLAGS,
+    [WIRE]: `${SOCKET_FLAGS} --kube-api-content-type=application/vnd.kubernetes.protobuf`,
+    [TUNING]: DELEGATION.caches,
+  },
+  notSimulated: `${DELEGATION.notSimulated} ${VERSION_FLAGS} --authentication-tolerate-lookup-failure:bool=true --write-config-to`,
+};
+
+export const schedulerFlags = flagTableOf(SCHEDULER_FLAGS);
+
+const PLUGIN_SETS = [...EXTENSION_POINTS, 'multiPoint']
+  .map((point) => `profiles.plugins.${point}.enabled:any profiles.plugins.${point}.disabled:any`)
+  .join(' ');
+
+export const SCHEDULER_FIELDS: Support = {
+  works: `clientConnection.kubeconfig clientConnection.qps:float=50 clientConnection.burst:int=100 leaderElection.leaderElect:bool=true
+    leaderElection.leaseDuration:duration=15s leaderElection.renewDeadline:duration=10s leaderElection.retryPeriod:duration=2s
+    leaderElection.resourceLock=leases leaderElection.resourceName=kube-scheduler leaderElection.resourceNamespace=kube-system
+    percentageOfNodesToScore:int podInitialBackoffSeconds:int=1 podMaxBackoffSeconds:int=10 profiles.schedulerName
+    profiles.percentageOfNodesToScore:int profiles.pluginConfig.name profiles.pluginConfig.args:any ${PLUGIN_SETS}`,
+  harmless: {
+    [PROFILES]: 'enableProfiling:bool enableContentionProfiling:bool',
+    [WIRE]: 'clientConnection.acceptContentTypes clientConnection.contentType',
+    [TUNING]: 'parallelism:int delayCacheUntilActive:bool',
+  },
+  notSimulated: `extenders:any profiles.plugins.placementGenerate:any profiles.plugins.placementScore:any`,
+};
+
+/** What `profiles.pluginConfig.args` may have, by plugin. */
+export const PLUGIN_ARGUMENTS: Support = {
+  works: `DefaultPreemption.minCandidateNodesPercentage:int DefaultPreemption.minCandidateNodesAbsolute:int InterPodAffinity.hardPodAffinityWeight:int
+    InterPodAffinity.ignorePreferredTermsOfExistingPods:bool NodeAffinity.addedAffinity:any NodeResourcesBalancedAllocation.resources:any
+    NodeResourcesFit.ignoredResources:strings NodeResourcesFit.ignoredResourceGroups:strings NodeResourcesFit.scoringStrategy.type
+    NodeResourcesFit.scoringStrategy.resources:any NodeResourcesFit.scoringStrategy.requestedToCapacityRatio:any
+    PodTopologySpread.defaultConstraints:any PodTopologySpread.defaultingType VolumeBinding.shape:any`,
+  notSimulated: `VolumeBinding.bindTimeoutSeconds:int=600 DynamicResources.filterTimeout:duration=10s DynamicResources.bindingTimeout:duration=10m`,
 };

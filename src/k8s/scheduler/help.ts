@@ -1,5 +1,5 @@
 /** `kube-scheduler --help` */
-import { type FlagHelp, helpText } from '../client/flag-help.ts';
+import { type FlagHelp, helpText } from '../client/settings/flag-help.ts';
 
 const PURPOSE = 'Chooses a node for each pod that has none, and binds the pod to it.';
 

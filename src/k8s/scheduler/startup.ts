@@ -5,7 +5,10 @@
 
 import { boolYaml11Tag, CORE_SCHEMA } from 'js-yaml';
 import type { Io } from '../../kernel/io.ts';
+import { objects, record, text as textAt } from '../../lib/fields.ts';
 import { flagBool, flagInt, flagMs, flagText, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
+import { checkFields, strictError, unsimulatedFlags } from '../../lib/flags/settings.ts';
+import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { readSettings } from '../../lib/yaml/settings.ts';
@@ -13,10 +16,12 @@ import { uuidOf } from '../api/hash.ts';
 import { createApiClient, inClusterConfig, loadKubeconfig } from '../client/api-client.ts';
 import { klog } from '../client/klog.ts';
 import { createElection } from '../client/leader-election.ts';
-import { gateProblem } from '../client/removed-gates.ts';
 import { createSeriesRecorder } from '../client/series-recorder.ts';
+import { delegationProblem, lockProblem } from '../client/settings/common-checks.ts';
+import { checkGates } from '../client/settings/feature-gates.ts';
+import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { DEFAULT_GATES, type KubeSchedulerConfiguration, profileError, resolveConfiguration } from './configuration.ts';
-import { schedulerFlags } from './flags.ts';
+import { PLUGIN_ARGUMENTS, SCHEDULER_FIELDS, SCHEDULER_FLAGS, schedulerFlags } from './flags.ts';
 import type { FeatureGates } from './framework.ts';
 import type { Scheduler } from './memory.ts';
 import { newSchedulingQueue } from './queue/scheduling-queue.ts';
@@ -24,7 +29,9 @@ import { newSchedulingQueue } from './queue/scheduling-queue.ts';
 const SCHEME = 'in scheme "pkg/scheduler/apis/config/scheme/scheme.go:30"';
 const API_VERSION = 'kubescheduler.config.k8s.io/v1';
 
-type Read<T> = { readonly ok: true; readonly value: T } | { readonly ok: false; readonly error: string };
+type Read<T> =
+  | { readonly ok: true; readonly value: T; readonly unsimulated: readonly string[] }
+  | { readonly ok: false; readonly error: string };
 
 /** Initializes the state; on an error, logs it and ends the process. */
 export function startUp(me: Scheduler, io: Io): void {
@@ -34,7 +41,7 @@ export function startUp(me: Scheduler, io: Io): void {
     io.exit(1);
     return;
   }
-  const error = gateProblem(flagText(parsed.flags, 'feature-gates').split(',')) ?? prepare(me, io, parsed.flags);
+  const error = prepare(me, io, parsed.flags);
   if (error === undefined) return;
   klog(io, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`);
   me.client = undefined;
@@ -42,9 +49,15 @@ export function startUp(me: Scheduler, io: Io): void {
 }
 
 function prepare(me: Scheduler, io: Io, flags: ParsedFlags): string | undefined {
+  const switched = checkGates(flagText(flags, 'feature-gates').split(','));
+  if (typeof switched === 'string') return switched;
   const given = readConfiguration(io, flagText(flags, 'config'));
   if (!given.ok) return given.error;
-  if (given.value.extenders?.length) return 'not simulated: scheduler extenders';
+  reportUnsimulated(io, 'kube-scheduler', [
+    ...unsimulatedFlags(SCHEDULER_FLAGS, flags),
+    ...switched,
+    ...given.unsimulated,
+  ]);
   const gates = readGates(flagText(flags, 'feature-gates'));
   const resolved = resolveConfiguration(given.value, gates);
   if (!resolved.ok) return resolved.error;
@@ -58,18 +71,15 @@ function prepare(me: Scheduler, io: Io, flags: ParsedFlags): string | undefined 
   const config =
     path === '' ? inClusterConfig(io, me.env, 'kube-scheduler') : loadKubeconfig(io, path, 'kube-scheduler');
   if (!config.ok) return config.error;
-  for (const kind of ['authentication', 'authorization']) {
-    const file = flagText(flags, `${kind}-kubeconfig`);
-    if (file !== '' && io.readFile(file) === undefined) {
-      return `failed to get delegated ${kind} kubeconfig: failed to get delegated ${kind} kubeconfig: stat ${file}: no such file or directory`;
-    }
-  }
-  const address = listenError(io, flags);
-  if (address !== undefined) return address;
+  const problem = delegationProblem(io, flags) ?? listenError(io, flags);
+  if (problem !== undefined) return problem;
   const server = flagText(flags, 'master').replace(/^https?:\/\//, '') || config.config.server;
   const target = { ...config.config, server };
   me.settings = { flags, configuration: Object.freeze(configuration) };
-  me.client = createApiClient(target, Number(flagText(flags, 'kube-api-qps')), flagInt(flags, 'kube-api-burst'));
+  const { qps, burst } = given.value.clientConnection ?? {};
+  me.client = hasFile
+    ? createApiClient(target, qps || 50, burst || 100)
+    : createApiClient(target, Number(flagText(flags, 'kube-api-qps')), flagInt(flags, 'kube-api-burst'));
   me.freeClient = createApiClient(target);
   me.queue = newSchedulingQueue(
     configuration.podInitialBackoffSeconds * SECOND,
@@ -79,28 +89,31 @@ function prepare(me: Scheduler, io: Io, flags: ParsedFlags): string | undefined 
   for (const { schedulerName } of configuration.profiles) {
     me.recorders.set(schedulerName, createSeriesRecorder(schedulerName, io.hostname));
   }
-  elect(me, io, flags, given.value);
-  return undefined;
+  return elect(me, io, flags, given.value);
 }
 
-/** Sets up leader election. Flags set explicitly override the file, the file overrides the flags' defaults. */
-function elect(me: Scheduler, io: Io, flags: ParsedFlags, given: KubeSchedulerConfiguration): void {
+/** Sets up leader election. Flags set explicitly override the file, the file overrides the flags' defaults. @returns an error message */
+function elect(me: Scheduler, io: Io, flags: ParsedFlags, given: KubeSchedulerConfiguration): string | undefined {
   const file = given.leaderElection;
   const isSet = (name: string) => flags.set.has(name);
   const wants =
     isSet('leader-elect') || file?.leaderElect === undefined ? flagBool(flags, 'leader-elect') : file.leaderElect;
-  if (!wants) return;
+  if (!wants) return undefined;
   const ms = (name: string, fromFile: string | undefined) =>
     isSet(name) || fromFile === undefined ? flagMs(flags, name) : (durationMs(fromFile) ?? flagMs(flags, name));
-  const nameFlag = 'leader-elect-resource-name';
-  const name = isSet(nameFlag) ? flagText(flags, nameFlag) : (file?.resourceName ?? flagText(flags, nameFlag));
-  me.election = createElection(
-    name,
+  const text = (name: string, fromFile: string | undefined) =>
+    isSet(name) || !fromFile ? flagText(flags, name) : fromFile;
+  const problem = lockProblem(text('leader-elect-resource-lock', file?.resourceLock));
+  if (problem !== undefined) return `couldn't create resource lock: ${problem}`;
+  const election = createElection(
+    text('leader-elect-resource-name', file?.resourceName),
     `${io.hostname}_${uuidOf(`${io.random()}`)}`,
     ms('leader-elect-lease-duration', file?.leaseDuration),
     ms('leader-elect-renew-deadline', file?.renewDeadline),
     ms('leader-elect-retry-period', file?.retryPeriod),
   );
+  me.election = { ...election, namespace: text('leader-elect-resource-namespace', file?.resourceNamespace) };
+  return undefined;
 }
 
 function listenError(io: Io, flags: ParsedFlags): string | undefined {
@@ -132,7 +145,7 @@ function isGate(name: string): name is keyof FeatureGates {
 }
 
 function readConfiguration(io: Io, path: string): Read<KubeSchedulerConfiguration> {
-  if (path === '') return { ok: true, value: {} };
+  if (path === '') return { ok: true, value: {}, unsimulated: [] };
   const text = io.readFile(path);
   if (text === undefined) return { ok: false, error: `open ${path}: no such file or directory` };
   return parseConfiguration(text);
@@ -144,10 +157,10 @@ export function parseConfiguration(text: string): Read<KubeSchedulerConfiguratio
   if (!read.ok)
     return { ok: false, error: `couldn't get version/kind; json parse error: line ${read.line}: ${read.problem}` };
   const parsed = read.value;
-  if (typeof parsed !== 'object' || parsed === null || Array.isArray(parsed)) {
+  if (!isRecord(parsed)) {
     return { ok: false, error: "couldn't get version/kind; json parse error: cannot unmarshal into Go value" };
   }
-  const { apiVersion, kind } = parsed as Readonly<Record<string, unknown>>;
+  const { apiVersion, kind } = parsed;
   if (kind === undefined) return { ok: false, error: "Object 'Kind' is missing" };
   if (apiVersion === undefined) return { ok: false, error: "Object 'apiVersion' is missing" };
   if (apiVersion !== API_VERSION || kind !== 'KubeSchedulerConfiguration') {
@@ -156,23 +169,19 @@ export function parseConfiguration(text: string): Read<KubeSchedulerConfiguratio
       error: `no kind "${String(kind)}" is registered for version "${String(apiVersion)}" ${SCHEME}`,
     };
   }
-  const unknown = Object.keys(parsed).find((field) => !KNOWN_FIELDS.has(field));
-  if (unknown !== undefined) return { ok: false, error: `strict decoding error: unknown field "${unknown}"` };
-  return { ok: true, value: parsed };
+  const reports = [checkFields(SCHEDULER_FIELDS, parsed), ...objects(parsed, 'profiles').flatMap(checkArguments)];
+  const [mistyped] = reports.flatMap((report) => report.mistyped);
+  const unknown = reports.flatMap((report) => report.unknown);
+  if (mistyped !== undefined || unknown.length > 0) return { ok: false, error: mistyped ?? strictError(unknown) };
+  return { ok: true, value: parsed, unsimulated: reports.flatMap((report) => report.unsimulated) };
 }
 
-const KNOWN_FIELDS: ReadonlySet<string> = new Set([
-  'apiVersion',
-  'kind',
-  'parallelism',
-  'leaderElection',
-  'clientConnection',
-  'enableProfiling',
-  'enableContentionProfiling',
-  'percentageOfNodesToScore',
-  'podInitialBackoffSeconds',
-  'podMaxBackoffSeconds',
-  'profiles',
-  'extenders',
-  'delayCacheUntilActive',
-]);
+function checkArguments(profile: JsonObject) {
+  return objects(profile, 'pluginConfig').flatMap((config) => {
+    const name = textAt(config, 'name');
+    const { apiVersion: _apiVersion, kind: _kind, ...args } = record(config, 'args');
+    const report = checkFields(PLUGIN_ARGUMENTS, { [name]: args });
+    // The arguments of other plugins are not decoded.
+    return report.unknown.includes(name) ? [] : report;
+  });
+}

@@ -51,7 +51,8 @@ export function parseFlags(table: FlagTable, args: readonly string[], dialect: '
   const warnings: string[] = [];
   for (const [name, flag] of Object.entries(table)) if (flag.default !== undefined) values.set(name, flag.default);
   const tokens = scanFlags(dialect, args, (name, isShort) => {
-    const flag = isShort ? undefined : table[withDashes(name)];
+    // klog's `-v` is the only letter.
+    const flag = isShort && name !== 'v' ? undefined : table[withDashes(name)];
     return flag && (flag.type === 'bool' ? 'none' : 'required');
   });
   for (const token of tokens) {

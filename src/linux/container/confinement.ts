@@ -1,8 +1,10 @@
 /** What the kernel lets the processes of a container do, beyond file permissions: capabilities, seccomp and AppArmor. */
+
 import type { ContainerConfig } from '../../k8s/api/protocols/cri.ts';
 import type { Io } from '../../kernel/io.ts';
 import { capabilitiesOf, hasCapability } from '../../lib/linux/capabilities.ts';
 import type { Task } from '../../sh/task.ts';
+import { CONFIG_FILE, readConfiguration } from '../containerd/configuration.ts';
 import { type AppArmorProfile, DEFAULT_PROFILE, judgeFile, loadedProfiles, readProfile } from './app-armor.ts';
 import type { ContainerProcessConfig } from './container-process.ts';
 import { auditLine, readFilter, type SeccompFilter, verdictOn } from './seccomp.ts';
@@ -26,9 +28,10 @@ export function confinementOf(
 ): Confinement | undefined {
   const capabilities = capabilitiesOf(security);
   const { noNewPrivs, hasDefaultSeccomp, appArmorProfile, privileged } = security;
-  const settings = disk.readFile('/etc/containerd/config.toml') ?? '';
-  const guardsPorts = security.guardsPorts === true || /^\s*enable_unprivileged_ports\s*=\s*false/m.test(settings);
-  const guardsPings = security.guardsPings === true || /^\s*enable_unprivileged_icmp\s*=\s*false/m.test(settings);
+  const read = readConfiguration(disk.readFile(CONFIG_FILE) ?? '');
+  const settings = typeof read === 'string' ? undefined : read;
+  const guardsPorts = security.guardsPorts === true || settings?.guardsPorts === true;
+  const guardsPings = security.guardsPings === true || settings?.guardsPings === true;
   const seccomp = seccompProfile === undefined ? hasDefaultSeccomp && 'default' : readFilter(disk, seccompProfile);
   const appArmor =
     appArmorProfile === 'unconfined' || privileged === true

@@ -5,12 +5,14 @@
  */
 
 import { CRI_PORT, type CriRequest, type StreamInput } from '../../k8s/api/protocols/cri.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Piece } from '../../kernel/pipe.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { CNI_DIRECTORY, type CniConfig, readCniConfig } from '../cni/configuration.ts';
+import { CONFIG_FILE, readConfiguration } from './configuration.ts';
 import { log } from './containerd-log.ts';
 import { containerdDisk } from './containerd-state.ts';
 import {
@@ -181,17 +183,16 @@ export const containerdProgram: Program = {
 
 function load(me: ContainerdMemory, io: Io): void {
   log(io, 'info', 'starting containerd version=v2.2.1');
-  const config = io.readFile('/etc/containerd/config.toml') ?? '';
-  const problem = tomlProblem(config);
-  if (problem !== undefined) {
-    io.log(`containerd: failed to load TOML: /etc/containerd/config.toml: ${problem}`);
+  const config = readConfiguration(io.readFile(CONFIG_FILE) ?? '');
+  if (typeof config === 'string') {
+    io.log(`containerd: failed to load TOML: ${CONFIG_FILE}: ${config}`);
     io.exit(1);
     return;
   }
-  me.registryBytesPerSecond = Number(/registry_megabytes_per_second\s*=\s*(\d+)/.exec(config)?.[1] ?? 50) * 1_000_000;
-  me.criDisabled =
-    /^\s*disabled_plugins\s*=\s*\[[^\]]*["'](cri|io\.containerd\.(grpc\.v1\.cri|cri\.v1\.runtime))["']/m.test(config);
-  me.runtimes = Array.from(config.matchAll(/runtimes\.["']?([\w-]+)["']?\]/g), ([, name = '']) => name);
+  reportUnsimulated(io, 'containerd', config.unsimulated);
+  me.registryBytesPerSecond = config.registryBytesPerSecond;
+  me.criDisabled = config.isCriDisabled;
+  me.runtimes = [...config.runtimes];
   me.cni = readCniConfig(io);
   io.watchFiles(CNI_DIRECTORY);
   for (const sandbox of containerdDisk(io).sandboxes.values())
@@ -211,17 +212,4 @@ function reloadCni(me: ContainerdMemory, io: Io, path: string): void {
   const change = io.readFile(path) === undefined ? 'REMOVE' : 'WRITE';
   const what = `failed to reload cni configuration after receiving fs change event(${change} "${path}")`;
   log(io, 'error', `${what}: cni config load failed: ${me.cni.error}`);
-}
-
-/** Finds the first line of TOML that is neither a comment, a table nor a setting. */
-function tomlProblem(text: string): string | undefined {
-  const lines = text.split('\n');
-  for (const [index, line] of lines.entries()) {
-    const trimmed = line.replace(/#.*$/, '').trim();
-    if (trimmed === '' || /^\[\[?[^\]]+\]\]?$/.test(trimmed) || /^("[^"]*"|'[^']*'|[\w.-]+)\s*=\s*\S/.test(trimmed))
-      continue;
-    if (/^[\]"'}]/.test(trimmed)) continue;
-    return `toml: line ${index + 1}: expected newline but got U+${(trimmed.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
-  }
-  return undefined;
 }

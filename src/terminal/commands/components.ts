@@ -22,7 +22,10 @@ export const componentCommands: readonly ShellCommand[] = NAMES.map((name) => ({
 
 async function runComponent(program: string, args: readonly string[], io: CommandIo): Promise<number> {
   const { host, cwd: directory } = io;
-  const started = io.gateway.inject({ type: 'start', host, program, args, config: undefined, directory });
+  // Only etcd reads variables.
+  const variables = [...io.env].filter(([name]) => name.startsWith('ETCD_'));
+  const env = variables.length === 0 ? {} : { env: Object.fromEntries(variables) };
+  const started = io.gateway.inject({ type: 'start', host, program, args, config: undefined, directory, ...env });
   if (!started.ok) return fail(io, started.error);
   const { process: id = '' } = started;
   const log = id.slice(io.host.length + 1);

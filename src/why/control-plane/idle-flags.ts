@@ -1,11 +1,11 @@
-/** Mentions flags of the API server that the simulator accepts, but does not act on. */
-import { unsimulatedFlags } from '../../cluster/observe/components.ts';
-import { type Finding, type Investigation, processesOf, remark } from '../finding.ts';
+/** Mentions the flags and fields of running components that the simulator accepts, but does not act on. */
+import { byComponent, unsimulatedSettings } from '../../cluster/observe/components.ts';
+import { type Finding, type Investigation, remark } from '../finding.ts';
 
-export function flagsWithoutEffect(context: Investigation): readonly Finding[] {
-  return processesOf(context, 'kube-apiserver').flatMap((process) => {
-    const flags = unsimulatedFlags(process);
-    if (flags.length === 0) return [];
-    return remark((words) => words.flagsWithoutEffect(`${process.host}/kube-apiserver`, flags.join(', ')));
-  });
+/** @param program  default: all components */
+export function flagsWithoutEffect({ state }: Investigation, program?: string): readonly Finding[] {
+  const settings = unsimulatedSettings(state).filter(
+    (each) => each.isInUse && each.program === (program ?? each.program),
+  );
+  return byComponent(settings).map(({ part, what }) => remark((words) => words.flagsWithoutEffect(part, what)));
 }

@@ -1,5 +1,5 @@
 /** Retired commands, programs, projects and ideas. */
-import { REMOVED_GATES } from '../../k8s/client/removed-gates.ts';
+import { REMOVED_GATES } from '../../k8s/client/settings/feature-gates.ts';
 import { externalCloud, noDockershim, type RetiredRow } from './row.ts';
 
 function renamedLabel(label: string, since: string, now: string): RetiredRow {

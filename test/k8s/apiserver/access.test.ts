@@ -301,10 +301,7 @@ describe('kube-apiserver flags', () => {
     const { log } = state([...FLAGS, '--audit-log-compress=true', '--enable-admission-plugins=EventRateLimit']);
     expect(
       log.filter((line) => line.includes('not simulated')).map((line) => line.slice(line.indexOf('not simulated'))),
-    ).toEqual([
-      'not simulated: --audit-log-compress is accepted and has no effect',
-      'not simulated: admission plugin EventRateLimit',
-    ]);
+    ).toEqual(['not simulated: --audit-log-compress', 'not simulated: admission plugin EventRateLimit']);
   });
 
   it('make the server exit when etcd never answers', () => {

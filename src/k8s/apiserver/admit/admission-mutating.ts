@@ -109,25 +109,20 @@ function priority(admission: Admission, object: KubeObject): AdmissionResult {
   return { ...pod, spec } satisfies Pod;
 }
 
-const EVICTED_AFTER_SECONDS = 300;
-
-/** Pods tolerate a node that is not ready or unreachable for 300 s, unless they set these tolerations themselves. */
+/** Pods tolerate a node that is not ready or unreachable for a while, unless they set these tolerations themselves. */
 function defaultTolerations(admission: Admission, object: KubeObject): AdmissionResult {
   const changing = admission.kind.plural === 'pods' && admission.operation === 'UPDATE' && admission.subresource === '';
   if (!isNewPod(admission) && !changing) return object;
   const pod = object as Pod;
   let tolerations: readonly Toleration[] = pod.spec.tolerations ?? [];
-  for (const key of ['node.kubernetes.io/not-ready', 'node.kubernetes.io/unreachable']) {
+  for (const [key, tolerationSeconds] of Object.entries(admission.server.me.options.tolerationSeconds)) {
     const tolerated = tolerations.some(
       (one) =>
         ((one.key ?? '') === key || (one.key ?? '') === '') &&
         ((one.effect ?? '') === 'NoExecute' || (one.effect ?? '') === ''),
     );
     if (!tolerated) {
-      tolerations = [
-        ...tolerations,
-        { key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds: EVICTED_AFTER_SECONDS },
-      ];
+      tolerations = [...tolerations, { key, operator: 'Exists', effect: 'NoExecute', tolerationSeconds }];
     }
   }
   if (tolerations === pod.spec.tolerations || tolerations.length === 0) return object;

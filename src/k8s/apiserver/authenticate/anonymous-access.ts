@@ -2,6 +2,8 @@
  * Which requests without credentials are accepted: by --anonymous-auth, or by the file of --authentication-config.
  * @source pkg/kubeapiserver/options/authentication.go, staging/src/k8s.io/apiserver/pkg/authentication/request/anonymous
  */
+import { checkFields, strictError } from '../../../lib/flags/settings.ts';
+import type { Support } from '../../../lib/flags/support.ts';
 import { decode } from '../admit/admission-configuration.ts';
 import type { ApiServer } from '../memory.ts';
 
@@ -13,8 +15,13 @@ export interface AnonymousAccess {
 
 export interface AuthenticationConfiguration {
   readonly anonymous: AnonymousAccess | undefined;
-  readonly hasJwt: boolean;
+  readonly unsimulated: readonly string[];
 }
+
+export const AUTHENTICATION_FIELDS: Support = {
+  works: 'anonymous.enabled:bool anonymous.conditions.path',
+  notSimulated: 'jwt:any',
+};
 
 export function isAnonymousAllowed({ anonymousAccess, options }: ApiServer, path: string): boolean {
   if (anonymousAccess === undefined) return options.anonymousAuth;
@@ -35,7 +42,9 @@ export function readAuthenticationConfiguration(
   if (text === '') return 'empty config data';
   const file = decode(text, 'apiserver.config.k8s.io', 'AuthenticationConfiguration');
   if (typeof file === 'string') return file;
-  const { anonymous, jwt } = file as { anonymous?: { enabled?: boolean; conditions?: { path: string }[] }; jwt?: [] };
+  const { unknown, mistyped, unsimulated } = checkFields(AUTHENTICATION_FIELDS, file);
+  if (mistyped.length + unknown.length > 0) return mistyped[0] ?? strictError(unknown);
+  const { anonymous } = file as { anonymous?: { enabled?: boolean; conditions?: { path: string }[] } };
   if (anonymous !== undefined && isFlagSet)
     return 'anonymous: Forbidden: --anonymous-auth flag cannot be set when anonymous field is configured in authentication configuration file';
   return {
@@ -43,6 +52,6 @@ export function readAuthenticationConfiguration(
       enabled: anonymous.enabled === true,
       paths: (anonymous.conditions ?? []).map((condition) => condition.path),
     },
-    hasJwt: (jwt ?? []).length > 0,
+    unsimulated: unsimulated.map((name) => `${name} in --authentication-config`),
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Authentication: by client certificate (signed by --client-ca-file), service-account token or bootstrap token, else as anonymous.
+ * Authentication: by client certificate (signed by --client-ca-file), static token, service-account token or bootstrap token, else as anonymous.
  * @source staging/src/k8s.io/apiserver/pkg/authentication, pkg/serviceaccount/jwt.go, pkg/serviceaccount/claims.go
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
@@ -81,12 +81,14 @@ function userOfCertificate(pem: string): User {
   return user;
 }
 
-/** Verifies a service-account token: signature, issuer, audience, expiry, and that the objects it is bound to still exist. */
+/** Looks a token up in --token-auth-file, or verifies it as a service-account token: signature, issuer, audience, expiry, and that the objects it is bound to still exist. */
 export function readToken(
   { me, io }: Server,
   text: string,
   audiences: readonly string[] = me.options.apiAudiences,
 ): AuthenticationResult {
+  const user = me.staticTokens?.get(text);
+  if (user !== undefined) return { ok: true, user };
   let claims = me.tokens.get(text);
   if (claims === undefined) {
     const token = parseToken(text);

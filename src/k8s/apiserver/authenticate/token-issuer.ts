@@ -13,7 +13,7 @@ export function issuerDocument({ me }: Server, path: string): object {
   if (path === ISSUER_PATHS[0])
     return {
       issuer: options.serviceAccountIssuers[0],
-      jwks_uri: `https://${options.advertiseAddress}:${options.securePort}${ISSUER_PATHS[1]}`,
+      jwks_uri: options.jwksUri || `https://${options.advertiseAddress}:${options.securePort}${ISSUER_PATHS[1]}`,
       response_types_supported: ['id_token'],
       subject_types_supported: ['public'],
       id_token_signing_alg_values_supported: ['RS256'],

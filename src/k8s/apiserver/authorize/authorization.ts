@@ -6,6 +6,7 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { forbidden } from '../../api/status.ts';
 import type { Status } from '../../api/types.ts';
 import type { ApiServer, Attributes } from '../memory.ts';
+import { authorizeAbac } from './abac.ts';
 import { authorizeNode } from './node-authorizer.ts';
 import { authorizeRbac, type Decision } from './rbac.ts';
 
@@ -32,6 +33,8 @@ function byMode(me: ApiServer, mode: string, attributes: Attributes): Decision {
       return authorizeNode(me, attributes);
     case 'RBAC':
       return authorizeRbac(me, attributes);
+    case 'ABAC':
+      return authorizeAbac(me.abacPolicies ?? [], attributes);
     default:
       return { allowed: false, reason: '' };
   }

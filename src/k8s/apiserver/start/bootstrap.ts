@@ -245,15 +245,24 @@ function tokenTracking({ io }: Server): KubeObject {
 
 export function kubernetesService(server: Server): KubeObject {
   const ip = firstServiceIp(server);
+  const { securePort, ownNodePort } = server.me.options;
   return {
     apiVersion: 'v1',
     kind: 'Service',
     metadata: { name: 'kubernetes', namespace: 'default', labels: { component: 'apiserver', provider: 'kubernetes' } },
     spec: {
-      ports: [{ name: 'https', protocol: 'TCP', port: 443, targetPort: server.me.options.securePort }],
+      ports: [
+        {
+          name: 'https',
+          protocol: 'TCP',
+          port: 443,
+          targetPort: securePort,
+          ...(ownNodePort > 0 && { nodePort: ownNodePort }),
+        },
+      ],
       clusterIP: ip,
       clusterIPs: [ip],
-      type: 'ClusterIP',
+      ...(ownNodePort > 0 ? { type: 'NodePort', externalTrafficPolicy: 'Cluster' } : { type: 'ClusterIP' }),
       sessionAffinity: 'None',
       ipFamilies: ['IPv4'],
       ipFamilyPolicy: 'SingleStack',

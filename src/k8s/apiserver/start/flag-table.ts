@@ -1,203 +1,78 @@
-/** The flags of kube-apiserver v1.36 with type and default. Any other flag is unknown. */
-import type { FlagRow, FlagTable } from '../../../lib/flags/flag-table.ts';
+/** The flags of kube-apiserver v1.36. @source cmd/kube-apiserver/app/options/options.go and what it embeds */
+import { flagTableOf } from '../../../lib/flags/settings.ts';
+import type { Support } from '../../../lib/flags/support.ts';
+import {
+  COMMAND,
+  LOG_FLAGS,
+  LOGS,
+  METRIC_FLAGS,
+  METRICS,
+  PROFILES,
+  SOCKET_FLAGS,
+  TLS_OPTIONS,
+  TUNING,
+  VERSION_FLAGS,
+  WIRE,
+} from '../../client/settings/common-flags.ts';
 
-const string = (fallback = '') => ({ type: 'string', default: fallback }) as const;
-const strings = (fallback = '') => ({ type: 'strings', default: fallback }) as const;
-const bool = (fallback: boolean) => ({ type: 'bool', default: String(fallback) }) as const;
-const int = (fallback: number) => ({ type: 'int', default: String(fallback) }) as const;
-const duration = (fallback: string) => ({ type: 'duration', default: fallback }) as const;
-const deprecated = (flag: FlagRow, warning: string): FlagRow => ({ ...flag, deprecated: warning });
-const map = () => ({ type: 'map', default: '' }) as const;
-
-/** @source cmd/kube-apiserver/app/options/options.go and what it embeds */
-export const flagTable: FlagTable = {
-  // Generic
-  'advertise-address': string(),
-  'bind-address': string('0.0.0.0'),
-  'secure-port': int(6443),
-  'external-hostname': string(),
-  'cors-allowed-origins': strings(),
-  'request-timeout': duration('1m0s'),
-  'min-request-timeout': int(1800),
-  'livez-grace-period': duration('0s'),
-  'shutdown-delay-duration': duration('0s'),
-  'shutdown-send-retry-after': bool(false),
-  'shutdown-watch-termination-grace-period': duration('0s'),
-  'max-requests-inflight': int(400),
-  'max-mutating-requests-inflight': int(200),
-  'max-connection-bytes-per-sec': int(0),
-  'goaway-chance': string('0'),
-  'strict-transport-security-directives': strings(),
-  'feature-gates': map(),
-  'emulated-version': strings(),
-  'min-compatibility-version': strings(),
-  'emulation-forward-compatible': bool(false),
-  'runtime-config-emulation-forward-compatible': bool(false),
-  'enable-priority-and-fairness': bool(true),
-  'http2-max-streams-per-connection': int(0),
-  'permit-address-sharing': bool(false),
-  'permit-port-sharing': bool(false),
-  // etcd
-  'etcd-servers': strings(),
-  'etcd-servers-overrides': strings(),
-  'etcd-prefix': string('/registry'),
-  'etcd-cafile': string(),
-  'etcd-certfile': string(),
-  'etcd-keyfile': string(),
-  'etcd-compaction-interval': duration('5m0s'),
-  'etcd-count-metric-poll-period': duration('1m0s'),
-  'etcd-db-metric-poll-interval': duration('30s'),
-  'etcd-healthcheck-timeout': duration('2s'),
-  'etcd-readycheck-timeout': duration('2s'),
-  'storage-backend': string(),
-  'storage-media-type': string('application/vnd.kubernetes.protobuf'),
-  'storage-initialization-timeout': duration('1m0s'),
-  'delete-collection-workers': int(1),
-  'watch-cache': bool(true),
-  'watch-cache-sizes': strings(),
-  'default-watch-cache-size': deprecated(
-    int(100),
-    'watch caches are sized automatically and this flag will be removed in a future version',
-  ),
-  'encryption-provider-config': string(),
-  'encryption-provider-config-automatic-reload': bool(false),
-  'event-ttl': duration('1h0m0s'),
-  'enable-garbage-collector': bool(true),
-  'lease-reuse-duration-seconds': int(60),
-  // Serving
-  'cert-dir': string('/var/run/kubernetes'),
-  'tls-cert-file': string(),
-  'tls-private-key-file': string(),
-  'tls-cipher-suites': strings(),
-  'tls-min-version': string(),
-  'tls-sni-cert-key': strings(),
-  'disable-http2-serving': bool(false),
-  // Authentication
-  'anonymous-auth': bool(true),
-  'authentication-config': string(),
-  'authentication-token-webhook-config-file': string(),
-  'authentication-token-webhook-cache-ttl': duration('2m0s'),
-  'authentication-token-webhook-version': string('v1beta1'),
-  'api-audiences': strings(),
-  'client-ca-file': string(),
-  'enable-bootstrap-token-auth': bool(false),
-  'oidc-ca-file': string(),
-  'oidc-client-id': string(),
-  'oidc-required-claim': map(),
-  'oidc-signing-algs': strings('RS256'),
-  'oidc-groups-claim': string(),
-  'oidc-groups-prefix': string(),
-  'oidc-issuer-url': string(),
-  'oidc-username-claim': string('sub'),
-  'oidc-username-prefix': string(),
-  'requestheader-allowed-names': strings(),
-  'requestheader-client-ca-file': string(),
-  'requestheader-extra-headers-prefix': strings(),
-  'requestheader-group-headers': strings(),
-  'requestheader-uid-headers': strings(),
-  'requestheader-username-headers': strings(),
-  'service-account-extend-token-expiration': bool(true),
-  'service-account-issuer': strings(),
-  'service-account-jwks-uri': string(),
-  'service-account-key-file': strings(),
-  'service-account-lookup': bool(true),
-  'service-account-max-token-expiration': duration('0s'),
-  'service-account-signing-key-file': string(),
-  'service-account-signing-endpoint': string(),
-  'token-auth-file': string(),
-  // Authorization
-  'authorization-mode': strings('AlwaysAllow'),
-  'authorization-config': string(),
-  'authorization-policy-file': string(),
-  'authorization-webhook-config-file': string(),
-  'authorization-webhook-cache-authorized-ttl': duration('5m0s'),
-  'authorization-webhook-cache-unauthorized-ttl': duration('30s'),
-  'authorization-webhook-version': string('v1beta1'),
-  // Audit
-  'audit-log-path': string(),
-  'audit-log-maxage': int(366),
-  'audit-log-maxbackup': int(100),
-  'audit-log-maxsize': int(100),
-  'audit-log-compress': bool(false),
-  'audit-log-format': string('json'),
-  'audit-log-mode': string('blocking'),
-  'audit-log-batch-buffer-size': int(10000),
-  'audit-log-batch-max-size': int(1),
-  'audit-log-batch-max-wait': duration('0s'),
-  'audit-log-batch-throttle-burst': int(0),
-  'audit-log-batch-throttle-enable': bool(false),
-  'audit-log-batch-throttle-qps': string('0'),
-  'audit-log-truncate-enabled': bool(false),
-  'audit-log-truncate-max-batch-size': int(10_485_760),
-  'audit-log-truncate-max-event-size': int(102_400),
-  'audit-log-version': string('audit.k8s.io/v1'),
-  'audit-policy-file': string(),
-  'audit-webhook-config-file': string(),
-  'audit-webhook-mode': string('batch'),
-  'audit-webhook-version': string('audit.k8s.io/v1'),
-  'audit-webhook-initial-backoff': duration('10s'),
-  'audit-webhook-batch-buffer-size': int(10000),
-  'audit-webhook-batch-max-size': int(400),
-  'audit-webhook-batch-max-wait': duration('30s'),
-  'audit-webhook-batch-throttle-burst': int(15),
-  'audit-webhook-batch-throttle-enable': bool(true),
-  'audit-webhook-batch-throttle-qps': string('10'),
-  'audit-webhook-truncate-enabled': bool(false),
-  'audit-webhook-truncate-max-batch-size': int(10_485_760),
-  'audit-webhook-truncate-max-event-size': int(102_400),
-  // Admission
-  'admission-control-config-file': string(),
-  'admission-control': deprecated(
-    strings(),
-    'Use --enable-admission-plugins or --disable-admission-plugins instead. Will be removed in a future version.',
-  ),
-  'enable-admission-plugins': strings(),
-  'disable-admission-plugins': strings(),
-  'default-not-ready-toleration-seconds': int(300),
-  'default-unreachable-toleration-seconds': int(300),
-  // API
-  'runtime-config': map(),
-  // Specific to kube-apiserver
-  'allow-privileged': bool(false),
-  'apiserver-count': deprecated(int(1), 'apiserver-count is deprecated and will be removed in a future version.'),
-  'endpoint-reconciler-type': string('lease'),
-  'enable-aggregator-routing': bool(false),
-  'aggregator-reject-forwarding-redirect': bool(true),
-  'enable-logs-handler': deprecated(bool(true), 'Log handler functionality is deprecated'),
-  'kubelet-certificate-authority': string(),
-  'kubelet-client-certificate': string(),
-  'kubelet-client-key': string(),
-  'kubelet-port': deprecated(int(10250), 'kubelet-port is deprecated and will be removed.'),
-  'kubelet-preferred-address-types': strings('Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP'),
-  'kubelet-read-only-port': deprecated(int(10255), 'kubelet-read-only-port is deprecated and will be removed.'),
-  'kubelet-timeout': duration('5s'),
-  'kubernetes-service-node-port': int(0),
-  'max-connection-age': duration('0s'),
-  'peer-advertise-ip': string(),
-  'peer-advertise-port': string(),
-  'peer-ca-file': string(),
-  'proxy-client-cert-file': string(),
-  'proxy-client-key-file': string(),
-  'service-cluster-ip-range': string(),
-  'service-node-port-range': string('30000-32767'),
-  profiling: bool(true),
-  'contention-profiling': bool(false),
-  'debug-socket-path': string(),
-  'egress-selector-config-file': string(),
-  'tracing-config-file': string(),
-  'show-hidden-metrics-for-version': string(),
-  'disabled-metrics': strings(),
-  'allow-metric-labels': strings(),
-  'allow-metric-labels-manifest': string(),
-  'coordinated-leadership-lease-duration': duration('15s'),
-  'coordinated-leadership-renew-deadline': duration('10s'),
-  'coordinated-leadership-retry-period': duration('2s'),
-  // Logging
-  v: int(0),
-  vmodule: string(),
-  'logging-format': string('text'),
-  'log-flush-frequency': duration('5s'),
-  'log-text-info-buffer-size': string('0'),
-  'log-text-split-stream': bool(false),
-  'log-json-split-stream': bool(false),
+export const APISERVER_FLAGS: Support = {
+  works: `--etcd-servers:strings --etcd-cafile --etcd-certfile --etcd-keyfile --etcd-compaction-interval:duration=5m0s --encryption-provider-config
+    --event-ttl:duration=1h0m0s --bind-address=0.0.0.0 --secure-port:int=6443 --advertise-address --tls-cert-file --tls-private-key-file
+    --cert-dir=/var/run/kubernetes --client-ca-file --anonymous-auth:bool=true --authentication-config --enable-bootstrap-token-auth:bool
+    --service-account-issuer:strings --service-account-signing-key-file --service-account-key-file:strings --service-account-lookup:bool=true
+    --service-account-extend-token-expiration:bool=true --api-audiences:strings --authorization-mode:strings=AlwaysAllow
+    --enable-admission-plugins:strings --disable-admission-plugins:strings --admission-control-config-file --allow-privileged:bool
+    --runtime-config:map --service-cluster-ip-range --service-node-port-range=30000-32767 --kubelet-certificate-authority
+    --kubelet-client-certificate --kubelet-client-key
+    --kubelet-preferred-address-types:strings=Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP --proxy-client-cert-file
+    --proxy-client-key-file --requestheader-client-ca-file --requestheader-allowed-names:strings --requestheader-username-headers:strings
+    --requestheader-group-headers:strings --requestheader-extra-headers-prefix:strings --enable-aggregator-routing:bool --audit-policy-file
+    --audit-log-path --audit-log-format=json --audit-log-mode=blocking --audit-log-maxsize:int=100 --audit-log-maxbackup:int=100
+    --audit-log-maxage:int=366 --enable-priority-and-fairness:bool=true --max-requests-inflight:int=400 --max-mutating-requests-inflight:int=200
+    --request-timeout:duration=1m0s --min-request-timeout:int=1800 --shutdown-delay-duration:duration --endpoint-reconciler-type=lease
+    --apiserver-count:int=1 --feature-gates:map --storage-backend --encryption-provider-config-automatic-reload:bool --admission-control:strings
+    --default-not-ready-toleration-seconds:int=300 --default-unreachable-toleration-seconds:int=300 --token-auth-file
+    --service-account-max-token-expiration:duration --service-account-jwks-uri --authorization-config --authorization-policy-file
+    --kubernetes-service-node-port:int`,
+  harmless: {
+    [COMMAND]: `--version:bool`,
+    [LOGS]: LOG_FLAGS,
+    [PROFILES]: `--profiling:bool=true --contention-profiling:bool --debug-socket-path`,
+    [METRICS]: `${METRIC_FLAGS} --etcd-count-metric-poll-period:duration=1m0s --etcd-db-metric-poll-interval:duration=30s`,
+    [WIRE]: `${SOCKET_FLAGS} --max-connection-bytes-per-sec:int`,
+    [TUNING]: `--watch-cache-sizes:strings --default-watch-cache-size:int=100 --delete-collection-workers:int=1 --lease-reuse-duration-seconds:int=60
+      --audit-log-batch-buffer-size:int=10000 --audit-log-batch-max-size:int=1 --audit-log-batch-max-wait:duration
+      --audit-log-batch-throttle-burst:int --audit-log-batch-throttle-enable:bool --audit-log-batch-throttle-qps=0`,
+    'the real server ignores them': `--kubelet-read-only-port:int=10255`,
+    'they only adjust a flag that is not simulated': `--audit-log-truncate-max-batch-size:int=10485760 --audit-log-truncate-max-event-size:int=102400 --audit-webhook-mode=batch
+      --audit-webhook-version=audit.k8s.io/v1 --audit-webhook-initial-backoff:duration=10s --audit-webhook-batch-buffer-size:int=10000
+      --audit-webhook-batch-max-size:int=400 --audit-webhook-batch-max-wait:duration=30s --audit-webhook-batch-throttle-burst:int=15
+      --audit-webhook-batch-throttle-enable:bool=true --audit-webhook-batch-throttle-qps=10 --audit-webhook-truncate-enabled:bool
+      --audit-webhook-truncate-max-batch-size:int=10485760 --audit-webhook-truncate-max-event-size:int=102400
+      --authentication-token-webhook-cache-ttl:duration=2m0s --authentication-token-webhook-version=v1beta1
+      --authorization-webhook-cache-authorized-ttl:duration=5m0s --authorization-webhook-cache-unauthorized-ttl:duration=30s
+      --authorization-webhook-version=v1beta1 --coordinated-leadership-lease-duration:duration=15s
+      --coordinated-leadership-renew-deadline:duration=10s --coordinated-leadership-retry-period:duration=2s --emulation-forward-compatible:bool
+      --runtime-config-emulation-forward-compatible:bool`,
+  },
+  notSimulated: `${VERSION_FLAGS} ${TLS_OPTIONS} --external-hostname --cors-allowed-origins:strings --livez-grace-period:duration --shutdown-send-retry-after:bool
+    --shutdown-watch-termination-grace-period:duration --goaway-chance:float --strict-transport-security-directives:strings
+    --etcd-servers-overrides:strings --etcd-prefix=/registry --etcd-healthcheck-timeout:duration=2s --etcd-readycheck-timeout:duration=2s
+    --storage-media-type=application/vnd.kubernetes.protobuf --storage-initialization-timeout:duration=1m0s --watch-cache:bool=true
+    --enable-garbage-collector:bool=true --authentication-token-webhook-config-file --oidc-ca-file --oidc-client-id --oidc-required-claim:map
+    --oidc-signing-algs:strings=RS256 --oidc-groups-claim --oidc-groups-prefix --oidc-issuer-url --oidc-username-claim=sub --oidc-username-prefix
+    --requestheader-uid-headers:strings --service-account-signing-endpoint --authorization-webhook-config-file --audit-log-compress:bool
+    --audit-log-truncate-enabled:bool --audit-log-version=audit.k8s.io/v1 --audit-webhook-config-file
+    --aggregator-reject-forwarding-redirect:bool=true --enable-logs-handler:bool --kubelet-port:int=10250 --kubelet-timeout:duration=5s
+    --peer-advertise-ip --peer-advertise-port --peer-ca-file --egress-selector-config-file --tracing-config-file`,
 };
+
+export const flagTable = flagTableOf(APISERVER_FLAGS, {
+  'admission-control':
+    'Use --enable-admission-plugins or --disable-admission-plugins instead. Will be removed in a future version.',
+  'apiserver-count': 'apiserver-count is deprecated and will be removed in a future version.',
+  'default-watch-cache-size': 'watch caches are sized automatically and this flag will be removed in a future version',
+  'enable-logs-handler': 'Log handler functionality is deprecated',
+  'kubelet-port': 'kubelet-port is deprecated and will be removed.',
+  'kubelet-read-only-port': 'kubelet-read-only-port is deprecated and will be removed.',
+});

@@ -1,5 +1,5 @@
 /** `kube-apiserver --help` */
-import { type FlagHelp, helpText } from '../../client/flag-help.ts';
+import { type FlagHelp, helpText } from '../../client/settings/flag-help.ts';
 
 const PURPOSE = 'Serves the Kubernetes API: checks every request, and keeps the objects in etcd.';
 
@@ -21,13 +21,19 @@ const FLAGS: FlagHelp = {
   'anonymous-auth': 'accept clients without credentials (true)',
   'authentication-config': 'file with the paths open to such clients',
   'enable-bootstrap-token-auth': 'accept the tokens with which nodes join',
+  'token-auth-file': 'file with lines token,user,uid,"groups"',
   'service-account-issuer': "issuer in pods' tokens (required)",
   'service-account-signing-key-file': 'key that signs tokens (required)',
   'service-account-key-file': 'keys that verify tokens',
   'service-account-lookup': 'refuse tokens of deleted Secrets (true)',
   'service-account-extend-token-expiration': "pods' tokens last a year (true)",
+  'service-account-max-token-expiration': 'longest life of a requested token',
   'api-audiences': 'audiences that a token must name',
   'authorization-mode': 'Node,RBAC or others (AlwaysAllow)',
+  'authorization-config': 'file that lists the authorizers instead',
+  'authorization-policy-file': 'policies of the mode ABAC',
+  'default-not-ready-toleration-seconds': 'time that pods stay on such a Node (300)',
+  'default-unreachable-toleration-seconds': 'the same for an unreachable one (300)',
   'enable-admission-plugins': 'admission plugins besides the usual ones',
   'disable-admission-plugins': 'admission plugins to switch off',
   'admission-control-config-file': 'file with the settings of PodSecurity',

@@ -10,11 +10,12 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../../lib/flags/flag-table.ts';
+import { unsimulatedFlags } from '../../../lib/flags/settings.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { allKinds } from '../../api/kinds.ts';
-import { gateProblem } from '../../client/removed-gates.ts';
+import { checkGates } from '../../client/settings/feature-gates.ts';
 import { ALL_PLUGINS, DEFAULT_ON } from '../admit/admission-plugins.ts';
-import { flagTable } from './flag-table.ts';
+import { APISERVER_FLAGS, flagTable } from './flag-table.ts';
 
 /** Frozen. */
 export interface ServerOptions {
@@ -35,13 +36,27 @@ export interface ServerOptions {
   readonly anonymousAuth: boolean;
   readonly authenticationConfigFile: string;
   readonly bootstrapTokens: boolean;
+  readonly tokenFile: string;
   readonly serviceAccountKeyFiles: readonly string[];
   readonly serviceAccountSigningKeyFile: string;
   readonly serviceAccountIssuers: readonly string[];
   readonly apiAudiences: readonly string[];
   readonly extendTokenExpiration: boolean;
+  /** 0: no limit. */
+  readonly maxTokenSeconds: number;
+  /** Empty: at this server. */
+  readonly jwksUri: string;
   readonly serviceAccountLookup: boolean;
+  /** From --authorization-mode or, once it has been read, from the next file. */
   readonly authorizationModes: readonly string[];
+  readonly authorizationConfigFile: string;
+  readonly abacPolicyFile: string;
+  /** By the key of the taint. */
+  readonly tolerationSeconds: Readonly<Record<string, number>>;
+  readonly encryptionFile: string;
+  readonly reloadsEncryption: boolean;
+  /** Of the Service `kubernetes`; 0: it has none. */
+  readonly ownNodePort: number;
   /** In execution order. */
   readonly admissionPlugins: readonly string[];
   readonly admissionConfigFile: string;
@@ -92,7 +107,9 @@ export type OptionsResult =
   | {
       readonly ok: true;
       readonly options: ServerOptions;
-      readonly set: readonly (readonly [string, string])[];
+      /** Names of the flags that were given. */
+      readonly set: ReadonlySet<string>;
+      readonly unsimulated: readonly string[];
       /** About deprecated flags. */
       readonly warnings: readonly string[];
     }
@@ -107,20 +124,21 @@ export const VERSION_SWITCHES: Readonly<Record<string, RegExp>> = {
   'api/alpha': /^v\d+alpha\d+$/,
 };
 
-const MODES = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
+export const AUTHORIZERS = ['AlwaysAllow', 'AlwaysDeny', 'ABAC', 'Webhook', 'RBAC', 'Node'];
 
 /** @source cmd/kube-apiserver/app/options/validation.go and the Validate methods of the options it embeds */
 export function parseOptions(args: readonly string[], hostIp: string): OptionsResult {
   const parsed = parseFlags(flagTable, args);
   if (!parsed.ok) return { ok: false, kind: 'usage', error: parsed.error };
   const { flags, warnings } = parsed;
-  const gate = gateProblem(flagList(flags, 'feature-gates'));
-  const errors = gate === undefined ? validate(flags) : [gate];
+  const gates = checkGates(flagList(flags, 'feature-gates'));
+  if (typeof gates === 'string') return { ok: false, kind: 'validation', error: gates };
+  const errors = validate(flags);
   if (errors.length > 0) {
     return { ok: false, kind: 'validation', error: errors.length === 1 ? errors[0]! : `[${errors.join(', ')}]` };
   }
-  const set = [...flags.set].sort().map((name) => [name, flagText(flags, name)] as const);
-  return { ok: true, options: Object.freeze(optionsOf(flags, hostIp)), set, warnings };
+  const unsimulated = [...unsimulatedFlags(APISERVER_FLAGS, flags), ...gates];
+  return { ok: true, options: Object.freeze(optionsOf(flags, hostIp)), set: flags.set, warnings, unsimulated };
 }
 
 /** Placeholder until the flags have been parsed. */
@@ -157,6 +175,18 @@ function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
     extendTokenExpiration: flagBool(flags, 'service-account-extend-token-expiration'),
     serviceAccountLookup: flagBool(flags, 'service-account-lookup'),
     authorizationModes: flagList(flags, 'authorization-mode'),
+    authorizationConfigFile: flagText(flags, 'authorization-config'),
+    abacPolicyFile: flagText(flags, 'authorization-policy-file'),
+    tokenFile: flagText(flags, 'token-auth-file'),
+    maxTokenSeconds: Math.floor(flagMs(flags, 'service-account-max-token-expiration') / 1_000),
+    jwksUri: flagText(flags, 'service-account-jwks-uri'),
+    tolerationSeconds: {
+      'node.kubernetes.io/not-ready': flagInt(flags, 'default-not-ready-toleration-seconds'),
+      'node.kubernetes.io/unreachable': flagInt(flags, 'default-unreachable-toleration-seconds'),
+    },
+    encryptionFile: flagText(flags, 'encryption-provider-config'),
+    reloadsEncryption: flagBool(flags, 'encryption-provider-config-automatic-reload'),
+    ownNodePort: flagInt(flags, 'kubernetes-service-node-port'),
     admissionPlugins: pluginsOf(flags),
     allowPrivileged: flagBool(flags, 'allow-privileged'),
     serviceClusterIpRanges: (flagText(flags, 'service-cluster-ip-range') || '10.0.0.0/24').split(','),
@@ -237,6 +267,7 @@ function validate(flags: ParsedFlags): string[] {
   }
   validateServices(flags, errors);
   validateAuthentication(flags, errors);
+  validateAuthorization(flags, errors);
   validateAdmission(flags, errors);
   validateRuntimeConfig(runtimeConfigOf(text('runtime-config')), errors);
   if (flagInt(flags, 'apiserver-count') <= 0)
@@ -303,7 +334,11 @@ function validateServices(flags: ParsedFlags, errors: string[]): undefined {
   const match = /^(\d+)(?:-(\d+))?$/.exec(ports);
   if (match === null || Number(match[2] ?? match[1]) > 65_535 || Number(match[2] ?? match[1]) < Number(match[1])) {
     errors.push(`unable to parse port range: ${ports}`);
+    return;
   }
+  const own = flagInt(flags, 'kubernetes-service-node-port');
+  if (own !== 0 && (own < Number(match[1]) || own > Number(match[2] ?? match[1])))
+    errors.push(`kubernetes service node port range ${ports} doesn't contain ${own}`);
 }
 
 function validateAuthentication(flags: ParsedFlags, errors: string[]): undefined {
@@ -325,10 +360,28 @@ function validateAuthentication(flags: ParsedFlags, errors: string[]): undefined
   ) {
     errors.push('--service-account-key-file must be specified');
   }
+  const maxSeconds = flagMs(flags, 'service-account-max-token-expiration') / 1_000;
+  if (maxSeconds !== 0 && (maxSeconds < 3_600 || maxSeconds > 2 ** 32))
+    errors.push('the service-account-max-token-expiration must be between 1 hour and 2^32 seconds');
+}
+
+/** @source pkg/kubeapiserver/options/authorization.go */
+function validateAuthorization(flags: ParsedFlags, errors: string[]): undefined {
+  if (flagText(flags, 'authorization-config') !== '') {
+    if ([...flags.set].some((name) => /^authorization-(mode|webhook-)/.test(name)))
+      errors.push(
+        '--authorization-config can not be specified when --authorization-mode or --authorization-webhook-* flags are defined',
+      );
+    return;
+  }
   const modes = flagList(flags, 'authorization-mode');
+  if (flagText(flags, 'authorization-policy-file') !== '' && !modes.includes('ABAC'))
+    errors.push('cannot specify --authorization-policy-file without mode ABAC');
+  if (flagText(flags, 'authorization-webhook-config-file') !== '' && !modes.includes('Webhook'))
+    errors.push('cannot specify --authorization-webhook-config-file without mode Webhook');
   if (modes.length === 0) errors.push('at least one authorization-mode must be passed');
   for (const mode of modes) {
-    if (!MODES.includes(mode)) errors.push(`authorization-mode ${goQuote(mode)} is not a valid mode`);
+    if (!AUTHORIZERS.includes(mode)) errors.push(`authorization-mode ${goQuote(mode)} is not a valid mode`);
     if (mode === 'ABAC' && flagText(flags, 'authorization-policy-file') === '') {
       errors.push("authorization-mode ABAC's authorization policy file not passed");
     }

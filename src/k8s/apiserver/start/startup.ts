@@ -13,6 +13,7 @@ import { SECOND } from '../../../lib/units.ts';
 import { selfSigned } from '../../api/certificates/self-signed.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
 import { klog } from '../../client/klog.ts';
+import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { isPluginSimulated } from '../admit/admission.ts';
 import { readAdmissionConfiguration } from '../admit/admission-configuration.ts';
 import { DEFAULT_ON } from '../admit/admission-plugins.ts';
@@ -20,19 +21,23 @@ import { VALIDATING_POLICIES } from '../admit/policy-type-checks.ts';
 import { API_SERVICES } from '../aggregate/api-services.ts';
 import { openAudit } from '../audit/audit-log.ts';
 import { readAuthenticationConfiguration } from '../authenticate/anonymous-access.ts';
+import { readTokenFile } from '../authenticate/token-file.ts';
+import { readAbacPolicies } from '../authorize/abac.ts';
 import type { EtcdReply } from '../events.ts';
 import { FLOW_SCHEMAS, PRIORITY_LEVELS } from '../fairness/flow-control.ts';
 import type { CacheEvent, Credentials, ResourceCache, Server } from '../memory.ts';
 import { DEFINITIONS } from '../resources.ts';
 import { resumeWaitingRequests } from '../serving.ts';
-import { readEncryptionConfiguration } from '../store/encryption-configuration.ts';
+import { NO_KMS, readEncryptionConfiguration } from '../store/encryption-configuration.ts';
 import { askEtcd, reachable, readEtcd, triesNextEndpoint, unreachable } from '../store/etcd-connection.ts';
 import { logUnreadable } from '../store/unreadable.ts';
 import { applyEvent, loadCache } from '../watch/watch-cache.ts';
 import { closeWatch, expireWatches, fanOut } from '../watch/watchers.ts';
 import { concernsRanges } from '../write/service-ranges.ts';
+import { readAuthorizationConfiguration } from './authorization-configuration.ts';
 import { parseOptions, type ServerOptions } from './options.ts';
 
+const PROGRAM = 'kube-apiserver';
 const REGISTRY = '/registry/';
 const SLICES = '/registry/endpointslices';
 /** How long the server waits for etcd before it exits, to be restarted by the kubelet. */
@@ -55,15 +60,10 @@ export function configure(server: Server): boolean {
   klog(io, 'I', 'options.go:263', `external host was not specified, using ${parsed.options.advertiseAddress}`);
   klog(io, 'I', 'server.go:150', `"Version: ${me.version}"`);
   me.options = parsed.options;
-  for (const [name] of parsed.set) {
-    if (NOT_SIMULATED.has(name))
-      klog(io, 'W', 'server.go:150', `not simulated: --${name} is accepted and has no effect`);
-  }
-  for (const plugin of parsed.options.admissionPlugins) {
-    if (!DEFAULT_ON.includes(plugin) && !isPluginSimulated(plugin)) {
-      klog(io, 'W', 'plugins.go:157', `not simulated: admission plugin ${plugin}`);
-    }
-  }
+  const plugins = parsed.options.admissionPlugins.filter(
+    (name) => !DEFAULT_ON.includes(name) && !isPluginSimulated(name),
+  );
+  reportUnsimulated(io, PROGRAM, [...parsed.unsimulated, ...plugins.map((name) => `admission plugin ${name}`)]);
   ensureServingCertificate(io, parsed.options);
   const credentials = readCredentials(server, parsed.options);
   if (typeof credentials === 'string') {
@@ -71,11 +71,7 @@ export function configure(server: Server): boolean {
     io.exit(1);
     return false;
   }
-  const refusal = configureAuthentication(
-    server,
-    parsed.options.authenticationConfigFile,
-    parsed.set.some(([name]) => name === 'anonymous-auth'),
-  );
+  const refusal = configureAuthentication(server, parsed.set.has('anonymous-auth')) ?? configureAuthorization(server);
   if (refusal !== undefined) {
     commandFailed(io, refusal);
     io.exit(1);
@@ -94,7 +90,7 @@ export function configure(server: Server): boolean {
     io.exit(1);
     return false;
   }
-  const wrong = configureEncryption(server, new Map(parsed.set));
+  const wrong = configureEncryption(server);
   if (wrong !== undefined) {
     commandFailed(io, wrong);
     io.exit(1);
@@ -127,12 +123,34 @@ function ensureServingCertificate(io: Io, options: ServerOptions): void {
 }
 
 /** @returns an error message if the file cannot be used */
-function configureAuthentication({ me, io }: Server, path: string, isFlagSet: boolean): string | undefined {
+function configureAuthentication({ me, io }: Server, isFlagSet: boolean): string | undefined {
+  const { tokenFile, authenticationConfigFile: path } = me.options;
+  if (tokenFile !== '') {
+    const users = readTokenFile(tokenFile, io.readFile(tokenFile));
+    if (typeof users === 'string') return users;
+    me.staticTokens = users;
+  }
   if (path === '') return undefined;
   const read = readAuthenticationConfiguration(path, io.readFile(path), isFlagSet);
   if (typeof read === 'string') return read;
   if (read.anonymous !== undefined) me.anonymousAccess = read.anonymous;
-  if (read.hasJwt) klog(io, 'W', 'server.go:150', 'not simulated: JWT authenticators of --authentication-config');
+  reportUnsimulated(io, PROGRAM, read.unsimulated);
+  return undefined;
+}
+
+/** @returns an error message if a file cannot be used */
+function configureAuthorization({ me, io }: Server): string | undefined {
+  const { authorizationConfigFile: path, abacPolicyFile } = me.options;
+  if (path !== '') {
+    const read = readAuthorizationConfiguration(path, io.readFile(path));
+    if (typeof read === 'string') return read;
+    me.options = Object.freeze({ ...me.options, authorizationModes: read.modes });
+    reportUnsimulated(io, PROGRAM, read.unsimulated);
+  }
+  if (!me.options.authorizationModes.includes('ABAC')) return undefined;
+  const policies = readAbacPolicies(abacPolicyFile, io.readFile(abacPolicyFile));
+  if (typeof policies === 'string') return `invalid authorization config: ${policies}`;
+  me.abacPolicies = policies;
   return undefined;
 }
 
@@ -142,21 +160,24 @@ function configureAdmission({ me, io }: Server, path: string): string | undefine
   const read = readAdmissionConfiguration(path, (file) => io.readFile(file));
   if (!read.ok) return read.error;
   me.podSecurity = read.podSecurity;
-  for (const plugin of read.others)
-    klog(io, 'W', 'plugins.go:157', `not simulated: the configuration of admission plugin ${plugin}`);
+  reportUnsimulated(
+    io,
+    PROGRAM,
+    read.others.map((plugin) => `the configuration of admission plugin ${plugin}`),
+  );
   return undefined;
 }
 
 /** @returns an error message if the file cannot be used */
-function configureEncryption({ me, io }: Server, flags: ReadonlyMap<string, string>): string | undefined {
-  const path = flags.get('encryption-provider-config') ?? '';
-  const reloads = flags.get('encryption-provider-config-automatic-reload') === 'true';
+function configureEncryption({ me, io }: Server): string | undefined {
+  const { encryptionFile: path, reloadsEncryption: reloads } = me.options;
   if (path === '')
     return reloads
       ? '--encryption-provider-config-automatic-reload must be set with --encryption-provider-config'
       : undefined;
   const text = io.readFile(path);
   const providers = readEncryptionConfiguration(path, text);
+  if (providers === NO_KMS) reportUnsimulated(io, PROGRAM, ['the kms provider'], true);
   if (typeof providers === 'string') return providers;
   me.encryption = { path, text, providers };
   if (reloads) io.setTimer('encryption', ENCRYPTION_POLL_US, { type: 'ENCRYPTION_TICK' });
@@ -180,34 +201,6 @@ export function reloadEncryption(server: Server): undefined {
   me.encryption = { path, text, providers };
   load(server);
 }
-
-/** Flags that have an effect in the real server but not here. docs/fidelity/api-server.md lists them. */
-export const NOT_SIMULATED: ReadonlySet<string> = new Set([
-  'audit-log-compress',
-  'audit-log-truncate-enabled',
-  'audit-webhook-config-file',
-  'authentication-token-webhook-config-file',
-  'authorization-config',
-  'authorization-policy-file',
-  'authorization-webhook-config-file',
-  'cors-allowed-origins',
-  'default-not-ready-toleration-seconds',
-  'default-unreachable-toleration-seconds',
-  'egress-selector-config-file',
-  'emulated-version',
-  'etcd-prefix',
-  'etcd-servers-overrides',
-  'feature-gates',
-  'kubelet-port',
-  'kubernetes-service-node-port',
-  'oidc-issuer-url',
-  'service-account-jwks-uri',
-  'service-account-max-token-expiration',
-  'service-account-signing-endpoint',
-  'tls-sni-cert-key',
-  'token-auth-file',
-  'tracing-config-file',
-]);
 
 function commandFailed(io: Io, error: string): undefined {
   klog(io, 'E', 'run.go:72', `"command failed" err="${error.replaceAll('"', '\\"')}"`);

@@ -39,6 +39,8 @@ const GO_FIELDS = [
   ['kms', 'KMS'],
 ] as const;
 
+export const NO_KMS = 'not simulated: the kms provider; use aescbc, aesgcm or secretbox';
+
 /** @returns the providers, or the error with which the API server exits */
 export function readEncryptionConfiguration(path: string, text: string | undefined): ProvidersByResource | string {
   const file = decode(path, text);
@@ -48,8 +50,7 @@ export function readEncryptionConfiguration(path: string, text: string | undefin
   if (errors.length > 0) return `error while parsing file: ${aggregateText(errors.map(fieldErrorText))}`;
   const byResource = new Map<string, readonly Provider[]>();
   for (const { resources, providers: written } of rules) {
-    if (written?.some((provider) => provider?.kms))
-      return 'not simulated: the kms provider; use aescbc, aesgcm or secretbox';
+    if (written?.some((provider) => provider?.kms)) return NO_KMS;
     const providers = (written ?? []).flatMap((provider) => providersIn(provider ?? {}));
     for (const resource of resources ?? []) {
       const [name, group] = partsOf(resource);

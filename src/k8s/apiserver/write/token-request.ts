@@ -45,10 +45,10 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   }
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${name}`);
   if (account === undefined) return refuse(request, notFound({ group: '', resource: 'serviceaccounts' }, name));
-  const expirationSeconds = spec.expirationSeconds ?? 3_600;
-  if (expirationSeconds < 600 || expirationSeconds > 2 ** 32) {
-    const bound = expirationSeconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
-    const error = invalid('spec.expirationSeconds', expirationSeconds, `may not specify a duration ${bound}`);
+  const wantedSeconds = spec.expirationSeconds ?? 3_600;
+  if (wantedSeconds < 600 || wantedSeconds > 2 ** 32) {
+    const bound = wantedSeconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
+    const error = invalid('spec.expirationSeconds', wantedSeconds, `may not specify a duration ${bound}`);
     return refuse(request, invalidObject({ group: 'authentication.k8s.io', kind: 'TokenRequest' }, '', [error]));
   }
   const bound = spec.boundObjectRef;
@@ -81,6 +81,9 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     spec.audiences !== undefined && spec.audiences !== null && spec.audiences.length > 0
       ? spec.audiences
       : me.options.apiAudiences;
+  const expirationSeconds = Math.min(wantedSeconds, me.options.maxTokenSeconds || wantedSeconds);
+  if (expirationSeconds < wantedSeconds)
+    request.warnings.push(`requested expiration of ${wantedSeconds} seconds shortened to ${expirationSeconds} seconds`);
   const now = Math.floor(io.wallMs() / 1_000);
   const extended =
     me.options.extendTokenExpiration &&

@@ -1,156 +1,65 @@
-/**
- * Flags of kube-controller-manager v1.36: those that have an effect here, and the others, which are accepted and ignored. @source
- * cmd/kube-controller-manager/app/options
- */
-import type { FlagTable } from '../../../lib/flags/flag-table.ts';
+/** The flags of kube-controller-manager v1.36. @source cmd/kube-controller-manager/app/options */
+import { flagTableOf } from '../../../lib/flags/settings.ts';
+import type { Support } from '../../../lib/flags/support.ts';
+import {
+  COMMAND,
+  DELEGATION,
+  ELECTION_FLAGS,
+  LOG_FLAGS,
+  LOGS,
+  METRIC_FLAGS,
+  METRICS,
+  PROFILES,
+  SOCKET_FLAGS,
+  TUNING,
+  VERSION_FLAGS,
+  WIRE,
+} from '../../client/settings/common-flags.ts';
 
-export const controllerManagerFlags: FlagTable = {
-  'allocate-node-cidrs': { type: 'bool', default: 'false' },
-  'allow-metric-labels': { type: 'strings' },
-  'allow-metric-labels-manifest': { type: 'string' },
-  'attach-detach-reconcile-sync-period': { type: 'duration', default: '1m0s' },
-  'authentication-kubeconfig': { type: 'string' },
-  'authentication-skip-lookup': { type: 'bool', default: 'false' },
-  'authentication-token-webhook-cache-ttl': { type: 'duration', default: '10s' },
-  'authentication-tolerate-lookup-failure': { type: 'bool', default: 'false' },
-  'authorization-always-allow-paths': { type: 'strings' },
-  'authorization-kubeconfig': { type: 'string' },
-  'authorization-webhook-cache-authorized-ttl': { type: 'duration', default: '10s' },
-  'authorization-webhook-cache-unauthorized-ttl': { type: 'duration', default: '10s' },
-  'bind-address': { type: 'string', default: '0.0.0.0' },
-  'cert-dir': { type: 'string' },
-  'cidr-allocator-type': { type: 'string', default: 'RangeAllocator' },
-  'client-ca-file': { type: 'string' },
-  'cloud-config': { type: 'string' },
-  'cloud-provider': { type: 'string' },
-  'cluster-cidr': { type: 'string' },
-  'cluster-name': { type: 'string', default: 'kubernetes' },
-  'cluster-signing-cert-file': { type: 'string' },
-  'cluster-signing-duration': { type: 'duration', default: '8760h0m0s' },
-  'cluster-signing-key-file': { type: 'string' },
-  'cluster-signing-kube-apiserver-client-cert-file': { type: 'string' },
-  'cluster-signing-kube-apiserver-client-key-file': { type: 'string' },
-  'cluster-signing-kubelet-client-cert-file': { type: 'string' },
-  'cluster-signing-kubelet-client-key-file': { type: 'string' },
-  'cluster-signing-kubelet-serving-cert-file': { type: 'string' },
-  'cluster-signing-kubelet-serving-key-file': { type: 'string' },
-  'cluster-signing-legacy-unknown-cert-file': { type: 'string' },
-  'cluster-signing-legacy-unknown-key-file': { type: 'string' },
-  'concurrent-cron-job-syncs': { type: 'int', default: '5' },
-  'concurrent-daemonset-syncs': { type: 'int', default: '2' },
-  'concurrent-deployment-syncs': { type: 'int', default: '5' },
-  'concurrent-device-taint-eviction-syncs': { type: 'int', default: '10' },
-  'concurrent-endpoint-syncs': { type: 'int', default: '5' },
-  'concurrent-ephemeralvolume-syncs': { type: 'int', default: '5' },
-  'concurrent-gc-syncs': { type: 'int', default: '20' },
-  'concurrent-horizontal-pod-autoscaler-syncs': { type: 'int', default: '5' },
-  'concurrent-job-syncs': { type: 'int', default: '5' },
-  'concurrent-namespace-syncs': { type: 'int', default: '10' },
-  'concurrent-rc-syncs': { type: 'int', default: '5' },
-  'concurrent-replicaset-syncs': { type: 'int', default: '5' },
-  'concurrent-resource-quota-syncs': { type: 'int', default: '5' },
-  'concurrent-resourceclaim-syncs': { type: 'int', default: '50' },
-  'concurrent-service-endpoint-syncs': { type: 'int', default: '5' },
-  'concurrent-service-syncs': { type: 'int', default: '1' },
-  'concurrent-serviceaccount-token-syncs': { type: 'int', default: '5' },
-  'concurrent-statefulset-syncs': { type: 'int', default: '5' },
-  'concurrent-ttl-after-finished-syncs': { type: 'int', default: '5' },
-  'concurrent-validating-admission-policy-status-syncs': { type: 'int', default: '5' },
-  'configure-cloud-routes': { type: 'bool', default: 'true' },
-  'contention-profiling': { type: 'bool', default: 'false' },
-  'controller-start-interval': { type: 'duration', default: '0s' },
-  'controller-shutdown-timeout': { type: 'duration', default: '10s' },
-  controllers: { type: 'strings', default: '*' },
-  'disable-attach-detach-reconcile-sync': { type: 'bool', default: 'false' },
-  'disable-force-detach-on-timeout': { type: 'bool', default: 'false' },
-  'disable-http2-serving': { type: 'bool', default: 'false' },
-  'disabled-metrics': { type: 'strings' },
-  'emulated-version': { type: 'strings' },
-  'enable-dynamic-provisioning': { type: 'bool', default: 'true' },
-  'enable-garbage-collector': { type: 'bool', default: 'true' },
-  'enable-hostpath-provisioner': { type: 'bool', default: 'false' },
-  'enable-leader-migration': { type: 'bool', default: 'false' },
-  'endpoint-updates-batch-period': { type: 'duration', default: '0s' },
-  'endpointslice-updates-batch-period': { type: 'duration', default: '0s' },
-  'external-cloud-volume-plugin': { type: 'string' },
-  'feature-gates': { type: 'map' },
-  'flex-volume-plugin-dir': { type: 'string' },
-  'horizontal-pod-autoscaler-cpu-initialization-period': { type: 'duration', default: '5m0s' },
-  'horizontal-pod-autoscaler-downscale-stabilization': { type: 'duration', default: '5m0s' },
-  'horizontal-pod-autoscaler-initial-readiness-delay': { type: 'duration', default: '30s' },
-  'horizontal-pod-autoscaler-sync-period': { type: 'duration', default: '15s' },
-  'horizontal-pod-autoscaler-tolerance': { type: 'string', default: '0.1' },
-  'http2-max-streams-per-connection': { type: 'int', default: '0' },
-  'kube-api-burst': { type: 'int', default: '30' },
-  'kube-api-content-type': { type: 'string', default: 'application/vnd.kubernetes.protobuf' },
-  'kube-api-qps': { type: 'int', default: '20' },
-  kubeconfig: { type: 'string' },
-  'large-cluster-size-threshold': { type: 'int', default: '50' },
-  'leader-elect': { type: 'bool', default: 'true' },
-  'leader-elect-lease-duration': { type: 'duration', default: '15s' },
-  'leader-elect-renew-deadline': { type: 'duration', default: '10s' },
-  'leader-elect-resource-lock': { type: 'string', default: 'leases' },
-  'leader-elect-resource-name': { type: 'string', default: 'kube-controller-manager' },
-  'leader-elect-resource-namespace': { type: 'string', default: 'kube-system' },
-  'leader-elect-retry-period': { type: 'duration', default: '2s' },
-  'leader-migration-config': { type: 'string' },
-  'legacy-service-account-token-clean-up-period': { type: 'duration', default: '8760h0m0s' },
-  'log-flush-frequency': { type: 'duration', default: '5s' },
-  'log-text-info-buffer-size': { type: 'string', default: '0' },
-  'log-text-split-stream': { type: 'bool', default: 'false' },
-  'logging-format': { type: 'string', default: 'text' },
-  master: { type: 'string' },
-  'max-endpoints-per-slice': { type: 'int', default: '100' },
-  'min-compatibility-version': { type: 'strings' },
-  'min-resync-period': { type: 'duration', default: '12h0m0s' },
-  'mirroring-concurrent-service-endpoint-syncs': { type: 'int', default: '5' },
-  'mirroring-endpointslice-updates-batch-period': { type: 'duration', default: '0s' },
-  'mirroring-max-endpoints-per-subset': { type: 'int', default: '1000' },
-  'namespace-sync-period': { type: 'duration', default: '5m0s' },
-  'node-cidr-mask-size': { type: 'int', default: '24' },
-  'node-cidr-mask-size-ipv4': { type: 'int', default: '24' },
-  'node-cidr-mask-size-ipv6': { type: 'int', default: '64' },
-  'node-eviction-rate': { type: 'string', default: '0.1' },
-  'node-monitor-grace-period': { type: 'duration', default: '50s' },
-  'node-monitor-period': { type: 'duration', default: '5s' },
-  'node-startup-grace-period': { type: 'duration', default: '1m0s' },
-  'node-sync-period': {
-    type: 'duration',
-    default: '0s',
-    deprecated: 'This flag is currently no-op and will be deleted.',
+export const CONTROLLER_MANAGER_FLAGS: Support = {
+  works: `${DELEGATION.works} ${ELECTION_FLAGS} --leader-elect-resource-name=kube-controller-manager --kubeconfig --controllers:strings=*
+    --use-service-account-credentials:bool --root-ca-file --service-account-private-key-file --cluster-signing-cert-file
+    --cluster-signing-key-file --cluster-signing-duration:duration=8760h0m0s --allocate-node-cidrs:bool --cluster-cidr
+    --node-cidr-mask-size:int=24 --node-cidr-mask-size-ipv4:int=24 --node-cidr-mask-size-ipv6:int=64 --node-monitor-period:duration=5s
+    --node-monitor-grace-period:duration=50s --node-startup-grace-period:duration=1m0s --node-eviction-rate=0.1
+    --secondary-node-eviction-rate=0.01 --unhealthy-zone-threshold=0.55 --large-cluster-size-threshold:int=50
+    --enable-garbage-collector:bool=true --terminated-pod-gc-threshold:int=12500 --horizontal-pod-autoscaler-sync-period:duration=15s
+    --horizontal-pod-autoscaler-tolerance=0.1 --max-endpoints-per-slice:int=100 --endpointslice-updates-batch-period:duration
+    --endpoint-updates-batch-period:duration --pvclaimbinder-sync-period:duration=15s --disable-force-detach-on-timeout:bool
+    --concurrent-deployment-syncs:int=5 --kube-api-qps:float=20 --kube-api-burst:int=30 --secure-port:int=10257 --master --feature-gates:map
+    --cloud-provider --configure-cloud-routes:bool=true --cluster-signing-kube-apiserver-client-cert-file
+    --cluster-signing-kube-apiserver-client-key-file --cluster-signing-kubelet-client-cert-file --cluster-signing-kubelet-client-key-file
+    --cluster-signing-kubelet-serving-cert-file --cluster-signing-kubelet-serving-key-file --cluster-signing-legacy-unknown-cert-file
+    --cluster-signing-legacy-unknown-key-file --horizontal-pod-autoscaler-cpu-initialization-period:duration=5m0s
+    --horizontal-pod-autoscaler-downscale-stabilization:duration=5m0s --horizontal-pod-autoscaler-initial-readiness-delay:duration=30s
+    --resource-quota-sync-period:duration=5m0s --concurrent-cron-job-syncs:int=5 --concurrent-daemonset-syncs:int=2
+    --concurrent-endpoint-syncs:int=5 --concurrent-gc-syncs:int=20 --concurrent-horizontal-pod-autoscaler-syncs:int=5
+    --concurrent-job-syncs:int=5 --concurrent-namespace-syncs:int=10 --concurrent-rc-syncs:int=5 --concurrent-replicaset-syncs:int=5
+    --concurrent-service-endpoint-syncs:int=5 --concurrent-serviceaccount-token-syncs:int=5 --concurrent-statefulset-syncs:int=5
+    --concurrent-ttl-after-finished-syncs:int=5`,
+  harmless: {
+    [COMMAND]: `--version:bool`,
+    [LOGS]: LOG_FLAGS,
+    [PROFILES]: `--profiling:bool=true --contention-profiling:bool`,
+    [METRICS]: METRIC_FLAGS,
+    [WIRE]: `${SOCKET_FLAGS} --kube-api-content-type=application/vnd.kubernetes.protobuf`,
+    [TUNING]: `${DELEGATION.caches} --concurrent-device-taint-eviction-syncs:int=10 --concurrent-ephemeralvolume-syncs:int=5
+      --concurrent-resource-quota-syncs:int=5 --concurrent-resourceclaim-syncs:int=50 --concurrent-service-syncs:int=1
+      --concurrent-validating-admission-policy-status-syncs:int=5 --mirroring-concurrent-service-endpoint-syncs:int=5
+      --min-resync-period:duration=12h0m0s --namespace-sync-period:duration=5m0s --attach-detach-reconcile-sync-period:duration=1m0s
+      --disable-attach-detach-reconcile-sync:bool --controller-shutdown-timeout:duration=10s`,
+    'only the controllers of a cloud use them, which the real program no longer has': `--cloud-config --cluster-name=kubernetes --external-cloud-volume-plugin --node-sync-period:duration --route-reconciliation-period:duration=10s`,
+    "it keeps the nodes' ranges out of the Services' range, which matters only if the two overlap": `--service-cluster-ip-range`,
   },
-  'permit-address-sharing': { type: 'bool', default: 'false' },
-  'permit-port-sharing': { type: 'bool', default: 'false' },
-  profiling: { type: 'bool', default: 'true' },
-  'pv-recycler-increment-timeout-nfs': { type: 'int', default: '30' },
-  'pv-recycler-minimum-timeout-hostpath': { type: 'int', default: '60' },
-  'pv-recycler-minimum-timeout-nfs': { type: 'int', default: '300' },
-  'pv-recycler-pod-template-filepath-hostpath': { type: 'string' },
-  'pv-recycler-pod-template-filepath-nfs': { type: 'string' },
-  'pv-recycler-timeout-increment-hostpath': { type: 'int', default: '30' },
-  'pvclaimbinder-sync-period': { type: 'duration', default: '15s' },
-  'requestheader-allowed-names': { type: 'strings' },
-  'requestheader-client-ca-file': { type: 'string' },
-  'requestheader-extra-headers-prefix': { type: 'strings' },
-  'requestheader-group-headers': { type: 'strings' },
-  'requestheader-uid-headers': { type: 'strings' },
-  'requestheader-username-headers': { type: 'strings' },
-  'resource-quota-sync-period': { type: 'duration', default: '5m0s' },
-  'root-ca-file': { type: 'string' },
-  'route-reconciliation-period': { type: 'duration', default: '10s' },
-  'secondary-node-eviction-rate': { type: 'string', default: '0.01' },
-  'secure-port': { type: 'int', default: '10257' },
-  'service-account-private-key-file': { type: 'string' },
-  'service-cluster-ip-range': { type: 'string' },
-  'show-hidden-metrics-for-version': { type: 'string' },
-  'terminated-pod-gc-threshold': { type: 'int', default: '12500' },
-  'tls-cert-file': { type: 'string' },
-  'tls-cipher-suites': { type: 'strings' },
-  'tls-min-version': { type: 'string' },
-  'tls-private-key-file': { type: 'string' },
-  'tls-sni-cert-key': { type: 'strings' },
-  'unhealthy-zone-threshold': { type: 'string', default: '0.55' },
-  'use-service-account-credentials': { type: 'bool', default: 'false' },
-  v: { type: 'int', default: '0' },
-  vmodule: { type: 'string' },
+  notSimulated: `${DELEGATION.notSimulated} ${VERSION_FLAGS} --authentication-tolerate-lookup-failure:bool --cidr-allocator-type=RangeAllocator
+    --controller-start-interval:duration --enable-dynamic-provisioning:bool=true --enable-hostpath-provisioner:bool
+    --enable-leader-migration:bool --leader-migration-config --flex-volume-plugin-dir=/usr/libexec/kubernetes/kubelet-plugins/volume/exec/
+    --legacy-service-account-token-clean-up-period:duration=8760h0m0s --mirroring-endpointslice-updates-batch-period:duration
+    --mirroring-max-endpoints-per-subset:int=1000 --pv-recycler-increment-timeout-nfs:int=30 --pv-recycler-minimum-timeout-hostpath:int=60
+    --pv-recycler-minimum-timeout-nfs:int=300 --pv-recycler-pod-template-filepath-hostpath --pv-recycler-pod-template-filepath-nfs
+    --pv-recycler-timeout-increment-hostpath:int=30`,
 };
+
+export const controllerManagerFlags = flagTableOf(CONTROLLER_MANAGER_FLAGS, {
+  'node-sync-period': 'This flag is currently no-op and will be deleted.',
+});

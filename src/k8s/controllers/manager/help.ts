@@ -1,5 +1,5 @@
 /** `kube-controller-manager --help` */
-import { type FlagHelp, helpText } from '../../client/flag-help.ts';
+import { type FlagHelp, helpText } from '../../client/settings/flag-help.ts';
 
 const PURPOSE =
   'Runs the controllers: loops that create, change and delete objects until the\ncluster matches what was asked for.';

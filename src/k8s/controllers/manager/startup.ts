@@ -10,15 +10,18 @@ import {
   type ParsedFlags,
   parseFlags,
 } from '../../../lib/flags/flag-table.ts';
+import { unsimulatedFlags } from '../../../lib/flags/settings.ts';
 import { uuidOf } from '../../api/hash.ts';
 import { createApiClient, loadKubeconfig } from '../../client/api-client.ts';
 import { klog } from '../../client/klog.ts';
 import { createElection } from '../../client/leader-election.ts';
-import { gateProblem } from '../../client/removed-gates.ts';
+import { delegationProblem, lockProblem } from '../../client/settings/common-checks.ts';
+import { checkGates } from '../../client/settings/feature-gates.ts';
+import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import type { Controller } from '../controller.ts';
 import { controllers } from '../controllers.ts';
 import { addController } from './controller.machine.ts';
-import { controllerManagerFlags } from './flags.ts';
+import { CONTROLLER_MANAGER_FLAGS, controllerManagerFlags } from './flags.ts';
 import type { ControllerManager } from './memory.ts';
 
 export function readFlags(me: ControllerManager, io: Io): void {
@@ -30,18 +33,16 @@ export function readFlags(me: ControllerManager, io: Io): void {
   const { flags, warnings } = parsed;
   for (const warning of warnings) io.log(warning);
   me.flags = flags;
-  const gate = gateProblem(flagList(flags, 'feature-gates'));
-  if (gate !== undefined) {
-    klog(io, 'E', 'run.go:72', `"command failed" err="${gate}"`);
-    io.exit(1);
+  const gates = checkGates(flagList(flags, 'feature-gates'));
+  if (typeof gates === 'string') {
+    commandFailed(io, gates);
     return;
   }
+  reportUnsimulated(io, 'kube-controller-manager', [...unsimulatedFlags(CONTROLLER_MANAGER_FLAGS, flags), ...gates]);
   const cloud = flagText(flags, 'cloud-provider');
   if (cloud !== '' && cloud !== 'external') {
     const advice = 'Please set --cloud-provider=external and migrate to an external cloud provider';
-    const error = `cloud provider \\"${cloud}\\" was specified, but built-in cloud providers are disabled. ${advice}`;
-    klog(io, 'E', 'run.go:72', `"command failed" err="${error}"`);
-    io.exit(1);
+    commandFailed(io, `cloud provider "${cloud}" was specified, but built-in cloud providers are disabled. ${advice}`);
     return;
   }
   for (const name of ['client-ca-file', 'root-ca-file', 'service-account-private-key-file']) {
@@ -57,19 +58,30 @@ export function readFlags(me: ControllerManager, io: Io): void {
     exitWithError(io, config.error);
     return;
   }
+  const problem = delegationProblem(io, flags) ?? lockProblem(flagText(flags, 'leader-elect-resource-lock'));
+  if (problem !== undefined) {
+    commandFailed(io, problem);
+    return;
+  }
   const ip = flagText(flags, 'bind-address');
   io.listen(flagInt(flags, 'secure-port'), ip === '0.0.0.0' || ip === '::' ? undefined : { ip });
   for (const controller of enabledControllers(flags)) addController(me, io, controller);
-  me.client = createApiClient(config.config, flagInt(flags, 'kube-api-qps'), flagInt(flags, 'kube-api-burst'));
+  const server = flagText(flags, 'master').replace(/^https?:\/\//, '') || config.config.server;
+  me.client = createApiClient(
+    { ...config.config, server },
+    flagInt(flags, 'kube-api-qps'),
+    flagInt(flags, 'kube-api-burst'),
+  );
   if (flagBool(flags, 'leader-elect')) {
     const id = `${io.hostname}_${uuidOf(`${io.random()}`)}`;
-    me.election = createElection(
-      'kube-controller-manager',
+    const election = createElection(
+      flagText(flags, 'leader-elect-resource-name'),
       id,
       flagMs(flags, 'leader-elect-lease-duration'),
       flagMs(flags, 'leader-elect-renew-deadline'),
       flagMs(flags, 'leader-elect-retry-period'),
     );
+    me.election = { ...election, namespace: flagText(flags, 'leader-elect-resource-namespace') };
   }
 }
 
@@ -90,6 +102,11 @@ export function canBuildControllers({ flags, controllers: enabled }: ControllerM
     return false;
   }
   return true;
+}
+
+function commandFailed(io: Io, error: string): void {
+  klog(io, 'E', 'run.go:72', `"command failed" err=${JSON.stringify(error)}`);
+  io.exit(1);
 }
 
 function exitWithError(io: Io, error: string): void {

@@ -120,7 +120,7 @@ function byMetrics(
     return { writes: updateStatus(hpa, { currentReplicas: current, currentMetrics }, [ABLE, inactive], view), events };
   }
   const history = historyOf(hpa, current, view);
-  const stabilizationMs = msOf(view, 'downscale-stabilization');
+  const stabilizationMs = msOf(view, 'horizontal-pod-autoscaler-downscale-stabilization');
   const limited = limitReplicas(hpa, current, best.replicas, history, stabilizationMs, view.nowMs);
   const message = `the HPA was able to successfully calculate a replica count from ${best.metric}`;
   const active: NewCondition = { type: 'ScalingActive', status: 'True', reason: 'ValidMetricFound', message };
@@ -145,7 +145,7 @@ function historyOf(hpa: HorizontalPodAutoscaler, current: number, view: View<Own
 }
 
 function msOf(view: View, flag: string): number {
-  return durationMs(view.flag(`horizontal-pod-autoscaler-${flag}`)) ?? 0;
+  return durationMs(view.flag(flag)) ?? 0;
 }
 
 function selectorOfTarget({ object }: Target): Selector {
@@ -197,8 +197,8 @@ function evaluateMetric(
           currentReplicas,
           tolerance: Number(view.flag('horizontal-pod-autoscaler-tolerance')),
           nowMs: view.nowMs,
-          initializationMs: msOf(view, 'cpu-initialization-period'),
-          readinessDelayMs: msOf(view, 'initial-readiness-delay'),
+          initializationMs: msOf(view, 'horizontal-pod-autoscaler-cpu-initialization-period'),
+          readinessDelayMs: msOf(view, 'horizontal-pod-autoscaler-initial-readiness-delay'),
         });
   if (typeof proposal === 'string') {
     const problem = `failed to get ${name} ${isAmount ? 'usage' : 'utilization'}: ${proposal}`;

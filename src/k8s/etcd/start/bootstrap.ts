@@ -6,6 +6,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import type { EtcdId } from '../../api/protocols/etcd.ts';
 import type { EtcdMember } from '../../api/protocols/etcd-maintenance.ts';
+import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
 import { checkAtStart, collect, type HashView, membersThatDiffer } from '../corruption.ts';
 import { isDiscoveryEvent, isReplyTo, type MemberEvent } from '../events.ts';
 import { clientTls, dial, type PeerRequest, type PeerTag, serverTls, updatePeers } from '../peers.ts';
@@ -47,7 +48,7 @@ export interface ClusterView {
 
 /** Parses the flags and opens the data directory; a new member of a multi-member cluster first asks the others. */
 export function boot(me: EtcdMemory, io: Io): void {
-  const outcome = parseEtcdFlags(me.args, me.version);
+  const outcome = parseEtcdFlags(me.args, me.version, { env: me.env, readFile: (path) => io.readFile(path) });
   if (!outcome.ok) {
     for (const line of outcome.lines) io.log(line);
     if (outcome.failure !== undefined) {
@@ -59,6 +60,7 @@ export function boot(me: EtcdMemory, io: Io): void {
   }
   const { config } = outcome;
   zap(io, 'info', 'etcdmain/etcd.go:64', 'Running: ', { args: ['etcd', ...me.args] });
+  reportUnsimulated(io, 'etcd', outcome.unsimulated);
   const disk = io.disk(config.dataDir, createEtcdDisk);
   const isMember = disk.initialized || isRestored(disk);
   const msg = isMember ? 'server has already been initialized' : 'Initialize and start etcd server';

@@ -1,9 +1,11 @@
 /** Validates flag values as Go parses them. @source etcd:server/embed/config.go, etcd:server/features */
+
+import { findEntry } from '../../../lib/flags/support.ts';
 import { durationMs } from '../../../lib/time/time.ts';
+import { ETCD_GATES } from './flag-table.ts';
 
-export type FlagKind = 'string' | 'bool' | 'uint' | 'int' | 'duration' | 'urls' | 'state';
-
-export function complaintAbout(kind: FlagKind, value: string): string | undefined {
+/** @param kind  the type in `ETCD_FLAGS`; undefined for a text */
+export function complaintAbout(kind: string | undefined, value: string): string | undefined {
   switch (kind) {
     case 'bool':
       return /^(1|0|t|f|T|F|true|false|TRUE|FALSE|True|False)$/.test(value) ? undefined : 'parse error';
@@ -21,7 +23,7 @@ export function complaintAbout(kind: FlagKind, value: string): string | undefine
         if (error !== undefined) return error;
       }
       return undefined;
-    case 'string':
+    default:
       return undefined;
   }
 }
@@ -47,6 +49,16 @@ const EXPERIMENTAL: Readonly<Record<string, string>> = {
   'experimental-compact-hash-check-enabled': 'CompactHashCheck',
   'experimental-enable-lease-checkpoint': 'LeaseCheckpoint',
 };
+
+/** @returns the gates that are switched on but not simulated, or an error message */
+export function unsimulatedGates(gates: string): string[] | string {
+  const pairs = gates === '' ? [] : gates.split(',').map((gate) => gate.split('=').map((part) => part.trim()));
+  const unknown = pairs.find(([name = '']) => findEntry(ETCD_GATES, name) === undefined);
+  if (unknown !== undefined) return `unrecognized feature gate: ${unknown[0]}`;
+  return pairs.flatMap(([name = '', value = '']) =>
+    isTrue(value) && findEntry(ETCD_GATES, name)?.verdict === 'notSimulated' ? `feature gate ${name}` : [],
+  );
+}
 
 export function featuresOf(text: (name: string) => string): string[] {
   const gates = text('feature-gates').split(',');

@@ -1,8 +1,12 @@
 /** Parses etcd's command line, which uses Go's `flag` package, not pflag. @source etcd:server/embed/config.go, etcd:server/etcdmain/config.go */
 
+import { unsimulatedFlags } from '../../../lib/flags/settings.ts';
+import { findEntry, type SupportEntry } from '../../../lib/flags/support.ts';
 import { isIpv4 } from '../../../lib/network/resolver.ts';
 import { durationMs } from '../../../lib/time/time.ts';
-import { complaintAbout, type FlagKind, featuresOf, isTrue } from './flag-values.ts';
+import { ETCD_FLAGS, SINCE_3_6, UNTIL_3_5 } from './flag-table.ts';
+import { complaintAbout, featuresOf, isTrue, unsimulatedGates } from './flag-values.ts';
+import { settingsOfEnvironment, settingsOfFile } from './other-sources.ts';
 
 export interface EtcdConfig {
   /** Version of this binary, such as `3.6.8`. */
@@ -57,92 +61,12 @@ export interface TlsFiles {
 }
 
 export type FlagOutcome =
-  | { readonly ok: true; readonly config: EtcdConfig }
+  | { readonly ok: true; readonly config: EtcdConfig; readonly unsimulated: readonly string[] }
   | { readonly ok: false; readonly exitCode: number; readonly lines: readonly string[]; readonly failure?: string };
 
 const DEFAULT_QUOTA_BYTES = 2 * 1024 * 1024 * 1024;
 const MAX_ELECTION_MS = 50_000;
 export const ETCD_VERSION = '3.6.8';
-
-/** Flags that have an effect here, with their defaults. */
-const used: Readonly<Record<string, readonly [FlagKind, string]>> = {
-  name: ['string', 'default'],
-  'data-dir': ['string', ''],
-  'listen-peer-urls': ['urls', 'http://localhost:2380'],
-  'listen-client-urls': ['urls', 'http://localhost:2379'],
-  'listen-metrics-urls': ['urls', ''],
-  'initial-advertise-peer-urls': ['urls', 'http://localhost:2380'],
-  'advertise-client-urls': ['urls', 'http://localhost:2379'],
-  'initial-cluster': ['string', ''],
-  'initial-cluster-state': ['state', 'new'],
-  'initial-cluster-token': ['string', 'etcd-cluster'],
-  discovery: ['string', ''],
-  'discovery-token': ['string', ''],
-  'discovery-endpoints': ['string', ''],
-  'discovery-cert': ['string', ''],
-  'discovery-key': ['string', ''],
-  'discovery-cacert': ['string', ''],
-  'discovery-srv': ['string', ''],
-  'discovery-srv-name': ['string', ''],
-  'heartbeat-interval': ['uint', '100'],
-  'election-timeout': ['uint', '1000'],
-  'pre-vote': ['bool', 'true'],
-  'strict-reconfig-check': ['bool', 'true'],
-  'quota-backend-bytes': ['int', '0'],
-  'snapshot-count': ['uint', '10000'],
-  'snapshot-catchup-entries': ['uint', '5000'],
-  'max-txn-ops': ['uint', '128'],
-  'max-request-bytes': ['uint', '1572864'],
-  'max-learners': ['int', '1'],
-  'watch-progress-notify-interval': ['duration', '10m'],
-  'experimental-watch-progress-notify-interval': ['duration', '0'],
-  'auto-compaction-mode': ['string', 'periodic'],
-  'auto-compaction-retention': ['string', '0'],
-  'force-new-cluster': ['bool', 'false'],
-  'auth-token-ttl': ['uint', '300'],
-  'feature-gates': ['string', ''],
-  'corrupt-check-time': ['duration', '0'],
-  'experimental-corrupt-check-time': ['duration', '0'],
-  'compact-hash-check-time': ['duration', '1m'],
-  'experimental-initial-corrupt-check': ['bool', 'false'],
-  'experimental-compact-hash-check-enabled': ['bool', 'false'],
-  'experimental-enable-lease-checkpoint': ['bool', 'false'],
-  'cert-file': ['string', ''],
-  'key-file': ['string', ''],
-  'trusted-ca-file': ['string', ''],
-  'client-cert-auth': ['bool', 'false'],
-  'peer-cert-file': ['string', ''],
-  'peer-key-file': ['string', ''],
-  'peer-trusted-ca-file': ['string', ''],
-  'peer-client-cert-auth': ['bool', 'false'],
-};
-
-/** Flags that etcd 3.6 accepts but that have no effect here. */
-const accepted: Readonly<Record<FlagKind, string>> = {
-  string:
-    'wal-dir backend-bbolt-freelist-type discovery-user discovery-password discovery-proxy discovery-fallback client-cert-file client-key-file client-crl-file client-cert-allowed-hostname peer-client-cert-file peer-client-key-file peer-crl-file peer-cert-allowed-cn peer-cert-allowed-hostname cipher-suites tls-min-version tls-max-version cors host-whitelist logger log-outputs log-level log-format log-rotation-config-json metrics distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id auth-token config-file v2-deprecation',
-  bool: 'initial-election-tick-advance socket-reuse-port socket-reuse-address discovery-insecure-transport discovery-insecure-skip-tls-verify auto-tls peer-auto-tls peer-skip-client-san-verification enable-log-rotation enable-pprof enable-distributed-tracing enable-grpc-gateway memory-mlock unsafe-no-fsync version experimental-memory-mlock experimental-stop-grpc-service-on-defrag experimental-txn-mode-write-with-shared-buffer',
-  uint: 'max-wals max-concurrent-streams self-signed-cert-validity bcrypt-cost bootstrap-defrag-threshold-megabytes experimental-bootstrap-defrag-threshold-megabytes experimental-snapshot-catchup-entries',
-  int: 'backend-batch-limit distributed-tracing-sampling-rate compaction-batch-limit experimental-compaction-batch-limit experimental-max-learners',
-  duration:
-    'backend-batch-interval grpc-keepalive-min-time grpc-keepalive-interval grpc-keepalive-timeout raft-read-timeout raft-write-timeout discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout compaction-sleep-interval downgrade-check-time warning-apply-duration warning-unary-request-duration experimental-compact-hash-check-time experimental-compaction-sleep-interval experimental-downgrade-check-time experimental-warning-apply-duration experimental-warning-unary-request-duration',
-  urls: 'listen-client-http-urls',
-  state: '',
-};
-
-const kinds: ReadonlyMap<string, FlagKind> = new Map([
-  ...Object.entries(used).map(([name, [kind]]): [string, FlagKind] => [name, kind]),
-  ...Object.entries(accepted).flatMap(([kind, names]) =>
-    names.split(' ').map((name): [string, FlagKind] => [name, kind as FlagKind]),
-  ),
-]);
-
-/** Flags that etcd 3.5 does not know. Some of them had the prefix `experimental-` there. */
-const SINCE_3_6: ReadonlySet<string> = new Set(
-  'feature-gates watch-progress-notify-interval snapshot-catchup-entries max-learners memory-mlock log-format corrupt-check-time compact-hash-check-time compaction-batch-limit compaction-sleep-interval downgrade-check-time warning-apply-duration warning-unary-request-duration bootstrap-defrag-threshold-megabytes enable-distributed-tracing distributed-tracing-address distributed-tracing-service-name distributed-tracing-instance-id distributed-tracing-sampling-rate peer-skip-client-san-verification discovery-token discovery-endpoints discovery-cert discovery-key discovery-cacert discovery-user discovery-password discovery-insecure-transport discovery-insecure-skip-tls-verify discovery-dial-timeout discovery-request-timeout discovery-keepalive-time discovery-keepalive-timeout'.split(
-    ' ',
-  ),
-);
 
 const USAGE = `Usage:
 
@@ -170,9 +94,12 @@ const USAGE = `Usage:
  * @returns the configuration, or the exit code and output: 2 for a flag that cannot be parsed, 1 (with `failure`, the error of
  *   "failed to verify flags") for invalid values, 0 for --version and --help
  */
-export function parseEtcdFlags(args: readonly string[], version = ETCD_VERSION): FlagOutcome {
+export function parseEtcdFlags(
+  args: readonly string[],
+  version = ETCD_VERSION,
+  around: Surroundings = NOTHING_AROUND,
+): FlagOutcome {
   const values = new Map<string, string>();
-  const isOld = /^3\.[0-5]\./.test(version);
   for (let i = 0; i < args.length; i++) {
     const argument = args[i]!;
     if (argument.length < 2 || argument[0] !== '-') return invalid(`"${argument}" is not a valid flag`);
@@ -181,11 +108,12 @@ export function parseEtcdFlags(args: readonly string[], version = ETCD_VERSION):
     const equals = argument.indexOf('=');
     const name = argument.slice(dashes, equals < 0 ? undefined : equals);
     if (name === '' || name[0] === '-' || name[0] === '=') return unreadable(`bad flag syntax: ${argument}`);
-    const kind = isOld && SINCE_3_6.has(name) ? undefined : kinds.get(name);
-    if (kind === undefined) {
+    const entry = entryOf(name, version);
+    if (entry === undefined) {
       if (name === 'help' || name === 'h') return { ok: false, exitCode: 0, lines: USAGE.split('\n') };
       return unreadable(`flag provided but not defined: -${name}`);
     }
+    const kind = entry.type;
     let value = equals >= 0 ? argument.slice(equals + 1) : undefined;
     if (value === undefined && kind === 'bool') value = 'true';
     else if (value === undefined) {
@@ -198,7 +126,7 @@ export function parseEtcdFlags(args: readonly string[], version = ETCD_VERSION):
       const where = kind === 'bool' ? `for -${name}` : `for flag -${name}`;
       return unreadable(`${what} "${value}" ${where}: ${complaint}`);
     }
-    values.set(name, value);
+    values.set(nameOf(entry), value);
   }
   if (isTrue(values.get('version') ?? 'false')) {
     const lines = [
@@ -209,7 +137,53 @@ export function parseEtcdFlags(args: readonly string[], version = ETCD_VERSION):
     ];
     return { ok: false, exitCode: 0, lines };
   }
-  return build(values, version);
+  const all = withOtherSources(values, version, around);
+  return typeof all === 'string' ? invalid(all) : build(all, version);
+}
+
+interface Surroundings {
+  readonly env: Readonly<Record<string, string>>;
+  readFile(path: string): string | undefined;
+}
+
+const NOTHING_AROUND: Surroundings = { env: {}, readFile: () => undefined };
+
+/** @returns undefined if this version has no such flag */
+function entryOf(name: string, version: string): SupportEntry | undefined {
+  const entry = findEntry(ETCD_FLAGS, `--${name}`);
+  const isNew = SINCE_3_6.test(name) || entry?.names.includes(`--experimental-${name}`) === true;
+  return (/^3\.[0-5]\./.test(version) ? isNew : UNTIL_3_5.test(name)) ? undefined : entry;
+}
+
+function nameOf({ names: [first = ''] }: SupportEntry): string {
+  return first.slice(2);
+}
+
+/** A configuration file replaces flags and variables. Names that etcd does not know are ignored. @returns an error message for invalid values */
+function withOtherSources(
+  flags: ReadonlyMap<string, string>,
+  version: string,
+  { env, readFile }: Surroundings,
+): Map<string, string> | string {
+  const path = flags.get('config-file') || env['ETCD_CONFIG_FILE'] || '';
+  const settings = path === '' ? settingsOfEnvironment(env) : settingsOfFile(path, readFile(path));
+  if (typeof settings === 'string') return settings;
+  const values = new Map(path === '' ? flags : []);
+  for (const [name, written] of settings) {
+    const entry = entryOf(name, version);
+    if (entry === undefined) continue;
+    const source = path === '' ? `ETCD_${name.toUpperCase().replaceAll('-', '_')}` : name;
+    if (path === '' && flags.has(nameOf(entry)))
+      return `conflicting environment variable is shadowed by corresponding command-line flag (either unset environment variable or disable flag): ${source}`;
+    // The file has durations in nanoseconds.
+    const value = path !== '' && entry.type === 'duration' && /^\d+$/.test(written) ? `${written}ns` : written;
+    const complaint = complaintAbout(entry.type, value);
+    if (complaint !== undefined) return `invalid value "${value}" for ${source}: ${complaint}`;
+    values.set(nameOf(entry), value);
+  }
+  // In the file, this need not be set together with the URLs to listen on.
+  if (path !== '' && !values.has('advertise-client-urls')) values.set('advertise-client-urls', 'http://localhost:2379');
+  return values;
 }
 
 function unreadable(error: string): FlagOutcome {
@@ -221,7 +195,7 @@ function invalid(failure: string): FlagOutcome {
 }
 
 function build(values: ReadonlyMap<string, string>, version: string): FlagOutcome {
-  const text = (name: string): string => values.get(name) ?? used[name]?.[1] ?? '';
+  const text = (name: string): string => values.get(name) ?? findEntry(ETCD_FLAGS, `--${name}`)?.default ?? '';
   const number = (name: string): number => Number(text(name));
   const duration = (name: string): number => durationMs(text(name)) ?? 0;
   const list = (name: string): string[] =>
@@ -261,9 +235,9 @@ function build(values: ReadonlyMap<string, string>, version: string): FlagOutcom
   if (mode !== 'periodic' && mode !== 'revision') return invalid(`unknown auto-compaction-mode "${mode}"`);
   const name = text('name');
   const quota = number('quota-backend-bytes');
-  const progressMs =
-    durationMs(text('experimental-watch-progress-notify-interval')) ||
-    durationMs(text('watch-progress-notify-interval'));
+  const gates = unsimulatedGates(text('feature-gates'));
+  if (typeof gates === 'string')
+    return unreadable(`invalid value "${text('feature-gates')}" for flag -feature-gates: ${gates}`);
   const initial = text('initial-cluster') || `${name}=${text('initial-advertise-peer-urls')}`;
   const initialCluster = parseInitialCluster(initial);
   if (typeof initialCluster === 'string') return invalid(`error setting up initial cluster: ${initialCluster}`);
@@ -290,17 +264,21 @@ function build(values: ReadonlyMap<string, string>, version: string): FlagOutcom
     maxTxnOps: number('max-txn-ops'),
     maxRequestBytes: number('max-request-bytes'),
     maxLearners: number('max-learners'),
-    watchProgressIntervalUs: (progressMs ?? 600_000) * 1000,
+    watchProgressIntervalUs: (duration('watch-progress-notify-interval') || 600_000) * 1000,
     compaction: compactionOf(mode, text('auto-compaction-retention')),
     forceNewCluster: isTrue(text('force-new-cluster')),
     features: featuresOf(text),
-    corruptCheckUs: 1000 * (duration('corrupt-check-time') || duration('experimental-corrupt-check-time')),
+    corruptCheckUs: 1000 * duration('corrupt-check-time'),
     compactHashCheckUs: 1000 * duration('compact-hash-check-time'),
     authTokenTtlUs: number('auth-token-ttl') * 1_000_000,
     clientTls: tls('', text),
     peerTls: tls('peer-', text),
   };
-  return { ok: true, config };
+  return {
+    ok: true,
+    config,
+    unsimulated: [...unsimulatedFlags(ETCD_FLAGS, { values, set: new Set(values.keys()) }), ...gates],
+  };
 }
 
 /** Parses `infra1=http://10.0.1.11:2380,infra2=…`; returns an error text when it is malformed. */

@@ -1,10 +1,11 @@
 /** `etcd --help` */
-import { type FlagHelp, helpText } from '../../client/flag-help.ts';
+import { type FlagHelp, helpText } from '../../client/settings/flag-help.ts';
 
 const PURPOSE =
   'A key-value store whose members agree on every write. `etcd gateway` and\n`etcd grpc-proxy` forward requests to one.';
 
 const FLAGS: FlagHelp = {
+  'config-file': 'YAML file that replaces flags and variables',
   name: 'name of this member (default)',
   'data-dir': 'folder of its data (NAME.etcd)',
   'listen-client-urls': 'where clients connect (http://localhost:2379)',

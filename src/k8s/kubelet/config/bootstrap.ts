@@ -63,7 +63,8 @@ export type Access =
   | { readonly ok: false; readonly error: string };
 
 /** Reads the kubeconfig; without a valid certificate or token in it, the bootstrap kubeconfig. */
-export function accessOf(io: Io, { kubeconfig, bootstrapKubeconfig, certDirectory }: KubeletConfig): Access {
+export function accessOf(io: Io, own: KubeletConfig): Access {
+  const { kubeconfig, bootstrapKubeconfig, certDirectory } = own;
   const known = loadKubeconfig(io, kubeconfig, USER_AGENT);
   const config = known.ok ? known.config : undefined;
   const { certificate } = config?.tls ?? {};
@@ -78,7 +79,7 @@ export function accessOf(io: Io, { kubeconfig, bootstrapKubeconfig, certDirector
     );
   if (config !== undefined && !isExpired && (certificate ?? config.token) !== undefined) {
     storeCertificate(io, certDirectory, config);
-    return { ok: true, client: createApiClient(config, 50, 100) };
+    return { ok: true, client: createApiClient(config, own.apiQps, own.apiBurst) };
   }
   if (bootstrapKubeconfig === '') return { ok: false, error: known.ok ? 'no client certificate' : known.error };
   const initial = loadKubeconfig(io, bootstrapKubeconfig, USER_AGENT);

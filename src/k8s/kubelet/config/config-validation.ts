@@ -1,19 +1,13 @@
 /**
- * Checks the kubelet's configuration: an invalid value ends the process. Only fields that the file or a flag sets are checked.
+ * Checks the kubelet's configuration: an invalid value ends the process.
  * @source pkg/kubelet/apis/config/validation/validation.go
  */
 
-import type { ParsedFlags } from '../../../lib/flags/flag-table.ts';
+import { at, text } from '../../../lib/fields.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import { isRecord } from '../../../lib/is-record.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { aggregateText } from '../../api/field-error.ts';
-
-export type Fields = Readonly<Record<string, unknown>>;
-
-export function fieldsOf(value: unknown): Fields {
-  return isRecord(value) ? value : {};
-}
 
 /** Numbers with their flags, and the range that they must be in. */
 const RANGES: readonly (readonly [string, string, number, number, string])[] = [
@@ -39,33 +33,34 @@ const TOPOLOGY_POLICIES = ['none', 'best-effort', 'restricted', 'single-numa-nod
 const HAIRPIN_MODES = ['none', 'hairpin-veth', 'promiscuous-bridge'];
 
 /** @returns the text of all errors, or undefined */
-export function configProblem(file: Fields, flags: ParsedFlags): string | undefined {
-  const setting = (field: string, flag: string): unknown => flags.values.get(flag) ?? file[field];
+export function configProblem(file: JsonObject): string | undefined {
   const errors: string[] = [];
   for (const [field, flag, least, most, rule] of RANGES) {
-    const value = setting(field, flag);
+    const value = file[field];
     if (value !== undefined && !(Number(value) >= least && Number(value) <= most))
       errors.push(`${field} (--${flag}) ${String(value)} ${rule}`);
   }
-  const high = setting('imageGCHighThresholdPercent', 'image-gc-high-threshold') ?? 85;
-  const low = setting('imageGCLowThresholdPercent', 'image-gc-low-threshold') ?? 80;
+  if (Number(file['nodeLeaseDurationSeconds']) <= 0) errors.push('nodeLeaseDurationSeconds must be greater than 0');
+  if ((durationMs(text(file, 'nodeStatusUpdateFrequency')) ?? 0) < 100)
+    errors.push('not simulated: a nodeStatusUpdateFrequency below 100ms');
+  const high = file['imageGCHighThresholdPercent'];
+  const low = file['imageGCLowThresholdPercent'];
   if (Number(low) >= Number(high))
     errors.push(
       `imageGCLowThresholdPercent (--image-gc-low-threshold) ${String(low)} must be less than imageGCHighThresholdPercent (--image-gc-high-threshold) ${String(high)}`,
     );
-  errors.push(...pullErrors(file['maxParallelImagePulls'], setting('serializeImagePulls', 'serialize-image-pulls')));
-  const policy = setting('topologyManagerPolicy', 'topology-manager-policy');
+  errors.push(...pullErrors(file['maxParallelImagePulls'], file['serializeImagePulls']));
+  const policy = file['topologyManagerPolicy'];
   if (isWrong(policy, TOPOLOGY_POLICIES))
     errors.push(
       `topologyManagerPolicy (--topology-manager-policy) ${goQuote(String(policy))} must be one of: [${TOPOLOGY_POLICIES.map(goQuote).join(' ')}]`,
     );
-  const restart = fieldsOf(file['crashLoopBackOff'])['maxContainerRestartPeriod'];
-  const restartMs = restart === undefined ? undefined : durationMs(String(restart));
+  const restartMs = durationMs(text(file, 'crashLoopBackOff', 'maxContainerRestartPeriod'));
   if (restartMs !== undefined && (restartMs < 1_000 || restartMs > 300_000))
     errors.push(
       `CrashLoopBackOff.MaxContainerRestartPeriod (got: ${restartMs / 1_000} seconds) must be set between 1s and 300s`,
     );
-  const hairpin = setting('hairpinMode', 'hairpin-mode');
+  const hairpin = file['hairpinMode'];
   if (isWrong(hairpin, HAIRPIN_MODES))
     errors.push(
       `option ${goQuote(String(hairpin))} specified for hairpinMode (--hairpin-mode). Valid options are "none", "hairpin-veth" or "promiscuous-bridge"`,
@@ -74,10 +69,9 @@ export function configProblem(file: Fields, flags: ParsedFlags): string | undefi
 }
 
 /** Checked only when the kubelet is created. @source cmd/kubelet/app/auth.go, pkg/kubelet/kubelet.go */
-export function startProblem(file: Fields, flags: ParsedFlags): string | undefined {
-  const mode = flags.values.get('authorization-mode') ?? fieldsOf(file['authorization'])['mode'];
+export function startProblem(file: JsonObject, provider: string): string | undefined {
+  const mode = at(file, 'authorization', 'mode');
   if (isWrong(mode, ['Webhook', 'AlwaysAllow'])) return `unknown authorization mode ${String(mode)}`;
-  const provider = flags.values.get('cloud-provider');
   if (!isWrong(provider, ['external'])) return undefined;
   return `failed to create kubelet: cloud provider "${provider}" was specified, but built-in cloud providers are disabled. Please set --cloud-provider=external and migrate to an external cloud provider`;
 }

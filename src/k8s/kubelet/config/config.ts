@@ -1,19 +1,18 @@
 /**
- * The kubelet's configuration: flags override the configuration file, which overrides the defaults.
+ * The kubelet's configuration, as its code uses it.
  * @source cmd/kubelet/app/server.go, pkg/kubelet/apis/config/v1beta1/defaults.go
  */
 
-import type { Io } from '../../../kernel/io.ts';
-import { type ParsedFlags, parseFlags } from '../../../lib/flags/flag-table.ts';
-import { parentOf, resolvePath } from '../../../lib/paths.ts';
+import { at, integer, objects, record, text, texts } from '../../../lib/fields.ts';
+import { flagList, flagText, type ParsedFlags, parseFlags } from '../../../lib/flags/flag-table.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
 import { durationMs } from '../../../lib/time/time.ts';
-import { loadYaml } from '../../../lib/yaml/load.ts';
 import type { Taint } from '../../api/types.ts';
-import { gateProblem } from '../../client/removed-gates.ts';
-import { configReport } from './config-report.ts';
-import { configProblem, type Fields, fieldsOf, startProblem } from './config-validation.ts';
+import { checkGates, gatesOfFile } from '../../client/settings/feature-gates.ts';
+import { hasField, type Machine, readLayers } from './config-layers.ts';
+import { configProblem, startProblem } from './config-validation.ts';
 import { kubeletFlags } from './flags.ts';
-import { idleSettings } from './idle-settings.ts';
+import { readThresholds, type Threshold } from './thresholds.ts';
 
 export interface KubeletConfig {
   readonly nodeName: string;
@@ -25,7 +24,7 @@ export interface KubeletConfig {
   readonly kubeconfig: string;
   readonly bootstrapKubeconfig: string;
   readonly certDirectory: string;
-  /** Socket of the container runtime; empty: that of containerd. */
+  /** Socket of the container runtime. */
   readonly runtimeEndpoint: string;
   /** Directory with manifests of static pods; empty: none. */
   readonly staticPodPath: string;
@@ -38,6 +37,10 @@ export interface KubeletConfig {
   readonly serializeImagePulls: boolean;
   readonly maxParallelImagePulls: number;
   readonly maxPods: number;
+  /** 0: no such limit. */
+  readonly podsPerCore: number;
+  readonly apiQps: number;
+  readonly apiBurst: number;
   readonly nodeLabels: Readonly<Record<string, string>>;
   readonly taints: readonly Taint[];
   /** `--cloud-provider=external`: a cloud controller manager initializes the node. */
@@ -48,21 +51,41 @@ export interface KubeletConfig {
   /** The address of its server; empty: all. */
   readonly address: string;
   readonly port: number;
+  /** Serves pods and metrics to everybody; 0: closed. */
+  readonly readOnlyPort: number;
+  /** Whether the server offers logs, exec and the like. */
+  readonly hasDebugHandlers: boolean;
+  readonly hasSystemLogs: boolean;
   /** Without them, the server has a self-signed certificate. */
   readonly tlsFiles: { readonly certificate: string; readonly key: string } | undefined;
   readonly healthzAddress: string;
+  /** 0: closed. */
   readonly healthzPort: number;
   readonly clientCaFile: string;
   readonly anonymousAuth: boolean;
   /** Whether bearer tokens are authenticated with a TokenReview. */
   readonly tokenAuth: boolean;
   readonly authorizationMode: 'Webhook' | 'AlwaysAllow';
+  /** How long the server remembers the API server's answers. */
+  readonly reviewCacheMs: { readonly token: number; readonly allowed: number; readonly denied: number };
+  /** -1: all. */
+  readonly statusMaxImages: number;
   readonly statusUpdateMs: number;
   readonly statusReportMs: number;
   readonly leaseSeconds: number;
   readonly maxContainerRestartMs: number;
   /** Signal → threshold: `100Mi` or `10%`. */
   readonly evictionHard: Readonly<Record<string, string>>;
+  readonly thresholds: readonly Threshold[];
+  /** Longest grace period of a pod that a soft threshold evicts. */
+  readonly softEvictionGraceSeconds: number;
+  /** When unused images are removed. `maxAgeMs` 0: at no age. */
+  readonly imageCollection: {
+    readonly highPercent: number;
+    readonly lowPercent: number;
+    readonly minAgeMs: number;
+    readonly maxAgeMs: number;
+  };
   readonly pressureTransitionMs: number;
   readonly systemReserved: Readonly<Record<string, string>>;
   readonly kubeReserved: Readonly<Record<string, string>>;
@@ -70,37 +93,21 @@ export interface KubeletConfig {
   readonly allowedUnsafeSysctls: readonly string[];
   /** What `/configz` shows. */
   readonly report: object;
-  /** Warnings for deprecated flags (`Flag --x has been deprecated, …`) and for options that are not simulated. */
-  readonly deprecations: readonly string[];
 }
 
 export type ConfigResult =
-  | { readonly ok: true; readonly config: KubeletConfig }
+  | {
+      readonly ok: true;
+      readonly config: KubeletConfig;
+      /** `Flag --x has been deprecated, …` */
+      readonly deprecations: readonly string[];
+      readonly unknownFields: readonly string[];
+      readonly unsimulated: readonly string[];
+    }
   | { readonly ok: false; readonly error: string };
 
 const DEPRECATED =
   "This parameter should be set via the config file specified by the Kubelet's --config flag. See https://kubernetes.io/docs/tasks/administer-cluster/kubelet-config-file/ for more information.";
-/** Flags that are not deprecated: no field of the configuration file replaces them. */
-const OWN_FLAGS: ReadonlySet<string> = new Set(
-  'bootstrap-kubeconfig cert-dir cloud-provider config config-dir exit-on-lock-contention help hostname-override image-credential-provider-bin-dir image-credential-provider-config kubeconfig lock-file node-ip node-labels root-dir runtime-cgroups seccomp-default v version vmodule log-flush-frequency'.split(
-    ' ',
-  ),
-);
-const HARD_EVICTION = {
-  'memory.available': '100Mi',
-  'nodefs.available': '10%',
-  'nodefs.inodesFree': '5%',
-  'imagefs.available': '15%',
-  'imagefs.inodesFree': '5%',
-};
-
-/** Without a configuration file, the kubelet's server is open to everybody. @source cmd/kubelet/app/options (applyLegacyDefaults) */
-const WITHOUT_FILE: Fields = {
-  authentication: { anonymous: { enabled: true }, webhook: { enabled: false } },
-  authorization: { mode: 'AlwaysAllow' },
-};
-
-type Machine = Pick<Io, 'hostname' | 'ip' | 'readFile' | 'sourceOf'>;
 
 /** @returns the configuration, or the error message with which the process exits */
 export function readConfig(args: readonly string[], io: Machine): ConfigResult {
@@ -113,189 +120,118 @@ export function readConfig(args: readonly string[], io: Machine): ConfigResult {
     };
   }
   const { flags } = parsed;
-  let file = WITHOUT_FILE;
-  const path = flags.values.get('config') ?? '';
-  if (path !== '') {
-    const result = readFileConfig(path, io.readFile(path));
-    if (typeof result === 'string')
-      return { ok: false, error: `failed to load kubelet config file, path: ${path}, error: ${result}` };
-    file = result;
-  }
-  const gate = gateProblem([
-    ...(flags.values.get('feature-gates')?.split(',') ?? []),
-    ...Object.keys(fieldsOf(file['featureGates'])),
-  ]);
-  if (gate !== undefined)
-    return { ok: false, error: `failed to set feature gates from initial flags-based config: ${gate}` };
-  const problem = configProblem(file, flags);
-  if (problem !== undefined)
+  const layers = readLayers(flags, io);
+  if (typeof layers === 'string') return { ok: false, error: layers };
+  const { given, effective, unknownFields } = layers;
+  const gates = checkGates(gatesOfFile(record(given, 'featureGates')));
+  if (typeof gates === 'string')
+    return { ok: false, error: `failed to set feature gates from initial flags-based config: ${gates}` };
+  const problem = configProblem(effective);
+  if (problem !== undefined) {
+    const path = flagText(flags, 'config');
     return { ok: false, error: `failed to validate kubelet configuration, error: ${problem}, path: ${path}` };
-  const refusal = startProblem(file, flags);
-  if (refusal !== undefined) return { ok: false, error: `failed to run Kubelet: ${refusal}` };
-  return { ok: true, config: merged(flags, file, io) };
-}
-
-const parsedFiles = new Map<string, Fields | string>();
-
-/** Cached, because all nodes of a cluster have the same file. */
-function readFileConfig(path: string, text: string | undefined): Fields | string {
-  const key = `${path}\n${text}`;
-  let result = parsedFiles.get(key);
-  if (result === undefined) {
-    result = parseFileConfig(path, text);
-    if (parsedFiles.size > 200) parsedFiles.clear();
-    parsedFiles.set(key, result);
   }
-  return result;
+  const eviction = startProblem(effective, flagText(flags, 'cloud-provider')) ?? readThresholds(effective);
+  if (typeof eviction === 'string') return { ok: false, error: `failed to run Kubelet: ${eviction}` };
+  const deprecations = [...flags.set]
+    .filter((name) => hasField(name) && name !== 'seccomp-default')
+    .map((name) => `Flag --${name} has been deprecated, ${DEPRECATED}`);
+  const config = configOf(flags, effective, eviction.thresholds, io);
+  const unsimulated = [...layers.unsimulated, ...gates, ...eviction.unsimulated];
+  return { ok: true, config, deprecations, unknownFields, unsimulated };
 }
 
-function parseFileConfig(path: string, text: string | undefined): Fields | string {
-  const failed = `failed to load Kubelet config file ${path}, error failed to`;
-  if (text === undefined)
-    return `${failed} read kubelet config file "${path}", error: open ${path}: no such file or directory`;
-  const loaded = loadYaml(text, { maxDepth: 30 });
-  if (!loaded.ok) return `${failed} decode: yaml: ${loaded.error}`;
-  const fields = fieldsOf(loaded.value);
-  if (fields['kind'] === undefined)
-    return `${failed} decode: Object 'Kind' is missing in '${text.slice(0, 60).trim()}'`;
-  if (fields['kind'] !== 'KubeletConfiguration')
-    return `${failed} decode: no kind "${String(fields['kind'])}" is registered for version "${String(fields['apiVersion'])}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`;
-  return fields;
-}
-
-function merged(flags: ParsedFlags, file: Fields, io: Machine): KubeletConfig {
-  const { hostname: host, ip: hostIp } = io;
-  const flag = (name: string) => flags.values.get(name);
-  // A path in the configuration file is relative to that file.
-  const path = (name: string, field: unknown) => {
-    const given = flag(name) ?? textOr(field, '');
-    if (given === '') return '';
-    return flags.set.has(name) ? io.sourceOf(given) : resolvePath(parentOf(io.sourceOf(flag('config') ?? '')), given);
-  };
-  const [certificate, key] = [
-    path('tls-cert-file', file['tlsCertFile']),
-    path('tls-private-key-file', file['tlsPrivateKeyFile']),
-  ];
-  const text = (name: string, key: string, fallback: string) => flag(name) ?? textOr(file[key], fallback);
-  const whole = (name: string, key: string, fallback: number) =>
-    Number(flag(name) ?? file[key] ?? fallback) || fallback;
-  const isOn = (name: string, value: unknown, fallback: boolean) => {
-    const set = flag(name);
-    return set !== undefined ? set === 'true' || set === '1' : typeof value === 'boolean' ? value : fallback;
-  };
-  const authentication = fieldsOf(file['authentication']);
-  const mode = flag('authorization-mode') ?? fieldsOf(file['authorization'])['mode'];
-  const dns =
-    flag('cluster-dns')?.split(',') ?? (Array.isArray(file['clusterDNS']) ? file['clusterDNS'].map(String) : []);
-  const nodeIps = (flag('node-ip') ?? hostIp).split(',').map((ip) => ip.trim());
-  const hostname = (flag('hostname-override') ?? host).trim().toLowerCase();
+function configOf(
+  flags: ParsedFlags,
+  fields: JsonObject,
+  thresholds: readonly Threshold[],
+  io: Machine,
+): KubeletConfig {
+  const isOn = (...path: string[]) => at(fields, ...path) === true;
+  const ms = (...path: string[]) => durationMs(text(fields, ...path)) ?? 0;
+  const textsBy = (field: string) =>
+    Object.fromEntries(Object.entries(record(fields, field)).map(([key, value]) => [key, String(value)]));
+  const [certificate, key] = [text(fields, 'tlsCertFile'), text(fields, 'tlsPrivateKeyFile')];
+  const nodeIps = (flagText(flags, 'node-ip') || io.ip).split(',').map((ip) => ip.trim());
+  const hostname = (flagText(flags, 'hostname-override') || io.hostname).trim().toLowerCase();
+  // Reserved CPUs take the place of the CPU in the other two reservations.
+  const cpus = countCpus(text(fields, 'reservedSystemCPUs'));
   return Object.freeze({
     nodeName: hostname,
     hostname,
-    nodeIp: nodeIps[0] ?? hostIp,
+    nodeIp: nodeIps[0] ?? io.ip,
     nodeIps,
-    kubeconfig: flag('kubeconfig') ?? '',
-    bootstrapKubeconfig: flag('bootstrap-kubeconfig') ?? '',
-    certDirectory: path('cert-dir', '/var/lib/kubelet/pki'),
-    runtimeEndpoint: text('container-runtime-endpoint', 'containerRuntimeEndpoint', ''),
-    staticPodPath: path('pod-manifest-path', file['staticPodPath']),
-    staticPodUrl: text('manifest-url', 'staticPodURL', ''),
-    fileCheckMs: durationOr(flag('file-check-frequency') ?? file['fileCheckFrequency'], 20_000),
-    clusterDns: dns.filter((ip) => ip !== ''),
-    clusterDomain: text('cluster-domain', 'clusterDomain', ''),
-    resolvConf: text('resolv-conf', 'resolvConf', '/etc/resolv.conf'),
-    // Several parallel pulls switch serial pulls off by default.
-    serializeImagePulls: isOn(
-      'serialize-image-pulls',
-      file['serializeImagePulls'],
-      Number(file['maxParallelImagePulls'] ?? 0) < 2,
-    ),
-    maxParallelImagePulls: Number(file['maxParallelImagePulls'] ?? 0),
-    maxPods: whole('max-pods', 'maxPods', 110),
-    nodeLabels: pairsOf(flag('node-labels')),
-    taints: taintsOf(flag('register-with-taints') ?? taintsText(file['registerWithTaints'])),
-    isInCloud: flag('cloud-provider') === 'external',
-    providerId: text('provider-id', 'providerID', ''),
-    registerNode: isOn('register-node', file['registerNode'], true),
-    failSwapOn: isOn('fail-swap-on', file['failSwapOn'], true),
-    address: text('address', 'address', '').replace(/^(0\.0\.0\.0|::)$/, ''),
+    kubeconfig: flagText(flags, 'kubeconfig'),
+    bootstrapKubeconfig: flagText(flags, 'bootstrap-kubeconfig'),
+    certDirectory: io.sourceOf(flagText(flags, 'cert-dir')),
+    runtimeEndpoint: text(fields, 'containerRuntimeEndpoint'),
+    staticPodPath: text(fields, 'staticPodPath'),
+    staticPodUrl: text(fields, 'staticPodURL'),
+    fileCheckMs: ms('fileCheckFrequency'),
+    clusterDns: texts(fields, 'clusterDNS').filter((ip) => ip !== ''),
+    clusterDomain: text(fields, 'clusterDomain'),
+    resolvConf: text(fields, 'resolvConf'),
+    serializeImagePulls: isOn('serializeImagePulls'),
+    maxParallelImagePulls: integer(fields, 'maxParallelImagePulls'),
+    maxPods: integer(fields, 'maxPods'),
+    podsPerCore: integer(fields, 'podsPerCore'),
+    apiQps: integer(fields, 'kubeAPIQPS') || CLIENT_GO_QPS,
+    apiBurst: integer(fields, 'kubeAPIBurst'),
+    nodeLabels: Object.fromEntries(flagList(flags, 'node-labels').map((pair) => pair.split('=', 2))),
+    taints: objects(fields, 'registerWithTaints').map(taintOf),
+    isInCloud: flagText(flags, 'cloud-provider') === 'external',
+    providerId: text(fields, 'providerID'),
+    registerNode: isOn('registerNode'),
+    failSwapOn: isOn('failSwapOn'),
+    address: text(fields, 'address').replace(/^(0\.0\.0\.0|::)$/, ''),
+    port: integer(fields, 'port'),
+    readOnlyPort: integer(fields, 'readOnlyPort'),
+    hasDebugHandlers: isOn('enableDebuggingHandlers'),
+    hasSystemLogs: isOn('enableSystemLogHandler'),
     tlsFiles: certificate + key === '' ? undefined : { certificate, key },
-    healthzAddress: text('healthz-bind-address', 'healthzBindAddress', '127.0.0.1'),
-    port: whole('port', 'port', 10_250),
-    healthzPort: whole('healthz-port', 'healthzPort', 10_248),
-    clientCaFile: path('client-ca-file', fieldsOf(authentication['x509'])['clientCAFile']),
-    tokenAuth: isOn('authentication-token-webhook', fieldsOf(authentication['webhook'])['enabled'], true),
-    anonymousAuth: isOn('anonymous-auth', fieldsOf(authentication['anonymous'])['enabled'], false),
-    authorizationMode: mode === 'AlwaysAllow' ? 'AlwaysAllow' : 'Webhook',
-    statusUpdateMs: durationOr(flag('node-status-update-frequency') ?? file['nodeStatusUpdateFrequency'], 10_000),
-    statusReportMs: durationOr(file['nodeStatusReportFrequency'], 300_000),
-    leaseSeconds: whole('', 'nodeLeaseDurationSeconds', 40),
-    maxContainerRestartMs: durationOr(fieldsOf(file['crashLoopBackOff'])['maxContainerRestartPeriod'], 300_000),
-    evictionHard: evictionOf(flag('eviction-hard'), file['evictionHard']),
-    pressureTransitionMs: durationOr(
-      flag('eviction-pressure-transition-period') ?? file['evictionPressureTransitionPeriod'],
-      300_000,
-    ),
-    systemReserved: { ...textsOf(file['systemReserved']), ...pairsOf(flag('system-reserved')) },
-    kubeReserved: { ...textsOf(file['kubeReserved']), ...pairsOf(flag('kube-reserved')) },
-    seccompDefault: isOn('seccomp-default', file['seccompDefault'], false),
-    allowedUnsafeSysctls:
-      flag('allowed-unsafe-sysctls')?.split(',') ?? [file['allowedUnsafeSysctls'] ?? []].flat().map(String),
-    report: configReport(file, flags),
-    deprecations: [...flags.set]
-      .filter((name) => !OWN_FLAGS.has(name))
-      .map((name) => `Flag --${name} has been deprecated, ${DEPRECATED}`)
-      .concat(idleSettings(file, flags).map((name) => `not simulated: ${name}`)),
+    healthzAddress: text(fields, 'healthzBindAddress'),
+    healthzPort: integer(fields, 'healthzPort'),
+    clientCaFile: text(fields, 'authentication', 'x509', 'clientCAFile'),
+    tokenAuth: isOn('authentication', 'webhook', 'enabled'),
+    anonymousAuth: isOn('authentication', 'anonymous', 'enabled'),
+    authorizationMode: text(fields, 'authorization', 'mode') === 'AlwaysAllow' ? 'AlwaysAllow' : 'Webhook',
+    reviewCacheMs: {
+      token: ms('authentication', 'webhook', 'cacheTTL'),
+      allowed: ms('authorization', 'webhook', 'cacheAuthorizedTTL'),
+      denied: ms('authorization', 'webhook', 'cacheUnauthorizedTTL'),
+    },
+    statusMaxImages: integer(fields, 'nodeStatusMaxImages'),
+    statusUpdateMs: ms('nodeStatusUpdateFrequency'),
+    statusReportMs: ms('nodeStatusReportFrequency'),
+    leaseSeconds: integer(fields, 'nodeLeaseDurationSeconds'),
+    maxContainerRestartMs: ms('crashLoopBackOff', 'maxContainerRestartPeriod'),
+    evictionHard: textsBy('evictionHard'),
+    thresholds,
+    softEvictionGraceSeconds: integer(fields, 'evictionMaxPodGracePeriod'),
+    imageCollection: {
+      highPercent: integer(fields, 'imageGCHighThresholdPercent'),
+      lowPercent: integer(fields, 'imageGCLowThresholdPercent'),
+      minAgeMs: ms('imageMinimumGCAge'),
+      maxAgeMs: ms('imageMaximumGCAge'),
+    },
+    pressureTransitionMs: ms('evictionPressureTransitionPeriod'),
+    systemReserved: { ...textsBy('systemReserved'), ...(cpus > 0 && { cpu: String(cpus) }) },
+    kubeReserved: { ...textsBy('kubeReserved'), ...(cpus > 0 && { cpu: '0' }) },
+    seccompDefault: isOn('seccompDefault'),
+    allowedUnsafeSysctls: texts(fields, 'allowedUnsafeSysctls'),
+    report: { kubeletconfig: fields },
   });
 }
 
-function evictionOf(flag: string | undefined, value: unknown): Readonly<Record<string, string>> {
-  if (flag !== undefined) {
-    const result: Record<string, string> = {};
-    for (const pair of flag.split(',')) {
-      const [signal = '', threshold = ''] = pair.split('<');
-      result[signal] = threshold;
-    }
-    return result;
-  }
-  const set = textsOf(value);
-  return Object.keys(set).length > 0 ? set : HARD_EVICTION;
+const CLIENT_GO_QPS = 5;
+
+function taintOf(taint: JsonObject): Taint {
+  const value = text(taint, 'value');
+  return { key: text(taint, 'key'), effect: text(taint, 'effect'), ...(value === '' ? {} : { value }) };
 }
 
-/** The taints of the configuration file, written as in the flag. */
-function taintsText(value: unknown): string {
-  const taints = Array.isArray(value) ? value.map(fieldsOf) : [];
-  return taints.map((each) => `${each['key']}=${each['value'] ?? ''}:${each['effect']}`).join();
-}
-
-function taintsOf(text: string | undefined): Taint[] {
-  if (text === undefined || text === '') return [];
-  return text.split(',').map((taint) => {
-    const [keyed = '', effect = ''] = taint.split(':');
-    const [key = '', value] = keyed.split('=');
-    return { key, effect, ...(value === undefined || value === '' ? {} : { value }) };
-  });
-}
-
-function pairsOf(text: string | undefined): Record<string, string> {
-  const result: Record<string, string> = {};
-  for (const pair of (text ?? '').split(',')) {
-    const at = pair.indexOf('=');
-    if (at > 0) result[pair.slice(0, at)] = pair.slice(at + 1);
-  }
-  return result;
-}
-
-function textsOf(value: unknown): Record<string, string> {
-  return Object.fromEntries(Object.entries(fieldsOf(value)).map(([key, item]) => [key, String(item)]));
-}
-
-function textOr(value: unknown, fallback: string): string {
-  return typeof value === 'string' && value !== '' ? value : fallback;
-}
-
-/** In the configuration file, a duration of zero selects the default. */
-function durationOr(value: unknown, fallbackMs: number): number {
-  const ms = typeof value === 'string' ? durationMs(value) : undefined;
-  return ms === undefined || ms <= 0 ? fallbackMs : ms;
+/** `0-2,5` has four. */
+function countCpus(list: string): number {
+  const ranges = [...list.matchAll(/(\d+)(?:-(\d+))?/g)];
+  return ranges.reduce((sum, [, first, last = first]) => sum + Number(last) - Number(first) + 1, 0);
 }

@@ -1,10 +1,11 @@
 /** `kubelet --help` */
-import { type FlagHelp, helpText } from '../../client/flag-help.ts';
+import { type FlagHelp, helpText } from '../../client/settings/flag-help.ts';
 
 const PURPOSE = 'Runs the pods of this machine: those in a folder, and those that the API server\nassigns to its Node.';
 
-export const KUBELET_HELP: FlagHelp = {
+const FLAGS: FlagHelp = {
   config: 'KubeletConfiguration file; flags override it',
+  'config-dir': 'folder with *.conf files that override it',
   kubeconfig: 'how to reach the API server; without: alone',
   'bootstrap-kubeconfig': 'kubeconfig to request a certificate with',
   'pod-manifest-path': 'folder with the manifests of static pods',
@@ -24,6 +25,7 @@ export const KUBELET_HELP: FlagHelp = {
   'resolv-conf': 'resolv.conf of the machine (/etc/resolv.conf)',
   address: 'address of the HTTPS server (0.0.0.0)',
   port: 'port of the HTTPS server (10250)',
+  'read-only-port': 'port without authentication (0: closed)',
   'tls-cert-file': 'certificate of that server (self-signed)',
   'tls-private-key-file': 'its private key',
   'cert-dir': "folder for the kubelet's own certificates",
@@ -37,6 +39,9 @@ export const KUBELET_HELP: FlagHelp = {
   'system-reserved': 'resources kept for the system: cpu=1,...',
   'kube-reserved': 'resources kept for Kubernetes itself',
   'eviction-hard': 'when to evict pods: memory.available<100Mi',
+  'eviction-soft': 'the same, after a grace period',
+  'eviction-soft-grace-period': 'that period: memory.available=1m',
+  'image-gc-high-threshold': 'disk usage at which unused images go (85)',
   'eviction-pressure-transition-period': 'how long a pressure lasts (5m)',
   'fail-swap-on': 'do not start while swap is on (true)',
   'serialize-image-pulls': 'pull one image at a time (true)',
@@ -44,4 +49,4 @@ export const KUBELET_HELP: FlagHelp = {
   'allowed-unsafe-sysctls': 'further kernel parameters that pods may set',
 };
 
-export const kubeletHelp = () => helpText('kubelet', PURPOSE, KUBELET_HELP);
+export const kubeletHelp = () => helpText('kubelet', PURPOSE, FLAGS);

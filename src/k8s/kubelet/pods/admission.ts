@@ -5,10 +5,11 @@
 import { hostPortsOf } from '../../api/pods/host-ports.ts';
 import { matchesRequiredNodeAffinity } from '../../api/pods/node-selector.ts';
 import { type Amounts, podRequests } from '../../api/pods/pod-resources.ts';
+import { isTolerated } from '../../api/pods/tolerations.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import type { Container, ContainerPort, PodSpec } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { nodeCapacity } from '../node-status.ts';
+import { nodeCapacity, podCapacity } from '../node-status.ts';
 import { forbiddenSysctl } from './sysctls.ts';
 import type { PodWorker } from './worker.ts';
 
@@ -23,7 +24,7 @@ export function admit(me: KubeletMemory, worker: PodWorker): Rejection | undefin
     resources(me, worker, others) ??
     affinity(me, worker) ??
     ports(worker, others) ??
-    diskPressure(me, worker) ??
+    pressure(me, worker) ??
     sysctls(me, worker)
   );
 }
@@ -45,7 +46,7 @@ function othersThan(me: KubeletMemory, worker: PodWorker): PodWorker[] {
 
 function resources(me: KubeletMemory, worker: PodWorker, others: readonly PodWorker[]): Rejection | undefined {
   const { allocatable } = nodeCapacity(me);
-  const maxPods = me.config?.maxPods ?? 110;
+  const maxPods = podCapacity(me);
   if (others.length + 1 > maxPods) return lacking('pods', 1, others.length, maxPods);
   const wanted = podRequests(worker.pod.spec);
   const used: Record<string, number> = {};
@@ -104,10 +105,18 @@ function collide(a: ContainerPort, b: ContainerPort): boolean {
 }
 
 /** @source pkg/kubelet/eviction/eviction_manager.go Admit */
-function diskPressure(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
-  if (me.nodeConditions.get('DiskPressure')?.status !== 'True' || isCritical(worker)) return undefined;
-  return { reason: 'Evicted', message: 'The node had condition: [DiskPressure]. ' };
+function pressure(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
+  const conditions = ['MemoryPressure', 'DiskPressure'].filter(
+    (type) => me.nodeConditions.get(type)?.status === 'True',
+  );
+  if (conditions.length === 0 || isCritical(worker)) return undefined;
+  const { spec, status } = worker.pod;
+  const isSpared = status?.qosClass !== 'BestEffort' || isTolerated(MEMORY_PRESSURE, spec.tolerations, false);
+  if (isSpared && !conditions.includes('DiskPressure')) return undefined;
+  return { reason: 'Evicted', message: `The node had condition: [${conditions.join(' ')}]. ` };
 }
+
+const MEMORY_PRESSURE = { key: 'node.kubernetes.io/memory-pressure', effect: 'NoSchedule' };
 
 export function isCritical({ pod, isStatic }: PodWorker): boolean {
   return isStatic || (pod.spec.priority ?? 0) >= 2_000_000_000;

@@ -9,7 +9,6 @@ import type {
   ExtraVolume,
   OwnImage,
 } from '../../../cluster/bootstrap/configuration.ts';
-import { PKI } from '../../../cluster/bootstrap/pki.ts';
 import { KUBERNETES_VERSION, minorOf, versionsOf } from '../../../cluster/spec/releases.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../k8s/api/field-error.ts';
 import { KubectlError, RawExit } from '../../../k8s/kubectl/errors.ts';
@@ -17,12 +16,14 @@ import type { Flags } from '../../../k8s/kubectl/flags.ts';
 import { logPrefix } from '../../../k8s/kubectl/request-log.ts';
 import { type Cidr, formatCidr, parseCidr, sizeOf } from '../../../lib/address.ts';
 import { at, has, objects, record, text, texts } from '../../../lib/fields.ts';
+import { checkFields, strictError } from '../../../lib/flags/settings.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { badGoDuration, parseGoDuration } from '../../../lib/time/time.ts';
 import { loadYaml, loadYamlDocuments } from '../../../lib/yaml/load.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
+import { KUBEADM_FIELDS } from './fields.ts';
 import { versionOf } from './installed.ts';
 
 export interface InitOptions {
@@ -77,7 +78,6 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
   const [token = {}] = objects(init, 'bootstrapTokens');
   const ignored = [...flags.list('ignore-preflight-errors'), ...texts(registration, 'ignorePreflightErrors')];
   const given = documentOf(documents, 'ClusterConfiguration');
-  refuseUnsimulatedFields(given);
   const cluster = path === '' ? clusterFromFlags(flags, io) : clusterFrom(given, io);
   const skipped = flags.changed('skip-phases') ? flags.list('skip-phases') : texts(init, 'skipPhases');
   // An add-on that is left out is stored as disabled, so that upgrades leave it out too.
@@ -115,13 +115,6 @@ export async function readInitOptions(flags: Flags, io: CommandIo): Promise<Init
   const problems = problemsOf(options).map(fieldErrorText);
   if (problems.length > 0) throw new KubectlError(aggregateText(problems));
   return options;
-}
-
-/** Settings that would change the cluster, but are not simulated. */
-function refuseUnsimulatedFields(cluster: JsonObject): void {
-  if (![PKI, ''].includes(text(cluster, 'certificatesDir')))
-    throw notSimulatedError('kubeadm with another certificatesDir');
-  if (Object.keys(record(cluster, 'featureGates')).length > 0) throw notSimulatedError("kubeadm's own featureGates");
 }
 
 function clusterFromFlags(flags: Flags, io: CommandIo): ClusterConfiguration {
@@ -230,6 +223,7 @@ export async function readDocuments(path: string, flags: Flags, io: CommandIo): 
     throw new KubectlError(`can not mix '--config' with arguments [${[...new Set(mixed)].sort().join(' ')}]`);
   const documents = parseDocuments(await readFile(path, io));
   for (const document of documents) {
+    checkSupport(document, io);
     try {
       refuseUnknownFields(document);
     } catch (error) {
@@ -269,40 +263,33 @@ export function parseDocuments(content: string): JsonObject[] {
   return found;
 }
 
-/** Fields of each kind; below those with a list, only the listed ones are allowed. */
-const KNOWN_FIELDS: Readonly<Record<string, Readonly<Record<string, string>>>> = {
-  ClusterConfiguration: {
-    '': 'apiServer caCertificateValidityPeriod certificateValidityPeriod certificatesDir clusterName controlPlaneEndpoint controllerManager dns encryptionAlgorithm etcd featureGates imageRepository kubernetesVersion networking proxy scheduler',
-    apiServer: 'certSANs extraArgs extraEnvs extraVolumes timeoutForControlPlane',
-    controllerManager: 'extraArgs extraEnvs extraVolumes',
-    scheduler: 'extraArgs extraEnvs extraVolumes',
-    etcd: 'external local',
-    networking: 'dnsDomain podSubnet serviceSubnet',
-  },
-  InitConfiguration: {
-    '': 'bootstrapTokens certificateKey dryRun localAPIEndpoint nodeRegistration patches skipPhases timeouts',
-    localAPIEndpoint: 'advertiseAddress bindPort',
-    nodeRegistration: 'criSocket ignorePreflightErrors imagePullPolicy imagePullSerial kubeletExtraArgs name taints',
-  },
-  JoinConfiguration: {
-    '': 'caCertPath controlPlane discovery dryRun nodeRegistration patches skipPhases timeouts',
-    discovery: 'bootstrapToken file timeout tlsBootstrapToken',
-  },
-};
-
-/** @throws KubectlError that names the first unknown field */
+/** @throws KubectlError that names the unknown fields */
 export function refuseUnknownFields(document: JsonObject): void {
-  const [kind, apiVersion] = [text(document, 'kind'), text(document, 'apiVersion')];
-  for (const [parent, names] of Object.entries(KNOWN_FIELDS[kind] ?? {})) {
-    const allowed = [...names.split(' '), ...(parent === '' ? ['apiVersion', 'kind'] : [])];
-    const unknown = Object.keys(record(document, ...(parent === '' ? [] : [parent]))).find(
-      (name) => !allowed.includes(name),
-    );
-    if (unknown === undefined) continue;
-    const [group, version] = apiVersion.split('/');
+  const [kind, [group, version]] = [text(document, 'kind'), text(document, 'apiVersion').split('/')];
+  const fields = KUBEADM_FIELDS[kind];
+  const unknown = fields === undefined ? [] : checkFields(fields, document).unknown;
+  if (unknown.length > 0)
     throw new KubectlError(
-      `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: strict decoding error: unknown field "${parent === '' ? '' : `${parent}.`}${unknown}"`,
+      `error unmarshaling configuration schema.GroupVersionKind{Group:"${group}", Version:"${version}", Kind:"${kind}"}: ${strictError(unknown)}`,
     );
+}
+
+/** Without them, kubeadm would make a very different cluster. It goes on without the other fields that are not simulated. */
+const INDISPENSABLE = ['certificatesDir', 'featureGates', 'etcd.external', 'discovery.file'];
+/** The same socket as the default. */
+const SOCKET = /^(unix:\/\/)?(\/var)?\/run\/containerd\/containerd\.sock$/;
+
+function checkSupport(document: JsonObject, io: CommandIo): void {
+  const kind = text(document, 'kind');
+  const fields = KUBEADM_FIELDS[kind];
+  if (fields === undefined) return;
+  const { mistyped, unsimulated } = checkFields(fields, document);
+  if (mistyped[0] !== undefined) throw new KubectlError(mistyped[0]);
+  if (objects(document, 'bootstrapTokens').length > 1) unsimulated.push('bootstrapTokens after the first');
+  for (const name of new Set(unsimulated)) {
+    if (INDISPENSABLE.includes(name)) throw notSimulatedError(`${name} of kubeadm's ${kind}`);
+    if (!SOCKET.test(text(document, ...name.split('.'))))
+      io.stderr(`not simulated: ${name} of kubeadm's ${kind}, accepted without any effect.\n`);
   }
 }
 

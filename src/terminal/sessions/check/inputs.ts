@@ -1,7 +1,20 @@
 /** The shape of the logged inputs of a saved session. */
 import type { FaultField } from '../../../cluster/faults/define.ts';
 import { FAULTS, type Input, type LoggedInput } from '../../../cluster/world.ts';
-import { count, fields, flag, number, oneOf, optional, or, type Shape, text, texts, variants } from '../json-shape.ts';
+import {
+  count,
+  fields,
+  flag,
+  number,
+  oneOf,
+  optional,
+  or,
+  type Shape,
+  text,
+  textMap,
+  texts,
+  variants,
+} from '../json-shape.ts';
 
 /** Users type these numbers, and JSON has null for those that are not finite. */
 const typedNumber = or(oneOf(null), number);
@@ -58,7 +71,7 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   'restore-etcd': fields({ ...file, file: text, options: fields({}) }),
   run: fields({ host: text, program: text, args: texts, stdin: text }),
   unit: fields({ host: text, verb: text, unit: text }),
-  start: fields({ host: text, program: text, args: texts, directory: optional(text) }),
+  start: fields({ host: text, program: text, args: texts, directory: optional(text), env: optional(textMap) }),
   'end-input': fields({ process: text }),
   signal: fields({ process: text, signal: text }),
   packet: fields({ ...sender, to: text, port: typedNumber, protocol: text }),

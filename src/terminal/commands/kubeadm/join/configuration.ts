@@ -2,11 +2,10 @@
 
 import { has, objects, record, text, texts } from '../../../../lib/fields.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
-import { argsOf, notSimulatedError } from '../options.ts';
+import { argsOf } from '../options.ts';
 
 /** @returns the arguments of `kubeadm join` that stand for the file */
 export function joinArguments(document: JsonObject): string[] {
-  if (has(document, 'discovery', 'file')) throw notSimulatedError('kubeadm join with discovery.file');
   const discovery = record(document, 'discovery', 'bootstrapToken');
   const registration = record(document, 'nodeRegistration');
   const controlPlane = record(document, 'controlPlane');

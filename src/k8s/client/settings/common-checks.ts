@@ -1,0 +1,28 @@
+/** What the controller manager and the scheduler both check when they start. */
+import type { Io } from '../../../kernel/io.ts';
+import { flagText, type ParsedFlags } from '../../../lib/flags/flag-table.ts';
+
+/** @source staging/src/k8s.io/apiserver/pkg/server/options/{authentication,authorization}.go */
+export function delegationProblem(io: Pick<Io, 'readFile'>, flags: ParsedFlags): string | undefined {
+  const missing = (name: string) => {
+    const path = flagText(flags, name);
+    return path !== '' && io.readFile(path) === undefined ? `${path}: no such file or directory` : undefined;
+  };
+  for (const [name, problem] of [
+    ['authentication-kubeconfig', 'failed to get delegated authentication kubeconfig: '.repeat(2).concat('stat')],
+    ['client-ca-file', 'unable to load client CA provider: open'],
+    ['requestheader-client-ca-file', 'unable to create request header authentication config: open'],
+    ['authorization-kubeconfig', 'failed to get delegated authorization kubeconfig: stat'],
+  ] as const) {
+    const error = missing(name);
+    if (error !== undefined) return `${problem} ${error}`;
+  }
+  return undefined;
+}
+
+/** @source staging/src/k8s.io/client-go/tools/leaderelection/{leaderelection.go,resourcelock/interface.go} */
+export function lockProblem(lock: string): string | undefined {
+  if (lock === 'leases') return undefined;
+  const isRemoved = /^(endpoints|configmaps)(leases)?$/.test(lock);
+  return isRemoved ? `${lock} lock is removed, migrate to leases` : `Invalid lock-type ${lock}`;
+}

@@ -1,0 +1,53 @@
+/** The eviction thresholds of the kubelet's configuration. @source pkg/kubelet/eviction/helpers.go (ParseThresholdConfig) */
+import { record } from '../../../lib/fields.ts';
+import type { JsonObject } from '../../../lib/is-record.ts';
+import { badGoDuration, durationMs } from '../../../lib/time/time.ts';
+import { defaultFields } from './config-layers.ts';
+
+export interface Threshold {
+  readonly resource: 'memory' | 'ephemeral-storage';
+  /** `100Mi` or `10%` */
+  readonly value: string;
+  /** Once the threshold is met, so much more must become available. */
+  readonly minimumReclaim: string;
+  /** How long a soft threshold must be met before pods are evicted; undefined for a hard one. */
+  readonly graceMs: number | undefined;
+}
+
+/** Images and pods are on one disk. */
+const RESOURCES: Readonly<Record<string, Threshold['resource']>> = {
+  'memory.available': 'memory',
+  'nodefs.available': 'ephemeral-storage',
+  'imagefs.available': 'ephemeral-storage',
+};
+const OTHER_SIGNALS = /^((nodefs|imagefs|containerfs)\.inodesFree|(pid|containerfs|allocatableMemory)\.available)$/;
+const QUANTITY = /^\d+(\.\d+)?([KMGTPE]i|[mkMGTPE]|e\d+|%)?$/;
+const NO_QUANTITY = "quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'";
+
+/** @returns the hard thresholds and then the soft ones, or the error with which the kubelet exits */
+export function readThresholds(fields: JsonObject): { thresholds: Threshold[]; unsimulated: string[] } | string {
+  const thresholds: Threshold[] = [];
+  const unsimulated: string[] = [];
+  for (const field of ['evictionHard', 'evictionSoft'])
+    for (const [signal, written] of Object.entries(record(fields, field))) {
+      const [resource, value] = [RESOURCES[signal], String(written)];
+      const minimumReclaim = String(record(fields, 'evictionMinimumReclaim')[signal] ?? 0);
+      if (resource === undefined && !OTHER_SIGNALS.test(signal)) return `unsupported eviction signal ${signal}`;
+      if (!QUANTITY.test(value) || !QUANTITY.test(minimumReclaim)) return NO_QUANTITY;
+      if (value === '0%' || value === '100%') continue;
+      const graceMs = field === 'evictionSoft' ? graceOf(fields, signal) : undefined;
+      if (typeof graceMs === 'string') return graceMs;
+      // Of the default thresholds only one is watched. Measuring memory would cost every node a request in each round.
+      if (signal !== 'nodefs.available' && value === record(defaultFields(), field)[signal]) continue;
+      if (resource === undefined) unsimulated.push(`eviction signal ${signal}`);
+      else thresholds.push({ resource, value, minimumReclaim, graceMs });
+    }
+  return { thresholds, unsimulated };
+}
+
+function graceOf(fields: JsonObject, signal: string): number | string {
+  const written = record(fields, 'evictionSoftGracePeriod')[signal];
+  if (written === undefined)
+    return `failed to create kubelet: grace period must be specified for the soft eviction threshold ${signal}`;
+  return durationMs(String(written)) ?? `failed to create kubelet: ${badGoDuration(String(written))}`;
+}
