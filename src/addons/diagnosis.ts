@@ -9,8 +9,14 @@ export type Language = 'en' | 'es';
 /** A problem and its causes: a tree whose leaves are inputs, because nothing breaks by itself in the simulation. */
 export interface Finding {
   says(language: Language): string;
+  /** The name of its sentence, and the subject: `wantsPods deployment/web`. */
+  topic(): string;
   /** Virtual time; set for inputs. */
   readonly atUs?: number;
+  /** The index in the input log; set for inputs. */
+  readonly input?: number;
+  /** An input is only a suspect until this is set. */
+  readonly isProven?: boolean;
   /** True for additional information that is no cause, such as what replaced a removed flag. */
   readonly isRemark?: boolean;
   readonly because: readonly Finding[];
@@ -68,7 +74,7 @@ export interface PodNetwork {
 
 export type ProcessWith<Memory> = Process & { readonly memory: Memory };
 
-/** What a rule can read, and the core rules to which it can pass a question. An `inputOn…` is the user's newest change of something. */
+/** What a rule can read, and the core rules to which it can pass a question. An `inputOn…` is the user's newest change of something: a suspect, which `why` then tests. */
 export interface DiagnosisContext {
   readonly state: KernelState;
   /** @param resource  a built-in one, such as `pods` */
@@ -115,14 +121,23 @@ export interface ObjectTarget {
 }
 
 /** @returns a function that creates findings from these words: `finding((words) => words.noPool, cause)` */
-export function findingsIn<Words>(words: Readonly<Record<Language, Words>>) {
+export function findingsIn<Words extends object>(words: Readonly<Record<Language, Words>>) {
   return (says: (words: Words) => string, ...because: Findings): Finding => ({
     says: (language) => says(words[language]),
+    topic: () => says(namesOf(words.en)),
     because: because.filter((cause) => cause !== undefined),
   });
 }
 
-/** The newest of several causes: the earlier ones had not broken anything yet. */
+/** Words in which each sentence is only its own name and its first argument. */
+function namesOf<Words extends object>(words: Words): Words {
+  return new Proxy(words, {
+    get: (target, name) =>
+      typeof Reflect.get(target, name) === 'function' ? (first: unknown) => `${String(name)} ${first}` : String(name),
+  });
+}
+
+/** The newest of several suspects. */
 export function latest(...findings: Findings): Finding | undefined {
   return findings.reduce((last, one) => ((one?.atUs ?? -1) > (last?.atUs ?? -1) ? one : last), undefined);
 }

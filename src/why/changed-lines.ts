@@ -4,6 +4,8 @@ import type { WhyWords } from './words-en.ts';
 /** Longer lines hold many flags, or keys and certificates. */
 const MAX_LINE_LENGTH = 110;
 const MAX_LINES = 3;
+/** A key in base64. */
+const KEY = /[A-Za-z\d+]{32}/;
 
 /**
  * The lines that are new; if there are none, those that are gone.
@@ -12,7 +14,7 @@ const MAX_LINES = 3;
 export function changedLines(before: string, after: string, words: WhyWords): string {
   const [added, removed] = [onlyIn(after, before), onlyIn(before, after)];
   const lines = added.length > 0 ? added : removed;
-  if (lines.length > 2 * MAX_LINES || after.includes('-----BEGIN')) return '';
+  if (lines.length > 2 * MAX_LINES || after.includes('-----BEGIN') || lines.some((line) => KEY.test(line))) return '';
   const shown = lines.slice(0, MAX_LINES).map((line) => shortened(line, lines === added ? before : after));
   const text = `${shown.map(words.quoted).join(', ')}${lines.length > MAX_LINES ? ', …' : ''}`;
   return lines === removed && text !== '' ? words.without(text) : text;

@@ -116,6 +116,13 @@ export function remark(says: Says): Finding {
   return { ...finding(says), isRemark: true };
 }
 
+/** For an input whose effect is the very state that a rule has seen, such as a stopped unit. It needs no experiment. */
+export function proven(input: Finding): Finding;
+export function proven(input: Finding | undefined): Finding | undefined;
+export function proven(input: Finding | undefined): Finding | undefined {
+  return input && { ...input, isProven: true };
+}
+
 /** Adds what replaced retired flags, fields or kinds. */
 export function withRetired(found: Finding, retired: readonly Retired[]): Finding {
   const remarks = retired.map((each) => remark((words) => storyOf(each, words)));

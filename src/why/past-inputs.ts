@@ -1,26 +1,29 @@
-/** Searches the input log for the user action that caused a problem; every chain of causes ends in one. */
+/** Searches the input log for the user action that may have caused a problem. `origins/` tests these suspects. */
 
 import { latest, type ObjectTarget } from '../addons/diagnosis.ts';
 import { kubeadmFiles } from '../cluster/bootstrap/files.ts';
-import { definitionOf, describeFault, type Fault } from '../cluster/faults/faults.ts';
+import { definitionOf, describeFault, type Fault, type FaultKind } from '../cluster/faults/faults.ts';
 import { clusterStore } from '../cluster/observe/etcd.ts';
-import type { Input, LoggedInput } from '../cluster/world.ts';
+import type { Input } from '../cluster/world.ts';
 import { isChange } from '../cluster/world.ts';
 import { findKind, storageKey } from '../k8s/api/kinds.ts';
-import { parseApiPath } from '../k8s/api/path.ts';
 import type { CloudCollection } from '../k8s/api/protocols/cloud.ts';
 import type { ConfigMap, KubeObject } from '../k8s/api/types.ts';
 import type { AppRequest } from '../lib/network/http.ts';
 import { lastPatchOf } from './changed-fields.ts';
 import { changedLines } from './changed-lines.ts';
-import { type Finding, finding, type Investigation, machinesOf, type Says } from './finding.ts';
+import { type Finding, finding, type Investigation, machinesOf, proven, type Says } from './finding.ts';
+import { type ApiRequest, apiRequestOf, isCreation, isRealChange, targetsOf } from './origins/changes.ts';
 
 /** @returns the newest input for which `describe` returns a description */
-function newest({ inputs }: Investigation, describe: (input: Input) => Says | undefined): Finding | undefined {
+function newest(
+  { inputs }: Investigation,
+  describe: (input: Input, index: number) => Says | undefined,
+): Finding | undefined {
   for (let i = inputs.length - 1; i >= 0; i--) {
     const { input, at, refused } = inputs[i]!;
-    const says = refused === true ? undefined : describe(input);
-    if (says !== undefined) return { ...finding(says), atUs: at };
+    const says = refused === true ? undefined : describe(input, i);
+    if (says !== undefined) return { ...finding(says), atUs: at, input: i };
   }
   return undefined;
 }
@@ -38,6 +41,15 @@ export function inputOnHost(context: Investigation, host: string): Finding | und
     context,
     faultThat((fault) => definitionOf(fault.kind).affectsMachine === true && 'host' in fault && fault.host === host),
   );
+}
+
+/** The fault that has put a machine into the state that a rule has seen. */
+export function inputOfKind(context: Investigation, kind: FaultKind, host: string): Finding | undefined {
+  const last = context.inputs.findLast(
+    ({ input }) =>
+      input.type === 'fault' && input.fault.kind === kind && 'host' in input.fault && input.fault.host === host,
+  )?.input;
+  return proven(newest(context, (input) => (input === last ? faultThat(() => true)(input) : undefined)));
 }
 
 /**
@@ -91,25 +103,75 @@ export function inputOnDisk(context: Investigation, host: string): Finding | und
   );
 }
 
-/** The last change of an object, of etcd, or of a machine of the cluster. */
-export function lastInput(context: Investigation): Finding | undefined {
-  const { input } = context.inputs.findLast(isRealChange) ?? {};
-  if (input?.type === 'fault')
-    return newest(context, (each) => (each === input ? faultThat(() => true)(each) : undefined));
-  if (input?.type === 'run') return inputOnNetwork(context, input.host);
-  if (input?.type === 'unit') return inputOnUnit(context, input.host, input.unit);
-  if (input !== undefined && 'path' in input) return inputOnFile(context, input.host, (path) => path === input.path);
-  if (input?.type !== 'request') return undefined;
-  const parsed = isRequest(input.body) ? parseApiPath(input.body.path) : undefined;
-  return parsed?.type === 'resource'
-    ? inputOnObject(context, { resource: parsed.resource, namespace: parsed.namespace })
-    : undefined;
+/** One input, with what it alone has changed. @returns undefined if there is no sentence for it */
+export function inputAt(context: Investigation, index: number): Finding | undefined {
+  const { input, at } = context.inputs[index]!;
+  const says = describe(context, index);
+  if (says !== undefined) return { ...finding(says), atUs: at, input: index };
+  const until = { ...context, inputs: context.inputs.slice(0, index + 1) };
+  const collection = /^\/v1\/([a-z-]+)/.exec(input.type === 'request' ? pathIn(input.body) : '')?.[1];
+  return [
+    inputOnEtcd(until),
+    inputOnRestore(until),
+    collection === undefined ? undefined : inputOnCloud(until, collection as CloudCollection),
+  ].find((found) => found?.input === index);
 }
 
-/** Events are only records, and the laptop's files belong to no cluster. */
-function isRealChange({ input, refused }: LoggedInput): boolean {
-  if (refused === true || !isChange(input) || ('path' in input && input.host === 'laptop')) return false;
-  return input.type !== 'request' || !isRequest(input.body) || !input.body.path.includes('/events');
+function pathIn(body: unknown): string {
+  return typeof body === 'object' && body !== null && 'path' in body ? String(body.path) : '';
+}
+
+function describe(context: Investigation, index: number): Says | undefined {
+  const { input } = context.inputs[index]!;
+  switch (input.type) {
+    case 'fault':
+      return faultThat(() => true)(input);
+    case 'run':
+      return (words) => words.ran(input.host, [input.program, ...input.args].join(' '));
+    case 'unit':
+      return (words) => words.unitAsked(input.host, input.verb, input.unit.replace(/\.service$/, ''));
+    case 'remove-file':
+    case 'remove-disk':
+    case 'remove-directory':
+      return (words) => words.fileRemoved(input.host, input.path);
+    case 'rename-file':
+    case 'move-disk':
+      return (words) => words.ran(input.host, `mv ${input.path} ${input.to}`);
+    case 'write-file':
+    case 'append-file': {
+      // The shell empties a file before it writes to it.
+      const first = context.inputs.findIndex(({ at }) => at === context.inputs[index]!.at);
+      const [before, after] = [first, index + 1].map((end) => contentAt(context, input.host, input.path, end));
+      return describeWrite(input.host, input.path, before, after);
+    }
+    case 'link-file':
+    case 'hard-link':
+    case 'set-file-status':
+      return (words) => words.fileWritten(input.host, input.path, '');
+    default: {
+      const api = apiRequestOf(input);
+      return api && describeRequest(context, index, api);
+    }
+  }
+}
+
+/** A file's text before the input with this index, as far as the log tells. */
+function contentAt(context: Investigation, host: string, path: string, end: number): string | undefined {
+  for (let index = end - 1; index >= 0; index--) {
+    const { input } = context.inputs[index]!;
+    if (!('path' in input) || input.host !== host) continue;
+    if (input.type === 'rename-file' && input.to === path) return contentAt(context, host, input.path, index);
+    if (input.path !== path) continue;
+    if (input.type === 'append-file') return (contentAt(context, host, path, index) ?? '') + input.content;
+    if (input.type === 'write-file') return input.content;
+  }
+  return firstContent({ ...context, inputs: [] }, host, path);
+}
+
+function describeWrite(host: string, path: string, before: string | undefined, after: string | undefined): Says {
+  if (before === undefined && MADE_BY_USERS.test(path)) return (words) => words.fileCreated(host, path);
+  const isText = before !== undefined && after !== undefined && /^\/(etc|usr|run|var\/lib\/kubelet)\//.test(path);
+  return (words) => words.fileWritten(host, path, isText ? changedLines(before, after, words) : '');
 }
 
 /** A wrong clock makes certificates and tokens invalid. */
@@ -151,10 +213,12 @@ export function inputOnUnit(context: Investigation, host: string, unit: string):
   const last = context.inputs.findLast(
     ({ input }) => isOnUnit(input) && 'verb' in input && ['stop', 'start', 'restart'].includes(input.verb),
   )?.input;
-  return newest(context, (input) =>
-    input === last && last.type === 'unit' && last.verb === 'stop'
-      ? (words) => words.unitAsked(host, 'stop', unit)
-      : undefined,
+  return proven(
+    newest(context, (input) =>
+      input === last && last.type === 'unit' && last.verb === 'stop'
+        ? (words) => words.unitAsked(host, 'stop', unit)
+        : undefined,
+    ),
   );
 }
 
@@ -221,11 +285,7 @@ export function inputOnFile(
     if (!('path' in input) || input.host !== host || 'by' in input || !isChanged(input.path)) return byFault(input);
     if (input.type === 'remove-file') return (words) => words.fileRemoved(host, input.path);
     if (!isWrite(input)) return undefined;
-    const [before, after] = [firstContent(context, host, input.path), contentOf(input.path)];
-    const isText =
-      before !== undefined && after !== undefined && /^\/(etc|usr|run|var\/lib\/kubelet)\//.test(input.path);
-    if (before === undefined && MADE_BY_USERS.test(input.path)) return (words) => words.fileCreated(host, input.path);
-    return (words) => words.fileWritten(host, input.path, isText ? changedLines(before, after, words) : '');
+    return describeWrite(host, input.path, firstContent(context, host, input.path), contentOf(input.path));
   });
   return byKubeadm !== undefined && byKubeadm.at > (found?.atUs ?? 0) ? undefined : found;
 }
@@ -291,9 +351,7 @@ export function isOfKubeletConfig(path: string): boolean {
 /** Whether somebody has tried to evict a pod, as `kubectl drain` does. */
 export function wasEvictionRequested({ inputs }: Investigation, { namespace, name }: KubeObject['metadata']): boolean {
   const eviction = `/namespaces/${namespace}/pods/${name}/eviction`;
-  return inputs.some(
-    ({ input }) => input.type === 'request' && isRequest(input.body) && input.body.path.includes(eviction),
-  );
+  return inputs.some(({ input }) => apiRequestOf(input)?.request.path.includes(eviction));
 }
 
 /** The newest request or fault that created, changed or deleted an object. */
@@ -301,33 +359,38 @@ export function inputOnObject(
   context: Investigation,
   { resource, namespace, name, isDeletion = false, field }: ObjectTarget,
 ): Finding | undefined {
-  return newest(context, (input) => {
+  return newest(context, (input, index) => {
     if (input.type === 'fault' && input.fault.kind === 'edit-object' && !input.heal && !isDeletion) {
       const [kind = '', ...rest] = input.fault.target.split('/');
       const matches = findKind(kind)?.plural === resource && (name === undefined || rest.at(-1) === name);
       return matches ? (words) => words.injected(describeFault((input as { fault: Fault }).fault)) : undefined;
     }
-    if (input.type !== 'request' || !isRequest(input.body)) return undefined;
-    const { method, path, body } = input.body;
-    const matches = isDeletion ? method === 'DELETE' : method !== 'GET';
-    const parsed = matches ? parseApiPath(path) : undefined;
-    if (parsed?.type !== 'resource' || parsed.resource !== resource || parsed.namespace !== namespace) return undefined;
-    const about = parsed.name || nameIn(body);
-    if (name !== undefined && about !== name) return undefined;
+    const api = apiRequestOf(input);
+    if (api?.resource !== resource || api.namespace !== namespace || (name ?? api.name) !== api.name) return undefined;
+    const { method, body, query } = api.request;
+    if ((isDeletion ? method !== 'DELETE' : method === 'GET') || query?.['dryRun'] !== undefined) return undefined;
     if (field !== undefined && (method !== 'PATCH' || !JSON.stringify(body ?? '').includes(`"${field}"`)))
       return undefined;
-    const subject = `${resource}/${about}`;
-    if (method === 'POST') return (words) => words.created(subject);
-    if (method === 'DELETE') return (words) => words.deleted(subject);
-    const edit = resource === 'configmaps' ? lastEditOf(context, namespace, about) : undefined;
-    const kind = method === 'PUT' && parsed.subresource === '' ? findKind(resource) : undefined;
-    const changes = leaves(
-      kind === undefined ? body : (lastPatchOf(context, storageKey(kind, namespace, about)) ?? {}),
-    );
-    // A rollout restart changes nothing that could have broken the object.
-    if (changes.length === 1 && changes[0]?.includes('kubectl.kubernetes.io/restartedAt')) return undefined;
-    return (words) => words.changed(subject, (edit && changedLines(...edit, words)) || changes.join(', '));
+    return describeRequest(context, index, api);
   });
+}
+
+/** @returns undefined if it changes nothing that could break the object: `exec`, or `rollout restart` */
+function describeRequest(context: Investigation, index: number, api: ApiRequest): Says | undefined {
+  const { resource, namespace, name, subresource, request } = api;
+  const subject = `${resource}/${name}`;
+  if (request.method === 'POST' && subresource !== '') return undefined;
+  if (isCreation(context.inputs, index)) return (words) => words.created(subject);
+  if (request.method === 'DELETE') return (words) => words.deleted(subject);
+  // etcd tells only what the newest request has changed.
+  const [target = ''] = targetsOf(context.inputs[index]!.input);
+  const isNewest = () => !context.inputs.slice(index + 1).some(({ input }) => targetsOf(input).includes(target));
+  const edit = resource === 'configmaps' && isNewest() ? lastEditOf(context, namespace, name) : undefined;
+  const kind = request.method === 'PUT' && subresource === '' ? findKind(resource) : undefined;
+  const patch = kind && isNewest() ? lastPatchOf(context, storageKey(kind, namespace, name)) : undefined;
+  const changes = leaves(kind === undefined ? request.body : (patch ?? {}));
+  if (changes.length === 1 && changes[0]?.includes('kubectl.kubernetes.io/restartedAt')) return undefined;
+  return (words) => words.changed(subject, (edit && changedLines(...edit, words)) || changes.join(', '));
 }
 
 /** The text of several lines that has last changed in a ConfigMap, before and after, unless etcd has compacted it. */
@@ -339,29 +402,6 @@ function lastEditOf({ state }: Investigation, namespace: string, name: string): 
     if (old !== undefined && old !== text && text.includes('\n')) return [old, text];
   }
   return undefined;
-}
-
-interface Request {
-  readonly method: string;
-  readonly path: string;
-  readonly body?: unknown;
-}
-
-function isRequest(body: unknown): body is Request {
-  return (
-    typeof body === 'object' &&
-    body !== null &&
-    'method' in body &&
-    'path' in body &&
-    typeof body.path === 'string' &&
-    /^\/apis?\//.test(body.path)
-  );
-}
-
-function nameIn(body: unknown): string {
-  if (typeof body !== 'object' || body === null || !('metadata' in body)) return '';
-  const { metadata } = body;
-  return typeof metadata === 'object' && metadata !== null && 'name' in metadata ? String(metadata.name) : '';
 }
 
 /** Longer values are omitted. */

@@ -3,7 +3,7 @@
  * engineer would: who should have acted? Is it running? Can it reach the others? What does it log? Who changed what it reads?
  */
 
-import { accountOf } from '../addons/diagnosis.ts';
+import { accountOf, type Findings } from '../addons/diagnosis.ts';
 import { customObjects, objectNamed, objectsOf } from '../cluster/observe/objects.ts';
 import { hostsOf } from '../cluster/spec/hosts.ts';
 import type { HostSpec } from '../cluster/spec/spec.ts';
@@ -24,18 +24,19 @@ import { whyNoCloud } from './control-plane/cloud.ts';
 import { retiredInUse, whyEtcdFull, whyNode, whyNoInstance, whyPart } from './control-plane/components.ts';
 import { whySwitchedOff } from './control-plane/controllers.ts';
 import { whyDenied, whyDeniedLately } from './control-plane/denied.ts';
+import { whyControlPlanesDiffer } from './control-plane/differences.ts';
 import { whyUndecryptable } from './control-plane/encryption.ts';
 import { whyEmptyData } from './control-plane/etcd-data.ts';
 import { flagsWithoutEffect } from './control-plane/idle-flags.ts';
 import { whyKubeconfig } from './control-plane/kubeconfig.ts';
 import { whyMachines } from './control-plane/machines.ts';
-import { whyOldSettings } from './control-plane/old-settings.ts';
+import { whyNewline, whyOldSettings } from './control-plane/old-settings.ts';
 import { whyIgnoredManifest, whyTwoManifests } from './control-plane/static-pods.ts';
 import { whyServersDiffer } from './control-plane/unequal-servers.ts';
 import { whySkew } from './control-plane/version-skew.ts';
 import { whyWebhook, whyWebhooks } from './control-plane/webhooks.ts';
+import { errorsOf, examinedIn } from './examined.ts';
 import {
-  causesOf,
   defined,
   distinct,
   type Finding,
@@ -46,7 +47,6 @@ import {
   nameOf,
   nodeOfMachine,
   partsByHand,
-  remark,
   wasRemoved,
   withRetired,
 } from './finding.ts';
@@ -60,16 +60,17 @@ import { whyRoute } from './network/routes.ts';
 import { limitsOfService, whyMasqueraded, whyNoAddress } from './network/services.ts';
 import { whyKubeletFails, whyRequestsFail } from './network/test-requests.ts';
 import { whyOldManifests } from './old-manifests.ts';
+import { stemOf } from './origins/other-history.ts';
+import { type Question, withOrigins } from './origins/proof.ts';
 import { whyApiService, whyAutoscaler, whyCronJob, whyJob, whyNotReady, whyReleases } from './other-objects.ts';
-import { lastInput } from './past-inputs.ts';
 import { whyRepeatedErrors } from './repeated-errors.ts';
-import { retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
+import { type Retired, retiredCalled, retiredIn, storyOf } from './then-and-now.ts';
 import type { WhyWords } from './words-en.ts';
 import { whyBudget, whyNotDrained } from './workloads/budgets.ts';
 import { whyClaim, whyNotGrown, whyNotReclaimed } from './workloads/claims.ts';
 import { whyAllFinalizers, whyFinalizers, whyTerminating } from './workloads/deletions.ts';
 import { inputOnOwner, topOwnerOf } from './workloads/owners.ts';
-import { whyCrashed, whyNotReloaded, whyPod } from './workloads/pods.ts';
+import { whyCrashed, whyNotReloaded, whyOutgrown, whyPod } from './workloads/pods.ts';
 import { whyLostFrom, whyLostPackets, whyUnreachable } from './workloads/probes.ts';
 import { whyNoPodNames } from './workloads/stateful-sets.ts';
 import { whyService, whyWorkload } from './workloads/workloads.ts';
@@ -79,7 +80,7 @@ export interface WhyLine {
   readonly depth: number;
   readonly text: string;
   readonly atUs: number | undefined;
-  /** True if no earlier cause is known. */
+  /** True for an input that is proven to have caused the line above it. */
   readonly isRoot: boolean;
 }
 
@@ -87,20 +88,59 @@ const workloads = /^(Deployment|ReplicaSet|StatefulSet|DaemonSet)$/;
 
 /** @param name `pod web-x`, `deployment/web`, `shop/robot`, `node-1`, `cp-1/etcd`, `etcd`; pod names may be abbreviated */
 export function why(world: World, name: string, words: WhyWords): readonly WhyLine[] {
-  const found = investigate(investigationOf(world, whyObject), name);
-  if (found === undefined) {
+  const context = investigationOf(world, whyObject);
+  const subject = subjectCalled(context, name);
+  if (subject === undefined) {
     const stories = retiredCalled(name).map((retired) => storyOf(retired, words));
     const texts = stories.length > 0 ? stories : [words.unknown(name)];
     return texts.map((text) => ({ depth: 0, text, atUs: undefined, isRoot: false }));
   }
-  return linesOf(found, words, 0);
+  const answers = subject.question(context);
+  const [found = subject.healthy()] = withOrigins(
+    world,
+    context,
+    subject.question,
+    answers,
+    defined(answers).slice(0, 1),
+  );
+  return linesOf(withRetired(found, subject.retired), words, 0);
 }
 
 /** All current problems, each cause once; empty if there are none. */
 export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
+  return problemsIn(world, investigationOf(world, whyObject)).flatMap((each) => linesOf(each, words, 0));
+}
+
+/** The problems; without any, what has been examined. */
+export function whyAnything(world: World, words: WhyWords): readonly WhyLine[] {
   const context = investigationOf(world, whyObject);
-  const missing = whyNoCluster(context) ?? whyEmptyData(context);
-  if (missing !== undefined) return linesOf(missing, words, 0);
+  const problems = problemsIn(world, context);
+  const isBroken = problems.some(({ isRemark }) => isRemark !== true);
+  return [...(isBroken ? [] : examinedIn(context)), ...problems].flatMap((each) => linesOf(each, words, 0));
+}
+
+/** A fault of one stage would also make the tests of the later ones fail. */
+const STAGES: readonly Question[] = [
+  (context) => [whyNoCluster(context) ?? whyEmptyData(context)],
+  whyVisible,
+  whyLostPackets,
+  whyHidden,
+  whyRepeatedErrors,
+];
+
+function problemsIn(world: World, context: Investigation): readonly Finding[] {
+  for (const [index, stage] of STAGES.entries()) {
+    const answers = stage(context);
+    const shown = distinct(answers, MAX_FINDINGS);
+    if (shown.length === 0) continue;
+    const question: Question = (other) => STAGES.slice(0, index + 1).flatMap((each) => each(other));
+    return [...withOrigins(world, context, question, answers, shown), ...flagsWithoutEffect(context)];
+  }
+  return flagsWithoutEffect(context);
+}
+
+/** Faults that a status, a process or a machine shows. */
+function whyVisible(context: Investigation): Findings {
   const server = whyNoInstance(context, 'kube-apiserver');
   const objects =
     server === undefined
@@ -124,62 +164,50 @@ export function whyAll(world: World, words: WhyWords): readonly WhyLine[] {
   const parts = partsOf(context)
     .filter(([, program]) => program !== 'kube-proxy')
     .map(([host, program]) => whyPart(context, host, program) ?? whyStaticPod(context, host, program));
-  const found = distinct(
-    [
-      server,
-      whyEtcdFull(context),
-      whyUndecryptable(context),
-      whyServersDiffer(context),
-      ...objects,
-      whyNoCloud(context),
-      ...parts,
-      ...whyMachines(context),
-      ...machinesOf(context).map(({ name }) => whyUnreserved(context, name)),
-      ...whyOpenPorts(context),
-      ...whySkew(context),
-    ],
-    MAX_FINDINGS,
-  );
-  const findings = withLastChange(context, found.length > 0 ? found : whyHidden(context));
-  return [...findings, ...flagsWithoutEffect(context)].flatMap((each) => linesOf(each, words, 0));
+  return [
+    server,
+    whyEtcdFull(context),
+    whyUndecryptable(context),
+    whyServersDiffer(context),
+    ...objects,
+    whyNoCloud(context),
+    ...parts,
+    ...whyMachines(context),
+    ...machinesOf(context).map(({ name }) => whyUnreserved(context, name)),
+    ...whyOpenPorts(context),
+    ...whySkew(context),
+  ];
 }
 
-/** Where a single symptom has no known cause, the last change is the best clue. */
-function withLastChange(context: Investigation, findings: readonly Finding[]): readonly Finding[] {
-  const [only] = findings;
-  const change = findings.length === 1 && only?.because.length === 0 ? lastInput(context) : undefined;
-  if (only === undefined || change === undefined) return findings;
-  return [{ ...only, because: [remark((words) => words.lastChange(change.says(words.language)))] }];
-}
-
-/** Faults that no status shows. They are looked for last, because any other fault would make these tests fail too. */
-function whyHidden(context: Investigation): readonly Finding[] {
+/** Faults that no status shows. */
+function whyHidden(context: Investigation): Findings {
   const pods = objectsOf(context.state, 'pods') as Pod[];
-  const lost = distinct(whyLostPackets(context));
-  if (lost.length > 0) return lost;
-  const found = distinct(
-    [
-      ...whyRequestsFail(context),
-      whyMasqueraded(context),
-      ...objectsOf(context.state, 'customresourcedefinitions')
-        .flatMap(({ metadata }) => customObjects(context.state, metadata.name))
-        .map((object) => whyNotReady(context, object)),
-      ...whyOldManifests(context),
-      ...pods.map((pod) => whyHiddenInPod(context, pod)),
-      ...symptomsFirst
-        .flatMap((kind) => objectsOf(context.state, kind))
-        .map((object) => (isExaminedWithOwner(object) ? undefined : whyIgnored(context, object))),
-    ],
-    MAX_FINDINGS,
-  );
-  return found.length > 0 ? found : distinct(whyRepeatedErrors(context));
+  return [
+    ...whyRequestsFail(context),
+    whyMasqueraded(context),
+    ...objectsOf(context.state, 'customresourcedefinitions')
+      .flatMap(({ metadata }) => customObjects(context.state, metadata.name))
+      .map((object) => whyNotReady(context, object)),
+    ...whyOldManifests(context),
+    ...pods.map((pod) => whyHiddenInPod(context, pod)),
+    ...symptomsFirst
+      .flatMap((kind) => objectsOf(context.state, kind))
+      .map((object) => (isExaminedWithOwner(object) ? undefined : whyIgnored(context, object))),
+    ...whyControlPlanesDiffer(context),
+  ];
 }
 
 /** What may be wrong with a pod that is ready. */
 function whyHiddenInPod(context: Investigation, pod: Pod): Finding | undefined {
   if (pod.metadata.annotations?.['kubernetes.io/config.source'] === 'http')
     return whyPodsFromUrl(context, machineOfNode(context, pod.spec.nodeName));
-  return whyCrashed(context, pod) ?? whyNotReloaded(context, pod) ?? whyOldSettings(context, pod);
+  return (
+    whyOutgrown(context, pod) ??
+    whyCrashed(context, pod) ??
+    whyNotReloaded(context, pod) ??
+    whyOldSettings(context, pod) ??
+    whyNewline(context, pod)
+  );
 }
 
 /** The API server accepts retired annotations, and nobody reads them. */
@@ -276,45 +304,78 @@ function isOfSystem({ kind, metadata: { namespace = '' } }: KubeObject): boolean
 }
 
 function linesOf(found: Finding, words: WhyWords, depth: number): WhyLine[] {
-  const { says, atUs, because, isRemark } = found;
-  const isRoot = depth > 0 && isRemark !== true && causesOf(found).length === 0;
+  const { says, atUs, because, isRemark, isProven } = found;
+  const isRoot = isProven === true && isRemark !== true;
   return [
     { depth, text: says(words.language), atUs, isRoot },
     ...because.flatMap((cause) => linesOf(cause, words, depth + 1)),
   ];
 }
 
-function investigate(context: Investigation, name: string): Finding | undefined {
+/** What the user has asked about. */
+interface Subject {
+  readonly question: Question;
+  /** The answer if the question finds nothing. */
+  healthy(): Finding;
+  readonly retired: readonly Retired[];
+}
+
+function subjectCalled(context: Investigation, name: string): Subject | undefined {
   const parts = partsOf(context).filter(([host, program]) => name === program || name === `${host}/${program}`);
   const [first] = parts;
   if (first !== undefined) {
-    const findings = defined(
-      parts.map(([host, program]) => whyPart(context, host, program) ?? whyStaticPod(context, host, program)),
-    );
-    const found =
-      (first[1] === 'kube-apiserver' ? (whyUndecryptable(context) ?? whyServersDiffer(context)) : undefined) ??
-      findings[0] ??
-      (first[1] === 'etcd' ? whyEmptyData(context) : undefined) ??
-      finding((words) => words.well(first.join('/')), ...flagsWithoutEffect(context, first[1]));
-    return withRetired(found, parts.length === 1 ? retiredInUse(context, ...first) : []);
+    const [, program] = first;
+    const isServer = program === 'kube-apiserver';
+    return {
+      question: (each) => [
+        isServer ? (whyUndecryptable(each) ?? whyServersDiffer(each)) : undefined,
+        ...parts.map(([host]) => whyPart(each, host, program) ?? whyStaticPod(each, host, program)),
+        program === 'etcd' ? whyEmptyData(each) : undefined,
+        ...whyControlPlanesDiffer(each, program),
+      ],
+      healthy: () =>
+        finding(
+          (words) => words.well(parts.length === 1 ? first.join('/') : program),
+          ...flagsWithoutEffect(context, program),
+        ),
+      retired: parts.length === 1 ? retiredInUse(context, ...first) : [],
+    };
   }
   const host = hostsOf(context.spec).find((each) => isNode(each) && each.name === name.replace(/^nodes?[ /]/, ''));
   const object = objectCalled(context, host === undefined ? name : `node/${nodeOfMachine(context, host.name)}`);
-  if (object === undefined && host !== undefined) return whyNode(context, host.name);
-  if (object === undefined) return undefined;
+  if (object !== undefined)
+    return {
+      question: (each) => (each === context ? [object] : twinsOf(each, object)).map((one) => whyAsked(each, one)),
+      healthy: () => healthyFinding(context, object),
+      retired: retiredIn(object),
+    };
+  return (
+    host && {
+      question: (each) => [whyNode(each, host.name)],
+      healthy: () => finding((words) => words.well(host.name)),
+      retired: [],
+    }
+  );
+}
+
+/** The object in a copy of the world, where generated names differ. */
+function twinsOf({ state }: Investigation, { kind = '', metadata }: KubeObject): readonly KubeObject[] {
+  const all = findKind(kind) === undefined ? customObjects(state, kind) : objectsOf(state, kind, metadata.namespace);
+  const stem = metadata.generateName === undefined ? undefined : stemOf(metadata.name);
+  return all.filter((each) => each.metadata.name === metadata.name || stemOf(each.metadata.name) === stem);
+}
+
+function whyAsked(context: Investigation, object: KubeObject): Finding | undefined {
   const server = whyNoInstance(context, 'kube-apiserver');
   if (server !== undefined) return finding((words) => words.nobodyToAsk(nameOf(object)), server);
-  const found = whyObject(context, object) ?? whyHiddenIn(context, object) ?? healthyFinding(context, object);
-  return withRetired(found, retiredIn(object));
+  return whyObject(context, object) ?? whyHiddenIn(context, object);
 }
 
 /** The faults without a status that concern one object. */
 function whyHiddenIn(context: Investigation, object: KubeObject): Finding | undefined {
   if (object.kind === 'Service') return whyUnreachable(context, object as Service);
   if (object.kind === 'Node') return whyKubeletFails(context, object);
-  const pods = objectsOf(context.state, 'pods', object.metadata.namespace) as Pod[];
-  const { uid } = object.metadata;
-  const own = pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(context, pod).metadata.uid === uid);
+  const own = podsOf(context, object);
   return (
     own.map((pod) => whyHiddenInPod(context, pod)).find(Boolean) ??
     own
@@ -325,13 +386,20 @@ function whyHiddenIn(context: Investigation, object: KubeObject): Finding | unde
   );
 }
 
-/** An object that works has no cause, only remarks: what limits it, and its last change. */
+/** The pod itself, or those of a workload. */
+function podsOf(context: Investigation, { metadata: { namespace, uid } }: KubeObject): readonly Pod[] {
+  const pods = objectsOf(context.state, 'pods', namespace) as Pod[];
+  return pods.filter((pod) => pod.metadata.uid === uid || topOwnerOf(context, pod).metadata.uid === uid);
+}
+
+/** An object that works has no cause, only remarks: what limits it, recent errors, and its last change. */
 function healthyFinding(context: Investigation, object: KubeObject): Finding {
   const input = inputOnOwner(context, object);
   return finding(
     (words) => words.well(nameOf(object)),
     ...(object.kind === 'Service' ? limitsOfService(context, object as Service) : []),
     ...(object.kind === 'Pod' ? limitsOf(context, object as Pod) : []),
+    ...errorsOf(context, podsOf(context, object)),
     input && { ...input, isRemark: true },
   );
 }

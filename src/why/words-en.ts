@@ -2,8 +2,20 @@
 export const whyEnglish = {
   language: 'en' as 'en' | 'es',
   root: 'this is where it began',
-  allWell: 'All is well: there is nothing to explain.',
-  well: (subject: string) => `Nothing is wrong with ${subject}.`,
+  notProven: (change: string) => `Perhaps related, but not proven: ${change}`,
+  well: (subject: string) => `No fault found in ${subject}.`,
+  examined: 'No fault found. Examined:',
+  examinedStatus: 'components, machines, certificates and the status of objects',
+  examinedControlPlanes: 'flags, keys, files and versions of the control planes, compared',
+  examinedPackets: 'test packets between machines, pods and Services',
+  examinedRequests: 'test requests to the API, and recent errors in logs',
+  tooLarge: 'This cluster is too large for test requests and for reading all logs.',
+  hasLogged: (pod: string, line: string) => `${pod} has logged an error lately: ${line}`,
+  flagDiffers: (program: string, host: string, other: string, own: string, theirs: string) =>
+    `${program} has ${own} on ${host}, but ${theirs} on ${other}.`,
+  noFlag: (flag: string) => `no ${flag}`,
+  fileDiffers: (path: string, host: string, other: string) => `${path} on ${host} differs from that on ${other}.`,
+  noOrigin: 'No origin is proven: undoing the most likely change does not help.',
   unknown: (name: string) => `There is no ${name}: no part, machine or object has that name.`,
 
   podUnscheduled: (pod: string, message: string) => `${pod} waits for a node: ${message}`,
@@ -11,7 +23,7 @@ export const whyEnglish = {
   podUnseen: (pod: string) => `${pod} waits for a node, and no scheduler has looked at it yet.`,
   otherScheduler: (pod: string, scheduler: string) =>
     `${pod} waits for a scheduler called ${scheduler}; nobody answers to that name.`,
-  podOnLostNode: (pod: string, node: string) => `${pod} is on ${node}, which has gone silent.`,
+  podOnLostNode: (pod: string, node: string) => `${pod} is on ${node}, whose kubelet does not work.`,
   isGoing: (subject: string, finalizers: string) =>
     `${subject} is being deleted, but waits for its finalizers: ${finalizers}`,
   podGoing: (pod: string, finalizers: string) => `${pod} is being deleted, but waits: ${finalizers}`,
@@ -52,7 +64,19 @@ export const whyEnglish = {
     `${other} holds ${percent} % of all requests for ${resource} (pods: ${pods}).`,
   lastSaid: (line: string) => `The last it said: ${line}`,
   schedulerIdle: (pod: string, scheduler: string) =>
-    `${pod} waits for the scheduler ${scheduler}, which runs but does not lead.`,
+    `${pod} waits for the scheduler ${scheduler}, which runs but has not looked at it.`,
+  portTaken: (pod: string, port: string, node: string) => `${pod} holds the host port ${port} on ${node}.`,
+  waitsForSuccessor: (pod: string, port: string) =>
+    `${pod} holds the host port ${port}, and the rollout removes it only when its successor is ready.`,
+  useRecreate: 'The strategy Recreate, or maxUnavailable: 1, frees the port first.',
+  volumeTies: (volume: string, places: string) => `Its ${volume} can only be used on ${places}.`,
+  volumeWithoutNode: (volume: string, places: string) =>
+    `Its ${volume} can only be used on ${places}, and there is no such node. A new claim gets a new, empty volume.`,
+  unpublished: (service: string, pod: string) =>
+    `${pod} has no DNS name until it is ready: ${service} lacks publishNotReadyAddresses.`,
+  endsInNewline: (pod: string, variable: string, secret: string) =>
+    `${variable} of ${pod} ends with a line break, which is in ${secret}. “echo -n” encodes a value without one.`,
+  oneMoreFails: (subject: string) => `${subject} has enough ready pods, but another of its pods fails.`,
   skipsRuns: (cronJob: string, job: string) =>
     `${cronJob} skips its runs: job/${job} is still active, and its concurrencyPolicy is Forbid.`,
   releaseStuck: (release: string, revision: string, status: string) =>
@@ -115,7 +139,16 @@ export const whyEnglish = {
   noIngressClass: (ingress: string, name: string, others: string) =>
     `No controller serves ${ingress}: ${name === '' ? 'it names no class' : `there is no IngressClass ${name}`}. The cluster has ${others || 'no IngressClass'}.`,
   classIdle: (ingress: string, name: string) => `No controller serves ${ingress}: none runs for the class ${name}.`,
-  neverAllowed: (user: string) => `no role has ever given ${user} that right`,
+  noBinding: (user: string) => `No RoleBinding or ClusterRoleBinding names ${user}.`,
+  onlyBindings: (bindings: string) => `No role of its bindings allows that: ${bindings}.`,
+  otherSubject: (binding: string, named: string, own: string) =>
+    `${binding} names the ServiceAccount ${named}, which does not exist, instead of ${own}.`,
+  oldCertificate: (part: string, path: string) =>
+    `${part} still uses an expired certificate. ${path} has a valid one, but is read only at the start: restart the component.`,
+  otherName: (name: string, certified: string) =>
+    `The kubelet calls its node ${name}, but its certificate is for ${certified}.`,
+  notMounted: (path: string, host: string, program: string) =>
+    `${path} exists on ${host}, but not in the container: the manifest of ${program} does not mount it there.`,
   nobodyToAsk: (subject: string) => `There is no news of ${subject}: no API server answers.`,
   denied: (message: string) => `The API server says no: ${message}`,
   containerEnded: (pod: string, how: string, lastLine: string) =>
@@ -244,7 +277,6 @@ export const whyEnglish = {
   otherBalancer: (service: string, name: string) =>
     `${service} waits for a load balancer of the class ${name} (loadBalancerClass), which nobody has provided.`,
   dataLost: (part: string) => `${part} has started with an empty data directory: the objects of the cluster are gone.`,
-  lastChange: (change: string) => `The last change in the cluster: ${change}.`,
   manifestGone: (part: string, path: string) => `The manifest of ${part} is not in its place: ${path}`,
   manifestWrong: (part: string, message: string) => `The kubelet cannot read the manifest of ${part}: ${message}`,
   etcdFull: (part: string) => `${part} takes no more writes: its database has reached its quota (alarm NOSPACE).`,

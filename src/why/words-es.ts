@@ -4,8 +4,19 @@ import type { WhyWords } from './words-en.ts';
 export const whySpanish: WhyWords = {
   language: 'es',
   root: 'aquí empezó todo',
-  allWell: 'Todo va bien: no hay ningún porqué que buscar.',
-  well: (subject) => `A ${subject} no le pasa nada.`,
+  notProven: (change) => `Quizá tenga que ver, pero no está probado: ${change}`,
+  well: (subject) => `No se encontró ningún fallo en ${subject}.`,
+  examined: 'No se encontró ningún fallo. Se examinó:',
+  examinedStatus: 'componentes, máquinas, certificados y el estado de los objetos',
+  examinedControlPlanes: 'flags, claves, archivos y versiones de los planos de control, comparados',
+  examinedPackets: 'paquetes de prueba entre máquinas, pods y Services',
+  examinedRequests: 'peticiones de prueba a la API y errores recientes en los logs',
+  tooLarge: 'Este clúster es demasiado grande para enviar peticiones y leer cada log.',
+  hasLogged: (pod, line) => `${pod} registró un error hace poco: ${line}`,
+  flagDiffers: (program, host, other, own, theirs) => `${program} tiene ${own} en ${host}, pero ${theirs} en ${other}.`,
+  noFlag: (flag) => `ningún ${flag}`,
+  fileDiffers: (path, host, other) => `${path} de ${host} es distinto del de ${other}.`,
+  noOrigin: 'No hay un origen probado: deshacer el cambio más probable no ayuda.',
   unknown: (name) => `No hay ningún ${name}: ni pieza, ni máquina, ni objeto se llama así.`,
 
   podUnscheduled: (pod, message) => `${pod} espera un nodo: ${message}`,
@@ -13,7 +24,7 @@ export const whySpanish: WhyWords = {
   podUnseen: (pod) => `${pod} espera un nodo y ningún scheduler lo ha mirado todavía.`,
   otherScheduler: (pod, scheduler) =>
     `${pod} espera a un scheduler llamado ${scheduler}; no hay ninguno con ese nombre.`,
-  podOnLostNode: (pod, node) => `${pod} está en ${node}, del que no se sabe nada.`,
+  podOnLostNode: (pod, node) => `${pod} está en ${node}, cuyo kubelet no funciona.`,
   isGoing: (subject, finalizers) => `${subject} se está borrando, pero espera a sus finalizers: ${finalizers}`,
   podGoing: (pod, finalizers) => `${pod} se está borrando, pero espera: ${finalizers}`,
   podWaits: (pod, reason, message) => `${pod}: ${reason}. ${message}`.trim(),
@@ -53,7 +64,20 @@ export const whySpanish: WhyWords = {
   requestsMost: (other, pods, percent, resource) =>
     `${other} acapara el ${percent} % de todos los requests de ${resource} (pods: ${pods}).`,
   lastSaid: (line) => `Lo último que dijo: ${line}`,
-  schedulerIdle: (pod, scheduler) => `${pod} espera al scheduler ${scheduler}, que está en marcha pero no es líder.`,
+  schedulerIdle: (pod, scheduler) =>
+    `${pod} espera al scheduler ${scheduler}, que está en marcha pero no lo ha mirado.`,
+  portTaken: (pod, port, node) => `${pod} ocupa el puerto ${port} de la máquina en ${node}.`,
+  waitsForSuccessor: (pod, port) =>
+    `${pod} ocupa el puerto ${port} de la máquina, y el rollout solo lo quita cuando su sucesor está listo.`,
+  useRecreate: 'La estrategia Recreate, o maxUnavailable: 1, libera antes el puerto.',
+  volumeTies: (volume, places) => `Su ${volume} solo se puede usar en ${places}.`,
+  volumeWithoutNode: (volume, places) =>
+    `Su ${volume} solo se puede usar en ${places}, y no existe tal nodo. Un claim nuevo recibe un volumen nuevo y vacío.`,
+  unpublished: (service, pod) =>
+    `${pod} no tiene nombre DNS hasta que esté listo: a ${service} le falta publishNotReadyAddresses.`,
+  endsInNewline: (pod, variable, secret) =>
+    `${variable} de ${pod} termina en un salto de línea, que viene de ${secret}. «echo -n» codifica un valor sin él.`,
+  oneMoreFails: (subject) => `${subject} tiene suficientes pods listos, pero otro de sus pods falla.`,
   skipsRuns: (cronJob, job) =>
     `${cronJob} se salta sus ejecuciones: job/${job} sigue activo y su concurrencyPolicy es Forbid.`,
   releaseStuck: (release, revision, status) =>
@@ -113,7 +137,15 @@ export const whySpanish: WhyWords = {
   noIngressClass: (ingress, name, others) =>
     `Ningún controlador sirve ${ingress}: ${name === '' ? 'no nombra ninguna clase' : `no existe la IngressClass ${name}`}. El clúster ${others === '' ? 'no tiene ninguna IngressClass' : `tiene ${others}`}.`,
   classIdle: (ingress, name) => `Ningún controlador sirve ${ingress}: no hay ninguno en marcha para la clase ${name}.`,
-  neverAllowed: (user) => `ningún rol le ha dado nunca ese permiso a ${user}`,
+  noBinding: (user) => `Ningún RoleBinding ni ClusterRoleBinding nombra a ${user}.`,
+  onlyBindings: (bindings) => `Ningún rol de sus bindings lo permite: ${bindings}.`,
+  otherSubject: (binding, named, own) =>
+    `${binding} nombra la ServiceAccount ${named}, que no existe, en vez de ${own}.`,
+  oldCertificate: (part, path) =>
+    `${part} sigue usando un certificado caducado. ${path} tiene uno válido, pero solo se lee al arrancar: reinicia el componente.`,
+  otherName: (name, certified) => `El kubelet llama ${name} a su nodo, pero su certificado es para ${certified}.`,
+  notMounted: (path, host, program) =>
+    `${path} existe en ${host}, pero no en el contenedor: el manifiesto de ${program} no lo monta ahí.`,
   nobodyToAsk: (subject) => `De ${subject} solo hay noticias viejas: ningún API server responde.`,
   denied: (message) => `El API server dice que no: ${message}`,
   containerEnded: (pod, how, lastLine) =>
@@ -233,7 +265,6 @@ export const whySpanish: WhyWords = {
     `${service} espera un balanceador de la clase ${name} (loadBalancerClass) que nadie le ha dado.`,
   dataLost: (part) =>
     `${part} ha arrancado con un directorio de datos vacío: los objetos del clúster han desaparecido.`,
-  lastChange: (change) => `El último cambio en el clúster: ${change}.`,
   manifestGone: (part, path) => `El manifiesto de ${part} no está en su sitio: ${path}`,
   manifestWrong: (part, message) => `El kubelet no puede leer el manifiesto de ${part}: ${message}`,
   etcdFull: (part) => `${part} ya no acepta escrituras: su base de datos llegó a su límite (alarma NOSPACE).`,

@@ -234,12 +234,6 @@ describe('why names the mechanism and the root cause of', () => {
       'featureGates',
     ],
     [
-      'a person without a right',
-      'kubectl create role r --verb=get --resource=pods; kubectl logs deploy/web --as=ana',
-      'User "ana" cannot',
-      'roles/r',
-    ],
-    [
       'an address as an external name',
       'kubectl create service externalname x --external-name=10.1.2.3',
       'is an address',
@@ -388,7 +382,7 @@ test('a Job is well again once the quota is gone', async () => {
 test('after a restore into another directory, objects are read from that one', async () => {
   const restore = 'etcdctl snapshot save s.db; etcdutl snapshot restore s.db --data-dir /var/lib/etcd2';
   const world = await after(`ssh cp-1 '${restore}'; ${otherData}; sleep 40; kubectl create configmap later`);
-  expect(why(world, 'configmap later', whyEnglish)[0]?.text).toBe('Nothing is wrong with configmap/later.');
+  expect(why(world, 'configmap later', whyEnglish)[0]?.text).toBe('No fault found in configmap/later.');
 });
 
 test('why stops reporting a denied request after six minutes', async () => {

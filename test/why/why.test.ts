@@ -266,7 +266,7 @@ describe('why, without an object, finds each injected fault', () => {
 test('a Service with externalTrafficPolicy Local reports the nodes without pods', async () => {
   const patch = `kubectl patch service web -p '{"spec":{"type":"NodePort","externalTrafficPolicy":"Local"}}'`;
   const everywhere = await after(`${patch}; sleep 5`);
-  expect(why(everywhere, 'service web', whyEnglish)[0]?.text).toBe('Nothing is wrong with service/web.');
+  expect(why(everywhere, 'service web', whyEnglish)[0]?.text).toBe('No fault found in service/web.');
   const [symptom, root] = why(
     await after(`${patch}; kubectl scale deployment web --replicas=1; sleep 40`),
     'service web',
@@ -287,7 +287,7 @@ test('a denied request is reported until RBAC changes', async () => {
 
 test('healthy objects are not listed, and each cause is reported once', async () => {
   expect(whyAll(healthy, whyEnglish)).toEqual([]);
-  expect(why(healthy, 'web', whyEnglish)[0]?.text).toBe('Nothing is wrong with deployment/web.');
+  expect(why(healthy, 'web', whyEnglish)[0]?.text).toBe('No fault found in deployment/web.');
   expect(why(healthy, 'nobody', whySpanish)[0]?.text).toContain('No hay ningún nobody');
   const roots = whyAll(await after('fault inject power node-2; sleep 60'), whySpanish).filter(({ isRoot }) => isRoot);
   expect(roots.map(({ text }) => text)).toEqual(['alguien provocó la avería «power node-2»']);

@@ -28,6 +28,8 @@ export interface Rules {
   readonly denied: readonly Cidr[];
   /** 0: unlimited. */
   readonly maxBodyBytes: number;
+  /** The status line and headers of a response must fit into it. */
+  readonly headerBufferBytes: number;
   /** Host header for the backend; empty: that of the client. */
   readonly upstreamHost: string;
   readonly readTimeoutMs: number;
@@ -89,6 +91,7 @@ export function rulesOf({ metadata }: Ingress, settings: StringMap): Rules {
     allowed: ranges('whitelist-source-range', 'allowlist-source-range'),
     denied: ranges('denylist-source-range'),
     maxBodyBytes: bytesOf(text('proxy-body-size', '1m')),
+    headerBufferBytes: bytesOf(text('proxy-buffer-size', '4k')),
     upstreamHost: text('upstream-vhost'),
     readTimeoutMs: Number.parseInt(text('proxy-read-timeout', '60'), 10) * 1_000 || 60_000,
     canary: isOn('canary') ? canaryOf(own) : undefined,

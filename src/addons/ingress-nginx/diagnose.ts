@@ -1,8 +1,14 @@
-/** Explains uploads that ingress-nginx refuses. */
+/** Explains requests that ingress-nginx refuses or cannot pass on. */
 
 import type { Ingress, KubeObject } from '../../k8s/api/types.ts';
-import type { Process } from '../../kernel/state.ts';
-import { type Diagnosis, type DiagnosisContext, type Finding, findingsIn, latest } from '../diagnosis.ts';
+import {
+  type Diagnosis,
+  type DiagnosisContext,
+  type Finding,
+  findingsIn,
+  latest,
+  type ProcessWith,
+} from '../diagnosis.ts';
 import type { IngressNginx } from './controller.machine.ts';
 import { ingressClassOf } from './ingress-class.ts';
 import { english } from './words.en.ts';
@@ -14,10 +20,13 @@ const RECENT_US = 300_000_000;
 
 export const ingressNginxDiagnosis: Diagnosis = {
   routeController: { name: 'k8s.io/ingress-nginx', serving },
-  whyObject: (context, object) => (object.kind === 'Ingress' ? whyTooLarge(context, object as Ingress) : undefined),
+  whyObject: (context, object) =>
+    object.kind === 'Ingress'
+      ? (whyOtherProtocol(context, object as Ingress) ?? whyTooLarge(context, object as Ingress))
+      : undefined,
 };
 
-function serving(context: DiagnosisContext, route: KubeObject): readonly Process[] {
+function serving(context: DiagnosisContext, route: KubeObject): readonly ProcessWith<IngressNginx>[] {
   if (route.kind !== 'Ingress') return [];
   const classes = new Map(context.objects('ingressclasses').map((each) => [each.metadata.name, each]));
   return context
@@ -27,7 +36,35 @@ function serving(context: DiagnosisContext, route: KubeObject): readonly Process
     );
 }
 
-/** It has refused an upload since the Ingress was last changed. */
+/** The pods of a backend expect TLS, and the controller sends them plain HTTP. */
+function whyOtherProtocol(context: DiagnosisContext, ingress: Ingress): Finding | undefined {
+  const { name, namespace } = ingress.metadata;
+  const [controller] = serving(context, ingress);
+  const services = (ingress.spec.rules ?? [])
+    .flatMap(({ http }) => http?.paths ?? [])
+    .map(({ backend }) => backend.service?.name);
+  const listeners = [...context.state.listeners];
+  for (const { host, locations } of controller?.memory.servers ?? [])
+    for (const { upstream, rules } of hostsOf(ingress).includes(host) ? locations : []) {
+      const service = services.find((each) => upstream?.name.startsWith(`${namespace}-${each}-`));
+      const [address] = upstream?.addresses ?? [];
+      const [, { tls, process } = {}] = listeners.find(([key]) => key === address || key.endsWith(`/${address}`)) ?? [];
+      // nginx reads a plain request only to refuse it.
+      const isRefused = tls !== undefined && (tls.acceptsPlain !== true || process?.program === 'nginx');
+      if (service !== undefined && isRefused && !rules.isSecureBackend)
+        return finding(
+          (words) => words.needsHttps(`ingress/${name}`, `service/${service}`),
+          context.inputOnOwner(ingress),
+        );
+    }
+  return undefined;
+}
+
+function hostsOf({ spec }: Ingress): readonly string[] {
+  return (spec.rules ?? []).map(({ host }) => host ?? '_');
+}
+
+/** It has refused an upload or a response's headers since the Ingress was last changed. */
 function whyTooLarge(context: DiagnosisContext, ingress: Ingress): Finding | undefined {
   const input = context.inputOnOwner(ingress);
   const settings = context.inputOnObject({ resource: 'configmaps', namespace: 'ingress-nginx' });
@@ -35,9 +72,14 @@ function whyTooLarge(context: DiagnosisContext, ingress: Ingress): Finding | und
   const hosts = (ingress.spec.rules ?? []).map(({ host }) => host);
   for (const { host, log } of serving(context, ingress)) {
     for (const { at, text } of context.state.hosts.get(host)?.logs.get(log) ?? []) {
-      const [, bytes, server] = (at >= since && /too large body: (\d+) bytes.*server: ([^,:]*)/.exec(text)) || [];
-      if (bytes !== undefined && hosts.some((each) => each === undefined || each === server))
-        return finding((words) => words.bodyTooLarge(`ingress/${ingress.metadata.name}`, bytes), input);
+      const [, bytes, server] =
+        (at >= since && /too (?:big header|large body: (\d+)).*server: ([^,:]*)/.exec(text)) || [];
+      if (server === undefined || !hosts.some((each) => each === undefined || each === server)) continue;
+      const subject = `ingress/${ingress.metadata.name}`;
+      return finding(
+        (words) => (bytes === undefined ? words.headerTooLarge(subject) : words.bodyTooLarge(subject, bytes)),
+        input,
+      );
     }
   }
   return undefined;

@@ -38,6 +38,8 @@ export interface Forwarded {
   readonly others: readonly string[];
   readonly isSecureBackend: boolean;
   readonly timeoutMs: number;
+  /** Absent in sessions that an earlier version has saved. */
+  readonly headerBufferBytes?: number | undefined;
   readonly at: number;
   /** For the response. */
   readonly added: StringMap;
@@ -116,7 +118,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
   const first = kept === undefined ? turn % addresses.length : addresses.indexOf(kept);
   const cookie = kept === undefined ? sticky : undefined;
   const [address = '', ...others] = [...addresses.slice(first), ...addresses.slice(0, first)].slice(0, TRIES);
-  const { isSecureBackend, readTimeoutMs: timeoutMs } = location.rules;
+  const { isSecureBackend, readTimeoutMs: timeoutMs, headerBufferBytes } = location.rules;
   forward(io, {
     ...client,
     request: sent,
@@ -125,6 +127,7 @@ export function serveRequest(me: HttpProxy, io: Io, event: RequestEvent<AppReque
     others,
     isSecureBackend,
     timeoutMs,
+    headerBufferBytes,
     cookie,
   });
 }
@@ -143,24 +146,33 @@ function forward(io: Io, tag: Forwarded): void {
 }
 
 export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: ReplyEvent<unknown, AppResponse>): void {
-  if (event.ok) {
-    const added = { ...tag.added, ...(tag.cookie && { 'Set-Cookie': stickTo(tag.cookie, tag.address) }) };
-    reply(io, { ...tag, added }, event.body, tag.upstream, tag.address);
+  const { request, fromIp, address, others, headerBufferBytes = Number.POSITIVE_INFINITY } = tag;
+  if (event.ok && headerBytes(event.body) <= headerBufferBytes) {
+    const added = { ...tag.added, ...(tag.cookie && { 'Set-Cookie': stickTo(tag.cookie, address) }) };
+    reply(io, { ...tag, added }, event.body, tag.upstream, address);
     return;
   }
-  const isTimeout = /timeout|deadline/.test(event.error);
-  const why = isTimeout
+  const isTimeout = !event.ok && /timeout|deadline/.test(event.error);
+  const failure = isTimeout
     ? 'upstream timed out (110: Operation timed out)'
     : 'connect() failed (111: Connection refused)';
-  const { request, fromIp, address, others } = tag;
+  const why = event.ok
+    ? 'upstream sent too big header while reading response header from upstream'
+    : `${failure} while connecting to upstream`;
   const host = request.headers?.['Host'] ?? '';
   const line = `"${request.method} ${request.path} HTTP/1.1"`;
   io.log(
-    `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} ${why} while connecting to upstream, client: ${fromIp}, server: ${host}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
+    `${formatDate(io.wallMs(), ERROR_TIME)} [error] 29#29: *${me.requests} ${why}, client: ${fromIp}, server: ${host}, request: ${line}, upstream: "http://${address}${request.path}", host: "${host}"`,
   );
   const [next, ...rest] = others;
-  if (next !== undefined) forward(io, { ...tag, address: next, others: rest });
+  // By default nginx tries the next pod only after an error of the connection.
+  if (next !== undefined && !event.ok) forward(io, { ...tag, address: next, others: rest });
   else reply(io, tag, nginxPage(isTimeout ? 504 : 502, 'nginx'), tag.upstream, address);
+}
+
+function headerBytes({ headers = {} }: AppResponse): number {
+  const lines = Object.entries(headers).map(([name, value]) => `${name}: ${value}\r\n`);
+  return `HTTP/1.1 200 OK\r\n${lines.join('')}\r\n`.length;
 }
 
 type ClientRequest = Pick<

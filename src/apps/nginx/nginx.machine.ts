@@ -1,5 +1,6 @@
 /** nginx: reads its real configuration, serves files, redirects and proxies requests. */
 
+import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
 import { hasTag, type ReplyEvent, type RequestEvent, type SignalEvent } from '../../kernel/events.ts';
 import type { CallId, Io, ProcessPart, ServerTls } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
@@ -276,7 +277,7 @@ function tlsOf(me: NginxMemory, io: Io, port: number): ServerTls | string | unde
     return `cannot load certificate${forbidden === files.key ? ' key' : ''} "${forbidden}": BIO_new_file() failed (SSL: error:8000000D:system library::Permission denied:calling fopen(${forbidden}, r) error:10080002:BIO routines::system lib)`;
   const problem = checkKeyPair(certificate, key);
   return problem === undefined
-    ? { certificate, key, clientAuth: 'none' }
+    ? { certificate, key, clientAuth: 'none', acceptsPlain: true }
     : `SSL_CTX_use_PrivateKey("${files.key}") failed (SSL: error:05800074:x509 certificate routines::key values mismatch)`;
 }
 
@@ -344,7 +345,8 @@ function filesOf(me: NginxMemory, io: Io, files = containerFiles(runOf(me, io)))
   };
 }
 
-function serve({ context: { me, io }, event: { call, body: request, port, fromIp } }: Args<'REQUEST'>): void {
+function serve({ context: { me, io }, event }: Args<'REQUEST'>): void {
+  const { call, body: request, port, fromIp } = event;
   if (!isHttpRequest(request)) {
     const { body } = nginxError(me.version, 400);
     const headers = `Server: nginx/${me.version}\r\nContent-Type: text/html\r\nContent-Length: ${body.length}\r\nConnection: close`;
@@ -353,6 +355,10 @@ function serve({ context: { me, io }, event: { call, body: request, port, fromIp
   }
   if (me.lacksWorkers === true) return;
   me.connections++;
+  if (!event.isSecure && me.servers.some(({ securePorts }) => securePorts.includes(port))) {
+    io.reply(call, nginxPage(400, `nginx/${me.version}`, 'The plain HTTP request was sent to HTTPS port'));
+    return;
+  }
   const from = {
     port,
     ip: fromIp,

@@ -148,8 +148,9 @@ function configure(args: readonly string[], { settings, version, renamed }: Redi
   for (const [index, line] of withIncluded(lines, io).entries()) {
     const [name = '', ...values] = line.trim().split(/\s+/);
     if (name === '' || name.startsWith('#')) continue;
-    if (values.length === 0)
-      return `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line ${index + 1}\n>>> '${line.trim()}'\nwrong number of arguments`;
+    const problem = values.length === 0 ? 'wrong number of arguments' : numberProblem(name.toLowerCase(), values);
+    if (problem !== undefined)
+      return `*** FATAL CONFIG FILE ERROR (Redis ${version}) ***\nReading the configuration file, at line ${index + 1}\n>>> '${line.trim()}'\n${problem}`;
     if (name.toLowerCase() === 'rename-command') {
       const [command = '', other = ''] = values;
       renamed.set(command.toLowerCase(), other.replace(/^"(.*)"$/, '$1').toLowerCase());
@@ -158,6 +159,22 @@ function configure(args: readonly string[], { settings, version, renamed }: Redi
     settings.set(name.toLowerCase(), redisSetting(name.toLowerCase(), values.join(' ')));
   }
   return undefined;
+}
+
+/** The range of each numeric setting. @source redis src/config.c */
+const NUMBERS: Readonly<Record<string, readonly [min: number, max: number]>> = {
+  port: [0, 65_535],
+  databases: [1, 2 ** 31 - 1],
+  timeout: [0, 2 ** 31 - 1],
+  maxclients: [1, 2 ** 32 - 1],
+};
+
+function numberProblem(name: string, values: readonly string[]): string | undefined {
+  const [min, max] = NUMBERS[name] ?? [];
+  if (min === undefined || max === undefined) return undefined;
+  const text = redisSetting(name, values.join(' '));
+  if (!/^-?\d+$/.test(text)) return "argument couldn't be parsed into an integer";
+  return Number(text) < min || Number(text) > max ? `argument must be between ${min} and ${max} inclusive` : undefined;
 }
 
 /** Replaces each `include` by the lines of its file. */

@@ -75,20 +75,18 @@ function create(name: string, io: Io): void {
   io.setTimer(`create:${name}`, CREATION_US, { type: 'CREATED', machine: name } satisfies CreatedEvent);
 }
 
+/** A new ext4 file system is not empty, which databases notice. */
+function format(io: Io, directory: string): void {
+  const node = { kind: 'directory', uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() } as const;
+  io.writeNode(directory, { ...node, mode: 0o777 });
+  io.writeNode(`${directory}/lost+found`, { ...node, mode: 0o700 });
+}
+
 function save(me: CloudApi, io: Io, data: CloudData): void {
   const names = (some: CloudData | undefined) => new Set(some?.disks.map(({ name }) => name));
   const [before, now] = [names(me.data), names(data)];
   for (const name of before) if (!now.has(name)) io.removeTree(`${CLOUD_DISKS}/${name}`);
-  for (const name of now)
-    if (!before.has(name))
-      io.writeNode(`${CLOUD_DISKS}/${name}`, {
-        kind: 'directory',
-        mode: 0o777,
-        uid: 0,
-        gid: 0,
-        target: '',
-        modifiedMs: io.wallMs(),
-      });
+  for (const name of now) if (!before.has(name)) format(io, `${CLOUD_DISKS}/${name}`);
   if (me.data?.routes !== data.routes) forwardByTable(data, io);
   if (me.data?.records !== data.records) {
     const checked = data.records.filter(({ healthCheck }) => healthCheck !== undefined);

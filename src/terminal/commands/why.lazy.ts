@@ -1,6 +1,6 @@
 /** `why OBJECT`: traces a symptom to its cause; without an object, lists everything unhealthy. */
 import { objectsOf } from '../../cluster/observe/objects.ts';
-import { why, whyAll } from '../../why/why.ts';
+import { why, whyAnything } from '../../why/why.ts';
 import { whyEnglish } from '../../why/words-en.ts';
 import { whySpanish } from '../../why/words-es.ts';
 import type { CommandIo } from '../command.ts';
@@ -11,8 +11,7 @@ export function runWhy(args: readonly string[], io: CommandIo): number {
   const words = io.memory.language() === 'es' ? whySpanish : whyEnglish;
   const name = nameIn(args);
   const { world } = io.gateway;
-  const lines = name === '' ? whyAll(world, words) : why(world, name, words);
-  if (lines.length === 0) io.stdout(`${words.allWell}\n`);
+  const lines = name === '' ? whyAnything(world, words) : why(world, name, words);
   for (const { depth, text, atUs, isRoot } of lines) {
     const arrow = depth === 0 ? '' : `${'   '.repeat(depth - 1)}└─ `;
     const time = atUs === undefined ? '' : `${moment(atUs)} `;

@@ -10,7 +10,7 @@ import { describeFault, FAULTS, type World } from '../../cluster/world.ts';
 import { createGateway, type Gateway } from '../../terminal/gateway.ts';
 import { oneSlice } from '../../terminal/run-in-slices.ts';
 import { isResumed, sessionWithState } from '../../terminal/sessions/exact-state.ts';
-import { why, whyAll } from '../../why/why.lazy.ts';
+import { why, whyAnything } from '../../why/why.lazy.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
 import { inspect } from '../xray/inspect.ts';
@@ -204,7 +204,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     attach: attach && ((directory, isShown) => attach(gateway, directory, isShown)),
     lesson: async (id) =>
       (await import('../../lessons/from-session.ts')).lessonFromSession(id, world, history.commands),
-    why: (name, words) => (name === undefined ? whyAll(history.shown, words) : why(history.shown, name, words)),
+    why: (name, words) => (name === undefined ? whyAnything(history.shown, words) : why(history.shown, name, words)),
     shell() {
       if (!shell) {
         const opened = options.openShell(gateway);

@@ -11,11 +11,11 @@ export function WhyScreen() {
   const scene = useScene();
   const { state, text } = scene;
   const [width, height] = [state.width, state.height - 2];
-  const { name, lines, row } = state.why;
+  const { name, row } = state.why;
   const room = inside(width, height);
   const sentences = whyLines(scene, room.width);
   const marked = sentences.slice(0, row).flat().length;
-  const all = lines.length === 0 ? [text.why.allWell] : sentences.flat();
+  const all = sentences.flat();
   return (
     <>
       <Header title={text.places.why} />

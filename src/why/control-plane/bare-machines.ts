@@ -14,6 +14,7 @@ import {
   machinesOf,
   partsByHand,
   processOf,
+  remark,
   wasRemoved,
 } from '../finding.ts';
 import { inputOnFile, inputOnNetwork, inputOnUnit } from '../past-inputs.ts';
@@ -46,8 +47,8 @@ export function whyNotJoined(context: Investigation, host: string): Finding | un
     finding(
       (words) => words.notJoined(host),
       ...preflightProblems(context, host),
-      hasToken ? undefined : finding((words) => words.noToken),
-      !isMeantAsControlPlane || hasCertificates ? undefined : finding((words) => words.noSharedCertificates),
+      hasToken ? undefined : remark((words) => words.noToken),
+      !isMeantAsControlPlane || hasCertificates ? undefined : remark((words) => words.noSharedCertificates),
     )
   );
 }

@@ -18,12 +18,14 @@ import {
   once,
   partsByHand,
   processOf,
+  proven,
   type Says,
   withRetired,
 } from '../finding.ts';
 import { errorIn, lastLine } from '../log-lines.ts';
 import { whyNoPlugin } from '../network/pod-network.ts';
 import {
+  inputOfKind,
   inputOnAuthority,
   inputOnClock,
   inputOnCloud,
@@ -49,7 +51,8 @@ import { whyNotJoined } from './bare-machines.ts';
 import { whyUninitialized } from './cloud.ts';
 import { whyDenied } from './denied.ts';
 import { whyLostLog } from './etcd-data.ts';
-import { MANIFESTS, whyNeverRan, whyOtherDirectory, whyTwoManifests } from './static-pods.ts';
+import { whyOldCertificate, whyOtherName } from './identities.ts';
+import { MANIFESTS, whyNeverRan, whyNotMounted, whyOtherDirectory, whyTwoManifests } from './static-pods.ts';
 
 /** Components that run as static pods. */
 const staticParts = ['etcd', 'kube-apiserver', 'kube-scheduler', 'kube-controller-manager'];
@@ -67,6 +70,8 @@ export function whyNode(context: Investigation, nodeOrHost: string): Finding | u
       return finding((words) => words.noMachine(name), inputOnCloud(context, 'machines', name));
     const notJoined = whyNotJoined(context, host);
     if (notJoined !== undefined) return notJoined;
+    if (node === undefined && context.state.hosts.get(host)?.powered === false)
+      return whyPart(context, host, 'kubelet');
     if (node === undefined)
       return finding(
         (words) => words.nodeGone(name),
@@ -78,7 +83,7 @@ export function whyNode(context: Investigation, nodeOrHost: string): Finding | u
     if (ready?.status === 'True' && node?.spec?.unschedulable === true)
       return finding(
         (words) => words.nodeCordoned(name),
-        inputOnObject(context, { resource: 'nodes', namespace: '', name }),
+        proven(inputOnObject(context, { resource: 'nodes', namespace: '', name, field: 'unschedulable' })),
       );
     if (ready?.status === 'False' && ready.message?.includes('reason:NetworkPluginNotReady') === true)
       return finding((words) => words.nodeNotReady(name, ready.message ?? ''), whyNoPlugin(context, host));
@@ -149,12 +154,12 @@ function whyIdle(context: Investigation, host: string, program: string): Finding
   if (context.state.hosts.get(host)?.powered === false)
     return finding(
       (words) => words.hostOff(host),
-      latest(inputOnHost(context, host), inputOnCloud(context, 'machines', host)),
+      inputOfKind(context, 'power', host) ?? inputOnCloud(context, 'machines', host),
     );
   const process = processOf(context, host, program);
   if (process === undefined) return whyNotRunning(context, host, program);
-  if (process.paused) return finding((words) => words.partFrozen(part), inputOnProcess(context, part));
-  if (process.isStalled) return finding((words) => words.partStalled(part), inputOnProcess(context, part));
+  if (process.paused) return finding((words) => words.partFrozen(part), proven(inputOnProcess(context, part)));
+  if (process.isStalled) return finding((words) => words.partStalled(part), proven(inputOnProcess(context, part)));
   return undefined;
 }
 
@@ -177,7 +182,7 @@ function whyNotRunning(context: Investigation, host: string, program: string): F
   }
   const kubelet = processOf(context, host, 'kubelet');
   const input = inputOnFile(context, host, (changed) => changed === path);
-  if (files?.has(path) !== true) return finding((words) => words.manifestGone(part, path), input);
+  if (files?.has(path) !== true) return finding((words) => words.manifestGone(part, path), proven(input));
   if (kubelet !== undefined && kubelet.memory.manifests.get(path)?.uid === '') {
     const line = lastLine(context, host, 'kubelet', (text) => text.includes(path));
     return finding(
@@ -205,7 +210,7 @@ function whyNotStarted(context: Investigation, host: string, program: string): F
       inputOnFile(context, host, (path) => path.includes(`/${unit.name}`)),
     );
   if (unit === undefined || unit.enabled || unit.startedAtMs > 0) return undefined;
-  return finding((words) => words.notEnabled(host, program), inputOnDisabled(context, host, program));
+  return finding((words) => words.notEnabled(host, program), proven(inputOnDisabled(context, host, program)));
 }
 
 /** The exit status with which systemd reports that. */
@@ -235,6 +240,7 @@ function whyExited(context: Investigation, host: string, program: string): Findi
     path.includes(program) ||
     (line.includes('swap') && /swaps|fstab/.test(path));
   const input =
+    whyNotMounted(context, host, program, line) ??
     inputOnFile(context, host, (path) => line.includes(path)) ??
     inputOnFile(context, host, (path) => path === unitFile(program)) ??
     latest(
@@ -306,7 +312,7 @@ function whyCutOff(context: Investigation, { host }: Process): Finding | undefin
   const [first] = cut;
   if (first === undefined || cut.length < others.length) return undefined;
   const [from, to] = isCut(context, host, first.name) ? [host, first.name] : [first.name, host];
-  return finding((words) => words.cutOff(from, to), inputOnLink(context, from, to));
+  return finding((words) => words.cutOff(from, to), proven(inputOnLink(context, from, to)));
 }
 
 function isCut({ state }: Investigation, from: string, to: string): boolean {
@@ -330,7 +336,8 @@ function whyWithoutService(context: Investigation, process: Process): Finding | 
   );
 }
 
-function whyNoConnection(context: Investigation, { host, program }: Process): Finding | undefined {
+function whyNoConnection(context: Investigation, process: Process): Finding | undefined {
+  const { host, program } = process;
   const line = lastLine(context, host, program, isAboutServer, context.state.now - STILL_TRYING_US);
   if (line === '') return undefined;
   const says: Says = (words) => words.partSays(`${host}/${program}`, errorIn(line));
@@ -343,7 +350,10 @@ function whyNoConnection(context: Investigation, { host, program }: Process): Fi
     return undefined;
   return finding(
     says,
-    whyBalancer(context, address) ?? whyServerAt(context, address) ?? inputOnConnection(context, host, program, line),
+    whyOldCertificate(context, process) ??
+      whyBalancer(context, address) ??
+      whyServerAt(context, address) ??
+      inputOnConnection(context, host, program, line),
   );
 }
 
@@ -392,7 +402,8 @@ function whyBalancer(context: Investigation, address: string): Finding | undefin
 }
 
 /** Kubelets get their rights from the API server's Node authorizer and from their name, the other components from RBAC. */
-function whyRefusedToPart(context: Investigation, { host, program }: Process): Finding | undefined {
+function whyRefusedToPart(context: Investigation, process: Process): Finding | undefined {
+  const { host, program } = process;
   const line = lastLine(context, host, program, isForbidden, context.state.now - STILL_TRYING_US);
   const [, user] = /User \\?"(system:kube-[a-z-]+)/.exec(line) ?? [];
   if (user !== undefined) return whyDenied(context, user, '');
@@ -400,10 +411,11 @@ function whyRefusedToPart(context: Investigation, { host, program }: Process): F
   if (line === '' || program !== 'kubelet' || node === undefined || isTrue(node, 'Ready')) return undefined;
   return finding(
     (words) => words.partSays(`${host}/kubelet`, errorIn(line)),
-    latest(
-      inputOnFile(context, host, (path) => isOfKubeletConfig(path) || path.endsWith('/kubelet.conf')),
-      inputOnServers(context, /\/kube-apiserver\.(yaml|service)$/),
-    ),
+    whyOtherName(context, process) ??
+      latest(
+        inputOnFile(context, host, (path) => isOfKubeletConfig(path) || path.endsWith('/kubelet.conf')),
+        inputOnServers(context, /\/kube-apiserver\.(yaml|service)$/),
+      ),
   );
 }
 

@@ -1,5 +1,6 @@
 /** Finds what is wrong with machines and the network between them, whether or not anybody has suffered from it yet. */
 
+import type { FaultKind } from '../../cluster/faults/faults.ts';
 import { processesRunning } from '../../cluster/observe/processes.ts';
 import { NFT_TABLE } from '../../k8s/api/protocols/netfilter.ts';
 import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
@@ -8,9 +9,9 @@ import { wallMs } from '../../kernel/kernel.ts';
 import type { Host } from '../../kernel/state.ts';
 import { checkKeyPair, parseCertificates } from '../../lib/certificates/certificate.ts';
 import { networkOf } from '../../linux/network/connection-routing.ts';
-import { type Finding, finding, type Investigation, processOf } from '../finding.ts';
+import { type Finding, finding, type Investigation, processOf, proven } from '../finding.ts';
 import { whyRoutes, whyTunnels } from '../network/pod-network.ts';
-import { inputOnClock, inputOnFile, inputOnHost, inputOnLink, inputOnNetwork } from '../past-inputs.ts';
+import { inputOfKind, inputOnClock, inputOnFile, inputOnHost, inputOnLink, inputOnNetwork } from '../past-inputs.ts';
 import { whyFirewalls } from '../workloads/probes.ts';
 import { whyIgnoredManifest } from './static-pods.ts';
 
@@ -24,11 +25,15 @@ export function whyMachines(context: Investigation): readonly Finding[] {
   return [
     ...hosts.flatMap((host) => {
       const { name, clockSkewMs, diskFull, fsyncUs } = host;
-      const input = () => inputOnHost(context, name);
+      const input = (kind: FaultKind) => inputOfKind(context, kind, name);
       return [
-        ...(clockSkewMs === 0 ? [] : [finding((words) => words.clockWrong(name, clockSkewMs / 1_000), input())]),
-        ...(diskFull ? [finding((words) => words.diskFull(name), input())] : []),
-        ...(fsyncUs > SLOW_SYNC_US ? [finding((words) => words.diskSlow(name, fsyncUs / 1_000), input())] : []),
+        ...(clockSkewMs === 0
+          ? []
+          : [finding((words) => words.clockWrong(name, clockSkewMs / 1_000), input('clock-skew'))]),
+        ...(diskFull ? [finding((words) => words.diskFull(name), input('disk-full'))] : []),
+        ...(fsyncUs > SLOW_SYNC_US
+          ? [finding((words) => words.diskSlow(name, fsyncUs / 1_000), input('slow-disk'))]
+          : []),
         ...whyFullMounts(context, host),
         ...whyFullConntrack(context, name),
         ...[whyNoTable(context, name), whyIgnoredManifest(context, name)].filter((each) => each !== undefined),
@@ -133,7 +138,7 @@ function whyLinks(context: Investigation): readonly Finding[] {
           : loss > 0
             ? words.packetsLost(from, to, Math.round(loss * 100))
             : words.packetsLate(from, to, extraUs / 1_000),
-      inputOnLink(context, from, to),
+      proven(inputOnLink(context, from, to)),
     );
   });
 }

@@ -1,10 +1,10 @@
-/** Finds running containers that have not seen a change of their ConfigMap or Secret. */
+/** Finds running containers that have not seen a change of their ConfigMap or Secret, or got a line break from it. */
 
 import { objectNamed } from '../../cluster/observe/objects.ts';
 import type { ConfigMap, Container, Pod } from '../../k8s/api/types.ts';
 import type { Process } from '../../kernel/state.ts';
 import { decodeBase64 } from '../../lib/base64.ts';
-import { type Finding, finding, type Investigation, nameOf, processOfContainer } from '../finding.ts';
+import { type Finding, finding, type Investigation, nameOf, processOfContainer, proven } from '../finding.ts';
 import { inputOnObject } from '../past-inputs.ts';
 
 interface Source {
@@ -31,6 +31,27 @@ export function whyOldSettings(context: Investigation, pod: Pod): Finding | unde
       if (variableOf === undefined || hasOldValue(context, namespace, source, process))
         return finding((words) => words.oldSettings(nameOf(pod), `${resource}/${name}`), input);
     }
+  return undefined;
+}
+
+/** `echo PASSWORD | base64` also encodes the end of the line. */
+export function whyNewline(context: Investigation, pod: Pod): Finding | undefined {
+  const { namespace = '' } = pod.metadata;
+  const sources = pod.spec.containers.flatMap((container) => sourcesOf(pod, container));
+  for (const { resource, name, variableOf } of sources.filter((source) => source.resource === 'secrets')) {
+    const secret = objectNamed(context.state, `secret/${namespace}/${name}`) as ConfigMap | undefined;
+    for (const [key, value] of Object.entries(secret?.data ?? {})) {
+      const variable = variableOf?.(key);
+      if (variable !== undefined && /^[^\n]+\n$/.test(decodeBase64(value) ?? ''))
+        return finding(
+          (words) => words.endsInNewline(nameOf(pod), variable, `secret/${name}`),
+          proven(
+            inputOnObject(context, { resource, namespace, name, field: key }) ??
+              inputOnObject(context, { resource, namespace, name }),
+          ),
+        );
+    }
+  }
   return undefined;
 }
 

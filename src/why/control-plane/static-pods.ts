@@ -51,6 +51,23 @@ export function whyTwoManifests(context: Investigation, host: string, program?: 
   return undefined;
 }
 
+/** A static pod sees only the directories that its manifest mounts. @param line  the component's last error */
+export function whyNotMounted(
+  context: Investigation,
+  host: string,
+  program: string,
+  line: string,
+): Finding | undefined {
+  const [, path] = /(?:open|stat) (\/[^\s:]+): no such file/.exec(line) ?? [];
+  const manifest = `${MANIFESTS}/${program}.yaml`;
+  const files = context.state.hosts.get(host)?.files;
+  if (path === undefined || files?.has(path) !== true || !files.has(manifest)) return undefined;
+  return finding(
+    (words) => words.notMounted(path, host, program),
+    inputOnFile(context, host, (changed) => changed === manifest),
+  );
+}
+
 /** The kubelet reports a failed pull at least this often. */
 const MAX_BACK_OFF_US = 300_000_000;
 

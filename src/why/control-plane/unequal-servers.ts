@@ -64,7 +64,7 @@ function inputOnKeys(context: Investigation, host: string, isKey: (path: string)
   );
   const own = inputOnFile(context, host, isKey);
   if (own !== undefined || made === undefined) return own;
-  return { ...finding((words) => words.newTokenKeys(host)), atUs: made.at };
+  return { ...finding((words) => words.newTokenKeys(host)), atUs: made.at, isProven: true };
 }
 
 function whyOtherAuthority(context: Investigation, one: Server, other: Server): Finding | undefined {

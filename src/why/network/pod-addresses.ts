@@ -81,7 +81,11 @@ export function whyUnreserved(context: Investigation, name: string): Finding | u
   );
   const unreserved = removal === undefined || host?.powered !== true ? [] : checkReservations(host).unreserved;
   if (removal === undefined || unreserved.length === 0) return undefined;
-  const cause = { ...finding((words) => words.fileRemoved(name, '/var/lib/cni/networks/…')), atUs: removal.at };
+  const cause = {
+    ...finding((words) => words.fileRemoved(name, '/var/lib/cni/networks/…')),
+    atUs: removal.at,
+    isProven: true,
+  };
   return finding((words) => words.unreserved(name, unreserved.slice(0, 3).join(', ')), cause);
 }
 

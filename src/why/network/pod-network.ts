@@ -22,12 +22,15 @@ function isOfPlugin(path: string): boolean {
 }
 
 /** The node is not Ready because the container runtime finds no network configuration. */
-export function whyNoPlugin(context: Investigation, host: string): Finding {
+export function whyNoPlugin(context: Investigation, host: string): Finding | undefined {
+  const isEmpty = ![...(context.state.hosts.get(host)?.files.keys() ?? [])].some((path) =>
+    /^\/etc\/cni\/net\.d\/[^.]/.test(path),
+  );
   const input = inputOnFile(context, host, (path) => path.startsWith('/etc/cni/'));
   return (
     input ??
     askAddons(({ podNetwork }) => podNetwork?.whyNotInstalled?.(context)) ??
-    finding((words) => words.noPlugin(host))
+    (isEmpty ? finding((words) => words.noPlugin(host)) : undefined)
   );
 }
 

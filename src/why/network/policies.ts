@@ -168,7 +168,7 @@ export function refusedClients(
     .filter(({ metadata }) => metadata.namespace === namespace)
     .flatMap((client) => whyForbidden(context, client, subject, destinations) ?? [])
     .slice(0, 3)
-    .map(({ says }) => ({ says, isRemark: true, because: [] }));
+    .map((found) => ({ ...found, isRemark: true, because: [] }));
 }
 
 /** A remark on the policies that select a pod. */

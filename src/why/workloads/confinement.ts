@@ -25,7 +25,11 @@ export function whyRefused(context: Investigation, pod: Pod, message: string): F
   const locked = pod.spec.containers.find(
     ({ securityContext }) => securityContext?.['readOnlyRootFilesystem'] === true,
   );
-  if (locked !== undefined && /read-only file system/i.test(message))
+  // Volumes of ConfigMaps and Secrets are read-only by themselves.
+  const isInVolume = locked?.volumeMounts?.some(({ mountPath }) =>
+    message.includes(`${mountPath.replace(/\/$/, '')}/`),
+  );
+  if (locked !== undefined && isInVolume !== true && /read-only file system/i.test(message))
     return finding((words) => words.readOnlyRoot(locked.name), inputOnOwner(context, pod));
   if (!/not permitted|permission denied|EACCES|cannot start a stopped process/i.test(message)) return undefined;
   const needed = REQUIRED_CAPABILITIES.find(([words]) => words.test(message))?.[1];

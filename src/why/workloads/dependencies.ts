@@ -1,6 +1,6 @@
 /** Explains a pod that fails because of something it needs: a Service, the API server's token, or an image that is still being pulled. */
 
-import { objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
+import { isTrue, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { Pod, Service } from '../../k8s/api/types.ts';
 import { kubeletOf } from '../control-plane/static-pods.ts';
@@ -26,7 +26,10 @@ export function whyDependency(context: Investigation, pod: Pod, message: string)
     .find(Boolean);
   return (
     (isLookup
-      ? (whyNoLookups(context, pod) ?? whyNoDns(context, pod) ?? whyOtherNamespace(context, pod, message))
+      ? (whyNoLookups(context, pod) ??
+        whyNoDns(context, pod, message) ??
+        whyOtherNamespace(context, pod, message) ??
+        whyUnpublished(context, pod, message))
       : undefined) ?? cause
   );
 }
@@ -46,9 +49,22 @@ function servicesNamedBy(context: Investigation, { metadata, spec }: Pod, messag
   });
 }
 
-function whyNoDns(context: Investigation, pod: Pod): Finding | undefined {
+/** A headless Service gives names only to ready pods, so pods that need each other to become ready wait for ever. */
+function whyUnpublished(context: Investigation, { metadata, spec }: Pod, message: string): Finding | undefined {
+  const service = objectNamed(context.state, `service/${metadata.namespace}/${spec.subdomain}`) as Service | undefined;
+  if (service?.spec.clusterIP !== 'None' || service.spec.publishNotReadyAddresses === true) return undefined;
+  const peer = (objectsOf(context.state, 'pods', metadata.namespace) as Pod[]).find(
+    (other) => other.spec.subdomain === spec.subdomain && message.includes(`${other.spec.hostname}.${spec.subdomain}`),
+  );
+  if (peer === undefined || isTrue(peer, 'Ready')) return undefined;
+  return finding((words) => words.unpublished(nameOf(service), nameOf(peer)), inputOnOwner(context, service));
+}
+
+function whyNoDns(context: Investigation, pod: Pod, message: string): Finding | undefined {
   if (pod.spec.dnsPolicy === 'Default' || (pod.spec.hostNetwork && pod.spec.dnsPolicy === 'ClusterFirst'))
-    return finding((words) => words.usesNodeDns(nameOf(pod)), inputOnOwner(context, pod));
+    return servicesNamedBy(context, pod, message).length === 0
+      ? undefined
+      : finding((words) => words.usesNodeDns(nameOf(pod)), inputOnOwner(context, pod));
   const service = objectNamed(context.state, 'service/kube-system/kube-dns') as Service | undefined;
   const own = pod.spec.dnsPolicy === 'None' ? (pod.spec.dnsConfig?.nameservers ?? []) : [];
   if (own.length > 0 && !own.includes(service?.spec.clusterIP ?? ''))

@@ -43,9 +43,11 @@ export function lastEvent(
   matches = (_event: KubeEvent) => true,
 ): string {
   const events = objectsOf(state, 'events', metadata.namespace) as (KubeEvent & KubeObject)[];
-  const about = events.filter(
-    (event) => event.involvedObject.name === metadata.name && event.involvedObject.kind === kind && matches(event),
-  );
+  // The pod of a StatefulSet has the name of its predecessor; events about a static pod have the kubelet's own uid.
+  const isRecreated = kind === 'Pod' && metadata.annotations?.['kubernetes.io/config.mirror'] === undefined;
+  const isAbout = ({ involvedObject: { name, kind: of, uid = metadata.uid } }: KubeEvent) =>
+    name === metadata.name && of === kind && (!isRecreated || uid === metadata.uid);
+  const about = events.filter((event) => isAbout(event) && matches(event));
   return about.at(-1)?.message ?? '';
 }
 

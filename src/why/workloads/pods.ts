@@ -8,6 +8,7 @@ import { processesRunning } from '../../cluster/observe/processes.ts';
 import type { DecisionRecord } from '../../cluster/observe/scheduler.ts';
 import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
 import type { KubeObject, Node, PersistentVolumeClaim, Pod } from '../../k8s/api/types.ts';
+import { wallMs } from '../../kernel/kernel.ts';
 import type { LogLine } from '../../kernel/state.ts';
 import { askAddons, POD_NETWORKS } from '../addon-rules.ts';
 import { whyNode, whyNoInstance, whyPart } from '../control-plane/components.ts';
@@ -17,6 +18,7 @@ import { whyUndecryptable } from '../control-plane/encryption.ts';
 import { whyLostLog } from '../control-plane/etcd-data.ts';
 import { kubeletOf } from '../control-plane/static-pods.ts';
 import {
+  defined,
   distinct,
   type Finding,
   finding,
@@ -38,6 +40,7 @@ import { whyNoProfile, whyNoWorkers, whyRefused } from './confinement.ts';
 import { whyCrowded } from './crowding.ts';
 import { whyDependency, whyNoAccess, whyPullWaits } from './dependencies.ts';
 import { inputOnDependencies, inputOnOwner, inputsOnData, lastEvent } from './owners.ts';
+import { whyPortTaken, whyVolumeElsewhere } from './placement.ts';
 import { whyFirewallOnWay } from './probes.ts';
 import { whyTaintedDomain } from './spreading.ts';
 import { whyVolume } from './volumes.ts';
@@ -80,7 +83,10 @@ function whyUnscheduled(context: Investigation, pod: Pod, subject: string): Find
       : finding((words) => words.podUnseen(subject), whyNoInstance(context, 'kube-scheduler'));
   const rejected = decisionAbout(context, `${pod.metadata.namespace}/${pod.metadata.name}`)?.rejected ?? new Map();
   const tainted = [...rejected].filter(([, { plugin }]) => /^(TaintToleration|NodeUnschedulable)$/.test(plugin));
-  const nodes = distinct(tainted.map(([name]) => whyNode(context, name)));
+  // A node that the pod would not choose anyway is no cause.
+  const nodes = distinct(
+    tainted.filter(([name]) => isChosen(context, pod, name)).map(([name]) => whyNode(context, name)),
+  );
   // An unavailable node explains an unscheduled pod only if the pod has no special requirements.
   const others = [...rejected.values()].filter(({ plugin }) => !/^(TaintToleration|NodeUnschedulable)$/.test(plugin));
   const isOwnNodeLost = tainted.some(([name]) => whyNode(context, name) !== undefined && isChosen(context, pod, name));
@@ -96,6 +102,12 @@ function whyUnscheduled(context: Investigation, pod: Pod, subject: string): Find
     (message.includes('Insufficient') && Object.keys({ ...systemReserved, ...kubeReserved }).length > 0);
   const machine = askAddons(({ whyNoNode }) => whyNoNode?.(context, pod));
   if (machine !== undefined) return finding((words) => words.podUnscheduled(subject, message), machine);
+  const obstacles = defined([
+    whyPortTaken(context, pod, message),
+    ...claimsOf(context, pod).map((claim) => whyVolumeElsewhere(context, claim as PersistentVolumeClaim)),
+  ]);
+  if (obstacles.some(({ isRemark }) => isRemark !== true))
+    return finding((words) => words.podUnscheduled(subject, message), ...obstacles);
   const crowd = whyCrowded(context, pod, message);
   const found = [
     ...nodes,
@@ -110,6 +122,7 @@ function whyUnscheduled(context: Investigation, pod: Pod, subject: string): Find
     (words) => words.podUnscheduled(subject, message),
     ...(found.some(Boolean) ? found : [latest(...taints) ?? inputOnOwner(context, pod)]),
     whyTaintedDomain(context, pod, message),
+    ...obstacles,
   );
 }
 
@@ -130,7 +143,7 @@ function whyOtherScheduler(context: Investigation, pod: Pod, name: string): Find
   );
   const own = process && (objectsOf(context.state, 'pods') as Pod[]).find(({ status }) => status?.podIP === process.ip);
   const cause = own && whyDenied(context, accountOf(own), own.metadata.namespace ?? '');
-  return cause === undefined
+  return process === undefined
     ? finding((words) => words.otherScheduler(nameOf(pod), name), inputOnOwner(context, pod))
     : finding((words) => words.schedulerIdle(nameOf(pod), name), cause);
 }
@@ -322,6 +335,17 @@ export function whyCrashed(context: Investigation, pod: Pod): Finding | undefine
   return whyEnded(context, pod, crashed, `${crashed.name}/${(crashed.restartCount ?? 0) - 1}`);
 }
 
+/** A pod that has outgrown a limit of its own. Its replacement has the same limit, unless the workload has changed since. */
+export function whyOutgrown(context: Investigation, pod: Pod): Finding | undefined {
+  const { reason, message = '', startTime } = pod.status ?? {};
+  if (reason !== 'Evicted' || !/exceed(s|ed) (the|its) .*limit/.test(message)) return undefined;
+  const input = inputOnOwner(context, pod);
+  const ageMs = wallMs(context.state, machineOfNode(context, pod.spec.nodeName)) - Date.parse(startTime ?? '');
+  // Timestamps are cut to whole seconds.
+  if ((input?.atUs ?? 0) > context.state.now - (ageMs - 1_000) * 1_000) return undefined;
+  return finding((words) => words.podWaits(nameOf(pod), reason, message), input);
+}
+
 /** A server that cannot read its changed configuration keeps the old one, until its pod restarts. */
 export function whyNotReloaded(context: Investigation, pod: Pod): Finding | undefined {
   const input = latest(...inputsOnData(context, pod));
@@ -370,7 +394,12 @@ function lastWarning(context: Investigation, pod: Pod, matches = (_message: stri
 
 /** The failed probe for which the kubelet restarted a container; readiness probes never do. */
 function lastProbe(context: Investigation, pod: Pod): string {
-  return lastWarning(context, pod, (message) => /^(Liveness|Startup) probe failed/.test(message));
+  const kill = lastEvent(
+    context,
+    pod,
+    ({ reason, message = '' }) => reason === 'Killing' && / failed \w+ probe/.test(message),
+  );
+  return kill === '' ? '' : lastWarning(context, pod, (message) => /^(Liveness|Startup) probe failed/.test(message));
 }
 
 /** Enough for a server's messages at its start. */
@@ -406,7 +435,7 @@ function logOf(context: Investigation, pod: Pod, container?: string): readonly s
 }
 
 /** @param container  its name, or `NAME/RESTARTS` for an earlier run */
-function linesOf(context: Investigation, { metadata, spec }: Pod, container?: string): readonly LogLine[] {
+export function linesOf(context: Investigation, { metadata, spec }: Pod, container?: string): readonly LogLine[] {
   const logs = context.state.hosts.get(machineOfNode(context, spec.nodeName))?.logs;
   const matches = (path: string) =>
     container === undefined || path.includes(`/${container}/`) || path.endsWith(`/${container}.log`);

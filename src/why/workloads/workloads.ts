@@ -87,10 +87,12 @@ export function whyWorkload(context: Investigation, object: KubeObject): Finding
     const isRollingOut = status.updatedReplicas !== undefined && status.updatedReplicas < toUpdate(workload, wanted);
     if (ready >= wanted && causes.length === 0 && !isRollingOut) return undefined;
     return finding(
-      (words) =>
-        isRollingOut && ready >= wanted
+      (words) => {
+        if (ready < wanted) return words.wantsPods(subject, wanted, ready);
+        return isRollingOut
           ? words.isRenewed(subject, wanted, status.updatedReplicas ?? 0)
-          : words.wantsPods(subject, wanted, ready),
+          : words.oneMoreFails(subject);
+      },
       ...(causes.length > 0 ? causes : [whyNoController(context, object.kind ?? '') ?? input()]),
     );
   });

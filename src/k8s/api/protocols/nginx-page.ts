@@ -18,9 +18,13 @@ const TITLES: Readonly<Record<number, string>> = {
   504: 'Gateway Time-out',
 };
 
-/** @param server  the name at the bottom: `nginx/1.29.4`, or `nginx` with `server_tokens off` */
-export function nginxPage(status: number, server: string): AppResponse {
-  const title = `${status} ${TITLES[status] ?? ''}`.trim();
-  const body = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${title}</h1></center>\n<hr><center>${server}</center>\n</body>\n</html>\n`;
+/**
+ * @param server  the name at the bottom: `nginx/1.29.4`, or `nginx` with `server_tokens off`
+ * @param detail  what was wrong with a bad request
+ */
+export function nginxPage(status: number, server: string, detail?: string): AppResponse {
+  const heading = `${status} ${TITLES[status] ?? ''}`.trim();
+  const [title, line] = detail === undefined ? [heading, ''] : [`${status} ${detail}`, `<center>${detail}</center>\n`];
+  const body = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${heading}</h1></center>\n${line}<hr><center>${server}</center>\n</body>\n</html>\n`;
   return { status, headers: { 'Content-Type': 'text/html' }, body };
 }
