@@ -29,6 +29,26 @@ it('an init container is not ready before it has succeeded', () => {
   expect(seen()).toEqual([true, 'True']);
 });
 
+it('a pod stays ready while its image is replaced, unless the new one cannot be pulled', () => {
+  const cluster = testCluster();
+  cluster.create(simplePod('web', { image: 'nginx:1.27', command: undefined }, onNode));
+  const readiness = (image: string) => {
+    cluster.run(20);
+    const pod = cluster.pod('web');
+    const containers = [{ ...pod?.spec.containers[0], image }];
+    cluster.ask('PUT', '/api/v1/namespaces/default/pods/web', { ...pod, spec: { ...pod?.spec, containers } });
+    const seen = new Set<boolean | undefined>();
+    for (let i = 0; i < 100; i++) {
+      cluster.run(0.2);
+      seen.add(first(cluster, 'web')?.ready);
+    }
+    return [...seen];
+  };
+  expect(readiness('nginx:1.28')).toEqual([true]);
+  expect(first(cluster, 'web')).toMatchObject({ restartCount: 1, image: 'docker.io/library/nginx:1.28' });
+  expect(readiness('nginx:none').at(-1)).toBe(false);
+});
+
 describe('a probe', () => {
   const cluster = testCluster();
   const probed = (name: string, container: object) => cluster.create(simplePod(name, container, onNode));

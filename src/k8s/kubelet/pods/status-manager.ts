@@ -16,7 +16,7 @@ import { setTimer } from '../timers.ts';
 import { forgetPod } from './forget-pod.ts';
 import { OWN_CONDITIONS, podStatus } from './pod-status.ts';
 import { isStillReturning } from './returning-pods.ts';
-import type { PodWorker } from './worker.ts';
+import { containerSpec, type PodWorker } from './worker.ts';
 
 /** Tag of a request that writes a status. */
 export interface StatusTag {
@@ -57,13 +57,28 @@ function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
     return;
   }
   if (pod.stopped && pod.state === 'Terminating') return;
-  if (!pod.settled) {
+  if (!pod.settled && !isReplacingContainer(pod)) {
     const hostIps = me.config?.nodeIps ?? [me.ip];
     const status = podStatus(pod, { hostIps, nowMs: io.wallMs(), images: me.images });
     if (isStillReturning(io, pod, status)) return;
     if (pod.status === undefined || !semanticEqual(pod.status, status)) pod.status = Object.freeze(status);
   }
   send(me, io, pod);
+}
+
+/**
+ * The real kubelet stops a changed container and starts the new one in one sync, and computes no status in between. Only a readiness probe
+ * would notice the gap. @source pkg/kubelet/kubelet.go SyncPod
+ */
+function isReplacingContainer({ containers, pod, state, status }: PodWorker): boolean {
+  if (status === undefined || state !== 'Running') return false;
+  return containers.some(
+    ({ name, replaced, current, waiting }) =>
+      replaced &&
+      current?.state !== 'CONTAINER_RUNNING' &&
+      waiting === undefined &&
+      containerSpec(pod, name)?.readinessProbe === undefined,
+  );
 }
 
 function send(me: KubeletMemory, io: Io, pod: PodWorker): void {
