@@ -45,6 +45,15 @@ describe('a CronJob', () => {
     expect(jobs(c).at(-1)).toBe(`tick-${minute + 4}`);
   });
 
+  it('warns of a date that never comes', () => {
+    const c = createCluster();
+    c.create(cronJob({ schedule: '0 0 31 4 *' }));
+    c.run(2);
+    expect(c.events('cronjob/tick')).toEqual([
+      'Warning InvalidSchedule invalid schedule: 0 0 31 4 * : time difference between two schedules is less than 1 second',
+    ]);
+  });
+
   it('concurrencyPolicy forbids a parallel run or replaces the running one', () => {
     const c = createCluster();
     c.create(cronJob({ concurrencyPolicy: 'Forbid' }, 'sleeper'));

@@ -27,6 +27,16 @@ function running(replicas: number, spec: object = {}): TestCluster {
 }
 
 describe('a Deployment', () => {
+  it('counts revisions exactly beyond 2^53', () => {
+    const c = running(1);
+    const key = 'deployment.kubernetes.io/revision';
+    c.patch(`replicaset/${sets(c)[0]?.metadata.name}`, { metadata: { annotations: { [key]: '4000000000000000002' } } });
+    c.run(1);
+    c.patch('deployment/web', image('nginx:1.30'));
+    c.until(settled(c));
+    expect(web(c).metadata.annotations?.[key]).toBe('4000000000000000003');
+  });
+
   it('creates a ReplicaSet and its pods with one event each, then writes nothing more', () => {
     const c = running(3);
     const [set] = sets(c);

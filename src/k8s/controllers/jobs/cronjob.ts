@@ -110,6 +110,10 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileRes
     return warn('UnparseableSchedule', `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${parsed.error}`);
   const { schedule } = parsed;
   const requeueAfterMs = untilNextMs(schedule, spec.timeZone, view.nowMs);
+  if (requeueAfterMs === undefined) {
+    const problem = 'time difference between two schedules is less than 1 second';
+    return warn('InvalidSchedule', `invalid schedule: ${spec.schedule} : ${problem}`);
+  }
   const later = (event?: Omit<EventSpec, 'about'>): ReconcileResult => ({
     writes: [],
     events: event === undefined ? [] : [{ about, ...event }],

@@ -38,20 +38,25 @@ function withoutHash(template: PodTemplateSpec): PodTemplateSpec {
   return { ...template, metadata: { ...template.metadata, creationTimestamp: undefined, labels } };
 }
 
-export function revisionOf(object: { readonly metadata: ReplicaSet['metadata'] }): number {
-  const revision = Number(object.metadata.annotations?.[REVISION] ?? 0);
-  return Number.isInteger(revision) ? revision : 0;
+/** Revisions have 64 bits. */
+function revisionOf({ metadata }: ReplicaSet): bigint {
+  const text = metadata.annotations?.[REVISION] ?? '';
+  return /^[+-]?\d{1,19}$/.test(text) ? BigInt(text) : 0n;
+}
+
+function nextRevision(old: readonly ReplicaSet[]): bigint {
+  return old.map(revisionOf).reduce((most, revision) => (revision > most ? revision : most), 0n) + 1n;
 }
 
 export function byRevision(a: ReplicaSet, b: ReplicaSet): number {
-  return revisionOf(a) - revisionOf(b) || byAge(a, b);
+  return Number(revisionOf(a) - revisionOf(b)) || byAge(a, b);
 }
 
 /** Updates the annotations so that the new ReplicaSet has the highest revision and the Deployment shows it. */
 export function syncRevision(rollout: Rollout, nowMs: number): Write[] {
   const { deployment, newSet, old } = rollout;
   if (newSet === undefined) return [];
-  const annotations = newAnnotations(deployment, newSet, Math.max(0, ...old.map(revisionOf)) + 1);
+  const annotations = newAnnotations(deployment, newSet, nextRevision(old));
   const minReadySeconds = deployment.spec.minReadySeconds ?? 0;
   if (
     !deepEqual(annotations, newSet.metadata.annotations ?? {}) ||
@@ -77,7 +82,7 @@ export function syncRevision(rollout: Rollout, nowMs: number): Write[] {
   return [statusWith(deployment, { ...deployment.status, conditions }, revision)];
 }
 
-function newAnnotations(deployment: Deployment, set: ReplicaSet, wanted: number): StringMap {
+function newAnnotations(deployment: Deployment, set: ReplicaSet, wanted: bigint): StringMap {
   const annotations: Record<string, string> = { ...set.metadata.annotations, ...inherited(deployment) };
   const before = annotations[REVISION];
   if (revisionOf(set) >= wanted) return annotations;
@@ -105,7 +110,7 @@ export function newSetOf({ deployment, old, sets }: Pick<Rollout, 'deployment' |
   const name = `${metadata.name.slice(0, MAX_NAME - 1 - hash.length)}-${hash}`;
   const labels = { ...spec.template.metadata?.labels, [HASH]: hash };
   const replicas = newReplicas(deployment, sets, 0);
-  const revision = String(Math.max(0, ...old.map(revisionOf)) + 1);
+  const revision = String(nextRevision(old));
   return {
     apiVersion: 'apps/v1',
     kind: 'ReplicaSet',
@@ -188,9 +193,9 @@ function reportCreateError(
 export function rollback({ deployment, sets }: Rollout): ReconcileResult | undefined {
   const asked = deployment.metadata.annotations?.[ROLLBACK_TO];
   if (asked === undefined || !/^\d+$/.test(asked)) return undefined;
-  const revisions = sets.map(revisionOf).sort((a, b) => b - a);
-  const wanted = Number(asked) === 0 ? (revisions[1] ?? 0) : Number(asked);
-  const set = wanted === 0 ? undefined : sets.find((known) => revisionOf(known) === wanted);
+  const revisions = sets.map(revisionOf).sort((a, b) => Number(b - a));
+  const wanted = BigInt(asked) || (revisions[1] ?? 0n);
+  const set = wanted === 0n ? undefined : sets.find((known) => revisionOf(known) === wanted);
   const annotations: Record<string, string> = { ...deployment.metadata.annotations };
   delete annotations[ROLLBACK_TO];
   const answer = (type: EventSpec['type'], reason: string, message: string, changed: Deployment): ReconcileResult => ({
@@ -203,7 +208,7 @@ export function rollback({ deployment, sets }: Rollout): ReconcileResult | undef
   });
   const cleared = { ...deployment, metadata: { ...deployment.metadata, annotations } };
   if (set === undefined) {
-    const message = wanted === 0 ? 'Unable to find last revision.' : 'Unable to find the revision to rollback to.';
+    const message = wanted === 0n ? 'Unable to find last revision.' : 'Unable to find the revision to rollback to.';
     return answer('Warning', 'DeploymentRollbackRevisionNotFound', message, cleared);
   }
   if (sameTemplate(deployment.spec.template, set.spec.template)) {
