@@ -22,6 +22,8 @@ const FOLDERS: Readonly<Record<string, string>> = {
 export function kubernetesDescriptions(root: string): string {
   const names = new Set<string>();
   for (const { schema } of [...allKinds, ...otherVersions]) addType(names, schema);
+  for (const { schema, verbs } of [...allKinds, ...otherVersions])
+    if (verbs.includes('list')) names.add(`${schema}List`);
   return ['meta.TypeMeta', 'meta.Time', 'meta.MicroTime', 'intstr.IntOrString', ...names]
     .map((name) => describe(root, name))
     .join('\u0001');
@@ -49,7 +51,9 @@ function describe(root: string, typeName: string): string {
   );
   const comments = (declared?.[2] ?? '').matchAll(/^ {4}\/\*\*\n((?: {5}\*.*\n)*) {5}\*\/\n {4}"(\w+)"/gm);
   const fields = new Map([...comments].map(([, comment = '', field]) => [field, prose(comment)]));
-  const own = typeSchema(typeName)?.fields.map(({ name }) => fields.get(name) ?? '') ?? [];
+  const names =
+    typeSchema(typeName)?.fields.map(({ name }) => name) ?? (goName.endsWith('List') ? ['items', 'metadata'] : []);
+  const own = names.map((name) => fields.get(name) ?? '');
   return [typeName, prose(declared?.[1] ?? ''), ...own].join('\u0002');
 }
 

@@ -84,6 +84,44 @@ describe('OpenAPI v2', () => {
   });
 });
 
+describe('the published schema of a custom resource', () => {
+  const publish = (kind: string, schema: object) => {
+    const plural = `${kind.toLowerCase()}s`;
+    const versions = [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: schema } }];
+    world.post('/apis/apiextensions.k8s.io/v1/customresourcedefinitions', {
+      metadata: { name: `${plural}.example.com` },
+      spec: { group: 'example.com', scope: 'Cluster', names: { kind, plural }, versions },
+    });
+    world.run(2);
+    const { definitions } = world.get('/openapi/v2').body as { definitions: Record<string, Schema> };
+    const name = `com.example.v1.${kind}`;
+    return { v2: definitions[name], v3: documentOf('apis/example.com/v1').components.schemas[name], definitions };
+  };
+  const keeps = { 'x-kubernetes-preserve-unknown-fields': true };
+
+  it('is a bare object in v2 if it keeps unknown fields', () => {
+    const { v2, v3, definitions } = publish('Bag', { type: 'object', ...keeps });
+    expect(Object.keys(v2 ?? {})).toEqual(['type', 'x-kubernetes-group-version-kind']);
+    expect(v3).toMatchObject(keeps);
+    expect(definitions['com.example.v1.BagList']?.['description']).toBe('BagList is a list of Bag');
+  });
+
+  it('leaves open in v2 what v2 cannot express', () => {
+    const properties = {
+      free: { type: 'object', properties: { a: { type: 'string' } }, ...keeps },
+      maybe: { type: 'string', nullable: true },
+      size: { type: 'integer', default: 1, oneOf: [{ maximum: 1 }, { minimum: 9 }] },
+      port: { 'x-kubernetes-int-or-string': true },
+      inner: { type: 'object', 'x-kubernetes-embedded-resource': true, properties: { a: { type: 'string' } } },
+    };
+    const { v2, v3 } = publish('Box', { type: 'object', required: ['maybe', 'size'], properties });
+    const { free, maybe, size, inner } = v2?.properties ?? {};
+    expect([v2?.['required'], free, maybe, size]).toEqual([['size'], keeps, {}, { type: 'integer' }]);
+    expect(inner).toMatchObject({ required: ['kind', 'apiVersion'], properties: { kind: { type: 'string' } } });
+    expect(v3?.properties?.['port']?.['anyOf']).toEqual([{ type: 'integer' }, { type: 'string' }]);
+  });
+});
+
 describe('discovery', () => {
   it('sorts groups by priority and versions by stability', () => {
     const { groups } = world.get('/apis').body as { groups: { name: string }[] };

@@ -21,6 +21,11 @@ export function fieldDescription(typeName: string, field: string): string | unde
   return isOfEvery ? fieldDescription('meta.TypeMeta', field) : undefined;
 }
 
+/** The descriptions of the list of a type, of its `items` and of its `metadata`. */
+export function listDescriptions(typeName: string): readonly string[] {
+  return descriptions().get(`${typeName}List`) ?? [];
+}
+
 function descriptions(): Descriptions {
   const source = descriptionSource();
   if (known?.source !== source) known = { source, types: parse(source()) };

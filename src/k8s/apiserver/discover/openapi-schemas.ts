@@ -2,10 +2,11 @@
  * Converts the types of `schema.ts` to OpenAPI v3 schemas, with the names used in Kubernetes' own documents.
  * @source staging/src/k8s.io/kube-openapi, api/openapi-spec/v3
  */
-import { fieldDescription, typeDescription } from '../../api/encoding/descriptions.ts';
+import { fieldDescription, listDescriptions, typeDescription } from '../../api/encoding/descriptions.ts';
 import type { Kind } from '../../api/kind.ts';
 import { allKinds, otherVersions } from '../../api/kinds.ts';
 import { type FieldSchema, mustTypeSchema, type TypeRef, valuesOf } from '../../api/schema.ts';
+import { publishedInV3 } from './openapi-custom.ts';
 
 export interface GroupVersionKind {
   readonly group: string;
@@ -125,39 +126,50 @@ function kindsOfType(typeName: string): readonly GroupVersionKind[] {
 }
 
 /** Adds the schema of a kind. For a custom resource it is named after the group: `com.example.v1.Widget`. */
-export function addKind(schemas: Schemas, kind: Kind): string {
+export function addKind(schemas: Schemas, kind: Kind, publish = publishedInV3): string {
   const { group, version, custom } = kind;
   if (custom === undefined) return addType(schemas, kind.schema);
-  const name = [...group.split('.').reverse(), version, kind.kind].join('.');
+  const name = customName(kind, kind.kind);
+  const metadata = {
+    ...described(fieldDescription('core.Pod', 'metadata')),
+    allOf: [schemaRef(addType(schemas, 'meta.ObjectMeta'))],
+  };
+  const selectable = Object.keys(kind.selectableFields({ apiVersion: '', kind: '', metadata: { name: '' } }))
+    .filter((path) => !path.startsWith('metadata.'))
+    .map((fieldPath) => ({ fieldPath }));
   schemas[name] = {
-    ...custom,
-    type: 'object',
-    properties: {
-      apiVersion: { ...described(fieldDescription('core.Pod', 'apiVersion')), type: 'string' },
-      kind: { ...described(fieldDescription('core.Pod', 'kind')), type: 'string' },
-      metadata: {
-        ...described(fieldDescription('core.Pod', 'metadata')),
-        allOf: [schemaRef(addType(schemas, 'meta.ObjectMeta'))],
-      },
-      ...custom.properties,
-    },
+    ...publish(custom, { ...typeFields(), metadata }),
     'x-kubernetes-group-version-kind': [{ group, version, kind: kind.kind }],
+    ...(selectable.length > 0 && { 'x-kubernetes-selectable-fields': selectable }),
   };
   return name;
 }
 
+function customName({ group, version }: Kind, goName: string): string {
+  return [...group.split('.').reverse(), version, goName].join('.');
+}
+
+function typeFields() {
+  const field = (name: string) => ({ ...described(fieldDescription('core.Pod', name)), type: 'string' });
+  return { apiVersion: field('apiVersion'), kind: field('kind') };
+}
+
 /** Adds the schema of a kind's list. */
 export function addList(schemas: Schemas, kind: Kind, itemName: string): string {
-  const name = `${itemName}List`;
+  const name = kind.custom === undefined ? `${itemName}List` : customName(kind, kind.listKind);
   if (schemas[name] !== undefined) return name;
+  const [own, items, metadata] = listDescriptions(kind.schema);
   schemas[name] = {
-    description: `Several objects of the kind ${kind.kind}.`,
+    description: own || `${kind.listKind} is a list of ${kind.kind}`,
     type: 'object',
     properties: {
-      apiVersion: { ...described(fieldDescription('core.Pod', 'apiVersion')), type: 'string' },
-      items: { type: 'array', items: schemaRef(itemName) },
-      kind: { ...described(fieldDescription('core.Pod', 'kind')), type: 'string' },
-      metadata: { allOf: [schemaRef(addType(schemas, 'meta.ListMeta'))], default: {} },
+      ...typeFields(),
+      items: { description: items || `List of ${kind.plural}.`, type: 'array', items: schemaRef(itemName) },
+      metadata: {
+        ...described(metadata || undefined),
+        allOf: [schemaRef(addType(schemas, 'meta.ListMeta'))],
+        default: {},
+      },
     },
     required: ['items'],
     'x-kubernetes-group-version-kind': [{ group: kind.group, version: kind.version, kind: kind.listKind }],

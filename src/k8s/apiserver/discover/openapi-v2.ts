@@ -3,21 +3,25 @@
  * support dry runs.
  * @source staging/src/k8s.io/kube-openapi/pkg/handler, pkg/openapiconv
  */
+import type { Kind } from '../../api/kind.ts';
 import type { OpenApiDocument } from './openapi.ts';
+import { publishedInV2 } from './openapi-custom.ts';
 import type { Operation, PathItem } from './openapi-paths.ts';
+import { addKind } from './openapi-schemas.ts';
 
-export function openApiV2(version: string, documents: readonly OpenApiDocument[]): object {
+export function openApiV2(version: string, documents: readonly OpenApiDocument[], kinds: readonly Kind[]): object {
   const paths: Record<string, object> = {};
   for (const document of documents)
     for (const [path, item] of Object.entries(document.paths)) paths[path] = pathItem(item);
   const definitions = Object.assign({}, ...documents.map(({ components }) => components.schemas));
+  for (const kind of kinds) addKind(definitions, kind, publishedInV2);
   const text = JSON.stringify({ swagger: '2.0', info: { title: 'Kubernetes', version }, paths, definitions });
   return JSON.parse(text.replaceAll('"#/components/schemas/', '"#/definitions/'), withoutChoices);
 }
 
 /** Replaces `allOf` and `oneOf`: v2 allows a description next to a `$ref`, but only one type per value. */
-function withoutChoices(_key: string, value: unknown): unknown {
-  if (typeof value !== 'object' || value === null) return value;
+function withoutChoices(key: string, value: unknown): unknown {
+  if (typeof value !== 'object' || value === null || key === 'properties') return value;
   const { allOf, oneOf, ...rest } = value as { allOf?: unknown; oneOf?: unknown };
   if (Array.isArray(allOf)) return { ...rest, ...allOf[0] };
   return Array.isArray(oneOf) ? { ...rest, type: 'string' } : value;

@@ -46,7 +46,7 @@ export function openApiDocument(server: Server, path: string): object | undefine
 export function openApiV2Document(server: Server, version: string): object {
   const all = [...documents(server).values()];
   const hash = hashOf(all.flat());
-  if (v2.hash !== hash) v2 = { hash, document: Object.freeze(openApiV2(version, all.map(documentOf))) };
+  if (v2.hash !== hash) v2 = { hash, document: Object.freeze(openApiV2(version, all.map(documentOf), all.flat())) };
   return v2.document;
 }
 
