@@ -100,6 +100,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
 export interface Conversion {
   toStored(object: KubeObject): KubeObject;
   fromStored(object: KubeObject): KubeObject;
+  /** The stored version's name for a field of a field selector; absent when the names are the same. */
+  storedLabel?(field: string): string;
 }
 
 /** The conversion webhook of a CustomResourceDefinition. */

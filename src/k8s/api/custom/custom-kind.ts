@@ -69,7 +69,7 @@ function customKind({ spec, metadata }: CustomResourceDefinition, version: Versi
     ...(hasStatus && { prepareCreate: withoutStatus }),
     raisesGeneration: (object, old) => !deepEqual(withoutMetadata(object), withoutMetadata(old)),
     prepareStatusUpdate: (object, old) => ({ ...object, metadata: old.metadata }),
-    warnings: finalizerWarnings,
+    warnings: (object, old) => [...finalizerWarnings(object, old), ...(hasRoundedInteger(object) ? [ROUNDED] : [])],
     columns: columnsOf(printed),
     row: (object, nowMs) => [
       object.metadata.name,
@@ -93,6 +93,13 @@ function customKind({ spec, metadata }: CustomResourceDefinition, version: Versi
       converter: { clientConfig, reviewVersions: conversionReviewVersions, generation: metadata.generation ?? 0 },
     }),
   };
+}
+
+const ROUNDED = 'not simulated: integers above 2^53; this object has one, which is rounded';
+
+function hasRoundedInteger(value: unknown): boolean {
+  if (typeof value === 'number') return Math.abs(value) > Number.MAX_SAFE_INTEGER && Math.abs(value) <= 2 ** 63;
+  return typeof value === 'object' && value !== null && Object.values(value).some(hasRoundedInteger);
 }
 
 function schemaOf({ schema }: Version): Schema {

@@ -210,6 +210,8 @@ function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, gi
       if (typeof given !== 'number') return mismatch(decoding, given, goName);
       const limit = scalar === 'int32' ? 2_147_483_647 : Number.MAX_SAFE_INTEGER;
       const fits = Number.isInteger(given) && given <= limit && given >= -limit - 1;
+      if (!fits && scalar === 'int64' && Number.isInteger(given) && Math.abs(given) <= 2 ** 63)
+        return fail(decoding, `not simulated: integers above 2^53, as in ${decoding.fields.join('.')}`);
       return fits ? given : mismatch(decoding, given, goName, `number ${given}`);
     }
     case 'float64':

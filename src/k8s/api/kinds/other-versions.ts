@@ -1,7 +1,10 @@
 /** Kinds served in a second version: the same stored objects in another form. */
 import type { Kind } from '../kind.ts';
 import { EVENT_FIELDS } from '../managed-fields/versions.ts';
+import { validateMetadata, validateMetadataUpdate } from '../metadata.ts';
+import { nameIsPathSegment } from '../names.ts';
 import type { Condition, HorizontalPodAutoscaler, KubeEvent, KubeObject, MetricSpec, MetricStatus } from '../types.ts';
+import { validateEventUpdate, validateNewEvent } from '../validation/event-validation.ts';
 import { events } from './cluster/events.ts';
 import { horizontalpodautoscalers } from './workloads/horizontalpodautoscalers.ts';
 
@@ -15,8 +18,24 @@ export const eventsV1: Kind<KubeEvent> = {
   conversion: {
     toStored: (event) => renamed(event, 'v1', 1, 0),
     fromStored: (event) => renamed(event, 'events.k8s.io/v1', 0, 1),
+    storedLabel,
+  },
+  validate: (event) => [...validateMetadata(event.metadata, true, nameIsPathSegment), ...validateNewEvent(event)],
+  validateUpdate: (event, old) => [
+    ...validateMetadataUpdate(event.metadata, old.metadata),
+    ...validateEventUpdate(event, old),
+  ],
+  unselectable(field) {
+    const isOwn = !/^(involvedObject|reportingComponent|source)/.test(field);
+    return isOwn && events.unselectable(storedLabel(field)) === undefined
+      ? undefined
+      : `field label not supported: ${field}`;
   },
 };
+
+function storedLabel(field: string): string {
+  return field === 'reportingController' ? 'reportingComponent' : field.replace(/^regarding\./, 'involvedObject.');
+}
 
 function renamed(event: KubeObject, apiVersion: string, from: 0 | 1, to: 0 | 1): KubeObject {
   const converted: KubeObject = { ...event, apiVersion };

@@ -5,9 +5,10 @@
 
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
-import { type FieldError, invalid, notSupported, required } from '../field-error.ts';
+import { deepEqual } from '../equal.ts';
+import { duplicate, type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
 import { isDnsSubdomain } from '../names.ts';
-import type { CertificateSigningRequest } from '../types.ts';
+import type { CertificateSigningRequest, Condition } from '../types.ts';
 
 const USAGES = [
   'any',
@@ -81,4 +82,55 @@ function validateSignerName(errors: FieldError[], name: string): void {
   if (!domain.includes('.')) {
     errors.push(invalid(field, domain, 'should be a domain with at least two segments separated by dots'));
   }
+}
+
+const CONDITIONS = 'status.conditions';
+export const DECISIONS: readonly string[] = ['Approved', 'Denied'];
+const FINAL = [...DECISIONS, 'Failed'];
+
+/** The errors of a write to `status`, which may not decide, or to `approval`, which may. */
+export function validateSigningStatus(
+  { status }: CertificateSigningRequest,
+  { status: old }: CertificateSigningRequest,
+  mayDecide = false,
+): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  const conditions = status?.conditions ?? [];
+  validateConditions(errors, conditions);
+  const certificate = status?.certificate ?? '';
+  const isNew = certificate !== (old?.certificate ?? '');
+  const problem = isNew && certificate !== '' ? pemProblem(decodeBase64(certificate) ?? '') : undefined;
+  if (problem !== undefined) errors.push(invalid('status.certificate', '<certificate data>', problem));
+  for (const type of FINAL) {
+    const [now, before] = [conditions, old?.conditions ?? []].map((all) => all.find((each) => each.type === type));
+    const isFixed = !mayDecide && DECISIONS.includes(type) && !deepEqual(now, before);
+    const verb =
+      before !== undefined && now === undefined ? 'remove' : isFixed && (before === undefined ? 'add' : 'modify');
+    if (verb) errors.push(forbiddenField(CONDITIONS, `updates may not ${verb} a condition of type "${type}"`));
+  }
+  if (isNew && old?.certificate)
+    errors.push(forbiddenField('status.certificate', 'updates may not modify existing certificate content'));
+  return errors;
+}
+
+function validateConditions(errors: FieldError[], conditions: readonly Condition[]): void {
+  const seen: string[] = [];
+  for (const [i, { type, status }] of conditions.entries()) {
+    const field = `${CONDITIONS}[${i}]`;
+    const allowed = FINAL.includes(type) ? ['True'] : ['False', 'True', 'Unknown'];
+    if (!type) errors.push(required(`${field}.type`));
+    if (!status) errors.push(required(`${field}.status`));
+    else if (!allowed.includes(status)) errors.push(notSupported(`${field}.status`, status, allowed));
+    if (DECISIONS.includes(type) && seen.some((other) => other !== type && DECISIONS.includes(other)))
+      errors.push(invalid(CONDITIONS, type, 'Approved and Denied conditions are mutually exclusive'));
+    if (seen.includes(type)) errors.push(duplicate(`${field}.type`, type));
+    seen.push(type);
+  }
+}
+
+function pemProblem(pem: string): string | undefined {
+  const types = [...pem.matchAll(/^-----BEGIN ([A-Z0-9 ]{1,40})-----/gm)].map(([, type]) => type);
+  if (types.length === 0) return 'must contain at least one CERTIFICATE PEM block';
+  const other = types.find((type) => type !== 'CERTIFICATE');
+  return other && `only CERTIFICATE PEM blocks are allowed, found "${other}"`;
 }

@@ -74,6 +74,7 @@ interface PriorityClass extends KubeObject {
 }
 
 function priority(admission: Admission, object: KubeObject): AdmissionResult {
+  if (isPodUpdate(admission)) return withOldPriority(object as Pod, admission.old as Pod);
   if (!isNewPod(admission)) return object;
   const { me } = admission.server;
   const pod = object as Pod;
@@ -109,10 +110,20 @@ function priority(admission: Admission, object: KubeObject): AdmissionResult {
   return { ...pod, spec } satisfies Pod;
 }
 
+/** An update may leave out what the plugin filled in. */
+function withOldPriority(pod: Pod, { spec: old }: Pod): Pod {
+  const { priority = old.priority, preemptionPolicy = old.preemptionPolicy } = pod.spec;
+  if (priority === pod.spec.priority && preemptionPolicy === pod.spec.preemptionPolicy) return pod;
+  return { ...pod, spec: { ...pod.spec, priority, preemptionPolicy } };
+}
+
+function isPodUpdate({ kind, operation, subresource }: Admission): boolean {
+  return kind.plural === 'pods' && operation === 'UPDATE' && subresource === '';
+}
+
 /** Pods tolerate a node that is not ready or unreachable for a while, unless they set these tolerations themselves. */
 function defaultTolerations(admission: Admission, object: KubeObject): AdmissionResult {
-  const changing = admission.kind.plural === 'pods' && admission.operation === 'UPDATE' && admission.subresource === '';
-  if (!isNewPod(admission) && !changing) return object;
+  if (!isNewPod(admission) && !isPodUpdate(admission)) return object;
   const pod = object as Pod;
   let tolerations: readonly Toleration[] = pod.spec.tolerations ?? [];
   for (const [key, tolerationSeconds] of Object.entries(admission.server.me.options.tolerationSeconds)) {

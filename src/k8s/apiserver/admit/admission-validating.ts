@@ -3,6 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go, plugin/pkg/admission
  */
 
+import { semanticEqual } from '../../api/equal.ts';
 import type { RuntimeClass } from '../../api/kinds/cluster/runtimeclasses.ts';
 import { classNameOf } from '../../api/kinds/storage/persistentvolumeclaims.ts';
 import { compareQuantities } from '../../api/quantity.ts';
@@ -28,6 +29,7 @@ export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<
   ['PodResizeValidator', resizeWithinNode],
   ['RuntimeClass', validateOverhead],
   ['CertificateApproval', checkApprovalPermission],
+  ['CertificateSigning', checkSigningPermission],
   ['CertificateSubjectRestriction', noMastersCertificate],
   ['DenyServiceExternalIPs', noExternalIps],
   ['ValidatingAdmissionPolicy', validatingPolicies],
@@ -84,10 +86,22 @@ function validateOverhead(admission: Admission, object: KubeObject | undefined):
 /** Approving a CertificateSigningRequest requires the verb `approve` on its signer. */
 function checkApprovalPermission(admission: Admission, object: KubeObject | undefined): Status | undefined {
   if (admission.kind.plural !== 'certificatesigningrequests' || admission.subresource !== 'approval') return undefined;
+  return checkSigner(admission, object, 'approve');
+}
+
+/** Changing its status requires the verb `sign`. */
+function checkSigningPermission(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (admission.kind.plural !== 'certificatesigningrequests' || admission.subresource !== 'status') return undefined;
+  return semanticEqual(object?.['status'], admission.old?.['status'])
+    ? undefined
+    : checkSigner(admission, object, 'sign');
+}
+
+function checkSigner(admission: Admission, object: KubeObject | undefined, verb: string): Status | undefined {
   const signer = (object?.['spec'] as { readonly signerName?: string } | undefined)?.signerName ?? '';
   const attributes = {
     user: admission.user,
-    verb: 'approve',
+    verb,
     group: 'certificates.k8s.io',
     version: 'v1',
     resource: 'signers',
@@ -99,7 +113,7 @@ function checkApprovalPermission(admission: Admission, object: KubeObject | unde
   const domain = `${signer.split('/')[0]}/*`;
   const { me } = admission.server;
   if ([signer, domain].some((name) => authorize(me, { ...attributes, name }).allowed)) return undefined;
-  return forbid(admission, `user not permitted to approve requests with signerName "${signer}"`);
+  return forbid(admission, `user not permitted to ${verb} requests with signerName "${signer}"`);
 }
 
 /** Refuses client certificates for the group `system:masters`, which bypasses authorization. */

@@ -100,7 +100,10 @@ function fieldOption(request: ApiRequest, kind: Kind, text: string | undefined):
     refuse(request, badRequest(error));
     return undefined;
   }
-  return parsed.selector;
+  const rename = kind.conversion?.storedLabel;
+  return rename === undefined
+    ? parsed.selector
+    : parsed.selector.map((term) => ({ ...term, field: rename(term.field) }));
 }
 
 /** Parses a resourceVersion. @returns undefined when it is invalid and the request has been refused */

@@ -276,7 +276,7 @@ function newMetadata(server: Server, kind: Kind, namespace: string, given: Objec
 }
 
 /** Metadata of an updated object: immutable fields keep their values. */
-function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
+export function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
   if (given === old) return old;
   if (given.managedFields !== undefined) {
     const { managedFields: _managed, ...rest } = given;

@@ -16,9 +16,11 @@ import {
   required,
 } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
+import { withConditions } from '../../api/kinds/access/certificatesigningrequests.ts';
 import { LEDGER, type Ledger, ledgerWith, managersOf } from '../../api/managed-fields/ledger.ts';
 import { writtenOf } from '../../api/managed-fields/reset-fields.ts';
 import { managersAfterScale, managersOfScale } from '../../api/managed-fields/scale.ts';
+import { validateMetadataUpdate } from '../../api/metadata.ts';
 import {
   badRequest,
   conflict,
@@ -28,7 +30,8 @@ import {
   success,
   unknownError,
 } from '../../api/status.ts';
-import type { Binding, Condition, KubeObject, Pod } from '../../api/types.ts';
+import type { Binding, CertificateSigningRequest, Condition, KubeObject, Pod } from '../../api/types.ts';
+import { validateSigningStatus } from '../../api/validation/certificate-validation.ts';
 import { resizePod } from '../../api/validation/pods/pod-resize.ts';
 import { validatePod } from '../../api/validation/pods/pod-validation.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
@@ -39,7 +42,7 @@ import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } fr
 import { chargeBudget } from './eviction.ts';
 import { applied, applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
 import { patchObject } from './patching.ts';
-import { type Decoded, decodeBody, existingOf, patchedObject, refuseWrongName } from './proposal.ts';
+import { type Decoded, decodeBody, existingOf, keptMetadata, patchedObject, refuseWrongName } from './proposal.ts';
 import { answerTokenRequest } from './token-request.ts';
 import { isApply } from './write-options.ts';
 
@@ -61,9 +64,9 @@ export function proposeSubresource(server: Server, request: ApiRequest, kind: Ki
     case 'token':
       return verb === 'create' ? answerTokenRequest(server, request) : refuse(request, methodNotAllowed());
     case 'finalize':
-      return verb === 'update' ? updatePart(server, request, kind, finalizersOf) : refuse(request, methodNotAllowed());
+      return verb === 'update' ? finalize(server, request, kind) : refuse(request, methodNotAllowed());
     case 'approval':
-      return changing ? updatePart(server, request, kind, conditionsOf) : refuse(request, methodNotAllowed());
+      return changing ? approve(server, request, kind) : refuse(request, methodNotAllowed());
     case 'ephemeralcontainers':
       return changing ? ephemeral(server, request, kind) : refuse(request, methodNotAllowed());
     case 'resize':
@@ -224,35 +227,30 @@ function evict(server: Server, request: ApiRequest): undefined {
       : { ...change, old: pod, status: 201, reply };
 }
 
-type Part = (object: KubeObject, wanted: KubeObject) => KubeObject;
-
-const finalizersOf: Part = (object, wanted) => ({
-  ...object,
-  metadata:
-    wanted.metadata.finalizers === undefined
-      ? object.metadata
-      : { ...object.metadata, finalizers: wanted.metadata.finalizers },
-  spec: {
-    ...(object['spec'] as object | undefined),
-    finalizers: (wanted['spec'] as { finalizers?: readonly string[] } | undefined)?.finalizers,
-  },
-});
-
-const conditionsOf: Part = (object, wanted) => ({
-  ...object,
-  status: {
-    ...(object['status'] as object | undefined),
-    conditions: (wanted['status'] as { conditions?: readonly Condition[] } | undefined)?.conditions ?? [],
-  },
-});
-
-/** An update that takes only one part of the client's object. */
-function updatePart(server: Server, request: ApiRequest, kind: Kind, part: Part): undefined {
+/** Takes the metadata and the finalizers in the spec of a Namespace. */
+function finalize(server: Server, request: ApiRequest, kind: Kind): undefined {
   const old = found(server, request, kind);
-  if (old === undefined) return;
-  const wanted = wantedObject(server, request, kind, old);
-  if (wanted === undefined) return;
-  request.change = written(server, request, kind, old, part(old, wanted.object), wanted);
+  const wanted = old && wantedObject(server, request, kind, old);
+  if (old === undefined || wanted === undefined) return;
+  const metadata = keptMetadata(wanted.object.metadata, old.metadata);
+  const object = kind.defaults({ ...old, metadata, spec: wanted.object['spec'] });
+  request.change = written(server, request, kind, old, object, wanted);
+}
+
+/** Takes the metadata and the conditions of a CertificateSigningRequest. */
+function approve(server: Server, request: ApiRequest, kind: Kind): undefined {
+  const old = found(server, request, kind) as CertificateSigningRequest | undefined;
+  const wanted = old && wantedObject(server, request, kind, old);
+  if (old === undefined || wanted === undefined) return;
+  const { metadata, status } = wanted.object as CertificateSigningRequest;
+  const decided = withConditions(old, status?.conditions, formatTime(server.io.wallMs()));
+  const object = { ...decided, metadata: keptMetadata(metadata, old.metadata) };
+  const errors = [
+    ...validateSigningStatus(object, old, true),
+    ...validateMetadataUpdate(object.metadata, old.metadata),
+  ];
+  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
+  request.change = written(server, request, kind, old, object, wanted);
 }
 
 function ephemeral(server: Server, request: ApiRequest, kind: Kind): undefined {

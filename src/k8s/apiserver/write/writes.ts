@@ -135,6 +135,9 @@ export function validate(server: Server, request: ApiRequest): undefined {
   const { change } = request;
   if (change === undefined) return;
   const kind = kindOfChange(server, request, change);
+  // Another version of a built-in kind may validate the stored form more strictly.
+  const asked = kindOf(server, request);
+  const rules = asked?.conversion === undefined ? kind : asked;
   const { subresource, old } = change;
   const warn = (text: string) => {
     if (!request.warnings.includes(text)) request.warnings.push(text);
@@ -147,7 +150,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
     object = allocated.object;
     request.change = { ...change, object, also: allocated.also };
     const errors = [
-      ...kind.validate(object),
+      ...rules.validate(object),
       ...(server.me.options.allowPrivileged ? [] : privilegedContainers(object)),
     ];
     if (errors.length > 0) return refuse(request, invalidObject(kind, object.metadata.name, errors));
@@ -173,7 +176,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
     const errors = status
       ? kind.validateStatusUpdate(object, old, warn)
       : subresource === '' || subresource === 'scale'
-        ? kind.validateUpdate(object, old, warn)
+        ? rules.validateUpdate(object, old, warn)
         : [];
     if (errors.length > 0) {
       refuse(request, invalidObject(kind, old.metadata.name, errors));

@@ -1,8 +1,8 @@
 import { humanDuration } from '../../../../lib/time/time.ts';
 import { defineKind } from '../../kind.ts';
 import { age, columns } from '../../table.ts';
-import type { CertificateSigningRequest } from '../../types.ts';
-import { validateSigningRequest } from '../../validation/certificate-validation.ts';
+import type { CertificateSigningRequest, Condition } from '../../types.ts';
+import { DECISIONS, validateSigningRequest, validateSigningStatus } from '../../validation/certificate-validation.ts';
 
 /** @source pkg/registry/certificates/certificates/strategy.go */
 export const certificatesigningrequests = defineKind<CertificateSigningRequest>({
@@ -15,7 +15,14 @@ export const certificatesigningrequests = defineKind<CertificateSigningRequest>(
   schema: 'certificates.CertificateSigningRequest',
   initialStatus: {},
   prepareUpdate: (request, old) => ({ ...request, spec: old.spec }),
+  prepareStatusUpdate(request, old, now) {
+    // Changes to an approval or a denial are dropped.
+    const kept = (condition: Condition) =>
+      old.status?.conditions?.find(({ type }) => type === condition.type && DECISIONS.includes(type)) ?? condition;
+    return withConditions(request, request.status?.conditions?.map(kept), now);
+  },
   validate: validateSigningRequest,
+  validateStatusUpdate: validateSigningStatus,
   columns: columns('Name,Age,SignerName,Requestor,RequestedDuration,Condition'),
   row: (request, nowMs) => [
     request.metadata.name,
@@ -28,6 +35,22 @@ export const certificatesigningrequests = defineKind<CertificateSigningRequest>(
   fieldLabels: ['spec.signerName'],
   selectableFields: (request) => ({ 'spec.signerName': request.spec.signerName ?? '' }),
 });
+
+/** The request with these conditions, whose missing times are filled in. */
+export function withConditions(
+  request: CertificateSigningRequest,
+  given: readonly Condition[] | undefined,
+  now: string,
+): CertificateSigningRequest {
+  const conditions = given?.map((condition) => {
+    const before = request.status?.conditions?.find(
+      ({ type, status }) => type === condition.type && status === condition.status,
+    );
+    const lastTransitionTime = condition.lastTransitionTime || before?.lastTransitionTime || now;
+    return { ...condition, lastUpdateTime: condition.lastUpdateTime || now, lastTransitionTime };
+  });
+  return { ...request, status: { ...request.status, conditions } };
+}
 
 function conditionCell(request: CertificateSigningRequest): string {
   const types = new Set((request.status?.conditions ?? []).map(({ type }) => type));

@@ -1,8 +1,9 @@
 import { ageOf } from '../../../../lib/time/time.ts';
-import { type FieldError, invalid } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
+import { nameIsPathSegment } from '../../names.ts';
 import { type Cell, type Column, columns } from '../../table.ts';
 import type { KubeEvent } from '../../types.ts';
+import { validateEvent } from '../../validation/event-validation.ts';
 
 const wide = columns('|Subobject,Source,First Seen,Count,Name');
 const [subobject, source, firstSeen, count, name] = wide as readonly [Column, Column, Column, Column, Column];
@@ -22,6 +23,7 @@ export const events = defineKind<KubeEvent>({
   namespaced: true,
   schema: 'core.Event',
   createOnUpdate: true,
+  validateName: nameIsPathSegment,
   validate: validateEvent,
   columns: [lastSeen, type, reason, object, subobject, source, message, firstSeen, count, name],
   row: eventCells,
@@ -55,19 +57,6 @@ export const events = defineKind<KubeEvent>({
     };
   },
 });
-
-/** @source pkg/apis/core/validation/events.go legacyValidateEvent */
-function validateEvent(event: KubeEvent): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  const namespace = event.involvedObject?.namespace ?? '';
-  const own = event.metadata.namespace ?? '';
-  if (namespace === '' && own !== 'default' && own !== 'kube-system') {
-    errors.push(invalid('involvedObject.namespace', namespace, 'does not match event.namespace'));
-  } else if (namespace !== '' && namespace !== own) {
-    errors.push(invalid('involvedObject.namespace', namespace, 'does not match event.namespace'));
-  }
-  return errors;
-}
 
 function eventCells(event: KubeEvent, nowMs: number): readonly Cell[] {
   const first = ageOf(event.firstTimestamp ?? event.eventTime, nowMs);
