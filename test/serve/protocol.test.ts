@@ -181,6 +181,23 @@ it('lets clients cache aggregated discovery', async () => {
   expect([(await again('/api')).status, (await again('/apis')).status]).toEqual([304, 200]);
 });
 
+it('lets clients cache OpenAPI documents', async () => {
+  const path = '/openapi/v3/apis/policy/v1';
+  const { etag = '' } = (await ask(server, path, { client })).headers;
+  expect((await ask(server, path, { headers: { 'If-None-Match': etag }, client })).status).toBe(304);
+});
+
+it('refuses to show a review as a table, and shows a written object as one', async () => {
+  const table = 'application/json;as=Table;v=v1;g=meta.k8s.io';
+  const post = (path: string, Accept: string, body: object) =>
+    ask(server, path, { method: 'POST', headers: { Accept }, body: JSON.stringify(body), client });
+  const reviews = '/apis/authentication.k8s.io/v1/selfsubjectreviews';
+  expect((await post(reviews, table, {})).status).toBe(406);
+  expect((await post(reviews, `${table},application/json`, {})).status).toBe(201);
+  const { text } = await post('/api/v1/namespaces/default/configmaps', table, { metadata: { name: 'shown' } });
+  expect(JSON.parse(text)).toMatchObject({ kind: 'Table', rows: [{ cells: ['shown', 0, '0s'] }] });
+});
+
 it('leaves the apiVersion out of the resource list of the core group only', async () => {
   expect(await say('/api/v1')).toMatch(/^200 \{"kind":"APIResourceList","groupVersion"/);
   expect(await say('/apis/apps/v1')).toMatch(/^200 \{"kind":"APIResourceList","apiVersion":"v1"/);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { spawn as spawnTerminal } from '@lydell/node-pty';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { WebSocket } from 'ws';
+import { ask } from './https-client.ts';
 import { environmentFor, unpacked } from './real-tools.ts';
 import { type ServedCluster, serveCluster, wordsOf } from './served-cluster.ts';
 
@@ -88,6 +89,47 @@ it('sends watch events over a websocket, one message per event', async () => {
   const error = await new Promise<Error>((resolve) => refused.on('error', resolve));
   expect(error.message).toBe('Unexpected server response: 403');
 });
+
+it('sends a log over a websocket, as bytes or in base64', async () => {
+  await cluster.kubectl('run hello --image=busybox:1.36 -- sh -c "echo hola; sleep 1000"');
+  await cluster.kubectl('wait --for=condition=Ready pod/hello --timeout=30s');
+  const url = `${cluster.endpoints[0]?.server.replace('https', 'wss')}/api/v1/namespaces/default/pods/hello/log`;
+  const headers = await administrator();
+  const read = async (protocol: string) => {
+    const socket = new WebSocket(url, [protocol], { headers, rejectUnauthorized: false });
+    const messages: string[] = [];
+    socket.on('message', (data, isBinary) => messages.push(`${isBinary ? 'binary' : 'text'} ${data}`));
+    await once(socket, 'close');
+    return messages;
+  };
+  expect(await read('binary.k8s.io')).toEqual(['binary ', 'binary hola\n']);
+  expect(await read('base64.binary.k8s.io')).toEqual(['text ', `text ${btoa('hola\n')}`]);
+});
+
+it('passes any method and body through the proxy subresource, and keeps links inside it', async () => {
+  const page = '<a href="/next">a</a><img src="near.png"><a href="https://example.com/far">b</a>';
+  const image = '--image=registry.k8s.io/e2e-test-images/agnhost:2.55';
+  await cluster.kubectl(`run page ${image} '--env=SERVE_PORT_80=${page}' -- porter`);
+  await cluster.kubectl(`run echo ${image} --env=SERVE_PORT_80=hi -- porter --json-response`);
+  await cluster.kubectl('wait --for=condition=Ready pod/page pod/echo --timeout=30s');
+  const headers = { ...(await administrator()), accept: 'text/html' };
+  const pods = '/api/v1/namespaces/default/pods';
+  const send = (method: string, path: string, body = '') =>
+    ask(cluster.endpoints[0]?.server ?? '', `${pods}/${path}`, { method, headers, body });
+  expect((await send('OPTIONS', 'echo/proxy/x')).text).toBe('{"Method":"OPTIONS","Body":"hi"}');
+  expect((await send('PATCH', 'echo/proxy', 'no JSON')).text).toBe('{"Method":"PATCH","Body":"hi"}');
+  expect(await send('GET', 'echo/proxy?a=1&a=2')).toMatchObject({
+    status: 301,
+    headers: { location: `${pods}/echo/proxy/?a=1&a=2` },
+  });
+  expect((await send('GET', 'page:80/proxy/')).text).toBe(page.replace('/next', `${pods}/page:80/proxy/next`));
+});
+
+async function administrator() {
+  await cluster.kubectl('create serviceaccount chief');
+  await cluster.kubectl('create clusterrolebinding chief --clusterrole=cluster-admin --serviceaccount=default:chief');
+  return { authorization: `Bearer ${(await cluster.kubectl('create token chief')).stdout.trim()}` };
+}
 
 it('speaks the older and the base64 protocols of exec, and takes a token as a subprotocol', async () => {
   await cluster.kubectl('create serviceaccount browser');

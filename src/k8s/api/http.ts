@@ -15,6 +15,8 @@ export interface HttpRequest {
   readonly fieldsBefore?: readonly number[] | undefined;
   /** The method was HEAD, which is served like GET. */
   readonly isHead?: boolean | undefined;
+  /** Only for the proxy subresource: the request as the client wrote it, without its body. */
+  readonly proxied?: AppRequest | undefined;
   /** Type of the body. For patches: `application/json-patch+json`, `application/merge-patch+json`, `application/strategic-merge-patch+json`,
    *  `application/apply-patch+yaml`. Default `application/json`. */
   readonly contentType?: string | undefined;
@@ -91,6 +93,11 @@ export function unescapedQuery(text: string): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** Whether the path leads to the proxy subresource, which passes requests on unparsed. */
+export function isProxyPath(path: string): boolean {
+  return /^\/api\/v1\/(namespaces\/[^/]+\/(pods|services)|nodes)\/[^/]+\/proxy(\/|$)/.test(path);
 }
 
 export type WatchBatch = readonly WatchEvent<KubeObject>[];

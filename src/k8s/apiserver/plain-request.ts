@@ -1,7 +1,8 @@
 /** Parses requests from plain HTTP clients, such as curl in a pod, whose headers and body are still text. */
 import { jsonSyntaxError } from '../../lib/go-json.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
-import { type HttpRequest, readQuery } from '../api/http.ts';
+import { type HttpRequest, isProxyPath, readQuery } from '../api/http.ts';
+import { withoutOwnHeaders } from '../api/protocols/proxied-headers.ts';
 import { badRequest } from '../api/status.ts';
 
 export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
@@ -21,6 +22,10 @@ export function readPlainRequest(given: HttpRequest | AppRequest): HttpRequest {
     userAgent: headers.get('user-agent') ?? '',
     contentType: headers.get('content-type') ?? 'application/json',
   };
+  if (isProxyPath(request.path)) {
+    const proxied = { method: given.method, path: given.path, headers: withoutOwnHeaders(given.headers) };
+    return { ...request, proxied, body: given.body || undefined };
+  }
   if (typeof given.body !== 'string' || given.body === '') return request;
   try {
     return { ...request, body: JSON.parse(given.body) };

@@ -110,6 +110,8 @@ export function attributesOf(http: HttpRequest): Attributes {
 }
 
 function verbOf(http: HttpRequest, path: ResourcePath): string {
+  // No verb stands for OPTIONS, so only a rule for all verbs allows it.
+  if (http.proxied?.method === 'OPTIONS') return '';
   switch (http.method) {
     case 'GET':
       if (path.watch) return 'watch';

@@ -16,6 +16,7 @@ import type { ApiRequest, Server, User } from './memory.ts';
 import { countAnswer, countEtcd } from './monitor/request-counts.ts';
 import { readPlainRequest } from './plain-request.ts';
 import { FRESH_TIMEOUT_US } from './read/reads.ts';
+import { writtenAsTable } from './read/tables.ts';
 import { type RequestContext, type RequestStepEvent, requestMachine } from './request.machine.ts';
 import { createRequest, kindOf } from './request.ts';
 import { askEtcd, type EtcdTag, readEtcd, triesNextEndpoint } from './store/etcd-connection.ts';
@@ -203,7 +204,7 @@ function respond(server: Server, request: ApiRequest): undefined {
     auditCompleted(server, request, answer);
     countAnswer(me, request, io.now);
     const whole = http.trimmed === true || answer === undefined ? answer : withAllManagedFields(answer);
-    const shown = whole && answerAs(kindOf(server, request), whole);
+    const shown = whole && answerAs(kindOf(server, request), writtenAsTable(server, request, whole));
     const { flow } = request;
     const hasFlow = flow !== undefined && http.trimmed !== true;
     io.reply(request.call, hasFlow ? { ...shown, headers: { ...shown?.headers, ...flow.headers } } : shown);

@@ -2,7 +2,7 @@
 
 import type { Address, ClientTls } from '../../kernel/io.ts';
 import type { JsonObject } from '../../lib/is-record.ts';
-import type { HttpRequest as WireRequest, HttpResponse as WireResponse } from '../api/http.ts';
+import { readQuery, type HttpRequest as WireRequest, type HttpResponse as WireResponse } from '../api/http.ts';
 import { wantedUser } from '../api/protocols/wanted-user.ts';
 import type {
   ApiConnection,
@@ -40,6 +40,7 @@ export interface Caller extends Pick<ApiConnection, 'now' | 'sleep'> {
 const REQUEST_TIMEOUT_MS = 75_000;
 /** @source net/http, DefaultTransport */
 const HANDSHAKE_MS = 10_000;
+const MAX_REDIRECTS = 10;
 /** Error of a request that Ctrl-C interrupted. */
 const INTERRUPTED = 'interrupted';
 
@@ -52,12 +53,17 @@ export function connectionTo(target: ConnectionTarget, caller: Caller, userAgent
 
   return {
     server: target.server,
-    *request(request) {
-      const pieces = send(request, request.timeoutMs ?? REQUEST_TIMEOUT_MS);
-      const answer = yield* follow(pieces, (piece) =>
-        'end' in piece ? responseOf(piece.end, request.timeoutMs) : undefined,
-      );
-      return answer ?? { error: 'EOF' };
+    *request(first) {
+      let request = first;
+      for (let count = 0; count < MAX_REDIRECTS; count++) {
+        const pieces = send(request, request.timeoutMs ?? REQUEST_TIMEOUT_MS);
+        const end = yield* follow(pieces, (piece) => ('end' in piece ? piece.end : undefined));
+        if (end === undefined) return { error: 'EOF' };
+        const next = redirected(request, end);
+        if (next === undefined) return responseOf(end, request.timeoutMs);
+        request = next;
+      }
+      return { error: `stopped after ${MAX_REDIRECTS} redirects` };
     },
     watch: (request) => eachOf(send(request, 0), watchEvents),
     stream(request) {
@@ -173,6 +179,16 @@ export function execRequest(
     },
     body: { container, command, tty, ...(isOpen ? { keepsStdin: true } : { stdin }) },
   };
+}
+
+/** The GET that a redirect within the same server asks for; the proxy subresource sends those. */
+function redirected(request: HttpRequest, answer: CallResult): HttpRequest | undefined {
+  if (!answer.ok || request.method !== 'GET') return undefined;
+  const { status, headers } = answer.body as WireResponse;
+  const [path = '', query = ''] = (headers?.['location'] ?? '').split('?');
+  return status > 300 && status < 309 && path.startsWith('/')
+    ? { ...request, path, query: readQuery(query) }
+    : undefined;
 }
 
 export function responseOf(answer: CallResult, timeoutMs?: number): HttpResponse | ConnectionFailure {

@@ -14,8 +14,8 @@ import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { framesOf, spdyChannels, websocketChannels } from './channels.ts';
 import { runExec } from './exec.ts';
 import { forwardSpdyStreams, forwardWebsocket } from './port-forward-streams.ts';
+import { eventMessages, LOG_PROTOCOLS, logMessages, serveRead } from './read-socket.ts';
 import { type SpdyStream, serveSpdy } from './spdy.ts';
-import { serveWatch } from './watch-socket.ts';
 
 export interface UpgradeOptions {
   readonly live: LiveWorld;
@@ -56,10 +56,21 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
   const headers = token === undefined ? request.headers : { authorization: `Bearer ${token}`, ...request.headers };
   const whole = parseRequest(request.method ?? 'GET', url, headers);
   if (isWebsocket && whole?.streams === 'events') {
-    serveWatch(options, whole, socket, (begin) => openWebsocket(offered[0], request, socket, head, begin));
+    serveRead(options, whole, socket, eventMessages, (begin) =>
+      openWebsocket(offered[0], request, socket, head, begin),
+    );
     return;
   }
   const asked = whole?.request;
+  if (isWebsocket && whole !== undefined && /\/pods\/[^/]+\/log$/.test(whole.request.path)) {
+    const protocol = offered.find((name) => LOG_PROTOCOLS.includes(name));
+    if (protocol === undefined) refuse(socket, { status: 403, body: '' });
+    else
+      serveRead(options, whole, socket, logMessages(protocol), (begin) =>
+        openWebsocket(protocol, request, socket, head, begin),
+      );
+    return;
+  }
   if (action === undefined || asked === undefined) {
     refuse(socket, { status: 503, body: serviceUnavailable('not simulated: upgrading this connection') });
     return;

@@ -1,7 +1,7 @@
 /** Parses a request body by its Content-Type. */
 
 import { decodeProtobuf } from '../../k8s/api/encoding/protobuf.ts';
-import { type HttpRequest, YAML_COMPLAINTS } from '../../k8s/api/http.ts';
+import { type HttpRequest, isProxyPath, YAML_COMPLAINTS } from '../../k8s/api/http.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { builtInKind } from '../../k8s/api/kinds.ts';
 import { parseApiPath } from '../../k8s/api/path.ts';
@@ -25,6 +25,7 @@ export type ReadBody = ParsedBody | { readonly problem: Status };
 /** Parses the body. @returns the API server's error Status if it is invalid */
 export function readBody(bytes: Buffer, contentType: string, method: HttpRequest['method'], path: string): ReadBody {
   const type = (contentType.split(';')[0] ?? '').trim().toLowerCase();
+  if (isProxyPath(path)) return { body: bytes.length === 0 ? undefined : bytes.toString() };
   if (bytes.length === 0 && method === 'DELETE') return { body: undefined };
   // A method that the path does not support is rejected before its body is parsed.
   const place = parseApiPath(path);

@@ -1,5 +1,6 @@
 /** Converts a real HTTP request to a request of the simulated laptop. */
-import { type HttpRequest, isOn } from '../../k8s/api/http.ts';
+import { type HttpRequest, isOn, isProxyPath } from '../../k8s/api/http.ts';
+import { withoutOwnHeaders } from '../../k8s/api/protocols/proxied-headers.ts';
 import { isAboutUser, wantedUser } from '../../k8s/api/protocols/wanted-user.ts';
 import { badRequest, notAcceptable } from '../../k8s/api/status.ts';
 import { type AcceptedForm, acceptedForm } from './media-types.ts';
@@ -27,6 +28,10 @@ const METHODS: ReadonlySet<string> = new Set(['GET', 'POST', 'PUT', 'PATCH', 'DE
 const TYPES = 'application/json, application/yaml, application/vnd.kubernetes.protobuf';
 const WATCH_TYPES = 'application/json;stream=watch, application/vnd.kubernetes.protobuf;stream=watch';
 
+/** Reviews and the like, which cannot be shown as a table. */
+const WITHOUT_TABLE =
+  /^\/apis\/auth(entication|orization)\.k8s\.io\/|^\/api\/v1\/namespaces\/[^/]+\/(bindings|[^/]+\/[^/]+\/(binding|eviction|token))$/;
+
 /** Cache of parsed requests. Clients repeat requests and every input is kept in the log, so equal requests share one object. */
 const known = new Map<string, ParsedRequest>();
 const HEADERS = ['accept', 'authorization', 'user-agent', 'if-none-match'] as const;
@@ -34,6 +39,7 @@ const MAX_KNOWN = 2_000;
 
 /** @returns undefined for a method that API servers do not support */
 export function parseRequest(method: string, url: string, headers: RequestHeaders): ParsedRequest | undefined {
+  if (isProxyPath(url.split('?', 1)[0] ?? '')) return readProxied(method, url, headers);
   let key = `${method} ${url}\n${HEADERS.map((name) => headers[name] ?? '').join('\n')}`;
   for (const name in headers) if (isAboutUser(name)) key += `\n${name}: ${headers[name]}`;
   let asked = known.get(key);
@@ -46,13 +52,22 @@ export function parseRequest(method: string, url: string, headers: RequestHeader
   return asked;
 }
 
+/** The proxy subresource also takes OPTIONS, and leaves the query and `Accept` to the backend. */
+function readProxied(method: string, url: string, headers: RequestHeaders): ParsedRequest | undefined {
+  const asked = read(method === 'OPTIONS' ? 'GET' : method, url, { ...headers, accept: undefined });
+  if (asked === undefined) return undefined;
+  const texts = Object.entries(headers).map(([name, value = '']) => [name, [value].flat().join(', ')]);
+  const proxied = { method, path: url, headers: withoutOwnHeaders(Object.fromEntries(texts)) };
+  return { ...asked, request: { ...asked.request, proxied }, streams: undefined };
+}
+
 function read(method: string, url: string, headers: RequestHeaders): ParsedRequest | undefined {
   const verb = method === 'HEAD' ? 'GET' : method;
   if (!isMethod(verb)) return undefined;
   const mark = url.indexOf('?');
   const path = mark < 0 ? url : url.slice(0, mark);
   const query = mark < 0 ? undefined : Object.fromEntries(new URLSearchParams(url.slice(mark + 1)));
-  const found = acceptedForm(headers.accept);
+  const found = acceptedForm(headers.accept, !WITHOUT_TABLE.test(path));
   const isResource = path.startsWith('/api/v1/') || /^\/apis\/[^/]+\/[^/]+\/./.test(path);
   const knownTag = headers['if-none-match'];
   const form = { ...(typeof found === 'string' ? PLAIN_FORM : found), ...(knownTag !== undefined && { knownTag }) };

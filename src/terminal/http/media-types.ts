@@ -18,18 +18,22 @@ const JSON_FORM: AcceptedForm = { accept: 'json', writing: 'json' };
 const known = new Map<string, AcceptedForm | 'not acceptable' | 'unknown form'>();
 
 /** The first supported format in an Accept header. Clients that prefer protobuf also accept JSON. */
-export function acceptedForm(header: string | undefined): AcceptedForm | 'not acceptable' | 'unknown form' {
+export function acceptedForm(
+  header: string | undefined,
+  hasTable = true,
+): AcceptedForm | 'not acceptable' | 'unknown form' {
   if (header === undefined || header === '') return JSON_FORM;
+  if (!hasTable) return negotiate(header, false);
   let form = known.get(header);
   if (form === undefined) {
-    form = negotiate(header);
+    form = negotiate(header, true);
     if (known.size > 500) known.clear();
     known.set(header, form);
   }
   return form;
 }
 
-function negotiate(header: string): AcceptedForm | 'not acceptable' | 'unknown form' {
+function negotiate(header: string, hasTable: boolean): AcceptedForm | 'not acceptable' | 'unknown form' {
   let isKnownType = false;
   for (const range of header.split(',')) {
     const [type = '', ...parameters] = range.split(';').map((part) => part.trim().toLowerCase());
@@ -43,7 +47,7 @@ function negotiate(header: string): AcceptedForm | 'not acceptable' | 'unknown f
     if (as === 'apigroupdiscoverylist' && version === 'v2') return { accept: 'discovery', writing };
     if (version !== 'v1' && version !== 'v1beta1') continue;
     const meta = { writing, isBeta: version === 'v1beta1' } as const;
-    if (as === 'table') return { ...meta, accept: 'table' };
+    if (as === 'table' && hasTable) return { ...meta, accept: 'table' };
     if (as === 'partialobjectmetadata') return { ...meta, accept: 'json', partial: 'object' };
     if (as === 'partialobjectmetadatalist') return { ...meta, accept: 'json', partial: 'list' };
   }

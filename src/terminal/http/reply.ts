@@ -36,7 +36,7 @@ export function wireOf(
   }
   if (form.writing === 'openapi' && hasField(shown, 'definitions')) {
     headers['content-type'] = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
-    return { status, headers, content: Buffer.from(openApiProtobuf(shown)) };
+    return withTag({ status, headers, content: Buffer.from(openApiProtobuf(shown)) }, form);
   }
   const content =
     isPretty || isPrettyPrinted(shown)
@@ -44,27 +44,33 @@ export function wireOf(
       : // Go's encoder ends API objects with a newline; documents without a kind do not have one.
         jsonBytes(shown, hasField(shown, 'kind') ? '\n' : '');
   const wire = { status, headers, content };
-  return isKind(body, 'APIGroupDiscoveryList') ? asDiscovery(wire, form) : wire;
+  // Clients detect aggregated discovery by its content type.
+  if (isKind(body, 'APIGroupDiscoveryList'))
+    return withTag(
+      { ...wire, headers: { ...headers, 'cache-control': 'public', 'content-type': DISCOVERY_TYPE } },
+      form,
+    );
+  return hasField(body, 'paths') && hasField(body, 'info') ? withTag(wire, form) : wire;
 }
 
 /** The tags of the last documents, because hashing takes longer than comparing. */
 const tags: { readonly content: Buffer; readonly etag: string }[] = [];
 
 /**
- * Clients detect aggregated discovery by its content type, and may cache it.
- * @source staging/src/k8s.io/apiserver/pkg/endpoints/discovery/aggregated/etag.go
+ * Lets clients cache aggregated discovery and OpenAPI documents.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/discovery/aggregated/etag.go, k8s.io/kube-openapi/pkg/handler
  */
-function asDiscovery({ status, headers: given, content }: Wire, { knownTag }: AcceptedForm): Wire {
+function withTag({ status, headers: given, content }: Wire, { knownTag }: AcceptedForm): Wire {
   let etag = tags.find((known) => known.content.equals(content))?.etag;
   if (etag === undefined) {
     etag = `"${Buffer.from(sha512(content)).toString('hex').toUpperCase()}"`;
     tags.unshift({ content, etag });
     tags.splice(4);
   }
-  const { 'content-type': _type, ...others } = given;
-  const headers = { ...others, 'cache-control': 'public', vary: 'Accept', etag };
-  if (knownTag === etag) return { status: 304, headers, content: Buffer.alloc(0) };
-  return { status, headers: { ...headers, 'content-type': DISCOVERY_TYPE }, content };
+  const headers: Wire['headers'] = { ...given, vary: 'Accept', etag };
+  if (knownTag !== etag) return { status, headers, content };
+  const { 'content-type': _type, ...others } = headers;
+  return { status: 304, headers: others, content: Buffer.alloc(0) };
 }
 
 /** `/version` and the list of paths at `/` are always indented. */

@@ -5,8 +5,8 @@
  */
 
 import type { AppRequest } from '../../../lib/network/http.ts';
-import { queryText } from '../../api/http.ts';
-import { parseApiPath } from '../../api/path.ts';
+import { type HttpResponse, queryText } from '../../api/http.ts';
+import { withoutOwnHeaders } from '../../api/protocols/proxied-headers.ts';
 import { badRequest, notFound, serviceUnavailable } from '../../api/status.ts';
 import type { Pod } from '../../api/types.ts';
 import { readyEndpoints, serviceOf } from '../aggregate/service-address.ts';
@@ -14,12 +14,15 @@ import type { ApiRequest, Server } from '../memory.ts';
 import { refuse } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import type { KubeletTag } from './kubelet-proxy.ts';
+import { throughProxy, withLinks } from './links.ts';
 
 const TIMEOUT_MS = 30_000;
 
 export function proxyToApp(server: Server, request: ApiRequest): undefined {
   const { resource, namespace } = request.attributes;
-  const { name, port } = targetOf(request);
+  const { scheme, name, port } = targetOf(request);
+  if (!['', 'http', 'https'].includes(scheme) || name === '' || request.attributes.name.split(':').length > 3)
+    return refuse(request, badRequest(`invalid ${resource.slice(0, -1)} request "${request.attributes.name}"`));
   const address =
     resource === 'pods'
       ? podAddress(server, request, `${namespace}/${name}`, name, port)
@@ -34,19 +37,55 @@ export function targetOf({ attributes }: ApiRequest): { scheme: string; name: st
   return { scheme, name, port };
 }
 
-/** Passes the request on without credentials. */
+/** Passes the request on without credentials. @source staging/src/k8s.io/apimachinery/pkg/util/proxy/upgradeaware.go */
 export function proxyToAddress(server: Server, request: ApiRequest, address: string): undefined {
-  const path = parseApiPath(request.http.path);
-  const { body, method } = request.http;
+  const { body, path, query, userAgent = '' } = request.http;
+  const proxied: AppRequest = request.http.proxied ?? { method: request.http.method, path: path + queryText(query) };
+  const { method } = proxied;
+  const prefix = proxyPrefix(request);
+  const search = proxied.path.includes('?') ? proxied.path.slice(proxied.path.indexOf('?')) : '';
+  // Without the slash, a browser would resolve relative links outside the proxy.
+  if (path === prefix && (method === 'GET' || method === 'HEAD')) {
+    request.answer = { status: 301, body: '', headers: { location: `${path}/${search}` } };
+    return;
+  }
+  const given = Object.entries(proxied.headers ?? {}).map(([name, value]) => [canonicalName(name), value]);
+  const before = proxied.headers?.['x-forwarded-for'];
   const call: AppRequest = {
-    method: request.http.isHead === true ? 'HEAD' : method,
-    path: `/${path.type === 'resource' ? path.rest : ''}${queryText(request.http.query)}`,
-    headers: { 'X-Forwarded-For': request.fromIp, 'User-Agent': request.http.userAgent ?? '' },
+    method,
+    path: `${path.slice(prefix.length) || '/'}${search}`,
+    headers: {
+      ...Object.fromEntries(given),
+      'X-Forwarded-For': before === undefined ? request.fromIp : `${before}, ${request.fromIp}`,
+      'X-Forwarded-Uri': path,
+      'User-Agent': userAgent,
+    },
     ...(body !== undefined && { body: typeof body === 'string' ? body : JSON.stringify(body) }),
   };
-  const tag: KubeletTag = { kind: 'kubelet', request: request.call, url: '', subresource: 'proxy' };
+  const tag: KubeletTag = { kind: 'kubelet', request: request.call, url: '', subresource: 'proxy', address };
   const tls = targetOf(request).scheme === 'https' ? { insecureSkipVerify: true } : undefined;
   request.wait = { state: 'proxying', call: server.io.request(address, call, { tag, timeoutMs: TIMEOUT_MS, tls }) };
+}
+
+/** The backend's answer, with its redirect and the links of a page leading through the proxy again. */
+export function proxiedAnswer(request: ApiRequest, address: string, response: HttpResponse): HttpResponse {
+  const { status, body } = response;
+  const headers = withoutOwnHeaders(response.headers);
+  const rewrite = (url: string) => throughProxy(url, proxyPrefix(request), address);
+  const { location, 'content-type': type = '' } = headers;
+  if (location) return { status, body, headers: { ...headers, location: rewrite(location) } };
+  const isPage = type.split(';')[0]?.trim() === 'text/html' && typeof body === 'string';
+  return { status, headers, body: isPage ? withLinks(body, rewrite) : body };
+}
+
+/** The path up to and including `/proxy`. */
+function proxyPrefix({ http, attributes }: ApiRequest): string {
+  return http.path.split('/', attributes.resource === 'nodes' ? 6 : 8).join('/');
+}
+
+/** `content-type` → `Content-Type` */
+function canonicalName(name: string): string {
+  return name.replace(/(?<=^|-)[a-z]/g, (letter) => letter.toUpperCase());
 }
 
 function podAddress(server: Server, request: ApiRequest, key: string, name: string, port: string): string | undefined {
@@ -55,7 +94,7 @@ function podAddress(server: Server, request: ApiRequest, key: string, name: stri
   const ip = pod.status?.podIP ?? '';
   if (ip === '') return refuse(request, badRequest('address not allowed'));
   const first = pod.spec.containers.flatMap(({ ports }) => ports ?? [])[0]?.containerPort;
-  return `${ip}:${port || (first ?? 80)}`;
+  return `${ip}:${port || (first ?? (targetOf(request).scheme === 'https' ? 443 : 80))}`;
 }
 
 function serviceAddress(
@@ -68,14 +107,12 @@ function serviceAddress(
   const service = serviceOf(server.me, namespace, name);
   if (service === undefined) return refuse(request, notFound({ group: '', resource: 'services' }, name));
   const { ports = [] } = service.spec;
-  const wanted =
-    port === '' && ports.length === 1
-      ? ports[0]
-      : ports.find((one) => (one.name ?? '') === port || String(one.port) === port);
-  if (wanted === undefined) {
-    return refuse(request, serviceUnavailable(`no service port "${port}" found for service "${name}"`));
-  }
-  const ready = readyEndpoints(server.me, namespace, name, wanted);
+  // Without a port, only a port without a name is found, even if the Service has no other.
+  const isNumber = /^\d+$/.test(port);
+  const wanted = ports.find((one) => (isNumber ? one.port === Number(port) : (one.name ?? '') === port));
+  if (wanted === undefined && isNumber)
+    return refuse(request, serviceUnavailable(`no service port ${port} found for service "${name}"`));
+  const ready = wanted === undefined ? [] : readyEndpoints(server.me, namespace, name, wanted);
   if (ready.length === 0) return refuse(request, serviceUnavailable(`no endpoints available for service "${name}"`));
   return ready[Math.floor(server.io.random() * ready.length)];
 }

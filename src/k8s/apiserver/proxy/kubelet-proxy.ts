@@ -25,7 +25,7 @@ import { forwardedAnswer } from '../aggregate/aggregation-proxy.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
-import { proxyToAddress, proxyToApp, targetOf } from './app-proxy.ts';
+import { proxiedAnswer, proxyToAddress, proxyToApp, targetOf } from './app-proxy.ts';
 
 export interface KubeletTag {
   readonly kind: 'kubelet';
@@ -33,6 +33,8 @@ export interface KubeletTag {
   /** URL for error messages; '' when a pod or service is called directly. */
   readonly url: string;
   readonly subresource: string;
+  /** Of the pod or port that is called directly. */
+  readonly address?: string;
 }
 
 const TIMEOUT_MS = 30_000;
@@ -88,7 +90,8 @@ export function kubeletAnswered(request: ApiRequest, tag: KubeletTag, ok: boolea
   if (ok) {
     const response = bodyOrError as HttpResponse;
     const { status, body } = response;
-    if (tag.subresource !== 'log' || status < 300 || typeof body !== 'string') request.answer = response;
+    if (tag.address !== undefined) request.answer = proxiedAnswer(request, tag.address, response);
+    else if (tag.subresource !== 'log' || status < 300 || typeof body !== 'string') request.answer = response;
     else refuse(request, passedOn(status, body, { group: '', resource: 'pods/log' }, request.attributes.name));
     return;
   }

@@ -1,11 +1,15 @@
 /** Renders objects as a server-side Table, which `kubectl get` prints. */
+
+import { isRecord } from '../../../lib/is-record.ts';
 import { fieldErrorText, invalid } from '../../api/field-error.ts';
-import type { HttpRequest } from '../../api/http.ts';
+import type { HttpRequest, HttpResponse } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
 import { badRequest } from '../../api/status.ts';
 import type { Cell } from '../../api/table.ts';
 import type { KubeObject, ListMeta, ObjectMeta, Status } from '../../api/types.ts';
+import type { ApiRequest, Server } from '../memory.ts';
+import { kindOf } from '../request.ts';
 import { describedColumns } from './column-descriptions.ts';
 
 /** How much of its object a row contains. */
@@ -22,6 +26,16 @@ export function wrongTableOptions(http: HttpRequest): Status | undefined {
   if (http.accept !== 'table' || !given || given === includedBy(http)) return undefined;
   const error = invalid('includeObject', given, "must be 'Metadata', 'Object', 'None', or empty");
   return badRequest(`Unable to convert to Table as requested: ${fieldErrorText(error)}`);
+}
+
+/** The answer to a write, as a table if the client asked for one. */
+export function writtenAsTable(server: Server, request: ApiRequest, answer: HttpResponse): HttpResponse {
+  const { http } = request;
+  const kind = http.accept === 'table' && http.method !== 'GET' ? kindOf(server, request) : undefined;
+  if (kind?.stored !== true || !isRecord(answer.body) || answer.body['kind'] !== kind.kind) return answer;
+  const object = answer.body as KubeObject;
+  const { resourceVersion } = object.metadata;
+  return { ...answer, body: tableOf(kind, [object], { resourceVersion }, server.io.wallMs(), includedBy(http)) };
 }
 
 /**

@@ -1,6 +1,6 @@
 /**
- * Watches over websockets, one message per event, as browsers use them.
- * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go HandleWS
+ * Watches and logs over websockets, as browsers use them.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/watch.go HandleWS, staging/src/k8s.io/streaming/pkg/httpstream/wsstream/stream.go
  */
 import { STATUS_CODES } from 'node:http';
 import type { Duplex } from 'node:stream';
@@ -11,15 +11,37 @@ import { answerCall } from '../answer.ts';
 import type { Response } from '../local-port.ts';
 import type { UpgradeOptions } from './upgrade.ts';
 
+export const LOG_PROTOCOLS: readonly string[] = ['', 'binary.k8s.io', 'base64.binary.k8s.io'];
+const LOG_PIECE_BYTES = 2_048;
+
+type Framing = (content: Buffer) => readonly (string | Buffer)[];
+
+/** One text message for each event. */
+export const eventMessages: Framing = (content) => (content.length === 0 ? [] : String(content).split(/(?<=\n)/));
+
+/** A log is sent in pieces, after one empty message. */
+export function logMessages(protocol: string): Framing {
+  return (content) => {
+    const pieces = [content.subarray(0, LOG_PIECE_BYTES)];
+    for (let at = LOG_PIECE_BYTES; at < content.length; at += LOG_PIECE_BYTES)
+      pieces.push(content.subarray(at, at + LOG_PIECE_BYTES));
+    return protocol.startsWith('base64') ? pieces.map((piece) => piece.toString('base64')) : pieces;
+  };
+}
+
 /** @param upgrade  upgrades the connection to a websocket immediately */
-export function serveWatch(
+export function serveRead(
   { live, from }: UpgradeOptions,
   asked: ParsedRequest,
   socket: Duplex,
+  messagesOf: Framing,
   upgrade: (begin: (websocket: WebSocket) => void) => void,
 ): void {
   let websocket: WebSocket | undefined;
   let head = '';
+  const send = (content: string | Buffer) => {
+    for (const message of messagesOf(Buffer.from(content))) websocket?.send(message);
+  };
   const response: Response = {
     get headersSent() {
       return websocket !== undefined;
@@ -32,7 +54,7 @@ export function serveWatch(
       if (status === 200)
         upgrade((opened) => {
           websocket = opened;
-          opened.on('error', () => opened.terminate());
+          send('');
         });
       else {
         const lines = Object.entries({ ...headers, connection: 'close' }).map(
@@ -42,12 +64,15 @@ export function serveWatch(
       }
     },
     write(content) {
-      for (const line of String(content).split(/(?<=\n)/)) websocket?.send(line);
+      if (content.length > 0) send(content);
       return true;
     },
     end(content) {
       if (websocket === undefined) socket.end(Buffer.concat([Buffer.from(head), Buffer.from(content)]));
-      else websocket.close(1000);
+      else {
+        response.write(content);
+        websocket.close(1000);
+      }
     },
     destroy: () => socket.destroy(),
     on: (event, listener) => socket.on(event, listener),
