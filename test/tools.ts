@@ -3,7 +3,15 @@ import { spawnSync } from 'node:child_process';
 import { findChromium } from '../src/dev/bench/chromium.ts';
 import { findProgram } from '../src/dev/bench/real-servers.ts';
 
-const IN_PATH = ['etcd', 'etcdctl', 'old-kubectl', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
+const IN_PATH = [
+  'openssl',
+  'etcd',
+  'etcdctl',
+  'old-kubectl',
+  'kube-apiserver',
+  'kube-controller-manager',
+  'kube-scheduler',
+];
 
 const works = (program: string, ...words: string[]) => spawnSync(program, words).status === 0;
 

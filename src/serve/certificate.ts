@@ -4,8 +4,22 @@
  */
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes, sign } from 'node:crypto';
 import { isIPv4 } from 'node:net';
+import { textOf } from '../lib/bytes.ts';
+import { pemBlock } from '../lib/certificates/certificate.ts';
+import {
+  bits,
+  explicit,
+  identifier,
+  implicit,
+  integer,
+  octets,
+  sequence,
+  set,
+  text,
+  time,
+  yes,
+} from '../lib/certificates/der.ts';
 import { realNowMs } from '../node/real-time.ts';
-import { bits, explicit, identifier, implicit, integer, octets, sequence, set, text, time, yes } from './der.ts';
 
 export interface Subject {
   /** The Kubernetes user name. */
@@ -84,20 +98,23 @@ export function certify(
     publicBytes,
     explicit(3, sequence(...extensionsOf(template, keyIdOf(publicBytes), issuer.keyId))),
   );
-  return pem('CERTIFICATE', sequence(content, algorithm, bits(sign('sha256', content, issuer.privateKey))));
+  return pemBlock(
+    'CERTIFICATE',
+    textOf(sequence(content, algorithm, bits(sign('sha256', content, issuer.privateKey)))),
+  );
 }
 
 function keyIdOf(publicBytes: Uint8Array): Buffer {
   return createHash('sha1').update(publicBytes).digest();
 }
 
-function nameOf({ cn, o = [] }: Subject): Buffer {
+function nameOf({ cn, o = [] }: Subject): Uint8Array {
   const part = (type: string, value: string) => set(sequence(identifier(type), text(value)));
   return sequence(...o.map((group) => part('2.5.4.10', group)), part('2.5.4.3', cn));
 }
 
-function extensionsOf({ usage, names = [] }: CertificateTemplate, own: Buffer, signer: Buffer): Buffer[] {
-  const extension = (id: string, content: Buffer, critical = false) =>
+function extensionsOf({ usage, names = [] }: CertificateTemplate, own: Buffer, signer: Buffer): Uint8Array[] {
+  const extension = (id: string, content: Uint8Array, critical = false) =>
     sequence(identifier(id), ...(critical ? [yes()] : []), octets(content));
   const list = [
     extension('2.5.29.14', octets(own)),
@@ -111,11 +128,6 @@ function extensionsOf({ usage, names = [] }: CertificateTemplate, own: Buffer, s
   return list;
 }
 
-function alternativeName(name: string): Buffer {
+function alternativeName(name: string): Uint8Array {
   return isIPv4(name) ? implicit(7, Buffer.from(name.split('.').map(Number))) : implicit(2, Buffer.from(name));
-}
-
-function pem(type: string, der: Buffer): string {
-  const lines = der.toString('base64').match(/.{1,64}/g) ?? [];
-  return `-----BEGIN ${type}-----\n${lines.join('\n')}\n-----END ${type}-----\n`;
 }

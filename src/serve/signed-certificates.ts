@@ -5,7 +5,7 @@
 
 import type { CertificateSigningRequest } from '../k8s/api/types.ts';
 import { parseCertificates } from '../lib/certificates/certificate.ts';
-import { publicKeyIn } from '../lib/certificates/signing-request-der.ts';
+import { keyInfoOf } from '../lib/certificates/real-keys.ts';
 import { realNowMs } from '../node/real-time.ts';
 import { certify, type RealPair } from './certificate.ts';
 
@@ -18,9 +18,10 @@ export function certificateTranslator(authority: RealPair): (body: unknown) => u
 
   function translated(request: CertificateSigningRequest): CertificateSigningRequest {
     const known = request.status?.certificate ?? '';
-    const key = publicKeyIn(pemBytes(request.spec.request));
     const [certificate] = parseCertificates(Buffer.from(known, 'base64').toString());
-    if (certificate === undefined || key === undefined) return request;
+    const key = certificate && keyInfoOf(certificate.keyId);
+    // A real one comes from the client's own signer.
+    if (certificate === undefined || key === undefined || certificate.der !== undefined) return request;
     let real = issued.get(known);
     if (real === undefined) {
       const notBefore = realNowMs() - BACKDATE_MS;
@@ -43,9 +44,4 @@ export function certificateTranslator(authority: RealPair): (body: unknown) => u
     if (body.kind !== 'CertificateSigningRequestList' || !('items' in body) || !Array.isArray(body.items)) return body;
     return { ...body, items: body.items.map(translated) };
   };
-}
-
-function pemBytes(request: string): Uint8Array {
-  const [, text = ''] = /REQUEST-----([^-]*)-----END/.exec(Buffer.from(request, 'base64').toString()) ?? [];
-  return Buffer.from(text, 'base64');
 }

@@ -1,6 +1,6 @@
 import { generateKeyPairSync, sign, X509Certificate } from 'node:crypto';
 import { afterAll, beforeAll, expect, it } from 'vitest';
-import { bits, identifier, implicit, integer, sequence, set, text } from '../../src/serve/der.ts';
+import { bits, identifier, implicit, integer, sequence, set, text } from '../../src/lib/certificates/der.ts';
 import { ask } from './https-client.ts';
 import { type ServedCluster, serveCluster } from './served-cluster.ts';
 
@@ -21,7 +21,7 @@ function signingRequest(name: string): { readonly request: string; readonly key:
   );
   const algorithm = sequence(identifier('1.2.840.10045.4.3.2'));
   const der = sequence(content, algorithm, bits(sign('sha256', content, privateKey)));
-  const request = `-----BEGIN CERTIFICATE REQUEST-----\n${der.toString('base64')}\n-----END CERTIFICATE REQUEST-----\n`;
+  const request = `-----BEGIN CERTIFICATE REQUEST-----\n${Buffer.from(der).toString('base64')}\n-----END CERTIFICATE REQUEST-----\n`;
   return { request, key: privateKey.export({ type: 'pkcs8', format: 'pem' }).toString() };
 }
 

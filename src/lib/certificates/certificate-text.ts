@@ -2,9 +2,8 @@
 
 import { sha1 } from '@noble/hashes/legacy.js';
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToHex } from '@noble/hashes/utils.js';
-import { utf8Bytes } from '../base64.ts';
-import { steadyRegex } from '../regex/steady-regex.ts';
+import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
+import { base64ToBytes, utf8Bytes } from '../base64.ts';
 import { civilTime } from '../time/time.ts';
 import {
   type Certificate,
@@ -14,6 +13,10 @@ import {
   type SigningRequest,
   verify,
 } from './certificate.ts';
+import { type ExtensionText, nameHash, pairs, realExtensions, sansText, USAGES } from './extension-text.ts';
+import { publicKeyOf } from './real-keys.ts';
+import type { PublicKey } from './types.ts';
+import { partsOf } from './x509.ts';
 
 const MONTHS = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
 
@@ -28,17 +31,8 @@ export function nameText({ cn, o, text }: DistinguishedName): string {
   return text ?? [...o.map((group) => `O=${group}`), ...(cn === '' ? [] : [`CN=${cn}`])].join(', ');
 }
 
-function sansText({ sans }: Pick<Certificate, 'sans'>): string {
-  const isIp = (text: string) => /^\d+(\.\d+){3}$/.test(text) || text.includes(':');
-  return sans.map((san) => (isIp(san) ? `IP Address:${san}` : `DNS:${san}`)).join(', ');
-}
-
 export function pemOf(text: string): string {
   return /-----BEGIN CERTIFICATE-----[^-]*-----END CERTIFICATE-----\n?/.exec(text)?.[0] ?? '';
-}
-
-function pairs(hex: string): string {
-  return (hex.match(/../g) ?? []).join(':');
 }
 
 /** Placeholder for key and signature bytes that nothing computes with: realistic length, always the same for one seed. */
@@ -49,16 +43,63 @@ function bytesFor(seed: string, count: number): string {
 }
 
 function rows(hex: string, bytes: number, indent: number): string {
-  const lines = pairs(hex).match(steadyRegex(`.{1,${bytes * 3}}`, 'g')) ?? [];
-  return lines.map((line) => `${' '.repeat(indent)}${line}\n`).join('');
+  let text = '';
+  for (let at = 0; at < hex.length; at += bytes * 2)
+    text += `${' '.repeat(indent)}${pairs(hex.slice(at, at + bytes * 2))}${at + bytes * 2 < hex.length ? ':' : ''}\n`;
+  return text;
 }
 
-const USAGES = { 'client auth': 'TLS Web Client Authentication', 'server auth': 'TLS Web Server Authentication' };
+/** A simulated key is shown as an RSA key of 2,048 bits. */
+function keyOf(keyId: string): PublicKey {
+  const real = publicKeyOf(keyId);
+  return real ?? { type: 'RSA', modulus: hexToBytes(`c${bytesFor(keyId, 256).slice(1)}`), exponent: Uint8Array.of(1, 0, 1) }; // biome-ignore format: one key
+}
+
+function sizeOf(key: PublicKey): number {
+  if (key.type === 'RSA') return key.modulus.length * 8 - (Math.clz32(key.modulus[0] ?? 0) - 24);
+  return key.type === 'Ed25519' ? 256 : Number(key.type.slice('P-'.length));
+}
+
+const CURVE_NAMES = { 'P-256': 'prime256v1', 'P-384': 'secp384r1', 'P-521': 'secp521r1' };
+
+function keyText(keyId: string): string {
+  const key = keyOf(keyId);
+  const line = (text: string) => `                ${text}\n`;
+  const head = (algorithm: string) =>
+    `        Subject Public Key Info:\n            Public Key Algorithm: ${algorithm}\n`;
+  const size = line(`Public-Key: (${sizeOf(key)} bit)`);
+  if (key.type === 'RSA') {
+    const exponent = BigInt(`0x0${bytesToHex(key.exponent)}`);
+    const modulus = rows(`00${bytesToHex(key.modulus)}`, 15, 20);
+    return (
+      head('rsaEncryption') +
+      size +
+      line('Modulus:') +
+      modulus +
+      line(`Exponent: ${exponent} (0x${exponent.toString(16)})`)
+    );
+  }
+  const point = line('pub:') + rows(bytesToHex(key.point), 15, 20);
+  if (key.type === 'Ed25519') return head('ED25519') + line('ED25519 Public-Key:') + point;
+  return (
+    head('id-ecPublicKey') + size + point + line(`ASN1 OID: ${CURVE_NAMES[key.type]}`) + line(`NIST CURVE: ${key.type}`)
+  );
+}
+
+function keySummary(key: PublicKey): string {
+  if (key.type === 'RSA' || key.type === 'Ed25519') return `${key.type.toUpperCase()}, ${sizeOf(key)} (bit)`;
+  return `EC, (${CURVE_NAMES[key.type]})`;
+}
+
+function algorithmOf({ der }: Certificate): string {
+  return der === undefined ? 'sha256WithRSAEncryption' : partsOf(der).algorithm;
+}
 
 /** The X.509 extensions, with their names for the option `-ext`. */
-function extensions(certificate: Certificate): (readonly [name: string, title: string, text: string])[] {
+function extensions(certificate: Certificate): ExtensionText[] {
+  if (certificate.der !== undefined) return realExtensions(certificate.der, certificate);
   const { isCa, usages, sans, keyId, signedBy } = certificate;
-  const found: (readonly [string, string, string])[] = [
+  const found: ExtensionText[] = [
     ['keyUsage', 'X509v3 Key Usage: critical', isCa ? 'Digital Signature, Key Encipherment, Certificate Sign' : 'Digital Signature, Key Encipherment'],
   ]; // biome-ignore format: a row each
   if (usages.length > 0)
@@ -73,28 +114,23 @@ function extensions(certificate: Certificate): (readonly [name: string, title: s
 }
 
 function wholeText(certificate: Certificate): string {
-  const { serial, issuer, subject, notBefore, notAfter, keyId, signature } = certificate;
+  const { serial, issuer, subject, notBefore, notAfter, keyId, signature, der } = certificate;
+  const version = der === undefined ? 2 : (partsOf(der).version ?? 0);
   const shown = extensions(certificate).map(([, title, text]) => `            ${title}\n                ${text}\n`);
   return `Certificate:
     Data:
-        Version: 3 (0x2)
+        Version: ${version + 1} (0x${version})
         Serial Number:
             ${pairs(serial)}
-        Signature Algorithm: sha256WithRSAEncryption
+        Signature Algorithm: ${algorithmOf(certificate)}
         Issuer: ${nameText(issuer)}
         Validity
             Not Before: ${timeText(notBefore)}
             Not After : ${timeText(notAfter)}
         Subject: ${nameText(subject)}
-        Subject Public Key Info:
-            Public Key Algorithm: rsaEncryption
-                Public-Key: (2048 bit)
-                Modulus:
-${rows(`00${modulusOf(keyId)}`, 15, 20)}                Exponent: 65537 (0x10001)
-        X509v3 extensions:
-${shown.join('')}    Signature Algorithm: sha256WithRSAEncryption
+${keyText(keyId)}${shown.length === 0 ? '' : '        X509v3 extensions:\n'}${shown.join('')}    Signature Algorithm: ${algorithmOf(certificate)}
     Signature Value:
-${rows(bytesFor(signature, 256), 18, 8)}`;
+${rows(der === undefined ? bytesFor(signature, 256) : signature, 18, 8)}`;
 }
 
 /** `openssl req -text` */
@@ -110,29 +146,22 @@ export function requestText({ subject, sans, keyId }: SigningRequest): string {
     Data:
         Version: 1 (0x0)
         Subject: ${nameText(subject)}
-        Subject Public Key Info:
-            Public Key Algorithm: rsaEncryption
-                Public-Key: (2048 bit)
-                Modulus:
-${rows(`00${modulusOf(keyId)}`, 15, 20)}                Exponent: 65537 (0x10001)
-        Attributes:
+${keyText(keyId)}        Attributes:
 ${named === '' ? '            (none)\n' : named}    Signature Algorithm: sha256WithRSAEncryption
     Signature Value:
 ${rows(bytesFor(`request ${keyId}`, 256), 18, 8)}`;
 }
 
-function modulusOf(keyId: string): string {
-  return `c${bytesFor(keyId, 256).slice(1)}`;
-}
-
 export function modulusText(keyId: string): string {
-  return `Modulus=${modulusOf(keyId).toUpperCase()}\n`;
+  const key = keyOf(keyId);
+  return `Modulus=${key.type === 'RSA' ? bytesToHex(key.modulus).toUpperCase() : 'No modulus for this public key type'}\n`;
 }
 
 /** The output of an option of `openssl x509`; undefined for other options. */
 export function certificatePart(option: string, certificate: Certificate, pem: string): string | undefined {
   const { notBefore, notAfter, subject, issuer, serial, keyId } = certificate;
-  const der = () => utf8Bytes(pem.replace(/-----[^-]+-----|\s/g, ''));
+  const der = () => base64ToBytes(pemOf(pem).replace(/-----[^-]+-----|\s/g, '')) ?? new Uint8Array();
+  const real = certificate.der === undefined ? undefined : partsOf(certificate.der);
   switch (option) {
     case '-dates':
       return `notBefore=${timeText(notBefore)}\nnotAfter=${timeText(notAfter)}\n`;
@@ -156,9 +185,9 @@ export function certificatePart(option: string, certificate: Certificate, pem: s
       return `sha256 Fingerprint=${pairs(bytesToHex(sha256(der())).toUpperCase())}\n`;
     case '-hash':
     case '-subject_hash':
-      return `${bytesFor(nameText(subject), 4)}\n`;
+      return `${real ? nameHash(real.subject) : bytesFor(nameText(subject), 4)}\n`;
     case '-issuer_hash':
-      return `${bytesFor(nameText(issuer), 4)}\n`;
+      return `${real ? nameHash(real.issuer) : bytesFor(nameText(issuer), 4)}\n`;
     case '-text':
       return wholeText(certificate);
   }
@@ -202,7 +231,7 @@ export function serverText(
   const { code, text } = verifyResult(chain, roots, nowMs);
   const links = certificates.map(
     (one, index) =>
-      ` ${index} s:${nameText(one.subject)}\n   i:${nameText(one.issuer)}\n   a:PKEY: RSA, 2048 (bit); sigalg: sha256WithRSAEncryption\n   v:NotBefore: ${timeText(one.notBefore)}; NotAfter: ${timeText(one.notAfter)}\n${showsAll ? blocks[index] : ''}`,
+      ` ${index} s:${nameText(one.subject)}\n   i:${nameText(one.issuer)}\n   a:PKEY: ${keySummary(keyOf(one.keyId))}; sigalg: ${algorithmOf(one)}\n   v:NotBefore: ${timeText(one.notBefore)}; NotAfter: ${timeText(one.notAfter)}\n${showsAll ? blocks[index] : ''}`,
   );
   const subject = nameText(first.subject);
   const early = code === 21 ? [[20, 'unable to get local issuer certificate'] as const] : [];
@@ -231,7 +260,7 @@ ${code === 0 ? 'Verification: OK' : `Verification error: ${text}`}
 ---
 New, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384
 Protocol: TLSv1.3
-Server public key is 2048 bit
+Server public key is ${sizeOf(keyOf(first.keyId))} bit
 This TLS version forbids renegotiation.
 Compression: NONE
 Expansion: NONE

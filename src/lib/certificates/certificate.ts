@@ -3,45 +3,23 @@
  * as real ones do: they expire, are signed by the wrong CA, are valid for other host names, or do not match their key.
  * Error texts are those of Go's crypto/x509 and crypto/tls.
  * A private key is identified by its `keyId`; whoever has its PEM can sign with it.
+ * The files of real tools are read into the same shapes, and their signatures are really verified. A chain may mix both kinds.
  */
 
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex } from '@noble/hashes/utils.js';
 import { canonicalIp } from '../address.ts';
-import { base64ToBytes, bytesToBase64Url, decodeBase64, encodeBase64, utf8Bytes } from '../base64.ts';
+import { base64ToBytes, bytesToBase64, bytesToBase64Url, utf8Bytes } from '../base64.ts';
+import { bytesOf, textOf } from '../bytes.ts';
 import { goQuote } from '../go-quote.ts';
 import { formatTime } from '../time/time.ts';
-import { readSigningRequest } from './signing-request-der.ts';
+import { keyInfoOf, privateKeyIdIn, publicKeyOf, realKeyId } from './real-keys.ts';
+import type { Certificate, DistinguishedName, KeyUsage, SigningRequest } from './types.ts';
+import { readCertificate, readSigningRequest, signatureProblem } from './x509.ts';
 
-export interface DistinguishedName {
-  readonly cn: string;
-  readonly o: readonly string[];
-  /** The whole name as openssl prints it, if it has other parts or another order than O and CN. */
-  readonly text?: string;
-}
+export type { Certificate, DistinguishedName, KeyUsage, SigningRequest };
 
 const KEY_USAGES = ['client auth', 'server auth'] as const;
-export type KeyUsage = (typeof KEY_USAGES)[number];
-
-export interface Certificate {
-  readonly subject: DistinguishedName;
-  readonly issuer: DistinguishedName;
-  /** Epoch milliseconds. */
-  readonly notBefore: number;
-  readonly notAfter: number;
-  /** DNS names and IP addresses, in the order of the certificate. */
-  readonly sans: readonly string[];
-  /** Hexadecimal. */
-  readonly serial: string;
-  readonly isCa: boolean;
-  readonly usages: readonly KeyUsage[];
-  /** The certified public key. */
-  readonly keyId: string;
-  /** `keyId` of the CA's key. */
-  readonly signedBy: string;
-  /** Signature over all fields above. */
-  readonly signature: string;
-}
 
 /** The contents of a new certificate. */
 export interface CertificateRequest {
@@ -113,12 +91,13 @@ export function publicKeyPem(keyId: string): string {
 
 /** The public key without PEM encoding, for `openssl` with DER output. */
 export function publicKeyDer(keyId: string): string {
-  return JSON.stringify({ publicKey: keyId });
+  const real = keyInfoOf(keyId);
+  return real === undefined ? JSON.stringify({ publicKey: keyId }) : textOf(real);
 }
 
 /** SHA-256 of the public key, hexadecimal; `kubeadm join --discovery-token-ca-cert-hash` checks it. */
 export function publicKeyHash(keyId: string): string {
-  return sha256Hex(publicKeyDer(keyId));
+  return bytesToHex(sha256(bytesOf(publicKeyDer(keyId))));
 }
 
 export function sha256Hex(text: string): string {
@@ -142,22 +121,25 @@ export function privateKeyIdOf(pem: string): string | undefined {
 }
 
 function findPrivateKey(pem: string): string | undefined {
-  for (const block of pemBlocks(pem)) {
-    const payload = recordOf(block.text);
-    if (block.type.endsWith('PRIVATE KEY') && typeof payload?.['privateKey'] === 'string') return payload['privateKey'];
-  }
-  return undefined;
+  return pemBlocks(pem)
+    .filter(({ type }) => type.endsWith('PRIVATE KEY'))
+    .map(keyIdIn)
+    .find((id) => id !== undefined);
 }
 
 /** The ids of all keys a PEM text can verify signatures with: of public keys, private keys and certificates. */
 export function publicKeyIdsOf(pem: string): string[] {
-  const ids: string[] = [];
-  for (const block of pemBlocks(pem)) {
-    const payload = recordOf(block.text);
-    const id = payload?.['publicKey'] ?? payload?.['privateKey'] ?? payload?.['keyId'];
-    if (typeof id === 'string') ids.push(id);
+  return pemBlocks(pem).flatMap((block) => keyIdIn(block) ?? []);
+}
+
+function keyIdIn({ type, bytes, record }: PemBlock): string | undefined {
+  if (record !== undefined) {
+    const id = type.endsWith('PRIVATE KEY') ? record['privateKey'] : (record['publicKey'] ?? record['keyId']);
+    return typeof id === 'string' ? id : undefined;
   }
-  return ids;
+  if (type.endsWith('PRIVATE KEY')) return privateKeyIdIn(bytes);
+  if (type === 'CERTIFICATE') return readCertificate(bytes)?.keyId;
+  return type === 'PUBLIC KEY' && publicKeyOf(realKeyId(bytes)) !== undefined ? realKeyId(bytes) : undefined;
 }
 
 /** Issues a certificate, as PEM. `'self'`: self-signed, as a root CA is. */
@@ -184,15 +166,6 @@ function nameOf({ cn = '', o = [], text }: Partial<DistinguishedName>): Distingu
   return { cn, o, ...(text !== undefined && { text }) };
 }
 
-/** The contents of a certificate signing request (CSR). */
-export interface SigningRequest {
-  readonly subject: DistinguishedName;
-  readonly sans: readonly string[];
-  /** The requested extended key usages. */
-  readonly usages?: readonly KeyUsage[];
-  readonly keyId: string;
-}
-
 /** PEM of a CSR, as `openssl req -new` writes it. */
 export function signingRequestPem(request: SigningRequest): string {
   return pemBlock('CERTIFICATE REQUEST', JSON.stringify(request));
@@ -200,12 +173,11 @@ export function signingRequestPem(request: SigningRequest): string {
 
 /** Parses the CSR in a PEM text; undefined when there is no readable one. */
 export function parseSigningRequest(pem: string): SigningRequest | undefined {
-  const [, text = ''] = /-----BEGIN (?:NEW )?CERTIFICATE REQUEST-----([^-]*)-----END/.exec(pem) ?? [];
-  const value = recordOf(decodeBase64(text) ?? '');
-  // A CSR from a real tool is DER, not JSON.
-  if (value === undefined) return readSigningRequest(base64ToBytes(text) ?? new Uint8Array());
-  const subject = value?.['subject'] as Partial<DistinguishedName> | undefined;
-  if (typeof value?.['keyId'] !== 'string' || subject === undefined) return undefined;
+  const block = pemBlocks(pem).find(({ type }) => type.endsWith('CERTIFICATE REQUEST'));
+  const value = block?.record;
+  if (value === undefined) return block && readSigningRequest(block.bytes);
+  const subject = value['subject'] as Partial<DistinguishedName> | undefined;
+  if (typeof value['keyId'] !== 'string' || subject === undefined) return undefined;
   const sans = Array.isArray(value['sans']) ? (value['sans'] as string[]) : [];
   const usages = KEY_USAGES.filter((usage) => [value['usages']].flat().includes(usage));
   return { subject: nameOf(subject), sans, keyId: value['keyId'], ...(usages.length > 0 && { usages }) };
@@ -214,7 +186,8 @@ export function parseSigningRequest(pem: string): SigningRequest | undefined {
 /** Limit of the parser caches below; they help because the same few certificates are used in many handshakes. */
 const MEMO_LIMIT = 5_000;
 const parsed = new Map<string, readonly Certificate[]>();
-const signatureChecks = new WeakMap<Certificate, boolean>();
+/** Certificate → the id of a key → why that key has not signed it. */
+const signatureChecks = new WeakMap<Certificate, Map<string, string | undefined>>();
 
 /** The readable certificates of a PEM bundle, in order. */
 export function parseCertificates(pem: string): readonly Certificate[] {
@@ -223,7 +196,7 @@ export function parseCertificates(pem: string): readonly Certificate[] {
   const certificates: Certificate[] = [];
   for (const block of pemBlocks(pem)) {
     if (block.type !== 'CERTIFICATE') continue;
-    const certificate = recordOf(block.text);
+    const certificate = block.record ?? readCertificate(block.bytes);
     if (isCertificate(certificate)) certificates.push(Object.freeze(certificate));
   }
   if (parsed.size > MEMO_LIMIT) parsed.clear();
@@ -233,7 +206,8 @@ export function parseCertificates(pem: string): readonly Certificate[] {
 
 /** SHA-256 of a certificate, for the credential id `X509SHA256=…`. */
 export function certificateFingerprint(pem: string): string {
-  return sha256Hex(pem.trim());
+  const der = parseCertificates(pem)[0]?.der;
+  return der === undefined ? sha256Hex(pem.trim()) : bytesToHex(sha256(base64ToBytes(der)!));
 }
 
 /**
@@ -317,8 +291,9 @@ function chainProblem(
   if (roots.some(isSelf)) return undefined;
   for (const authority of [...roots, ...intermediates]) {
     if (authority.subject.cn !== certificate.issuer.cn) continue;
-    if (!signedWith(certificate, authority.keyId)) {
-      hint ??= `"crypto/rsa: verification error" while trying to verify candidate authority certificate ${goQuote(authority.subject.cn)}`;
+    const problem = whyNotSigned(certificate, authority.keyId);
+    if (problem !== undefined) {
+      hint ??= `${goQuote(problem)} while trying to verify candidate authority certificate ${goQuote(authority.subject.cn)}`;
       continue;
     }
     late = outOfDate(authority, nowMs);
@@ -331,15 +306,16 @@ function chainProblem(
   return hint === undefined ? unknown : `${unknown} (possibly because of ${hint})`;
 }
 
-function signedWith(certificate: Certificate, keyId: string): boolean {
-  if (certificate.signedBy !== keyId) return false;
-  let sound = signatureChecks.get(certificate);
-  if (sound === undefined) {
-    const { signature, ...unsigned } = certificate;
-    sound = sign(JSON.stringify(unsigned), keyId) === signature;
-    signatureChecks.set(certificate, sound);
-  }
-  return sound;
+function whyNotSigned(certificate: Certificate, keyId: string): string | undefined {
+  const known = signatureChecks.get(certificate) ?? new Map<string, string | undefined>();
+  if (!known.has(keyId)) signatureChecks.set(certificate, known.set(keyId, checkSignature(certificate, keyId)));
+  return known.get(keyId);
+}
+
+function checkSignature({ signature, ...unsigned }: Certificate, keyId: string): string | undefined {
+  if (unsigned.der !== undefined) return signatureProblem(unsigned.der, keyId);
+  const isSound = unsigned.signedBy === keyId && sign(JSON.stringify(unsigned), keyId) === signature;
+  return isSound ? undefined : 'crypto/rsa: verification error';
 }
 
 /** Why a certificate is not valid at this time, as Go says it. */
@@ -388,17 +364,24 @@ function isCertificate(value: unknown): value is Certificate {
   return 'subject' in value && 'issuer' in value && 'sans' in value && 'keyId' in value && 'signature' in value;
 }
 
-function pemBlock(type: string, text: string): string {
-  const lines = encodeBase64(text).match(/.{1,64}/g) ?? [];
+/** @param text  may hold any bytes, as `textOf` writes them */
+export function pemBlock(type: string, text: string): string {
+  const lines = bytesToBase64(bytesOf(text)).match(/.{1,64}/g) ?? [];
   return `-----BEGIN ${type}-----\n${lines.join('\n')}\n-----END ${type}-----\n`;
 }
 
-function pemBlocks(pem: string): { type: string; text: string }[] {
-  const blocks: { type: string; text: string }[] = [];
-  for (const match of pem.matchAll(/-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/g)) {
-    blocks.push({ type: match[1]!, text: decodeBase64(match[2]!.replace(/\s/g, '')) ?? '' });
-  }
-  return blocks;
+interface PemBlock {
+  readonly type: string;
+  readonly bytes: Uint8Array;
+  /** The content of a simulated block. A real one is DER, which is never JSON. */
+  readonly record: Record<string, unknown> | undefined;
+}
+
+function pemBlocks(pem: string): PemBlock[] {
+  return [...pem.matchAll(/-----BEGIN ([A-Z ]+)-----([^-]*)-----END \1-----/g)].map(([, type = '', base64 = '']) => {
+    const bytes = base64ToBytes(base64.replace(/\s/g, '')) ?? new Uint8Array();
+    return { type, bytes, record: recordOf(textOf(bytes)) };
+  });
 }
 
 function recordOf(text: string): Record<string, unknown> | undefined {
