@@ -5,6 +5,7 @@
 
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { encodeBase64 } from '../../lib/base64.ts';
+import { text } from '../../lib/fields.ts';
 import { type FlagTable, flagInt } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
 import { SECOND } from '../../lib/units.ts';
@@ -18,6 +19,7 @@ interface Review {
   readonly request: {
     readonly uid: string;
     readonly operation: string;
+    readonly name?: string;
     readonly object: KubeObject | null;
     readonly oldObject: KubeObject | null;
   };
@@ -25,20 +27,31 @@ interface Review {
 
 interface Verdict {
   readonly allowed: boolean;
-  readonly status?: { readonly message?: string; readonly reason?: string };
+  readonly status?: { readonly message?: string; readonly reason?: string; readonly code?: number };
   /** Operations of a JSON patch. */
   readonly patch?: readonly object[];
 }
 
 const ALLOWED: Verdict = { allowed: true };
+/** The label or key by which an object asks for a verdict. */
+const MARK = 'webhook-e2e-test';
+const denied = (message: string): Verdict => ({ allowed: false, status: { message } });
 
-const VERDICTS: Readonly<Record<string, (review: Review['request']) => Verdict>> = {
+/** A verdict of undefined is never sent. */
+const VERDICTS: Readonly<Record<string, (review: Review['request'], sidecarImage: string) => Verdict | undefined>> = {
   '/always-allow-delay-5s': () => ({ allowed: true, status: { message: 'this webhook allows all requests' } }),
-  '/always-deny': () => ({ allowed: false, status: { message: 'this webhook denies all requests' } }),
+  '/always-deny': () => denied('this webhook denies all requests'),
   '/add-label': addLabel,
   '/pods': reviewPod,
-  '/configmaps': reviewConfigMap,
-  '/mutating-configmaps': changeConfigMap,
+  '/pods/attach': reviewAttachment,
+  '/mutating-pods': addInitContainer,
+  '/mutating-pods-sidecar': addSidecar,
+  '/configmaps': (request) => reviewData(request, 'the configmap', 'key and value'),
+  '/mutating-configmaps': changeData,
+  '/custom-resource': (request) => reviewData(request, 'the custom resource', 'data'),
+  '/mutating-custom-resource': changeData,
+  '/crd': ({ object }) =>
+    object?.metadata.labels?.[MARK] === 'webhook-disallow' ? denied('the crd contains unwanted label') : ALLOWED,
 };
 
 export const webhook: Server = {
@@ -47,8 +60,8 @@ export const webhook: Server = {
   onRequest(run, incoming) {
     const request = httpRequestOf(run, incoming);
     if (request === undefined) return;
-    const { response, seconds } = answerWebhook(request);
-    replyAfter(run, incoming.call, response, seconds * SECOND);
+    const answer = answerWebhook(request, cobraFlags(run, FLAGS)?.values.get('sidecar-image') ?? '');
+    if (answer !== undefined) replyAfter(run, incoming.call, answer.response, answer.seconds * SECOND);
   },
 };
 
@@ -70,7 +83,10 @@ export function startWebhook(run: ServerRun): void {
 }
 
 /** @returns the response, and its delay in seconds */
-function answerWebhook({ path, body = '' }: AppRequest): { response: AppResponse; seconds: number } {
+function answerWebhook(
+  { path, body = '' }: AppRequest,
+  sidecarImage: string,
+): { response: AppResponse; seconds: number } | undefined {
   const [place = '/'] = path.split('?');
   if (place === '/readyz') return { response: { status: 200, body: 'ok' }, seconds: 0 };
   const judge = VERDICTS[place];
@@ -81,7 +97,9 @@ function answerWebhook({ path, body = '' }: AppRequest): { response: AppResponse
   } catch {
     return { response: { status: 400, body: 'Request could not be decoded\n' }, seconds: 0 };
   }
-  const { patch, ...verdict } = judge(review.request);
+  const judged = judge(review.request, sidecarImage);
+  if (judged === undefined) return undefined;
+  const { patch, ...verdict } = judged;
   const patched = patch && { patch: encodeBase64(JSON.stringify(patch)), patchType: 'JSONPatch' };
   const answer = { ...review, request: undefined, response: { uid: review.request.uid, ...verdict, ...patched } };
   const response = { status: 200, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(answer) };
@@ -98,33 +116,57 @@ function addLabel({ object }: Review['request']): Verdict {
   return { allowed: true, patch: [patch] };
 }
 
-function reviewPod({ object }: Review['request']): Verdict {
+function reviewPod({ object }: Review['request']): Verdict | undefined {
   const pod = object as Pod | null;
+  const mark = pod?.metadata.labels?.[MARK];
+  if (mark === 'wait-forever') return undefined;
   const reasons = [
-    ...(pod?.metadata.labels?.['webhook-e2e-test'] === 'webhook-disallow' ? ['the pod contains unwanted label;'] : []),
+    ...(mark === 'webhook-disallow' ? ['the pod contains unwanted label;'] : []),
     ...(pod?.spec.containers ?? [])
       .filter(({ name }) => name.includes('webhook-disallow'))
       .map(() => 'the pod contains unwanted container name;'),
   ];
-  return reasons.length === 0 ? ALLOWED : { allowed: false, status: { message: reasons.join(' ') } };
+  return reasons.length === 0 ? ALLOWED : denied(reasons.join(' '));
 }
 
-function reviewConfigMap({ operation, object, oldObject }: Review['request']): Verdict {
-  const data = (operation === 'DELETE' ? oldObject : object)?.['data'] as Readonly<Record<string, string>> | undefined;
-  const mark = data?.['webhook-e2e-test'];
-  if (operation !== 'DELETE' && mark === 'webhook-disallow') {
-    return { allowed: false, status: { reason: 'the configmap contains unwanted key and value' } };
-  }
-  if (operation === 'DELETE' && mark === 'webhook-nondeletable') {
-    const reason = 'the configmap cannot be deleted because it contains unwanted key and value';
-    return { allowed: false, status: { reason } };
-  }
-  return ALLOWED;
+function reviewAttachment({ name, object }: Review['request']): Verdict {
+  const isUnwanted =
+    name === 'to-be-attached-pod' && object?.['stdin'] === true && object['container'] === 'container1';
+  return isUnwanted ? denied(`attaching to pod '${name}' is not allowed`) : ALLOWED;
 }
 
-function changeConfigMap({ object }: Review['request']): Verdict {
-  const data = object?.['data'] as Readonly<Record<string, string>> | undefined;
-  const stage = data?.['mutation-stage-1'] === 'yes' ? 2 : data?.['mutation-start'] === 'yes' ? 1 : 0;
+function addInitContainer({ object }: Review['request']): Verdict {
+  const pod = object as Pod | null;
+  const added = { image: 'webhook-added-image', name: 'webhook-added-init-container', resources: {} };
+  if (
+    pod?.metadata.name !== 'webhook-to-be-mutated' ||
+    pod.spec.initContainers?.some(({ name }) => name === added.name)
+  )
+    return ALLOWED;
+  return { allowed: true, patch: [{ op: 'add', path: '/spec/initContainers', value: [added] }] };
+}
+
+function addSidecar({ object }: Review['request'], image: string): Verdict {
+  if (image === '')
+    return { allowed: false, status: { message: 'No image specified by the sidecar-image parameter', code: 500 } };
+  const added = { image, name: 'webhook-added-sidecar', resources: {} };
+  if ((object as Pod | null)?.spec.containers.some(({ name }) => name === added.name)) return ALLOWED;
+  return { allowed: true, patch: [{ op: 'add', path: '/spec/containers/-', value: added }] };
+}
+
+function reviewData({ operation, object, oldObject }: Review['request'], what: string, unwanted: string): Verdict {
+  const isDelete = operation === 'DELETE';
+  const mark = text(isDelete ? oldObject : object, 'data', MARK);
+  if (mark !== (isDelete ? 'webhook-nondeletable' : 'webhook-disallow')) return ALLOWED;
+  const reason = isDelete
+    ? `${what} cannot be deleted because it contains unwanted key and value`
+    : `${what} contains unwanted ${unwanted}`;
+  return { allowed: false, status: { reason } };
+}
+
+function changeData({ object }: Review['request']): Verdict {
+  const has = (key: string) => text(object, 'data', key) === 'yes';
+  const stage = has('mutation-stage-1') ? 2 : has('mutation-start') ? 1 : 0;
   if (stage === 0) return ALLOWED;
   return { allowed: true, patch: [{ op: 'add', path: `/data/mutation-stage-${stage}`, value: 'yes' }] };
 }
