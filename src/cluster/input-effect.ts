@@ -16,6 +16,8 @@ export function isChange(input: Input): boolean {
   switch (input.type) {
     case 'packet':
     case 'cancel':
+    case 'accept':
+    case 'answer':
     case 'end-input':
     case 'start':
     case 'sleep':

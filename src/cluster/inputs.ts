@@ -8,6 +8,7 @@ import { type RestoreOptions, restoredDisk } from '../k8s/etcd/start/restore.ts'
 import { hostOf, wallMs } from '../kernel/hosts.ts';
 import type { Address, CallId, ClientTls } from '../kernel/io.ts';
 import type { Kernel } from '../kernel/kernel.ts';
+import type { OutsideAnswer } from '../kernel/outside-calls.ts';
 import { removeReservation } from '../linux/cni/reservation-files.ts';
 import { type NetworkCommand, runNetworkCommand } from '../linux/netfilter/iptables.machine.ts';
 import type { CommandResult } from '../linux/netfilter/tool-flags.ts';
@@ -35,6 +36,9 @@ export type Input =
   /** More data for an open request, such as keystrokes for `exec`. */
   | { readonly type: 'feed'; readonly call: CallId; readonly item: unknown }
   | { readonly type: 'cancel'; readonly call: CallId }
+  /** A server on the user's own machine takes a call that the cluster has offered, and later answers it. */
+  | { readonly type: 'accept'; readonly call: CallId }
+  | { readonly type: 'answer'; readonly call: CallId; readonly answer: OutsideAnswer }
   | {
       readonly type: 'write-file';
       readonly host: string;
@@ -175,6 +179,12 @@ export function applyInput(kernel: Kernel, spec: ClusterSpec, input: Input): Inp
       if (call !== undefined) kernel.calls.cancel(call.caller, input.call);
       return { ok: true };
     }
+    case 'accept':
+      kernel.calls.outside.accept(input.call);
+      return { ok: true };
+    case 'answer':
+      kernel.calls.outside.answer(input.call, input.answer);
+      return { ok: true };
     case 'write-file':
     case 'append-file':
     case 'remove-file':

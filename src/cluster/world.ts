@@ -9,6 +9,7 @@ import { hashPlain, hex } from '../kernel/hash.ts';
 import type { CallId } from '../kernel/io.ts';
 import { addHost, createKernel, createKernelState, type Kernel, type KernelHooks } from '../kernel/kernel.ts';
 import { createNetwork } from '../kernel/network/network.ts';
+import type { OutsideCall } from '../kernel/outside-calls.ts';
 import type { KernelState, Process } from '../kernel/state.ts';
 import { copyTrace, createTrace, snapshotTrace, type Trace } from '../kernel/trace.ts';
 import { handshake } from '../lib/certificates/certificate.ts';
@@ -51,6 +52,8 @@ export interface World {
     call: CallId,
     listener: (event: AnswerEvent<Body, Item>) => void,
   ): () => void;
+  /** Offers the calls to the user's own machine to `listener`, which takes one by injecting `accept` at once. Replays and forks offer none. */
+  onOutsideCall(listener: (call: OutsideCall) => void): void;
   /** Saves a keyframe, which makes rewinding to this moment fast. */
   keyframe(): void;
   /** Stops saving keyframes as time passes. That saves memory and time; a rewind then runs everything again. */
@@ -296,6 +299,7 @@ function createWorldFrom(
 ): World {
   const listeners = new Map<CallId, { listener(event: AnswerEvent): void }>();
   const crashes: Crash[] = [];
+  let offerOutside: ((call: OutsideCall) => void) | undefined;
   const hooks: KernelHooks = {
     crashed: ({ id }, error) => crashed(id, error),
     route: routeConnection,
@@ -303,6 +307,7 @@ function createWorldFrom(
     handshake,
     published: registryOf(spec.images),
     changeMachine: (on, host, change) => changeMachine(on, spec, host, change),
+    offer: (call) => offerOutside?.(call),
     external: (_process: Process, event) => {
       if (isEvent(event, 'REPLY') || isEvent(event, 'STREAM')) listeners.get(event.call)?.listener(event);
     },
@@ -408,6 +413,9 @@ function createWorldFrom(
       listeners.set(call, { listener });
       return () => listeners.delete(call);
     },
+    onOutsideCall(listener) {
+      offerOutside = listener;
+    },
     keyframe: takeKeyframe,
     stopKeyframes() {
       savesKeyframes = false;
@@ -420,7 +428,10 @@ function createWorldFrom(
       const keyframe = keyframes.at(-1)!;
       restore(keyframe);
       listeners.clear();
+      const listener = offerOutside;
+      offerOutside = undefined;
       runAllSteps(replayInputs(world, past.slice(keyframe.inputs, count), Math.max(time, keyframe.state.now), steps));
+      offerOutside = listener;
     },
     rebuildPast,
     fork: (time) => runAllSteps(world.forkInPieces(time)),
@@ -478,6 +489,7 @@ export { deepFreeze } from '../kernel/clone.ts';
 export { wallMs } from '../kernel/hosts.ts';
 export type { CallId } from '../kernel/io.ts';
 export type { Kernel } from '../kernel/kernel.ts';
+export type { OutsideAnswer, OutsideCall } from '../kernel/outside-calls.ts';
 export type { Host, KernelState, Process } from '../kernel/state.ts';
 export type { Trace } from '../kernel/trace.ts';
 export { rememberKubeadmFiles } from './bootstrap/files.ts';

@@ -9,6 +9,7 @@ import { certificateFor, createDialer, networkSpace, socketKey } from './network
 import { createLookups } from './network/dns-lookup.ts';
 import { getsStuck, losesCertificates } from './network/large-messages.ts';
 import { CONNECTION_LOST_US, datagramDelay, hold, impair, isCut, release, streamDelay } from './network/network.ts';
+import { createOutsideCalls, type OutsideCalls } from './outside-calls.ts';
 import type { KernelEvent, QueueRow } from './queue.ts';
 import type { Call, Forward, Link, Lookup, Process } from './state.ts';
 
@@ -18,6 +19,7 @@ const NO_HANDSHAKE = 'net/http: TLS handshake timeout';
 export type SavedCall = Pick<Call, 'id' | 'address' | 'body' | 'options' | 'inputTo' | 'heldInput'>;
 
 export interface Calls {
+  readonly outside: OutsideCalls;
   send(from: Process, to: string, event: KernelEvent): void;
   post(from: Process, address: Address, event: KernelEvent): void;
   request(from: Process, address: Address, body: unknown, options: RequestOptions): CallId;
@@ -59,6 +61,7 @@ export function createCalls(kernel: Kernel): Calls {
   const { network } = state;
   const { dial, resolve, secure } = createDialer(kernel);
   const { lookUp, lookedUp } = createLookups(kernel, { newCall, open, fail });
+  const outside = createOutsideCalls(kernel, { fail, setDeadline: (call) => setDeadline(call, timeoutOf(call)) });
 
   function toProcess(process: string, life: number, delayUs: number, from: string, event: KernelEvent): void {
     kernel.enqueue(delayUs, process, event, from, life);
@@ -142,7 +145,7 @@ export function createCalls(kernel: Kernel): Calls {
   /** Connects and sends the request, or reports why it cannot. */
   function open(call: Call): void {
     const { caller: from, address, body, options } = call;
-    const timeoutMs = options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
+    const timeoutMs = timeoutOf(call);
     const dialed = dial(from, address, options.protocol);
     if (dialed.error !== undefined) {
       if (dialed.unknownName !== undefined && call.lookup === undefined) {
@@ -150,8 +153,8 @@ export function createCalls(kernel: Kernel): Calls {
         lookUp(call, dialed.unknownName);
       }
       // Dropped packets: TCP retries until the caller's deadline.
-      else if (dialed.afterUs >= 0) fail(call, dialed.error, dialed.afterUs);
-      else setDeadline(call, timeoutMs || DEFAULT_TIMEOUT_MS);
+      else if (dialed.afterUs < 0) setDeadline(call, timeoutMs || DEFAULT_TIMEOUT_MS);
+      else if (!outside.offer(call, dialed.error)) fail(call, dialed.error, dialed.afterUs);
       return;
     }
     const { server, listener, delay } = dialed;
@@ -244,6 +247,8 @@ export function createCalls(kernel: Kernel): Calls {
   }
 
   return {
+    outside,
+
     send(from, to, event) {
       const target = state.processes.get(to);
       if (target === undefined) return;
@@ -274,7 +279,7 @@ export function createCalls(kernel: Kernel): Calls {
       const call = newCall(from, address, body, options, undefined, id);
       Object.assign(call, { server, connected: true, isAnswered: server === undefined, inputTo, heldInput });
       if (server !== undefined) server.hasCalls = true;
-      setDeadline(call, options.timeoutMs ?? DEFAULT_TIMEOUT_MS);
+      setDeadline(call, timeoutOf(call));
     },
 
     reply(server, id, body) {
@@ -436,6 +441,10 @@ export function createCalls(kernel: Kernel): Calls {
           if (call?.connected === false) abandon(call, NO_HANDSHAKE);
           return;
         }
+        case 'OFFER':
+        case 'OFFER_ENDS':
+          outside.kernelEvent(event);
+          return;
         case 'LOST': {
           const call = state.calls.get(event.call);
           if (call !== undefined) breakCall(call);
@@ -478,6 +487,10 @@ export function createCalls(kernel: Kernel): Calls {
       }
     },
   };
+}
+
+function timeoutOf({ options }: Call): number {
+  return options.timeoutMs ?? DEFAULT_TIMEOUT_MS;
 }
 
 function crosses({ caller, server, via }: Call, from: string, to: string): boolean {

@@ -116,6 +116,7 @@ export type InternalEvent =
   | { readonly type: 'SPAWNED'; readonly process: string; readonly life: number }
   | { readonly type: 'DEADLINE'; readonly timeoutMs: number }
   | { readonly type: 'NO_HANDSHAKE' | 'LOST'; readonly call: CallId }
+  | { readonly type: 'OFFER' | 'OFFER_ENDS'; readonly call: CallId; readonly error: string }
   | { readonly type: 'LINK_LOST'; readonly from: string; readonly to: string };
 
 /** The call that an event belongs to, if any. */

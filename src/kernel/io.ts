@@ -53,6 +53,8 @@ export interface RequestOptions {
   readonly handshakeMs?: number | undefined;
   /** Default tcp. */
   readonly protocol?: Protocol | undefined;
+  /** If the address is a loopback address on which no process listens, the user's own machine may answer (`outside-calls.ts`). */
+  readonly mayLeave?: boolean | undefined;
 }
 
 export interface ListenOptions {

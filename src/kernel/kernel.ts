@@ -15,6 +15,7 @@ import { hashText, mix } from './hash.ts';
 import { EXTERNAL, hostnameOf, hostOf, linuxData, wallMs } from './hosts.ts';
 import type { ClientTls, Io, MachineChange, ProcessPart, Protocol, ServerTls, SpawnOptions } from './io.ts';
 import { createNetwork } from './network/network.ts';
+import type { OutsideCall } from './outside-calls.ts';
 import { begin, belongsToStream, createProcesses, type Processes } from './processes.ts';
 import { createQueue, type KernelEvent, peek, pop, push, type QueueRow } from './queue.ts';
 import { nextFloat, randomStream } from './random.ts';
@@ -100,6 +101,8 @@ export interface KernelHooks {
   readonly published?: unknown;
   /** Receives the events for processes of program `external`: they leave the simulation here. */
   external?(process: Process, event: KernelEvent): void;
+  /** Is offered the calls that may leave the simulation. */
+  offer?(call: OutsideCall): void;
   /**
    * A component's code threw an exception, which is a bug in this program: only that process ends. Without this hook the exception is
    * rethrown, so that unit tests see it.
@@ -293,6 +296,7 @@ export function createKernel(
     // Only the kernel sends rows to itself.
     const event = row.event as InternalEvent;
     if (event.type !== 'SPAWNED') {
+      if (event.type === 'OFFER') currentSeq = 0; // Inputs made by the hook have no cause in the simulation.
       kernel.calls.kernelEvent(event);
       return;
     }

@@ -1,10 +1,11 @@
-/** Keeps everything outside a cluster in step with it: real clients, and the test's fake timers. The cluster's time stands still meanwhile. */
+/** Keeps everything outside a cluster in step with it: real clients, webhooks, and the test's fake timers. The cluster's time stands still meanwhile. */
 
 import type { World } from '../cluster/world.ts';
 import type { Us } from '../lib/units.ts';
 import { realNowMs, realSleep } from '../node/real-time.ts';
 import { nextTurn } from '../platform/next-turn.ts';
 import { expireBrokenWatches } from '../serve/broken-watches.ts';
+import { callOwnWebhooks } from '../serve/own-webhooks.ts';
 import type { Outside } from '../terminal/gateway.ts';
 import { type ClientCalls, createClientCalls } from './client-calls.ts';
 import type { Connections } from './connections.ts';
@@ -15,6 +16,8 @@ import { hasOperations, silence } from './silence.ts';
 
 export interface Clients extends Outside {
   readonly calls: ClientCalls;
+  /** Whether a webhook is working or has answered. */
+  hasWebhookWork(): boolean;
   /** Undefined until the kubeconfig has been read. */
   connections(): Connections | undefined;
   kubeconfig(): string;
@@ -42,6 +45,7 @@ const REACTION_MS = 100;
 
 export function createClients(world: World, { fakeClock, onActivity, isFast }: ClientsOptions): Clients {
   const calls = createClientCalls(world, noteActivity);
+  const webhooks = callOwnWebhooks(world, onActivity);
   let endpoint: Endpoint | undefined;
   let catchingUp: Promise<void> | undefined;
   /** Whether code in this process may have work to do. */
@@ -99,6 +103,21 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
     while (!calls.hasRequests() && connections.hasOutsider() && realNowMs() < endMs) await realSleep(1);
   }
 
+  /** Time stands still for a webhook, unless a client has asked something since: the webhook may be waiting for that answer. */
+  function waitsForWebhook(): boolean {
+    const sinceUs = webhooks.workingSince();
+    return sinceUs !== undefined && (calls.askedAt() ?? Number.NEGATIVE_INFINITY) < sinceUs;
+  }
+
+  async function waitForWebhooks(): Promise<void> {
+    while (waitsForWebhook() && !calls.hasRequests()) await realSleep(1);
+    webhooks.admit();
+  }
+
+  function hasWebhookWork(): boolean {
+    return webhooks.hasAnswers() || waitsForWebhook();
+  }
+
   async function exchange(): Promise<void> {
     followJump();
     await moveTimers();
@@ -110,6 +129,7 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
     if (connections !== undefined && hasSpoken && isFast()) await waitForOutsiders(connections);
     if (connections !== undefined && mayHaveWork) await waitForInsiders(connections);
     mayHaveWork = false;
+    if (hasWebhookWork()) await waitForWebhooks();
     calls.admit();
     const stepUs = calls.isOpening() ? OPENING_STEP_US : STEP_US;
     const isAlone = endpoint === undefined && fakeClock === undefined;
@@ -118,13 +138,15 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
 
   return {
     calls,
+    hasWebhookWork,
     isDue: () =>
       catchingUp !== undefined ||
       kernel !== world.kernel ||
       mayHaveWork ||
       world.now >= nextUs ||
       calls.hasResponses() ||
-      calls.hasRequests(),
+      calls.hasRequests() ||
+      hasWebhookWork(),
     nextUs: () => nextUs,
     catchUp() {
       catchingUp ??= exchange().finally(() => {
@@ -142,6 +164,7 @@ export function createClients(world: World, { fakeClock, onActivity, isFast }: C
     },
     followJump,
     close() {
+      webhooks.close();
       endpoint?.close();
       endpoint = undefined;
     },

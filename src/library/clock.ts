@@ -74,9 +74,10 @@ export function createClock(world: World, fakeClock: FakeClock | undefined): Clo
 
   async function answer(): Promise<void> {
     const goesOn = () => !signal.aborted && !isTestWaiting();
+    const mustExchange = () => clients.calls.hasResponses() || clients.hasWebhookWork();
     for (await nextTurn(); goesOn(); await nextTurn()) {
-      const isLate = hasOutsider() && world.now + LEAD_US < wallUs() && !clients.calls.hasResponses();
-      if (isLate) world.runUntil(Math.min(wallUs(), world.now + LEAD_US), clients.calls.hasResponses);
+      const isLate = hasOutsider() && world.now + LEAD_US < wallUs() && !mustExchange();
+      if (isLate) world.runUntil(Math.min(wallUs(), world.now + LEAD_US), mustExchange);
       else if (clients.isDue()) await clients.catchUp();
       else if (world.now < wantedUs()) world.runUntil(Math.min(wantedUs(), clients.nextUs()), clients.isDue);
       else if (hasOutsider()) await rest();

@@ -6,6 +6,7 @@
 import type { AnswerEvent, Input, World } from '../cluster/world.ts';
 import type { HttpResponse } from '../k8s/api/http.ts';
 import type { CallId } from '../kernel/io.ts';
+import { callOwnWebhooks } from './own-webhooks.ts';
 import { reportOpenedStreams } from './streams/opened-streams.ts';
 
 export type ClientRequest = Extract<Input, { type: 'request' }>;
@@ -33,6 +34,8 @@ export interface LiveWorld {
 export interface RealTimeWorld extends LiveWorld {
   /** Call it after the world was moved or replaced from outside: the clock goes on from the world's time. */
   setClock(): void;
+  /** Whether a webhook on this machine is working. The world then runs at speed 1, so that the webhook gets its whole timeout. */
+  isCallingOut(): boolean;
 }
 
 /** How far the world may run ahead for a response, in virtual microseconds. Slower responses arrive in real time. */
@@ -43,8 +46,8 @@ const SLICE_MS = 6;
 const LONGEST_ABSENCE_MS = 120_000;
 const LONGEST_REST_MS = 100;
 
-/** @param speed  simulated seconds per real second */
-export function runInRealTime(world: World, speed: number): RealTimeWorld {
+/** @param usualSpeed  simulated seconds per real second */
+export function runInRealTime(world: World, usualSpeed: number): RealTimeWorld {
   const awaited = new Set<CallId>();
   const opening = new Map<CallId, () => void>();
   const moveListeners: ((isElsewhere: boolean) => void)[] = [];
@@ -53,6 +56,15 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
   let rest: NodeJS.Timeout | undefined;
   let isDue = false;
   let isStopped = false;
+  let speed = usualSpeed;
+  const webhooks = callOwnWebhooks(world, followWebhooks);
+  const isCallingOut = () => webhooks.workingSince() !== undefined;
+
+  function followWebhooks(): void {
+    const wanted = isCallingOut() ? 1 : usualSpeed;
+    if (wanted !== speed) [speed, originMs, originUs] = [wanted, performance.now(), world.now];
+    wake();
+  }
 
   function clockUs(): number {
     const now = performance.now();
@@ -65,16 +77,21 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
 
   function run(clock: number, limit: number): void {
     const sliceEnd = performance.now() + SLICE_MS;
+    const before = speed;
     let count = 0;
     world.runUntil(
       limit,
-      () => (awaited.size === 0 && world.now >= clock) || ((++count & 31) === 0 && performance.now() > sliceEnd),
+      () =>
+        speed !== before ||
+        (awaited.size === 0 && world.now >= clock) ||
+        ((++count & 31) === 0 && performance.now() > sliceEnd),
     );
   }
 
   function turn(): void {
     isDue = false;
     if (isStopped) return;
+    webhooks.admit();
     const clock = clockUs();
     const limit = awaited.size > 0 ? clock + LEAD_US : clock;
     if (world.now < limit) run(clock, limit);
@@ -127,6 +144,7 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
       wake();
     },
     onMove: (listener) => moveListeners.push(listener),
+    isCallingOut,
     setClock() {
       originMs = performance.now();
       originUs = world.now;
@@ -136,6 +154,7 @@ export function runInRealTime(world: World, speed: number): RealTimeWorld {
     },
     stop() {
       isStopped = true;
+      webhooks.close();
       clearTimeout(rest);
     },
   };

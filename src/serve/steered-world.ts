@@ -69,8 +69,12 @@ export function steerWorld(live: RealTimeWorld): SteeredWorld {
     async advance(us, signal) {
       const end = world.now + us;
       while (world.now < end && !signal.aborted) {
+        if (live.isCallingOut()) {
+          await realSleep(1);
+          continue;
+        }
         const before = streamed;
-        world.runUntil(Math.min(end, world.now + STEP_US));
+        world.runUntil(Math.min(end, world.now + STEP_US), live.isCallingOut);
         live.setClock();
         await (streamed > before ? realSleep(REACTION_MS) : nextTurn());
       }

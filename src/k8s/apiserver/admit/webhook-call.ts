@@ -1,7 +1,8 @@
 /**
- * Calls the webhook that a `clientConfig` names: a Service in the cluster, or a URL.
+ * Calls the webhook that a `clientConfig` names: a Service in the cluster, or a URL. A loopback URL may lead to the user's own machine.
  * @source staging/src/k8s.io/apiserver/pkg/util/webhook/client.go
  */
+import { splitHostPort } from '../../../lib/address.ts';
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
@@ -15,7 +16,7 @@ export type Hook = Pick<Webhook, 'clientConfig' | 'timeoutSeconds'>;
 export function callHook(server: Server, hook: Hook, review: object, tag: object): string | undefined {
   const address = addressOf(server, hook);
   if (typeof address !== 'string') return address.error;
-  const { service, caBundle = '', url } = hook.clientConfig;
+  const { service, caBundle = '' } = hook.clientConfig;
   server.io.request(
     address,
     {
@@ -26,10 +27,11 @@ export function callHook(server: Server, hook: Hook, review: object, tag: object
     },
     {
       tag,
+      mayLeave: true,
       timeoutMs: timeoutSeconds(hook) * 1_000,
       tls: {
         ca: decodeBase64(caBundle) ?? '',
-        serverName: service === undefined ? hostOf(url) : `${service.name}.${service.namespace}.svc`,
+        serverName: service === undefined ? splitHostPort(address).host : `${service.name}.${service.namespace}.svc`,
       },
     },
   );
@@ -58,11 +60,7 @@ function addressOf(server: Server, { clientConfig }: Hook): string | { readonly 
   const { service, url } = clientConfig;
   if (service !== undefined) return serviceAddress(server, { ...service, port: service.port ?? 443 });
   const host = /^https:\/\/([^/]+)/.exec(url ?? '')?.[1] ?? '';
-  return host.includes(':') ? host : `${host}:443`;
-}
-
-function hostOf(url = ''): string {
-  return /^https:\/\/([^/:]+)/.exec(url)?.[1] ?? '';
+  return splitHostPort(host).port === undefined ? `${host}:443` : host;
 }
 
 function timeoutSeconds({ timeoutSeconds: seconds = 10 }: Hook): number {

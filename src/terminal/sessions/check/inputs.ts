@@ -51,6 +51,8 @@ const INPUTS: Readonly<Record<Input['type'], Shape>> = {
   }),
   feed: fields({ call: count }),
   cancel: fields({ call: count }),
+  accept: fields({ call: count }),
+  answer: fields({ call: count, answer: or(fields({ ok: oneOf(true) }), fields({ ok: oneOf(false), error: text })) }),
   'write-file': fields({ ...file, content: text, size: optional(typedNumber) }),
   'append-file': fields({ ...file, content: text }),
   'rename-file': fields({ ...file, to: text }),
