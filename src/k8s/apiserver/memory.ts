@@ -225,7 +225,9 @@ export interface Watcher {
   /** Events to send once the current change has been applied. */
   readonly pending: WatchEvent[];
   /** Events waiting for a conversion webhook. */
-  readonly held: WatchEvent[];
+  readonly held: (WatchEvent & { readonly previous?: KubeObject })[];
+  /** Terms of the field selector that apply after the conversion. A held change then has the `previous` object too. */
+  readonly customFields: FieldSelector;
   conversion: Conversion | undefined;
   /** Changes up to this revision are not sent. */
   readonly from: number;

@@ -36,6 +36,7 @@ const definition = {
         storage: false,
         schema: spec({ power: { type: 'string' }, colour: { type: 'string', default: 'white' } }),
         additionalPrinterColumns: [{ name: 'Power', type: 'string', jsonPath: '.spec.power' }],
+        selectableFields: [{ jsonPath: '.spec.power' }],
       },
     ],
   },
@@ -80,6 +81,23 @@ describe('a conversion webhook', () => {
     expect(table).toMatchObject({ rows: [{ cells: ['a', '7W'], object: { apiVersion: 'meta.k8s.io/v1' } }] });
     expect(world.delete(`${V2}/a`).status).toBe(200);
     expect(world.get(V1).body).toMatchObject({ items: [] });
+  });
+
+  it('is called before a field selector chooses, for lists, watches and deletions', () => {
+    const world = lit();
+    const query = { fieldSelector: 'spec.power=5W' };
+    const namesIn = (answer: { body: unknown }) =>
+      (answer.body as { items: KubeObject[] }).items.map(({ metadata }) => metadata.name);
+    world.post(V1, lamp('v1', 'a', { watts: 5 }));
+    const seen = world.watch(V2, query);
+    world.post(V1, lamp('v1', 'b', { watts: 7 }));
+    expect(namesIn(world.ask({ path: V2, query }))).toEqual(['a']);
+    world.patch(`${V1}/a`, { spec: { watts: 6 } });
+    world.patch(`${V1}/b`, { spec: { watts: 5 } });
+    expect(namesIn(world.ask({ method: 'DELETE', path: V2, query }))).toEqual(['b']);
+    world.run(1);
+    const events = seen().map(({ type, object }) => `${type} ${object.metadata.name}`);
+    expect(events).toEqual(['ADDED a', 'DELETED a', 'ADDED b', 'DELETED b']);
   });
 
   it('is called once for a list or watch, and watches keep their order', () => {

@@ -20,6 +20,7 @@ import {
 } from '../../api/status.ts';
 import type { KubeObject, ListMeta } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
+import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, kindOf, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
@@ -210,7 +211,8 @@ function listCached(server: Server, request: ApiRequest, kind: Kind): undefined 
   const isPassedOn = options.limit > 0 && options.labels === EVERYTHING && options.fields.length === 0;
   const failure = isPassedOn ? listFailure(server.me, kind, namespace) : cacheFailure(server.me, kind);
   if (failure !== undefined) return refuse(request, failure);
-  const objects = selectObjects(server, { prefix: kind.storagePrefix, namespace, ...options });
+  const { fields } = splitFields(kind, options.fields);
+  const objects = selectObjects(server, { prefix: kind.storagePrefix, namespace, labels: options.labels, fields });
   const limit = options.resourceVersion === '0' ? 0 : options.limit;
   showList(server, request, kind, options, objects, server.me.cache.revision, limit);
 }
@@ -243,7 +245,8 @@ function basePrefix({ attributes }: ApiRequest, prefix: string): string {
 function showRange(server: Server, request: ApiRequest, kind: Kind, body: RangeResponse): undefined {
   const options = listOptions(request, kind);
   if (options === undefined) return;
-  const { labels, fields, limit, resourceVersion } = options;
+  const { labels, limit, resourceVersion } = options;
+  const { fields } = splitFields(kind, options.fields);
   const objects = body.kvs
     .map(decodeStored)
     .filter((object) => isSelected(server.me, kind.storagePrefix, labels, fields, object));
@@ -258,14 +261,15 @@ function showList(
   request: ApiRequest,
   kind: Kind,
   { labels, fields }: ListOptions,
-  objects: readonly KubeObject[],
+  candidates: readonly KubeObject[],
   revision: number,
   limit: number,
 ): undefined {
-  const page = limit > 0 && objects.length > limit ? objects.slice(0, limit) : objects;
-  const items = convertTo(server, request, kind, page);
-  if (items === undefined) {
-    request.wait = { state: 'convertingList', objects, revision, limit };
+  const objects = selectConverted(server, request, kind, candidates, fields);
+  const page = objects !== undefined && limit > 0 && objects.length > limit ? objects.slice(0, limit) : objects;
+  const items = page && convertTo(server, request, kind, page);
+  if (objects === undefined || items === undefined) {
+    request.wait = { state: 'convertingList', objects: candidates, revision, limit };
     return;
   }
   const metadata: ListMeta = { resourceVersion: String(revision) };
@@ -316,7 +320,7 @@ function watchNow(server: Server, request: ApiRequest, kind: Kind): undefined {
     prefix: kind.storagePrefix,
     namespace: kind.namespaced ? attributes.namespace : '',
     labels: options.labels,
-    fields,
+    ...splitFields(kind, fields),
     from: fromNow && query['sendInitialEvents'] !== undefined && !initialEvents ? server.me.cache.revision : from,
     initialEvents: initialEvents && isOn(query, 'allowWatchBookmarks'),
     bookmarks: isOn(query, 'allowWatchBookmarks'),

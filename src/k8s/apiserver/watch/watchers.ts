@@ -27,6 +27,7 @@ export interface WatchOptions {
   readonly namespace: string;
   readonly labels: Selector;
   readonly fields: FieldSelector;
+  readonly customFields: FieldSelector;
   /** Revision to resume from; undefined: first the current objects, then changes ("get state and start at any"). */
   readonly from: number | undefined;
   /** Send the current objects first, then a bookmark that marks their end. */
@@ -40,6 +41,8 @@ export interface WatchOptions {
   /** Leave out managedFields. */
   readonly trimmed: boolean;
 }
+
+type HeldEvent = Watcher['held'][number];
 
 const BOOKMARK_TIMER = 'bookmarks';
 const BOOKMARK_PERIOD_US = 60 * SECOND;
@@ -64,6 +67,7 @@ export function openWatch(server: Server, call: CallId, options: WatchOptions): 
     namespace: options.namespace,
     labels: options.labels,
     fields: options.fields,
+    customFields: options.customFields,
     bookmarks: options.bookmarks,
     table: options.table,
     included: options.included,
@@ -217,7 +221,13 @@ function offer(
 }
 
 /** The event a watcher with selectors receives: an object that no longer matches is DELETED, one that starts to match ADDED. */
-function eventForWatcher(me: ApiServer, watcher: Watcher, change: CacheEvent): WatchEvent | undefined {
+function eventForWatcher(me: ApiServer, watcher: Watcher, change: CacheEvent): HeldEvent | undefined {
+  const event = eventForStored(me, watcher, change);
+  const { previous } = change;
+  return watcher.customFields.length > 0 && event?.type === 'MODIFIED' && previous ? { ...event, previous } : event;
+}
+
+function eventForStored(me: ApiServer, watcher: Watcher, change: CacheEvent): WatchEvent | undefined {
   const { labels, fields, prefix, namespace, index, value } = watcher;
   if (index === 'byNamespace' || namespace !== '') {
     if (change.object.metadata.namespace !== namespace) return undefined;
@@ -282,7 +292,9 @@ function flush(server: Server, watcher: Watcher): undefined {
 function sendHeld(server: Server, watcher: Watcher, kind: Kind): undefined {
   if (watcher.conversion !== undefined) return;
   const { held } = watcher;
-  const objects = held.flatMap((event) => (isAboutObject(event) ? [event.object] : []));
+  const objects = held.flatMap((event) =>
+    isAboutObject(event) ? [event.object, ...(event.previous ? [event.previous] : [])] : [],
+  );
   const found = findConverted(server.me, kind, objects);
   if ('missing' in found) {
     const asked = callConverter(server, kind, found.missing, watcher.call);
@@ -292,14 +304,19 @@ function sendHeld(server: Server, watcher: Watcher, kind: Kind): undefined {
   }
   let next = 0;
   const { apiVersion } = kind;
-  const batch = held.map((event): WatchEvent => {
+  const batch = held.flatMap((event): WatchEvent | [] => {
     if (event.type === 'ERROR') return event;
     if (!isAboutObject(event)) return { type: event.type, object: { ...event.object, apiVersion } };
     const object = found[next++] ?? event.object;
-    return object === event.object ? event : { type: event.type, object };
+    if (watcher.customFields.length === 0) return object === event.object ? event : { type: event.type, object };
+    const matches = (each: KubeObject) => matchesFields(watcher.customFields, kind.selectableFields(each));
+    const previous = event.previous && found[next++];
+    if (matches(object)) return { type: previous && !matches(previous) ? 'ADDED' : event.type, object };
+    if (previous === undefined || !matches(previous)) return [];
+    return { type: 'DELETED', object: withRevision(previous, Number(object.metadata.resourceVersion)) };
   });
   held.length = 0;
-  send(server, watcher, kind, batch);
+  if (batch.length > 0) send(server, watcher, kind, batch);
 }
 
 function isAboutObject({ type }: WatchEvent): boolean {

@@ -14,6 +14,7 @@ import { EVERYTHING, parseSelector } from '../../api/selector.ts';
 import { badRequest, conflict, forbidden, invalidObject, isFailure, notFound, success } from '../../api/status.ts';
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
+import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { answer, kindOf, refuse, storageKey } from '../request.ts';
 import { listFailure } from '../store/unreadable.ts';
@@ -128,13 +129,14 @@ export function proposeDeleteCollection(server: Server, request: ApiRequest, kin
   const { namespace } = request.attributes;
   const failure = listFailure(server.me, kind, namespace);
   if (failure !== undefined) return refuse(request, failure);
-  const selected = selectObjects(server, {
+  const candidates = selectObjects(server, {
     prefix: kind.storagePrefix,
     namespace,
     labels: labels.selector.requirements.length === 0 ? EVERYTHING : labels.selector,
-    fields: fields.selector,
+    fields: splitFields(kind, fields.selector).fields,
   });
-  const objects = convertTo(server, request, kind, selected);
+  const selected = selectConverted(server, request, kind, candidates, fields.selector);
+  const objects = selected && convertTo(server, request, kind, selected);
   if (objects === undefined) {
     request.wait = { state: 'convertingExisting' };
     return;
