@@ -4,8 +4,8 @@ import type { WhyWords } from './words-en.ts';
 /** Longer lines hold many flags, or keys and certificates. */
 const MAX_LINE_LENGTH = 110;
 const MAX_LINES = 3;
-/** A key in base64. */
-const KEY = /[A-Za-z\d+]{32}/;
+/** Keys are not shown. */
+const KEY = /[A-Za-z\d+]{32}|\bsecret: /;
 
 /**
  * The lines that are new; if there are none, those that are gone.

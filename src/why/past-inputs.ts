@@ -43,13 +43,18 @@ export function inputOnHost(context: Investigation, host: string): Finding | und
   );
 }
 
-/** The fault that has put a machine into the state that a rule has seen. */
-export function inputOfKind(context: Investigation, kind: FaultKind, host: string): Finding | undefined {
-  const last = context.inputs.findLast(
-    ({ input }) =>
-      input.type === 'fault' && input.fault.kind === kind && 'host' in input.fault && input.fault.host === host,
-  )?.input;
-  return proven(newest(context, (input) => (input === last ? faultThat(() => true)(input) : undefined)));
+/**
+ * The fault that has put a machine into the state that a rule has seen.
+ * @param file  for a fault that names one
+ */
+export function inputOfKind(context: Investigation, kind: FaultKind, host: string, file?: string): Finding | undefined {
+  const isSame = (fault: Fault) =>
+    fault.kind === kind &&
+    'host' in fault &&
+    fault.host === host &&
+    (file === undefined || Object.values(fault).includes(file));
+  const last = context.inputs.findLast(({ input }) => input.type === 'fault' && isSame(input.fault))?.input;
+  return proven(newest(context, (input) => (input === last ? faultThat(isSame)(input) : undefined)));
 }
 
 /**

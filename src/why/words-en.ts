@@ -3,6 +3,7 @@ export const whyEnglish = {
   language: 'en' as 'en' | 'es',
   root: 'this is where it began',
   notProven: (change: string) => `Perhaps related, but not proven: ${change}`,
+  alsoNeeded: (change: string) => `It shows only because ${change}`,
   well: (subject: string) => `No fault found in ${subject}.`,
   examined: 'No fault found. Examined:',
   examinedStatus: 'components, machines, certificates and the status of objects',
@@ -258,6 +259,7 @@ export const whyEnglish = {
     `${part} does not run ${controllers}: see its flag --controllers.`,
   noBinary: (unit: string, path: string) =>
     `systemd cannot start ${unit}: its ExecStart names ${path}, which does not exist.`,
+  notExecutable: (unit: string, path: string) => `systemd cannot start ${unit}: ${path} is not executable.`,
   notEnabled: (host: string, unit: string) => `${unit} is not enabled on ${host}, so systemd did not start it at boot.`,
   partFrozen: (part: string) => `${part} is frozen: it is there and does nothing.`,
   partStalled: (part: string) => `${part} gets no news from the API server: its watches are silent.`,

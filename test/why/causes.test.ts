@@ -1,21 +1,7 @@
 /** Faults from public incident reports, for which `why` once named another cause or none. */
 import { expect, test } from 'vitest';
-import { createWorld, NAMED_CLUSTERS, type World } from '../../src/cluster/world.ts';
-import { enter } from '../../src/lessons/start/prepare.ts';
+import { SLOW, told } from './told.ts';
 
-const booted = new Map<string, World>();
-
-/** What the last line of the script prints. */
-async function told(cluster: keyof typeof NAMED_CLUSTERS, script: string, question = 'why'): Promise<string> {
-  const world = booted.get(cluster) ?? createWorld(NAMED_CLUSTERS[cluster], 1);
-  if (!booted.has(cluster)) world.advance(60_000_000);
-  booted.set(cluster, world);
-  const { shell } = enter(world.fork());
-  await shell.runScript(script);
-  return (await shell.runScript(question)).stdout;
-}
-
-const SLOW = 120_000;
 const restart = 'crictl stop $(crictl ps -q --name kube-apiserver)';
 
 test('API servers with different ServiceAccount keys', { timeout: SLOW }, async () => {

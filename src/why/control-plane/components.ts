@@ -204,11 +204,15 @@ function whyNotRunning(context: Investigation, host: string, program: string): F
 /** systemd cannot execute the program, or was not told to start it at boot. */
 function whyNotStarted(context: Investigation, host: string, program: string): Finding | undefined {
   const unit = unitStatus(context.kernel, host, program);
-  if (unit?.exitCode === CANNOT_EXECUTE)
+  if (unit?.exitCode === CANNOT_EXECUTE) {
+    const [binary = ''] = unit.definition.execStart.split(' ');
+    const line = lastLine(context, host, program, (text) => text.includes('Failed at step EXEC'));
+    const sentence = line.endsWith('Permission denied') ? 'notExecutable' : 'noBinary';
     return finding(
-      (words) => words.noBinary(unit.name, unit.definition.execStart.split(' ')[0] ?? ''),
-      inputOnFile(context, host, (path) => path.includes(`/${unit.name}`)),
+      (words) => words[sentence](unit.name, binary),
+      inputOnFile(context, host, (path) => path === binary || path.includes(`/${unit.name}`)),
     );
+  }
   if (unit === undefined || unit.enabled || unit.startedAtMs > 0) return undefined;
   return finding((words) => words.notEnabled(host, program), proven(inputOnDisabled(context, host, program)));
 }

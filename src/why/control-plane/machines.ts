@@ -89,7 +89,9 @@ function whyExpired(context: Investigation, host: string): readonly Finding[] {
   return expired.map(([path]) =>
     finding(
       (words) => words.certificateExpired(host, path),
-      inputOnFile(context, host, (changed) => changed === path) ?? inputOnClock(context, host),
+      inputOfKind(context, 'expire-certificate', host, path) ??
+        inputOnFile(context, host, (changed) => changed === path) ??
+        inputOnClock(context, host),
     ),
   );
 }

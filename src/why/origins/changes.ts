@@ -81,16 +81,19 @@ export function isOnWorkload(input: Input): boolean {
   return /^(pods|deployments|(stateful|daemon|replica)sets|(cron)?jobs)$/.test(apiRequestOf(input)?.resource ?? '');
 }
 
-/** The indexes of the inputs that may have broken something: changes, newest first, and then creations. */
+/**
+ * The indexes of the inputs that may have broken something, newest first. Changes of workloads come last: they make new pods, which then
+ * meet whatever was broken before.
+ */
 export function suspectsIn(inputs: readonly LoggedInput[], limit: number): readonly number[] {
-  const [changes, creations]: [number[], number[]] = [[], []];
+  const [changes, creations, ofWorkloads]: [number[], number[], number[]] = [[], [], []];
   for (let index = inputs.length - 1; index >= 0 && changes.length < limit; index--) {
     const logged = inputs[index]!;
     const { input } = logged;
     if (!isRealChange(logged) || isTrigger(input) || 'by' in input || (input.type === 'fault' && input.heal)) continue;
     if (input.type === 'set-directory' || input.type === 'touch-file') continue;
-    if (!isCreation(inputs, index)) changes.push(index);
+    if (!isCreation(inputs, index)) (isOnWorkload(input) ? ofWorkloads : changes).push(index);
     else if (isRestricting(input)) creations.push(index);
   }
-  return [...changes, ...creations].slice(0, limit);
+  return [...changes, ...creations, ...ofWorkloads].slice(0, limit);
 }

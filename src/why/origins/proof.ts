@@ -82,9 +82,9 @@ function tested(laboratory: Laboratory, symptom: Finding, found: Finding): Findi
   const deeper =
     found.isRemark !== true && causes.every(isShallow) ? search(laboratory, symptom, found, causes) : undefined;
   if (deeper !== undefined) {
-    const isObsolete = ({ input, atUs, isRemark }: Finding) =>
-      isRemark === true ? atUs !== undefined : input !== undefined && isCreation(inputs, input);
-    return { ...found, because: [deeper, ...because.filter((cause) => !isObsolete(cause))] };
+    const remarks = because.filter(({ isRemark, atUs }) => isRemark === true && atUs === undefined);
+    const triggers = causes.filter(({ input }) => input !== undefined && !isCreation(inputs, input));
+    return { ...found, because: [deeper, ...triggers.map((change) => aside(change, 'alsoNeeded')), ...remarks] };
   }
   const isCleared = causes.length === 0 && because.length < found.because.length;
   return { ...found, because: isCleared ? [...because, remark((words) => words.noOrigin)] : because };
@@ -93,13 +93,17 @@ function tested(laboratory: Laboratory, symptom: Finding, found: Finding): Findi
 /** @returns the origin, a remark that it could not be tested, or undefined if the problem is there without it */
 function verdictOn(laboratory: Laboratory, effect: Finding, suspect: Finding): Finding | undefined {
   if (suspect.isProven === true) return suspect;
-  const { input, atUs } = suspect;
+  const { input } = suspect;
   const left = input === undefined ? undefined : problemsWithout(laboratory, input);
   if (input === undefined || left === undefined) {
-    if (quotes(effect, suspect)) return proven(suspect);
-    return { ...remark((words) => words.notProven(suspect.says(words.language))), ...(atUs !== undefined && { atUs }) };
+    return quotes(effect, suspect) ? proven(suspect) : aside(suspect, 'notProven');
   }
   return left.has(topicOf(effect)) ? undefined : proven(alone(laboratory.context, input) ?? suspect);
+}
+
+/** Mentions a change that is not the origin. */
+function aside({ says, atUs }: Finding, sentence: 'notProven' | 'alsoNeeded'): Finding {
+  return { ...remark((words) => words[sentence](says(words.language))), ...(atUs !== undefined && { atUs }) };
 }
 
 /** The rules tell everything that has ever changed in a file, but only this edit is proven. */

@@ -1,5 +1,6 @@
 /** Explains a pod that fails because of something it needs: a Service, the API server's token, or an image that is still being pulled. */
 
+import { latest } from '../../addons/diagnosis.ts';
 import { isTrue, objectNamed, objectsOf } from '../../cluster/observe/objects.ts';
 import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { Pod, Service } from '../../k8s/api/types.ts';
@@ -20,6 +21,7 @@ export function whyDependency(context: Investigation, pod: Pod, message: string)
     .map(
       (service) =>
         context.examine(context, service) ??
+        (isLookup ? undefined : whyOtherPort(context, pod, service, message)) ??
         whyForbidden(context, pod, nameOf(service), destinationsOf(context, service)) ??
         (isLookup ? undefined : whyUnreachableFrom(context, pod, service)),
     )
@@ -34,13 +36,35 @@ export function whyDependency(context: Investigation, pod: Pod, message: string)
   );
 }
 
-/** The Services whose address or name is in the pod's messages, commands or variables, except its own. */
-function servicesNamedBy(context: Investigation, { metadata, spec }: Pod, message: string): readonly Service[] {
+/** The pod's messages, commands and variables. */
+function textOf({ spec }: Pod, message: string): string {
   const settings = [...(spec.initContainers ?? []), ...spec.containers].map(
     ({ command, args, env, readinessProbe, livenessProbe }) => [command, args, env, readinessProbe, livenessProbe],
   );
+  return `${message} ${JSON.stringify(settings)}`;
+}
+
+/** The pod calls the Service only on ports that it does not have. A headless Service translates no ports. */
+function whyOtherPort(context: Investigation, pod: Pod, service: Service, message: string): Finding | undefined {
+  const { clusterIP, ports = [] } = service.spec;
+  const called = [...textOf(pod, message).matchAll(/([\w.-]+):(\d+)/g)]
+    .filter(([, host = '']) => host === clusterIP || host.split('.')[0] === service.metadata.name)
+    .map(([, , port]) => Number(port));
+  if (!clusterIP || clusterIP === 'None' || called.length === 0 || ports.some(({ port }) => called.includes(port)))
+    return undefined;
+  return finding(
+    (words) => words.routeToNowhere(nameOf(pod), nameOf(service), String(called[0])),
+    latest(inputOnOwner(context, pod), inputOnOwner(context, service)),
+  );
+}
+
+/** The Services whose address or name is in that text, except the pod's own. */
+function servicesNamedBy(context: Investigation, pod: Pod, message: string): readonly Service[] {
+  const { metadata } = pod;
   const words = new Set(
-    `${message} ${JSON.stringify(settings)}`.split(/[^\w.-]+/).map((word) => word.replace(/\.svc\b.*/, '')),
+    textOf(pod, message)
+      .split(/[^\w.-]+/)
+      .map((word) => word.replace(/\.svc\b.*/, '')),
   );
   return (objectsOf(context.state, 'services') as Service[]).filter(({ metadata: { name, namespace }, spec: own }) => {
     const isNear = namespace === metadata.namespace;

@@ -7,7 +7,7 @@ import type { Memories } from '../../cluster/observe/processes.ts';
 import { processesRunning } from '../../cluster/observe/processes.ts';
 import type { DecisionRecord } from '../../cluster/observe/scheduler.ts';
 import { matchesRequiredNodeAffinity } from '../../k8s/api/pods/node-selector.ts';
-import type { KubeObject, Node, PersistentVolumeClaim, Pod } from '../../k8s/api/types.ts';
+import type { KubeEvent, KubeObject, Node, PersistentVolumeClaim, Pod } from '../../k8s/api/types.ts';
 import { wallMs } from '../../kernel/kernel.ts';
 import type { LogLine } from '../../kernel/state.ts';
 import { askAddons, POD_NETWORKS } from '../addon-rules.ts';
@@ -84,16 +84,15 @@ function whyUnscheduled(context: Investigation, pod: Pod, subject: string): Find
   const rejected = decisionAbout(context, `${pod.metadata.namespace}/${pod.metadata.name}`)?.rejected ?? new Map();
   const tainted = [...rejected].filter(([, { plugin }]) => /^(TaintToleration|NodeUnschedulable)$/.test(plugin));
   // A node that the pod would not choose anyway is no cause.
-  const nodes = distinct(
-    tainted.filter(([name]) => isChosen(context, pod, name)).map(([name]) => whyNode(context, name)),
-  );
+  const suitable = tainted.map(([name]) => name).filter((name) => isChosen(context, pod, name));
+  const nodes = distinct(suitable.map((name) => whyNode(context, name)));
   // An unavailable node explains an unscheduled pod only if the pod has no special requirements.
   const others = [...rejected.values()].filter(({ plugin }) => !/^(TaintToleration|NodeUnschedulable)$/.test(plugin));
-  const isOwnNodeLost = tainted.some(([name]) => whyNode(context, name) !== undefined && isChosen(context, pod, name));
+  const isOwnNodeLost = nodes.length > 0;
   const isAsking = others.some(({ plugin }) => plugin !== 'NodeAffinity' || !isOwnNodeLost);
   // Cut off the part of the message about preemption.
   const [message = ''] = (condition.message ?? '').split(/ (?:no new claims|preemption:)/);
-  const taints = tainted.flatMap(([name]) => [
+  const taints = suitable.flatMap((name) => [
     inputOnObject(context, { resource: 'nodes', namespace: '', name }),
     inputOnKubelet(context, name, ({ taints }) => taints.length > 0),
   ]);
@@ -283,13 +282,13 @@ type ContainerStatus = NonNullable<NonNullable<Pod['status']>['containerStatuses
 
 function whyEnded(context: Investigation, pod: Pod, { name, state, lastState }: ContainerStatus, run = name): Finding {
   const subject = nameOf(pod);
-  const probe = lastProbe(context, pod);
+  const how = lastState?.terminated ?? state?.terminated;
+  const probe = lastProbe(context, pod, how);
   if (probe !== '')
     return finding(
       (words) => words.probeKills(subject, shorten(probe)),
       whyDependency(context, pod, probe) ?? whyProbeDropped(context, pod, probe) ?? inputOnDependencies(context, pod),
     );
-  const how = lastState?.terminated ?? state?.terminated;
   // A container that could not start has no log.
   const detail = how?.message?.includes('exec: ') === true ? `: ${shorten(how.message)}` : '';
   const reason = `${how?.reason ?? ''}, exit code ${how?.exitCode ?? ''}${detail}`;
@@ -393,13 +392,16 @@ function lastWarning(context: Investigation, pod: Pod, matches = (_message: stri
 }
 
 /** The failed probe for which the kubelet restarted a container; readiness probes never do. */
-function lastProbe(context: Investigation, pod: Pod): string {
-  const kill = lastEvent(
-    context,
-    pod,
-    ({ reason, message = '' }) => reason === 'Killing' && / failed \w+ probe/.test(message),
-  );
-  return kill === '' ? '' : lastWarning(context, pod, (message) => /^(Liveness|Startup) probe failed/.test(message));
+function lastProbe(
+  context: Investigation,
+  pod: Pod,
+  how: { readonly exitCode?: number; readonly reason?: string } = {},
+): string {
+  const isKill = ({ reason, message = '' }: KubeEvent) => reason === 'Killing' && / failed \w+ probe/.test(message);
+  // After many failures the kubelet drops further events, and only the exit code tells that it has stopped the container.
+  const wasStopped = [0, 137, 143].includes(how.exitCode ?? -1) || lastEvent(context, pod, isKill) !== '';
+  if (!wasStopped || how.reason === 'OOMKilled') return '';
+  return lastWarning(context, pod, (message) => /^(Liveness|Startup) probe failed/.test(message));
 }
 
 /** Enough for a server's messages at its start. */

@@ -98,7 +98,8 @@ export function whyLostFrom(context: Investigation, pod: Pod): Finding | undefin
 /** The way from one pod to a Service. */
 export function whyUnreachableFrom(context: Investigation, pod: Pod, service: Service): Finding | undefined {
   const { clusterIP: ip, ports: [first] = [], internalTrafficPolicy } = service.spec;
-  if (!ip || ip === 'None' || first?.protocol !== 'TCP' || !pod.status?.podIP) return undefined;
+  if (!ip || ip === 'None' || first?.protocol !== 'TCP' || !pod.status?.podIP || pod.status.phase !== 'Running')
+    return undefined;
   const probe = {
     from: packetEndOf(context, pod),
     to: { name: nameOf(service), ip },
