@@ -206,7 +206,7 @@ function whyNotStarted(context: Investigation, host: string, program: string): F
   const unit = unitStatus(context.kernel, host, program);
   if (unit?.exitCode === CANNOT_EXECUTE) {
     const [binary = ''] = unit.definition.execStart.split(' ');
-    const line = lastLine(context, host, program, (text) => text.includes('Failed at step EXEC'));
+    const line = lastLine(context, host, '', (text) => text.includes(`Failed at step EXEC spawning ${binary}:`));
     const sentence = line.endsWith('Permission denied') ? 'notExecutable' : 'noBinary';
     return finding(
       (words) => words[sentence](unit.name, binary),

@@ -1,7 +1,6 @@
 /** Explains components that the API server does not recognize. */
 
 import { memoryOf } from '../../cluster/observe/processes.ts';
-import type { ApiClient } from '../../k8s/client/api-client.ts';
 import { configFromKubeconfig } from '../../k8s/client/api-client.ts';
 import { wallMs } from '../../kernel/kernel.ts';
 import type { Process } from '../../kernel/state.ts';
@@ -9,8 +8,10 @@ import { outOfDate, parseCertificates } from '../../lib/certificates/certificate
 import { type Finding, finding, type Investigation } from '../finding.ts';
 import { inputOnFile, isOfKubeletConfig } from '../past-inputs.ts';
 
-function certificateOf({ memory }: Process) {
-  const { client } = memory as { readonly client?: ApiClient };
+const CLIENTS = ['kubelet', 'kube-scheduler', 'kube-controller-manager', 'kube-proxy'] as const;
+
+function certificateOf(process: Process) {
+  const client = CLIENTS.map((program) => memoryOf(process, program)?.client).find(Boolean);
   return parseCertificates(client?.config.tls.certificate ?? '')[0];
 }
 

@@ -392,15 +392,11 @@ function lastWarning(context: Investigation, pod: Pod, matches = (_message: stri
 }
 
 /** The failed probe for which the kubelet restarted a container; readiness probes never do. */
-function lastProbe(
-  context: Investigation,
-  pod: Pod,
-  how: { readonly exitCode?: number; readonly reason?: string } = {},
-): string {
+function lastProbe(context: Investigation, pod: Pod, how: NonNullable<ContainerStatus['state']>['terminated']): string {
   const isKill = ({ reason, message = '' }: KubeEvent) => reason === 'Killing' && / failed \w+ probe/.test(message);
   // After many failures the kubelet drops further events, and only the exit code tells that it has stopped the container.
-  const wasStopped = [0, 137, 143].includes(how.exitCode ?? -1) || lastEvent(context, pod, isKill) !== '';
-  if (!wasStopped || how.reason === 'OOMKilled') return '';
+  const wasStopped = [0, 137, 143].includes(how?.exitCode ?? -1) || lastEvent(context, pod, isKill) !== '';
+  if (!wasStopped || how?.reason === 'OOMKilled') return '';
   return lastWarning(context, pod, (message) => /^(Liveness|Startup) probe failed/.test(message));
 }
 
