@@ -54,6 +54,12 @@ describe.skipIf(!hasOpenssl)('certificates of the real openssl', () => {
     expect(verify(weak.certificate, { roots: weak.ca, nowMs: soon() })).toContain('insecure algorithm ECDSA-SHA1');
   });
 
+  it("is valid on a cluster's fixed first day, but not before its start by the real clock", () => {
+    const { ca: roots, certificate } = realCertificates(NAMES);
+    expect(verify(certificate, { roots, nowMs: Date.parse('2026-01-01T09:00:00Z') })).toBeUndefined();
+    expect(verify(certificate, { roots, nowMs: Date.now() - 3_600_000 })).toContain(' is before ');
+  });
+
   it('lets a simulated program sign with a real CA', () => {
     const { ca, caKey } = realCertificates(NAMES);
     const request = { subject: { cn: 'web' }, keyId: '0123', notBefore: 0, notAfter: 2 * soon() };
