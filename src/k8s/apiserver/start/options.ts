@@ -171,7 +171,7 @@ function optionsOf(flags: ParsedFlags, hostIp: string): ServerOptions {
     serviceAccountKeyFiles: flagList(flags, 'service-account-key-file'),
     serviceAccountSigningKeyFile: flagText(flags, 'service-account-signing-key-file'),
     serviceAccountIssuers: issuers,
-    apiAudiences: audiences.length > 0 ? audiences : issuers.slice(0, 1),
+    apiAudiences: audiences.length > 0 ? audiences : issuers,
     extendTokenExpiration: flagBool(flags, 'service-account-extend-token-expiration'),
     serviceAccountLookup: flagBool(flags, 'service-account-lookup'),
     authorizationModes: flagList(flags, 'authorization-mode'),

@@ -1,5 +1,5 @@
 /**
- * POST serviceaccounts/NAME/token: issues a signed token, optionally bound to a pod.
+ * POST serviceaccounts/NAME/token: issues a signed token, optionally bound to a pod, a Secret or a node.
  * @source pkg/registry/core/serviceaccount/storage/token.go, pkg/serviceaccount/claims.go
  */
 
@@ -27,8 +27,8 @@ interface TokenRequestSpec {
 
 const RESOURCES: Readonly<Record<string, string>> = { Pod: 'pods', Secret: 'secrets', Node: 'nodes' };
 
-/** Tokens requested with 3607 s (projected volumes) are valid for a year, so that old clients that never reload them keep working. */
 const TOKEN_REQUEST = { kind: 'TokenRequest', version: 'v1', apiVersion: 'authentication.k8s.io/v1' };
+/** Tokens requested with 3607 s (projected volumes) are valid for a year, so that old clients that never reload them keep working. */
 const WARN_ONLY_BOUND_SECONDS = 3_607;
 const EXTENDED_SECONDS = 365 * 24 * 3_600;
 
@@ -77,6 +77,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
       ),
     );
   }
+  const uid = object ? object.metadata.uid : undefined;
   const audiences =
     spec.audiences !== undefined && spec.audiences !== null && spec.audiences.length > 0
       ? spec.audiences
@@ -90,7 +91,8 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     pod !== undefined &&
     expirationSeconds === WARN_ONLY_BOUND_SECONDS &&
     isDefault(audiences, me.options.apiAudiences);
-  const node = pod?.spec.nodeName === undefined ? undefined : cached(me, '/registry/minions', pod.spec.nodeName);
+  const nodeName = resource === 'nodes' ? boundName : pod?.spec.nodeName;
+  const node = nodeName === undefined ? undefined : cached(me, '/registry/minions', nodeName);
   const claims: TokenClaims = {
     aud: audiences,
     exp: now + (extended ? EXTENDED_SECONDS : expirationSeconds),
@@ -101,7 +103,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
       namespace,
       ...(node !== undefined && { node: { name: node.metadata.name, uid: node.metadata.uid ?? '' } }),
       ...(pod !== undefined && { pod: { name: pod.metadata.name, uid: pod.metadata.uid ?? '' } }),
-      ...(bound?.kind === 'Secret' && { secret: { name: bound.name ?? '', uid: bound.uid ?? '' } }),
+      ...(bound?.kind === 'Secret' && { secret: { name: boundName, uid: uid ?? '' } }),
       serviceaccount: { name, uid: account.metadata.uid ?? '' },
       ...(extended && { warnafter: now + WARN_ONLY_BOUND_SECONDS }),
     },
@@ -112,7 +114,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
     metadata: { name, namespace, creationTimestamp: formatTime(io.wallMs()) },
-    spec: { audiences, expirationSeconds, boundObjectRef: bound ?? null },
+    spec: { audiences, expirationSeconds, boundObjectRef: bound ? { ...bound, uid } : null },
     status: {
       token: signToken(claims, me.credentials.signingKey),
       expirationTimestamp: formatTime((now + expirationSeconds) * 1_000),
