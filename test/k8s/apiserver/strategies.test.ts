@@ -1,9 +1,10 @@
 /** What single kinds keep, drop and refuse in a write. */
 import { describe, expect, it } from 'vitest';
+import { parseToken } from '../../../src/k8s/api/certificates/service-account-token.ts';
 import type { KubeObject, Pod } from '../../../src/k8s/api/types.ts';
 import { encodeBase64 } from '../../../src/lib/base64.ts';
 import { signingRequestPem } from '../../../src/lib/certificates/certificate.ts';
-import { createWorld, message } from './world.ts';
+import { createWorld, FLAGS, message } from './world.ts';
 
 const world = createWorld();
 const CORE = '/api/v1/namespaces/default';
@@ -104,5 +105,75 @@ describe('a CertificateSigningRequest', () => {
     expect(message(world.ask({ method: 'PATCH', ...failing }, 'ana'))).toContain(
       'user not permitted to sign requests with signerName "example.com/s"',
     );
+  });
+});
+
+it('a pod keeps its QoS class, and its status needs valid addresses', () => {
+  const path = `${CORE}/pods/s`;
+  const pod = world.post(`${CORE}/pods`, {
+    metadata: { name: 's' },
+    spec: { containers: [{ name: 'c', image: 'nginx' }] },
+  }).body as Pod;
+  expect(world.put(`${path}/status`, { ...pod, status: { phase: 'Running' } }).body).toHaveProperty(
+    'status.qosClass',
+    'BestEffort',
+  );
+  expect(message(world.patch(`${path}/status`, { status: { qosClass: 'Burstable' } }))).toContain('field is immutable');
+  expect(message(world.patch(`${path}/status`, { status: { podIP: 'here' } }))).toContain(
+    'status.podIPs[0]: Invalid value: "here"',
+  );
+});
+
+it('a review is decoded like other objects, and a local one stays in its namespace', () => {
+  const path = '/apis/authorization.k8s.io/v1/namespaces/default/localsubjectaccessreviews';
+  const review = (resourceAttributes: object) => world.post(path, { spec: { user: 'ana', resourceAttributes } });
+  expect(review({ namespace: 'default', verbs: 'get' }).warnings).toEqual([
+    'unknown field "spec.resourceAttributes.verbs"',
+  ]);
+  expect(message(review({ namespace: 'other' }))).toContain('must match metadata.namespace');
+});
+
+it('a ResourceClaim may constrain and configure only its own requests', () => {
+  const requests = [{ name: 'gpu', exactly: { deviceClassName: 'gpu' } }];
+  const create = (devices: object) =>
+    world.post('/apis/resource.k8s.io/v1/namespaces/default/resourceclaims', {
+      metadata: { name: 'c' },
+      spec: { devices: { requests, ...devices } },
+    });
+  expect(message(create({ constraints: [{ requests: ['cpu'], matchAttribute: 'a.io/b' }] }))).toContain(
+    'must be the name of a request',
+  );
+  expect(message(create({ config: [{ requests: ['gpu'] }] }))).toContain(
+    'spec.devices.config[0].opaque: Required value',
+  );
+  expect(create({ config: [{ requests: ['gpu'], opaque: { driver: 'a.io', parameters: { a: 1 } } }] }).status).toBe(
+    201,
+  );
+});
+
+describe('a token', () => {
+  const tokenOf = (of: typeof world, spec: object) =>
+    (of.post(`${CORE}/serviceaccounts/default/token`, { spec }).body as { status: { token: string } }).status.token;
+
+  it.each([
+    ['Node', '/api/v1/nodes'],
+    ['Secret', `${CORE}/secrets`],
+  ])('bound to a %s works until that is deleted', (kind, path) => {
+    const { uid } = (world.post(path, { metadata: { name: 'n' } }).body as KubeObject).metadata;
+    world.run(1);
+    const token = tokenOf(world, { boundObjectRef: { apiVersion: 'v1', kind, name: 'n' } });
+    expect(parseToken(token)?.claims['kubernetes.io']).toHaveProperty(kind.toLowerCase(), { name: 'n', uid });
+    expect(world.ask({ path: '/api', token }, '').status).toBe(200);
+    world.delete(`${path}/n`);
+    world.run(1);
+    expect(world.ask({ path: '/api', token }, '').status).toBe(401);
+  });
+
+  it('may have any of the issuers as its audience', () => {
+    const moved = createWorld(['--service-account-issuer=https://new.example', ...FLAGS]);
+    moved.post(`${CORE}/serviceaccounts`, { metadata: { name: 'default' } });
+    moved.run(1);
+    const token = tokenOf(moved, { audiences: ['https://kubernetes.default.svc.cluster.local'] });
+    expect(moved.ask({ path: '/api', token }, '').status).toBe(200);
   });
 });

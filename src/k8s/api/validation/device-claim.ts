@@ -18,6 +18,11 @@ interface ExactRequest {
   readonly tolerations?: readonly { readonly operator?: string }[];
 }
 
+interface DeviceConfiguration {
+  readonly requests?: readonly string[];
+  readonly opaque?: { readonly driver?: string; readonly parameters?: unknown };
+}
+
 export interface ResourceClaimSpec {
   readonly devices?: {
     readonly requests?:
@@ -27,6 +32,12 @@ export interface ResourceClaimSpec {
           readonly exactly?: ExactRequest;
           readonly firstAvailable?: readonly (ExactRequest & { readonly name?: string })[];
         }[];
+    readonly constraints?: readonly {
+      readonly requests?: readonly string[];
+      readonly matchAttribute?: string;
+      readonly distinctAttribute?: string;
+    }[];
+    readonly config?: readonly DeviceConfiguration[];
   };
 }
 
@@ -40,7 +51,7 @@ export interface ResourceClaimTemplate extends KubeObject {
 }
 
 export interface DeviceClass extends KubeObject {
-  readonly spec?: { readonly selectors?: readonly DeviceSelector[] };
+  readonly spec?: { readonly selectors?: readonly DeviceSelector[]; readonly config?: readonly DeviceConfiguration[] };
 }
 
 export interface ResourceSlice extends KubeObject {
@@ -99,6 +110,47 @@ export function validateClaim(spec: ResourceClaimSpec | undefined, field: string
       validateRequest(errors, choice, `${at}.firstAvailable[${j}]`);
     });
   });
+  const names = requests.flatMap(({ name, firstAvailable = [] }) => [
+    name,
+    ...firstAvailable.map((choice) => `${name}/${choice.name}`),
+  ]);
+  const validateReferences = (given: readonly string[] = [], at: string) => {
+    for (const [i, name] of given.entries())
+      if (!names.includes(name)) errors.push(invalid(`${at}.requests[${i}]`, name, NO_SUCH_REQUEST));
+  };
+  const { constraints = [], config = [] } = spec?.devices ?? {};
+  for (const [i, constraint] of constraints.entries()) {
+    const at = `${field}.devices.constraints[${i}]`;
+    validateReferences(constraint.requests, at);
+    const key = constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
+    const attribute = constraint[key];
+    if (attribute === undefined) errors.push(required(`${at}.${key}`));
+    else if (!attribute.includes('/'))
+      errors.push(
+        invalid(`${at}.${key}`, attribute, 'a fully qualified name must be a domain and a name separated by a slash'),
+      );
+  }
+  for (const [i, each] of config.entries()) validateReferences(each.requests, `${field}.devices.config[${i}]`);
+  return [...errors, ...validateConfigurations(config, `${field}.devices.config`)];
+}
+
+const NO_SUCH_REQUEST =
+  "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'";
+
+export function validateConfigurations(
+  all: readonly DeviceConfiguration[] | undefined,
+  field: string,
+): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  for (const [i, { opaque }] of (all ?? []).entries()) {
+    const at = `${field}[${i}].opaque`;
+    if (opaque === undefined) errors.push(required(at));
+    else {
+      if (!opaque.driver) errors.push(required(`${at}.driver`));
+      else pushComplaints(errors, `${at}.driver`, opaque.driver, isDnsSubdomain(opaque.driver.toLowerCase()));
+      if (!opaque.parameters) errors.push(required(`${at}.parameters`));
+    }
+  }
   return errors;
 }
 

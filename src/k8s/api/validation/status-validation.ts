@@ -4,9 +4,9 @@
  */
 
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints, validateNonNegative } from '../metadata.ts';
-import { isDnsSubdomain } from '../names.ts';
-import type { Job, KubeObject } from '../types.ts';
+import { pushComplaints, validateImmutable, validateNonNegative } from '../metadata.ts';
+import { isDnsSubdomain, isQualifiedName } from '../names.ts';
+import type { Job, KubeObject, Pod } from '../types.ts';
 import { validateIp } from './network/address-validation.ts';
 
 type StatusCheck<T> = (object: T) => readonly FieldError[];
@@ -60,12 +60,42 @@ export function validateLoadBalancerIngress(
   });
 }
 
+export function validatePodStatus({ status = {} }: Pod, { status: old }: Pod): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  status.conditions?.forEach(({ type = '' }, i) => {
+    if (!old?.conditions?.some((known) => known.type === type))
+      pushComplaints(errors, `status.conditions[${i}].Type`, type, isQualifiedName(type));
+  });
+  const { nominatedNodeName: node, observedGeneration = 0 } = status;
+  if (node) pushComplaints(errors, 'status.nominatedNodeName', node, isDnsSubdomain(node));
+  if (observedGeneration < 0)
+    errors.push(invalid('status.observedGeneration', observedGeneration, 'must be a non-negative integer'));
+  if (old?.qosClass) validateImmutable(errors, status.qosClass, old.qosClass, 'status.qosClass');
+  if (status.podIP !== old?.podIP && status.podIP) validateIp(errors, status.podIP, 'status.podIPs[0]');
+  for (const list of ['podIPs', 'hostIPs'] as const) {
+    if (status[list] === old?.[list]) continue;
+    for (const [i, { ip = '' }] of (status[list] ?? []).entries())
+      if (list === 'hostIPs' || ip !== status.podIP) validateIp(errors, ip, `status.${list}[${i}]`);
+  }
+  return errors;
+}
+
 const jobCounts = validateCounts('active succeeded failed ready terminating');
 
 /** A Job's conditions must be consistent with its other status fields. */
 export function validateJobStatus(job: Job, old: Job): readonly FieldError[] {
   const errors = [...jobCounts(job)];
   const { completionTime, startTime, active = 0 } = job.status ?? {};
+  const { completedIndexes, failedIndexes, ready = 0 } = job.status ?? {};
+  if (completedIndexes && job.spec.completionMode !== 'Indexed') {
+    const detail = 'cannot set non-empty completedIndexes when non-indexed completion mode';
+    errors.push(invalid('status.completedIndexes', completedIndexes, detail));
+  }
+  if (failedIndexes !== undefined && job.spec.backoffLimitPerIndex === undefined) {
+    const detail = 'cannot set non-null failedIndexes when backoffLimitPerIndex is null';
+    errors.push(invalid('status.failedIndexes', failedIndexes, detail));
+  }
+  if (ready > active) errors.push(invalid('status.ready', ready, 'cannot set more ready pods than active'));
   const has = ({ status }: Job, type: string): boolean =>
     status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
   const [complete, failed] = [has(job, 'Complete'), has(job, 'Failed')];

@@ -13,6 +13,7 @@ import { readToken } from '../authenticate/authentication.ts';
 import type { ApiRequest, Attributes, Server, User } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
 import { ledgerAfterWrite } from '../write/managed-fields.ts';
+import { decodeBody } from '../write/proposal.ts';
 import { authorize } from './authorization.ts';
 import { rulesFor } from './rbac.ts';
 
@@ -42,8 +43,10 @@ interface AccessSpec {
 }
 
 export function answerReview(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const spec: AccessSpec = (request.http.body as { readonly spec?: AccessSpec } | undefined)?.spec ?? {};
-  const { user } = request.attributes;
+  const decoded = decodeBody(request, kind, request.http.body, kind.schema);
+  if (!decoded.ok) return refuse(request, decoded.status);
+  const spec = (decoded.object['spec'] ?? {}) as AccessSpec;
+  const { user, namespace } = request.attributes;
   const review = (answerSpec: unknown, status: unknown) => {
     const asked = { kind: kind.kind, apiVersion: kind.apiVersion, metadata: { name: '' }, spec: answerSpec };
     const managedFields = managedFieldsOf({
@@ -72,7 +75,7 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
     case 'SubjectAccessReview':
     case 'LocalSubjectAccessReview': {
       const subject: User = { name: spec.user ?? '', uid: spec.uid ?? '', groups: spec.groups ?? [], extra: {} };
-      const errors = wrongAccessSpec(spec);
+      const errors = [...wrongAccessSpec(spec), ...(kind.namespaced ? notLocal(spec, namespace) : [])];
       if (errors.length > 0) return refuse(request, invalidObject({ group: kind.group, kind: '' }, '', errors));
       return review(spec, decision(server, subject, spec));
     }
@@ -92,6 +95,16 @@ function wrongAccessSpec(spec: AccessSpec): readonly FieldError[] {
     errors.push(invalid('spec.user', '', 'at least one of user or group must be specified'));
   }
   return errors;
+}
+
+/** A local review may ask only about its own namespace. */
+function notLocal({ resourceAttributes, nonResourceAttributes }: AccessSpec, namespace: string): readonly FieldError[] {
+  if (nonResourceAttributes)
+    return [invalid('spec.nonResourceAttributes', nonResourceAttributes, 'disallowed on this kind of request')];
+  const asked = resourceAttributes ? (resourceAttributes.namespace ?? '') : namespace;
+  return asked === namespace
+    ? []
+    : [invalid('spec.resourceAttributes.namespace', asked, 'must match metadata.namespace')];
 }
 
 function wrongAttributes({ resourceAttributes, nonResourceAttributes }: AccessSpec): readonly FieldError[] {

@@ -8,6 +8,7 @@ import {
   type ResourceClaimTemplate,
   type ResourceSlice,
   validateClaim,
+  validateConfigurations,
   validateSlice,
 } from '../../validation/device-claim.ts';
 import { validateSelectors } from '../../validation/device-selector.ts';
@@ -23,7 +24,10 @@ export const deviceclasses = defineKind<DeviceClass>({
   namespaced: false,
   schema: 'resource.DeviceClass',
   raisesGeneration: specChanged,
-  validate: ({ spec }) => validateSelectors(spec?.selectors, 'spec.selectors'),
+  validate: ({ spec }) => [
+    ...validateSelectors(spec?.selectors, 'spec.selectors'),
+    ...validateConfigurations(spec?.config, 'spec.config'),
+  ],
   columns: columns('Name,Age'),
   row: (deviceClass, nowMs) => [deviceClass.metadata.name, age(deviceClass, nowMs)],
 });

@@ -1,6 +1,7 @@
-import { duplicate, type FieldError, required } from '../../field-error.ts';
+import { semanticEqual } from '../../equal.ts';
+import { duplicate, type FieldError, invalid, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { pushComplaints, validateNonNegative } from '../../metadata.ts';
+import { FIELD_IMMUTABLE, pushComplaints, validateNonNegative } from '../../metadata.ts';
 import { isQualifiedName } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject } from '../../types.ts';
@@ -37,6 +38,20 @@ export const csinodes = defineKind<CSINode>({
         pushComplaints(errors, field, key, isQualifiedName(key));
       });
     });
+    return errors;
+  },
+  validateUpdate({ spec }, old) {
+    const errors: FieldError[] = [];
+    for (const { name, nodeID, topologyKeys = null } of spec?.drivers ?? []) {
+      const before = old.spec?.drivers?.find((driver) => driver.name === name);
+      if (
+        before === undefined ||
+        (before.nodeID === nodeID && semanticEqual(before.topologyKeys ?? [], topologyKeys ?? []))
+      )
+        continue;
+      const shown = { Name: name, NodeID: nodeID, TopologyKeys: topologyKeys, Allocatable: null };
+      errors.push(invalid('spec.drivers', shown, FIELD_IMMUTABLE));
+    }
     return errors;
   },
   columns: columns('Name,#Drivers,Age'),

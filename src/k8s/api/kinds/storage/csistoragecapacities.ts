@@ -31,7 +31,6 @@ export const csistoragecapacities = defineKind<CSIStorageCapacity>({
     }
     return errors;
   },
-  revalidateOnUpdate: false,
   validateUpdate: immutableFields('nodeTopology', 'storageClassName'),
   columns: columns('Name,StorageClassName,Capacity'),
   row: (capacity) => [capacity.metadata.name, capacity.storageClassName ?? '', capacity.capacity ?? '<unset>'],

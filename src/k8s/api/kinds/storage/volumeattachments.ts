@@ -1,4 +1,4 @@
-import { type FieldError, required } from '../../field-error.ts';
+import { type FieldError, forbiddenField, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain } from '../../names.ts';
@@ -11,7 +11,7 @@ export interface VolumeAttachment extends KubeObject {
   readonly spec: {
     readonly attacher: string;
     readonly nodeName: string;
-    readonly source: { readonly persistentVolumeName?: string };
+    readonly source: { readonly persistentVolumeName?: string; readonly inlineVolumeSpec?: object };
   };
   readonly status?: {
     readonly attached?: boolean;
@@ -32,8 +32,9 @@ export const volumeattachments = defineKind<VolumeAttachment>({
     const errors: FieldError[] = [];
     const volume = attachment.spec.source?.persistentVolumeName;
     validateDriverName(errors, attachment.spec.attacher ?? '', 'spec.attacher');
-    if (!volume)
-      errors.push(required('spec.source', 'must specify exactly one of inlineVolumeSpec and persistentVolumeName'));
+    const isInline = attachment.spec.source?.inlineVolumeSpec !== undefined;
+    const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
+    if (isInline === Boolean(volume)) errors.push((isInline ? forbiddenField : required)('spec.source', one));
     const { nodeName = '' } = attachment.spec;
     pushComplaints(errors, 'spec.nodeName', nodeName, isDnsSubdomain(nodeName));
     if (volume) pushComplaints(errors, 'spec.source.persistentVolumeName', volume, isDnsSubdomain(volume));

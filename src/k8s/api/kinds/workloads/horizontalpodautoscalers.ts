@@ -4,6 +4,7 @@ import { canonicalQuantity } from '../../quantity.ts';
 import { age, columns } from '../../table.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricStatus, Quantity, ScalingRules } from '../../types.ts';
 import { validateAutoscaler } from '../../validation/autoscaler-validation.ts';
+import { validateCounts } from '../../validation/status-validation.ts';
 
 /** @source pkg/registry/autoscaling/horizontalpodautoscaler/strategy.go, pkg/apis/autoscaling/v2/defaults.go */
 export const horizontalpodautoscalers = defineKind<HorizontalPodAutoscaler>({
@@ -19,6 +20,7 @@ export const horizontalpodautoscalers = defineKind<HorizontalPodAutoscaler>({
   initialStatus: { desiredReplicas: 0, currentMetrics: null },
   defaults: defaultAutoscaler,
   validate: validateAutoscaler,
+  validateStatusUpdate: validateCounts('currentReplicas desiredReplicas'),
   columns: columns('Name,Reference,Targets,MinPods,MaxPods,Replicas,Age'),
   row: (autoscaler, nowMs) => [
     autoscaler.metadata.name,

@@ -15,6 +15,7 @@ import type {
 import { validatePodUpdate } from '../../validation/pods/pod-update.ts';
 import { validatePod, validatePodCreation } from '../../validation/pods/pod-validation.ts';
 import { nameWarnings, podWarnings } from '../../validation/pods/pod-warnings.ts';
+import { validatePodStatus } from '../../validation/status-validation.ts';
 
 /** @source pkg/registry/core/pod/strategy.go */
 export const pods = defineKind<Pod>({
@@ -58,8 +59,14 @@ export const pods = defineKind<Pod>({
       ...(old.metadata.ownerReferences !== undefined && { ownerReferences: old.metadata.ownerReferences }),
       ...(old.metadata.deletionTimestamp !== undefined && { deletionTimestamp: old.metadata.deletionTimestamp }),
     };
-    return { ...pod, metadata: kept, status: keepObservedGeneration(pod, old) };
+    const status = keepObservedGeneration(pod, old) ?? {};
+    return {
+      ...pod,
+      metadata: kept,
+      status: withFields(status, { qosClass: status.qosClass || old.status?.qosClass }),
+    };
   },
+  validateStatusUpdate: validatePodStatus,
   validate(pod) {
     const errors = validatePod(pod);
     validatePodCreation(errors, pod.spec);

@@ -41,6 +41,8 @@ export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: stri
     validateEphemeralContainers(errors, spec, volumes, `${field}.ephemeralContainers`);
   }
   if (spec.resources !== undefined) {
+    if (spec.resources.claims !== undefined)
+      errors.push(forbiddenField(`${field}.resources.claims`, 'claims may not be set for Resources at pod-level'));
     validatePodLevelResources(errors, spec.resources, `${field}.resources`);
     validateContainersFitPod(errors, spec, `${field}.resources`);
   }
