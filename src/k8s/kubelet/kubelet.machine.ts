@@ -17,6 +17,7 @@ import { eventRecorderEvent } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { accessOf, bootstrapEvent, ensureServingCertificate, requestCertificate } from './config/bootstrap.ts';
+import { renewCertificates } from './config/certificate-renewal.ts';
 import { readConfig } from './config/config.ts';
 import { kubeletHelp } from './config/help.ts';
 import { containerMachine } from './containers/container.machine.ts';
@@ -329,6 +330,7 @@ function handleTimer(me: KubeletMemory, io: Io, event: KubeletEvent): void {
       measureStorage(me, io);
       measureMemory(me, io);
       collectImages(me, io);
+      renewCertificates(me, io);
       retryResizes(me, io);
       return;
     case 'VOLUMES_IN_USE':

@@ -10,6 +10,7 @@ import { createEventRecorder, type EventRecorder } from '../client/event-recorde
 import { type Caches, defineInformers } from '../client/informer.ts';
 import type { Tasks } from '../client/steps.ts';
 import type { Bootstrap } from './config/bootstrap.ts';
+import type { Renewals } from './config/certificate-renewal.ts';
 import type { KubeletConfig } from './config/config.ts';
 import type { ImageCollection } from './containers/image-collection.ts';
 import type { ContainerWorker, PodWorker } from './pods/worker.ts';
@@ -50,6 +51,8 @@ export interface KubeletMemory {
   /** Undefined in standalone mode, and until a TLS bootstrap has succeeded. */
   client: ApiClient | undefined;
   bootstrap: Bootstrap | undefined;
+  /** Requests for new certificates that have not been signed yet. */
+  renewals?: Renewals;
   readonly informers: Caches<Watched>;
   readonly recorder: EventRecorder;
   /** By UID. */

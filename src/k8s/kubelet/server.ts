@@ -6,7 +6,7 @@
 
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
-import { checkKeyPair, parseCertificates, verify } from '../../lib/certificates/certificate.ts';
+import { checkKeyPair, NO_CERTIFICATE, parseCertificates, verify } from '../../lib/certificates/certificate.ts';
 import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
 import { criLogLine } from '../api/protocols/cri.ts';
 import { apiRequest, readReply } from '../client/api-client.ts';
@@ -48,15 +48,9 @@ export function tlsProblem(io: Io, { clientCaFile, tlsFiles }: KubeletConfig): s
 
 /** @returns false if the port is taken, which ends the process */
 export function listenAll(io: Io, config: KubeletConfig): boolean {
-  const { certDirectory, tlsFiles, port, healthzPort, healthzAddress } = config;
-  const tls = {
-    certificate: io.readFile(tlsFiles?.certificate ?? `${certDirectory}/kubelet.crt`) ?? '',
-    key: io.readFile(tlsFiles?.key ?? `${certDirectory}/kubelet.key`),
-    clientCa: io.readFile(config.clientCaFile),
-    clientAuth: 'request',
-  } as const;
+  const { port, healthzPort, healthzAddress } = config;
   const address = config.address || '0.0.0.0';
-  if (!io.listen(port, config.address === '' ? { tls } : { tls, ip: address })) {
+  if (!listenSecurely(io, config)) {
     const error = `listen tcp ${address}:${port}: bind: address already in use`;
     klog(io, 'E', 'server.go:216', `"Failed to listen and serve" err="${error}"`);
     io.exit(1);
@@ -66,6 +60,19 @@ export function listenAll(io: Io, config: KubeletConfig): boolean {
   if (healthzPort > 0) io.listen(healthzPort, healthzAddress === '0.0.0.0' ? {} : { ip: healthzAddress });
   klog(io, 'I', 'server.go:180', `"Starting to listen" address="${address}" port=${port}`);
   return true;
+}
+
+/** @returns false if the port is taken */
+export function listenSecurely(io: Io, config: KubeletConfig): boolean {
+  const { certDirectory, tlsFiles, address } = config;
+  const issued = config.asksForServingCertificate ? `${certDirectory}/kubelet-server-current.pem` : undefined;
+  const tls = {
+    certificate: io.readFile(issued ?? tlsFiles?.certificate ?? `${certDirectory}/kubelet.crt`) ?? NO_CERTIFICATE,
+    key: io.readFile(issued ?? tlsFiles?.key ?? `${certDirectory}/kubelet.key`),
+    clientCa: io.readFile(config.clientCaFile),
+    clientAuth: 'request',
+  } as const;
+  return io.listen(config.port, address === '' ? { tls } : { tls, ip: address });
 }
 
 export function handleRequest(

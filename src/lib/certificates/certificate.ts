@@ -248,6 +248,9 @@ export function verify(chainPem: string, options: VerifyOptions): string | undef
   return undefined;
 }
 
+/** In place of the certificate of a server that has none yet. */
+export const NO_CERTIFICATE = 'no certificate';
+
 /**
  * A TLS handshake: the client verifies the server, then the server the client, each by its own clock.
  * @returns the error as the client prints it, or undefined
@@ -259,6 +262,7 @@ export function handshake(
   clientMs: number,
   serverMs: number,
 ): string | undefined {
+  if (server.certificate === NO_CERTIFICATE) return 'remote error: tls: internal error';
   if (client.insecureSkipVerify !== true) {
     const name = client.serverName ?? serverName;
     const { ca: roots = '', trustsCommonName } = client;

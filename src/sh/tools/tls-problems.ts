@@ -8,7 +8,7 @@ export interface TlsProblem {
 type Reason = 'issuer' | 'expired' | 'early' | 'name' | 'client' | 'other';
 
 function reasonOf(error: string, hasRoots: boolean): Reason {
-  if (error.startsWith('remote error')) return 'client';
+  if (error.startsWith('remote error')) return error.endsWith('internal error') ? 'other' : 'client';
   // OpenSSL checks the issuer first.
   if (error.includes('unknown authority') || (!hasRoots && error.includes('x509:'))) return 'issuer';
   if (error.includes('has expired or is not yet valid')) return error.includes(' is before ') ? 'early' : 'expired';

@@ -36,7 +36,9 @@ function* decide(session: Session, decision: { type: string; reason: string; mes
   if (flags.args.length === 0 && files.length === 0)
     throw new KubectlError('one or more CSRs must be specified as <name> or -f <filename>');
   const print = yield* resultPrinter(session);
-  const args = flags.args.length === 0 ? [] : ['certificatesigningrequests.certificates.k8s.io', ...flags.args];
+  const args = flags.args.map((name) =>
+    name.includes('/') ? name : `certificatesigningrequests.certificates.k8s.io/${name}`,
+  );
   const { infos, errors } = yield* select(session, { ...queryOf(session, args), latest: true });
   const failures = [...errors];
   const word = decision.type.toLowerCase();

@@ -31,10 +31,10 @@ import { klog } from '../../client/klog.ts';
 import { setTimer } from '../timers.ts';
 import type { KubeletConfig } from './config.ts';
 
-const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
+export const REQUESTS = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
 const USER_AGENT = 'kubelet/v1.36.2';
 /** Time after which a new request replaces one that nobody has signed. */
-const SIGNING_TIMEOUT_US = 15 * 60 * SECOND;
+export const SIGNING_TIMEOUT_US = 15 * 60 * SECOND;
 
 type Watched = { requests: CertificateSigningRequest };
 
@@ -122,19 +122,25 @@ users:
 /** Requests a client certificate. */
 export function requestCertificate(me: Bootstrap, io: Io, nodeName: string): void {
   me.keyId = newKeyId(() => io.random());
+  const body = signingRequest(nodeName, me.keyId, []);
+  const tag: BootstrapTag = { for: 'bootstrap' };
+  apiRequest(me.client, io, { method: 'POST', path: REQUESTS, body }, tag, 10_000);
+}
+
+/** @param sans  the names of a serving certificate; none for a client certificate */
+export function signingRequest(nodeName: string, keyId: string, sans: readonly string[]): object {
   const subject = { cn: `system:node:${nodeName}`, o: ['system:nodes'] };
-  const body = {
+  const isServing = sans.length > 0;
+  return {
     apiVersion: 'certificates.k8s.io/v1',
     kind: 'CertificateSigningRequest',
     metadata: { generateName: 'csr-' },
     spec: {
-      request: encodeBase64(signingRequestPem({ subject, sans: [], keyId: me.keyId })),
-      signerName: 'kubernetes.io/kube-apiserver-client-kubelet',
-      usages: ['digital signature', 'client auth'],
+      request: encodeBase64(signingRequestPem({ subject, sans, keyId })),
+      signerName: `kubernetes.io/${isServing ? 'kubelet-serving' : 'kube-apiserver-client-kubelet'}`,
+      usages: ['digital signature', isServing ? 'server auth' : 'client auth'],
     },
   };
-  const tag: BootstrapTag = { for: 'bootstrap' };
-  apiRequest(me.client, io, { method: 'POST', path: REQUESTS, body }, tag, 10_000);
 }
 
 export function certificateRequested(me: Bootstrap, io: Io, event: ReplyEvent): void {
@@ -190,8 +196,10 @@ export function bootstrapEvent(me: Bootstrap, io: Io, event: KernelEvent): Boots
 }
 
 /** Creates the self-signed certificate of the kubelet's server, if there is none. @source cmd/kubelet/app/server.go (InitializeTLS) */
-export function ensureServingCertificate(io: Io, { certDirectory, hostname, tlsFiles }: KubeletConfig): void {
-  if (tlsFiles !== undefined || io.readFile(`${certDirectory}/kubelet.crt`) !== undefined) return;
+export function ensureServingCertificate(io: Io, config: KubeletConfig): void {
+  const { certDirectory, hostname, tlsFiles, asksForServingCertificate } = config;
+  if (tlsFiles !== undefined || asksForServingCertificate || io.readFile(`${certDirectory}/kubelet.crt`) !== undefined)
+    return;
   const { certificate, key } = selfSigned([hostname], io.wallMs(), () => io.random());
   io.writeFile(`${certDirectory}/kubelet.crt`, certificate);
   io.writeFile(`${certDirectory}/kubelet.key`, key);

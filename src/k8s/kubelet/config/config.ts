@@ -24,6 +24,8 @@ export interface KubeletConfig {
   readonly kubeconfig: string;
   readonly bootstrapKubeconfig: string;
   readonly certDirectory: string;
+  readonly rotatesCertificates: boolean;
+  readonly asksForServingCertificate: boolean;
   /** Socket of the container runtime. */
   readonly runtimeEndpoint: string;
   /** Directory with manifests of static pods; empty: none. */
@@ -164,6 +166,8 @@ function configOf(
     kubeconfig: flagText(flags, 'kubeconfig'),
     bootstrapKubeconfig: flagText(flags, 'bootstrap-kubeconfig'),
     certDirectory: io.sourceOf(flagText(flags, 'cert-dir')),
+    rotatesCertificates: isOn('rotateCertificates'),
+    asksForServingCertificate: isOn('serverTLSBootstrap'),
     runtimeEndpoint: text(fields, 'containerRuntimeEndpoint'),
     staticPodPath: text(fields, 'staticPodPath'),
     staticPodUrl: text(fields, 'staticPodURL'),

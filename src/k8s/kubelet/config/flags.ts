@@ -19,6 +19,7 @@ export const KUBELET_SETTINGS: Support = {
   works: `--config --config-dir --kubeconfig --bootstrap-kubeconfig --cert-dir=/var/lib/kubelet/pki --hostname-override --node-ip --node-labels:map
     --cloud-provider --feature-gates|featureGates:map --pod-manifest-path|staticPodPath --manifest-url|staticPodURL
     --file-check-frequency|fileCheckFrequency:duration=20s --address|address=0.0.0.0 --port|port:int=10250 --read-only-port|readOnlyPort:int
+    --rotate-certificates|rotateCertificates:bool --rotate-server-certificates|serverTLSBootstrap:bool
     --tls-cert-file|tlsCertFile --tls-private-key-file|tlsPrivateKeyFile --client-ca-file|authentication.x509.clientCAFile
     --authentication-token-webhook|authentication.webhook.enabled:bool=true
     --authentication-token-webhook-cache-ttl|authentication.webhook.cacheTTL:duration=2m0s
@@ -54,8 +55,6 @@ export const KUBELET_SETTINGS: Support = {
     [MEMORY]: '--oom-score-adj|oomScoreAdj:int=-999',
     'the kubelet takes the cgroup driver from containerd': '--cgroup-driver|cgroupDriver=cgroupfs',
     'every machine has cgroup v2': '--fail-cgroupv1|failCgroupV1:bool=true',
-    'kubeadm always sets it, and a certificate lasts a year; it is not renewed':
-      '--rotate-certificates|rotateCertificates:bool',
     'deprecated, and without a use in the real kubelet': `--streaming-connection-idle-timeout|streamingConnectionIdleTimeout:duration=4h0m0s
       iptablesMasqueradeBit:int=14 iptablesDropBit:int=15 --hairpin-mode|hairpinMode=promiscuous-bridge --application-metrics-count-limit:int
       --boot-id-file --container-hints --containerd --containerd-namespace --enable-load-reader:bool --event-storage-age-limit
@@ -68,7 +67,7 @@ export const KUBELET_SETTINGS: Support = {
     --minimum-container-ttl-duration:duration --maximum-dead-containers:int=-1 --maximum-dead-containers-per-container:int=1
     --enable-server|enableServer:bool=true podLogsDir=/var/log/pods --sync-frequency|syncFrequency:duration=1m0s
     --http-check-frequency|httpCheckFrequency:duration=20s --manifest-url-header|staticPodURLHeader:any --tls-cipher-suites|tlsCipherSuites:strings
-    tlsCurvePreferences:strings --tls-min-version|tlsMinVersion --rotate-server-certificates|serverTLSBootstrap:bool
+    tlsCurvePreferences:strings --tls-min-version|tlsMinVersion
     --registry-qps|registryPullQPS:int=5 --registry-burst|registryBurst:int=10 imagePullCredentialsVerificationPolicy=NeverVerifyPreloadedImages
     preloadedImagesVerificationAllowlist:strings --kubelet-cgroups|kubeletCgroups --system-cgroups|systemCgroups --cgroup-root|cgroupRoot
     --cgroups-per-qos|cgroupsPerQOS:bool=true --cpu-manager-policy|cpuManagerPolicy=none --cpu-manager-policy-options|cpuManagerPolicyOptions:map
