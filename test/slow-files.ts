@@ -27,6 +27,8 @@ export const SLOW_FILES = [
   'test/e2e/tutor.test.ts',
   'test/ui/components.test.tsx',
   'test/serve/etcd.test.ts',
+  'test/rules/tool-flags.test.ts',
+  'test/serve/real-flags.test.ts',
   'test/node/interrupted-save.test.ts',
   'test/e2e/proofs-and-exam.test.ts',
   'test/e2e/sizes.test.ts',

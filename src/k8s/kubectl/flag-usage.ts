@@ -28,7 +28,7 @@ const usages: Readonly<Record<string, string>> = {
     'Seconds the resource gets to end gracefully; negative leaves it to the resource. 0 only with --force.',
   'ignore-not-found': 'A missing object is no error.',
   kubeconfig: 'Path to the kubeconfig file to use.',
-  kustomize: 'Process the kustomization directory (not simulated).',
+  kustomize: 'Process the kustomization directory.',
   labels: 'Labels of the object (key1=value1,key2=value2).',
   list: 'Show what is there and change nothing.',
   local: 'Work on the given file only; ask no server.',

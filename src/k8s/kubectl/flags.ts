@@ -101,9 +101,16 @@ export class Flags {
     return this.values.has(name);
   }
 
+  /** The flags that were given another value than their default. */
+  used(): string[] {
+    return [...this.values.keys()].filter((name) => this.text(name) !== this.initial(name));
+  }
+
   text(name: string): string {
-    const given = this.values.get(name);
-    if (given !== undefined) return given.at(-1) ?? '';
+    return this.values.get(name)?.at(-1) ?? this.initial(name);
+  }
+
+  private initial(name: string): string {
     const initial = this.specs.get(name)?.initial ?? '';
     return initial.replace(/^'(.*)'$/, '$1').replace(/^\[\]$/, '');
   }

@@ -3,6 +3,7 @@
  * It learns about the cluster only from the API server.
  */
 
+import { unsimulatedUse } from '../../lib/flags/idle-flags.ts';
 import type { CommandContext } from './client.ts';
 import { commandAt, flagsOf, resolveCommand, subcommandsOf } from './commands.ts';
 import { buildKustomization } from './create/kustomize.ts';
@@ -10,6 +11,7 @@ import { didYouMean } from './did-you-mean.ts';
 import { ErrorWithHelp, errorText, Interrupted, KubectlError, notSimulated, RawExit, usageError } from './errors.ts';
 import { type Flags, globalFlags, parseFlags, parseSpecs } from './flags.ts';
 import { commandHelp, optionsHelp, rootHelp } from './help.ts';
+import { KUBECTL_IDLE_FLAGS } from './idle-flags.ts';
 import { Session } from './session.ts';
 import { done, settled, type Task } from './task.ts';
 
@@ -35,6 +37,7 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
   const { path, rest, unknown } = findCommand(argv);
   if (path === '') {
     if (unknown !== undefined) throw unknownCommand(unknown);
+    flagsAt('', rest);
     context.stdout(rootHelp());
     return 0;
   }
@@ -47,17 +50,13 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
     return 0;
   }
   const handler = commandAt(path)?.run;
-  let flags: Flags;
-  try {
-    flags = parseFlags([...flagsOf(path), ...parseSpecs(globalFlags)], rest);
-  } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
-    throw new KubectlError(`${error.message}\nSee 'kubectl ${path} --help' for usage.`);
-  }
+  const flags = flagsAt(path, rest);
   if (flags.is('help')) {
     context.stdout(commandHelp(path));
     return 0;
   }
+  const absent = unsimulatedUse(KUBECTL_IDLE_FLAGS, path, flags.used());
+  if (absent !== undefined) throw notSimulated(absent);
   const directory = flags.text('kustomize');
   const files = flags.find('filename');
   if (directory !== '' && files !== undefined) {
@@ -82,7 +81,20 @@ function* dispatch(argv: readonly string[], given: CommandContext): Task<number>
     return path === 'certificate' ? 0 : 1;
   }
   const session = yield* Session.open(context, flags, `kubectl ${path}`);
-  return (yield* settled(handler(session))) ?? 0;
+  const status = (yield* settled(handler(session))) ?? 0;
+  const warnings = session.warningCount;
+  if (status === 0 && warnings > 0 && flags.is('warnings-as-errors'))
+    throw new KubectlError(`${warnings} warning${warnings === 1 ? '' : 's'} received`);
+  return status;
+}
+
+function flagsAt(path: string, words: readonly string[]): Flags {
+  try {
+    return parseFlags([...flagsOf(path), ...globals], words);
+  } catch (error) {
+    if (!(error instanceof KubectlError)) throw error;
+    throw new KubectlError(`${error.message}\nSee '${`kubectl ${path}`.trim()} --help' for usage.`);
+  }
 }
 
 /** The first word, if it is not a command of kubectl. It may be the name of a plugin. */

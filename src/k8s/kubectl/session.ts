@@ -96,6 +96,10 @@ export class Session {
     this.err(`Warning: ${text}\n`);
   }
 
+  get warningCount(): number {
+    return this.warned.size;
+  }
+
   /** Prints a log line of the client, each text once per run. */
   note(text: string): void {
     if (this.warned.has(text)) return;

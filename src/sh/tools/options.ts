@@ -1,10 +1,12 @@
 /** Parses the options of tools and prints usage errors, in the words of busybox or GNU. */
 
 import { type Arity, type FlagError, flagErrorText, scanFlags } from '../../lib/flags/scan.ts';
+import { baseName } from '../../lib/paths.ts';
 import { hasUtf8Locale } from '../expansion/variables.ts';
 import { exitShell } from '../interpreter/processes.ts';
 import { write } from '../streams.ts';
 import type { ShellRun } from '../task.ts';
+import type { SimpleTool } from '../tool.ts';
 import { hasCoreutils } from './coreutils.ts';
 import { gnuMessage } from './gnu-messages.ts';
 import { realOptions } from './real-options.ts';
@@ -60,6 +62,14 @@ export function readOptions(
     }
   }
   return optionsOf(found, rest);
+}
+
+/** For a tool whose real options, if it has any, are not simulated. */
+export function withoutOptions(start: SimpleTool): SimpleTool {
+  return (run, args, name) => {
+    const options = readOptions(run, baseName(name), args, { letters: '' });
+    return typeof options === 'number' ? options : start(run, options.rest, name);
+  };
 }
 
 export function optionsOf(found: ToolOptions['inOrder'], rest: readonly string[]): ToolOptions {

@@ -23,7 +23,12 @@ export function counts(tables: readonly Support[]): string {
 }
 
 function item(label: string, text: string): string {
-  const names = parseEntries(text, 'harmless').map((entry) => `\`${entry.names.join('/')}\``);
+  // A tool's entry begins with the words of its command, joined by `~`. They are written once for a run of entries.
+  const entries = parseEntries(text, 'harmless').map(({ names }) => names.join('/').split('~'));
+  const commands = entries.map((words) => words.slice(0, -1).join(' '));
+  const names = entries.map(
+    (words, at) => `${commands[at] === (commands[at - 1] ?? '') ? '' : `*${commands[at]}* `}\`${words.at(-1)}\``,
+  );
   if (names.length === 0) return '';
   const lines = [`- ${label}:`];
   for (const name of names) {

@@ -7,7 +7,16 @@ import { at, record, text, withField } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, toJson } from '../../../lib/json-text.ts';
 import { pathOf } from '../discovery.ts';
-import { asOne, KubectlError, RawExit, StatusError, throwAll, usageError, withSource } from '../errors.ts';
+import {
+  asOne,
+  KubectlError,
+  notSimulated,
+  RawExit,
+  StatusError,
+  throwAll,
+  usageError,
+  withSource,
+} from '../errors.ts';
 import { toYaml } from '../output/yaml.ts';
 import { deadlineAfter, waitDeleted } from '../read/waiting.ts';
 import { collect, queryOf, type ResourceInfo, select } from '../resources.ts';
@@ -38,6 +47,8 @@ function* apply(session: Session): Task<undefined> {
   const serverSide = flags.is('server-side');
   if (flags.is('force-conflicts') && !serverSide)
     throw new KubectlError('--force-conflicts only works with --server-side');
+  // Only pruning has something to wait for.
+  if (flags.is('wait') && flags.is('prune')) throw notSimulated('apply --prune --wait');
   if (serverSide && flags.is('force')) throw new KubectlError('--force cannot be used with --server-side');
   if (serverSide && dryRunOf(session) === 'client') {
     throw new KubectlError("--dry-run=client doesn't work with --server-side (did you mean --dry-run=server instead?)");

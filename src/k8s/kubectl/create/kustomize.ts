@@ -475,13 +475,22 @@ function renamed(items: readonly BuiltResource[], spec: JsonObject): BuiltResour
 function* kustomize(session: Session): Task<undefined> {
   const { args } = session.flags;
   if (args.length > 1) throw new KubectlError('specify one path to kustomization.yaml');
-  session.out(yield* buildKustomization(session.context, args[0] ?? '.'));
+  const built = yield* buildKustomization(session.context, args[0] ?? '.');
+  const output = session.flags.text('output');
+  const path = resolvePath(session.context, output);
+  if (output === '') session.out(built);
+  else if (yield* session.context.fs.isDirectory(path)) throw notSimulated('kustomize with a directory as --output');
+  else yield* session.context.fs.writeFile(path, built);
 }
 
 export const kustomizeCommand: Subcommand = {
   name: 'kustomize',
   short: 'Build a kustomization target from a directory or URL',
   usage: 'kubectl kustomize DIR [flags] [options]',
-  flags: ["o output=''"],
+  flags: [
+    "o output=''",
+    "!as-current-user=false !enable-alpha-plugins=false !enable-helm=false e !env=[] !helm-api-versions=[] !helm-command='helm' !helm-debug=false",
+    "!helm-kube-version='' !load-restrictor='LoadRestrictionsRootOnly' !mount=[] !network=false !network-name='bridge'",
+  ],
   run: kustomize,
 };

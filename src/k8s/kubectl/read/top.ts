@@ -93,7 +93,16 @@ function* topPods(session: Session): Task<undefined> {
     'CPU(cores)',
     'MEMORY(bytes)',
   ];
-  print(session, header, rows);
+  const total = {
+    millicores: sum(pods.map(({ usage }) => usage.millicores)),
+    bytes: sum(pods.map(({ usage }) => usage.bytes)),
+  };
+  const indent = header.slice(2).map(() => '');
+  const footer = [
+    [...indent, '________', '________'],
+    [...indent, ...cells(total)],
+  ];
+  print(session, header, flags.is('sum') ? [...rows, ...footer] : rows);
   return undefined;
 }
 

@@ -8,8 +8,6 @@ import type { Task } from '../task.ts';
 
 function* proxy(session: Session): Task<number> {
   const { flags, connection } = session;
-  if (flags.text('www') !== '') throw notSimulated('proxy --www');
-  if (flags.text('unix-socket') !== '') throw notSimulated('proxy --unix-socket');
   if (connection.proxy === undefined) throw notSimulated('proxy');
   const patterns = (name: string) => (flags.text(name) === '' ? [] : flags.text(name).split(',').map(checked));
   const checked = (pattern: string) => {

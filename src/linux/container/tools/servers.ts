@@ -54,7 +54,7 @@ export const ncListener: ContainerTool<ListenerState> = {
     const at = args.findIndex((arg) => /^-[a-z]*e$/.test(arg));
     const command = at < 0 ? [] : args.slice(at + 1);
     const own = at < 0 ? args : [...args.slice(0, at), args[at]!.replace('e', '')].filter((arg) => arg !== '-');
-    const options = readOptions(run, 'nc', own, { letters: 'lkp:w:vns:i:q:', others: 'u' });
+    const options = readOptions(run, 'nc', own, { letters: 'lkp:w:vnq:', others: 'usi' });
     if (typeof options === 'number') return options;
     const port = Number(options.get('p') ?? options.rest.at(-1));
     if (!(port > 0 && port < 65_536)) return usage(run, 'nc');
@@ -176,7 +176,7 @@ interface HttpdState {
 /** busybox's `httpd`: serves the files of a directory, in the background unless `-f` is given. */
 export const httpd: ContainerTool<HttpdState> = {
   start(run, args) {
-    const options = readOptions(run, 'httpd', args, { letters: 'fvip:h:u:c:', others: 'rdem' });
+    const options = readOptions(run, 'httpd', args, { letters: 'fvp:h:c:', others: 'rdemiu' });
     if (typeof options === 'number') return options;
     if (options.has('c')) return notSimulated(run, 'httpd -c');
     if (!options.has('f')) {

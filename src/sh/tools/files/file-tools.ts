@@ -1,7 +1,9 @@
 /** The tools for files and directories. */
+
 import type { Tool } from '../../tool.ts';
 import { compressor } from '../archives/gzip.ts';
 import { tar } from '../archives/tar.ts';
+import { withoutOptions } from '../options.ts';
 import { whereis, which } from '../system/locate-programs.ts';
 import { tree } from '../tree.ts';
 import { dd } from './copy-blocks.ts';
@@ -40,7 +42,7 @@ export const FILE_TOOLS: Readonly<Record<string, Tool>> = {
   rm,
   rmdir: { start: rmdir },
   stat: { start: statTool },
-  sync: { start: () => 0 },
+  sync: { start: withoutOptions(() => 0) },
   tar,
   touch: { start: touch },
   tree: { start: tree },

@@ -103,6 +103,7 @@ export const bashConnection = netcat(() => 'bash');
 
 export const telnet: Tool<Conversation> = {
   start(run, [host, port = '23']) {
+    if (host?.startsWith('-') === true) return notSimulated(run, `telnet ${host}`);
     if (host === undefined || !isPort(port)) return usage(run, 'telnet');
     return startConversation(run, { host, port: Number(port), timeoutMs: TCP_CONNECT_TIMEOUT_MS, verbosity: 0 }, true);
   },

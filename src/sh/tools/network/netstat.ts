@@ -5,7 +5,7 @@ import { type ProcessRow, processes, programOf } from '../../interpreter/process
 import { write } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
-import { inDialect, notSimulated, readOptions } from '../options.ts';
+import { inDialect, notSimulated, readOptions, type ToolOptions } from '../options.ts';
 
 const LONG = { all: 'a', listening: 'l', numeric: 'n', tcp: 't', udp: 'u' };
 
@@ -13,13 +13,14 @@ export const netstat: SimpleTool = (run, args) => {
   const gnu = { letters: '46', long: { ...LONG, programs: 'p' } };
   const options = readOptions(run, 'netstat', args, inDialect(run, { letters: 'tulnpaW', others: 'erixw' }, gnu));
   if (typeof options === 'number') return options;
+  if (options.has('u') && !options.has('t')) return notSimulated(run, 'the list of UDP sockets');
   const title = options.has('a') ? 'servers and established' : options.has('l') ? 'only servers' : 'w/o servers';
   write(
     run,
     `Active Internet connections (${title})\nProto Recv-Q Send-Q Local Address           Foreign Address         State       ${options.has('p') ? 'PID/Program name' : ''}\n`,
   );
   if (!options.has('a') && !options.has('l')) return 0;
-  for (const { address, port, owner } of portsWithOwners(run)) {
+  for (const { address, port, owner } of portsWithOwners(run, options)) {
     const [protocol, local, any] = address === '*' ? ['tcp6', '::', '::'] : ['tcp', address, '0.0.0.0'];
     const addresses = [`${local}:${port}`, `${any}:*`].map((text) => text.padEnd(23)).join(' ');
     write(
@@ -41,7 +42,9 @@ export const ss: SimpleTool = (run, args) => {
   const options = readOptions(run, 'ss', args, { letters: 'tulnpa46H', long, others: 'eimorswx' });
   if (typeof options === 'number') return options;
   if (!options.has('l')) return notSimulated(run, 'ss without -l');
-  const rows = portsWithOwners(run).map(({ address, port, owner }) => [
+  if (options.has('u') && !options.has('t')) return notSimulated(run, 'the list of UDP sockets');
+  if (options.rest.length > 0) return notSimulated(run, 'filters of ss; use grep');
+  const rows = portsWithOwners(run, options).map(({ address, port, owner }) => [
     'LISTEN',
     '0',
     '4096',
@@ -55,9 +58,13 @@ export const ss: SimpleTool = (run, args) => {
 };
 
 /** The owner is undefined if its process is not visible. */
-function portsWithOwners(run: ShellRun): (ListeningPort & { readonly owner: ProcessRow | undefined })[] {
+function portsWithOwners(
+  run: ShellRun,
+  options: ToolOptions,
+): (ListeningPort & { readonly owner: ProcessRow | undefined })[] {
   const visible = processes(run);
   return run.io
     .listeningPorts()
+    .filter(({ address }) => options.has('4') === options.has('6') || options.has('6') === /[*:]/.test(address))
     .map((port) => ({ ...port, owner: visible.find(({ process }) => process === port.process) }));
 }

@@ -43,8 +43,8 @@ export const ping: Tool<PingState> = {
   start(run, args) {
     const isGnu = hasCoreutils(run);
     const options = readOptions(run, 'ping', args, {
-      letters: 'c:w:W:i:s:q46nAI:t:vOD',
-      others: 'abfLMp',
+      letters: 'c:w:W:i:s:q46nAv',
+      others: 'abfLMpItOD',
       status: 1 + Number(isGnu),
     });
     if (typeof options === 'number') return options;
@@ -54,6 +54,7 @@ export const ping: Tool<PingState> = {
     const host = options.rest.at(-1);
     if (host === undefined)
       return isGnu ? fail(run, 'ping: usage error: Destination address required') : usage(run, 'ping');
+    if (options.has('6') && !isIpv6(host)) return notSimulated(run, 'ping -6 with a name; give an IPv6 address');
     const { config } = run.me;
     // Outside of the node's network, containerd allows every user to ping.
     if (config?.confinement?.guardsPings === true && !hasCapability(config, 'NET_RAW'))

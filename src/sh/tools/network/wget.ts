@@ -35,7 +35,8 @@ const MAX_REDIRECTS = 20;
 export const busyboxWget: Tool<Download> = {
   start(run, args) {
     const options = readOptions(run, 'wget', args, {
-      letters: 'qcSO:T:t:U:P:Y:n:vp:h:kC:',
+      letters: 'qSO:T:t:U:P:Y:n:vp:h:kC:',
+      others: 'co',
       long: {
         quiet: 'q', 'output-document': 'O', timeout: 'T', tries: 't', 'user-agent': 'U', spider: 's', 'post-data': 'p', header: 'h', 'no-check-certificate': 'k', 'ca-certificate': 'C',
         'no-verbose': 'q', 'server-response': 'S', 'directory-prefix': 'P',

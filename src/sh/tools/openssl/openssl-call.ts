@@ -1,8 +1,11 @@
 /** What the commands of `openssl` share: their options, which are whole words after one dash, and their input and output. */
+import { readFlags } from '../../../lib/flags/read-flags.ts';
+import type { Support } from '../../../lib/flags/support.ts';
 import { absolute, allows, readText, stat } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import { fail, notSimulated, optionsOf, type ToolOptions } from '../options.ts';
+import { ALGORITHM } from './openssl-flags.ts';
 
 export interface OpensslCall {
   readonly run: ShellRun;
@@ -14,8 +17,7 @@ export interface OpensslCall {
 }
 
 export interface OpensslCommand {
-  /** Names of the options, separated by spaces. A colon follows those that take a value. */
-  readonly options: string;
+  readonly options: Support;
   readonly readsInput?: (options: ToolOptions) => boolean;
   /** @returns the exit status */
   readonly act: (call: OpensslCall) => number;
@@ -26,22 +28,31 @@ export function readWordOptions(
   run: ShellRun,
   command: string,
   args: readonly string[],
-  known: string,
+  known: Support,
 ): ToolOptions | number {
-  const names = known.split(' ');
-  const found: (readonly [string, string])[] = [];
-  const rest: string[] = [];
-  for (let at = 0; at < args.length; at++) {
-    const [, name, inline] = /^--?([^=]+)(?:=(.*))?$/s.exec(args[at] ?? '') ?? [];
-    if (name === undefined) rest.push(args[at] ?? '');
-    else if (names.includes(`${name}:`)) {
-      const value = inline ?? args[++at];
-      if (value === undefined) return usageError(run, command, `Option -${name} needs a value`);
-      found.push([name, value]);
-    } else if (names.includes(name)) found.push([name, '']);
-    else return notSimulated(run, `openssl ${command} -${name}`);
+  const read = readFlags(known, args, { dialect: 'go' });
+  if (read.kind === 'notSimulated') return notSimulated(run, `openssl ${command} ${read.flag}`);
+  if (read.kind === 'error') {
+    if (read.problem === 'no-value') return usageError(run, command, `Option -${read.name} needs a value`);
+    if (ALGORITHM.test(read.name)) return notSimulated(run, `openssl ${command} -${read.name}`);
+    const isSigning = /^(req|x509|dgst)$/.test(command);
+    return usageError(
+      run,
+      command,
+      isSigning ? `Unknown option or message digest: ${read.name}` : `Unknown option: -${read.name}`,
+    );
   }
-  return optionsOf(found, rest);
+  const { flags } = read;
+  // Only a public key can be written as DER.
+  const writesPublicKey = flags.has('-pubin') || flags.has('-pubout');
+  const format = ['-inform', '-keyform', ...(writesPublicKey ? [] : ['-outform'])].find(
+    (name) => !/^pem$/i.test(flags.get(name) ?? 'pem'),
+  );
+  if (format !== undefined) return notSimulated(run, `openssl ${command} ${format} ${flags.get(format)}`);
+  return optionsOf(
+    flags.inOrder.map(([name, value]) => [name.slice(1), value]),
+    flags.operands,
+  );
 }
 
 export function usageError(run: ShellRun, command: string, problem?: string): number {

@@ -1,5 +1,7 @@
 /** The `openssl` commands for keys, signing requests and certificates. All components of the cluster accept their signatures. */
+
 import {
+  type CertificateRequest,
   issue,
   keyIdOf,
   newKeyId,
@@ -36,17 +38,12 @@ import {
   settingOf,
   subjectOf,
 } from './openssl-config.ts';
+import { CONVERT_FLAGS, KEY_FLAGS, REQ_FLAGS, VERIFY_FLAGS, X509_FLAGS } from './openssl-flags.ts';
 
 const DAY_MS = 24 * 3_600_000;
 
-/** Keys and signatures are only names here, so their algorithms, encodings and passwords change nothing. */
-const CRYPTOGRAPHY =
-  'inform: outform: keyform: passin: passout: pkeyopt: sha1 sha256 sha384 sha512 aes128 aes256 des3 traditional quiet verbose';
-const PARTS =
-  'dates startdate enddate subject issuer serial pubkey modulus fingerprint hash subject_hash issuer_hash text ext:';
-
 const makeKey: OpensslCommand = {
-  options: `out: algorithm: pass: name: genkey noout f4 ${CRYPTOGRAPHY}`,
+  options: KEY_FLAGS,
   act: (call) =>
     call.command === 'ecparam' && !call.options.has('genkey')
       ? notSimulated(call.run, 'openssl ecparam without -genkey')
@@ -54,7 +51,7 @@ const makeKey: OpensslCommand = {
 };
 
 const convertKey: OpensslCommand = {
-  options: `in: out: pubin pubout noout modulus check ${CRYPTOGRAPHY}`,
+  options: CONVERT_FLAGS,
   readsInput: withoutIn,
   act(call) {
     const { run, command, options } = call;
@@ -73,7 +70,7 @@ const convertKey: OpensslCommand = {
 };
 
 const req: OpensslCommand = {
-  options: `in: out: new x509 CA: CAkey: key: newkey: keyout: subj: addext: days: config: section: extensions: reqexts: set_serial: nodes noenc batch utf8 noout text subject modulus verify nameopt: ${CRYPTOGRAPHY}`,
+  options: REQ_FLAGS,
   readsInput: (options) => !['in', 'new', 'newkey', 'x509', 'key', 'CA'].some(options.has),
   act: (call) =>
     call.options.has('in') || !['new', 'newkey', 'x509', 'key', 'CA'].some(call.options.has)
@@ -82,7 +79,7 @@ const req: OpensslCommand = {
 };
 
 const x509: OpensslCommand = {
-  options: `in: out: noout checkend: nameopt: certopt: ${PARTS} req new subj: force_pubkey: CA: CAkey: CAcreateserial CAserial: set_serial: signkey: key: days: extfile: extensions: copy_extensions: ${CRYPTOGRAPHY}`,
+  options: X509_FLAGS,
   readsInput: (options) => withoutIn(options) && !options.has('new'),
   act(call) {
     if (!call.options.has('new') && !call.options.has('req')) return showCertificate(call);
@@ -99,7 +96,7 @@ export const CERTIFICATE_COMMANDS: Readonly<Record<string, OpensslCommand>> = {
   pkey: convertKey,
   req,
   rsa: convertKey,
-  verify: { options: 'CAfile: untrusted: verbose', readsInput: ({ rest }) => rest.length === 0, act: verifyFiles },
+  verify: { options: VERIFY_FLAGS, readsInput: ({ rest }) => rest.length === 0, act: verifyFiles },
   x509,
 };
 
@@ -131,13 +128,20 @@ function makeRequest(call: OpensslCall): number {
   const pem = makesCertificate(options)
     ? issue(authority, { subject, keyId, sans, usages, isCa, ...times })
     : signingRequestPem({ subject, sans, keyId, ...(usages.length > 0 && { usages }) });
-  return options.has('noout') ? 0 : emit(call, pem);
+  if (makesCertificate(options)) return printCertificate(call, pem);
+  return printRequest(call, pem);
 }
 
 function showRequest(call: OpensslCall): number {
-  const { run, options } = call;
-  const text = load(call, 'X509 request', options.get('in'));
+  const text = load(call, 'X509 request', call.options.get('in'));
   if (typeof text === 'number') return text;
+  return makesCertificate(call.options)
+    ? notSimulated(call.run, 'openssl req -x509 -in; use openssl x509 -req')
+    : printRequest(call, text);
+}
+
+function printRequest(call: OpensslCall, text: string): number {
+  const { run, options } = call;
   const request = parseSigningRequest(text);
   if (request === undefined) return fail(run, 'Unable to load X509 request');
   if (options.has('verify')) write(run, 'Certificate request self-signature verify OK\n', 2);
@@ -272,9 +276,20 @@ function newKey({ io }: ShellRun): string {
   return newKeyId(() => fnv32a(`${io.now}/${io.random()}`) / 2 ** 32);
 }
 
-function validity({ run, command, options }: OpensslCall): { notBefore: number; notAfter: number } | number {
-  const days = options.get('days') ?? '30';
+/** The fields of a new certificate that `-days` and `-set_serial` decide. */
+function validity({
+  run,
+  command,
+  options,
+}: OpensslCall): Pick<CertificateRequest, 'notBefore' | 'notAfter' | 'serial'> | number {
+  const [days = '30', serial] = [options.get('days'), options.get('set_serial')];
   if (!/^-?\d{1,6}$/.test(days)) return usageError(run, command, `Can't parse "${days}" as a number`);
+  if (serial !== undefined && !/^(\d{1,60}|0x[\da-f]{1,60})$/i.test(serial)) return usageError(run, command);
   const notBefore = Math.floor(run.io.wallMs() / 1_000) * 1_000;
-  return { notBefore, notAfter: notBefore + Number(days) * DAY_MS };
+  const digits = serial === undefined ? undefined : BigInt(serial).toString(16);
+  return {
+    notBefore,
+    notAfter: notBefore + Number(days) * DAY_MS,
+    ...(digits !== undefined && { serial: digits.length % 2 === 0 ? digits : `0${digits}` }),
+  };
 }

@@ -1,4 +1,5 @@
 /** `openssl`: its table of commands, and those for random numbers, checksums, base64 and TLS servers. */
+
 import { hmac } from '@noble/hashes/hmac.js';
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha512 } from '@noble/hashes/sha2.js';
@@ -16,6 +17,15 @@ import type { Fetch } from '../network/http-client.ts';
 import { fail, notSimulated, type ToolOptions } from '../options.ts';
 import { emit, type OpensslCommand, readWordOptions, usageError, withoutIn } from './openssl-call.ts';
 import { CERTIFICATE_COMMANDS } from './openssl-certificates.ts';
+import {
+  ALGORITHM,
+  CLIENT_FLAGS,
+  DGST_FLAGS,
+  ENC_FLAGS,
+  OTHER_COMMANDS,
+  RAND_FLAGS,
+  VERSION_FLAGS,
+} from './openssl-flags.ts';
 import { opensslPasswd } from './passwords.ts';
 
 interface OpensslState {
@@ -32,7 +42,12 @@ export const openssl: Tool<OpensslState> = {
     const { command, args } = state;
     if (command === 's_client') return showServer(run, state);
     const known = Object.hasOwn(COMMANDS, command) ? COMMANDS[command] : undefined;
-    if (known === undefined) return notSimulated(run, `openssl ${command}`);
+    const isReal =
+      /^(-?-(help|version))?$/.test(command) || OTHER_COMMANDS.split(' ').includes(command) || ALGORITHM.test(command);
+    if (known === undefined)
+      return isReal
+        ? notSimulated(run, `openssl ${command}`)
+        : fail(run, `Invalid command '${command}'; type "help" for a list.`);
     const options = readWordOptions(run, command, args, known.options);
     if (typeof options === 'number') return options;
     for (let text = known.readsInput?.(options) ? read(run) : undefined; text !== undefined; text = read(run)) {
@@ -56,7 +71,7 @@ const DIGESTS = [
 const inLines = (text: string) => text.replace(/.{1,64}/g, '$&\n');
 
 const random: OpensslCommand = {
-  options: 'hex base64 out:',
+  options: RAND_FLAGS,
   act(call) {
     const { run, options } = call;
     const count = Number(options.rest[0]);
@@ -69,7 +84,7 @@ const random: OpensslCommand = {
 };
 
 const encode: OpensslCommand = {
-  options: 'base64 a A d e in: out:',
+  options: ENC_FLAGS,
   readsInput: withoutIn,
   act(call) {
     const { run, command, options, input } = call;
@@ -84,7 +99,7 @@ const encode: OpensslCommand = {
 };
 
 const digest: OpensslCommand = {
-  options: 'md5 sha1 sha256 sha512 hex binary r hmac: out:',
+  options: DGST_FLAGS,
   readsInput: ({ rest }) => rest.length === 0,
   act(call) {
     const { run, command, options, input } = call;
@@ -118,17 +133,14 @@ const COMMANDS: Readonly<Record<string, OpensslCommand>> = {
   sha1: digest,
   sha256: digest,
   sha512: digest,
-  version: { options: 'v', act: (call) => emit(call, VERSION) },
+  version: { options: VERSION_FLAGS, act: (call) => emit(call, VERSION) },
 };
 
-/** It stops after the server's certificate, so what it would send later changes nothing. */
-const CLIENT_OPTIONS =
-  'connect: host: port: servername: noservername showcerts CAfile: brief quiet verify_return_error verify: cert: key: alpn: tls1_2 tls1_3 prexit crlf ign_eof no_ign_eof 4';
 const ERROR_NUMBERS: Readonly<Record<string, number>> = { 'Connection refused': 111, 'No route to host': 113 };
 
 /** `s_client` prints the certificates that a server presents. */
 function showServer(run: ShellRun, state: OpensslState): number | Wait {
-  const options = readWordOptions(run, 's_client', state.args, CLIENT_OPTIONS);
+  const options = readWordOptions(run, 's_client', state.args, CLIENT_FLAGS);
   if (typeof options === 'number') return options;
   state.fetch ??= connect(run, options);
   if (state.fetch === undefined)

@@ -1,4 +1,5 @@
 /** `openssl passwd` and `htpasswd`: hashes of passwords, as web servers and ingress controllers read them. */
+
 import { apacheHash, LETTERS, shaHash } from '../../../lib/apache-password.ts';
 import { readText } from '../../files.ts';
 import { write, writeText } from '../../streams.ts';
@@ -6,9 +7,10 @@ import type { ShellRun } from '../../task.ts';
 import type { SimpleTool } from '../../tool.ts';
 import { fail, notSimulated, readOptions } from '../options.ts';
 import type { OpensslCommand } from './openssl-call.ts';
+import { PASSWD_FLAGS } from './openssl-flags.ts';
 
 export const opensslPasswd: OpensslCommand = {
-  options: 'apr1 salt: stdin quiet noverify',
+  options: PASSWD_FLAGS,
   readsInput: (options) => options.has('stdin'),
   act({ run, options, input }) {
     if (!options.has('apr1')) return notSimulated(run, 'openssl passwd without -apr1');

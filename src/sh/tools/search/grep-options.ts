@@ -116,7 +116,7 @@ function flagsOf(options: ToolOptions, isGnu: boolean): string {
 }
 
 function amountsOf(options: ToolOptions, isGnu: boolean): Pick<GrepState, 'most' | 'before' | 'after' | 'separator'> {
-  const digits = options.inOrder.map(([key]) => (/^\d$/.test(key) ? key : '')).join('');
+  const digits = options.inOrder.map(([key]) => (/^[0123456789]$/.test(key) ? key : '')).join('');
   const [most = -1, before, after, around] = [...'mBAC'].map((letter) => {
     const text = options.get(letter) ?? (letter === 'C' && digits !== '' ? digits : undefined);
     if (text === undefined) return undefined;

@@ -93,7 +93,7 @@ export const uptime: SimpleTool = (run, args) => {
 export const top: Tool<{ left: number; readonly seconds: number; until: number }> = {
   start(run, args) {
     const isProcps = hasCoreutils(run);
-    const options = readOptions(run, 'top', args, { letters: 'bn:d:mH', others: isProcps ? 'cEeiOopSsUuw1' : '' });
+    const options = readOptions(run, 'top', args, { letters: 'bn:d:', others: isProcps ? 'cEeHiOopSsUuw1' : 'mH' });
     if (typeof options === 'number') return options;
     if (isProcps && !options.has('b') && !hasTerminal(run)) return fail(run, 'top: failed tty get');
     const seconds = Math.max(0.1, Number(options.get('d')) || (isProcps ? 3 : 5));

@@ -78,8 +78,8 @@ For more details see ps(1).`;
 export const ps: SimpleTool = (run, given) => {
   const isProcps = hasCoreutils(run);
   const options = readOptions(run, 'ps', withDashes(given), {
-    letters: isProcps ? 'AaefwHlFLo:p:q:C:u:U:' : 'AaefwlTo:',
-    others: 'dFlLjmMNTyZgGOst',
+    letters: isProcps ? 'AaefwlFLo:p:q:C:u:U:' : 'AaefwlTo:',
+    others: 'dHFlLjmMNTyZgGOst',
     long: {
       ...Object.fromEntries(
         ['no-headers', 'no-heading', 'forest', ...[...BSD_FLAGS].map((letter) => `bsd-${letter}`)].map((name) => [

@@ -6,7 +6,7 @@ import type { ShellRun } from '../../task.ts';
 import type { SimpleTool, Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
 import { fileSystems } from '../files/file-systems.ts';
-import { fail, notSimulated, readOptions } from '../options.ts';
+import { fail, notSimulated, readOptions, withoutOptions } from '../options.ts';
 import { cat } from '../text/head-tail.ts';
 import { date } from '../time/date.ts';
 import { apt } from './apt.ts';
@@ -69,7 +69,8 @@ const hostname: SimpleTool = (run, args) => {
       : fail(run, 'hostname: sethostname: Operation not permitted');
   if (options.has('i') || options.has('I')) write(run, `${run.io.ip}\n`);
   else if (options.has('d')) write(run, `${fullName(run).split('.').slice(1).join('.')}\n`);
-  else write(run, `${options.has('f') ? fullName(run) : hostName(run)}\n`);
+  else if (options.has('s')) write(run, `${hostName(run).split('.')[0]}\n`);
+  else write(run, `${options.has('f') || options.has('A') ? fullName(run) : hostName(run)}\n`);
   return 0;
 };
 
@@ -95,13 +96,13 @@ const dmesg: SimpleTool = (run, args) => {
   return 0;
 };
 
-/** `less` and `more` print everything at once, so their options, which are about the screen, are dropped. */
+/** `less` and `more` print everything at once, so their short options, which are about the screen, are dropped. */
 const pager: typeof cat = {
   ...cat,
   start: (run, args, name) =>
     cat.start(
       run,
-      args.filter((arg) => !/^[-+]./.test(arg)),
+      args.filter((arg) => !/^(\+.|-[^-])/.test(arg)),
       name,
     ),
 };
@@ -129,12 +130,19 @@ const mount: SimpleTool = (run, args) => {
 /** A tool that only prints a text. */
 function prints(text: (run: ShellRun) => string): Tool {
   return {
-    start(run) {
+    start: withoutOptions((run) => {
       write(run, text(run));
       return 0;
-    },
+    }),
   };
 }
+
+const nproc: SimpleTool = (run, args) => {
+  const options = readOptions(run, 'nproc', args, { letters: '', long: { all: '' } });
+  if (typeof options === 'number') return options;
+  write(run, `${run.io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 4}\n`);
+  return 0;
+};
 
 const missing = (what: string): Tool => ({ start: (run) => notSimulated(run, what) });
 
@@ -174,7 +182,7 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   logger: { start: () => 0 },
   more: pager,
   mount: { start: mount },
-  nproc: prints((run) => `${run.io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 4}\n`),
+  nproc: { start: nproc },
   pager,
   pgrep: { start: pgrep },
   pidof: { start: pidof },
@@ -186,6 +194,6 @@ export const SYSTEM_TOOLS: Readonly<Record<string, Tool>> = {
   uname: { start: uname },
   uptime: { start: uptime },
   vi: missing('vi: write a file with cat > FILE <<EOF'),
-  who: { start: () => 0 },
-  whoami: { start: whoami },
+  who: prints(() => ''),
+  whoami: { start: withoutOptions(whoami) },
 };

@@ -38,12 +38,12 @@ interface XargsState {
   status: number;
 }
 
-const BUSYBOX = { letters: '0prtn:s:I:L:P:E:xa:', long: { 'no-run-if-empty': 'r' } };
+const BUSYBOX = { letters: '0rtn:s:I:L:P:E:a:', long: { 'no-run-if-empty': 'r' } };
 const GNU = {
-  letters: '0rtn:s:I:L:P:E:xa:d:i::l::e::',
+  letters: '0rtn:s:I:L:P:E:a:d:i::l::e::',
   long: {
     'no-run-if-empty': 'r', null: '0', 'max-args': 'n', 'max-lines': 'l', 'max-procs': 'P', 'max-chars': 's', replace: 'i', 'arg-file': 'a', delimiter: 'd',
-    verbose: 't', eof: 'e', exit: 'x',
+    verbose: 't', eof: 'e',
   },
 }; // biome-ignore format: a table reads best as running text
 

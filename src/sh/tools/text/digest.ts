@@ -28,14 +28,14 @@ interface ChecksumState {
 }
 
 const GNU_SUM = {
-  letters: 'cbtw',
-  long: { check: 'c', binary: 'b', text: 't', warn: 'w', status: 's', quiet: '', strict: '', tag: '', 'ignore-missing': '' },
+  letters: 'cbt',
+  long: { check: 'c', binary: 'b', text: 't', status: 's', quiet: '', strict: '', tag: '', 'ignore-missing': '' },
 }; // biome-ignore format: a table reads best as running text
 
 function checksum(tool: string, digest: Digest): Tool {
   return wholeInputTool<ChecksumState>(
     (run, args) => {
-      const options = readOptions(run, tool, args, hasCoreutils(run) ? GNU_SUM : { letters: 'cswb' });
+      const options = readOptions(run, tool, args, hasCoreutils(run) ? GNU_SUM : { letters: 'csb' });
       if (typeof options === 'number') return options;
       return {
         files: options.rest,

@@ -66,7 +66,7 @@ export const comm = allFilesTool(
     if (typeof options === 'number') return options;
     const operands = twoFiles(run, 'comm', options);
     if (typeof operands === 'number') return operands;
-    const shown = [0, 1, 2].filter((side) => !options.has(String(side + 1)));
+    const shown = [0, 1, 2].filter((side) => !options.has([...'123'][side] ?? ''));
     return { ...operands, shown, gap: options.get('output-delimiter') ?? '\t', hasTotal: options.has('total') };
   },
   (run, { checking, end, shown, gap, hasTotal }, texts) => {

@@ -43,8 +43,8 @@ const tac = wholeInputTool<{ readonly separator?: string; readonly isBefore?: bo
 const tee: Tool<{ readonly outputs: readonly Stream[]; status?: number }> = {
   start(run, args) {
     const options = readOptions(run, 'tee', args, {
-      letters: 'ai',
-      long: hasCoreutils(run) ? { append: 'a', 'ignore-interrupts': 'i' } : {},
+      letters: 'a',
+      long: hasCoreutils(run) ? { append: 'a' } : {},
     });
     if (typeof options === 'number') return options;
     const outputs: Stream[] = [];

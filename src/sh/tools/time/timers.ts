@@ -150,5 +150,11 @@ export const TIMERS: Readonly<Record<string, Tool>> = {
   sleep,
   time,
   timeout,
-  usleep: { ...sleep, start: (run, [us = '0']) => ({ until: run.io.now + Math.max(1_000, Number(us) || 0) }) },
+  usleep: {
+    ...sleep,
+    start: (run, [us = '']) =>
+      /^\d+$/.test(us)
+        ? { until: run.io.now + Math.max(1_000, Number(us)) }
+        : fail(run, `usleep: invalid number '${us}'`),
+  },
 };

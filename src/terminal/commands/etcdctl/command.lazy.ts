@@ -7,7 +7,14 @@ import { CANCELED, openClient } from './client.ts';
 import { commands, type EtcdCommand, GROUPS } from './commands.ts';
 import { EtcdctlError } from './errors.ts';
 import { RESTORE_FLAGS, snapshotRestore, snapshotStatus } from './members.ts';
-import { type EtcdctlOptions, GLOBAL_FLAGS, parseOptions } from './options.ts';
+import {
+  ETCDCTL_IDLE_FLAGS,
+  ETCDUTL_FLAGS,
+  ETCDUTL_IDLE_FLAGS,
+  type EtcdctlOptions,
+  GLOBAL_FLAGS,
+  parseOptions,
+} from './options.ts';
 import { hexFields } from './print.ts';
 import { commandUsage, groupUsage } from './usage.ts';
 
@@ -34,6 +41,7 @@ export async function runEtcdctl(args: readonly string[], io: CommandIo): Promis
       io.stdout(VERSION);
       return 0;
     }
+    options.refuseUnsimulated('etcdctl', name, ETCDCTL_IDLE_FLAGS);
     const isHex = options.is('hex') && options.text('write-out') === 'fields';
     const shown = isHex ? { ...io, stdout: (text: string) => io.stdout(hexFields(text)) } : io;
     return (await found.run?.(await openClient(io, options), options, shown)) ?? 0;
@@ -80,7 +88,8 @@ export async function runEtcdutl(args: readonly string[], io: CommandIo): Promis
     }
     const found = utilities[name];
     if (found === undefined) return notSimulated(io, `etcdutl ${name || args.join(' ')}`.trim());
-    const options = parseOptions(found.flags, rest, io);
+    const options = parseOptions(found.flags, rest, io, ETCDUTL_FLAGS);
+    options.refuseUnsimulated('etcdutl', name, ETCDUTL_IDLE_FLAGS);
     if (!options.is('help')) return await found.work(options, io);
     io.stdout(commandUsage(found, 'etcdutl'));
     return 0;
@@ -146,7 +155,7 @@ function noCommand(name: string, rest: readonly string[], io: CommandIo): number
   const [first = '', second] = name.split(' ');
   if (NOT_SIMULATED.includes(first)) return notSimulated(io, `etcdctl ${name}`);
   if (first === '' || first === 'help' || (GROUPS[first] !== undefined && second === undefined)) {
-    void rest;
+    parseOptions([], rest, io);
     io.stdout(groupUsage(first === 'help' ? '' : first));
     return 0;
   }

@@ -282,6 +282,9 @@ export async function snapshotRestore(options: EtcdctlOptions, io: CommandIo): P
   const directory = options.text('data-dir') || `${options.text('name')}.etcd`;
   const target = resolvePath(io.cwd, directory);
   if (await io.fs.exists(target)) throw new EtcdctlError(`data-dir "${directory}" not empty or could not be read`);
+  const [name, members] = [options.text('name'), options.text('initial-cluster')];
+  if (members !== '' && !members.split(',').some((member) => member.startsWith(`${name}=`)))
+    throw new EtcdctlError(`couldn't find local name "${name}" in the initial cluster configuration`);
   const log = (caller: string, msg: string, fields: Record<string, unknown>) => {
     const ts = `${new Date(io.gateway.now(io.host)).toISOString().replace('Z', '')}000Z`;
     io.stderr(`${JSON.stringify({ level: 'info', ts, caller, msg, ...fields })}\n`);

@@ -1,6 +1,7 @@
 /** etcdctl's flags and the equivalent ETCDCTL_* variables. @source etcd:etcdctl/ctlv3/ctl.go */
 
 import { invalidFlagValue } from '../../../lib/flags/go-values.ts';
+import { type IdleFlags, unsimulatedUse } from '../../../lib/flags/idle-flags.ts';
 import { flagErrorText, scanFlags } from '../../../lib/flags/scan.ts';
 import type { CommandIo } from '../../command.ts';
 import { EtcdctlError } from './errors.ts';
@@ -73,6 +74,29 @@ export const GLOBAL_FLAGS: readonly FlagSpec[] = [
   flag('help', 'switch', 'false', 'help for etcdctl', 'h'),
 ];
 
+export const ETCDCTL_IDLE_FLAGS: IdleFlags = {
+  '': {
+    harmless: { 'they only matter with discovery by DNS': '--discovery-srv-name --insecure-discovery' },
+    notSimulated: '--debug --discovery-srv --insecure-transport --max-recv-bytes --max-request-bytes',
+  },
+  del: { harmless: { 'it only turns off a warning': '--range' } },
+  'make-mirror': { notSimulated: '--dest-insecure-transport' },
+};
+
+export const ETCDUTL_IDLE_FLAGS: IdleFlags = {
+  'snapshot restore': {
+    harmless: {
+      'the flags of the etcd that starts from the directory define the members':
+        '--initial-advertise-peer-urls --initial-cluster-token',
+      'a snapshot has no hash': '--skip-hash-check',
+    },
+    notSimulated: '--wal-dir',
+  },
+};
+
+/** etcdutl talks to no server. */
+export const ETCDUTL_FLAGS = GLOBAL_FLAGS.filter(({ name }) => name === 'write-out' || name === 'help');
+
 export class EtcdctlOptions {
   readonly args: readonly string[];
   private readonly given: ReadonlyMap<string, string>;
@@ -105,6 +129,13 @@ export class EtcdctlOptions {
     return this.given.has(name);
   }
 
+  /** @throws EtcdctlError if a flag that is not simulated has another value than its default */
+  refuseUnsimulated(tool: string, command: string, table: IdleFlags): void {
+    const used = this.specs.filter(({ name, fallback }) => this.text(name) !== fallback).map(({ name }) => name);
+    const absent = unsimulatedUse(table, command, used);
+    if (absent !== undefined) throw new EtcdctlError(`not simulated: ${tool} ${absent}`, 64);
+  }
+
   number(name: string): number {
     return Number(this.text(name) || 0);
   }
@@ -119,8 +150,13 @@ export class EtcdctlOptions {
 }
 
 /** @throws EtcdctlError for an unknown flag, with cobra's message */
-export function parseOptions(specs: readonly FlagSpec[], words: readonly string[], io: CommandIo): EtcdctlOptions {
-  const all = [...specs, ...GLOBAL_FLAGS];
+export function parseOptions(
+  specs: readonly FlagSpec[],
+  words: readonly string[],
+  io: CommandIo,
+  globals = GLOBAL_FLAGS,
+): EtcdctlOptions {
+  const all = [...specs, ...globals];
   const specOf = (name: string, isShort: boolean) => all.find((spec) => name === (isShort ? spec.short : spec.name));
   const given = new Map<string, string>();
   const args: string[] = [];

@@ -2,7 +2,9 @@
  * Commands of helm 4.1: aliases, descriptions, arguments and flags.
  * @source helm pkg/cmd
  */
+
 import { type FlagSpec, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import type { IdleFlags } from '../../../lib/flags/idle-flags.ts';
 
 export interface CommandSpec {
   readonly aliases: readonly string[];
@@ -21,6 +23,29 @@ export const GLOBAL_FLAGS =
   "burst-limit=100 color='auto' colour='auto' content-cache='' debug=false h help=false kube-apiserver='' kube-as-group=[] " +
   "kube-as-user='' kube-ca-file='' kube-context='' kube-insecure-skip-tls-verify=false kube-tls-server-name='' kube-token='' " +
   "kubeconfig='' n namespace='' qps=0 registry-config='' repository-cache='' repository-config=''";
+
+export const HELM_IDLE_FLAGS: IdleFlags = {
+  '': {
+    harmless: {
+      'there is no limit on requests, no colour and no cache':
+        '--burst-limit --qps --color --colour --content-cache --repository-cache',
+      'they only matter with credentials or signatures':
+        '--keyring --pass-credentials --passphrase-file --key --registry-config',
+    },
+    notSimulated: `--ca-file --cert-file --dependency-update --enable-dns --force --force-replace --insecure-skip-tls-verify --jsonpath --key-file
+      --name-template --password --password-stdin --plain-http --post-renderer --post-renderer-args --prov --repository-config --sign --starter --template
+      --username --verify --with-subcharts`,
+  },
+  repo: { harmless: { 'no repository is deprecated or slow': '--allow-deprecated-repos --timeout' } },
+  'repo index': { notSimulated: '--json' },
+  'search hub': { notSimulated: '--endpoint' },
+  template: {
+    harmless: {
+      'nothing is installed': `--atomic --create-namespace --description --disable-openapi-validation --force-conflicts --hide-notes --rollback-on-failure
+        --labels --take-ownership --timeout --wait --wait-for-jobs`,
+    },
+  },
+};
 
 const chart =
   "ca-file='' cert-file='' insecure-skip-tls-verify=false key-file='' keyring='' pass-credentials=false password='' " +
@@ -49,7 +74,7 @@ history ;; hist ;; 1 1 ;; RELEASE_NAME ;; fetch release history ;; max=256 ${out
 install ;; ;; 1 99 ;; [NAME] [CHART] ;; install a chart ;; ${install} dry-run='none' hide-secret=false ${output}
 lint ;; ;; 0 99 ;; PATH ;; examine a chart for possible issues ;; ${values} kube-version='' quiet=false skip-schema-validation=false strict=false with-subcharts=false
 list ;; ls ;; 0 0 ;; ;; list releases ;; A all-namespaces=false d date=false deployed=false failed=false f filter='' m max=256 no-headers=false offset=0 ${output} pending=false r reverse=false l selector='' q short=false superseded=false time-format='' uninstalled=false uninstalling=false
-package ;; ;; 1 99 ;; [CHART_PATH] [...] ;; package a chart directory into a chart archive ;; app-version='' u dependency-update=false d destination='.' sign=false key='' keyring='' passphrase-file='' version=''
+package ;; ;; 1 99 ;; [CHART_PATH] [...] ;; package a chart directory into a chart archive ;; app-version='' u dependency-update=false d destination='.' ca-file='' cert-file='' insecure-skip-tls-verify=false key-file='' password='' plain-http=false username='' sign=false key='' keyring='' passphrase-file='' version=''
 pull ;; fetch ;; 0 99 ;; [chart URL | repo/chartname] [...] ;; download a chart from a repository and (optionally) unpack it in local directory ;; ${chart} d destination='.' prov=false untar=false untardir='.'
 repo ;; ;; 0 9 ;; ;; add, list, remove, update, and index chart repositories ;;
 repo add ;; ;; 2 2 ;; [NAME] [URL] ;; add a chart repository ;; allow-deprecated-repos=false ca-file='' cert-file='' force-update=false insecure-skip-tls-verify=false key-file='' pass-credentials=false password='' password-stdin=false timeout=2m0s username=''
@@ -69,7 +94,7 @@ show readme ;; ;; 1 1 ;; [CHART] ;; show the chart's README ;; ${chart}
 show values ;; ;; 1 1 ;; [CHART] ;; show the chart's values ;; ${chart} jsonpath=''
 status ;; ;; 1 1 ;; RELEASE_NAME ;; display the status of the named release ;; revision=0 ${output}
 template ;; ;; 1 99 ;; [NAME] [CHART] ;; locally render templates ;; ${install} a api-versions=[] dry-run='client' include-crds=false is-upgrade=false kube-version='' output-dir='' release-name=false s show-only=[] skip-tests=false !validate=false
-test ;; ;; 1 1 ;; [RELEASE] ;; run tests for a release ;; filter=[] logs=false timeout=5m0s ${output}
+test ;; ;; 1 1 ;; [RELEASE] ;; run tests for a release ;; filter=[] logs=false timeout=5m0s
 uninstall ;; del delete un ;; 1 99 ;; RELEASE_NAME [...] ;; uninstall a release ;; cascade='background' description='' dry-run=false ignore-not-found=false keep-history=false no-hooks=false timeout=5m0s wait='hookOnly'
 upgrade ;; ;; 2 2 ;; [RELEASE] [CHART] ;; upgrade a release ;; ${render} cleanup-on-fail=false dry-run='none' hide-secret=false history-max=10 i install=false ${output} reset-then-reuse-values=false reset-values=false reuse-values=false server-side='auto'
 version ;; ;; 0 0 ;; ;; print the helm version information ;; short=false template=''

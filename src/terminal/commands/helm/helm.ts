@@ -2,11 +2,13 @@
  * The helm program: finds the command, reads its flags, runs it and prints helm's error messages. Releases are Secrets in the cluster, in the format of
  * the real helm.
  */
+
 import { didYouMean } from '../../../k8s/kubectl/did-you-mean.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
 import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import { unsimulatedUse } from '../../../lib/flags/idle-flags.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS, isAbsent } from './command-table.ts';
+import { commandNamed, commands, commandsBelow, GLOBAL_FLAGS, HELM_IDLE_FLAGS, isAbsent } from './command-table.ts';
 import { create } from './create.ts';
 import { HelmError, messageOf, NotSimulated } from './errors.ts';
 import { helpFor, topicOf, usageOf } from './help.ts';
@@ -82,11 +84,6 @@ const globals = parseSpecs(GLOBAL_FLAGS);
 /** Flags whose value is optional, with the value that they have without one. */
 const ALONE = { 'dry-run': 'unset', wait: 'watcher' };
 
-/** Flags that are not simulated. */
-const ABSENT =
-  'dependency-update enable-dns force force-replace jsonpath name-template post-renderer post-renderer-args starter template verify ' +
-  'with-subcharts';
-
 const DEPRECATED: Readonly<Record<string, string>> = {
   atomic: 'use --rollback-on-failure instead',
   force: 'use --force-replace instead',
@@ -110,8 +107,8 @@ async function dispatch(argv: readonly string[], context: HelmContext): Promise<
   if (flags.is('help') || path === '' || commandsBelow(path).length > 0) return context.stdout(helpFor(path));
   for (const [name, advice] of Object.entries(DEPRECATED))
     if (flags.changed(name)) context.stderr(`Flag --${name} has been deprecated, ${advice}\n`);
-  const absent = ABSENT.split(' ').find((name) => flags.changed(name) && flags.text(name) !== 'false');
-  if (absent !== undefined) throw new NotSimulated(`helm ${path} --${absent}`);
+  const absent = unsimulatedUse(HELM_IDLE_FLAGS, path, flags.used());
+  if (absent !== undefined) throw new NotSimulated(`helm ${absent}`);
   checkFlags(context, flags);
   const [least, most] = facts?.count ?? [0, 0];
   const count = flags.args.length;

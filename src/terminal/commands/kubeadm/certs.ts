@@ -1,7 +1,6 @@
 /** `kubeadm certs check-expiration|renew|certificate-key`. @source cmd/kubeadm/app/cmd/certs.go */
 
 import { type ClusterConfiguration, YEAR_MS } from '../../../cluster/bootstrap/configuration.ts';
-import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { nextFloat, randomStream } from '../../../kernel/random.ts';
 import { decodeBase64, encodeBase64 } from '../../../lib/base64.ts';
 import {
@@ -15,13 +14,14 @@ import { columns } from '../../../lib/text-columns.ts';
 import { formatDate } from '../../../lib/time/strftime.ts';
 import { type CommandIo, fail, notSimulated } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
+import { kubeadmFlags } from './flags.ts';
 import { certsHelp, renewHelp } from './help.ts';
 import { writeFile } from './node-files.ts';
-import { clusterFrom, parseDocument, refuseUnsimulated } from './options.ts';
+import { clusterFrom, parseDocument } from './options.ts';
 import { newCertificateKey } from './uploaded-certificates.ts';
 
 const PKI = '/etc/kubernetes/pki';
-const FLAGS = `cert-dir='${PKI}' config='' kubeconfig='' o output='text' h help=false v v=0`;
+export const CERTS_FLAGS = `cert-dir='${PKI}' config='' kubeconfig='' o output='text' allow-missing-template-keys=true show-managed-fields=false h help=false`;
 const DAY_MS = 86_400_000;
 
 interface ManagedCertificate {
@@ -97,13 +97,9 @@ const AUTHORITIES = {
 
 export async function certsCommand(words: readonly string[], io: CommandIo): Promise<number> {
   if (words.includes('generate-csr')) return notSimulated(io, 'kubeadm certs generate-csr');
-  const flags = parseFlags(parseSpecs(FLAGS), words);
+  const flags = kubeadmFlags('certs', CERTS_FLAGS, words);
   const [sub = '', name] = flags.args;
   const asksHelp = flags.is('help');
-  refuseUnsimulated(flags, ['config', 'kubeconfig'], `kubeadm certs ${sub}`);
-  if (flags.text('cert-dir').replace(/\/$/, '') !== PKI)
-    return notSimulated(io, 'kubeadm certs with another --cert-dir');
-  if (flags.text('output') !== 'text') return notSimulated(io, `kubeadm certs ${sub} -o ${flags.text('output')}`);
   if (sub === '' || (sub === 'renew' && asksHelp)) {
     io.stdout(sub === '' ? certsHelp() : renewHelp(MANAGED));
     return asksHelp ? 0 : 1;

@@ -7,6 +7,7 @@ import { type CommandIo, fail, notSimulated } from '../../command.ts';
 import { certsCommand } from './certs.ts';
 import { commandHelp } from './command-help.ts';
 import { configCommand } from './config.ts';
+import { kubeadmFlags } from './flags.ts';
 import { INIT_PHASES, initCommand } from './init.ts';
 import { versionOf } from './installed.ts';
 import { joinCommand } from './join/join.ts';
@@ -64,8 +65,8 @@ export async function runKubeadm(args: readonly string[], io: CommandIo): Promis
   }
   const at = args.findIndex((word) => !word.startsWith('-'));
   const part = Object.hasOwn(SUBCOMMANDS, args[at] ?? '') ? SUBCOMMANDS[args[at] ?? ''] : undefined;
-  if (part === undefined) return notSimulated(io, `kubeadm ${args.join(' ')}`.trim());
   try {
+    if (part === undefined) return otherCommand(args, io);
     return await part(args.toSpliced(at, 1), io);
   } catch (error) {
     if (!(error instanceof KubectlError)) throw error;
@@ -74,6 +75,12 @@ export async function runKubeadm(args: readonly string[], io: CommandIo): Promis
     io.stderr(error.message);
     return error.exitCode;
   }
+}
+
+function otherCommand(args: readonly string[], io: CommandIo): number {
+  const [word = ''] = kubeadmFlags('', '', args).args;
+  if (/^(alpha|completion|)$/.test(word)) return notSimulated(io, `kubeadm ${args.join(' ')}`);
+  throw new KubectlError(`unknown command "${word}" for "kubeadm"`);
 }
 
 export function completeKubeadm(words: readonly string[]): readonly string[] {
@@ -86,8 +93,8 @@ export function completeKubeadm(words: readonly string[]): readonly string[] {
 
 async function printVersion(words: readonly string[], io: CommandIo): Promise<number> {
   const clientVersion = clientVersionOf(versionOf(io, 'kubeadm'));
-  const format = /(?:^| )(?:-o|--output)[ =]?(\S*)/.exec(words.join(' '))?.[1];
-  if (format === undefined) {
+  const format = kubeadmFlags('version', "o output=''", words).text('output');
+  if (format === '') {
     const fields = Object.entries(clientVersion).map(
       ([key, value]) => `${key[0]?.toUpperCase()}${key.slice(1)}:"${value}"`,
     );

@@ -8,13 +8,14 @@ import { kubeProxyConfiguration } from '../../../cluster/bootstrap/kube-proxy.ts
 import { kubeletConfiguration } from '../../../cluster/bootstrap/node-files.ts';
 import { minorOf } from '../../../cluster/spec/releases.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
-import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import type { Flags } from '../../../k8s/kubectl/flags.ts';
 import { objects, record, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
 import { sorted, yamlOf } from '../../../lib/yaml/sorted-yaml.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
+import { kubeadmFlags } from './flags.ts';
 import { pullImage } from './images.ts';
 import { versionOf } from './installed.ts';
 import {
@@ -30,7 +31,7 @@ import { newToken } from './token.ts';
 
 export const CONFIG_FLAGS =
   "component-configs=[] config='' cri-socket='' feature-gates='' image-repository='registry.k8s.io' kubeconfig='' " +
-  "kubernetes-version='stable-1' new-config='' old-config='' allow-experimental-api=false o output='text' v v=0";
+  "kubernetes-version='stable-1' new-config='' old-config='' allow-experimental-api=false o output='text' allow-missing-template-keys=true show-managed-fields=false";
 const API = 'kubeadm.k8s.io/v1beta4';
 const SOCKET = 'unix:///var/run/containerd/containerd.sock';
 const TOKEN = 'abcdef.0123456789abcdef';
@@ -47,7 +48,7 @@ const PULLING = { imagePullPolicy: 'IfNotPresent', imagePullSerial: true };
 
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function configCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const flags = parseFlags(parseSpecs(CONFIG_FLAGS), words);
+  const flags = kubeadmFlags('config', CONFIG_FLAGS, words);
   const [command = '', sub = ''] = flags.args;
   if (command === '' || (command === 'images' && sub === '')) throw new KubectlError('\nerror: subcommand is required');
   switch (`${command} ${sub}`.trim()) {

@@ -23,7 +23,6 @@ import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../cluster/b
 import { applyMergePatch } from '../../../k8s/api/patch/patch.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
 import { KubectlError, StatusError } from '../../../k8s/kubectl/errors.ts';
-import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { parseCertificates, publicKeyHash } from '../../../lib/certificates/certificate.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { resolvePath } from '../../../lib/paths.ts';
@@ -33,6 +32,7 @@ import { machineOf } from '../../machine-state.ts';
 import { corednsFor, install } from './addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, markControlPlane } from './cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from './dry-run.ts';
+import { kubeadmFlags } from './flags.ts';
 import { pullImages, WOULD_PULL } from './images.ts';
 import {
   certificatePhases,
@@ -205,9 +205,12 @@ export const INIT_PHASES: readonly Phase<InitRun>[] = [
   { name: 'show-join-command', about: 'Show the join command for control-plane and worker node', run: showJoinCommand },
 ];
 
+/** Only some phases have them. */
+export const PHASE_FLAGS = `kubeconfig='${ADMIN}' kubeconfig-dir='/etc/kubernetes' print-manifest=false`;
+
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function initCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const flags = parseFlags(parseSpecs(`${INIT_FLAGS} kubeconfig='${ADMIN}' print-manifest=false`), words);
+  const flags = kubeadmFlags('init', `${INIT_FLAGS} ${PHASE_FLAGS}`, words);
   const { only, rest } = splitPhase(INIT_PHASES, flags.args, 'kubeadm init');
   const command = ['kubeadm init', ...flags.args.slice(0, -rest.length)].join(' ');
   if (rest.length > 0) throw new KubectlError(`unknown command "${rest[0]}" for "${command}"`);

@@ -1,22 +1,22 @@
 /** `kubeadm kubeconfig user`: a kubeconfig file for another user. @source cmd/kubeadm/app/cmd/kubeconfig.go */
+
 import { userKubeconfig } from '../../../cluster/bootstrap/kubeconfigs.ts';
 import { PKI } from '../../../cluster/bootstrap/pki.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
-import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
+import { kubeadmFlags } from './flags.ts';
 import { keySource, pkiOf } from './node-files.ts';
-import { clusterFrom, documentOf, parseDocuments, readFile, refuseUnsimulated } from './options.ts';
+import { clusterFrom, documentOf, parseDocuments, readFile } from './options.ts';
 
-const FLAGS = "client-name='' org=[] config='' token='' validity-period=8760h0m0s v v=0";
+export const KUBECONFIG_FLAGS = "client-name='' org=[] config='' token='' validity-period=8760h0m0s";
 
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function kubeconfigCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const flags = parseFlags(parseSpecs(FLAGS), words);
+  const flags = kubeadmFlags('kubeconfig', KUBECONFIG_FLAGS, words);
   const [command] = flags.args;
   if (command === undefined) throw new KubectlError('\nerror: subcommand is required');
   if (command !== 'user') throw new KubectlError(`unknown command "${command}" for "kubeadm kubeconfig"`);
-  refuseUnsimulated(flags, ['token'], 'kubeadm kubeconfig user');
   const name = flags.text('client-name');
   if (name === '') throw new KubectlError('required flag(s) "client-name" not set');
   const pki = pkiOf(io);

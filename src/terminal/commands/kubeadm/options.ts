@@ -52,17 +52,11 @@ export const INIT_FLAGS =
   "config='' control-plane-endpoint='' cri-socket='' dry-run=false feature-gates='' ignore-preflight-errors=[] " +
   "image-repository='registry.k8s.io' kubernetes-version='stable-1' node-name='' patches='' pod-network-cidr='' service-cidr='10.96.0.0/12' " +
   "service-dns-domain='cluster.local' skip-certificate-key-print=false skip-phases=[] skip-token-print=false token='' token-ttl=24h0m0s " +
-  'upload-certs=false v v=0';
-const UNSIMULATED_FLAGS = ['cert-dir', 'feature-gates'];
+  'upload-certs=false';
 /** Flags that can be combined with --config. */
 const WITH_CONFIG =
   /^(config|ignore-preflight-errors|dry-run|kubeconfig|node-name|kubeconfig-dir|upload-certs|print-manifest|v|skip-.*)$/;
 export const CONTROL_PLANE_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
-
-export function refuseUnsimulated(flags: Flags, names: readonly string[], command: string): void {
-  const absent = names.find((name) => flags.changed(name));
-  if (absent !== undefined) throw notSimulatedError(`${command} --${absent}`);
-}
 
 export function notSimulatedError(what: string): RawExit {
   return new RawExit(`not simulated: ${what}\n`, 64);
@@ -70,7 +64,6 @@ export function notSimulatedError(what: string): RawExit {
 
 /** @throws KubectlError with kubeadm's message */
 export async function readInitOptions(flags: Flags, io: CommandIo): Promise<InitOptions> {
-  refuseUnsimulated(flags, UNSIMULATED_FLAGS, 'kubeadm init');
   const path = flags.text('config');
   const documents = path === '' ? [] : await readDocuments(path, flags, io);
   const init = documentOf(documents, 'InitConfiguration');

@@ -2,9 +2,9 @@
  * `kubeadm reset`: removes the pods and the files that `kubeadm init` or `kubeadm join` has created, and the machine's etcd member.
  * @source cmd/kubeadm/app/cmd/reset.go, app/cmd/phases/reset
  */
+
 import { type ClusterConfiguration, etcdDataDir } from '../../../cluster/bootstrap/configuration.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
-import { parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
 import { logPrefix } from '../../../k8s/kubectl/request-log.ts';
 import { text } from '../../../lib/fields.ts';
 import type { CommandIo } from '../../command.ts';
@@ -12,12 +12,13 @@ import { machineOf } from '../../machine-state.ts';
 import { type ClusterClient, clientOf, readConfigMap } from './cluster-client.ts';
 import { dryRunClient } from './dry-run.ts';
 import { etcdOf, removeMember } from './etcd.ts';
-import { clusterFrom, parseDocument, refuseUnsimulated } from './options.ts';
+import { kubeadmFlags } from './flags.ts';
+import { clusterFrom, parseDocument } from './options.ts';
 import { type Phase, runPhases, splitPhase, wrapError } from './workflow.ts';
 
 export const RESET_FLAGS =
   "f force=false cert-dir='/etc/kubernetes/pki' cri-socket='' kubeconfig='/etc/kubernetes/admin.conf' config='' cleanup-tmp-dir=false " +
-  'dry-run=false ignore-preflight-errors=[] skip-phases=[] v v=0';
+  'dry-run=false ignore-preflight-errors=[] skip-phases=[]';
 const KUBELET = '/var/lib/kubelet';
 const ETCD_MANIFEST = '/etc/kubernetes/manifests/etcd.yaml';
 const FILES = ['admin', 'super-admin', 'kubelet', 'bootstrap-kubelet', 'controller-manager', 'scheduler'].map(
@@ -50,8 +51,7 @@ export const RESET_PHASES: readonly Phase<ResetRun>[] = [
 
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function resetCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const flags = parseFlags(parseSpecs(RESET_FLAGS), words);
-  refuseUnsimulated(flags, ['config'], 'kubeadm reset');
+  const flags = kubeadmFlags('reset', RESET_FLAGS, words);
   const { only, rest } = splitPhase(RESET_PHASES, flags.args, 'kubeadm reset');
   if (rest.length > 0) throw new KubectlError(`unknown command "${rest[0]}" for "kubeadm reset"`);
   const isDryRun = flags.is('dry-run');

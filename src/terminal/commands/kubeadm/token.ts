@@ -7,7 +7,7 @@ import { KUBERNETES_VERSION } from '../../../cluster/spec/releases.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid } from '../../../k8s/api/field-error.ts';
 import type { KubeObject } from '../../../k8s/api/types.ts';
 import { KubectlError } from '../../../k8s/kubectl/errors.ts';
-import { type Flags, parseFlags, parseSpecs } from '../../../k8s/kubectl/flags.ts';
+import type { Flags } from '../../../k8s/kubectl/flags.ts';
 import { outputPrinter } from '../../../k8s/kubectl/output/printers.ts';
 import { resolvePath } from '../../../k8s/kubectl/paths.ts';
 import { Session } from '../../../k8s/kubectl/session.ts';
@@ -18,12 +18,13 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { formatTime, parseTime, shortHumanDuration } from '../../../lib/time/time.ts';
-import { type CommandIo, notSimulated } from '../../command.ts';
+import type { CommandIo } from '../../command.ts';
 import { perform } from '../../perform.ts';
 import { contextOf } from '../kubectl.ts';
+import { kubeadmFlags } from './flags.ts';
 import { wrapError } from './workflow.ts';
 
-const COMMON = "kubeconfig='' dry-run=false rootfs='' v v=0 request-timeout='10s' ";
+export const COMMON_TOKEN_FLAGS = "kubeconfig='' dry-run=false";
 export const TOKEN_FLAGS: Readonly<Record<string, string>> = {
   create:
     "config='' print-join-command=false certificate-key='' ttl=24h0m0s usages=[signing,authentication] " +
@@ -62,9 +63,7 @@ export async function tokenCommand(words: readonly string[], io: CommandIo): Pro
       sub === '' ? '\nerror: subcommand is required' : `unknown command "${sub}" for "kubeadm token"`,
     );
   }
-  const flags = parseFlags(parseSpecs(COMMON + table), words.toSpliced(words.indexOf(sub), 1));
-  for (const name of ['dry-run', 'rootfs', 'config'])
-    if (flags.changed(name)) return notSimulated(io, `kubeadm token ${sub} --${name}`);
+  const flags = kubeadmFlags('token', `${COMMON_TOKEN_FLAGS} ${table}`, words.toSpliced(words.indexOf(sub), 1));
   if ((sub === 'generate' || sub === 'list') && flags.args.length > 0)
     throw new KubectlError(`unknown command "${flags.args[0]}" for "kubeadm token ${sub}"`);
   if (sub === 'generate') io.stdout(`${await newToken(io)}\n`);

@@ -8,7 +8,7 @@ import { resolvePath } from '../../../../k8s/kubectl/paths.ts';
 import { text } from '../../../../lib/fields.ts';
 import { perform } from '../../../perform.ts';
 import { chartName, filesOf, isVersion, loadChart } from '../chart.ts';
-import { HelmError, NotSimulated } from '../errors.ts';
+import { HelmError } from '../errors.ts';
 import type { HelmRun } from '../run.ts';
 import { readYamlMap } from '../templates/format-functions.ts';
 import { packChart, unpackChart } from './archive.ts';
@@ -48,7 +48,6 @@ async function packOne(run: HelmRun, path: string): Promise<void> {
   const { context, flags } = run;
   const { fs } = context;
   const directory = resolvePath(context, path);
-  if (flags.is('sign')) throw new NotSimulated('helm package --sign');
   if (!(await perform(fs.exists(directory)))) throw new HelmError(`stat ${path}: no such file or directory`);
   const chart = await loadChart(context, path);
   const [version, appVersion] = [flags.text('version'), flags.text('app-version')];

@@ -89,7 +89,8 @@ async function list(run: HelmRun): Promise<void> {
   const known = await readRepositories(run);
   if (known.length === 0 && run.flags.text('output') === 'table')
     return run.context.stderr('no repositories to show\n');
-  printAs(run, known, () => columns([['NAME', 'URL'], ...known.map(({ name, url }) => [name, url])]));
+  const heading = run.flags.is('no-headers') ? [] : [['NAME', 'URL']];
+  printAs(run, known, () => columns([...heading, ...known.map(({ name, url }) => [name, url])]));
 }
 
 async function remove(run: HelmRun): Promise<void> {

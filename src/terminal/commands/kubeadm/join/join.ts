@@ -16,7 +16,7 @@ import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../../cluste
 import { aggregateText } from '../../../../k8s/api/field-error.ts';
 import { configFromKubeconfig } from '../../../../k8s/client/api-client.ts';
 import { KubectlError, StatusError } from '../../../../k8s/kubectl/errors.ts';
-import { type Flags, parseFlags, parseSpecs } from '../../../../k8s/kubectl/flags.ts';
+import type { Flags } from '../../../../k8s/kubectl/flags.ts';
 import { encodeBase64 } from '../../../../lib/base64.ts';
 import { parseCertificates } from '../../../../lib/certificates/certificate.ts';
 import { objects, text } from '../../../../lib/fields.ts';
@@ -25,6 +25,7 @@ import type { CommandIo } from '../../../command.ts';
 import { machineOf } from '../../../machine-state.ts';
 import { type ClusterClient, clientOf, clientTo, markControlPlane, readConfigMap } from '../cluster-client.ts';
 import { addLearner, etcdOf, promote } from '../etcd.ts';
+import { kubeadmFlags } from '../flags.ts';
 import { pullImages } from '../images.ts';
 import {
   certificatePhases,
@@ -35,14 +36,7 @@ import {
   writeKubeletConfiguration,
   writeKubeletFlags,
 } from '../node-files.ts';
-import {
-  CONTROL_PLANE_TAINT,
-  clusterFrom,
-  documentOf,
-  parseDocument,
-  readDocuments,
-  refuseUnsimulated,
-} from '../options.ts';
+import { CONTROL_PLANE_TAINT, clusterFrom, documentOf, parseDocument, readDocuments } from '../options.ts';
 import { type Patcher, patcherOf } from '../patches.ts';
 import { checkForControlPlane, checkForJoin, report } from '../preflight.ts';
 import { until } from '../until.ts';
@@ -56,8 +50,7 @@ export const JOIN_FLAGS =
   "token='' discovery-token='' tls-bootstrap-token='' discovery-token-ca-cert-hash=[] " +
   "discovery-token-unsafe-skip-ca-verification=false discovery-file='' node-name='' cri-socket='' config='' " +
   "ignore-preflight-errors=[] skip-phases=[] control-plane=false certificate-key='' apiserver-advertise-address='' " +
-  "apiserver-bind-port=6443 patches='' dry-run=false v v=0";
-const UNSIMULATED_FLAGS = ['discovery-file', 'dry-run'];
+  "apiserver-bind-port=6443 patches='' dry-run=false";
 const DIRECTORY = '/etc/kubernetes';
 const KUBELET_CONF = `${DIRECTORY}/kubelet.conf`;
 const BOOTSTRAP_CONF = `${DIRECTORY}/bootstrap-kubelet.conf`;
@@ -160,11 +153,10 @@ export const JOIN_PHASES: readonly Phase<JoinRun>[] = [
 
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function joinCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const given = parseFlags(parseSpecs(JOIN_FLAGS), words);
+  const given = kubeadmFlags('join', JOIN_FLAGS, words);
   const path = given.text('config');
   const document = path === '' ? {} : documentOf(await readDocuments(path, given, io), 'JoinConfiguration');
-  const flags = path === '' ? given : parseFlags(parseSpecs(JOIN_FLAGS), [...words, ...joinArguments(document)]);
-  refuseUnsimulated(flags, UNSIMULATED_FLAGS, 'kubeadm join');
+  const flags = path === '' ? given : kubeadmFlags('join', JOIN_FLAGS, [...words, ...joinArguments(document)]);
   const { only, rest } = splitPhase(JOIN_PHASES, flags.args, 'kubeadm join');
   const [endpoint] = rest;
   const token = flags.text('discovery-token') || flags.text('token');

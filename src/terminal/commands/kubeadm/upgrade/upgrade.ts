@@ -19,7 +19,7 @@ import {
 import { CONTROL_PLANE, MANIFESTS, staticPodManifests } from '../../../../cluster/bootstrap/static-pods.ts';
 import type { KubeObject } from '../../../../k8s/api/types.ts';
 import { KubectlError } from '../../../../k8s/kubectl/errors.ts';
-import { type Flags, parseFlags, parseSpecs } from '../../../../k8s/kubectl/flags.ts';
+import type { Flags } from '../../../../k8s/kubectl/flags.ts';
 import { logPrefix } from '../../../../k8s/kubectl/request-log.ts';
 import { nameOf, objects, text } from '../../../../lib/fields.ts';
 import type { JsonObject } from '../../../../lib/is-record.ts';
@@ -31,9 +31,10 @@ import { machineOf } from '../../../machine-state.ts';
 import { configured, corednsFor, install } from '../addons.ts';
 import { type ClusterClient, clientOf, createOrUpdate, readConfigMap } from '../cluster-client.ts';
 import { dryRunClient, dryRunDirectories, printFile } from '../dry-run.ts';
+import { kubeadmFlags } from '../flags.ts';
 import { pullImages, WOULD_PULL } from '../images.ts';
 import { type Directories, REAL_DIRECTORIES, writeFile, writeKubeletConfiguration } from '../node-files.ts';
-import { clusterFrom, parseDocument, refuseUnsimulated } from '../options.ts';
+import { clusterFrom, parseDocument } from '../options.ts';
 import { type Patcher, patcherOf } from '../patches.ts';
 import { report } from '../preflight.ts';
 import { type Phase, runPhases, splitPhase, wrapError } from '../workflow.ts';
@@ -44,9 +45,9 @@ import { upgradeStaticPods } from './static-pods.ts';
 
 export const UPGRADE_FLAGS =
   "allow-experimental-upgrades=false allow-release-candidate-upgrades=false certificate-renewal=true config='' dry-run=false " +
-  "etcd-upgrade=true feature-gates='' f force=false ignore-preflight-errors=[] kubeconfig='' patches='' print-config=false skip-phases=[] " +
-  "y yes=false o output='text' v v=0";
-export const DIFF_FLAGS = "config='' c context-lines=3 kubeconfig='' v v=0";
+  "etcd-upgrade=true f force=false ignore-preflight-errors=[] kubeconfig='' patches='' print-config=false skip-phases=[] " +
+  "y yes=false o output='text' allow-missing-template-keys=true show-managed-fields=false";
+export const DIFF_FLAGS = "config='' c context-lines=3 kubeconfig=''";
 const DIRECTORY = '/etc/kubernetes';
 const ADMIN = `${DIRECTORY}/admin.conf`;
 
@@ -212,13 +213,8 @@ export const NODE_PHASES: readonly Phase<UpgradeRun>[] = [
 
 /** @throws KubectlError with the message that kubeadm prints after `error: ` */
 export async function upgradeCommand(words: readonly string[], io: CommandIo): Promise<number> {
-  const flags = parseFlags(parseSpecs(words.includes('diff') ? DIFF_FLAGS : UPGRADE_FLAGS), words);
+  const flags = kubeadmFlags('upgrade', words.includes('diff') ? DIFF_FLAGS : UPGRADE_FLAGS, words);
   const [command = '', ...args] = flags.args;
-  refuseUnsimulated(
-    flags,
-    command === 'diff' ? ['config'] : ['config', 'feature-gates', 'print-config'],
-    'kubeadm upgrade',
-  );
   switch (command) {
     case 'plan':
       await planUpgrade(io, flags, args[0]);
