@@ -39,8 +39,9 @@ export const TCP_CONNECT_TIMEOUT_MS = 130_000;
 /** @returns undefined if it is malformed, or neither HTTP nor HTTPS */
 export function parseUrl(text: string): Url | undefined {
   const [, scheme = '', user, host, port, path = '/'] =
-    /^(?:(https?):\/\/)?(?:([^/@?#]*)@)?([^/:?#[\]]+|\[[\da-f:.]+\])(?::(\d+)?)?([/?][^#]*)?(?:#.*)?$/i.exec(text) ??
-    [];
+    /^(?:(https?):\/\/)?(?:([^/@?#]*)@)?([^/:?#[\]]+|\[[\da-f:.]+\])(?::(?!\/\/)(\d+)?)?([/?][^#]*)?(?:#.*)?$/i.exec(
+      text,
+    ) ?? [];
   if (host === undefined || Number(port) > 65_535) return undefined;
   const secure = scheme.length === 5;
   return {
