@@ -103,7 +103,7 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
 
 /** Default mode of a directory. */
 function defaultMode(path: string): number {
-  if (path === '/tmp' || path === '/var/tmp') return 0o1777;
+  if (path === '/tmp' || path === '/var/tmp' || path === '/dev/shm') return 0o1777;
   return path === '/root' ? 0o700 : 0o755;
 }
 
@@ -249,7 +249,14 @@ function keepDirectory(run: TaskContext, path: string): void {
     io.readFile(path) !== undefined
   )
     return;
-  io.writeNode(path, { kind: 'directory', mode: 0o755, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() });
+  io.writeNode(path, {
+    kind: 'directory',
+    mode: defaultMode(path),
+    uid: 0,
+    gid: 0,
+    target: '',
+    modifiedMs: io.wallMs(),
+  });
 }
 
 /** Names in a directory, sorted. */

@@ -223,8 +223,8 @@ describe('why names the mechanism and the root cause of', () => {
     ],
     [
       'a wrong address of a node',
-      `ssh node-1 'echo KUBELET_EXTRA_ARGS=--node-ip=10.0.2.15 > /etc/default/kubelet; systemctl restart kubelet'; sleep 12`,
-      'reports the address 10.0.2.15',
+      `ssh node-1 'echo KUBELET_EXTRA_ARGS=--node-ip=10.244.1.1 > /etc/default/kubelet; systemctl restart kubelet'; sleep 12`,
+      'reports the address 10.244.1.1',
       '--node-ip',
     ],
     [

@@ -13,6 +13,7 @@ import { memoryMeasured } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
 import { handleRuntimeDown, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
+import { usageMeasured } from './pods/resize.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker, type ProbeKind } from './pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from './record.ts';
@@ -50,6 +51,7 @@ function handleNodeWideReply(me: KubeletMemory, io: Io, tag: CriTag, event: Kern
     const result = criResult<'ListContainerStats'>(event);
     if (tag.detail === 'storage') storageMeasured(me, io, tag.uid, result);
     else if (tag.detail === 'memory') memoryMeasured(me, io, result);
+    else if (tag.detail === 'resize') usageMeasured(me, io, tag.uid, result);
     else handleStatsReply(me, io, Number(tag.detail), result);
   } else if (purpose === 'serve' && isOwnEvent<StreamEvent<CriTag, ExecOutput>>(event, 'STREAM'))
     streamExecOutput(me, io, Number(id), event.item);

@@ -27,6 +27,7 @@ import { collectImages } from './containers/image-collection.ts';
 import { probeDue } from './containers/probes.ts';
 import { measureMemory } from './eviction.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
+import { withOwnAddresses } from './node-ip.ts';
 import { requestRuntimeStatus } from './node-runtime.ts';
 import { readMachine } from './node-status.ts';
 import {
@@ -204,7 +205,7 @@ function configure(me: KubeletMemory, io: Io): void {
     fail(io, result.error);
     return;
   }
-  const { config } = result;
+  const config = withOwnAddresses(io, result.config);
   me.config = config;
   me.startedAtMs = io.wallMs();
   for (const line of result.deprecations) io.log(line);

@@ -5,6 +5,7 @@ import { SECOND } from '../../lib/units.ts';
 import { apiRequest } from '../client/api-client.ts';
 import type { EnvironmentView } from './containers/environment.ts';
 import type { KubeletMemory } from './memory.ts';
+import { nodeCapacity } from './node-status.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { setTimer } from './timers.ts';
 import { growingClaims } from './volumes/remote-growth.ts';
@@ -33,7 +34,7 @@ export function environmentView(me: KubeletMemory, pod: PodWorker): EnvironmentV
     podIps: pod.pod.spec.hostNetwork === true ? hostIps : [pod.ip, ...pod.additionalIps],
     objects: pod.objects,
     services: pod.isStatic ? [] : [...me.informers.services.objects.values()],
-    nodeCpuMillis: me.machine?.cpuMillis ?? 0,
+    allocatable: nodeCapacity(me).allocatable,
     nodeMemoryBytes: me.machine?.memoryBytes ?? 0,
     images: me.images,
     seccompDefault: me.config?.seccompDefault === true,

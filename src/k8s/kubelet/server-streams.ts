@@ -27,7 +27,7 @@ export function serveLog(
   if (instance === undefined) {
     const message = isOn(query, 'previous')
       ? `previous terminated container "${container.name}" in pod "${name}" not found`
-      : `container "${container.name}" in pod "${name}" is waiting to start: ${waitingText(pod, container)}`;
+      : `container "${container.name}" in pod "${name}" ${pod.rejected ? 'is not available' : `is waiting to start: ${waitingText(pod, container)}`}`;
     finish(me, io, served, { status: 400, body: badRequest(message) });
     return;
   }

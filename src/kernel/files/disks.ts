@@ -25,8 +25,23 @@ export function memoryDirectories(host: Host): Set<string> {
   return linuxData(host, TMPFS, () => new Set());
 }
 
+const SANDBOXES = '/run/containerd/io.containerd.grpc.v1.cri/sandboxes/';
+const SHARED_MEMORY_BYTES = 64 * KB * KB;
+
+/** The tmpfs that the containers of a pod share as `/dev/shm`. Its path says what it is, so that an unused one costs nothing. */
+export function sharedMemoryOf(sandbox: string): string {
+  return `${SANDBOXES}${sandbox}/shm`;
+}
+
+/** The directory of shared memory that holds a path, if any. */
+export function sharedMemoryAt(path: string): string | undefined {
+  return path.startsWith(SANDBOXES) ? sharedMemoryOf(path.slice(SANDBOXES.length).split('/')[0] ?? '') : undefined;
+}
+
 /** Size and usage of the disk that holds a path: a mounted one, or the host's. */
 export function diskSpace(host: Host, path: string): DiskSpace {
+  const shared = sharedMemoryAt(path);
+  if (shared !== undefined) return { sizeBytes: SHARED_MEMORY_BYTES, usedBytes: bytesBelow(host, shared) };
   const mounted = [...host.smallDisks].filter(([directory]) => isWithin(path, directory));
   const [disk, sizeBytes] = mounted.sort(([a], [b]) => b.length - a.length)[0] ?? ['/', machineDisk(host)];
   if (disk === '/' && host.diskFull) return { sizeBytes, usedBytes: sizeBytes };
@@ -47,7 +62,8 @@ function machineDisk({ files }: Host): number {
 
 /** Whether writing a file of this size would exceed the disk it is on. */
 export function isFull(host: Host, path: string, size: number): boolean {
-  const isOnMachineDisk = ![...host.smallDisks.keys()].some((directory) => isWithin(path, directory));
+  const isOnMachineDisk =
+    sharedMemoryAt(path) === undefined && ![...host.smallDisks.keys()].some((directory) => isWithin(path, directory));
   if (isOnMachineDisk && (host.diskFull || size < LARGE_FILE)) return host.diskFull;
   const { sizeBytes, usedBytes } = diskSpace(host, path);
   const before = host.files.get(path);

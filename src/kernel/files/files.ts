@@ -5,7 +5,7 @@ import { hostOf, wallMs } from '../hosts.ts';
 import type { Kernel } from '../kernel.ts';
 import type { FileNode, Host, HostFile, LogLine, Process } from '../state.ts';
 import { deleteFile, entriesOf, filesBelow, putFile, sizeOf } from './disk-files.ts';
-import { type DiskSpace, diskSpace, isFull, memoryDirectories } from './disks.ts';
+import { type DiskSpace, diskSpace, isFull, memoryDirectories, sharedMemoryAt } from './disks.ts';
 import { addHardLink, contentPath, removeHardLink, renameHardLink } from './hard-links.ts';
 import { type HostMount, mountsOf, setMount, throughMounts } from './mounts.ts';
 import { followLinks, mountedPath, putNode, sourceOf, within } from './resolve-path.ts';
@@ -62,12 +62,17 @@ sysfs /sys sysfs ro,nosuid,nodev,noexec,relatime 0 0
 cgroup /sys/fs/cgroup cgroup2 ro,nosuid,nodev,noexec,relatime 0 0
 `;
 
+/** The kubelet keeps these volumes in memory. */
+const SECRET_VOLUME = /\/volumes\/kubernetes\.io~(secret|projected|downward-api)\//;
+
 /** /proc/mounts of a container. */
 function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string {
   const rows = mounts.map(({ path, source = '', files, readOnly }) => {
     // The root directory of another process is not a mount of this one.
     if (/^\/proc\/\d+\/root/.test(path)) return '';
-    const isInMemory = files !== undefined || memoryDirectories(host).has(source);
+    if (sharedMemoryAt(source) !== undefined)
+      return `shm ${path} tmpfs rw,nosuid,nodev,noexec,relatime,size=65536k 0 0\n`;
+    const isInMemory = files !== undefined || memoryDirectories(host).has(source) || SECRET_VOLUME.test(source);
     const mounted = mountsOf(host).get(source);
     const [device, type] =
       path === '/'

@@ -45,6 +45,12 @@ export function createLookups(kernel: Kernel, { newCall, open, fail }: Wire): Lo
     open(newCall(from, `${lookup.server}:53`, question, { timeoutMs: TIMEOUT_MS, protocol: 'udp' }, lookup));
   }
 
+  function serverAfter(process: Process, server: string): string | undefined {
+    const { nameserver, spares } = readResolver((path) => kernel.files.read(process, path));
+    const servers = [...new Set([nameserver, ...spares])];
+    return servers[servers.indexOf(server) + 1];
+  }
+
   return {
     lookUp(call, name) {
       const { caller } = call;
@@ -68,12 +74,14 @@ export function createLookups(kernel: Kernel, { newCall, open, fail }: Wire): Lo
       const { ok, body, error = '' } = event;
       const answers = ok ? (body as { readonly answers: readonly DnsRecord[] }).answers : [];
       const address = answers.find(({ type, data }) => type === 'A' && isIpv4(data));
+      const spare = ok ? undefined : serverAfter(caller, server);
       if (address !== undefined) {
         cacheAddress(caller, name, address.data, address.ttlSeconds);
         open(waiting);
       } else if (ok && names.length > 1) {
         query(caller, { ...lookup, names: names.slice(1) });
-      } else {
+      } else if (spare !== undefined) query(caller, { ...lookup, server: spare });
+      else {
         const why = /refused/.test(error) ? 'read: connection refused' : 'i/o timeout';
         const socket = `${caller.ip}:${FIRST_LOCAL_PORT + (lookup.call % LOCAL_PORTS)}->${server}:53`;
         const problem = ok ? 'no such host' : `read udp ${socket}: ${why}`;

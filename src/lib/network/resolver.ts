@@ -7,6 +7,8 @@ import { memoByText } from '../memo.ts';
 export interface Resolver {
   /** '' when resolv.conf names none. */
   readonly nameserver: string;
+  /** Asked in turn when the one before does not answer. */
+  readonly spares: readonly string[];
   readonly search: readonly string[];
   readonly ndots: number;
 }
@@ -22,6 +24,7 @@ const parseResolver = memoByText(100, (text): Resolver => {
   const nameservers = [...text.matchAll(/^nameserver\s+(\S+)/gm)].map(([, address = '']) => address);
   return {
     nameserver: nameservers.find(isIpv4) ?? '',
+    spares: nameservers.filter(isIpv4).slice(1, 3),
     search: (/^search\s+(.*)$/m.exec(text)?.[1] ?? '').split(/\s+/).filter((domain) => domain !== '' && domain !== '.'),
     ndots: Number(/ndots:(\d+)/.exec(text)?.[1] ?? 1),
   };

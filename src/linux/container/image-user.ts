@@ -43,17 +43,23 @@ export function userOf(
 ): ContainerUser {
   const own = idsOf(user);
   const uid = asked?.uid ?? own.uid;
-  const gid = asked?.gid ?? (asked?.uid === undefined ? own.gid : 0);
+  const gid = asked?.gid ?? (asked?.uid === undefined ? own.gid : Number(accountOf(uid, read)?.[3] ?? 0));
   const more = uid === 0 || asked?.isStrict === true ? [] : groupsIn(uid, read);
   return { uid, gid, groups: [...new Set([gid, ...(asked?.groups ?? []), ...more])].sort((a, b) => a - b) };
 }
 
+const rowsOf = (text = '') => text.split('\n').map((row) => row.split(':'));
+
+/** A user's row of the image's /etc/passwd, which names its primary group. */
+function accountOf(uid: number, read: (path: string) => string | undefined): readonly string[] | undefined {
+  return rowsOf(read('/etc/passwd')).find((row) => row[2] === String(uid));
+}
+
 /** Groups of which the image's /etc/group makes a user a member. */
 function groupsIn(uid: number, read: (path: string) => string | undefined): readonly number[] {
-  const rowsOf = (path: string) => (read(path) ?? '').split('\n').map((row) => row.split(':'));
-  const name = rowsOf('/etc/passwd').find((row) => row[2] === String(uid))?.[0];
+  const name = accountOf(uid, read)?.[0];
   if (name === undefined) return [];
-  return rowsOf('/etc/group').flatMap(([, , id, members = '']) =>
+  return rowsOf(read('/etc/group')).flatMap(([, , id, members = '']) =>
     members.split(',').includes(name) ? [Number(id)] : [],
   );
 }

@@ -2,6 +2,7 @@
 
 import { COPIED_NODE_FILE } from '../../k8s/api/protocols/copied-node.ts';
 import type { SandboxConfig } from '../../k8s/api/protocols/cri.ts';
+import { sharedMemoryOf } from '../../kernel/files/disks.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { MILLISECOND } from '../../lib/units.ts';
 import { addToNetwork, removeFromNetwork } from '../cni/chain.ts';
@@ -120,6 +121,7 @@ export function removeSandbox(me: ContainerdMemory, io: Io, id: string): void {
   const sandbox = disk.sandboxes.get(id);
   if (sandbox === undefined) return;
   for (const container of [...(disk.bySandbox.get(id) ?? [])]) removeContainer(me, io, container);
+  io.removeTree(sharedMemoryOf(id));
   disk.bySandbox.delete(id);
   disk.sandboxes.delete(id);
   const ofPod = disk.byPod.get(sandbox.config.uid);

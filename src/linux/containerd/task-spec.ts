@@ -1,6 +1,7 @@
 /** Builds the specification of a container's main process from its configuration and image. */
 import type { ContainerConfig, ContainerLimits, ContainerUser } from '../../k8s/api/protocols/cri.ts';
 import type { CpuShare } from '../../kernel/cpu.ts';
+import { sharedMemoryOf } from '../../kernel/files/disks.ts';
 import type { Mount } from '../../kernel/io.ts';
 import { confinementOf, mayStart } from '../container/confinement.ts';
 import { HOST_PIDS } from '../container/container-processes.ts';
@@ -51,6 +52,8 @@ export function taskSpec(
   const confinement = confinementOf(files, config);
   if (!mayStart(confinement, line[0] ?? '')) return `exec: "${line[0]}": permission denied`;
   const mounts: Mount[] = [{ path: '/', source: rootfs(container.id), ...(config.readOnlyRoot && { readOnly: true }) }];
+  if (!config.mounts.some(({ containerPath }) => containerPath === '/dev/shm' || containerPath === '/dev'))
+    mounts.push({ path: '/dev/shm', source: sharedMemoryOf(sandbox.id) });
   if (config.readOnlyRoot === true)
     for (const path of image.volumes) mounts.push({ path, source: `${rootfs(container.id)}${path}` });
   for (const { containerPath, hostPath, readOnly, image: shown } of config.mounts) {

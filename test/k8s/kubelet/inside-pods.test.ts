@@ -42,6 +42,11 @@ describe('the network', () => {
     expect(output('for p in tcp notcp; do dig +$p +short +search kubernetes; done')).toBe('10.96.0.1\n10.96.0.1\n');
   });
 
+  it('asks the next name server if the first does not answer', () => {
+    const dns = { dnsPolicy: 'None', dnsConfig: { nameservers: ['192.168.56.21', '10.96.0.10'] } };
+    expect(output('dig +short kubernetes.default.svc.cluster.local', {}, dns)).toBe('10.96.0.1\n');
+  });
+
   it('gives each address of a node its own host ports', () => {
     const phase = (hostIP: string) =>
       cluster.pod(start({ args: ['netexec'], ports: [{ containerPort: 8080, hostPort: 4000, hostIP }] }))?.status
@@ -113,9 +118,121 @@ describe('a container', () => {
     expect(statusOf(name)?.waiting).toEqual({ reason: 'CreateContainerConfigError', message });
   });
 
+  it('is not created if its subPath is a link to the outside of the volume', () => {
+    const volumeMounts = [{ name: 'v', mountPath: '/v' }];
+    const initContainers = [{ name: 'link', image: AGNHOST, command: ['ln', '-s', '/etc', '/v/l'], volumeMounts }];
+    const name = start(
+      { volumeMounts: [{ ...volumeMounts[0], subPath: 'l' }] },
+      { initContainers, volumes: [{ name: 'v', emptyDir: {} }] },
+    );
+    expect(statusOf(name)?.waiting?.message).toBe('failed to prepare subPath for volumeMount "v" of container "main"');
+  });
+
+  it('has 64 MiB in /dev/shm, which it shares with its pod', () => {
+    const initContainers = [{ name: 'first', image: AGNHOST, command: ['sh', '-c', 'echo hi > /dev/shm/x'] }];
+    const securityContext = { runAsUser: 7, readOnlyRootFilesystem: true };
+    const text =
+      'cat /dev/shm/x; for n in 60 70; do dd if=/dev/zero of=/dev/shm/y bs=1M count=$n 2>/dev/null; echo $?; done';
+    expect(output(text, { securityContext }, { initContainers })).toBe('hi\n0\n1\n');
+  });
+
+  it("has the primary group that the image's /etc/passwd gives its user", () => {
+    expect([1000, 7].map((runAsUser) => output('id -g', { securityContext: { runAsUser } }))).toEqual([
+      '1000\n',
+      '0\n',
+    ]);
+  });
+
+  it('has the limits of its pod, or else what the node can allocate', () => {
+    const env = ['memory', 'ephemeral-storage'].map((name, at) => ({
+      name: `L${at}`,
+      valueFrom: { resourceFieldRef: { resource: `limits.${name}` } },
+    }));
+    const disk = cluster.node('node-1').status?.allocatable?.['ephemeral-storage'];
+    expect(
+      output('echo $L0 $L1; cat /sys/fs/cgroup/memory.max', { env }, { resources: { limits: { memory: '64Mi' } } }),
+    ).toBe(`67108864 ${disk}\n67108864\n`);
+  });
+
+  it('finds its names in /etc/hosts', () => {
+    expect(
+      output('tail -1 /etc/hosts | cut -f2-', {}, { hostname: 'a', subdomain: 'b', hostnameOverride: 'c.d' }),
+    ).toBe('c.d\n');
+    const hostAliases = [{ ip: '10.1.2.3', hostnames: ['shop'] }];
+    expect(output('tail -1 /etc/hosts', {}, { hostNetwork: true, hostAliases })).toBe('10.1.2.3\tshop\n');
+  });
+
   it('reads the binary data of a ConfigMap', () => {
     cluster.create({ apiVersion: 'v1', kind: 'ConfigMap', metadata: { name: 'bytes' }, binaryData: { x: '/v8A' } });
     const volumes = [{ name: 'v', configMap: { name: 'bytes' } }];
     expect(output('xxd -p /v/x', { volumeMounts: [{ name: 'v', mountPath: '/v' }] }, { volumes })).toBe('feff00\n');
+  });
+});
+
+describe('the kubelet', () => {
+  it('rejects a pod for another operating system', () => {
+    expect(cluster.pod(start({}, { os: { name: 'windows' } }))?.status?.reason).toBe('PodOSNotSupported');
+  });
+
+  it('cannot give a pod a host name of more than 64 characters', () => {
+    const name = start({}, { hostname: 'x'.repeat(40), subdomain: 'b', setHostnameAsFQDN: true });
+    expect(cluster.events(name)).toContainEqual(
+      expect.stringMatching(/^FailedCreatePodSandBox: .* is too long \(64 .* 68 /),
+    );
+  });
+
+  it("follows a probe's redirects on the same host only", () => {
+    const probed = (path: string) => {
+      const name = start({ args: ['netexec'], readinessProbe: { httpGet: { port: 8080, path }, periodSeconds: 2 } });
+      const warnings = cluster.events(name).filter((text) => text.includes(' probe '));
+      return [cluster.pod(name)?.status?.containerStatuses?.[0]?.ready, warnings.at(-1)?.split(', ')[0]];
+    };
+    expect(probed('redirect?location=/healthz')).toEqual([true, undefined]);
+    expect(probed('/redirect?location=/echo%3Fcode=500')).toEqual([
+      false,
+      'Unhealthy: Readiness probe failed: HTTP probe failed with statuscode: 500',
+    ]);
+    expect(probed('/redirect?location=http://shop.example/')).toEqual([
+      true,
+      'ProbeWarning: Readiness probe warning: Probe terminated redirects',
+    ]);
+  });
+
+  it('does not lower a memory limit below what is in use', () => {
+    const sized = (memory: string) => ({ requests: { memory: '1Mi' }, limits: { memory } });
+    const name = start({ resources: sized('100Mi') });
+    const resize = (memory: string) => {
+      const patch = { spec: { containers: [{ name: 'main', resources: sized(memory) }] } };
+      cluster.ask(
+        'PATCH',
+        `/api/v1/namespaces/default/pods/${name}/resize`,
+        patch,
+        'application/strategic-merge-patch+json',
+      );
+      cluster.run(2);
+      const { conditions, containerStatuses } = cluster.pod(name)?.status ?? {};
+      return [
+        conditions?.find(({ type }) => type === 'PodResizeInProgress')?.reason,
+        containerStatuses?.[0]?.['resources'],
+      ];
+    };
+    expect(resize('8Mi')).toEqual(['Error', sized('100Mi')]);
+    expect(resize('50Mi')).toEqual([undefined, sized('50Mi')]);
+  });
+
+  it('does not publish a --node-ip that its machine lacks', () => {
+    const { world, run, node } = testCluster();
+    const content = 'KUBELET_EXTRA_ARGS=--node-ip=192.168.56.99\n';
+    world.inject({ type: 'write-file', host: 'node-1', path: '/etc/default/kubelet', content });
+    world.inject({ type: 'signal', process: 'node-1/kubelet', signal: 'SIGKILL' });
+    run(30);
+    expect(node('node-1').status?.addresses?.[0]?.address).toBe('192.168.56.21');
+    expect(
+      world.kernel.state.hosts
+        .get('node-1')
+        ?.logs.get('kubelet.service')
+        ?.map(({ text }) => text)
+        .join(),
+    ).toContain('failed to validate nodeIP');
   });
 });

@@ -10,7 +10,7 @@ import { cpuMillicores, memoryBytes } from '../../api/quantity.ts';
 import type { Container, Pod } from '../../api/types.ts';
 import type { KubeletConfig } from '../config/config.ts';
 import type { ContainerWorker, PodWorker } from '../pods/worker.ts';
-import { mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
+import { leavesVolume, mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { oomScoreAdjust } from './oom-score.ts';
 import { rootProblem, securityFields } from './security-context.ts';
@@ -76,6 +76,11 @@ export function containerConfig(
       mounts.push({ containerPath, hostPath: '', readOnly: true, image: { id: image, subPath } });
       continue;
     }
+    if (subPath !== '' && leavesVolume(io, worker, mount.name, subPath))
+      return {
+        ok: false,
+        error: `failed to prepare subPath for volumeMount "${mount.name}" of container "${spec.name}"`,
+      };
     const source = mountSource(io, worker, mount.name, subPath, `${spec.name}/${index}`);
     if (source === undefined)
       return { ok: false, error: `cannot find volume "${mount.name}" to mount into container "${spec.name}"` };
@@ -86,11 +91,19 @@ export function containerConfig(
     });
   }
   const directory = podDirectory(worker.uid);
-  const ownHosts = pod.spec.hostNetwork === true ? '/etc/hosts' : `${directory}/etc-hosts`;
+  const sharesHosts = pod.spec.hostNetwork === true && aliasLines(pod) === '';
+  const ownHosts = sharesHosts ? '/etc/hosts' : `${directory}/etc-hosts`;
+  if (pod.spec.hostNetwork === true && !sharesHosts)
+    io.writeFile(
+      ownHosts,
+      `# Kubernetes-managed hosts file (host network).\n${io.readFile('/etc/hosts') ?? ''}${aliasLines(pod)}`,
+    );
   const covered = (path: string) => mounts.some(({ containerPath }) => containerPath === path);
   if (!covered('/etc/hosts')) mounts.push({ containerPath: '/etc/hosts', hostPath: ownHosts, readOnly: false });
   if (!covered('/etc/resolv.conf'))
     mounts.push({ containerPath: '/etc/resolv.conf', hostPath: `${directory}/resolv.conf`, readOnly: false });
+  if (pod.spec['hostIPC'] === true && !covered('/dev/shm'))
+    mounts.push({ containerPath: '/dev/shm', hostPath: '/dev/shm', readOnly: false });
   const log = terminationLog(worker.uid, spec.name, container.attempt);
   io.writeFile(log, '');
   io.writeNode(log, { kind: 'file', mode: 0o666, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() });
@@ -116,7 +129,7 @@ export function containerConfig(
       },
       annotations: { 'io.kubernetes.container.restartCount': String(container.attempt) },
       logPath: `${spec.name}/${container.attempt}.log`,
-      ...limitsOf(worker.granted?.get(spec.name) ?? spec.resources),
+      ...limitsOf(pod, worker.granted?.get(spec.name) ?? spec.resources),
       oomScoreAdjust: oomScoreAdjust(pod, spec, view.nodeMemoryBytes),
       stdin: spec.stdin === true,
       ...pidsOf(worker, spec),
@@ -162,10 +175,12 @@ function readVolume(io: Io, worker: PodWorker, volume: string, file: string): Re
   return { path, text: io.readFile(path) };
 }
 
-export function limitsOf(resources: Container['resources']): ContainerLimits {
+/** A container without a limit has that of its pod. */
+export function limitsOf({ spec }: Pod, resources: Container['resources']): ContainerLimits {
+  const limits = { ...spec.resources?.limits, ...resources?.limits };
   return {
-    memoryLimitBytes: memoryBytes(resources?.limits?.['memory']),
-    cpuLimitMillis: cpuMillicores(resources?.limits?.['cpu']),
+    memoryLimitBytes: memoryBytes(limits['memory']),
+    cpuLimitMillis: cpuMillicores(limits['cpu']),
     cpuRequestMillis: cpuMillicores(resources?.requests?.['cpu']),
   };
 }
@@ -200,23 +215,37 @@ export function logDirectory(pod: Pod): string {
   return `/var/log/pods/${namespace}_${name}_${uid}`;
 }
 
+/** The pod's short name, and its long one if it has a subdomain. */
+function namesOf({ metadata, spec }: Pod, config: KubeletConfig): { readonly short: string; readonly long?: string } {
+  const override = spec['hostnameOverride'];
+  const given = typeof override === 'string' ? override : spec.hostname || metadata.name;
+  const short = given.slice(0, 63).replace(/[-.]+$/, '');
+  if (!spec.subdomain || typeof override === 'string') return { short };
+  return { short, long: `${short}.${spec.subdomain}.${metadata.namespace}.svc.${config.clusterDomain}` };
+}
+
 function hostnameOf(pod: Pod, config: KubeletConfig): string {
   if (pod.spec.hostNetwork === true) return config.hostname;
-  const { hostname = pod.metadata.name, subdomain, setHostnameAsFQDN, hostnameOverride } = pod.spec;
-  if (typeof hostnameOverride === 'string') return hostnameOverride;
-  const isLong = setHostnameAsFQDN === true && subdomain;
-  return hostname.slice(0, 63) + (isLong ? `.${subdomain}.${pod.metadata.namespace}.svc.${config.clusterDomain}` : '');
+  const { short, long = short } = namesOf(pod, config);
+  return pod.spec['setHostnameAsFQDN'] === true ? long : short;
+}
+
+/** Linux limits the length of a host name. @source pkg/kubelet/util/util.go GetNodenameForKernel */
+export function hostnameProblem(pod: Pod, config: KubeletConfig): string | undefined {
+  const name = hostnameOf(pod, config);
+  if (name.length <= 64 || pod.spec.hostNetwork === true) return undefined;
+  return `failed to construct FQDN from pod hostname and cluster domain, FQDN ${name} is too long (64 characters is the max, ${name.length} characters requested)`;
+}
+
+function aliasLines({ spec: { hostAliases = [] } }: Pod): string {
+  const lines = hostAliases.map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`).join('');
+  return lines === '' ? '' : `\n# Entries added by HostAliases.\n${lines}`;
 }
 
 function hostsFile({ pod, ip, additionalIps }: PodWorker, config: KubeletConfig): string {
-  const { hostname, subdomain, hostAliases = [] } = pod.spec;
-  const own = hostname ?? pod.metadata.name;
-  const long =
-    subdomain === undefined || subdomain === ''
-      ? ''
-      : `${own}.${subdomain}.${pod.metadata.namespace}.svc.${config.clusterDomain}\t`;
-  const aliases = hostAliases.map((alias) => `${alias.ip}\t${(alias.hostnames ?? []).join('\t')}\n`).join('');
-  const lines = [ip, ...additionalIps].map((address) => `${address}\t${long}${own}\n`).join('');
+  const { short, long } = namesOf(pod, config);
+  const names = long === undefined ? short : `${long}\t${short}`;
+  const lines = [ip, ...additionalIps].map((address) => `${address}\t${names}\n`).join('');
   return `# Kubernetes-managed hosts file.
 127.0.0.1\tlocalhost
 ::1\tlocalhost ip6-localhost ip6-loopback
@@ -224,7 +253,7 @@ fe00::0\tip6-localnet
 fe00::0\tip6-mcastprefix
 fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
-${lines}${aliases === '' ? '' : `\n# Entries added by HostAliases.\n${aliases}`}`;
+${lines}${aliasLines(pod)}`;
 }
 
 function resolvConf(io: Io, pod: Pod, config: KubeletConfig): { text: string; problems: readonly DnsProblem[] } {

@@ -6,7 +6,7 @@ import { base64ToBytes } from '../../../lib/base64.ts';
 import { textOf } from '../../../lib/bytes.ts';
 import type { CriImage } from '../../api/protocols/cri.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { Container, EnvVar, FileKeySelector, KubeObject, Pod, Service } from '../../api/types.ts';
+import type { Container, EnvVar, FileKeySelector, KubeObject, Pod, ResourceList, Service } from '../../api/types.ts';
 import { readEnvFile } from './env-file.ts';
 
 export interface EnvironmentView {
@@ -17,8 +17,8 @@ export interface EnvironmentView {
   readonly objects: ReadonlyMap<string, KubeObject | string>;
   /** Services of the pod's namespace and of `default`. */
   readonly services: readonly Service[];
-  /** The node's capacity, used as the limits of containers without limits. */
-  readonly nodeCpuMillis: number;
+  /** The limits of containers that have none. */
+  readonly allocatable: ResourceList;
   readonly nodeMemoryBytes: number;
   readonly images: readonly CriImage[];
   /** Whether containers without a seccomp profile get that of the runtime. */
@@ -210,7 +210,7 @@ function dataOf(
   throw new Missing(object ?? `${kind} "${name}" not found`);
 }
 
-/** A resource limit or request of a container for the downward API; a limit that is not set defaults to the node's capacity. */
+/** A resource limit or request of a container for the downward API; a limit that is not set defaults to the pod's, then to what the node can allocate. */
 export function resourceValue(
   pod: Pod,
   container: Container,
@@ -222,23 +222,15 @@ export function resourceValue(
   const target =
     containerName === undefined || containerName === ''
       ? container
-      : (pod.spec.containers.find(({ name }) => name === containerName) ?? container);
+      : ([...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find(({ name }) => name === containerName) ??
+        container);
   const [list, name = ''] = resource.split('.') as ['limits' | 'requests', string];
   const isCpu = name === 'cpu';
-  const quantity = target.resources?.[list]?.[name];
+  const fallback = list === 'requests' ? 0 : (pod.spec.resources?.limits?.[name] ?? view.allocatable[name] ?? 0);
+  const quantity = target.resources?.[list]?.[name] ?? fallback;
   const by = divisor === undefined || String(divisor) === '0' ? '1' : divisor;
-  const amount =
-    quantity === undefined
-      ? fallbackAmount(list, name, view)
-      : isCpu
-        ? quantityMilliValue(quantity)
-        : quantityValue(quantity);
+  const amount = isCpu ? quantityMilliValue(quantity) : quantityValue(quantity);
   return String(Math.ceil(amount / (isCpu ? quantityMilliValue(by) : quantityValue(by))));
-}
-
-function fallbackAmount(list: string, name: string, view: EnvironmentView): number {
-  if (list === 'requests') return 0;
-  return name === 'cpu' ? view.nodeCpuMillis : name === 'memory' ? view.nodeMemoryBytes : 0;
 }
 
 function linkedServices({ metadata, spec }: Pod, view: EnvironmentView): Service[] {

@@ -53,10 +53,11 @@ function run(context: ContainerContext, hook: Hook, detail: string, timeoutMs: n
   } else if (hook.httpGet !== undefined) {
     const port = containerPort(specOf(context), hook.httpGet.port);
     const ip = pod.pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : pod.ip;
+    const address = `${hook.httpGet.host || ip}:${port}`;
     const tag: HookTag = { for: 'hook', hook: id };
     const options = { tag, timeoutMs, tls: httpGetTls(hook.httpGet) };
     if (typeof port === 'string') end(0, port);
-    else io.request(`${hook.httpGet.host ?? ip}:${port}`, httpGetRequest(hook.httpGet, 'lifecycle'), options);
+    else io.request(address, httpGetRequest(hook.httpGet, address, 'lifecycle'), options);
   } else end(0, 'invalid handler');
 }
 

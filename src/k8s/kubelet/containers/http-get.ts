@@ -1,7 +1,6 @@
 /** HTTP requests of probes and hooks to a container. @source pkg/probe/http/request.go, pkg/probe/util.go */
 
 import type { ClientTls } from '../../../kernel/io.ts';
-import { memoByText } from '../../../lib/memo.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import type { Container, ProbeHandler } from '../../api/types.ts';
 
@@ -10,19 +9,46 @@ export type PodResponse = Partial<AppResponse> | undefined;
 
 export type HttpGetAction = NonNullable<ProbeHandler['httpGet']>;
 
-/** Cached, because probes repeat the same request. */
-const plainRequest = memoByText(256, (path) => ({
-  method: 'GET',
-  path,
-  headers: Object.freeze({ 'User-Agent': 'kube-probe/1.36' }),
-  userAgent: 'kube-probe/1.36',
-}));
+/** @param address  `host:port` */
+export function httpGetRequest(
+  { path = '/', httpHeaders = [] }: HttpGetAction,
+  address: string,
+  purpose: 'probe' | 'lifecycle',
+): AppRequest & { readonly userAgent: string } {
+  const userAgent = `kube-${purpose}/1.36`;
+  const headers: Record<string, string> = { Host: address, 'User-Agent': userAgent, Accept: '*/*' };
+  for (const { name, value } of httpHeaders) {
+    const known = Object.keys(headers).find((key) => key.toLowerCase() === name.toLowerCase()) ?? name;
+    if (value === '') delete headers[known];
+    else headers[known] = value;
+  }
+  return { method: 'GET', path: absolutePath(path).replace(/\?$/, ''), headers, userAgent };
+}
 
-export function httpGetRequest({ path, httpHeaders = [] }: HttpGetAction, purpose: 'probe' | 'lifecycle'): AppRequest {
-  const requestPath = (path ?? '/').replace(/\?$/, '');
-  if (purpose === 'probe' && httpHeaders.length === 0) return plainRequest(requestPath);
-  const headers = Object.fromEntries(httpHeaders.map(({ name, value }) => [name, value]));
-  return { method: 'GET', path: requestPath, headers: { 'User-Agent': `kube-${purpose}/1.36`, ...headers } };
+export const absolutePath = (path = '/'): string => (path.startsWith('/') ? path : `/${path}`);
+
+/** Where a redirect leads. @returns undefined if there is none, or if it names another host, which the kubelet does not follow */
+export function localRedirect(
+  { status = 0, headers }: NonNullable<PodResponse>,
+  from: HttpGetAction,
+  host: string,
+): HttpGetAction | undefined {
+  const location = headers?.['Location'] ?? headers?.['location'];
+  if (location === undefined || ![301, 302, 303, 307, 308].includes(status)) return undefined;
+  const [, scheme, name, port, path = '/'] = /^(https?):\/\/([^/:?]+)(?::(\d+))?(.+)?$/.exec(location) ?? [];
+  if (scheme === undefined) {
+    const directory = absolutePath(from.path)
+      .replace(/\?.*/, '')
+      .replace(/[^/]*$/, '');
+    return { ...from, path: location.startsWith('/') ? location : directory + location };
+  }
+  if (name !== host) return undefined;
+  return {
+    ...from,
+    scheme: scheme === 'https' ? 'HTTPS' : 'HTTP',
+    port: Number(port ?? (scheme === 'https' ? 443 : 80)),
+    path,
+  };
 }
 
 /** The certificates of containers are not verified. */

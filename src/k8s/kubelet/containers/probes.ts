@@ -22,7 +22,15 @@ import {
 import { recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
 import { expandReferences } from './environment.ts';
-import { containerPort, httpGetRequest, httpGetTls, type PodResponse } from './http-get.ts';
+import {
+  absolutePath,
+  containerPort,
+  type HttpGetAction,
+  httpGetRequest,
+  httpGetTls,
+  localRedirect,
+  type PodResponse,
+} from './http-get.ts';
 import { arm, armOthers, probeOf, timerOf } from './probe-timers.ts';
 
 export interface ProbeTag {
@@ -31,6 +39,8 @@ export interface ProbeTag {
   readonly uid: string;
   readonly container: string;
   readonly id: string;
+  /** Where redirects have led the request, and how many. */
+  readonly redirected?: { readonly to: HttpGetAction; readonly count: number };
 }
 
 type ProbeReply = ReplyEvent<unknown, PodResponse> | ConnectedEvent;
@@ -66,8 +76,34 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
   const spec = containerSpec(pod.pod, container.name);
   const probe = spec === undefined ? undefined : probeOf(spec, tag.probe);
   if (spec === undefined || probe === undefined) return;
-  const problem = problemOf(event, pod, spec, probe);
+  const { to: httpGet = probe.httpGet, count = 0 } = tag.redirected ?? {};
+  const response = event.type === 'REPLY' ? event.body : undefined;
+  let problem = problemOf(event, pod, spec, tag.redirected === undefined ? probe : { ...probe, httpGet });
+  if (httpGet !== undefined && response !== undefined && problem === undefined && (response.status ?? 0) >= 300) {
+    const host = httpGet.host || podAddress(me, pod);
+    const to = localRedirect(response, httpGet, host);
+    if (to === undefined) {
+      const warning = `${TITLES[tag.probe]} probe warning: Probe terminated redirects, Response body: ${response.body ?? ''}`;
+      recordContainerEvent(me, io, pod, container, 'Warning', 'ProbeWarning', warning);
+    } else if (count + 1 < MOST_REQUESTS) {
+      state.busy = true;
+      const redirected = { to, count: count + 1 };
+      requestPage(io, `${host}:${containerPort(spec, to.port)}`, to, { ...tag, redirected }, probe);
+      return;
+    } else problem = `Get "${to.path}": stopped after ${MOST_REQUESTS} redirects`;
+  }
   recordResult(me, io, pod, container, tag.probe, probe, state, problem);
+}
+
+const MOST_REQUESTS = 10;
+
+function podAddress(me: KubeletMemory, { pod, ip }: PodWorker): string {
+  return pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : ip;
+}
+
+function requestPage(io: Io, address: string, httpGet: HttpGetAction, tag: ProbeTag, probe: Probe): void {
+  const timeoutMs = (probe.timeoutSeconds ?? 1) * 1_000;
+  io.request(address, httpGetRequest(httpGet, address, 'probe'), { tag, timeoutMs, tls: httpGetTls(httpGet) });
 }
 
 /** Handles the result of an exec probe. */
@@ -177,7 +213,7 @@ function runProbe(
     id: container.current?.id ?? '',
   };
   const timeoutMs = (probe.timeoutSeconds ?? 1) * 1_000;
-  const ip = pod.pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : pod.ip;
+  const ip = podAddress(me, pod);
   const { httpGet, tcpSocket, grpc } = probe;
   const port = containerPort(spec, httpGet?.port ?? tcpSocket?.port ?? grpc?.port ?? 1);
   if (typeof port === 'string') {
@@ -185,10 +221,8 @@ function runProbe(
     if (state === undefined) return;
     state.busy = false;
     recordResult(me, io, pod, container, kind, probe, state, { errored: port });
-  } else if (httpGet !== undefined) {
-    const address = `${httpGet.host ?? ip}:${port}`;
-    io.request(address, httpGetRequest(httpGet, 'probe'), { tag, timeoutMs, tls: httpGetTls(httpGet) });
-  } else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host ?? ip}:${port}`, { tag, timeoutMs });
+  } else if (httpGet !== undefined) requestPage(io, `${httpGet.host || ip}:${port}`, httpGet, tag, probe);
+  else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host || ip}:${port}`, { tag, timeoutMs });
   else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), { tag, timeoutMs });
   else {
     const request = { method: 'ExecSync', id: tag.id, command: staticCommand(spec, probe) } as const;
@@ -216,7 +250,7 @@ function problemOf(event: ProbeReply, pod: PodWorker, spec: Container, probe: Pr
       return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
   }
   const { host, port, path, scheme = 'HTTP' } = probe.httpGet;
-  const where = `${scheme.toLowerCase()}://${host ?? pod.ip}:${containerPort(spec, port)}${path ?? '/'}`;
+  const where = `${scheme.toLowerCase()}://${host ?? pod.ip}:${containerPort(spec, port)}${absolutePath(path)}`;
   const why =
     error === undefined
       ? 'malformed HTTP response'

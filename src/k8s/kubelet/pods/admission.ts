@@ -2,6 +2,7 @@
  * Pod admission on the node. The scheduler may have used outdated data, or have been bypassed with `spec.nodeName`.
  * @source pkg/kubelet/lifecycle/predicate.go
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { hostPortsOf } from '../../api/pods/host-ports.ts';
 import { matchesRequiredNodeAffinity } from '../../api/pods/node-selector.ts';
 import { type Amounts, podRequests } from '../../api/pods/pod-resources.ts';
@@ -21,12 +22,22 @@ export interface Rejection {
 export function admit(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
   const others = othersThan(me, worker);
   return (
+    operatingSystem(worker) ??
     resources(me, worker, others) ??
     affinity(me, worker) ??
     ports(worker, others) ??
     pressure(me, worker) ??
     sysctls(me, worker)
   );
+}
+
+function operatingSystem({ pod: { metadata, spec } }: PodWorker): Rejection | undefined {
+  if ((metadata.labels?.['kubernetes.io/os'] ?? 'linux') !== 'linux') {
+    const message = "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label";
+    return { reason: 'PodOSSelectorNodeLabelDoesNotMatch', message };
+  }
+  if (!isRecord(spec['os']) || spec['os']['name'] === 'linux') return undefined;
+  return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
 }
 
 function sysctls({ config, copy }: KubeletMemory, { pod }: PodWorker): Rejection | undefined {

@@ -3,7 +3,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import { klog } from '../../client/klog.ts';
 import { graceOf } from '../containers/container-actions.ts';
-import { runtimeClassOf, sandboxConfig, writePodFiles } from '../containers/container-config.ts';
+import { hostnameProblem, runtimeClassOf, sandboxConfig, writePodFiles } from '../containers/container-config.ts';
 import { runContainer } from '../containers/run-container-chart.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { armRefresh, environmentView, fetchObjects, volumesRead } from '../objects.ts';
@@ -54,6 +54,12 @@ export function runSandbox(context: PodContext): void {
   }
   const config = me.config;
   if (config === undefined) return;
+  const problem = hostnameProblem(pod.pod, config);
+  if (problem !== undefined) {
+    recordPodEvent(me, io, pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);
+    pod.next.push({ type: 'SANDBOX_FAILED' });
+    return;
+  }
   pod.sandboxAttempt++;
   criRequest<'RunPodSandbox'>(io, { method: 'RunPodSandbox', config: sandboxConfig(pod, config) }, { uid: pod.uid });
 }

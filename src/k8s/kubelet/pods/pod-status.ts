@@ -243,6 +243,7 @@ export const OWN_CONDITIONS: ReadonlySet<string> = new Set([
   'ContainersReady',
   'PodScheduled',
   'PodResizePending',
+  'PodResizeInProgress',
   'AllContainersRestarting',
 ]);
 

@@ -99,7 +99,9 @@ function downward(pod: Pod, items: unknown, defaultMode: number, view: Environme
   return items.map((item) => {
     const { path, mode, fieldRef, resourceFieldRef } = fieldsOf(item);
     const resource = fieldsOf(resourceFieldRef);
-    const container = pod.spec.containers.find(({ name }) => name === resource['containerName']);
+    const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find(
+      ({ name }) => name === resource['containerName'],
+    );
     const content =
       container === undefined
         ? fieldValue(pod, String(fieldsOf(fieldRef)['fieldPath'] ?? ''), view)

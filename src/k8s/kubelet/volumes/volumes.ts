@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { isWithin, normalPath, parentOf } from '../../../lib/paths.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import { podLimits, sizeLimitBytes } from '../../api/pods/pod-resources.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
@@ -214,6 +215,22 @@ export function volumeBytes(io: Io, { pod }: PodWorker, volume: Volume): number 
   const files = io.listFiles(volumeDirectory(pod, volume));
   return files.reduce((sum, path) => sum + io.fileSize(path), 0);
 }
+
+/** Whether a symbolic link on the way to a subPath leads out of its volume, to the node's files. */
+export function leavesVolume(io: Io, worker: PodWorker, name: string, subPath: string): boolean {
+  const directory = mountSource(io, worker, name, '', '')?.hostPath ?? '';
+  let path = directory;
+  for (const part of subPath.split('/')) {
+    path = `${path}/${part}`;
+    for (let links = 0, node = io.readNode(path); node?.kind === 'link'; node = io.readNode(path)) {
+      path = normalPath(node.target.startsWith('/') ? node.target : `${parentOf(path)}/${node.target}`);
+      if (!isWithin(path, directory) || ++links > MOST_LINKS) return true;
+    }
+  }
+  return false;
+}
+
+const MOST_LINKS = 40;
 
 export interface MountSource {
   readonly hostPath: string;

@@ -36,6 +36,8 @@ export interface Fetch {
   /** Names still to try. */
   readonly names: string[];
   nameserver: string;
+  /** Name servers still to try. */
+  spares?: string[];
   readonly dns?: DnsSettings;
   /** Number of consecutive DNS queries without an answer. */
   unanswered?: number;
@@ -100,6 +102,7 @@ export function startFetch(fetch: Fetch, io: Host): void {
     return;
   }
   const resolver = readResolver(io.readFile);
+  if (fetch.nameserver === '' && resolver.spares.length > 0) fetch.spares = [...resolver.spares];
   fetch.nameserver ||= resolver.nameserver;
   fetch.names.splice(0, fetch.names.length, ...searchNames(fetch.host, resolver));
   if (fetch.nameserver === '') fetch.result = { k: 'unanswered', why: 'timed out' };
@@ -151,6 +154,12 @@ function sendDnsQuery(fetch: Fetch, io: Host): void {
 }
 
 function retryDnsQuery(fetch: Fetch, io: Host, error: string): void {
+  const spare = fetch.spares?.shift();
+  if (spare !== undefined) {
+    fetch.nameserver = spare;
+    sendDnsQuery(fetch, io);
+    return;
+  }
   fetch.unanswered = (fetch.unanswered ?? 0) + 1;
   if (error.includes('lookup ')) fetch.result = { k: 'unanswered', why: 'unknown server' };
   else if (error.includes('refused')) fetch.result = { k: 'unanswered', why: 'connection refused' };
