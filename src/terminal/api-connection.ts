@@ -27,7 +27,8 @@ export interface ConnectionOptions {
 }
 
 export function connectToApi(target: ConnectionTarget, options: ConnectionOptions): ApiConnection {
-  const { gateway, host, signal, enterPod, userAgent = 'kubectl/v1.36.2' } = options;
+  const { gateway, host, enterPod, userAgent = 'kubectl/v1.36.2' } = options;
+  let { signal } = options;
   const address = addressOf(target.server);
   const tls = tlsOf(target);
   const plain = connectionTo(
@@ -45,6 +46,8 @@ export function connectToApi(target: ConnectionTarget, options: ConnectionOption
     const opened = gateway.inject({ type: 'request', host, address, tls, timeoutMs: 0, body });
     if (!opened.ok || opened.call === undefined) return { error: opened.ok ? 'EOF' : opened.error };
     const entered = await openPodTerminal(gateway, opened.call, request.stdout, signal);
+    // With a terminal, Ctrl-C is for the pod: kubectl goes on, and `run --rm` deletes the pod.
+    if (signal.aborted) signal = new AbortController().signal;
     const end = 'end' in entered ? entered.end : await enter(entered.terminal);
     gateway.inject({ type: 'cancel', call: opened.call });
     return execEnd(responseOf(end), request);

@@ -5,8 +5,16 @@ const CLONE = 'git clone --depth 1 https://github.com/kubernetes/website';
 
 const english = {
   wentBack: (seconds: number, time: string) => `Went back ${seconds} s, to ${time}`,
-  insteadOfDocker:
-    'The nodes run containerd. List containers with `kubectl get pods -A`, or on a node (`ssh NODE`) with `crictl ps`.',
+  /** Programs that are not simulated → what to do instead. */
+  instead: {
+    'docker nerdctl podman':
+      'The nodes run containerd. List containers with `kubectl get pods -A`, or on a node (`ssh NODE`) with `crictl ps`.',
+    'kind k3d gcloud aws az eksctl kops':
+      'The cluster exists already: go on with kubectl, without --context. `ssh NODE` opens a node; --cluster chooses another cluster.',
+    'cfssl easyrsa': 'Make keys and certificates with `openssl genrsa`, `openssl req` and `openssl x509 -req`.',
+    'mongosh mysql psql redis-cli': 'The pod of the server has this client: use `kubectl exec -it POD -- CLIENT`.',
+    kustomize: 'Type `kubectl kustomize DIR` or `kubectl apply -k DIR`.',
+  },
   examples: {
     noCheckout: (url: string) =>
       `the Internet. ${url} is not built in.
@@ -50,8 +58,15 @@ explain SUBJECT   what replaced it, and since when; the subjects are below`,
 
 const spanish: typeof english = {
   wentBack: (seconds, time) => `Retrocediste ${seconds} s, hasta ${time}`,
-  insteadOfDocker:
-    'Los nodos usan containerd. Lista los contenedores con `kubectl get pods -A`, o en un nodo (`ssh NODO`) con `crictl ps`.',
+  instead: {
+    'docker nerdctl podman':
+      'Los nodos usan containerd. Lista los contenedores con `kubectl get pods -A`, o en un nodo (`ssh NODO`) con `crictl ps`.',
+    'kind k3d gcloud aws az eksctl kops':
+      'El clúster ya existe: sigue con kubectl, sin --context. `ssh NODO` abre un nodo; --cluster elige otro clúster.',
+    'cfssl easyrsa': 'Crea claves y certificados con `openssl genrsa`, `openssl req` y `openssl x509 -req`.',
+    'mongosh mysql psql redis-cli': 'El pod del servidor trae este cliente: usa `kubectl exec -it POD -- CLIENTE`.',
+    kustomize: 'Escribe `kubectl kustomize DIR` o `kubectl apply -k DIR`.',
+  },
   examples: {
     noCheckout: (url) =>
       `Internet. ${url} no viene incluido.

@@ -20,6 +20,8 @@ export interface PodTerminal {
 const TRAVEL_MS = 10;
 /** Longest wait for the echo of typed text. There is none while a password is typed. */
 const ECHO_US = 100_000;
+/** An unfinished line that nobody reads an answer to for this long is output, not a prompt. */
+const PROMPT_US = 200_000;
 const INTERRUPT_US = 1_000_000;
 
 /** @returns `end` if the command exited without reading input */
@@ -55,8 +57,12 @@ export async function openPodTerminal(
       if (length > 0) show(plain(received.slice(0, length)));
       received = received.slice(length);
     };
+    let unfinishedSince: number | undefined;
     const isOver = () => {
       if (received.includes('\n')) pass(false);
+      const isUnfinished = received !== '' && expected === '' && inputReaderOf(world.kernel.state, call) === undefined;
+      unfinishedSince = isUnfinished ? (unfinishedSince ?? world.now) : undefined;
+      if (unfinishedSince !== undefined && world.now - unfinishedSince > PROMPT_US) pass(true);
       if (end !== undefined || !world.kernel.state.calls.has(call)) return true;
       // The typed line has arrived when its echo returns, or after ECHO_US without one.
       const hasArrived = expected !== echo || received !== '' || world.now > began + ECHO_US;

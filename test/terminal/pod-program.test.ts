@@ -65,3 +65,17 @@ it('kubectl in a container opens a shell in another one, and a debugging contain
   await say(shell, 'exit');
   expect(shell.prompt()).toBe('root@tool:/# ');
 });
+
+it('a loop that prints no newline is seen while it runs, and Ctrl-C ends it and its pod', async () => {
+  const { shell } = openStage({ cluster: 'single', seed: 1, bootSeconds: 60 });
+  const keys = new AbortController();
+  let screen = '';
+  const line = `kubectl run -it load --rm --image=busybox --restart=Never -- sh -c 'while true; do echo -n OK; sleep 1; done'`;
+  const show = (text: string) => {
+    screen += text;
+    if (screen.endsWith('OKOKOK')) keys.abort();
+  };
+  await shell.run(line, show, keys.signal);
+  expect(screen).toContain('pod "load" deleted');
+  expect(await say(shell, 'kubectl get pods')).toBe('No resources found in default namespace.');
+});

@@ -59,7 +59,7 @@ export const agnhostImages = (): Images => ({
     megabytes: 3,
     memoryMegabytes: 4,
     base: 'busybox',
-    // This program became a command of agnhost, unchanged.
+    // This program became a command of agnhost.
     entrypoint: ['/agnhost', 'serve-hostname'],
     programs: { agnhost: 'agnhost' },
   },

@@ -80,7 +80,8 @@ const serveHostname: Server<{ speaksHttp: boolean }> = {
       const request = httpRequestOf(run, incoming);
       if (request === undefined) return;
       if (!isProbe(request)) goLog(run, `HTTP request from ${fromIp}:${clientPort(call)}`);
-      io.reply(call, responseOf(io, { body: io.hostname }));
+      // Only serve_hostname has the tag `latest`: an early build, which ends the line.
+      io.reply(call, responseOf(io, { body: io.hostname + (run.me.config?.tag === 'latest' ? '\n' : '') }));
     } else {
       goLog(run, `${isRawText(body) && body.isDatagram ? 'UDP' : 'TCP'} request from ${fromIp}:${clientPort(call)}`);
       if (isRawText(body)) io.reply(call, { text: io.hostname, closes: true });

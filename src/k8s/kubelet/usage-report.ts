@@ -9,6 +9,7 @@ import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
 import { type ContainerStats, SYSTEM_BYTES } from '../api/protocols/cri.ts';
 import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
+import { featureMetric } from '../client/settings/feature-metric.ts';
 import type { KubeletMemory } from './memory.ts';
 
 const NANO = 1e9;
@@ -139,6 +140,7 @@ export function kubeletMetrics(me: KubeletMemory, io: Io): string {
       1,
       { git_version: 'v1.36.2', major: '1', minor: '36', platform: 'linux/amd64' },
     ),
+    featureMetric(),
     gauge(
       'process_start_time_seconds',
       '[ALPHA] Start time of the process since unix epoch in seconds.',

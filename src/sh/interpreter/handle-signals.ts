@@ -68,15 +68,18 @@ export function handleSignals(run: ShellRun): boolean {
       run.io.kill(task.wait.process, signal === 'KILL' ? 'SIGKILL' : signal === 'HUP' ? 'SIGHUP' : 'SIGTERM');
       continue;
     }
+    // Unlike bash, `sh -c` has a handler for SIGINT, so it ends even as the first process.
+    const isCaught = signal === 'INT' && !task.isBash && task.options.includes('c') && !isReplaced(task);
+    const isSafe = isProtected(me, task) && !isCaught;
     const inner = task.frames.at(-1);
     if (signal === 'INT' && inner?.k === 'command' && inner.node !== undefined && task.wait !== undefined) {
       // Ctrl-C ends the foreground command and the shell, unless the shell is the first process of the container.
       task.wait = undefined;
       finishCommand(run, inner, 130);
-      if (isProtected(me, task)) continue;
+      if (isSafe) continue;
     }
     // The kernel protects the first process of a container: signals without a handler have no effect.
-    if (HARMLESS.has(signal) || isProtected(me, task)) continue;
+    if (HARMLESS.has(signal) || isSafe) continue;
     endTask(run, 128 + signalNumber(signal));
     if (me.ended.has(task.pid)) me.killed.set(task.pid, signal);
     return true;

@@ -93,6 +93,10 @@ const ELSEWHERE = [
   'pstree',
   'findmnt',
   'logger',
+  // What the pages of kubernetes.io have their readers install.
+  ...'aws az brew cfssl cfssljson cosign easyrsa eksctl gcloud go k3d kind kompose kops make mongosh mvn mysql pip psql redis-cli telepresence'.split(
+    ' ',
+  ),
 ];
 
 const elsewhere = ELSEWHERE.map(
@@ -100,8 +104,8 @@ const elsewhere = ELSEWHERE.map(
     name,
     run(_args, io: CommandIo) {
       const exitCode = notSimulated(io, name);
-      if (['docker', 'nerdctl', 'podman'].includes(name))
-        io.stderr(`${ownWords(io.memory.language()).insteadOfDocker}\n`);
+      const hints = Object.entries(ownWords(io.memory.language()).instead);
+      for (const [names, hint] of hints) if (names.split(' ').includes(name)) io.stderr(`${hint}\n`);
       return exitCode;
     },
   }),

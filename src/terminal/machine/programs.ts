@@ -5,7 +5,7 @@ import { installedName, programFile } from '../../linux/container/installed-prog
 import { absolute, readText, stat } from '../../sh/files.ts';
 import type { BaseFiles, Programs } from '../../sh/host.ts';
 import { isExecutable, scriptAt } from '../../sh/interpreter/find-command.ts';
-import { processes } from '../../sh/interpreter/process-list.ts';
+import { processes, programOf } from '../../sh/interpreter/process-list.ts';
 import { ShellError, type ShellRun, type TaskContext } from '../../sh/task.ts';
 import { notSimulated } from '../../sh/tools/options.ts';
 import { ADMIN_PROGRAMS, isStandardProgram } from './other-programs.ts';
@@ -26,7 +26,7 @@ export function machinePrograms(
 ): BaseFiles & Programs {
   return {
     baseFile(run, path) {
-      const text = others.get(path)?.();
+      const text = others.get(path)?.() ?? processFile(run, path);
       if (text !== undefined) return { text, mode: 0o644 };
       const [, admin, name = ''] = PROGRAM.exec(path) ?? [];
       const isThere = names.has(name) || isStandardProgram(name);
@@ -51,6 +51,17 @@ export function machinePrograms(
       return run.commands.tools.get(installedName(text) ?? '') ?? { start: (own) => notSimulated(own, name) };
     },
   };
+}
+
+/** The files in /proc/PID that follow from a process's command line. */
+function processFile(run: TaskContext, path: string): string | undefined {
+  const [, pid, name] = /^\/proc\/(\d+|self)\/(cmdline|comm)$/.exec(path) ?? [];
+  if (pid === undefined) return undefined;
+  const row = processes(run).find((each) => each.pid === (pid === 'self' ? run.task.pid : Number(pid)));
+  if (row === undefined) return undefined;
+  return name === 'comm'
+    ? `${(row.name ?? programOf(row.command)).slice(0, 15)}\n`
+    : `${row.command.replaceAll(' ', '\0')}\0`;
 }
 
 function isOfEndedProcess(run: TaskContext, path: string): boolean {

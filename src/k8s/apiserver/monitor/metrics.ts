@@ -5,6 +5,7 @@
 
 import { SECOND } from '../../../lib/units.ts';
 import { counter, gauge, histogramSamples, metricsText, plain, type Sample } from '../../api/protocols/prometheus.ts';
+import { featureMetric } from '../../client/settings/feature-metric.ts';
 import { flowMetrics } from '../fairness/flow-metrics.ts';
 import type { ApiServer, Server } from '../memory.ts';
 import { isRead } from '../request.ts';
@@ -66,6 +67,7 @@ export function serverMetrics({ me, io }: Server, version: string): string {
       "[ALPHA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
       [{ labels: { git_version: version, major: '1', minor: '36', platform: 'linux/amd64' }, value: 1 }],
     ),
+    featureMetric(),
     counter(
       'process_cpu_seconds_total',
       '[ALPHA] Total user and system CPU time spent in seconds.',

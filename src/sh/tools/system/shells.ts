@@ -34,6 +34,8 @@ const shellInside: Tool<{ text: string; readonly isReading: true; linesBefore: n
     const { task } = run;
     task.name = /^\/\S*sh(?= |$)/.exec(task.title)?.[0] ?? (task.isBash ? 'bash' : 'sh');
     if (task.isBash) task.origin = { name: '', linesBefore: 0 };
+    // Debian's sh is dash, whose echo always reads backslashes.
+    setOption(task, 'xpg_echo', !task.isBash && stat(run, '/etc/debian_version') !== undefined);
     startVariables(task);
     delete task.disabled;
     delete task.completions;

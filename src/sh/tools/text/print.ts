@@ -18,11 +18,18 @@ function unicodeOf({ task }: ShellRun): Pick<EscapeRules, 'unicode'> {
   return task.isBash ? { unicode: hasCharacters(task) ? 'characters' : 'numbers' } : {};
 }
 
+/** Whether this is /bin/echo, named by its path or started by a tool, and not the shell's own. */
+function isProgram({ task }: ShellRun): boolean {
+  const frame = task.frames.at(-1);
+  return frame?.k === 'command' && (frame.node === undefined || frame.words.fields[0]?.includes('/') === true);
+}
+
 const echo: SimpleTool = (run, args) => {
   let at = 0;
   let hasNewline = true;
-  let escapes = run.task.shopt.has('xpg_echo');
-  for (; /^-[neE]+$/.test(args[at] ?? ''); at++) {
+  let escapes = run.task.shopt.has('xpg_echo') && !isProgram(run);
+  const isDash = escapes && !run.task.isBash;
+  for (; isDash ? at === 0 && args[0] === '-n' : /^-[neE]+$/.test(args[at] ?? ''); at++) {
     hasNewline &&= !args[at]!.includes('n');
     if (/[eE]/.test(args[at]!)) escapes = args[at]!.lastIndexOf('e') > args[at]!.lastIndexOf('E');
   }
