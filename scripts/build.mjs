@@ -1,13 +1,16 @@
 // Builds dist/: the sources as ES modules without dependencies, and data that is computed now to make every start faster.
+
 import { createHash } from 'node:crypto';
 import { copyFileSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { isBuiltin } from 'node:module';
 import { dirname, isAbsolute, join, relative } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'rolldown';
-import { buildPage, inkHost, isOfInk, workerFiles } from './build-page.mjs';
+import { buildPage, smallBrotli, workerFiles } from './build-page.mjs';
 import { codeSplitting } from './chunks.mjs';
+import { inkPackages } from './ink-packages.mjs';
 import { lazyFiles } from './lazy-files.mjs';
+import { FONT_FILE, letterOutlines } from './letters.mjs';
 import { thirdPartyLicenses } from './licenses.mjs';
 
 const root = dirname(dirname(fileURLToPath(import.meta.url)));
@@ -41,9 +44,9 @@ const { output: chunks } = await build({
   resolve: { conditionNames: ['node', 'import', 'default'], mainFields: ['module', 'main'] },
   checks: { ineffectiveDynamicImport: false, pluginTimings: false },
   preserveEntrySignatures: 'allow-extension',
-  plugins: [inkHost(root), lazy.plugin],
+  plugins: [inkPackages(root), smallBrotli, lazy.plugin],
   // Ink imports its developer tools only if DEV is set.
-  external: (id, importer) => id === 'react-devtools-core' || (isBuiltin(id) && !isOfInk(importer)),
+  external: (id) => id === 'react-devtools-core' || isBuiltin(id),
   transform: { target: 'node20.19', define: { ...define, ...lazy.define } },
   output: {
     dir: outdir,
@@ -76,10 +79,12 @@ data['page-files.json'] = JSON.stringify([
   // The page fetches a lesson's image only when it opens that lesson.
   ...Object.keys(data).filter((name) => !name.endsWith('.image')),
 ]);
+data['letters.json'] = JSON.stringify(letterOutlines());
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = [
   ...chunks.flatMap(({ modules }) => Object.keys(modules).filter((id) => modules[id].renderedLength > 0)),
   ...page,
+  FONT_FILE,
 ];
 writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));
 

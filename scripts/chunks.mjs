@@ -2,7 +2,9 @@
 import { join } from 'node:path';
 
 const PROGRAM = ['cli/main.ts', 'library/index.ts'];
-const FRAME = ['cli/commands/tutor.ts', 'ui/lesson-preview.ts'];
+const FRAME = ['cli/commands/tutor.ts'];
+const WORKER = ['web/worker/worker.ts'];
+const PAGE = [...WORKER, 'web/worker/page-tutor.ts', 'lessons/run.ts', 'ui/plain.ts'];
 const CLUSTER = ['cluster/world.ts'];
 const LIBRARY = ['library/create-cluster.lazy.ts'];
 const SHELL = ['terminal/shell.ts'];
@@ -22,13 +24,17 @@ const COMMANDS = [
 /** A module goes to the first file whose lists of sources all import it. So no file imports one below it. Rolldown places all other modules. */
 const FILES = [
   ['basics', [...PROGRAM, ...FRAME], [...CLUSTER, ...SHELL, ...LIBRARY]],
+  ['basics', [...PROGRAM, ...TUTOR], WORKER],
+  ['basics', PROGRAM, PAGE],
   ['program', PROGRAM],
   ['texts', FRAME, COMMANDS],
-  ['frame', FRAME],
+  ['frame', FRAME, PAGE],
+  ['start', FRAME],
   ['cluster', CLUSTER],
   ['gateway', [...TUTOR, ...SHELL], LIBRARY],
   ['sessions', TUTOR, COMMANDS],
-  ['tutor', TUTOR],
+  ['tutor', TUTOR, PAGE],
+  ['terminal-view', TUTOR],
   ['transport', SHELL, ['cli/commands/serve.ts']],
   ['sh', SHELL, APPS],
   ['shell', SHELL],

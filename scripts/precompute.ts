@@ -1,4 +1,5 @@
 /** Data that the build computes once to make every start faster: parsed lessons, the first cluster, images of clusters, the field descriptions. */
+
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { kubeadmFiles } from '../src/cluster/bootstrap/files.ts';
@@ -14,6 +15,8 @@ import { lessonRecipe } from '../src/lessons/start/recipe.ts';
 import { nodeFiles } from '../src/node/files.ts';
 import { imageName } from '../src/platform/image-name.ts';
 import { createClusterReader } from '../src/tutor/cluster/cluster-view.ts';
+import { openDemo } from '../src/tutor/demo/demo.ts';
+import { DEMO_ASSET, demoLesson } from '../src/tutor/demo/demo-world.ts';
 import { kubernetesDescriptions } from './descriptions.ts';
 
 /** They open at once from a fresh installation. Each takes 0.2 to 0.4 MB of the package. */
@@ -30,7 +33,8 @@ export async function precompute(root: string): Promise<Record<string, string | 
   return {
     ...lessonAssets(lessons),
     [DEFAULT_IMAGE.file]: await makeImage(DEFAULT_IMAGE.recipe),
-    ...(await lessonImages(lessons.filter(({ id }) => PACKAGED_LESSONS.includes(id)))),
+    ...(await lessonImages([demoLesson, ...lessons.filter(({ id }) => PACKAGED_LESSONS.includes(id))])),
+    [DEMO_ASSET]: JSON.stringify((await openDemo()).view()),
     [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
     'placement.json': JSON.stringify(placement),
     // The files of kubeadm, because signing their certificates takes a while.
@@ -41,7 +45,7 @@ export async function precompute(root: string): Promise<Record<string, string | 
   };
 }
 
-async function lessonImages(lessons: readonly Lesson[]): Promise<Record<string, Uint8Array>> {
+async function lessonImages(lessons: readonly Pick<Lesson, 'world'>[]): Promise<Record<string, Uint8Array>> {
   const images: Record<string, Uint8Array> = {};
   for (const recipe of lessons.map((lesson) => lessonRecipe(lesson)))
     images[imageName(recipe)] = gzipSync(await makeImage(recipe), { level: 9 });

@@ -13,6 +13,8 @@ export const SLOW_FILES = [
   'test/released/commands.test.ts',
   'test/dev/fuzz/fuzzer.test.ts',
   'test/web/talk.test.ts',
+  'test/web/accessibility.test.ts',
+  'test/web/static-pages.test.ts',
   'test/serve/streams.test.ts',
   'test/serve/helm-parity.test.ts',
   'test/serve/learn-on.test.ts',

@@ -91,6 +91,7 @@ export const commands: readonly Command[] = [
         name: 'room',
         about: 'with --present: the audience follows in their browsers, each with a cluster of their own',
       },
+      { name: 'browser', about: 'with --present: project from a browser; prints the links to the talk and its notes' },
       ...listening,
       {
         name: 'export',
@@ -141,6 +142,7 @@ export const commands: readonly Command[] = [
         value: 'DIR',
         about: 'write the page and its prepared lessons as static files for any web server',
       },
+      { name: 'link', value: 'URL', about: 'where the site will be published; link previews need it for their images' },
       { ...language, about: "language (default: that of the visitor's browser)" },
       lessonFolders,
     ],

@@ -1,17 +1,18 @@
-/** `learn --present --room`: serves the page to the audience, with the room and the lessons to take home. */
+/** Serves the page for a talk: to the audience with `--room`, with the lessons to take home, and to the speaker with `--browser`. */
 import type { Lesson } from '../lessons/lesson.ts';
-import { type Listening, servePage } from '../serve/page/page-server.ts';
-import { openRoom } from '../serve/page/room.ts';
+import { type Listening, type PageServer, servePage } from '../serve/page/page-server.ts';
+import { openRoom, type ServedRoom } from '../serve/page/room.ts';
 import { createSite } from '../serve/page/site.ts';
 import { createSiteImages, imagePath } from '../serve/page/site-images.ts';
-import type { Room } from '../tutor/present/room.ts';
 import { invitationTo } from '../tutor/present/room-stage.ts';
 import type { LinkSlide } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { composeLastSlide } from '../ui/parts/last-slide.ts';
-import type { CommandContext } from './command.ts';
+import { addressOf, type Link } from '../web/link.ts';
+import { type CommandContext, complain, exitStatus } from './command.ts';
 import { themeFor } from './commands/tutor.ts';
 import { takeHomePage } from './take-home.ts';
+import { waitForEnd } from './wait-for-end.ts';
 
 export interface RoomOptions {
   readonly listening: Listening;
@@ -23,7 +24,8 @@ export interface RoomOptions {
 }
 
 export interface StartedRoom {
-  readonly room: Room;
+  readonly room: ServedRoom;
+  readonly served: PageServer;
   /** For the last slide. */
   readonly link: string;
   readonly invitation: LinkSlide;
@@ -33,17 +35,48 @@ export interface StartedRoom {
 
 const takeHomePath = 'take-home.html';
 
-/** @returns an error message if it cannot be opened */
-export async function startRoom(
+/** @returns an error message if it cannot listen */
+async function serveTalk(
   { listening, language, presented, lessons }: RoomOptions,
-  { environment, platform, stdout }: CommandContext,
-): Promise<StartedRoom | string> {
-  const site = new Map(createSite(platform.files, { language, lessons, hasRoom: true }));
+  hasRoom: boolean,
+  { platform }: CommandContext,
+) {
+  const site = new Map(await createSite(platform.files, { language, lesson: presented[0]?.id, lessons, hasRoom }));
   // Only those of the talk, so that the audience cannot keep the speaker's machine busy.
   const images = createSiteImages(presented, 1);
   const served = await servePage(site, listening, images);
   if (typeof served === 'string') return served;
   for (const lesson of presented) void images.get(imagePath(lesson));
+  return { site, served };
+}
+
+/** Serves the talk until Ctrl-C. @returns the exit status */
+export async function presentInBrowser(
+  options: RoomOptions,
+  talk: Link,
+  hasRoom: boolean,
+  context: CommandContext,
+): Promise<number> {
+  const { ended } = waitForEnd(false);
+  const opened = await (hasRoom ? startRoom(options, context) : serveTalk(options, false, context));
+  if (typeof opened === 'string') return complain(context, opened, exitStatus.failed);
+  const { link, room } = 'room' in opened ? opened : {};
+  const at = (place: Link) => opened.served.address + addressOf({ ...place, lang: options.language });
+  const { inBrowser } = textFor(options.language).present;
+  context.stdout.write(inBrowser(at({ ...talk, link: talk.link ?? link, key: room?.key }), at({ view: 'notes' })));
+  await ended;
+  room?.close();
+  opened.served.close();
+  return exitStatus.good;
+}
+
+/** @returns an error message if it cannot be opened */
+export async function startRoom(options: RoomOptions, context: CommandContext): Promise<StartedRoom | string> {
+  const { language, presented } = options;
+  const { environment, stdout } = context;
+  const opened = await serveTalk(options, true, context);
+  if (typeof opened === 'string') return opened;
+  const { served, site } = opened;
   const room = openRoom(served);
   const { present } = textFor(language);
   stdout.write(`${served.address}\n${served.isPublic ? present.roomIsPublic : present.roomIsLocal}\n`);
@@ -55,6 +88,7 @@ export async function startRoom(
   const invitation = invitationTo(room);
   return {
     room,
+    served,
     link: served.address + takeHomePath,
     invitation,
     draw: (width, height) => [

@@ -21,7 +21,10 @@ export async function takeHomePage(talk: TakeHome): Promise<string> {
   // Node runs only the built program in a worker, not the sources.
   if (!import.meta.url.endsWith('.js')) return played(talk);
   const worker = new Worker(new URL(import.meta.url), { workerData: { role: ROLE, talk } });
-  const [page] = await once(worker, 'message');
+  const answering = once(worker, 'message');
+  // A talk that ends early does not wait for its page.
+  worker.unref();
+  const [page] = await answering;
   return page;
 }
 

@@ -3,3 +3,5 @@ export const PROJECT_ADDRESS: string | undefined = undefined;
 
 /** Follows "report it" in a message: ` at ADDRESS`, or nothing. */
 export const AT_PROJECT_ADDRESS = PROJECT_ADDRESS === undefined ? '' : ` at ${PROJECT_ADDRESS}`;
+
+export const PACKAGE_ADDRESS = 'https://www.npmjs.com/package/k8s-descompuesto';

@@ -6,7 +6,7 @@ import type { Examples } from './examples.ts';
 import type { Files } from './files.ts';
 import type { Conversation, ConversationOptions, Device, DeviceOptions } from './terminal.ts';
 
-export interface Platform {
+export interface TutorPlatform {
   readonly files: Files;
   readonly program: Program;
   /** Compression for shared sessions; without it, as in a browser, they are compressed with deflate. */
@@ -17,12 +17,16 @@ export interface Platform {
   readonly download?: (name: string, text: string) => void;
   /** False if the terminal is known to ignore OSC 52 (copy to clipboard). */
   readonly canCopy: boolean;
+  openConversation(options: ConversationOptions): Promise<Conversation>;
+}
+
+/** A platform with a terminal. */
+export interface Platform extends TutorPlatform {
   /**
    * Takes over the screen.
    * @param first  returns the first frame, written together with the switch so that the screen is never empty
    */
   openDevice(options: DeviceOptions, first: (width: number, height: number) => string): Device;
-  openConversation(options: ConversationOptions): Promise<Conversation>;
 }
 
 /** The running program. */

@@ -1,6 +1,8 @@
 /** Starts a session: opens its first screen, lets real time pass in the cluster on screen, and checks the goals. */
+
 import { areLazyFilesLoaded, loadLazyFiles } from '../platform/lazy-files.ts';
 import { prepareAhead } from './lessons/lessons-ahead.ts';
+import type { Talk } from './present/talk.ts';
 import type { Session } from './session.ts';
 
 /** The cluster runs every `passEveryMs` for at most `passBudgetMs`; the rest of the time is for keys and drawing. */
@@ -51,4 +53,16 @@ export function openFirstScreen(session: Session): void {
   if (message !== '') session.say(message);
   if (lessonId !== undefined)
     session.begin(lessonId === 'next' ? session.scene().allLessons.find(({ isNext }) => isNext)?.id : lessonId);
+}
+
+/** Loads the presenter, and lets it type and wait. */
+export async function startTalk(session: Session, talk: Talk): Promise<void> {
+  const [{ present }, { tickMs }] = await Promise.all([
+    import('./present/talk.ts'),
+    import('./present/presenter.ts'),
+    loadLazyFiles(),
+  ]);
+  const presenter = present(session, talk);
+  session.presenter = presenter;
+  setInterval(() => presenter.tick() && session.view.onChange(), tickMs);
 }

@@ -2,7 +2,7 @@
 
 import type { World } from '../cluster/world.ts';
 import type { ExamPlan } from '../lessons/exam/plan.ts';
-import type { Platform } from '../platform/platform.ts';
+import type { TutorPlatform } from '../platform/platform.ts';
 import type { Commands } from './commands/commands.ts';
 import type { ExamRun } from './exam/exam-state.ts';
 import type { Talk } from './present/talk.ts';
@@ -15,7 +15,7 @@ import type { ClusterProvider, LessonProvider } from './view.ts';
 export type Edit = (text: string, path: string) => Promise<string | undefined>;
 
 export interface TutorOptions {
-  readonly platform: Platform;
+  readonly platform: TutorPlatform;
   readonly language: Language;
   /** Called when the user switches the language. */
   readonly onLanguage?: ((language: Language) => void) | undefined;
@@ -59,6 +59,8 @@ export interface ViewPort {
   onLoaded?(): void;
   /** Receives output and notes as they arrive, for a view that only appends. */
   readonly echo?: (output: Note | string) => void;
+  /** @returns a cluster for the first screen, instead of the sandbox's */
+  readonly welcomeCluster?: () => ClusterProvider | undefined;
   /** Whether it can show the tutor's own editor. */
   readonly hasEditor?: boolean;
   /** Commands that this view carries out in its own way. */

@@ -1,4 +1,5 @@
 /** What a program around the tutor, such as the web page, can see and do. Both the full-screen tutor and the plain one offer it. */
+import type { Note } from './shell/scrollback.ts';
 import type { Language } from './text/language.ts';
 import type { ClusterProvider, LessonRun } from './view.ts';
 
@@ -16,6 +17,8 @@ export interface Remote {
   turn(direction: 'back' | 'next'): void;
   /** Types a line into the shell; resolves when it has run. */
   type(line: string): Promise<void>;
+  /** Prints a note below the output, and takes back the earlier one with this key. */
+  replaceNote(key: string, note: Note | undefined): void;
 }
 
 const pollMs = 20;

@@ -17,6 +17,10 @@ export function remoteOf(session: Session): Remote {
       await untilLoaded();
     },
     turn: (direction) => session.give(direction === 'next' ? 'nextStep' : 'previousStep'),
+    replaceNote(key, note) {
+      session.shell?.takeBack(key);
+      if (note) session.shell?.tell({ ...note, key });
+    },
     async type(line) {
       session.shell?.interrupt();
       await untilFree();

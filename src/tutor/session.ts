@@ -173,7 +173,8 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       return actor.getSnapshot().context;
     },
     get cluster() {
-      return open?.cluster ?? home;
+      const isWelcome = actor.getSnapshot().value.screen === 'welcome';
+      return open?.cluster ?? (isWelcome ? view.welcomeCluster?.() : undefined) ?? home;
     },
     get run() {
       return open?.run;

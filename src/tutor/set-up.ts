@@ -10,7 +10,7 @@ import { enter } from '../lessons/start/prepare.ts';
 import type { Files } from '../platform/files.ts';
 import { loadLazyFiles, withLazyFilesIfNeeded } from '../platform/lazy-files.ts';
 import type { OutsideEditor } from '../platform/outside-editor.ts';
-import type { Platform } from '../platform/platform.ts';
+import type { TutorPlatform } from '../platform/platform.ts';
 import type { OpenedSession } from '../terminal/sessions/open-session.ts';
 import { createShell } from '../terminal/shell.lazy.ts';
 import { type Attach, createWorldProvider } from './cluster/provider.ts';
@@ -31,7 +31,7 @@ const seedOfHome = 1;
 const freshProgress: LoadedProgress = { state: 'new', progress: { version: progressVersion, lessons: {} } };
 
 export interface TutorSettings {
-  readonly platform: Platform;
+  readonly platform: TutorPlatform;
   /** Directory for progress and unfinished lessons. */
   readonly directory: string;
   readonly language: Language;

@@ -38,7 +38,7 @@ export interface StageState {
   /** The right option, once revealed. */
   readonly answer: string | undefined;
   /** The right option of an earlier prediction whose outcome is on screen now, and the one that most of the audience chose. Markdown. */
-  readonly verdict?: { readonly answer: string; readonly guess: string | undefined } | undefined;
+  readonly verdict?: { readonly step: number; readonly answer: string; readonly guess: string | undefined } | undefined;
   /** Index of the first line of output of the current step. */
   readonly firstLine?: number | undefined;
   /** Covers the lesson with a black screen, so that the audience looks at the speaker, or with a slide. */

@@ -1,6 +1,8 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says those that are new. */
+
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
+import { successOf } from '../tutor/lessons/to-do.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
 import type { TutorScene } from '../tutor/scene.ts';
@@ -11,7 +13,7 @@ import type { LessonView } from '../tutor/view.ts';
 import { composeMarkdown } from './parts/markdown.ts';
 import { createTheme } from './theme.ts';
 import { splitQuestion } from './work/pages.ts';
-import { pinnedRows, successOf } from './work/pinned.ts';
+import { pinnedRows } from './work/pinned.ts';
 
 export interface Statement {
   /** `picture` and `detail` change often, so they are said only after input or together with other news. */

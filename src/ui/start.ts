@@ -1,12 +1,11 @@
 /** Runs the tutor on the real terminal until the user quits. */
-import { plainText } from '../lessons/schema/plain-text.ts';
-import { AT_PROJECT_ADDRESS } from '../lib/project-address.ts';
-import { InputError } from '../platform/input-error.ts';
+
 import type { OutsideEditor } from '../platform/outside-editor.ts';
-import type { Platform, Program } from '../platform/platform.ts';
+import type { Platform } from '../platform/platform.ts';
 import { crashText } from '../tutor/cluster/crash-report.ts';
 import type { TutorOptions } from '../tutor/options.ts';
 import { until } from '../tutor/remote.ts';
+import { bugReporter, bugStatus } from './bug-report.ts';
 import type { Painter } from './mount.tsx';
 import { plainFrame } from './plain-frame.ts';
 import type { Theme } from './theme.ts';
@@ -26,27 +25,6 @@ export interface StartOptions {
   readonly lessonWaitMs?: number;
   /** Loads the simulator and creates the tutor, which takes a moment. */
   readonly setUp: () => Promise<Omit<TutorOptions, 'onBug' | 'onQuit'>>;
-}
-
-/** Exit status after a bug of the tutor itself. */
-export const bugStatus = 70;
-
-/**
- * @param repro  returns what is needed to reproduce the bug, once the tutor runs
- * @returns a function that reports a bug, or a mistake in a user's file, and exits
- */
-export function bugReporter(program: Program, repro: () => string | undefined): (error: unknown) => void {
-  return (error) => {
-    if (error instanceof InputError) {
-      program.complain(`k8s-descompuesto: ${plainText(error.message)}\n`);
-      return program.exit(error.status);
-    }
-    const message = error instanceof Error ? (error.stack ?? error.message) : String(error);
-    program.complain(
-      `k8s-descompuesto: this is our bug, sorry: ${plainText(message)}\nPlease report it${AT_PROJECT_ADDRESS} with what makes it happen again: ${repro() ?? 'the start'}\nYour progress is saved.\n`,
-    );
-    program.exit(bugStatus);
-  };
 }
 
 /** Resolves when the tutor runs. When the user quits, it restores the terminal and exits the program. */

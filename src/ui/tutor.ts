@@ -4,9 +4,8 @@ import { loadLazyFiles } from '../platform/lazy-files.ts';
 import type { Device } from '../platform/terminal.ts';
 import { autoplay } from '../tutor/autoplay.ts';
 import type { TutorSnapshot } from '../tutor/machine.ts';
-import { openFirstScreen, startClock } from '../tutor/main-loop.ts';
+import { openFirstScreen, startClock, startTalk } from '../tutor/main-loop.ts';
 import type { TutorOptions } from '../tutor/options.ts';
-import type { Talk } from '../tutor/present/talk.ts';
 import type { Remote } from '../tutor/remote.ts';
 import type { TutorScene } from '../tutor/scene.ts';
 import { createSession, type Session } from '../tutor/session.ts';
@@ -63,17 +62,6 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
     draw(true);
   };
 
-  const present = async (talk: Talk) => {
-    const [{ present: createPresenter }, { tickMs }] = await Promise.all([
-      import('../tutor/present/talk.ts'),
-      import('../tutor/present/presenter.ts'),
-      loadLazyFiles(),
-    ]);
-    const presenter = createPresenter(session, talk);
-    session.presenter = presenter;
-    setInterval(() => presenter.tick() && draw(false), tickMs);
-  };
-
   openFirstScreen(session);
   return {
     session,
@@ -91,7 +79,7 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
       session.actor.subscribe(({ context }) => terminal.listenToMouse(context.hasMouse));
       terminal.onResize(resize);
       terminal.onResume(resize);
-      if (options.talk) present(options.talk).catch(options.onBug);
+      if (options.talk) startTalk(session, options.talk).catch(options.onBug);
       else if (options.isAuto)
         loadLazyFiles()
           .then(() => autoplay(session))

@@ -1,22 +1,58 @@
-/** Links into the page: `#lesson=ID`, `#moment=TEXT`, `#saved=NAME`, each with an optional `lang`. Browsers do not send this part to the server. */
-export interface Link {
-  readonly lesson?: string | undefined;
+/**
+ * Places in the site. The first page, the list and each lesson have a static page in each language. Everything can also be named in the fragment,
+ * as in `#lesson=ID&lang=es`, which browsers do not send to the server.
+ */
+const fields = [
+  'lesson',
+  /** `lessons`, `sandbox`, `exam`, `placement` or `notes`. */
+  'view',
+  /** A path through the lessons, such as `CKA`. */
+  'path',
+  /** The name of a moment that is saved in this browser. */
+  'saved',
+  /** The lessons of a talk, separated by commas; its length; the address for its last slide; the secret of its room. */
+  'present',
+  'minutes',
+  'link',
+  'key',
+  'lang',
   /** The text that `share` prints. */
-  readonly moment?: string | undefined;
-  /** Name of a moment that is saved in this browser. */
-  readonly saved?: string | undefined;
-  readonly lang?: string | undefined;
+  'moment',
+] as const;
+
+export type Link = { readonly [Field in (typeof fields)[number]]?: string | undefined };
+
+/** @param address  relative to the site's root, without a query. Some hosts drop `.html` */
+export function parseLink(address: string): Link {
+  const [path = '', hash = ''] = address.split('#');
+  const [, lang, list, lesson] = /^(en|es)\/(?:(lessons)|learn\/([^/.]+))?/.exec(path) ?? [];
+  const values = new URLSearchParams(hash);
+  const named: Link = Object.fromEntries(
+    fields.flatMap((field) => (values.get(field) ? [[field, values.get(field)]] : [])),
+  );
+  return { lang, ...(isFirstPage(named) && { lesson, view: list }), ...named };
 }
 
-const fields = ['lesson', 'saved', 'lang', 'moment'] as const;
-
-export function parseLink(hash: string): Link {
-  const values = new URLSearchParams(hash.replace(/^#/, ''));
-  return Object.fromEntries(fields.flatMap((field) => (values.get(field) ? [[field, values.get(field)]] : [])));
+/** Whether the link names no place other than the first page. */
+export function isFirstPage({ lesson, moment, present, saved, view }: Link): boolean {
+  return (lesson ?? moment ?? present ?? saved ?? view) === undefined;
 }
 
+/** @returns the link as a fragment; empty for an empty link */
 export function formatLink(link: Link): string {
   const values = new URLSearchParams();
   for (const field of fields) if (link[field]) values.set(field, link[field]);
-  return `#${values}`;
+  return String(values) === '' ? '' : `#${values}`;
+}
+
+/** @returns the address relative to the site's root: the nearest static page, and the rest as its fragment */
+export function addressOf({ lang = 'en', lesson, view, ...rest }: Link): string {
+  if (lesson !== undefined) return `${lang}/learn/${encodeURIComponent(lesson)}.html`;
+  return view === 'lessons'
+    ? `${lang}/lessons.html${formatLink(rest)}`
+    : `${lang}/index.html${formatLink({ view, ...rest })}`;
+}
+
+export function isWebAddress(text: string): boolean {
+  return /^https?:\/\/[\x21-\x7e]{1,300}$/.test(text);
 }

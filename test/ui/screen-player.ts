@@ -2,7 +2,7 @@
 import { type Language, textFor } from '../../src/tutor/text/language.ts';
 import { nameOf } from '../../src/tutor/words.ts';
 
-/** The tutor in the test process or in a browser. */
+/** The tutor that is played. */
 export interface Played {
   screen(): string | Promise<string>;
   /** Types a line, which may be empty, and presses Enter. */

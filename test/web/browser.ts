@@ -1,6 +1,10 @@
 /** Drives the web page in a real Chromium: types, taps and reads the screen. */
+
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { extname } from 'node:path';
 import { type Browser, type BrowserContextOptions, chromium, type Frame, type Page } from 'playwright-core';
 import { afterAll, expect, onTestFinished, test } from 'vitest';
 import { findChromium, quietFlags } from '../../src/dev/bench/chromium.ts';
@@ -16,8 +20,10 @@ export interface Visitor {
   /** Types a line and presses Enter. */
   enters(line: string): Promise<void>;
   press(key: string): Promise<void>;
-  /** Taps on the last place of the terminal that has this text. */
+  /** Taps on the last button or link that has this in its name. */
   taps(text: string): Promise<void>;
+  /** Waits until the lesson's cluster runs; its first step can be read before that. */
+  isInLesson(): Promise<void>;
   /** Chooses an item of the page's menu. */
   chooses(item: string): Promise<void>;
 }
@@ -58,15 +64,11 @@ const timeoutMs = 60_000;
 
 /** @param frame  the frame that has the tutor */
 export function visitorOf(page: Page, frame: Frame = page.mainFrame()): Visitor {
-  const rows = () => frame.locator('.xterm-rows > div').allTextContents();
-  const screen = async () => {
-    // The page may be reloading.
-    const around = await frame
-      .locator('header, dialog, section, #log, #prompt')
-      .allTextContents()
-      .catch(() => []);
-    return [...around, ...(await rows().catch(() => []))].join('\n').replaceAll('\u00a0', ' ');
-  };
+  // The page may be reloading.
+  const screen = () =>
+    frame
+      .evaluate<string>(`document.body.innerText + '\\n$ ' + (document.querySelector('.prompt textarea')?.value ?? '')`)
+      .catch(() => '');
   const sees = async (text: string | RegExp) => {
     for (const end = Date.now() + timeoutMs; ; await page.waitForTimeout(100)) {
       const now = await screen();
@@ -80,28 +82,47 @@ export function visitorOf(page: Page, frame: Frame = page.mainFrame()): Visitor 
     sees,
     enters: (line) => page.keyboard.type(`${line}\n`),
     press: (key) => page.keyboard.press(key),
-    async taps(text) {
-      await sees(text);
-      const lines = (await rows()).map((line) => line.replaceAll('\u00a0', ' '));
-      const row = lines.findLastIndex((line) => line.includes(text));
-      const { x, y, width, height } = (await frame.locator('.xterm-screen').boundingBox())!;
-      const columns = Math.max(...lines.map((line) => line.length));
-      const column = lines[row]!.indexOf(text) + text.length / 2;
-      await page.touchscreen.tap(x + (column * width) / columns, y + ((row + 0.5) * height) / lines.length);
-    },
+    taps: (name) => frame.getByRole('button', { name }).or(frame.getByRole('link', { name })).last().tap(),
+    isInLesson: () => frame.locator('.figure svg').waitFor(),
     async chooses(item) {
       await page.getByRole('button', { name: /^Men[uú]$/ }).click();
-      await page.locator('dialog').getByRole('button', { name: item }).click();
+      await page.locator('dialog .button', { hasText: item }).first().click();
     },
   };
 }
 
-/** Runs `web` on a free port until the test ends. @returns its address */
-export async function serveWeb(...flags: string[]): Promise<string> {
-  const child = spawn(process.execPath, [bin, 'web', '--port', '0', ...flags], {
-    stdio: ['ignore', 'pipe', 'inherit'],
-  });
+/** Runs a command on a free port until the test ends. @returns the addresses that it prints */
+export async function serveWith(...words: string[]): Promise<string[]> {
+  const child = spawn(process.execPath, [bin, ...words, '--port', '0'], { stdio: ['ignore', 'pipe', 'inherit'] });
   onTestFinished(() => void child.kill());
-  const [output] = await once(child.stdout, 'data');
-  return /http:\S+/.exec(String(output))![0];
+  let output = '';
+  for await (const piece of child.stdout.iterator({ destroyOnReturn: false })) {
+    output += piece;
+    if (output.includes('Ctrl-C')) break;
+  }
+  return output.match(/http:\S+/g)!;
+}
+
+export async function serveWeb(...flags: string[]): Promise<string> {
+  return (await serveWith('web', ...flags))[0]!;
+}
+
+/** A plain static server. */
+export async function serveFiles(read: (path: string) => string | Buffer) {
+  const types: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
+  const server = createServer(({ url = '' }, response) => {
+    const path = url.replace(/\?.*/, '').replace(/\/$/, '/index.html');
+    try {
+      const content = read(path);
+      response
+        .writeHead(200, { 'content-type': types[extname(path)] ?? 'text/plain', 'cache-control': 'no-store' })
+        .end(content);
+    } catch {
+      response.writeHead(404).end();
+    }
+  });
+  await once(server.listen(0, '127.0.0.1'), 'listening');
+  const stop = () => void server.close().closeAllConnections();
+  onTestFinished(stop);
+  return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, server, stop };
 }

@@ -31,6 +31,9 @@ test.each([
   ['web --out site --port 80', '--out writes files and serves nothing'],
   ['learn first-look --room', 'add --present'],
   ['learn first-look --present --host 127.0.0.1', 'add --present --room'],
+  ['web --link example.org', '--link takes the address of the site'],
+  ['learn first-look --browser', 'add --present'],
+  ['learn first-look --present --browser --auto', '--auto works only in a terminal'],
   ['learn --export md', 'say which lesson to export'],
   ['learn first-look --export pdf', 'html'],
 ])('%s is a usage error', async (line, sentence) => {
@@ -40,7 +43,15 @@ test.each([
 test('--out writes a page with the chosen lesson, and does not overwrite another page', () => {
   const [out, other] = [folder(), folder()];
   expect(built('web', '--out', out, '--lesson', 'first-look').status).toBe(0);
-  expect(readdirSync(out).sort()).toEqual([expect.stringMatching(/^app-/), 'images', 'index.html', 'offline.js']);
+  expect(readdirSync(out).sort()).toEqual([
+    expect.stringMatching(/^app-/),
+    'docs',
+    'en',
+    'es',
+    'images',
+    'index.html',
+    'offline.js',
+  ]);
   expect(readFileSync(join(out, 'index.html'), 'utf8')).toContain('data-lesson="first-look"');
   writeFileSync(join(other, 'index.html'), 'my course');
   expect(built('web', '--out', other)).toMatchObject({ status: 1, stderr: expect.stringContaining('another page') });

@@ -1,22 +1,22 @@
 /** The web page in a real Chromium. Every test also fails if the page breaks its Content-Security-Policy or talks to another host. */
+
 import { execFileSync } from 'node:child_process';
-import { once } from 'node:events';
 import { mkdtempSync, readFileSync } from 'node:fs';
-import { createServer } from 'node:http';
-import type { AddressInfo } from 'node:net';
 import { tmpdir } from 'node:os';
-import { extname, join } from 'node:path';
-import { expect, onTestFinished, vi } from 'vitest';
+import { join } from 'node:path';
+import { expect, vi } from 'vitest';
+import { textFor } from '../../src/tutor/text/language.ts';
 import { bin } from '../e2e/terminal.ts';
-import { playByScreen } from '../ui/screen-player.ts';
-import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor, visitorOf } from './browser.ts';
+import { inBrowser, phone, serveFiles, serveWeb, sharedBrowser, type Visitor, visitorOf } from './browser.ts';
 
 const visit = sharedBrowser();
 const folder = () => mkdtempSync(join(tmpdir(), 'k8sd-page-'));
 const run = (args: string[], home = folder()) =>
   execFileSync(process.execPath, [bin, ...args], { encoding: 'utf8', env: { ...process.env, XDG_STATE_HOME: home } });
 
-const welcome = 'learn it by fixing it';
+const welcome = 'cluster runs in this tab';
+
+const isMoving = ({ page }: Visitor) => page.locator('.flight').first().waitFor({ state: 'attached' });
 
 /** Skips to the task of `first-look` with the key that the releases have; a question takes two presses. */
 async function toTask(learner: Visitor): Promise<void> {
@@ -37,34 +37,14 @@ const inStorage = (learner: Visitor, use: string) =>
       };
     })`);
 
-/** A plain static server. */
-async function serveFiles(read: (path: string) => string | Buffer) {
-  const types: Record<string, string> = { '.js': 'text/javascript', '.css': 'text/css', '.html': 'text/html' };
-  const server = createServer(({ url = '' }, response) => {
-    const path = url.replace(/\?.*/, '').replace(/\/$/, '/index.html');
-    try {
-      const content = read(path);
-      response
-        .writeHead(200, { 'content-type': types[extname(path)] ?? 'text/plain', 'cache-control': 'no-store' })
-        .end(content);
-    } catch {
-      response.writeHead(404).end();
-    }
-  });
-  await once(server.listen(0, '127.0.0.1'), 'listening');
-  const stop = () => void server.close().closeAllConnections();
-  onTestFinished(stop);
-  return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, stop };
-}
-
 inBrowser('a lesson is solved with keys, survives a reload, and its progress goes to the terminal', async () => {
   const learner = await visit(await serveWeb());
-  await learner.sees(welcome);
+  await isMoving(learner);
   await learner.press('Enter');
-  await learner.sees('step 1 of 6');
+  await learner.isInLesson();
   await learner.page.keyboard.type('kubectl get deploym');
   await learner.press('Tab');
-  await learner.sees('~$ kubectl get deployments');
+  await learner.sees('$ kubectl get deployments');
   await learner.page.keyboard.type(' oops');
   await learner.press('Control+Backspace');
   await learner.enters('web');
@@ -73,14 +53,14 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
   await learner.sees('configmap/before-reload created');
   await learner.press('F6');
   await learner.sees('step 2 of 6');
-  await expect.poll(() => learner.page.url()).toContain('#lesson=first-look');
+  await expect.poll(() => learner.page.url()).toContain('/en/learn/first-look.html');
   // The cluster is saved once the tutor has time for it.
   const saved = async () => JSON.stringify(await inStorage(learner, "get('/browser/lessons/first-look.json')"));
   await expect.poll(saved, { timeout: 120_000, interval: 1_000 }).toMatch(/stepIndex\W+1/);
   await learner.page.reload();
-  await learner.sees('step 2 of 6');
+  expect(await learner.sees('step 2 of 6')).toContain('configmap/before-reload created');
   await learner.enters('kubectl get configmap before-reload -o name');
-  await learner.sees(/^[^$]* configmap\/before-reload *$/m);
+  await learner.sees(/^configmap\/before-reload$/m);
 
   await toTask(learner);
   await learner.enters('kubectl edit deployment web');
@@ -95,61 +75,158 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
   expect(run(['progress', 'import', await (await downloading).path()])).toContain('1 lesson is solved');
 });
 
-inBrowser('a lesson is solved with taps on a phone', async () => {
+inBrowser('a lesson is solved with taps alone, and cause and effect share the screen of a phone', async () => {
   const learner = await visit(await serveWeb(), { ...phone, locale: 'es-MX' });
-  const enter = () => learner.page.getByRole('button', { name: '⏎' }).tap();
-  await learner.sees('Menú');
-  await learner.taps('Enter ▸ ');
-  await learner.taps('$ kubectl get deployment web');
+  await learner.taps('Haz tu primera reparación');
+  await learner.isInLesson();
+  await learner.page.locator('.command').tap();
   await learner.sees('0/0');
-  await learner.taps('Enter ▸ paso siguiente');
-  await learner.sees('2/6');
+  await learner.taps('Paso siguiente');
   await learner.taps('nadie pidió');
-  await learner.sees(/✓ \d {2}nadie pidió/);
-  await enter();
-  await learner.sees('3/6');
+  await learner.sees(/✓\s+nadie pidió/);
+  await learner.taps('Paso siguiente');
   await learner.taps('tres pods');
-  await learner.taps('Enter ▸ paso siguiente');
-  await learner.sees('4/6');
-  await learner.taps('pista');
+  await learner.taps('Paso siguiente');
+  await learner.sees('paso 4 de 6');
+  await learner.taps('Pista');
   await learner.sees('Pista:');
-  await enter();
-  await learner.sees('~$ kubectl scale');
-  await enter();
-  await learner.sees('deployment.apps/web scaled');
+  await learner.taps('Ejecutar: kubectl scale');
   await learner.sees('✓ Resuelto');
-  await learner.taps('mapa');
-  await learner.sees('node-3');
-  await learner.page.getByRole('button', { name: 'Esc' }).tap();
-  await learner.sees('✓ Resuelto');
+  await learner.sees('3/3');
+  for (const part of ['.reading', '.figure svg', '.goals', '.printed:last-child', '.prompt', '.work > .buttons']) {
+    const { y, height } = (await learner.page.locator(part).boundingBox())!;
+    expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
+  }
+  await learner.chooses('Mapa');
+  await learner.taps('cp-1/kube-scheduler');
+  expect(await learner.page.locator('dialog .current .title').textContent()).toBe('idle');
 });
 
-inBrowser('on a phone, a swipe scrolls the output, and the key bar edits the line and moves a wide table', async () => {
-  const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
-  const tapKey = (name: string) => learner.page.getByRole('button', { name, exact: true }).tap();
-  await learner.sees('1/6');
-  await learner.enters('seq 1000 1100');
-  await learner.sees('1100');
-  const touch = await learner.page.context().newCDPSession(learner.page);
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchStart', touchPoints: [{ x: 200, y: 300 }] });
-  for (const y of [350, 400, 450])
-    await touch.send('Input.dispatchTouchEvent', { type: 'touchMove', touchPoints: [{ x: 200, y }] });
-  await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-  expect(await learner.sees('lines up')).not.toContain('1100');
-  // The browser takes a tap soon after a swipe for the end of that gesture.
-  await learner.page.waitForTimeout(1_500);
-  await tapKey('↑');
-  await learner.sees('~$ seq 1000 1100');
-  await tapKey('^C');
-  await learner.page.keyboard.type('hin');
-  await tapKey('Tab');
-  await tapKey('⏎');
-  await learner.sees('Hint:');
-  await learner.enters('kubectl get nodes -o wide');
-  expect(await learner.sees('node-3')).not.toContain('INTERNAL-IP');
-  await tapKey('⇧→');
-  await tapKey('⇧→');
-  await learner.sees('INTERNAL-IP');
+inBrowser(
+  'on a phone, a wide table scrolls sideways, and the prompt stays above the keyboard with its keys',
+  async () => {
+    const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
+    const { page } = learner;
+    const tapKey = (name: string) => page.getByRole('button', { name, exact: true }).tap();
+    await learner.isInLesson();
+    await page.getByRole('textbox').tap();
+    await page.setViewportSize({ width: 390, height: 400 });
+    const bottom = () =>
+      page
+        .locator('.keys')
+        .boundingBox()
+        .then((box) => box!.y + box!.height);
+    await expect.poll(bottom, { timeout: 30_000 }).toBeLessThanOrEqual(400);
+    await page.keyboard.type('hin');
+    await tapKey('Tab');
+    await tapKey('Send');
+    await learner.sees('Hint:');
+    await tapKey('↑');
+    await learner.sees(/\$ hint *$/);
+    await tapKey('^C');
+    await learner.enters('kubectl get nodes -o wide');
+    await learner.sees('node-3');
+    const table = page.locator('.table').last();
+    const { y, height } = (await table.boundingBox())!;
+    const touch = await page.context().newCDPSession(page);
+    for (const x of [340, 280, 200, 100])
+      await touch.send('Input.dispatchTouchEvent', {
+        type: x === 340 ? 'touchStart' : 'touchMove',
+        touchPoints: [{ x, y: y + height - 20 }],
+      });
+    await touch.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+    await expect
+      .poll(() => table.evaluate((element) => Reflect.get(element, 'scrollLeft')), { timeout: 30_000 })
+      .toBeGreaterThan(100);
+  },
+);
+
+inBrowser(
+  'the prompt keeps what is typed behind a completion or a running command, and searches its history',
+  async () => {
+    const learner = await visit(`${await serveWeb()}en/learn/first-look.html`);
+    const { keyboard } = learner.page;
+    await learner.isInLesson();
+    await learner.enters('kubectl get nodes');
+    await learner.sees('control-plane');
+    await keyboard.type('ech');
+    await learner.press('Tab');
+    await learner.enters('"<b>$((6 * 7))</b>"');
+    await learner.sees(/^<b>42<\/b>$/m);
+    await learner.enters('kubectl get pods -w --request-timeout=4s');
+    await keyboard.type('echo ac');
+    await learner.press('ArrowLeft');
+    await learner.enters('b');
+    await learner.sees(/^abc$/m);
+    await keyboard.insertText('tr a-z A-Z <<END\npasted\nEND\n');
+    await learner.press('Enter');
+    await learner.sees('PASTED');
+    await learner.press('Control+r');
+    await keyboard.type('nodx');
+    await learner.press('Backspace');
+    await learner.sees(/\(search\) 'nod':[\s\S]*\$ kubectl get nodes$/);
+    await learner.press('Control+c');
+    await keyboard.insertText('x'.repeat(70_000));
+    await learner.sees(/none of it was taken[\s\S]*\$ $/);
+  },
+);
+
+inBrowser('a switch of the first page stops its component, whose statechart opens by a click', async () => {
+  const visitor = await visit(await serveWeb());
+  const { page } = visitor;
+  await isMoving(visitor);
+  await page.getByRole('switch', { name: 'scheduler' }).click();
+  await page.getByRole('button', { name: 'scheduler down' }).waitFor();
+  await page.getByRole('button', { name: 'Delete a pod' }).click();
+  await visitor.sees('without a node');
+  await page.getByRole('button', { name: 'etcd leader' }).press('Enter');
+  expect(await page.locator('dialog .current .title').textContent()).toBe('leader');
+});
+
+inBrowser('Back and Forward go through the first page, the lists and a lesson, which keeps its output', async () => {
+  const address = await serveWeb();
+  const learner = await visit(address);
+  const { page } = learner;
+  const follow = async (name: string, path: string) => {
+    await page.getByRole('link', { name }).first().click();
+    await page.waitForURL(address + path);
+  };
+  await isMoving(learner);
+  await follow('Lessons', 'en/lessons.html');
+  await follow('First steps', 'en/lessons.html#path=first-steps');
+  await follow('Nobody home', 'en/learn/first-look.html');
+  await learner.isInLesson();
+  await learner.enters('echo $((6 * 7))');
+  await learner.sees(/^42$/m);
+  for (const text of [/^First steps\s+0 of/m, 'Ways through the lessons', welcome]) {
+    await page.goBack();
+    await learner.sees(text);
+  }
+  await page.evaluate('history.go(3)');
+  await learner.sees(/^42$/m);
+  await follow('Español', 'es/learn/first-look.html');
+  await page.goBack();
+  await learner.sees(/^Primeros pasos\s+0 de/m);
+});
+
+inBrowser('the sandbox breaks a machine from its menu, goes back in time, and saves a moment', async () => {
+  const learner = await visit(`${await serveWeb()}#view=sandbox`, phone);
+  await learner.page.getByRole('button', { name: 'node-3, Ready' }).waitFor();
+  await learner.taps('Break something');
+  await learner.taps('a machine loses power');
+  await learner.page.locator('dialog').getByRole('button', { name: 'node-2' }).tap();
+  await learner.page.getByRole('button', { name: 'node-2, powered off' }).waitFor();
+  await learner.chooses('Save, share');
+  await learner.taps('Save this moment');
+  await learner.page.getByRole('textbox', { name: 'Name' }).fill('mine');
+  await learner.press('Enter');
+  await learner.sees('Open: mine');
+  await learner.taps('Close');
+  await learner.chooses('Timeline');
+  await learner.page.getByRole('slider').press('Home');
+  await learner.sees('The cluster as it was at 0:00:00');
+  await learner.taps('Go on from here');
+  await learner.sees('Time goes on from 0:00:00');
 });
 
 inBrowser('a link shows the first step while its cluster starts', async () => {
@@ -168,10 +245,10 @@ inBrowser('a command that is typed while the programs are still arriving runs wh
   });
   await learner.page.context().route(/apps\.apps\.js/, (route) => held.then(() => route.continue()));
   await learner.page.goto(`${address}#lesson=first-look`);
-  await learner.sees('step 1 of');
+  await learner.isInLesson();
   await learner.enters('kubectl get nodes');
   await learner.enters('echo $((6 * 7))');
-  expect(await learner.sees('~$ kubectl get nodes')).not.toContain('control-plane');
+  expect(await learner.screen()).not.toContain('control-plane');
   letThrough();
   await learner.sees('control-plane');
   await learner.sees(/^\s*42\b/m);
@@ -195,13 +272,13 @@ inBrowser(
     context.on('request', (request) => request.url().endsWith('.image') && images.push(request.url()));
     await context.route(/terminal\.shell\.js/, () => {});
     await learner.page.goto(`${address}#lesson=first-look`);
-    await learner.sees('step 1 of 6');
+    await learner.isInLesson();
     expect(images).toHaveLength(1);
 
     const other = await visit('about:blank');
     await other.page.context().route(/\.image$/, (route) => route.fulfill({ body: '<!doctype html>' }));
     await other.page.goto(`${address}#lesson=first-look`);
-    await other.sees('step 1 of 6');
+    await other.isInLesson();
     await other.enters('kubectl get deployment web');
     await other.sees(/web +0\/0/);
   },
@@ -220,21 +297,29 @@ inBrowser('a lesson whose first screen needs the add-ons waits for them', async 
     await route.fulfill({ response });
   });
   await learner.page.goto(address);
-  await learner.sees('step 1 of');
+  await learner.isInLesson();
   expect(images).toEqual([200]);
 });
 
 inBrowser('the files of --out work in a folder of any static server, and offline after the first visit', async () => {
   const out = folder();
   run(['web', '--out', join(out, 'course')]);
-  const { address, stop } = await serveFiles((path) => readFileSync(join(out, path)));
+  const { address, server, stop } = await serveFiles((path) => readFileSync(join(out, path)));
   const learner = await visit(`${address}course/`, { serviceWorkers: 'allow' });
   await learner.sees(welcome);
   await learner.page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+  // A server that fails, and one that hangs.
+  for (const status of [503, undefined]) {
+    server
+      .removeAllListeners('request')
+      .on('request', (_request, response) => status && response.writeHead(status).end());
+    await learner.page.reload();
+    await learner.sees(welcome);
+  }
   stop();
   await learner.page.goto('about:blank');
-  await learner.page.goto(`${address}course/#lesson=first-look`);
-  await learner.sees('step 1 of 6');
+  await learner.page.goto(`${address}course/en/learn/first-look.html`);
+  await learner.isInLesson();
   await learner.enters('kubectl explain pod.spec.hostname | awk "/Specifies/ { print toupper(\\$1) }"');
   await learner.sees('SPECIFIES');
 });
@@ -243,7 +328,7 @@ inBrowser('a shared moment goes from the terminal to the page and back', async (
   const text = run(['shell', '-c', 'kubectl create configmap from-terminal >/dev/null; share']).trim();
   const address = await serveWeb();
   const reader = await visit(`${address}#moment=${text}`);
-  await reader.sees('Sandbox');
+  await reader.page.getByRole('heading', { name: 'Sandbox' }).waitFor();
   await reader.enters('kubectl create configmap from-page && kubectl get configmaps -o name');
   await reader.sees('configmap/from-terminal');
   await reader.chooses('Link to this moment');
@@ -251,11 +336,11 @@ inBrowser('a shared moment goes from the terminal to the page and back', async (
   expect(link).toContain('#moment=k8sd5.');
   expect(run(['shell', '--state', link, '-c', 'kubectl get configmaps -o name'])).toMatch(/from-page\n.*from-terminal/);
 
-  await expect.poll(() => reader.page.url()).toContain('#saved=');
+  await expect.poll(() => reader.page.url(), { timeout: 60_000 }).toContain('#saved=');
   await reader.page.reload();
-  await reader.sees('Sandbox');
-  await reader.enters('kubectl get configmaps -o name');
-  await reader.sees('configmap/from-page');
+  await reader.page.getByRole('heading', { name: 'Sandbox' }).waitFor();
+  await reader.enters('kubectl get configmaps');
+  await reader.sees(/^from-page +0/m);
 });
 
 inBrowser('a bad link or import gets one sentence, and the tutor goes on', async () => {
@@ -273,7 +358,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
   await learner.sees('neither exported progress nor a saved moment');
   await close();
   await imports('{"version":1,"lessons":{"first-look":{"step":0,"done":true,"unaided":[1]}}}');
-  await learner.sees('Enter ▸ continue: ');
+  await learner.sees('Continue learning');
   await learner.page.goto(`${address}#moment=k8sd3.00000000.AAAA`);
   await learner.sees('This moment is damaged');
 });
@@ -281,7 +366,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
 inBrowser('a last cluster that is damaged is set aside, not overwritten', async () => {
   const address = await serveWeb();
   const learner = await visit(address);
-  await learner.sees(welcome);
+  await isMoving(learner);
   const path = '/browser/sandbox/last-cluster.k8sd';
   const file = { text: '{"format":"k8s-descompuesto-session","version":2,"seed":1,"spec":null}', changedAtMs: 1 };
   await inStorage(learner, `put(${JSON.stringify(file)}, '${path}')`);
@@ -294,12 +379,21 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
   const tutor = await serveWeb();
   const course = await serveFiles(
     () => `<iframe src="${tutor}?embed#lesson=first-look" width="1000" height="700"></iframe>
+<p style="height: 200vh"><a href="#">more</a></p>
 <script>heard = []; onmessage = ({ data }) => heard.push(data)</script>`,
   );
   const { page } = await visit(course.address);
   const learner = visitorOf(page, page.frames()[1]);
-  await learner.sees('step 1 of 6');
-  await page.locator('iframe').click({ position: { x: 900, y: 20 } });
+  await learner.isInLesson();
+  // The frame traps neither the wheel nor the keyboard.
+  await page.mouse.move(700, 500);
+  await page.mouse.wheel(0, 200);
+  await page.waitForFunction('scrollY > 0');
+  const prompt = page.frameLocator('iframe').getByRole('textbox');
+  await prompt.click();
+  for (let presses = 0; presses < 4; presses++) await learner.press('Tab');
+  await page.locator('a:focus').waitFor();
+  await prompt.click();
   await toTask(learner);
   await learner.enters('kubectl scale deployment web --replicas=3');
   await expect
@@ -311,9 +405,9 @@ inBrowser('an embedded lesson tells its course page when it is opened and solved
 
 inBrowser('a screen reader gets plain sentences in a live region', async () => {
   const learner = await visit(await serveWeb('--lesson', 'first-look'));
-  await learner.sees('step 1 of 6');
+  await learner.isInLesson();
   await learner.press('F10');
-  await learner.press('Enter');
+  await learner.page.locator('dialog').getByRole('button', { name: 'screen readers' }).press('Enter');
   await learner.sees('Nobody home, step 1 of 6.');
   await learner.enters('kubectl get deployment web');
   await learner.sees('Enter: next step');
@@ -330,23 +424,40 @@ const played = [
 
 for (const [lesson, language] of played)
   inBrowser(
-    `${lesson} can be finished in the page with only what the screen shows`,
+    `${lesson} can be finished on a phone with only its buttons`,
     async () => {
-      const address = `${await serveWeb()}#lesson=${lesson}&lang=${language}`;
-      const learner = await visit(address);
-      await learner.sees(/(step|paso) 1 /);
-      await playByScreen({ ...learner, reactionMs: 400 }, language);
+      const { page, screen, isInLesson } = await visit(`${await serveWeb()}#lesson=${lesson}&lang=${language}`, phone);
+      const choices = [
+        'dialog .primary',
+        `.work > .buttons .primary:not(:text('${textFor(language).prompt.nextLesson('').trim()}'))`,
+        '.option[aria-disabled=false]',
+        '.work > .buttons :text("Solu")',
+      ];
+      await isInLesson();
+      while (!(await screen()).includes(`✓ ${textFor(language).lesson.complete}`)) {
+        for (const choice of choices.map((selector) => page.locator(selector).first())) {
+          if (!(await choice.isVisible())) continue;
+          // The button may go away meanwhile, as when a goal is met.
+          await choice.tap({ timeout: 5_000 }).catch(() => {});
+          break;
+        }
+        await page.waitForTimeout(400);
+        await page.locator('dialog, .prompt button:text("⏎")').first().waitFor();
+      }
+      expect(page.url()).toContain(lesson);
     },
     400_000,
   );
 
 inBrowser('a practice exam loads its tasks, and shows a solution at the end', async () => {
   const learner = await visit(await serveWeb());
-  await learner.sees(welcome);
+  await isMoving(learner);
   await learner.press('E');
   await learner.sees('Practice for CKA: 16 tasks');
   await learner.press('Enter');
   await learner.sees(/Cluster 1 · context[\s\S]*Weight \d+ % · on host/);
+  await learner.page.goBack();
+  await learner.sees('An exam is running');
   await learner.enters('exam end');
   await learner.sees('again ends the exam');
   await learner.enters('exam end');

@@ -99,6 +99,24 @@ test('other sites and odd names cannot connect', async () => {
   expect(room.tally().followers).toBe(0);
 });
 
+test('only a browser with the key of the room can be its speaker', async () => {
+  const { room, join } = await talk();
+  const follower = await join('a');
+  const next = { place: { ...place, step: 2, output: ['$ ls'] }, optionCount: 0 };
+  await once(new WebSocket(`${room.address}room?speaker=wrong`), 'error');
+  await follower.sends(next);
+  expect((await join('b')).heard).toEqual(place);
+
+  const speaker = new WebSocket(`${room.address}room?speaker=${room.key}`);
+  await once(speaker, 'open');
+  for (const message of [null, { place: 1 }, next]) speaker.send(JSON.stringify(message));
+  const heard = await Promise.all([once(follower.socket, 'message'), once(speaker, 'message')]);
+  expect(heard.map(([text]) => JSON.parse(text))).toEqual([
+    next.place,
+    { of: 'first-look/2', tally: { followers: 2, solved: 0, guesses: [] } },
+  ]);
+});
+
 test('500 followers are counted, and the next one is told that the room is full', async () => {
   const { room, connect, join } = await talk();
   for (let seat = 0; seat < 500; seat++) await (await join(String(seat))).sends({ guess: seat % 2 });

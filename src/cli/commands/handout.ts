@@ -1,12 +1,15 @@
 /** `handout`: prints lessons as a single HTML file without dependencies, for the phones of an audience. */
+
 import type { Lesson } from '../../lessons/lesson.ts';
 import { openLessons } from '../../lessons/open-lessons.ts';
 import { optionOrder } from '../../lessons/option-order.ts';
+import { escaped } from '../../lessons/schema/plain-text.ts';
 import { solutionAt } from '../../lessons/tasks.ts';
 import { decideLanguage, type Language, textFor } from '../../tutor/text/language.ts';
+import { isWebAddress } from '../../web/link.ts';
 import { complain, exitStatus, withPlainOutput } from '../command.ts';
-import { escaped, html, htmlPage, inline } from '../export/html.ts';
-import { isWebAddress, wayBack } from '../export/way-back.ts';
+import { html, htmlPage, inline } from '../export/html.ts';
+import { wayBack } from '../export/way-back.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 

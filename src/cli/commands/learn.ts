@@ -9,13 +9,15 @@ import { progressDirectory } from '../../node/state-folder.ts';
 import { systemReason } from '../../platform/save-problem.ts';
 import type { SavedTalk } from '../../tutor/present/saved-talk.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
+import { isWebAddress } from '../../web/link.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
-import { isWebAddress } from '../export/way-back.ts';
 import type { Parsed } from '../flags.ts';
 import { listeningFrom } from '../listening.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { wholeNumber } from '../numbers.ts';
 import { openTutor, settle } from './tutor.ts';
+
+const terminalFlags = ['auto', 'examples', 'no-alt-screen', 'record', 'screen-reader', 'speed', 'watch'];
 
 export const runLearn = withPlainOutput(async (parsed, context) => {
   const ids = parsed.operands;
@@ -61,6 +63,17 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     return complain(context, 'say which lesson to present: learn LESSON --present.', exitStatus.usage);
   if (!isPresented && ids.length > 1)
     return complain(context, 'several lessons can only be presented: add --present.', exitStatus.usage);
+  const { language, lessonFolders } = settled;
+  const roomOptions = {
+    listening,
+    language,
+    presented: chosen,
+    lessons: lessonFolders.length > 0 ? lessons() : undefined,
+  };
+  if (parsed.switches.has('browser')) {
+    const talk = { present: ids.join(), minutes: minutes?.toString(), link };
+    return (await import('../room.ts')).presentInBrowser(roomOptions, talk, parsed.switches.has('room'), context);
+  }
   if (settled.hasTerminal) {
     const recording = parsed.values.get('record');
     const problem = recording === undefined ? undefined : whyNotRecord(recording);
@@ -70,13 +83,6 @@ export const runLearn = withPlainOutput(async (parsed, context) => {
     const isWatched = parsed.switches.has('watch');
     const resumed =
       isPresented && !isAuto ? await talkToResume(chosenIds, lessonOf, settled.language, context) : undefined;
-    const { language, lessonFolders } = settled;
-    const roomOptions = {
-      listening,
-      language,
-      presented: chosen,
-      lessons: lessonFolders.length > 0 ? lessons() : undefined,
-    };
     const opened = parsed.switches.has('room')
       ? await (await import('../room.ts')).startRoom(roomOptions, context)
       : undefined;
@@ -122,7 +128,11 @@ function aboutLength([lesson, ...others]: readonly Lesson[], minutes: number | u
 
 function misuseOfRoomOrExport({ operands, switches, values }: Parsed): string | undefined {
   if (switches.has('room') && !switches.has('present')) return '--room belongs to a talk: add --present.';
-  if ((values.has('host') || values.has('port')) && !switches.has('room'))
+  if (switches.has('browser')) {
+    if (!switches.has('present')) return '--browser belongs to a talk: add --present, or use web --lesson ID.';
+    const other = terminalFlags.find((name) => switches.has(name) || values.has(name));
+    if (other !== undefined) return `--${other} works only in a terminal: leave out that or --browser.`;
+  } else if ((values.has('host') || values.has('port')) && !switches.has('room'))
     return '--host and --port are those of a room: add --present --room.';
   if (!values.has('export')) return undefined;
   if (operands.length === 0) return 'say which lesson to export: learn LESSON --export html.';

@@ -1,4 +1,5 @@
 /** `web`: serves the tutor as a web page, or writes the page's files for any static host. */
+
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
 import type { Lesson } from '../../lessons/lesson.ts';
@@ -6,9 +7,11 @@ import { openLessons } from '../../lessons/open-lessons.ts';
 import { activeCache } from '../../node/image-places.ts';
 import { saveFile } from '../../node/save-file.ts';
 import { explainSaveProblem } from '../../platform/save-problem.ts';
+import { isOwnPage } from '../../serve/page/document.ts';
 import { servePage, usualPort } from '../../serve/page/page-server.ts';
-import { createSite, type Site } from '../../serve/page/site.ts';
+import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
 import { createSiteImages, imagePath } from '../../serve/page/site-images.ts';
+import { isWebAddress } from '../../web/link.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { listeningFrom } from '../listening.ts';
@@ -27,12 +30,20 @@ export const runWeb: CommandRun = async (parsed, context) => {
   if (out !== undefined && (values.has('host') || values.has('port')))
     return complain(context, '--out writes files and serves nothing: leave out --host and --port.', exitStatus.usage);
   if (out === '') return complain(context, '--out takes the name of a folder.', exitStatus.usage);
+  const link = values.get('link');
+  if (link !== undefined && (!isWebAddress(link) || /[?#]/.test(link)))
+    return complain(
+      context,
+      '--link takes the address of the site, such as https://example.org/tutor/.',
+      exitStatus.usage,
+    );
   const folders = [...ownRoots(context.environment), ...(lists.get('lessons') ?? [])];
   const { heads, lessons, complaint } = await openLessons(files, folders);
   if (complaint !== '') return complain(context, complaint, exitStatus.failed);
   if (lesson !== undefined && !heads.some(({ id }) => id === lesson))
     return complain(context, noSuchLesson(lesson, lessons()), exitStatus.usage);
-  const site = createSite(files, {
+  const site = await createSite(files, {
+    address: link?.replace(/\/?(index\.html)?$/, '/'),
     lesson,
     language: values.get('lang'),
     lessons: folders.length > 0 ? lessons() : undefined,
@@ -68,11 +79,15 @@ async function writeSite(
   folder: string,
   context: CommandContext,
 ): Promise<number> {
-  const index = join(folder, 'index.html');
-  if (context.platform.files.read(index)?.includes('<title>k8s-descompuesto</title>') === false)
-    return complain(context, `${index} is another page and stays as it is: name an empty folder.`, exitStatus.failed);
-  for (const [path, content] of site) {
-    const problem = saveFile(join(folder, path), content, { makesFolders: true });
+  const pages = [...site.keys()].filter((path) => path.endsWith('.html')).map((path) => join(folder, path));
+  const foreign = pages.find((path) => {
+    const html = context.platform.files.read(path);
+    return html !== undefined && !isOwnPage(html);
+  });
+  if (foreign !== undefined)
+    return complain(context, `${foreign} is another page and stays as it is: name an empty folder.`, exitStatus.failed);
+  for (const path of site.keys()) {
+    const problem = saveFile(join(folder, path), contentOf(site, path) ?? '', { makesFolders: true });
     if (problem) return complain(context, explainSaveProblem(problem), exitStatus.failed);
   }
   context.stdout.write(

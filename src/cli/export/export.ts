@@ -1,9 +1,9 @@
 /** `learn --export`: played lessons as one HTML or Markdown file to read offline or to print. */
 
 import type { Lesson } from '../../lessons/lesson.ts';
-import { plainText } from '../../lessons/schema/plain-text.ts';
+import { escaped, plainText } from '../../lessons/schema/plain-text.ts';
 import type { Language } from '../../tutor/text/language.ts';
-import { escaped, html, htmlPage, inline } from './html.ts';
+import { html, htmlPage, inline } from './html.ts';
 import { fenced, safeLine, safeMarkdown } from './markdown.ts';
 import { type Block, playLesson } from './played-lesson.ts';
 

@@ -19,7 +19,3 @@ export function wayBack({ folder, id, isFromPack }: Lesson, language: Language, 
     remark: [...(isFromPack ? [needsFolder] : []), ...(link ? [`[${inBrowser}](<${link}>)`] : [])].join(' '),
   };
 }
-
-export function isWebAddress(text: string): boolean {
-  return /^https?:\/\/[\x21-\x7e]{1,300}$/.test(text);
-}

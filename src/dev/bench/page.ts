@@ -6,20 +6,25 @@ import { WebSocket } from 'ws';
 import { nodeFiles } from '../../node/files.ts';
 import { type PageServer, servePage } from '../../serve/page/page-server.ts';
 import { openRoom, roomLimits } from '../../serve/page/room.ts';
-import { createSite, type Site } from '../../serve/page/site.ts';
+import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
 import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 import { findChromium, inChromium, type Tab } from './chromium.ts';
 import { comparedByBench } from './comparison.ts';
 
-/** Runs in the page before its own code. `sees` resolves with the time since navigation at which a text is in the DOM. */
+/** Runs in the page before its own code. Its promises resolve with the time since navigation. */
 const probe = `
   window.tasks = [];
   new PerformanceObserver((list) => tasks.push(...list.getEntries())).observe({ type: 'longtask' });
-  addEventListener('keydown', (event) => { window.pressedAt = event.timeStamp; }, true);
-  window.sees = (text) => new Promise((resolve, reject) => {
-    setTimeout(reject, 60000, 'the page has not shown ' + JSON.stringify(text));
+  window.painted = new Promise((resolve) => new PerformanceObserver((list) => {
+    for (const { startTime } of list.getEntriesByName('first-contentful-paint')) resolve(startTime);
+  }).observe({ type: 'paint' }));
+  addEventListener('keydown', ({ timeStamp }) => {
+    window.letter = new Promise((resolve) => requestAnimationFrame(() => setTimeout(() => resolve(performance.now() - timeStamp))));
+  }, true);
+  window.sees = (selector, text = '') => new Promise((resolve, reject) => {
+    setTimeout(reject, 60000, 'the page has not shown ' + selector + ' ' + text);
     const look = () => {
-      if (!document.body?.textContent.replaceAll('\\u00a0', ' ').includes(text)) return;
+      if (!document.querySelector(selector)?.textContent.includes(text)) return;
       observer.disconnect();
       resolve(performance.now());
     };
@@ -27,10 +32,13 @@ const probe = `
     observer.observe(document, { childList: true, subtree: true });
     look();
   });
-  window.firstScreen = sees('learn it by fixing it');
-  window.lessonText = sees('broken on purpose');
-  window.lesson = sees('step 1 of');`;
-const lessonLink = '#lesson=first-look&lang=en';
+  const readable = (selector, text) => Promise.all([painted, sees(selector, text)]).then((times) => Math.max(...times));
+  window.firstScreen = readable('h1', 'cluster runs in this tab');
+  window.lessonText = readable('.reading', 'broken on purpose');
+  window.moving = sees('.flight');
+  window.lesson = sees('.figure svg');`;
+const firstLink = 'en/index.html';
+const lessonLink = 'en/learn/first-look.html';
 /** A browser that has just started is still busy with itself. */
 const startingMs = 2_000;
 const measuredMs = 5_000;
@@ -41,15 +49,30 @@ const missingTool = () => (findChromium() === undefined ? 'Chromium, in PATH or 
 export const pageBenchmarks: readonly Benchmark[] = [
   {
     name: 'page-first-screen',
-    what: 'Real time from navigation to the first screen of the web page.',
+    what: 'Real time from navigation until the text of the first page is painted.',
     missingTool,
-    run: async () => atMost('page-first-screen', await timeUntil('firstScreen', '#lang=en'), 'ms', 1_500),
+    run: async () => atMost('page-first-screen', await timeUntil('firstScreen', firstLink), 'ms', 300),
   },
   {
     name: 'page-lesson-text',
     what: 'Real time from navigation until the first step of a linked lesson can be read.',
     missingTool,
-    run: async () => atMost('page-lesson-text', await timeUntil('lessonText', lessonLink), 'ms', 1_500),
+    run: async () => atMost('page-lesson-text', await timeUntil('lessonText', lessonLink), 'ms', 300),
+  },
+  {
+    name: 'page-text-download',
+    what: "What a browser needs to show the first page or a lesson's first step, whichever is more, compressed with Brotli.",
+    missingTool,
+    async run() {
+      const bytes = [await downloadedBytes(firstLink, false), await downloadedBytes(lessonLink, false)];
+      return atMost('page-text-download', Math.max(...bytes) / 1_000, 'kB', 100);
+    },
+  },
+  {
+    name: 'page-cluster-moves',
+    what: "Real time from navigation until the first page's simulation runs and its first request travels.",
+    missingTool,
+    run: async () => atMost('page-cluster-moves', await timeUntil('moving', firstLink), 'ms', 1_200),
   },
   comparedByBench(
     {
@@ -71,7 +94,7 @@ export const pageBenchmarks: readonly Benchmark[] = [
       goal: { share: 0.65 },
       rounds: 1,
     },
-    downloadMegabytes,
+    async () => (await downloadedBytes(lessonLink, true)) / 1_000_000,
   ),
   {
     name: 'page-key-to-screen',
@@ -81,9 +104,9 @@ export const pageBenchmarks: readonly Benchmark[] = [
   },
   {
     name: 'page-long-tasks',
-    what: "How often the page's main thread is blocked for more than 50 ms after the first screen, while a lesson opens and a command runs.",
+    what: "How often the page's main thread is blocked for more than 50 ms while the first page loads, a lesson opens and a command runs.",
     missingTool,
-    run: async () => atMost('page-long-tasks', await inPage('#lang=en', countLongTasks), 'tasks', 0),
+    run: async () => atMost('page-long-tasks', await inPage(firstLink, countLongTasks), 'tasks', 0),
   },
   {
     name: 'page-idle-cpu',
@@ -105,17 +128,21 @@ async function withServer<Result>(site: Site, work: (served: PageServer) => Prom
 }
 
 /** @param onRequest  called with the content of each file that the browser asks for */
-function inPage<Result>(
+async function inPage<Result>(
   link: string,
   work: (tab: Tab) => Promise<Result>,
   onRequest = (_content: string | Uint8Array) => {},
+  hasScripts = true,
 ) {
-  const site = new Map(createSite(nodeFiles, {}));
+  const site = new Map(await createSite(nodeFiles, {}));
+  // As on a static host.
+  site.set(link, contentOf(site, link) ?? '');
+  for (const path of site.keys()) if (!hasScripts && path.endsWith('.js')) site.delete(path);
   // Without the service worker, whose download in the background is not part of any figure.
   site.delete('offline.js');
   return withServer(site, ({ address, server }) =>
     inChromium(async (tab) => {
-      server.on('request', ({ url = '' }) => onRequest(site.get(url.slice(1) || 'index.html') ?? ''));
+      server.on('request', ({ url = '' }) => onRequest(contentOf(site, url.slice(1)) ?? ''));
       await tab.call('Page.enable');
       await tab.call('Page.addScriptToEvaluateOnNewDocument', { source: probe });
       await wait(startingMs);
@@ -125,20 +152,22 @@ function inPage<Result>(
   );
 }
 
-async function timeUntil(promise: 'firstScreen' | 'lessonText' | 'lesson', link: string): Promise<number> {
+async function timeUntil(promise: 'firstScreen' | 'lessonText' | 'lesson' | 'moving', link: string): Promise<number> {
   const times: number[] = [];
   for (let run = 0; run < runs; run++) times.push(await inPage(link, (tab) => tab.evaluate<number>(promise)));
   return median(times);
 }
 
-async function downloadMegabytes(): Promise<number> {
+/** With scripts, until the lesson is open; without them, until the text is painted. */
+async function downloadedBytes(link: string, hasScripts: boolean): Promise<number> {
   const loaded = new Set<string | Uint8Array>();
   await inPage(
-    lessonLink,
-    (tab) => tab.evaluate('lesson'),
+    link,
+    (tab) => tab.evaluate(hasScripts ? 'lesson' : 'painted'),
     (text) => void loaded.add(text),
+    hasScripts,
   );
-  return [...loaded].reduce((sum, text) => sum + brotliCompressSync(text).length, 0) / 1_000_000;
+  return [...loaded].reduce((sum, text) => sum + brotliCompressSync(text).length, 0);
 }
 
 async function press(tab: Tab, key: string, windowsVirtualKeyCode: number, text = ''): Promise<void> {
@@ -151,25 +180,21 @@ async function typeCommand(tab: Tab): Promise<number[]> {
   await tab.evaluate('lesson');
   await wait(startingMs);
   const times: number[] = [];
-  let typed = '';
   for (const letter of 'kubectl get componentstatuses') {
-    typed += letter;
-    await tab.evaluate(`void (window.shown = sees('~$ ${typed}'))`);
     await press(tab, letter, letter.toUpperCase().charCodeAt(0), letter);
-    const ms = await tab.evaluate<number>('shown.then((at) => at - pressedAt)');
-    if (letter !== ' ') times.push(ms);
+    times.push(await tab.evaluate<number>('letter'));
     await wait(100);
   }
   return times;
 }
 
 async function countLongTasks(tab: Tab): Promise<number> {
-  await tab.evaluate(`sees('leader')`);
+  await tab.evaluate('moving');
   await press(tab, 'Enter', 13, '\r');
   await typeCommand(tab);
   await press(tab, 'Enter', 13, '\r');
-  await tab.evaluate(`sees('Healthy')`);
-  return tab.evaluate('firstScreen.then((at) => tasks.filter(({ startTime }) => startTime > at).length)');
+  await tab.evaluate(`sees('.output', 'Healthy')`);
+  return tab.evaluate('tasks.length');
 }
 
 async function measureIdle(tab: Tab): Promise<number> {

@@ -6,3 +6,8 @@ const harmful = /\x1b\[[\d;]*m|[\x00-\x08\x0b-\x1f\x7f-\x9f\u202a-\u202e\u2066-\
 export function plainText(text: string): string {
   return text.replace(harmful, '');
 }
+
+/** For HTML, also inside a quoted attribute. */
+export function escaped(text: string): string {
+  return plainText(text).replace(/[&<>"]/g, (character) => `&#${character.charCodeAt(0)};`);
+}

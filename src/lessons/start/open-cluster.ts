@@ -22,7 +22,7 @@ export async function openCluster(
   lesson: Pick<Lesson, 'id' | 'world'>,
   seed: number,
   options: ShellOptions,
-  files: Files,
+  files?: Files,
 ): Promise<Prepared> {
   const world = await openedWorld(lesson, seed, files);
   const gateway = createGateway(world);
@@ -30,10 +30,10 @@ export async function openCluster(
   return { world, gateway, shell: shellOnDemand(gateway, { ...options, earlier }) };
 }
 
-async function openedWorld(lesson: Pick<Lesson, 'id' | 'world'>, seed: number, files: Files): Promise<World> {
+async function openedWorld(lesson: Pick<Lesson, 'id' | 'world'>, seed: number, files?: Files): Promise<World> {
   const recipe = lessonRecipe(lesson, seed);
   const parsed = await withLazyFilesIfNeeded(() => parseClusterSpec(lesson.world.cluster));
-  const opened = last?.recipe === recipe ? last.opened : await readImage(recipe, files.images);
+  const opened = last?.recipe === recipe ? last.opened : await readImage(recipe, files?.images);
   if (opened !== undefined && parsed.ok) {
     last = { recipe, opened };
     return worldAfterBoot(parsed.spec, seed, opened);

@@ -7,7 +7,8 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { systemReason } from '../../platform/save-problem.ts';
-import { contentSecurityPolicy, type Site } from './site.ts';
+import { contentSecurityPolicy } from './document.ts';
+import { contentOf, type Site } from './site.ts';
 import { IMAGES_FOLDER, type SiteImages } from './site-images.ts';
 
 export interface PageServer {
@@ -40,6 +41,7 @@ const contentTypes: Readonly<Record<string, string>> = {
   '.html': 'text/html',
   '.js': 'text/javascript',
   '.json': 'application/json',
+  '.png': 'image/png',
   '.svg': 'image/svg+xml',
 };
 
@@ -85,15 +87,17 @@ function createHandler(
   site: Site,
   images: SiteImages | undefined,
 ): (request: IncomingMessage, response: ServerResponse) => Promise<void> {
+  const made = new Map<string, ReturnType<typeof contentOf>>();
   const encoded = new Map<string, Promise<Buffer>>();
   return async (request, response) => {
     const [asked = ''] = (request.url ?? '').split('?');
-    const path = asked === '/' ? 'index.html' : asked.slice(1);
+    const path = asked.replace(/\/$/, '/index.html').slice(1);
     if (request.method !== 'GET' && request.method !== 'HEAD')
       return void response.writeHead(405, { allow: 'GET, HEAD', connection: 'close' }).end();
-    const text = site.get(path) ?? (await imageInTime(path, images));
+    if (!made.has(path) && site.has(path)) made.set(path, contentOf(site, path));
+    const text = made.get(path) ?? (await imageInTime(path, images));
     if (text === undefined) return void response.writeHead(404).end('Not found\n');
-    if (typeof text !== 'string') return sendImage(text, response);
+    if (typeof text !== 'string') return sendImage(path, text, response);
     const encoding = encodingFor(request);
     const key = `${encoding} ${path}`;
     if (!encoded.has(key)) encoded.set(key, compressors[encoding](text));
@@ -103,8 +107,8 @@ function createHandler(
       'content-length': body?.length,
       ...(encoding !== 'identity' && { 'content-encoding': encoding }),
       'cache-control': path.startsWith('app-') ? forEver : 'no-cache',
-      // A worker follows the policy of its own response, not that of the page. Exported lessons state their own.
-      ...((path === 'index.html' || path.endsWith('.js')) && { 'content-security-policy': contentSecurityPolicy }),
+      // A worker follows the policy of its own response, not that of the page. Each page states its own.
+      ...(path.endsWith('.js') && { 'content-security-policy': contentSecurityPolicy }),
       'x-content-type-options': 'nosniff',
       vary: 'accept-encoding',
     });
@@ -117,11 +121,11 @@ async function imageInTime(path: string, images: SiteImages | undefined): Promis
   return Promise.race([images.get(path), wait(longestImageWaitMs, undefined, { ref: false })]);
 }
 
-function sendImage(image: Uint8Array, response: ServerResponse): void {
+function sendImage(path: string, image: Uint8Array, response: ServerResponse): void {
   response.writeHead(200, {
-    'content-type': 'application/octet-stream',
+    'content-type': contentTypes[extname(path)] ?? 'application/octet-stream',
     'content-length': image.length,
-    'cache-control': forEver,
+    'cache-control': path.startsWith(IMAGES_FOLDER) ? forEver : 'no-cache',
     'x-content-type-options': 'nosniff',
   });
   response.end(image);

@@ -1,9 +1,12 @@
 /**
  * The room of a talk: a WebSocket for each follower. Followers get the speaker's place and may report a guess and a solved step. Only numbers are
- * kept of what they send, so nothing that they write can reach a screen or another follower.
+ * kept of what they send, so nothing that they write can reach a screen or another follower. A speaker who projects from a browser
+ * has a WebSocket too, and proves it with the room's key.
  */
+import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { isRecord } from '../../lib/is-record.ts';
 import { type Room, roomIsFull, type SpeakerPosition } from '../../tutor/present/room.ts';
 import type { PageServer } from './page-server.ts';
 import { createRateLimit } from './rate-limit.ts';
@@ -12,6 +15,8 @@ import { createSeats, type Seat } from './seats.ts';
 export const roomLimits = {
   followers: 500,
   messageBytes: 512,
+  /** The speaker's messages have the output of a step. */
+  speakerBytes: 256 * 1024,
   /** For one connection. A browser sends a few per step. */
   messages: { burst: 20, perSecond: 5 },
   /** For one address, behind which the whole audience may be. */
@@ -21,9 +26,16 @@ export const roomLimits = {
 const pingEveryMs = 30_000;
 const policyViolation = 1008;
 
-export function openRoom({ server, address, isPublic }: PageServer): Room & { close(): void } {
+export interface ServedRoom extends Room {
+  /** The secret with which a browser becomes the speaker. */
+  readonly key: string;
+  close(): void;
+}
+
+export function openRoom({ server, address, isPublic }: PageServer): ServedRoom {
   const seats = createSeats<WebSocket>(roomLimits.followers, (socket) => socket.close(roomIsFull));
   const sockets = new WebSocketServer({ noServer: true, maxPayload: roomLimits.messageBytes });
+  const speakers = new WebSocketServer({ noServer: true, maxPayload: roomLimits.speakerBytes });
   const connectionLimits = new Map<string, () => boolean>();
   const silent = new Set<WebSocket>();
   let speaker: SpeakerPosition | undefined;
@@ -56,6 +68,16 @@ export function openRoom({ server, address, isPublic }: PageServer): Room & { cl
     if (!seat) socket.close(roomIsFull);
     else if (speaker) socket.send(placeText);
   };
+  const welcomeSpeaker = (socket: WebSocket) => {
+    socket.on('error', () => {});
+    socket.on('message', (data) => {
+      const { place, optionCount: count } = parseObject(String(data));
+      // If the speaker has two tabs, the newer one leads.
+      if (socket !== [...speakers.clients].at(-1) || !isPosition(place) || typeof count !== 'number') return;
+      room.moveTo(place, count);
+      socket.send(JSON.stringify({ of: stepKey(), tally: room.tally() }));
+    });
+  };
   const mayConnect = (from: string) => {
     const limit = connectionLimits.get(from) ?? createRateLimit(roomLimits.connections);
     connectionLimits.set(from, limit);
@@ -65,8 +87,11 @@ export function openRoom({ server, address, isPublic }: PageServer): Room & { cl
     connection.on('error', () => {});
     const [, name] = /^\/room\?seat=([\w-]{1,64})$/.exec(request.url ?? '') ?? [];
     const from = request.socket.remoteAddress ?? '';
-    if (!mayConnect(from) || name === undefined || !isFromOwnPage(request)) return void connection.destroy();
-    sockets.handleUpgrade(request, connection, head, (socket) => welcome(socket, name, from));
+    if (!mayConnect(from) || !isFromOwnPage(request)) connection.destroy();
+    else if (request.url === `/room?speaker=${room.key}`)
+      speakers.handleUpgrade(request, connection, head, welcomeSpeaker);
+    else if (name === undefined) connection.destroy();
+    else sockets.handleUpgrade(request, connection, head, (socket) => welcome(socket, name, from));
   });
   const pinging = setInterval(() => {
     for (const socket of silent) socket.terminate();
@@ -78,7 +103,8 @@ export function openRoom({ server, address, isPublic }: PageServer): Room & { cl
     connectionLimits.clear();
   }, pingEveryMs);
 
-  return {
+  const room: ServedRoom = {
+    key: randomUUID(),
     address,
     isPublic,
     moveTo(place, count) {
@@ -102,9 +128,14 @@ export function openRoom({ server, address, isPublic }: PageServer): Room & { cl
     },
     close() {
       clearInterval(pinging);
-      for (const socket of sockets.clients) socket.terminate();
+      for (const socket of [...sockets.clients, ...speakers.clients]) socket.terminate();
     },
   };
+  return room;
+}
+
+function isPosition(value: unknown): value is SpeakerPosition {
+  return isRecord(value) && typeof value['lesson'] === 'string' && typeof value['step'] === 'number';
 }
 
 /** Other sites that a follower has open must not vote. A proxy passes on the host that the browser asked for. */

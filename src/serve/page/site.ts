@@ -1,32 +1,35 @@
-/** The static files of the web page. They are the package's own files: the Web Worker runs the same bundle as the terminal. */
+/** The files of the site. Its scripts are the package's own: the Web Worker runs the same bundle as the terminal. */
 import { createHash } from 'node:crypto';
 import type { Lesson } from '../../lessons/lesson.ts';
-import { builtInLessonHeads, lessonAssets } from '../../lessons/start/build-output.ts';
+import { builtInLessonHeads, builtInLessons, lessonAssets } from '../../lessons/start/build-output.ts';
 import { packagedImages } from '../../node/image-places.ts';
 import type { Files } from '../../platform/files.ts';
+import type { RenderPage } from '../../web/frame/frame.ts';
+import { logo } from '../../web/logo.ts';
+import { docsPages } from './docs-pages.ts';
+import { type DocumentOptions, documentOf, type Page } from './document.ts';
+import { drawPreview } from './preview-image.ts';
 import { IMAGES_FOLDER } from './site-images.ts';
+import { tutorPages } from './tutor-pages.ts';
 
-/** File contents by relative path. */
-export type Site = ReadonlyMap<string, string | Uint8Array>;
+type Content = string | Uint8Array;
 
-export interface SiteOptions {
-  /** The lesson that the page opens if the link names nothing. */
-  readonly lesson?: string | undefined;
-  /** The language for visitors who have not chosen one (default: that of their browser). */
-  readonly language?: string | undefined;
+/** File contents by relative path. Pages and their preview images are made only when they are needed. */
+export type Site = ReadonlyMap<string, Content | (() => Content)>;
+
+export interface SiteOptions extends DocumentOptions {
   /** Replace the built-in lessons. */
   readonly lessons?: readonly Lesson[] | undefined;
-  /** The page follows a speaker. */
-  readonly hasRoom?: boolean;
 }
 
-/** WebAssembly is Ink's layout engine. `connect-src` keeps the page from talking to any other host. */
-export const contentSecurityPolicy =
-  "default-src 'none'; script-src 'self' 'wasm-unsafe-eval'; worker-src 'self'; style-src 'self'; connect-src 'self'; img-src 'self'; base-uri 'none'; form-action 'none'";
+const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><path d="${logo.map((half) => `M${half.join(' ')}z`).join('')}" fill="#326ce5"/></svg>`;
 
-const icon = `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 32 32"><path d="M16 1l12 6 3 13-8 11H9L1 20 4 7z" fill="#326ce5"/><path d="M17 1l-4 11 7 5-5 14" fill="none" stroke="#fff" stroke-width="3"/></svg>`;
+export function contentOf(site: Site, path: string): Content | undefined {
+  const content = site.get(path);
+  return typeof content === 'function' ? content() : content;
+}
 
-export function createSite(files: Files, options: SiteOptions): Site {
+export async function createSite(files: Files, options: SiteOptions): Promise<Site> {
   const asset = (name: string) => {
     const text = files.asset(name);
     if (text === undefined) throw new Error(`the package has no file ${name}`);
@@ -46,30 +49,18 @@ export function createSite(files: Files, options: SiteOptions): Site {
   const folder = `app-${hash.digest('hex').slice(0, 12)}`;
   const versioned = [...app].map(([name, text]) => [`${folder}/${name}`, text] as const);
   const paths = versioned.map(([path]) => path);
-  return new Map<string, string | Uint8Array>([
+
+  const { render }: { render: RenderPage } = await import(new URL('render.js', import.meta.url).href);
+  const font = JSON.parse(asset('letters.json'));
+  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], files, options);
+  const docs = docsPages(folder);
+  const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
+  return new Map<string, Content | (() => Content)>([
     ...versioned,
     ...[...packagedImages()].map(([name, image]) => [IMAGES_FOLDER + name, image] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
-    ['index.html', indexPage(folder, options)],
+    ...docs.images,
+    ...pages.map(({ preview, subject, title }) => [preview, () => drawPreview(title, subject, font)] as const),
+    ...[...docs.pages, ...pages].map(html),
   ]);
-}
-
-function indexPage(folder: string, { lesson, language, hasRoom }: SiteOptions): string {
-  const data = Object.entries({ lesson, lang: language, room: hasRoom ? '' : undefined }).flatMap(([name, value]) =>
-    value === undefined ? [] : ` data-${name}="${encodeURIComponent(value)}"`,
-  );
-  return `<!doctype html>
-<html lang="${language ?? 'en'}">
-<meta charset="utf-8">
-<meta http-equiv="Content-Security-Policy" content="${contentSecurityPolicy}">
-<meta name="viewport" content="width=device-width, initial-scale=1, interactive-widget=resizes-content">
-<title>k8s-descompuesto</title>
-<link rel="icon" href="${folder}/icon.svg">
-<link rel="stylesheet" href="${folder}/style.css">
-<script type="module" src="${folder}/page.js"></script>
-<body${data.join('')}>
-<noscript>This tutor needs JavaScript. Este tutor necesita JavaScript.</noscript>
-</body>
-</html>
-`;
 }

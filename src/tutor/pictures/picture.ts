@@ -61,6 +61,8 @@ export interface Box extends State {
 export interface Link extends State {
   /** `back` points at the box that has the link; `both` joins peers. */
   readonly direction: 'forward' | 'back' | 'both';
+  /** Set if a goal sends requests from this box: whether the last one got through. */
+  readonly isAnswered?: boolean;
 }
 
 export const unrevealed: State = { health: 'unrevealed', word: '' };

@@ -34,13 +34,17 @@ export function clientBox(context: PictureContext, from: string, isCaller = fals
     isTrouble(own) || !(goal || isCaller)
       ? own
       : { ...own, ...unrevealed, kind: '', ...(context.isBuilding && { detail: '' }) };
-  return { ...client, link: { ...plainLink, ...(goal && requestState(context, goal)) } };
+  const request = goal?.isMet === undefined ? {} : { isAnswered: goal.isMet !== mustBeBlocked(goal.predicate) };
+  return { ...client, link: { ...plainLink, ...(goal && requestState(context, goal)), ...request } };
+}
+
+function mustBeBlocked(predicate: Verdict['predicate']): boolean {
+  return predicate.kind === 'reach' && predicate.status === 0;
 }
 
 function requestState({ words, isSecret }: PictureContext, { predicate, isMet, detail }: Verdict): State {
   if (isMet === undefined) return unrevealed;
-  if (predicate.kind === 'reach' && predicate.status === 0)
-    return isMet ? good(words.blocked) : broken(words.getsThrough);
+  if (mustBeBlocked(predicate)) return isMet ? good(words.blocked) : broken(words.getsThrough);
   if (isMet) return good(words.answers);
   const failures: readonly (readonly [RegExp, string])[] = [
     [/refused/, words.refused],

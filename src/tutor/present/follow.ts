@@ -2,9 +2,11 @@
  * Keeps a follower's own lesson at the speaker's step. Leaving a step runs the speaker's commands that the follower has not typed, so that both
  * clusters are alike. Followers who turn pages themselves, or are still working on a repair, stay where they are until they ask to catch up.
  */
+
 import { demonstrationOf, goalLimitUs, readingSeconds } from '../../lessons/demonstration.ts';
 import type { Lesson } from '../../lessons/lesson.ts';
 import { type Remote, until } from '../remote.ts';
+import { textFor } from '../text/language.ts';
 import type { LessonRun } from '../view.ts';
 import type { FollowerReport, SpeakerPosition } from './room.ts';
 
@@ -15,6 +17,17 @@ export interface Follower {
   isFollowing(): boolean;
   /** @returns undefined while the follower is at another step */
   report(): FollowerReport | undefined;
+  /** @returns the speaker's picture, while the follower only watches the commands of this step */
+  picture(): SpeakerPosition['picture'];
+  /** @returns undefined unless the speaker is showing the answer to a question */
+  verdict(): VoteVerdict | undefined;
+}
+
+export interface VoteVerdict {
+  /** Markdown. */
+  readonly answer: string;
+  /** Undefined if the follower did not vote in time. */
+  readonly isRight: boolean | undefined;
 }
 
 /** Simulated seconds per real second while catching up. */
@@ -27,6 +40,9 @@ export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson 
   let typedBefore = 0;
   /** The first step of each run whose commands have not been run yet. */
   const reached = new WeakMap<object, number>();
+  /** The chosen option by `LESSON/STEP`, as the room has counted it. */
+  const votes = new Map<string, string>();
+  let shownOutput = '';
 
   const view = () => remote.run()?.view(remote.language());
   const isAt = (place: SpeakerPosition | undefined) =>
@@ -82,9 +98,17 @@ export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson 
       if (view()?.id === here?.id && view()?.stepIndex === here?.stepIndex) return;
     }
   };
+  const showOutput = () => {
+    const output = (isAt(speaker) && speaker?.output) || [];
+    if (output.join('\n') === shownOutput) return;
+    shownOutput = output.join('\n');
+    const markdown = `**${textFor(remote.language()).present.speakersOutput}**`;
+    remote.replaceNote('speaker', output.length > 0 ? { tone: 'hint', markdown, output } : undefined);
+  };
   const catchUp = () => {
     moving ??= travel().finally(() => {
       moving = undefined;
+      showOutput();
     });
     return moving;
   };
@@ -93,14 +117,28 @@ export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson 
     async speakerAt(place) {
       const comesAlong = speaker === undefined || (isAt(speaker) && !isRepairing());
       speaker = place;
+      showOutput();
       await (comesAlong ? catchUp() : moving);
     },
     catchUp,
     isFollowing: () => moving !== undefined || isAt(speaker),
+    picture: () => (isAt(speaker) && typedHere().length === 0 ? speaker?.picture : undefined),
+    verdict() {
+      const lesson = speaker && lessonOf(speaker.lesson);
+      const step = lesson?.steps[speaker?.revealed ?? -1];
+      if (!lesson || !step?.ask) return undefined;
+      const vote = votes.get(`${lesson.id}/${speaker?.revealed}`);
+      return {
+        answer: lesson.texts[remote.language()].options[`${step.id}/${step.ask.answer}`] ?? '',
+        isRight: vote === undefined ? undefined : vote === step.ask.answer,
+      };
+    },
     report() {
       const here = view();
       if (!here || !isAt(speaker) || moving) return undefined;
       const { question, goals, isStepDone } = here;
+      if (question?.chosen && speaker?.revealed !== here.stepIndex)
+        votes.set(`${here.id}/${here.stepIndex}`, question.chosen);
       return {
         lesson: here.id,
         step: here.stepIndex,

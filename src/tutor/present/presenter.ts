@@ -177,7 +177,11 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
   const verdictOn = ({ guesses, script: { lesson } }: Play, question: number): StageState['verdict'] => {
     const { id, ask } = lesson.steps[question] ?? {};
     const { options: texts } = lesson.texts[session.state.language];
-    return { answer: texts[`${id}/${ask?.answer}`] ?? '', guess: texts[`${id}/${guesses.get(question)}`] };
+    return {
+      step: question,
+      answer: texts[`${id}/${ask?.answer}`] ?? '',
+      guess: texts[`${id}/${guesses.get(question)}`],
+    };
   };
   /** Shows an output that is longer than its pane from its beginning. */
   const scrollToStart = () => session.shell?.scrollTo(session.view.overflow?.(session.scene()).above ?? 0, 0);

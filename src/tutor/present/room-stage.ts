@@ -1,5 +1,8 @@
 /** Connects a presentation to its room: tells the followers the step, and shows their number and guesses. */
+
 import { encode } from 'uqr';
+import { laptopPrompt } from '../../terminal/machine/laptop-prompt.ts';
+import { clip, withoutColours } from '../line.ts';
 import type { Session } from '../session.ts';
 import type { LinkSlide } from '../state.ts';
 import type { Presentation } from './board.ts';
@@ -13,6 +16,9 @@ export interface RoomStageOptions {
 
 /** Count the audience twice a second, however many messages it sends. */
 const ticksPerCount = 10;
+/** Of the output that every follower gets. */
+const mostLines = 60;
+const mostColumns = 240;
 
 /** The slide that invites the audience, before anybody has joined. */
 export function invitationTo({ address }: Room): LinkSlide {
@@ -41,8 +47,12 @@ export function withRoom(presenter: Presenter, session: Session, room: Room, opt
     if (mustInvite) invite();
     mustInvite = false;
     const isOver = slide() !== undefined && !isInviting();
-    const optionCount = session.state.stage.answer === undefined ? (view.question?.options.length ?? 0) : 0;
-    room.moveTo({ lesson: view.id, step: view.stepIndex, stepCount: view.stepCount, isOver }, optionCount);
+    const { answer, verdict } = session.state.stage;
+    const optionCount = answer === undefined ? (view.question?.options.length ?? 0) : 0;
+    const revealed = verdict?.step ?? (answer === undefined ? undefined : view.stepIndex);
+    const place = { lesson: view.id, step: view.stepIndex, stepCount: view.stepCount, isOver };
+    const output = outputOfStep(session);
+    room.moveTo({ ...place, output, picture: output.length > 0 ? view.picture : undefined, revealed }, optionCount);
     const { followers, guesses, solved } = room.tally();
     const audience = { followers, solved: view.goals.length > 0 ? solved : undefined };
     const now = JSON.stringify([audience, guesses]);
@@ -64,4 +74,15 @@ export function withRoom(presenter: Presenter, session: Session, room: Room, opt
       return (isDue && exchange()) || hasMoved;
     },
   };
+}
+
+function outputOfStep({ shell, state }: Session): string[] {
+  const { lines = [] } = shell?.terminal.scrollback ?? {};
+  const { firstLine = 0 } = state.stage;
+  // A command may have cleared the screen. The last line is unfinished.
+  return lines
+    .slice(firstLine < lines.length ? firstLine : 0, -1)
+    .slice(-mostLines)
+    .filter((line) => typeof line === 'string')
+    .map((line) => clip(withoutColours(line).replace(laptopPrompt, '$ '), mostColumns));
 }

@@ -1,4 +1,5 @@
 /** What a presenter and the browsers of the audience tell each other. `src/serve/page/room.ts` carries it. */
+import type { Picture } from '../pictures/picture.ts';
 
 /** The only thing that followers learn. */
 export interface SpeakerPosition {
@@ -8,6 +9,12 @@ export interface SpeakerPosition {
   readonly stepCount: number;
   /** The last slide is on the wall. */
   readonly isOver: boolean;
+  /** The end of what this step has printed on the wall. */
+  readonly output?: readonly string[] | undefined;
+  /** What the commands of this step have made of the speaker's cluster. */
+  readonly picture?: Picture | undefined;
+  /** The step whose question is answered on the wall now. */
+  readonly revealed?: number | undefined;
 }
 
 /** The only thing that followers send. */

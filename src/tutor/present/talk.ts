@@ -1,6 +1,8 @@
 /** A talk of one or more lessons: creates the presenter, measures the time and updates the file for `notes`. */
+
 import { encode } from 'uqr';
 import type { Lesson } from '../../lessons/lesson.ts';
+import { PACKAGE_ADDRESS } from '../../lib/project-address.ts';
 import { soon } from '../../platform/next-turn.ts';
 import type { Session } from '../session.ts';
 import type { LinkSlide } from '../state.ts';
@@ -11,8 +13,6 @@ import type { Room } from './room.ts';
 import { withRoom } from './room-stage.ts';
 import { forgetTalk, progressIn, type SavedTalk, saveTalk, stepsOfBeats } from './saved-talk.ts';
 import { createTalkClock, isRehearsal, planFor } from './talk-clock.ts';
-
-const ownAddress = 'https://www.npmjs.com/package/k8s-descompuesto';
 
 export interface Talk {
   /** Lesson ids in order. */
@@ -42,7 +42,7 @@ export function present(session: Session, talk: Talk): Presenter {
   const { directory, lessonOf, now, resumed } = talk;
   const { platform } = session.options;
   const { files } = platform;
-  const link = talk.link ?? ownAddress;
+  const link = talk.link ?? PACKAGE_ADDRESS;
   const clock = createTalkClock(now, resumed);
   /** The talk's lessons, and others opened from the list. */
   const program = [...talk.lessons];

@@ -63,11 +63,13 @@ export interface ShellPane {
   readonly terminal: TerminalState;
   /** True while a search or menu is open, which Esc and Shift-Tab then control. */
   readonly isSearching: boolean;
+  /** True while keys wait for a command or a completion to end. */
+  readonly hasWaitingKeys: boolean;
   /** @returns false if the shell does not use the key */
   press(name: string, text: string): boolean;
   paste(text: string): void;
   /** Replaces the command line with this command as soon as no command is running; does not run it. */
-  suggest(command: string): void;
+  suggest(command: string, cursor?: number): void;
   /** Like `suggest`, followed by Enter. */
   submit(line: string): void;
   complete(line: string, cursor: number): ReturnType<ShellSession['complete']>;
@@ -266,14 +268,18 @@ export function createShellPane(session: ShellSession, history: readonly string[
     return true;
   };
 
-  const suggest = (line: string) => {
-    terminal.editor = { ...terminal.editor, line, cursor: line.length, search: undefined };
+  const suggest = (line: string, cursor = line.length) => {
+    terminal.menu = undefined;
+    terminal.editor = { ...terminal.editor, line, cursor, search: undefined };
   };
 
   return {
     terminal,
     get isSearching() {
       return terminal.editor.search !== undefined || terminal.menu !== undefined;
+    },
+    get hasWaitingKeys() {
+      return typedAhead.length > 0;
     },
     press(name, typed) {
       if (terminal.isBusy || isCompleting) {
@@ -296,7 +302,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
         );
       });
     },
-    suggest: (command) => whenFree(() => suggest(command)),
+    suggest: (command, cursor) => whenFree(() => suggest(command, cursor)),
     submit(line) {
       whenFree(() => {
         suggest(line);

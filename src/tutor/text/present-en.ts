@@ -7,6 +7,8 @@ export const presentEnglish = {
   solvedBy: (solved: number, count: number) => `${solved} of ${count} in the room have solved this step`,
   roomIsPublic: 'Everybody on this network can join, read the step and send a guess.',
   roomIsLocal: 'Only this machine can join. For an audience, add --host 0.0.0.0.',
+  inBrowser: (talk: string, notes: string) =>
+    `Open the talk in your browser, and keep this link to yourself:\n  ${talk}\nSpeaker notes, in a second window of the same browser:\n  ${notes}\nCtrl-C ends it.\n`,
   noRoom: 'This talk has no room. Start it with --room, and the audience can follow in their browsers.',
   wentBack: 'The cluster and the shell are as they were before this beat.',
   beginning: 'This is the beginning of the lesson.',
@@ -26,6 +28,7 @@ export const presentEnglish = {
   roomWasRight: 'The room was right.',
   roomSaid: (option: number) => `The room said ${option}.`,
   roomChose: (option: string) => `The room said: ${option}`,
+  speakersOutput: 'On the speaker’s screen',
   moreOutput: 'the output goes on',
   noShortVersion: (id: string) =>
     `${id} has no short version: all its steps are shown, and --minutes only sets the clock.`,

@@ -8,6 +8,8 @@ export const presentSpanish: PresentText = {
   solvedBy: (solved, count) => `Paso resuelto por ${solved} de ${count} en la sala`,
   roomIsPublic: 'Cualquiera en esta red puede entrar, leer el paso y enviar su respuesta.',
   roomIsLocal: 'Solo esta máquina puede entrar. Para tu público, añade --host 0.0.0.0.',
+  inBrowser: (talk, notes) =>
+    `Abre la charla en tu navegador y no compartas este enlace:\n  ${talk}\nLas notas, en otra ventana del mismo navegador:\n  ${notes}\nCtrl-C la termina.\n`,
   noRoom: 'Esta charla no tiene sala. Iníciala con --room, y el público podrá seguirla en su navegador.',
   wentBack: 'El clúster y la terminal están como antes de este punto.',
   beginning: 'Este es el principio de la lección.',
@@ -27,6 +29,7 @@ export const presentSpanish: PresentText = {
   roomWasRight: 'La sala acertó.',
   roomSaid: (option) => `La sala dijo ${option}.`,
   roomChose: (option) => `La sala dijo: ${option}`,
+  speakersOutput: 'En la pantalla de la charla',
   moreOutput: 'la salida continúa',
   noShortVersion: (id) => `${id} no tiene versión corta: se ven todos sus pasos, y --minutes solo ajusta el reloj.`,
   notes: 'Notas',

@@ -14,22 +14,10 @@ const traceRows = 500;
 
 /** @param write  writes directly to the terminal, outside the frame */
 export function copyActions(session: Session, look: () => Scene, write: (sequence: string) => void) {
-  const inSight = (): string => {
-    const scene = look();
-    if (scene.overlay === 'map') return markedPart(scene);
-    if (scene.overlay === 'xray')
-      return `${withoutColours((openTab(scene)?.tab.lines ?? []).join('\n')).trimEnd()}\n`.trimStart();
-    if (scene.overlay === 'trace')
-      return scene.cluster
-        .trace(traceRows)
-        .map(({ atUs, from, to, what }) => `${formatMoment(atUs)}\t${from}\t${to}\t${what}\n`)
-        .join('');
-    return scene.terminal?.lastOutput ?? '';
-  };
   return {
     copy() {
       const { copied, nothing, refused, tooLong } = session.text().copy;
-      const what = inSight();
+      const what = textInSight(look());
       if (what === '') return session.say(nothing);
       if (!session.options.platform.canCopy) return session.say(refused);
       const sequence = copySequence(what);
@@ -39,4 +27,16 @@ export function copyActions(session: Session, look: () => Scene, write: (sequenc
       session.say(copied(lines.length === 1 ? `«${lines[0] ?? ''}»` : lines.length));
     },
   };
+}
+
+export function textInSight(scene: Scene): string {
+  if (scene.overlay === 'map') return markedPart(scene);
+  if (scene.overlay === 'xray')
+    return `${withoutColours((openTab(scene)?.tab.lines ?? []).join('\n')).trimEnd()}\n`.trimStart();
+  if (scene.overlay === 'trace')
+    return scene.cluster
+      .trace(traceRows)
+      .map(({ atUs, from, to, what }) => `${formatMoment(atUs)}\t${from}\t${to}\t${what}\n`)
+      .join('');
+  return scene.terminal?.lastOutput ?? '';
 }

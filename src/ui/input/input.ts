@@ -1,12 +1,15 @@
 /** Turns keys, pasted text and the mouse into commands of the tutor, or passes them to the shell or the editor. */
+
 import type { Device } from '../../platform/terminal.ts';
 import type { Session } from '../../tutor/session.ts';
 import { smallestScreen } from '../../tutor/state.ts';
+import type { Text } from '../../tutor/text/en.ts';
 import { pasteInDocument, pressInDocument, type TextDocument } from '../../tutor/text-editor/document.ts';
 import type { Click } from '../rows.ts';
 import { isTyping, keyContextOf, type Scene } from '../scene.ts';
 import { documentRows } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
+import { followClick } from './click.ts';
 import { copyActions } from './copy.ts';
 import { clearFilter, findActions, typeFind } from './find.ts';
 import { type ActionId, bindingFor, type ViewAction } from './keymap.ts';
@@ -70,16 +73,8 @@ export function createInput(
     } else if (place === 'presented') session.say(scene.text.present.noKey);
   };
 
-  const follow = (click: Click): void => {
-    if (click.kind === 'command') session.give(click.command, click.how, click.argument);
-    else if (click.kind === 'lesson') session.begin(click.id);
-    else if (click.kind === 'key') press(click.name, click.name.length === 1 ? click.name : '');
-    else {
-      session.send({ type: 'overlay.closeAll' });
-      if (!session.shell) session.begin(undefined);
-      session.shell?.submit(click.line);
-    }
-  };
+  const follow = (click: Click): void =>
+    click.kind === 'key' ? press(click.name, click.name.length === 1 ? click.name : '') : followClick(session, click);
 
   const paste = (text: string): void => {
     const scene = look();
@@ -114,13 +109,16 @@ export function createInput(
       if (input.kind === 'key' && ['q', 'ctrl+c', 'ctrl+q'].includes(input.name)) session.give('quit', input.name);
     } else if (input.kind === 'key') press(input.name, input.text);
     else if (input.kind === 'paste') paste(input.text);
-    else if (input.kind === 'pasteTooLong')
-      session.say(session.text().shell.pasteTooLong(sizeOf(input.size), sizeOf(pasteLimit)));
+    else if (input.kind === 'pasteTooLong') session.say(pasteTooLong(input.size, session.text()));
     else if (input.kind === 'wheel') scroll(input.rows);
     // A click on a message only removes it.
     else if (input.kind === 'press') pressedAt = message !== '' && input.row >= height - 1 ? undefined : input;
     else release(input.row, input.column);
   };
+}
+
+export function pasteTooLong(size: number, { shell }: Text): string {
+  return shell.pasteTooLong(sizeOf(size), sizeOf(pasteLimit));
 }
 
 function sizeOf(characters: number): string {

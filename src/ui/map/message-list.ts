@@ -57,7 +57,7 @@ function isTogether(a: Hop, b: Hop): boolean {
 }
 
 /** @returns for example `API server → kubelet node-2: Pod web-x is new` */
-function hopWords(hops: readonly Hop[], text: Text, once: ReadonlySet<string>): string {
+export function hopWords(hops: readonly Hop[], text: Text, once: ReadonlySet<string>): string {
   const [first] = hops;
   if (!first) return '';
   const listeners = [...new Set(hops.map(({ to }) => placeWords(to, text, once)))];
@@ -68,7 +68,7 @@ function hopWords(hops: readonly Hop[], text: Text, once: ReadonlySet<string>): 
 }
 
 /** Programs that run on only one machine, whose name can therefore be left out. */
-function programsOnce({ nodes }: ClusterView): ReadonlySet<string> {
+export function programsOnce({ nodes }: ClusterView): ReadonlySet<string> {
   const once = new Set<string>();
   const seen = new Set<string>();
   for (const { name } of nodes.flatMap(({ parts }) => parts)) {

@@ -65,7 +65,7 @@ export function examPanes(scene: Scene): {
   return { ...head, list: { title: text.exam.tasks, width: listWidth, height: page.height, lines } };
 }
 
-function resultRows(tasks: readonly GradedTask[], text: Text): ExamRow[] {
+export function resultRows(tasks: readonly GradedTask[], text: Text): ExamRow[] {
   const rows = tasks.map(({ credit, task, title }): ExamRow => {
     const [sign, style] = credit === 1 ? (['✓', 'good'] as const) : ([credit > 0 ? '◐' : '✗', 'warn'] as const);
     return { short: `${task}${sign}`, about: `${percentCell(100 * credit)} ${title}`, style };

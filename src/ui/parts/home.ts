@@ -110,7 +110,7 @@ function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, h
   return { list, indexes: shown.map(({ index }) => index) };
 }
 
-function headingOf(choice: HomeChoice, text: Text): string {
+export function headingOf(choice: HomeChoice, text: Text): string {
   if (choice.kind === 'path') return text.learning.paths;
   if (choice.kind !== 'lesson') return '';
   const { heading, track } = choice.lesson;
@@ -139,7 +139,7 @@ function aboutPane(scene: Scene, choice: HomeChoice | undefined, width: number, 
 }
 
 /** @returns name, facts and description */
-function describeChoice(choice: HomeChoice | undefined, text: Text): [string, string, string] {
+export function describeChoice(choice: HomeChoice | undefined, text: Text): [string, string, string] {
   const { home, learning, tracks } = text;
   if (choice?.kind === 'lesson') {
     const { level, minutes, summary, title, track } = choice.lesson;

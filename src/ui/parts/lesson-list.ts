@@ -7,7 +7,7 @@ import type { LessonSummary, Standing } from '../../tutor/view.ts';
 import type { Scene } from '../scene.ts';
 import type { Style, Theme } from '../theme.ts';
 
-const signs: Readonly<Record<Standing, readonly [string, Style]>> = {
+export const standingSigns: Readonly<Record<Standing, readonly [string, Style]>> = {
   new: ['○', 'dim'],
   started: ['◐', 'info'],
   solved: ['✓', 'good'],
@@ -38,7 +38,7 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
       paint('dim', `${progressIn(choice.lessons).done}/${choice.lessons.length}`),
     );
   const { lesson } = choice;
-  const [sign, style] = signs[lesson.standing];
+  const [sign, style] = standingSigns[lesson.standing];
   const title = neutralise(lesson.title);
   const column = Math.floor(width * 0.36);
   const name = cells(title) < column && width >= 70 ? toWidth(title, column) : `${title} `;
@@ -69,10 +69,10 @@ export function composeMastery(lessons: readonly LessonSummary[], width: number,
 }
 
 function signsOf(lessons: readonly LessonSummary[], theme: Theme): string {
-  return lessons.map(({ standing }) => theme.paint(signs[standing][1], signs[standing][0])).join('');
+  return lessons.map(({ standing }) => theme.paint(standingSigns[standing][1], standingSigns[standing][0])).join('');
 }
 
-function wordFor(lesson: LessonSummary, { home, learning }: Text): string {
+export function wordFor(lesson: LessonSummary, { home, learning }: Text): string {
   const { standing, reviewInDays } = lesson;
   if (lesson.isNext) return standing === 'started' ? home.continueHere : home.startHere;
   if (isDue(lesson)) return learning.again;

@@ -113,7 +113,7 @@ function spansOf(tokens: readonly Token[] | undefined, style?: Style): Span[] {
 }
 
 /** The parser has turned references such as `&#27;` into characters, so the text is cleaned after it. */
-function decoded(text: string): string {
+export function decoded(text: string): string {
   return plainText(text)
     .replaceAll('\t', ' ')
     .replaceAll('&lt;', '<')

@@ -46,7 +46,7 @@ export function composeNotes(board: Presentation | undefined, nowMs: number, roo
   );
 }
 
-function audienceLines({ room }: Presentation, { theme, text: { present } }: NotesRoom): string[] {
+export function audienceLines({ room }: Presentation, { theme, text: { present } }: NotesRoom): string[] {
   if (!room) return [];
   const { followers, solved } = room;
   return [
@@ -54,7 +54,7 @@ function audienceLines({ room }: Presentation, { theme, text: { present } }: Not
   ];
 }
 
-function clockLines(board: Presentation, nowMs: number, { theme, text }: NotesRoom, width: number): string[] {
+export function clockLines(board: Presentation, nowMs: number, { theme, text }: NotesRoom, width: number): string[] {
   const { plan, startedAtMs } = board;
   if (startedAtMs === undefined) return [theme.paint('dim', text.present.notStarted)];
   const inStep = (nowMs - board.stepAtMs) / 1_000 + board.stepSeconds;

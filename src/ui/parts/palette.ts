@@ -27,10 +27,10 @@ export interface PaletteRow {
 const mostRows = 16;
 
 /** @returns the matches, best first; without a query, the most useful items for this screen */
-export function paletteRows(scene: Scene, { editor }: InputLine): readonly PaletteRow[] {
+export function paletteRows(scene: Scene, { editor }: InputLine, bindings = keymap): readonly PaletteRow[] {
   const query = editor.line.trim();
   const rows = [
-    ...actionRows(scene),
+    ...actionRows(scene, bindings),
     ...(query === '' ? [] : termRows(scene, query)),
     ...lessonRows(scene),
     ...clusterRows(scene, query),
@@ -65,7 +65,7 @@ export function paletteLayout(
   };
 }
 
-function actionRows(scene: Scene): PaletteRow[] {
+function actionRows(scene: Scene, bindings: typeof keymap): PaletteRow[] {
   const { screen, state, text } = scene;
   const [en, es] = [textFor('en'), textFor('es')];
   if (isAtPrompt(scene))
@@ -76,7 +76,7 @@ function actionRows(scene: Scene): PaletteRow[] {
       letters: `${word.en} ${word.es} ${en.wordsAbout[word.command]} ${es.wordsAbout[word.command]}`,
     }));
   const place = screenContextOf({ ...scene, window: undefined });
-  return keymap
+  return bindings
     .filter(({ action, places, shown }) => places.includes(place) && action !== 'palette' && !/[ –…]/.test(shown))
     .map(({ keys: [name = ''], label, shown }) => ({
       click: { kind: 'key', name },

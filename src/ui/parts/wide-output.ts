@@ -59,7 +59,7 @@ function isTableRow(plain: string): boolean {
   return /^\s*[+|]/.test(plain) || (columnsOf(plain).length > 2 && startOfSentence(plain) === 0);
 }
 
-function columnsOf(plain: string): readonly string[] {
+export function columnsOf(plain: string): readonly string[] {
   return plain.trim().split(/ {2,}/);
 }
 

@@ -37,12 +37,15 @@ export function windowLines(scene: Scene): string[] {
 }
 
 /** Begins with what works in the view from which the help was opened. */
-export function helpSections(scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, 'theme'>>): Section[] {
+export function helpSections(
+  scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, 'theme'>>,
+  bindings = keymap,
+): Section[] {
   const { progressPath, screen, state, text, theme } = scene;
   const here = screenContextOf({ ...scene, window: undefined });
   const keysOf = (place: KeyContext): Section => [
     text.places[place],
-    keymap.filter(({ places }) => places.includes(place)).map(({ label, shown }) => [shown, text.keys[label]]),
+    bindings.filter(({ places }) => places.includes(place)).map(({ label, shown }) => [shown, text.keys[label]]),
   ];
   const about = { ...text.wordsAbout, ...(screen === 'exam' ? text.help.inExam : {}) };
   const words = wordsOn(screen).map(
@@ -75,7 +78,7 @@ export function helpSections(scene: Omit<Scene, 'theme'> & Partial<Pick<Scene, '
 }
 
 /** The terms of the lesson's page come first. */
-function glossarySections({ lesson, text }: Scene): Section[] {
+export function glossarySections({ lesson, text }: Scene): Section[] {
   const { explanations, nameOf, onThisPage, others } = text.glossary;
   const entries = Object.entries(explanations)
     .map(([term, about]): Entry => [nameOf(term), about, `${term} ${textFor('es').glossary.nameOf(term)}`])

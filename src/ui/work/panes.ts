@@ -1,5 +1,7 @@
 /** Lays out the screen of a lesson, the sandbox, a talk and an exam: text, picture, output, what to do now, and the prompt. */
+
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
+import { successOf } from '../../tutor/lessons/to-do.ts';
 import { cells, clip } from '../../tutor/line.ts';
 import { nameOf } from '../../tutor/words.ts';
 import { menuRows } from '../parts/completion-menu.ts';
@@ -15,7 +17,7 @@ import type { Style } from '../theme.ts';
 import { geometryOf } from './geometry.ts';
 import { workHeader } from './header.ts';
 import { isLongerThan, type Output, outputOf, promptRows } from './output.ts';
-import { pinnedRows, successOf } from './pinned.ts';
+import { pinnedRows } from './pinned.ts';
 import { largePictureRows, lastCommandRows, shownScrollback } from './projector.ts';
 import { slideRows } from './slide.ts';
 import { stepTextOf } from './step-text.ts';

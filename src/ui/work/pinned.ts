@@ -1,8 +1,16 @@
 /** Draws what to do now, which stands directly above the prompt: the question, the goals, and what Enter does. */
+import {
+  isCommandInPrompt,
+  nextActionOf,
+  obstaclesOf,
+  shownGoals,
+  statusOf,
+  usualQuestion,
+} from '../../tutor/lessons/to-do.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
 import type { StageState } from '../../tutor/state.ts';
-import { commandOnOffer, isLastPage, isUnanswered } from '../../tutor/step.ts';
+import { isLastPage } from '../../tutor/step.ts';
 import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
 import type { LessonView } from '../../tutor/view.ts';
 import { composeMarkdown } from '../parts/markdown.ts';
@@ -13,7 +21,7 @@ import type { Style } from '../theme.ts';
 import { splitQuestion } from './pages.ts';
 
 const enter: Click = { kind: 'key', name: 'enter' };
-const goalSigns: Readonly<Record<GoalView['state'], readonly [string, Style]>> = {
+export const goalSigns: Readonly<Record<GoalView['state'], readonly [string, Style]>> = {
   open: ['○', 'bold'],
   holding: ['◐', 'info'],
   kept: ['•', 'dim'],
@@ -44,10 +52,6 @@ function statusWithoutRoom(scene: Scene, width: number): { at: number; rows: Row
   return undefined;
 }
 
-function isCommandInPrompt({ state, terminal }: Scene): boolean {
-  return state.reading.offered !== undefined && terminal?.editor.line !== '';
-}
-
 /** The question, the goals, or the sentence to keep. Their height does not depend on the state of the cluster. */
 export function taskRows(scene: Scene, width: number): Row[] {
   const { lesson, theme } = scene;
@@ -57,16 +61,7 @@ export function taskRows(scene: Scene, width: number): Row[] {
     return hanging(`${theme.paint('good', '◆')} `, `**${lesson.keep.replaceAll('**', '')}**`, scene, width);
   const question =
     lesson.question && lesson.stepAfterRepair === undefined ? questionRows(lesson, lesson.question, scene, width) : [];
-  // A resumed talk does not know which earlier tasks were solved, and only the presenter's script solves them.
-  const goals = scene.screen === 'talk' && lesson.kind !== 'do' ? [] : lesson.goals;
-  return [...goals.flatMap((goal) => goalRows(goal, scene, width)), ...question];
-}
-
-/** @returns the announcement of success, if there is one */
-export function successOf({ lesson, step, text }: Scene): string | undefined {
-  if (lesson?.isFinished && lesson.isSolved) return `✓ ${text.lesson.complete}`;
-  if (step !== 'solved' && step !== 'repairedEarly') return undefined;
-  return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
+  return [...shownGoals(lesson, scene).flatMap((goal) => goalRows(goal, scene, width)), ...question];
 }
 
 /** @returns the row that offers a command, or several for a long one; of a here-document only the first line */
@@ -98,8 +93,7 @@ function verdictRows({ answer, guess }: NonNullable<StageState['verdict']>, scen
 function questionRows(lesson: LessonView, question: QuestionView, scene: Scene, width: number): Row[] {
   const { screen, state, text, theme } = scene;
   const [, asked] = splitQuestion(lesson.text);
-  const fallback = question.seen === undefined ? text.learning.expect : text.learning.suspect;
-  const head = hanging('', asked || fallback, scene, width).map(({ text: line }) => ({
+  const head = hanging('', asked || usualQuestion(question, scene), scene, width).map(({ text: line }) => ({
     text: theme.paint('bold', line),
   }));
   if (screen === 'talk') return [...head, ...rowsFrom(roomQuestionLines(question, state.stage, width, theme, text))];
@@ -129,47 +123,16 @@ function goalRows(goal: GoalView, scene: Scene, width: number): Row[] {
   return statusOf(goal, scene) !== '' && cells(last) <= width ? [...rows.slice(0, -1), { text: last }] : rows;
 }
 
-function statusOf({ comesInSeconds, detail, reason, state }: GoalView, { text: { lesson } }: Scene): string {
-  if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
-  if (state !== 'open') return lesson.goal[state];
-  if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
-  return detail === '' || reason ? '' : `${lesson.now} ${neutralise(detail)}`;
-}
-
-/** Why the learner's fix does not count. */
-function obstacleRows({ goals, shortCut }: LessonView, scene: Scene, width: number): Row[] {
-  const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
-  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${scene.text.lesson.shortCut}`);
-  return [...reasons].flatMap((reason) => hanging(`${scene.theme.paint('bad', '✗')} `, reason, scene, width));
+function obstacleRows(lesson: LessonView, scene: Scene, width: number): Row[] {
+  return obstaclesOf(lesson, scene).flatMap((reason) =>
+    hanging(`${scene.theme.paint('bad', '✗')} `, reason, scene, width),
+  );
 }
 
 function actionRows(scene: Scene, width: number): Row[] {
-  const { following, isImprovising, lesson, screen, state, step, text, theme } = scene;
-  const words = text.prompt;
-  const { page, pages } = state.reading;
-  const onEnter = (what: string) =>
-    hanging(theme.paint('key', `${words.enter} ▸ `), literal(what), scene, width, enter);
-  const advice = (markdown: string) => hanging('', markdown, scene, width);
-  const command = commandOnOffer(scene);
-  if (screen === 'sandbox') return command === undefined ? [] : commandRows(command, scene, width);
-  if (screen === 'exam') return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : [];
-  if (screen === 'talk') return isImprovising ? advice(text.present.toScript('F9')) : [];
-  // This holds also when the goals are met while the command stands in the prompt.
-  if (isCommandInPrompt(scene)) return onEnter(words.runIt);
-  switch (step) {
-    case 'command':
-      return commandRows(command ?? '', scene, width);
-    case 'page':
-      return onEnter(words.readOn(page + 1, pages.length));
-    case 'question':
-      return advice(words.answer(lesson?.question?.options.length ?? 0));
-    case 'task':
-      return advice(words.yourTurn);
-    case 'finished':
-      return onEnter(following ? words.nextLesson(following.title) : words.toList);
-    case 'read':
-      return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
-    default:
-      return step ? onEnter(words.step[step]) : [];
-  }
+  const action = nextActionOf(scene);
+  if (!action) return [];
+  if (action.kind === 'command') return commandRows(action.line, scene, width);
+  if (action.kind === 'advice') return hanging('', action.markdown, scene, width);
+  return hanging(scene.theme.paint('key', `${scene.text.prompt.enter} ▸ `), literal(action.label), scene, width, enter);
 }

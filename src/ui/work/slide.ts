@@ -8,12 +8,20 @@ import { markdownOf } from './step-text.ts';
 
 const widestText = 70;
 
-/** @returns `height` rows; undefined if the beat is no slide, or its text does not fit */
-export function slideRows(scene: Scene, height: number): Row[] | undefined {
-  const { isImprovising, lesson, screen, state, theme } = scene;
+/** @returns undefined if the beat is no slide */
+export function slideOf(scene: Scene): { readonly heading: string; readonly rest: string } | undefined {
+  const { isImprovising, lesson, screen, state } = scene;
   if (screen !== 'talk' || isImprovising || state.stage.pane !== 'lesson' || lesson?.kind !== 'read') return undefined;
   const [, heading, rest = ''] = /^# +(.+)([\s\S]*)/.exec(markdownOf(scene)) ?? [];
-  if (heading === undefined || state.reading.pages.length > 1) return undefined;
+  return heading === undefined || state.reading.pages.length > 1 ? undefined : { heading, rest };
+}
+
+/** @returns `height` rows; undefined if the beat is no slide, or its text does not fit */
+export function slideRows(scene: Scene, height: number): Row[] | undefined {
+  const { state, theme } = scene;
+  const slide = slideOf(scene);
+  if (!slide) return undefined;
+  const { heading, rest } = slide;
   const text = composeMarkdown(rest, Math.min(widestText, state.width - 2), theme).map((line) => line.trimEnd());
   const letters = bigLetters(heading, state.width - 2, height - text.length - 1);
   const head = letters?.map((line) => theme.paint('accent', line)) ?? [theme.paint('heading', neutralise(heading))];

@@ -73,17 +73,20 @@ function pageSizeOf(scene: Scene): PageSize {
   return { width, rows, lastRows: task === 0 ? rows : room - task };
 }
 
-/** Explains the new terms below a text that leaves room for that. A term in bold is explained by the text itself. */
-function withTerms(
-  pages: readonly Page[],
-  size: PageSize,
-  { lesson, screen, text: { glossary }, theme }: Scene,
-): StepText {
+/** @returns the terms that the learner meets for the first time here. A term in bold is explained by the text itself */
+export function termsToExplain({ lesson, screen, text: { glossary } }: Scene): string[] {
   const prose = withoutCommands(lesson?.text ?? '');
   const bold = prose.match(/\*\*[^*]+\*\*/g)?.join(' ') ?? '';
   const isUnexplained = (term: string) =>
     mentions(prose, glossary.nameOf(term)) && !mentions(bold, glossary.nameOf(term));
-  const terms = screen === 'lesson' ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
+  return screen === 'lesson' ? (lesson?.newTerms ?? []).filter(isUnexplained) : [];
+}
+
+/** Explains the new terms below a text that leaves room for that. */
+function withTerms(pages: readonly Page[], size: PageSize, scene: Scene): StepText {
+  const { theme } = scene;
+  const { glossary } = scene.text;
+  const terms = termsToExplain(scene);
   const lines = terms.flatMap((term) => wrap(`${glossary.nameOf(term)}: ${glossary.explanations[term]}`, size.width));
   const [only] = pages;
   if (!only || terms.length === 0 || pages.length > 1 || only.rows.length + 1 + lines.length > size.lastRows)

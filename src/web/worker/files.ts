@@ -1,15 +1,7 @@
-/** The tutor's files in a browser. They are in memory, because the tutor reads them synchronously; the page stores each change. */
+/** The tutor's files in a browser. They are in memory, because the tutor reads them synchronously; each change is stored afterwards. */
 import type { Files } from '../../platform/files.ts';
-import type { StoredFile } from '../messages.ts';
 import { createBrowserImages } from './images.ts';
-
-/** Exists in Web Workers, which may wait for a response. */
-declare const XMLHttpRequest: new () => {
-  readonly status: number;
-  readonly responseText: string;
-  open(method: string, url: string, isAsync: boolean): void;
-  send(): void;
-};
+import type { StoredFile } from './storage.ts';
 
 export interface BrowserFiles extends Files {
   /** Takes over a change that another tab has stored. */
@@ -64,7 +56,7 @@ export function createBrowserFiles(
   };
 }
 
-/** @param name  of a file beside the worker's script */
+/** A Web Worker may wait for a response. @param name  of a file beside the worker's script */
 function download(name: string): string {
   const request = new XMLHttpRequest();
   request.open('GET', name, false);

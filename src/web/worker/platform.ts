@@ -1,20 +1,29 @@
-/** The tutor's platform in a Web Worker: screen, keys and storage are messages to and from the page. */
-import type { Platform, Program } from '../../platform/platform.ts';
-import type { Conversation, ConversationOptions, Device } from '../../platform/terminal.ts';
+/** The tutor's platform in a Web Worker. */
+import type { Program, TutorPlatform } from '../../platform/platform.ts';
+import type { Conversation, ConversationOptions } from '../../platform/terminal.ts';
+import { pageText } from '../../tutor/text/page.ts';
 import type { Start } from '../messages.ts';
 import { createBrowserFiles } from './files.ts';
-import { onMessage, onUncaught, send } from './scope.ts';
+import { beforeLeaving, onMessage, onUncaught, send } from './scope.ts';
+import { openStorage } from './storage.ts';
 
-export function createWorkerPlatform(start: Start): Platform {
-  const files = createBrowserFiles(start.files, (path, file) => send({ type: 'file', path, file }));
-  onMessage('file', ({ path, file }) => files.take(path, file));
+export async function openWorkerPlatform({ isEmbedded, language }: Start): Promise<TutorPlatform> {
+  let mustWarn = !isEmbedded;
+  const storage = await openStorage({
+    onOtherTab: (path, file) => files.take(path, file),
+    onFailure() {
+      if (mustWarn) send({ type: 'notice', text: pageText[language].notStored });
+      mustWarn = false;
+    },
+  });
+  const files = createBrowserFiles(storage.files, storage.store);
+  beforeLeaving(storage.written);
   return {
     files,
     program: createProgram(),
     canCopy: true,
     examples: 'browser',
     download: (name, text) => send({ type: 'download', name, text }),
-    openDevice: (_options, first) => openDevice(start, first),
     openConversation: async (options) => openConversation(options),
   };
 }
@@ -33,43 +42,6 @@ function createProgram(): Program {
     complain(text) {
       complaints += text;
     },
-  };
-}
-
-/** What is typed and resized while the tutor is loading waits in the queue of `onMessage`. */
-function openDevice(start: Start, first: (width: number, height: number) => string): Device {
-  let { width, height } = start;
-  let unsent = '';
-  /** Ink writes a frame in several pieces; the page gets them as one message. */
-  const write = (text: string) => {
-    if (unsent === '')
-      queueMicrotask(() => {
-        send({ type: 'output', text: unsent });
-        unsent = '';
-      });
-    unsent += text;
-  };
-  write(first(width, height));
-  return {
-    get width() {
-      return width;
-    },
-    get height() {
-      return height;
-    },
-    write,
-    onTyped: (listener) => onMessage('typed', ({ text }) => listener(text)),
-    onResize: (listener) =>
-      onMessage('resize', (size) => {
-        ({ width, height } = size);
-        listener();
-      }),
-    onResume: () => {},
-    // The page sends taps and swipes itself, and leaves selecting to xterm.js.
-    listenToMouse: () => {},
-    suspend: () => {},
-    handOver: (action) => action(),
-    leave: () => {},
   };
 }
 

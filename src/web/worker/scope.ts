@@ -1,15 +1,6 @@
-/** The few globals of a Web Worker that the tutor uses, with types. */
+/** The worker's end of the messages to and from the page. */
+import type { Frame } from '../frame/frame.ts';
 import type { ToPage, ToWorker } from '../messages.ts';
-
-interface WorkerEvents {
-  readonly message: { readonly data: ToWorker };
-  readonly error: { readonly error: unknown };
-  readonly unhandledrejection: { readonly reason: unknown };
-}
-declare const self: {
-  postMessage(message: ToPage): void;
-  addEventListener<Name extends keyof WorkerEvents>(name: Name, listener: (event: WorkerEvents[Name]) => void): void;
-};
 
 type Message<Type> = Extract<ToWorker, { type: Type }> | (ToWorker & { type: Type });
 
@@ -17,7 +8,7 @@ const listeners = new Map<string, (message: never) => void>();
 /** Messages for which there is no listener yet, because the tutor is still loading. */
 let waiting: ToWorker[] = [];
 
-self.addEventListener('message', ({ data }) => {
+self.addEventListener('message', ({ data }: MessageEvent<ToWorker>) => {
   const listener = listeners.get(data.type);
   if (listener) listener(data as never);
   else waiting.push(data);
@@ -31,11 +22,35 @@ export function onMessage<Type extends ToWorker['type']>(type: Type, listener: (
   for (const message of earlier) listener(message);
 }
 
+let unfinished: () => Promise<unknown> = async () => {};
+
+/** The page ends this worker when it exits or reopens, so those messages wait for this work. */
+export function beforeLeaving(work: typeof unfinished): void {
+  unfinished = work;
+}
+
 export function send(message: ToPage): void {
-  self.postMessage(message);
+  if (message.type === 'exit' || message.type === 'reopen') void unfinished().then(() => self.postMessage(message));
+  else self.postMessage(message);
+}
+
+const shown = new Map<string, string>();
+
+/** Sends those parts of a frame that the page does not have yet. */
+export function show(frame: Partial<Frame>): void {
+  const changed = Object.entries(frame).filter(([name, part]) => {
+    const before = shown.get(name);
+    shown.set(name, JSON.stringify(part ?? null));
+    return shown.get(name) !== before;
+  });
+  if (changed.length > 0) send({ type: 'frame', parts: Object.fromEntries(changed) });
 }
 
 export function onUncaught(listener: (error: unknown) => void): void {
-  self.addEventListener('error', ({ error }) => listener(error));
+  self.addEventListener('error', (event) => {
+    // Otherwise the page would report that the worker could not be loaded.
+    event.preventDefault();
+    listener(event.error);
+  });
   self.addEventListener('unhandledrejection', ({ reason }) => listener(reason));
 }

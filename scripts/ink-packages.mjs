@@ -1,0 +1,19 @@
+// Replaces some of Ink's dependencies by faster ones or by nothing; `src/ui/ink` has the replacements and their reasons.
+import { join } from 'node:path';
+
+export function inkPackages(root) {
+  const own = (name) => join(root, 'src/ui/ink', name);
+  function handler(name, importer = '') {
+    if (/^(signal-exit|patch-console|terminal-size)$/.test(name)) return own('unused-package.ts');
+    if (name === 'string-width') return own('string-width.ts');
+    return name === '@alcalzone/ansi-tokenize' && importer !== own('ansi-tokenize.ts')
+      ? own('ansi-tokenize.ts')
+      : undefined;
+  }
+  return {
+    name: 'ink-packages',
+    resolveId: { filter: { id: /^[^./]/ }, handler },
+    // Yoga would fetch its own data: URL, and Node loads its whole HTTP client for that.
+    transform: { filter: { id: /yoga-wasm-base64-esm\.js$/ }, handler: (code) => `const fetch = undefined;\n${code}` },
+  };
+}

@@ -1,0 +1,83 @@
+/** What the learner is to do now, in words. The terminal pins it above the prompt, and the web page makes buttons of it. */
+import { neutralise } from '../line.ts';
+import { literal } from '../notes.ts';
+import type { TutorScene } from '../scene.ts';
+import { commandOnOffer, isUnanswered } from '../step.ts';
+import type { GoalView, QuestionView } from '../task-view.ts';
+import type { LessonView } from '../view.ts';
+
+export type NextAction =
+  | { readonly kind: 'command'; readonly line: string }
+  /** What Enter does. */
+  | { readonly kind: 'enter'; readonly label: string }
+  /** Enter does nothing. */
+  | { readonly kind: 'advice'; readonly markdown: string };
+
+export function nextActionOf(scene: TutorScene): NextAction | undefined {
+  const { following, isImprovising, lesson, screen, state, step, text } = scene;
+  const words = text.prompt;
+  const { page, pages } = state.reading;
+  const onEnter = (label: string): NextAction => ({ kind: 'enter', label });
+  const advice = (markdown: string): NextAction => ({ kind: 'advice', markdown });
+  const line = commandOnOffer(scene);
+  if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
+  if (screen === 'exam')
+    return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;
+  if (screen === 'talk') return isImprovising ? advice(text.present.toScript('F9')) : undefined;
+  // This holds also when the goals are met while the command stands in the prompt.
+  if (isCommandInPrompt(scene)) return onEnter(words.runIt);
+  switch (step) {
+    case 'command':
+      return { kind: 'command', line: line ?? '' };
+    case 'page':
+      return onEnter(words.readOn(page + 1, pages.length));
+    case 'question':
+      return advice(words.answer(lesson?.question?.options.length ?? 0));
+    case 'task':
+      return advice(words.yourTurn);
+    case 'finished':
+      return onEnter(following ? words.nextLesson(following.title) : words.toList);
+    case 'read':
+      return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
+    default:
+      return step && onEnter(words.step[step]);
+  }
+}
+
+export function isCommandInPrompt({ state, terminal }: TutorScene): boolean {
+  return state.reading.offered !== undefined && terminal?.editor.line !== '';
+}
+
+/** @returns the announcement of success, if there is one */
+export function successOf({ lesson, step, text }: TutorScene): string | undefined {
+  if (lesson?.isFinished && lesson.isSolved) return `✓ ${text.lesson.complete}`;
+  if (step !== 'solved' && step !== 'repairedEarly') return undefined;
+  return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
+}
+
+/** A resumed talk does not know which earlier tasks were solved, and only the presenter's script solves them. */
+export function shownGoals({ goals, kind }: LessonView, { screen }: TutorScene): readonly GoalView[] {
+  return screen === 'talk' && kind !== 'do' ? [] : goals;
+}
+
+export function statusOf(
+  { comesInSeconds, detail, reason, state }: GoalView,
+  { text: { lesson } }: TutorScene,
+): string {
+  if (state === 'holding') return `${lesson.goal.holding}: ${detail}`;
+  if (state !== 'open') return lesson.goal[state];
+  if (comesInSeconds !== undefined) return lesson.comes(comesInSeconds);
+  return detail === '' || reason ? '' : `${lesson.now} ${neutralise(detail)}`;
+}
+
+/** @returns why the learner's fix does not count, Markdown */
+export function obstaclesOf({ goals, shortCut }: LessonView, { text }: TutorScene): string[] {
+  const reasons = new Set(goals.flatMap(({ reason }) => reason ?? []));
+  if (shortCut !== '') reasons.add(`${literal(shortCut)} ${text.lesson.shortCut}`);
+  return [...reasons];
+}
+
+/** @returns the question for a step whose text does not end in one */
+export function usualQuestion({ seen }: QuestionView, { text: { learning } }: TutorScene): string {
+  return seen === undefined ? learning.expect : learning.suspect;
+}

@@ -1,0 +1,48 @@
+/** The first page. */
+import type { DemoView } from '../../tutor/demo/demo.ts';
+import { clip, withoutColours } from '../../tutor/line.ts';
+import { type Language, textFor } from '../../tutor/text/language.ts';
+import { pageText } from '../../tutor/text/page.ts';
+import type { ClusterProvider, LessonSummary } from '../../tutor/view.ts';
+import { drawDemo } from '../drawing/demo.ts';
+import type { Card, Home } from './frame.ts';
+import { commandButton } from './parts.ts';
+
+const longestOutput = 110;
+
+/** @param cluster  absent until the demo runs */
+export function homeOf(
+  demo: DemoView,
+  lessons: readonly LessonSummary[],
+  language: Language,
+  cluster?: ClusterProvider,
+): Home {
+  const words = pageText[language];
+  const draw = (width: number) => drawDemo(demo, cluster?.traffic(), width, language);
+  const stopped = demo.off.at(-1);
+  const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
+  return {
+    begin: beginning(lessons, language),
+    narrow: draw(358),
+    wide: draw(600),
+    buttons: [
+      { label: words.demo.deletePod, action: { kind: 'deletePod' } },
+      commandButton('pause', cluster?.clock().isPaused ? words.resume : words.pause),
+    ],
+    advice: stopped === undefined ? words.demo.invitation : (words.demo.about[stopped.split('/')[1] ?? 'node'] ?? ''),
+    command: demo.line === '' ? '' : `$ ${demo.line}\n${clip(lastLine, longestOutput)}`,
+  };
+}
+
+function beginning(lessons: readonly LessonSummary[], lang: Language): Card {
+  const words = pageText[lang];
+  const next = lessons.find(({ isNext }) => isNext);
+  if (!next)
+    return { label: words.lessons, action: { kind: 'open', link: { view: 'lessons', lang } }, isPrimary: true };
+  return {
+    label: lessons.every(({ standing }) => standing === 'new') ? words.begin : words.goOn,
+    about: `${next.title} · ${textFor(lang).home.minutes(next.minutes)}`,
+    action: { kind: 'open', link: { lesson: next.id, lang } },
+    isPrimary: true,
+  };
+}

@@ -1,0 +1,56 @@
+/** The tutor's short cuts. A key that means something to the focused element stays with the browser. */
+import type { Host, PageState } from '../view/host.ts';
+import { keyName } from '../view/key-name.ts';
+
+const scrolling = /^(up|down|left|right|pageup|pagedown|home|end|space)$/;
+
+export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
+  addEventListener('keydown', (event) => {
+    const { dialog, editing, frame } = now();
+    const name = keyName(event);
+    const isOn = (selector: string) => event.target instanceof Element && event.target.matches(selector);
+    if (event.defaultPrevented || dialog || editing) return;
+    const isPresenting = !frame.sheet && (frame.slide !== undefined || frame.prompt?.isScripted === true);
+    const isForBrowser =
+      (isOn('input, textarea') && !/^(f\d+|alt\+.)$/.test(name)) ||
+      (isOn('a, button, [role=button], [role=switch]') && /^(enter|space)$/.test(name)) ||
+      (name === 'esc' && frame.sheet !== undefined) ||
+      (scrolling.test(name) && isOn('.lines') && !isPresenting);
+    if (frame.keys?.includes(name) && !isForBrowser) {
+      event.preventDefault();
+      if (!(isPresenting && /^(space|right|pagedown|enter)$/.test(name) && scrollOn())) act({ kind: 'key', name });
+    } else if (name === 'f10') {
+      event.preventDefault();
+      ask({ kind: 'menu' });
+    } else if (!frame.sheet && !isForBrowser && (name.length === 1 || name === 'enter')) {
+      // As in the terminal, typing always goes to the prompt.
+      const prompt = document.querySelector<HTMLElement>('.prompt textarea');
+      prompt?.focus();
+      if (!prompt || name !== 'enter') return;
+      event.preventDefault();
+      act({ kind: 'key', name });
+    }
+  });
+  guardAgainstClosing(now);
+}
+
+/** A speaker's remote has only one key, so it shows the rest of a long text or output first. @returns whether there was any */
+function scrollOn(): boolean {
+  return [...document.querySelectorAll('.reading, .output')].some((pane) => {
+    const before = pane.scrollTop;
+    pane.scrollTop += 0.85 * pane.clientHeight;
+    return pane.scrollTop - before > 24;
+  });
+}
+
+/** Ctrl-W deletes a word in a shell, but closes the tab in a browser, and an exam is not saved. A page can only have the browser ask first. */
+function guardAgainstClosing(now: () => PageState): void {
+  let isControlDown = false;
+  const note = (event: Event) => {
+    isControlDown = event instanceof KeyboardEvent && event.ctrlKey && event.target instanceof HTMLTextAreaElement;
+  };
+  for (const type of ['keydown', 'keyup', 'blur']) addEventListener(type, note, true);
+  addEventListener('beforeunload', (event) => {
+    if (isControlDown || (now().frame.work?.screen === 'exam' && !now().ended)) event.preventDefault();
+  });
+}

@@ -1,0 +1,161 @@
+/** Entry point of the page. The tutor runs in a Web Worker; this thread only draws its frames and sends it the learner's actions. */
+import { startTransition, useEffect, useState } from 'react';
+import { hydrateRoot } from 'react-dom/client';
+import { pageText } from '../../tutor/text/page.ts';
+import type { Frame } from '../frame/frame.ts';
+import { formatLink, parseLink } from '../link.ts';
+import type { ToPage, ToWorker } from '../messages.ts';
+import { App } from '../view/app.tsx';
+import { type Host, HostContext, type PageState } from '../view/host.ts';
+import { copyText } from './clipboard.ts';
+import { followPlace, listenForHistory, reopen, root, urlOf } from './history.ts';
+import { listenForKeys } from './keys.ts';
+import { setPreference } from './preferences.ts';
+import { readStart, staticPageFor, staticPageIn } from './start.ts';
+
+/** Older output of the plain screen is removed, because a long page slows screen readers down. */
+const mostPieces = 2_000;
+
+const served = staticPageIn(document);
+const start = readStart();
+const worker = new Worker(new URL('worker.js', import.meta.url), { type: 'module' });
+const send = (message: ToWorker) => worker.postMessage(message);
+send({ type: 'start', ...start });
+
+let state: PageState = {
+  frame: served.frame,
+  isEmbedded: start.isEmbedded,
+  plain: start.isPlain ? { log: [], prompt: '>' } : undefined,
+};
+let onChange = () => {};
+let sent = 0;
+let pieces = 0;
+const words = () => pageText[state.frame.language];
+
+function change(changes: Partial<PageState>): void {
+  state = { ...state, ...changes };
+  onChange();
+}
+
+const host: Host = {
+  root,
+  send,
+  copy: copyText,
+  act(action) {
+    // Until the tutor has loaded, the other static page is readable sooner.
+    if (action.kind === 'open' && state.frame.handled === undefined) return location.assign(urlOf(action.link));
+    sent++;
+    send({ type: 'action', action });
+  },
+  hasAnswered: (handled) => handled === sent,
+  ask: (dialog) => change({ dialog }),
+  print: (text) =>
+    change({
+      plain: state.plain && { ...state.plain, log: [...state.plain.log, { key: pieces++, text }].slice(-mostPieces) },
+    }),
+  switchScreen() {
+    const query = new URLSearchParams(location.search);
+    setPreference('screen', start.isPlain ? 'terminal' : 'plain');
+    if (start.isPlain) query.delete('screen-reader');
+    else query.set('screen-reader', '');
+    history.replaceState(null, '', `?${query}${location.hash}`);
+    location.reload();
+  },
+};
+
+function handle(message: ToPage): unknown {
+  switch (message.type) {
+    case 'frame':
+      return showFrame({ ...state.frame, ...message.parts });
+    case 'output':
+      return host.print(message.text);
+    case 'prompt':
+      return change({ plain: state.plain && { ...state.plain, prompt: message.text.trim() } });
+    case 'opened':
+    case 'solved':
+      // The message holds only the id of a public lesson, so any course page may read it.
+      return parent.postMessage({ source: 'k8s-descompuesto', ...message }, '*');
+    case 'edit':
+      return change({
+        editing: { path: message.path, text: message.text, close: () => change({ editing: undefined }) },
+      });
+    case 'download':
+      return download(message.name, message.text);
+    case 'copy':
+      return copyText(message.text);
+    case 'shared':
+      return host.ask({ kind: 'link', address: root + formatLink(message.link) });
+    case 'reopen':
+      return reopen(message.link);
+    case 'notice':
+      return host.ask({ kind: 'notice', text: message.text });
+    case 'exit':
+      return /Failed to (fetch|load)|dynamically imported|module script/.test(message.text)
+        ? end(words().loadFailed)
+        : end(words().ended, message.text);
+  }
+}
+
+function showFrame(frame: Frame): void {
+  const { handled, language, place } = frame;
+  if (state.frame.handled === undefined && handled !== undefined) keepForOffline();
+  else if (handled !== undefined && language !== state.frame.language) setPreference('language', language);
+  // A frame's history would become part of the course page's, and a follower's place is the speaker's.
+  if (place && handled === sent && !start.isEmbedded && start.seat === undefined) followPlace(place, !start.isPlain);
+  change({ frame });
+}
+
+/** Browsers have service workers only on HTTPS and localhost. A room is of no use offline. */
+function keepForOffline(): void {
+  if (document.body.dataset['room'] === undefined && isSecureContext)
+    navigator.serviceWorker?.register(`${root}offline.js`).catch(() => {});
+}
+
+function download(name: string, text: string): void {
+  const href = URL.createObjectURL(new Blob([text], { type: 'application/octet-stream' }));
+  Object.assign(document.createElement('a'), { href, download: name }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+function end(sentence: string, details = ''): void {
+  worker.terminate();
+  change({ ended: state.ended ?? { sentence, details } });
+}
+
+/** Begins exactly as the static page. Every update is a transition, which React works on in short tasks. */
+function Page() {
+  const [shown, setShown] = useState<{ host: Host; state: PageState }>({
+    host: { ...host, root: served.root },
+    state: { frame: served.frame },
+  });
+  useEffect(() => {
+    onChange = () => startTransition(() => setShown({ host, state }));
+    onChange();
+  }, []);
+  return (
+    <HostContext value={shown.host}>
+      <App {...shown.state} />
+    </HostContext>
+  );
+}
+
+worker.addEventListener('message', ({ data }) => handle(data));
+worker.addEventListener('error', () => end(words().loadFailed));
+document.addEventListener('visibilitychange', () => document.hidden && send({ type: 'keep' }));
+addEventListener('resize', () => send({ type: 'resize', width: innerWidth }));
+// On some phones the keyboard covers the page instead of making it smaller.
+visualViewport?.addEventListener('resize', () => {
+  if (visualViewport?.scale !== 1) return;
+  document.body.style.setProperty('--visible-height', `${visualViewport.height}px`);
+  if (state.frame.work) scrollTo(0, 0);
+});
+listenForKeys(host, () => state);
+listenForHistory((link) => {
+  const needsRestart =
+    state.frame.handled === undefined || state.ended || start.isPlain || start.link.present !== undefined;
+  if (needsRestart) location.reload();
+  // Back keeps the language that was chosen meanwhile, unless the fragment names one.
+  else host.act({ kind: 'open', link: { ...link, lang: parseLink(location.hash).lang } });
+});
+staticPageFor(start, served.frame, (frame) => state.frame.handled === undefined && change({ frame }));
+startTransition(() => void hydrateRoot(document.getElementById('page') ?? document.body, <Page />));

@@ -1,0 +1,60 @@
+/** What the page begins with: its address, the browser's preferences, and the frame from which its HTML was made. */
+import { pageText } from '../../tutor/text/page.ts';
+import type { Frame, StaticPage } from '../frame/frame.ts';
+import { addressOf, type Link } from '../link.ts';
+import type { Start } from '../messages.ts';
+import { currentLink, root } from './history.ts';
+import { preference, setPreference } from './preferences.ts';
+
+export function readStart(): Start {
+  /** What the command `web` or the room was started with. */
+  const site = document.body.dataset;
+  const query = new URLSearchParams(location.search);
+  const link = currentLink();
+  const hasRoom = site['room'] !== undefined;
+  const isSpeaker = link.present !== undefined || link.view === 'notes';
+  const wanted = [link.lang, preference('language'), site['lang'], ...navigator.languages].map((name) =>
+    name?.slice(0, 2),
+  );
+  return {
+    link: hasRoom && isSpeaker ? withKey(link) : link,
+    language: wanted.find((name) => name === 'en' || name === 'es') ?? 'en',
+    width: innerWidth,
+    isPlain: !isSpeaker && (query.has('screen-reader') || preference('screen') === 'plain'),
+    isEmbedded: query.has('embed'),
+    seat: hasRoom && !isSpeaker ? seatName() : undefined,
+  };
+}
+
+/** The room's secret leaves the address at once, because that may be on the wall. */
+function withKey(link: Link): Link {
+  if (link.key === undefined) return { ...link, key: preference('key') };
+  setPreference('key', link.key);
+  history.replaceState(null, '', root + addressOf({ ...link, key: undefined }));
+  return link;
+}
+
+/** A random name, so that a follower who reloads the page or opens a second tab counts once. */
+function seatName(): string {
+  const name = preference('seat') ?? crypto.getRandomValues(new Uint32Array(3)).join('-');
+  setPreference('seat', name);
+  return name;
+}
+
+export function staticPageIn(page: Document): StaticPage {
+  return JSON.parse(page.getElementById('frame')?.textContent ?? '');
+}
+
+/** The server sees neither the fragment nor the visitor's language. If they name another page, that one is shown while the tutor loads. */
+export function staticPageFor({ language, link }: Start, served: Frame, show: (frame: Frame) => void): void {
+  const address = addressOf({ ...link, lang: language });
+  if (served.place && address === addressOf(served.place)) return;
+  show({ language, status: pageText[language].loading });
+  if (address.includes('#')) return;
+  fetch(root + address)
+    .then(async (response) =>
+      show(staticPageIn(new DOMParser().parseFromString(await response.text(), 'text/html')).frame),
+    )
+    // Offline, or no such lesson: the tutor goes on, or says so.
+    .catch(() => {});
+}

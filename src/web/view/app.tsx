@@ -1,0 +1,61 @@
+/** The root component: the header, the screen of the frame, and the dialogs above it. */
+import { useEffect } from 'react';
+import { pageText } from '../../tutor/text/page.ts';
+import type { Frame } from '../frame/frame.ts';
+import { EditDialog, PageDialogView } from './dialogs.tsx';
+import { Footer, Header } from './header.tsx';
+import { HomeView } from './home.tsx';
+import { type PageState, useWords, WordsContext } from './host.ts';
+import { PlainView } from './plain.tsx';
+import { PageView, SheetDialog } from './sheet.tsx';
+import { SlideView, WorkView } from './work.tsx';
+
+export function App(state: PageState) {
+  const { dialog, editing, ended, plain } = state;
+  const { language, room, tools } = state.frame;
+  const frame: Frame = ended || plain ? { language, room } : state.frame;
+  const { heading, page, sheet, slide, status, work } = frame;
+  const title = heading?.title ?? page?.title ?? pageText[language].motto;
+  const fillsWindow = Boolean(work ?? slide ?? plain);
+  useEffect(() => {
+    document.title = `${title} · k8s-descompuesto`;
+    document.documentElement.lang = language;
+  }, [title, language]);
+  return (
+    <WordsContext value={pageText[language]}>
+      <div className={fillsWindow ? 'app fills' : 'app'} data-screen={slide ? 'talk' : work?.screen}>
+        <Header {...state} frame={frame} />
+        <Screen {...state} frame={frame} />
+        {(frame.home ?? page) && <Footer language={language} />}
+        <p className="status" role="status">
+          {!sheet && status}
+        </p>
+        {sheet && <SheetDialog sheet={sheet} status={status} />}
+        {editing && <EditDialog {...editing} />}
+        {dialog && <PageDialogView key={dialog.kind} dialog={dialog} tools={tools} state={state} />}
+      </div>
+    </WordsContext>
+  );
+}
+
+function Screen({ ended, frame, isEmbedded, plain }: PageState) {
+  const words = useWords();
+  if (ended)
+    return (
+      <main className="page">
+        <div role="alert">
+          <h1>{ended.sentence}</h1>
+          <pre>{ended.details}</pre>
+        </div>
+        <button type="button" className="button primary" onClick={() => location.reload()}>
+          {words.again}
+        </button>
+      </main>
+    );
+  // A course page keeps its focus and scroll position.
+  if (plain) return <PlainView {...plain} takesFocus={isEmbedded === false} />;
+  if (frame.work) return <WorkView frame={frame} work={frame.work} takesFocus={isEmbedded === false} />;
+  if (frame.slide) return <SlideView slide={frame.slide} figure={frame.figure} />;
+  if (frame.page) return <PageView key={frame.page.id} sheet={frame.page} />;
+  return frame.home ? <HomeView home={frame.home} /> : <main />;
+}

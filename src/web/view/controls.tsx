@@ -1,0 +1,102 @@
+/** Buttons, links and fields, which send their actions to the tutor. */
+import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
+import type { Action, Button, Field } from '../frame/frame.ts';
+import { addressOf } from '../link.ts';
+import { useHost } from './host.ts';
+
+interface ControlProps {
+  readonly action: Action;
+  readonly className?: string | undefined;
+  readonly isCurrent?: boolean | undefined;
+  readonly children: ReactNode;
+}
+
+export function Control({ action, children, className, isCurrent }: ControlProps) {
+  const { act, root } = useHost();
+  if (action.kind === 'open')
+    return (
+      <a
+        className={className}
+        href={root + addressOf(action.link)}
+        onClick={(event) => isPlainClick(event) && act(action)}
+      >
+        {children}
+      </a>
+    );
+  return (
+    <button
+      type="button"
+      className={className}
+      aria-current={isCurrent}
+      onMouseDown={keepFocus}
+      onClick={() => act(action)}
+    >
+      {children}
+    </button>
+  );
+}
+
+/** After a click, keys still go to the prompt or the talk, and a phone's keyboard stays as it is. */
+export function keepFocus(event: MouseEvent): void {
+  event.preventDefault();
+}
+
+/** Takes over a click on a link, unless it asks for another tab or window. */
+export function isPlainClick(event: MouseEvent): boolean {
+  if (event.ctrlKey || event.metaKey || event.shiftKey) return false;
+  event.preventDefault();
+  return true;
+}
+
+export function Buttons({
+  buttons = [],
+  areTabs,
+}: {
+  readonly buttons: readonly Button[] | undefined;
+  readonly areTabs?: boolean;
+}) {
+  if (buttons.length === 0) return null;
+  return (
+    <div className={areTabs ? 'buttons tabs' : 'buttons'}>
+      {buttons.map(({ action, isPrimary, label }, index) => (
+        // The main button keeps the focus while its neighbours come and go.
+        <Control
+          key={isPrimary && !areTabs ? 'main' : index}
+          className={isPrimary ? 'button primary' : 'button'}
+          action={action}
+          isCurrent={areTabs && isPrimary}
+        >
+          {label}
+        </Control>
+      ))}
+    </div>
+  );
+}
+
+export function FieldView({ label, value, wantsFocus }: Field) {
+  const { act } = useHost();
+  const input = useRef<HTMLInputElement>(null);
+  useEffect(() => {
+    if (input.current && document.activeElement !== input.current) input.current.value = value;
+  }, [value]);
+  useEffect(() => {
+    if (wantsFocus) input.current?.focus();
+  }, [wantsFocus]);
+  return (
+    <input
+      ref={input}
+      className="field"
+      aria-label={label}
+      placeholder={label}
+      autoCapitalize="off"
+      spellCheck={false}
+      onChange={({ target }) => act({ kind: 'field', text: target.value })}
+      onKeyDown={(event) => {
+        if (event.key !== 'Enter' && event.key !== 'Escape') return;
+        event.preventDefault();
+        if (event.key === 'Escape') event.currentTarget.value = '';
+        act({ kind: event.key === 'Enter' ? 'submit' : 'close' });
+      }}
+    />
+  );
+}

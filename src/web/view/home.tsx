@@ -1,0 +1,33 @@
+/** The first page: one sentence, one button, and a cluster to switch off. */
+import type { Home } from '../frame/frame.ts';
+import { Buttons, Control } from './controls.tsx';
+import { DrawingView } from './drawing.tsx';
+import { useWords } from './host.ts';
+
+export function HomeView({ home: { advice, begin, buttons, command, narrow, wide } }: { readonly home: Home }) {
+  const words = useWords();
+  return (
+    <main className="home">
+      <div className="pitch">
+        <h1>
+          {words.sentence} <span>{words.motto}</span>
+        </h1>
+        <Control className="button primary begin" action={begin.action}>
+          {begin.label} <small>{begin.about}</small>
+        </Control>
+      </div>
+      <section className="demo" aria-label={words.picture}>
+        <p role="status">{advice}</p>
+        <DrawingView className="narrow" drawing={narrow} />
+        <DrawingView className="wide" drawing={wide} />
+        <div className="console">
+          <Buttons buttons={buttons} />
+          <pre role="status">{command}</pre>
+        </div>
+      </section>
+      <p className="facts prose">
+        {words.facts} <code>npx k8s-descompuesto</code>
+      </p>
+    </main>
+  );
+}

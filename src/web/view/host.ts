@@ -1,0 +1,57 @@
+/** What the components get from the page around them. */
+import { createContext, useContext } from 'react';
+import { pageText } from '../../tutor/text/page.ts';
+import type { Action, Frame } from '../frame/frame.ts';
+import type { ToWorker } from '../messages.ts';
+
+export type PageDialog =
+  | { readonly kind: 'import' | 'menu' }
+  | { readonly kind: 'notice'; readonly text: string }
+  | { readonly kind: 'link'; readonly address: string };
+
+export interface PageState {
+  readonly frame: Frame;
+  /** Undefined in a static page, which cannot know. */
+  readonly isEmbedded?: boolean;
+  readonly dialog?: PageDialog | undefined;
+  /** A command waits for this text. */
+  readonly editing?: { readonly path: string; readonly text: string; close(): void } | undefined;
+  /** Replaces the screen, for screen readers. */
+  readonly plain?:
+    | { readonly log: readonly { readonly key: number; readonly text: string }[]; readonly prompt: string }
+    | undefined;
+  readonly ended?: { readonly sentence: string; readonly details: string };
+}
+
+export interface Host {
+  /** The address of the site, with its last slash; relative in a static page. */
+  readonly root: string;
+  act(action: Action): void;
+  /** Whether the frame with this count shows the effect of every action so far. */
+  hasAnswered(handled: number | undefined): boolean;
+  send(message: ToWorker): void;
+  ask(dialog: PageDialog | undefined): void;
+  copy(text: string): void;
+  /** Adds to the plain screen. */
+  print(text: string): void;
+  /** Switches between the full tutor and plain text. */
+  switchScreen(): void;
+}
+
+const nothing = () => {};
+export const staticHost: Host = {
+  root: '',
+  act: nothing,
+  hasAnswered: () => false,
+  send: nothing,
+  ask: nothing,
+  copy: nothing,
+  print: nothing,
+  switchScreen: nothing,
+};
+
+export const HostContext = createContext(staticHost);
+export const WordsContext = createContext(pageText.en);
+
+export const useHost = () => useContext(HostContext);
+export const useWords = () => useContext(WordsContext);

@@ -1,0 +1,51 @@
+/** The shell's output, with the tutor's notes between the commands. */
+import { memo, useLayoutEffect, useRef } from 'react';
+import type { OutputBlock } from '../frame/frame.ts';
+import { useWords } from './host.ts';
+import { coloured, VerdictView } from './text.tsx';
+
+/** The style sheet keeps the pane at its end, where `scrollTop` is 0, while output arrives. */
+export const Output = memo(function Output({
+  blocks = [],
+  isTalk,
+}: {
+  readonly blocks: readonly OutputBlock[] | undefined;
+  readonly isTalk: boolean;
+}) {
+  const words = useWords();
+  const pane = useRef<HTMLDivElement>(null);
+  const count = blocks.length;
+  useLayoutEffect(() => {
+    if (count > 0) pane.current?.scrollTo(0, 0);
+  }, [count]);
+  // An audience reads a long output from its beginning, and so does a learner with a long hint.
+  useLayoutEffect(() => {
+    const last = pane.current?.querySelector('.printed:last-child');
+    const isFromStart = isTalk || blocks.at(-1)?.text === '';
+    if (pane.current && last && isFromStart)
+      pane.current.scrollTo(0, Math.min(0, pane.current.clientHeight - last.clientHeight - 20));
+  }, [blocks, isTalk]);
+  return (
+    <div ref={pane} className="output" role="log" aria-label={words.output} tabIndex={0}>
+      <div>
+        {blocks.map((block, index) => (
+          <Printed key={index} {...block} />
+        ))}
+      </div>
+    </div>
+  );
+});
+
+const Printed = memo(function Printed({ command, isTable, note, text }: OutputBlock) {
+  return (
+    <div className="printed">
+      {note && <VerdictView {...note} />}
+      {command && <pre className="typed">{command}</pre>}
+      {text !== '' && (
+        <pre className={isTable ? 'table' : undefined} tabIndex={isTable ? 0 : undefined}>
+          {coloured(text)}
+        </pre>
+      )}
+    </div>
+  );
+});

@@ -1,0 +1,139 @@
+/**
+ * The prompt is a text field of the browser, so that phones, dictation and selection work. The tutor's line editor has the same line: the field
+ * reports each edit, and takes the editor's line once the worker has answered all of them.
+ */
+import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
+import type { Prompt } from '../frame/frame.ts';
+import { Buttons, FieldView, keepFocus } from './controls.tsx';
+import { useHost, useWords } from './host.ts';
+import { keyName } from './key-name.ts';
+
+/** The keys of readline that a text field lacks. */
+const editorKeys = /^(enter|esc|up|down|ctrl\+[abdegklnprsuwy_]|alt\+[bdf.])$/;
+/** A touch keyboard lacks or hides these. */
+const touchKeys = [
+  ['Tab', 'tab'],
+  ['↑', 'up'],
+  ['↓', 'down'],
+  ['^C', 'ctrl+c'],
+  ['^D', 'ctrl+d'],
+  ['-'],
+  ['/'],
+  ['|'],
+] as const;
+
+interface PromptProps {
+  readonly prompt: Prompt;
+  readonly handled: number | undefined;
+  readonly takesFocus: boolean;
+}
+
+export function PromptView(props: PromptProps) {
+  const { isBusy, isScripted, label, line } = props.prompt;
+  return isScripted ? (
+    <pre className="prompt scripted">{isBusy ? ' ' : `${label} ${line}`}</pre>
+  ) : (
+    <LineField {...props} />
+  );
+}
+
+function LineField({ handled, prompt, takesFocus }: PromptProps) {
+  const { act, hasAnswered } = useHost();
+  const words = useWords();
+  const field = useRef<HTMLTextAreaElement>(null);
+  /** What the editor has, or will have after the edits that were sent. */
+  const known = useRef({ line: '', cursor: 0 });
+  const { completions, cursor, filter, isBusy, isCurrent, isSearching, label, line } = prompt;
+
+  const write = (next: typeof known.current) => {
+    known.current = next;
+    if (field.current) field.current.value = next.line;
+    field.current?.setSelectionRange(next.cursor, next.cursor);
+  };
+  /** An insertion is sent as such, so that it lands behind a completion that is still on its way. */
+  const report = () => {
+    if (!field.current) return;
+    const before = known.current;
+    const now = { line: field.current.value, cursor: field.current.selectionEnd };
+    const text = now.line.slice(before.cursor, now.cursor);
+    const isInsertion =
+      now.cursor >= before.cursor &&
+      now.line === before.line.slice(0, before.cursor) + text + before.line.slice(before.cursor);
+    known.current = now;
+    if (!isInsertion || text === '\n') act({ kind: 'setLine', ...now });
+    else if (text !== '') act({ kind: 'type', text });
+  };
+  const press = (name: string) => {
+    report();
+    act({ kind: 'key', name });
+    if (name === 'enter' || name === 'ctrl+c') write({ line: '', cursor: 0 });
+  };
+  const insert = (text: string) => {
+    field.current?.setRangeText(text, field.current.selectionStart, field.current.selectionEnd, 'end');
+    report();
+  };
+  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
+    const { selectionEnd, selectionStart, value } = event.currentTarget;
+    const name = keyName(event);
+    const isForEditor =
+      editorKeys.test(name) ||
+      (name === 'tab' && value !== '') ||
+      (name === 'backspace' && isSearching) ||
+      (name === 'ctrl+c' && selectionStart === selectionEnd);
+    if (name === 'pageup' || name === 'pagedown') {
+      const output = document.querySelector('.output');
+      output?.scrollBy(0, (name === 'pageup' ? -0.85 : 0.85) * output.clientHeight);
+    } else if (isForEditor && !event.nativeEvent.isComposing) press(name);
+    else return;
+    event.preventDefault();
+  };
+
+  useLayoutEffect(() => {
+    // The learner may have typed into the static page.
+    if (field.current?.value !== known.current.line) report();
+    const differs = line !== known.current.line || cursor !== known.current.cursor;
+    if (differs && isCurrent && hasAnswered(handled)) write({ line, cursor });
+  });
+  useEffect(() => {
+    // On a phone, the focus would open the keyboard.
+    if (takesFocus && !matchMedia('(pointer: coarse)').matches) field.current?.focus();
+  }, [takesFocus]);
+
+  return (
+    <div className="input">
+      {filter && <FieldView {...filter} />}
+      <Buttons buttons={completions} areTabs />
+      <div className="prompt">
+        <span>{isBusy ? '…' : label}</span>
+        <textarea
+          ref={field}
+          rows={Math.min(8, line.split('\n').length)}
+          aria-label={words.command}
+          placeholder={isBusy ? '' : words.typeHere}
+          autoCapitalize="off"
+          autoComplete="off"
+          autoCorrect="off"
+          spellCheck={false}
+          enterKeyHint="send"
+          onInput={report}
+          onKeyDown={onKeyDown}
+        />
+        <button
+          type="button"
+          aria-label={isBusy ? words.stop : words.send}
+          onMouseDown={keepFocus}
+          onClick={() => press(isBusy ? 'ctrl+c' : 'enter')}
+        >
+          {isBusy ? '■' : '⏎'}
+        </button>
+      </div>
+      <div className="keys">
+        {touchKeys.map(([sign, name]) => (
+          <button key={sign} type="button" onMouseDown={keepFocus} onClick={() => (name ? press(name) : insert(sign))}>
+            {sign}
+          </button>
+        ))}
+      </div>
+    </div>
+  );
+}

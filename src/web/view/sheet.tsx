@@ -1,0 +1,98 @@
+/** A sheet as a page of its own, and as a dialog. */
+import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
+import type { Sheet } from '../frame/frame.ts';
+import { Blocks } from './blocks.tsx';
+import { Buttons, FieldView } from './controls.tsx';
+import { useHost, useWords } from './host.ts';
+
+export const PageView = memo(function PageView({ sheet }: { readonly sheet: Sheet }) {
+  const title = useRef<HTMLHeadingElement>(null);
+  // A screen reader then reads the new page, as it would after a real navigation.
+  useLayoutEffect(() => {
+    if (document.hasFocus() && document.activeElement?.tagName !== 'INPUT')
+      title.current?.focus({ preventScroll: true });
+  }, []);
+  return (
+    <main className="page" data-id={sheet.id}>
+      <h1 ref={title} tabIndex={-1}>
+        {sheet.title}
+      </h1>
+      {sheet.remark && <p className="remark">{sheet.remark}</p>}
+      <Toolbar {...sheet} />
+      <Blocks blocks={sheet.blocks} />
+    </main>
+  );
+});
+
+export function SheetDialog({ sheet, status }: { readonly sheet: Sheet; readonly status: string | undefined }) {
+  const { act } = useHost();
+  return (
+    <Dialog className="sheet" title={sheet.title} remark={sheet.remark} onClose={() => act({ kind: 'close' })}>
+      <Toolbar key={sheet.id} {...sheet} />
+      <div key={`${sheet.id} content`} className="content" tabIndex={0}>
+        <Blocks blocks={sheet.blocks} />
+      </div>
+      <p className="status" role="status">
+        {status}
+      </p>
+    </Dialog>
+  );
+}
+
+function Toolbar({ buttons, field, tabs }: Sheet) {
+  return (
+    <>
+      <Buttons buttons={tabs} areTabs />
+      <div className="toolbar">
+        {field && <FieldView {...field} />}
+        <Buttons buttons={buttons} />
+      </div>
+    </>
+  );
+}
+
+interface DialogProps {
+  readonly className?: string;
+  readonly title: string;
+  readonly remark?: string | undefined;
+  /** Called on Esc and a phone's Back too. The dialog stays until it is no longer drawn. */
+  readonly onClose: () => void;
+  readonly children?: ReactNode;
+}
+
+export function Dialog({ children, className, onClose, remark, title }: DialogProps) {
+  const words = useWords();
+  const dialog = useRef<HTMLDialogElement>(null);
+  // Browsers close a dialog on the second Esc even if the page objects, so it is opened again.
+  useLayoutEffect(() => {
+    if (dialog.current?.open !== false) return;
+    dialog.current.showModal();
+    dialog.current.querySelector<HTMLElement>('textarea, .content, .menu .button')?.focus();
+  });
+  // Closing returns the focus to where it was.
+  useLayoutEffect(() => () => dialog.current?.close(), []);
+  return (
+    <dialog
+      ref={dialog}
+      className={className}
+      aria-label={title}
+      onCancel={(event) => {
+        // The field for a file has such an event too.
+        if (event.target !== event.currentTarget) return;
+        event.preventDefault();
+        onClose();
+      }}
+    >
+      <div className="bar">
+        <div className="title">
+          <h2>{title}</h2>
+          {remark && <p>{remark}</p>}
+        </div>
+        <button type="button" onClick={onClose}>
+          {words.close}
+        </button>
+      </div>
+      {children}
+    </dialog>
+  );
+}

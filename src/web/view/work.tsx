@@ -1,0 +1,137 @@
+/** The screen of a lesson, the sandbox, a talk and an exam's task, and the slides of a talk. */
+import { memo, useEffect, useRef } from 'react';
+import type { Frame, Goal, Question, Slide, Work } from '../frame/frame.ts';
+import { Blocks } from './blocks.tsx';
+import { Buttons, keepFocus } from './controls.tsx';
+import { useHost, useWords } from './host.ts';
+import { Output } from './output.tsx';
+import { PromptView } from './prompt.tsx';
+import { rich, VerdictView } from './text.tsx';
+
+export function WorkView({
+  frame,
+  takesFocus,
+  work,
+}: {
+  readonly frame: Frame;
+  readonly takesFocus: boolean;
+  readonly work: Work;
+}) {
+  const words = useWords();
+  const { figure, handled, output, prompt } = frame;
+  return (
+    <main className="work" data-zoomed={work.isZoomed || undefined}>
+      <Step work={work} />
+      <section className="figure" aria-label={words.picture} tabIndex={0}>
+        <Blocks blocks={figure} />
+      </section>
+      <div className="shell">
+        <Output blocks={output} isTalk={work.screen === 'talk'} />
+        {prompt && <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus} />}
+      </div>
+      <Buttons buttons={work.buttons} />
+    </main>
+  );
+}
+
+const Step = memo(function Step({
+  work: { goals = [], id, question, screen, text, verdicts = [] },
+}: {
+  readonly work: Work;
+}) {
+  const words = useWords();
+  const reading = useRef<HTMLDivElement>(null);
+  useEffect(() => {
+    if (id) reading.current?.scrollTo(0, 0);
+  }, [id]);
+  if (screen === 'sandbox') return null;
+  return (
+    <section className="step" aria-label={words.step}>
+      <div ref={reading} className="reading" tabIndex={0} aria-live="polite">
+        <div key={id} className="prose">
+          {rich(text)}
+          {question && <QuestionView {...question} />}
+        </div>
+      </div>
+      <div className="task" tabIndex={goals.length + verdicts.length > 0 ? 0 : undefined}>
+        {goals.length > 0 && (
+          <ul className="goals">
+            {goals.map((goal, index) => (
+              <GoalView key={index} {...goal} />
+            ))}
+          </ul>
+        )}
+        <div role="status">
+          {verdicts.map((verdict, index) => (
+            <VerdictView key={index} {...verdict} />
+          ))}
+        </div>
+      </div>
+    </section>
+  );
+});
+
+function GoalView({ sign, state, status, text }: Goal) {
+  return (
+    <li className={`prose ${state}`}>
+      <b aria-hidden="true">{sign}</b>
+      <span>
+        {rich(text)} <small>{status}</small>
+      </span>
+    </li>
+  );
+}
+
+function QuestionView({ allVotes, options, text }: Question) {
+  const { act } = useHost();
+  return (
+    <fieldset className="question">
+      <legend>{rich(text)}</legend>
+      {options.map(({ action, sign, state, text: option, votes = 0 }, index) => (
+        <button
+          key={index}
+          type="button"
+          className={`option ${state}`}
+          aria-pressed={state === 'chosen' || undefined}
+          aria-disabled={!action}
+          onMouseDown={keepFocus}
+          onClick={() => action && act(action)}
+        >
+          <b>{sign}</b> <span>{rich(option)}</span>
+          {allVotes && (
+            <>
+              <data value={votes}>{votes}</data>
+              <progress value={votes} max={allVotes} aria-hidden="true" />
+            </>
+          )}
+        </button>
+      ))}
+    </fieldset>
+  );
+}
+
+export function SlideView({
+  figure,
+  slide: { buttons, code, text, title },
+}: {
+  readonly figure: Frame['figure'];
+  readonly slide: Slide;
+}) {
+  return (
+    <main className={title === undefined ? 'slide black' : 'slide'}>
+      <Blocks blocks={figure} />
+      <div className="middle" aria-live="polite">
+        {code && (
+          <svg className="code" viewBox={`0 0 ${code.size} ${code.size}`} aria-hidden="true">
+            <path d={code.path} />
+          </svg>
+        )}
+        <div className="prose">
+          {title && <h2>{title}</h2>}
+          {rich(text)}
+        </div>
+      </div>
+      <Buttons buttons={buttons} />
+    </main>
+  );
+}

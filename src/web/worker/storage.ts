@@ -1,0 +1,60 @@
+/** Keeps the tutor's files in IndexedDB, and tells other tabs of each change so that they do not overwrite it. */
+export interface StoredFile {
+  readonly text: string;
+  readonly changedAtMs: number;
+}
+
+export interface FileStorage {
+  readonly files: ReadonlyMap<string, StoredFile>;
+  /** @param file  undefined removes it */
+  store(path: string, file: StoredFile | undefined): void;
+  /** Resolves when all changes so far are written. */
+  written(): Promise<unknown>;
+}
+
+export interface StorageListeners {
+  readonly onOtherTab: (path: string, file: StoredFile | undefined) => void;
+  /** The browser forbids storage, or it is full. */
+  readonly onFailure: () => void;
+}
+
+const name = 'k8s-descompuesto';
+
+export async function openStorage({ onOtherTab, onFailure }: StorageListeners): Promise<FileStorage> {
+  try {
+    const opening = indexedDB.open(name, 1);
+    opening.onupgradeneeded = () => opening.result.createObjectStore('files');
+    const database = await resultOf(opening);
+    const stored = database.transaction('files').objectStore('files');
+    const [paths, contents] = await Promise.all([resultOf(stored.getAllKeys()), resultOf(stored.getAll())]);
+    const tabs = new BroadcastChannel(name);
+    tabs.onmessage = ({ data }) => onOtherTab(data.path, data.file);
+    const write = (path: string, file: StoredFile | undefined) =>
+      new Promise((resolve, reject) => {
+        const transaction = database.transaction('files', 'readwrite');
+        transaction.oncomplete = resolve;
+        transaction.onabort = reject;
+        if (file) transaction.objectStore('files').put(file, path);
+        else transaction.objectStore('files').delete(path);
+        transaction.commit();
+      });
+    let lastWrite: Promise<unknown> = Promise.resolve();
+    return {
+      files: new Map(paths.map((path, index) => [String(path), contents[index]])),
+      store(path, file) {
+        lastWrite = write(path, file).catch(onFailure);
+        tabs.postMessage({ path, file });
+      },
+      written: () => lastWrite,
+    };
+  } catch {
+    return { files: new Map(), store: onFailure, written: async () => {} };
+  }
+}
+
+function resultOf<Result>(request: IDBRequest<Result>): Promise<Result> {
+  return new Promise((resolve, reject) => {
+    request.onsuccess = () => resolve(request.result);
+    request.onerror = () => reject(request.error);
+  });
+}

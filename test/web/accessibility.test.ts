@@ -1,0 +1,87 @@
+/** Every kind of screen has no violation in axe, in light and dark, and on a phone no small target and nothing wider than the window. */
+import axe from 'axe-core';
+import { expect } from 'vitest';
+import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
+
+const visit = sharedBrowser();
+
+const violations = `axe.run({ preload: false }).then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ' ' + html)))`;
+/** Links within a sentence are exempt, as in WCAG. */
+const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, [role=button], [role=switch]')]
+  .filter((target) => { const { width, height } = target.getBoundingClientRect(); return width > 0 && Math.min(width, height) < 43.9; })
+  .map(({ outerHTML }) => outerHTML)`;
+
+const devices = [
+  ['a laptop', { viewport: { width: 1440, height: 900 }, colorScheme: 'light', hasTouch: true }],
+  ['a phone', { ...phone, colorScheme: 'dark' }],
+] as const;
+
+for (const [device, options] of devices)
+  inBrowser(
+    `all screens are accessible on ${device}`,
+    async () => {
+      const address = await serveWeb();
+      const learner = await visit(address, options);
+      const { page, taps, chooses } = learner;
+      const check = async (text: Parameters<Visitor['sees']>[0]) => {
+        await learner.sees(text);
+        await page.evaluate(axe.source);
+        expect.soft(await page.evaluate(violations), String(text)).toEqual([]);
+        expect
+          .soft(await page.evaluate('document.documentElement.scrollWidth'), String(text))
+          .toBe(options.viewport?.width);
+        if (device === 'a phone') expect.soft(await page.evaluate(smallTargets), String(text)).toEqual([]);
+      };
+      await page.locator('.flight').first().waitFor({ state: 'attached' });
+      await check('the site answers');
+      await taps('Lessons');
+      await check('Ways through the lessons');
+      await taps('Practice exam Tasks');
+      await check('Practice for CKA');
+      await page.goto(`${address}en/learn/first-look.html`);
+      await taps('Run: kubectl');
+      await taps('Next step');
+      await taps('Hint');
+      await taps('nobody asked');
+      await check('Right: nobody asked');
+      await taps('Menu');
+      await check('Export progress');
+      await page.getByRole('button', { name: 'Close', exact: true }).tap();
+      const dialogs = {
+        Map: 'Cluster map',
+        'X-ray': 'X-ray: ',
+        Timeline: 'The cluster now',
+        Trace: 'who tells whom',
+        Help: 'In a browser',
+        Search: 'Find anything',
+      };
+      for (const [item, text] of Object.entries(dialogs)) {
+        await chooses(item);
+        await check(text);
+        await page.getByRole('button', { name: 'Close', exact: true }).tap();
+      }
+      await chooses('Present this lesson');
+      await check(/broken on purpose[\s\S]*Next beat/);
+      const pages = {
+        '#view=notes': 'Notes: Nobody home',
+        'docs/web.html': 'as a web page',
+        '#view=sandbox': 'Break something',
+        '?embed#lesson=first-pod': 'Run: ',
+        '?screen-reader': 'learn it by fixing it',
+      };
+      for (const [path, text] of Object.entries(pages)) {
+        await page.goto(address + path);
+        await check(text);
+      }
+    },
+    400_000,
+  );
+
+inBrowser('nothing travels for a visitor who prefers reduced motion', async () => {
+  const { page } = await visit(await serveWeb());
+  await page.waitForFunction(
+    () => (globalThis as { document?: { getAnimations(): [] } }).document?.getAnimations().length,
+  );
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  expect(await page.evaluate('document.getAnimations().length')).toBe(0);
+});
