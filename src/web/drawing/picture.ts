@@ -30,8 +30,12 @@ import {
   type Wire,
 } from './drawing.ts';
 
-const narrowestBox = 100;
+/** A box may be narrower if none of its words is broken by that. */
+const usualBox = 100;
+const narrowBox = 72;
 const widestBox = 230;
+/** For each of a box's name, state and detail. */
+const mostLines = 3;
 const rowGap = 14;
 /** How often a goal's request is drawn again, in simulated time. */
 const requestEveryUs = 2_000_000;
@@ -71,11 +75,13 @@ export function drawChains(picture: Picture, traffic: TrafficView, atUs: number,
 /** A chain that is too long is best broken where it has no link. */
 function partsOf(chain: Chain, width: number): Chain[] {
   const at = chain.findIndex(({ link }, index) => index > 0 && link && !chain[index - 1]?.link);
-  return at > 0 && chain.length * narrowestBox > width ? [chain.slice(0, at), chain.slice(at)] : [chain];
+  return at > 0 && chain.length * usualBox > width ? [chain.slice(0, at), chain.slice(at)] : [chain];
 }
 
 function place(chain: Chain, key: string, top: number, width: number): PlacedBox[] {
   const gap = chain.some(({ link }) => link) ? Math.round(width / 17) : 8;
+  const words = chain.flatMap((box) => linesOf(box, Infinity)).flatMap(([, text]) => text.split(' '));
+  const narrowestBox = words.every(({ length }) => length <= lettersIn(narrowBox)) ? narrowBox : usualBox;
   const rowCount = Math.ceil(chain.length / Math.floor((width + gap) / (narrowestBox + gap)));
   const perRow = Math.ceil(chain.length / rowCount);
   const used = Math.min(width, perRow * (widestBox + gap) - gap);
@@ -115,10 +121,10 @@ function place(chain: Chain, key: string, top: number, width: number): PlacedBox
 
 function linesOf({ detail, health, kind, members, name, word }: Box, letters: number) {
   const rows = (style: Label['style'], text: string) => {
-    const [first = '', ...rest] = wrap(text, letters);
-    // A long word is broken anywhere, and gets no space there.
-    const second = rest.length === 0 ? '' : clip(text.slice(first.length).trim(), letters);
-    return [first, second].filter(Boolean).map((line) => [style, line] as const);
+    const lines = text === '' ? [] : wrap(text, letters);
+    return lines
+      .slice(0, mostLines)
+      .map((line, row) => [style, row === mostLines - 1 && lines[mostLines] ? `${line}…` : line] as const);
   };
   const signs = members
     ?.slice(-letters)
@@ -127,7 +133,8 @@ function linesOf({ detail, health, kind, members, name, word }: Box, letters: nu
   const title = `${kind} ${name}`.trim();
   return [
     ...(title.length <= letters ? rows('title', title) : [...rows('detail', kind), ...rows('title', name)]),
-    ...rows(health, signs ? `${signs} ${word}`.trim() : stateWords(health, word)),
+    // A single sign does not get a line of its own.
+    ...rows(health, (signs ? `${signs} ${word}`.trim() : stateWords(health, word)).replace(/(?<=^.) /, '\u00a0')),
     ...rows('detail', detail),
   ];
 }

@@ -139,6 +139,8 @@ export interface Work {
   readonly id: string;
   readonly text: readonly Rich[];
   readonly question?: Question | undefined;
+  /** Explains the words that are new in the text. */
+  readonly terms?: readonly Rich[];
   readonly goals?: readonly Goal[];
   /** Success, why a fix does not count, or how the room has voted. */
   readonly verdicts?: readonly Verdict[];
@@ -161,6 +163,8 @@ export interface Verdict {
 export interface Question {
   readonly text: readonly Rich[];
   readonly options: readonly Option[];
+  /** Answering it is the next thing to do. */
+  readonly isDue: boolean;
   /** Set in a talk once a vote is counted. */
   readonly allVotes?: number | undefined;
 }

@@ -44,7 +44,8 @@ export function workOf(scene: PageScene, screen: Work['screen']): Work {
   return {
     screen,
     id: [lesson?.id, lesson?.stepIndex, lesson?.showsMore, state.exam.page].join(),
-    text: [...richOf(markdownOf(scene)), ...(terms.length > 0 ? [definitions(terms)] : [])],
+    text: richOf(markdownOf(scene)),
+    terms: terms.length > 0 ? [definitions(terms)] : [],
     ...(lesson && taskOf(lesson, scene)),
     buttons: screen === 'talk' ? talkButtons(scene) : [...otherButtons(scene), ...mainButton(scene)],
     isZoomed: state.isZoomed,
@@ -91,6 +92,7 @@ function questionOf(lesson: LessonView, question: QuestionView, scene: PageScene
   return {
     text: inlineOf(splitQuestion(lesson.text)[1] || usualQuestion(question, scene)),
     options,
+    isDue: scene.step === 'question',
     allVotes: Object.values(votes).reduce((sum, count) => sum + count, 0) || undefined,
   };
 }
@@ -126,6 +128,7 @@ function otherButtons(scene: PageScene): Button[] {
     'back',
     needsHelp && !question?.isTest && 'hint',
     step === 'task' && state.asking !== 'solution' && 'solution',
+    step === 'question' && question?.isTest === true && 'next',
     hasMore && 'more',
   );
 }

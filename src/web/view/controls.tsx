@@ -51,9 +51,11 @@ export function isPlainClick(event: MouseEvent): boolean {
 export function Buttons({
   buttons = [],
   areTabs,
+  children,
 }: {
   readonly buttons: readonly Button[] | undefined;
   readonly areTabs?: boolean;
+  readonly children?: ReactNode;
 }) {
   if (buttons.length === 0) return null;
   return (
@@ -69,6 +71,7 @@ export function Buttons({
           {label}
         </Control>
       ))}
+      {children}
     </div>
   );
 }

@@ -29,13 +29,25 @@ export function WorkView({
         <Output blocks={output} isTalk={work.screen === 'talk'} />
         {prompt && <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus} />}
       </div>
-      <Buttons buttons={work.buttons} />
+      <Buttons buttons={work.buttons}>
+        {work.question?.isDue && (
+          <button type="button" className="button to-question" onClick={showQuestion}>
+            {words.toQuestion}
+          </button>
+        )}
+      </Buttons>
     </main>
   );
 }
 
+/** On a small screen, the question may be out of sight below its text. */
+function showQuestion(): void {
+  document.querySelector('.question')?.scrollIntoView({ block: 'nearest' });
+  document.querySelector<HTMLElement>('.option')?.focus();
+}
+
 const Step = memo(function Step({
-  work: { goals = [], id, question, screen, text, verdicts = [] },
+  work: { goals = [], id, question, screen, terms = [], text, verdicts = [] },
 }: {
   readonly work: Work;
 }) {
@@ -51,6 +63,7 @@ const Step = memo(function Step({
         <div key={id} className="prose">
           {rich(text)}
           {question && <QuestionView {...question} />}
+          {rich(terms)}
         </div>
       </div>
       <div className="task" tabIndex={goals.length + verdicts.length > 0 ? 0 : undefined}>

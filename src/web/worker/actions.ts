@@ -39,6 +39,14 @@ export function createActions(
   const edit = (text: string, change: () => void) =>
     text.length > pasteLimit ? session.say(pasteTooLong(text.length, session.text())) : change();
 
+  let lastClicked = '';
+  /** Neither a presenter's stray click nor a second tap on a command that has not ended runs anything. */
+  const run = (line: string) => {
+    const isRepeated = line === lastClicked && session.shell?.terminal.isBusy;
+    lastClicked = line;
+    if (isAtPrompt(look()) && !isRepeated) session.shell?.submit(line);
+  };
+
   const fill = (text: string) => {
     const { find: before, menu } = session.state;
     const kind = before.asking?.kind ?? 'filter';
@@ -110,9 +118,10 @@ export function createActions(
         return session.exam.turnTo(action.index);
       case 'endTalk':
         return endTalk(session);
+      case 'line':
+        return run(action.line);
       default:
-        // A presenter's stray click must not change the cluster.
-        return (action.kind !== 'line' || isAtPrompt(look())) && followClick(session, action);
+        return followClick(session, action);
     }
   };
   return act;
