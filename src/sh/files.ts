@@ -102,7 +102,7 @@ function statPlain(run: TaskContext, given: string, follows: boolean): FileInfo 
 }
 
 /** Default mode of a directory. */
-function defaultMode(path: string): number {
+export function defaultMode(path: string): number {
   if (path === '/tmp' || path === '/var/tmp' || path === '/dev/shm') return 0o1777;
   return path === '/root' ? 0o700 : 0o755;
 }

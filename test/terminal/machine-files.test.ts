@@ -33,6 +33,12 @@ test('each change of a file is one input, and a replay gives the same files', as
   expect(replayed).toEqual(played);
 });
 
+test('a directory keeps its mode when a file is created in it, until chmod changes it', async () => {
+  const { shell } = stage();
+  expect(await say(shell, 'touch /root/a /tmp/a; stat -c %a /root /tmp')).toBe('700\n1777');
+  expect(await say(shell, 'chmod 755 /root; stat -c %a /root')).toBe('755');
+});
+
 test('the directory of static pods can be moved away and back', async () => {
   const { shell } = stage();
   const script = 'cd /etc/kubernetes; mv manifests away; ls -d m* away; mv away manifests; ls manifests | wc -l';

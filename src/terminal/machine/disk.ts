@@ -17,6 +17,7 @@ import { FRESH, LOADED } from '../../linux/container/app-armor.ts';
 import { installedName } from '../../linux/container/installed-program.ts';
 import { containerLogText, SYSLOG, syslogText } from '../../linux/systemd/log-files.ts';
 import { journal } from '../../linux/systemd/systemd-units.ts';
+import { defaultMode } from '../../sh/files.ts';
 import type { Disk } from '../../sh/host.ts';
 import type { Gateway } from '../gateway.ts';
 import { containerdOf, dataDirectories, isDirectory, isPermanent, namesIn } from './directories.ts';
@@ -128,7 +129,8 @@ export function createDisk(gateway: Gateway, host: string): MachineDisk {
     // Devices and the kernel's files are not on the disk.
     const isStored = stored(real(path)) !== undefined;
     if (kind === 'file' && !isStored && !path.startsWith('/usr/bin/')) return undefined;
-    const before = readNode(path) ?? { ...PLAIN, mode: isStored ? 0o644 : 0o755 };
+    const usualMode = kind === 'directory' ? defaultMode(path) : isStored ? 0o644 : 0o755;
+    const before = readNode(path) ?? { ...PLAIN, mode: usualMode };
     if (before.mode === mode && before.uid === uid && before.gid === gid) return undefined;
     return change({ type: 'set-file-status', host, path, kind, mode, uid, gid });
   }
