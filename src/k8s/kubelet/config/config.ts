@@ -3,6 +3,7 @@
  * @source cmd/kubelet/app/server.go, pkg/kubelet/apis/config/v1beta1/defaults.go
  */
 
+import { deepFreeze } from '../../../kernel/clone.ts';
 import { at, integer, objects, record, text, texts } from '../../../lib/fields.ts';
 import { flagList, flagText, type ParsedFlags, parseFlags } from '../../../lib/flags/flag-table.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
@@ -158,7 +159,8 @@ function configOf(
   const hostname = (flagText(flags, 'hostname-override') || io.hostname).trim().toLowerCase();
   // Reserved CPUs take the place of the CPU in the other two reservations.
   const cpus = countCpus(text(fields, 'reservedSystemCPUs'));
-  return Object.freeze({
+  // Parts of it are the defaults that all kubelets share, which a copy of the world must share too.
+  return deepFreeze({
     nodeName: hostname,
     hostname,
     nodeIp: nodeIps[0] ?? io.ip,
