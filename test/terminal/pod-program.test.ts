@@ -77,5 +77,6 @@ it('a loop that prints no newline is seen while it runs, and Ctrl-C ends it and 
   };
   await shell.run(line, show, keys.signal);
   expect(screen).toContain('pod "load" deleted');
-  expect(await say(shell, 'kubectl get pods')).toBe('No resources found in default namespace.');
+  // kubectl does not wait for the deletion. A loop that still ran would keep its pod for the grace period of 30 s.
+  expect(await say(shell, 'sleep 3; kubectl get pods')).toBe('No resources found in default namespace.');
 });
