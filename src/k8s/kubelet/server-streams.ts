@@ -5,7 +5,7 @@ import type { LogLine } from '../../kernel/state.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { type HttpRequest, type HttpResponse, isOn, readQuery } from '../api/http.ts';
 import type { CriResult, ExecOutput } from '../api/protocols/cri.ts';
-import { badRequest, internalError, notFound, success } from '../api/status.ts';
+import { badRequest, internalError, success } from '../api/status.ts';
 import { logDirectory } from './containers/container-config.ts';
 import type { KubeletMemory, ServedCall } from './memory.ts';
 import { type ContainerWorker, containerSpec, type PodWorker } from './pods/worker.ts';
@@ -214,8 +214,9 @@ export function finish(me: KubeletMemory, io: Io, served: ServedCall, response: 
   io.reply(served.call, response);
 }
 
-export function podNotFound(namespace: string, name: string): HttpResponse {
-  return { status: 404, body: notFound({ group: '', resource: 'pods' }, `${namespace}/${name}`) };
+/** @source pkg/kubelet/server/server.go */
+export function podNotFound(verb: string, name: string): HttpResponse {
+  return { status: 404, body: verb === 'containerLogs' ? `pod "${name}" does not exist` : 'pod does not exist' };
 }
 
 function waitingText(pod: PodWorker, { name }: ContainerWorker): string {

@@ -281,7 +281,7 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
     case 'attach': {
       const pod = findPod(me, namespace, name);
       const container = pod?.containers.find((candidate) => candidate.name === containerName);
-      if (pod === undefined) answer(podNotFound(namespace, name));
+      if (pod === undefined) answer(podNotFound(verb, name));
       else if (container === undefined)
         answer({ status: 400, body: `container ${containerName} is not valid for pod ${name}` });
       else if (isUpgradeRequest(request) && container.current?.state === 'CONTAINER_RUNNING')
@@ -294,7 +294,7 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
     }
     case 'portForward': {
       const pod = findPod(me, namespace, name);
-      if (pod === undefined) answer(podNotFound(namespace, name));
+      if (pod === undefined) answer(podNotFound(verb, name));
       else if (staysOpen(request)) io.push(waiting.call, SWITCHING_PROTOCOLS);
       else if (isUpgradeRequest(request)) answer(SWITCHING_PROTOCOLS);
       else forward(io, id, pod, request.body as Forwarded);
