@@ -21,6 +21,12 @@ describe('the origin is not', { timeout: SLOW }, () => {
       'changed deployments/web: containers.0.image="nginx:1.72"',
     ],
     [
+      'lost among many changes of other objects',
+      `${web} for i in $(seq 12); do kubectl label namespace default n$i=x; done
+      kubectl set image deployment/web nginx=ngimx; sleep 5; kubectl label deployment web a=b; sleep 10`,
+      'changed deployments/web: containers.0.image="ngimx"',
+    ],
+    [
       'a request that the API server has refused',
       `${web} kubectl set image deployment/web nginx=nginx:1.72; kubectl patch deployment web -p '{"spec":{"replicas":-1}}'; sleep 10`,
       'changed deployments/web: containers.0.image="nginx:1.72"',

@@ -17,7 +17,15 @@ import {
 } from '../finding.ts';
 import { investigationOf } from '../investigation.ts';
 import { inputAt } from '../past-inputs.ts';
-import { apiRequestOf, isCreation, isOnWorkload, isRestricting, suspectsIn, targetsOf } from './changes.ts';
+import {
+  apiRequestOf,
+  isCreation,
+  isOnWorkload,
+  isRealChange,
+  isRestricting,
+  suspectsIn,
+  targetsOf,
+} from './changes.ts';
 import { stemOf, worldWithout } from './other-history.ts';
 
 /** Events that all experiments of one question may run: three quarters of an hour of a small cluster, or a few seconds of work. */
@@ -98,7 +106,24 @@ function verdictOn(laboratory: Laboratory, effect: Finding, suspect: Finding): F
   if (input === undefined || left === undefined) {
     return quotes(effect, suspect) ? proven(suspect) : aside(suspect, 'notProven');
   }
-  return left.has(topicOf(effect)) ? undefined : proven(alone(laboratory.context, input) ?? suspect);
+  if (!left.has(topicOf(effect))) return proven(alone(laboratory.context, input) ?? suspect);
+  const earlier = quotedBefore(laboratory.context, effect, input);
+  return earlier && verdictOn(laboratory, effect, earlier);
+}
+
+/** An earlier change of the same workload, whose value the error repeats. `search` tries workloads last, and may not get that far. */
+function quotedBefore(context: Investigation, effect: Finding, index: number): Finding | undefined {
+  const { input } = context.inputs[index]!;
+  if (!isOnWorkload(input)) return undefined;
+  const [target = ''] = targetsOf(input);
+  for (let each = index - 1; each >= 0; each--) {
+    const logged = context.inputs[each]!;
+    const change =
+      isRealChange(logged) && targetsOf(logged.input).includes(target) ? inputAt(context, each) : undefined;
+    // A short value will do, because an experiment follows.
+    if (change !== undefined && quotes(effect, change, 4)) return change;
+  }
+  return undefined;
 }
 
 /** Mentions a change that is not the origin. */
@@ -112,9 +137,11 @@ function alone(context: Investigation, index: number): Finding | undefined {
 }
 
 /** Whether an error repeats the value that the change has written, such as the name of an image. */
-function quotes(effect: Finding, change: Finding): boolean {
-  const values = [...change.says('en').matchAll(/="([^"]{6,})"|: “(--[\w-]{4,})/g)];
-  return values.some(([, value, flag]) => effect.says('en').includes(value ?? flag ?? ''));
+function quotes(effect: Finding, change: Finding, minLength = 6): boolean {
+  const values = [...change.says('en').matchAll(/="([^"]*)"|: “(--[\w-]+)/g)].map(
+    ([, value, flag]) => value ?? flag ?? '',
+  );
+  return values.some((value) => value.length >= minLength && effect.says('en').includes(value));
 }
 
 /** A change without which both the symptom and its mechanism are gone, and nothing else is broken. */
