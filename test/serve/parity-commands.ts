@@ -252,13 +252,13 @@ logs nope
 logs box -c nope
 attach box -c nope
 logs box --previous
-debug box --image=busybox:1.36 -c look -- date
+debug box --image=busybox:1.36 -c look --profile=general -- date
 debug box --copy-to=copy -c look --image=busybox:1.36 --profile=general -- sleep 100000
 get pod copy -o jsonpath={.metadata.labels}{.spec.containers[1]}{.spec.shareProcessNamespace}
-debug box --copy-to=copy --set-image=box=busybox:1.37
-debug box --copy-to=copy -c nope -- date
+debug box --copy-to=copy --set-image=box=busybox:1.37 --profile=general
+debug box --copy-to=copy -c nope --profile=general -- date
 debug box --same-node --image=busybox
-debug deploy/web --image=busybox
+debug deploy/web --image=busybox --profile=general
 debug node/node-1 -i --image=busybox:1.36 --profile=sysadmin -- ls /host
 logs
 top nodes
