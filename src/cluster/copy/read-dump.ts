@@ -124,7 +124,8 @@ function decoded(given: KubeObject, nowMs: number): KubeObject | string {
   const hasStatus = has(given, 'status');
   const object = asStored({ ...result.value, ...(!hasStatus && { status: undefined }) }, nowMs);
   // Another release of Kubernetes may have accepted values that ours refuses. Only missing fields would break the controllers.
-  const errors = kind.stored && kind.kind !== 'Secret' ? kind.validate(object) : [];
+  // Events are not copied, and events.k8s.io lists those of the core group, which its own rules would refuse.
+  const errors = kind.stored && kind.kind !== 'Secret' && kind.kind !== 'Event' ? kind.validate(object) : [];
   const error = errors.find(({ type }) => metadata.uid === undefined || type === 'FieldValueRequired');
   return error === undefined ? (kind.conversion?.toStored(object) ?? object) : fieldErrorText(error);
 }

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { isDump, readDump } from '../../../src/cluster/copy/read-dump.ts';
+import { createDump, isDump, readDump } from '../../../src/cluster/copy/read-dump.ts';
 import { clusterFor } from '../../../src/library/cluster-for.ts';
 
 const json = (name: string) =>
@@ -40,6 +40,12 @@ describe('reading a dump', () => {
   ])('explains %j', (content, words) => {
     expect(isDump(content)).toBe(true);
     expect(readDump(content)).toContain(words);
+  });
+
+  it('accepts an Event of the core group that was listed through events.k8s.io', () => {
+    const metadata = { name: 'web.1', namespace: 'default', uid: '1' };
+    const event = { apiVersion: 'events.k8s.io/v1', kind: 'Event', metadata, eventTime: null, deprecatedCount: 1 };
+    expect(createDump({ objects: [event], skipped: [] }).notes).toEqual(new Map());
   });
 
   it('reads the files of a folder at any depth, and names those that have no objects', () => {
