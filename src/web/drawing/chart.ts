@@ -29,6 +29,8 @@ export interface Move {
 
 type Transitions = readonly (readonly [state: string, targets: readonly string[]])[];
 
+/** Every state has room for this much of `here`, so that the chart does not move. */
+export const hereLetters = 9;
 const stateHeight = 36;
 const cornerRadius = 30;
 /** A chart runs from left to right if that shrinks it to no less than this. */
@@ -41,8 +43,7 @@ export function drawChart(
   width: number,
 ): Drawing {
   const transitions: Transitions = states.map(({ name, targets }) => [name, targets]);
-  const letters = Math.max(...states.map(({ here }) => here.length));
-  const { boxes, ways, ...size } = laidOut(JSON.stringify([transitions, letters, width]));
+  const { boxes, ways, ...size } = laidOut(JSON.stringify([transitions, width]));
   const shapes = states.flatMap(({ here, name }): Shape[] => {
     const box = boxes.get(name);
     return box
@@ -72,9 +73,9 @@ export function drawChart(
 }
 
 const laidOut = memoByText(50, (input) => {
-  const [transitions, letters, room]: [Transitions, number, number] = JSON.parse(input);
-  const across = graphOf(transitions, letters, 'LR');
-  const graph = across.graph().width * smallestScale <= room ? across : graphOf(transitions, letters, 'TB');
+  const [transitions, room]: [Transitions, number] = JSON.parse(input);
+  const across = graphOf(transitions, 'LR');
+  const graph = across.graph().width * smallestScale <= room ? across : graphOf(transitions, 'TB');
   const width = Math.max(room, graph.graph().width);
   const left = (width - graph.graph().width) / 2;
   const boxOf = ({ x, y, width, height }: Rectangle): Rectangle => ({
@@ -92,11 +93,10 @@ const laidOut = memoByText(50, (input) => {
   };
 });
 
-/** @param letters  every state has room for this many */
-function graphOf(transitions: Transitions, letters: number, rankdir: 'LR' | 'TB') {
+function graphOf(transitions: Transitions, rankdir: 'LR' | 'TB') {
   const graph = new Graph().setGraph({ rankdir, nodesep: 14, edgesep: 10, ranksep: 28, marginx: 8, marginy: 8 });
   for (const [name] of transitions)
-    graph.setNode(name, { width: Math.max(name.length, letters) * letterWidth + 2 * padding, height: stateHeight });
+    graph.setNode(name, { width: Math.max(name.length, hereLetters) * letterWidth + 2 * padding, height: stateHeight });
   for (const [name, targets] of transitions)
     for (const target of targets) if (target !== name && graph.hasNode(target)) graph.setEdge(name, target, {});
   layout(graph);

@@ -1,4 +1,5 @@
 /** The dialogs that show the cluster: map, X-ray, trace and timeline. */
+
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { shownSpan } from '../../tutor/commands/timeline.ts';
@@ -17,6 +18,7 @@ import { drawChart } from '../drawing/chart.ts';
 import { drawMap } from '../drawing/map.ts';
 import type { Block, Button, Line, Sheet } from './frame.ts';
 import { commandButton, filterField, linesBlock, type PageScene, sheetPixels, widePixels, xrayOf } from './parts.ts';
+import { element } from './rich.ts';
 
 /** The filter finds older rows. */
 const mostRows = 500;
@@ -103,18 +105,19 @@ function chartBlocks({ charts, recent }: MachineTab, { pixels, text }: PageScene
     .filter(({ from, to }) => from !== to)
     .slice(0, 3)
     .map(({ atUs, from, to }) => ({ key: `${atUs} ${from} ${to}`, from, to }));
-  return charts.map(({ current, machine, states, title }) => {
+  return charts.flatMap(({ current, machine, states, title }): Block[] => {
     const chart = states
       .filter(({ name }) => name !== '*')
       .map(({ name, transitions }) => ({
         name,
-        here: name === current ? title || text.xray.now : '',
+        here: name === current ? text.xray.now : '',
         targets: transitions.map(({ target }) => target),
       }));
-    return {
-      kind: 'drawing',
-      drawing: drawChart(chart, moves, `${title || machine}: ${current}`, Math.min(sheetPixels(pixels), 900)),
-    };
+    const drawing = drawChart(chart, moves, `${title || machine}: ${current}`, Math.min(sheetPixels(pixels), 900));
+    return [
+      ...(title === '' ? [] : [{ kind: 'text', text: [element('h3', title)] } as const]),
+      { kind: 'drawing', drawing },
+    ];
   });
 }
 

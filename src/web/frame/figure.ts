@@ -4,7 +4,7 @@ import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { describePicture } from '../../tutor/pictures/describe-picture.ts';
 import type { Box, Chain, Chart, Picture } from '../../tutor/pictures/picture.ts';
 import { composeTrace } from '../../ui/parts/trace.ts';
-import { drawChart } from '../drawing/chart.ts';
+import { drawChart, hereLetters } from '../drawing/chart.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import { drawMap, drawSmallMap } from '../drawing/map.ts';
 import { drawChains } from '../drawing/picture.ts';
@@ -54,9 +54,11 @@ function pictureOf({ follower, lesson }: PageScene): Picture | undefined {
 }
 
 function wholeChart({ paths, states }: Chart, description: string, width: number): Drawing {
-  const chart = states.map(({ hosts, name, targets }) => ({ name, here: hosts.join(' '), targets }));
+  const named = (hosts: readonly string[]) =>
+    hosts.length > 1 && hosts.join(' ').length > hereLetters ? `${hosts[0]} +${hosts.length - 1}` : hosts.join(' ');
+  const chart = states.map(({ hosts, name, targets }) => ({ name, here: named(hosts), targets }));
   const moves = paths.flatMap(({ host, states: passed }) =>
-    passed.slice(-4).map((to, at, last) => ({ key: `${host} ${last[at - 1]} ${to}`, from: last[at - 1], to })),
+    passed.map((to, at) => ({ key: `${host} ${passed[at - 1]} ${to}`, from: passed[at - 1], to })),
   );
   return drawChart(chart, moves, description, width);
 }
