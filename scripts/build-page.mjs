@@ -1,25 +1,36 @@
 // The parts of the build that the web page needs.
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { build } from 'esbuild';
 
-/** Bundles what runs in the page's main thread, its style sheet, its service worker, and what draws the static pages. @returns the paths of the bundled modules */
+/**
+ * Bundles what runs in the page's main thread with its style sheet, the service worker, and what draws the static pages.
+ * @returns the names of the files that the page loads, and the paths of all bundled modules
+ */
 export async function buildPage(root, outdir) {
-  const { metafile } = await build({
-    absWorkingDir: root,
-    entryPoints: ['page/page.tsx', 'page/offline.ts', 'view/render.tsx', 'style/style.css'].map(
-      (name) => `src/web/${name}`,
-    ),
-    entryNames: '[name]',
-    outdir,
-    bundle: true,
-    minify: true,
-    format: 'esm',
-    target: ['es2022', 'safari16.4'],
-    legalComments: 'none',
-    logLevel: 'warning',
-    metafile: true,
-  });
-  return Object.keys(metafile.inputs).map((path) => join(root, path));
+  const bundle = async (sources, splitting) => {
+    const { metafile } = await build({
+      absWorkingDir: root,
+      entryPoints: sources.map((name) => `src/web/${name}`),
+      entryNames: '[name]',
+      chunkNames: 'page.[name]-[hash]',
+      outdir,
+      bundle: true,
+      splitting,
+      minify: true,
+      format: 'esm',
+      target: ['es2022', 'safari16.4'],
+      legalComments: 'none',
+      logLevel: 'warning',
+      metafile: true,
+    });
+    return metafile;
+  };
+  const page = await bundle(['page/page.ts', 'style/style.css'], true);
+  const others = await bundle(['page/offline.ts', 'view/render.tsx'], false);
+  return {
+    files: Object.keys(page.outputs).map((path) => basename(path)),
+    modules: Object.keys({ ...page.inputs, ...others.inputs }).map((path) => join(root, path)),
+  };
 }
 
 /** The variant of the package `brotli` for Node has its dictionary uncompressed, ten times as large. */

@@ -73,8 +73,7 @@ const data = await precomputed().catch((error) => {
   process.exit(1);
 });
 data['page-files.json'] = JSON.stringify([
-  'page.js',
-  'style.css',
+  ...page.files,
   ...workerFiles(chunks, lazy.shared),
   // The page fetches a lesson's image only when it opens that lesson.
   ...Object.keys(data).filter((name) => !name.endsWith('.image')),
@@ -83,7 +82,7 @@ data['letters.json'] = JSON.stringify(letterOutlines());
 for (const [name, content] of Object.entries(data)) writeFileSync(join(outdir, name), content);
 const bundled = [
   ...chunks.flatMap(({ modules }) => Object.keys(modules).filter((id) => modules[id].renderedLength > 0)),
-  ...page,
+  ...page.modules,
   FONT_FILE,
 ];
 writeFileSync(join(process.env.K8SD_OUT ?? root, 'THIRD_PARTY_LICENSES'), thirdPartyLicenses(root, bundled));

@@ -60,7 +60,7 @@ export interface ViewPort {
   /** Receives output and notes as they arrive, for a view that only appends. */
   readonly echo?: (output: Note | string) => void;
   /** @returns a cluster for the first screen, instead of the sandbox's */
-  readonly welcomeCluster?: () => ClusterProvider | undefined;
+  readonly welcomeCluster?: () => ClusterProvider;
   /** Whether it can show the tutor's own editor. */
   readonly hasEditor?: boolean;
   /** Commands that this view carries out in its own way. */

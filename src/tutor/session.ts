@@ -95,7 +95,11 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   actor.start();
 
   /** The cluster of the first screen and the sandbox; it stands still while a lesson is open. */
-  let home = options.openCluster();
+  let homeCluster: ClusterProvider | undefined;
+  const home = () => {
+    homeCluster ??= options.openCluster();
+    return homeCluster;
+  };
   let open: Workspace | undefined;
   let sandbox: Workspace | undefined;
   /** The last lesson stays in memory until another one is opened. */
@@ -153,11 +157,11 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
   };
   const enterSandbox = () => {
     const isNew = sandbox === undefined;
-    sandbox ??= { cluster: home, shell: session.openShell(home.shell()) };
+    sandbox ??= { cluster: home(), shell: session.openShell(home().shell()) };
     enter(sandbox);
     if (!isNew) return;
     // The first screen runs fast; the sandbox runs at 1×, so that a fault is visible before the cluster repairs it.
-    home.setSpeed(1);
+    home().setSpeed(1);
     const aside = keepLastAside(files, directory);
     const { save } = session.text();
     if (aside) session.say(`${save.lastCluster} ${save.keptAside(aside)}`);
@@ -174,7 +178,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     },
     get cluster() {
       const isWelcome = actor.getSnapshot().value.screen === 'welcome';
-      return open?.cluster ?? (isWelcome ? view.welcomeCluster?.() : undefined) ?? home;
+      return open?.cluster ?? (isWelcome ? view.welcomeCluster?.() : undefined) ?? home();
     },
     get run() {
       return open?.run;
@@ -253,16 +257,20 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     },
     place() {
       if (!session.scene().isLoading)
-        void session.load(options.lessons.placement(home).then((run) => run && enterLesson(run)));
+        void session.load(options.lessons.placement(home()).then((run) => run && enterLesson(run)));
     },
     openSandbox(world, isOld, lost = []) {
-      home = options.openCluster(world, isOld, lost);
+      homeCluster = options.openCluster(world, isOld, lost);
       sandbox = undefined;
       enterSandbox();
     },
     keepSandbox() {
-      if (home.history.marks().some(({ kind }) => kind === 'command'))
-        keepLastMoment(files, directory, home.save(keyFolderBeside(files, options.progressPath)));
+      if (
+        home()
+          .history.marks()
+          .some(({ kind }) => kind === 'command')
+      )
+        keepLastMoment(files, directory, home().save(keyFolderBeside(files, options.progressPath)));
     },
     restart() {
       const { run } = session;

@@ -2,6 +2,7 @@
 
 import { readBuildOutput } from '../../lessons/start/build-output.ts';
 import { areLazyFilesLoaded, loadLazyFiles } from '../../platform/lazy-files.ts';
+import { staticCluster } from '../../tutor/cluster/static-cluster.ts';
 import { type Demo, type DemoView, openDemo } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts';
@@ -24,6 +25,8 @@ import { onMessage, show } from './scope.ts';
 
 /** The width of a letter in the views that the terminal's functions draw. */
 const cellPixels = 8;
+/** Stands in until the demo or the linked lesson is open, so that no unseen cluster boots meanwhile. */
+const noCluster = staticCluster(() => ({ name: '', nodes: [], pods: [], services: 0 }));
 const theme = createTheme({ hasColour: true, isAscii: false });
 
 export function startHtmlTutor(
@@ -72,7 +75,7 @@ export function startHtmlTutor(
     // The sandbox's cluster runs unseen behind the list.
     onChange: () => (look().screen !== 'list' || look().overlay) && draw(false),
     onLoaded: () => draw(true),
-    welcomeCluster: () => demo?.cluster,
+    welcomeCluster: () => demo?.cluster ?? noCluster,
     commands: { mouse: (word) => session.say(session.text().prompt.notHere(word)) },
   });
   const restoreOutput = keepOutput(session, start.link);

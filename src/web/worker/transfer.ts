@@ -1,7 +1,7 @@
 /** Moves progress and saved moments into and out of the browser, in the formats of the terminal. */
 import type { Files } from '../../platform/files.ts';
 import { needsBrotli, type ReadSession, sessionFromText, sessionToText } from '../../terminal/sessions/session-text.ts';
-import type { Remote } from '../../tutor/remote.ts';
+import { type Remote, until } from '../../tutor/remote.ts';
 import { joinProgress, packProgress, unpackProgress } from '../../tutor/saving/portable-progress.ts';
 import { loadProgress, progressPath, saveProgress } from '../../tutor/saving/progress-file.ts';
 import { momentName, sandboxDirectory, saveMoment } from '../../tutor/saving/sandbox-files.ts';
@@ -13,13 +13,18 @@ import { onMessage, send } from './scope.ts';
 
 export function handleTransfers(remote: Remote, { platform: { files }, directory }: TutorSettings): void {
   const path = progressPath(directory);
+  const saved = async () => {
+    // The page may still be opening its first cluster.
+    await until(() => remote.cluster().repro !== '');
+    return remote.cluster().save();
+  };
   onMessage('exportProgress', () => {
     const { progress } = loadProgress(files, path, { putAside: false });
     send({ type: 'download', name: 'k8s-descompuesto-progress.txt', text: `${packProgress(progress)}\n` });
   });
-  onMessage('exportMoment', () => send({ type: 'download', name: 'moment.k8sd', text: remote.cluster().save() }));
+  onMessage('exportMoment', async () => send({ type: 'download', name: 'moment.k8sd', text: await saved() }));
   onMessage('shareMoment', async () => {
-    const moment = await sessionToText(JSON.parse(remote.cluster().save()), undefined);
+    const moment = await sessionToText(JSON.parse(await saved()), undefined);
     send({ type: 'shared', link: { moment } });
   });
   onMessage('import', async ({ text }) => send(await importText(text, files, path, remote.language())));

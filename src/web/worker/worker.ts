@@ -42,6 +42,7 @@ function fetchAhead({ isPlain, link }: Start, files: Files): void {
     void loadLazyFiles();
   }
   if (link.lesson === undefined) return;
+  void import('../../lessons/run.ts');
   const head = builtInLessonHeads(files)?.find(({ id }) => id === link.lesson);
   const { progress } = loadProgress(files, progressPath(directory), { putAside: false });
   // A lesson that was opened before continues with its saved cluster, or has another seed.

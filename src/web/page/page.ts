@@ -1,12 +1,9 @@
 /** Entry point of the page. The tutor runs in a Web Worker; this thread only draws its frames and sends it the learner's actions. */
-import { startTransition, useEffect, useState } from 'react';
-import { hydrateRoot } from 'react-dom/client';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
 import { formatLink, parseLink } from '../link.ts';
 import type { ToPage, ToWorker } from '../messages.ts';
-import { App } from '../view/app.tsx';
-import { type Host, HostContext, type PageState } from '../view/host.ts';
+import type { Host, PageState } from '../view/host.ts';
 import { copyText } from './clipboard.ts';
 import { followPlace, listenForHistory, reopen, root, urlOf } from './history.ts';
 import { listenForKeys } from './keys.ts';
@@ -27,14 +24,14 @@ let state: PageState = {
   isEmbedded: start.isEmbedded,
   plain: start.isPlain ? { log: [], prompt: '>' } : undefined,
 };
-let onChange = () => {};
+let draw = (_state: PageState) => {};
 let sent = 0;
 let pieces = 0;
 const words = () => pageText[state.frame.language];
 
 function change(changes: Partial<PageState>): void {
   state = { ...state, ...changes };
-  onChange();
+  draw(state);
 }
 
 const host: Host = {
@@ -122,23 +119,6 @@ function end(sentence: string, details = ''): void {
   change({ ended: state.ended ?? { sentence, details } });
 }
 
-/** Begins exactly as the static page. Every update is a transition, which React works on in short tasks. */
-function Page() {
-  const [shown, setShown] = useState<{ host: Host; state: PageState }>({
-    host: { ...host, root: served.root },
-    state: { frame: served.frame },
-  });
-  useEffect(() => {
-    onChange = () => startTransition(() => setShown({ host, state }));
-    onChange();
-  }, []);
-  return (
-    <HostContext value={shown.host}>
-      <App {...shown.state} />
-    </HostContext>
-  );
-}
-
 worker.addEventListener('message', ({ data }) => handle(data));
 worker.addEventListener('error', () => end(words().loadFailed));
 document.addEventListener('visibilitychange', () => document.hidden && send({ type: 'keep' }));
@@ -158,4 +138,6 @@ listenForHistory((link) => {
   else host.act({ kind: 'open', link: { ...link, lang: parseLink(location.hash).lang } });
 });
 staticPageFor(start, served.frame, (frame) => state.frame.handled === undefined && change({ frame }));
-startTransition(() => void hydrateRoot(document.getElementById('page') ?? document.body, <Page />));
+// React loads beside the tutor.
+draw = await (await import('./mount.tsx')).mount(served, host);
+draw(state);
