@@ -62,7 +62,7 @@ export function startHtmlTutor(
     const scene = { ...look(), follower: follower() };
     isStarting &&= scene.isLoading && !options.talk;
     if (isStarting) return show({ status: scene.state.sticky });
-    restoreOutput();
+    syncOutput();
     show({
       ...frameOf(session, scene, home),
       place: scene.isLoading ? undefined : placeOf(session, places, start.link),
@@ -78,7 +78,7 @@ export function startHtmlTutor(
     welcomeCluster: () => demo?.cluster ?? noCluster,
     commands: { mouse: (word) => session.say(session.text().prompt.notHere(word)) },
   });
-  const restoreOutput = keepOutput(session, start.link);
+  const syncOutput = keepOutput(session, start.link);
   const act = createActions(session, look, loadDemo, (link) => goTo(link, session, places));
   const resize = (width: number) => {
     pixels = width;
