@@ -265,12 +265,8 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       enterSandbox();
     },
     keepSandbox() {
-      if (
-        home()
-          .history.marks()
-          .some(({ kind }) => kind === 'command')
-      )
-        keepLastMoment(files, directory, home().save(keyFolderBeside(files, options.progressPath)));
+      if (homeCluster?.history.marks().some(({ kind }) => kind === 'command'))
+        keepLastMoment(files, directory, homeCluster.save(keyFolderBeside(files, options.progressPath)));
     },
     restart() {
       const { run } = session;

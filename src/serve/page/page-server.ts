@@ -7,7 +7,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { systemReason } from '../../platform/save-problem.ts';
-import { contentSecurityPolicy } from './document.ts';
+import { contentSecurityPolicy, isOwnPage } from './document.ts';
 import { contentOf, type Site } from './site.ts';
 import { IMAGES_FOLDER, type SiteImages } from './site-images.ts';
 
@@ -107,8 +107,8 @@ function createHandler(
       'content-length': body?.length,
       ...(encoding !== 'identity' && { 'content-encoding': encoding }),
       'cache-control': path.startsWith('app-') ? forEver : 'no-cache',
-      // A worker follows the policy of its own response, not that of the page. Each page states its own.
-      ...(path.endsWith('.js') && { 'content-security-policy': contentSecurityPolicy }),
+      // A worker follows the policy of its own response, not that of the page. Exported lessons state their own.
+      ...((path.endsWith('.js') || isOwnPage(text)) && { 'content-security-policy': contentSecurityPolicy }),
       'x-content-type-options': 'nosniff',
       vary: 'accept-encoding',
     });
