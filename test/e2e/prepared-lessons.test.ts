@@ -1,4 +1,5 @@
 /** Images of lessons through the built program: the tutor's thread, `web` and `web --out`. */
+
 import { execFile, spawn } from 'node:child_process';
 import { once } from 'node:events';
 import {
@@ -23,6 +24,7 @@ import { prepare } from '../../src/lessons/start/prepare.ts';
 import { lessonRecipe } from '../../src/lessons/start/recipe.ts';
 import { nodeFiles } from '../../src/node/files.ts';
 import { imageName } from '../../src/platform/image-name.ts';
+import { demoLesson } from '../../src/tutor/demo/demo-world.ts';
 import { lessons } from '../lessons/all-lessons.ts';
 import { bin, openTerminal } from './terminal.ts';
 
@@ -30,7 +32,8 @@ const patienceMs = 120_000;
 const packaged = readdirSync(join(bin, '../../dist')).filter((name) => name.endsWith('.image'));
 const lessonOf = (id: string) => lessons.find((lesson) => lesson.id === id)!;
 /** With the id of the build, which the sources do not know. */
-const nameOf = (lesson: Lesson) => imageName(lessonRecipe(lesson)).replace(/^\w+/, packaged[0]!.split('-')[0]!);
+const nameOf = (lesson: Pick<Lesson, 'world'>) =>
+  imageName(lessonRecipe(lesson)).replace(/^\w+/, packaged[0]!.split('-')[0]!);
 
 function newHome() {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-images-'));
@@ -59,8 +62,9 @@ function newHome() {
   return { home, env, cache, run, tutor, prepared, brokenPack };
 }
 
-test('the package has the images of the first lessons and of the talk', () => {
-  expect(packaged.sort()).toEqual(['first-look', 'first-pod', 'descomponiendo'].map(lessonOf).map(nameOf).sort());
+test('the package has the images of the first lessons, the talk and the first page', () => {
+  const expected = [demoLesson, ...['first-look', 'first-pod', 'descomponiendo'].map(lessonOf)];
+  expect(packaged.sort()).toEqual(expected.map(nameOf).sort());
 });
 
 test('the next lesson is prepared while the learner works, and opens from its image', async () => {
@@ -100,7 +104,7 @@ test('web --out takes images from the cache, makes the others, and names a lesso
   const { stdout } = await run('web', '--out', 'site', '--lessons', folder);
   expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
   const written = (lesson: Lesson) => readFileSync(join(home, 'site/images', nameOf(lesson)));
-  expect(readdirSync(join(home, 'site/images')).sort()).toEqual(lessons.map(nameOf).sort());
+  expect(readdirSync(join(home, 'site/images')).sort()).toEqual([demoLesson, ...lessons].map(nameOf).sort());
   expect(written(lessonOf('first-job'))).toEqual(cached);
   expect(readBootImage(gunzipSync(written(missing)).toString()).state.hosts.has('cp-1')).toBe(true);
 });

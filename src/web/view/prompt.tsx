@@ -43,6 +43,8 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
   const field = useRef<HTMLTextAreaElement>(null);
   /** What the editor has, or will have after the edits that were sent. */
   const known = useRef({ line: '', cursor: 0 });
+  /** Ctrl-R was pressed, and the worker has not answered yet. */
+  const isSearchComing = useRef(false);
   const { completions, cursor, filter, isBusy, isCurrent, isSearching, label, line } = prompt;
 
   const write = (next: typeof known.current) => {
@@ -66,6 +68,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
   const press = (name: string) => {
     report();
     act({ kind: 'key', name });
+    if (name !== 'backspace') isSearchComing.current = name === 'ctrl+r';
     if (name === 'enter' || name === 'ctrl+c') write({ line: '', cursor: 0 });
   };
   const insert = (text: string) => {
@@ -78,7 +81,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     const isForEditor =
       editorKeys.test(name) ||
       (name === 'tab' && value !== '') ||
-      (name === 'backspace' && isSearching) ||
+      (name === 'backspace' && (isSearching || isSearchComing.current)) ||
       (name === 'ctrl+c' && selectionStart === selectionEnd);
     if (name === 'pageup' || name === 'pagedown') {
       const output = document.querySelector('.output');
@@ -91,8 +94,10 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
   useLayoutEffect(() => {
     // The learner may have typed into the static page.
     if (field.current?.value !== known.current.line) report();
+    if (!isCurrent || !hasAnswered(handled)) return;
+    isSearchComing.current = false;
     const differs = line !== known.current.line || cursor !== known.current.cursor;
-    if (differs && isCurrent && hasAnswered(handled)) write({ line, cursor });
+    if (differs) write({ line, cursor });
   });
   useEffect(() => {
     // On a phone, the focus would open the keyboard.

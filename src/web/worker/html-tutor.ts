@@ -25,6 +25,7 @@ import { onMessage, show } from './scope.ts';
 
 /** The width of a letter in the views that the terminal's functions draw. */
 const cellPixels = 8;
+const addressEveryMs = 500;
 /** Stands in until the demo or the linked lesson is open, so that no unseen cluster boots meanwhile. */
 const noCluster = staticCluster(() => ({ name: '', nodes: [], pods: [], services: 0 }));
 const theme = createTheme({ hasColour: true, isAscii: false });
@@ -47,6 +48,8 @@ export function startHtmlTutor(
   const loadDemo = () => {
     openingDemo ??= openDemo(files).then((opened) => {
       demo = opened;
+      // A scene keeps its cluster until the next event.
+      session.send({ type: 'frame' });
       draw(true);
       return opened;
     });
@@ -109,6 +112,8 @@ export function startHtmlTutor(
   onMessage('resize', ({ width }) => resize(width));
   onMessage('action', ({ action }) => handle(action));
   startClock(session);
+  // The sandbox gets another address when it is saved, also while its clock stands still.
+  setInterval(() => look().screen === 'sandbox' && draw(false), addressEveryMs);
   draw(true);
   return remoteOf(session);
 }
