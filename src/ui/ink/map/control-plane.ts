@@ -1,6 +1,6 @@
 /** Draws the upper half of the map: clients, API servers and the other control plane components. */
 import { type ClusterView, isPlain, type PartView } from '../../tutor/view.ts';
-import type { Point } from './canvas.ts';
+import type { Point } from '../picture/canvas.ts';
 import { addItem, partSign, podSign, type Sketch, shorten } from './sketch.ts';
 
 /** Layout by available space: `framed` has a row per machine, `tight` all machines in one row, `bare` no frames. */

@@ -2,7 +2,7 @@
 
 import type { Hop } from '../../../sim/cluster/observe/hops.ts';
 import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { cellsAlong, type Point } from './canvas.ts';
+import { cellsAlong, type Point } from '../picture/canvas.ts';
 import type { Sketch } from './sketch.ts';
 
 export function drawTraffic(sketch: Sketch, { flying, progress, busy }: TrafficView): void {

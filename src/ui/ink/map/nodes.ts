@@ -2,8 +2,8 @@
 
 import { clusterNodes, isPart } from '../../tutor/cluster/cluster-map.ts';
 import { type ClusterView, isPlain, type NodeView, type PodView } from '../../tutor/view.ts';
+import type { Point } from '../picture/canvas.ts';
 import { glyphs, healthStyle } from '../theme.ts';
-import type { Point } from './canvas.ts';
 import { drawWaiting, type Trunk } from './control-plane.ts';
 import { drawPod } from './draw-pod.ts';
 import { drawLargeCluster } from './large-cluster.ts';

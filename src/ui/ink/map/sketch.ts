@@ -1,9 +1,9 @@
 /** The map while it is being drawn: the canvas, the selectable items and the message paths between parts. */
 import type { Text } from '../../tutor/text/en.ts';
 import type { PartView, PodView } from '../../tutor/view.ts';
+import { type Canvas, createCanvas, type Point } from '../picture/canvas.ts';
 import type { Style, Theme } from '../theme.ts';
 import { glyphs, healthStyle } from '../theme.ts';
-import { type Canvas, createCanvas, type Point } from './canvas.ts';
 
 /** An item that can be selected with the arrow keys: `cp-1/etcd`, `node/node-2`, `pod/default/web-x`. */
 export interface MapItem {
