@@ -99,7 +99,10 @@ export const SLOW_FILES = [
   'test/ui/tutor/pictures/routines.test.ts',
   'test/ui/tutor/words.test.ts',
   'test/ui/web/commands.test.ts',
+  'test/ui/web/editor.test.ts',
   'test/ui/web/old-browser.test.ts',
+  'test/ui/web/pages.test.ts',
+  'test/ui/web/picture.test.ts',
   'test/ui/web/room.test.ts',
   'test/ui/web/static-pages.test.ts',
 ];

@@ -126,3 +126,17 @@ export async function serveFiles(read: (path: string) => string | Buffer) {
   onTestFinished(stop);
   return { address: `http://127.0.0.1:${(server.address() as AddressInfo).port}/`, server, stop };
 }
+
+export const welcome = 'cluster runs in this tab';
+
+export const isMoving = ({ page }: Visitor) => page.locator('.flight').first().waitFor({ state: 'attached' });
+
+/** @param use  a call of the page's store of files */
+export const inStorage = (learner: Visitor, use: string) =>
+  learner.page.evaluate(`new Promise((resolve) => {
+      indexedDB.open('k8s-descompuesto').onsuccess = ({ target }) => {
+        const transaction = target.result.transaction('files', 'readwrite');
+        const request = transaction.objectStore('files').${use};
+        transaction.oncomplete = () => resolve(request.result);
+      };
+    })`);

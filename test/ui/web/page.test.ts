@@ -7,16 +7,23 @@ import { join } from 'node:path';
 import { expect, vi } from 'vitest';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import { bin } from '../../support/built-program.ts';
-import { inBrowser, phone, serveFiles, serveWeb, sharedBrowser, type Visitor, visitorOf } from './browser.ts';
+import {
+  inBrowser,
+  inStorage,
+  isMoving,
+  phone,
+  serveFiles,
+  serveWeb,
+  sharedBrowser,
+  type Visitor,
+  visitorOf,
+  welcome,
+} from './browser.ts';
 
 const visit = sharedBrowser();
 const folder = () => mkdtempSync(join(tmpdir(), 'k8sd-page-'));
 const run = (args: string[], home = folder()) =>
   execFileSync(process.execPath, [bin, ...args], { encoding: 'utf8', env: { ...process.env, XDG_STATE_HOME: home } });
-
-const welcome = 'cluster runs in this tab';
-
-const isMoving = ({ page }: Visitor) => page.locator('.flight').first().waitFor({ state: 'attached' });
 
 /** Skips to the task of `first-look` with the key that the releases have; a question takes two presses. */
 async function toTask(learner: Visitor): Promise<void> {
@@ -26,16 +33,6 @@ async function toTask(learner: Visitor): Promise<void> {
     await learner.sees(`step ${step + 1} of 6`);
   }
 }
-
-/** @param use  a call of the page's store of files */
-const inStorage = (learner: Visitor, use: string) =>
-  learner.page.evaluate(`new Promise((resolve) => {
-      indexedDB.open('k8s-descompuesto').onsuccess = ({ target }) => {
-        const transaction = target.result.transaction('files', 'readwrite');
-        const request = transaction.objectStore('files').${use};
-        transaction.oncomplete = () => resolve(request.result);
-      };
-    })`);
 
 inBrowser('a lesson is solved with keys, survives a reload, and its progress goes to the terminal', async () => {
   const learner = await visit(await serveWeb());
@@ -170,62 +167,6 @@ inBrowser(
     await learner.sees(/none of it was taken[\s\S]*\$ $/);
   },
 );
-
-inBrowser('Ctrl-S in the editor stores the file, and closing asks before it discards a change', async () => {
-  const learner = await visit(`${await serveWeb()}#lesson=first-look`);
-  await learner.isInLesson();
-  await learner.enters('nano keep.txt');
-  const editor = learner.page.locator('dialog textarea');
-  await editor.fill('kept text\n');
-  await learner.press('Control+s');
-  await learner.sees('Saved');
-  await editor.fill('other text\n');
-  await learner.press('Escape');
-  await learner.sees('Close again to discard');
-  expect(JSON.stringify(await inStorage(learner, 'getAll()'))).toContain('kept text');
-  await learner.press('Escape');
-  await editor.waitFor({ state: 'detached' });
-  await learner.enters('cat keep.txt');
-  await learner.sees(/^kept text$/m);
-});
-
-inBrowser('a switch of the first page stops its component, whose statechart opens by a click', async () => {
-  const visitor = await visit(await serveWeb());
-  const { page } = visitor;
-  await isMoving(visitor);
-  await page.getByRole('switch', { name: 'scheduler' }).click();
-  await page.getByRole('button', { name: 'scheduler down' }).waitFor();
-  await page.getByRole('button', { name: 'Delete a pod' }).click();
-  await visitor.sees('without a node');
-  await page.getByRole('button', { name: 'etcd leader' }).press('Enter');
-  expect(await page.locator('dialog .current .title').textContent()).toBe('leader');
-});
-
-inBrowser('Back and Forward go through the first page, the lists and a lesson, which keeps its output', async () => {
-  const address = await serveWeb();
-  const learner = await visit(address);
-  const { page } = learner;
-  const follow = async (name: string, path: string) => {
-    await page.getByRole('link', { name }).first().click();
-    await page.waitForURL(address + path);
-  };
-  await isMoving(learner);
-  await follow('Lessons', 'en/lessons.html');
-  await follow('First steps', 'en/lessons.html#path=first-steps');
-  await follow('Nobody home', 'en/learn/first-look.html');
-  await learner.isInLesson();
-  await learner.enters('echo $((6 * 7))');
-  await learner.sees(/^42$/m);
-  for (const text of [/^First steps\s+0 of/m, 'Ways through the lessons', welcome]) {
-    await page.goBack();
-    await learner.sees(text);
-  }
-  await page.evaluate('history.go(3)');
-  await learner.sees(/^42$/m);
-  await follow('Español', 'es/learn/first-look.html');
-  await page.goBack();
-  await learner.sees(/^Primeros pasos\s+0 de/m);
-});
 
 inBrowser('the sandbox breaks a machine from its menu, goes back in time, and saves a moment', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`, phone);
@@ -548,20 +489,3 @@ for (const [lesson, language] of played)
     },
     400_000,
   );
-
-inBrowser('a practice exam loads its tasks, and shows a solution at the end', async () => {
-  const learner = await visit(await serveWeb());
-  await isMoving(learner);
-  await learner.press('E');
-  await learner.sees('Practice for CKA: 16 tasks');
-  await learner.press('Enter');
-  await learner.sees(/Cluster 1 · context[\s\S]*Weight \d+ % · on host/);
-  await learner.page.goBack();
-  await learner.sees('An exam is running');
-  await learner.enters('exam end');
-  await learner.sees('again ends the exam');
-  await learner.enters('exam end');
-  await learner.sees('0 %. The real exam');
-  await learner.press('ArrowRight');
-  await learner.sees('One solution:');
-});

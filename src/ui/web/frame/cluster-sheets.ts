@@ -13,12 +13,11 @@ import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatMoment, formatTime } from '../../tutor/format-time.ts';
 import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import type { MachineTab } from '../../tutor/xray/machine.ts';
-import { drawChart } from '../drawing/chart.ts';
+import { chartBlocks } from '../chart/blocks.ts';
+import { closeUpBlocks } from '../close-ups/blocks.ts';
 import { drawMap } from '../drawing/map.ts';
 import type { Block, Button, Line, Sheet } from './frame.ts';
 import { commandButton, filterField, linesBlock, type PageScene, sheetPixels, widePixels, xrayOf } from './parts.ts';
-import { element } from './rich.ts';
 
 /** The filter finds older rows. */
 const maxRows = 500;
@@ -92,33 +91,12 @@ export function xraySheet(scene: PageScene): Sheet {
       action: { kind: 'tab', tab },
       isPrimary: tab === view.kind,
     })),
-    blocks: [
+    blocks: closeUpBlocks(view, scene) ?? [
       ...(view.kind === 'machine' ? chartBlocks(view, scene) : []),
       ...(top.length > 0 ? [linesBlock(top)] : []),
       { kind: 'lines', lines: start === 'end' ? linked.slice(-maxRows) : linked, startsAtEnd: start === 'end' },
     ],
   };
-}
-
-function chartBlocks({ charts, recent }: MachineTab, { pixels, text }: PageScene): Block[] {
-  const moves = recent
-    .filter(({ from, to }) => from !== to)
-    .slice(0, 3)
-    .map(({ atUs, from, to }) => ({ key: `${atUs} ${from} ${to}`, from, to }));
-  return charts.flatMap(({ current, machine, states, title }): Block[] => {
-    const chart = states
-      .filter(({ name }) => name !== '*')
-      .map(({ name, transitions }) => ({
-        name,
-        here: name === current ? text.xray.now : '',
-        targets: transitions.map(({ target }) => target),
-      }));
-    const drawing = drawChart(chart, moves, `${title || machine}: ${current}`, Math.min(sheetPixels(pixels), 900));
-    return [
-      ...(title === '' ? [] : [{ kind: 'text', text: [element('h3', title)] } as const]),
-      { kind: 'drawing', drawing },
-    ];
-  });
 }
 
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */

@@ -5,8 +5,13 @@ import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import type { TabId } from '../../tutor/xray/inspection.ts';
+import type { ChartBlock } from '../chart/blocks.ts';
+import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
+import type { Heading } from './heading.ts';
+import type { Tool } from './menu.ts';
+import type { PageBlock } from './page-blocks.ts';
 import type { Rich } from './rich.ts';
 
 /** The worker sends a part only when it has changed, and the page then redraws only that part. */
@@ -21,7 +26,7 @@ export interface Frame {
   /** The tutor's short cuts on this screen, as the keymap names them. */
   readonly keys?: readonly string[];
   /** For the menu. */
-  readonly tools?: readonly Button[];
+  readonly tools?: readonly Tool[];
   readonly room?: RoomBanner | undefined;
 
   /** The screen is one of these four. */
@@ -80,7 +85,9 @@ export type Block =
   | { readonly kind: 'text'; readonly text: readonly Rich[] }
   | { readonly kind: 'drawing'; readonly drawing: Drawing }
   | { readonly kind: 'requests'; readonly answered: readonly boolean[]; readonly caption: string }
-  | { readonly kind: 'cards' | 'rows'; readonly title?: string; readonly cards: readonly Card[] }
+  | PageBlock
+  | ChartBlock
+  | CloseUpBlock
   /** From the terminal's drawing functions, with their colours. */
   | { readonly kind: 'lines'; readonly lines: readonly Line[]; readonly startsAtEnd?: boolean }
   | {
@@ -125,13 +132,6 @@ export interface Slide {
   /** A QR code as an SVG path. */
   readonly code?: { readonly size: number; readonly path: string };
   readonly buttons: readonly Button[];
-}
-
-export interface Heading {
-  readonly title: string;
-  readonly subject: string;
-  readonly step?: { readonly index: number; readonly count: number; readonly label: string } | undefined;
-  readonly clock: string;
 }
 
 export interface Work {

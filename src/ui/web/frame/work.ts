@@ -1,6 +1,5 @@
 /** The screen of a lesson, the sandbox, a talk and an exam's task: the text, and what to do now. */
 
-import { headingOfWork } from '../../ink/work/header.ts';
 import { splitQuestion } from '../../ink/work/pages.ts';
 import { goalSigns } from '../../ink/work/pinned.ts';
 import { markdownOf, termsToExplain } from '../../ink/work/step-text.ts';
@@ -13,30 +12,15 @@ import {
   successOf,
   usualQuestion,
 } from '../../tutor/lessons/to-do.ts';
-import { withoutColours } from '../../tutor/line.ts';
 import { mostVoted, votesOn } from '../../tutor/present/votes.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { LessonView } from '../../tutor/view.ts';
 import type { WordCommand } from '../../tutor/words.ts';
-import type { Button, Heading, Option, Question, Verdict, Work } from './frame.ts';
+import type { Button, Option, Question, Verdict, Work } from './frame.ts';
 import { capitalized, commandButton, type PageScene, wordButton } from './parts.ts';
 import { definitions, inlineOf, richOf } from './rich.ts';
 import { talkButtons, talkVerdicts } from './talk.ts';
-
-export function headingOf(scene: PageScene): Heading {
-  const { lesson, screen, text } = scene;
-  const { title, subject, clock } = headingOfWork(scene);
-  const step =
-    lesson && screen !== 'exam'
-      ? {
-          index: lesson.stepIndex,
-          count: lesson.stepCount,
-          label: text.lesson.step(lesson.stepIndex + 1, lesson.stepCount),
-        }
-      : undefined;
-  return { title, subject, step, clock: withoutColours(clock) };
-}
 
 export function workOf(scene: PageScene, screen: Work['screen']): Work {
   const { lesson, state, text } = scene;

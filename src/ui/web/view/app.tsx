@@ -2,7 +2,8 @@
 import { useEffect } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
-import { EditDialog, PageDialogView } from './dialogs.tsx';
+import { PageDialogView } from './dialogs.tsx';
+import { EditorView } from './editor/editor.tsx';
 import { Footer, Header } from './header.tsx';
 import { HomeView } from './home.tsx';
 import { type PageState, useWords, WordsContext } from './host.ts';
@@ -31,7 +32,7 @@ export function App(state: PageState) {
           {!sheet && status}
         </p>
         {sheet && <SheetDialog sheet={sheet} status={status} />}
-        {editing && <EditDialog editing={editing} />}
+        {editing && <EditorView editing={editing} />}
         {dialog && <PageDialogView key={dialog.kind} dialog={dialog} tools={tools} state={state} />}
       </div>
     </WordsContext>

@@ -1,9 +1,12 @@
 /** The kinds of content of a page, a dialog and a lesson's figure. */
 import { memo, useEffect, useRef } from 'react';
-import type { Block, Card, Line } from '../frame/frame.ts';
+import { ChartView } from '../chart/view.tsx';
+import { CloseUpView } from '../close-ups/view.tsx';
+import type { Block, Line } from '../frame/frame.ts';
 import { Control } from './controls.tsx';
 import { DrawingView } from './drawing.tsx';
 import { useHost, useWords } from './host.ts';
+import { PageBlockView } from './page-blocks.tsx';
 import { coloured, rich } from './text.tsx';
 
 type Of<Kind> = Extract<Block, { kind: Kind }>;
@@ -32,35 +35,18 @@ function BlockView({ block }: { readonly block: Block }) {
           </div>
         </div>
       );
+    case 'chart':
+      return <ChartView block={block} />;
+    case 'closeUp':
+      return <CloseUpView block={block} />;
     default:
-      return (
-        <section className={block.kind}>
-          {block.title && <h2>{block.title}</h2>}
-          <ul>
-            {block.cards.map((card, index) => (
-              <CardView key={index} {...card} />
-            ))}
-          </ul>
-        </section>
-      );
+      return <PageBlockView block={block} />;
   }
 }
 
 const LineView = memo(function LineView({ action, text }: Line) {
   return action ? <Control action={action}>{coloured(text)}</Control> : <div>{coloured(text.trimEnd() || ' ')}</div>;
 });
-
-function CardView({ about, action, isPrimary, label, remark }: Card) {
-  return (
-    <li>
-      <Control className={isPrimary ? 'card marked' : 'card'} action={action}>
-        <strong>{label}</strong>
-        {about && <span>{about}</span>}
-        {remark && <small>{remark}</small>}
-      </Control>
-    </li>
-  );
-}
 
 function Requests({ answered, caption }: Of<'requests'>) {
   const words = useWords();

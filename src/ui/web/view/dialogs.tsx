@@ -1,17 +1,15 @@
 /** The page's own dialogs, for what a terminal does with flags, files and its window. */
-import { type ComponentProps, type KeyboardEvent, type ReactNode, useMemo, useRef, useState } from 'react';
+import { type ComponentProps, type ReactNode, useMemo, useRef } from 'react';
 import { decodeText } from '../../../platform/decode-text.ts';
-import type { Button } from '../frame/frame.ts';
+import type { Tool } from '../frame/menu.ts';
 import { addressOf } from '../link.ts';
-import type { Editing } from '../messages.ts';
 import { Buttons } from './controls.tsx';
 import { SiteLinks } from './header.tsx';
 import { type Host, HostContext, type PageDialog, type PageState, useHost, useWords } from './host.ts';
-import { keyName } from './key-name.ts';
 import { Dialog } from './sheet.tsx';
 
 interface MenuProps {
-  readonly tools: readonly Button[] | undefined;
+  readonly tools: readonly Tool[] | undefined;
   readonly state: PageState;
 }
 
@@ -48,30 +46,6 @@ export function PageDialogView({ dialog, ...menu }: MenuProps & { readonly dialo
   }
 }
 
-/** The button saves and closes; Ctrl-S, Ctrl-O and ⌘S only save. The worker closes the dialog, because the machine may refuse the file. */
-export function EditDialog({ editing }: { readonly editing: Editing }) {
-  const { send } = useHost();
-  const words = useWords();
-  /** The state in which the user has typed on: its notice no longer holds. */
-  const [outdated, setOutdated] = useState<Editing>();
-  const onKeyDown = (event: KeyboardEvent<HTMLTextAreaElement>) => {
-    if (!/^ctrl\+[so]$/i.test(keyName(event)) && !(event.metaKey && event.key === 's')) return;
-    event.preventDefault();
-    send({ type: 'saveEdited', text: event.currentTarget.value, closes: false });
-  };
-  const isModified = editing === outdated;
-  const onEnd = (text: string | undefined) =>
-    send(text === undefined ? { type: 'closeEdited', isModified } : { type: 'saveEdited', text, closes: true });
-  const listeners = { onKeyDown, onInput: () => setOutdated(editing) };
-  return (
-    <TextDialog title={editing.path} text={editing.text} accept={words.save} onEnd={onEnd} listeners={listeners}>
-      <p className="status" role="status">
-        {!isModified && editing.notice}
-      </p>
-    </TextDialog>
-  );
-}
-
 interface TextDialogProps {
   readonly title: string;
   readonly text: string;
@@ -82,7 +56,7 @@ interface TextDialogProps {
   readonly children?: ReactNode;
 }
 
-function TextDialog({ accept, children, listeners, onEnd, text, title }: TextDialogProps) {
+export function TextDialog({ accept, children, listeners, onEnd, text, title }: TextDialogProps) {
   const box = useRef<HTMLTextAreaElement>(null);
   return (
     <Dialog className="editor" title={title} onClose={() => onEnd(undefined)}>

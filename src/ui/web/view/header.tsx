@@ -1,7 +1,8 @@
 /** The bar at the top, the line that says where the speaker is, and the links at the bottom. */
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import type { Language } from '../../tutor/text/language.ts';
-import type { Heading, RoomBanner } from '../frame/frame.ts';
+import type { RoomBanner } from '../frame/frame.ts';
+import type { Heading } from '../frame/heading.ts';
 import { addressOf } from '../link.ts';
 import { logo } from '../logo.ts';
 import { Control, isPlainClick } from './controls.tsx';
