@@ -100,6 +100,8 @@ export interface Settings {
   readonly isZoomed: boolean;
   /** False leaves the mouse to the terminal, for selecting text. */
   readonly hasMouse: boolean;
+  /** The views of the cluster stand beside the shell, as in the page, so the prompt stays while one is open. */
+  readonly hasViewsBeside: boolean;
 }
 
 /** The learner's place within a step. */
@@ -149,6 +151,7 @@ export function createState(language: Language): TutorState {
     isLarge: false,
     isZoomed: false,
     hasMouse: true,
+    hasViewsBeside: false,
     arrangement: 'start',
     homeRow: 0,
     partId: '',

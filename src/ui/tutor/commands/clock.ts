@@ -1,5 +1,6 @@
 /** Commands of the cluster's clock: speed, pause, single step, rewind. */
 import { formatMoment, formatTime } from '../format-time.ts';
+import { isAtPrompt } from '../scene.ts';
 import type { Session } from '../session.ts';
 import { needsOnlyTime } from '../step.ts';
 import type { ClusterProvider } from '../view.ts';
@@ -12,7 +13,10 @@ const [slowest, fastest] = [0.01, 1000];
 export function clockCommands(session: Session) {
   /** The cluster that was running when an overlay stopped its clock. */
   let held: ClusterProvider | undefined;
-  const howToResume = () => session.text().clock[session.scene().overlay ? 'resumeByKey' : 'resumeByWord'];
+  const howToResume = () => {
+    const scene = session.scene();
+    return scene.text.clock[isAtPrompt(scene) || !scene.overlay ? 'resumeByWord' : 'resumeByKey'];
+  };
   const setSpeed = (speed: number | undefined) => {
     const { cluster } = session;
     if (speed !== undefined) cluster.setSpeed(speed);
