@@ -327,6 +327,8 @@ export interface LessonHead
   readonly commands: readonly string[];
   /** The glossary's terms in its steps, by their English names. */
   readonly glossaryTerms: readonly string[];
+  /** A name or a cluster file, as in `world.cluster`. */
+  readonly cluster: string;
   readonly texts: Readonly<Record<LessonLanguage, Pick<LessonText, 'title' | 'subject' | 'summary'>>>;
 }
 
@@ -344,6 +346,7 @@ export function headOf(lesson: Lesson): LessonHead {
   );
   return {
     ...{ id, track, level, minutes, certs, concepts, mode, sources, commands: [...commands] },
+    cluster: lesson.world.cluster,
     ...(lesson.isFromPack && { isFromPack: true }),
     glossaryTerms: [...new Set(Object.values(texts.en.steps).flatMap(termsIn))],
     texts: { en: ofList(texts.en), es: ofList(texts.es) },
@@ -364,7 +367,7 @@ export function splitLesson(lesson: Lesson): [LessonHead, LessonBody] {
 }
 
 export function joinLesson(
-  { commands: _commands, glossaryTerms: _terms, ...head }: LessonHead,
+  { commands: _commands, glossaryTerms: _terms, cluster: _cluster, ...head }: LessonHead,
   { texts: { en, es }, ...body }: LessonBody,
 ): Lesson {
   return { ...head, ...body, texts: { en: { ...head.texts.en, ...en }, es: { ...head.texts.es, ...es } } };

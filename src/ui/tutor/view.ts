@@ -155,6 +155,8 @@ export interface LessonSummary {
   /** How much help there is; `incident` for none. */
   readonly mode: string;
   readonly isFromPack?: boolean;
+  /** A name or a cluster file. */
+  readonly cluster?: string;
   /** The bullets of the talk that it is about. */
   readonly talk: readonly number[];
   readonly standing: Standing;
