@@ -1,6 +1,7 @@
 /** The built-in editor's state, and what each key does to it. The keys are nano's. */
 import { cuts, deletions, type Line, moves } from '../shell/line-edits.ts';
-import { findProblems, type Problem } from './problems.ts';
+import { findProblems } from './problems.ts';
+import type { Problem } from './syntax.ts';
 import { indentAfter, looksLikeYaml } from './yaml-lines.ts';
 
 /** Replaces the range `from`…`to` of the text. */

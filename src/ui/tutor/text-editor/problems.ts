@@ -6,13 +6,8 @@ import { text as textAt } from '../../../sim/lib/fields.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
 import { YamlError } from '../../../sim/lib/yaml/cursor.ts';
 import { parseYaml } from '../../../sim/lib/yaml/values.ts';
+import { type Problem, syntaxErrorAt } from './syntax.ts';
 import { type YamlField, yamlFields } from './yaml-lines.ts';
-
-export interface Problem {
-  readonly message: string;
-  /** An index in the text, on the line that the message is about. */
-  readonly at: number | undefined;
-}
 
 const headerEnd = '# reopened with the relevant failures.\n#\n';
 /** Parts of a message that repeat the object or name no field. */
@@ -25,9 +20,7 @@ export function findProblems(text: string): Problem[] {
   const reasons = text.slice(0, start).split(headerEnd)[1]?.replace(/^# ?/gm, '').trim() ?? '';
   if (reasons === '') return [];
   const [head = '', ...causes] = reasons.split('\n* ');
-  const messages = (causes.length > 0 ? causes : [head]).flatMap((cause) =>
-    cause.replace(noise, '').split(/, (?=unknown field)/),
-  );
+  const messages = (causes.length > 0 ? causes : [head]).flatMap(messagesOf);
   const body = text.slice(start);
   const fields = yamlFields(body);
   return [...new Set(messages)].map((message) => {
@@ -37,16 +30,12 @@ export function findProblems(text: string): Problem[] {
   });
 }
 
-function syntaxErrorAt(body: string, message: string): number | undefined {
-  const [, number, complaint = ''] = /yaml: line (\d+): (.*)/.exec(message) ?? [];
-  if (number === undefined) return undefined;
-  // Go's YAML parser counts from 0 and its scanner from 1. The scanner misses a colon only when it reaches the next line.
-  const shift = /expected (key|'-')/.test(complaint) ? 1 : complaint.includes("expected ':'") ? -1 : 0;
-  const lines = body.split('\n').slice(0, Number(number) + shift);
-  return lines.join('\n').trimEnd().length;
+export function messagesOf(cause: string): string[] {
+  return cause.replace(noise, '').split(/, (?=unknown field)/);
 }
 
-function fieldOf(message: string, fields: readonly YamlField[], body: string): YamlField | undefined {
+/** @returns the field that one cause of the API server's refusal is about */
+export function fieldOf(message: string, fields: readonly YamlField[], body: string): YamlField | undefined {
   if (/^(unrecognized type|cannot (convert|restore)|json: cannot unmarshal)/.test(message))
     return mistyped(fields, body);
   if (/^(quantities must|unable to parse quantity)/.test(message))
