@@ -18,6 +18,8 @@ export async function buildPage(root, outdir, isDev = false) {
       outdir,
       bundle: true,
       splitting,
+      // A static page shows no editor.
+      external: splitting ? [] : ['*/code-mirror.ts'],
       minify: !isDev,
       sourcemap: isDev && 'inline',
       format: 'esm',

@@ -8,7 +8,7 @@ const FIRST_LESSON = 'en/learn/first-look.html';
 it.each([
   ['Firefox', openFirefox],
   ['WebKit', openWebKit],
-])('the first lesson is played to its end in %s', async (_name, open) => {
+])('the first lesson is played to its end, and the editor opens, in %s', async (_name, open) => {
   const learner = await probedSite();
   const goesToStep = async (number: number) => {
     await learner.clicks('Next step');
@@ -31,5 +31,11 @@ it.each([
   await goesToStep(5);
   await goesToStep(6);
   await learner.sees('A nightly script scaled the Deployment');
+  await learner.enters('nano web.yaml');
+  // This key is shown only once CodeMirror runs.
+  await learner.sees('Ctrl-M');
+  await learner.clicks('✕');
+  await learner.enters('echo closed-$((1 + 1))');
+  await learner.sees('closed-2');
   expect(learner.problems).toEqual([]);
 });

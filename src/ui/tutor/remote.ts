@@ -1,5 +1,6 @@
 /** What a program around the tutor, such as the web page, can see and do. Both the full-screen tutor and the plain one offer it. */
 import type { Note } from './shell/scrollback.ts';
+import type { ShellPane } from './shell/shell-pane.ts';
 import type { Language } from './text/language.ts';
 import type { ClusterProvider, LessonRun } from './view.ts';
 
@@ -8,6 +9,7 @@ export interface Remote {
   /** Undefined on the first screen and in the sandbox. */
   run(): LessonRun | undefined;
   cluster(): ClusterProvider;
+  shell(): ShellPane | undefined;
   isInSandbox(): boolean;
   /** Saves the sandbox. @returns its name in the sandbox's menu */
   keepSandbox(): string | undefined;

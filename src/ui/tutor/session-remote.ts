@@ -9,6 +9,7 @@ export function remoteOf(session: Session): Remote {
     language: () => session.state.language,
     run: () => session.run,
     cluster: () => session.cluster,
+    shell: () => session.shell,
     isInSandbox: () => session.scene().screen === 'sandbox',
     keepSandbox() {
       session.keepSandbox();

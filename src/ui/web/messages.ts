@@ -3,6 +3,7 @@
  * They are tagged by `type`, because some of them are passed on to the course page that embeds the tutor.
  */
 import type { Language } from '../tutor/text/language.ts';
+import type { Problem } from '../tutor/text-editor/syntax.ts';
 import type { Action, Frame } from './frame/frame.ts';
 import type { Link } from './link.ts';
 
@@ -19,14 +20,33 @@ export interface Start {
   readonly seat: string | undefined;
 }
 
-/** A file in the page's text box, for which a command waits. */
+/** A text that the editor puts into the file if the learner agrees: what was left unsaved earlier, or a lesson's pattern. */
+export interface Offer {
+  readonly kind: 'draft' | 'pattern';
+  readonly text: string;
+}
+
+/** A file in the page's editor, for which a command waits. */
 export interface Editing {
+  /** Stays the same while the file is saved, and when it comes back after a refusal. */
+  readonly id: number;
+  /** Rises each time that the editor should come to the front. */
+  readonly calls: number;
   readonly path: string;
+  readonly name: string;
   /** As it was opened or last saved. */
   readonly text: string;
-  /** The result of the last attempt to save or close. */
+  readonly isYaml: boolean;
+  /** It is a manifest, or the temporary file of a command such as `kubectl edit`. */
+  readonly canApply: boolean;
+  /** These hold for this message only. */
+  readonly isApplying?: boolean;
   readonly notice?: string;
+  readonly problems?: readonly Problem[];
+  readonly offers?: readonly Offer[];
 }
+
+export type AfterSaving = 'apply' | 'close' | 'stay';
 
 export type ToWorker =
   | ({ readonly type: 'start' } & Start)
@@ -38,8 +58,12 @@ export type ToWorker =
   | { readonly type: 'interrupt' }
   /** The tab is hidden and may be closed without notice. */
   | { readonly type: 'keep' }
-  | { readonly type: 'saveEdited'; readonly text: string; readonly closes: boolean }
-  | { readonly type: 'closeEdited'; readonly isModified: boolean }
+  /** A tap on a file in a lesson's text. Without `mayCreate`, a missing file is reported. */
+  | { readonly type: 'openFile'; readonly path: string; readonly mayCreate: boolean; readonly pattern?: string }
+  | { readonly type: 'edited'; readonly text: string }
+  | { readonly type: 'saveEdited'; readonly text: string; readonly after: AfterSaving }
+  /** Discards what is not saved. */
+  | { readonly type: 'closeEdited' }
   /** The browser does not promise to keep the page's storage. */
   | { readonly type: 'storageRefused' }
   | { readonly type: 'exportProgress' | 'exportMoment' | 'shareMoment' }

@@ -65,6 +65,8 @@ export interface ShellPane {
   readonly isSearching: boolean;
   /** True while keys wait for a command or a completion to end. */
   readonly hasWaitingKeys: boolean;
+  /** True from Ctrl-C until the command has ended. One that waits for an editor does not end by itself. */
+  readonly isInterrupted: boolean;
   /** @returns false if the shell does not use the key */
   press(name: string, text: string): boolean;
   paste(text: string): void;
@@ -280,6 +282,9 @@ export function createShellPane(session: ShellSession, history: readonly string[
     },
     get hasWaitingKeys() {
       return typedAhead.length > 0;
+    },
+    get isInterrupted() {
+      return running?.signal.aborted === true;
     },
     press(name, typed) {
       if (terminal.isBusy || isCompleting) {

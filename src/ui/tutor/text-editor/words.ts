@@ -19,7 +19,6 @@ const en = {
   saved: 'Saved',
   savedDraft: 'Saved: leave to apply it',
   notSaved: (reason: string) => `Not saved: ${reason}`,
-  closeAgain: 'Your changes are not saved. Close again to discard them.',
   pasteTooLong: (size: string, limit: string) =>
     `Nothing was pasted: ${size} is over the editor's ${limit}. Paste it in parts.`,
   notFound: 'Not found',
@@ -43,7 +42,6 @@ const es: typeof en = {
   saved: 'Guardado',
   savedDraft: 'Guardado: sal para aplicarlo',
   notSaved: (reason) => `No se guardó: ${reason}`,
-  closeAgain: 'Tus cambios no están guardados. Cierra otra vez para descartarlos.',
   pasteTooLong: (size, limit) => `No se pegó nada: ${size} supera los ${limit} del editor. Pégalo por partes.`,
   notFound: 'No se encontró',
 };
@@ -51,8 +49,12 @@ const es: typeof en = {
 export const editorWords: Readonly<Record<Language, typeof en>> = { en, es };
 
 /** `kubectl edit` and `systemctl edit` open a temporary file, which they apply when the editor is closed. */
+export function isAppliedOnClosing(path: string): boolean {
+  return /^\/tmp\/(kubectl-edit|\.#)/.test(path);
+}
+
 export function aboutSaving(path: string, refused: string | undefined, language: Language): string {
   const words = editorWords[language];
   if (refused !== undefined) return words.notSaved(refused);
-  return /^\/tmp\/(kubectl-edit|\.#)/.test(path) ? words.savedDraft : words.saved;
+  return isAppliedOnClosing(path) ? words.savedDraft : words.saved;
 }

@@ -3,7 +3,7 @@ import { startTransition, useEffect, useState } from 'react';
 import { hydrateRoot } from 'react-dom/client';
 import type { StaticPage } from '../frame/frame.ts';
 import { App } from '../view/app.tsx';
-import { type Host, HostContext, type PageState } from '../view/host.ts';
+import { type Host, HostContext, type PageState, ShellContext } from '../view/host.ts';
 
 /** @returns a function that draws a state */
 export function mount({ frame, root }: StaticPage, host: Host): Promise<(state: PageState) => void> {
@@ -16,10 +16,17 @@ export function mount({ frame, root }: StaticPage, host: Host): Promise<(state: 
       useEffect(() => resolve((state) => startTransition(() => setShown({ host, state }))), []);
       return (
         <HostContext value={shown.host}>
-          <App {...shown.state} />
+          <ShellContext value={shellOf(shown.state)}>
+            <App {...shown.state} />
+          </ShellContext>
         </HostContext>
       );
     }
     startTransition(() => void hydrateRoot(document.getElementById('page') ?? document.body, <Page />));
   });
+}
+
+function shellOf({ editing, frame: { handled, prompt } }: PageState) {
+  if (handled === undefined || !prompt || prompt.isScripted) return 'absent';
+  return editing ? 'editing' : 'ready';
 }

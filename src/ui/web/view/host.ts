@@ -1,6 +1,7 @@
 /** What the components get from the page around them. */
 import { createContext, useContext } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
+import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import type { Action, Frame } from '../frame/frame.ts';
 import type { Editing, ToWorker } from '../messages.ts';
 
@@ -51,6 +52,10 @@ export const staticHost: Host = {
 
 export const HostContext = createContext(staticHost);
 export const WordsContext = createContext(pageText.en);
+/** Whether the commands and files in a text can be used now, and whether the shell waits for the editor. */
+export const ShellContext = createContext<'absent' | 'editing' | 'ready'>('absent');
 
 export const useHost = () => useContext(HostContext);
 export const useWords = () => useContext(WordsContext);
+export const useEditorWords = () => pageEditorWords[useWords() === pageText.es ? 'es' : 'en'];
+export const useShell = () => useContext(ShellContext);

@@ -5,7 +5,7 @@
 import { type KeyboardEvent, useEffect, useLayoutEffect, useRef } from 'react';
 import type { Prompt } from '../frame/frame.ts';
 import { Buttons, FieldView, keepFocus } from './controls.tsx';
-import { useHost, useWords } from './host.ts';
+import { useEditorWords, useHost, useShell, useWords } from './host.ts';
 import { keyName } from './key-name.ts';
 
 /** The keys of readline that a text field lacks. */
@@ -28,6 +28,11 @@ interface PromptProps {
   readonly takesFocus: boolean;
 }
 
+/** Not on a phone, where the focus would open the keyboard. */
+export function focusPrompt(): void {
+  if (!matchMedia('(pointer: coarse)').matches) document.querySelector<HTMLElement>('.prompt textarea')?.focus();
+}
+
 export function PromptView(props: PromptProps) {
   const { isBusy, isScripted, label, line } = props.prompt;
   return isScripted ? (
@@ -40,6 +45,8 @@ export function PromptView(props: PromptProps) {
 function LineField({ handled, prompt, takesFocus }: PromptProps) {
   const { act, hasAnswered } = useHost();
   const words = useWords();
+  const { shellWaits } = useEditorWords();
+  const isEditing = useShell() === 'editing';
   const field = useRef<HTMLTextAreaElement>(null);
   /** What the editor has, or will have after the edits that were sent. */
   const known = useRef({ line: '', cursor: 0 });
@@ -100,8 +107,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
     if (differs) write({ line, cursor });
   });
   useEffect(() => {
-    // On a phone, the focus would open the keyboard.
-    if (takesFocus && !matchMedia('(pointer: coarse)').matches) field.current?.focus();
+    if (takesFocus) focusPrompt();
   }, [takesFocus]);
 
   return (
@@ -114,7 +120,7 @@ function LineField({ handled, prompt, takesFocus }: PromptProps) {
           ref={field}
           rows={Math.min(8, line.split('\n').length)}
           aria-label={words.command}
-          placeholder={isBusy ? '' : words.typeHere}
+          placeholder={isEditing ? shellWaits : isBusy ? '' : words.typeHere}
           autoCapitalize="off"
           autoComplete="off"
           autoCorrect="off"

@@ -7,6 +7,7 @@ import { setUpTutor, type TutorSettings } from '../../tutor/set-up.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { notesOf } from '../frame/talk.ts';
 import type { Start } from '../messages.ts';
+import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
 import { openLink } from './open-link.ts';
 import { followSpeaker } from './room.ts';
@@ -29,7 +30,7 @@ export async function startPageTutor(
   const opening = typeof opened === 'string' ? {} : opened;
   if (typeof opened === 'string') send({ type: 'notice', text: opened });
   const isOnlyLesson = isEmbedded && opening.lessonId !== undefined;
-  const edit = editInTextBox(() => remote.language());
+  const edit = editInTextBox(() => remote, draftsIn(files, settings.directory));
   const options = { ...(await setUpTutor({ ...settings, edit }, opening)), isOnlyLesson, onBug };
   // After a bug the cluster may be in a broken state, so keep what was saved before.
   program.onExit((status) => status === bugStatus || options.lessons.keep());

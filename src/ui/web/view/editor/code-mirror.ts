@@ -1,0 +1,116 @@
+/**
+ * The editor's field with CodeMirror; a chunk of its own. It lives in a shadow root, because there CodeMirror adopts its style sheet.
+ * In a document it would add a `style` element, which the Content-Security-Policy forbids.
+ */
+import { defaultKeymap, history, historyKeymap, indentLess, indentMore, undo } from '@codemirror/commands';
+import { yamlLanguage } from '@codemirror/lang-yaml';
+import { syntaxHighlighting } from '@codemirror/language';
+import { EditorSelection } from '@codemirror/state';
+import {
+  type Command,
+  EditorView,
+  highlightActiveLine,
+  highlightActiveLineGutter,
+  highlightSpecialChars,
+  keymap,
+  lineNumbers,
+} from '@codemirror/view';
+import { indentAfter } from '../../../tutor/text-editor/yaml-lines.ts';
+import { hangingIndent, theme, yamlColours } from './appearance.ts';
+import { checkSyntax, markProblems, problemMarks } from './problem-marks.ts';
+import type { FieldOptions, TextField } from './text-field.ts';
+
+export function codeField(parent: HTMLElement, { isYaml, label, onChange, selection, text }: FieldOptions): TextField {
+  const host = parent.appendChild(document.createElement('div'));
+  const root = host.attachShadow({ mode: 'open' });
+  // Helm's templates are not YAML before they are rendered.
+  const isChecked = isYaml && !text.includes('{{');
+  const view = new EditorView({
+    root,
+    parent: root,
+    doc: text,
+    selection,
+    scrollTo: EditorView.scrollIntoView(selection.head),
+    extensions: [
+      lineNumbers(),
+      highlightActiveLine(),
+      highlightActiveLineGutter(),
+      highlightSpecialChars({ addSpecialChars: /[\u00a0]/ }),
+      history(),
+      keymap.of([
+        { key: 'Enter', run: breakLine(isYaml), shift: breakLine(isYaml) },
+        { key: 'Tab', run: indentMore, shift: indentLess },
+        ...defaultKeymap,
+        ...historyKeymap,
+      ]),
+      isYaml ? [yamlLanguage, syntaxHighlighting(yamlColours)] : [],
+      replaceWithoutStyles,
+      problemMarks,
+      isChecked ? checkSyntax : [],
+      theme,
+      EditorView.lineWrapping,
+      hangingIndent,
+      // A message below the cursor's line stays in view.
+      EditorView.scrollMargins.of(() => ({ bottom: 48 })),
+      EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
+      EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
+    ],
+  });
+  return {
+    text: () => view.state.doc.toString(),
+    selection: () => view.state.selection.main,
+    replaceFrom(from, insert, selects) {
+      const head = from + insert.trimEnd().length;
+      const selection = { anchor: selects ? from : head, head };
+      view.dispatch({ changes: { from, to: view.state.doc.length, insert }, selection, scrollIntoView: true });
+    },
+    insert: (inserted) => view.dispatch(view.state.replaceSelection(inserted), { userEvent: 'input.type' }),
+    focus: () => view.focus(),
+    remove() {
+      view.destroy();
+      host.remove();
+    },
+    tools: {
+      mark: (problems) => markProblems(view, problems),
+      indent: () => indentMore(view),
+      outdent: () => indentLess(view),
+      undo: () => undo(view),
+      setTabMovesFocus: (moves) => view.setTabFocusMode(moves),
+    },
+  };
+}
+
+/** When typing replaces coloured text, Chromium copies the colours into `style` attributes, which the policy reports as violations. */
+const replaceWithoutStyles = EditorView.domEventHandlers({
+  beforeinput(event, view) {
+    const [range] = event.getTargetRanges();
+    if (event.inputType !== 'insertText' || event.data === null || !event.cancelable || range?.collapsed !== false)
+      return false;
+    const from = view.posAtDOM(range.startContainer, range.startOffset);
+    const { main } = view.state.selection;
+    // Only a part of a long text is in the DOM, so its range may be shorter than the selection.
+    const replaced = main.empty
+      ? EditorSelection.range(from, view.posAtDOM(range.endContainer, range.endOffset))
+      : main;
+    const { state } = view.state.update({ selection: replaced });
+    view.dispatch(state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true });
+    return true;
+  },
+});
+
+/** Indents as the terminal's editor does, which the lessons describe. */
+function breakLine(isYaml: boolean): Command {
+  return ({ dispatch, state }) => {
+    const change = state.changeByRange(({ empty, from, to }) => {
+      const start = state.doc.lineAt(from).from;
+      const head = state.sliceDoc(start, from);
+      // Within the indentation, the whole line moves down and leaves an empty one.
+      if (empty && head.trim() === '')
+        return { changes: { from: start, insert: '\n' }, range: EditorSelection.cursor(from + 1) };
+      const insert = `\n${indentAfter(head, isYaml)}`;
+      return { changes: { from, to, insert }, range: EditorSelection.cursor(from + insert.length) };
+    });
+    dispatch(state.update(change, { scrollIntoView: true, userEvent: 'input' }));
+    return true;
+  };
+}

@@ -1,0 +1,94 @@
+/** Shows the errors of the YAML parser and of the API server below their lines. A tooltip would need a mouse. */
+import { StateEffect, StateField } from '@codemirror/state';
+import { Decoration, EditorView, ViewPlugin, WidgetType } from '@codemirror/view';
+import { isSyntaxProblem, type Problem, syntaxProblems } from '../../../tutor/text-editor/syntax.ts';
+
+/** A line that is half typed is rarely valid, so a new error waits for a pause. A mended one goes sooner. */
+const pauseMs = { beforeError: 1_200, afterError: 250 };
+/** A longer text would keep the page busy at each pause. */
+const maxCheckedLength = 200_000;
+
+interface Mark extends Problem {
+  readonly at: number;
+}
+
+const setMarks = StateEffect.define<readonly Mark[]>();
+const isMark = (problem: Problem): problem is Mark => problem.at !== undefined;
+
+class Message extends WidgetType {
+  readonly text: string;
+
+  constructor(text: string) {
+    super();
+    this.text = text;
+  }
+
+  override eq(other: Message): boolean {
+    return other.text === this.text;
+  }
+
+  toDOM(): HTMLElement {
+    return Object.assign(document.createElement('div'), { className: 'problem', textContent: `✗ ${this.text}` });
+  }
+}
+
+/** The server's error goes when its line is changed. The parser's stays until the next check, so that the lines below do not jump at each key. */
+export const problemMarks = StateField.define<readonly Mark[]>({
+  create: () => [],
+  update(marks, { changes, docChanged, effects, startState }) {
+    for (const effect of effects) if (effect.is(setMarks)) return effect.value;
+    if (!docChanged) return marks;
+    return marks.flatMap((mark) => {
+      const { from, to } = startState.doc.lineAt(mark.at);
+      return !isSyntaxProblem(mark) && changes.touchesRange(from, to) ? [] : { ...mark, at: changes.mapPos(mark.at) };
+    });
+  },
+  provide: (field) =>
+    EditorView.decorations.compute([field], (state) => {
+      const decorations = state.field(field).flatMap(({ at, message }) => {
+        const { from, to } = state.doc.lineAt(at);
+        const below = Decoration.widget({ widget: new Message(message), block: true, side: 1 });
+        return [Decoration.line({ class: 'refused' }).range(from), below.range(to)];
+      });
+      return Decoration.set(decorations, true);
+    }),
+});
+
+export function markProblems(view: EditorView, problems: readonly Problem[]): void {
+  const { doc } = view.state;
+  const marks = problems.filter(isMark).map((mark) => ({ ...mark, at: Math.min(mark.at, doc.length) }));
+  if (!marks[0]) return;
+  const anchor = doc.lineAt(marks[0].at).to;
+  view.dispatch({
+    selection: { anchor },
+    effects: [setMarks.of(marks), EditorView.scrollIntoView(anchor, { y: 'center' })],
+  });
+}
+
+export const checkSyntax = ViewPlugin.define((view) => {
+  const check = () => {
+    const { doc } = view.state;
+    const marks = view.state.field(problemMarks);
+    const found = doc.length > maxCheckedLength ? [] : syntaxProblems(doc.toString()).filter(isMark);
+    const news = found.filter(({ message }) => !marks.some((mark) => mark.message === message));
+    if (found.length === 0 && !marks.some(isSyntaxProblem)) return;
+    view.dispatch({
+      effects: [
+        setMarks.of([...marks.filter((mark) => !isSyntaxProblem(mark)), ...found]),
+        ...news.map(({ at, message }) => EditorView.announce.of(`${doc.lineAt(at).number}: ${message}`)),
+      ],
+    });
+  };
+  let timer = setTimeout(check);
+  return {
+    update({ docChanged, state }) {
+      if (!docChanged) return;
+      clearTimeout(timer);
+      timer = setTimeout(
+        check,
+        pauseMs[state.field(problemMarks).some(isSyntaxProblem) ? 'afterError' : 'beforeError'],
+      );
+    },
+    destroy: () => clearTimeout(timer),
+  };
+});
