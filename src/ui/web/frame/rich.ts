@@ -3,6 +3,7 @@ import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { plainText } from '../../../lessons/schema/plain-text.ts';
 import { decoded } from '../../ink/parts/markdown.ts';
+import { commentedLines, fileFor, meaningOf, type Use } from './code.ts';
 
 export type Rich = string | RichElement | { readonly command: string };
 
@@ -10,6 +11,8 @@ export interface RichElement {
   readonly tag: string;
   readonly children: readonly Rich[];
   readonly attributes?: Readonly<Record<string, number | string>>;
+  /** What a tap on this code does. */
+  readonly use?: Use;
 }
 
 /** For our own docs, which have images, anchors and links to each other, and whose commands are for a real terminal. */
@@ -19,7 +22,16 @@ export interface DocsOptions {
 }
 
 export function richOf(markdown: string, docs?: DocsOptions): Rich[] {
-  return treeOf(blockTokensOf(plainText(markdown)), docs);
+  const tree = treeOf(blockTokensOf(plainText(markdown)), docs);
+  return docs ? tree : tree.map((node) => withUses(node, markdown));
+}
+
+/** Inline text has none, because it may be the label of a button; nor has the label of a link. */
+function withUses(node: Rich, markdown: string): Rich {
+  if (typeof node === 'string' || 'command' in node || node.tag === 'a') return node;
+  if (node.use?.kind === 'pattern') return { ...node, use: { ...node.use, path: fileFor(node.use.text, markdown) } };
+  const use = node.tag === 'code' ? meaningOf(textOf(node.children)) : undefined;
+  return use ? { ...node, use } : { ...node, children: node.children.map((child) => withUses(child, markdown)) };
 }
 
 export function inlineOf(markdown: string): Rich[] {
@@ -73,7 +85,7 @@ function nodesOf(token: MarkedToken, docs: DocsOptions | undefined): Rich | Rich
     case 'codespan':
       return element('code', token.text);
     case 'code':
-      return token.lang?.trim() === 'sh' && !docs ? commandsOf(token.text) : codeBlock(token.text);
+      return docs ? codeBlock(token.text) : lessonCode(token.text, token.lang?.trim());
     case 'list': {
       const children = token.items.map((item) => element('li', ...treeOf(item.tokens, docs)));
       return token.ordered
@@ -102,6 +114,13 @@ const scrollable = { tabIndex: 0 };
 
 function codeBlock(text: string): Rich {
   return { tag: 'pre', children: [text], attributes: scrollable };
+}
+
+function lessonCode(text: string, language: string | undefined): Rich | Rich[] {
+  if (language === 'sh') return commandsOf(text);
+  if (language === 'yaml')
+    return { tag: 'pre', children: commentedLines(text, true), use: { kind: 'pattern', text, path: undefined } };
+  return / # /.test(text) ? element('pre', ...commentedLines(text, false)) : codeBlock(text);
 }
 
 /** A command is one line, or reaches to the end of its here-document. */

@@ -1,5 +1,6 @@
 /** The shell's output, with the tutor's notes between the commands. */
 import { memo, useLayoutEffect, useRef } from 'react';
+import { type EventRow, withEventRows } from '../frame/event-rows.ts';
 import type { OutputBlock } from '../frame/frame.ts';
 import { useWords } from './host.ts';
 import { coloured, VerdictView } from './text.tsx';
@@ -43,9 +44,19 @@ const Printed = memo(function Printed({ command, isTable, note, text }: OutputBl
       {command && <pre className="typed">{command}</pre>}
       {text !== '' && (
         <pre className={isTable ? 'table' : undefined} tabIndex={isTable ? 0 : undefined}>
-          {coloured(text)}
+          {isTable ? withEventRows(text).map((part, index) => <TablePart key={index} part={part} />) : coloured(text)}
         </pre>
       )}
     </div>
   );
 });
+
+function TablePart({ part }: { readonly part: EventRow | string }) {
+  if (typeof part === 'string') return <div>{coloured(`${part}\n`)}</div>;
+  return (
+    <div className={part.message === '' ? 'event-row event-header' : 'event-row'}>
+      <span>{coloured(part.columns)}</span>
+      <span>{coloured(part.message)}</span>
+    </div>
+  );
+}

@@ -2,12 +2,19 @@
 import { createElement, type ReactNode } from 'react';
 import type { Verdict } from '../frame/frame.ts';
 import type { Rich } from '../frame/rich.ts';
+import { isSelecting, UsableCode } from './code.tsx';
 import { useHost, useWords } from './host.ts';
 
 export function rich(nodes: readonly Rich[]): ReactNode[] {
   return nodes.map((node, key) => {
     if (typeof node === 'string') return node;
     if ('command' in node) return <Command key={key} line={node.command} />;
+    if (node.use)
+      return (
+        <UsableCode key={key} use={node.use}>
+          {rich(node.children)}
+        </UsableCode>
+      );
     return createElement(node.tag, { ...node.attributes, key }, ...rich(node.children));
   });
 }
@@ -21,7 +28,7 @@ function Command({ line }: { readonly line: string }) {
       type="button"
       className="command"
       onClick={({ currentTarget, detail }) => {
-        if (String(getSelection()) !== '' && getSelection()?.containsNode(currentTarget, true)) return;
+        if (isSelecting(currentTarget)) return;
         // After a click, Enter goes on instead of running the command again.
         if (detail > 0) currentTarget.blur();
         act({ kind: 'line', line });

@@ -1,0 +1,55 @@
+/** Code in a lesson's text: what a tap on a command or a file does, and YAML with colours and comments that wrap. */
+import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
+import type { Rich, RichElement } from './rich.ts';
+
+export type Use =
+  | { readonly kind: 'open'; readonly path: string; readonly mayCreate: boolean }
+  /** A command that only opens the editor. */
+  | { readonly kind: 'run'; readonly line: string }
+  /** Any other command goes to the prompt, because a sentence may name only its beginning, or warn of it. */
+  | { readonly kind: 'type'; readonly line: string }
+  /** @param path  the file that the step is about */
+  | { readonly kind: 'pattern'; readonly text: string; readonly path: string | undefined };
+
+const programs =
+  /^(kubectl|kubeadm|helm|etcdctl|crictl|systemctl|journalctl|ssh|scp|curl|openssl|cat|cp|ls|head|tail|grep|diff|sed|sh|bash|ip|iptables|nft|sysctl|cloud|why|explain) \S/;
+const editorCommand = /^(?:nano|vim?) ([\w./~-]*[a-z][\w./-]*)$/;
+const fileName = /^[\w./][\w./-]*\.(ya?ml|json|conf|sh)$/;
+
+export function meaningOf(code: string): Use | undefined {
+  const path = editorCommand.exec(code)?.[1];
+  if (path !== undefined) return { kind: 'open', path, mayCreate: true };
+  if (fileName.test(code)) return { kind: 'open', path: code, mayCreate: false };
+  if (/^kubectl edit [a-z]+[ /][a-z][a-z\d.-]*( -n [a-z\d-]+)?$/.test(code)) return { kind: 'run', line: code };
+  return (programs.test(code) || code === 'hint' || code === 'pista') && !code.includes('…')
+    ? { kind: 'type', line: code }
+    : undefined;
+}
+
+/**
+ * @param markdown  the whole text, whose prose names the file
+ * @returns the file that the text tells the learner to open. A few fields may also go into a file that it only names
+ */
+export function fileFor(pattern: string, markdown: string): string | undefined {
+  const files = [...markdown.matchAll(/`([^`\n]+)`/g)].flatMap(([, code = '']) => {
+    const use = meaningOf(code);
+    return use?.kind === 'open' && /\.ya?ml$/.test(use.path) ? use : [];
+  });
+  return (files.find(({ mayCreate }) => mayCreate) ?? (/^kind:/m.test(pattern) ? undefined : files[0]))?.path;
+}
+
+/** Each line has its code and its comment as two parts, so that a comment wraps in its own column. */
+export function commentedLines(text: string, isYaml: boolean): Rich[] {
+  return text.split('\n').map((line, index, all) => {
+    const { comment, key, lead, value } = splitYamlLine(line);
+    const code = isYaml ? [lead, span('yaml-key', key), span('yaml-value', value)] : [lead + key + value];
+    const end = index < all.length - 1 ? '\n' : '';
+    return comment === ''
+      ? span('code-line', span('code-part', ...code, end))
+      : span('code-line', span('code-part', ...code), span('code-comment', comment + end));
+  });
+}
+
+function span(className: string, ...children: readonly Rich[]): RichElement {
+  return { tag: 'span', children, attributes: { className } };
+}

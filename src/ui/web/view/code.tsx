@@ -1,0 +1,86 @@
+/** The commands, files and patterns in a text, which the learner can tap. Without a prompt they are plain code. */
+import { type KeyboardEvent, type ReactNode, useEffect, useState } from 'react';
+import type { Use } from '../frame/code.ts';
+import { keepFocus } from './controls.tsx';
+import { useEditorWords, useHost, useShell } from './host.ts';
+import { focusPrompt } from './prompt.tsx';
+
+const copiedMs = 2_000;
+
+export function UsableCode({ children, use }: { readonly use: Use; readonly children: ReactNode }) {
+  return use.kind === 'pattern' ? <Pattern {...use}>{children}</Pattern> : <Inline use={use}>{children}</Inline>;
+}
+
+/** Dragging over code selects its text instead of using it. */
+export function isSelecting(element: Element): boolean {
+  return String(getSelection()) !== '' && getSelection()?.containsNode(element, true) === true;
+}
+
+/** A `button` element could not wrap with its sentence. */
+function Inline({ children, use }: { readonly use: Exclude<Use, { kind: 'pattern' }>; readonly children: ReactNode }) {
+  const { act, send } = useHost();
+  const words = useEditorWords();
+  const shell = useShell();
+  if (shell === 'absent') return <code>{children}</code>;
+  const tap = () => {
+    if (use.kind === 'open') return send({ type: 'openFile', path: use.path, mayCreate: use.mayCreate });
+    if (use.kind === 'run') return shell === 'ready' && act({ kind: 'line', line: use.line });
+    act({ kind: 'setLine', line: `${use.line} `, cursor: use.line.length + 1 });
+    if (shell === 'ready') focusPrompt();
+  };
+  const onKeyDown = (event: KeyboardEvent) => {
+    if (event.key !== 'Enter' && event.key !== ' ') return;
+    event.preventDefault();
+    tap();
+  };
+  return (
+    <span
+      className="usable"
+      role="button"
+      tabIndex={0}
+      title={use.kind === 'type' ? words.toPrompt : words.open}
+      onClick={({ currentTarget }) => isSelecting(currentTarget) || tap()}
+      onKeyDown={onKeyDown}
+    >
+      <code>{children}</code>
+    </span>
+  );
+}
+
+function Pattern({ children, path, text }: Extract<Use, { kind: 'pattern' }> & { readonly children: ReactNode }) {
+  const { copy, send } = useHost();
+  const words = useEditorWords();
+  const shell = useShell();
+  const [isCopied, setIsCopied] = useState(false);
+  useEffect(() => {
+    if (!isCopied) return;
+    const timer = setTimeout(setIsCopied, copiedMs, false);
+    return () => clearTimeout(timer);
+  }, [isCopied]);
+  const copyText = () => {
+    copy(`${text}\n`);
+    setIsCopied(true);
+  };
+  return (
+    <div className="pattern">
+      <pre>{children}</pre>
+      {shell !== 'absent' && (
+        <div className="pattern-buttons">
+          <button type="button" onMouseDown={keepFocus} onClick={copyText}>
+            {isCopied ? `✓ ${words.copied}` : words.copy}
+          </button>
+          {path !== undefined && (
+            <button
+              type="button"
+              title={path}
+              onMouseDown={keepFocus}
+              onClick={() => send({ type: 'openFile', path, mayCreate: true, pattern: text })}
+            >
+              {words.startFrom}
+            </button>
+          )}
+        </div>
+      )}
+    </div>
+  );
+}
