@@ -31,7 +31,7 @@ export async function buildPage(root, outdir, isDev = false) {
     });
     return metafile;
   };
-  const page = await bundle(['page/page.ts', 'style/style.css'], true);
+  const page = await bundle(['page/page.ts', 'page/docs-search.ts', 'style/style.css'], true);
   const others = await bundle(['page/offline.ts', 'view/render.tsx'], false);
   return {
     files: Object.keys(page.outputs).map((path) => basename(path)),
