@@ -3,7 +3,7 @@ import type { ExamRun } from './exam/exam-state.ts';
 import type { ActiveStates } from './machine.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
 import type { TerminalState } from './shell/shell-pane.ts';
-import type { TutorState } from './state.ts';
+import type { Overlay, TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import type { ClusterProvider, LessonSummary, LessonView } from './view.ts';
 
@@ -28,11 +28,18 @@ export interface TutorScene extends ActiveStates {
   savedMoments(): readonly SavedMoment[];
 }
 
-/** The active states that say what the user sees. */
-export type OnScreen = Pick<ActiveStates, 'isImprovising' | 'overlay' | 'screen' | 'window'>;
+/** What says which view the user sees. */
+export type OnScreen = Pick<TutorScene, 'isImprovising' | 'overlay' | 'screen' | 'state' | 'window'>;
+
+/** The overlays that show the cluster. */
+export type ClusterOverlay = Exclude<Overlay, 'editor' | 'menu'>;
+
+export function isClusterOverlay(overlay: Overlay | undefined): overlay is ClusterOverlay {
+  return overlay !== undefined && overlay !== 'editor' && overlay !== 'menu';
+}
 
 /** Whether the user sees a prompt and types in it. */
-export function isAtPrompt({ screen, overlay, window, isImprovising }: OnScreen): boolean {
-  if (overlay || window) return false;
+export function isAtPrompt({ screen, overlay, window, isImprovising, state }: OnScreen): boolean {
+  if (window || (overlay && !(state.hasViewsBeside && isClusterOverlay(overlay)))) return false;
   return screen === 'lesson' || screen === 'sandbox' || screen === 'exam' || isImprovising;
 }

@@ -86,6 +86,8 @@ export function visitorOf(page: Page, frame: Frame = page.mainFrame()): Visitor 
     isInLesson: () => frame.locator('.figure svg').waitFor(),
     async chooses(item) {
       await page.getByRole('button', { name: /^Men[uú]$/ }).click();
+      await page.locator('dialog.menu').waitFor();
+      for (const more of await page.locator('dialog.menu details:not([open]) summary').all()) await more.click();
       await page.locator('dialog .button', { hasText: item }).first().click();
     },
   };

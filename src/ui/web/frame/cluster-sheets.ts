@@ -1,182 +1,120 @@
-/** The dialogs that show the cluster: map, X-ray, trace and timeline. */
+/** The views of the whole cluster, of one machine, of the trace and of the causes of a problem. */
 
-import { hopWords, programsOnce } from '../../ink/map/message-list.ts';
-import { composeClock } from '../../ink/parts/clock.ts';
-import { legendLine, markedPart } from '../../ink/parts/map.ts';
-import { composeDifferences, markLine } from '../../ink/parts/timeline.ts';
-import { composeTrace } from '../../ink/parts/trace.ts';
-import { openTab } from '../../ink/parts/xray/open-tab.ts';
-import { glyphs } from '../../ink/theme.ts';
+import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
-import { shownSpan } from '../../tutor/commands/timeline.ts';
+import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { formatMoment, formatTime } from '../../tutor/format-time.ts';
-import { neutralise, withoutColours } from '../../tutor/line.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import { chartBlocks } from '../chart/blocks.ts';
-import { closeUpBlocks } from '../close-ups/blocks.ts';
+import { paneText } from '../../tutor/text/pane.ts';
 import { drawMap } from '../drawing/map.ts';
-import type { Block, Button, Line, Sheet } from './frame.ts';
-import { commandButton, filterField, linesBlock, type PageScene, sheetPixels, widePixels, xrayOf } from './parts.ts';
+import {
+  type Content,
+  dim,
+  key,
+  line,
+  linked,
+  type Span,
+  signed,
+  strong,
+  subtitle,
+  table,
+  tree,
+} from './data-blocks.ts';
+import type { Block, Sheet } from './frame.ts';
+import { backButton, filterField, type PageScene, sheetPixels, widePixels, xrayOf } from './parts.ts';
 
 /** The filter finds older rows. */
-const maxRows = 500;
-const maxMarks = 40;
-const maxMessages = 5;
+const maxRows = 200;
 
 export function mapSheet(scene: PageScene): Sheet {
   const { cluster, state, text } = scene;
-  if (state.closeUp !== '') return closeUpSheet(scene);
-  const view = cluster.cluster();
-  const once = programsOnce(view);
-  const arrived = cluster.traffic().arrived.slice(-maxMessages).toReversed();
-  const messages = arrived.map((hop) => `${formatMoment(hop.atUs)} ${hopWords([hop], text, once)}`);
+  if (state.closeUp !== '') return machineSheet(scene);
   return {
-    ...withClock(scene, clusterRemark(view, text)),
     id: 'map',
     title: text.places.map,
-    blocks: [
-      mapBlock(scene),
-      linesBlock([legendLine(scene).trim(), '', ...(messages.length > 0 ? messages : [text.map.quiet])]),
-    ],
+    remark: clusterRemark(cluster.cluster(), text),
+    field: filterField(scene),
+    blocks: [wholeCluster(scene)],
   };
+}
+
+export function wholeCluster(scene: PageScene): Block {
+  const drawing = drawMap(scene, Math.min(sheetPixels(scene.pixels), 960), scene.pixels < widePixels);
+  return { kind: 'figure', blocks: [{ kind: 'drawing', drawing }] };
 }
 
 /** All processes and pods of one machine. */
-function closeUpSheet(scene: PageScene): Sheet {
-  const { cluster, state, text, theme } = scene;
+function machineSheet(scene: PageScene): Sheet {
+  const { cluster, state, text } = scene;
   const node = state.closeUp;
-  const processes = cluster.processes(node).map(
-    ({ depth, health, id, name, state: word }): Line => ({
-      text: `${'  '.repeat(depth)}${neutralise(name)}  ${theme.state(health, stateIn(text, word))}`,
-      action: xrayOf(id),
-    }),
-  );
+  const { columns } = paneText[state.language];
+  const processes = cluster.processes(node);
   const pods = cluster.cluster().pods.filter((pod) => pod.node === node);
-  const cards = pods.map(({ health, name, namespace, ready, state: word }) => ({
-    label: name,
-    about: `${glyphs[health]} ${word} ${ready}`,
-    remark: namespace,
-    action: xrayOf(`pod/${namespace}/${name}`),
-  }));
   return {
-    ...withClock(scene, text.map.processes(processes.length)),
     id: `map ${node}`,
     title: node,
-    tabs: [{ label: text.xray.title(node), action: xrayOf(`node/${node}`) }],
+    remark: text.map.processes(processes.length),
+    buttons: [backButton(scene), { label: paneText[state.language].tabs.xray, action: xrayOf(`node/${node}`) }],
     blocks: [
-      { kind: 'lines', lines: processes },
-      { kind: 'cards', title: text.cluster.pods(pods.length), cards },
+      tree(
+        processes.map((each) => [
+          each.depth,
+          [linked(each.name, each.id), signed(each.health, stateIn(text, each.state))],
+        ]),
+      ),
+      subtitle(strong(text.cluster.pods(pods.length))),
+      table(
+        [columns.name, columns.state],
+        pods.map(({ health, name, namespace, ready, state: word }) => [
+          linked(`${namespace}/${name}`, `pod/${namespace}/${name}`),
+          [signed(health, word), ready],
+        ]),
+      ),
     ],
   };
 }
 
-export function xraySheet(scene: PageScene): Sheet {
-  const { text } = scene;
-  const id = markedPart(scene);
-  const open = openTab(scene);
-  const head = { id: `xray ${id}`, title: text.xray.title(id) };
-  if (!open) return { ...head, blocks: [{ kind: 'text', text: [text.xray.none] }] };
-  const { health, state, tabs, view } = open.inspection;
-  const { head: top = [], lines, links, start } = open.tab;
-  const linked = lines.map((line, row): Line => {
-    const target = links?.get(row);
-    return { text: line, action: target === undefined ? undefined : xrayOf(target) };
-  });
-  return {
-    ...withClock(scene, `${glyphs[health]} ${state}`),
-    ...head,
-    tabs: tabs.map((tab) => ({
-      label: text.xray.tabs[tab],
-      action: { kind: 'tab', tab },
-      isPrimary: tab === view.kind,
-    })),
-    blocks: closeUpBlocks(view, scene) ?? [
-      ...(view.kind === 'machine' ? chartBlocks(view, scene) : []),
-      ...(top.length > 0 ? [linesBlock(top)] : []),
-      { kind: 'lines', lines: start === 'end' ? linked.slice(-maxRows) : linked, startsAtEnd: start === 'end' },
-    ],
-  };
-}
+const traceStyles: Readonly<Record<TraceRow['kind'], Span['style']>> = {
+  call: undefined,
+  event: 'dim',
+  fault: 'broken',
+  input: 'key',
+  note: 'dim',
+  state: 'good',
+};
 
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */
 export function traceSheet(scene: PageScene): Sheet {
-  const { cluster, state, text, theme } = scene;
+  const { cluster, state, text } = scene;
+  const { columns } = paneText[state.language];
   const top = state.find.filters.trace ? undefined : state.trace;
-  const rows = top
-    ? cluster
-        .trace(4 * maxRows)
-        .filter(({ atUs }) => atUs >= top.atUs)
-        .slice(0, maxRows)
-    : cluster.trace(maxRows);
-  const lines = composeTrace(rows, Math.max(80, state.width - 4), 3 * maxRows, theme, text);
-  const tabs: Button[] = top ? [{ label: pageText[state.language].newest, action: { kind: 'newest' } }] : [];
-  return { ...withClock(scene, ''), id: 'trace', title: text.panes.trace, tabs, blocks: [linesBlock(lines, !top)] };
-}
-
-export function timelineSheet(scene: PageScene): Sheet {
-  const { cluster, state, text, theme } = scene;
-  const { history } = cluster;
-  const { lookingAtUs, nowUs, others, travelled } = history;
-  const atUs = lookingAtUs ?? nowUs;
-  const time = formatTime(atUs, true);
-  const marks = history.marks();
-  const last = marks.findLastIndex((mark) => mark.atUs <= atUs);
-  const first = Math.max(0, last - maxMarks / 2);
-  const lines = marks.slice(first, first + maxMarks).map(
-    (mark, index): Line => ({
-      text: `${first + index === last ? '❯' : ' '} ${markLine(mark, theme, text)}`,
-      action: { kind: 'lookAt', atUs: mark.atUs },
-    }),
-  );
-  const differences = () =>
-    lookingAtUs === undefined
-      ? [text.time.pickMoment]
-      : composeDifferences(history.differences(), 160, maxRows, theme, text);
-  const commands = [
-    'fork',
-    'compare',
-    ...(others.length > 0 ? (['otherCourse'] as const) : []),
-    'timelineCloser',
-    'timelineWider',
-    'why',
-  ] as const;
+  const nameOf = (name: string) => (name === 'you' ? text.trace.yours : name.replace(/^kube-(?!proxy)/, ''));
+  const rows = traceInSight(cluster, top, maxRows).rows.map(({ atUs, from, kind, to, what }): Content[] => [
+    dim(formatMoment(atUs)),
+    [strong(nameOf(from)), to !== '' && to !== from && `→\u00a0${nameOf(to)}`],
+    { text: `${kind === 'fault' ? '✗ ' : ''}${text.trace.said(what)}`, style: traceStyles[kind] },
+  ]);
   return {
-    id: 'timeline',
-    title: text.time.title,
-    remark:
-      lookingAtUs === undefined
-        ? text.time.asItIs
-        : travelled === undefined
-          ? text.time.asItWas(time)
-          : text.time.goingTo(time),
-    buttons: commands.map((command) => commandButton(command, text.keys[command])),
-    blocks: [
-      { kind: 'slider', label: time, ...shownSpan(scene), atUs },
-      state.timeline.isComparing ? linesBlock(differences()) : mapBlock(scene),
-      lines.length > 0 ? { kind: 'lines', lines } : linesBlock([text.time.noMarks]),
-    ],
-  };
-}
-
-function mapBlock(scene: PageScene): Block {
-  return {
-    kind: 'drawing',
-    drawing: drawMap(scene, Math.min(sheetPixels(scene.pixels), 960), scene.pixels < widePixels),
-  };
-}
-
-function withClock(scene: PageScene, remark: string): Pick<Sheet, 'buttons' | 'field' | 'remark'> {
-  const { cluster, state, text, theme } = scene;
-  const words = pageText[state.language];
-  const clock = cluster.clock();
-  const commands = ['slower', 'faster', 'oneEvent', 'seek', 'rewind', 'timeline', 'why'] as const;
-  return {
-    remark: [remark, withoutColours(composeClock(clock, theme, text))].filter(Boolean).join(' · '),
+    id: top ? `trace ${top.atUs}` : 'trace',
+    title: text.panes.trace,
     field: filterField(scene),
-    buttons: [
-      commandButton('pause', clock.isPaused ? words.resume : words.pause),
-      ...commands.map((command) => commandButton(command, text.keys[command])),
-    ],
+    buttons: top ? [{ label: pageText[state.language].newest, action: { kind: 'newest' } }] : [],
+    blocks: [rows.length > 0 ? table([columns.time, columns.who, columns.message], rows) : line(dim(text.trace.none))],
+    startsAtEnd: !top,
   };
+}
+
+/** Each cause stands below what it explains. Its time leads to that moment on the timeline. */
+export function whySheet({ state: { why }, text }: PageScene): Sheet {
+  const rows = why.lines.map(({ atUs, command, depth, hop, isRoot, text: sentence }, index): [number, Content] => [
+    depth,
+    [
+      hop && (hop.isOk ? { text: '✓', style: 'good' } : { text: '✗', style: 'broken' }),
+      isRoot ? [strong(sentence), signed('broken', text.why.root)] : sentence,
+      atUs !== undefined && { text: formatTime(atUs, false), action: { kind: 'whyRow', index } },
+      command && key(`$ ${command}`),
+    ],
+  ]);
+  return { id: 'why', title: text.time.why.title(why.name || text.time.why.all), blocks: [tree(rows)] };
 }

@@ -9,10 +9,13 @@ import type { ChartBlock } from '../chart/blocks.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
+import type { DataBlock } from './data-blocks.ts';
 import type { Heading } from './heading.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';
+import type { Clock, Pane, PaneTab } from './pane.ts';
 import type { Rich } from './rich.ts';
+import type { TrackBlock } from './timeline.ts';
 
 /** The worker sends a part only when it has changed, and the page then redraws only that part. */
 export interface Frame {
@@ -37,9 +40,14 @@ export interface Frame {
 
   /** These belong to `work`. */
   readonly heading?: Heading | undefined;
+  readonly pane?: Pane | undefined;
+  /** The pane's scene. */
   readonly figure?: readonly Block[] | undefined;
   readonly output?: readonly OutputBlock[] | undefined;
   readonly prompt?: Prompt | undefined;
+  /** A view of the cluster: in the pane, or in a dialog on a screen that has none. */
+  readonly view?: Sheet | undefined;
+  readonly clock?: Clock | undefined;
   /** Opens over the screen. */
   readonly sheet?: Sheet | undefined;
 }
@@ -60,6 +68,9 @@ export type Action =
   | { readonly kind: 'flip' | 'closeUp'; readonly id: string }
   | { readonly kind: 'menuRow' | 'whyRow' | 'examPage'; readonly index: number }
   | { readonly kind: 'tab'; readonly tab: TabId }
+  | { readonly kind: 'paneTab'; readonly tab: PaneTab }
+  /** A short cut of the view in the pane. At the prompt, the same key would type. */
+  | { readonly kind: 'viewKey'; readonly name: string }
   | { readonly kind: 'lookAt'; readonly atUs: number };
 
 /** With the action `open`, it is a link. */
@@ -90,20 +101,17 @@ export type Block =
   | CloseUpBlock
   /** From the terminal's drawing functions, with their colours. */
   | { readonly kind: 'lines'; readonly lines: readonly Line[]; readonly startsAtEnd?: boolean }
-  | {
-      readonly kind: 'slider';
-      readonly label: string;
-      readonly fromUs: number;
-      readonly toUs: number;
-      readonly atUs: number;
-    };
+  /** A box that fills the free room, for a drawing that scales. */
+  | { readonly kind: 'figure'; readonly blocks: readonly Block[] }
+  | TrackBlock
+  | DataBlock;
 
 export interface Line {
   readonly text: string;
   readonly action?: Action | undefined;
 }
 
-/** A page, or a dialog. */
+/** A page, a dialog, or a view of the cluster. */
 export interface Sheet {
   /** Another id resets the field and the scroll position. */
   readonly id: string;
@@ -113,6 +121,8 @@ export interface Sheet {
   readonly buttons?: readonly Button[];
   readonly field?: Field;
   readonly blocks: readonly Block[];
+  /** It is scrolled to its end, and stays there while it grows. */
+  readonly startsAtEnd?: boolean;
 }
 
 export interface Home {

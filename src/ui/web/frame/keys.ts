@@ -2,7 +2,7 @@
 
 import { type Binding, keymap } from '../../ink/input/keymap.ts';
 import { screenContextOf } from '../../ink/scene.ts';
-import type { TutorScene } from '../../tutor/scene.ts';
+import { isAtPrompt, type TutorScene } from '../../tutor/scene.ts';
 
 /** They act on a marked row, which the page does not have, or do what a browser does by itself. */
 const leftOut = [
@@ -35,4 +35,9 @@ export function bindingsOn(scene: TutorScene): typeof pageKeymap {
   return [screenContextOf(scene), 'anywhere' as const].flatMap((place) =>
     pageKeymap.filter(({ places }) => places.includes(place)),
   );
+}
+
+/** @returns the bindings that apply unless the focus is in the pane: those of the prompt, also while a view stands beside it */
+export function screenBindings(scene: TutorScene): typeof pageKeymap {
+  return bindingsOn(isAtPrompt(scene) ? { ...scene, overlay: undefined } : scene);
 }

@@ -44,6 +44,10 @@ export function wordButton(command: WordCommand, { state, text }: TutorScene): B
   return commandButton(command, labels[command] ?? word, word);
 }
 
+export function backButton({ text }: TutorScene): Button {
+  return commandButton('close', text.keys.close);
+}
+
 export function xrayOf(id: string): Action {
   return { kind: 'command', command: 'xray', argument: id };
 }

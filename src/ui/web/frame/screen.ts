@@ -4,9 +4,10 @@ import { examResultOf, examStartOf } from './exam.ts';
 import { figureOf, requestsOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { headingOf } from './heading.ts';
-import { bindingsOn } from './keys.ts';
+import { screenBindings } from './keys.ts';
 import { listOf } from './list.ts';
 import { toolsOf } from './menu.ts';
+import { clockOf, paneOf, viewOf } from './pane.ts';
 import type { PageScene } from './parts.ts';
 import { sheetOf } from './sheets.ts';
 import { outputOf, promptOf } from './shell.ts';
@@ -19,6 +20,7 @@ const noScreen = {
   slide: undefined,
   work: undefined,
   heading: undefined,
+  pane: undefined,
   figure: undefined,
   output: undefined,
   prompt: undefined,
@@ -26,13 +28,17 @@ const noScreen = {
 
 export function frameOf(session: Session, scene: PageScene, home: () => Home): Frame {
   const { language, message, sticky } = scene.state;
+  const screen = screenOf(session, scene, home);
+  const view = screen.pane || scene.overlay ? viewOf(scene) : undefined;
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
-    keys: bindingsOn(scene).flatMap(({ keys }) => keys),
+    keys: screenBindings(scene).flatMap(({ keys }) => keys),
     tools: toolsOf(session, scene),
     ...noScreen,
-    ...screenOf(session, scene, home),
+    ...screen,
+    view,
+    clock: (screen.pane ?? view) && clockOf(scene),
     sheet: sheetOf(scene),
   };
 }
@@ -55,6 +61,7 @@ function screenOf({ shell }: Session, scene: PageScene, home: () => Home): Parti
       return {
         heading: headingOf(scene),
         work: workOf(scene, screen),
+        pane: screen === 'exam' ? undefined : paneOf(scene),
         figure: figureOf(scene),
         output: outputOf(scene),
         prompt: shell && promptOf(shell, scene),

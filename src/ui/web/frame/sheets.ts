@@ -1,14 +1,12 @@
-/** Chooses the dialog that is on top, and makes those that are lists: search, help, glossary, menus and `why`. */
+/** The tutor's dialogs: search, help, glossary and menus. */
 
 import { paletteRows } from '../../ink/parts/palette.ts';
 import { glossarySections, helpSections } from '../../ink/parts/window.ts';
 import type { InputLine } from '../../tutor/find.ts';
-import { formatTime } from '../../tutor/format-time.ts';
 import { holds } from '../../tutor/matching.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Window } from '../../tutor/state.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import { mapSheet, timelineSheet, traceSheet, xraySheet } from './cluster-sheets.ts';
 import type { Card, Sheet } from './frame.ts';
 import { pageKeymap } from './keys.ts';
 import { capitalized, filterField, type PageScene } from './parts.ts';
@@ -16,23 +14,13 @@ import { definitions, element } from './rich.ts';
 
 const maxMatches = 30;
 
-const overlays = {
-  map: mapSheet,
-  menu: menuSheet,
-  timeline: timelineSheet,
-  trace: traceSheet,
-  why: whySheet,
-  xray: xraySheet,
-};
-
 export function sheetOf(scene: PageScene): Sheet | undefined {
   const { overlay, state, window } = scene;
   const { asking } = state.find;
   if (asking?.kind === 'palette') return paletteSheet(scene, asking);
   if (asking?.kind === 'name') return nameSheet(scene, asking);
   if (window) return windowSheet(scene, window);
-  // The page has its own editor.
-  return overlay && overlay !== 'editor' ? overlays[overlay](scene) : undefined;
+  return overlay === 'menu' ? menuSheet(scene) : undefined;
 }
 
 function paletteSheet(scene: PageScene, asking: InputLine): Sheet {
@@ -97,18 +85,4 @@ function menuSheet(scene: PageScene): Sheet {
     field: filterField(scene),
     blocks: [{ kind: 'cards', cards }],
   };
-}
-
-function whySheet({ state: { why }, text }: PageScene): Sheet {
-  const cards = why.lines.map(
-    ({ atUs, command, depth, hop, isRoot, text: sentence }, index): Card => ({
-      label: `${hop === undefined ? '← '.repeat(depth) : hop.isOk ? '✓ ' : '✗ '}${sentence}`,
-      remark: [isRoot && text.why.root, atUs !== undefined && formatTime(atUs, false), command && `$ ${command}`]
-        .filter(Boolean)
-        .join(' · '),
-      isPrimary: isRoot,
-      action: { kind: 'whyRow', index },
-    }),
-  );
-  return { id: 'why', title: text.time.why.title(why.name || text.time.why.all), blocks: [{ kind: 'rows', cards }] };
 }

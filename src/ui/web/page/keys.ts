@@ -2,27 +2,41 @@
 import type { Host, PageState } from '../view/host.ts';
 import { keyName } from '../view/key-name.ts';
 
-const scrolling = /^(up|down|left|right|pageup|pagedown|home|end|space)$/;
+const scrolling = /^(up|down|pageup|pagedown|home|end)$/;
 
 export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
+  /** A view's letters are short cuts only for one who came by keyboard. After a click in the pane, they still type at the prompt. */
+  let isInView = false;
+  addEventListener('focusin', ({ target }) => {
+    isInView = target instanceof Element && target.matches('.pane .view :focus-visible');
+  });
+  addEventListener('focusout', () => {
+    isInView = false;
+  });
   addEventListener('keydown', (event) => {
     const { dialog, editing, frame } = now();
     const name = keyName(event);
     const isOn = (selector: string) => event.target instanceof Element && event.target.matches(selector);
-    if (event.defaultPrevented || dialog || editing) return;
-    const isPresenting = !frame.sheet && (frame.slide !== undefined || frame.prompt?.isScripted === true);
+    if (event.defaultPrevented || dialog) return;
+    if (isOn('.editor-slot *') && !/^(f\d+|alt\+\d)$/.test(name)) return;
+    const hasDialog = frame.sheet !== undefined || (frame.view !== undefined && !frame.pane);
+    const isPresenting =
+      !hasDialog && !frame.pane?.keys.length && (frame.slide !== undefined || frame.prompt?.isScripted === true);
     const isForBrowser =
       (isOn('input, textarea') && !/^(f\d+|alt\+.)$/.test(name)) ||
-      (isOn('a, button, [role=button], [role=switch]') && /^(enter|space)$/.test(name)) ||
-      (name === 'esc' && frame.sheet !== undefined) ||
-      (scrolling.test(name) && isOn('.lines') && !isPresenting);
-    if (frame.keys?.includes(name) && !isForBrowser) {
+      (isOn('a, button, summary, [role=button], [role=switch]') && /^(enter|space)$/.test(name)) ||
+      (name === 'esc' && hasDialog) ||
+      (scrolling.test(name) && isOn('.view .content') && !isPresenting);
+    if (isInView && frame.pane?.keys.includes(name) && !isForBrowser) {
+      event.preventDefault();
+      act({ kind: 'viewKey', name });
+    } else if (frame.keys?.includes(name) && !isForBrowser) {
       event.preventDefault();
       if (!(isPresenting && /^(space|right|pagedown|enter)$/.test(name) && scrollOn())) act({ kind: 'key', name });
     } else if (name === 'f10') {
       event.preventDefault();
       ask({ kind: 'menu' });
-    } else if (!frame.sheet && !isForBrowser && (name.length === 1 || name === 'enter')) {
+    } else if (!hasDialog && !editing && !isForBrowser && (name.length === 1 || name === 'enter')) {
       // As in the terminal, typing always goes to the prompt.
       const prompt = document.querySelector<HTMLElement>('.prompt textarea');
       prompt?.focus();

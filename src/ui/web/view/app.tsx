@@ -3,19 +3,20 @@ import { useEffect } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Frame } from '../frame/frame.ts';
 import { PageDialogView } from './dialogs.tsx';
-import { EditorView } from './editor/editor.tsx';
+import { EditorSlot } from './editor-slot.tsx';
 import { Footer, Header } from './header.tsx';
 import { HomeView } from './home.tsx';
 import { type PageState, useWords, WordsContext } from './host.ts';
 import { PlainView } from './plain.tsx';
-import { PageView, SheetDialog } from './sheet.tsx';
+import { ClusterDialog, PageView, SheetDialog } from './sheet.tsx';
 import { SlideView, WorkView } from './work.tsx';
 
 export function App(state: PageState) {
   const { dialog, editing, ended, plain } = state;
   const { language, room, tools } = state.frame;
   const frame: Frame = ended || plain ? { language, room } : state.frame;
-  const { heading, page, sheet, slide, status, work } = frame;
+  const { clock, heading, page, sheet, slide, status, work } = frame;
+  const view = work ? undefined : frame.view;
   const title = heading?.title ?? page?.title ?? pageText[language].motto;
   const fillsWindow = Boolean(work ?? slide ?? plain);
   useEffect(() => {
@@ -27,19 +28,20 @@ export function App(state: PageState) {
       <div className={fillsWindow ? 'app fills' : 'app'} data-screen={slide ? 'talk' : work?.screen}>
         <Header {...state} frame={frame} />
         <Screen {...state} frame={frame} />
+        {editing && !work && <EditorSlot editing={editing} />}
         {(frame.home ?? page) && <Footer language={language} />}
         <p className="status" role="status">
-          {!sheet && status}
+          {!sheet && !view && status}
         </p>
+        {view && !sheet && <ClusterDialog sheet={view} clock={clock} status={status} />}
         {sheet && <SheetDialog sheet={sheet} status={status} />}
-        {editing && <EditorView editing={editing} />}
         {dialog && <PageDialogView key={dialog.kind} dialog={dialog} tools={tools} state={state} />}
       </div>
     </WordsContext>
   );
 }
 
-function Screen({ ended, frame, isEmbedded, plain }: PageState) {
+function Screen({ editing, ended, frame, isEmbedded, plain }: PageState) {
   const words = useWords();
   if (ended)
     return (
@@ -55,7 +57,8 @@ function Screen({ ended, frame, isEmbedded, plain }: PageState) {
     );
   // A course page keeps its focus and scroll position.
   if (plain) return <PlainView {...plain} takesFocus={isEmbedded === false} />;
-  if (frame.work) return <WorkView frame={frame} work={frame.work} takesFocus={isEmbedded === false} />;
+  if (frame.work)
+    return <WorkView editing={editing} frame={frame} work={frame.work} takesFocus={isEmbedded === false} />;
   if (frame.slide) return <SlideView slide={frame.slide} figure={frame.figure} />;
   if (frame.page) return <PageView key={frame.page.id} sheet={frame.page} />;
   return frame.home ? <HomeView home={frame.home} /> : <main />;

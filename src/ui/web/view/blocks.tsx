@@ -1,13 +1,15 @@
 /** The kinds of content of a page, a dialog and a lesson's figure. */
-import { memo, useEffect, useRef } from 'react';
+import { memo } from 'react';
 import { ChartView } from '../chart/view.tsx';
 import { CloseUpView } from '../close-ups/view.tsx';
 import type { Block, Line } from '../frame/frame.ts';
 import { Control } from './controls.tsx';
+import { DataBlockView } from './data-blocks.tsx';
 import { DrawingView } from './drawing.tsx';
-import { useHost, useWords } from './host.ts';
+import { useWords } from './host.ts';
 import { PageBlockView } from './page-blocks.tsx';
 import { coloured, rich } from './text.tsx';
+import { TrackView } from './track.tsx';
 
 type Of<Kind> = Extract<Block, { kind: Kind }>;
 
@@ -23,8 +25,22 @@ function BlockView({ block }: { readonly block: Block }) {
       return <DrawingView drawing={block.drawing} />;
     case 'requests':
       return <Requests {...block} />;
-    case 'slider':
-      return <Slider {...block} />;
+    case 'figure':
+      return (
+        <div className="figure">
+          <Blocks blocks={block.blocks} />
+        </div>
+      );
+    case 'track':
+      return <TrackView {...block} />;
+    case 'line':
+    case 'subtitle':
+    case 'table':
+    case 'definitions':
+    case 'tree':
+    case 'code':
+    case 'disclosure':
+      return <DataBlockView block={block} />;
     case 'lines':
       return (
         <div className={block.startsAtEnd ? 'lines from-end' : 'lines'} tabIndex={0}>
@@ -61,27 +77,5 @@ function Requests({ answered, caption }: Of<'requests'>) {
       </div>
       <code>{caption}</code>
     </div>
-  );
-}
-
-function Slider({ atUs, fromUs, label, toUs }: Of<'slider'>) {
-  const { act } = useHost();
-  const input = useRef<HTMLInputElement>(null);
-  useEffect(() => {
-    if (input.current && !input.current.matches(':active')) input.current.valueAsNumber = atUs;
-  }, [atUs]);
-  return (
-    <label className="slider">
-      {label}
-      <input
-        ref={input}
-        type="range"
-        min={fromUs}
-        max={toUs}
-        step="any"
-        aria-valuetext={label}
-        onChange={({ target }) => act({ kind: 'lookAt', atUs: Math.round(target.valueAsNumber) })}
-      />
-    </label>
   );
 }

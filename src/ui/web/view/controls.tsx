@@ -3,6 +3,7 @@ import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
 import type { Action, Button, Field } from '../frame/frame.ts';
 import { addressOf } from '../link.ts';
 import { useHost } from './host.ts';
+import { Icon, type IconName } from './icons.tsx';
 
 interface ControlProps {
   readonly action: Action;
@@ -32,6 +33,30 @@ export function Control({ action, children, className, isCurrent }: ControlProps
       onClick={() => act(action)}
     >
       {children}
+    </button>
+  );
+}
+
+/** @param props.isToggle  `isPrimary` says whether it is pressed */
+export function IconButton({
+  action,
+  icon,
+  isPrimary = false,
+  isToggle,
+  label,
+}: Button & { readonly icon: IconName; readonly isToggle?: boolean }) {
+  const { act } = useHost();
+  return (
+    <button
+      type="button"
+      className="icon-button"
+      title={label}
+      aria-label={label}
+      aria-pressed={isToggle && isPrimary}
+      onMouseDown={keepFocus}
+      onClick={() => act(action)}
+    >
+      <Icon name={icon} />
     </button>
   );
 }

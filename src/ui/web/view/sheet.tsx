@@ -1,7 +1,9 @@
-/** A sheet as a page of its own, and as a dialog. */
+/** A sheet as a page of its own, as a dialog, and as a view of the cluster. */
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
 import type { Sheet } from '../frame/frame.ts';
+import type { Clock } from '../frame/pane.ts';
 import { Blocks } from './blocks.tsx';
+import { ClockView } from './clock.tsx';
 import { Buttons, FieldView } from './controls.tsx';
 import { useHost, useWords } from './host.ts';
 
@@ -32,6 +34,71 @@ export function SheetDialog({ sheet, status }: { readonly sheet: Sheet; readonly
       <div key={`${sheet.id} content`} className="content" tabIndex={0}>
         <Blocks blocks={sheet.blocks} />
       </div>
+      <p className="status" role="status">
+        {status}
+      </p>
+    </Dialog>
+  );
+}
+
+/** @param props.children  replaces the title */
+export const ClusterSheet = memo(function ClusterSheet({
+  children,
+  sheet,
+}: {
+  readonly children?: ReactNode;
+  readonly sheet: Sheet;
+}) {
+  const { blocks, buttons, field, id, remark, startsAtEnd, tabs, title } = sheet;
+  const content = useRef<HTMLDivElement>(null);
+  /** False once the learner has scrolled up. */
+  const isAtEnd = useRef(true);
+  useLayoutEffect(() => {
+    isAtEnd.current = true;
+    if (id) content.current?.scrollTo(0, 0);
+  }, [id]);
+  useLayoutEffect(() => {
+    if (startsAtEnd && isAtEnd.current && content.current) content.current.scrollTop = content.current.scrollHeight;
+  });
+  return (
+    <div className="view">
+      <div className="view-head">
+        {children ?? (
+          <div className="title">
+            <h2>{title}</h2>
+            {remark && <p>{remark}</p>}
+          </div>
+        )}
+        <Buttons buttons={buttons} />
+        {field && <FieldView {...field} />}
+      </div>
+      <Buttons buttons={tabs} areTabs />
+      <div
+        ref={content}
+        className="content"
+        tabIndex={0}
+        onScroll={({ currentTarget: { clientHeight, scrollHeight, scrollTop } }) => {
+          isAtEnd.current = scrollHeight - scrollTop - clientHeight < 24;
+        }}
+      >
+        <Blocks key={id} blocks={blocks} />
+      </div>
+    </div>
+  );
+});
+
+interface ClusterDialogProps {
+  readonly sheet: Sheet;
+  readonly clock: Clock | undefined;
+  readonly status: string | undefined;
+}
+
+/** For the screens that have no pane, such as the first page. */
+export function ClusterDialog({ clock, sheet, status }: ClusterDialogProps) {
+  const { act } = useHost();
+  return (
+    <Dialog className="sheet" title={sheet.title} remark={sheet.remark} onClose={() => act({ kind: 'close' })}>
+      <ClusterSheet sheet={sheet}>{clock && <ClockView clock={clock} />}</ClusterSheet>
       <p className="status" role="status">
         {status}
       </p>

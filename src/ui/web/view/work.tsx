@@ -1,33 +1,37 @@
 /** The screen of a lesson, the sandbox, a talk and an exam's task, and the slides of a talk. */
 import { memo, useEffect, useRef } from 'react';
 import type { Frame, Goal, Question, Slide, Work } from '../frame/frame.ts';
+import type { Editing } from '../messages.ts';
 import { Blocks } from './blocks.tsx';
 import { Buttons, keepFocus } from './controls.tsx';
 import { useHost, useWords } from './host.ts';
 import { Output } from './output.tsx';
+import { PaneView } from './pane.tsx';
 import { PromptView } from './prompt.tsx';
 import { rich, VerdictView } from './text.tsx';
 
 export function WorkView({
+  editing,
   frame,
   takesFocus,
   work,
 }: {
+  readonly editing: Editing | undefined;
   readonly frame: Frame;
   readonly takesFocus: boolean;
   readonly work: Work;
 }) {
   const words = useWords();
-  const { figure, handled, output, prompt } = frame;
+  const { handled, output, prompt } = frame;
   return (
     <main className="work" data-zoomed={work.isZoomed || undefined}>
       <Step work={work} />
-      <section className="figure" aria-label={words.picture} tabIndex={0}>
-        <Blocks blocks={figure} />
-      </section>
-      <div className="shell">
-        <Output blocks={output} isTalk={work.screen === 'talk'} />
-        {prompt && <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus} />}
+      <div className="stage">
+        <PaneView editing={editing} frame={frame} />
+        <div className="shell">
+          <Output blocks={output} isTalk={work.screen === 'talk'} />
+          {prompt && <PromptView prompt={prompt} handled={handled} takesFocus={takesFocus} />}
+        </div>
       </div>
       <Buttons buttons={work.buttons}>
         {work.question?.isDue && (

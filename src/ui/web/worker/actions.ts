@@ -4,34 +4,60 @@ import { followClick } from '../../ink/input/click.ts';
 import { changeInputLine, clearFilter, findActions } from '../../ink/input/find.ts';
 import { pasteTooLong } from '../../ink/input/input.ts';
 import { xrayActions } from '../../ink/input/xray.ts';
-import type { Scene } from '../../ink/scene.ts';
 import type { Demo } from '../../tutor/demo/demo.ts';
 import { withInputLine } from '../../tutor/find.ts';
 import { isAtPrompt } from '../../tutor/scene.ts';
 import type { Session } from '../../tutor/session.ts';
 import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { beginning } from '../../tutor/state.ts';
+import { paneText } from '../../tutor/text/pane.ts';
 import type { Action } from '../frame/frame.ts';
-import { bindingsOn, pageKeymap } from '../frame/keys.ts';
+import { bindingsOn, pageKeymap, screenBindings } from '../frame/keys.ts';
+import { asksForTrace, type PaneTab } from '../frame/pane.ts';
+import type { PageScene } from '../frame/parts.ts';
 import type { Link } from '../link.ts';
 import { send } from './scope.ts';
 
 export function createActions(
   session: Session,
-  look: () => Scene,
+  look: () => PageScene,
   demo: () => Promise<Demo>,
   open: (link: Link) => void,
 ): (action: Action) => void {
   const find = findActions(session, look, (click) => act(click), pageKeymap);
 
+  const give = (bindings: typeof pageKeymap, name: string): boolean => {
+    const action = bindings.find(({ keys }) => keys.includes(name))?.action;
+    if (action === 'tab') xrayActions(session, look).tab(name);
+    else if (action === 'palette') find.palette();
+    else if (action) session.give(action, name);
+    return action !== undefined;
+  };
+
   const press = (name: string): unknown => {
     const scene = look();
     const shell = isAtPrompt(scene) ? session.shell : undefined;
     if (shell?.isSearching && shell.press(name, '')) return;
-    const action = bindingsOn(scene).find(({ keys }) => keys.includes(name))?.action;
-    if (action === undefined) return shell?.press(name, '');
-    if (action === 'tab') return xrayActions(session, look).tab(name);
-    return action === 'palette' ? find.palette() : session.give(action, name);
+    const isBlank = shell?.terminal.editor.line === '';
+    if (name === 'esc' && isBlank && scene.overlay) return close();
+    if (name === 'enter' && shell && !isBlank) showPresent();
+    return give(screenBindings(scene), name) || shell?.press(name, '');
+  };
+
+  /** A command runs now, so the view beside it leaves the past. */
+  const showPresent = () => {
+    session.cluster.history.look(undefined);
+    if (look().overlay === 'trace') session.move({ trace: undefined });
+  };
+
+  const selectTab = (tab: PaneTab) => {
+    // The X-ray returns to its last subject.
+    if (tab === 'xray' && session.state.partId !== '') return session.send({ type: 'overlay.open', overlay: 'xray' });
+    if (tab !== 'scene') return session.give(tab, paneText[session.state.language].tabs[tab]);
+    const wasOnMap = look().overlay === 'map';
+    session.move({ closeUp: '' });
+    session.send({ type: 'overlay.closeAll' });
+    if (asksForTrace(look()) && !wasOnMap) session.give('map');
   };
 
   const edit = (text: string, change: () => void) =>
@@ -42,7 +68,9 @@ export function createActions(
   const run = (line: string) => {
     const isRepeated = line === lastClicked && session.shell?.terminal.isBusy;
     lastClicked = line;
-    if (isAtPrompt(look()) && !isRepeated) session.shell?.submit(line);
+    if (isRepeated || !isAtPrompt(look())) return;
+    showPresent();
+    session.shell?.submit(line);
   };
 
   /** Closes what is on top, with its filter. */
@@ -69,6 +97,10 @@ export function createActions(
     switch (action.kind) {
       case 'key':
         return press(action.name);
+      case 'viewKey':
+        return give(bindingsOn(look()), action.name);
+      case 'paneTab':
+        return selectTab(action.tab);
       case 'type':
         return edit(action.text, () =>
           action.text.includes('\n') ? shell?.paste(action.text) : shell?.press('', action.text),

@@ -21,11 +21,12 @@ import { type PageScene, sheetPixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';
 import type { Start } from '../messages.ts';
 import { createActions } from './actions.ts';
+import { createClockHolder } from './clock-holder.ts';
 import { keepOutput } from './kept-output.ts';
 import { goTo, type Places, placeOf } from './places.ts';
 import { onMessage, send, show } from './scope.ts';
 
-/** The width of a letter in the views that the terminal's functions draw. */
+/** The tutor counts its width in letters. */
 const cellPixels = 8;
 const theme = createTheme({ hasColour: true, isAscii: false });
 
@@ -79,13 +80,14 @@ export function startHtmlTutor(
     session.say(text === '' ? words.nothing : words.done);
   };
   const draw = createFrameGate(paint, () => session.cluster.clock().speed < 1);
+  const holder = createClockHolder(() => session);
   const session: Session = createSession(options, {
     pages: () => [0],
     hidesCluster: ({ overlay, screen }) => screen === 'list' && !overlay,
     onChange: () => draw(false),
     onLoaded: () => draw(true),
     welcomeCluster: () => demo?.cluster ?? noCluster,
-    commands: { copy, mouse: (word) => session.say(session.text().prompt.notHere(word)) },
+    commands: { ...holder.commands, copy, mouse: (word) => session.say(session.text().prompt.notHere(word)) },
   });
   const syncOutput = keepOutput(session, start.link);
   const act = createActions(session, look, loadDemo, (link) => goTo(link, session, places));
@@ -105,6 +107,7 @@ export function startHtmlTutor(
       await until(() => !look().isLoading);
       await loadLazyFiles();
       if (!isStale) act(action);
+      holder.follow();
       handled++;
       draw(true);
     });
@@ -112,6 +115,7 @@ export function startHtmlTutor(
 
   options.platform.program.onExit((status) => status === bugStatus || session.keepAtExit());
   session.actor.subscribe(() => draw(false));
+  session.set({ hasViewsBeside: true });
   resize(start.width);
   openFirstScreen(session);
   if (start.link.view !== undefined) goTo({ view: start.link.view, path: start.link.path }, session, places);

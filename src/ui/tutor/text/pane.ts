@@ -1,0 +1,46 @@
+/** Texts of the page's pane: its tabs, and the heads of its tables. */
+const english = {
+  tabs: { scene: 'Scene', xray: 'X-ray', timeline: 'Timeline', trace: 'Trace', why: 'Why?' },
+  wholeCluster: 'Whole cluster',
+  clock: 'The cluster’s clock',
+  moment: 'Moment',
+  plugins: 'Filters and scores, one by one',
+  allMarks: (count: number) => `What happened (${count})`,
+  andMore: (count: number) => `and ${count} more`,
+  columns: {
+    time: 'Time',
+    who: 'From → to',
+    message: 'Message',
+    state: 'State',
+    name: 'Name',
+    reason: 'Reason',
+    resource: 'Resource',
+    queue: 'Queue',
+    event: 'Event',
+    filters: 'filters',
+  },
+};
+
+const spanish: typeof english = {
+  tabs: { scene: 'Escena', xray: 'Radiografía', timeline: 'Cronología', trace: 'Traza', why: '¿Por qué?' },
+  wholeCluster: 'Todo el clúster',
+  clock: 'El reloj del clúster',
+  moment: 'Momento',
+  plugins: 'Filtros y puntuaciones, uno por uno',
+  allMarks: (count) => `Lo que pasó (${count})`,
+  andMore: (count) => `y ${count} más`,
+  columns: {
+    time: 'Hora',
+    who: 'De → a',
+    message: 'Mensaje',
+    state: 'Estado',
+    name: 'Nombre',
+    reason: 'Motivo',
+    resource: 'Recurso',
+    queue: 'Cola',
+    event: 'Evento',
+    filters: 'filtros',
+  },
+};
+
+export const paneText = { en: english, es: spanish };

@@ -1,0 +1,89 @@
+/** The pane beside the shell. Its tabs are the tutor's overlays; without an overlay it shows the scene. */
+
+import { type ClusterOverlay, isClusterOverlay, type TutorScene } from '../../tutor/scene.ts';
+import { pageText } from '../../tutor/text/page.ts';
+import { paneText } from '../../tutor/text/pane.ts';
+import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
+import type { Button, Sheet } from './frame.ts';
+import { bindingsOn } from './keys.ts';
+import { commandButton, type PageScene, widePixels } from './parts.ts';
+import { timelineSheet } from './timeline.ts';
+import { xraySheet } from './xray/xray.ts';
+
+const TABS = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
+export type PaneTab = (typeof TABS)[number];
+
+export interface Pane {
+  readonly tab: PaneTab;
+  readonly tabs: readonly { readonly id: PaneTab; readonly label: string }[];
+  /** Switches between a lesson's scene and the whole cluster. */
+  readonly scope: Button | undefined;
+  /** The short cuts of the open view, as the keymap names them. */
+  readonly keys: readonly string[];
+}
+
+export interface Clock {
+  readonly label: string;
+  readonly isPaused: boolean;
+  readonly speed: string;
+  readonly buttons: Readonly<Record<'faster' | 'oneEvent' | 'pause' | 'rewind' | 'seek' | 'slower', Button>>;
+}
+
+const sheets = { map: mapSheet, timeline: timelineSheet, trace: traceSheet, why: whySheet, xray: xraySheet };
+
+export function paneOf(scene: PageScene): Pane {
+  const { lesson, overlay, state } = scene;
+  const words = paneText[state.language];
+  const shown = shownView(scene);
+  const tab = shown === undefined || shown === 'map' ? 'scene' : shown;
+  const scope: Button =
+    shown === 'map'
+      ? { label: words.wholeCluster, action: { kind: 'paneTab', tab: 'scene' }, isPrimary: true }
+      : commandButton('map', words.wholeCluster);
+  return {
+    tab,
+    tabs: TABS.map((id) => ({ id, label: words.tabs[id] })),
+    scope: tab === 'scene' && (lesson || shown) ? scope : undefined,
+    keys: isClusterOverlay(overlay) ? bindingsOn(scene).flatMap(({ keys }) => keys) : [],
+  };
+}
+
+/** @returns the view that the learner has opened, else the trace if a step or a presenter asks for it */
+function shownView(scene: PageScene): ClusterOverlay | undefined {
+  return scene.state.overlays.findLast(isClusterOverlay) ?? (asksForTrace(scene) ? 'trace' : undefined);
+}
+
+export function asksForTrace({ lesson, pixels, screen, state }: PageScene): boolean {
+  if (screen === 'talk' && state.stage.pane === 'trace') return true;
+  return pixels >= widePixels && lesson?.show.includes('trace') === true;
+}
+
+/** @returns undefined while the pane shows the scene */
+export function viewOf(scene: PageScene): Sheet | undefined {
+  const overlay = shownView(scene);
+  if (!overlay) return undefined;
+  const isOnTop = overlay === scene.overlay && !scene.window;
+  if (isOnTop) return sheets[overlay](scene);
+  // Only the view on top can be filtered.
+  const { field: _, ...sheet } = sheets[overlay]({ ...scene, overlay });
+  return sheet;
+}
+
+export function clockOf({ cluster, state, text }: TutorScene): Clock {
+  const { isPaused, speed } = cluster.clock();
+  const words = pageText[state.language];
+  const button = (command: Exclude<keyof Clock['buttons'], 'pause'>) => commandButton(command, text.keys[command]);
+  return {
+    label: paneText[state.language].clock,
+    isPaused,
+    speed: text.clock.speed(speed),
+    buttons: {
+      pause: commandButton('pause', isPaused ? words.resume : words.pause),
+      oneEvent: button('oneEvent'),
+      slower: button('slower'),
+      faster: button('faster'),
+      rewind: button('rewind'),
+      seek: button('seek'),
+    },
+  };
+}
