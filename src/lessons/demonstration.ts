@@ -4,6 +4,7 @@ import type { Lesson, LessonLanguage } from './lesson.ts';
 import type { Prepared } from './start/prepare.ts';
 import { solutionAt, stepsBetween, taskFor } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
+import { isSlowly } from './texts/slowly.ts';
 
 /** Pause between two commands, for reading the output. */
 export const readingSeconds = 3;
@@ -17,6 +18,7 @@ export async function demonstrate(
   write: (text: string) => void,
 ): Promise<void> {
   write(`${shell.prompt()}${line}\n`);
+  if (isSlowly(line)) return;
   await shell.run(line, write, new AbortController().signal);
   world.advance(readingSeconds * 1_000_000);
 }

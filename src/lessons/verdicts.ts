@@ -7,6 +7,7 @@ import type { Lesson, Question } from './lesson.ts';
 import type { LessonPlay } from './run.ts';
 import { hasGoals } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
+import { isSlowly } from './texts/slowly.ts';
 
 export interface Verdict {
   /** Id of the question's step. */
@@ -98,5 +99,5 @@ export function hasShown(run: LessonPlay, question: number): boolean {
 export function showingCommand(lesson: Lesson, question: number): string | undefined {
   const id = lesson.steps[observedAt(lesson, question)]?.id ?? '';
   // All languages show the same commands.
-  return commandsIn(lesson.texts.en.steps[id] ?? '').at(-1);
+  return commandsIn(lesson.texts.en.steps[id] ?? '').findLast((line) => !isSlowly(line));
 }

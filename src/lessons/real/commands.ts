@@ -33,7 +33,7 @@ const WITH_VALUE = [
 const SWITCHES = ['--force', '--overwrite', '--wait'];
 /** Commands that need the simulation or its machines. On the learner's computer they would do something else. */
 const SIMULATED =
-  /(?:^|[|;&(`]|\b(?:do|then|else|sudo|watch))\s*(advance|clock|cloud|crictl|etcdctl|explain|fault|fork|kubeadm|rewind|scp|share|ssh|trace|why)(?=\s|$)/;
+  /(?:^|[|;&(`]|\b(?:do|then|else|sudo|watch))\s*(advance|clock|cloud|crictl|despacio|etcdctl|explain|fault|fork|kubeadm|rewind|scp|share|slowly|ssh|trace|why)(?=\s|$)/;
 
 export interface Scope {
   /** The only namespace that may be named. */

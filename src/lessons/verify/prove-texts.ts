@@ -7,6 +7,7 @@ import { LANGUAGES, type Lesson, type LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
 import { assignmentAt, standaloneTask, stepsBetween, taskFor } from '../tasks.ts';
 import { commandsIn } from '../texts/commands-in.ts';
+import { isSlowly } from '../texts/slowly.ts';
 import { type CheckResult, result, type Typed, typeLine } from './proving.ts';
 import { type Play, type Typist, typistsFor, WAIT } from './typist.ts';
 
@@ -112,7 +113,9 @@ async function created(again: () => Prepared, lesson: Lesson): Promise<readonly 
 /** The commands of each step, hint and note. */
 function commandsOf({ texts }: Lesson, lang: LessonLanguage): string[][] {
   const { steps, hints, notes } = texts[lang];
-  return [steps, hints, notes].flatMap((part) => Object.values(part)).map(commandsIn);
+  return [steps, hints, notes]
+    .flatMap((part) => Object.values(part))
+    .map((text) => commandsIn(text).filter((line) => !isSlowly(line)));
 }
 
 /** All commands of the steps, hints and notes. Where a task builds on them, each runs in its place; otherwise each runs once. */

@@ -5,6 +5,7 @@ import { SECOND } from '../../sim/lib/units.ts';
 import { readingSeconds } from '../demonstration.ts';
 import type { LessonLanguage } from '../lesson.ts';
 import type { Prepared } from '../start/prepare.ts';
+import { isSlowly } from '../texts/slowly.ts';
 import { withinLimit } from '../time-limit.ts';
 
 export interface CheckResult {
@@ -91,6 +92,7 @@ export async function typeLine(
   line: string,
   pauseSeconds = readingSeconds,
 ): Promise<Typed> {
+  if (isSlowly(line)) return { line, exitCode: 0, output: '' };
   let output = '';
   const write = (text: string) => {
     output += text;

@@ -182,6 +182,14 @@ export function* resumeInPieces(session: Replay, saved: Booted, inputs: number):
   return world;
 }
 
+/**
+ * Runs a fork on to `until`, with the inputs that its original got after the fork.
+ * @param inputs  all inputs of the original
+ */
+export function followInPieces(fork: World, inputs: readonly LoggedInput[], until: Us): Generator<number, void, void> {
+  return replayInputs(fork, inputs.slice(fork.inputs.length), until, Number.POSITIVE_INFINITY);
+}
+
 /** The world before the first input of a session. */
 export function beginningOf({ spec, seed, origin }: Pick<Replay, 'spec' | 'seed' | 'origin'>): World {
   return origin === undefined ? createWorld(spec, seed) : worldFromSavedState(spec, seed, origin).world;

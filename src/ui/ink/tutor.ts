@@ -46,7 +46,7 @@ export function createTutor(options: TutorOptions, theme: Theme): Tutor {
     () => {
       if (!session.refresh()) session.send({ type: 'frame' });
     },
-    () => session.cluster.clock().speed < 1,
+    () => session.state.isSlowly || session.cluster.clock().speed < 1,
   );
   const session: Session = createSession(options, {
     hasEditor: true,

@@ -1,4 +1,5 @@
 /** Plays a lesson by itself, typing at the prompt as a learner would; the user may type too. */
+import { isSlowly } from '../../lessons/texts/slowly.ts';
 import type { Session } from './session.ts';
 import { isLastPage, isUnanswered } from './step.ts';
 
@@ -27,9 +28,11 @@ export function autoplay(session: Session): void {
     if (stepIndex !== lesson.stepIndex) {
       ({ stepIndex } = lesson);
       // Do not repeat commands, except those of a solution.
-      commands = run.autoplay.commands.filter((command) => lesson.kind === 'do' || !typed.has(command));
+      commands = run.autoplay.commands.filter(
+        (command) => lesson.kind === 'do' || isSlowly(command) || !typed.has(command),
+      );
     }
-    if (wait-- > 0 || shell.terminal.isBusy) return;
+    if (state.isSlowly || wait-- > 0 || shell.terminal.isBusy) return;
     if (!isLastPage(state)) return session.give('next');
     // Once the evidence has been printed, answer without running more commands.
     if (isUnanswered(lesson) && lesson.question?.seen) commands = [];

@@ -57,6 +57,7 @@ export type TutorEvent =
   | { readonly type: 'page.turn'; readonly page: number }
   | { readonly type: 'command.offer' }
   | { readonly type: 'command.run'; readonly line: string }
+  | { readonly type: 'slowly.begin' | 'slowly.end' }
   | { readonly type: 'stage.change'; readonly stage: Partial<StageState> }
   | { readonly type: 'talk.improvise' | 'talk.resume' }
   | ({ readonly type: 'overlay.open'; readonly overlay: Overlay } & Opening)
@@ -95,6 +96,8 @@ const tutor = setup({
     ),
   },
   guards: {
+    isSlowly: ({ context }) => context.isSlowly,
+    isSlowlyOver: ({ context }) => !context.isSlowly,
     isRepairedEarly: ({ context }) => context.lesson?.stepAfterRepair !== undefined,
     // The first command of a solution may meet the goals only for a while, so the others come before any wait.
     needsOnlyTime: ({ context }) =>
@@ -134,6 +137,9 @@ const opens = (screen: Screen) => ({ guard: { type: 'isScreen', params: screen }
 const staysWhile = (overlay: Overlay | undefined) =>
   ({ guard: { type: 'isCovered', params: overlay }, target: 'choosing' }) as const;
 const shows = (overlay: Overlay) => ({ guard: { type: 'isOnTop', params: overlay }, target: overlay }) as const;
+
+const nextHop = { guard: 'isSlowly', actions: run('nextHop') } as const;
+const endSlowly = { guard: 'isSlowly', actions: run('endSlowly') } as const;
 
 const takeLesson = change<'lesson.change'>((draft, { lesson, pages, trace }) => {
   const before = draft.lesson;
@@ -205,13 +211,14 @@ export const tutorMachine = tutor.createMachine({
         list: { description: 'Lessons, paths through them, the exam and the sandbox.' },
         sandbox: {
           description: 'A cluster and a shell without a task.',
-          on: { enter: { actions: run('takeCommand') } },
+          on: { enter: [nextHop, { actions: run('takeCommand') }] },
         },
         lesson: {
           initial: 'choosing',
           on: {
             'lesson.change': { target: '.choosing', actions: takeLesson },
             'page.turn': { target: '.choosing', actions: turnPage },
+            'slowly.begin': '.slowly',
             'command.offer': { actions: change<'command.offer'>(offerCommand) },
             'command.run': {
               target: '.choosing',
@@ -225,6 +232,7 @@ export const tutorMachine = tutor.createMachine({
           states: {
             choosing: {
               always: [
+                { guard: 'isSlowly', target: 'slowly' },
                 { guard: 'isRepairedEarly', target: 'repairedEarly' },
                 { guard: 'needsOnlyTime', target: 'waiting' },
                 { guard: 'hasDueCommand', target: 'command' },
@@ -236,6 +244,11 @@ export const tutorMachine = tutor.createMachine({
                 { guard: 'isTask', target: 'solved' },
                 { target: 'read' },
               ],
+            },
+            slowly: {
+              description: 'The consequences of the last change are being played.',
+              always: { guard: 'isSlowlyOver', target: 'choosing' },
+              on: { enter: nextHop },
             },
             command: {
               description: 'A command of this page has not run.',
@@ -271,6 +284,7 @@ export const tutorMachine = tutor.createMachine({
           initial: 'scripted',
           on: {
             'page.turn': { actions: turnPage },
+            enter: nextHop,
           },
           states: {
             scripted: { description: 'Each key shows the next beat.', on: { 'talk.improvise': 'improvising' } },
@@ -374,6 +388,11 @@ export const tutorMachine = tutor.createMachine({
         },
         enter: { actions: change<'enter'>(dropQuestion) },
         'command.run': { actions: change<'command.run'>(dropQuestion) },
+        'slowly.begin': { actions: change<'slowly.begin'>((draft) => Object.assign(draft, { isSlowly: true })) },
+        'slowly.end': { actions: change<'slowly.end'>((draft) => Object.assign(draft, { isSlowly: false })) },
+        'screen.open': endSlowly,
+        'overlay.open': endSlowly,
+        'talk.resume': endSlowly,
       },
     },
     loading: {

@@ -128,6 +128,8 @@ export interface TutorState extends Positions, Settings {
   readonly isConfirmed: boolean;
   /** The commands that the view carries out in its own way; the machine emits them without deciding. */
   readonly viewCommands: readonly string[];
+  /** `slowly` is playing, so Enter goes to its next hop. */
+  readonly isSlowly: boolean;
   readonly lesson: LessonView | undefined;
   readonly reading: Reading;
   /** The open overlays, the visible one last. */
@@ -170,6 +172,7 @@ export function createState(language: Language): TutorState {
     asking: undefined,
     isConfirmed: false,
     viewCommands: [],
+    isSlowly: false,
     lesson: undefined,
     reading: { pages: [0], page: 0, ran: [], offered: undefined },
     overlays: [],

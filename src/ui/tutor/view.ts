@@ -12,6 +12,7 @@ import type { Crash } from '../../sim/cluster/world.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { Picture } from './pictures/picture.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
+import type { Slowly } from './slowly/player.ts';
 import type { GoalView, QuestionView, TaskView, VerdictView } from './task-view.ts';
 import type { Text } from './text/en.ts';
 import type { Language } from './text/language.ts';
@@ -381,6 +382,8 @@ export interface ClusterProvider {
   /** Runs at full speed to the next mark and pauses there, or after ten simulated minutes without one. */
   seek(onArrival: (mark: MarkView | undefined) => void): void;
   readonly history: HistoryProvider;
+  /** While it plays, all views show the moment of its beat. Absent if the cluster has no past. */
+  readonly slowly?: Slowly;
   readonly faults: FaultProvider;
   /**
    * @param keyFolder  adds the exact state, with which this user opens it without a long replay

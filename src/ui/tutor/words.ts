@@ -23,6 +23,7 @@ export const words = [
   { command: 'goal', en: 'goal', es: 'objetivo', screens: lesson },
   { command: 'more', en: 'more', es: 'más', screens: lesson },
   { command: 'undo', en: 'undo', es: 'deshacer', screens: ['lesson', 'sandbox'] },
+  { command: 'slowly', en: 'slowly', es: 'despacio', screens: cluster },
   { command: 'map', en: 'map', es: 'mapa', screens: cluster },
   { command: 'trace', en: 'trace', es: 'traza', screens: cluster },
   { command: 'xray', en: 'xray', es: 'radiografía', screens: cluster, takes: 'name' },

@@ -114,7 +114,12 @@ test('hints leave a fault as soon as it is repaired', async () => {
 
 test("the timeline drops what came after the moment that the shell's rewind went back to", async () => {
   const { world, type } = await atTheTask('service-selector');
-  const history = createHistory(world, world.now, () => {});
+  const history = createHistory(
+    world,
+    world.now,
+    () => {},
+    () => undefined,
+  );
   await type('sleep 30');
   history.typed('kubectl delete deploy web');
   await type('kubectl delete deploy web; sleep 5');

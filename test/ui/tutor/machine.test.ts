@@ -52,7 +52,7 @@ const question: LessonView = { ...fakeQuestion, commands: [] };
 const holding: LessonView = { ...task, goals: [{ text: 'It answers.', state: 'holding', detail: '4 s' }] };
 
 describe('in a lesson', () => {
-  const steps: Record<StepState, readonly [LessonView, readonly CommandId[], number[]?]> = {
+  const steps: Record<Exclude<StepState, 'slowly'>, readonly [LessonView, readonly CommandId[], number[]?]> = {
     command: [fakeLesson, ['takeCommand']],
     page: [text, [], [0, 0, 0]],
     question: [question, []],
@@ -69,6 +69,15 @@ describe('in a lesson', () => {
     const tutor = at(lesson, pages);
     expect(tutor.where().step).toBe(step);
     expect(tutor.send(enter)).toEqual(effects);
+  });
+
+  test('while `slowly` plays, Enter goes to its next hop, and afterwards to the next step again', () => {
+    const tutor = at(text);
+    tutor.send({ type: 'slowly.begin' }, change({ ...text }));
+    expect([tutor.where().step, tutor.send(enter)]).toEqual(['slowly', ['nextHop']]);
+    expect(tutor.send(open('timeline'))).toContain('endSlowly');
+    tutor.send(close, { type: 'slowly.end' });
+    expect([tutor.where().step, tutor.send(enter)]).toEqual(['read', ['nextStep']]);
   });
 
   test('Enter leads through the commands of each page to the question, and stops there', () => {

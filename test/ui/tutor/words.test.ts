@@ -32,6 +32,7 @@ const outcomes: Record<WordCommand, Check> = {
   goal: shows(/Goals:\n.*The client pod reaches/),
   more: calls('showMore'),
   undo: shows(/nothing yet that could be undone/),
+  slowly: shows(/nothing to play yet/),
   map: isAt({ overlay: 'map' }),
   trace: isAt({ overlay: 'trace' }),
   xray: shows(/X-ray: cp-1\/etcd/),

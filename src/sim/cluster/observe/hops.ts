@@ -116,7 +116,7 @@ export function subjectOf(message: Message, hop: Hop | undefined, subjects: Subj
 }
 
 /** @returns the part id of a process (`cp-1/etcd`), `laptop`, or for a process in a container its machine */
-function partOf(processId: string, state: KernelState): string {
+export function partOf(processId: string, state: KernelState): string {
   const host = processId.slice(0, processId.indexOf('/'));
   if (host === 'laptop') return host;
   const program = state.processes.get(processId)?.program ?? processId.slice(host.length + 1);

@@ -104,7 +104,7 @@ export function writersOf(trace: Trace): ReadonlyMap<number, Writer> {
 }
 
 /** @returns the revision created by a transaction; undefined if it changed nothing */
-function writtenBy(answer: unknown): number | undefined {
+export function writtenBy(answer: unknown): number | undefined {
   // The answer is missing if etcd never responded.
   const { ok, body } = (answer ?? {}) as { readonly ok?: boolean; readonly body?: Partial<TxnResponse> };
   if (ok !== true || body?.succeeded !== true) return undefined;

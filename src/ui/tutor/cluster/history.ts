@@ -15,7 +15,7 @@ const courseLimit = 5;
 const atOnceMs = 40;
 
 export interface History extends HistoryProvider {
-  /** The world on screen: a past one while the user looks back, else the current one. */
+  /** The world on screen: a past one while the user looks back or `slowly` plays, else the current one. */
   readonly shown: World;
   /** Continues replaying to the requested moment until `endMs` (`performance.now()`). @returns false when nothing was left to do */
   travel(endMs: number): boolean;
@@ -47,12 +47,14 @@ interface Branch extends BranchView {
 /**
  * @param earliestUs  earlier events get no marks: in a lesson, they would reveal the cause
  * @param onTurn      called when the world is replaced
+ * @param played      gives the world that `slowly` shows, if it is playing
  * @param earlier     commands typed before the world was saved
  */
 export function createHistory(
   world: World,
   earliestUs: number,
   onTurn: () => void,
+  played: () => World | undefined,
   earlier: readonly TypedCommand[] = [],
 ): History {
   const reader = createTraceReader();
@@ -79,7 +81,7 @@ export function createHistory(
     return true;
   };
   /** While replaying to a moment, the previously shown world. */
-  const shownNow = () => (lookingAtUs === undefined ? world : (past ?? world));
+  const shownNow = () => (lookingAtUs === undefined ? played() : past) ?? world;
   const rewound = watchRewinds(world);
   /** Drops what came after the moment that the world was rewound to. The shell's `rewind` does not announce itself. */
   const forget = () => {

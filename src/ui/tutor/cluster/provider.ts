@@ -11,6 +11,7 @@ import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import { traceRowsOf, wordsFor } from '../../../sim/cluster/observe/trace.ts';
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
+import { createSlowlyPlayer } from '../slowly/player.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
 import { inspect } from '../xray/inspect.ts';
@@ -125,6 +126,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
   };
   /** Call after the world was rewound or replaced. */
   const onWorldChanged = () => {
+    slowly.stop();
     traceCache = undefined;
     isPaused = true;
     seeking = undefined;
@@ -133,7 +135,12 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     keptAtUs = world.now;
     changes += 1_000_000;
   };
-  const history = createHistory(world, options.earliestUs, onWorldChanged, options.commands);
+  const slowly = createSlowlyPlayer(
+    world,
+    (): readonly TypedCommand[] => history.commands,
+    () => options.task?.().isSecret === true,
+  );
+  const history = createHistory(world, options.earliestUs, onWorldChanged, () => slowly.shown, options.commands);
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   const missingPast = isResumed(world) ? world.rebuildPast(options.earliestUs) : undefined;
   const traffic = createTraffic(() => history.shown);
@@ -179,7 +186,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     gateway,
     get revision() {
       // Heartbeats, probes and leases change nothing on the screen that cannot wait for the clock's next second.
-      return Math.floor(world.now / 1_000_000) + world.kernel.trace.notableCount + changes;
+      return Math.floor(world.now / 1_000_000) + world.kernel.trace.notableCount + changes + slowly.revision;
     },
     get repro() {
       const { spec, seed, now, inputs } = world;
@@ -196,9 +203,9 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
         ? processes.map((process) => ({ ...process, health: 'unrevealed', state: '' }))
         : processes;
     },
-    traffic: () => traffic.view(isPaused ? 0 : speed),
+    traffic: () => slowly.traffic() ?? traffic.view(isPaused ? 0 : speed),
     clock: () => ({
-      atUs: history.lookingAtUs ?? world.now,
+      atUs: history.lookingAtUs ?? history.shown.now,
       isPaused,
       isSeeking: seeking !== undefined,
       isLent: isPaused && running > 0 && !isHeld,
@@ -207,6 +214,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     }),
     xray: (partId) => xrayViewOf(history.shown, partId),
     history,
+    slowly,
     inspect: (id, tab) => inspect(history.shown, id, tab),
     subjects: (like) => subjectsOf(history.shown, like),
     faults: {
@@ -249,6 +257,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     pass(elapsedMs, budgetMs) {
       const start = performance.now();
       const end = start + budgetMs;
+      if (slowly.isPlaying) return slowly.pass(elapsedMs, start + budgetMs * bootingShare);
       if (history.travel(start + budgetMs * bootingShare)) {
         changes++;
         return;

@@ -10,4 +10,6 @@ export interface TrafficView {
   readonly arrived: readonly (Hop & { readonly atUs: number })[];
   /** Connections used recently, as `from>to`, at speeds too fast to show single messages. */
   readonly busy: ReadonlySet<string>;
+  /** Set while `slowly` plays. `index` counts from 0; `sentence` is plain text. */
+  readonly beat?: { readonly index: number; readonly count: number; readonly sentence: string };
 }

@@ -9,6 +9,7 @@ import { homeCommands } from './home.ts';
 import { lessonCommands } from './lesson.ts';
 import { menuCommands } from './menu.ts';
 import { presentCommands } from './present.ts';
+import { slowlyCommands } from './slowly.ts';
 import { timelineCommands } from './timeline.ts';
 import { viewCommands } from './views.ts';
 import { whyCommands } from './why.ts';
@@ -33,6 +34,7 @@ export function createCommands(session: Session) {
     ...lessonCommands(session),
     ...menuCommands(session),
     ...presentCommands(session),
+    ...slowlyCommands(session),
     ...timelineCommands(session),
     ...viewCommands(session),
     ...whyCommands(session),

@@ -14,6 +14,7 @@ export function lessonCommands(session: Session) {
     const { run } = session;
     const { stepIndex = 0 } = session.state.lesson ?? {};
     if (!run || step === undefined) return;
+    run.cluster.slowly?.stop();
     for (let index = stepIndex; index < step; index++) run.next();
     for (let index = stepIndex; index > step; index--) run.back();
     if (run.saveProblem) session.say(session.text().save.problem(run.saveProblem));

@@ -4,9 +4,12 @@ import { STAGE_PANES } from '../state.ts';
 
 export function presentCommands(session: Session) {
   return {
-    beatForward: () => session.presenter?.forward(),
+    beatForward: () => (session.state.isSlowly ? session.cluster.slowly?.next() : session.presenter?.forward()),
     beatBack: () => session.presenter?.back(),
-    checkpoint: () => session.presenter?.jump(),
+    checkpoint() {
+      session.cluster.slowly?.stop();
+      session.presenter?.jump();
+    },
     vote: (key: string) => session.presenter?.vote(Number(key) - 1),
     invite: () => (session.presenter?.invite ? session.presenter.invite() : session.say(session.text().present.noRoom)),
     /** `v` shows the next pane except the shell, a key with a digit the pane of that number, and any other the shell. */

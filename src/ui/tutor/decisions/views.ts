@@ -3,7 +3,7 @@ import { EXAMS, type ExamPlan, MAX_TASKS } from '../../../lessons/exam/plan.ts';
 import { withFilter } from '../find.ts';
 import type { TutorEvent } from '../machine.ts';
 import { type Settings, type TutorState, type Window, wholeTimeline } from '../state.ts';
-import { type Decision, move, type Outcome, say } from './outcome.ts';
+import { type Decision, effect, move, type Outcome, say } from './outcome.ts';
 
 const set = (settings: Partial<Settings>): Outcome => ({ type: 'set', settings });
 
@@ -50,7 +50,7 @@ export const viewDecisions: Readonly<Record<ViewCommand, Decision>> = {
   },
 
   blank: ({ state }) => [{ type: 'stage.change', stage: { cover: state.stage.cover ? undefined : 'black' } }],
-  leaveShell: () => [{ type: 'talk.resume' }],
+  leaveShell: ({ state }) => [state.isSlowly ? effect('endSlowly') : { type: 'talk.resume' }],
 
   examOther: ({ state }) =>
     replan(state, { certificate: EXAMS.find((name) => name !== state.exam.plan.certificate) ?? 'CKA' }),

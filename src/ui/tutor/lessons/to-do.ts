@@ -20,6 +20,7 @@ export function nextActionOf(scene: TutorScene): NextAction | undefined {
   const onEnter = (label: string): NextAction => ({ kind: 'enter', label });
   const advice = (markdown: string): NextAction => ({ kind: 'advice', markdown });
   const line = commandOnOffer(scene);
+  if (state.isSlowly && (screen !== 'talk' || isImprovising)) return onEnter(words.step.slowly);
   if (screen === 'sandbox') return line === undefined ? undefined : { kind: 'command', line };
   if (screen === 'exam')
     return pages.length > 1 ? onEnter(words.otherPage(state.exam.top + 1, pages.length)) : undefined;

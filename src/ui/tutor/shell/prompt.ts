@@ -1,4 +1,5 @@
 /** The tutor's one prompt: Enter alone, a digit and the tutor's words go to the tutor, and everything else to the shell. */
+import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { plainLetters } from '../matching.ts';
 import type { Session } from '../session.ts';
 import type { ClockView, ShellSession } from '../view.ts';
@@ -8,6 +9,9 @@ import { createShellPane, type ShellPane } from './shell-pane.ts';
 export function openPrompt(session: Session, shell: ShellSession, history: readonly string[]): ShellPane {
   let clockBefore: ClockView | undefined;
 
+  /** The step names it in one language, and the learner may type it in the other. */
+  const slowlyOnOffer = () => session.state.lesson?.commands.find(isSlowly);
+
   const obey = (line: string): boolean => {
     const { lesson, screen, text } = session.scene();
     const typed = line.trim();
@@ -15,6 +19,7 @@ export function openPrompt(session: Session, shell: ShellSession, history: reado
       session.send({ type: 'enter' });
       return screen !== 'talk';
     }
+    session.cluster.slowly?.stop();
     if (/^\d$/.test(typed) && lesson) {
       session.give('answer', typed);
       return true;
@@ -22,6 +27,8 @@ export function openPrompt(session: Session, shell: ShellSession, history: reado
     const { word, argument = '' } = readWord(line) ?? {};
     if (!word) return false;
     const [name = ''] = typed.split(/\s/, 1);
+    // A step may offer this word like a command.
+    if (word.command === 'slowly') session.send({ type: 'command.run', line: slowlyOnOffer() ?? line });
     if (word.screens.includes(screen)) session.give(word.command, name, argument);
     else session.say(text.prompt.notHere(name));
     return true;
@@ -32,6 +39,11 @@ export function openPrompt(session: Session, shell: ShellSession, history: reado
     echo: session.view.echo,
     onChange: session.view.onChange,
     obey,
+    onCancel() {
+      const wasPlaying = session.state.isSlowly;
+      session.cluster.slowly?.stop();
+      return wasPlaying;
+    },
     onLeave: () => session.give('quit', 'ctrl+d'),
     words: (start) =>
       wordsOn(session.scene().screen).flatMap(

@@ -89,6 +89,8 @@ export interface ShellHost {
   readonly onChange: () => void;
   /** Offers a line to the tutor first. @returns false if it is for the shell */
   readonly obey: (line: string) => boolean;
+  /** Offers Esc and Ctrl-C to the tutor first. @returns whether they have ended something there */
+  readonly onCancel?: () => boolean;
   /** Called on Ctrl-D in an empty line. */
   readonly onLeave: () => void;
   /** @returns the tutor's words that begin like this, for completion */
@@ -255,6 +257,7 @@ export function createShellPane(session: ShellSession, history: readonly string[
     }
     terminal.menu = undefined;
     if (menu && name === 'esc') return true;
+    if ((name === 'esc' || name === 'ctrl+c') && host.onCancel?.() && typedLine === '') return true;
     const pressed = pressKey(terminal.editor, name, typed);
     if (!pressed) return false;
     terminal.scrollback.offset = 0;

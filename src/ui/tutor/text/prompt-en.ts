@@ -16,6 +16,7 @@ export const promptEnglish = {
     toList: 'list of lessons',
     step: {
       read: 'next step',
+      slowly: 'next hop (Esc ends)',
       solved: 'next step',
       waiting: 'skip the wait',
       repairedEarly: 'you have already fixed it: see what happened',
@@ -34,6 +35,7 @@ export const promptEnglish = {
     goal: 'show the goals and the recent changes',
     more: 'on the last step: history and real cases',
     undo: 'take back your last change',
+    slowly: 'play what your last change set off, hop by hop',
     map: 'see the whole cluster',
     trace: 'see the messages between the components',
     xray: 'look inside a component or an object',

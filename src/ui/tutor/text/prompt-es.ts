@@ -13,6 +13,7 @@ export const promptSpanish: typeof promptEnglish = {
     toList: 'lista de lecciones',
     step: {
       read: 'paso siguiente',
+      slowly: 'siguiente salto (Esc termina)',
       solved: 'paso siguiente',
       waiting: 'saltar la espera',
       repairedEarly: 'ya lo arreglaste: ver qué pasó',
@@ -31,6 +32,7 @@ export const promptSpanish: typeof promptEnglish = {
     goal: 'ver los objetivos y los cambios recientes',
     more: 'en el último paso: historia y casos reales',
     undo: 'deshacer tu último cambio',
+    slowly: 'ver paso a paso lo que desencadenó tu último cambio',
     map: 'ver el clúster entero',
     trace: 'ver los mensajes entre los componentes',
     xray: 'mirar dentro de un componente o un objeto',

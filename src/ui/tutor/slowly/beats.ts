@@ -1,0 +1,130 @@
+/** Merges the facts that a change has set off into a few beats. Pods that go through the same steps together share their beats. */
+import type { Fact, FactKind } from '../../../sim/cluster/observe/consequences/fact.ts';
+import type { Change } from './change.ts';
+
+export interface Beat {
+  /** `direct`: the user's change on a machine. `again`: later pods go the way of the first ones. */
+  readonly kind: FactKind | 'again' | 'direct';
+  readonly facts: readonly Fact[];
+  /** The moment to show: all its facts have happened. */
+  readonly atUs: number;
+}
+
+interface OpenBeat extends Beat {
+  readonly facts: Fact[];
+  atUs: number;
+  /** The beat in which its pods were first named. */
+  wave?: OpenBeat | undefined;
+}
+
+const mostBeats = 15;
+/** Equal facts within this time are one beat. */
+const togetherUs = 500_000;
+/** A kube-proxy that has just written its rules waits this long before it does so again. */
+const syncPeriodUs = 1_100_000;
+/** The kinds that are dropped first from a story that is too long. */
+const dispensable: readonly Beat['kind'][] = ['removed', 'pulling', 'stopping', 'rules', 'balanced', 'scaled', 'phase'];
+
+export interface Beats {
+  /** @returns false if it only repeats what is known */
+  add(fact: Fact): boolean;
+  all(): readonly Beat[];
+}
+
+export function createBeats({ direct, atUs }: Change): Beats {
+  const beats: OpenBeat[] = direct ? [{ kind: 'direct', facts: [], atUs }] : [];
+  const byTopic = new Map<string, OpenBeat>();
+  const waves = new Map<string, OpenBeat>();
+  const known = new Set<string>();
+  /** The last fact of each pod that repeats an earlier beat. */
+  const repeated = new Map<string, Fact>();
+  /** The last new change of a Service. kube-proxy writes its rules more often, but only this makes them differ. */
+  let serviceChange = '';
+
+  return {
+    add(fact) {
+      const { kind, subject, actor } = fact;
+      if (kind === 'rules' && serviceChange === '') return false;
+      const topic = kind === 'rules' ? `rules ${serviceChange}` : topicOf(fact);
+      const name = `${subject.kind} ${subject.namespace}/${subject.name}`;
+      const identity = `${topic} ${name} ${actor}`;
+      if (known.has(identity)) return false;
+      known.add(identity);
+      const isPod = subject.kind === 'Pod';
+      const told = byTopic.get(topic);
+      const beat: OpenBeat = told ?? { kind, facts: [], atUs: fact.atUs };
+      const wave = isPod ? waves.get(name) : undefined;
+      // Each time that a rollout scales a ReplicaSet, another round begins.
+      const isSameRound =
+        kind === 'scaled' || !beats.slice(beats.indexOf(beat)).some((later) => later.kind === 'scaled');
+      const isTogether = isSameRound && fact.atUs - beat.atUs <= (kind === 'rules' ? syncPeriodUs : togetherUs);
+      if (told && !isTogether && (!wave || wave !== told.wave)) {
+        if (isPod) repeated.set(name, fact);
+        if (isPod && !wave) waves.set(name, { ...beat });
+        return isPod;
+      }
+      if (!told) {
+        beats.push(beat);
+        byTopic.set(topic, beat);
+        beat.wave = wave ?? beat;
+        if (kind === 'joined' || kind === 'left') serviceChange = kind;
+      }
+      if (isPod && !wave && beat.wave) waves.set(name, beat.wave);
+      if (kind === 'stored' && subject.kind === 'Service') serviceChange ||= kind;
+      beat.facts.push(fact);
+      beat.atUs = fact.atUs;
+      return true;
+    },
+    all() {
+      const facts = [...repeated.values()].filter(
+        ({ subject }) => !beats.some((beat) => beat.facts.some((told) => told.subject.name === subject.name)),
+      );
+      const endUs = Math.max(...[...repeated.values()].map((fact) => fact.atUs));
+      const again: Beat[] = facts.length > 0 ? [{ kind: 'again', facts, atUs: endUs }] : [];
+      // The rules of a new Service are written again at once, with its endpoints.
+      const early = byTopic.has('rules joined') ? byTopic.get('rules stored') : undefined;
+      let latestUs = 0;
+      return [
+        ...shortened(
+          beats.filter((beat) => beat !== early),
+          mostBeats - again.length,
+        ),
+        ...again,
+      ].map(({ kind, facts, atUs }) => {
+        latestUs = Math.max(latestUs, atUs);
+        return { kind, facts, atUs: latestUs };
+      });
+    },
+  };
+}
+
+/** Facts with the same topic fit in one sentence. */
+function topicOf({ kind, subject, actor, detail }: Fact): string {
+  const program = actor.slice(actor.indexOf('/') + 1);
+  switch (kind) {
+    case 'asked':
+    case 'stored':
+    case 'balanced':
+      return `${kind} ${detail}`;
+    case 'scaled': {
+      const [before = 0, after = 0] = detail.split(' ').map(Number);
+      return `${kind} ${subject.kind} ${after > before}`;
+    }
+    case 'created':
+    case 'phase':
+      return `${kind} ${subject.kind} ${detail}`;
+    case 'warning':
+      return `${kind} ${program} ${detail.split(' ', 2).join(' ')}`;
+    default:
+      return `${kind} ${subject.kind} ${program}`;
+  }
+}
+
+function shortened(all: readonly Beat[], most: number): Beat[] {
+  const beats = [...all];
+  for (const kind of dispensable) {
+    const last = beats.findLastIndex((beat) => beat.kind === kind);
+    if (beats.length > most && last >= 0) beats.splice(last, 1);
+  }
+  return beats.slice(0, most);
+}

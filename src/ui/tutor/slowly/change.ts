@@ -1,0 +1,55 @@
+/** Finds the user's last changes in a world's input log. */
+import { type Input, isChange, type LoggedInput } from '../../../sim/cluster/world.ts';
+import { text } from '../../../sim/lib/fields.ts';
+
+export interface Change {
+  /** The command as it was typed. */
+  readonly line: string;
+  readonly atUs: number;
+  /** Time of its last input. */
+  readonly endUs: number;
+  /** Its first input that does not go through the API, such as a fault. */
+  readonly direct: Input | undefined;
+  /** The machines that such inputs have touched. */
+  readonly hosts: readonly string[];
+}
+
+/** A command line, and the number of inputs before it. */
+export interface Typed {
+  readonly line: string;
+  readonly inputs: number;
+}
+
+/**
+ * Only typed commands count. The inputs before them have set up the lesson, and would give its cause away.
+ * @param machines  the names of all machines
+ * @returns         newest first
+ */
+export function changesIn(
+  inputs: readonly LoggedInput[],
+  typed: readonly Typed[],
+  machines: readonly string[],
+): Change[] {
+  const changes = typed.flatMap((command, index) => {
+    const own = inputs
+      .slice(command.inputs, typed[index + 1]?.inputs)
+      .filter(({ input, refused }) => refused !== true && isChange(input) && !isOnLaptop(input));
+    const [first, last] = [own[0], own.at(-1)];
+    if (!first || !last) return [];
+    const direct = own.flatMap(({ input }) => (input.type === 'request' || input.type === 'feed' ? [] : input));
+    const hosts = [...new Set(direct.flatMap((input) => hostsOf(input, machines)))];
+    return { line: command.line, atUs: first.at, endUs: last.at, direct: direct[0], hosts };
+  });
+  return changes.reverse();
+}
+
+/** A file that the user saves changes nothing in the cluster. */
+function isOnLaptop(input: Input): boolean {
+  return input.type !== 'request' && text(input, 'host') === 'laptop';
+}
+
+function hostsOf(input: Input, machines: readonly string[]): string[] {
+  const values = Object.values(input.type === 'fault' ? input.fault : input).flat();
+  const named = values.map((value) => String(value).split('/', 1)[0]);
+  return machines.filter((machine) => named.includes(machine));
+}

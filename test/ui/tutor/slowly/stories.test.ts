@@ -1,0 +1,120 @@
+/** What `slowly` says about real commands. */
+import { beforeEach, expect, test } from 'vitest';
+import { prepare } from '../../../../src/lessons/start/prepare.ts';
+import { runAllSteps } from '../../../../src/sim/cluster/world.ts';
+import type { Typed } from '../../../../src/ui/tutor/slowly/change.ts';
+import { createDemonstrator } from '../../../../src/ui/tutor/slowly/demonstrator.ts';
+import { allNotes } from '../../../../src/ui/tutor/slowly/notes.ts';
+import { sentenceAt } from '../../../../src/ui/tutor/slowly/sentences.ts';
+import { findStory } from '../../../../src/ui/tutor/slowly/story.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+
+const SECOND = 1_000_000;
+const open = (id: string) => prepare(lessons.find((lesson) => lesson.id === id)!);
+let prepared: Awaited<ReturnType<typeof open>>;
+let typed: Typed[];
+
+async function type(line: string, seconds = 20) {
+  typed.push({ line, inputs: prepared.world.inputs.length });
+  await prepared.shell.run(line, () => {}, new AbortController().signal);
+  prepared.world.advance(seconds * SECOND);
+}
+const story = (isSecret = false) => runAllSteps(findStory(prepared.world, typed, isSecret));
+const kinds = (isSecret = false) =>
+  story(isSecret)
+    ?.beats.map(({ kind }) => kind)
+    .join(' ');
+function sentences(language: 'en' | 'es' = 'en') {
+  const found = story()!;
+  return found.beats.map((_, index) => sentenceAt(found, index, language));
+}
+
+beforeEach(async () => {
+  prepared = await open('press-enter');
+  typed = [];
+});
+const withWeb = () =>
+  type('kubectl uncordon node-1 node-2 node-3; kubectl apply -f web.yaml; kubectl expose deploy web');
+
+test('a new replica goes from the user to kube-proxy, also when the trace has long forgotten it', async () => {
+  await withWeb();
+  await type('kubectl scale deployment web --replicas=4', 900);
+  await type('kubectl get pods; kubectl exec deploy/web -- ls; echo note > note.txt', 0);
+  const hash = prepared.world.hashState();
+  expect(
+    sentences().map((line) =>
+      line
+        .replace(/web-…-\w+/, 'POD')
+        .replace(/web-\w+/, 'SET')
+        .replace(/node-\d/, 'NODE'),
+    ),
+  ).toEqual([
+    'You ask the API server to scale Deployment web.',
+    'The API server stores the change in etcd, and answers you.',
+    'The Deployment controller scales ReplicaSet SET from 3 to 4.',
+    'The ReplicaSet controller creates pod POD.',
+    'The scheduler chooses NODE for POD.',
+    'The kubelet of NODE starts pod POD.',
+    'The kubelet of NODE reports pod POD as Ready.',
+    'The EndpointSlice controller adds pod POD to Service web.',
+    'kube-proxy rewrites the rules for Service web on 4 nodes.',
+  ]);
+  const [, node, end] = /elige (\S+) para web-…-(\w+)/.exec(sentences('es').join()) ?? [];
+  expect(story()?.beats.map(({ facts }) => facts[0]?.hop?.to.replace('cp-1/', ''))).toEqual([
+    ...['kube-apiserver', 'etcd', 'kube-controller-manager', 'kube-controller-manager', 'kube-scheduler'],
+    ...[`${node}/kubelet`, 'kube-apiserver', 'kube-controller-manager', expect.stringContaining('kube-proxy')],
+  ]);
+  expect(prepared.world.hashState()).toBe(hash);
+  const pods: string[] = [];
+  await prepared.shell.run('kubectl get pods -o wide', (text) => pods.push(text), new AbortController().signal);
+  expect(pods.join('')).toMatch(new RegExp(`-${end} .* ${node} `));
+});
+
+test.each([
+  ['kubectl run one --image=redis:7', /^asked stored bound pulling started ready$/],
+  ['kubectl delete pod -l app=web', /^asked stored .*created .*bound .*ready joined/],
+  ['kubectl set image deploy/web web=nginx:1.28', /^asked stored created created bound .*deleted.* again$/],
+  ['kubectl drain node-1 --ignore-daemonsets', /^asked stored asked stored .*created .*bound .*ready/],
+  ['fault inject power node-2', /^direct unready unready left rules deleted created bound started ready joined rules$/],
+])('%s has between 6 and 15 beats', async (line, expected) => {
+  await withWeb();
+  await type(line, 0);
+  expect(kinds()).toMatch(expected);
+  expect(story()?.beats.length).toBeLessThanOrEqual(15);
+  expect(story()?.beats.length).toBeGreaterThanOrEqual(6);
+});
+
+test('it says where it runs ahead of the cluster', async () => {
+  await withWeb();
+  await type('fault inject power node-2', 100);
+  const notes = allNotes(story(), 'en');
+  expect(notes[notes.findIndex((note) => note.includes('has not happened yet')) + 1]).toContain('5 min later');
+});
+
+test('a pod that crashes all the time is no consequence of another change', async () => {
+  await withWeb();
+  await type('kubectl run crash --image=busybox -- false', 5);
+  expect(kinds()).toContain('ended');
+  await type('kubectl create configmap settings', 60);
+  expect(kinds()).toBe('asked stored');
+});
+
+test('a refusal is the whole story', async () => {
+  await type('kubectl create namespace default');
+  expect(sentences()[1]).toBe('The API server refuses: “namespaces "default" already exists”.');
+});
+
+test("it neither plays a lesson's setup nor names the cause of a secret task", async () => {
+  await type('kubectl get nodes');
+  expect(story()).toBeUndefined();
+  await type('kubectl apply -f web.yaml');
+  expect(sentences().at(-1)).toMatch(/^The scheduler finds no node .* unschedulable/);
+  expect(kinds(true)).toBe('asked stored created created');
+});
+
+test('a handout has the sentences below the word', async () => {
+  const demonstrate = createDemonstrator(prepared, 'es');
+  const text: string[] = [];
+  for (const line of ['kubectl apply -f web.yaml', 'despacio']) await demonstrate(line, (more) => text.push(more));
+  expect(text.join('')).toMatch(/\$ despacio\n1\. Pides al API server que cree el Deployment web\.\n2\. /);
+});
