@@ -7,6 +7,7 @@ import { lessonSchema } from '../../src/lessons/schema/lesson-schema.ts';
 import { readLessonYaml } from '../../src/lessons/schema/lesson-yaml.ts';
 import type { SchemaError } from '../../src/lessons/schema/yaml-position.ts';
 import { commandsIn } from '../../src/lessons/texts/commands-in.ts';
+import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { verifyLesson } from '../../src/lessons/verify/verify.ts';
 import { complaints, lessons } from './all-lessons.ts';
 
@@ -28,7 +29,10 @@ describe('the lessons', () => {
 
   it('show the same commands in both languages', () => {
     for (const { id, texts } of lessons) {
-      const commands = (language: 'en' | 'es') => Object.values(texts[language].steps).flatMap(commandsIn);
+      const commands = (language: 'en' | 'es') =>
+        Object.values(texts[language].steps)
+          .flatMap(commandsIn)
+          .map((line) => (isSlowly(line) ? 'slowly' : line));
       expect(commands('es'), id).toEqual(commands('en'));
     }
   });

@@ -4,6 +4,7 @@ import { sentenceToKeep } from '../../src/lessons/cure.ts';
 import { LANGUAGES, type Lesson, type LessonLanguage } from '../../src/lessons/lesson.ts';
 import { tasksOf } from '../../src/lessons/tasks.ts';
 import { commandsIn, withoutCommands } from '../../src/lessons/texts/commands-in.ts';
+import { isSlowly } from '../../src/lessons/texts/slowly.ts';
 import { isHypothesis } from '../../src/lessons/verdicts.ts';
 import type { Scene } from '../../src/ui/ink/scene.ts';
 import { createTheme } from '../../src/ui/ink/theme.ts';
@@ -22,7 +23,11 @@ const wordsIn = (text: string) =>
     .filter((word) => /[\p{L}\d]/u.test(word)).length;
 
 export function styleFaults(lesson: Lesson): string[] {
-  const commands = (language: LessonLanguage) => Object.values(lesson.texts[language].steps).flatMap(commandsIn).join();
+  const commands = (language: LessonLanguage) =>
+    Object.values(lesson.texts[language].steps)
+      .flatMap(commandsIn)
+      .map((line) => (isSlowly(line) ? 'slowly' : line))
+      .join();
   return [
     ...LANGUAGES.flatMap((language) => textFaults(lesson, language).map((fault) => `${language}: ${fault}`)),
     ...(commands('en') === commands('es') ? [] : ['the languages show different commands']),

@@ -22,7 +22,7 @@ picture: [api-server, deployment/web]
 steps:
   - { id: enter, show: [cluster, shell], creates: [deployment/web] }
   - { id: predict, ask: { options: [none, three, starting], answer: none, observeAt: hops } }
-  - { id: hops, show: [trace] }
+  - { id: hops }
   - { id: suspect, ask: { options: [manager, scheduler, kubelet], answer: scheduler, evidence: ["unschedulable", "SchedulingDisabled"], observeAt: fix } }
   - { id: fix, goals: [running] }
   - { id: debrief }
