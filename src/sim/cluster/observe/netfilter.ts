@@ -114,6 +114,8 @@ function endpointsOf(
   for (const rule of nat?.get(chain)?.rules ?? []) {
     const next = chainOf(rule);
     if (next === undefined || !next.startsWith('KUBE-SEP-')) continue;
+    // With session affinity, a first set of rules leads known clients back to their endpoint.
+    if (rule.matches.some(({ match }) => match === 'recent')) continue;
     const chance = rule.matches.find((match) => match.match === 'statistic')?.probability ?? 1;
     const target = targetOf(nat, next);
     const isCurrent = api?.targets.has(target) === true;
@@ -138,7 +140,7 @@ function targetOf(nat: Chains, chain: string): string {
   return '';
 }
 
-function podAt(target: string, pods: ReadonlyMap<string, string>): string {
+export function podAt(target: string, pods: ReadonlyMap<string, string>): string {
   return pods.get(target.slice(0, target.lastIndexOf(':'))) ?? '';
 }
 
@@ -149,7 +151,7 @@ function addressOf({ destination, protocol, matches }: Rule): string {
 }
 
 /** @returns all ports of Services with an address, with their ready endpoints */
-function servicePorts(state: KernelState): ReadonlyMap<string, ServicePort> {
+export function servicePorts(state: KernelState): ReadonlyMap<string, ServicePort> {
   const slices = new Map<string, EndpointSlice[]>();
   for (const slice of objectsOf(state, 'endpointslices') as (EndpointSlice & KubeObject)[]) {
     const service = `${slice.metadata.namespace}/${slice.metadata.labels?.['kubernetes.io/service-name']}`;
@@ -174,7 +176,7 @@ function readyTargets({ endpoints, ports }: EndpointSlice, portName: string): st
   return port === undefined ? [] : ready.flatMap(({ addresses }) => addresses.map((ip) => `${ip}:${port}`));
 }
 
-function podsByIp(state: KernelState): ReadonlyMap<string, string> {
+export function podsByIp(state: KernelState): ReadonlyMap<string, string> {
   const found = new Map<string, string>();
   for (const { metadata, spec, status } of objectsOf(state, 'pods') as (Pod & KubeObject)[])
     if (status?.podIP && spec.hostNetwork !== true) found.set(status.podIP, `${metadata.namespace}/${metadata.name}`);

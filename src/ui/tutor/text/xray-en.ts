@@ -1,8 +1,11 @@
+import { closeUpsEnglish } from '../close-ups/words-en.ts';
+
 /** Texts of the X-ray. Terms from the logs of Kubernetes components and etcd are not translated. */
 export const xrayEnglish = {
   title: (id: string) => `X-ray: ${id}`,
   tabs: {
     caches: 'caches',
+    closeUp: 'close-up',
     config: 'config',
     decisions: 'decisions',
     events: 'events',
@@ -18,6 +21,7 @@ export const xrayEnglish = {
     watchers: 'watchers',
     yaml: 'YAML',
   },
+  closeUps: closeUpsEnglish,
   memory: 'What it remembers',
   recent: 'Last moves, and what led to them',
   now: 'now',

@@ -1,9 +1,11 @@
+import { closeUpsSpanish } from '../close-ups/words-es.ts';
 import type { xrayEnglish } from './xray-en.ts';
 
 export const xraySpanish: typeof xrayEnglish = {
   title: (id) => `Radiografía: ${id}`,
   tabs: {
     caches: 'cachés',
+    closeUp: 'de cerca',
     config: 'config',
     decisions: 'decisiones',
     events: 'eventos',
@@ -19,6 +21,7 @@ export const xraySpanish: typeof xrayEnglish = {
     watchers: 'watches',
     yaml: 'YAML',
   },
+  closeUps: closeUpsSpanish,
   memory: 'Lo que recuerda',
   recent: 'Últimos pasos y qué los provocó',
   now: 'ahora',

@@ -1,6 +1,5 @@
 /** The X-ray tabs of an API object; pods and nodes have additional ones. */
 
-import { type Retired, retiredIn } from '../../../shell/why/then-and-now.ts';
 import { cachesOf, hasCaches } from '../../../sim/cluster/observe/caches.ts';
 import { lastChangeOf } from '../../../sim/cluster/observe/changes.ts';
 import { iptablesOf } from '../../../sim/cluster/observe/netfilter.ts';
@@ -10,8 +9,8 @@ import { decisionsViewOf } from '../../../sim/cluster/observe/scheduler.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, Node, Pod } from '../../../sim/k8s/api/types.ts';
-import { toYaml } from '../../../sim/k8s/kubectl/output/yaml.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
+import { closeUpOfObject } from '../close-ups/tabs.ts';
 import { nodeHealth, podHealth } from '../cluster/cluster-view.ts';
 import { eventsTabOf } from './events.ts';
 import { fieldsTabOf, historyTabOf } from './history.ts';
@@ -20,13 +19,7 @@ import { podLogOf } from './log.ts';
 import { podMachinesOf } from './machine.ts';
 import { nodeTabOf } from './node.ts';
 import { type OwnersTab, ownersTabOf, stateOf } from './owners.ts';
-
-export interface YamlTab {
-  readonly kind: 'yaml';
-  readonly text: string;
-  /** Its retired kind, annotations and fields. */
-  readonly retired?: readonly Retired[];
-}
+import { yamlTabOf } from './yaml.ts';
 
 const tree = memoizeLast<OwnersTab>();
 
@@ -43,18 +36,24 @@ export function objectSubject(world: World, id: string): Subject | undefined {
   ];
   if (found.isDeleted)
     return { health: 'off', state: 'deleted', looks: looks.filter(([tab]) => tab !== 'owners' && tab !== 'fields') };
-  if (isPod(found)) return podSubject(world, found.object, looks);
+  const closeUp = closeUpOfObject(state, found);
+  if (isPod(found)) return podSubject(world, found.object, closeUp, looks);
   if (isNode(found)) return nodeSubject(world, found.object, looks);
   const own = stateOf(found.object);
-  return { health: own?.health ?? 'good', state: own?.word ?? found.kind.kind, looks };
+  return { health: own?.health ?? 'good', state: own?.word ?? found.kind.kind, looks: [...closeUp, ...looks] };
 }
 
-function podSubject(world: World, pod: Pod & KubeObject, looks: readonly LazyTab[]): Subject {
+function podSubject(
+  world: World,
+  pod: Pod & KubeObject,
+  closeUp: readonly LazyTab[],
+  looks: readonly LazyTab[],
+): Subject {
   const { state } = world.kernel;
   const { namespace = '', name } = pod.metadata;
   const { status, ready, total } = summarizePod(pod);
   const host = state.hosts.get(pod.spec.nodeName ?? '');
-  const own: LazyTab[] = [];
+  const own = [...closeUp];
   const machines = podMachinesOf(world, pod);
   if (machines) own.push(['machine', () => machines]);
   own.push(['decisions', () => decisionsViewOf(state, undefined, `${namespace}/${name}`)]);
@@ -79,15 +78,4 @@ function isPod(found: StoredObject): found is StoredObject & { readonly object: 
 
 function isNode(found: StoredObject): found is StoredObject & { readonly object: Node & KubeObject } {
   return found.kind.kind === 'Node';
-}
-
-const texts = new WeakMap<KubeObject, YamlTab>();
-
-function yamlTabOf(object: KubeObject): YamlTab {
-  let tab = texts.get(object);
-  if (!tab) {
-    tab = { kind: 'yaml', text: toYaml(object), retired: retiredIn(object) };
-    texts.set(object, tab);
-  }
-  return tab;
 }

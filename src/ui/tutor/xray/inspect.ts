@@ -10,6 +10,7 @@ import { decisionsViewOf } from '../../../sim/cluster/observe/scheduler.ts';
 import { watchersOf } from '../../../sim/cluster/observe/watchers.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import type { KubeObject, Node } from '../../../sim/k8s/api/types.ts';
+import { closeUpOfPart } from '../close-ups/tabs.ts';
 import { partView } from '../cluster/cluster-view.ts';
 import { configTabOf } from './config.ts';
 import { objectSubject } from './inspect-object.ts';
@@ -18,13 +19,16 @@ import { lastLogOf, partLogOf } from './log.ts';
 import { machineTabOf } from './machine.ts';
 import { nodeTabOf } from './node.ts';
 
-/** @returns undefined if there is nothing with this id */
-export function inspect(world: World, id: string, tab?: TabId): Inspection | undefined {
+/**
+ * @param isSecret  leaves out the close-up, because its headline would name the cause that the learner is looking for
+ * @returns         undefined if there is nothing with this id
+ */
+export function inspect(world: World, id: string, tab?: TabId, isSecret = false): Inspection | undefined {
   const subject = partSubject(world, id) ?? objectSubject(world, id);
-  const look = subject?.looks.find(([name]) => name === tab) ?? subject?.looks[0];
-  const view = look?.[1]();
+  const looks = subject?.looks.filter(([name]) => !isSecret || name !== 'closeUp') ?? [];
+  const view = (looks.find(([name]) => name === tab) ?? looks[0])?.[1]();
   if (!subject || !view) return undefined;
-  const { health, state, looks } = subject;
+  const { health, state } = subject;
   return { id, health, state, tabs: looks.map(([name]) => name), view };
 }
 
@@ -37,7 +41,7 @@ function partSubject(world: World, id: string): Subject | undefined {
   const program = id.slice(slash + 1);
   const process = processOf(state, id);
   const part = partView(host.name, program, process, host.powered, true);
-  const looks: LazyTab[] = [];
+  const looks = closeUpOfPart(state, host, program);
   if (process) looks.push(['machine', () => machineTabOf(world, process)]);
   if (program === 'etcd') looks.push(['raft', () => raftOf(state, host.name)]);
   if (process && program === 'kube-scheduler') looks.push(['decisions', () => decisionsViewOf(state, host.name)]);
@@ -51,7 +55,7 @@ function partSubject(world: World, id: string): Subject | undefined {
   if (runs(process, 'kube-apiserver')) looks.push(['watchers', () => watchersOf(state, process.memory)]);
   const config: LazyTab = ['config', () => configTabOf(kernel, host, program, process)];
   const log: LazyTab = ['log', () => (process ? partLogOf : lastLogOf)(kernel, host, program)];
-  // If the component is down, show its log first.
+  // If the component is down, show its log before its settings.
   looks.push(...(process ? [config, log] : [log, config]));
   return { health: part.health, state: part.state, looks };
 }

@@ -6,18 +6,20 @@ import type { QueuesView } from '../../../sim/cluster/observe/queues.ts';
 import type { RaftView } from '../../../sim/cluster/observe/raft.ts';
 import type { DecisionsView } from '../../../sim/cluster/observe/scheduler.ts';
 import type { WatchersView } from '../../../sim/cluster/observe/watchers.ts';
+import type { CloseUpTab } from '../close-ups/close-up.ts';
 import type { Health } from '../view.ts';
 import type { ConfigTab } from './config.ts';
 import type { EventsTab } from './events.ts';
 import type { FieldsTab, HistoryTab } from './history.ts';
-import type { YamlTab } from './inspect-object.ts';
 import type { LogTab } from './log.ts';
 import type { MachineTab } from './machine.ts';
 import type { NodeTab } from './node.ts';
 import type { OwnersTab } from './owners.ts';
+import type { YamlTab } from './yaml.ts';
 
 export type TabView =
   | CachesView
+  | CloseUpTab
   | ConfigTab
   | DecisionsView
   | EventsTab

@@ -105,7 +105,7 @@ function podOf(pod: Pod & KubeObject): NodePod {
   };
 }
 
-function amount(resource: string, value: number): string {
+export function amount(resource: string, value: number): string {
   if (resource === 'cpu') return formatMilli(value);
   if (resource === 'pods' || value === 0) return String(value);
   return value < 2 ** 30 ? `${Math.round(value / 2 ** 20)}Mi` : `${(value / 2 ** 30).toFixed(1)}Gi`;

@@ -1,15 +1,15 @@
 /** The close-ups, as blocks of the X-ray. */
+import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
 import type { TabView } from '../../tutor/xray/inspection.ts';
-import type { Drawing } from '../drawing/drawing.ts';
 import type { Block } from '../frame/frame.ts';
 import type { PageScene } from '../frame/parts.ts';
 
 export interface CloseUpBlock {
   readonly kind: 'closeUp';
-  readonly drawing: Drawing;
+  readonly closeUp: CloseUp;
 }
 
-/** @returns undefined if the tab has no close-up */
-export function closeUpBlocks(_view: TabView, _scene: PageScene): Block[] | undefined {
-  return undefined;
+/** @returns undefined if the tab is no close-up */
+export function closeUpBlocks(view: TabView, { text }: PageScene): Block[] | undefined {
+  return view.kind === 'closeUp' ? [{ kind: 'closeUp', closeUp: view.describe(text.xray.closeUps) }] : undefined;
 }

@@ -1,7 +1,52 @@
-/** Draws a close-up. */
-import { DrawingView } from '../view/drawing.tsx';
+/** Draws a close-up: its headline, its drawing, its notes and its links. */
+import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
 import type { CloseUpBlock } from './blocks.ts';
+import { Controller } from './controller.tsx';
+import { Etcd } from './etcd.tsx';
+import { Kubelet } from './kubelet.tsx';
+import { Packet } from './packet.tsx';
+import { Scheduler } from './scheduler.tsx';
+import { Opener, Sign } from './shapes.tsx';
 
-export function CloseUpView({ block }: { readonly block: CloseUpBlock }) {
-  return <DrawingView drawing={block.drawing} />;
+export function CloseUpView({ block: { closeUp } }: { readonly block: CloseUpBlock }) {
+  const { headline, notes, links } = closeUp;
+  return (
+    <div className="close-up">
+      <p className={`cu-headline ${headline.health}`}>
+        <Sign health={headline.health} />
+        {headline.text}
+      </p>
+      <Drawing closeUp={closeUp} />
+      <div className="cu-foot">
+        <div>
+          {notes.map(({ health, text }, at) => (
+            <p key={at} className={`cu-note ${health}`}>
+              {health !== 'off' && <Sign health={health} />}
+              {text}
+            </p>
+          ))}
+        </div>
+        {links.map(({ id, label }) => (
+          <Opener key={id} id={id} className="cu-link">
+            {label} <span aria-hidden="true">→</span>
+          </Opener>
+        ))}
+      </div>
+    </div>
+  );
+}
+
+function Drawing({ closeUp }: { readonly closeUp: CloseUp }) {
+  switch (closeUp.of) {
+    case 'etcd':
+      return <Etcd {...closeUp} />;
+    case 'scheduler':
+      return <Scheduler {...closeUp} />;
+    case 'kubelet':
+      return <Kubelet {...closeUp} />;
+    case 'packet':
+      return <Packet {...closeUp} />;
+    case 'controller':
+      return <Controller {...closeUp} />;
+  }
 }

@@ -1,6 +1,7 @@
 /** Draws any X-ray tab. */
 import type { Text } from '../../../tutor/text/en.ts';
 import type { TabView } from '../../../tutor/xray/inspection.ts';
+import { composeCloseUp } from '../../close-ups/compose-close-up.ts';
 import type { Theme } from '../../theme.ts';
 import { composeCaches } from './caches.ts';
 import { composeConfig } from './config.ts';
@@ -16,11 +17,16 @@ import { composeRaft } from './raft.ts';
 import type { TabLines } from './tab-lines.ts';
 import { composeWatchers } from './watchers.ts';
 
-/** @param width  width of a line in cells */
-export function composeTab(view: TabView, width: number, theme: Theme, text: Text): TabLines {
+/**
+ * @param width   width of a line in cells
+ * @param height  visible rows, to which a close-up adapts
+ */
+export function composeTab(view: TabView, width: number, theme: Theme, text: Text, height = 24): TabLines {
   switch (view.kind) {
     case 'caches':
       return composeCaches(view, theme, text);
+    case 'closeUp':
+      return composeCloseUp(view.describe(text.xray.closeUps), { width, height }, theme);
     case 'decisions':
       return composeDecisions(view, width, theme, text);
     case 'queue':

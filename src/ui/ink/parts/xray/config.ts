@@ -10,7 +10,7 @@ import { paintYaml } from './object.ts';
 import type { TabLines } from './tab-lines.ts';
 
 /** Certificates that expire within this time are highlighted. */
-const soonUs = 30 * 86_400 * 1_000_000;
+export const soonUs = 30 * 86_400 * 1_000_000;
 
 export function composeConfig({ source, flags, files }: ConfigTab, theme: Theme, text: Text): TabLines {
   const words = text.xray.config;

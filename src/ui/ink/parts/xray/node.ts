@@ -8,7 +8,7 @@ import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 
 /** The node controller marks a node as unreachable when its lease is older than this. */
-const oldLeaseUs = 40_000_000;
+export const oldLeaseUs = 40_000_000;
 const barWidth = 14;
 
 export function composeNode(tab: NodeTab, theme: Theme, text: Text): TabLines {

@@ -5,7 +5,7 @@ import type { Inspection } from '../../../tutor/xray/inspection.ts';
 import type { Scene } from '../../scene.ts';
 import type { Theme } from '../../theme.ts';
 import { markedPart } from '../map.ts';
-import { inside } from '../pane.ts';
+import { inside, type PaneSize } from '../pane.ts';
 import { composeTab } from './compose-tab.ts';
 import { filterLines, foldLines, rowsOf, type TabLines } from './tab-lines.ts';
 
@@ -22,7 +22,7 @@ export function openTab(scene: Scene): OpenTab | undefined {
   const inspection = cluster.inspect(markedPart(scene), state.xray.tab);
   if (!inspection) return undefined;
   const height = state.height - 2;
-  const whole = wholeTab(inspection.view, inside(state.width, height).width, theme, text);
+  const whole = wholeTab(inspection.view, inside(state.width, height), theme, text);
   const query = state.find.filters.xray ?? '';
   const tab = query === '' ? whole : filterLines(whole, (line) => holds(line, query));
   return { inspection, tab, rows: rowsOf(tab, state.width, height).body };
@@ -31,10 +31,10 @@ export function openTab(scene: Scene): OpenTab | undefined {
 let last: { readonly key: readonly unknown[]; readonly tab: TabLines } | undefined;
 
 /** Caches the lines of the last tab; a view that is the same object is unchanged. */
-function wholeTab(view: Inspection['view'], width: number, theme: Theme, text: Text): TabLines {
-  const key = [view, width, theme, text];
+function wholeTab(view: Inspection['view'], { width, height }: PaneSize, theme: Theme, text: Text): TabLines {
+  const key = [view, width, height, theme, text];
   if (last?.key.every((part, at) => part === key[at])) return last.tab;
-  const composed = composeTab(view, width, theme, text);
+  const composed = composeTab(view, width, theme, text, height);
   const tab = foldLines(composed, composed.links && composed.links.size > 0 ? width - 2 : width);
   last = { key, tab };
   return tab;

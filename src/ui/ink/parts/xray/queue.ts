@@ -9,7 +9,7 @@ import { formatDuration } from './format-duration.ts';
 import { rows } from './rows.ts';
 import type { TabLines } from './tab-lines.ts';
 
-const healthOf: Readonly<Record<QueueItem['state'], Health>> = {
+export const healthOf: Readonly<Record<QueueItem['state'], Health>> = {
   retrying: 'broken',
   unschedulable: 'broken',
   blocked: 'warning',

@@ -6,7 +6,7 @@ import type { Text } from '../../../tutor/text/en.ts';
 import type { Style, Theme } from '../../theme.ts';
 import type { TabLines } from './tab-lines.ts';
 
-const marks: Readonly<Record<RaftCell['state'], readonly [glyph: string, style: Style]>> = {
+export const marks: Readonly<Record<RaftCell['state'], readonly [glyph: string, style: Style]>> = {
   applied: ['●', 'good'],
   committed: ['◐', 'info'],
   written: ['○', 'warn'],

@@ -6,9 +6,9 @@ import type { TutorScene } from '../../../tutor/scene.ts';
 import { paneText } from '../../../tutor/text/pane.ts';
 import type { EventsTab } from '../../../tutor/xray/events.ts';
 import type { FieldsTab, HistoryTab } from '../../../tutor/xray/history.ts';
-import type { YamlTab } from '../../../tutor/xray/inspect-object.ts';
 import type { NodeTab } from '../../../tutor/xray/node.ts';
 import type { OwnersTab } from '../../../tutor/xray/owners.ts';
+import type { YamlTab } from '../../../tutor/xray/yaml.ts';
 import {
   type Content,
   type DataBlock,

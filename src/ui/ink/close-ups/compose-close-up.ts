@@ -1,0 +1,59 @@
+/** Lays out a close-up in characters: its headline, its drawing, its notes and its links. */
+import type { CloseUp, Statement } from '../../tutor/close-ups/close-up.ts';
+import { clip, neutralise, wrap } from '../../tutor/line.ts';
+import type { PaneSize } from '../parts/pane.ts';
+import type { TabLines } from '../parts/xray/tab-lines.ts';
+import { healthStyle, type Theme } from '../theme.ts';
+import { drawController } from './controller.ts';
+import { drawEtcd } from './etcd.ts';
+import { drawKubelet } from './kubelet.ts';
+import { drawPacket } from './packet.ts';
+import { drawScheduler } from './scheduler.ts';
+
+/** Wider lines are hard to follow. */
+const widest = 112;
+
+export function composeCloseUp(closeUp: CloseUp, size: PaneSize, theme: Theme): TabLines {
+  const { headline, notes, links } = closeUp;
+  // The pane indents all lines of a tab with links, to mark the selected one.
+  const indent = links.length > 0 ? '' : '  ';
+  const width = Math.min(widest, size.width - 2);
+  const top = [...hanging(headline, width, theme, (line) => theme.paint('bold', line)), ''];
+  const remarks = notes.flatMap((note) =>
+    note.health === 'off'
+      ? wrap(neutralise(note.text), width).map((line) => theme.paint('dim', line))
+      : hanging(note, width, theme, (line) => line),
+  );
+  const below = [...remarks, ...links.map(({ label }) => `→ ${neutralise(label)}`)];
+  const height = size.height - top.length - below.length;
+  const drawing = draw(closeUp, { width, height: height - Math.sign(below.length) }, theme);
+  const lines = [...top, ...drawing, ...(below.length > 0 && drawing.length !== height ? [''] : []), ...below];
+  return {
+    lines: lines.map((line) => `${indent}${clip(line, width)}`),
+    isTable: true,
+    links: new Map(links.map(({ id }, at) => [lines.length - links.length + at, id])),
+  };
+}
+
+function draw(closeUp: CloseUp, room: PaneSize, theme: Theme): string[] {
+  switch (closeUp.of) {
+    case 'etcd':
+      return drawEtcd(closeUp, room, theme);
+    case 'scheduler':
+      return drawScheduler(closeUp, room, theme);
+    case 'kubelet':
+      return drawKubelet(closeUp, room, theme);
+    case 'packet':
+      return drawPacket(closeUp, room, theme);
+    case 'controller':
+      return drawController(closeUp, room, theme);
+  }
+}
+
+/** Wraps a statement beside its glyph. */
+function hanging({ health, text }: Statement, width: number, theme: Theme, paint: (line: string) => string): string[] {
+  return wrap(neutralise(text), width - 2).map((line, at) => {
+    const painted = health === 'broken' ? theme.paint(healthStyle[health], paint(line)) : paint(line);
+    return `${at === 0 ? theme.glyph(health) : ' '} ${painted}`;
+  });
+}

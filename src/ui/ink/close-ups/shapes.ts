@@ -1,0 +1,75 @@
+/** The shapes that the close-ups share. All take text from the cluster, and neutralise it. */
+import type { PodTile, Some } from '../../tutor/close-ups/close-up.ts';
+import { cells, neutralise, toWidth } from '../../tutor/line.ts';
+import { glyphs, healthStyle, type Style, type Theme } from '../theme.ts';
+
+/** Paints text from the cluster on one line. */
+export function ink(theme: Theme, style: Style | undefined, text: string): string {
+  const safe = neutralise(text).replaceAll('\n', ' ');
+  return style ? theme.paint(style, safe) : safe;
+}
+
+export function podGlyph({ health, isMissing }: PodTile, theme: Theme): string {
+  return theme.paint(healthStyle[health], isMissing ? '◌' : glyphs[health]);
+}
+
+/** `● jw7zc` */
+export function podTile(pod: PodTile, theme: Theme): string {
+  return `${podGlyph(pod, theme)} ${ink(theme, pod.isMissing ? healthStyle[pod.health] : 'bold', pod.label)}`;
+}
+
+/** ` +12`, or nothing. */
+export function more({ more: count }: Some<unknown>, theme: Theme): string {
+  return count > 0 ? theme.paint('dim', ` +${count}`) : '';
+}
+
+/** A rounded box around painted lines. */
+export function box(lines: readonly string[], style: Style, theme: Theme, width = widthOf(lines)): string[] {
+  const side = theme.paint(style, '│');
+  return [
+    theme.paint(style, `╭${'─'.repeat(width + 2)}╮`),
+    ...lines.map((line) => `${side} ${toWidth(line, width)} ${side}`),
+    theme.paint(style, `╰${'─'.repeat(width + 2)}╯`),
+  ];
+}
+
+export function widthOf(lines: readonly string[]): number {
+  return Math.max(0, ...lines.map(cells));
+}
+
+/** Puts blocks side by side, aligned at the top. */
+export function row(blocks: readonly (readonly string[])[], gap = 1): string[] {
+  const widths = blocks.map(widthOf);
+  return Array.from({ length: Math.max(0, ...blocks.map(({ length }) => length)) }, (_, y) =>
+    blocks
+      .map((lines, at) => toWidth(lines[y] ?? '', widths[at] ?? 0))
+      .join(' '.repeat(gap))
+      .trimEnd(),
+  );
+}
+
+/** Fills lines with items, without breaking one. */
+export function flow(items: readonly string[], width: number, gap = 2): string[] {
+  const lines: string[] = [];
+  for (const item of items) {
+    const last = lines.at(-1);
+    if (last !== undefined && cells(last) + gap + cells(item) <= width)
+      lines[lines.length - 1] = `${last}${' '.repeat(gap)}${item}`;
+    else lines.push(item);
+  }
+  return lines;
+}
+
+/** @returns the first layout that fits, or else the last, which is the smallest */
+export function firstFitting<Choice>(
+  choices: readonly Choice[],
+  height: number,
+  layOut: (choice: Choice) => string[],
+): string[] {
+  let lines: string[] = [];
+  for (const choice of choices) {
+    lines = layOut(choice);
+    if (lines.length <= height) break;
+  }
+  return lines;
+}

@@ -1,0 +1,100 @@
+/** The close-up of a workload's controller: the pods that are wanted against those that it has found, and what it did about the difference. */
+import { type Tally, talliesOf } from '../../../sim/cluster/observe/close-ups/tally.ts';
+import { switchedOffControllers } from '../../../sim/cluster/observe/components.ts';
+import { type KernelState, wallMs } from '../../../sim/cluster/world.ts';
+import { parseTime } from '../../../sim/lib/time/time.ts';
+import type { ControllerCloseUp, PodSet, Statement } from './close-up.ts';
+import { actingCopy, byAge, eventsAbout, missingTile, standbyNotes, tileOf } from './pieces.ts';
+import type { CloseUpWords } from './words-en.ts';
+
+type Words = CloseUpWords['controller'];
+
+const tilesShown = 48;
+
+/** @param subject  a manager's machine, or a workload's id; a manager shows a workload in trouble, else the one that changed last */
+export function controllerCloseUp(
+  state: KernelState,
+  subject: { readonly host?: string; readonly id?: string },
+  all: CloseUpWords,
+): ControllerCloseUp {
+  const words = all.controller;
+  const acting = actingCopy(state, 'kube-controller-manager');
+  const { stored, cached } = talliesOf(state, acting?.memory, subject.id);
+  const tally = cached ?? stored;
+  const notes = standbyNotes(state, subject.host, acting, all);
+  const base = { of: 'controller', notes, actionsTitle: words.lastActions } as const;
+  if (!tally || !stored)
+    return { ...base, headline: { health: 'off', text: words.noWorkload }, links: [], sum: [], sets: [], actions: [] };
+
+  const { kind, name, namespace, wanted, found } = tally;
+  const off = acting && switchedOffControllers(acting).find((each) => tally.controllers.includes(each));
+  const stopped = !acting ? words.down : acting.paused ? words.frozen : off && words.switchedOff(off);
+  const isStale = cached !== undefined && (cached.wanted !== stored.wanted || cached.found !== stored.found);
+  if (isStale) notes.push({ health: 'warning', text: words.stale(stored.wanted, stored.found) });
+  notes.push({ health: 'off', text: cached && acting ? words.fromCache(acting.host) : words.fromEtcd });
+  const point = pointOf(tally, words);
+  const difference = wanted - found;
+  const nowMs = wallMs(state, acting?.host ?? 'cp-1');
+  const troubled = tally.sets.flatMap(({ pods }) => pods).find((pod) => /working|broken/.test(tileOf(pod).health));
+  return {
+    ...base,
+    headline: stopped ? { health: 'broken', text: `${words.wants(name, wanted, found)}: ${stopped}` } : point,
+    links: [
+      ...(subject.id === undefined ? [{ id: tally.id, label: `${kind} ${name}` }] : []),
+      ...(troubled ? [{ id: tileOf(troubled).id, label: `Pod ${troubled.metadata.name}` }] : []),
+    ],
+    sum: [
+      { count: wanted, health: 'unrevealed', text: words.wanted },
+      { count: found, health: 'unrevealed', text: words.found },
+      {
+        count: Math.abs(difference),
+        health: difference === 0 ? 'good' : 'warning',
+        text: difference === 0 ? words.noDifference : difference > 0 ? words.tooFew : words.tooMany,
+      },
+    ],
+    sets: setsOf(tally, all),
+    actions: eventsAbout(state, namespace, tally.uids)
+      .slice(0, 6)
+      .map(({ type, message = '', count = 1, lastTimestamp }) => ({
+        health: type === 'Warning' ? 'broken' : 'good',
+        text: count > 1 ? `${message} (×${count})` : message,
+        when: words.ago(Math.max(0, Math.floor((nowMs - (parseTime(lastTimestamp) ?? nowMs)) / 1_000))),
+      })),
+  };
+}
+
+function pointOf({ name, wanted, found, ready, sets, end }: Tally, words: Words): Statement {
+  if (end) return { health: end === 'Failed' ? 'broken' : 'good', text: words.ended[end](name) };
+  const old = sets.filter(({ isOld }) => isOld).reduce((sum, set) => sum + set.found, 0);
+  if (old > 0) return { health: 'working', text: words.rollsOut(name, found - old, old) };
+  const counts = words.wants(name, wanted, found);
+  if (found !== wanted) return { health: 'warning', text: `${counts}: ${words.differs(wanted - found)}` };
+  if (ready < found) return { health: 'working', text: `${counts}: ${words.unready(found - ready)}` };
+  return { health: 'good', text: `${counts}: ${words.content}` };
+}
+
+function setsOf({ sets, wanted, found }: Tally, all: CloseUpWords): PodSet[] {
+  const words = all.controller;
+  const lacking = (set: Tally['sets'][number]) => Math.max(0, set.wanted - set.found);
+  // Pods that the workload wants and no ReplicaSet has been told of yet.
+  const unassigned = Math.max(0, wanted - found - sets.reduce((sum, set) => sum + lacking(set), 0));
+  return sets.map((set, at) => {
+    const missing = lacking(set) + (at === 0 ? unassigned : 0);
+    const outlines = Math.min(missing, Math.max(tilesShown / 4, tilesShown - set.pods.length));
+    const pods = set.pods
+      .toSorted(byAge)
+      .slice(outlines - tilesShown || set.pods.length)
+      .map(tileOf);
+    const age = sets.length > 1 ? [set.isOld ? words.old : words.new] : [];
+    return {
+      name: `${set.kind} ${set.name || words.notCreated}`,
+      about: [...age, set.images.map((image) => image.split('/').at(-1)).join(', ')].join(' · '),
+      count: words.count(set.wanted, set.found),
+      isOld: set.isOld,
+      pods: {
+        items: [...pods, ...Array.from({ length: outlines }, () => missingTile(words.missing, 'warning'))],
+        more: set.pods.length + missing - pods.length - outlines,
+      },
+    };
+  });
+}

@@ -1,0 +1,223 @@
+/** The words of the close-ups in English. Kubernetes' own terms and messages are not translated. */
+
+const count = (number: number, one: string, many = `${one}s`) => `${number} ${number === 1 ? one : many}`;
+
+/** Words by the name of a scheduler plugin. */
+type ByPlugin = Readonly<Record<string, string>>;
+
+const filters: ByPlugin = {
+  NodeUnschedulable: 'cordoned',
+  NodeName: 'not the node that the pod names',
+  TaintToleration: 'a taint that the pod does not tolerate',
+  NodeAffinity: 'not the labels that the pod asks for',
+  NodePorts: 'the host port is taken',
+  VolumeRestrictions: 'the volume is in use elsewhere',
+  NodeVolumeLimits: 'no room for another volume',
+  VolumeBinding: 'the pod’s volume is not available here',
+  VolumeZone: 'not in the zone of the pod’s volume',
+  PodTopologySpread: 'would break the rule to spread the pods',
+  InterPodAffinity: 'the wrong neighbours for this pod',
+};
+
+const scorers: ByPlugin = {
+  TaintToleration: 'few taints',
+  NodeAffinity: 'preferred labels',
+  NodeResourcesFit: 'room',
+  NodeResourcesBalancedAllocation: 'CPU and memory in balance',
+  PodTopologySpread: 'far from its siblings',
+  InterPodAffinity: 'preferred neighbours',
+  ImageLocality: 'has the image',
+  VolumeBinding: 'fitting volumes',
+};
+
+export const closeUpsEnglish = {
+  gone: 'gone',
+  standsBy: (host: string, leader: string) =>
+    `The copy on ${host} stands by. This is the work of the one on ${leader}.`,
+  replaced: (host: string, leader: string) => `The copy on ${host} has stopped. The one on ${leader} does the work.`,
+  etcd: {
+    noData: (host: string) => `etcd has no data on ${host}`,
+    leads: (name: string, term: number, able: number, all: number) =>
+      all === 1
+        ? `${name} leads alone in term ${term}`
+        : `${name} leads in term ${term}: ${able} of ${all} members can vote`,
+    leadsAlone: (name: string, able: number, all: number) =>
+      `${name} still leads, but reaches only ${able} of ${all} members`,
+    noLeader: (able: number, all: number) => `No leader: ${able} of ${count(all, 'member')} can vote`,
+    campaigns: (name: string, votes: number, needed: number) =>
+      `Election: ${name} has ${votes} of the ${count(needed, 'vote')} that it needs`,
+    waits: 'No leader: the first member whose timer ends will ask for votes',
+    cut: (pairs: string) => `Cut: ${pairs}`,
+    noWrites: 'Without a majority nothing is committed, so nothing in the cluster can change.',
+    canVote: (able: number, all: number) => `${able} of ${all} can vote`,
+    needs: (needed: number) => `majority: ${needed}`,
+    roles: {
+      leader: 'leader',
+      follower: 'follower',
+      learner: 'learner',
+      candidate: 'candidate',
+      preCandidate: 'pre-candidate',
+      frozen: 'frozen',
+      down: 'down',
+      unstarted: 'not started',
+    },
+    term: (term: number) => `term ${term}`,
+    votedFor: (name: string) => `voted ${name}`,
+    votes: (votes: number, needed: number) => `${votes} of ${count(needed, 'vote')}`,
+    log: 'Log',
+    opensTerm: '(empty: a leader opens its term)',
+    behind: (entries: number) => `${count(entries, 'entry', 'entries')} behind`,
+    conflicts: (entries: number) => `${count(entries, 'entry', 'entries')} must go`,
+    legend: { committed: 'committed', written: 'awaits a majority', conflict: 'must go', commit: 'commit point' },
+  },
+  scheduler: {
+    down: 'no scheduler is at work',
+    frozen: 'the scheduler is frozen',
+    idle: 'No pod waits for a node',
+    nobody: (why: string) => `No pod waits yet, but ${why}`,
+    waits: (pod: string, why: string) => `${pod} waits: ${why}`,
+    undecided: (pod: string) => `${pod} waits for the scheduler’s decision`,
+    gated: (pod: string, gates: string) => `${pod} is held by the scheduling gate ${gates}`,
+    foreign: (pod: string, scheduler: string) => `${pod} waits for a scheduler named ${scheduler}`,
+    fitsNowhere: (pod: string, nodes: number) =>
+      nodes > 1 ? `${pod} fits on none of ${nodes} nodes` : `${pod} fits on no node`,
+    onlyOne: (node: string) => `${node} wins: it is the only node left`,
+    wins: (node: string, points: number) => `${node} wins with ${points} points`,
+    winsTie: (node: string, points: number) => `${node} wins a tie at ${points} points, by chance`,
+    asks: (requests: string) => `requests ${requests}`,
+    asksNothing: 'requests no CPU or memory',
+    alsoWaiting: 'Also waiting',
+    nodes: (nodes: number) => `${count(nodes, 'node')}, not examined`,
+    filter: (nodes: number, left: number) => `Filter: ${left} of ${count(nodes, 'node')} left`,
+    score: 'Score: the highest wins',
+    noScores: 'Score: not needed',
+    lacks: (resources: readonly string[]) => `no room: ${resources.join(', ')}`,
+    filters,
+    scorers,
+    decisive: (plugin: string, points: number, second: string) =>
+      `${plugin} decides: ${count(points, 'point')} more than ${second}.`,
+    sampled: (seen: number, nodes: number) => `It had found enough after ${seen} of ${nodes} nodes.`,
+    preempts: (node: string, victims: string) => `Room is being made on ${node}${victims && `: ${victims} must go`}.`,
+  },
+  kubelet: {
+    of: (host: string) => `kubelet on ${host}`,
+    down: (host: string) => `The kubelet on ${host} is down: nobody starts or restarts its pods`,
+    frozen: (host: string) => `The kubelet on ${host} is frozen: nobody starts or restarts its pods`,
+    noPods: (host: string) => `${host} has no pod`,
+    untaken: (pod: string, host: string) => `${pod} is assigned to ${host}, whose kubelet has not taken it`,
+    lastKnown: (what: string) => `Last known: ${what}`,
+    stations: {
+      admitted: 'admitted',
+      volumes: 'volumes',
+      sandbox: 'sandbox',
+      network: 'network',
+      image: 'image',
+      init: 'init',
+      containers: 'containers',
+      probes: 'probes',
+      ready: 'Ready',
+    },
+    doing: {
+      admitted: 'admission',
+      volumes: 'its volumes',
+      sandbox: 'its sandbox',
+      network: 'its network',
+      image: 'its image',
+      init: 'its init containers',
+      containers: 'its containers',
+      probes: 'its probes',
+      ready: 'its readiness gates',
+    },
+    moods: {
+      moving: (pod: string, what: string, _reason: string) => `${pod} waits for ${what}`,
+      stuck: (pod: string, what: string, reason: string) => `${pod} is stuck at ${what}: ${reason}`,
+      ready: (pod: string, _what: string, _reason: string) => `${pod} has passed every station and is Ready`,
+      stopping: (pod: string, _what: string, _reason: string) => `${pod} is being stopped`,
+      completed: (pod: string, _what: string, _reason: string) => `${pod} has completed`,
+      failed: (pod: string, _what: string, reason: string) => `${pod} has failed for good: ${reason}`,
+    },
+    none: 'none',
+    backOff: 'Back-off',
+    nextTry: (seconds: number) => (seconds > 0 ? `next try in ${seconds} s` : 'next try soon'),
+    restarts: (restarts: number) => count(restarts, 'restart'),
+    exited: (code: number, reason: string) => `last exit ${code} (${reason})`,
+  },
+  packet: {
+    of: (host: string) => `kube-proxy on ${host}`,
+    spreads: (name: string, host: string, pods: number) =>
+      pods === 1
+        ? `${host} sends all connections for ${name} to 1 endpoint`
+        : `${host} spreads connections for ${name} over ${pods} endpoints`,
+    stale: (name: string, host: string, stale: number, all: number) =>
+      `${stale} of ${count(all, 'rule')} for ${name} on ${host} ${stale === 1 ? 'is' : 'are'} out of date`,
+    missing: (name: string, host: string, pods: number) =>
+      `${host} has no rule for ${count(pods, 'ready pod')} of ${name}`,
+    refused: (name: string, host: string) => `${name} has no endpoints, so ${host} rejects its packets`,
+    stillRefused: (name: string, host: string) => `${name} has endpoints, but ${host} still rejects its packets`,
+    unknown: (name: string, host: string) => `${host} has no rule for ${name}`,
+    deleted: (name: string, host: string) => `${name} is deleted, but its rules are still on ${host}`,
+    headless: (name: string) => `${name} is headless: DNS returns the pods’ addresses, and no rule is needed`,
+    external: (name: string) => `${name} is only a name in DNS, so it has no rules`,
+    noRules: (host: string) => `${host} has no rules for Services`,
+    noNode: 'There is no running node whose rules could be shown',
+    off: (host: string) => `${host} is powered off, and its rules are gone`,
+    stopped: (host: string) => `kube-proxy has stopped on ${host}: the rules stay, and nobody updates them.`,
+    ipvs: 'IPVS mode is not simulated, so kube-proxy has exited. A real one would keep a virtual server for each Service in the kernel instead of these chains.',
+    nftables: 'nftables mode: one look-up in a map finds the Service, and one random number the pod.',
+    aClient: 'a client',
+    sends: (host: string, address: string) => `on ${host}, to ${address}`,
+    matches: 'finds the Service by address and port',
+    noMatch: 'no rule matches this address',
+    noChain: 'no endpoints, so no chain',
+    rejects: 'connection refused',
+    lost: 'lost',
+    lostAbout: 'no machine has this address',
+    rest: 'rest',
+    noRule: 'ready, but no rule leads here',
+    leadsNowhere: 'the rule leads to a pod that is gone',
+    noEndpoint: 'no longer an endpoint',
+    latest: (time: string, caller: string, result: string) => `Latest request, at ${time} from ${caller}: ${result}`,
+    noRequest: (host: string) => `Call it from ${host} or from a pod there, and the way lights up.`,
+    outcomes: {
+      delivered: 'delivered',
+      refused: 'refused',
+      rejected: 'rejected',
+      dropped: 'dropped',
+      noRoute: 'no route',
+    },
+  },
+  controller: {
+    noWorkload: 'There is no workload to look after',
+    down: 'no controller manager is at work',
+    frozen: 'the controller manager is frozen',
+    switchedOff: (controller: string) => `${controller} is switched off`,
+    wants: (name: string, wanted: number, found: number) => `${name} wants ${count(wanted, 'pod')} and has ${found}`,
+    differs: (difference: number) => (difference > 0 ? `${difference} to create` : `${-difference} to delete`),
+    unready: (pods: number) => `${pods} not Ready`,
+    content: 'nothing to do',
+    rollsOut: (name: string, fresh: number, old: number) =>
+      `${name} is rolling out: ${count(fresh, 'new pod')}, ${old} old`,
+    ended: {
+      Complete: (name: string) => `${name} is complete, and wants no more pods`,
+      Failed: (name: string) => `${name} has failed, and wants no more pods`,
+    },
+    wanted: 'wanted',
+    found: 'found',
+    noDifference: 'difference',
+    tooFew: 'too few',
+    tooMany: 'too many',
+    missing: 'missing',
+    new: 'new',
+    old: 'old',
+    notCreated: '(not created yet)',
+    count: (wanted: number, found: number) => `wants ${wanted}, has ${found}`,
+    lastActions: 'What it last did',
+    ago: (seconds: number) => (seconds < 120 ? `${seconds} s ago` : `${Math.floor(seconds / 60)} min ago`),
+    stale: (wanted: number, found: number) =>
+      `Its cache is out of date: in etcd, ${wanted} are wanted and ${found} exist.`,
+    fromCache: (host: string) => `As the controller’s cache on ${host} has it.`,
+    fromEtcd: 'As etcd has it: no controller has seen this.',
+  },
+};
+
+export type CloseUpWords = typeof closeUpsEnglish;
