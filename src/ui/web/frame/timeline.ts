@@ -23,17 +23,19 @@ export interface TrackBlock extends Span {
   readonly zoom: readonly [wider: Button, closer: Button];
 }
 
-/** A command, a fault or a goal, with those that are too near for a pin of their own. */
+/** A command, a fault or a goal, with those of its kind that are too near for a pin of their own. */
 export interface Pin {
   readonly kind: MarkKind;
   readonly atUs: number;
-  /** Its place on the track, 0…1. */
+  /** Where its moment is on the track, and where the pin stands so that it covers no other, 0…1. */
   readonly share: number;
+  readonly place: number;
   readonly label: string;
   readonly count: number;
 }
 
-/** The first of these is shown where several are near. */
+type PlacedMark = MarkView & Pick<Pin, 'share'>;
+
 const pinned: readonly MarkKind[] = ['goal', 'fault', 'healed', 'command'];
 const tickPlaces = 150;
 const maxListed = 40;
@@ -73,22 +75,6 @@ function trackOf(scene: PageScene): TrackBlock {
     .marks()
     .filter(({ atUs }) => atUs >= fromUs && atUs <= toUs)
     .map((mark) => ({ ...mark, share: (mark.atUs - fromUs) / (toUs - fromUs) }));
-  const nearest = pixels < widePixels ? 46 / (pixels - 72) : 0.05;
-  const groups: (typeof marks)[] = [];
-  for (const mark of pinned.flatMap((kind) => marks.filter((each) => each.kind === kind))) {
-    const near = groups.find(([first = mark]) => Math.abs(first.share - mark.share) < nearest);
-    if (near) near.push(mark);
-    else groups.push([mark]);
-  }
-  const pins = groups.flatMap(([first, ...rest]): Pin[] => {
-    if (!first) return [];
-    const named = [first, ...rest.slice(0, 2)].sort((a, b) => a.atUs - b.atUs);
-    const lines = named.map(
-      (mark) => `${formatTime(mark.atUs, false)} ${text.time.marks[mark.kind]}: ${clip(wordsOf(mark), 90)}`,
-    );
-    const label = [...lines, ...(rest.length > 2 ? [words.andMore(rest.length - 2)] : [])].join('\n');
-    return [{ kind: first.kind, atUs: first.atUs, share: first.share, label, count: 1 + rest.length }];
-  });
   const ticks = new Map(
     marks.filter(({ kind }) => !pinned.includes(kind)).map(({ kind, share }) => [Math.round(share * tickPlaces), kind]),
   );
@@ -103,13 +89,47 @@ function trackOf(scene: PageScene): TrackBlock {
       lookingAtUs === undefined ? text.time.now : formatTime(lookingAtUs, true),
       formatTime(endUs, false),
     ],
-    pins: pins.sort((a, b) => a.atUs - b.atUs),
+    pins: pinsOf(marks, pixels < widePixels ? 45 / (pixels - 68) : 30 / (0.63 * pixels - 84), scene),
     ticks: [...ticks].map(([place, kind]) => ({ kind, share: place / tickPlaces })),
     zoom: [
       commandButton('timelineWider', text.keys.timelineWider),
       commandButton('timelineCloser', text.keys.timelineCloser),
     ],
   };
+}
+
+/** @param gap  the width of a pin, as a share of the track */
+function pinsOf(marks: readonly PlacedMark[], gap: number, { state, text }: PageScene): Pin[] {
+  let groups = groupsOf(marks, gap);
+  for (let reach = 2 * gap; (groups.length - 1) * gap > 1 && reach < 2; reach *= 2) groups = groupsOf(marks, reach);
+  let place = -gap;
+  return groups.map(([first, ...rest], index) => {
+    const lines = [first, ...rest.slice(0, 2)].map(
+      (mark) => `${formatTime(mark.atUs, false)} ${text.time.marks[mark.kind]}: ${clip(wordsOf(mark), 90)}`,
+    );
+    if (rest.length > 2) lines.push(paneText[state.language].andMore(rest.length - 2));
+    // A pin gives way to the one before it, and leaves room for those after it.
+    place = Math.min(Math.max(first.share, place + gap), 1 - (groups.length - 1 - index) * gap);
+    return {
+      kind: first.kind,
+      atUs: first.atUs,
+      share: first.share,
+      place,
+      label: lines.join('\n'),
+      count: 1 + rest.length,
+    };
+  });
+}
+
+/** @returns the pinned marks in order, each with the later ones of its kind that are within reach */
+function groupsOf(marks: readonly PlacedMark[], reach: number): [PlacedMark, ...PlacedMark[]][] {
+  const groups: [PlacedMark, ...PlacedMark[]][] = [];
+  for (const mark of marks.filter(({ kind }) => pinned.includes(kind))) {
+    const last = groups.findLast(([first]) => first.kind === mark.kind);
+    if (last && mark.share - last[0].share < reach) last.push(mark);
+    else groups.push([mark]);
+  }
+  return groups;
 }
 
 function wordsOf({ subject, what }: MarkView): string {

@@ -1,7 +1,10 @@
 /** The icons of the pane, as strokes on a grid of 20. They are decoration: their button has the name. */
+
+const lens = 'M14 8.5a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0zM12.5 12.5L17 17';
+
 const paths = {
   scene: 'M10 2.5l6.5 3.75v7.5L10 17.5l-6.5-3.75v-7.5z',
-  xray: 'M14 8.5a5.5 5.5 0 1 1-11 0 5.5 5.5 0 0 1 11 0zM12.5 12.5L17 17',
+  xray: lens,
   timeline: 'M17.5 10a7.5 7.5 0 1 1-15 0 7.5 7.5 0 0 1 15 0zM10 6v4l3 2',
   trace: 'M3 6.5h13l-3-3M17 13.5H4l3 3',
   why: 'M6.5 7a3.5 3.5 0 1 1 5.3 3c-1.2.7-1.8 1.3-1.8 2.7M10 16.3v.2',
@@ -14,6 +17,8 @@ const paths = {
   rewind: 'M4 4v4h4M4.3 8a6.2 6.2 0 1 1 .2 4.5',
   minus: 'M5 10h10',
   plus: 'M5 10h10M10 5v10',
+  zoomOut: `${lens}M6.5 8.5h4`,
+  zoomIn: `${lens}M6.5 8.5h4M8.5 6.5v4`,
   command: 'M5 6l4 4-4 4M11 14h4',
   fault: 'M6 6l8 8M14 6l-8 8',
   healed: 'M5 10h10M10 5v10',

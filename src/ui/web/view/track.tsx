@@ -17,6 +17,11 @@ export function TrackView({ atUs, fromUs, label, pins, ticks, times, toUs, zoom 
   return (
     <div className="timeline">
       <div className="pins">
+        <svg className="stems" aria-hidden="true">
+          {pins.map(({ kind, place, share }) => (
+            <line key={place} data-mark={kind} x1={percent(place)} y1="22" x2={percent(share)} y2="100%" />
+          ))}
+        </svg>
         {pins.map((pin) => (
           <PinView key={`${pin.atUs} ${pin.kind}`} {...pin} />
         ))}
@@ -39,23 +44,23 @@ export function TrackView({ atUs, fromUs, label, pins, ticks, times, toUs, zoom 
       </div>
       <div className="scale">
         <span>{from}</span>
-        <IconButton icon="minus" {...zoom[0]} />
+        <IconButton icon="zoomOut" {...zoom[0]} />
         <b>{at}</b>
-        <IconButton icon="plus" {...zoom[1]} />
+        <IconButton icon="zoomIn" {...zoom[1]} />
         <span>{to}</span>
       </div>
     </div>
   );
 }
 
-function PinView({ atUs, count, kind, label, share }: Pin) {
+function PinView({ atUs, count, kind, label, place }: Pin) {
   const { act } = useHost();
   return (
     <>
       <button
         type="button"
         data-mark={kind}
-        style={{ left: percent(share) }}
+        style={{ left: percent(place) }}
         aria-label={label}
         onMouseDown={keepFocus}
         onClick={() => act({ kind: 'lookAt', atUs })}
@@ -63,8 +68,8 @@ function PinView({ atUs, count, kind, label, share }: Pin) {
         <Icon name={kind === 'goal' || kind === 'fault' || kind === 'healed' ? kind : 'command'} />
         {count > 1 && <small data-count={count} />}
       </button>
-      {/* Shifted by its own share, the label never leaves the track. */}
-      <span aria-hidden="true" style={{ left: percent(share), translate: percent(-share) }}>
+      {/* Shifted by its own place, the label never leaves the track. */}
+      <span aria-hidden="true" style={{ left: percent(place), translate: percent(-place) }}>
         {label}
       </span>
     </>
