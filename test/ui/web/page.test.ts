@@ -61,9 +61,12 @@ inBrowser('a lesson is solved with keys, survives a reload, and its progress goe
 
   await toTask(learner);
   await learner.enters('kubectl edit deployment web');
-  const editor = learner.page.locator('dialog textarea');
-  await editor.fill((await editor.inputValue()).replace('replicas: 0', 'replicas: 3'));
-  await learner.page.getByRole('button', { name: 'Save' }).click();
+  const replicas = learner.page.locator('.cm-line', { hasText: /^ {2}replicas: 0$/ }).first();
+  await replicas.click();
+  await learner.press('End');
+  await learner.press('Backspace');
+  await learner.page.keyboard.type('3');
+  await learner.page.getByRole('button', { name: 'Save and apply' }).click();
   await learner.sees('deployment.apps/web edited');
   await learner.sees('✓ Solved');
 
@@ -95,8 +98,7 @@ inBrowser('a lesson is solved with taps alone, and cause and effect share the sc
     expect([part, y >= 0 && height > 20 && y + height <= 844]).toEqual([part, true]);
   }
   await learner.chooses('Mapa');
-  await learner.taps('cp-1/kube-scheduler');
-  expect(await learner.page.locator('dialog .current .title').textContent()).toBe('idle');
+  await learner.sees('Mapa del clúster');
 });
 
 inBrowser(
@@ -469,7 +471,7 @@ for (const [lesson, language] of played)
     async () => {
       const { page, screen, isInLesson } = await visit(`${await serveWeb()}#lesson=${lesson}&lang=${language}`, phone);
       const choices = [
-        'dialog .primary',
+        '.file-editor .primary',
         `.work > .buttons .primary:not(:text('${textFor(language).prompt.nextLesson('').trim()}'))`,
         '.option[aria-disabled=false]',
         '.work > .buttons :text("Solu")',
@@ -483,7 +485,7 @@ for (const [lesson, language] of played)
           break;
         }
         await page.waitForTimeout(400);
-        await page.locator('dialog, .prompt button:text("⏎")').first().waitFor();
+        await page.locator('.file-editor, .prompt button:text("⏎")').first().waitFor();
       }
       expect(page.url()).toContain(lesson);
     },

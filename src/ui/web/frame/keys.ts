@@ -2,7 +2,7 @@
 
 import { type Binding, keymap } from '../../ink/input/keymap.ts';
 import { screenContextOf } from '../../ink/scene.ts';
-import { isAtPrompt, type TutorScene } from '../../tutor/scene.ts';
+import { isAtPrompt, isClusterOverlay, type TutorScene } from '../../tutor/scene.ts';
 
 /** They act on a marked row, which the page does not have, or do what a browser does by itself. */
 const leftOut = [
@@ -37,7 +37,12 @@ export function bindingsOn(scene: TutorScene): typeof pageKeymap {
   );
 }
 
-/** @returns the bindings that apply unless the focus is in the pane: those of the prompt, also while a view stands beside it */
+/** Whether an open view leaves the keys to the prompt or the talk. */
+export function hasViewBeside(scene: TutorScene): boolean {
+  return isClusterOverlay(scene.overlay) && !scene.window && (isAtPrompt(scene) || scene.screen === 'talk');
+}
+
+/** @returns the bindings that apply unless the focus is in the pane's view */
 export function screenBindings(scene: TutorScene): typeof pageKeymap {
-  return bindingsOn(isAtPrompt(scene) ? { ...scene, overlay: undefined } : scene);
+  return bindingsOn(hasViewBeside(scene) ? { ...scene, overlay: undefined } : scene);
 }

@@ -54,6 +54,7 @@ function shownView(scene: PageScene): ClusterOverlay | undefined {
 }
 
 export function asksForTrace({ lesson, pixels, screen, state }: PageScene): boolean {
+  if (state.isSlowly) return false;
   if (screen === 'talk' && state.stage.pane === 'trace') return true;
   return pixels >= widePixels && lesson?.show.includes('trace') === true;
 }

@@ -4,7 +4,7 @@ import { examResultOf, examStartOf } from './exam.ts';
 import { figureOf, requestsOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { headingOf } from './heading.ts';
-import { screenBindings } from './keys.ts';
+import { hasViewBeside, screenBindings } from './keys.ts';
 import { listOf } from './list.ts';
 import { toolsOf } from './menu.ts';
 import { clockOf, paneOf, viewOf } from './pane.ts';
@@ -33,7 +33,7 @@ export function frameOf(session: Session, scene: PageScene, home: () => Home): F
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
-    keys: screenBindings(scene).flatMap(({ keys }) => keys),
+    keys: [...screenBindings(scene).flatMap(({ keys }) => keys), ...(hasViewBeside(scene) ? ['esc'] : [])],
     tools: toolsOf(session, scene),
     ...noScreen,
     ...screen,

@@ -20,8 +20,7 @@ export function listenForKeys({ act, ask }: Host, now: () => PageState): void {
     if (event.defaultPrevented || dialog) return;
     if (isOn('.editor-slot *') && !/^(f\d+|alt\+\d)$/.test(name)) return;
     const hasDialog = frame.sheet !== undefined || (frame.view !== undefined && !frame.pane);
-    const isPresenting =
-      !hasDialog && !frame.pane?.keys.length && (frame.slide !== undefined || frame.prompt?.isScripted === true);
+    const isPresenting = !hasDialog && (frame.slide !== undefined || frame.prompt?.isScripted === true);
     const isForBrowser =
       (isOn('input, textarea') && !/^(f\d+|alt\+.)$/.test(name)) ||
       (isOn('a, button, summary, [role=button], [role=switch]') && /^(enter|space)$/.test(name)) ||

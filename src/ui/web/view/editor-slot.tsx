@@ -7,7 +7,7 @@ export function EditorSlot({ editing, isHidden = false }: { readonly editing: Ed
   useEffect(() => focusPrompt, []);
   return (
     <div className="editor-slot" hidden={isHidden}>
-      <EditorView key={editing.path} editing={editing} />
+      <EditorView editing={editing} />
     </div>
   );
 }

@@ -18,7 +18,7 @@ interface PaneProps {
 export function PaneView({ editing, frame: { clock, figure = [], pane, view } }: PaneProps) {
   const { act } = useHost();
   const words = useWords();
-  const [isInEditor, setInEditor] = useEditorTab(editing?.path, pane?.tab);
+  const [isInEditor, setInEditor] = useEditorTab(editing && `${editing.id} ${editing.calls}`, pane?.tab);
   const shown = isInEditor ? 'editor' : (pane?.tab ?? 'scene');
   const isEmpty = !isInEditor && !view && figure.length === 0;
   if (!pane && !editing && isEmpty) return null;
@@ -46,12 +46,7 @@ export function PaneView({ editing, frame: { clock, figure = [], pane, view } }:
               />
             ))}
             {editing && (
-              <Tab
-                id="editor"
-                label={editing.path.split('/').at(-1) ?? ''}
-                isShown={isInEditor}
-                onSelect={() => setInEditor(true)}
-              />
+              <Tab id="editor" label={editing.name} isShown={isInEditor} onSelect={() => setInEditor(true)} />
             )}
           </div>
         )}
@@ -71,7 +66,7 @@ export function PaneView({ editing, frame: { clock, figure = [], pane, view } }:
   );
 }
 
-/** The editor's tab is selected when a file opens, and gives way when the tutor opens another view. */
+/** The editor's tab is selected when a file opens or is asked for again, and gives way when the tutor opens another view. */
 function useEditorTab(
   editor: string | undefined,
   tab: string | undefined,

@@ -4,6 +4,7 @@ import { followClick } from '../../ink/input/click.ts';
 import { changeInputLine, clearFilter, findActions } from '../../ink/input/find.ts';
 import { pasteTooLong } from '../../ink/input/input.ts';
 import { xrayActions } from '../../ink/input/xray.ts';
+import type { CommandId } from '../../tutor/commands/commands.ts';
 import type { Demo } from '../../tutor/demo/demo.ts';
 import { withInputLine } from '../../tutor/find.ts';
 import { isAtPrompt } from '../../tutor/scene.ts';
@@ -12,11 +13,14 @@ import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { beginning } from '../../tutor/state.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { Action } from '../frame/frame.ts';
-import { bindingsOn, pageKeymap, screenBindings } from '../frame/keys.ts';
+import { bindingsOn, hasViewBeside, pageKeymap, screenBindings } from '../frame/keys.ts';
 import { asksForTrace, type PaneTab } from '../frame/pane.ts';
 import type { PageScene } from '../frame/parts.ts';
 import type { Link } from '../link.ts';
 import { send } from './scope.ts';
+
+/** They choose what the audience sees, so the view that the speaker has opened gives way. */
+const staging: readonly CommandId[] = ['beatBack', 'beatForward', 'checkpoint', 'stagePane'];
 
 export function createActions(
   session: Session,
@@ -26,11 +30,16 @@ export function createActions(
 ): (action: Action) => void {
   const find = findActions(session, look, (click) => act(click), pageKeymap);
 
+  const command = (id: CommandId, how?: string, argument?: string) => {
+    if (staging.includes(id)) session.send({ type: 'overlay.closeAll' });
+    session.give(id, how, argument);
+  };
+
   const give = (bindings: typeof pageKeymap, name: string): boolean => {
     const action = bindings.find(({ keys }) => keys.includes(name))?.action;
     if (action === 'tab') xrayActions(session, look).tab(name);
     else if (action === 'palette') find.palette();
-    else if (action) session.give(action, name);
+    else if (action) command(action, name);
     return action !== undefined;
   };
 
@@ -38,9 +47,9 @@ export function createActions(
     const scene = look();
     const shell = isAtPrompt(scene) ? session.shell : undefined;
     if (shell?.isSearching && shell.press(name, '')) return;
-    const isBlank = shell?.terminal.editor.line === '';
-    if (name === 'esc' && isBlank && scene.overlay) return close();
-    if (name === 'enter' && shell && !isBlank) showPresent();
+    const isBlank = !shell?.terminal.editor.line;
+    if (name === 'esc' && isBlank && hasViewBeside(scene)) return close();
+    if (name === 'enter' && !isBlank) showPresent();
     return give(screenBindings(scene), name) || shell?.press(name, '');
   };
 
@@ -51,6 +60,8 @@ export function createActions(
   };
 
   const selectTab = (tab: PaneTab) => {
+    // Only the timeline shows the past, and `why` would explain it.
+    session.cluster.history.look(undefined);
     // The X-ray returns to its last subject.
     if (tab === 'xray' && session.state.partId !== '') return session.send({ type: 'overlay.open', overlay: 'xray' });
     if (tab !== 'scene') return session.give(tab, paneText[session.state.language].tabs[tab]);
@@ -97,6 +108,8 @@ export function createActions(
     switch (action.kind) {
       case 'key':
         return press(action.name);
+      case 'command':
+        return command(action.command, action.how, action.argument);
       case 'viewKey':
         return give(bindingsOn(look()), action.name);
       case 'paneTab':

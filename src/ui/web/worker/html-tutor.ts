@@ -79,7 +79,7 @@ export function startHtmlTutor(
     if (text !== '') send({ type: 'copy', text });
     session.say(text === '' ? words.nothing : words.done);
   };
-  const draw = createFrameGate(paint, () => session.cluster.clock().speed < 1);
+  const draw = createFrameGate(paint, () => session.state.isSlowly || session.cluster.clock().speed < 1);
   const holder = createClockHolder(() => session);
   const session: Session = createSession(options, {
     pages: () => [0],

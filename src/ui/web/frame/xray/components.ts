@@ -24,6 +24,7 @@ import {
   table,
   tree,
 } from '../data-blocks.ts';
+import { capitalized } from '../parts.ts';
 
 /** The newest decisions have their tables, up to about this many rows in all. */
 const decisionRows = 120;
@@ -63,7 +64,7 @@ export function raftBlocks({ members, rows }: RaftView, { text }: TutorScene): D
   return [
     definitionList(members.map((member) => [strong(member.name), factsOf(member, text)])),
     line(states.map((state) => [entrySigns[state], dim(words.states[state])])),
-    table([words.index, ...members.map(({ name }) => name), words.entry], entries),
+    table([capitalized(words.index), ...members.map(({ name }) => name), capitalized(words.entry)], entries),
   ];
 }
 

@@ -28,6 +28,7 @@ import {
   tree,
   yaml,
 } from '../data-blocks.ts';
+import { capitalized } from '../parts.ts';
 
 const differencesShown = 12;
 /** Certificates that expire within this time are highlighted. */
@@ -132,7 +133,7 @@ export function cacheBlocks({ caches, revision }: CachesView, { state, text }: T
       ...(more > 0 ? [[dim(resource), '', dim(text.cluster.more(more))]] : []),
     ];
   });
-  return [line(dim(words.store(revision))), table([columns.resource, words.objects, columns.state], rows)];
+  return [line(dim(words.store(revision))), table([columns.resource, capitalized(words.objects), columns.state], rows)];
 }
 
 function freshnessOf({ differences, revision, state }: CacheView, storeRevision: number, text: Text): Span {

@@ -1,0 +1,93 @@
+/** The pane beside the shell, in a real Chromium. */
+
+import { expect } from 'vitest';
+import { inBrowser, phone, serveWeb, sharedBrowser, type Visitor } from './browser.ts';
+
+const visit = sharedBrowser();
+
+const isOn = ({ page }: Visitor, name: string) => page.getByRole('tab', { name, selected: true }).waitFor();
+const boxOf = async ({ page }: Visitor, selector: string) => (await page.locator(selector).boundingBox())!;
+
+inBrowser('words select the tabs, and a command changes the view that is shown beside it', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=first-look`);
+  const { page } = learner;
+  await learner.isInLesson();
+  await learner.enters('xray deployment/web');
+  await isOn(learner, 'X-ray');
+  await page.getByRole('button', { name: 'YAML' }).click();
+  await learner.sees(/^ {2}replicas: 0$/m);
+  // After a click in the view, letters still type, although `t` and `l` are short cuts there.
+  await page.locator('pre.data').click();
+  await learner.enters('kubectl scale deployment web --replicas=2');
+  expect(await learner.sees(/^ {2}replicas: 2$/m)).toContain('broken on purpose');
+  await learner.enters('trace');
+  await isOn(learner, 'Trace');
+  await page.getByRole('cell', { name: 'PATCH deployments default/web scale' }).waitFor();
+  await learner.press('Escape');
+  await isOn(learner, 'X-ray');
+  await learner.press('Shift+Tab');
+  await learner.press('Shift+Tab');
+  await learner.press('t');
+  await isOn(learner, 'Timeline');
+  await page.getByRole('tab', { name: 'Scene' }).click();
+  await isOn(learner, 'Scene');
+  expect(await page.locator('dialog').count()).toBe(0);
+});
+
+inBrowser('the timeline marks a command and a fault as they happen, and a pin leads to its moment', async () => {
+  const learner = await visit(`${await serveWeb()}#view=sandbox`);
+  const { page } = learner;
+  const button = (name: RegExp | string) => page.getByRole('button', { name });
+  await learner.isInLesson();
+  await learner.enters('timeline');
+  await learner.enters('kubectl create configmap marked; sleep 5');
+  await learner.sees('configmap/marked created');
+  await learner.enters('fault inject power node-2');
+  await button(/fault: power node-2/).waitFor();
+  await button(/^Pause$/).waitFor();
+  await button(/you: kubectl create configmap marked/).click();
+  await learner.sees('The cluster as it was at');
+  await button('Resume').waitFor();
+  await button('Differences').click();
+  await learner.sees(/new\s+configmap default\/marked/);
+  await learner.enters('kubectl get configmap marked -o name');
+  await learner.sees(/The cluster now[\s\S]*^configmap\/marked$/m);
+  await button(/^Pause$/).waitFor();
+});
+
+inBrowser('the pane has the room until output needs it', async () => {
+  const learner = await visit(`${await serveWeb()}#view=sandbox`);
+  await learner.isInLesson();
+  expect((await boxOf(learner, '.shell')).height).toBeLessThan(140);
+  await learner.enters('seq 1001 1100');
+  await learner.sees(/^1100$/m);
+  expect((await boxOf(learner, '.shell')).height).toBeGreaterThan(250);
+  expect((await boxOf(learner, '.figure')).height).toBeGreaterThan(300);
+});
+
+inBrowser('the editor stands below the task on a phone, and keeps its text behind another tab', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=first-look`, phone);
+  const { page } = learner;
+  await learner.isInLesson();
+  await learner.enters('nano notes.txt');
+  await isOn(learner, 'notes.txt');
+  await page.locator('.cm-content').fill('not saved');
+  const step = await boxOf(learner, '.step');
+  expect(step.height).toBeGreaterThan(60);
+  expect(step.y + step.height).toBeLessThan((await boxOf(learner, '.file-editor')).y);
+  await page.getByRole('tab', { name: 'Trace' }).tap();
+  await learner.sees('who tells whom');
+  await page.getByRole('tab', { name: 'notes.txt' }).tap();
+  expect(await page.locator('.cm-content').innerText()).toBe('not saved');
+});
+
+inBrowser("a speaker's keys work beside an open view, and choose the tab", async () => {
+  const speaker = await visit(`${await serveWeb()}#present=first-look`);
+  await speaker.isInLesson();
+  await speaker.page.getByRole('tab', { name: 'X-ray' }).click();
+  await isOn(speaker, 'X-ray');
+  await speaker.press('Alt+3');
+  await isOn(speaker, 'Trace');
+  await speaker.press('Alt+2');
+  await isOn(speaker, 'Scene');
+});
