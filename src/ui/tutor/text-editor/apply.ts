@@ -50,6 +50,12 @@ export function applyProblems(text: string, output: string): Problem[] {
   });
 }
 
+/** @returns the kind, namespace and name of the object in the text; empty if it has none */
+export function objectIn(text: string): string {
+  const fields = yamlFields(text);
+  return [valueAt(fields, 'kind'), valueAt(fields, 'metadata.namespace'), nameIn(fields)].join(' ').trim();
+}
+
 function causesOf(error: string): { readonly message: string; readonly path?: string }[] {
   for (const [pattern, path] of causedBy) {
     const message = pattern.exec(error)?.[0];

@@ -5,7 +5,7 @@ import { quote } from '../../../shell/laptop/bash-text.ts';
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
-import { applyProblems, isManifest } from '../../tutor/text-editor/apply.ts';
+import { applyProblems, isManifest, objectIn } from '../../tutor/text-editor/apply.ts';
 import { openDocument } from '../../tutor/text-editor/document.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
 import { aboutSaving, isAppliedOnClosing } from '../../tutor/text-editor/words.ts';
@@ -79,8 +79,10 @@ export function editInTextBox(remote: () => Remote, drafts: Drafts): Edit {
     show(editing, { isApplying: true });
     if (await isGone()) return end();
     const path = asTyped(editing.path, terminal.prompt);
-    shell.submit(`kubectl apply -f ${quote(path)}`);
-    if (await isGone()) return end();
+    const line = `kubectl apply -f ${quote(path)}`;
+    await remote().type(line);
+    // The last output is of another command if one was typed ahead.
+    if ((await isGone()) || remote().typed().at(-1) !== line) return end();
     const problems = applyProblems(openDocument(saved, path).text, terminal.lastOutput ?? '');
     if (problems.length === 0) return end();
     return openByCommand(shell, path, { id: editing.id, problems, notice: words().refused });
@@ -144,13 +146,23 @@ export function editInTextBox(remote: () => Remote, drafts: Drafts): Edit {
         isYaml,
         canApply: news.id !== undefined || isAppliedOnClosing(path) || (isOnLaptop && isManifest(text, path)),
       };
-      const draftKey = [remote().run()?.id ?? (remote().isInSandbox() ? 'sandbox' : 'exam'), machine, path].join(' ');
+      const draftKey = draftKeyOf(editing, machine, remote());
       const draft = drafts.get(draftKey) ?? editing.text;
       const offers: Offer[] = draft === editing.text ? [] : [{ kind: 'draft', text: draft }];
-      open = { editing, saved, untouched: editing.text, newline, shell, draftKey, save, resolve };
+      // What `kubectl edit` shows again after a refusal is the learner's work.
+      const isRefused = problems.length > 0;
+      if (isRefused) drafts.set(draftKey, editing.text);
+      open = { editing, saved, untouched: isRefused ? '' : editing.text, newline, shell, draftKey, save, resolve };
       show(editing, { problems, ...news, offers: [...offers, ...(news.offers ?? [])] });
       void closeWhenAbandoned(open);
     });
+}
+
+/** The name of a temporary file differs between two edits of one object. */
+function draftKeyOf({ path, text }: Editing, machine: string, remote: Remote): string {
+  const place = remote.run()?.id ?? (remote.isInSandbox() ? 'sandbox' : 'exam');
+  const file = isAppliedOnClosing(path) ? objectIn(text) || path.replace(/-\d+(?=(\.\w+)?$)/, '') : path;
+  return [place, machine, file].join(' ');
 }
 
 function isSameFile(absolute: string, typed: string): boolean {
