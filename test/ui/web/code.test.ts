@@ -3,6 +3,7 @@ import { expect, test } from 'vitest';
 import type { Use } from '../../../src/ui/web/frame/code.ts';
 import { withEventRows } from '../../../src/ui/web/frame/event-rows.ts';
 import { inlineOf, type Rich, richOf, textOf } from '../../../src/ui/web/frame/rich.ts';
+import { findLines } from '../../../src/ui/web/view/editor/pattern.ts';
 
 function usesIn(nodes: readonly Rich[]): Use[] {
   return nodes.flatMap((node) =>
@@ -40,6 +41,13 @@ test.each([
 test('a pattern keeps its text when its comments are set apart', () => {
   const text = 'spec:   # what you want\n\n  - name: "a # b"';
   expect(textOf(richOf(`\`\`\`yaml\n${text}\n\`\`\``))).toBe(text);
+});
+
+test('lines that a step quotes are found in its file, but a whole manifest only with its indentation', () => {
+  const file = 'kind: Pod\nspec:\n  a: 1\n  b: 2\n';
+  expect(findLines(file, 'a: 1   # one\nb: 2')).toBe('kind: Pod\nspec:\n  a: 1'.length);
+  expect(findLines(file, 'a: 1\nb: 3')).toBeUndefined();
+  expect(findLines(file, 'kind: Pod\nspec:\na: 1')).toBeUndefined();
 });
 
 test.each([

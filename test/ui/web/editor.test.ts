@@ -58,9 +58,23 @@ inBrowser('a manifest is typed with kept indentation, and each error is shown at
   await isClosed(learner);
 
   await opens(learner, 'kubectl edit pod web');
-  await page.locator('.cm-content').fill('apiVersion: v1\nkind: Pod\nmetadata:\n  name: web\n  lables: {}\n');
+  await page.locator('.cm-line', { hasText: /^metadata:$/ }).click();
+  await page.keyboard.type('\nlables: {}');
   await clicks(learner, 'Save and apply');
-  await page.locator('.problem').first().waitFor();
+  await seesProblem(learner, '  lables: {}', 'unknown field "metadata.lables"');
+
+  await clicks(learner, 'Stop the command');
+  await isClosed(learner);
+  await page.locator('.prompt textarea').focus();
+  await learner.enters('kubectl edit pod web');
+  await clicks(learner, 'Restore them');
+  await page.locator('.cm-content:focus').waitFor();
+  await learner.press('Control+Home');
+  await expect.poll(() => linesOf(learner), patiently).toContain('  lables: {}');
+  // Typing over coloured lines must not break the Content-Security-Policy.
+  await learner.press('Control+a');
+  await page.keyboard.type('a: b');
+  expect(await linesOf(learner)).toEqual(['a: b']);
 });
 
 /** Runs in the page, whose types the tests lack. */
@@ -106,11 +120,6 @@ inBrowser('closing asks first, and unsaved text survives a reload and a visit to
   await learner.sees('Your unsaved changes to keep.txt are kept');
   await page.goBack();
   await learner.isInLesson();
-  await page.locator('.prompt textarea').focus();
-  await learner.enters('nano keep.txt');
-  await clicks(learner, 'Restore them');
-  await clicks(learner, 'Stop the command');
-  await isClosed(learner);
   await page.locator('.prompt textarea').focus();
   await learner.enters('nano keep.txt');
   await clicks(learner, 'Restore them');

@@ -56,6 +56,11 @@ export function codeField(parent: HTMLElement, { isYaml, label, onChange, select
       EditorView.updateListener.of(({ docChanged, state }) => docChanged && onChange(state.doc.toString())),
     ],
   });
+  // A phone's keyboard takes half of the room after the cursor has been placed.
+  const resizes = new ResizeObserver(() => {
+    if (view.hasFocus) view.dispatch({ effects: EditorView.scrollIntoView(view.state.selection.main.head) });
+  });
+  resizes.observe(host);
   return {
     text: () => view.state.doc.toString(),
     selection: () => view.state.selection.main,
@@ -65,8 +70,10 @@ export function codeField(parent: HTMLElement, { isYaml, label, onChange, select
       view.dispatch({ changes: { from, to: view.state.doc.length, insert }, selection, scrollIntoView: true });
     },
     insert: (inserted) => view.dispatch(view.state.replaceSelection(inserted), { userEvent: 'input.type' }),
+    moveTo: (anchor) => view.dispatch({ selection: { anchor }, scrollIntoView: true }),
     focus: () => view.focus(),
     remove() {
+      resizes.disconnect();
       view.destroy();
       host.remove();
     },
@@ -82,18 +89,9 @@ export function codeField(parent: HTMLElement, { isYaml, label, onChange, select
 
 /** When typing replaces coloured text, Chromium copies the colours into `style` attributes, which the policy reports as violations. */
 const replaceWithoutStyles = EditorView.domEventHandlers({
-  beforeinput(event, view) {
-    const [range] = event.getTargetRanges();
-    if (event.inputType !== 'insertText' || event.data === null || !event.cancelable || range?.collapsed !== false)
-      return false;
-    const from = view.posAtDOM(range.startContainer, range.startOffset);
-    const { main } = view.state.selection;
-    // Only a part of a long text is in the DOM, so its range may be shorter than the selection.
-    const replaced = main.empty
-      ? EditorSelection.range(from, view.posAtDOM(range.endContainer, range.endOffset))
-      : main;
-    const { state } = view.state.update({ selection: replaced });
-    view.dispatch(state.replaceSelection(event.data), { userEvent: 'input.type', scrollIntoView: true });
+  beforeinput({ cancelable, data, inputType }, view) {
+    if (inputType !== 'insertText' || data === null || !cancelable || view.state.selection.main.empty) return false;
+    view.dispatch(view.state.replaceSelection(data), { userEvent: 'input.type', scrollIntoView: true });
     return true;
   },
 });

@@ -5,6 +5,7 @@ import { keepFocus } from '../controls.tsx';
 import { useEditorWords, useHost } from '../host.ts';
 import { keyName } from '../key-name.ts';
 import { KeysView } from './keys.tsx';
+import { findLines, isWhole } from './pattern.ts';
 import { type Answer, type Question, QuestionView } from './question.tsx';
 import { useField } from './use-field.ts';
 
@@ -31,8 +32,9 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
   });
   const isModified = text.trimEnd() !== editing.text.trimEnd();
   const [offer] = offers;
-  /** A pattern goes into an empty file without a question. */
-  const isTakenUnasked = offer?.kind === 'pattern' && [offer.text.trim(), ''].includes(text.trim());
+  /** An empty file takes a pattern without a question. A step may also quote lines that the file has: the cursor goes there. */
+  const quotedAt = offer?.kind === 'pattern' ? findLines(text, offer.text) : undefined;
+  const isTakenUnasked = offer?.kind === 'pattern' && (text.trim() === '' || quotedAt !== undefined);
 
   const save = (after: AfterSaving) => send({ type: 'saveEdited', text: field?.text() ?? text, after });
   const finish = () => save(canApply ? 'apply' : 'close');
@@ -104,7 +106,8 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
   }, [editing]);
   const takePattern = useEffectEvent(() => {
     setOffers(offers.slice(1));
-    field?.replaceFrom(0, `${offer?.text}\n`);
+    if (quotedAt === undefined) field?.replaceFrom(0, `${offer?.text}\n`);
+    else field?.moveTo(quotedAt);
   });
   useEffect(() => {
     if (isTakenUnasked && field) takePattern();
@@ -128,9 +131,13 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
 
   return (
     <section className="file-editor" aria-label={name} onKeyDownCapture={onKey}>
-      <div className="file-bar" inert={isLocked}>
+      <div className="file-bar" inert={isLocked} hidden={question !== undefined}>
         <p title={path}>
-          <code>{name}</code> {isModified && <small>● {words.modified}</small>}
+          <code>
+            <span className="folder">{path.slice(0, -name.length)}</span>
+            {name}
+          </code>{' '}
+          {isModified && <small>● {words.modified}</small>}
         </p>
         <button type="button" className="button primary" onMouseDown={keepFocus} onClick={finish}>
           {canApply ? words.saveAndApply : words.saveAndClose}
@@ -154,9 +161,4 @@ function OpenEditor({ editing }: { readonly editing: Editing }) {
       {!question && <KeysView field={field} canApply={canApply} tabMovesFocus={tabMovesFocus} />}
     </section>
   );
-}
-
-/** Other patterns are a few fields, which belong into an object. */
-function isWhole(pattern: string): boolean {
-  return /^kind:/m.test(pattern);
 }

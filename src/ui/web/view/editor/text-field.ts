@@ -21,6 +21,7 @@ export interface TextField {
   replaceFrom(from: number, text: string, selects?: boolean): void;
   /** Replaces the selection. */
   insert(text: string): void;
+  moveTo(index: number): void;
   focus(): void;
   remove(): void;
   /** Only CodeMirror has these. */
@@ -56,6 +57,7 @@ export function plainField(parent: HTMLElement, { label, onChange, selection, te
       box.setRangeText(inserted, box.selectionStart, box.selectionEnd, 'end');
       onChange(box.value);
     },
+    moveTo: (index) => box.setSelectionRange(index, index),
     focus: () => box.focus(),
     remove: () => box.remove(),
   };

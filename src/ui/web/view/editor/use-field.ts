@@ -4,14 +4,21 @@ import type { Editing } from '../../messages.ts';
 import { type FieldOptions, plainField, type TextField } from './text-field.ts';
 
 let codeField: typeof plainField | undefined;
+/** The text survives if the page moves the editor to another screen. */
+let lastTyped: { readonly id: number; readonly text: string } | undefined;
 
 export function useField(parent: RefObject<HTMLElement | null>, editing: Editing, onChange: FieldOptions['onChange']) {
   const [field, setField] = useState<TextField>();
   const [hasFailed, setHasFailed] = useState(false);
-  const changed = useEffectEvent(onChange);
+  const changed = useEffectEvent((text: string) => {
+    lastTyped = { id: editing.id, text };
+    onChange(text);
+  });
   const create = useEffectEvent((element: HTMLElement, earlier?: TextField) => {
-    const { isYaml, path } = editing;
-    const [text, selection] = [earlier?.text() ?? editing.text, earlier?.selection() ?? { anchor: 0, head: 0 }];
+    const { id, isYaml, path } = editing;
+    const text = lastTyped?.id === id ? lastTyped.text : editing.text;
+    const selection = earlier?.selection() ?? { anchor: 0, head: 0 };
+    if (!earlier && text !== editing.text) onChange(text);
     const created = (codeField ?? plainField)(element, { label: path, text, selection, isYaml, onChange: changed });
     setField(created);
     return created;
