@@ -53,7 +53,7 @@ export interface EtcdCloseUp extends Frame {
   readonly logTitle: string;
   /** The newest entries, oldest first. */
   readonly entries: readonly LogEntry[];
-  readonly legend: Readonly<Record<'commit' | 'committed' | 'conflict' | 'written', string>>;
+  readonly legend: Readonly<Record<'commit' | 'committed' | 'conflict' | 'routine' | 'term' | 'written', string>>;
 }
 
 export interface Member {

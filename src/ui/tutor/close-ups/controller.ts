@@ -54,10 +54,12 @@ export function controllerCloseUp(
     ],
     sets: setsOf(tally, all),
     actions: eventsAbout(state, namespace, tally.uids)
+      // A failure that repeats differs only in the pod's name.
+      .filter(({ type, reason }, at, events) => type !== 'Warning' || reason !== events[at - 1]?.reason)
       .slice(0, 6)
       .map(({ type, message = '', count = 1, lastTimestamp }) => ({
         health: type === 'Warning' ? 'broken' : 'good',
-        text: count > 1 ? `${message} (×${count})` : message,
+        text: `${message.replace('(combined from similar events): ', '')}${count > 1 ? ` (×${count})` : ''}`,
         when: words.ago(Math.max(0, Math.floor((nowMs - (parseTime(lastTimestamp) ?? nowMs)) / 1_000))),
       })),
   };

@@ -150,7 +150,7 @@ function positionOf(progress: PodProgress, warning: Warnings): Position {
   if (state === 'ContainerCreating') return { station: 'sandbox', mood: 'moving' };
   const isInit = state === 'PodInitializing';
   const unfinished = containers.filter((each) =>
-    isInit ? each.isInit && !isInitialized(each) : !isRunningOrDone(each),
+    isInit ? each.isInit && !isInitialized(each) : isLasting(each) && !isRunningOrDone(each),
   );
   const container = unfinished.find(({ waiting }) => waiting) ?? unfinished[0];
   if (container) {
@@ -163,6 +163,11 @@ function positionOf(progress: PodProgress, warning: Warnings): Position {
   if (unready.some(({ failsProbe }) => failsProbe))
     return stuck('probes', warning(/^Unhealthy/) ?? { reason: 'Unhealthy', message: '' });
   return { station: unready.length > 0 ? 'probes' : 'ready', mood: 'moving' };
+}
+
+/** A main container or a sidecar. */
+function isLasting({ isInit, spec }: ContainerProgress): boolean {
+  return !isInit || spec.restartPolicy === 'Always';
 }
 
 function isRunningOrDone({ state }: ContainerProgress): boolean {

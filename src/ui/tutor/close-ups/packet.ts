@@ -77,7 +77,7 @@ export function packetCloseUp(state: KernelState, host: string, all: CloseUpWord
   }
   const caller: PacketStep = {
     shape: 'caller',
-    name: way ? callerOf(way) : words.aClient,
+    name: way?.from.pod?.name ?? words.aClient,
     about: words.sends(host, rules.address),
   };
   const proxy = { id: `${host}/kube-proxy`, label: words.of(host) };

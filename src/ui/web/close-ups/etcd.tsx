@@ -7,7 +7,7 @@ interface Point {
   readonly y: number;
 }
 
-const size = { width: 320, height: 300 };
+const size = { width: 320, height: 304 };
 const cellsShown = 12;
 const entriesNamed = 5;
 
@@ -25,13 +25,13 @@ export function Etcd(etcd: EtcdCloseUp) {
 function Ring({ members, wires, majority, headline }: EtcdCloseUp) {
   const count = members.length;
   const radius = count > 3 ? 24 : 30;
-  const centre = { x: size.width / 2, y: count === 3 ? 172 : 156 };
+  const centre = { x: size.width / 2, y: count === 3 ? 180 : 160 };
   const reach = count === 1 ? 0 : count === 3 ? 112 : 96;
   const places = members.map((_, at): Point => {
     const angle = 2 * Math.PI * (at / count - (count === 2 ? 0.25 : 0));
     return { x: centre.x + reach * Math.sin(angle), y: centre.y - (count < 3 ? 30 : 0) - reach * Math.cos(angle) };
   });
-  const meterY = count < 3 ? 240 : centre.y;
+  const meterY = count < 3 ? 250 : centre.y + (count === 3 ? 8 : -6);
   return (
     <svg className="cu-ring" viewBox={`0 0 ${size.width} ${size.height}`} role="img" aria-label={headline.text}>
       {wires.map((wire) => {
@@ -97,7 +97,7 @@ function MemberView(props: {
 }) {
   const { member, place, radius, isUpper } = props;
   const { name, health, isLeader, role, term, vote } = member;
-  const y = isUpper ? -radius - 21 : radius + 17;
+  const y = isUpper ? -radius - 24 : radius + 20;
   const isSmall = radius < 30;
   return (
     <g className={`cu-member ${health}${isLeader ? ' cu-leader' : ''}`} transform={`translate(${place.x} ${place.y})`}>
@@ -128,7 +128,9 @@ function Logs({ members, entries, legend, logTitle }: EtcdCloseUp) {
   const hasConflict = members.some(({ cells }) => cells.some(({ state }) => state === 'conflict'));
   return (
     <div className="cu-logs" style={variables({ '--cells': cellsShown })}>
-      <p className="cu-title">{logTitle}</p>
+      <p className="cu-title">
+        {logTitle} · {legend.term}
+      </p>
       {members.map(({ name, cells, committed, progress }) => (
         <div key={name} className="cu-log">
           <b>{name}</b>
@@ -147,7 +149,7 @@ function Logs({ members, entries, legend, logTitle }: EtcdCloseUp) {
         </div>
       ))}
       <p className="cu-legend">
-        {(['committed', 'written', 'conflict', 'commit'] as const).map(
+        {(['committed', 'routine', 'written', 'conflict', 'commit'] as const).map(
           (state) =>
             (state !== 'conflict' || hasConflict) && (
               <span key={state}>

@@ -248,6 +248,23 @@ describe('etcd', () => {
   });
 });
 
+test('every component has a close-up while the machines boot, and before there is a cluster', () => {
+  const booted = world;
+  for (const spec of [NAMED_CLUSTERS.single, NAMED_CLUSTERS.bare]) {
+    world = createWorld(spec, 1);
+    for (const seconds of [0, 3, 4]) {
+      world.advance(seconds * SECOND);
+      look('cp-1/etcd', 'etcd');
+      look('cp-1/kube-scheduler', 'scheduler');
+      look('cp-1/kubelet', 'kubelet');
+      look('cp-1/kube-proxy', 'packet');
+      look('cp-1/kube-controller-manager', 'controller');
+    }
+  }
+  expect(look('cp-1/etcd', 'etcd').headline.text).toBe('etcd has no data on cp-1');
+  world = booted;
+});
+
 test('a secret task has no close-up', () => {
   expect(inspect(world, 'cp-1/etcd', 'closeUp', true)?.tabs).not.toContain('closeUp');
 });
