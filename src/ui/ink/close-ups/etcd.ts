@@ -1,5 +1,6 @@
 /** Draws etcd's members in a ring, and below it their logs with the newest entries. */
 import type { EtcdCloseUp, LogCell, Member, Wire } from '../../tutor/close-ups/close-up.ts';
+import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
 import type { PaneSize } from '../parts/pane.ts';
 import { cellsAlong, createCanvas, type Point } from '../picture/canvas.ts';
@@ -90,7 +91,8 @@ function ring({ members, wires, majority }: EtcdCloseUp, room: number, height: n
     const used = canvas.write(x + 2, y + 1, titleOf(member), 'bold', wide - 4);
     canvas.tint(x + 2, y + 1, 1, style);
     canvas.write(x + 3 + used, y + 1, member.role, style, wide - 5 - used);
-    canvas.write(x + 2, y + 2, factsOf(member), 'dim', wide - 3);
+    const shortFacts = member.health === 'working' ? member.vote : member.term;
+    canvas.write(x + 2, y + 2, wide < boxWidth ? shortFacts : factsOf(member), 'dim', wide - 4);
   }
   if (count > 2) {
     const meter = `${majority.text} · ${majority.rule}`;
@@ -156,20 +158,12 @@ function logs(
     [...signs, `${theme.paint('bold', '┃')} ${theme.paint('dim', legend.commit)}`],
     width - nameWidth - 1,
   );
-  // Routine entries would soon push every other entry out of the list.
-  const newestFirst = [...entries.entries()].slice(first).reverse();
-  const named = newestFirst
-    .toSorted(
-      ([a, one], [b, other]) =>
-        Number(one.isRoutine && a < entries.length - 1) - Number(other.isRoutine && b < entries.length - 1),
-    )
-    .slice(0, Math.max(1, Math.min(10, height - rows.length - 1)))
-    .sort(([a], [b]) => b - a);
-  const callouts = named.map(([at, { index, what, isRoutine }]) => {
-    const stems = Array.from({ length: at - first }, (_, x) =>
-      named.some(([other]) => other === first + x) ? '│ ' : '  ',
-    );
-    const line = `${stems.join('')}╰${'─'.repeat(2 * (entries.length - at) - 1)} ${index}`;
+  const visible = entries.slice(first);
+  const named = notableEntries(visible, Math.max(1, Math.min(10, height - rows.length - 1)));
+  const callouts = named.map((at) => {
+    const { index, what = '', isRoutine } = visible[at] ?? {};
+    const stems = Array.from({ length: at }, (_, x) => (named.includes(x) ? '│ ' : '  '));
+    const line = `${stems.join('')}╰${'─'.repeat(2 * (visible.length - at) - 1)} ${index}`;
     return `${' '.repeat(nameWidth + 1)}${theme.paint('dim', line)} ${ink(theme, isRoutine ? 'dim' : undefined, what)}`;
   });
   return [`${toWidth(theme.paint('bold', logTitle), nameWidth)} ${key}`, ...rows, ...callouts];

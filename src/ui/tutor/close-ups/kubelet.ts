@@ -162,7 +162,9 @@ function positionOf(progress: PodProgress, warning: Warnings): Position {
   const unready = containers.filter((each) => each.state === 'Running' && !each.isReady);
   if (unready.some(({ failsProbe }) => failsProbe))
     return stuck('probes', warning(/^Unhealthy/) ?? { reason: 'Unhealthy', message: '' });
-  return { station: unready.length > 0 ? 'probes' : 'ready', mood: 'moving' };
+  if (unready.some(({ spec }) => spec.startupProbe ?? spec.readinessProbe))
+    return { station: 'probes', mood: 'moving' };
+  return { station: unready.length === 0 && pod.spec.readinessGates?.length ? 'ready' : 'containers', mood: 'moving' };
 }
 
 /** A main container or a sidecar. */

@@ -1,5 +1,6 @@
 /** Draws etcd's members in a ring, beside their logs and the newest entries. */
 import type { EtcdCloseUp, Member, Wire } from '../../tutor/close-ups/close-up.ts';
+import { notableEntries } from '../../tutor/close-ups/notable-entries.ts';
 import { signs, variables } from './shapes.tsx';
 
 interface Point {
@@ -7,7 +8,7 @@ interface Point {
   readonly y: number;
 }
 
-const size = { width: 320, height: 304 };
+const width = 320;
 const cellsShown = 12;
 const entriesNamed = 5;
 
@@ -25,15 +26,17 @@ export function Etcd(etcd: EtcdCloseUp) {
 function Ring({ members, wires, majority, headline }: EtcdCloseUp) {
   const count = members.length;
   const radius = count > 3 ? 24 : 30;
-  const centre = { x: size.width / 2, y: count === 3 ? 180 : 160 };
+  const centre = { x: width / 2, y: count < 3 ? 45 : count === 3 ? 180 : 160 };
   const reach = count === 1 ? 0 : count === 3 ? 112 : 96;
   const places = members.map((_, at): Point => {
     const angle = 2 * Math.PI * (at / count - (count === 2 ? 0.25 : 0));
-    return { x: centre.x + reach * Math.sin(angle), y: centre.y - (count < 3 ? 30 : 0) - reach * Math.cos(angle) };
+    return { x: centre.x + reach * Math.sin(angle), y: centre.y - reach * Math.cos(angle) };
   });
-  const meterY = count < 3 ? 250 : centre.y + (count === 3 ? 8 : -6);
+  // Only a triangle has no wires across its middle.
+  const meterY = count === 3 ? centre.y + 8 : centre.y + (count < 3 ? 95 : 180);
+  const height = count === 3 ? 304 : meterY + 26;
   return (
-    <svg className="cu-ring" viewBox={`0 0 ${size.width} ${size.height}`} role="img" aria-label={headline.text}>
+    <svg className="cu-ring" viewBox={`0 0 ${width} ${height}`} role="img" aria-label={headline.text}>
       {wires.map((wire) => {
         const [from, to] = [places[wire.from], places[wire.to]];
         return (
@@ -119,12 +122,7 @@ function MemberView(props: {
 
 function Logs({ members, entries, legend, logTitle }: EtcdCloseUp) {
   const first = Math.max(0, entries.length - cellsShown);
-  // Routine entries would soon push every other entry out of the list.
-  const isPlain = (at: number) => Number(entries[at]?.isRoutine === true && at < entries.length - 1);
-  const named = [...entries.keys()]
-    .sort((a, b) => isPlain(a) - isPlain(b) || b - a)
-    .slice(0, entriesNamed)
-    .sort((a, b) => b - a);
+  const named = notableEntries(entries, entriesNamed);
   const hasConflict = members.some(({ cells }) => cells.some(({ state }) => state === 'conflict'));
   return (
     <div className="cu-logs" style={variables({ '--cells': cellsShown })}>

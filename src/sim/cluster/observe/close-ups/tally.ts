@@ -76,7 +76,7 @@ const lastStored = memoizeLast<{ readonly workload: Workload; readonly tally: Ta
 const lastCached = memoizeLast<Tally | undefined>();
 
 /**
- * @param id  of the workload; without one, the last changed of those that lack ready pods or have too many, else of all
+ * @param id  of the workload; without one, the last changed of those that lack ready pods or have too many, else of the user's own
  * @returns   `cached` is undefined if the manager has not seen the workload
  */
 export function talliesOf(state: KernelState, manager: ControllerManager | undefined, id: string | undefined) {
@@ -130,7 +130,11 @@ function findStored(state: KernelState, id: string | undefined) {
     .filter((each) => (id === undefined ? controllerOf(each.object)?.kind !== 'Deployment' : idOf(each) === id))
     .sort((a, b) => b.modRevision - a.modRevision)
     .map((workload) => ({ workload, tally: tallyOf(workload, source) }));
-  return tallied.find(({ tally }) => tally.ready !== tally.wanted || tally.found !== tally.wanted) ?? tallied[0];
+  return (
+    tallied.find(({ tally }) => tally.ready !== tally.wanted || tally.found !== tally.wanted) ??
+    tallied.find(({ tally }) => tally.namespace !== 'kube-system') ??
+    tallied[0]
+  );
 }
 
 function idOf({ kind, object }: Workload): string {
