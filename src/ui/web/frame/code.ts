@@ -1,6 +1,4 @@
-/** Code in a lesson's text: what a tap on a command or a file does, and YAML with colours and comments that wrap. */
-import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
-import type { Rich, RichElement } from './rich.ts';
+/** What a tap on a command, a file or a pattern in a lesson's text does. */
 
 export type Use =
   | { readonly kind: 'open'; readonly path: string; readonly mayCreate: boolean }
@@ -36,20 +34,4 @@ export function fileFor(pattern: string, markdown: string): string | undefined {
     return use?.kind === 'open' && /\.ya?ml$/.test(use.path) ? use : [];
   });
   return (files.find(({ mayCreate }) => mayCreate) ?? (/^kind:/m.test(pattern) ? undefined : files[0]))?.path;
-}
-
-/** Each line has its code and its comment as two parts, so that a comment wraps in its own column. */
-export function commentedLines(text: string, isYaml: boolean): Rich[] {
-  return text.split('\n').map((line, index, all) => {
-    const { comment, key, lead, value } = splitYamlLine(line);
-    const code = isYaml ? [lead, span('yaml-key', key), span('yaml-value', value)] : [lead + key + value];
-    const end = index < all.length - 1 ? '\n' : '';
-    return comment === ''
-      ? span('code-line', span('code-part', ...code, end))
-      : span('code-line', span('code-part', ...code), span('code-comment', comment + end));
-  });
-}
-
-function span(className: string, ...children: readonly Rich[]): RichElement {
-  return { tag: 'span', children, attributes: { className } };
 }

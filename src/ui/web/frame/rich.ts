@@ -3,7 +3,8 @@ import type { MarkedToken, Token, Tokens } from 'marked';
 import { blockTokensOf, inlineTokensOf } from '../../../lessons/schema/markdown-tokens.ts';
 import { plainText } from '../../../lessons/schema/plain-text.ts';
 import { decoded } from '../../ink/parts/markdown.ts';
-import { commentedLines, fileFor, meaningOf, type Use } from './code.ts';
+import { splitYamlLine } from '../../tutor/text-editor/yaml-lines.ts';
+import { fileFor, meaningOf, type Use } from './code.ts';
 
 export type Rich = string | RichElement | { readonly command: string };
 
@@ -121,6 +122,22 @@ function lessonCode(text: string, language: string | undefined): Rich | Rich[] {
   if (language === 'yaml')
     return { tag: 'pre', children: commentedLines(text, true), use: { kind: 'pattern', text, path: undefined } };
   return / # /.test(text) ? element('pre', ...commentedLines(text, false)) : codeBlock(text);
+}
+
+/** Each line has its code and its comment as two parts, so that a comment wraps in its own column. */
+function commentedLines(text: string, isYaml: boolean): Rich[] {
+  return text.split('\n').map((line, index, all) => {
+    const { comment, key, lead, value } = splitYamlLine(line);
+    const code = isYaml ? [lead, span('yaml-key', key), span('yaml-value', value)] : [lead + key + value];
+    const end = index < all.length - 1 ? '\n' : '';
+    return comment === ''
+      ? span('code-line', span('code-part', ...code, end))
+      : span('code-line', span('code-part', ...code), span('code-comment', comment + end));
+  });
+}
+
+function span(className: string, ...children: readonly Rich[]): RichElement {
+  return { tag: 'span', children, attributes: { className } };
 }
 
 /** A command is one line, or reaches to the end of its here-document. */
