@@ -53,6 +53,11 @@ export function addressOf({ lang = 'en', lesson, view, ...rest }: Link): string 
     : `${lang}/index.html${formatLink({ view, ...rest })}`;
 }
 
+/** @returns the start page of the docs, relative to the site's root */
+export function docsAddress(lang: string): string {
+  return lang === 'es' ? 'docs/index.es.html' : 'docs/index.html';
+}
+
 export function isWebAddress(text: string): boolean {
   return /^https?:\/\/[\x21-\x7e]{1,300}$/.test(text);
 }

@@ -1,13 +1,14 @@
 /** Lays out the page before a practice exam and its result, and draws its clock. */
 
 import { curricula } from '../../../lessons/exam/certificates.ts';
-import { type ExamPlan, minutesOf } from '../../../lessons/exam/plan.ts';
+import { EXAMS, type ExamPlan, minutesOf } from '../../../lessons/exam/plan.ts';
 import type { GradedTask } from '../../../lessons/exam/result.ts';
 import { cells, clip, firstAround, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { Scene } from '../scene.ts';
 import type { Style, Theme } from '../theme.ts';
-import { debriefLines, type PageLook, percentCell, scoreLines } from './exam-pages.ts';
+import { bigLetters } from './big-letters.ts';
+import { barOf, barWidthIn, debriefLines, type PageLook, percentCell, scoreLines } from './exam-pages.ts';
 import { inside, type PaneView, scrolled } from './pane.ts';
 
 /** A task, or a page of the result, in the list of all. */
@@ -32,7 +33,7 @@ export function examPage({ exam, screen, state, text, theme }: Scene): PaneView 
     width: state.width - (hasList ? listWidth : 0),
     height: state.height - (screen === 'examStart' || hasList ? 2 : 3),
   };
-  const look = { width: inside(size.width, 0).width, theme, text };
+  const look = { ...inside(size.width, size.height), theme, text };
   if (screen === 'examStart') return { ...size, title: text.exam.title, lines: startLines(state.exam.plan, look) };
   const result = exam?.result(state.language);
   const task = result?.tasks[state.exam.page - 1];
@@ -65,7 +66,7 @@ export function examPanes(scene: Scene): {
   return { ...head, list: { title: text.exam.tasks, width: listWidth, height: page.height, lines } };
 }
 
-export function resultRows(tasks: readonly GradedTask[], text: Text): ExamRow[] {
+function resultRows(tasks: readonly GradedTask[], text: Text): ExamRow[] {
   const rows = tasks.map(({ credit, task, title }): ExamRow => {
     const [sign, style] = credit === 1 ? (['✓', 'good'] as const) : ([credit > 0 ? '◐' : '✗', 'warn'] as const);
     return { short: `${task}${sign}`, about: `${percentCell(100 * credit)} ${title}`, style };
@@ -95,23 +96,51 @@ function rowStrip(rows: readonly ExamRow[], marked: number, width: number, theme
 
 /** `1:59:30 left` */
 export function examClock(leftMs: number, theme: Theme, text: Text): string {
-  const seconds = Math.ceil(leftMs / 1_000);
-  const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
-  const time = `${Math.floor(seconds / 3_600)}:${twoDigits(seconds / 60)}:${twoDigits(seconds)}`;
-  return theme.paint(leftMs <= urgentMs ? 'warn' : 'bold', text.exam.clock(time));
+  return theme.paint(isUrgent(leftMs) ? 'warn' : 'bold', text.exam.clock(clockTime(leftMs)));
 }
 
-/** The page before the exam. */
-function startLines(plan: ExamPlan, { width, theme, text }: PageLook): string[] {
+/** `1:59:30` */
+export function clockTime(ms: number): string {
+  const seconds = Math.ceil(ms / 1_000);
+  const twoDigits = (value: number) => String(Math.floor(value) % 60).padStart(2, '0');
+  return `${Math.floor(seconds / 3_600)}:${twoDigits(seconds / 60)}:${twoDigits(seconds)}`;
+}
+
+export function isUrgent(leftMs: number): boolean {
+  return leftMs <= urgentMs;
+}
+
+/** The page before the exam. A tall window has the exam's name in large letters. */
+function startLines(plan: ExamPlan, look: Required<PageLook>): string[] {
+  const { height, width, theme, text } = look;
   const { exam } = text;
-  const paragraph = (words: string) => [...wrap(words, width), ''];
+  const twoWay = EXAMS.map((name) =>
+    name === plan.certificate ? theme.paint('selected', ` ● ${name} `) : theme.paint('dim', ` ○ ${name} `),
+  );
+  const domains = curricula[plan.certificate];
+  const heaviest = Math.max(...domains.map(({ weight }) => weight));
+  const barWidth = barWidthIn(look);
+  const weights = domains.map(({ name, weight }) => {
+    const bar = barWidth > 0 ? `${barOf((100 * weight) / heaviest, barWidth, 'accent', theme)} ` : '';
+    return clip(`${bar}${percentCell(weight)}  ${name}`, width);
+  });
+  const letters = (height >= 30 && bigLetters(plan.certificate, width, 5)) || [];
+  const space = letters.length > 0 ? [''] : [];
   return [
+    ...space,
+    ...letters.map((row) => theme.paint('accent', row)),
+    ...space,
+    clip(`${twoWay.join(' ')}  ${theme.paint('dim', exam.names[plan.certificate])}`, width),
+    ...space,
     theme.paint('heading', exam.size(plan.certificate, plan.tasks, minutesOf(plan))),
-    ...paragraph(exam.isPractice),
-    ...paragraph(exam.rules),
+    ...wrap(exam.isPractice, width),
     ...wrap(exam.pressToBegin('⏎'), width).map((line) => theme.paint('accent', line)),
     '',
     theme.paint('bold', exam.weights),
-    ...curricula[plan.certificate].map(({ name, weight }) => theme.paint('dim', `${percentCell(weight)}  ${name}`)),
+    ...weights.flatMap((line) => [...space, line]),
+    '',
+    ...space,
+    theme.paint('bold', exam.howItWorks),
+    ...wrap(exam.rules, Math.min(width, 100)),
   ];
 }

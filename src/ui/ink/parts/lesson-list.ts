@@ -1,11 +1,13 @@
 /** Draws the list of lessons and the learner's progress in each track. */
-import { type HomeChoice, progressIn } from '../../tutor/lessons/home-choices.ts';
-import { isDue } from '../../tutor/lessons/lesson-order.ts';
+import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
+import { isDue, isOpen } from '../../tutor/lessons/lesson-order.ts';
+import { stationsOf } from '../../tutor/lessons/stations.ts';
 import { cells, ends, neutralise, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { LessonSummary, Standing } from '../../tutor/view.ts';
 import type { Scene } from '../scene.ts';
 import type { Style, Theme } from '../theme.ts';
+import { inside, type PaneView } from './pane.ts';
 
 export const standingSigns: Readonly<Record<Standing, readonly [string, Style]>> = {
   new: ['○', 'dim'],
@@ -32,19 +34,66 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
   if (choice.kind === 'sandbox') return row(text.home.sandbox);
   if (choice.kind === 'word')
     return row(`${choice.name}  ${paint('dim', choice.about)}`, paint('dim', ` ${text.find.kinds.word}`));
-  if (choice.kind === 'path')
-    return row(
-      text.learning.arrangements[choice.path],
-      paint('dim', `${progressIn(choice.lessons).done}/${choice.lessons.length}`),
-    );
+  const column = Math.floor(width * 0.36);
+  if (choice.kind === 'path') {
+    const name = text.learning.arrangements[choice.path];
+    const line = width < 70 ? '' : stationLine(choice.lessons, width - column - 14, paint, text);
+    const count = paint('dim', `${progressIn(choice.lessons).done}/${choice.lessons.length}`);
+    return row(line === '' ? name : `${toWidth(name, Math.max(cells(name), column + 2))} ${line}`, count);
+  }
   const { lesson } = choice;
   const [sign, style] = standingSigns[lesson.standing];
   const title = neutralise(lesson.title);
-  const column = Math.floor(width * 0.36);
   const name = cells(title) < column && width >= 70 ? toWidth(title, column) : `${title} `;
   const word = width < 70 ? '' : wordFor(lesson, text);
   const right = word === '' ? paint('dim', ` ${text.home.minutes(lesson.minutes)}`) : paint('accent', ` ${word}`);
   return row(`${paint(style, sign)} ${name} ${paint('dim', neutralise(lesson.subject))}`, right);
+}
+
+/** `●──●──◐──○`, with as many stations as fit. */
+function stationLine(lessons: readonly LessonSummary[], width: number, paint: Theme['paint'], text: Text): string {
+  const stations = stationsOf(lessons, Math.ceil(width / 2), text);
+  const gap = Math.max(1, Math.floor((width - 1) / Math.max(1, stations.length - 1)) - 1);
+  const drawn = stations.map(({ share }, index) => {
+    const rail = index < stations.length - 1 ? gap : 0;
+    if (share === 1) return paint('good', `●${'━'.repeat(rail)}`);
+    return (share > 0 ? paint('info', '◐') : paint('dim', '○')) + paint('dim', '─'.repeat(rail));
+  });
+  return drawn.join('');
+}
+
+/**
+ * Uses the rows that the choices leave free: for the lessons that come next on the marked path, or else for the progress in each track.
+ * @param hasMastery  another pane shows that progress
+ */
+export function withOutlook(list: PaneView, hasMastery: boolean, scene: Scene): PaneView {
+  const { allLessons, state, text, theme } = scene;
+  const { width, height } = inside(list.width, list.height);
+  const free = height - list.lines.length - 2;
+  const choice = homeChoices(scene)[state.homeRow];
+  if (state.arrangement !== 'start' || state.find.filters.lessons || free < 3 || !choice) return list;
+  const section = (title: string, lines: readonly string[]) =>
+    lines.length === 0 ? list : { ...list, lines: [...list.lines, '', theme.paint('bold', title), ...lines] };
+  const coming = (name: string, lessons: readonly LessonSummary[]) =>
+    section(
+      text.learning.nextIn(neutralise(name)),
+      lessons
+        .filter(isOpen)
+        .slice(0, free)
+        .map((lesson) => choiceLine({ kind: 'lesson', lesson }, false, width, scene)),
+    );
+  if (choice.kind === 'path' && choice.path !== 'tracks')
+    return coming(text.learning.arrangements[choice.path], choice.lessons);
+  if (hasMastery) {
+    const track = choice.kind === 'lesson' ? choice.lesson.track : '';
+    const same = allLessons.filter((lesson) => lesson.track === track);
+    return coming(text.tracks[track] ?? track, same);
+  }
+  const columnWidth = Math.floor(width / 2);
+  const tracks = composeMastery(allLessons, columnWidth - 2, theme, text);
+  const rows = Math.ceil(tracks.length / 2);
+  const lines = tracks.slice(0, rows).map((line, row) => `  ${line}  ${tracks[row + rows] ?? ''}`);
+  return section(text.learning.whatYouKnow, rows <= free && width >= 100 ? lines : []);
 }
 
 /** @returns one line per track with its progress as symbols and a word */

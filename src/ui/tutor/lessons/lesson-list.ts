@@ -21,11 +21,11 @@ export function listLessons(
   const known = lessons.map((lesson) => ({ ...lesson, standing: standingOf(lesson) }));
   const next = nextLesson(known, Object.keys(progress.lessons));
   return known.map((lesson) => {
-    const { id, track, level, minutes, certs, concepts, commands, mode, sources, standing, texts } = lesson;
+    const { id, track, level, minutes, certs, cluster, concepts, commands, mode, sources, standing, texts } = lesson;
     const { title, subject, summary } = texts[language];
     const success = progress.lessons[id];
     return {
-      ...{ id, track, level, minutes, title, subject, summary, certs, mode, standing },
+      ...{ id, track, level, minutes, title, subject, summary, certs, cluster, mode, standing },
       words: `${texts.en.title} ${texts.es.title} ${texts.en.subject} ${texts.es.subject}`,
       terms: [...concepts, ...commands].join(' '),
       talk: sources.flatMap((source) => /^talk (\d+):/.exec(source)?.[1] ?? []).map(Number),

@@ -6,6 +6,11 @@ export const examEnglish = {
   practiceFor: (name: string) => `Practice for ${name}`,
   size: (name: string, tasks: number, minutes: number) =>
     `Practice for ${name}: ${tasks === 1 ? '1 task' : `${tasks} tasks`}, ${minutes} min`,
+  certificate: 'Exam',
+  names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
+  time: 'Time',
+  timeLeft: 'Time left',
+  howItWorks: 'How it works',
   isPractice: 'This is not the real exam, and its tasks are our own.',
   rules:
     'Each task has its own cluster and says where to work; ssh takes you to a node. Solve them in any order, and flag those that you want to come back to. Each part of a task earns its share of the task’s weight. Nothing tells you how you are doing until the end.',
@@ -25,6 +30,7 @@ export const examEnglish = {
   clock: (time: string) => `${time} left`,
   state: { new: 'not begun', open: 'begun', flagged: 'flagged' },
   flagged: 'Flagged: exam shows it.',
+  unflag: 'Remove the flag',
   unflagged: 'No longer flagged.',
   noTask: (count: number) =>
     `There are tasks 1 to ${count}. Type exam 3, next, back, exam flag, exam task or exam end.`,
@@ -37,8 +43,15 @@ export const examEnglish = {
   timeIsUp: 'Time is up.',
   grading: 'Grading …',
   score: 'Result',
-  result: (percent: number, needed: number) =>
-    `${percent} %. The real exam asks for ${needed} %. Practice says how you do here, not how you would do there.`,
+  result: (percent: number, needed: number) => `${percent} %. The real exam asks for ${needed} %.`,
+  onlyPractice: 'Practice says how you do here, not how you would do in the real exam.',
+  passMark: (needed: number) => `pass mark ${needed} %`,
+  /** @param lead  percentage points above the pass mark */
+  verdict: (lead: number): string =>
+    lead >= 0 ? 'You reached the pass mark' : `${-lead} ${lead === -1 ? 'point' : 'points'} below the pass mark`,
+  points: (points: number, weight: number) => `${Number(points.toFixed(1))} / ${weight}`,
+  lesson: (title: string) => `Lesson: ${title}`,
+  closeResult: 'Close the result',
   byDomain: 'By domain:',
   byCompetence: 'By competence, weakest first:',
   earned: (points: number, weight: number) => `${Number(points.toFixed(1))} of ${weight} points.`,

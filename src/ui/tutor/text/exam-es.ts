@@ -7,6 +7,11 @@ export const examSpanish: typeof examEnglish = {
   practiceFor: (name) => `Práctica para ${name}`,
   size: (name, tasks, minutes) =>
     `Práctica para ${name}: ${tasks === 1 ? '1 tarea' : `${tasks} tareas`}, ${minutes} min`,
+  certificate: 'Examen',
+  names: { CKA: 'Certified Kubernetes Administrator', CKAD: 'Certified Kubernetes Application Developer' },
+  time: 'Tiempo',
+  timeLeft: 'Tiempo restante',
+  howItWorks: 'Cómo funciona',
   isPractice: 'No es el examen real, y las tareas son nuestras.',
   rules:
     'Cada tarea tiene su propio clúster y dice dónde trabajar; con ssh entras en un nodo. Resuélvelas en el orden que quieras y marca las que quieras retomar. Cada apartado vale su parte del peso de la tarea. Hasta el final, nada te dice cómo vas.',
@@ -25,6 +30,7 @@ export const examSpanish: typeof examEnglish = {
   clock: (time) => `quedan ${time}`,
   state: { new: 'sin empezar', open: 'empezada', flagged: 'marcada' },
   flagged: 'Marcada: la verás con exam.',
+  unflag: 'Quitar la marca',
   unflagged: 'Ya no está marcada.',
   noTask: (count) =>
     `Hay tareas de la 1 a la ${count}. Escribe exam 3, siguiente, atrás, exam flag, exam task o exam end.`,
@@ -36,8 +42,14 @@ export const examSpanish: typeof examEnglish = {
   timeIsUp: 'Se acabó el tiempo.',
   grading: 'Calificando …',
   score: 'Resultado',
-  result: (percent, needed) =>
-    `${percent} %. El examen real pide un ${needed} %. Esta práctica dice cómo te va aquí, no cómo te iría allí.`,
+  result: (percent, needed) => `${percent} %. El examen real pide un ${needed} %.`,
+  onlyPractice: 'Esta práctica dice cómo te va aquí, no cómo te iría en el examen real.',
+  passMark: (needed) => `mínimo: ${needed} %`,
+  verdict: (lead) =>
+    lead >= 0 ? 'Alcanzaste el mínimo para aprobar' : `A ${-lead} ${lead === -1 ? 'punto' : 'puntos'} de aprobar`,
+  points: (points, weight) => `${String(Number(points.toFixed(1))).replace('.', ',')} / ${weight}`,
+  lesson: (title) => `Lección: ${title}`,
+  closeResult: 'Cerrar el resultado',
   byDomain: 'Por dominio:',
   byCompetence: 'Por competencia, de peor a mejor:',
   earned: (points, weight) => `${String(Number(points.toFixed(1))).replace('.', ',')} de ${weight} puntos.`,

@@ -67,12 +67,28 @@ export const learningEnglish = {
     CKS: 'Certified Kubernetes Security Specialist: in part. Without a Linux kernel there is no runtime detection (Falco), no real sandbox or encryption, and no scanning of images.',
     KCNA: 'Kubernetes and Cloud Native Associate: the lessons for each domain of the exam.',
   } satisfies Record<Arrangement, string> as Record<Arrangement, string>,
+  /** For a small card, where `about` is too long. */
+  briefly: {
+    CKA: 'Certified Kubernetes Administrator',
+    CKAD: 'Certified Kubernetes Application Developer',
+    CKS: 'Certified Kubernetes Security Specialist, in part',
+    KCNA: 'Kubernetes and Cloud Native Associate',
+  } as Partial<Record<Arrangement, string>>,
   covers: (covered: number, all: number) => `They practise ${covered} of its ${all} competences.`,
   wayBack: {
     inBrowser: 'Open this lesson in your browser.',
     needsFolder: 'This lesson is not built in, so the command needs its folder.',
   },
   afterTalk: (component: string) => `After the talk: ${component}`,
+  invitation: 'Each lesson is a cluster of your own, to build on or to repair.',
+  search: 'Search the lessons',
+  begin: 'Start',
+  goOn: 'Continue',
+  count: (lessons: number) => (lessons === 1 ? '1 lesson' : `${lessons} lessons`),
+  forExams: 'For a certification',
+  sandboxAbout:
+    'A cluster of your own with no task: type commands, break things, watch every part, rewind and try again.',
+  nextIn: (name: string) => `Next in ${name}`,
   forYou: 'For you now',
   paths: 'Ways through the lessons',
   timeLeft: (minutes: number) => (minutes < 90 ? `${minutes} min left` : `${Math.round(minutes / 60)} h left`),

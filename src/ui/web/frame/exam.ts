@@ -1,45 +1,137 @@
-/** The page before a practice exam, and its result. */
+/** The page before a practice exam, its result, and the explanation of each task. */
 import { curricula } from '../../../lessons/exam/certificates.ts';
-import { minutesOf } from '../../../lessons/exam/plan.ts';
-import { examPage, resultRows } from '../../ink/parts/exam.ts';
+import { EXAMS, minutesOf } from '../../../lessons/exam/plan.ts';
+import type { ExamResult, GradedTask } from '../../../lessons/exam/result.ts';
+import { clockTime } from '../../ink/parts/exam.ts';
+import { commandToRepeat, remarkOn } from '../../ink/parts/exam-pages.ts';
 import type { Scene } from '../../ink/scene.ts';
-import type { Sheet } from './frame.ts';
-import { capitalized, commandButton, linesBlock } from './parts.ts';
-import { definitions, element } from './rich.ts';
+import type { Block, Card, Sheet } from './frame.ts';
+import type { GradedRow, Outcome } from './page-blocks.ts';
+import { capitalized, commandButton } from './parts.ts';
+import { element, inlineOf, richOf } from './rich.ts';
+
+/** No shell is open, so commands are only text, as in the docs. */
+const withoutShell = { resolve: () => undefined };
 
 export function examStartOf({ state, text: { exam, keys } }: Scene): Sheet {
   const { plan } = state.exam;
-  const paragraphs = [exam.isPractice, exam.rules, exam.pressToBegin(`“${capitalized(keys.examBegin)}”`), exam.weights];
-  const weights = definitions(curricula[plan.certificate].map(({ name, weight }) => [`${weight} %`, name]));
+  const bars = curricula[plan.certificate].map(({ name, weight }) => ({ name, percent: weight }));
+  const begin = commandButton('examBegin', keys.examBegin);
+  const choices = EXAMS.map((name) => ({ ...commandButton('examOther', name), isPrimary: name === plan.certificate }));
   return {
     id: 'exam',
-    title: exam.size(plan.certificate, plan.tasks, minutesOf(plan)),
-    buttons: [
-      { ...commandButton('examBegin', keys.examBegin), isPrimary: true },
-      ...(['examOther', 'examLonger', 'examShorter'] as const).map((command) => commandButton(command, keys[command])),
+    title: exam.title,
+    remark: exam.isPractice,
+    blocks: [
+      {
+        kind: 'examPlan',
+        summary: exam.size(plan.certificate, plan.tasks, minutesOf(plan)),
+        certificates: { label: exam.certificate, name: exam.names[plan.certificate], choices },
+        tasks: {
+          label: exam.tasks,
+          value: String(plan.tasks),
+          fewer: commandButton('examShorter', keys.examShorter),
+          more: commandButton('examLonger', keys.examLonger),
+        },
+        time: { label: exam.time, value: clockTime(minutesOf(plan) * 60_000) },
+        begin,
+        warning: exam.pressToBegin(`“${begin.label}”`),
+        weights: { title: headline(exam.weights), bars, full: Math.max(...bars.map(({ percent }) => percent)) },
+      },
+      { kind: 'text', text: [element('h2', exam.howItWorks), element('p', exam.rules)] },
     ],
-    blocks: [{ kind: 'text', text: [...paragraphs.map((each) => element('p', each)), weights] }],
   };
 }
 
 export function examResultOf(scene: Scene): Sheet {
   const { exam, state, text } = scene;
-  const { page, plan } = state.exam;
-  const { lines, title } = examPage(scene);
-  const rows = resultRows(exam?.result(state.language)?.tasks ?? [], text);
+  const result = exam?.result(state.language);
+  const task = result?.tasks[state.exam.page - 1];
+  if (result && task) return taskSheet(task, result, scene);
   return {
     id: 'result',
-    title,
-    remark: text.exam.practiceFor(plan.certificate),
-    tabs: rows.map(({ short }, index) => ({
-      label: short,
-      action: { kind: 'examPage', index },
-      isPrimary: index === page,
-    })),
-    buttons: [
-      ...(page > 0 ? [commandButton('examRepeat', text.keys.examRepeat)] : []),
-      commandButton('examClose', text.keys.close),
-    ],
-    blocks: [linesBlock(lines)],
+    title: text.exam.score,
+    remark: text.exam.practiceFor(state.exam.plan.certificate),
+    blocks: result ? scoreBlocks(result, scene) : [{ kind: 'text', text: [text.exam.grading] }],
   };
+}
+
+function scoreBlocks(result: ExamResult, scene: Scene): Block[] {
+  const { competences, domains, needed, percent, tasks } = result;
+  const { exam } = scene.text;
+  const weakest = competences.map(({ name, percent }) => ({ name: capitalized(name), percent }));
+  const command = { tag: 'pre', children: [commandToRepeat(result)], attributes: { tabIndex: 0 } };
+  return [
+    {
+      kind: 'score',
+      percent,
+      needed,
+      mark: exam.passMark(needed),
+      verdict: exam.verdict(percent - needed),
+      remark: exam.onlyPractice,
+      domains: { title: headline(exam.byDomain), bars: domains, full: 100, needed },
+    },
+    { kind: 'gradedTasks', title: exam.tasks, tasks: tasks.map((task) => rowOf(task, scene)) },
+    { kind: 'bars', title: headline(exam.byCompetence), bars: weakest, full: 100, needed },
+    { kind: 'text', text: [element('p', exam.again), command] },
+    { kind: 'buttons', buttons: [commandButton('examClose', exam.closeResult, `“${exam.closeResult}”`)] },
+  ];
+}
+
+function rowOf(task: GradedTask, scene: Scene): GradedRow {
+  const { credit, domain, isBegun, task: number, title, weight } = task;
+  const { exam } = scene.text;
+  const [lesson] = studyCards(task, scene);
+  return {
+    number,
+    outcome: outcomeOf(task),
+    title,
+    domain: isBegun ? domain : `${domain} · ${exam.state.new}`,
+    points: exam.points(credit * weight, weight),
+    action: { kind: 'examPage', index: number },
+    lesson: lesson && { ...lesson, label: exam.lesson(lesson.label) },
+  };
+}
+
+function taskSheet(task: GradedTask, { tasks }: ExamResult, scene: Scene): Sheet {
+  const { exam } = scene.text;
+  const chips = tasks.map((each) => ({
+    number: each.task,
+    state: outcomeOf(each),
+    label: `${exam.taskNumber(each.task)}: ${Math.round(100 * each.credit)} %`,
+    isCurrent: each === task,
+  }));
+  const cards = studyCards(task, scene);
+  return {
+    id: `result ${task.task}`,
+    title: `${exam.taskNumber(task.task)}: ${task.title}`,
+    remark: remarkOn(task, scene.text),
+    blocks: [
+      { kind: 'chips', label: exam.tasks, back: { label: exam.score, action: { kind: 'examPage', index: 0 } }, chips },
+      {
+        kind: 'parts',
+        situation: richOf(task.situation, withoutShell),
+        parts: task.parts.map(({ isMet, text }) => ({ isMet, text: inlineOf(text) })),
+      },
+      { kind: 'text', text: [element('h2', headline(exam.solution)), ...richOf(task.debrief, withoutShell)] },
+      ...(cards.length > 0 ? [{ kind: 'cards', title: headline(exam.study), cards } as const] : []),
+    ],
+  };
+}
+
+function studyCards({ study }: GradedTask, { allLessons, state }: Scene): Card[] {
+  return study.map(({ id, title }) => ({
+    label: title,
+    about: allLessons.find((lesson) => lesson.id === id)?.subject ?? '',
+    action: { kind: 'open', link: { lesson: id, lang: state.language } },
+  }));
+}
+
+function outcomeOf({ credit }: GradedTask): Outcome {
+  return credit === 1 ? 'good' : credit > 0 ? 'warning' : 'broken';
+}
+
+/** The terminal's headings end with a colon. */
+function headline(heading: string): string {
+  return heading.replace(/:$/, '');
 }

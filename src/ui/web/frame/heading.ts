@@ -1,6 +1,9 @@
 /** What the header says about a lesson, the sandbox, a talk or an exam's task. */
+import { clockTime, isUrgent } from '../../ink/parts/exam.ts';
 import { headingOfWork } from '../../ink/work/header.ts';
+import { type ExamRun, stateOfTask } from '../../tutor/exam/exam-state.ts';
 import { withoutColours } from '../../tutor/line.ts';
+import type { Chip } from './page-blocks.ts';
 import type { PageScene } from './parts.ts';
 
 export interface Heading {
@@ -8,18 +11,41 @@ export interface Heading {
   readonly subject: string;
   readonly step?: { readonly index: number; readonly count: number; readonly label: string } | undefined;
   readonly clock: string;
+  readonly exam?: ExamHeading;
+}
+
+export interface ExamHeading {
+  /** What is left, as `1:59:30`. */
+  readonly time: string;
+  readonly timeLabel: string;
+  readonly isUrgent: boolean;
+  readonly label: string;
+  readonly chips: readonly Chip[];
 }
 
 export function headingOf(scene: PageScene): Heading {
-  const { lesson, screen, text } = scene;
+  const { exam, lesson, screen, text } = scene;
   const { title, subject, clock } = headingOfWork(scene);
-  const step =
-    lesson && screen !== 'exam'
-      ? {
-          index: lesson.stepIndex,
-          count: lesson.stepCount,
-          label: text.lesson.step(lesson.stepIndex + 1, lesson.stepCount),
-        }
-      : undefined;
+  if (screen === 'exam' && exam) return { title, subject, clock: '', exam: examHeadingOf(exam, scene) };
+  const step = lesson && {
+    index: lesson.stepIndex,
+    count: lesson.stepCount,
+    label: text.lesson.step(lesson.stepIndex + 1, lesson.stepCount),
+  };
   return { title, subject, step, clock: withoutColours(clock) };
+}
+
+function examHeadingOf({ leftMs, tasks }: ExamRun, { state, text: { exam } }: PageScene): ExamHeading {
+  return {
+    time: clockTime(leftMs()),
+    timeLabel: exam.timeLeft,
+    isUrgent: isUrgent(leftMs()),
+    label: exam.tasks,
+    chips: tasks.map((task, index) => ({
+      number: index + 1,
+      state: stateOfTask(task),
+      label: `${exam.taskNumber(index + 1)}: ${exam.state[stateOfTask(task)]}`,
+      isCurrent: index === state.exam.page,
+    })),
+  };
 }

@@ -1,53 +1,184 @@
-/** The lists of lessons. */
+/** The lists of lessons: the overview, one path, and the results of a search. */
 
-import { describeChoice, headingOf } from '../../ink/parts/home.ts';
+import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
+import { describeChoice } from '../../ink/parts/home.ts';
 import { standingSigns, wordFor } from '../../ink/parts/lesson-list.ts';
-import { type HomeChoice, type HomeLists, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
+import {
+  findTerms,
+  type HomeLists,
+  homeChoices,
+  type PathChoice,
+  progressIn,
+} from '../../tutor/lessons/home-choices.ts';
+import { isDue, isOpen } from '../../tutor/lessons/lesson-order.ts';
+import { groupsOf, type LessonGroup, stationsOf } from '../../tutor/lessons/stations.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import type { Link } from '../link.ts';
-import type { Action, Block, Card, Sheet } from './frame.ts';
+import type { LessonSummary } from '../../tutor/view.ts';
+import type { Action, Block, Button, Card, Sheet } from './frame.ts';
+import type { Fold, LessonCard, PathCard } from './page-blocks.ts';
 import { capitalized, commandButton } from './parts.ts';
 import { inlineOf, textOf } from './rich.ts';
+import { thumbnailOf } from './thumbnail.ts';
+
+/** So many stations fit on a phone: across a card, and beside the name of a group. */
+const stationsInCard = 24;
+const stationsInFold = 14;
 
 export function listOf(lists: HomeLists): Sheet {
   const { allLessons, lessons, state } = lists;
   const { arrangement, find, language } = state;
   const text = textFor(language);
   const query = find.filters.lessons ?? '';
-  const isStart = arrangement === 'start' && query === '';
-  // A page has room for all lessons below the suggestions.
-  const all = isStart ? allLessons.map((lesson): HomeChoice => ({ kind: 'lesson', lesson })) : [];
-  const groups: { kind: 'cards'; title: string; cards: Card[] }[] = [];
-  for (const choice of [...homeChoices(lists), ...all]) {
-    if (choice.kind === 'path' && choice.path === 'tracks') continue;
-    const title = query === '' ? headingOf(choice, text) || pageText[language].practice : '';
-    if (groups.at(-1)?.title !== title) groups.push({ kind: 'cards', title, cards: [] });
-    groups.at(-1)?.cards.push(cardOf(choice, language));
-  }
-  const counted = isStart ? allLessons : lessons;
-  const about = lessons.length === 0 && query !== '' ? text.find.none : text.learning.about[arrangement];
-  const introduction: Block[] = about === '' ? [] : [{ kind: 'text', text: [about] }];
+  const isStart = arrangement === 'start';
+  const isNew = isStart && progressIn(allLessons).done === 0;
+  const progress = isNew ? text.learning.invitation : countOf(isStart ? allLessons : lessons, language);
+  const back: Button = {
+    label: `‹ ${pageText[language].lessons}`,
+    action: { kind: 'open', link: { view: 'lessons', lang: language } },
+  };
   return {
     id: `list ${arrangement}`,
     title: text.learning.arrangements[arrangement],
-    remark: text.home.done(progressIn(counted).done, counted.length),
-    field: { label: capitalized(text.keys.search), value: query, wantsFocus: find.asking?.kind === 'filter' },
-    buttons: [commandButton('placement', text.keys.placement), commandButton('review', text.keys.review)],
-    blocks: [...introduction, ...groups],
+    remark: query === '' ? progress : text.find.found(lessons.length),
+    field: { label: text.learning.search, value: query, wantsFocus: find.asking?.kind === 'filter' },
+    buttons: isStart ? startButtons(lists) : [back],
+    blocks: query !== '' ? found(lists, query) : isStart ? overview(lists) : onePath(lists),
   };
 }
 
-function cardOf(choice: HomeChoice, lang: Language): Card {
+function startButtons({ allLessons, state }: HomeLists): Button[] {
+  const { keys } = textFor(state.language);
+  const hasReview = allLessons.some(({ reviewInDays }) => reviewInDays !== undefined);
+  return [commandButton('placement', keys.placement), ...(hasReview ? [commandButton('review', keys.review)] : [])];
+}
+
+function overview(lists: HomeLists): Block[] {
+  const { allLessons, lessons } = lists;
+  const lang = lists.state.language;
   const text = textFor(lang);
-  const [label, remark, about] = describeChoice(choice, text);
-  const open = (link: Link): Action => ({ kind: 'open', link: { ...link, lang } });
-  const card = { label, remark, about: textOf(inlineOf(about)) };
-  if (choice.kind === 'path') return { ...card, action: open({ view: 'lessons', path: choice.path }) };
-  if (choice.kind === 'word') return { ...card, action: { kind: 'command', command: 'word', argument: choice.name } };
-  if (choice.kind !== 'lesson') return { ...card, action: open({ view: choice.kind }) };
-  const { id, isNext, level, minutes, standing, subject } = choice.lesson;
-  const progress = standing === 'new' ? '' : `${standingSigns[standing][0]} ${text.learning.standing[standing]}`;
-  const facts = [progress, wordFor(choice.lesson, text), subject, text.home.level(level), text.home.minutes(minutes)];
-  return { ...card, remark: facts.filter(Boolean).join(' · '), isPrimary: isNext, action: open({ lesson: id }) };
+  const [next, ...others] = lessons;
+  const due = others.filter(isDue).map((lesson) => lessonCard(lesson, lang));
+  const paths = homeChoices(lists).flatMap((choice) =>
+    choice.kind === 'path' && choice.path !== 'tracks' ? [choice] : [],
+  );
+  const isForExam = ({ path }: PathChoice) => CERTIFICATES.some((name) => name === path);
+  const practice = (['exam', 'sandbox'] as const).map((view): Card => {
+    const about = view === 'exam' ? text.exam.about : text.learning.sandboxAbout;
+    return { label: describeChoice({ kind: view }, text)[0], about, action: { kind: 'open', link: { view, lang } } };
+  });
+  const tracks = groupsOf(allLessons, text).map(
+    (group): Fold => ({
+      ...foldOf(group, lang),
+      ...(group.lessons[0] && { thumbnail: thumbnailOf(group.lessons[0]) }),
+      lessons: group.lessons.map((lesson) => shortCard(lesson, lang)),
+    }),
+  );
+  const pathsBlock = (title: string, its: readonly PathChoice[]): Block[] =>
+    its.length === 0 ? [] : [{ kind: 'paths', title, paths: its.map((path) => pathCard(path, lang)) }];
+  return [
+    ...continueWith(next, allLessons, lang),
+    ...(due.length > 0 ? [{ kind: 'lessons', lessons: due, isLine: false } as const] : []),
+    ...pathsBlock(
+      text.learning.paths,
+      paths.filter((path) => !isForExam(path)),
+    ),
+    ...pathsBlock(text.learning.forExams, paths.filter(isForExam)),
+    { kind: 'cards', title: pageText[lang].practice, cards: practice },
+    { kind: 'folds', title: text.learning.arrangements.tracks, folds: tracks, columns: 2 },
+  ];
+}
+
+/** A long path shows only the group that the learner has reached. */
+function onePath({ lessons, state: { arrangement, language } }: HomeLists): Block[] {
+  const text = textFor(language);
+  const groups = groupsOf(lessons, text);
+  const next = lessons.find(isOpen);
+  const reached = next ?? lessons[0];
+  const about = arrangement === 'review' && !reached ? text.learning.nothingToReview : text.learning.about[arrangement];
+  const folds = groups.map((group) => ({
+    ...foldOf(group, language),
+    isOpen: lessons.length <= stationsInCard || group.lessons.some((lesson) => lesson === reached),
+  }));
+  return [
+    ...(about === '' ? [] : [{ kind: 'text', text: [about] } as const]),
+    ...continueWith(next, lessons, language),
+    folds.length === 1 && arrangement !== 'review'
+      ? { kind: 'lessons', lessons: folds.flatMap((fold) => fold.lessons), isLine: true }
+      : { kind: 'folds', folds, columns: 1 },
+  ];
+}
+
+function found({ lessons, state: { language } }: HomeLists, query: string): Block[] {
+  const text = textFor(language);
+  const terms = findTerms(text, query).map(
+    ({ about, name }): Card => ({
+      label: name,
+      about: textOf(inlineOf(about)),
+      action: { kind: 'command', command: 'word', argument: name },
+    }),
+  );
+  return [
+    lessons.length === 0
+      ? { kind: 'text', text: [text.find.none] }
+      : { kind: 'lessons', lessons: lessons.map((lesson) => lessonCard(lesson, language)), isLine: false },
+    ...(terms.length > 0 ? [{ kind: 'cards', title: text.glossary.title, cards: terms } as const] : []),
+  ];
+}
+
+function continueWith(next: LessonSummary | undefined, among: readonly LessonSummary[], lang: Language): Block[] {
+  if (!next) return [];
+  const { home, learning } = textFor(lang);
+  const isNew = among.every(({ standing }) => standing === 'new');
+  const reason = isDue(next) && !isOpen(next) ? learning.again : isNew ? home.startHere : home.continueHere;
+  const lesson = lessonCard({ ...next, isNext: false }, lang);
+  return [{ kind: 'continue', reason, lesson, button: isNew ? learning.begin : learning.goOn }];
+}
+
+function pathCard({ lessons, path }: PathChoice, lang: Language): PathCard {
+  const text = textFor(lang);
+  const { about, arrangements, briefly } = text.learning;
+  return {
+    label: arrangements[path],
+    about: briefly[path] ?? about[path],
+    remark: countOf(lessons, lang),
+    stations: stationsOf(lessons, stationsInCard, text),
+    action: { kind: 'open', link: { view: 'lessons', path, lang } },
+  };
+}
+
+function foldOf({ lessons, title }: LessonGroup, lang: Language): Fold {
+  return {
+    title,
+    remark: countOf(lessons, lang),
+    stations: stationsOf(lessons, stationsInFold, textFor(lang)),
+    isOpen: false,
+    lessons: lessons.map((lesson) => lessonCard(lesson, lang)),
+  };
+}
+
+function countOf(lessons: readonly LessonSummary[], lang: Language): string {
+  const { home, learning } = textFor(lang);
+  const { done } = progressIn(lessons);
+  return done === 0 ? learning.count(lessons.length) : home.done(done, lessons.length);
+}
+
+function lessonCard(lesson: LessonSummary, lang: Language): LessonCard {
+  return { ...shortCard(lesson, lang), about: textOf(inlineOf(lesson.summary)), thumbnail: thumbnailOf(lesson) };
+}
+
+function shortCard(lesson: LessonSummary, lang: Language): LessonCard {
+  const text = textFor(lang);
+  const { id, isNext, level, minutes, standing, subject, title } = lesson;
+  const progress = standing === 'new' ? '' : text.learning.standing[standing];
+  const facts = [wordFor(lesson, text) || progress, subject, text.home.level(level), text.home.minutes(minutes)];
+  const action: Action = { kind: 'open', link: { lesson: id, lang } };
+  return {
+    label: title,
+    remark: [facts[0] && capitalized(facts[0]), ...facts.slice(1)].filter(Boolean).join(' · '),
+    state: standing === 'new' || standing === 'started' ? standing : 'done',
+    sign: isOpen(lesson) ? '' : standingSigns[standing][0],
+    isPrimary: isNext,
+    action,
+  };
 }

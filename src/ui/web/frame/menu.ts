@@ -5,43 +5,52 @@ import { type WordCommand, wordsOn } from '../../tutor/words.ts';
 import type { Button } from './frame.ts';
 import { capitalized, commandButton, type PageScene, wordButton } from './parts.ts';
 
-export type Tool = Button;
+/** `task` is the lesson, the talk or the exam. `more` is folded: it has what is rare, or throws work away. */
+export type MenuGroup = 'task' | 'cluster' | 'site' | 'more';
 
-/** The header has the first two where there is room. */
-const inMenu: readonly WordCommand[] = [
-  'map',
-  'timeline',
-  'xray',
-  'trace',
-  'faults',
-  'sandboxMenu',
-  'goal',
-  'undo',
-  'next',
-  'solution',
-  'restart',
-  'pause',
-  'zoom',
-  'word',
+export interface Tool extends Button {
+  readonly group: MenuGroup;
+  /** Chooses its icon. */
+  readonly name: string;
+}
+
+const inMenu: readonly (readonly [MenuGroup, readonly WordCommand[]])[] = [
+  ['task', ['goal', 'undo', 'next', 'solution']],
+  ['cluster', ['map', 'timeline', 'xray', 'trace', 'slowly', 'pause', 'faults', 'sandboxMenu']],
+  ['more', ['zoom', 'restart']],
 ];
 
 export function toolsOf({ options }: Session, scene: PageScene): Tool[] {
   const { allLessons, lesson, screen, state, text } = scene;
   const { keys } = text;
   const words = pageText[state.language];
+  const tools: Tool[] = [];
+  const add = (group: MenuGroup, name: string, button: Button) => tools.push({ ...button, group, name });
   const available = wordsOn(screen).map(({ command }) => command);
-  const tools = inMenu.filter((command) => available.includes(command)).map((command) => wordButton(command, scene));
-  if (screen === 'talk')
-    tools.unshift(
-      commandButton('stagePane', keys.stagePane, '4'),
-      commandButton('checkpoint', keys.checkpoint),
-      commandButton('invite', keys.invite),
-    );
-  if (available.length === 0) tools.push(wordButton('word', scene));
-  if (screen !== 'exam') tools.push({ label: capitalized(keys.search), action: { kind: 'key', name: 'f3' } });
-  tools.push(wordButton('help', scene));
-  if (options.talk) tools.push({ label: words.endTalk, action: { kind: 'endTalk' } });
-  else if (!options.isOnlyLesson && allLessons.some(({ id }) => id === lesson?.id))
-    tools.push({ label: words.present, action: { kind: 'open', link: { present: lesson?.id, lang: state.language } } });
+  for (const [group, commands] of inMenu)
+    for (const command of commands.filter((each) => available.includes(each)))
+      add(screen === 'sandbox' && group === 'task' ? 'cluster' : group, command, wordButton(command, scene));
+  if (screen === 'talk') {
+    add('task', 'map', commandButton('stagePane', keys.stagePane, '4'));
+    add('task', 'next', commandButton('checkpoint', keys.checkpoint));
+    add('task', 'invite', commandButton('invite', keys.invite));
+  }
+  if (screen === 'exam') {
+    add('task', 'goal', flagButton(scene));
+    add('task', 'end', commandButton('examEnd', keys.examEnd));
+  } else {
+    add('site', 'search', { label: capitalized(keys.search), action: { kind: 'key', name: 'f3' } });
+    add('site', 'word', wordButton('word', scene));
+  }
+  add('site', 'help', wordButton('help', scene));
+  if (options.talk) add('task', 'end', { label: words.endTalk, action: { kind: 'endTalk' } });
+  else if (!options.isOnlyLesson && allLessons.some(({ id }) => id === lesson?.id)) {
+    const link = { present: lesson?.id, lang: state.language };
+    add('more', 'present', { label: words.present, action: { kind: 'open', link } });
+  }
   return tools;
+}
+
+export function flagButton({ exam, state, text }: PageScene): Button {
+  return commandButton('examFlag', exam?.tasks[state.exam.page]?.isFlagged ? text.exam.unflag : text.keys.examFlag);
 }

@@ -18,6 +18,7 @@ import { pageText } from '../../tutor/text/page.ts';
 import type { LessonView } from '../../tutor/view.ts';
 import type { WordCommand } from '../../tutor/words.ts';
 import type { Button, Option, Question, Verdict, Work } from './frame.ts';
+import { flagButton } from './menu.ts';
 import { capitalized, commandButton, type PageScene, wordButton } from './parts.ts';
 import { definitions, inlineOf, richOf } from './rich.ts';
 import { talkButtons, talkVerdicts } from './talk.ts';
@@ -101,13 +102,11 @@ function otherButtons(scene: PageScene): Button[] {
   const { lesson, screen, state, step, text } = scene;
   const words = (...commands: readonly (WordCommand | false)[]) =>
     commands.flatMap((command) => (command ? wordButton(command, scene) : []));
+  // A phone has no Esc.
+  if (state.isSlowly) return [commandButton('endSlowly', text.keys.cancelFind)];
   if (screen === 'exam')
-    return [
-      ...words('back', 'next'),
-      commandButton('examFlag', text.keys.examFlag),
-      commandButton('examEnd', text.keys.examEnd),
-    ];
-  if (!lesson) return words('faults', 'undo');
+    return [...words('back', 'next'), flagButton(scene), commandButton('examEnd', text.keys.examEnd)];
+  if (!lesson) return words('faults', 'slowly', 'undo');
   const { hasMore, isSolved, needsHelp = !isSolved, question } = lesson;
   return words(
     'back',

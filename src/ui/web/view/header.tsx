@@ -2,20 +2,22 @@
 import { PACKAGE_ADDRESS } from '../../../sim/lib/project-address.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import type { RoomBanner } from '../frame/frame.ts';
-import type { Heading } from '../frame/heading.ts';
-import { addressOf } from '../link.ts';
+import type { ExamHeading, Heading } from '../frame/heading.ts';
+import { addressOf, docsAddress } from '../link.ts';
 import { logo } from '../logo.ts';
 import { Control, isPlainClick } from './controls.tsx';
 import { type PageState, useHost, useWords } from './host.ts';
+import { Chips } from './pages/exam.tsx';
 import { VerdictView } from './text.tsx';
 
 export function Header({ ended, frame, isEmbedded, plain }: PageState) {
   const { act, ask, root, switchScreen } = useHost();
   const words = useWords();
-  const { heading, language: lang, page, place, room, tools = [] } = frame;
+  const { heading, language: lang, page, place, room } = frame;
   const other = lang === 'en' ? 'es' : 'en';
-  const hasTutor = !ended && page?.id !== 'docs' && page?.id !== 'notes';
-  const hasLinks = !isEmbedded && !plain && !ended;
+  const hasTutor = !ended && !['docs', 'notes', 'notFound'].includes(page?.id ?? '');
+  const exam = heading?.exam;
+  const hasLinks = !isEmbedded && !plain && !ended && !exam;
   return (
     <header>
       <div className="bar">
@@ -35,13 +37,8 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
           </Control>
         )}
         {heading && <Title {...heading} />}
+        {exam && <ExamClock {...exam} />}
         <nav>
-          {heading &&
-            tools.slice(0, 2).map(({ action, label }) => (
-              <Control key={label} className="wide-only" action={action}>
-                {label}
-              </Control>
-            ))}
           {hasLinks && <SiteLinks language={lang} className="wide-only" isShort={heading !== undefined} />}
           {hasTutor && !plain && (
             <a
@@ -62,6 +59,7 @@ export function Header({ ended, frame, isEmbedded, plain }: PageState) {
           )}
         </nav>
       </div>
+      {exam && <Chips {...exam} actionOf={(number) => ({ kind: 'examPage', index: number - 1 })} />}
       {heading?.step && <progress value={heading.step.index + 1} max={heading.step.count} aria-hidden="true" />}
       {room && <Room {...room} />}
     </header>
@@ -74,6 +72,14 @@ function Title({ clock, step, subject, title }: Heading) {
       <h1>{title}</h1>
       <p>{[step?.label, clock, subject].filter(Boolean).join(' · ')}</p>
     </div>
+  );
+}
+
+function ExamClock({ isUrgent, time, timeLabel }: ExamHeading) {
+  return (
+    <p className={isUrgent ? 'exam-clock urgent' : 'exam-clock'} role="timer">
+      <small>{timeLabel}</small> <b>{time}</b>
+    </p>
   );
 }
 
@@ -98,7 +104,7 @@ function Room({ offers, text, verdict }: RoomBanner) {
   );
 }
 
-export function SiteLinks({
+function SiteLinks({
   className,
   isShort,
   language: lang,
@@ -119,7 +125,7 @@ export function SiteLinks({
     <>
       {link('lessons')}
       {link('sandbox')}
-      <a className={className} href={`${root}docs/index.html`}>
+      <a className={className} href={root + docsAddress(lang)}>
         {words.docs}
       </a>
     </>

@@ -1,19 +1,55 @@
 /** Draws the blocks of pages and menus. */
 import type { Card } from '../frame/frame.ts';
 import type { PageBlock } from '../frame/page-blocks.ts';
-import { Control } from './controls.tsx';
+import { Buttons, Control } from './controls.tsx';
+import { DocsCards, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
+import { BarList, ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
+import { Continue, Folds, Lessons, Paths } from './pages/list.tsx';
 
 export function PageBlockView({ block }: { readonly block: PageBlock }) {
-  return (
-    <section className={block.kind}>
-      {block.title && <h2>{block.title}</h2>}
-      <ul>
-        {block.cards.map((card, index) => (
-          <CardView key={index} {...card} />
-        ))}
-      </ul>
-    </section>
-  );
+  switch (block.kind) {
+    case 'buttons':
+      return <Buttons buttons={block.buttons} />;
+    case 'continue':
+      return <Continue {...block} />;
+    case 'paths':
+      return <Paths {...block} />;
+    case 'lessons':
+      return <Lessons {...block} />;
+    case 'folds':
+      return <Folds {...block} />;
+    case 'examPlan':
+      return <ExamPlan {...block} />;
+    case 'score':
+      return <Score {...block} />;
+    case 'bars':
+      return <BarList {...block} />;
+    case 'gradedTasks':
+      return <GradedTasks {...block} />;
+    case 'chips':
+      return <ResultChips {...block} />;
+    case 'parts':
+      return <Parts {...block} />;
+    case 'docsSearch':
+      return <DocsSearch {...block} />;
+    case 'docsIndex':
+      return <DocsIndex {...block} />;
+    case 'docsCards':
+      return <DocsCards {...block} />;
+    case 'lostRequest':
+      return <LostRequest />;
+    default:
+      return (
+        <section className={block.kind}>
+          {block.title && <h2>{block.title}</h2>}
+          <ul>
+            {block.cards.map((card, index) => (
+              <CardView key={index} {...card} />
+            ))}
+          </ul>
+        </section>
+      );
+  }
 }
 
 function CardView({ about, action, isPrimary, label, remark }: Card) {
