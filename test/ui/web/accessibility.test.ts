@@ -7,7 +7,7 @@ const visit = sharedBrowser();
 
 const violations = `axe.run({ preload: false }).then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ' ' + html)))`;
 /** Links within a sentence are exempt, as in WCAG. */
-const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, [role=button], [role=switch]')]
+const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, summary, [role=button], [role=switch]')]
   .filter((target) => { const { width, height } = target.getBoundingClientRect(); return width > 0 && Math.min(width, height) < 43.9; })
   .map(({ outerHTML }) => outerHTML)`;
 
@@ -36,8 +36,23 @@ for (const [device, options] of devices)
       await check('the site answers');
       await taps('Lessons');
       await check('Ways through the lessons');
+      await page.locator('.folds summary').first().tap();
+      await check('Your first pod');
+      await taps('CKA exam');
+      await check('Workloads & Scheduling');
+      await page.goBack();
       await taps('Practice exam Tasks');
       await check('Practice for CKA');
+      await taps('Begin');
+      await check('Cluster 1 · context');
+      await taps('Flag');
+      await taps('Task 2');
+      await check('Task 2 of 16');
+      await taps('End exam');
+      await taps('Yes, end it');
+      await check('pass mark 66 %');
+      await page.locator('.graded button').first().tap();
+      await check('One solution');
       await page.goto(`${address}en/learn/first-look.html`);
       await taps('Run: kubectl');
       await taps('Next step');
@@ -45,6 +60,7 @@ for (const [device, options] of devices)
       await taps('nobody asked');
       await check('Right: nobody asked');
       await taps('Menu');
+      await page.locator('dialog summary').tap();
       await check('Export progress');
       await page.getByRole('button', { name: 'Close', exact: true }).tap();
       const dialogs = {
@@ -58,13 +74,17 @@ for (const [device, options] of devices)
       for (const [item, text] of Object.entries(dialogs)) {
         await chooses(item);
         await check(text);
-        await page.getByRole('button', { name: 'Close', exact: true }).tap();
+        // The views of the cluster are tabs, not dialogs.
+        if (item === 'Help' || item === 'Search') await page.getByRole('button', { name: 'Close', exact: true }).tap();
       }
       await chooses('Present this lesson');
       await check(/broken on purpose[\s\S]*Next beat/);
       const pages = {
         '#view=notes': 'Notes: Nobody home',
+        'docs/': 'In this browser',
         'docs/web.html': 'as a web page',
+        'docs/components.html': 'preCandidate',
+        'no/such/page': 'No page at this address',
         '#view=sandbox': 'Break something',
         '?embed#lesson=first-pod': 'Run: ',
         '?screen-reader': 'learn it by fixing it',

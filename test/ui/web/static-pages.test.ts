@@ -1,7 +1,7 @@
 /** The pages that `web --out` writes, as a search engine, a link preview and a browser without scripts get them. */
 
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { beforeAll, expect, test } from 'vitest';
@@ -40,7 +40,7 @@ test('every lesson has a page in both languages, with its title, subject, descri
 });
 
 test('a page of the docs has its language and description, and links to the other language', () => {
-  for (const name of ['index', 'first-session', 'usage', 'lessons', 'keys', 'terminal']) {
+  for (const name of ['index', 'readme', 'first-session', 'usage', 'lessons', 'keys', 'terminal']) {
     const [english, spanish] = [read(`docs/${name}.html`), read(`docs/${name}.es.html`)];
     expect(english).toContain('<html lang="en">');
     expect(spanish).toContain('<html lang="es">');
@@ -51,11 +51,32 @@ test('a page of the docs has its language and description, and links to the othe
   expect(read('docs/cluster-file.html')).toContain('id="own-images"');
 });
 
+test('the index of the docs leads to every page, and their diagrams are drawn', () => {
+  const index = ['index', 'index.es', 'fidelity']
+    .map((name) => /<nav id="all-pages".*<\/nav>/s.exec(read(`docs/${name}.html`)))
+    .join();
+  const pages = readdirSync(join(site, 'docs'), { recursive: true, encoding: 'utf8' }).filter((path) =>
+    path.endsWith('.html'),
+  );
+  expect(pages.filter((path) => !index.includes(`href="${path}"`))).toEqual([]);
+  expect(read('docs/components.html')).not.toContain('stateDiagram');
+  expect(read('docs/components.html')).toMatch(/<text[^>]*>preCandidate</);
+});
+
+test("a host's own 404.html stays", () => {
+  expect(read('404.html')).toContain('href="/tutor/en/lessons.html"');
+  mkdirSync(join(folder, 'host'));
+  writeFileSync(join(folder, 'host/404.html'), 'mine');
+  run('web', '--out', 'host');
+  expect(readFileSync(join(folder, 'host/404.html'), 'utf8')).toBe('mine');
+});
+
 test('every link, anchor and image of every page exists', () => {
   const pages = readdirSync(site, { recursive: true, encoding: 'utf8' }).filter((path) => path.endsWith('.html'));
   const broken = pages.flatMap((page) =>
     [...read(page).matchAll(/(?:href|src|image" content)="([^"#]+)#?([^"]*)"/g)].flatMap(
-      ([, link = '', anchor = '']) => {
+      ([, written = '', anchor = '']) => {
+        const link = written.startsWith('/') ? new URL(written, published).href : written;
         if (/^https?:/.test(link) && !link.startsWith(published)) return [];
         const path = link.startsWith(published) ? link.slice(published.length) : join(dirname(page), link);
         const hasAnchor = () => anchor === '' || !path.startsWith('docs') || read(path).includes(`id="${anchor}"`);
@@ -74,6 +95,10 @@ inBrowser(
     const { page } = await visit(`${address}en/learn/first-look.html`, { javaScriptEnabled: false });
     expect(await page.getByText('broken on purpose').isVisible()).toBe(true);
 
+    await page.goto(`${address}en/lessons.html`);
+    await page.locator('summary', { hasText: 'etcd' }).click();
+    expect(await page.getByRole('link', { name: 'Two out of three' }).isVisible()).toBe(true);
+
     const learner = await visit(`${address}en/learn/mine.html`);
     expect(read('en/learn/mine.html')).not.toMatch(/<i>|href="javascript/);
     await learner.isInLesson();
@@ -82,3 +107,18 @@ inBrowser(
     expect(await learner.page.evaluate(size)).toEqual([1200, 630]);
   },
 );
+
+inBrowser('the docs can be searched and read offline after a visit to the tutor', async () => {
+  const { address, stop } = await serveFiles((path) => readFileSync(join(site, path)));
+  const { page, press, sees } = await visit(`${address}en/lessons.html`, { serviceWorkers: 'allow' });
+  await page.evaluate('navigator.serviceWorker.ready.then(() => {})');
+  stop();
+  await page.goto(`${address}docs/index.es.html`);
+  await press('/');
+  await page.keyboard.type('zzz');
+  await sees('Ninguna página tiene');
+  await page.getByRole('searchbox').fill('da la CHARLA');
+  await sees('Cómo se usa › Da la charla');
+  await press('Enter');
+  await page.waitForURL(`${address}docs/usage.es.html#da-la-charla`);
+});

@@ -9,6 +9,7 @@ import { isWebAddress } from '../../../ui/web/link.ts';
 import { saveFile } from '../../nodejs/save-file.ts';
 import { activeCache } from '../../nodejs/snapshot-places.ts';
 import { isOwnPage } from '../../serve/page/document.ts';
+import { NOT_FOUND_PATH } from '../../serve/page/not-found-page.ts';
 import { servePage, usualPort } from '../../serve/page/page-server.ts';
 import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
 import { createSiteSnapshots, snapshotPath } from '../../serve/page/site-snapshots.ts';
@@ -81,19 +82,25 @@ async function writeSite(
   folder: string,
   context: CommandContext,
 ): Promise<number> {
-  const pages = [...site.keys()].filter((path) => path.endsWith('.html')).map((path) => join(folder, path));
-  const foreign = pages.find((path) => {
-    const html = context.platform.files.read(path);
+  const isForeign = (path: string) => {
+    const html = path.endsWith('.html') ? context.platform.files.read(join(folder, path)) : undefined;
     return html !== undefined && !isOwnPage(html);
-  });
+  };
+  // A host may have its own page for wrong addresses.
+  const paths = [...site.keys()].filter((path) => path !== NOT_FOUND_PATH || !isForeign(path));
+  const foreign = paths.find(isForeign);
   if (foreign !== undefined)
-    return complain(context, `${foreign} is another page and stays as it is: name an empty folder.`, exitStatus.failed);
-  for (const path of site.keys()) {
+    return complain(
+      context,
+      `${join(folder, foreign)} is another page and stays as it is: name an empty folder.`,
+      exitStatus.failed,
+    );
+  for (const path of paths) {
     const problem = saveFile(join(folder, path), contentOf(site, path) ?? '', { makesFolders: true });
     if (problem) return complain(context, explainSaveProblem(problem), exitStatus.failed);
   }
   context.stdout.write(
-    `Wrote ${site.size} files to ${folder}. Any static web server can serve that folder; a browser cannot open it as a file.\n`,
+    `Wrote ${paths.length} files to ${folder}. Any static web server can serve that folder; a browser cannot open it as a file.\n`,
   );
   if (activeCache() !== undefined) return writeSnapshots(lessons, folder, context);
   context.stdout.write('The cache is off, so no lesson was prepared: most will take some seconds to open.\n');

@@ -12,7 +12,11 @@ export interface Page {
   readonly description: string;
   /** The path of its preview image. */
   readonly preview: string;
-  /** A frame without a place gets no script. */
+  /** The address of the site's root, if it is not relative to `path`. */
+  readonly root?: string;
+  /** A script of its own, in the folder of this version. */
+  readonly script?: string;
+  /** A frame without a place does not start the tutor. */
   frame(): Frame;
 }
 
@@ -47,7 +51,8 @@ export function documentOf(
 ): string {
   const frame = page.frame();
   const { place } = frame;
-  const root = '../'.repeat(page.path.split('/').length - 1) || './';
+  const root = page.root ?? ('../'.repeat(page.path.split('/').length - 1) || './');
+  const app = escaped(root + folder);
   const published = (path: string) => escaped((address ?? root) + path);
   const title = escaped([page.title, page.subject].filter(Boolean).join(page.title.endsWith('.') ? ' ' : ': '));
   const data = Object.entries({ lesson, lang: language, room: hasRoom ? '' : undefined }).flatMap(([name, value]) =>
@@ -58,9 +63,9 @@ export function documentOf(
       (lang) => `<link rel="alternate" hreflang="${lang}" href="${published(addressOf({ ...place, lang }))}">`,
     ),
     // A room ends with its talk, so it is not worth installing.
-    ...(hasRoom ? [] : [`<link rel="manifest" href="${root}${folder}/manifest.json">`]),
-    `<script defer src="${root}${folder}/browser-check.js"></script>`,
-    `<script type="module" src="${root}${folder}/page.js"></script>`,
+    ...(hasRoom ? [] : [`<link rel="manifest" href="${app}/manifest.json">`]),
+    `<script defer src="${app}/browser-check.js"></script>`,
+    `<script type="module" src="${app}/page.js"></script>`,
   ];
   // No `<` may stand in a script element, where a lesson's text could end it.
   const json = JSON.stringify({ frame, root }).replaceAll('<', '\\u003c');
@@ -79,10 +84,10 @@ ${generator}
 <meta property="og:description" content="${escaped(page.description)}">
 <meta property="og:image" content="${published(page.preview)}">
 <meta name="twitter:card" content="summary_large_image">
-<link rel="icon" href="${root}${folder}/icon.svg">
-<link rel="apple-touch-icon" href="${root}${folder}/icon-180.png">
-<link rel="stylesheet" href="${root}${folder}/style.css">
-${tutor?.join('\n') ?? ''}
+<link rel="icon" href="${app}/icon.svg">
+<link rel="apple-touch-icon" href="${app}/icon-180.png">
+<link rel="stylesheet" href="${app}/style.css">
+${tutor?.join('\n') ?? (page.script ? `<script type="module" src="${app}/${page.script}"></script>` : '')}
 </head>
 <body${data.join('')}>
 <div id="page">${render({ frame, root })}</div>

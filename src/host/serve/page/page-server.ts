@@ -7,6 +7,7 @@ import { promisify } from 'node:util';
 import { brotliCompress, constants, gzip } from 'node:zlib';
 import { systemReason } from '../../../platform/save-problem.ts';
 import { contentSecurityPolicy, isOwnPage } from './document.ts';
+import { NOT_FOUND_PATH } from './not-found-page.ts';
 import { ownAddresses } from './own-addresses.ts';
 import { contentOf, type Site } from './site.ts';
 import { type SiteSnapshots, SNAPSHOTS_FOLDER } from './site-snapshots.ts';
@@ -95,7 +96,9 @@ function createHandler(
   const encoded = new Map<string, Promise<Buffer>>();
   return async (request, response) => {
     const [asked = ''] = (request.url ?? '').split('?');
-    const path = asked.replace(/\/$/, '/index.html').slice(1);
+    const wanted = asked.replace(/\/$/, '/index.html').slice(1);
+    const isLost = !site.has(wanted) && request.headers.accept?.includes('text/html') === true;
+    const path = isLost ? NOT_FOUND_PATH : wanted;
     if (request.method !== 'GET' && request.method !== 'HEAD')
       return void response.writeHead(405, { allow: 'GET, HEAD', connection: 'close' }).end();
     if (!made.has(path) && site.has(path)) made.set(path, contentOf(site, path));
@@ -106,7 +109,7 @@ function createHandler(
     const key = `${encoding} ${path}`;
     if (!encoded.has(key)) encoded.set(key, compressors[encoding](text));
     const body = await encoded.get(key);
-    response.writeHead(200, {
+    response.writeHead(isLost ? 404 : 200, {
       'content-type': `${contentTypes[extname(path)] ?? 'text/plain'}; charset=utf-8`,
       'content-length': body?.length,
       ...(encoding !== 'identity' && { 'content-encoding': encoding }),

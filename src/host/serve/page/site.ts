@@ -7,8 +7,9 @@ import type { RenderPage } from '../../../ui/web/frame/frame.ts';
 import { packagedSnapshots } from '../../nodejs/snapshot-places.ts';
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
 import { browserCheck } from './browser-check.ts';
-import { docsPages } from './docs-pages.ts';
+import { docsPages, readDocs } from './docs/docs-pages.ts';
 import { type DocumentOptions, documentOf, type Page } from './document.ts';
+import { notFoundPage } from './not-found-page.ts';
 import { drawPreview } from './preview-image.ts';
 import { SNAPSHOTS_FOLDER } from './site-snapshots.ts';
 import { tutorPages } from './tutor-pages.ts';
@@ -46,22 +47,27 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   ]);
   // Each version has a folder of its own, so that browsers may cache it for ever and never mix two versions.
   const hash = createHash('sha256');
-  for (const text of app.values()) hash.update(text);
+  const sources = readDocs();
+  for (const text of [...app.values(), ...sources.texts.values()]) hash.update(text);
   const folder = `app-${hash.digest('hex').slice(0, 12)}`;
-  const versioned = [...app, ...pngIcons].map(([name, content]) => [`${folder}/${name}`, content] as const);
-  const paths = versioned.map(([path]) => path);
+  const docs = docsPages(sources, folder);
+  const versioned = [
+    ...[...app, ...pngIcons].map(([name, content]) => [`${folder}/${name}`, content] as const),
+    docs.search,
+  ];
+  /** What the service worker keeps. */
+  const paths = [...versioned.map(([path]) => path), ...docs.pages.map(({ path }) => path)];
 
   const { render }: { render: RenderPage } = await import(new URL('render.js', import.meta.url).href);
   const font = JSON.parse(asset('letters.json'));
   const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], files, options);
-  const docs = docsPages(folder);
   const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
   return new Map<string, Content | (() => Content)>([
     ...versioned,
     ...[...packagedSnapshots()].map(([name, snapshot]) => [SNAPSHOTS_FOLDER + name, snapshot] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
-    ...docs.images,
+    ...sources.images,
     ...pages.map(({ preview, subject, title }) => [preview, () => drawPreview(title, subject, font)] as const),
-    ...[...docs.pages, ...pages].map(html),
+    ...[...docs.pages, notFoundPage(options), ...pages].map(html),
   ]);
 }

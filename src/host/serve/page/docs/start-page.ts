@@ -1,0 +1,32 @@
+/** The first page of the docs, for a reader who is in a browser and has installed nothing. */
+import { posix } from 'node:path';
+import type { Language } from '../../../../ui/tutor/text/language.ts';
+import { pageText } from '../../../../ui/tutor/text/page.ts';
+import type { Block } from '../../../../ui/web/frame/frame.ts';
+import { richOf } from '../../../../ui/web/frame/rich.ts';
+import type { Chapter } from './docs-index.ts';
+import { docsWords } from './words.ts';
+
+export function startBlocks(lang: Language, chapters: readonly Chapter[]): Block[] {
+  const { firstSteps, intro } = docsWords[lang];
+  const words = pageText[lang];
+  const text = (markdown: string): Block => ({ kind: 'text', text: richOf(markdown, { resolve: (href) => href }) });
+  return [
+    text(intro),
+    {
+      kind: 'buttons',
+      buttons: [
+        { label: words.begin, action: { kind: 'open', link: { lesson: 'first-look', lang } }, isPrimary: true },
+        { label: words.lessons, action: { kind: 'open', link: { view: 'lessons', lang } } },
+      ],
+    },
+    text(firstSteps),
+    ...chapters.map(
+      ({ pages, title }): Block => ({
+        kind: 'docsCards',
+        title,
+        links: pages.map(({ about, label, path }) => ({ label, about, href: posix.relative('docs', path) })),
+      }),
+    ),
+  ];
+}

@@ -1,0 +1,43 @@
+/** The page for a wrong address. Static hosts look for it as `404.html`. */
+import { pageText } from '../../../ui/tutor/text/page.ts';
+import type { Button } from '../../../ui/web/frame/frame.ts';
+import type { DocumentOptions, Page } from './document.ts';
+
+export const NOT_FOUND_PATH = '404.html';
+
+const words = {
+  en: { title: 'No page at this address', about: 'The link may be old or mistyped. The rest of the site is running.' },
+  es: {
+    title: 'No hay ninguna página en esta dirección',
+    about: 'El enlace puede ser antiguo o estar mal escrito. El resto del sitio funciona.',
+  },
+};
+
+/** It has no script to learn the visitor's language, so it speaks both. */
+export function notFoundPage({ address = '/', language }: DocumentOptions): Page {
+  const [lang, other] = language === 'es' ? (['es', 'en'] as const) : (['en', 'es'] as const);
+  const { about, title } = words[lang];
+  const translation = { tag: 'p', children: [`${words[other].title}.`], attributes: { lang: other } };
+  const buttons: Button[] = [
+    { label: pageText[lang].lessons, action: { kind: 'open', link: { view: 'lessons', lang } }, isPrimary: true },
+    { label: pageText[lang].otherLanguage, action: { kind: 'open', link: { lang: other } } },
+  ];
+  return {
+    path: NOT_FOUND_PATH,
+    // It is shown at any depth, so its links cannot be relative.
+    root: address.replace(/^https?:\/\/[^/]*/, ''),
+    title,
+    subject: '',
+    description: about,
+    preview: `${lang}/index.png`,
+    frame: () => ({
+      language: lang,
+      page: {
+        id: 'notFound',
+        title,
+        remark: about,
+        blocks: [{ kind: 'lostRequest' }, { kind: 'buttons', buttons }, { kind: 'text', text: [translation] }],
+      },
+    }),
+  };
+}
