@@ -63,6 +63,8 @@ export interface XRayState {
   /** The selected tab; kept for the next subject if it has the same tab. */
   readonly tab: TabId | undefined;
   readonly reading: TabPosition;
+  /** The raw fields of the statechart's tab are open. */
+  readonly showsMemory?: boolean;
   /** Subjects left by following a link, oldest first. */
   readonly opened: readonly { readonly id: string; readonly tab: TabId | undefined; readonly reading: TabPosition }[];
 }

@@ -6,6 +6,7 @@ import { findTerms } from '../lessons/home-choices.ts';
 import { isAtPrompt } from '../scene.ts';
 import type { Session } from '../session.ts';
 import { beginning } from '../state.ts';
+import { memoryLink } from '../xray/machine.ts';
 
 export function viewCommands(session: Session) {
   return {
@@ -14,6 +15,7 @@ export function viewCommands(session: Session) {
     /** @param name  an id such as `cp-1/etcd`, or its end; without one, the part selected on the map, or the lesson's component */
     xray(_how: string, name: string) {
       const { cluster, overlay, state, text } = session.scene();
+      if (name === memoryLink) return session.move({ xray: { ...state.xray, showsMemory: !state.xray.showsMemory } });
       const id =
         name === ''
           ? overlay === 'map'

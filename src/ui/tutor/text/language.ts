@@ -26,3 +26,7 @@ export function decideLanguage(
   const known = wanted.map((name) => /^(en|es)([_.@]|$)/i.exec(name)?.[1]?.toLowerCase()).find(Boolean);
   return known === 'es' ? 'es' : 'en';
 }
+
+export function languageOf(text: Text): Language {
+  return text === textFor('es') ? 'es' : 'en';
+}

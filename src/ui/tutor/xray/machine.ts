@@ -6,6 +6,7 @@ import { edgesOf, machineJson, type StateJson } from '../../../sim/cluster/obser
 import { recentTransitions } from '../../../sim/cluster/observe/transitions.ts';
 import type { Process, World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
+import { everywhere } from '../charts/reduce.ts';
 import { partView } from '../cluster/cluster-view.ts';
 import type { ChartView, StateView, XRayView } from '../view.ts';
 
@@ -13,16 +14,20 @@ export interface MachineTab {
   readonly kind: 'machine';
   /** One chart for a component; for a pod, one per container and its own. */
   readonly charts: readonly (ChartView & { readonly title: string })[];
+  /** Absent for a pod. */
+  readonly host?: string;
   readonly recent: XRayView['recent'];
   readonly memory: XRayView['memory'];
+  /** The user has asked for the memory's raw fields. */
+  readonly showsMemory?: boolean;
   readonly atUs: number;
 }
 
 const memoryShown = 60;
 const valueLength = 120;
 
-/** Name of the pseudo-state that shows transitions of the root, which apply in every state. */
-const everywhere = '*';
+/** The link that opens and closes the raw fields. */
+export const memoryLink = '#memory';
 
 /** A cache; statecharts are constant. */
 const charts = new WeakMap<AnyStateMachine, Omit<ChartView, 'current'>>();
@@ -46,6 +51,7 @@ export function machineTabOf(world: World, process: Process): MachineTab | undef
   if (!machine) return undefined;
   return {
     kind: 'machine',
+    host: process.host,
     charts: [{ title: '', ...chartViewOf(machine, process.state) }],
     recent: recentTransitions(world.kernel.trace, process.id, world.kernel.state),
     memory: memoryRowsOf(process),

@@ -1,33 +1,37 @@
-/** The statecharts of a program, as blocks of the X-ray. */
+/** Statecharts as blocks of the page. */
+import type { Chart, Graph } from '../../tutor/charts/chart.ts';
+import { chartsOfTab } from '../../tutor/charts/chart-of.ts';
+import { describeChart } from '../../tutor/charts/describe-chart.ts';
 import type { MachineTab } from '../../tutor/xray/machine.ts';
-import { drawChart } from '../drawing/chart.ts';
-import type { Drawing } from '../drawing/drawing.ts';
 import type { Block } from '../frame/frame.ts';
 import { type PageScene, sheetPixels } from '../frame/parts.ts';
 import { element } from '../frame/rich.ts';
+import { columnLayout } from './column-layout.ts';
+import { rowLayout } from './row-layout.ts';
+import type { ChartBlock, Drawn } from './shapes.ts';
 
-export interface ChartBlock {
-  readonly kind: 'chart';
-  readonly drawing: Drawing;
+export type { ChartBlock };
+
+/** @param width  in CSS pixels */
+export function chartBlock(chart: Chart, width: number): ChartBlock {
+  return laidOut(chart, describeChart(chart).join(' '), width);
 }
 
-export function chartBlocks({ charts, recent }: MachineTab, { pixels, text }: PageScene): Block[] {
-  const moves = recent
-    .filter(({ from, to }) => from !== to)
-    .slice(0, 3)
-    .map(({ atUs, from, to }) => ({ key: `${atUs} ${from} ${to}`, from, to }));
-  return charts.flatMap(({ current, machine, states, title }): Block[] => {
-    const chart = states
-      .filter(({ name }) => name !== '*')
-      .map(({ name, transitions }) => ({
-        name,
-        here: name === current ? text.xray.now : '',
-        targets: transitions.map(({ target }) => target),
-      }));
-    const drawing = drawChart(chart, moves, `${title || machine}: ${current}`, Math.min(sheetPixels(pixels), 900));
+/** A whole chart without tokens, for a static page. */
+export function staticChart(graph: Graph, description: string, width: number): ChartBlock {
+  return laidOut({ ...graph, tokens: [] }, description, width);
+}
+
+export function chartBlocks(tab: MachineTab, { pixels, state }: PageScene): Block[] {
+  return chartsOfTab(tab, state.language).flatMap((chart, index): Block[] => {
+    const title = tab.charts[index]?.title ?? '';
     return [
       ...(title === '' ? [] : [{ kind: 'text', text: [element('h3', title)] } as const]),
-      { kind: 'chart', drawing },
+      chartBlock(chart, sheetPixels(pixels)),
     ];
   });
+}
+
+function laidOut(chart: Drawn, description: string, width: number): ChartBlock {
+  return { kind: 'chart', description, ...(rowLayout(chart, width) ?? columnLayout(chart, width)) };
 }

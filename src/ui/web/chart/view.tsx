@@ -1,7 +1,51 @@
-/** Draws a statechart. */
-import { DrawingView } from '../view/drawing.tsx';
-import type { ChartBlock } from './blocks.ts';
+/** Draws a statechart. A token glides to its new place, because its element stays and only its transform changes. */
+import { type ArrowShape, type ChartBlock, lineHeight, nameHeight, tokenHeight } from './shapes.ts';
 
 export function ChartView({ block }: { readonly block: ChartBlock }) {
-  return <DrawingView drawing={block.drawing} />;
+  const { arrows, description, height, states, tokens, width } = block;
+  return (
+    <svg
+      className="chart"
+      viewBox={`0 0 ${width} ${height}`}
+      width={width}
+      height={height}
+      role="img"
+      aria-label={description}
+    >
+      {[...arrows]
+        .sort((a, b) => Number(a.isTaken) - Number(b.isTaken))
+        .map((arrow) => (
+          <ArrowView key={arrow.key} arrow={arrow} />
+        ))}
+      {states.map(({ isHeld, name, ...box }) => (
+        <g key={name} className={isHeld ? 'chart-state chart-held' : 'chart-state'}>
+          <rect {...box} rx={12} />
+          <text x={box.x + box.width / 2} y={box.y + nameHeight / 2}>
+            {name}
+          </text>
+        </g>
+      ))}
+      {tokens.map(({ key, name, width: wide, x, y }) => (
+        <g key={key} className="chart-token" style={{ transform: `translate(${x}px, ${y}px)` }}>
+          <rect x={-wide / 2} y={-tokenHeight / 2} width={wide} height={tokenHeight} rx={tokenHeight / 2} />
+          <circle cx={10 - wide / 2} r={3} />
+          <text x={5}>{name}</text>
+        </g>
+      ))}
+    </svg>
+  );
+}
+
+function ArrowView({ arrow: { isTaken, label, leader, path } }: { readonly arrow: ArrowShape }) {
+  return (
+    <g className={isTaken ? 'chart-arrow chart-taken' : 'chart-arrow'}>
+      <path d={path} />
+      {leader && <path className="chart-leader" d={leader} />}
+      {label.lines.map((line, index) => (
+        <text key={line} x={label.x} y={label.y + index * lineHeight} textAnchor={label.anchor}>
+          {line}
+        </text>
+      ))}
+    </g>
+  );
 }

@@ -2,46 +2,45 @@
 
 import type { TraceRow } from '../../../../sim/cluster/observe/trace.ts';
 import type { TakenTransition } from '../../../../sim/cluster/observe/transitions.ts';
+import { chartsOfTab } from '../../../tutor/charts/chart-of.ts';
 import { formatMoment } from '../../../tutor/format-time.ts';
 import { cells, neutralise, toWidth } from '../../../tutor/line.ts';
+import type { TutorState } from '../../../tutor/state.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { MachineTab } from '../../../tutor/xray/machine.ts';
+import { languageOf } from '../../../tutor/text/language.ts';
+import type { TabView } from '../../../tutor/xray/inspection.ts';
+import { type MachineTab, memoryLink } from '../../../tutor/xray/machine.ts';
+import { drawChart } from '../../charts/draw-chart.ts';
 import type { Theme } from '../../theme.ts';
-import { composeStatechart, currentRow } from '../statechart.ts';
-import { fold } from './fold.ts';
 import type { TabLines } from './tab-lines.ts';
 
-/** Minimum width to show chart and transitions side by side. */
-const wide = 100;
+/** The cells before each line, for the mark of the selected link. */
+const markWidth = 2;
 
 export function composeMachine(tab: MachineTab, width: number, theme: Theme, text: Text): TabLines {
-  const isWide = width >= wide;
-  const half = Math.floor(width / 2) - 1;
-  const heading = (title: string) => theme.paint('heading', title);
-  const [first = [], ...others] = tab.charts.map(({ title, ...chart }) => [
-    ...(title === '' ? [] : [heading(title)]),
-    ...composeStatechart({ ...chart, recent: tab.recent }, isWide ? half : width, theme, text),
+  const heading = (title: string) => theme.paint('heading', neutralise(title));
+  const charts = chartsOfTab(tab, languageOf(text)).flatMap((chart, index) => [
+    ...(tab.charts[index]?.title ? [heading(tab.charts[index].title)] : []),
+    ...drawChart(chart, width - markWidth, Number.POSITIVE_INFINITY, theme),
+    '',
   ]);
-  // The trace has no transitions of nested machines.
-  const second =
-    others.length > 0
-      ? others.flatMap((lines) => [...lines, ''])
-      : [heading(text.xray.recent), ...composeMoves(tab.recent, theme, text)];
-  const memory = composeMemory(tab.memory, width, theme);
-  const remembered = memory.length === 0 ? [] : ['', heading(text.xray.memory), ...memory];
-  const start = currentRow(first);
-  if (!isWide) return { lines: [...first, '', ...second, ...remembered], start };
-  const right = second.flatMap((line) => fold(line, width - half - 2));
-  const gap = theme.paint('border', '│ ');
-  const both = Array.from(
-    { length: Math.max(first.length, right.length) },
-    (_, row) => `${toWidth(first[row] ?? '', half)}${gap}${right[row] ?? ''}`,
-  );
-  return { isTable: true, lines: [...both, ...remembered], start };
+  // The trace has no transitions of a pod's nested machines.
+  const moves = tab.charts.length > 1 ? [] : [heading(text.xray.recent), ...composeMoves(tab.recent, theme, text)];
+  if (tab.memory.length === 0) return { lines: [...charts, ...moves] };
+  const memory = [
+    heading(`${tab.showsMemory ? '▾' : '▸'} ${text.xray.memory} (${tab.memory.length})`),
+    ...(tab.showsMemory ? composeMemory(tab.memory, width, theme) : []),
+  ];
+  return { lines: [...charts, ...memory, '', ...moves], links: new Map([[charts.length, memoryLink]]) };
+}
+
+/** The raw fields are open if the user has asked for them, or is searching the tab. */
+export function withMemoryAsAsked(view: TabView, { find, xray }: TutorState): TabView {
+  return view.kind === 'machine' && (xray.showsMemory || find.filters.xray) ? { ...view, showsMemory: true } : view;
 }
 
 /** `0:42.000 candidate ▸ leader  VOTE ← etcd@cp-2`, with the causes below. */
-export function composeMoves(moves: readonly TakenTransition[], theme: Theme, text: Text): string[] {
+function composeMoves(moves: readonly TakenTransition[], theme: Theme, text: Text): string[] {
   if (moves.length === 0) return [theme.paint('dim', text.xray.noMoves)];
   return moves.flatMap((move, at) => {
     const way = move.from === move.to ? theme.paint('dim', move.to) : `${move.from} ▸ ${theme.paint('bold', move.to)}`;

@@ -1,0 +1,91 @@
+/** Reduces a whole statechart to the states and arrows that matter. */
+import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import type { ChartView, TransitionView } from '../view.ts';
+import { accounts } from './causes.ts';
+import type { Chart, Token } from './chart.ts';
+import { chartWords } from './words.ts';
+
+export type Machine = Omit<ChartView, 'current'>;
+
+/** The pseudo-state with the transitions of the root, which apply in every state. */
+export const everywhere = '*';
+
+/** @param stepText  Markdown; the states that it names as code replace the main cycle */
+export function reduce(machine: Machine, tokens: readonly Token[], language: LessonLanguage, stepText = ''): Chart {
+  const all = machine.states.flatMap(({ name }) => (name === everywhere ? [] : name));
+  const account = accounts[machine.machine];
+  const main = account?.main.split(' ') ?? firstWay(machine);
+  const named = all.filter((name) => stepText.includes(`\`${name}\``));
+  const places = named.map((name) => main.indexOf(name)).filter((place) => place >= 0);
+  const passed = tokens.flatMap(({ path }) => path);
+  const before = all.slice(0, all.indexOf(main[0] ?? '')).filter((name) => !main.includes(name));
+  // If a copy has turned off the main cycle, what lies beyond that turn does not matter now.
+  const aside = passed.filter((name) => !main.includes(name) && !before.includes(name));
+  const turn = [...new Set(main)].findLastIndex((from) => aside.some((to) => transitionOf(machine, from, to)));
+  const reached = Math.max(turn, ...passed.map((name) => main.indexOf(name)));
+  const usualPart = turn < 0 ? main : main.slice(0, reached + 1);
+  const between = named.length > 0 ? main.slice(Math.min(...places), Math.max(...places) + 1) : usualPart;
+  const shown = new Set([...named, ...between, ...passed]);
+  const states = [...new Set([...before, ...main, ...all])].filter((name) => shown.has(name));
+
+  const real = states.flatMap((from) =>
+    states.flatMap((to) => (from !== to && transitionOf(machine, from, to) ? { from, to } : [])),
+  );
+  const ways = [main, ...tokens.map(({ path }) => path)];
+  const wanted = new Set(
+    real.filter(({ from, to }) => ways.some((way) => way.some((name, at) => name === from && way[at + 1] === to))),
+  );
+  // A state off the main cycle gets a way in and a way out.
+  const usual = real.filter(({ from, to }) => !account || `${from} ${to}` in account.causes);
+  for (const state of states.filter((name) => !main.includes(name) || !account))
+    for (const end of ['to', 'from'] as const) {
+      const arrow = (end === 'to' ? [...usual, ...real] : usual).find((each) => each[end] === state);
+      const isStart = end === 'to' && state === machine.initial;
+      if (arrow && !isStart && ![...wanted].some((each) => each[end] === state)) wanted.add(arrow);
+    }
+  const arrows = real
+    .filter((arrow) => wanted.has(arrow))
+    .map(({ from, to }) => ({ from, to, label: causeOf(machine, from, to, language) }));
+  return { program: machine.machine, language, states, arrows, tokens };
+}
+
+export function transitionOf({ states }: Machine, from: string, to: string): TransitionView | undefined {
+  return states
+    .flatMap(({ name, transitions }) => (name === from || name === everywhere ? transitions : []))
+    .find(({ target }) => target === to);
+}
+
+/** The trace lacks a state that was left in the step that entered it. It is added where the chart allows only one. */
+export function stateBetween(machine: Machine, from: string, to: string): string | undefined {
+  if (transitionOf(machine, from, to)) return undefined;
+  const between = machine.states.filter(
+    ({ name }) => transitionOf(machine, from, name) && transitionOf(machine, name, to),
+  );
+  return between.length === 1 ? between[0]?.name : undefined;
+}
+
+/** From the initial state, always on to the first state that is new. */
+function firstWay(machine: Machine): string[] {
+  const way = [machine.initial];
+  for (const from of way) {
+    const next = machine.states.find(({ name }) => !way.includes(name) && transitionOf(machine, from, name));
+    if (next) way.push(next.name);
+  }
+  return way;
+}
+
+function causeOf(machine: Machine, from: string, to: string, language: LessonLanguage): string {
+  const written = accounts[machine.machine]?.causes[`${from} ${to}`];
+  if (written) return written[language === 'en' ? 0 : 1];
+  const words = chartWords[language];
+  const { label = '', guard = '' } = transitionOf(machine, from, to) ?? {};
+  const delay = /^after (.+)/.exec(label)?.[1];
+  if (guard !== '') return spaced(guard);
+  if (delay !== undefined) return words.after(/^\d+$/.test(delay) ? `${Number(delay) / 1_000} s` : spaced(delay));
+  return label === 'always' ? words.atOnce : label === '*' ? words.anyEvent : spaced(label);
+}
+
+/** `LEADER_ELECTED` → `leader elected`, `hasCorefile` → `has corefile`. Signals keep their names. */
+function spaced(name: string): string {
+  return name.startsWith('SIG') ? name : name.replace(/_|(?<=[a-z])(?=[A-Z])/g, ' ').toLowerCase();
+}
