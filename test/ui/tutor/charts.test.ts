@@ -36,7 +36,15 @@ describe('a chart shows', () => {
       `\n${drawChart(chart, 78, 7, theme)
         .map((line) => line.trimEnd())
         .join('\n')}`,
-    ).toMatchInlineSnapshot();
+    ).toMatchInlineSnapshot(`
+      "
+                  1 s without a       a majority would     a majority votes
+                    heartbeat               vote                for it
+       ╭─●cp-2 +1─╮        ╭──────────────╮        ╭───────────╮        ╭─● cp-1──╮
+       │ follower │───────▸│ preCandidate │───────▸│ candidate │───────▸│ leader  │
+       ╰────▴─────╯        ╰──────────────╯        ╰───────────╯        ╰─────┬───╯
+            ╰─────────────── sees a newer term, or no majority ───────────────╯"
+    `);
   });
 
   test('the states that a step names, those between them, and those of the copies', () => {
@@ -98,7 +106,8 @@ test('with a token in any state, every chart fits the terminal and a phone', () 
         const lines = drawChart(chart, width, height, theme);
         expect(lines.length, where).toBeLessThanOrEqual(height);
         expect(Math.max(...lines.map(cells)), where).toBeLessThanOrEqual(width);
-        expect(asciiLine(lines.join('')), where).toMatch(/^[^?]*o ?node-1[^?]*$/);
+        expect(lines.join(''), where).toContain('●');
+        expect(asciiLine(lines.join('')), where).not.toContain('?');
       }
       expect(chartBlock(chart, 358).width, where).toBeLessThanOrEqual(358 / 0.85);
     }

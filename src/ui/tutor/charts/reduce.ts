@@ -12,7 +12,7 @@ export const everywhere = '*';
 
 /** @param stepText  Markdown; the states that it names as code replace the main cycle */
 export function reduce(machine: Machine, tokens: readonly Token[], language: LessonLanguage, stepText = ''): Chart {
-  const all = machine.states.flatMap(({ name }) => (name === everywhere ? [] : name));
+  const all = namesOf(machine);
   const account = accounts[machine.machine];
   const main = account?.main.split(' ') ?? firstWay(machine);
   const named = all.filter((name) => stepText.includes(`\`${name}\``));
@@ -58,18 +58,22 @@ export function transitionOf({ states }: Machine, from: string, to: string): Tra
 /** The trace lacks a state that was left in the step that entered it. It is added where the chart allows only one. */
 export function stateBetween(machine: Machine, from: string, to: string): string | undefined {
   if (transitionOf(machine, from, to)) return undefined;
-  const between = machine.states.filter(
-    ({ name }) => transitionOf(machine, from, name) && transitionOf(machine, name, to),
+  const between = namesOf(machine).filter(
+    (name) => transitionOf(machine, from, name) && transitionOf(machine, name, to),
   );
-  return between.length === 1 ? between[0]?.name : undefined;
+  return between.length === 1 ? between[0] : undefined;
+}
+
+function namesOf({ states }: Machine): string[] {
+  return states.flatMap(({ name }) => (name === everywhere ? [] : name));
 }
 
 /** From the initial state, always on to the first state that is new. */
 function firstWay(machine: Machine): string[] {
   const way = [machine.initial];
   for (const from of way) {
-    const next = machine.states.find(({ name }) => !way.includes(name) && transitionOf(machine, from, name));
-    if (next) way.push(next.name);
+    const next = namesOf(machine).find((name) => !way.includes(name) && transitionOf(machine, from, name));
+    if (next !== undefined) way.push(next);
   }
   return way;
 }
