@@ -7,7 +7,7 @@ const visit = sharedBrowser();
 
 const violations = `axe.run({ preload: false }).then(({ violations }) => violations.flatMap(({ id, nodes }) => nodes.map(({ html }) => id + ' ' + html)))`;
 /** Links within a sentence are exempt, as in WCAG. */
-const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, summary, [role=button], [role=switch]')]
+const smallTargets = `[...document.querySelectorAll('a:not(.prose a), button:not(.for-readers), input, textarea, summary, [role=button]:not(.prose *), [role=switch]')]
   .filter((target) => { const { width, height } = target.getBoundingClientRect(); return width > 0 && Math.min(width, height) < 43.9; })
   .map(({ outerHTML }) => outerHTML)`;
 

@@ -53,9 +53,9 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
 /** `●──●──◐──○`, with as many stations as fit. */
 function stationLine(lessons: readonly LessonSummary[], width: number, paint: Theme['paint'], text: Text): string {
   const stations = stationsOf(lessons, Math.ceil(width / 2), text);
-  const gap = Math.max(1, Math.floor((width - 1) / Math.max(1, stations.length - 1)) - 1);
+  const columnOf = (index: number) => Math.round((index * (width - 1)) / (stations.length - 1));
   const drawn = stations.map(({ share }, index) => {
-    const rail = index < stations.length - 1 ? gap : 0;
+    const rail = index < stations.length - 1 ? columnOf(index + 1) - columnOf(index) - 1 : 0;
     if (share === 1) return paint('good', `●${'━'.repeat(rail)}`);
     return (share > 0 ? paint('info', '◐') : paint('dim', '○')) + paint('dim', '─'.repeat(rail));
   });
