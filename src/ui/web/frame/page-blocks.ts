@@ -1,5 +1,6 @@
 /** The blocks that pages and menus are made of. */
 import type { Station } from '../../tutor/lessons/stations.ts';
+import type { ChartBlock } from '../chart/shapes.ts';
 import type { Action, Button, Card } from './frame.ts';
 import type { Rich } from './rich.ts';
 import type { Thumbnail } from './thumbnail.ts';
@@ -116,6 +117,8 @@ type DocsBlock =
     }
   | { readonly kind: 'docsIndex'; readonly label: string; readonly groups: readonly DocsGroup[] }
   | ({ readonly kind: 'docsCards' } & DocsGroup)
+  /** A static page does not know its width, so the style sheet chooses. */
+  | { readonly kind: 'docsChart'; readonly wide: ChartBlock; readonly narrow: ChartBlock }
   /** A request that ends at a pod which is gone. */
   | { readonly kind: 'lostRequest' };
 

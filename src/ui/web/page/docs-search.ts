@@ -7,6 +7,10 @@ const field = document.querySelector<HTMLInputElement>('.docs-search input');
 const results = document.querySelector<HTMLElement>('.docs-results');
 if (field && results) listen(field, results);
 
+// The index at the side may be longer than the window.
+const current = document.querySelector<HTMLElement>('.docs-index [aria-current]');
+if (current) current.closest('nav')?.scrollTo(0, current.offsetTop - innerHeight / 2);
+
 function listen(field: HTMLInputElement, results: HTMLElement): void {
   let loading: Promise<(query: string) => DocsMatch[]> | undefined;
   const load = () => {

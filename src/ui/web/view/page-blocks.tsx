@@ -2,7 +2,7 @@
 import type { Card } from '../frame/frame.ts';
 import type { PageBlock } from '../frame/page-blocks.ts';
 import { Buttons, Control } from './controls.tsx';
-import { DocsCards, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
+import { DocsCards, DocsChart, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
 import { BarList, ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
 import { Continue, Folds, Lessons, Paths } from './pages/list.tsx';
 
@@ -36,6 +36,8 @@ export function PageBlockView({ block }: { readonly block: PageBlock }) {
       return <DocsIndex {...block} />;
     case 'docsCards':
       return <DocsCards {...block} />;
+    case 'docsChart':
+      return <DocsChart {...block} />;
     case 'lostRequest':
       return <LostRequest />;
     default:

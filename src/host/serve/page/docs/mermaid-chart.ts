@@ -1,10 +1,10 @@
 /** Draws the Mermaid state diagrams of the docs as the X-ray draws a statechart. It reads what `machines --mermaid` writes. */
-import { drawChart } from '../../../../ui/web/drawing/chart.ts';
+import { staticChart } from '../../../../ui/web/chart/blocks.ts';
 import type { Block } from '../../../../ui/web/frame/frame.ts';
 import { type DocsOptions, richOf } from '../../../../ui/web/frame/rich.ts';
 
-/** Of the docs' text on a wide screen, in CSS pixels. */
-const width = 860;
+/** Of a chart on a laptop and on a phone, in CSS pixels. */
+const widths = { wide: 820, narrow: 340 };
 
 /** @returns the text of a page, with a chart in place of each diagram's source */
 export function blocksOf(markdown: string, options: DocsOptions): Block[] {
@@ -20,11 +20,10 @@ function chartOf(source: string): Block {
     to: aliases.get(to) ?? to,
     label,
   }));
-  const names = [...new Set(arrows.flatMap(({ from, to }) => [from, to]))];
-  const states = names.map((name) => ({
-    name,
-    here: '',
-    targets: arrows.filter(({ from }) => from === name).map(({ to }) => to),
-  }));
-  return { kind: 'drawing', drawing: drawChart(states, [], names.join(', '), width) };
+  // The source has the states in the machine's order. Those that no arrow leaves come last.
+  const states = [...new Set([...arrows.map(({ from }) => from), ...arrows.map(({ to }) => to)])];
+  const description = arrows.map(({ from, label, to }) => `${from} → ${to}: ${label}.`).join(' ');
+  const graph = { states, arrows: arrows.filter(({ from, to }) => from !== to) };
+  const drawn = (width: number) => staticChart(graph, description, width);
+  return { kind: 'docsChart', wide: drawn(widths.wide), narrow: drawn(widths.narrow) };
 }

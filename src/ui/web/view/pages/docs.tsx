@@ -1,4 +1,5 @@
 /** The blocks of the docs and of the page for a wrong address. They are static HTML; `page/docs-search.ts` answers the search field. */
+import { ChartView } from '../../chart/view.tsx';
 import type { BlockOf, DocsLink } from '../../frame/page-blocks.ts';
 import { hexagon } from './thumbnail.tsx';
 
@@ -70,6 +71,15 @@ export function DocsCards({ links, title }: BlockOf<'docsCards'>) {
         ))}
       </ul>
     </section>
+  );
+}
+
+export function DocsChart({ narrow, wide }: BlockOf<'docsChart'>) {
+  return (
+    <div className="docs-chart">
+      <ChartView block={narrow} />
+      <ChartView block={wide} />
+    </div>
   );
 }
 
