@@ -70,9 +70,10 @@ function lessonData(root: string): Data {
 }
 
 async function clusterData(): Promise<Data> {
+  const demo = await openDemo();
   return {
     [DEFAULT_SNAPSHOT.file]: await makeSnapshot(DEFAULT_SNAPSHOT.recipe),
-    [DEMO_ASSET]: JSON.stringify((await openDemo()).view()),
+    [DEMO_ASSET]: JSON.stringify({ en: demo.view('en'), es: demo.view('es') }),
     // The files of kubeadm, because signing their certificates takes a while.
     'small-cluster.json': JSON.stringify(Object.fromEntries(kubeadmFiles(NAMED_CLUSTERS.small))),
     // Shown while the simulator is loading.

@@ -8,7 +8,7 @@ import { withIncludedText } from '../../src/lessons/schema/included-text.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { ACCOUNT_PARTS, accountsIn, COMPONENTS } from '../../src/shell/laptop/accounts/accounts.ts';
-import { chartOf } from '../../src/ui/tutor/pictures/programs.ts';
+import { chartOf } from '../../src/ui/tutor/charts/chart-of.ts';
 import { requestsOf } from '../../src/ui/tutor/pictures/requests.ts';
 import { beatsOf } from '../../src/ui/tutor/present/beats.ts';
 
@@ -26,10 +26,12 @@ async function give(lesson: Lesson, secondsPerStep: number) {
     const { id = '', picture = [] } = lesson.steps[index] ?? {};
     const [answeredBefore = 0, failedBefore = 0] = counts();
     for (const line of lines) await demonstrate(prepared, line, () => {});
-    const chart = picture[0]?.startsWith('chart/') ? chartOf(world, picture[0].slice('chart/'.length)) : undefined;
+    const chart = picture[0]?.startsWith('chart/')
+      ? chartOf(world, picture[0].slice('chart/'.length), 'en', '')
+      : undefined;
     world.advance(secondsPerStep * 1_000_000);
     const [answered = 0, failed = 0] = counts();
-    const paths = chart?.paths.map(({ states }) => states.join(' '));
+    const paths = chart?.tokens.map(({ path }) => path.join(' '));
     steps.push({ id, answered: answered - answeredBefore, failed: failed - failedBefore, paths });
   }
   return steps;

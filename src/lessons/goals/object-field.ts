@@ -39,7 +39,7 @@ export function unmetField(
   object: KubeObject | undefined,
   { target, path, equals: wanted, isPart }: Extract<Predicate, { kind: 'object' }>,
 ): LocalizedText | undefined {
-  const field = (at: string) => textAt(object, at);
+  const field = (at: string) => fieldText(object, at);
   const seen = field(path);
   if (isPart ? seen?.includes(wanted) : (seen ?? '<none>') === wanted) return undefined;
   if (object === undefined) return localized((words) => words.absent(target));
@@ -50,7 +50,7 @@ export function unmetField(
  * @param path  such as `spec.replicas` or `spec.ports[0].port`; `conditions[type=Ready]` picks an item by a field
  * @returns     the value as text, lists and maps as JSON; undefined if it is absent
  */
-function textAt(object: KubeObject | undefined, path: string): string | undefined {
+export function fieldText(object: KubeObject | undefined, path: string): string | undefined {
   let value: unknown = object;
   for (const part of path.split(/[.[\]]/).filter((text) => text !== '')) {
     const [field = '', wanted] = part.split('=');

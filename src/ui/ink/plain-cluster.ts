@@ -4,6 +4,7 @@ import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
 import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { findSubject } from '../tutor/commands/views.ts';
 import { formatMoment, formatTime } from '../tutor/format-time.ts';
+import { neutralise } from '../tutor/line.ts';
 import { holds } from '../tutor/matching.ts';
 import type { Session } from '../tutor/session.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
@@ -62,6 +63,11 @@ export function createClusterAnnouncer(session: () => Session, say: (...lines: r
     const tab = tabs.find((each) => wanted !== '' && (each === wanted || words.tabs[each].startsWith(wanted)));
     if (tab === undefined) say(words.title(`${id}: ${tabs.map((each) => words.tabs[each]).join(', ')}`));
     const inspection = cluster.inspect(id, tab);
+    if (inspection?.view.kind === 'closeUp') {
+      const { headline, notes } = inspection.view.describe(words.closeUps);
+      say(...[headline, ...notes].map((each) => neutralise(each.text)));
+      if (tab !== undefined || !xray) return;
+    }
     if (xray && (tab === undefined || tab === 'machine')) {
       say(plain().xray(id, xray.current));
       for (const state of xray.states) {

@@ -69,7 +69,7 @@ export function statementsOn(scene: TutorScene): readonly [above: Statement[], p
       statements('action', action),
     ];
   }
-  const picture = lesson.picture ? describePicture(lesson.picture).flatMap((chain) => chain.split(/(?<=\.) /)) : [];
+  const picture = lesson.hasPicture ? describePicture(scene.cluster.picture(state.language)) : [];
   const success = successOf(themed);
   return [
     [

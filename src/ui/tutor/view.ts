@@ -233,7 +233,8 @@ export interface LessonView extends StepView {
   readonly taskStep: number;
   /** Set if the lesson was solved before it asked for that: the step to go on with. */
   readonly stepAfterRepair: number | undefined;
-  readonly picture: Picture | undefined;
+  /** False in the placement test, whose questions are not about a cluster. */
+  readonly hasPicture: boolean;
 }
 
 /** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
@@ -359,6 +360,8 @@ export interface ClusterProvider {
   /** Simulated processes that crashed because of a bug in the simulator. */
   readonly crashes: readonly Crash[];
   cluster(): ClusterView;
+  /** @param isWhole  also shows what a lesson's subject leaves out, and dims nothing. @returns the same object until the picture changes */
+  picture(language: Language, isWhole?: boolean): Picture;
   /** Newest last. */
   trace(count: number): readonly TraceRow[];
   traffic(): TrafficView;

@@ -5,9 +5,9 @@ import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
 import type { Scene } from '../../../src/ui/ink/scene.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
+import { staticCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
 import type { TrafficView } from '../../../src/ui/tutor/cluster/traffic-view.ts';
 import { arrange } from '../../../src/ui/tutor/lessons/lesson-order.ts';
-import { plainLink, unrevealed } from '../../../src/ui/tutor/pictures/picture.ts';
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/shell/scrollback.ts';
 import { createState, type TutorState } from '../../../src/ui/tutor/state.ts';
@@ -298,6 +298,7 @@ export function fakeProvider(): ClusterProvider & { view: ClusterView } {
     } satisfies HistoryProvider as HistoryProvider,
     seek: () => {},
     why: () => fakeWhy,
+    picture: staticCluster((): ClusterView => provider.view).picture,
     faults: {
       broken: () => ['power node-2'],
       next: () => ({ asks: 'KIND', words: ['kill', 'power', 'cut'] }),
@@ -397,15 +398,7 @@ export const fakeLesson: LessonView = {
   allGoals: ['The client pod reaches http://web with status 200', 'It holds for 10 seconds'],
   taskStep: 2,
   stepAfterRepair: undefined,
-  picture: {
-    language: 'en',
-    chains: [
-      [
-        { ...unrevealed, kind: '', name: 'client', detail: '', link: plainLink },
-        { ...unrevealed, kind: '', name: 'etcd', detail: 'term 3', id: 'cp-1/etcd' },
-      ],
-    ],
-  },
+  hasPicture: true,
 };
 
 export const fakeQuestion: LessonView = {

@@ -5,10 +5,10 @@ import { type Demo, openDemo } from '../../../src/ui/tutor/demo/demo.ts';
 function after(seconds: number, { cluster, view }: Demo) {
   cluster.letPass(seconds * 1_000_000);
   cluster.arrive();
-  const { nodes, pods, requests } = view();
+  const { pods, nodes } = cluster.cluster();
   return {
-    pods: pods.map(({ state }) => state).sort(),
-    fails: requests.answered.slice(-12).includes(false),
+    pods: pods.flatMap(({ name, state }) => (name.startsWith('web-') ? state : [])).sort(),
+    fails: view('en').picture.requests?.answered.slice(-12).includes(false),
     healthOf: (id: string) => nodes.flatMap(({ parts }) => parts).find((part) => part.id === id)?.health,
   };
 }
@@ -51,5 +51,33 @@ test('requests fail until the cluster notices a lost machine, and each switch po
   await demo.flip('node-2');
   expect(demo.cluster.faults.broken()).toEqual(['power node-1']);
   demo.cluster.rewind(10_000_000);
-  expect(demo.view().off).toEqual(['node-1', 'node-2']);
+  expect(demo.view('en').off).toEqual(['node-1', 'node-2']);
+});
+
+test('an API server without etcd never looks well until etcd is back', async () => {
+  const demo = await openDemo();
+  await demo.flip('cp-1/etcd');
+  after(30, demo);
+  const seen = Array.from({ length: 90 }, () => after(1, demo).healthOf('cp-1/kube-apiserver'));
+  expect(seen).not.toContain('good');
+});
+
+test("without kube-proxy a wire stays on a deleted pod, and the visitor's requests die there", async () => {
+  const demo = await openDemo();
+  await demo.flip('cp-1/kube-proxy');
+  await demo.deletePod();
+  after(40, demo);
+  const { chains, nodes } = demo.view('en').picture;
+  const pods = nodes.flatMap((node) => node.pods);
+  const gone = pods.filter(({ stage }) => stage === 'gone').map(({ key }) => key);
+  const wires = chains.flat().flatMap((card) => card.wires ?? []);
+  expect([pods.length, gone.length, wires.length]).toEqual([4, 1, 3]);
+  expect(wires.filter(({ health }) => health === 'broken').map(({ to }) => to)).toEqual(gone);
+
+  const trips = Array.from({ length: 60 }, () => after(1, demo) && demo.view('en').picture.trips).flat();
+  const endsOf = (isAnswered: boolean) =>
+    new Set(trips.filter((trip) => trip.isAnswered === isAnswered).map(({ to }) => to));
+  expect([...endsOf(false)]).toEqual(gone);
+  expect(endsOf(true)).toEqual(new Set(wires.filter(({ health }) => health === 'good').map(({ to }) => to)));
+  expect(trips[0]).toMatchObject({ from: 'pod/default/visitor', via: 'service/default/web' });
 });

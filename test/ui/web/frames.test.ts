@@ -1,5 +1,6 @@
 /** Addresses, Markdown and parts of a frame, without a browser. */
 import { expect, test } from 'vitest';
+import { noCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
 import {
   addNote,
@@ -60,9 +61,7 @@ test('the blocks of the output are made again only after it has changed', () => 
 
 test('the first page has the drawing for the width of the window, and both if that is unknown', () => {
   const demo = {
-    nodes: [],
-    pods: [],
-    requests: { answered: [], count: 0, caption: '' },
+    picture: noCluster.picture('en'),
     off: [],
     line: '',
     output: '',

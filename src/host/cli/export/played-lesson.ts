@@ -1,16 +1,18 @@
 /** Plays a lesson as a presenter does, and records what was said, typed and shown. */
 
-import { demonstrate, demonstrationOf, goalLimitUs } from '../../../lessons/demonstration.ts';
+import { demonstrationOf, goalLimitUs } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun, type LessonPlay } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
-import { composePicture } from '../../../ui/ink/map/picture.ts';
+import { drawPicture } from '../../../ui/ink/picture/draw-picture.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { createClusterReader } from '../../../ui/tutor/cluster/cluster-view.ts';
-import type { TrafficView } from '../../../ui/tutor/cluster/traffic-view.ts';
+import { focusOf } from '../../../ui/tutor/lessons/lesson-frame.ts';
 import { neutralise, withoutColours } from '../../../ui/tutor/line.ts';
+import { pictureOf } from '../../../ui/tutor/pictures/picture-of.ts';
+import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
 import { wayBack } from './way-back.ts';
@@ -28,13 +30,13 @@ export interface PlayedLesson {
   readonly isSolved: boolean;
 }
 
-const noTraffic: TrafficView = { flying: [], progress: 0, arrived: [], busy: new Set() };
 const mapSize = { width: 76, height: 19 };
 
 export async function playLesson(lesson: Lesson, language: Language, site?: string): Promise<PlayedLesson> {
   const text = textFor(language);
   const words = lesson.texts[language];
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, { language: () => language }, nodeFiles));
+  const demonstrate = createDemonstrator(run.prepared, language);
   const commands = demonstrationOf(lesson, language);
   const { command, remark } = wayBack(lesson, language, site);
   const blocks: Block[] = [
@@ -50,8 +52,11 @@ export async function playLesson(lesson: Lesson, language: Language, site?: stri
     blocks.push({ kind: 'markdown', text: words.steps[id] ?? '' });
     if (index === 0 && lesson.changeLog.length > 0)
       add(text.lesson.changeLog, { kind: 'list', items: lesson.changeLog.map((entry) => entry[language]) });
-    if (index === 0) add(text.panes.cluster, mapOf(run, language));
-    const shown = await runLines(run, commands[index] ?? []);
+    if (index === 0) {
+      await run.observe();
+      add(text.panes.cluster, mapOf(run, language));
+    }
+    const shown = await runLines(demonstrate, commands[index] ?? []);
     if (shown !== '')
       add(solutionAt(lesson, index) ? text.learning.solution : text.panes.shell, { kind: 'terminal', text: shown });
     if (ask) {
@@ -86,10 +91,10 @@ export async function waitUntilMet(run: LessonPlay, seconds: number): Promise<bo
 }
 
 /** @returns the prompts, commands and output */
-async function runLines({ prepared }: LessonPlay, lines: readonly string[]): Promise<string> {
+async function runLines(demonstrate: ReturnType<typeof createDemonstrator>, lines: readonly string[]): Promise<string> {
   let shown = '';
   for (const line of lines) {
-    await demonstrate(prepared, line, (output) => {
+    await demonstrate(line, (output) => {
       shown += output;
     });
     if (!shown.endsWith('\n')) shown += '\n';
@@ -97,14 +102,12 @@ async function runLines({ prepared }: LessonPlay, lines: readonly string[]): Pro
   return withoutColours(neutralise(shown, true)).trimEnd();
 }
 
-function mapOf({ prepared: { world } }: LessonPlay, language: Language): Block {
+/** An export shows the answers, so its pictures keep no secret. */
+function mapOf(run: LessonPlay, language: Language): Block {
+  const { world } = run.prepared;
   const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-  const options = { ...mapSize, theme, text: textFor(language), marked: '', isLarge: false };
-  const { lines } = composePicture(createClusterReader(() => world)(), noTraffic, options);
-  // The last line is about messages in transit, which a still picture does not show.
-  const text = lines
-    .slice(0, -1)
-    .map((line) => line.trimEnd())
-    .join('\n');
-  return { kind: 'map', text: text.replace(/^\n+|\n+$/g, '') };
+  const focus = { ...focusOf(run, language), isSecret: false };
+  const picture = pictureOf(world, createClusterReader(() => world)(), focus, { language, isWhole: false });
+  const { lines } = drawPicture(picture, { ...mapSize, theme });
+  return { kind: 'map', text: lines.map((line) => line.trimEnd()).join('\n') };
 }

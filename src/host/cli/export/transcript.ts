@@ -1,5 +1,5 @@
 /** `learn --auto` without a terminal. */
-import { commandsBeforeAnswer, demonstrate } from '../../../lessons/demonstration.ts';
+import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
 import { createRun } from '../../../lessons/run.ts';
@@ -7,6 +7,7 @@ import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { taskFor } from '../../../lessons/tasks.ts';
 import { composeMarkdown } from '../../../ui/ink/parts/markdown.ts';
 import { createTheme } from '../../../ui/ink/theme.ts';
+import { createDemonstrator } from '../../../ui/tutor/slowly/demonstrator.ts';
 import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { type CommandContext, exitStatus } from '../command.ts';
 import { waitUntilMet } from './played-lesson.ts';
@@ -26,6 +27,7 @@ export async function transcribe(lesson: Lesson, language: Language, context: Co
   };
   const run = createRun(lesson, await openCluster(lesson, lesson.world.seed, {}, context.platform.files));
   show(`# ${words.title}\n\n${words.summary}`);
+  const demonstrate = createDemonstrator(run.prepared, language);
   const typed = new Set<string>();
   for (const [index, step] of lesson.steps.entries()) {
     say();
@@ -43,7 +45,7 @@ export async function transcribe(lesson: Lesson, language: Language, context: Co
       if (maySkip && step.ask && run.seen(step.ask) !== undefined) break;
       if (maySkip && step.goals.length === 0 && typed.has(line)) continue;
       typed.add(line);
-      await demonstrate(run.prepared, line, (output) => context.stdout.write(output));
+      await demonstrate(line, (output) => context.stdout.write(output));
     }
     if (step.ask) {
       const seen = run.seen(step.ask);

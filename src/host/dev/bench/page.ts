@@ -3,11 +3,12 @@ import { once } from 'node:events';
 import { setTimeout as wait } from 'node:timers/promises';
 import { brotliCompressSync } from 'node:zlib';
 import { WebSocket } from 'ws';
+import { addressOf } from '../../../ui/web/link.ts';
 import { nodeFiles } from '../../nodejs/files.ts';
 import { type PageServer, servePage } from '../../serve/page/page-server.ts';
 import { openRoom, roomLimits } from '../../serve/page/room.ts';
 import { contentOf, createSite, type Site } from '../../serve/page/site.ts';
-import { atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
+import { atLeast, atMost, type Benchmark, cpuMs, median } from './benchmark.ts';
 import { findChromium, inChromium, type Tab } from './chromium.ts';
 import { comparedByBench } from './comparison.ts';
 
@@ -39,6 +40,7 @@ const probe = `
   window.lesson = sees('.figure svg');`;
 const firstLink = 'en/index.html';
 const lessonLink = 'en/learn/first-look.html';
+const sandboxLink = addressOf({ view: 'sandbox', lang: 'en' });
 /** A browser that has just started is still busy with itself. */
 const startingMs = 2_000;
 const measuredMs = 5_000;
@@ -107,6 +109,18 @@ export const pageBenchmarks: readonly Benchmark[] = [
     what: "How often the page's main thread is blocked for more than 50 ms while the first page loads, a lesson opens and a command runs.",
     missingTool,
     run: async () => atMost('page-long-tasks', await inPage(firstLink, countLongTasks), 'tasks', 0),
+  },
+  {
+    name: 'page-frame-rate',
+    what: 'Frames per second of the sandbox while 50 pods appear, move to their nodes and start.',
+    missingTool,
+    run: async () => atLeast('page-frame-rate', (await inPage(sandboxLink, watchPodsStart)).rate, 'frames/s', 58),
+  },
+  {
+    name: 'page-scene-long-tasks',
+    what: "How often the page's main thread is blocked for more than 50 ms meanwhile.",
+    missingTool,
+    run: async () => atMost('page-scene-long-tasks', (await inPage(sandboxLink, watchPodsStart)).longTasks, 'tasks', 0),
   },
   {
     name: 'page-idle-cpu',
@@ -195,6 +209,23 @@ async function countLongTasks(tab: Tab): Promise<number> {
   await press(tab, 'Enter', 13, '\r');
   await tab.evaluate(`sees('.output', 'Healthy')`);
   return tab.evaluate('tasks.length');
+}
+
+async function watchPodsStart(tab: Tab): Promise<{ rate: number; longTasks: number }> {
+  await tab.evaluate('lesson');
+  await wait(measuredMs);
+  await tab.call('Input.insertText', { text: 'kubectl create deployment web --image=nginx:1.27 --replicas=50' });
+  await press(tab, 'Enter', 13, '\r');
+  const measured = await tab.evaluate<{ rate: number; longTasks: number }>(`new Promise((resolve) => {
+    const [start, before] = [performance.now(), tasks.length];
+    let frames = 0;
+    const count = (now) => now - start < ${2 * measuredMs}
+      ? (frames++, requestAnimationFrame(count))
+      : resolve({ rate: 1000 * frames / (now - start), longTasks: tasks.length - before });
+    requestAnimationFrame(count);
+  })`);
+  await tab.evaluate(`sees('.figure', '50 of 50 Ready')`);
+  return measured;
 }
 
 async function measureIdle(tab: Tab): Promise<number> {

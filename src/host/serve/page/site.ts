@@ -1,8 +1,15 @@
 /** The files of the site. Its scripts are the package's own: the Web Worker runs the same bundle as the terminal. */
 import { createHash } from 'node:crypto';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import { builtInLessonHeads, builtInLessons, lessonAssets } from '../../../lessons/start/build-output.ts';
+import {
+  builtInLessonHeads,
+  builtInLessons,
+  lessonAssets,
+  readBuildOutput,
+} from '../../../lessons/start/build-output.ts';
 import type { Files } from '../../../platform/files.ts';
+import type { DemoViews } from '../../../ui/tutor/demo/demo.ts';
+import { DEMO_ASSET } from '../../../ui/tutor/demo/demo-world.ts';
 import type { RenderPage } from '../../../ui/web/frame/frame.ts';
 import { packagedSnapshots } from '../../nodejs/snapshot-places.ts';
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
@@ -60,14 +67,18 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
 
   const { render }: { render: RenderPage } = await import(new URL('render.js', import.meta.url).href);
   const font = JSON.parse(asset('letters.json'));
-  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], files, options);
+  const demo = readBuildOutput(files, DEMO_ASSET) as DemoViews;
+  const pages = tutorPages(options.lessons ?? builtInLessons(files) ?? [], demo, options);
   const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
   return new Map<string, Content | (() => Content)>([
     ...versioned,
     ...[...packagedSnapshots()].map(([name, snapshot]) => [SNAPSHOTS_FOLDER + name, snapshot] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
     ...sources.images,
-    ...pages.map(({ preview, subject, title }) => [preview, () => drawPreview(title, subject, font)] as const),
+    ...pages.map(({ preview, subject, title }) => {
+      const { picture } = preview.startsWith('es/') ? demo.es : demo.en;
+      return [preview, () => drawPreview(title, subject, font, picture)] as const;
+    }),
     ...[...docs.pages, notFoundPage(options), ...pages].map(html),
   ]);
 }

@@ -1,10 +1,7 @@
 /** The static pages of the tutor in both languages: the first page, the list, and the first step of each lesson. */
 import { headOf, type Lesson } from '../../../lessons/lesson.ts';
-import { readBuildOutput } from '../../../lessons/start/build-output.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
-import type { Files } from '../../../platform/files.ts';
-import type { DemoView } from '../../../ui/tutor/demo/demo.ts';
-import { DEMO_ASSET } from '../../../ui/tutor/demo/demo-world.ts';
+import type { DemoView, DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { arrange } from '../../../ui/tutor/lessons/lesson-order.ts';
 import { progressVersion } from '../../../ui/tutor/saving/progress-file.ts';
@@ -19,9 +16,8 @@ import { addressOf, type Link } from '../../../ui/web/link.ts';
 import type { DocumentOptions, Page } from './document.ts';
 
 /** @returns the pages; the last one is the site's root */
-export function tutorPages(lessons: readonly Lesson[], files: Files, { language, lesson }: DocumentOptions): Page[] {
-  const demo = readBuildOutput(files, DEMO_ASSET) as DemoView;
-  const pages = (['en', 'es'] as const).flatMap((each) => pagesIn(each, lessons, demo));
+export function tutorPages(lessons: readonly Lesson[], demo: DemoViews, { language, lesson }: DocumentOptions): Page[] {
+  const pages = (['en', 'es'] as const).flatMap((each) => pagesIn(each, lessons, demo[each]));
   const atRoot = pages.filter(({ path }) => path === addressOf({ lesson, lang: language }));
   return [...pages, ...atRoot.map((page) => ({ ...page, path: 'index.html' }))];
 }

@@ -10,5 +10,5 @@ export function MapPane(frame: PaneFrame) {
   const scene = useScene();
   const room = inside(frame.width, frame.height);
   const remark = clusterRemark(scene.cluster.cluster(), scene.text);
-  return <Pane {...frame} remark={remark} lines={mapInPane(scene, room.width, room.height)} />;
+  return <Pane {...frame} remark={remark} lines={mapInPane(scene, room.width, room.height).lines} />;
 }

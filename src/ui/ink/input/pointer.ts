@@ -4,7 +4,6 @@ import { firstAround, withoutColours } from '../../tutor/line.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Session } from '../../tutor/session.ts';
 import { moveCursor } from '../../tutor/text-editor/document.ts';
-import type { MapItem } from '../map/sketch.ts';
 import { footerRow } from '../parts/footer.ts';
 import { homeLayout, welcomeLayout } from '../parts/home.ts';
 import { pictureOf } from '../parts/map.ts';
@@ -12,11 +11,12 @@ import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
 import { openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { tabBorder } from '../parts/xray/tab-pane.ts';
+import type { MapItem } from '../picture/sketch.ts';
 import { type Click, clickAt } from '../rows.ts';
 import type { Scene } from '../scene.ts';
 import { documentClick } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
-import { rowAt, workPanes } from '../work/panes.ts';
+import { workPanes } from '../work/panes.ts';
 
 const enter: Click = { kind: 'key', name: 'enter' };
 /** The first cell inside a pane below the header. */
@@ -58,8 +58,7 @@ export function clickOn(session: Session, scene: Scene, row: number, column: num
   }
   // A presenter's stray click must not change the cluster.
   if (screen === 'talk') return undefined;
-  const [hit, left] = rowAt(workPanes(scene), row, column);
-  const click = clickAt(hit, column - left);
+  const click = clickAt(workPanes(scene).main[row - 1], column);
   if (click?.kind !== 'key' || click.name !== 'enter' || scene.step === 'command') return click;
   // The row names what Enter does on an empty prompt; the key itself would run a half-typed command.
   session.send({ type: 'enter' });
@@ -86,9 +85,9 @@ function onTab(scene: Scene, column: number): Click | undefined {
 
 function inEditor(session: Session, scene: Scene, row: number, column: number): Click | undefined {
   const { document, language } = scene.state;
-  const { height, textWidth, top, width } = editorPanes(scene);
-  if (!document || row < top || column < textWidth) return undefined;
-  const hit = documentClick(document, width, height, row - top, column - textWidth, language);
+  const { height, top, width } = editorPanes(scene);
+  if (!document || row < top) return undefined;
+  const hit = documentClick(document, width, height, row - top, column, language);
   if (hit && 'key' in hit) return { kind: 'key', name: hit.key };
   if (hit) session.send({ type: 'document.change', document: moveCursor(document, hit.line, hit.column) });
   return undefined;

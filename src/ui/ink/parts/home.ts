@@ -1,34 +1,40 @@
 /** Lays out the first screen and the lists of lessons. */
 import { CERTIFICATES, coverage } from '../../../lessons/exam/certificates.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
-import { block, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
+import { firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import { composePicture, type Picture } from '../map/picture.ts';
+import type { DrawnPicture } from '../picture/draw-picture.ts';
 import type { Scene } from '../scene.ts';
 import { footerRow } from './footer.ts';
 import { headerLine } from './header.ts';
 import { choiceLine, composeMastery, groupLine } from './lesson-list.ts';
+import { mapInPane } from './map.ts';
 import { inside, type PaneView } from './pane.ts';
 
 /** From this width on, the description stands beside the list. */
 const besideFrom = 130;
-/** A wider map only has longer lines. */
-const widestMap = 140;
+const progressCells = 20;
 
 /** One sentence, the running cluster, and what Enter does. */
-export function welcomeLayout(scene: Scene): { above: string[]; map: Picture; below: string[] } {
-  const { allLessons, cluster, state, text, theme } = scene;
+export function welcomeLayout(scene: Scene): { above: string[]; map: DrawnPicture; below: string[] } {
+  const { allLessons, state, text, theme } = scene;
   const width = state.width - 2;
   const space = state.height >= 20 ? [''] : [];
   const next = allLessons.find(({ isNext }) => isNext);
   const isNew = allLessons.every(({ standing }) => standing === 'new');
   const action = next ? text.home[isNew ? 'begin' : 'goOn'](neutralise(next.title)) : text.prompt.toList;
   const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
-  const below = [...space, theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `), ...space];
+  const progress = isNew ? '' : progressLine(scene);
+  const below = [...space, theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `), ...space.map(() => progress)];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
-  const size = { width: Math.min(width, widestMap), height, marked: '', isLarge: state.isLarge, isQuiet: true };
-  const { lines, items } = composePicture(cluster.cluster(), cluster.traffic(), { ...size, theme, text });
-  return { above, map: { lines: block(lines, size.width, height), items }, below };
+  return { above, map: mapInPane(scene, width, height), below };
+}
+
+function progressLine({ allLessons, text, theme }: Scene): string {
+  const { done } = progressIn(allLessons);
+  const full = Math.ceil((progressCells * done) / allLessons.length);
+  const bar = theme.paint('good', '█'.repeat(full)) + theme.paint('dim', '░'.repeat(progressCells - full));
+  return `${bar} ${text.home.done(done, allLessons.length)}`;
 }
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */

@@ -1,8 +1,11 @@
-/** The map of the cluster in the current scene, and its selected item. */
+/** The map: the scene of the whole cluster with a selected item, and the latest messages below it. */
 
+import { block } from '../../tutor/line.ts';
 import type { Health } from '../../tutor/view.ts';
-import { composePicture, type Picture } from '../map/picture.ts';
+import { type DrawnPicture, drawPicture } from '../picture/draw-picture.ts';
 import type { Scene } from '../scene.ts';
+import { drawMachine } from './machine.ts';
+import { messageLines } from './message-list.ts';
 import { inside } from './pane.ts';
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off'];
@@ -11,27 +14,34 @@ const secretLegend: readonly Health[] = ['good', 'broken', 'unrevealed'];
 /** Minimum width to show the X-ray of the selected part beside the map. */
 const widest = 160;
 
+type MapScene = Pick<Scene, 'cluster' | 'state' | 'text' | 'theme'>;
+
 /** @returns the current map: its lines and the positions of its items */
-export function pictureOf(scene: Pick<Scene, 'cluster' | 'state' | 'text' | 'theme'>): Picture {
-  const { state, theme, text, cluster } = scene;
+export function pictureOf(scene: MapScene): DrawnPicture {
+  const { state, cluster } = scene;
   const size = mapSize(scene);
-  const view = cluster.cluster();
-  const node = state.closeUp === '' ? undefined : view.nodes.find(({ name }) => name === state.closeUp);
-  return composePicture(view, cluster.traffic(), {
-    ...inside(size.width, size.height),
-    theme,
-    text,
-    marked: markedPart(scene),
-    isLarge: state.isLarge,
-    closeUp: node && { node, processes: cluster.processes(node.name) },
-  });
+  const { width, height } = inside(size.width, size.height);
+  const least = state.isLarge ? 0 : height >= 30 ? 6 : height >= 16 ? 3 : height >= 8 ? 1 : 0;
+  const node = cluster.cluster().nodes.find(({ name }) => name === state.closeUp);
+  const room = { width, height: height - least, marked: markedPart(scene) };
+  const { items, lines } = node ? drawMachine(scene, node, room) : wholePicture(scene, room);
+  const space = height - lines.length > least ? [''] : [];
+  const messages = least === 0 ? [] : messageLines(scene, node?.name, width, height - lines.length - space.length);
+  return { items, lines: [...lines, ...space, ...messages] };
 }
 
-/** @returns the map for a pane of another screen, without a selection */
-export function mapInPane({ state, theme, text, cluster }: Scene, width: number, height: number): readonly string[] {
-  const { isLarge } = state;
-  return composePicture(cluster.cluster(), cluster.traffic(), { width, height, theme, text, marked: '', isLarge })
-    .lines;
+function wholePicture({ cluster, state, theme }: MapScene, room: { width: number; height: number; marked?: string }) {
+  return drawPicture(cluster.picture(state.language, true), { ...room, theme, traffic: cluster.traffic() });
+}
+
+/** @returns the whole cluster in the middle of exactly `height` lines, without a selection */
+export function mapInPane(scene: MapScene, width: number, height: number): DrawnPicture {
+  const { items, lines } = wholePicture(scene, { width, height });
+  const above = Math.floor((height - lines.length) / 2);
+  return {
+    lines: block([...Array<string>(above).fill(''), ...lines], width, height),
+    items: items.map((item) => ({ ...item, y: item.y + above })),
+  };
 }
 
 /** @returns the id of the selected item (default: the first API server) */

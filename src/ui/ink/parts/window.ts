@@ -2,11 +2,12 @@
 import { mentions } from '../../../lessons/texts/terms.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
+import { wordsIn } from '../../tutor/pictures/words.ts';
 import { textFor } from '../../tutor/text/language.ts';
 import type { Health } from '../../tutor/view.ts';
 import { wordsOn } from '../../tutor/words.ts';
 import { type KeyContext, keymap } from '../input/keymap.ts';
-import { podSign } from '../map/sketch.ts';
+import { missingSign, podSign } from '../picture/labels.ts';
 import { type Scene, screenContextOf } from '../scene.ts';
 import { inside } from './pane.ts';
 
@@ -15,6 +16,7 @@ type Entry = readonly [name: string, about: string, other?: string];
 type Section = readonly [title: string, entries: readonly Entry[]];
 
 const legendOrder: readonly Health[] = ['good', 'working', 'warning', 'broken', 'off', 'unknown', 'unrevealed'];
+const podStages = ['waiting', 'starting', 'running', 'leaving'] as const;
 const widestName = 22;
 
 export function windowLines(scene: Scene): string[] {
@@ -60,10 +62,11 @@ export function helpSections(
     [...(screen === 'lesson' ? text.help.basics : screen === 'exam' ? text.help.exam : []), ...words, text.help.shell],
   ];
   if (!theme) return [prompt];
-  const pods = Object.entries(text.cluster.podSigns).map(([pod, about]): Entry => {
-    const { glyph, style } = podSign({ health: 'working', state: pod });
-    return [theme.paint(style, glyph), about];
-  });
+  const { missing, ...stages } = wordsIn[state.language].signs;
+  const pods: Entry[] = [
+    [theme.paint('warn', missingSign), missing],
+    ...podStages.map((stage): Entry => [theme.paint('info', podSign({ health: 'working', stage })[0]), stages[stage]]),
+  ];
   return [
     ...(isPrompt ? [prompt] : []),
     keysOf(here),

@@ -13,10 +13,11 @@ export interface Canvas {
   readonly height: number;
   /** Writes at most `room` cells; longer text is cut with `…`. @returns the number of cells used */
   write(x: number, y: number, text: string, style?: Style, room?: number): number;
-  /** Draws a line through the points; it joins other lines where they meet. */
-  line(points: readonly Point[], style?: Style): void;
-  /** Makes the line from `cell` to these neighbours thick; other branches stay as they are. */
-  thicken(cell: Point, neighbours: readonly Point[], style: Style): void;
+  /** Draws a line through the points; it joins other lines where they meet, and passes behind text. */
+  line(points: readonly Point[], style?: Style, isDashed?: boolean): void;
+  hasLine(cell: Point): boolean;
+  /** Makes the line in this cell thick. */
+  thicken(cell: Point, style: Style): void;
   /** Draws a frame with rounded corners. */
   frame(x: number, y: number, width: number, height: number, style?: Style): void;
   /** Overwrites one cell. */
@@ -63,6 +64,10 @@ const thick: Readonly<Record<string, string>> = {
   '┼': '╋',
 };
 
+const dashed: Readonly<Record<string, string>> = { '│': '┆', '─': '╌' };
+
+/** In `ways`: the cell holds text. */
+const TEXT = 16;
 const SPACE = 0x20;
 const QUESTION_MARK = 0x3f;
 const ELLIPSIS = 0x2026;
@@ -94,7 +99,7 @@ interface Painted {
   readonly rows: readonly string[];
 }
 
-/** The previous map: its unchanged rows are reused. */
+/** The previous picture: its unchanged rows are reused. */
 let last: Painted | undefined;
 
 export function createCanvas(width: number, height: number): Canvas {
@@ -104,15 +109,19 @@ export function createCanvas(width: number, height: number): Canvas {
   const isInside = (x: number, y: number) => x >= 0 && y >= 0 && x < width && y < height;
 
   const put = (x: number, y: number, character: string, style?: Style) => {
-    if (isInside(x, y)) cells[y * width + x] = character.charCodeAt(0) | styleBits(style);
+    if (!isInside(x, y)) return;
+    cells[y * width + x] = character.charCodeAt(0) | styleBits(style);
+    ways[y * width + x] = TEXT;
   };
-  const join = (x: number, y: number, way: number, style: number) => {
-    if (!isInside(x, y) || way === 0) return;
+  const join = (x: number, y: number, way: number, style: number, isDashed = false) => {
     const cell = y * width + x;
+    if (!isInside(x, y) || way === 0 || ways[cell] === TEXT) return;
     const joined = ways[cell]! | way;
+    const joint = joints[joined]!;
     ways[cell] = joined;
-    cells[cell] = joints[joined]!.charCodeAt(0) | style;
+    cells[cell] = ((isDashed && dashed[joint]) || joint).charCodeAt(0) | style;
   };
+  const jointAt = ({ x, y }: Point) => (isInside(x, y) ? joints[ways[y * width + x]!] : undefined);
   const paintRow = (y: number, theme: Theme) => {
     let line = '';
     for (let cell = y * width; cell < (y + 1) * width; ) {
@@ -143,12 +152,13 @@ export function createCanvas(width: number, height: number): Canvas {
         if (isInside(x + column, y)) {
           const isLast = column === free - 1 && text.length > free;
           cells[y * width + x + column] = bits | (isLast ? ELLIPSIS : isNarrowCode(code) ? code : QUESTION_MARK);
+          ways[y * width + x + column] = TEXT;
         }
         column++;
       }
       return column;
     },
-    line(points, style = 'border') {
+    line(points, style = 'border', isDashed = false) {
       const bits = styleBits(style);
       for (let index = 1; index < points.length; index++) {
         const to = points[index]!;
@@ -157,19 +167,17 @@ export function createCanvas(width: number, height: number): Canvas {
         const stepY = Math.sign(to.y - y);
         const ahead = stepX > 0 ? right : stepX < 0 ? left : stepY > 0 ? down : up;
         while (x !== to.x || y !== to.y) {
-          join(x, y, ahead, bits);
+          join(x, y, ahead, bits, isDashed);
           x += stepX;
           y += stepY;
-          join(x, y, opposite(ahead), bits);
+          join(x, y, opposite(ahead), bits, isDashed);
         }
       }
     },
-    thicken({ x, y }, neighbours, style) {
-      if (!isInside(x, y)) return;
-      const cell = y * width + x;
-      for (const to of neighbours)
-        ways[cell] = ways[cell]! | (to.x > x ? right : to.x < x ? left : to.y > y ? down : up);
-      put(x, y, thick[joints[ways[cell]!]!]!, style);
+    hasLine: (cell) => jointAt(cell) !== undefined,
+    thicken(cell, style) {
+      const joint = thick[jointAt(cell) ?? ''];
+      if (joint) cells[cell.y * width + cell.x] = joint.charCodeAt(0) | styleBits(style);
     },
     frame(x, y, wide, high, style = 'border') {
       const bits = styleBits(style);

@@ -4,10 +4,9 @@ import { useTutor } from '../hooks/use-scene.ts';
 import { drawDocument } from '../text-editor/draw-document.ts';
 import { editorPanes } from '../work/editor-panes.ts';
 import { workHeader } from '../work/header.ts';
-import { WithText } from './work-screen.tsx';
 
 export function EditorScreen() {
-  const { header, lines, task, text, textWidth } = useTutor((scene) => {
+  const { header, lines, task, text } = useTutor((scene) => {
     const { document, language } = scene.state;
     const panes = editorPanes(scene);
     return {
@@ -19,10 +18,9 @@ export function EditorScreen() {
   return (
     <>
       <Line text={header.text} />
-      <WithText rows={text} width={textWidth}>
-        <Rows rows={task} />
-        <Lines lines={lines} />
-      </WithText>
+      <Rows rows={text} />
+      <Rows rows={task} />
+      <Lines lines={lines} />
     </>
   );
 }

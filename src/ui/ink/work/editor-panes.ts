@@ -1,5 +1,5 @@
 /** Lays out the editor below the task that it was opened for. */
-import { type Row, toHeight } from '../rows.ts';
+import type { Row } from '../rows.ts';
 import type { Scene } from '../scene.ts';
 import { geometryOf } from './geometry.ts';
 import { indented, textRows } from './panes.ts';
@@ -9,8 +9,6 @@ import { taskRows } from './pinned.ts';
 const fewestRows = 7;
 
 export interface EditorPanes {
-  /** As in `WorkPanes`. */
-  readonly textWidth: number;
   readonly text: readonly Row[];
   readonly task: readonly Row[];
   readonly top: number;
@@ -20,21 +18,13 @@ export interface EditorPanes {
 
 export function editorPanes(scene: Scene): EditorPanes {
   const { height, width } = scene.state;
-  const { isWide, mainWidth, textWidth } = geometryOf(scene);
+  const { mainWidth } = geometryOf(scene);
   const task = taskRows(scene, mainWidth).slice(0, Math.max(1, height - 1 - fewestRows));
   const page = textRows(scene);
   const used = page.slice(0, page.findLastIndex(({ text }) => text !== '') + 1);
   // In an exam the text is the task, and nothing is pinned.
   const isInView = scene.screen === 'exam' || used.length + task.length <= height * 0.5;
-  const above = !isWide && isInView ? used.slice(0, Math.max(1, height - 1 - fewestRows)) : [];
+  const above = isInView ? used.slice(0, Math.max(1, height - 1 - fewestRows)) : [];
   const top = 1 + above.length + task.length;
-  const left = isWide ? textWidth + 3 : 0;
-  return {
-    textWidth: left,
-    text: indented(isWide ? toHeight([{ text: '' }, ...used], height - 1) : above),
-    task: indented(task),
-    top,
-    width: width - left,
-    height: height - top,
-  };
+  return { text: indented(above), task: indented(task), top, width, height: height - top };
 }

@@ -1,21 +1,8 @@
-/** What large print changes on the work screen: the picture takes the room that the text and the last output leave. */
+/** The part of the output that a screen shows, and the rows that its last command needs. */
 import { laptopPrompt } from '../../../shell/laptop/machine/laptop-prompt.ts';
 import { createScrollback, type Scrollback } from '../../tutor/shell/scrollback.ts';
-import { largeRows } from '../picture/draw-large.ts';
 import type { Scene } from '../scene.ts';
 import { outputOf } from './output.ts';
-
-/** Heights of the picture: large boxes, frames, and two plain rows. */
-const pictureHeights = [largeRows, 5, 2];
-
-/** @param room  rows for the picture and the output together. @returns the rows of the picture */
-export function largePictureRows(scene: Scene, width: number, room: number): number {
-  const { screen, state } = scene;
-  const isReading = screen === 'talk' && state.stage.pane === 'lesson' && state.stage.answer === undefined;
-  const needed = isReading ? 0 : Math.max(1, lastCommandRows(scene, width));
-  // A learner's picture does not vanish: the output can be scrolled.
-  return pictureHeights.find((rows) => rows + needed <= room) ?? (screen === 'talk' ? 0 : 2);
-}
 
 /** @returns the output to show: in a talk in large print, only that of the current step */
 export function shownScrollback({ isImprovising, screen, state, terminal }: Scene): Scrollback | undefined {

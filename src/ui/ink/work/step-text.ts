@@ -54,8 +54,7 @@ function withSummary(markdown: string, { lesson, screen }: Scene): string {
 
 function pageSizeOf(scene: Scene): PageSize {
   const { lesson, screen, state } = scene;
-  const { gap, isWide, mainWidth, pictureRows, roomForText, textWidth: width } = geometryOf(scene);
-  if (isWide) return { width, rows: roomForText, lastRows: roomForText };
+  const { gap, mainWidth, pictureRows, roomForText, textWidth: width } = geometryOf(scene);
   const commands = lesson?.solution.length ? [] : (lesson?.commands ?? []);
   const rowsOf = (lines: readonly string[]) =>
     Math.max(1, ...lines.map((command) => commandRows(command, scene, mainWidth).length));

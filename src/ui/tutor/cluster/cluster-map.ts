@@ -13,7 +13,7 @@ export function clusterNodes(view: ClusterView): readonly NodeView[] {
 }
 
 /** Whether the map already shows this pod as a part: a static pod of the control plane, or kube-proxy. */
-export function isPart({ namespace, name, node }: PodView): boolean {
+export function isPart({ namespace, name, node }: Pick<PodView, 'name' | 'namespace' | 'node'>): boolean {
   return namespace === 'kube-system' && node !== '' && (name.endsWith(`-${node}`) || name.startsWith('kube-proxy-'));
 }
 

@@ -203,9 +203,9 @@ function balancerHealth(isPowered: boolean, isSecret: boolean): Pick<NodeView, '
   return isPowered ? { health: 'good', state: 'up' } : { health: 'off', state: 'powered off' };
 }
 
-/** Whether a running API server has recently answered only with errors. There is always traffic, at least from its kubelet. */
+/** Whether a running API server has lost etcd, or has recently answered only with errors. There is always traffic, at least from its kubelet. */
 function refuses({ kernel, now }: World, server: Process | undefined): boolean {
-  return hasOnlyFailed(kernel.trace, server?.id, now - answersUs);
+  return server?.state === 'storageUnavailable' || hasOnlyFailed(kernel.trace, server?.id, now - answersUs);
 }
 
 const shownParts = new Set([...controlPlaneParts, ...nodeParts, ...balancerParts]);
@@ -229,7 +229,7 @@ export function nodeHealth(node: Node | undefined, isPowered: boolean): { health
   return { health: ready === undefined ? 'working' : 'broken', state: `NotReady${cordoned}` };
 }
 
-function podView(pod: Pod): PodView {
+export function podView(pod: Pod): PodView {
   const { ready, total, status, restarts } = summarizePod(pod);
   return {
     namespace: pod.metadata.namespace ?? '',

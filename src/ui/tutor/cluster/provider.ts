@@ -11,8 +11,11 @@ import { compareStates } from '../../../sim/cluster/observe/compare.ts';
 import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import { traceRowsOf, wordsFor } from '../../../sim/cluster/observe/trace.ts';
 import { describeFault, FAULTS, type World } from '../../../sim/cluster/world.ts';
+import type { Focus } from '../pictures/context.ts';
+import { createPictureReader, inThePast } from '../pictures/picture-reader.ts';
 import { createSlowlyPlayer } from '../slowly/player.ts';
 import type { TaskView } from '../task-view.ts';
+import type { Language } from '../text/language.ts';
 import type { Attached, ClusterProvider, MarkView, ShellSession } from '../view.ts';
 import { inspect } from '../xray/inspect.ts';
 import { xrayViewOf } from '../xray/machine.ts';
@@ -65,6 +68,8 @@ export interface WorldProviderOptions {
   readonly attach?: Attach | undefined;
   /** The open task, in a lesson. */
   readonly task?: (() => TaskView) | undefined;
+  /** What the picture is about, in a lesson. */
+  readonly focus?: ((language: Language) => Focus) | undefined;
 }
 
 export interface WorldProvider extends ClusterProvider {
@@ -144,6 +149,15 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
   /** Undo and a talk's step back cannot show progress, so a resumed cluster's past is rebuilt a little in each pass. */
   const missingPast = isResumed(world) ? world.rebuildPast(options.earliestUs) : undefined;
   const traffic = createTraffic(() => history.shown);
+  const cluster = createClusterReader(() => history.shown, options.task);
+  const picture = createPictureReader(
+    () => history.shown,
+    cluster,
+    (language) => {
+      const focus = options.focus?.(language);
+      return focus && history.shown !== world ? inThePast(focus) : focus;
+    },
+  );
   const goTo = (atUs: number, inputs?: number) => {
     world.rewind(atUs, inputs);
     history.wentBack();
@@ -195,7 +209,9 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     get crashes() {
       return world.crashes;
     },
-    cluster: createClusterReader(() => history.shown, options.task),
+    cluster,
+    // A change that is played slowly may reach every part of the cluster.
+    picture: (language, isWhole) => picture(language, isWhole || slowly.isPlaying),
     trace: (count) => recentRows(history.shown, count),
     processes(host) {
       const processes = processesOf(history.shown.kernel.state, host);
@@ -215,7 +231,7 @@ export function createWorldProvider(options: WorldProviderOptions): WorldProvide
     xray: (partId) => xrayViewOf(history.shown, partId),
     history,
     slowly,
-    inspect: (id, tab) => inspect(history.shown, id, tab),
+    inspect: (id, tab) => inspect(history.shown, id, tab, options.task?.().isSecret),
     subjects: (like) => subjectsOf(history.shown, like),
     faults: {
       broken: () => world.broken().map(({ fault }) => describeFault(fault)),

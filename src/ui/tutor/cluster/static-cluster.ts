@@ -1,12 +1,19 @@
 /** A `ClusterProvider` in which nothing happens, for the time before the simulator is loaded and for benchmarks. */
+import { createMemo } from '../memo.ts';
+import { composePicture } from '../pictures/compose.ts';
+import type { Picture } from '../pictures/picture.ts';
+import { emptySubject } from '../pictures/subject.ts';
 import type { ClusterProvider, ClusterView } from '../view.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
+  const lastPicture = createMemo<Picture>();
   return {
     revision: 0,
     repro: '',
     crashes: [],
     cluster: view,
+    picture: (language) =>
+      lastPicture([view(), language], () => composePicture(view(), emptySubject(), { language, isWhole: true })),
     trace: () => [],
     processes: () => [],
     traffic: () => ({ flying: [], progress: 1, arrived: [], busy: new Set<string>() }),

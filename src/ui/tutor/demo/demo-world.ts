@@ -36,7 +36,7 @@ spec:
   ports: [{ port: 80 }]
 `;
 
-/** It runs on the control plane's machine, which has no switch. It logs `ok NUMBER POD` or `failed NUMBER`. */
+/** It runs on the control plane's machine, which has no switch. It logs `ok` or `failed`. */
 const visitor = `apiVersion: v1
 kind: Pod
 metadata: { name: visitor }
@@ -50,11 +50,10 @@ spec:
         - sh
         - -c
         - |
-          ask() { wget -q -T 1 -O - http://10.96.0.80/ 2>/dev/null; }
-          until ask >/dev/null; do sleep 1; done
+          ask() { wget -q -T 1 -O /dev/null http://10.96.0.80/ 2>/dev/null; }
+          until ask; do sleep 1; done
           while true; do
-            n=$((n + 1))
-            if pod=$(ask); then echo "ok $n $pod"; else echo "failed $n"; fi
+            if ask; then echo ok; else echo failed; fi
             sleep 2
           done
 `;
@@ -74,8 +73,16 @@ export const demoLesson: { readonly id: string; readonly world: LessonWorld } = 
   },
 };
 
+/** The parts and machines that a visitor can switch off. */
+export const demoSwitches = [
+  ...['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-proxy', 'kube-scheduler'].map(
+    (name) => `cp-1/${name}`,
+  ),
+  ...['node-1', 'node-2', 'node-3'].flatMap((node) => [node, `${node}/kubelet`]),
+];
+
 /** Simulated seconds per real second. A lost node is then noticed after about twelve real seconds. */
 export const demoSpeed = 4;
 
-/** The file in which the build keeps the demo's first view, for the static page. */
+/** The file in which the build keeps the demo's first view in each language, for the static page. */
 export const DEMO_ASSET = 'demo.json';

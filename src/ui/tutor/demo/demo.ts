@@ -2,16 +2,14 @@
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import { createWorldProvider } from '../cluster/provider.ts';
-import type { Requests } from '../pictures/picture.ts';
-import { requestsOf } from '../pictures/requests.ts';
-import type { ClusterProvider, NodeView, PodView } from '../view.ts';
+import type { Focus } from '../pictures/context.ts';
+import type { Picture } from '../pictures/picture.ts';
+import type { Language } from '../text/language.ts';
+import type { ClusterProvider } from '../view.ts';
 import { demoLesson, demoSpeed } from './demo-world.ts';
 
 export interface DemoView {
-  readonly nodes: readonly NodeView[];
-  /** Those of the website. */
-  readonly pods: readonly PodView[];
-  readonly requests: Requests;
+  readonly picture: Picture;
   /** The switches that are off, the latest last: parts such as `cp-1/etcd`, and machines such as `node-1`. */
   readonly off: readonly string[];
   /** The last command and what it has printed. */
@@ -19,13 +17,28 @@ export interface DemoView {
   readonly output: string;
 }
 
+/** The build keeps the first view for the static page. */
+export type DemoViews = Readonly<Record<Language, DemoView>>;
+
 export interface Demo {
   readonly cluster: ClusterProvider;
-  view(): DemoView;
+  view(language: Language): DemoView;
   /** These resolve when their command has ended. */
   flip(id: string): Promise<void>;
   deletePod(): Promise<void>;
 }
+
+const focus: Focus = {
+  lesson: {
+    goals: {},
+    mode: 'fix',
+    picture: ['pod/visitor', 'rules', 'service/web'],
+    requests: 'visitor',
+    track: 'tour',
+  },
+  isSecret: false,
+  goals: {},
+};
 
 /** @param files  without them, the cluster is booted instead of read from its snapshot */
 export async function openDemo(files?: Files): Promise<Demo> {
@@ -36,6 +49,7 @@ export async function openDemo(files?: Files): Promise<Demo> {
     openShell: () => shell,
     speed: demoSpeed,
     earliestUs: world.now,
+    focus: () => focus,
   });
   let positions: { readonly atUs: number; readonly off: readonly string[] }[] = [];
   const off = () => {
@@ -62,14 +76,7 @@ export async function openDemo(files?: Files): Promise<Demo> {
   };
   return {
     cluster,
-    view: () => ({
-      nodes: cluster.cluster().nodes,
-      pods: pods(),
-      requests: requestsOf(world, 'visitor'),
-      off: off(),
-      line,
-      output,
-    }),
+    view: (language) => ({ picture: cluster.picture(language, true), off: off(), line, output }),
     flip(id) {
       const isOn = off().includes(id);
       // A machine starts its kubelet when it boots.

@@ -1,9 +1,8 @@
 /** What surrounds a step on screen: the lesson's subject, its picture, and what is left to read at the end. */
 import { sentenceToKeep } from '../../../lessons/cure.ts';
-import type { Lesson } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/run.ts';
 import { assignmentAt, lastTask } from '../../../lessons/tasks.ts';
-import { pictureOf } from '../pictures/lesson-picture.ts';
+import type { Focus } from '../pictures/context.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';
@@ -15,7 +14,7 @@ export function debriefParts(markdown: string): string[] {
 
 /** @param showsMore  the learner has asked for the whole debrief */
 export function framed(step: StepView, run: LessonPlay, language: Language, showsMore: boolean): LessonView {
-  const { lesson, prepared, state } = run;
+  const { lesson, state } = run;
   const texts = lesson.texts[language];
   const keep = sentenceToKeep(texts);
   const isDebrief = step.kind === 'debrief';
@@ -34,17 +33,20 @@ export function framed(step: StepView, run: LessonPlay, language: Language, show
     allGoals: Object.keys(run.focus().goals).map((id) => texts.goals[id] ?? id),
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),
-    picture: pictureOf(prepared.world, pictured(run), {
-      isSecret: taskOf(run, state.farthest).isSecret,
-      language,
-      goals: state.goals,
-    }),
+    hasPicture: true,
   };
 }
 
-/** The lesson with the picture of this step, and with the goals that it shows: those of this step, and after the last task its goals. */
-function pictured({ lesson, state: { stepIndex } }: LessonPlay): Lesson {
+/** What the picture shows at this step: the latest `picture` of a step, and the goals of this step or, after the last task, its goals. */
+export function focusOf(run: LessonPlay, language: Language): Focus {
+  const { lesson, state } = run;
+  const { stepIndex } = state;
   const changed = lesson.steps.slice(0, stepIndex + 1).findLast(({ picture }) => picture !== undefined);
   const { goals } = assignmentAt(lesson, Math.min(stepIndex, lastTask(lesson).openTo));
-  return { ...lesson, goals, picture: changed?.picture ?? lesson.picture };
+  return {
+    lesson: { ...lesson, goals, picture: changed?.picture ?? lesson.picture },
+    isSecret: taskOf(run, state.farthest).isSecret,
+    goals: state.goals,
+    stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
+  };
 }

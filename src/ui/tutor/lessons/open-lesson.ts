@@ -15,13 +15,14 @@ import { isChange } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
-import { componentOf } from '../pictures/lesson-picture.ts';
+import type { Focus } from '../pictures/context.ts';
+import { componentOf } from '../pictures/subject-id.ts';
 import type { LessonProgress } from '../saving/progress-file.ts';
 import { type OpenedLesson, openSavedLesson, type SavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonView } from '../view.ts';
-import { framed } from './lesson-frame.ts';
+import { focusOf, framed } from './lesson-frame.ts';
 import type { LessonProviderOptions } from './lesson-provider.ts';
 import { createLessonReload } from './lesson-reload.ts';
 import { taskOf, viewOf } from './lesson-view.ts';
@@ -73,6 +74,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   let run = await options.begin(first, seed, left);
   const rewriting = createLessonReload(first, { rewrite: (lesson) => run.rewrite(lesson) }, options.watch);
   const task = () => taskOf(run, run.state.farthest);
+  const lastFocus = createMemo<Focus>();
+  const focus = (language: Language) => lastFocus([run.state, run.lesson, language], () => focusOf(run, language));
   let commandsEnded = 0;
   /** Number of pieces of output; each may be the evidence for a question. */
   let outputs = 0;
@@ -105,7 +108,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     language: () => spoken,
   };
   const openCluster = (back?: OpenedLesson) =>
-    clusterOf(run, options, back, { task, whyGuard, onOutput, onCommandEnd });
+    clusterOf(run, options, back, { task, focus, whyGuard, onOutput, onCommandEnd });
   let begun = beginningOf(run, left);
   let cluster = openCluster(left);
   let isObserving = false;
@@ -310,6 +313,7 @@ function beginningOf(
 /** Callbacks from the cluster to its lesson. */
 interface LessonHooks {
   readonly task: () => TaskView;
+  readonly focus: (language: Language) => Focus;
   readonly whyGuard: WhyGuard;
   readonly onOutput: () => void;
   /** @param inputsBefore  number of inputs before the command */
@@ -320,7 +324,7 @@ function clusterOf(
   { lesson, prepared, state }: LessonPlay,
   options: OpenLessonOptions,
   left: OpenedLesson | undefined,
-  { task, whyGuard, onOutput, onCommandEnd }: LessonHooks,
+  { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
 ): WorldProvider {
   const { world, gateway } = prepared;
   const cluster = createWorldProvider({
@@ -347,6 +351,7 @@ function clusterOf(
     earliestUs: left?.lesson.beganAtUs ?? world.now,
     commands: left?.lesson.commands,
     task,
+    focus,
   });
   // In a presentation, time is paused until the presenter continues.
   if (options.keepsProgress === false) cluster.setPaused(true);

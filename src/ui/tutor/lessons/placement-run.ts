@@ -79,7 +79,7 @@ export function createPlacementRun({ test, lessons, cluster, save, seed = 1 }: P
       allGoals: [],
       taskStep: 0,
       stepAfterRepair: undefined,
-      picture: undefined,
+      hasPicture: false,
       isSolved: false,
       isFinished: question === undefined,
     };

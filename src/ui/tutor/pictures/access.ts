@@ -3,10 +3,10 @@
 import type { Predicate } from '../../../lessons/lesson.ts';
 import { rulesAllow } from '../../../sim/cluster/observe/components.ts';
 import type { RbacSubject, RoleBindingObject } from '../../../sim/k8s/api/types.ts';
-import { box, broken, good, idOf, named, type PictureContext } from './context.ts';
-import { type Box, plainLink, type State, unrevealed } from './picture.ts';
+import { broken, card, good, idOf, linked, named, type PictureContext } from './context.ts';
+import { type Card, unrevealed } from './picture.ts';
 
-export function accessChain(context: PictureContext, goal: Extract<Predicate, { kind: 'canI' }>): Box[] {
+export function accessChain(context: PictureContext, goal: Extract<Predicate, { kind: 'canI' }>): Card[] {
   const { words, isSecret } = context;
   const { as: user, verb, namespace } = goal;
   const [, accountNamespace, account] = /^system:serviceaccount:([^:]+):(.+)$/.exec(user) ?? [];
@@ -31,22 +31,23 @@ export function accessChain(context: PictureContext, goal: Extract<Predicate, { 
   });
   const { binding, role, allows = false } = held.find((each) => each.allows) ?? held.find(({ isOwn }) => isOwn) ?? {};
   const verdict = (allows === goal.allowed ? good : broken)(allows ? words.allowed : words.forbidden);
-  const link = (state: State) => ({ ...plainLink, ...state });
-  const who = box(account ? 'ServiceAccount' : words.user, account ?? user, {
+  const who = card('visitor', account ? 'ServiceAccount' : words.user, account ?? user, {
     id: account && `serviceaccount/${accountNamespace}/${account}`,
   });
-  const what = box('', `${verb} ${path}`, { ...verdict, detail: words.inNamespace(namespace) });
-  if (isSecret) return [who, box('', 'RBAC'), what];
+  const what = card('pill', '', `${verb} ${path}`, {
+    ...verdict,
+    detail: isSecret ? '' : words.inNamespace(namespace),
+  });
+  if (isSecret) return linked([who, card('tag', '', 'RBAC'), what]);
   // A right that must not be there lacks nothing.
   const lack = (word: string) => (goal.allowed ? broken(word) : unrevealed);
-  if (!binding) return [who, box('', 'RoleBinding', lack(words.noneFor(account ?? user))), box('', 'Role'), what];
+  if (!binding) return linked([who, card('tag', '', 'RoleBinding', lack(words.noneFor(account ?? user))), what]);
   const { kind, name } = binding.roleRef;
-  return [
+  const ofRole = !role ? lack(words.missing) : allows ? unrevealed : lack(words.noRule);
+  return linked([
     who,
-    box('', binding.kind, { id: idOf(binding), detail: binding.metadata.name }),
-    role
-      ? box('', kind, { id: idOf(role), detail: name, link: link(allows ? unrevealed : lack(words.noRule)) })
-      : box('', kind, { ...lack(words.missing), detail: name }),
+    card('tag', binding.kind, binding.metadata.name, { id: idOf(binding) }),
+    card('tag', kind, name, { id: role && idOf(role), ...ofRole }),
     what,
-  ];
+  ]);
 }

@@ -1,4 +1,4 @@
-/** What the routines of one picture share: the cluster's objects, the lesson's goals, and what may be told. */
+/** What the routines of one picture share: the cluster's objects, the lesson's goals, what may be told, and what is lit so far. */
 
 import { checkPassive } from '../../../lessons/goals/goals.ts';
 import { isPassive, type Lesson, type Predicate } from '../../../lessons/lesson.ts';
@@ -7,25 +7,32 @@ import { objectsOf, partsOfTarget } from '../../../sim/cluster/observe/objects.t
 import type { World } from '../../../sim/cluster/world.ts';
 import { findKind } from '../../../sim/k8s/api/kinds.ts';
 import type * as Api from '../../../sim/k8s/api/types.ts';
+import type { Language } from '../text/language.ts';
 import { subjectId } from '../xray/subjects.ts';
-import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
+import { type Card, isTrouble, type State, unrevealed } from './picture.ts';
+import { emptySubject, type Subject } from './subject.ts';
 import { type Words, wordsIn } from './words.ts';
 
-export interface PictureOptions {
-  /** The learner has not named a suspect yet: show no more than `kubectl get` would. */
+/** A lesson at one of its steps, as far as its picture depends on it. */
+export interface Focus {
+  readonly lesson: Pick<Lesson, 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
+  /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
   readonly isSecret: boolean;
-  readonly language: 'en' | 'es';
   readonly goals: RunState['goals'];
+  /** A statechart shows the states that this text names. */
+  readonly stepText?: string;
 }
 
 export interface PictureContext {
   readonly world: World;
+  /** The routines add to it. */
+  readonly subject: Subject;
   readonly words: Words;
   readonly isSecret: boolean;
   /** The learner builds what the picture lists: it shows what exists, and what does not exist yet is no fault. */
   readonly isBuilding: boolean;
   readonly goals: readonly Verdict[];
-  /** The goals that a box or link shows already. Each of the others gets a chain of its own. */
+  /** The goals that the picture shows already. Each of the others adds its own entries. */
   readonly drawn: Set<Verdict>;
   all<Kind extends keyof Kinds>(kind: Kind, namespace?: string): readonly Kinds[Kind][];
 }
@@ -49,6 +56,7 @@ interface Kinds {
   EndpointSlice: Api.EndpointSlice;
   Ingress: Api.Ingress;
   Job: Api.Job;
+  NetworkPolicy: Api.NetworkPolicy;
   Node: Api.Node;
   PersistentVolume: Api.PersistentVolume;
   PersistentVolumeClaim: Api.PersistentVolumeClaim;
@@ -63,11 +71,7 @@ interface Kinds {
 
 const aboutObjects: readonly Predicate['kind'][] = ['exists', 'like', 'log', 'object', 'podsReady', 'release'];
 
-export function pictureContextOf(
-  world: World,
-  lesson: Lesson,
-  { isSecret, language, goals }: PictureOptions,
-): PictureContext {
+export function pictureContextOf(world: World, { goals, isSecret, lesson }: Focus, language: Language): PictureContext {
   const lists = new Map<string, readonly Api.KubeObject[]>();
   const isBuilding = lesson.mode === 'learn' && lesson.picture.length > 0;
   const shown = Object.entries(lesson.goals).filter(
@@ -75,6 +79,7 @@ export function pictureContextOf(
   );
   return {
     world,
+    subject: emptySubject(),
     isBuilding,
     words: wordsIn[language],
     isSecret,
@@ -128,9 +133,17 @@ export function worstOf(...states: readonly (State | false | undefined)[]): Stat
   return revealed.find(isTrouble) ?? revealed[0] ?? unrevealed;
 }
 
-/** A box without a state, linked to the next one. */
-export function box(kind: string, name: string, rest: Partial<Box> = {}): Box {
-  return { kind, name, detail: '', ...unrevealed, link: plainLink, ...rest };
+/** A card without a state. */
+export function card(shape: Card['shape'], kind: string, name: string, rest: Partial<Card> = {}): Card {
+  return { key: `${kind} ${name}`, shape, kind, name, detail: '', isLit: true, ...unrevealed, ...rest };
+}
+
+/** Gives each card but the last an arrow to the next, unless it has one. */
+export function linked(cards: readonly Card[]): Card[] {
+  return cards.map((each, index) => ({
+    ...each,
+    link: index < cards.length - 1 ? (each.link ?? 'unrevealed') : undefined,
+  }));
 }
 
 export function named<Item extends Api.KubeObject>(objects: readonly Item[], name: unknown): Item | undefined {

@@ -1,48 +1,50 @@
-/** A cluster that is being built: which components run on a machine and which are missing, and the routes between the pods' ranges. */
+/** What only the machines know: which components were started, the ranges of their pods, and containers that run without a pod. */
 
 import { hasRouteTo, isUnitStarted, podRangeOf } from '../../../sim/cluster/observe/machines.ts';
 import { isTrue } from '../../../sim/cluster/observe/objects.ts';
+import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import { allHostsOf, type World } from '../../../sim/cluster/world.ts';
-import { box, broken, good, named, type PictureContext, warning } from './context.ts';
+import { isPart } from '../cluster/cluster-map.ts';
+import type { PodView } from '../view.ts';
+import { broken, good, named, off, type PictureContext, warning } from './context.ts';
 import { controlPlaneHosts } from './control-plane.ts';
-import { type Box, type Link, plainLink, type State, unrevealed } from './picture.ts';
+import { light, podKey } from './subject.ts';
+import { isOfSystem } from './tiles.ts';
+import { lightPods } from './workloads.ts';
 
-const backLink: Link = { ...plainLink, direction: 'back' };
-const absent = (word: string): State => ({ health: 'off', word });
+const controlPlanePrograms = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];
 
 /** The machines that can be control planes or nodes. */
 export function clusterHosts({ spec }: World): string[] {
   return allHostsOf(spec).flatMap(({ name, role }) => (role === 'controlPlane' || role === 'worker' ? name : []));
 }
 
-export function machineChain(context: PictureContext, host: string): Box[] {
-  const { words, world } = context;
-  const part = (name: string, program: string, link?: Link) =>
-    box('', name, { ...programOn(context, host, program), link });
-  const label = box('', `${host}:`, { link: undefined });
-  if (controlPlaneHosts(world).includes(host))
-    return [
-      label,
-      part('etcd', 'etcd', backLink),
-      part('API server', 'kube-apiserver', backLink),
-      part(words.controllers, 'kube-controller-manager'),
-      part('scheduler', 'kube-scheduler'),
-    ];
-  const range = podRangeOf(world.kernel.state, host);
-  return [
-    label,
-    part('kubelet', 'kubelet'),
-    box('', 'pods', { ...podsOn(context, host), link: undefined }),
-    box('', 'Node', { ...nodeState(context, host), link: undefined }),
-    box('', 'CNI', { ...(range === undefined ? absent(words.missing) : good(range)), link: undefined }),
-    part('kube-proxy', 'kube-proxy'),
-  ];
+/** A machine of a cluster that is built by hand. A component that was never started is no fault. */
+export function lightMachine(context: PictureContext, host: string): void {
+  const { isSecret, subject, words, world } = context;
+  const { state } = world.kernel;
+  const isControlPlane = controlPlaneHosts(world).includes(host);
+  for (const program of isControlPlane ? controlPlanePrograms : ['kubelet', 'kube-proxy']) {
+    const id = `${host}/${program}`;
+    const stopped = isUnitStarted(world.kernel, host, program) ? broken(words.exits) : off(words.notStarted);
+    light(subject.parts, id, isSecret ? {} : processOf(state, id) ? good(words.up) : stopped);
+  }
+  if (isControlPlane) return;
+  const node = named(context.all('Node'), host);
+  light(subject.nodes, host, {
+    ...(!node ? off(words.notRegistered) : isTrue(node, 'Ready') ? good('Ready') : warning('NotReady')),
+    detail: isSecret ? '' : (podRangeOf(state, host) ?? words.noCni),
+  });
+  lightPods(
+    context,
+    context.all('Pod').filter(({ spec }) => spec.nodeName === host),
+  );
 }
 
 /** Each machine with the range of its pods, and whether it has routes to the other ranges. */
-export function podNetworkChain({ words, world, isSecret }: PictureContext): Box[] {
+export function lightPodNetwork({ isSecret, subject, words, world }: PictureContext): void {
   const machines = clusterHosts(world).map((host) => ({ host, range: podRangeOf(world.kernel.state, host) }));
-  return machines.map(({ host, range }) => {
+  for (const { host, range } of machines) {
     const others = machines.filter((other) => other.host !== host && other.range !== undefined);
     const unreached = others.filter((other) => !hasRouteTo(world.kernel.state, host, other.range ?? ''));
     const state = others.some((other) => other.range === range)
@@ -50,33 +52,21 @@ export function podNetworkChain({ words, world, isSecret }: PictureContext): Box
       : unreached.length > 0
         ? warning(words.noRouteTo(unreached.map((other) => other.host).join(', ')))
         : good(words.hasRoutes);
-    return box(range ? host : '', range ?? host, { ...(isSecret ? unrevealed : state), link: undefined });
-  });
+    light(subject.nodes, host, isSecret ? {} : { ...state, detail: range ?? '' });
+  }
 }
 
-function processesOn({ kernel }: World, host: string) {
-  return [...kernel.state.processes.values()].filter((each) => each.host === host);
-}
-
-function programOn(
-  { words, world, isSecret }: PictureContext,
-  host: string,
-  program: string,
-): Pick<Box, 'health' | 'word' | 'id'> {
-  if (isSecret) return unrevealed;
-  const process = processesOn(world, host).find((each) => each.program === program);
-  if (process !== undefined) return { ...good(words.up), id: process.id };
-  return isUnitStarted(world.kernel, host, program) ? broken(words.exits) : absent(words.notStarted);
-}
-
-function podsOn({ words, world }: PictureContext, host: string): State {
-  const pods = processesOn(world, host).flatMap(({ log }) => /^\/var\/log\/pods\/[^/]+/.exec(log)?.[0] ?? []);
-  const { size } = new Set(pods);
-  return size === 0 ? absent(words.none) : good(words.pods(size));
-}
-
-function nodeState(context: PictureContext, host: string): State {
-  const node = named(context.all('Node'), host);
-  if (node === undefined) return absent(context.words.missing);
-  return isTrue(node, 'Ready') ? good('Ready') : warning('NotReady');
+/** Adds the containers that run although the API has no pod for them on that node. */
+export function addStrays({ subject, words, world }: PictureContext, pods: readonly PodView[]): void {
+  const listed = new Set(pods.map((pod) => `${pod.node} ${podKey(pod)}`));
+  for (const { exitCode, host: node, log } of world.kernel.state.processes.values()) {
+    if (exitCode !== undefined || !log.startsWith('/var/log/pods/')) continue;
+    const [namespace = '', name = ''] = log.slice('/var/log/pods/'.length).split('_');
+    const key = `${node} ${podKey({ namespace, name })}`;
+    if (listed.has(key) || isOfSystem(namespace) || isPart({ namespace, name, node })) continue;
+    listed.add(key);
+    // A static pod needs no API server.
+    const state = name.endsWith(`-${node}`) ? good(words.staticPod) : warning(words.stillRuns(''));
+    subject.strays.push({ key, node, name, stage: 'ready', ...state });
+  }
 }

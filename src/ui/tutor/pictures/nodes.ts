@@ -1,88 +1,78 @@
-/** The nodes side by side: their health, or whether a pod fits their room, taints and labels. */
+/** Lights nodes: their health, or whether a waiting pod fits their room, taints and labels. */
 
 import { isOver, isTrue } from '../../../sim/cluster/observe/objects.ts';
-import { processOf } from '../../../sim/cluster/observe/processes.ts';
 import { demandOn } from '../../../sim/cluster/observe/scheduler.ts';
 import { matchesRequiredNodeAffinity } from '../../../sim/k8s/api/pods/node-selector.ts';
 import { firstUntoleratedTaint } from '../../../sim/k8s/api/pods/tolerations.ts';
 import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
-import { box, broken, good, isUnmet, named, type PictureContext, take, warning, worstOf } from './context.ts';
-import { objectBox } from './objects.ts';
-import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
-import { type PodGroup, podState } from './workloads.ts';
+import { broken, card, good, isUnmet, named, off, type PictureContext, take, warning, worstOf } from './context.ts';
+import { objectCard } from './objects.ts';
+import { type Card, isTrouble, type State, unrevealed } from './picture.ts';
+import { light, podKey } from './subject.ts';
 
-/** More nodes than this are drawn only if something is wrong with them. */
-const MAX_NODES = 6;
-
-export function nodeBoxes(context: PictureContext): Box[] {
+/** @returns a note about the nodes that a goal wants and that do not exist */
+export function lightNodes(context: PictureContext): Card[] {
+  const { words } = context;
   const nodes = context.all('Node');
-  const boxes = nodes.map(({ metadata }) => nodeBox(context, metadata.name));
+  for (const { metadata } of nodes) lightNode(context, metadata.name);
   const absent = Math.max(0, ...take(context, 'nodesReady').map(({ predicate }) => predicate.count - nodes.length));
-  if (absent > 0) boxes.push(box('', context.words.nodes(absent), broken(context.words.missing)));
-  return sideBySide(boxes);
+  return absent > 0 ? [card('note', '', words.nodes(absent), broken(words.missing))] : [];
 }
 
-function sideBySide(boxes: readonly Box[]): Box[] {
-  const kept = [...new Set([...boxes.filter(isTrouble), ...boxes])].slice(0, MAX_NODES);
-  return boxes.filter((each) => kept.includes(each)).map((each) => ({ ...each, link: undefined }));
-}
-
-/** A node or another machine, with the goals that are about it. */
-export function nodeBox(context: PictureContext, name: string): Box {
-  const { words, isSecret, world } = context;
-  const { state } = world.kernel;
+/** Lights a node or another machine, with the goals that are about it. @returns a card if there is no such machine */
+export function lightNode(context: PictureContext, name: string): Card[] {
+  const { words, isSecret, subject, world } = context;
   const node = named(context.all('Node'), name);
-  const isHere = ({ host }: { readonly host: string }) => host === name;
+  const host = world.kernel.state.hosts.get(name);
   const answers = take(context, 'answers', ({ path }) => path.includes(`/nodes/${name}/`));
   const pressure = node?.status?.conditions?.find(({ type, status }) => type !== 'Ready' && status === 'True')?.type;
   const version = take(context, 'object', ({ target, path }) => target === `node/${name}` && path.endsWith('Version'));
   const kubeletVersion = node?.status?.nodeInfo?.['kubeletVersion'] ?? '';
-  const own = worstOf(
-    node?.spec?.unschedulable === true && { health: 'off', word: words.cordoned },
+  const state = worstOf(
+    !isSecret && node?.spec?.unschedulable === true && off(words.cordoned),
     node && (isTrue(node, 'Ready') ? good('Ready') : broken('NotReady')),
     !isSecret && pressure !== undefined && broken(pressure),
     answers.some(isUnmet) && broken(words.noAnswer),
-    version.some(isUnmet) && warning(kubeletVersion),
-    take(context, 'room', isHere).some(isUnmet) && !isSecret && broken(words.diskFull),
-    take(context, 'file', isHere).some(isUnmet) && !isSecret && warning(words.goalOpen),
-    take(context, 'process', ({ process }) => process.startsWith(`${name}/`)).some(isUnmet) &&
-      !isSecret &&
-      warning(words.goalOpen),
+    version.some(isUnmet) && warning(isSecret ? words.goalOpen : kubeletVersion),
+    take(context, 'room', (goal) => goal.host === name).some(isUnmet) && !isSecret && broken(words.diskFull),
   );
-  if (!node) return box('', name, state.hosts.has(name) ? own : broken(words.missing));
-  const dead = state.hosts.has(name) && ['containerd', 'kubelet'].find((each) => !processOf(state, `${name}/${each}`));
-  const detail = dead && !isSecret ? words.isDown(dead) : version.length > 0 && !isTrouble(own) ? kubeletVersion : '';
-  const isControlPlane = node.metadata.labels?.['node-role.kubernetes.io/control-plane'] !== undefined;
-  const role = context.isBuilding && isControlPlane ? 'control plane' : '';
-  return { ...objectBox(context, `node/${name}`, { ...own, detail: detail || role }), kind: '' };
+  const own = objectCard(context, `node/${name}`, state);
+  if (!host) return [own];
+  const { health, word } = node || isTrouble(own) ? own : state;
+  const fact = version.length === 0 ? own.detail : isTrouble(own) ? '' : kubeletVersion;
+  const detail = isSecret ? '' : host.powered ? fact : words.noPower;
+  light(subject.nodes, name, { ...(word !== '' && { health, word }), ...(detail !== '' && { detail }) });
+  return [];
 }
 
-/** Completes the box of a group of pods, and adds the nodes on which they run or could run. */
-export function placementChain(context: PictureContext, podsBox: Box, { pods }: PodGroup): Box[] {
-  const { words, isSecret } = context;
+/** Shows the room on each node that could take these pods, and why one that waits does not fit. */
+export function lightPlacement(context: PictureContext, pods: readonly Pod[]): void {
+  const { isSecret, subject } = context;
   const alive = pods.filter((pod) => !isOver(pod));
-  const waiting = alive.find(({ spec }) => !spec.nodeName);
+  const waiting = alive.filter(({ spec }) => !spec.nodeName);
+  const [pod = alive[0]] = waiting;
   const nodes = context.all('Node');
-  const podsOn = (node: Node) => alive.filter(({ spec }) => spec.nodeName === node.metadata.name);
   const workers = nodes.filter(
-    (node) => podsOn(node).length > 0 || node.metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
+    ({ metadata }) => metadata.labels?.['node-role.kubernetes.io/control-plane'] === undefined,
   );
-  const boxes = (workers.length > 0 ? workers : nodes).map((node): Box => {
-    const own = nodeBox(context, node.metadata.name);
-    const here = podsOn(node);
-    const unready = here.filter((pod) => isTrouble(podState(context, pod))).length;
-    const state = worstOf(
-      isTrouble(own) && own,
-      waiting && !isSecret && obstacleOn(context, node, waiting),
-      unready > 0 && warning(`${unready} ${words.notReady}`),
-      own.health === 'off' && own,
-      { health: here.length > 0 ? 'good' : 'off', word: words.pods(here.length) },
-    );
-    return { ...own, health: state.health, word: state.word };
-  });
-  const link = { ...plainLink, ...(waiting ? broken(words.noNode) : alive.length > 0 && good(words.scheduled)) };
-  const detail = waiting && !isSecret ? needsOf(context, waiting) : '';
-  return [{ ...podsBox, detail, link }, ...sideBySide(boxes)];
+  if (waiting.length > 0) light(subject.parts, 'kube-scheduler', {});
+  for (const node of workers.length > 0 ? workers : nodes) {
+    const { name } = node.metadata;
+    if (isSecret) {
+      light(subject.nodes, name, {});
+      continue;
+    }
+    lightNode(context, name);
+    const obstacle = pod && waiting.length > 0 ? obstacleOn(context, node, pod) : unrevealed;
+    const isDown = subject.nodes.get(name)?.health === 'broken';
+    const used = pod && Math.max(...roomOn(context, node, pod).map(({ free, all }) => (all > 0 ? 1 - free / all : 0)));
+    light(subject.nodes, name, {
+      ...(isTrouble(obstacle) && !isDown && obstacle),
+      ...(used !== undefined && { used: Math.min(1, used) }),
+    });
+  }
+  const detail = pod && !isSecret ? needsOf(context, pod) : '';
+  for (const { metadata } of waiting) light(subject.pods, podKey(metadata), { detail });
 }
 
 const resources = [
@@ -98,17 +88,24 @@ const resources = [
 function obstacleOn(context: PictureContext, node: Node, pod: Pod): State {
   const { words } = context;
   if (node.spec?.unschedulable === true) return broken(words.cordoned);
-  if (firstUntoleratedTaint(node, pod.spec.tolerations, false)) return broken('taint');
+  const taint = firstUntoleratedTaint(node, pod.spec.tolerations, false);
+  if (taint) return broken(`taint ${taint.key.split('/').at(-1)}`);
   if (!matchesRequiredNodeAffinity(pod.spec, node)) return broken(words.otherLabels);
   const short = shortOn(context, node, pod);
   return short ? broken(words.free(short.format(Math.max(0, short.free)))) : unrevealed;
 }
 
-function shortOn(context: PictureContext, node: Node, pod: Pod) {
+function roomOn(context: PictureContext, node: Node, pod: Pod) {
   const others = context.all('Pod').filter((each) => each.spec.nodeName === node.metadata.name && !isOver(each));
-  return resources
-    .map(({ name, format }) => ({ format, ...demandOn(node, others, pod, name) }))
-    .find(({ wanted: amount, free }) => amount > 0 && amount > free);
+  return resources.map(({ name, format }) => ({
+    format,
+    ...demandOn(node, others, pod, name),
+    all: demandOn(node, [], pod, name).free,
+  }));
+}
+
+function shortOn(context: PictureContext, node: Node, pod: Pod) {
+  return roomOn(context, node, pod).find(({ wanted, free }) => wanted > 0 && wanted > free);
 }
 
 function needsOf(context: PictureContext, pod: Pod): string {

@@ -18,6 +18,7 @@ export function requestsOf({ kernel }: World, pod: string): Requests {
       return outcome ? { isAnswered: outcome === 'ok', caption } : [];
     });
   return {
+    name: pod.slice(pod.indexOf('/') + 1),
     answered: lines.slice(-maxShown).map(({ isAnswered }) => isAnswered),
     count: logs.reduce((sum, log) => sum + log.length, 0),
     caption: lines.at(-1)?.caption ?? '',

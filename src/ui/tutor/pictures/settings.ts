@@ -1,13 +1,11 @@
-/** What a pod is given: labels, variables, probes and resources, and whether an object is in use by the next one. */
+/** Notes about the inside of a pod: its containers, labels, probes and resources, and why it does not run. */
 
-import { isOver, objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { claimNameOf } from '../../../sim/k8s/api/pods/pod-claims.ts';
+import { isOver, objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
-import type { Pod } from '../../../sim/k8s/api/types.ts';
+import type { Container, ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
 import {
-  box,
   broken,
-  fullTarget,
+  card,
   good,
   idOf,
   listAt,
@@ -18,20 +16,18 @@ import {
   valueAt,
   warning,
 } from './context.ts';
-import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
-import { groupOf, type PodGroup, podState, selects } from './workloads.ts';
+import { type Card, isTrouble, type State } from './picture.ts';
+import { light, podKey } from './subject.ts';
+import { lightPods, type PodGroup, podState, wiresTo } from './workloads.ts';
 
-/** The pods of a namespace side by side, each with its labels. */
-export function labelBoxes(context: PictureContext, namespace: string): Box[] {
-  return context.all('Pod', namespace).map((pod) => {
-    const state = podState(context, pod);
-    return box('pod', pod.metadata.name, {
-      ...(isTrouble(state) ? state : unrevealed),
-      id: idOf(pod),
+/** Writes its labels below each pod of a namespace. */
+export function lightLabels(context: PictureContext, namespace: string): void {
+  const pods = context.all('Pod', namespace);
+  lightPods(context, pods);
+  for (const pod of pods)
+    light(context.subject.pods, podKey(pod.metadata), {
       detail: pairsAt(pod, 'metadata.labels') || context.words.noLabels,
-      link: undefined,
     });
-  });
 }
 
 /** The value that a Deployment's template gives a variable of its first container. */
@@ -50,78 +46,77 @@ function newestOf({ pods }: PodGroup): Pod | undefined {
     .at(-1);
 }
 
+function noteOn(pod: Pod, kind: string, name: string, rest: Partial<Card>): Card {
+  return card('note', kind, name, { id: idOf(pod), wires: wiresTo([pod]), ...rest });
+}
+
 /** The readiness probe of the newest pod, and its liveness probe if it has one. */
-export function probeBoxes({ words }: PictureContext, group: PodGroup): Box[] {
+export function probeNotes({ words, isSecret }: PictureContext, group: PodGroup): Card[] {
   const pod = newestOf(group);
-  if (!pod) return [];
+  if (!pod || isSecret) return [];
   const { readinessProbe, livenessProbe } = pod.spec.containers[0] ?? {};
-  const { ready, total } = summarizePod(pod);
-  const restarts = pod.status?.containerStatuses?.[0]?.restartCount ?? 0;
+  const { ready, total, restarts } = summarizePod(pod);
   const readiness = ready === total ? good(words.passes) : warning(words.fails);
   const liveness = (restarts > 0 && ready < total ? warning : good)(words.restarts(restarts));
   return [
-    box('', 'readiness', {
+    noteOn(pod, '', 'readiness', {
       ...(readinessProbe ? readiness : off(words.noProbe)),
       detail: textAt(readinessProbe, 'httpGet.path'),
-      link: undefined,
     }),
-    ...(livenessProbe ? [box('', 'liveness', liveness)] : []),
+    ...(livenessProbe ? [noteOn(pod, '', 'liveness', liveness)] : []),
   ];
 }
 
 /** The requests and limits of the newest pod's first container. */
-export function resourceBoxes({ words, isSecret }: PictureContext, group: PodGroup): Box[] {
-  const container = newestOf(group)?.spec.containers[0];
-  if (!container || isSecret) return [];
+export function resourceNotes({ words, isSecret }: PictureContext, group: PodGroup): Card[] {
+  const pod = newestOf(group);
+  if (!pod || isSecret) return [];
   return ['requests', 'limits'].map((field) => {
-    const detail = pairsAt(container, `resources.${field}`);
-    return box('', field, { ...(detail === '' && off(words.none)), detail, link: undefined });
+    const detail = pairsAt(pod.spec.containers[0], `resources.${field}`);
+    return noteOn(pod, '', field, { ...(detail === '' && off(words.none)), detail });
   });
 }
 
-/** Completes the link between two entries of which one may or may not use the other. */
-export function withUse(context: PictureContext, last: Box, before: string, entry: string): Box {
-  const state = !context.isSecret && last.link && !isTrouble(last.link) && linkBetween(context, before, entry);
-  return state ? { ...last, link: { ...plainLink, ...state } } : last;
+/** The containers of the group's worst pod, in the order in which they start. */
+export function containerNotes(context: PictureContext, { pods }: Pick<PodGroup, 'pods'>): Card[] {
+  const pod = pods.find((each) => isTrouble(podState(context, each))) ?? pods.find((each) => !isOver(each)) ?? pods[0];
+  if (!pod || context.isSecret) return [];
+  const { containerStatuses = [], initContainerStatuses = [] } = pod.status ?? {};
+  const { containers, initContainers = [] } = pod.spec;
+  return [...initContainers, ...containers].map((container, index) => {
+    const isInit = index < initContainers.length;
+    const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
+    const isDone = pod.status?.phase === 'Succeeded' || (isInit && status?.state?.terminated?.exitCode === 0);
+    return noteOn(pod, isInit ? 'init' : context.words.container, container.name, {
+      ...(status && containerState(context, container, status, isDone)),
+      link: isInit ? 'unrevealed' : undefined,
+    });
+  });
 }
 
-function linkBetween(context: PictureContext, before: string, entry: string): State | undefined {
-  const { words, world } = context;
-  const kindOf = (target: string) => fullTarget(target).split('/')[0];
-  const [kind, { name }] = [kindOf(before), partsOfTarget(before)];
-  if (kindOf(entry) === 'persistentvolumeclaim') {
-    const { pods } = groupOf(context, before);
-    const claims = pods.flatMap((pod) => pod.spec.volumes?.map((volume) => claimNameOf(pod, volume)) ?? []);
-    return pods.length === 0 || claims.includes(partsOfTarget(entry).name) ? undefined : warning(words.notUsed);
-  }
-  if (kind === 'ingress' && context.isBuilding) return portLink(context, before, entry);
-  if (kind !== 'configmap' && kind !== 'secret' && kind !== 'networkpolicy') return undefined;
-  const pod = newestOf(groupOf(context, entry));
-  if (!pod) return undefined;
-  const object = objectNamed(world.kernel.state, before);
-  if (kind !== 'networkpolicy') {
-    if (!refersTo(pod, kind === 'secret' ? 'secret' : 'configMap', name)) return off(words.notUsed);
-    return object ? good(words.used) : warning(words.needed);
-  }
-  const isSelected = object && selects(pairsAt(object, 'spec.podSelector.matchLabels'), pod.metadata.labels);
-  return isSelected ? good(words.protects) : off(words.unprotected);
-}
+/** A program that the kubelet stops ends in good order, by SIGKILL, or by SIGTERM. */
+const killedCodes = [0, 137, 143];
 
-/** A trouble if the Ingress names a port that the Service does not have. */
-function portLink({ words, world }: PictureContext, ingress: string, service: string): State | undefined {
-  const { state } = world.kernel;
-  const wanted = textAt(objectNamed(state, ingress), 'spec.rules.0.http.paths.0.backend.service.port.number');
-  const ports = listAt(objectNamed(state, service), 'spec.ports').map((each) => textAt(each, 'port'));
-  return wanted === '' || ports.length === 0 || ports.includes(wanted) ? undefined : broken(words.noPort(wanted));
-}
-
-function refersTo({ spec }: Pod, kind: 'configMap' | 'secret', name: string): boolean {
-  const names = [
-    ...spec.containers.flatMap((container) => [
-      ...listAt(container, 'envFrom').map((each) => textAt(each, `${kind}Ref.name`)),
-      ...listAt(container, 'env').map((each) => textAt(each, `valueFrom.${kind}KeyRef.name`)),
-    ]),
-    ...listAt(spec, 'volumes').map((each) => textAt(each, kind === 'secret' ? 'secret.secretName' : 'configMap.name')),
-  ];
-  return names.includes(name);
+function containerState(
+  { words }: PictureContext,
+  container: Container,
+  { ready, state, lastState }: ContainerStatus,
+  isDone: boolean,
+): State & Partial<Card> {
+  const { image = '', livenessProbe, readinessProbe } = container;
+  const end = state?.terminated ?? (state?.running && ready ? undefined : lastState?.terminated);
+  const { reason = '', message = '' } = state?.waiting ?? {};
+  if (end && isDone) return off(words.exitCode(end.exitCode));
+  if (/Image/.test(reason)) return { ...broken(words.noImage), detail: image };
+  if (end?.reason === 'OOMKilled')
+    return { ...broken(end.reason), detail: `limit ${textAt(container, 'resources.limits.memory') || '?'}` };
+  if (end)
+    return {
+      ...broken(words.exitCode(end.exitCode)),
+      detail: livenessProbe && killedCodes.includes(end.exitCode) ? 'livenessProbe' : '',
+    };
+  if (/Error/.test(reason)) return { ...broken(words.cannotStart), detail: message.slice(0, 60) };
+  if (!state?.running) return { health: 'working', word: words.waits, detail: image };
+  if (ready) return { ...good('Ready'), detail: image };
+  return { ...warning(words.notReady), detail: `readinessProbe ${textAt(readinessProbe, 'httpGet.path')}`.trim() };
 }

@@ -1,13 +1,10 @@
-/** The way of a request: client → a node's rules or an Ingress or a Gateway → Service → endpoints → pods. */
+/** The way of a request up to its Service: the visitor, DNS, and an Ingress or a Gateway. */
 
-import { iptablesOf } from '../../../sim/cluster/observe/netfilter.ts';
 import { customObjects, objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { processOf } from '../../../sim/cluster/observe/processes.ts';
-import { formatSelector, matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
-import type { KubeObject, Service } from '../../../sim/k8s/api/types.ts';
+import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import {
-  box,
   broken,
+  card,
   fullTarget,
   good,
   listAt,
@@ -18,24 +15,25 @@ import {
   type Verdict,
   worstOf,
 } from './context.ts';
-import { objectBox } from './objects.ts';
-import { type Box, isTrouble, plainLink, type State, unrevealed } from './picture.ts';
-import { groupOf, podBox, podsBox } from './workloads.ts';
+import { objectCard } from './objects.ts';
+import { type Card, isTrouble, type State, unrevealed } from './picture.ts';
+import { endpointsOf, serviceOf } from './services.ts';
+import { groupOf, lightGroup, podState } from './workloads.ts';
 
-/** A pod or machine. Its link shows the first goal not yet drawn that sends a request from it. A caller's own state is told only if it is a trouble. */
-export function clientBox(context: PictureContext, from: string, isCaller = false): Box {
-  const goal = context.goals.find(
-    (each) =>
-      !context.drawn.has(each) && 'from' in each.predicate && fullTarget(each.predicate.from) === fullTarget(from),
+/** A pod or machine, with the result of the first goal not yet drawn that sends a request from it. */
+export function visitorCard(context: PictureContext, from: string): Card {
+  const { drawn, goals, subject } = context;
+  const goal = goals.find(
+    (each) => !drawn.has(each) && 'from' in each.predicate && fullTarget(each.predicate.from) === fullTarget(from),
   );
-  if (goal) context.drawn.add(goal);
-  const own = from.includes('/') ? podBox(context, from) : box('', from);
-  const client =
-    isTrouble(own) || !(goal || isCaller)
-      ? own
-      : { ...own, ...unrevealed, kind: '', ...(context.isBuilding && { detail: '' }) };
-  const request = goal?.isMet === undefined ? {} : { isAnswered: goal.isMet !== mustBeBlocked(goal.predicate) };
-  return { ...client, link: { ...plainLink, ...(goal && requestState(context, goal)), ...request } };
+  if (goal) drawn.add(goal);
+  const state = goal ? requestState(context, goal) : unrevealed;
+  if (!from.includes('/')) return card('visitor', '', from, { key: from, ...state, link: state.health });
+  const [pod] = groupOf(context, from).pods;
+  const own = objectCard(context, from, { shape: 'visitor', ...(pod && podState(context, pod)) });
+  const { health, word } = isTrouble(own) || !pod ? own : state;
+  if (!isTrouble(own)) subject.visitors.add(own.key);
+  return { ...own, kind: '', detail: '', health, word, link: state.health };
 }
 
 function mustBeBlocked(predicate: Verdict['predicate']): boolean {
@@ -91,106 +89,58 @@ function backendEntry({ metadata }: KubeObject, service: string | undefined): st
 }
 
 /** Not every controller writes an address into an Ingress, so only a request tells whether it works. */
-export function ingressBox(context: PictureContext, target: string): Box {
+export function ingressCard(context: PictureContext, target: string): Card {
+  const { isBuilding, isSecret, words } = context;
   const { namespace, name } = partsOfTarget(target);
   const spec = named(context.all('Ingress', namespace), name)?.spec;
-  const exact = spec?.rules?.[0]?.http?.paths.find(({ pathType }) => pathType === 'Exact');
   const [rule] = spec?.rules ?? [];
-  const port = textAt(rule, 'http.paths.0.backend.service.port.number');
-  if (context.isBuilding) return objectBox(context, target, { detail: `${rule?.host ?? '*'} → :${port}` });
-  const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : context.words.noClass;
-  return objectBox(context, target, { detail: exact ? `Exact ${exact.path}` : className });
+  const exact = rule?.http?.paths.find(({ pathType }) => pathType === 'Exact');
+  const backend = rule?.http?.paths[0]?.backend.service;
+  const port = backend?.port?.number;
+  const ports = serviceOf(context, `service/${namespace}/${backend?.name}`)?.spec.ports;
+  const lacksPort = !isSecret && port !== undefined && ports?.some((each) => each.port === port) === false;
+  const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : words.noClass;
+  return objectCard(context, target, {
+    shape: 'pill',
+    detail: isBuilding
+      ? `${rule?.host ?? '*'} → :${port ?? backend?.port?.name}`
+      : exact
+        ? `Exact ${exact.path}`
+        : className,
+    ...(lacksPort && { ...broken(words.noPort(String(port))), link: 'broken' }),
+  });
 }
 
-export function gatewayBox(context: PictureContext, target: string): Box {
+export function gatewayCard(context: PictureContext, target: string): Card {
   const gateway = objectNamed(context.world.kernel.state, target);
-  return objectBox(context, target, {
+  return objectCard(context, target, {
+    shape: 'pill',
     ...(listAt(gateway, 'status.addresses').length === 0 && broken(context.words.noAddress)),
     detail: `class ${textAt(gateway, 'spec.gatewayClassName')}`,
   });
 }
 
-export function routeBox(context: PictureContext, target: string): Box {
+export function routeCard(context: PictureContext, target: string): Card {
   const backends = listAt(objectNamed(context.world.kernel.state, target), 'spec.rules.0.backendRefs');
-  const weights = backends.map((backend) => `${textAt(backend, 'name')} ${textAt(backend, 'weight')}`);
-  return objectBox(context, target, { detail: weights.length < 2 ? '' : weights.join(', ') });
+  const weights = backends.map((backend) => `${textAt(backend, 'name')} ${textAt(backend, 'weight')}`.trim());
+  return objectCard(context, target, { shape: 'pill', detail: weights.join(', ') });
 }
 
-export function serviceOf(context: PictureContext, target: string): Service | undefined {
-  const { namespace, name } = partsOfTarget(target);
-  return named(context.all('Service', namespace), name);
-}
-
-export function serviceChain(context: PictureContext, target: string): Box[] {
-  const { words, isSecret } = context;
-  const { namespace, name } = partsOfTarget(target);
+/** The cluster's DNS as one card. Its pods get tiles only when they are in trouble. */
+export function dnsCard(context: PictureContext): Card {
+  const { isSecret, words } = context;
+  const target = 'service/kube-system/kube-dns';
+  const entry = 'pods/kube-system/k8s-app=kube-dns';
+  const { pods } = groupOf(context, entry);
   const service = serviceOf(context, target);
-  const selector = selectorOfMap(service?.spec.selector);
-  const hasSelector = Object.keys(service?.spec.selector ?? {}).length > 0;
-  const selected = context
-    .all('Pod', namespace)
-    .filter((pod) => hasSelector && matchesSelector(selector, pod.metadata.labels));
-  // A Service that selects nothing is drawn with the pods that it is probably meant for.
-  const meant = groupOf(context, `pods/${namespace}/${name}-`);
-  const group = selected.length > 0 ? { namespace, name, pods: selected, labels: service?.spec.selector } : meant;
-  if (!service) return [objectBox(context, target), ...(group.pods.length > 0 ? [podsBox(context, group)] : [])];
-  const endpoints = context
-    .all('EndpointSlice', namespace)
-    .filter(({ metadata }) => metadata.labels?.['kubernetes.io/service-name'] === name)
-    .flatMap((slice) => slice.endpoints ?? [])
-    .filter(({ conditions }) => conditions?.ready !== false);
-  const link = { ...plainLink, ...(endpoints.length > 0 ? good : broken)(words.endpoints(endpoints.length)) };
-  const [port] = service.spec.ports ?? [];
-  const ports = port ? words.port(`${port.port} → ${port.targetPort ?? port.port}`) : '';
-  if (!hasSelector) {
-    const addresses = endpoints.flatMap((endpoint) => endpoint.addresses).join(', ');
-    return [{ ...objectBox(context, target), link }, box('', isSecret || addresses === '' ? 'endpoints' : addresses)];
-  }
-  const labels = group.pods[0]?.metadata.labels ?? {};
-  const compared = Object.keys(service.spec.selector ?? {}).flatMap((key) =>
-    labels[key] === undefined ? [] : `${key}=${labels[key]}`,
+  const state = worstOf(
+    !service && broken(words.missing),
+    pods.length === 0 && broken(words.pods(0)),
+    ...pods.map((pod) => podState(context, pod)).filter(isTrouble),
+    service && endpointsOf(context, service).length === 0 && broken(words.endpoints(0)),
+    good(words.up),
   );
-  const declared = group.pods[0]?.spec.containers.flatMap((container) => container.ports ?? []) ?? [];
-  const isOtherPort =
-    declared.length > 0 &&
-    !declared.some(({ containerPort, name: portName }) => [containerPort, portName].includes(port?.targetPort));
-  const [own, theirs] =
-    isOtherPort && selected.length > 0
-      ? [ports, words.port(String(declared[0]?.containerPort))]
-      : isLocal(service) && selected.length > 0
-        ? ['traffic policy Local', '']
-        : [`selector ${formatSelector(selector)}`, compared.length > 0 ? words.label(compared.join(',')) : ''];
-  const pods = podsBox(context, group);
-  return [
-    { ...objectBox(context, target, { detail: own }), link },
-    isSecret || isTrouble(pods) ? pods : { ...pods, detail: theirs || pods.detail },
-  ];
-}
-
-function isLocal({ spec }: Service): boolean {
-  return spec.externalTrafficPolicy === 'Local' || spec.internalTrafficPolicy === 'Local';
-}
-
-/** What the node's iptables rules do with a packet for the Service, compared with what the API says. */
-export function rulesBox(context: PictureContext, node: string, service: Service | undefined): Box {
-  const { words, isSecret, world } = context;
-  const { state } = world.kernel;
-  const host = state.hosts.get(node);
-  if (!host) return box(words.rules, node, broken(words.missing));
-  const id = `${node}/kube-proxy`;
-  if (isSecret) return box(words.rules, node, { id });
-  const all = iptablesOf(state, node).services;
-  const own = service && `${service.metadata.namespace}/${service.metadata.name}`;
-  const rules = all.find((each) => (own ? each.port.split(':')[0] === own : each.state === 'deleted'));
-  const isProxyDown = processOf(state, id) === undefined;
-  // Without any rule, a running kube-proxy may be writing nftables.
-  const usesIptables = isProxyDown || all.some(({ chain }) => chain !== '');
-  const verdict = worstOf(
-    rules?.state === 'unknown' && usesIptables && broken(words.noRule),
-    rules?.state === 'deleted' && broken(words.outOfDate),
-    rules?.state !== 'unknown' && rules?.endpoints.some((each) => each.state !== 'current') && broken(words.outOfDate),
-    // Which pods a policy Local leaves is not read from the rules.
-    rules?.state === 'current' && service && !isLocal(service) && good(words.to(words.pods(rules.endpoints.length))),
-  );
-  return box(words.rules, node, { id, detail: isProxyDown ? words.isDown('kube-proxy') : '', ...verdict });
+  if (isTrouble(state) && !isSecret) lightGroup(context, entry);
+  const { health, word } = isSecret ? unrevealed : state;
+  return card('pill', '', 'DNS', { key: 'dns', id: service && target, health, word });
 }

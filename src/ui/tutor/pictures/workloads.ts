@@ -1,19 +1,18 @@
-/** Groups of pods, and the chain workload → ReplicaSets → pods. */
+/** Lights groups of pods, and gives their workloads a row at the controller manager. */
 
 import { isOver, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
-import type { Container, ContainerStatus, KubeObject, Pod, StringMap } from '../../../sim/k8s/api/types.ts';
-import { podHealth } from '../cluster/cluster-view.ts';
-import type { Health } from '../view.ts';
+import type { KubeObject, Pod, StringMap } from '../../../sim/k8s/api/types.ts';
+import { podView } from '../cluster/cluster-view.ts';
 import {
-  box,
+  absent,
   broken,
+  card,
   fullTarget,
   good,
-  idOf,
   isUnmet,
-  named,
+  listAt,
+  off,
   type PictureContext,
   take,
   targetOf,
@@ -21,8 +20,10 @@ import {
   warning,
   worstOf,
 } from './context.ts';
-import { objectBox } from './objects.ts';
-import { type Box, isTrouble, type State, unrevealed } from './picture.ts';
+import { objectCard } from './objects.ts';
+import { type Card, isTrouble, type State, unrevealed, type Wire } from './picture.ts';
+import { light, podKey } from './subject.ts';
+import { podTile } from './tiles.ts';
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 
@@ -32,8 +33,6 @@ export interface PodGroup {
   /** What the group is called; pods that do not exist yet would have these labels and a name that begins like this. */
   readonly name: string;
   readonly labels?: StringMap | undefined;
-  /** How many its workload asks for. */
-  readonly wanted?: number;
 }
 
 /** @param entry  a workload, a pod, `pods/shop/app=web` or `pods/shop/web-`; any other has no pods */
@@ -52,18 +51,25 @@ export function groupOf(context: PictureContext, entry: string): PodGroup {
   if (!workload) return { namespace, pods: [], name };
   const owners = [workload, ...childrenOf(context, workload)];
   const pods = all.filter((pod) => owners.some((owner) => owns(owner, pod)));
-  return { namespace, pods, name, labels: labelsOf(workload), wanted: wantedBy(workload) };
+  return { namespace, pods, name, labels: labelsOf(workload) };
 }
 
-export function workloadOf(context: PictureContext, entry: string) {
+function workloadOf(context: PictureContext, entry: string) {
   const target = fullTarget(entry);
   const kind = workloadKinds.find((each) => target.startsWith(`${each.toLowerCase()}/`));
   return kind && context.all(kind, partsOfTarget(entry).namespace).find((each) => targetOf(each) === target);
 }
 
-type Workload = NonNullable<ReturnType<typeof workloadOf>>;
+type WorkloadObject = NonNullable<ReturnType<typeof workloadOf>>;
 
-export function labelsOf(workload: Workload): StringMap | undefined {
+/** Without the Jobs of CronJobs, for which their CronJob stands. */
+export function workloadsIn(context: PictureContext, namespace?: string): WorkloadObject[] {
+  return workloadKinds
+    .flatMap((kind) => context.all(kind, namespace))
+    .filter(({ metadata }) => metadata.ownerReferences?.[0]?.kind !== 'CronJob');
+}
+
+export function labelsOf(workload: WorkloadObject): StringMap | undefined {
   return (workload.kind === 'CronJob' ? workload.spec.jobTemplate : workload).spec.template.metadata?.labels;
 }
 
@@ -72,168 +78,144 @@ export function selects(selector: string, labels: StringMap | undefined): boolea
   return parsed.ok && matchesSelector(parsed.selector, labels);
 }
 
-function wantedBy(workload: Workload): number {
-  return Number(textAt(workload, workload.kind === 'DaemonSet' ? 'status.desiredNumberScheduled' : 'spec.replicas'));
-}
-
 function owns(owner: KubeObject, { metadata }: KubeObject): boolean {
   return metadata.ownerReferences?.some(({ uid }) => uid === owner.metadata.uid) === true;
 }
 
-function childrenOf(context: PictureContext, workload: Workload): readonly KubeObject[] {
+function childrenOf(context: PictureContext, workload: WorkloadObject): readonly KubeObject[] {
   const kind = workload.kind === 'CronJob' ? 'Job' : 'ReplicaSet';
   return context.all(kind, workload.metadata.namespace).filter((child) => owns(workload, child));
 }
 
-/** @param withReplicaSets  false to leave room for other boxes */
-export function workloadChain(context: PictureContext, entry: string, withReplicaSets: boolean): Box[] {
-  const { words, isSecret } = context;
-  const workload = workloadOf(context, entry);
-  const group = groupOf(context, entry);
-  if (!workload) return [objectBox(context, entry), podsBox(context, group)];
-  const own = objectBox(context, entry, workloadState(context, workload, group.wanted ?? 0));
-  if (workload.kind !== 'Deployment' || !withReplicaSets) return [own, podsBox(context, group)];
-  const revision = (set: KubeObject) =>
-    Number(set.metadata.annotations?.['deployment.kubernetes.io/revision'] ?? Number.NaN) || 0;
-  const [newest, ...older] = childrenOf(context, workload).toSorted((a, b) => revision(b) - revision(a));
-  if (!newest) return [own, box('', 'ReplicaSet', broken(words.missing)), podsBox(context, group)];
-  const count = (sets: readonly KubeObject[], path: string) =>
-    sets.reduce((sum, set) => sum + Number(textAt(set, path)), 0);
-  const ready = (sets: readonly KubeObject[]) =>
-    `${count(sets, 'status.readyReplicas')}/${count(sets, 'spec.replicas')}`;
-  const active = older.filter((set) => count([set], 'spec.replicas') > 0);
-  const isRefused = !isSecret && textAt(newest, 'status.conditions.0.type') === 'ReplicaFailure';
-  const sets = box('', active.length > 0 ? `${active.length + 1} ReplicaSets` : 'ReplicaSet', {
-    id: idOf(newest),
-    ...(isRefused && broken(textAt(newest, 'status.conditions.0.reason') || words.fails)),
-    detail:
-      active.length > 0
-        ? words.revisions(ready([newest]), ready(active))
-        : words.wants(count([newest], 'spec.replicas')),
-  });
-  return [own, sets, podsBox(context, group)];
+/** While the cause is secret, a pod that has a node shows only whether it is Ready: the reason in its status often names the cause. */
+export function podState({ isSecret, words }: PictureContext, pod: Pod) {
+  const { health, stage, word } = podTile(podView(pod), words);
+  const isHidden = isSecret && isTrouble({ health }) && stage !== 'waiting' && stage !== 'leaving';
+  return isHidden ? { ...warning(words.notReady), stage: 'running' as const } : { health, word, stage };
 }
 
-function workloadState({ words }: PictureContext, workload: Workload, wanted: number): State {
+export function lightPods(context: PictureContext, pods: readonly Pod[]): void {
+  for (const pod of pods) light(context.subject.pods, podKey(pod.metadata), podState(context, pod));
+}
+
+export function wiresTo(pods: readonly Pod[], health: Wire['health'] = 'unrevealed'): Wire[] {
+  return pods.map(({ metadata }) => ({ to: podKey(metadata), health }));
+}
+
+/** Lights a workload or other pods. @returns a note if they have no workload, and their tiles do not show an open goal */
+export function lightGroup(context: PictureContext, entry: string, group = groupOf(context, entry)): Card[] {
+  const { namespace, name, labels } = group;
+  const ofGoals = goalState(context, group);
+  // Finished pods matter only while no others exist.
+  const alive = group.pods.filter((pod) => !isOver(pod));
+  lightPods(context, alive.length > 0 ? alive : group.pods);
+  const isNamed = workloadKinds.some((kind) => fullTarget(entry).startsWith(`${kind.toLowerCase()}/`));
+  const isOwner = (workload: WorkloadObject) =>
+    group.pods.length > 0
+      ? groupOf(context, targetOf(workload)).pods.some((pod) => group.pods.includes(pod))
+      : workload.metadata.name === name ||
+        Object.entries(labels ?? { '': '' }).every(([key, value]) => labelsOf(workload)?.[key] === value);
+  const targets = isNamed ? [fullTarget(entry)] : workloadsIn(context, namespace).filter(isOwner).map(targetOf);
+  for (const target of targets) lightWorkload(context, target, ofGoals);
+  const isShown = targets.length > 0 || alive.some((pod) => isTrouble(podState(context, pod)));
+  return isShown || !isTrouble(ofGoals) ? [] : [card('note', 'pods', name || namespace, ofGoals)];
+}
+
+function lightWorkload(context: PictureContext, target: string, ofGoals: State): void {
+  const { isSecret, subject } = context;
+  const workload = workloadOf(context, target);
+  const alive = groupOf(context, target).pods.filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp);
+  const wanted = Number(
+    textAt(workload, workload?.kind === 'DaemonSet' ? 'status.desiredNumberScheduled' : 'spec.replicas'),
+  );
+  const own = workload ? workloadState(context, workload, alive, wanted) : absent(context);
+  const known = subject.workloads.get(target);
+  // A count of zero is often the cause.
+  const state = worstOf(isTrouble(known) && known, isTrouble(own) && own, ofGoals, isSecret ? unrevealed : own);
+  const detail = workload?.kind === 'Deployment' ? rolloutOf(context, workload, wanted) : '';
+  const { kind, name, id, health, word, ...shown } = objectCard(context, target, {
+    ...state,
+    ...(detail && { detail }),
+  });
+  subject.workloads.set(target, {
+    key: target,
+    kind,
+    name,
+    id,
+    health,
+    word,
+    detail: shown.detail || (known?.detail ?? ''),
+    missing: Math.max(0, wanted - alive.length),
+    isLit: true,
+  });
+}
+
+/** Counts the pods themselves, because the status is written by a controller that may be down. */
+function workloadState(
+  context: PictureContext,
+  workload: WorkloadObject,
+  alive: readonly Pod[],
+  wanted: number,
+): State {
+  const { words } = context;
   if (workload.kind === 'CronJob') return unrevealed;
   if (workload.kind === 'Job') {
     const end = workload.status?.conditions?.find(({ type }) => type === 'Complete' || type === 'Failed')?.type;
     return end === undefined ? { health: 'working', word: 'Running' } : (end === 'Failed' ? broken : good)(end);
   }
-  const isDaemon = workload.kind === 'DaemonSet';
-  const ready = Number(textAt(workload, isDaemon ? 'status.numberReady' : 'status.readyReplicas'));
-  const updated = Number(textAt(workload, isDaemon ? 'status.updatedNumberScheduled' : 'status.updatedReplicas'));
-  if (ready < wanted) return { health: ready === 0 ? 'broken' : 'warning', word: words.readyOf(ready, wanted) };
+  const ready = alive.filter((pod) => podState(context, pod).health === 'good').length;
+  const path = workload.kind === 'DaemonSet' ? 'status.updatedNumberScheduled' : 'status.updatedReplicas';
+  const updated = Number(textAt(workload, path));
+  if (alive.length < wanted) return (ready === 0 ? broken : warning)(words.wantsHas(wanted, alive.length));
+  if (ready < wanted) return (ready === 0 ? broken : warning)(words.readyOf(ready, wanted));
   if (updated < wanted) return { health: 'working', word: words.updatedOf(updated, wanted) };
-  return { health: wanted === 0 ? 'off' : 'good', word: words.readyOf(ready, wanted) };
+  return wanted === 0 ? off(words.wantsHas(0, alive.length)) : good(words.readyOf(ready, wanted));
 }
 
-export function podState({ words }: PictureContext, pod: Pod): State {
-  const { status, ready, total } = summarizePod(pod);
-  if (status !== 'Running') return { health: podHealth(status, false), word: status };
-  return ready === total ? good('Ready') : warning(words.notReady);
-}
-
-const order: readonly Health[] = ['off', 'good', 'working', 'warning', 'broken'];
-
-/** One box for all pods of a group, with the state of the worst. It also shows the goals that are about them. */
-export function podsBox(context: PictureContext, group: PodGroup): Box {
+/** Why the newest ReplicaSet cannot create pods, the pods of the new and the old ones, or the image that a learner has chosen. */
+function rolloutOf(context: PictureContext, deployment: WorkloadObject, wanted: number): string {
   const { words } = context;
-  const { namespace, name, labels } = group;
-  const extra = (count: number, node = '') => broken(count > 0 ? words.wrongContainers : words.stillRuns(node));
+  const revision = (set: KubeObject) => Number(set.metadata.annotations?.['deployment.kubernetes.io/revision']) || 0;
+  const [newest, ...older] = childrenOf(context, deployment).toSorted((a, b) => revision(b) - revision(a));
+  if (!newest) return words.noReplicaSet;
+  const refusal = textAt(listAt(newest, 'status.conditions')[0], 'message');
+  if (refusal !== '')
+    return /exceeded quota|failed quota|webhook|PodSecurity|serviceaccount/.exec(refusal)?.[0] ?? 'FailedCreate';
+  const count = (sets: readonly KubeObject[], path: string) =>
+    sets.reduce((sum, set) => sum + Number(textAt(set, path)), 0);
+  const ready = (sets: readonly KubeObject[]) =>
+    `${count(sets, 'status.readyReplicas')}/${count(sets, 'spec.replicas')}`;
+  if (count(older, 'spec.replicas') > 0) return words.revisions(ready([newest]), ready(older));
+  if (wanted === 0) return words.wants(0);
+  return context.isBuilding ? textAt(deployment, 'spec.template.spec.containers.0.image') : '';
+}
+
+/** What the goals about these pods find. */
+function goalState(context: PictureContext, { labels, name, namespace, pods }: PodGroup): State {
+  const { isSecret, words } = context;
   const counts = take(
     context,
     'podsReady',
     (goal) =>
       goal.namespace === namespace &&
-      [labels, ...group.pods.map(({ metadata }) => metadata.labels)].some((each) => selects(goal.selector, each)),
+      [labels, ...pods.map(({ metadata }) => metadata.labels)].some((each) => selects(goal.selector, each)),
   ).filter(isUnmet);
-  // Finished pods matter only while no others exist or are wanted.
-  const pods = group.pods.every(isOver) && counts.length === 0 ? group.pods : group.pods.filter((pod) => !isOver(pod));
-  const ranked = pods
-    .map((pod) => ({ pod, ...podState(context, pod) }))
-    .sort((a, b) => order.indexOf(a.health) - order.indexOf(b.health));
-  const worst = ranked.at(-1);
-  const alike = ranked.filter(({ word }) => word === worst?.word);
   const hasPrefix = ({ pods: prefix }: { readonly pods: string }) =>
     [`${name}-`, ...pods.map(({ metadata }) => metadata.name)].some((each) =>
-      `${namespace}/${each}`.startsWith(prefix),
+      `${namespace}/${each}`.startsWith(prefix.includes('/') ? prefix : `default/${prefix}`),
     );
-  const containers = take(context, 'containers', hasPrefix);
-  const logs = take(context, 'log', hasPrefix);
-  const wanted = Math.max(group.wanted ?? 0, ...counts.map(({ predicate }) => predicate.count));
-  const ready = ranked.filter(({ health }) => health === 'good').length;
-  const own = worst && { ...worst, word: alike.length < pods.length ? `${alike.length} ${worst.word}` : worst.word };
-  const { health, word } = worstOf(
-    isTrouble(worst) && own,
-    ready < wanted && (ready === 0 ? broken : warning)(words.missingPods(wanted - ready)),
+  const containers = take(context, 'containers', hasPrefix).filter(isUnmet);
+  const logs = take(context, 'log', hasPrefix).filter(isUnmet);
+  const ready = pods.filter((pod) => podState(context, pod).health === 'good').length;
+  const wanted = Math.max(0, ...counts.map(({ predicate }) => predicate.count));
+  return worstOf(
+    ready < wanted &&
+      (ready === 0 ? broken : warning)(pods.length === 0 ? words.pods(0) : words.readyOf(ready, wanted)),
     counts.some(({ predicate }) => predicate.nodes !== undefined) && warning(words.tooFewNodes),
     // kubectl does not show containers that run without a pod.
-    ...(context.isSecret ? [] : containers.filter(isUnmet)).map(({ predicate }) =>
-      extra(predicate.count, predicate.host),
+    ...(isSecret ? [] : containers).map(({ predicate: { count, host = '' } }) =>
+      broken(count > 0 ? words.wrongContainers : words.stillRuns(host)),
     ),
-    ...logs.filter(isUnmet).map(({ predicate }) => warning(words.notInLog(predicate.has))),
-    own,
-    containers.length > 0 && !containers.some(isUnmet) && good(words.gone),
-    { health: 'off', word: words.none },
+    ...logs.map(({ predicate }) => warning(words.notInLog(predicate.has))),
   );
-  const absent = Array.from({ length: Math.min(20, Math.max(0, wanted - pods.length)) }, (): Health => 'off');
-  const members = [...ranked.map(({ health }) => health), ...absent];
-  const shown = isTrouble(worst) ? alike.map(({ pod }) => pod) : pods;
-  return box('', words.pods(pods.length), {
-    health,
-    word,
-    // If every pod looks well, only the box's own glyph can show the trouble.
-    ...((!isTrouble({ health }) || isTrouble(worst) || absent.length > 0) && members.length > 0 && { members }),
-    id: worst && idOf(worst.pod),
-    detail: podsDetail(context, shown),
-  });
-}
-
-/** The image that cannot be pulled, or else the nodes. */
-function podsDetail({ words, isSecret }: PictureContext, pods: readonly Pod[]): string {
-  const { containerStatuses = [], initContainerStatuses = [] } = pods[0]?.status ?? {};
-  const stuck = [...initContainerStatuses, ...containerStatuses].find(({ ready }) => !ready);
-  if (isSecret || pods.every(isOver)) return '';
-  if (/Image/.test(stuck?.state?.waiting?.reason ?? '')) return stuck?.image ?? '';
-  const nodes = [...new Set(pods.flatMap(({ spec }) => spec.nodeName || []))].sort();
-  return nodes.length === 0 ? '' : words.on(nodes.length > 2 ? words.nodes(nodes.length) : nodes.join(', '));
-}
-
-/** The containers of the group's worst pod, in the order in which they start. */
-export function containerBoxes(context: PictureContext, { pods }: PodGroup): Box[] {
-  const pod = pods.find((each) => isTrouble(podState(context, each))) ?? pods.find((each) => !isOver(each)) ?? pods[0];
-  const { containerStatuses = [], initContainerStatuses = [] } = pod?.status ?? {};
-  const { containers = [], initContainers = [] } = pod?.spec ?? {};
-  return [...initContainers, ...containers].map((container, index) => {
-    const kind = index < initContainers.length ? 'init' : context.words.container;
-    const own = box(kind, container.name, { id: pod && idOf(pod), ...(kind !== 'init' && { link: undefined }) });
-    const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
-    const isDone = pod?.status?.phase === 'Succeeded' || (kind === 'init' && status?.state?.terminated?.exitCode === 0);
-    return context.isSecret || !status ? own : { ...own, ...containerState(context, container, status, isDone) };
-  });
-}
-
-function containerState(
-  { words }: PictureContext,
-  container: Container,
-  status: ContainerStatus,
-  isDone: boolean,
-): State & Partial<Box> {
-  const { ready, state, lastState } = status;
-  const end = state?.terminated ?? (state?.running && ready ? undefined : lastState?.terminated);
-  if (end && isDone) return { health: 'off', word: words.exitCode(end.exitCode) };
-  if (end?.reason === 'OOMKilled')
-    return { ...broken(end.reason), detail: `limit ${textAt(container, 'resources.limits.memory') || '?'}` };
-  if (end) return { ...broken(words.exitCode(end.exitCode)), detail: container.livenessProbe ? 'livenessProbe' : '' };
-  if (!state?.running) return { health: 'working', word: words.waits, detail: container.image ?? '' };
-  return { ...(ready ? good('Ready') : warning(words.notReady)), detail: container.image ?? '' };
-}
-
-/** One pod by its name. */
-export function podBox(context: PictureContext, target: string): Box {
-  const { namespace, name } = partsOfTarget(target);
-  const pod = named(context.all('Pod', namespace), name);
-  const own = pod && { ...podState(context, pod), detail: podsDetail(context, [pod]) };
-  return { ...objectBox(context, target, own), kind: 'pod' };
 }

@@ -5,6 +5,7 @@
 
 import { demonstrationOf, goalLimitUs, readingSeconds } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
+import { isSlowly } from '../../../lessons/texts/slowly.ts';
 import { type Remote, until } from '../remote.ts';
 import { textFor } from '../text/language.ts';
 import type { LessonRun } from '../view.ts';
@@ -62,7 +63,7 @@ export function createFollower(remote: Remote, lessonOf: (id: string) => Lesson 
     const { stepIndex, isStepDone } = run.view(remote.language());
     const hasGoals = (lesson.steps[stepIndex]?.goals.length ?? 0) > 0;
     if (hasGoals && isStepDone) return;
-    const lines = demonstrationOf(lesson, remote.language())[stepIndex] ?? [];
+    const lines = (demonstrationOf(lesson, remote.language())[stepIndex] ?? []).filter((line) => !isSlowly(line));
     const typed = typedHere();
     // The speaker's solution is help, like one that the learner asks for.
     if (hasGoals) run.peek();

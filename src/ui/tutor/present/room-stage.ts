@@ -52,7 +52,8 @@ export function withRoom(presenter: Presenter, session: Session, room: Room, opt
     const revealed = verdict?.step ?? (answer === undefined ? undefined : view.stepIndex);
     const place = { lesson: view.id, step: view.stepIndex, stepCount: view.stepCount, isOver };
     const output = outputOfStep(session);
-    room.moveTo({ ...place, output, picture: output.length > 0 ? view.picture : undefined, revealed }, optionCount);
+    const picture = output.length > 0 ? session.cluster.picture(session.state.language) : undefined;
+    room.moveTo({ ...place, output, picture, revealed }, optionCount);
     const { followers, guesses, solved } = room.tally();
     const audience = { followers, solved: view.goals.length > 0 ? solved : undefined };
     const now = JSON.stringify([audience, guesses]);

@@ -1,8 +1,8 @@
-/** A drawing as plain data, which one component turns into SVG. Its letters are monospaced, so that text can be fitted without a browser. */
+/** A drawing as plain data, which one component turns into SVG. Text is fitted by the usual width of its letters, so that no browser is needed. */
 
 import { glyphs } from '../../ink/theme.ts';
-import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
-import { clip } from '../../tutor/line.ts';
+import { clip, neutralise } from '../../tutor/line.ts';
+import type { State } from '../../tutor/pictures/picture.ts';
 import type { Health } from '../../tutor/view.ts';
 import type { Action } from '../frame/frame.ts';
 
@@ -11,8 +11,12 @@ export interface Drawing {
   readonly height: number;
   /** For screen readers. */
   readonly description: string;
-  readonly shapes: readonly Shape[];
+  /** Stands below it while a change is played slowly. */
+  readonly caption?: string | undefined;
+  /** These lie behind the wires. */
+  readonly frames: readonly Shape[];
   readonly wires: readonly Wire[];
+  readonly shapes: readonly Shape[];
   readonly flights: readonly Flight[];
 }
 
@@ -23,15 +27,36 @@ export interface Rectangle {
   readonly height: number;
 }
 
+export type ShapeKind =
+  | 'bar'
+  | 'component'
+  | 'copy'
+  | 'fence'
+  | 'mark'
+  | 'node'
+  | 'note'
+  | 'part'
+  | 'pill'
+  | 'pod'
+  | 'row'
+  | 'tag'
+  | 'visitor';
+
 export interface Shape extends Rectangle {
+  /** A shape with the same key in the next drawing glides to its new place. */
   readonly key: string;
-  /** A `group` lies behind the wires, a `row` has no border, and a `mark` is filled with the colour of its health. */
-  readonly kind: 'box' | 'current' | 'group' | 'mark' | 'row';
+  readonly kind: ShapeKind;
   readonly health: Health;
+  /** Classes for the style sheet, such as `dimmed` or `dashed`. */
+  readonly looks: string;
   /** Their positions are relative to the shape. */
   readonly labels: readonly Label[];
+  /** How much of a pod or a bar is filled, 0…1. */
+  readonly fill?: number | undefined;
+  /** Where a new pod comes from. */
+  readonly from?: Point | undefined;
   /** All that it says, uncut. */
-  readonly name?: string;
+  readonly name?: string | undefined;
   readonly action?: Action | undefined;
   /** It takes the last `targetSize` of the width. */
   readonly toggle?: { readonly name: string; readonly isOn: boolean; readonly action: Action } | undefined;
@@ -41,11 +66,16 @@ export interface Label {
   readonly x: number;
   readonly y: number;
   readonly text: string;
-  readonly style: 'title' | 'detail' | Health;
+  readonly font: Font;
+  /** Without it, the font's own colour. */
+  readonly tone?: Health | undefined;
+  readonly anchor?: 'end' | 'middle' | undefined;
 }
 
 export interface Wire {
   readonly path: string;
+  /** `use` joins an object with the pods that use it; `plane` carries the messages of the components; `head` is an arrowhead. */
+  readonly kind: 'head' | 'plane' | 'request' | 'use';
   readonly health: Health;
 }
 
@@ -54,39 +84,38 @@ export interface Flight {
   readonly key: string;
   readonly path: string;
   readonly health: Health;
+  /** Its place in a series of messages; it starts after those before it. */
+  readonly turn: number;
+  readonly isSlow?: boolean;
+  /** Where a request was lost. */
+  readonly lostAt?: Point | undefined;
 }
 
 export type Point = readonly [x: number, y: number];
 
 /** The least size of what a finger taps. */
 export const targetSize = 44;
-export const letterWidth = 6.9;
-export const lineHeight = 15;
-export const padding = 8;
-const maxFlights = 24;
+export const lineHeight = 16;
+export const padding = 10;
 
-export function lettersIn(width: number): number {
-  return Math.max(1, Math.floor((width - 2 * padding + 3) / letterWidth));
+/** `drawing.css` has the sizes of these fonts. */
+const letterWidths = { title: 7.9, text: 6.7, small: 5.9, mono: 6.4 };
+export type Font = keyof typeof letterWidths;
+
+export function widthOf(text: string, font: Font): number {
+  return Math.ceil(text.length * letterWidths[font]);
+}
+
+/** @returns the first of the texts that fits, or else the last one cut */
+export function fitted(width: number, font: Font, ...texts: readonly string[]): string {
+  const letters = Math.max(1, Math.floor(width / letterWidths[font]));
+  const text = texts.find(({ length }) => length <= letters) ?? texts.at(-1) ?? '';
+  return clip(neutralise(text).replaceAll('\n', ' '), letters);
 }
 
 /** A state always has a sign, so that colour is not needed to read it. */
-export function stateWords(health: Health, word: string): string {
+export function stateWords({ health, word }: State): string {
   return word === '' ? '' : `${glyphs[health]} ${word}`;
-}
-
-/** @returns the lines that are not empty, one below the other in the middle of the shape, cut to its width */
-export function stacked(
-  { width, height }: Pick<Rectangle, 'width' | 'height'>,
-  all: readonly (readonly [Label['style'], string])[],
-): Label[] {
-  const lines = all.filter(([, text]) => text !== '');
-  const top = (height - (lines.length - 1) * lineHeight) / 2;
-  return lines.map(([style, text], row) => ({
-    x: padding,
-    y: top + row * lineHeight,
-    style,
-    text: clip(text, lettersIn(width)),
-  }));
 }
 
 /** @returns the left edge and the width of one of `count` equal columns */
@@ -99,6 +128,7 @@ export const topOf = ({ x, y, width }: Rectangle): Point => [x + width / 2, y];
 export const bottomOf = ({ x, y, width, height }: Rectangle): Point => [x + width / 2, y + height];
 export const leftOf = ({ x, y, height }: Rectangle): Point => [x, y + height / 2];
 export const rightOf = ({ x, y, width, height }: Rectangle): Point => [x + width, y + height / 2];
+export const middleOf = ({ x, y, width, height }: Rectangle): Point => [x + width / 2, y + height / 2];
 
 /** From one point to another: vertically to `y`, across, and vertically again. */
 export function elbow(from: Point, to: Point, y = (from[1] + to[1]) / 2): Point[] {
@@ -106,7 +136,7 @@ export function elbow(from: Point, to: Point, y = (from[1] + to[1]) / 2): Point[
 }
 
 /** @returns an SVG path through the points, with round corners */
-export function pathOf(points: readonly Point[], radius = 8): string {
+export function pathOf(points: readonly Point[], radius = 9): string {
   const near = ([x, y]: Point, [toX, toY]: Point) => {
     const share = Math.min(0.5, radius / (Math.hypot(toX - x, toY - y) || 1));
     return rounded([x + (toX - x) * share, y + (toY - y) * share]);
@@ -119,6 +149,11 @@ export function pathOf(points: readonly Point[], radius = 8): string {
   return parts.join('');
 }
 
+/** Continues a path with a curve that leaves and arrives vertically. @param bendY  where it has done most of its way across */
+export function curveTo(from: Point, to: Point, bendY = (from[1] + to[1]) / 2): string {
+  return `L${rounded(from)}C${rounded([from[0], bendY + (bendY - from[1]) / 3])} ${rounded([to[0], bendY - (bendY - from[1]) / 3])} ${rounded(to)}`;
+}
+
 /** @returns the path of an arrowhead at the last point */
 export function arrowhead(points: readonly Point[]): string {
   const [[fromX, fromY] = [0, 0], [x, y] = [0, 0]] = points.slice(-2);
@@ -127,30 +162,19 @@ export function arrowhead(points: readonly Point[]): string {
   return `M${barb(0.55)}L${rounded([x, y])}L${barb(-0.55)}`;
 }
 
+/** The corners of a pod's tile, which stands on a point, from the top clockwise. */
+export function hexagon({ width, height }: Pick<Rectangle, 'width' | 'height'>): Point[] {
+  const [middle, quarter] = [width / 2, height / 4];
+  return [
+    [middle, 0],
+    [width, quarter],
+    [width, 3 * quarter],
+    [middle, height],
+    [0, 3 * quarter],
+    [0, quarter],
+  ];
+}
+
 function rounded(point: Point): string {
   return point.map((value) => Math.round(10 * value) / 10).join(' ');
-}
-
-/** The real messages between components. @param wayBetween  returns no points if the drawing has no such link */
-export function flightsOf(
-  traffic: TrafficView | undefined,
-  wayBetween: (from: string, to: string) => readonly Point[],
-): Flight[] {
-  const pairs = [
-    ...(traffic?.busy ?? []),
-    ...(traffic?.flying ?? []).map(({ act, from, object, to }) => `${from}>${to}>${act} ${object}`),
-  ];
-  return [...new Set(pairs)].slice(0, maxFlights).flatMap((key): Flight[] => {
-    const [from = '', to = ''] = key.split('>');
-    const way = wayBetween(from, to);
-    return way.length < 2 ? [] : [{ key, path: pathOf(way), health: 'working' }];
-  });
-}
-
-/** @param wayOf  the points from a part to the API server, through which all messages go */
-export function throughApiServer(wayOf: (id: string) => readonly Point[] | undefined) {
-  return (from: string, to: string): Point[] => {
-    const [there, back] = [wayOf(from), wayOf(to)];
-    return there && back && (there.length === 0 || back.length === 0) ? [...there, ...back.toReversed()] : [];
-  };
 }

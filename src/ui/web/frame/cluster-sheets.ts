@@ -7,7 +7,6 @@ import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { formatMoment, formatTime } from '../../tutor/format-time.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
-import { drawMap } from '../drawing/map.ts';
 import {
   type Content,
   dim,
@@ -21,8 +20,9 @@ import {
   table,
   tree,
 } from './data-blocks.ts';
+import { wholeFigureOf } from './figure.ts';
 import type { Block, Sheet } from './frame.ts';
-import { backButton, filterField, type PageScene, sheetPixels, widePixels, xrayOf } from './parts.ts';
+import { backButton, filterField, type PageScene, xrayOf } from './parts.ts';
 
 /** The filter finds older rows. */
 const maxRows = 200;
@@ -40,8 +40,7 @@ export function mapSheet(scene: PageScene): Sheet {
 }
 
 export function wholeCluster(scene: PageScene): Block {
-  const drawing = drawMap(scene, Math.min(sheetPixels(scene.pixels), 960), scene.pixels < widePixels);
-  return { kind: 'figure', blocks: [{ kind: 'drawing', drawing }] };
+  return { kind: 'figure', blocks: wholeFigureOf(scene) };
 }
 
 /** All processes and pods of one machine. */

@@ -95,7 +95,6 @@ export interface Field {
 export type Block =
   | { readonly kind: 'text'; readonly text: readonly Rich[] }
   | { readonly kind: 'drawing'; readonly drawing: Drawing }
-  | { readonly kind: 'requests'; readonly answered: readonly boolean[]; readonly caption: string }
   | PageBlock
   | ChartBlock
   | CloseUpBlock

@@ -1,10 +1,11 @@
 /** The first page. */
 import type { DemoView } from '../../tutor/demo/demo.ts';
+import { demoSwitches } from '../../tutor/demo/demo-world.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider, LessonSummary } from '../../tutor/view.ts';
-import { drawDemo } from '../drawing/demo.ts';
+import { drawPicture } from '../drawing/draw-picture.ts';
 import type { Card, Home } from './frame.ts';
 import { commandButton } from './parts.ts';
 
@@ -22,13 +23,16 @@ export function homeOf(
   cluster?: ClusterProvider,
 ): Home {
   const words = pageText[language];
-  const draw = (width: number) => drawDemo(demo, cluster?.traffic(), width, language);
+  // A machine without power has no kubelet to switch.
+  const all = demoSwitches.filter((id) => !demo.off.some((machine) => id.startsWith(`${machine}/`)));
+  const draw = (width: number) =>
+    drawPicture(demo.picture, { width, traffic: cluster?.traffic(), switches: { all, off: demo.off } });
   const stopped = demo.off.at(-1);
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
     begin: beginning(lessons, language),
     narrow: pixels === undefined || !isWide(pixels) ? draw(358) : undefined,
-    wide: pixels === undefined || isWide(pixels) ? draw(600) : undefined,
+    wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [
       { label: words.demo.deletePod, action: { kind: 'deletePod' } },
       commandButton('pause', cluster?.clock().isPaused ? words.resume : words.pause),

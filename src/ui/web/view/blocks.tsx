@@ -6,12 +6,9 @@ import type { Block, Line } from '../frame/frame.ts';
 import { Control } from './controls.tsx';
 import { DataBlockView } from './data-blocks.tsx';
 import { DrawingView } from './drawing.tsx';
-import { useWords } from './host.ts';
 import { PageBlockView } from './page-blocks.tsx';
 import { coloured, rich } from './text.tsx';
 import { TrackView } from './track.tsx';
-
-type Of<Kind> = Extract<Block, { kind: Kind }>;
 
 export const Blocks = memo(function Blocks({ blocks = [] }: { readonly blocks: readonly Block[] | undefined }) {
   return blocks.map((block, index) => <BlockView key={index} block={block} />);
@@ -23,8 +20,6 @@ function BlockView({ block }: { readonly block: Block }) {
       return <div className="prose">{rich(block.text)}</div>;
     case 'drawing':
       return <DrawingView drawing={block.drawing} />;
-    case 'requests':
-      return <Requests {...block} />;
     case 'figure':
       return (
         <div className="figure">
@@ -63,19 +58,3 @@ function BlockView({ block }: { readonly block: Block }) {
 const LineView = memo(function LineView({ action, text }: Line) {
   return action ? <Control action={action}>{coloured(text)}</Control> : <div>{coloured(text.trimEnd() || ' ')}</div>;
 });
-
-function Requests({ answered, caption }: Of<'requests'>) {
-  const words = useWords();
-  return (
-    <div className="requests">
-      <div role="img" aria-label={words.requests(answered.filter(Boolean).length, answered.length)}>
-        {answered.map((isAnswered, index) => (
-          <i key={index} className={isAnswered ? 'good' : 'broken'}>
-            {!isAnswered && '✗'}
-          </i>
-        ))}
-      </div>
-      <code>{caption}</code>
-    </div>
-  );
-}

@@ -1,28 +1,44 @@
 /** Turns a drawing into SVG. */
-import { type KeyboardEvent, useState } from 'react';
-import type { Drawing, Flight, Shape } from '../drawing/drawing.ts';
+import { type KeyboardEvent, memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import { type Drawing, type Flight, hexagon, type Label, type Shape, targetSize } from '../drawing/drawing.ts';
 import type { Action } from '../frame/frame.ts';
 import { useHost } from './host.ts';
 
 /** Flights that have ended are invisible, and are dropped when newer ones come. */
 const maxFlights = 32;
-const switchWidth = 45;
+const arrivalMs = 900;
 
 export function DrawingView({ className = '', drawing }: { readonly className?: string; readonly drawing: Drawing }) {
-  const { description, flights, height, shapes, width, wires } = drawing;
-  const layer = (isGroup: boolean) =>
-    shapes
-      .filter(({ kind }) => (kind === 'group') === isGroup)
-      .map((shape) => <ShapeView key={shape.key} shape={shape} />);
+  const { caption, description, flights, frames, height, shapes, width, wires } = drawing;
+  const isShown = useRef(false);
+  useEffect(() => {
+    isShown.current = true;
+  }, []);
+  // A frame from the worker is a new object, although most of its shapes are as before.
+  const layer = (some: readonly Shape[]) =>
+    some.map((shape) => <ShapeView key={shape.key} shape={shape} look={JSON.stringify(shape)} isNew={isShown} />);
+  const kind = frames.length === 0 ? 'strip' : 'scene';
   return (
-    <svg className={`drawing ${className}`} viewBox={`0 0 ${width} ${height}`} role="group" aria-label={description}>
-      {layer(true)}
-      {wires.map(({ health, path }, index) => (
-        <path key={index} className={`wire ${health}`} d={path} />
-      ))}
-      <Flights flights={flights} />
-      {layer(false)}
-    </svg>
+    <>
+      <svg
+        className={`drawing ${kind} ${className}`}
+        viewBox={`-3 -3 ${width + 6} ${height + 6}`}
+        role="group"
+        aria-label={description}
+      >
+        <g>{layer(frames)}</g>
+        <g>
+          {wires.map(({ health, kind, path }, index) => (
+            <path key={index} className={`wire ${kind} ${health}`} d={path} />
+          ))}
+        </g>
+        <Flights flights={flights} />
+        {/* A shape that moves to another place in the list would be inserted again, and jump instead of gliding. */}
+        <g>{layer(shapes.filter(({ kind }) => kind !== 'pod'))}</g>
+        <g>{layer(shapes.filter(({ kind }) => kind === 'pod').sort((a, b) => (a.key < b.key ? -1 : 1)))}</g>
+      </svg>
+      {caption && <p className="beat">{caption}</p>}
+    </>
   );
 }
 
@@ -37,59 +53,131 @@ function Flights({ flights }: { readonly flights: readonly Flight[] }) {
       count: known.count + added.length,
     });
   }
-  return known.shown.map(({ health, path }, index) => (
-    <path key={known.count - known.shown.length + index} className={`flight ${health}`} d={path} pathLength={100} />
+  return known.shown.map(({ health, isSlow, lostAt, path, turn }, index) => (
+    <g key={known.count - known.shown.length + index} className={health}>
+      <path className={`flight turn-${Math.min(turn, 7)}${isSlow ? ' slow' : ''}`} d={path} pathLength={100} />
+      {lostAt && <path className="lost" d={`M${lostAt[0] - 6} ${lostAt[1] - 14}l12 12m0-12l-12 12`} />}
+    </g>
   ));
 }
 
-function ShapeView({ shape }: { readonly shape: Shape }) {
-  const { action, health, height, kind, labels, name, toggle, width, x, y } = shape;
+interface ShapeProps {
+  readonly shape: Shape;
+  /** Equal for equal shapes. */
+  readonly look: string;
+  /** Whether the drawing was on screen before this shape. */
+  readonly isNew: { readonly current: boolean };
+}
+
+const ShapeView = memo(
+  function ShapeView({ isNew, shape }: ShapeProps) {
+    const { action, from, health, height, kind, labels, looks, name, toggle, width, x, y } = shape;
+    const group = useRef<SVGGElement>(null);
+    const arrival = useRef(from && [from, [x, y]]);
+    useLayoutEffect(() => {
+      if (!arrival.current || !isNew.current || matchMedia('(prefers-reduced-motion: reduce)').matches) return;
+      const [start, end] = arrival.current.map(([left, top]) => `translate(${left}px, ${top}px)`);
+      const frames = [
+        { transform: start, opacity: 0 },
+        { transform: start, opacity: 1, offset: 0.3 },
+        { transform: end },
+      ];
+      group.current?.animate(frames, { duration: arrivalMs, easing: 'ease-in-out' });
+    }, [isNew]);
+    return (
+      <g ref={group} className={`shape ${kind} ${health} ${looks}`} transform={`translate(${x} ${y})`}>
+        <Body {...shape} />
+        {labels.map((label, index) => (
+          <LabelView key={index} {...label} isInside={label.y < height} isHidden={action !== undefined} />
+        ))}
+        {name && <title>{name}</title>}
+        {action && <Target action={action} name={name} width={width - (toggle ? targetSize : 0)} height={height} />}
+        {toggle && <Switch {...toggle} x={width - targetSize} height={height} isLow={width < 150} />}
+      </g>
+    );
+  },
+  (before, after) => before.look === after.look,
+);
+
+function Body({ fill = 0, height, kind, width }: Shape) {
+  if (kind === 'row') return null;
+  if (kind === 'pod') {
+    const points = hexagon({ width, height }).join(' ');
+    return (
+      <>
+        <polygon className="body" points={points} />
+        <polygon className={`level level-${Math.round(fill * 3)}`} points={points} />
+      </>
+    );
+  }
+  if (kind === 'tag')
+    return <path className="body" d={`M0 0H${width - 11}l11 11V${height}H0ZM${width - 11} 0v11h11`} />;
+  const isRound = kind === 'pill' || kind === 'visitor' || kind === 'copy' || kind === 'bar';
+  const rx = isRound ? Math.min(height / 2, 26) : Math.min(kind === 'part' ? 7 : 11, width / 4);
+  return (
+    <>
+      <rect className="body" width={width} height={height} rx={rx} />
+      {kind === 'bar' && <rect className="level" width={width * fill} height={height} rx={rx} />}
+    </>
+  );
+}
+
+function LabelView({
+  anchor,
+  font,
+  isHidden,
+  isInside,
+  text,
+  tone,
+  x,
+  y,
+}: Label & { readonly isHidden: boolean; readonly isInside: boolean }) {
+  const className = `${font}${tone ? ` toned ${tone}` : ''}${isInside ? ' inside' : ''}`;
+  return (
+    <text className={className} x={x} y={y} textAnchor={anchor} aria-hidden={isHidden || undefined}>
+      {text}
+    </text>
+  );
+}
+
+function usePressing(action: Action) {
   const { act } = useHost();
-  const pressing = (pressed: Action) => ({
+  return {
     tabIndex: 0,
-    onClick: () => act(pressed),
+    onClick: () => act(action),
     onKeyDown(event: KeyboardEvent) {
       if (event.key !== 'Enter' && event.key !== ' ') return;
       event.preventDefault();
-      act(pressed);
+      act(action);
     },
-  });
+  };
+}
+
+function Target({ action, name, ...size }: Pick<Shape, 'height' | 'name' | 'width'> & { readonly action: Action }) {
+  return <rect className="target" role="button" aria-label={name} {...size} rx={9} {...usePressing(action)} />;
+}
+
+type SwitchProps = NonNullable<Shape['toggle']> & {
+  readonly x: number;
+  readonly height: number;
+  readonly isLow: boolean;
+};
+
+function Switch({ action, height, isLow, isOn, name, x }: SwitchProps) {
   return (
-    <g className={`shape ${kind} ${health}`} transform={`translate(${x} ${y})`}>
-      <rect className="body" width={width} height={height} rx={Math.min(kind === 'mark' ? 6 : 9, width / 4)} />
-      {labels.map(({ style, text, ...at }, index) => (
-        <text key={index} className={style} {...at} aria-hidden={action && true}>
-          {text}
-        </text>
-      ))}
-      {name && <title>{name}</title>}
-      {action && (
-        <rect
-          className="target"
-          role="button"
-          aria-label={name}
-          width={width - (toggle ? switchWidth : 0)}
-          height={height}
-          rx={9}
-          {...pressing(action)}
-        />
-      )}
-      {toggle && (
-        <g
-          className="switch"
-          role="switch"
-          aria-checked={toggle.isOn}
-          aria-label={toggle.name}
-          transform={`translate(${width - switchWidth} 0)`}
-          {...pressing(toggle.action)}
-        >
-          <rect className="target" width={switchWidth} height={height} rx={9} />
-          <g transform={`translate(11 ${height / 2 - (width > 150 ? 8 : 0)})`}>
-            <rect className="track" width={28} height={16} rx={8} />
-            <circle cx={8} cy={8} r={6} />
-          </g>
-        </g>
-      )}
+    <g
+      className="switch"
+      role="switch"
+      aria-checked={isOn}
+      aria-label={name}
+      transform={`translate(${x} 0)`}
+      {...usePressing(action)}
+    >
+      <rect className="target" width={targetSize} height={height} rx={9} />
+      <g transform={`translate(10 ${height / 2 - (isLow ? 0 : 8)})`}>
+        <rect className="track" width={28} height={16} rx={8} />
+        <circle cx={8} cy={8} r={6} />
+      </g>
     </g>
   );
 }

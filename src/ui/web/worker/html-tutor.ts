@@ -7,7 +7,7 @@ import { createFrameGate } from '../../ink/frame-gate.ts';
 import { textInSight } from '../../ink/input/copy.ts';
 import { createTheme } from '../../ink/theme.ts';
 import { noCluster } from '../../tutor/cluster/static-cluster.ts';
-import { type Demo, type DemoView, openDemo } from '../../tutor/demo/demo.ts';
+import { type Demo, type DemoViews, openDemo } from '../../tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../tutor/demo/demo-world.ts';
 import { openFirstScreen, startClock, startTalk } from '../../tutor/main-loop.ts';
 import type { TutorOptions } from '../../tutor/options.ts';
@@ -57,9 +57,10 @@ export function startHtmlTutor(
   };
   const home = () => {
     void loadDemo();
-    const view = demo?.view() ?? (readBuildOutput(files, DEMO_ASSET) as DemoView);
+    const { language } = session.state;
+    const view = demo?.view(language) ?? (readBuildOutput(files, DEMO_ASSET) as DemoViews)[language];
     const cluster = areLazyFilesLoaded() ? demo?.cluster : undefined;
-    return homeOf(view, look().allLessons, session.state.language, pixels, cluster);
+    return homeOf(view, look().allLessons, language, pixels, cluster);
   };
   const paint = () => {
     session.refresh();

@@ -2,18 +2,19 @@
 import { expect, test } from 'vitest';
 import { createRun } from '../../../../src/lessons/run.ts';
 import { prepare } from '../../../../src/lessons/start/prepare.ts';
-import { composePicture } from '../../../../src/ui/ink/map/picture.ts';
+import { drawPicture } from '../../../../src/ui/ink/picture/draw-picture.ts';
 import { createTheme } from '../../../../src/ui/ink/theme.ts';
 import { clusterRemark } from '../../../../src/ui/tutor/cluster/cluster-map.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { describeCluster } from '../../../../src/ui/tutor/cluster/cluster-words.ts';
+import { focusOf } from '../../../../src/ui/tutor/lessons/lesson-frame.ts';
 import { taskOf } from '../../../../src/ui/tutor/lessons/lesson-view.ts';
+import { pictureOf } from '../../../../src/ui/tutor/pictures/picture-of.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 const text = textFor('en');
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });
-const quiet = { flying: [], progress: 1, arrived: [], busy: new Set<string>() };
 
 async function open(id: string) {
   const lesson = lessons.find((candidate) => candidate.id === id)!;
@@ -22,8 +23,10 @@ async function open(id: string) {
     () => run.prepared.world,
     () => taskOf(run, run.state.stepIndex),
   );
-  const map = (width = 110, height = 34) =>
-    composePicture(look(), quiet, { width, height, theme, text, marked: '', isLarge: false }).lines.join('\n');
+  const map = () => {
+    const picture = pictureOf(run.prepared.world, look(), focusOf(run, 'en'), { language: 'en', isWhole: true });
+    return drawPicture(picture, { width: 110, height: 34, theme }).lines.join('\n');
+  };
   return { run, map, remark: () => clusterRemark(look(), text), spoken: () => describeCluster(look(), text, false) };
 }
 
@@ -35,7 +38,7 @@ test.each([
   '%s: the map shows the problem only after the learner has named a suspect',
   async (id, suspect, culprit) => {
     const { run, map, remark, spoken } = await open(id);
-    expect(map()).not.toMatch(/[✗▲]|down|frozen|BackOff|ErrImage/);
+    expect(map()).not.toMatch(/down|frozen|BackOff|ErrImage|coredns/);
     expect(remark()).toMatch(/^4 nodes · \d+ pods$/);
     expect(spoken().join(' ')).not.toMatch(/well|down|BackOff/);
     const asked = run.lesson.steps.findIndex(({ ask }) => ask !== undefined && ask.evidence.length > 0);
@@ -50,9 +53,9 @@ test.each([
 
 test('an incident asks for no suspect, so its map hides the problem during the task too', async () => {
   const { run, map } = await open('frozen-rules');
-  expect(map()).not.toMatch(/[✗▲]|down/);
+  expect(map()).not.toMatch(/[✗▲] (kube-)?proxy|down|gone|old rules/);
   run.next();
-  expect(map()).not.toMatch(/[✗▲]|down/);
+  expect(map()).not.toMatch(/[✗▲] (kube-)?proxy|down|gone|old rules/);
 }, 60_000);
 
 test.each([

@@ -9,7 +9,11 @@ import { standaloneTask } from '../../../../src/lessons/tasks.ts';
 import { textFor } from '../../../../src/ui/tutor/text/language.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 import { checkedSnapshot } from '../../../lessons/same-run.ts';
-import { expectPictureShowsRepair } from '../../tutor/pictures/before-and-after.ts';
+import {
+  expectPictureHidesAnswer,
+  expectPictureShowsProblem,
+  readingOf,
+} from '../../tutor/pictures/before-and-after.ts';
 import { openTutor } from '../open-tutor.ts';
 import { playByScreen } from '../screen-player.ts';
 import { expectWholeScreen } from '../work/whole-screen.ts';
@@ -20,7 +24,7 @@ for (const [index, lesson] of lessons.entries())
   test(`${lesson.id}: opens from its snapshot, is drawn right, and can be finished with what the screen shows`, async () => {
     const staged = await prepare(lesson);
     const snapshot = checkedSnapshot(staged.world);
-    if (standaloneTask(lesson)) await expectPictureShowsRepair(lesson, staged);
+    if (standaloneTask(lesson)) await expectPictureShowsProblem(lesson, staged);
 
     // The tutor measures its own work and rests after it, which would make the play depend on the machine.
     vi.useFakeTimers({ toFake: ['performance'] });
@@ -33,13 +37,21 @@ for (const [index, lesson] of lessons.entries())
     await played.sees(textFor(language).lesson.step(1, lesson.steps.length));
     await played.settled();
 
+    await played.session.run?.observe();
+    const atStart = readingOf(played.session.cluster);
     const seen = new Set<number | undefined>();
     await playByScreen(played, language, (frame) => {
-      const step = played.session.state.lesson?.stepIndex;
+      const { cluster, state } = played.session;
+      const step = state.lesson?.stepIndex;
+      if (state.lesson) expectPictureHidesAnswer(lesson, state.lesson, cluster);
       expectWholeScreen(played, frame, !seen.has(step));
       seen.add(step);
     });
     expect(played.session.state.lesson).toMatchObject({ id: lesson.id, isFinished: true });
     expect(seen).toContain(lesson.steps.length - 1);
+    const atEnd = readingOf(played.session.cluster);
+    expect(atEnd.sentences).not.toEqual(atStart.sentences);
+    // A repair may leave a part broken for good, such as a machine that is lost, but it ends a problem.
+    if (standaloneTask(lesson)) expect(atEnd.problems).not.toEqual(expect.arrayContaining(atStart.problems));
     expect(played.bug()).toBeUndefined();
   }, 300_000);

@@ -41,12 +41,12 @@ function mustBePinned(scene: Scene): string[] {
 function expectPinned({ tutor }: OpenTutor, frame?: readonly string[]): void {
   const scene = tutor.scene();
   const { height, width } = scene.state;
-  const { main, textWidth, picture, pinned, prompt } = workPanes(scene);
+  const { main, picture, pinned, prompt } = workPanes(scene);
   const where = `${width}×${height} ${scene.state.language}:\n${withoutColours(main.map((row) => row.text).join('\n'))}`;
   expect(main.length, where).toBe(height - 2);
-  expect(Math.max(...main.map((row) => cells(row.text))), where).toBeLessThanOrEqual(width - textWidth);
+  expect(Math.max(...main.map((row) => cells(row.text))), where).toBeLessThanOrEqual(width);
   const rows = frame?.slice(-1 - prompt.length - pinned.length, -1 - prompt.length);
-  const shown = rows ? letters(rows.map((row) => withoutColours(row).slice(textWidth)).join('')) : lettersOf(pinned);
+  const shown = rows ? letters(rows.map((row) => withoutColours(row)).join('')) : lettersOf(pinned);
   for (const wanted of mustBePinned(scene)) expect(shown, where).toContain(wanted);
   if (height >= 24) expect(picture.length, where).toBeGreaterThan(1);
 }
@@ -57,9 +57,7 @@ function expectWholeText({ session, tutor }: OpenTutor): void {
   if (!lesson) return;
   const pages = reading.pages.map((_, page) => {
     session.send({ type: 'page.turn', page });
-    const { text, textWidth } = workPanes(tutor.scene());
-    // The strip of requests stands above the text, unless that has a column of its own.
-    return lettersOf(text.slice(Number(textWidth === 0 && lesson.picture?.requests !== undefined)));
+    return lettersOf(workPanes(tutor.scene()).text);
   });
   const whole = rendered(lesson.question ? splitQuestion(lesson.text)[0] : lesson.text, tutor.scene());
   // A table's cells are cut to its columns.
@@ -69,7 +67,7 @@ function expectWholeText({ session, tutor }: OpenTutor): void {
 
 /**
  * @param frame      the screen at 80×24
- * @param isNewStep  also check the step's text, and where Ink places the two columns of a wide screen
+ * @param isNewStep  also check the step's text, and where Ink places the rows of a large screen
  */
 export function expectWholeScreen(played: OpenTutor, frame: readonly string[], isNewStep: boolean): void {
   const { session } = played;

@@ -9,7 +9,7 @@ test('what does not exist yet is no problem, and a goal adds no chain', async ()
   const { says } = await openScene('single');
   const goal = { kind: 'exists', target: 'secret/other' } as const;
   const said = await says(lessonWith([goal], { mode: 'learn', picture: ['pod/web', 'containers'] }));
-  expect(said).toContain('pod web: missing');
+  expect(said).toContain('Pod web: missing');
   expect(said).not.toMatch(/Problem|other/);
 });
 
@@ -21,13 +21,15 @@ test('a ConfigMap shows its values and a Secret only its keys, and each whether 
     'kubectl create configmap day --from-literal=A=tea',
     'kubectl create secret generic db --from-literal=B=x',
   );
-  expect(await says(settings)).toMatch(/A=tea.*not used/);
+  expect(await says(settings)).toMatch(/not used, A=tea/);
   await run('kubectl set env deployment/web --from=configmap/day');
-  expect(await says(settings)).toContain('used by');
-  expect(await says(secret)).toMatch(/key B\b.*not used/);
+  expect(await says(settings)).toContain('in use');
+  await run('kubectl patch configmap day -p \'{"data":{"A":"coffee"}}\'');
+  expect(await says(settings)).toContain('Problem: ConfigMap day: outdated in 1 pod');
+  expect(await says(secret)).toMatch(/not used, key B\b/);
   await run('kubectl set env deployment/web --from=secret/db');
   await run('kubectl delete secret db');
-  expect(await says(secret)).toMatch(/missing.*Problem.*needed by/);
+  expect(await says(secret)).toMatch(/Problem: Secret db: missing/);
 });
 
 test('labels, probes and resources are those of the newest pod', async () => {

@@ -1,9 +1,10 @@
 import { expect, test } from 'vitest';
 import type { Predicate } from '../../../../src/lessons/lesson.ts';
 import { describePicture } from '../../../../src/ui/tutor/pictures/describe-picture.ts';
-import { componentOf, pictureOf } from '../../../../src/ui/tutor/pictures/lesson-picture.ts';
+import { componentOf } from '../../../../src/ui/tutor/pictures/subject-id.ts';
 import { inspect } from '../../../../src/ui/tutor/xray/inspect.ts';
-import { lessonWith, openScene } from './scene.ts';
+import { drawPicture } from '../../../../src/ui/web/drawing/draw-picture.ts';
+import { lessonWith, openScene, pictureNow } from './scene.ts';
 
 const web = 'kubectl create deployment web --image=nginx:1.27 --replicas=2';
 const client = 'kubectl run client --image=busybox:1.36 -- sleep infinity';
@@ -15,13 +16,14 @@ test('a Service shows its selector beside the labels only after the secret, and 
   const { run, says, world } = await openScene();
   const lesson = lessonWith([reach]);
   await run(web, client, 'kubectl expose deployment web --port=80 --selector=app=wbe');
-  expect(await says(lesson, true)).toContain('no endpoints');
-  expect(await says(lesson, true)).not.toMatch(/wbe|refused/);
-  expect(await says(lesson)).toMatch(/refused.*selector app=wbe.*no endpoints.*label app=web/);
-  const [untested] = pictureOf(world, lesson, { isSecret: false, language: 'en', goals: {} }).chains;
-  expect(untested?.[0]?.link).toMatchObject({ health: 'unrevealed' });
+  expect(await says(lesson, true)).toContain('Problem: client: fails');
+  expect(await says(lesson, true)).not.toMatch(/wbe|refused|endpoints/);
+  expect(await says(lesson)).toMatch(/refused.*no endpoints, selector app=wbe.*2 pods of web: Ready, app=web/);
+  const wires = async () => (await pictureNow(world, lesson)).chains.flat().flatMap((card) => card.wires ?? []);
+  expect(await wires()).toEqual([]);
   await run('kubectl set selector service web app=web');
   expect(await says(lesson)).toMatch(/answers.*2 endpoints/);
+  expect((await wires()).map(({ health }) => health)).toEqual(['good', 'good']);
   expect(await says(lesson)).not.toContain('Problem');
 });
 
@@ -36,11 +38,11 @@ test('the rules of a node without kube-proxy go out of date', async () => {
   const { run, says } = await openScene();
   const lesson = lessonWith([reach], { track: 'proxy' });
   await run(web, client, 'kubectl expose deployment web --port=80');
-  expect(await says(lesson)).toMatch(/rules node-\d: to 2 pods/);
+  expect(await says(lesson)).toMatch(/kube-proxy node-\d: rules up to date/);
   await run('kubectl delete daemonset kube-proxy -n kube-system');
   await run('kubectl scale deployment web --replicas=3');
-  expect(await says(lesson)).toContain('out of date, kube-proxy down');
-  expect(await says(lesson, true)).not.toMatch(/out of date|down/);
+  expect(await says(lesson)).toContain('old rules, down');
+  expect(await says(lesson, true)).not.toMatch(/old rules|down/);
 });
 
 test('a rollout shows the new and the old ReplicaSet, and the image that cannot be pulled', async () => {
@@ -48,7 +50,7 @@ test('a rollout shows the new and the old ReplicaSet, and the image that cannot 
   await run(web);
   expect(await says(lessonWith([twoReady]))).not.toContain('Problem');
   await run('kubectl set image deployment web nginx=ngnix:1.27');
-  expect(await says(lessonWith([twoReady]))).toMatch(/2 ReplicaSets: new 0\/1, old 2\/2.*Problem: 3 pods: 1 .*ngnix/);
+  expect(await says(lessonWith([twoReady]))).toMatch(/cannot pull, ngnix.*Problem: 1 pod of web.*new 0\/1, old 2\/2/);
 });
 
 test('a container shows its exit code only after the secret', async () => {
@@ -64,8 +66,10 @@ test('each node says why a pod does not fit it', async () => {
   await run('kubectl taint node node-1 busy:NoSchedule', 'kubectl cordon node-2', `${web} --replicas=0`);
   await run('kubectl set resources deployment web --requests=cpu=6', 'kubectl scale deployment web --replicas=2');
   const lesson = lessonWith([twoReady], { track: 'scheduler' });
-  expect(await says(lesson)).toMatch(/needs 6 CPU.*no node.*node-1: taint.*node-2: cordoned.*node-3: [\d.]+ CPU free/);
-  expect(await says(lesson, true)).not.toMatch(/taint|CPU/);
+  expect(await says(lesson)).toMatch(
+    /Pending, needs 6 CPU.*node-1: taint busy.*node-2: cordoned.*node-3: [\d.]+ CPU free/,
+  );
+  expect(await says(lesson, true)).not.toMatch(/taint|CPU|cordoned/);
 });
 
 test('a claim is drawn with the volume that it does not match', async () => {
@@ -77,7 +81,7 @@ test('a claim is drawn with the volume that it does not match', async () => {
   const volume = 'accessModes: [ReadWriteOnce], capacity: { storage: 1Gi }, hostPath: { path: /data }';
   await run(create('PersistentVolume', volume), claim('ReadWriteMany'));
   const lesson = lessonWith([], { picture: ['pvc/data'] });
-  expect(await says(lesson)).toMatch(/Pending, ReadWriteMany.*not bound.*Available, ReadWriteOnce/);
+  expect(await says(lesson)).toMatch(/Pending, ReadWriteMany.*Available, ReadWriteOnce/);
   await run('kubectl delete pvc data', claim('ReadWriteOnce'));
   expect(await says(lesson)).not.toContain('Problem');
 });
@@ -88,7 +92,7 @@ test('access needs a binding, a role and a rule', async () => {
   const lesson = lessonWith([{ kind: 'canI', ...asked, allowed: true }]);
   expect(await says(lesson)).toContain('RoleBinding: none for ines');
   await run('kubectl create rolebinding ines --role=reader --user=ines');
-  expect(await says(lesson)).toContain('Role: missing');
+  expect(await says(lesson)).toContain('Role reader: missing');
   await run('kubectl create role reader --verb=get --resource=pods');
   expect(await says(lesson)).toMatch(/no rule.*forbidden/);
   expect(await says(lesson, true)).not.toContain('no rule');
@@ -100,18 +104,18 @@ test('access needs a binding, a role and a rule', async () => {
 test('the members of etcd show who leads and who is down', async () => {
   const { run, says } = await openScene('ha');
   const lesson = lessonWith([{ kind: 'etcdHealthy', members: 3 }]);
-  expect(await says(lesson)).toMatch(/^etcd: 3 of 3 members.*leader, term \d/);
+  expect(await says(lesson)).toMatch(/^etcd: 3 of 3 vote, term \d+\. etcd on cp-\d: leader/);
   await run(stop('cp-2', 'etcd'), stop('cp-3', 'etcd'));
   expect(await says(lesson)).toMatch(/no leader.*cp-2: down.*cp-3: down/);
   expect(await says(lesson, true)).not.toContain('down');
 });
 
-test('a scheduler that is down has no watch, which stays secret', async () => {
+test('a scheduler that is down stays secret', async () => {
   const { run, says } = await openScene();
   const lesson = lessonWith([], { picture: ['watches'] });
   expect(await says(lesson)).not.toContain('Problem');
   await run(stop('cp-1', 'kube-scheduler'));
-  expect(await says(lesson)).toMatch(/scheduler: down.*no watch.*From controllers to API server: watch/);
+  expect(await says(lesson)).toMatch(/Problem: scheduler: down\. controllers: running/);
   expect(await says(lesson, true)).not.toContain('Problem');
 });
 
@@ -121,7 +125,7 @@ test('the X-ray opens at the kubelet of a node only once kubectl shows that node
   expect(componentOf(world, lesson)).toBe('cp-1/kubelet');
   await run('ssh node-2 systemctl stop kubelet');
   expect(componentOf(world, lesson)).toBe('node-2/kubelet');
-  expect(await says(lesson)).toContain('node-2: NotReady, kubelet down');
+  expect(await says(lesson)).toMatch(/node-2: NotReady.*kubelet on node-2: down/);
   expect(await says(lesson, true)).not.toContain('kubelet');
 });
 
@@ -131,7 +135,9 @@ test('an object is drawn with its owner, a cause only after the secret, and an u
   expect(await says(mirror)).toMatch(/^Node node-1: Ready\. Lease node-1/);
   await run('kubectl create configmap menu');
   const lesson = lessonWith([], { picture: ['cause:configmap/menu', 'sausage', 'sausage/a/b'] });
-  expect(await says(lesson)).toBe('ConfigMap menu. Problem: sausage: missing. Problem: sausage b: missing.');
+  expect(await says(lesson)).toMatch(
+    /^ConfigMap menu: not used.* Problem: sausage: missing. Problem: sausage b: missing.$/,
+  );
   expect(await says(lesson, true)).not.toContain('menu');
 });
 
@@ -151,20 +157,54 @@ test('every entry is drawn when objects are gone and the control plane is down',
   const kinds = 'pod pods service ingress gateway httproute rules deployment cronjob node pvc release etcd'.split(' ');
   const odd = ['', '/', '://', 'http://node-1:1', 'pods/=(', 'constructor/x', '\x1b[2J/\n'];
   const entries = [...words, ...odd, ...kinds.flatMap((kind) => [kind, `${kind}/web`])];
-  const drawAll = () => {
+  const drawAll = async () => {
     for (const picture of entries.flatMap((entry) => [[entry], [entry, 'nodes'], ['pod/client', 'rules', entry]])) {
-      const lesson = lessonWith([reach, twoReady], { picture });
-      const drawn = pictureOf(world, lesson, { isSecret: false, language: 'es', goals: {} });
+      const lesson = lessonWith([twoReady], { picture });
+      const drawn = await pictureNow(world, lesson, false, 'es');
+      expect(JSON.stringify(drawPicture(drawn, { width: 720 }))).not.toMatch(/NaN|null/);
       expect(describePicture(drawn).join(' ')).not.toMatch(/undefined|NaN|[\x00-\x1f]/);
       for (const box of drawn.chains.flat()) expect(box.word === '').toBe(box.health === 'unrevealed');
       expect(inspect(world, componentOf(world, lesson))).toBeDefined();
     }
   };
   await run(web, client);
-  drawAll();
+  await drawAll();
   await run('kubectl delete nodes --all', 'kubectl delete service kube-dns -n kube-system');
   await run(stop('cp-1', 'kube-apiserver'), stop('cp-1', 'etcd'));
-  drawAll();
+  await drawAll();
   await run('ssh cp-1 rm -r /var/lib/etcd');
-  drawAll();
+  await drawAll();
+});
+
+test('a pod waits at the scheduler, and one that is wanted and does not exist is missing at its controller', async () => {
+  const { run, world } = await openScene();
+  await run(web, stop('cp-1', 'kube-scheduler'));
+  await run('kubectl scale deployment web --replicas=3');
+  await run(stop('cp-1', 'kube-controller-manager'));
+  await run('kubectl scale deployment web --replicas=5');
+  const { nodes, plane } = await pictureNow(world);
+  expect(nodes.flatMap(({ pods }) => pods.map(({ stage }) => stage))).toEqual(['ready', 'ready']);
+  expect(plane.waiting.map(({ group, stage }) => [group, stage])).toEqual([['web', 'waiting']]);
+  expect(plane.workloads).toMatchObject([{ name: 'web', missing: 2, word: 'wants 5, has 3' }]);
+});
+
+test('a container that outlives its kubelet and its pod is still on its node', async () => {
+  const { run, says } = await openScene('single');
+  await run('kubectl run web --image=nginx:1.27');
+  await run('ssh node-1 systemctl stop kubelet', 'kubectl delete pod web --force');
+  expect(await says()).toContain('Problem: pod web: still running');
+});
+
+test('a policy fences the pods that it selects', async () => {
+  const { run, world } = await openScene('single');
+  const policy =
+    '{ apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: { name: shut }, spec: { podSelector: { matchLabels: { app: web } } } }';
+  await run(web, client, `kubectl create -f - <<< '${policy}'`);
+  const { chains, nodes } = await pictureNow(world);
+  expect(chains.flat()).toMatchObject([{ shape: 'fence', word: 'fences 2 pods', detail: 'admits no one' }]);
+  expect(nodes[0]?.pods.map(({ group, isFenced }) => [group, isFenced])).toEqual([
+    ['', false],
+    ['web', true],
+    ['web', true],
+  ]);
 });

@@ -7,8 +7,9 @@ import type { Lesson, Predicate } from '../../../../src/lessons/lesson.ts';
 import type { RunState } from '../../../../src/lessons/run.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
+import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';
 import { describePicture } from '../../../../src/ui/tutor/pictures/describe-picture.ts';
-import { pictureOf } from '../../../../src/ui/tutor/pictures/lesson-picture.ts';
+import { pictureOf } from '../../../../src/ui/tutor/pictures/picture-of.ts';
 import { lessons } from '../../../lessons/all-lessons.ts';
 
 export function lessonWith(goals: readonly Predicate[], rest: Partial<Lesson> = {}): Lesson {
@@ -25,13 +26,23 @@ export function lessonWith(goals: readonly Predicate[], rest: Partial<Lesson> = 
 }
 
 /** The goals' states after one check of each. */
-export async function goalsNow(world: World, lesson: Lesson): Promise<RunState['goals']> {
+async function goalsNow(world: World, lesson: Lesson): Promise<RunState['goals']> {
   const states = [];
   for (const id of Object.keys(lesson.goals)) {
     const finding = await checkGoal(lesson, id, (predicate) => check(world, predicate));
     states.push([id, updatedGoal(unseen, finding, world.now, 0)]);
   }
   return Object.fromEntries(states);
+}
+
+/** The picture after one check of each goal; without a lesson, that of the whole cluster. */
+export async function pictureNow(world: World, lesson?: Lesson, isSecret = false, language: 'en' | 'es' = 'en') {
+  const view = createClusterReader(
+    () => world,
+    () => ({ isSecret, isOpen: true }),
+  )();
+  const focus = lesson && { lesson, isSecret, goals: await goalsNow(world, lesson) };
+  return pictureOf(world, view, focus, { language, isWhole: false });
 }
 
 export async function openScene(cluster = 'small') {
@@ -43,9 +54,7 @@ export async function openScene(cluster = 'small') {
       for (const line of lines) expect(await shell.runScript(line)).toMatchObject({ exitCode: 0 });
       world.advance(60_000_000);
     },
-    async says(lesson: Lesson, isSecret = false) {
-      const goals = await goalsNow(world, lesson);
-      return describePicture(pictureOf(world, lesson, { isSecret, language: 'en', goals })).join('\n');
-    },
+    says: async (lesson?: Lesson, isSecret = false) =>
+      describePicture(await pictureNow(world, lesson, isSecret)).join(' '),
   };
 }

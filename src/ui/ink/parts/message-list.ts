@@ -1,55 +1,44 @@
-/** Lists the messages shown on the map as text, newest first. */
+/** Lists the messages between the components as text, newest first. */
 
 import type { Hop } from '../../../sim/cluster/observe/hops.ts';
-import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
 import { formatMoment } from '../../tutor/format-time.ts';
-import { neutralise, wrap } from '../../tutor/line.ts';
+import { clip, neutralise } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { ClusterView } from '../../tutor/view.ts';
-import type { Style } from '../theme.ts';
-import type { Sketch } from './sketch.ts';
+import type { Scene } from '../scene.ts';
 
 const silenceUs = 5_000_000;
-/** Below this width, the text uses two rows and no time is shown. */
-const narrow = 50;
 
-export function drawMessageList(
-  sketch: Sketch,
-  view: ClusterView,
-  { flying, progress, arrived }: TrafficView,
-  top: number,
-  bottom: number,
-): void {
-  const { canvas, text } = sketch;
-  const once = programsOnce(view);
-  const wordsOf = (hops: readonly Hop[]) => hopWords(hops, text, once);
-  const isNarrow = canvas.width < narrow;
-  let y = top;
-  const write = (x: number, words: string, style: Style | undefined) => {
-    const [first = '', ...rest] = isNarrow && y + 1 < bottom ? wrap(words, canvas.width - x) : [words];
-    canvas.write(x, y++, first, style);
-    if (rest.length > 0) canvas.write(x, y++, rest.join(' '), style);
-  };
-  if (flying.length > 0 && progress < 1) {
-    canvas.write(1, y, '▸', 'heading');
-    write(3, wordsOf(flying), 'heading');
-  }
-  const isFlying = y > top;
+/** @param host  only the messages from or to this machine */
+export function messageLines(
+  { cluster, text, theme }: Pick<Scene, 'cluster' | 'text' | 'theme'>,
+  host: string | undefined,
+  width: number,
+  height: number,
+): string[] {
+  const traffic = cluster.traffic();
+  const isHere = ({ from, to }: Hop) => host === undefined || [from, to].some((id) => id.startsWith(`${host}/`));
+  const [flying, arrived] = [traffic.flying.filter(isHere), traffic.arrived.filter(isHere)];
+  const once = programsOnce(cluster.cluster());
+  const isFlying = flying.length > 0 && traffic.progress < 1;
+  const lines = isFlying ? [theme.paint('heading', `▸ ${hopWords(flying, text, once)}`)] : [];
   let index = arrived.length - 1;
   let laterUs = arrived.at(-1)?.atUs ?? 0;
-  while (index >= 0 && y < bottom) {
+  while (lines.length < height) {
     const hop = arrived[index--];
     // After a long pause, older messages are unrelated.
     if (!hop || laterUs - hop.atUs > silenceUs) break;
     laterUs = hop.atUs;
     const together: Hop[] = [hop];
     for (let other = arrived[index]; other && isTogether(hop, other); other = arrived[--index]) together.unshift(other);
-    const isNewest = !isFlying && y === top;
-    const time = isNarrow ? '' : `${formatMoment(hop.atUs)} `;
-    const used = canvas.write(1, y, `${isNewest ? '▸' : ' '} ${time}`, 'dim');
-    write(1 + used, wordsOf(together), isNewest && flying.length > 0 ? 'heading' : isNewest ? undefined : 'dim');
+    const [time, words] = [formatMoment(hop.atUs), hopWords(together, text, once)];
+    lines.push(
+      lines.length === 0 ? `${theme.paint('dim', `▸ ${time}`)} ${words}` : theme.paint('dim', `  ${time} ${words}`),
+    );
   }
-  if (y === top) canvas.write(1, y, text.map.quiet, 'dim');
+  return (lines.length > 0 ? lines : [theme.paint('dim', text.map.quiet)])
+    .slice(0, height)
+    .map((line) => clip(` ${line}`, width));
 }
 
 function isTogether(a: Hop, b: Hop): boolean {
@@ -57,7 +46,7 @@ function isTogether(a: Hop, b: Hop): boolean {
 }
 
 /** @returns for example `API server → kubelet node-2: Pod web-x is new` */
-export function hopWords(hops: readonly Hop[], text: Text, once: ReadonlySet<string>): string {
+function hopWords(hops: readonly Hop[], text: Text, once: ReadonlySet<string>): string {
   const [first] = hops;
   if (!first) return '';
   const listeners = [...new Set(hops.map(({ to }) => placeWords(to, text, once)))];
@@ -68,7 +57,7 @@ export function hopWords(hops: readonly Hop[], text: Text, once: ReadonlySet<str
 }
 
 /** Programs that run on only one machine, whose name can therefore be left out. */
-export function programsOnce({ nodes }: ClusterView): ReadonlySet<string> {
+function programsOnce({ nodes }: ClusterView): ReadonlySet<string> {
   const once = new Set<string>();
   const seen = new Set<string>();
   for (const { name } of nodes.flatMap(({ parts }) => parts)) {

@@ -1,5 +1,5 @@
 import { expect, test } from 'vitest';
-import { walk } from '../../../../src/ui/ink/map/walk.ts';
+import { walk } from '../../../../src/ui/ink/picture/walk.ts';
 
 const items = [
   { id: 'api', x: 40, y: 1, width: 20 },

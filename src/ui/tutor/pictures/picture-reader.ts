@@ -1,0 +1,44 @@
+/** Keeps the pictures of a running cluster, so that a screen is drawn again only when its picture has changed. */
+import type { World } from '../../../sim/cluster/world.ts';
+import { createMemo } from '../memo.ts';
+import type { Language } from '../text/language.ts';
+import type { ClusterProvider, ClusterView } from '../view.ts';
+import type { Focus } from './context.ts';
+import type { Picture } from './picture.ts';
+import { pictureOf } from './picture-of.ts';
+
+/**
+ * @param shown  the world on screen, which may be a past one
+ * @returns      a function that gives the same object while nothing in the picture changes
+ */
+export function createPictureReader(
+  shown: () => World,
+  viewNow: () => ClusterView,
+  focusNow: (language: Language) => Focus | undefined,
+): ClusterProvider['picture'] {
+  const [ofSubject, ofWhole] = [createKeeper(), createKeeper()];
+  return (language, isWhole = false) => {
+    const [world, view, focus] = [shown(), viewNow(), focusNow(language)];
+    const { kernel, inputs, now } = world;
+    // Heartbeats change nothing that cannot wait for the clock's next second.
+    const moment = [kernel, Math.floor(now / 1_000_000), kernel.trace.notableCount, inputs.length];
+    const keep = isWhole || !focus ? ofWhole : ofSubject;
+    return keep([...moment, view, focus, language], () => pictureOf(world, view, focus, { language, isWhole }));
+  };
+}
+
+const lastPast = createMemo<Focus>();
+
+/** The goals' requests were sent in the present, and say nothing about an earlier moment. */
+export function inThePast(focus: Focus): Focus {
+  return lastPast([focus], () => ({ ...focus, goals: {} }));
+}
+
+function createKeeper(): (inputs: readonly unknown[], make: () => Picture) => Picture {
+  const [byInputs, byContent] = [createMemo<Picture>(), createMemo<Picture>()];
+  return (inputs, make) =>
+    byInputs(inputs, () => {
+      const picture = make();
+      return byContent([JSON.stringify(picture)], () => picture);
+    });
+}

@@ -1,0 +1,139 @@
+/** Objects that pods use or that apply to them, with a wire to each of these pods: ConfigMaps, Secrets, claims and NetworkPolicies. */
+
+import { isOver, objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import { claimNameOf } from '../../../sim/k8s/api/pods/pod-claims.ts';
+import { matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
+import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import {
+  broken,
+  card,
+  fullTarget,
+  good,
+  linked,
+  listAt,
+  named,
+  off,
+  type PictureContext,
+  textAt,
+  warning,
+} from './context.ts';
+import { objectCard } from './objects.ts';
+import { type Card, isTrouble } from './picture.ts';
+import { light, podKey } from './subject.ts';
+import { lightPods, wiresTo } from './workloads.ts';
+
+interface Use {
+  readonly target: string;
+  /** A variable keeps the value that it had when its container started. */
+  readonly isVariable: boolean;
+}
+
+export function usesOf(pod: Pod): Use[] {
+  const { spec, metadata } = pod;
+  const use = (kind: string, name: string | undefined, isVariable: boolean) =>
+    name ? [{ target: `${kind}/${metadata.namespace}/${name}`, isVariable }] : [];
+  const variables = (kind: 'configMap' | 'secret') =>
+    [...(spec.initContainers ?? []), ...spec.containers]
+      .flatMap((container) => [
+        ...listAt(container, 'envFrom').map((each) => textAt(each, `${kind}Ref.name`)),
+        ...listAt(container, 'env').map((each) => textAt(each, `valueFrom.${kind}KeyRef.name`)),
+      ])
+      .flatMap((name) => use(kind.toLowerCase(), name, true));
+  return [
+    ...variables('configMap'),
+    ...variables('secret'),
+    ...(spec.volumes ?? []).flatMap((volume) => [
+      ...use('configmap', textAt(volume, 'configMap.name'), false),
+      ...use('secret', textAt(volume, 'secret.secretName'), false),
+      ...use('persistentvolumeclaim', claimNameOf(pod, volume), false),
+    ]),
+  ];
+}
+
+function usersOf(context: PictureContext, target: string): Pod[] {
+  const wanted = fullTarget(target);
+  const pods = context
+    .all('Pod', partsOfTarget(target).namespace)
+    .filter((pod) => !isOver(pod) && usesOf(pod).some((use) => use.target === wanted));
+  lightPods(context, pods);
+  return pods;
+}
+
+/** A ConfigMap or a Secret. */
+export function settingCard(context: PictureContext, target: string): Card {
+  const { isSecret, words, world } = context;
+  const pods = usersOf(context, target);
+  const own = objectCard(context, target);
+  const object = objectNamed(world.kernel.state, target);
+  if (isSecret) return own;
+  if (!object) return { ...own, ...(pods.length > 0 && broken(words.missing)), wires: wiresTo(pods, 'broken') };
+  const changedAt =
+    (object.metadata.managedFields ?? [])
+      .map((each) => textAt(each, 'time'))
+      .sort()
+      .at(-1) ?? '';
+  const stale = pods.filter(
+    (pod) =>
+      usesOf(pod).some((use) => use.isVariable && use.target === own.key) &&
+      (textAt(pod, 'status.containerStatuses.0.state.running.startedAt') || changedAt) < changedAt,
+  );
+  const state =
+    stale.length > 0
+      ? warning(words.outdatedIn(words.pods(stale.length)))
+      : pods.length > 0
+        ? good(words.used)
+        : off(words.notUsed);
+  const fresh = pods.filter((pod) => !stale.includes(pod));
+  return { ...own, ...(!isTrouble(own) && state), wires: [...wiresTo(fresh), ...wiresTo(stale, 'warning')] };
+}
+
+/** Claim → class → volume. */
+export function claimCards(context: PictureContext, target: string): Card[] {
+  const { words, isSecret, subject } = context;
+  const { namespace, name } = partsOfTarget(target);
+  const claim = named(context.all('PersistentVolumeClaim', namespace), name);
+  const users = usersOf(context, target);
+  const wires = wiresTo(users, claim?.spec.volumeName ? 'unrevealed' : 'broken');
+  if (!claim || isSecret) return [objectCard(context, target, { wires })];
+  const { storageClassName, volumeName } = claim.spec;
+  const modesOf = (object: KubeObject) => listAt(object, 'spec.accessModes').join(',');
+  // Most classes create no volume until a pod uses the claim.
+  if (context.isBuilding && !volumeName && users.length === 0) return [objectCard(context, target, off('Pending'))];
+  for (const { metadata, spec } of users)
+    if (!spec.nodeName && !volumeName) light(subject.pods, podKey(metadata), { detail: words.needs('PVC') });
+  const own = objectCard(context, target, { detail: modesOf(claim), wires });
+  const volumes = context.all('PersistentVolume');
+  const bound = named(volumes, volumeName);
+  const sameClass = volumes.filter(({ spec }) => (spec.storageClassName ?? '') === (storageClassName ?? ''));
+  const volume = bound ?? sameClass.find(({ status }) => status?.phase !== 'Bound');
+  const storageClass = objectCard(context, `storageclass/${storageClassName}`);
+  // Volumes that were made by hand match by the name of a class that need not exist.
+  const hasClass = !!storageClassName && (storageClass.id !== undefined || volume === undefined);
+  const last = volume
+    ? {
+        ...objectCard(context, `pv/${volume.metadata.name}`, { detail: modesOf(volume) }),
+        name: volume.metadata.name.replace(/^(pvc-.{4}).{32}$/, '$1…'),
+      }
+    : card('tag', '', 'PV', { ...broken(words.none), detail: storageClassName ? '' : words.noClass });
+  const link = bound ? 'unrevealed' : 'broken';
+  return linked(hasClass ? [own, { ...storageClass, link }, last] : [{ ...own, link }, last]);
+}
+
+export function podsOfPolicy(context: PictureContext, target: string): Pod[] {
+  const { namespace, name } = partsOfTarget(target);
+  const policy = named(context.all('NetworkPolicy', namespace), name);
+  const selector = policy && selectorOf(policy.spec.podSelector ?? {});
+  return selector
+    ? context.all('Pod', namespace).filter(({ metadata }) => matchesSelector(selector, metadata.labels))
+    : [];
+}
+
+export function policyCard(context: PictureContext, target: string): Card {
+  const { isSecret, subject, words } = context;
+  const own = objectCard(context, target, { shape: 'fence' });
+  if (isSecret || own.id === undefined) return own;
+  const pods = podsOfPolicy(context, target);
+  lightPods(context, pods);
+  for (const { metadata } of pods) subject.fenced.add(podKey(metadata));
+  return isTrouble(own) ? own : { ...own, ...(pods.length > 0 ? good : off)(words.fences(words.pods(pods.length))) };
+}

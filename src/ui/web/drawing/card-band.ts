@@ -1,0 +1,142 @@
+/** Lays out a visitor's requests, and chains of cards in rows. */
+import { type Card, type Chain, isTrouble, type Requests } from '../../tutor/pictures/picture.ts';
+import {
+  arrowhead,
+  bottomOf,
+  elbow,
+  type Font,
+  fitted,
+  type Label,
+  leftOf,
+  lineHeight,
+  pathOf,
+  type Rectangle,
+  rightOf,
+  stateWords,
+  targetSize,
+  topOf,
+  widthOf,
+} from './drawing.ts';
+import { plainShape, type Sketch, shapeOf, switchRoom, toggleOf } from './sketch.ts';
+
+const rowGap = 16;
+
+/** @returns the y below the strip */
+export function drawRequests({ isNarrow, shapes, width, words }: Sketch, { answered, count, name }: Requests): number {
+  const [size, step] = isNarrow ? [10, 12.5] : [17, 20];
+  const title = fitted(width / 5, 'title', name);
+  const left = widthOf(title, 'title') + 8;
+  const okWidth = widthOf(words.answered(99), 'title');
+  const right = okWidth + widthOf(words.lost(99), 'title');
+  const slots = Math.floor((width - left - right - 8) / step);
+  const shown = answered.slice(-slots);
+  const lost = shown.filter((isAnswered) => !isAnswered).length;
+  const y = 11;
+  const labels: Label[] = [
+    { x: 0, y, text: title, font: 'title' },
+    { x: width - right, y, text: words.answered(shown.length - lost), font: 'title', tone: 'good' },
+    { x: width, y, text: words.lost(lost), font: 'title', tone: lost > 0 ? 'broken' : 'off', anchor: 'end' },
+  ];
+  shapes.push(plainShape('requests', 'row', { x: 0, y: 0, width, height: 2 * y }, { labels, looks: 'requests' }));
+  for (const [index, isAnswered] of shown.entries()) {
+    const area = { x: left + (slots - shown.length + index) * step, y: y - size / 2, width: size, height: size };
+    const cross: Label[] = isAnswered ? [] : [{ x: size / 2, y: size / 2, text: '✗', font: 'small', anchor: 'middle' }];
+    shapes.push(
+      plainShape(`request ${count - shown.length + index}`, 'mark', area, {
+        health: isAnswered ? 'good' : 'broken',
+        labels: cross,
+      }),
+    );
+  }
+  return 2 * y + 14;
+}
+
+type Line = readonly [text: string, font: Font, tone?: Card['health']];
+
+function linesOf(card: Card): Line[] {
+  const { detail, health, kind, name } = card;
+  const lines: Line[] = [
+    [`${kind} ${name}`.trim(), 'title'],
+    [stateWords(card), 'text', health],
+    [detail, 'mono'],
+  ];
+  return lines.filter(([text]) => text !== '');
+}
+
+/** Round ends and a folded corner need more room. */
+const marginOf = ({ shape }: Card, { isNarrow }: Sketch) =>
+  (shape === 'note' || shape === 'fence' ? 12 : 17) - 4 * Number(isNarrow);
+
+function cardWidth(sketch: Sketch, card: Card): number {
+  const text = Math.max(...linesOf(card).map(([line, font]) => widthOf(line, font)));
+  const toggle = toggleOf(sketch, card, '') ? switchRoom : 0;
+  return Math.min(
+    sketch.isNarrow ? sketch.width : sketch.width * 0.6,
+    Math.max(targetSize, text) + toggle + 2 * marginOf(card, sketch),
+  );
+}
+
+/** @returns the y below the cards. The chain with a Service comes last, because its wires go down from it */
+export function drawCards(sketch: Sketch, chains: readonly Chain[], top: number): number {
+  const gap = sketch.isNarrow ? 18 : 36;
+  const rank = (chain: Chain) => Number(chain.some(({ kind }) => kind === 'Service'));
+  const widthOfRow = (cards: readonly Card[]) => cards.reduce((sum, card) => sum + cardWidth(sketch, card) + gap, -gap);
+  const rows: Card[][] = [];
+  for (const chain of chains.toSorted((a, b) => rank(a) - rank(b)))
+    for (const [index, card] of chain.entries()) {
+      const row = rows.at(-1);
+      if (row && widthOfRow([...row, ...(index === 0 ? chain : [card])]) <= sketch.width) row.push(card);
+      else rows.push([card]);
+    }
+
+  let y = top;
+  let previous: { readonly card: Card; readonly area: Rectangle } | undefined;
+  for (const row of rows) {
+    const heightOf = (card: Card) =>
+      Math.max(sketch.switches ? targetSize + 2 : 0, 14 + lineHeight * linesOf(card).length);
+    const rowHeight = Math.max(...row.map(heightOf));
+    let x = (sketch.width - widthOfRow(row)) / 2;
+    for (const card of row) {
+      const area = {
+        x,
+        y: y + (rowHeight - heightOf(card)) / 2,
+        width: cardWidth(sketch, card),
+        height: heightOf(card),
+      };
+      drawCard(sketch, card, area);
+      if (previous?.card.link !== undefined) {
+        const way =
+          card === row[0]
+            ? elbow(bottomOf(previous.area), topOf(area), y - rowGap / 2)
+            : [rightOf(previous.area), leftOf(area)];
+        sketch.wires.push({ kind: 'request', health: previous.card.link, path: pathOf(way) });
+        sketch.wires.push({ kind: 'head', health: previous.card.link, path: arrowhead(way) });
+      }
+      previous = { card, area };
+      x += area.width + gap;
+    }
+    y += rowHeight + rowGap;
+  }
+  return rows.length === 0 ? top : y - rowGap;
+}
+
+function drawCard(sketch: Sketch, card: Card, area: Rectangle): void {
+  const lines = linesOf(card);
+  const room = area.width - (toggleOf(sketch, card, '') ? switchRoom : 0);
+  const labels = lines.map(
+    ([text, font, tone], row): Label => ({
+      x: room / 2,
+      y: area.height / 2 + (row - (lines.length - 1) / 2) * lineHeight,
+      text: fitted(room - marginOf(card, sketch), font, text),
+      font,
+      tone,
+      anchor: 'middle',
+    }),
+  );
+  const title = card.kind === 'kube-proxy' ? card.kind : `${card.kind} ${card.name}`.trim();
+  const shape = shapeOf(sketch, card, card.shape, area, labels, title);
+  const isAbsent = card.id === undefined && card.word === sketch.words.missing;
+  // Two chains may begin with the same visitor.
+  const key = sketch.shapes.some((each) => each.key === card.key) ? `${card.key} ${sketch.shapes.length}` : card.key;
+  sketch.shapes.push({ ...shape, key, looks: `${isTrouble(card) ? 'troubled' : ''}${isAbsent ? ' dashed' : ''}` });
+}

@@ -1,0 +1,87 @@
+/** The wires from cards to pods, and what travels: real requests along these wires, and real messages between the components. */
+import type { Hop } from '../../../sim/cluster/observe/hops.ts';
+import type { TrafficView } from '../../tutor/cluster/traffic-view.ts';
+import { recentHops } from '../../tutor/pictures/messages.ts';
+import type { Card, Chain, Trip } from '../../tutor/pictures/picture.ts';
+import { bottomOf, curveTo, type Flight, middleOf, type Point, pathOf, type Rectangle, topOf } from './drawing.ts';
+import type { Sketch } from './sketch.ts';
+
+const mostMessages = 12;
+
+/** Wires leave a card side by side, each on the side of its pod. */
+function wireBetween(card: Rectangle, pod: Rectangle, nodesTop: number): string {
+  const [[x, y], end] = [bottomOf(card), topOf(pod)];
+  const spread = Math.min(card.width / 2 - 22, 30);
+  const start: Point = [x + Math.max(-spread, Math.min(spread, (end[0] - x) / 8)), y];
+  const door: Point = [end[0], nodesTop];
+  return `${curveTo(start, door)}L${end.join(' ')}`;
+}
+
+export function drawWires(sketch: Sketch, cards: readonly Card[], nodesTop: number): void {
+  for (const { key, shape, wires = [] } of cards)
+    for (const { health, to } of wires) {
+      const [card, pod] = [sketch.places.get(key), sketch.places.get(to)];
+      // A pod that waits at the scheduler is too far away.
+      const isOnNode = sketch.frames.some(({ kind, y, height }) => kind === 'node' && pod && pod.y < y + height);
+      if (!card || !pod || !isOnNode) continue;
+      sketch.wires.push({
+        kind: shape === 'pill' ? 'request' : 'use',
+        health,
+        path: `M${wireBetween(card, pod, nodesTop).slice(1)}`,
+      });
+    }
+}
+
+export function flightOfTrip({ places }: Sketch, chains: readonly Chain[], trip: Trip, nodesTop: number): Flight[] {
+  const { from = '', isAnswered, key, to = '', via = '' } = trip;
+  const [caller, card, pod] = [places.get(from), places.get(via), places.get(to)];
+  const chain = chains.find((cards) => cards.some((each) => each.key === via)) ?? [];
+  const keys = chain.map((each) => each.key);
+  const passed = keys.includes(from) ? keys.slice(keys.indexOf(from), keys.indexOf(via) + 1) : [];
+  const points = passed.flatMap((each) => places.get(each) ?? []).map(middleOf);
+  const start = points.length > 0 ? undefined : (caller ?? card);
+  const last = card ?? caller;
+  if (!last || (!pod && points.length < 2 && (!caller || !card))) return [];
+  const toCard = start
+    ? pathOf([middleOf(start)]) + (caller && card ? curveTo(middleOf(caller), middleOf(card)) : '')
+    : pathOf(points, 0);
+  const onward = !pod ? '' : last.y < nodesTop ? wireBetween(last, pod, nodesTop) : curveTo(middleOf(last), topOf(pod));
+  const lostAt = isAnswered ? undefined : pod ? topOf(pod) : bottomOf(last);
+  return [{ key, path: toCard + onward, health: isAnswered ? 'good' : 'broken', turn: 0, lostAt }];
+}
+
+/** All messages pass the API server, except those between the members of etcd. */
+function wayOfHop({ places, ways }: Sketch, { from, to }: Hop): readonly Point[] {
+  const wayOf = (id: string) => ways.get(id) ?? ways.get(`node/${id.split('/')[0]}`);
+  const [there, back] = [wayOf(from), wayOf(to)];
+  if (there && back && (there.length === 0 || back.length === 0)) return [...there, ...back.toReversed()];
+  return there === back ? [from, to].flatMap((id) => places.get(id) ?? []).map(middleOf) : [];
+}
+
+export function flightsOfMessages(sketch: Sketch, traffic: TrafficView): Flight[] {
+  const flightOf = (hop: Hop, key: string, rest: Pick<Flight, 'isSlow' | 'turn'>): Flight[] => {
+    const way = wayOfHop(sketch, hop);
+    return way.length < 2
+      ? []
+      : [{ key: `${key} ${hop.from}>${hop.to}`, path: pathOf(way), health: 'working', ...rest }];
+  };
+  const { beat, flying } = traffic;
+  if (flying.length > 0) {
+    const flights = flying.flatMap((hop) =>
+      flightOf(hop, `${beat?.index} ${hop.act} ${hop.object}`, { turn: 0, isSlow: beat !== undefined }),
+    );
+    // The lit wire shows the hop also where nothing may move.
+    for (const { path } of flights) sketch.wires.push({ kind: 'request', health: 'working', path });
+    return flights;
+  }
+  const pairs = new Map(
+    recentHops(traffic)
+      .toReversed()
+      .map((hop) => [`${hop.from}>${hop.to}`, hop]),
+  );
+  return [...pairs.values()]
+    .toSorted((a, b) => a.atUs - b.atUs)
+    .flatMap((hop) => flightOf(hop, String(hop.atUs), { turn: 0 }))
+    .slice(0, mostMessages)
+    .map((flight, turn) => ({ ...flight, turn }));
+}
