@@ -45,6 +45,7 @@ test('--out writes a page with the chosen lesson, and does not overwrite another
   const [out, other] = [folder(), folder()];
   expect(built('web', '--out', out, '--lesson', 'first-look').status).toBe(0);
   expect(readdirSync(out).sort()).toEqual([
+    '404.html',
     expect.stringMatching(/^app-/),
     'docs',
     'en',

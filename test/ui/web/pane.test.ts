@@ -55,6 +55,17 @@ inBrowser('the timeline marks a command and a fault as they happen, and a pin le
   await button(/^Pause$/).waitFor();
 });
 
+inBrowser('the tab for why asks before it gives the answer of a lesson away', async () => {
+  const learner = await visit(`${await serveWeb()}#lesson=service-selector`);
+  const tab = learner.page.getByRole('tab', { name: 'Why?' });
+  await learner.isInLesson();
+  await tab.click();
+  expect(await learner.sees('gives the whole answer away')).not.toContain('Why: ');
+  await tab.click();
+  await isOn(learner, 'Why?');
+  await learner.sees(/Why: [\s\S]*selector/);
+});
+
 inBrowser('the pane has the room until output needs it', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`);
   await learner.isInLesson();

@@ -1,25 +1,12 @@
 /** The views of the whole cluster, of one machine, of the trace and of the causes of a problem. */
 
-import type { TraceRow } from '../../../sim/cluster/observe/trace.ts';
 import { clusterRemark } from '../../tutor/cluster/cluster-map.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
 import { traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { formatMoment, formatTime } from '../../tutor/format-time.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
-import {
-  type Content,
-  dim,
-  key,
-  line,
-  linked,
-  type Span,
-  signed,
-  strong,
-  subtitle,
-  table,
-  tree,
-} from './data-blocks.ts';
+import { type Content, dim, key, line, linked, signed, strong, subtitle, table, tree } from './data-blocks.ts';
 import { wholeFigureOf } from './figure.ts';
 import type { Block, Sheet } from './frame.ts';
 import { backButton, filterField, type PageScene, xrayOf } from './parts.ts';
@@ -74,14 +61,14 @@ function machineSheet(scene: PageScene): Sheet {
   };
 }
 
-const traceStyles: Readonly<Record<TraceRow['kind'], Span['style']>> = {
+const traceStyles = {
   call: undefined,
   event: 'dim',
   fault: 'broken',
   input: 'key',
   note: 'dim',
   state: 'good',
-};
+} as const;
 
 /** Begins at the learner's last change, if there is one. A filter searches all rows. */
 export function traceSheet(scene: PageScene): Sheet {

@@ -4,8 +4,9 @@ import type { Click } from '../../ink/rows.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
 import type { Language } from '../../tutor/text/language.ts';
+import type { MarkKind } from '../../tutor/view.ts';
 import type { TabId } from '../../tutor/xray/inspection.ts';
-import type { ChartBlock } from '../chart/blocks.ts';
+import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
@@ -13,9 +14,7 @@ import type { DataBlock } from './data-blocks.ts';
 import type { Heading } from './heading.ts';
 import type { Tool } from './menu.ts';
 import type { PageBlock } from './page-blocks.ts';
-import type { Clock, Pane, PaneTab } from './pane.ts';
 import type { Rich } from './rich.ts';
-import type { TrackBlock } from './timeline.ts';
 
 /** The worker sends a part only when it has changed, and the page then redraws only that part. */
 export interface Frame {
@@ -156,6 +155,49 @@ export interface Work {
   readonly verdicts?: readonly Verdict[];
   readonly buttons: readonly Button[];
   readonly isZoomed?: boolean;
+}
+
+export type PaneTab = 'scene' | 'timeline' | 'trace' | 'why' | 'xray';
+
+export interface Pane {
+  readonly tab: PaneTab;
+  readonly tabs: readonly { readonly id: PaneTab; readonly label: string }[];
+  /** Switches between a lesson's scene and the whole cluster. */
+  readonly scope: Button | undefined;
+  /** The short cuts of the open view, as the keymap names them. */
+  readonly keys: readonly string[];
+}
+
+export interface Clock {
+  readonly label: string;
+  readonly isPaused: boolean;
+  readonly speed: string;
+  readonly buttons: Readonly<Record<'faster' | 'oneEvent' | 'pause' | 'rewind' | 'seek' | 'slower', Button>>;
+}
+
+export interface TrackBlock {
+  readonly kind: 'track';
+  readonly fromUs: number;
+  readonly toUs: number;
+  readonly label: string;
+  readonly atUs: number;
+  /** The beginning, the chosen moment and the end, as text. */
+  readonly times: readonly [from: string, at: string, to: string];
+  readonly pins: readonly Pin[];
+  /** What the cluster did by itself. */
+  readonly ticks: readonly Pick<Pin, 'kind' | 'share'>[];
+  readonly zoom: readonly [wider: Button, closer: Button];
+}
+
+/** A command, a fault or a goal, with those of its kind that are too near for a pin of their own. */
+export interface Pin {
+  readonly kind: MarkKind;
+  readonly atUs: number;
+  /** Where its moment is on the track, and where the pin stands so that it covers no other, 0…1. */
+  readonly share: number;
+  readonly place: number;
+  readonly label: string;
+  readonly count: number;
 }
 
 export interface Goal {

@@ -4,30 +4,13 @@ import { type ClusterOverlay, isClusterOverlay, type TutorScene } from '../../tu
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
-import type { Button, Sheet } from './frame.ts';
+import type { Button, Clock, Pane, Sheet } from './frame.ts';
 import { bindingsOn } from './keys.ts';
 import { commandButton, type PageScene, widePixels } from './parts.ts';
 import { timelineSheet } from './timeline.ts';
 import { xraySheet } from './xray/xray.ts';
 
-const TABS = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
-export type PaneTab = (typeof TABS)[number];
-
-export interface Pane {
-  readonly tab: PaneTab;
-  readonly tabs: readonly { readonly id: PaneTab; readonly label: string }[];
-  /** Switches between a lesson's scene and the whole cluster. */
-  readonly scope: Button | undefined;
-  /** The short cuts of the open view, as the keymap names them. */
-  readonly keys: readonly string[];
-}
-
-export interface Clock {
-  readonly label: string;
-  readonly isPaused: boolean;
-  readonly speed: string;
-  readonly buttons: Readonly<Record<'faster' | 'oneEvent' | 'pause' | 'rewind' | 'seek' | 'slower', Button>>;
-}
+const tabs = ['scene', 'xray', 'timeline', 'trace', 'why'] as const;
 
 const sheets = { map: mapSheet, timeline: timelineSheet, trace: traceSheet, why: whySheet, xray: xraySheet };
 
@@ -42,7 +25,7 @@ export function paneOf(scene: PageScene): Pane {
       : commandButton('map', words.wholeCluster);
   return {
     tab,
-    tabs: TABS.map((id) => ({ id, label: words.tabs[id] })),
+    tabs: tabs.map((id) => ({ id, label: words.tabs[id] })),
     scope: tab === 'scene' && (lesson || shown) ? scope : undefined,
     keys: isClusterOverlay(overlay) ? bindingsOn(scene).flatMap(({ keys }) => keys) : [],
   };

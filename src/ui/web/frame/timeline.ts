@@ -1,38 +1,15 @@
 /** The timeline: a track with marks, and the cluster at the chosen moment or what has changed since. */
 
-import { type Span, shownSpan } from '../../tutor/commands/timeline.ts';
+import { shownSpan } from '../../tutor/commands/timeline.ts';
 import { formatTime } from '../../tutor/format-time.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { MarkKind, MarkView } from '../../tutor/view.ts';
 import { wholeCluster } from './cluster-sheets.ts';
 import { type DataBlock, definitionList, dim, disclosure, key, line, strong, subtitle, table } from './data-blocks.ts';
-import type { Button, Sheet } from './frame.ts';
+import type { Button, Pin, Sheet, TrackBlock } from './frame.ts';
 import { capitalized, commandButton, type PageScene, widePixels } from './parts.ts';
 import { changeOf } from './xray/object.ts';
-
-export interface TrackBlock extends Span {
-  readonly kind: 'track';
-  readonly label: string;
-  readonly atUs: number;
-  /** The beginning, the chosen moment and the end, as text. */
-  readonly times: readonly [from: string, at: string, to: string];
-  readonly pins: readonly Pin[];
-  /** What the cluster did by itself. */
-  readonly ticks: readonly Pick<Pin, 'kind' | 'share'>[];
-  readonly zoom: readonly [wider: Button, closer: Button];
-}
-
-/** A command, a fault or a goal, with those of its kind that are too near for a pin of their own. */
-export interface Pin {
-  readonly kind: MarkKind;
-  readonly atUs: number;
-  /** Where its moment is on the track, and where the pin stands so that it covers no other, 0…1. */
-  readonly share: number;
-  readonly place: number;
-  readonly label: string;
-  readonly count: number;
-}
 
 type PlacedMark = MarkView & Pick<Pin, 'share'>;
 

@@ -1,6 +1,6 @@
 /** The cluster's clock as one group of icon buttons. */
 import { memo } from 'react';
-import type { Clock } from '../frame/pane.ts';
+import type { Clock } from '../frame/frame.ts';
 import { IconButton } from './controls.tsx';
 
 export const ClockView = memo(function ClockView({ clock }: { readonly clock: Clock }) {

@@ -1,7 +1,6 @@
 /** A sheet as a page of its own, as a dialog, and as a view of the cluster. */
 import { memo, type ReactNode, useLayoutEffect, useRef } from 'react';
-import type { Sheet } from '../frame/frame.ts';
-import type { Clock } from '../frame/pane.ts';
+import type { Clock, Sheet } from '../frame/frame.ts';
 import { Blocks } from './blocks.tsx';
 import { ClockView } from './clock.tsx';
 import { Buttons, FieldView } from './controls.tsx';

@@ -1,6 +1,6 @@
 /** The track of the timeline. It is a slider of the browser, with pins above it that lead to their moments. */
 import { useEffect, useRef } from 'react';
-import type { Pin, TrackBlock } from '../frame/timeline.ts';
+import type { Pin, TrackBlock } from '../frame/frame.ts';
 import { IconButton, keepFocus } from './controls.tsx';
 import { useHost } from './host.ts';
 import { Icon } from './icons.tsx';

@@ -1,12 +1,11 @@
 /** The X-ray's tabs that one component has: the API server's watchers, etcd's log, the scheduler's decisions and a node's iptables. */
-import type { IptablesView } from '../../../../sim/cluster/observe/netfilter.ts';
-import type { RaftCell, RaftMember, RaftView } from '../../../../sim/cluster/observe/raft.ts';
-import type { DecisionsView, DecisionView } from '../../../../sim/cluster/observe/scheduler.ts';
-import type { WatchersView } from '../../../../sim/cluster/observe/watchers.ts';
+
+import { marks } from '../../../ink/parts/xray/raft.ts';
 import { formatMoment } from '../../../tutor/format-time.ts';
 import type { TutorScene } from '../../../tutor/scene.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import { paneText } from '../../../tutor/text/pane.ts';
+import type { TabView } from '../../../tutor/xray/inspection.ts';
 import {
   type Content,
   code,
@@ -17,7 +16,6 @@ import {
   key,
   line,
   linked,
-  type Span,
   signed,
   strong,
   subtitle,
@@ -25,6 +23,13 @@ import {
   tree,
 } from '../data-blocks.ts';
 import { capitalized } from '../parts.ts';
+
+type WatchersView = Extract<TabView, { kind: 'watchers' }>;
+type RaftView = Extract<TabView, { kind: 'raft' }>;
+type RaftMember = RaftView['members'][number];
+type DecisionsView = Extract<TabView, { kind: 'decisions' }>;
+type DecisionView = DecisionsView['decisions'][number];
+type IptablesView = Extract<TabView, { kind: 'iptables' }>;
 
 /** The newest decisions have their tables, up to about this many rows in all. */
 const decisionRows = 120;
@@ -39,13 +44,14 @@ export function watcherBlocks({ clients, revision }: WatchersView, { text }: Tut
   return [line(dim(words.head(revision))), definitionList(entries)];
 }
 
-const entrySigns: Readonly<Record<RaftCell['state'], Span>> = {
-  applied: { text: '●', style: 'good' },
-  committed: { text: '◐', style: 'working' },
-  written: { text: '○', style: 'warning' },
-  unwritten: { text: '·', style: 'dim' },
-  conflict: { text: '✗', style: 'broken' },
-};
+const entryStyles = {
+  applied: 'good',
+  committed: 'working',
+  written: 'warning',
+  unwritten: 'dim',
+  conflict: 'broken',
+} as const;
+const signOf = (state: keyof typeof marks) => ({ text: marks[state][0], style: entryStyles[state] });
 
 /** The newest entry comes first, so that the members stay in view. */
 export function raftBlocks({ members, rows }: RaftView, { text }: TutorScene): DataBlock[] {
@@ -55,7 +61,7 @@ export function raftBlocks({ members, rows }: RaftView, { text }: TutorScene): D
     .map(({ cells, index, what }): Content[] => [
       dim(`${index}`),
       ...cells.map((cell, at) => [
-        cell ? [entrySigns[cell.state], `${cell.term}`] : dim('–'),
+        cell ? [signOf(cell.state), `${cell.term}`] : dim('–'),
         progressAt(index, members[at]),
       ]),
       what || dim(words.opensTerm),
@@ -63,7 +69,7 @@ export function raftBlocks({ members, rows }: RaftView, { text }: TutorScene): D
   const states = ['applied', 'committed', 'written', 'unwritten', 'conflict'] as const;
   return [
     definitionList(members.map((member) => [strong(member.name), factsOf(member, text)])),
-    line(states.map((state) => [entrySigns[state], dim(words.states[state])])),
+    line(states.map((state) => [signOf(state), dim(words.states[state])])),
     table([capitalized(words.index), ...members.map(({ name }) => name), capitalized(words.entry)], entries),
   ];
 }

@@ -1,6 +1,7 @@
 /** The X-ray's tabs of an object: its YAML, owners, Events, history and fields, and what a node has besides. */
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
 import { formatDuration } from '../../../ink/parts/xray/format-duration.ts';
+import { oldLeaseUs } from '../../../ink/parts/xray/node.ts';
 import { formatMoment } from '../../../tutor/format-time.ts';
 import type { TutorScene } from '../../../tutor/scene.ts';
 import { paneText } from '../../../tutor/text/pane.ts';
@@ -26,8 +27,6 @@ import {
   yaml,
 } from '../data-blocks.ts';
 
-/** The node controller marks a node as unreachable when its lease is older than this. */
-const oldLeaseUs = 40_000_000;
 const longestValue = 200;
 
 export function yamlBlocks({ retired = [], text: source }: YamlTab, { text }: TutorScene): DataBlock[] {

@@ -1,13 +1,14 @@
 /** The X-ray's tabs that most programs have: transitions and memory, log, configuration, caches and work queues. */
 import { storyOf } from '../../../../shell/why/then-and-now.ts';
-import type { CachesView, CacheView } from '../../../../sim/cluster/observe/caches.ts';
-import type { QueuesView } from '../../../../sim/cluster/observe/queues.ts';
+import { soonUs } from '../../../ink/parts/xray/config.ts';
 import { formatDuration } from '../../../ink/parts/xray/format-duration.ts';
+import { healthOf } from '../../../ink/parts/xray/queue.ts';
 import { formatMoment } from '../../../tutor/format-time.ts';
 import type { TutorScene } from '../../../tutor/scene.ts';
 import type { Text } from '../../../tutor/text/en.ts';
 import { paneText } from '../../../tutor/text/pane.ts';
 import type { CertificateView, ConfigTab, FileView } from '../../../tutor/xray/config.ts';
+import type { TabView } from '../../../tutor/xray/inspection.ts';
 import type { LogTab } from '../../../tutor/xray/log.ts';
 import type { MachineTab } from '../../../tutor/xray/machine.ts';
 import {
@@ -30,17 +31,11 @@ import {
 } from '../data-blocks.ts';
 import { capitalized } from '../parts.ts';
 
+type CachesView = Extract<TabView, { kind: 'caches' }>;
+type CacheView = CachesView['caches'][number];
+type QueuesView = Extract<TabView, { kind: 'queue' }>;
+
 const differencesShown = 12;
-/** Certificates that expire within this time are highlighted. */
-const soonUs = 30 * 86_400 * 1_000_000;
-const healthOf = {
-  retrying: 'broken',
-  unschedulable: 'broken',
-  blocked: 'warning',
-  working: 'working',
-  waiting: 'working',
-  again: 'off',
-} as const;
 
 /** What stands below the statecharts. */
 export function machineBlocks({ memory, recent }: MachineTab, { state, text }: TutorScene): DataBlock[] {

@@ -22,7 +22,7 @@ export function xraySheet(scene: PageScene): Sheet {
     ...head,
     id: `xray ${id} ${view.kind}`,
     remark: `${glyphs[health]} ${inspection.state}`,
-    field: filterField(scene),
+    ...(view.kind !== 'closeUp' && { field: filterField(scene) }),
     tabs: tabs.map((tab) => ({
       label: text.xray.tabs[tab],
       action: { kind: 'tab', tab },
