@@ -97,17 +97,10 @@ export type Block =
   | PageBlock
   | ChartBlock
   | CloseUpBlock
-  /** From the terminal's drawing functions, with their colours. */
-  | { readonly kind: 'lines'; readonly lines: readonly Line[]; readonly startsAtEnd?: boolean }
   /** A box that fills the free room, for a drawing that scales. */
   | { readonly kind: 'figure'; readonly blocks: readonly Block[] }
   | TrackBlock
   | DataBlock;
-
-export interface Line {
-  readonly text: string;
-  readonly action?: Action | undefined;
-}
 
 /** A page, a dialog, or a view of the cluster. */
 export interface Sheet {

@@ -6,7 +6,7 @@ import { filterTarget } from '../../tutor/find.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import type { TutorScene } from '../../tutor/scene.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
-import type { Action, Block, Button, Field } from './frame.ts';
+import type { Action, Button, Field } from './frame.ts';
 
 export interface PageScene extends Scene {
   /** Of the window, in CSS pixels. */
@@ -50,10 +50,6 @@ export function backButton({ text }: TutorScene): Button {
 
 export function xrayOf(id: string): Action {
   return { kind: 'command', command: 'xray', argument: id };
-}
-
-export function linesBlock(lines: readonly string[], startsAtEnd = false): Block {
-  return { kind: 'lines', lines: lines.map((text) => ({ text })), startsAtEnd };
 }
 
 export function filterField(scene: TutorScene): Field {

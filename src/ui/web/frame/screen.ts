@@ -29,7 +29,7 @@ const noScreen = {
 export function frameOf(session: Session, scene: PageScene, home: () => Home): Frame {
   const { language, message, sticky } = scene.state;
   const screen = screenOf(session, scene, home);
-  const view = screen.pane || scene.overlay ? viewOf(scene) : undefined;
+  const view = screen.work ? screen.view : scene.overlay && viewOf(scene);
   return {
     language,
     status: (message || sticky).replaceAll('`', ''),
@@ -57,14 +57,18 @@ function screenOf({ shell }: Session, scene: PageScene, home: () => Home): Parti
       return { page: examStartOf(scene) };
     case 'examResult':
       return { page: examResultOf(scene) };
-    default:
+    default: {
+      const hasPane = screen !== 'exam';
+      const view = hasPane ? viewOf(scene) : undefined;
       return {
         heading: headingOf(scene),
         work: workOf(scene, screen),
-        pane: screen === 'exam' ? undefined : paneOf(scene),
-        figure: figureOf(scene),
+        pane: hasPane ? paneOf(scene) : undefined,
+        view,
+        figure: view ? undefined : figureOf(scene),
         output: outputOf(scene),
         prompt: shell && promptOf(shell, scene),
       };
+    }
   }
 }

@@ -2,12 +2,11 @@
 import { memo } from 'react';
 import { ChartView } from '../chart/view.tsx';
 import { CloseUpView } from '../close-ups/view.tsx';
-import type { Block, Line } from '../frame/frame.ts';
-import { Control } from './controls.tsx';
+import type { Block } from '../frame/frame.ts';
 import { DataBlockView } from './data-blocks.tsx';
 import { DrawingView } from './drawing.tsx';
 import { PageBlockView } from './page-blocks.tsx';
-import { coloured, rich } from './text.tsx';
+import { rich } from './text.tsx';
 import { TrackView } from './track.tsx';
 
 export const Blocks = memo(function Blocks({ blocks = [] }: { readonly blocks: readonly Block[] | undefined }) {
@@ -36,16 +35,6 @@ function BlockView({ block }: { readonly block: Block }) {
     case 'code':
     case 'disclosure':
       return <DataBlockView block={block} />;
-    case 'lines':
-      return (
-        <div className={block.startsAtEnd ? 'lines from-end' : 'lines'} tabIndex={0}>
-          <div>
-            {block.lines.map((line, index) => (
-              <LineView key={index} {...line} />
-            ))}
-          </div>
-        </div>
-      );
     case 'chart':
       return <ChartView block={block} />;
     case 'closeUp':
@@ -54,7 +43,3 @@ function BlockView({ block }: { readonly block: Block }) {
       return <PageBlockView block={block} />;
   }
 }
-
-const LineView = memo(function LineView({ action, text }: Line) {
-  return action ? <Control action={action}>{coloured(text)}</Control> : <div>{coloured(text.trimEnd() || ' ')}</div>;
-});
