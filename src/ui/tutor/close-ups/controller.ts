@@ -31,7 +31,8 @@ export function controllerCloseUp(
   const stopped = !acting ? words.down : acting.paused ? words.frozen : off && words.switchedOff(off);
   const isStale = cached !== undefined && (cached.wanted !== stored.wanted || cached.found !== stored.found);
   if (isStale) notes.push({ health: 'warning', text: words.stale(stored.wanted, stored.found) });
-  notes.push({ health: 'off', text: cached && acting ? words.fromCache(acting.host) : words.fromEtcd });
+  if (!cached || !acting) notes.push({ health: 'off', text: words.fromEtcd });
+  else if (notes.length === 0) notes.push({ health: 'off', text: words.fromCache(acting.host) });
   const point = pointOf(tally, words);
   const difference = wanted - found;
   const nowMs = wallMs(state, acting?.host ?? 'cp-1');

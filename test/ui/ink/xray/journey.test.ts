@@ -1,6 +1,7 @@
 /** Navigating in the X-ray with the keys of the footer. */
 import { beforeAll, expect, test } from 'vitest';
 import { createWorld, NAMED_CLUSTERS, type World } from '../../../../src/sim/cluster/world.ts';
+import { closeUpsEnglish } from '../../../../src/ui/tutor/close-ups/words-en.ts';
 import { createWorldProvider } from '../../../../src/ui/tutor/cluster/provider.ts';
 import { fakeProvider } from '../fake-cluster.ts';
 import { openFake } from '../open-fake.ts';
@@ -56,4 +57,19 @@ test('/ filters the rows of the open tab', () => {
   const rows = tutor.screen().split('\n');
   expect(rows.some((row) => row.includes('--kubelet-client-key'))).toBe(true);
   expect(rows.some((row) => row.includes('--secure-port'))).toBe(false);
+});
+
+test('a close-up shows the moment that the timeline has selected', () => {
+  const cluster = createWorldProvider({ world, openShell: () => fakeProvider().shell(), speed: 1, earliestUs: 0 });
+  const headline = () => {
+    const view = cluster.inspect('cp-1/kube-controller-manager')?.view;
+    return view?.kind === 'closeUp' ? view.describe(closeUpsEnglish).headline.text : '';
+  };
+  const now = headline();
+  expect(now).toContain('nothing to do');
+  cluster.history.look(100_000);
+  while (cluster.history.travelled !== undefined) cluster.pass(0, 100);
+  expect(headline()).toBe('There is no workload to look after');
+  cluster.history.look(undefined);
+  expect(headline()).toBe(now);
 });
