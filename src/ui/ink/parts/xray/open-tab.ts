@@ -7,6 +7,7 @@ import type { Theme } from '../../theme.ts';
 import { markedPart } from '../map.ts';
 import { inside, type PaneSize } from '../pane.ts';
 import { composeTab } from './compose-tab.ts';
+import { withMemoryAsAsked } from './machine.ts';
 import { filterLines, foldLines, rowsOf, type TabLines } from './tab-lines.ts';
 
 export interface OpenTab {
@@ -22,7 +23,7 @@ export function openTab(scene: Scene): OpenTab | undefined {
   const inspection = cluster.inspect(markedPart(scene), state.xray.tab);
   if (!inspection) return undefined;
   const height = state.height - 2;
-  const whole = wholeTab(inspection.view, inside(state.width, height), theme, text);
+  const whole = wholeTab(withMemoryAsAsked(inspection.view, state), inside(state.width, height), theme, text);
   const query = state.find.filters.xray ?? '';
   const tab = query === '' ? whole : filterLines(whole, (line) => holds(line, query));
   return { inspection, tab, rows: rowsOf(tab, state.width, height).body };
