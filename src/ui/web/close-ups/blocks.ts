@@ -1,8 +1,7 @@
 /** The close-ups, as blocks of the X-ray. */
 import type { CloseUp } from '../../tutor/close-ups/close-up.ts';
+import type { Text } from '../../tutor/text/en.ts';
 import type { TabView } from '../../tutor/xray/inspection.ts';
-import type { Block } from '../frame/frame.ts';
-import type { PageScene } from '../frame/parts.ts';
 
 export interface CloseUpBlock {
   readonly kind: 'closeUp';
@@ -10,6 +9,6 @@ export interface CloseUpBlock {
 }
 
 /** @returns undefined if the tab is no close-up */
-export function closeUpBlocks(view: TabView, { text }: PageScene): Block[] | undefined {
+export function closeUpBlocks(view: TabView, { text }: { readonly text: Text }): CloseUpBlock[] | undefined {
   return view.kind === 'closeUp' ? [{ kind: 'closeUp', closeUp: view.describe(text.xray.closeUps) }] : undefined;
 }
