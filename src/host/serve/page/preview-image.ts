@@ -11,7 +11,7 @@ export type Font = Readonly<Record<string, { readonly advance: number; readonly 
 
 const size = { width: 1_200, height: 630 };
 const margin = 64;
-const scene = { left: 650, width: 500, drawnWidth: 560, titlePixels: 14 };
+const scene = { left: 650, width: 500, drawnWidth: 560 };
 
 export function drawPreview(title: string, subject: string, font: Font, picture: Picture): Uint8Array {
   const lettersOf = (text: string) => [...text].flatMap((letter) => font[letter] ?? font['?'] ?? []);
@@ -26,10 +26,11 @@ export function drawPreview(title: string, subject: string, font: Font, picture:
     });
   };
   const drawing = drawPicture(picture, { width: scene.drawnWidth });
-  const { alive, outlines, titles } = polygonsOf(drawing);
-  const names = titles.flatMap(({ at: [x, y], isCentred, text }) => {
-    const pixels = scene.titlePixels;
-    return write(text, x - (isCentred ? (widthOf(text) * pixels) / 2 : 0), y + pixels / 3, pixels, drawing.width);
+  const { alive, labels, outlines } = polygonsOf(drawing);
+  const names = labels.flatMap(({ anchor, font: own, text, x, y }) => {
+    const pixels = own === 'title' ? 14 : 11;
+    const before = widthOf(text) * pixels * (anchor === 'end' ? 1 : anchor === 'middle' ? 0.5 : 0);
+    return write(text, x - before, y + pixels / 3, pixels, drawing.width);
   });
   const scale = scene.width / drawing.width;
   const inScene = (polygons: readonly Polygon[]) =>

@@ -1,13 +1,13 @@
 /** Turns a drawing of the scene into filled polygons, for the image of a link preview. */
-import { type Drawing, hexagon, type Point, type Shape } from '../../../ui/web/drawing/drawing.ts';
+import { type Drawing, hexagon, type Label, type Point, type Shape } from '../../../ui/web/drawing/drawing.ts';
 import type { Polygon } from './png.ts';
 
 export interface ScenePolygons {
   readonly outlines: readonly Polygon[];
   /** The pods, the answered requests, and the wires to the pods. */
   readonly alive: readonly Polygon[];
-  /** The names of the things. */
-  readonly titles: readonly { readonly text: string; readonly at: Point; readonly isCentred: boolean }[];
+  /** Without signs, which the font lacks, and without the text inside the pods. */
+  readonly labels: readonly Label[];
 }
 
 const lineWidth = 2;
@@ -15,27 +15,26 @@ const curveSteps = 12;
 
 export function polygonsOf({ frames, shapes, wires }: Drawing): ScenePolygons {
   const filled = shapes.filter(({ kind }) => kind === 'pod' || kind === 'mark');
-  const outlined = [...frames, ...shapes.filter(({ kind }) => kind === 'pill' || kind === 'visitor')];
+  const outlined = [
+    ...frames,
+    ...shapes.filter(({ kind }) => kind === 'pill' || kind === 'visitor' || kind === 'part'),
+  ];
   const strokes = (isAlive: boolean) =>
     wires.filter(({ health }) => (health === 'good') === isAlive).flatMap(({ path }) => stroke(pointsOf(path)));
   return {
     outlines: [...outlined.flatMap((shape) => stroke(borderOf(shape))), ...strokes(false)],
     alive: [...filled.map(borderOf), ...strokes(true)],
-    titles: shapes.flatMap(({ labels, x, y }) =>
+    labels: shapes.flatMap(({ height, kind, labels, x, y }) =>
       labels
-        .filter(({ font }) => font === 'title')
-        .map((label) => ({
-          text: label.text,
-          at: [x + label.x, y + label.y] as const,
-          isCentred: label.anchor === 'middle',
-        })),
+        .filter((label) => kind !== 'pod' || label.y > height)
+        .map((label) => ({ ...label, x: x + label.x, y: y + label.y, text: label.text.replace(/^● ?/, '') })),
     ),
   };
 }
 
 /** Clockwise, and back to the first point. */
 function borderOf({ height, kind, width, x, y }: Shape): Point[] {
-  const radius = Math.min(height / 2, kind === 'mark' ? 3 : kind === 'node' || kind === 'component' ? 11 : 26);
+  const radius = Math.min(height / 2, kind === 'mark' ? 3 : kind === 'pill' || kind === 'visitor' ? 26 : 9);
   const centres = [
     [width - radius, radius],
     [width - radius, height - radius],

@@ -43,7 +43,8 @@ export function composePicture(view: ClusterView, subject: Subject, showing: Sho
   const brokenOnWorkers = new Set(
     view.nodes.flatMap(({ parts, role }) => (role === 'worker' ? parts.filter(isBroken).map(({ name }) => name) : [])),
   );
-  // A machine of the control plane gets a box only for something that the other nodes do not show.
+  const onCards = new Set(subject.chains.flat().map(({ id }) => id));
+  // A machine of the control plane gets a box only for something that nothing else shows.
   const isNode = ({ node, shown }: (typeof machines)[number]) =>
     node.role === 'worker' ||
     (node.parts.some(({ name }) => name === 'kubelet') &&
@@ -51,7 +52,8 @@ export function composePicture(view: ClusterView, subject: Subject, showing: Sho
         shown.length > 0 ||
         subject.nodes.has(node.name) ||
         partsOf(stage, node).some(
-          (part) => subject.parts.has(part.key) || (isBroken(part) && !brokenOnWorkers.has(part.name)),
+          (part) =>
+            subject.parts.has(part.key) || (isBroken(part) && !brokenOnWorkers.has(part.name) && !onCards.has(part.id)),
         )));
   const nodes = machines.filter(isNode);
   const urgency = ({ node, shown, thing }: (typeof machines)[number]) =>
@@ -185,7 +187,8 @@ function nodeBox(stage: Stage, node: NodeView, own: Thing, shown: readonly PodVi
   const parts = partsOf(stage, node);
   return {
     ...own,
-    isLit: own.isLit || [...pods, ...parts].some(({ isLit }) => isLit),
+    // The pods of a workload may come to any node.
+    isLit: own.isLit || subject.workloads.size > 0 || [...pods, ...parts].some(({ isLit }) => isLit),
     pods,
     morePods: count - listed.length,
     parts,

@@ -6,7 +6,7 @@ import type { Requests, Trip } from './picture.ts';
 import { goneKey } from './services.ts';
 import { podKey } from './subject.ts';
 
-/** A request is drawn for this long after it began. A dropped one has no end to wait for. */
+/** A request is drawn for this long after it ended, or after it began if it is still waiting. */
 const shownUs = 1_500_000;
 const mostTrips = 8;
 /** Fewer requests make no strip. */
@@ -23,7 +23,7 @@ export function tripsOf(context: PictureContext): Trip[] {
   const { now, kernel } = context.world;
   const withCalls = (way: Way): Way[] => [way, ...way.calls.flatMap(withCalls)];
   return waysOf(kernel.state)
-    .filter(({ at }) => now - at < shownUs)
+    .filter(({ at, endedAt = at }) => now - endedAt < shownUs)
     .flatMap(withCalls)
     .filter(hasEnded)
     .flatMap((way) => tripOf(context, way) ?? [])

@@ -1,9 +1,11 @@
 /** Objects that pods use or that apply to them, with a wire to each of these pods: ConfigMaps, Secrets, claims and NetworkPolicies. */
 
 import { isOver, objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import { processesOfPod } from '../../../sim/cluster/observe/processes.ts';
 import { claimNameOf } from '../../../sim/k8s/api/pods/pod-claims.ts';
 import { matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
+import { decodeBase64 } from '../../../sim/lib/base64.ts';
 import {
   broken,
   card,
@@ -14,7 +16,9 @@ import {
   named,
   off,
   type PictureContext,
+  targetOf,
   textAt,
+  valueAt,
   warning,
 } from './context.ts';
 import { objectCard } from './objects.ts';
@@ -24,30 +28,49 @@ import { lightPods, wiresTo } from './workloads.ts';
 
 interface Use {
   readonly target: string;
-  /** A variable keeps the value that it had when its container started. */
-  readonly isVariable: boolean;
+  /** Set if the pod reads it into variables. @returns the variable that gets this key's value */
+  readonly variableFor?: (key: string) => string | undefined;
 }
 
 export function usesOf(pod: Pod): Use[] {
   const { spec, metadata } = pod;
-  const use = (kind: string, name: string | undefined, isVariable: boolean) =>
-    name ? [{ target: `${kind}/${metadata.namespace}/${name}`, isVariable }] : [];
+  const use = (kind: string, name: string | undefined, variableFor?: Use['variableFor']): Use[] =>
+    name
+      ? [{ target: `${kind.toLowerCase()}/${metadata.namespace}/${name}`, ...(variableFor && { variableFor }) }]
+      : [];
   const variables = (kind: 'configMap' | 'secret') =>
-    [...(spec.initContainers ?? []), ...spec.containers]
-      .flatMap((container) => [
-        ...listAt(container, 'envFrom').map((each) => textAt(each, `${kind}Ref.name`)),
-        ...listAt(container, 'env').map((each) => textAt(each, `valueFrom.${kind}KeyRef.name`)),
-      ])
-      .flatMap((name) => use(kind.toLowerCase(), name, true));
+    [...(spec.initContainers ?? []), ...spec.containers].flatMap((container) => [
+      ...listAt(container, 'envFrom').flatMap((each) =>
+        use(kind, textAt(each, `${kind}Ref.name`), (key) => textAt(each, 'prefix') + key),
+      ),
+      ...listAt(container, 'env').flatMap((each) =>
+        use(kind, textAt(each, `valueFrom.${kind}KeyRef.name`), (key) =>
+          key === textAt(each, `valueFrom.${kind}KeyRef.key`) ? textAt(each, 'name') : undefined,
+        ),
+      ),
+    ]);
   return [
     ...variables('configMap'),
     ...variables('secret'),
     ...(spec.volumes ?? []).flatMap((volume) => [
-      ...use('configmap', textAt(volume, 'configMap.name'), false),
-      ...use('secret', textAt(volume, 'secret.secretName'), false),
-      ...use('persistentvolumeclaim', claimNameOf(pod, volume), false),
+      ...use('configMap', textAt(volume, 'configMap.name')),
+      ...use('secret', textAt(volume, 'secret.secretName')),
+      ...use('persistentVolumeClaim', claimNameOf(pod, volume)),
     ]),
   ];
+}
+
+/** A variable keeps the value that it had when its container started. */
+function hasOldValue({ world }: PictureContext, pod: Pod, object: KubeObject): boolean {
+  const processes = processesOfPod(world.kernel.state, pod).filter(({ exitCode }) => exitCode === undefined);
+  const uses = usesOf(pod).filter(({ target }) => target === targetOf(object));
+  return Object.entries(valueAt(object, 'data') ?? {}).some(([key, stored]) => {
+    const value = object.kind === 'Secret' ? decodeBase64(String(stored)) : stored;
+    const found = uses.flatMap(({ variableFor }) =>
+      processes.flatMap(({ env }) => env[variableFor?.(key) ?? ''] ?? []),
+    );
+    return found.length > 0 && !found.includes(value);
+  });
 }
 
 function usersOf(context: PictureContext, target: string): Pod[] {
@@ -67,16 +90,7 @@ export function settingCard(context: PictureContext, target: string): Card {
   const object = objectNamed(world.kernel.state, target);
   if (isSecret) return own;
   if (!object) return { ...own, ...(pods.length > 0 && broken(words.missing)), wires: wiresTo(pods, 'broken') };
-  const changedAt =
-    (object.metadata.managedFields ?? [])
-      .map((each) => textAt(each, 'time'))
-      .sort()
-      .at(-1) ?? '';
-  const stale = pods.filter(
-    (pod) =>
-      usesOf(pod).some((use) => use.isVariable && use.target === own.key) &&
-      (textAt(pod, 'status.containerStatuses.0.state.running.startedAt') || changedAt) < changedAt,
-  );
+  const stale = pods.filter((pod) => hasOldValue(context, pod, object));
   const state =
     stale.length > 0
       ? warning(words.outdatedIn(words.pods(stale.length)))

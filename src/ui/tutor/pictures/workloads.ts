@@ -91,7 +91,10 @@ function childrenOf(context: PictureContext, workload: WorkloadObject): readonly
 export function podState({ isSecret, words }: PictureContext, pod: Pod) {
   const { health, stage, word } = podTile(podView(pod), words);
   const isHidden = isSecret && isTrouble({ health }) && stage !== 'waiting' && stage !== 'leaving';
-  return isHidden ? { ...warning(words.notReady), stage: 'running' as const } : { health, word, stage };
+  if (!isHidden) return { health, word, stage };
+  return health === 'working'
+    ? { health, word: words.notReady, stage }
+    : { ...warning(words.notReady), stage: 'running' as const };
 }
 
 export function lightPods(context: PictureContext, pods: readonly Pod[]): void {

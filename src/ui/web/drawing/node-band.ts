@@ -113,7 +113,7 @@ function drawRoom(sketch: Sketch, { key, used = 0 }: NodeBox, { x, y, width, hei
 function drawPart(sketch: Sketch, part: Thing, host: string, area: Rectangle): void {
   const { health, name, word } = part;
   const hasToggle = toggleOf(sketch, part, '') !== undefined;
-  const room = area.width - 12 - (hasToggle ? switchRoom - 6 : 0);
+  const room = area.width - 12 - (hasToggle ? switchRoom : 0);
   const sign = glyphs[health];
   const isTall = area.height >= targetSize;
   const short = name.replace('kube-', '');

@@ -86,7 +86,7 @@ const ShapeView = memo(
     }, [isNew]);
     return (
       <g ref={group} className={`shape ${kind} ${health} ${looks}`} transform={`translate(${x} ${y})`}>
-        <Body {...shape} />
+        <Body shape={shape} />
         {labels.map((label, index) => (
           <LabelView key={index} {...label} isInside={label.y < height} isHidden={action !== undefined} />
         ))}
@@ -99,7 +99,7 @@ const ShapeView = memo(
   (before, after) => before.look === after.look,
 );
 
-function Body({ fill = 0, height, kind, width }: Shape) {
+function Body({ shape: { fill = 0, height, kind, width } }: { readonly shape: Shape }) {
   if (kind === 'row') return null;
   if (kind === 'pod') {
     const points = hexagon({ width, height }).join(' ');

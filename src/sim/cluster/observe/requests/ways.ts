@@ -38,6 +38,8 @@ export interface Way {
   readonly calls: readonly Way[];
   /** Undefined while the caller waits. */
   readonly answer: Answer | undefined;
+  /** Undefined while the caller waits. */
+  readonly endedAt: Us | undefined;
   /** What is needed to send it again. */
   readonly sent: Pick<RecordedCall, 'body' | 'tls' | 'protocol' | 'stopsAfter'>;
 }
@@ -198,6 +200,7 @@ function plainWay(call: RecordedCall): Way {
     route,
     calls: [],
     answer: hasLeft ? undefined : end && answerIn(end.error, isRecord(end.body) ? end.body : {}),
+    endedAt: end?.at,
     sent: { body, tls, protocol, stopsAfter },
   };
 }
