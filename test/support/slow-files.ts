@@ -98,6 +98,8 @@ export const SLOW_FILES = [
   'test/ui/tutor/demo.test.ts',
   'test/ui/tutor/pictures/routines.test.ts',
   'test/ui/tutor/words.test.ts',
+  'test/ui/ink/xray/close-ups.test.ts',
+  'test/ui/web/close-ups.test.ts',
   'test/ui/web/commands.test.ts',
   'test/ui/web/editor.test.ts',
   'test/ui/web/old-browser.test.ts',

@@ -107,7 +107,7 @@ export function podSign({ health, stage }: Pick<PodTile, 'health' | 'stage'>): P
 }
 
 /** @param isRepeated  another pod beside it is in the same state, and says its word */
-export function podLabel(pod: PodTile, isRepeated = false): Label {
+function podLabel(pod: PodTile, isRepeated = false): Label {
   const { detail, group, isFenced, name, restarts } = pod;
   const fence: Form = isFenced ? [['┆', 'accent']] : [];
   const form = (...pieces: readonly (Piece | false)[]): Form => [
@@ -134,6 +134,14 @@ export function podLabel(pod: PodTile, isRepeated = false): Label {
     forms: label.forms.filter((each) => each.length > 0),
     rank: label.rank + (isRepeated ? -2 : 2 * Number(detail !== '')),
   };
+}
+
+/** @returns its name, and its state and detail; undefined if it has only a name */
+export function podInTwoRows(pod: PodTile): readonly [Label, Label] | undefined {
+  const [word, fact]: [Piece, Piece] = [troubleOf(pod), [pod.detail, 'accent']];
+  if (word[0] + fact[0] === '') return undefined;
+  const below = labelOf({ ...pod, id: undefined, key: '' }, spaced(word, fact), spaced(word[0] === '' ? fact : word));
+  return [podLabel({ ...pod, word: '', detail: '' }), below];
 }
 
 export function podLabels(pods: readonly PodTile[]): Label[] {

@@ -2,7 +2,7 @@
 import { type Card, isTrouble, type NodeBox, type Thing, type Wire } from '../../tutor/pictures/picture.ts';
 import { glyphs, healthStyle, type Style } from '../theme.ts';
 import type { Point } from './canvas.ts';
-import { type Label, labelOf, podLabels, thingLabel } from './labels.ts';
+import { type Label, labelOf, podInTwoRows, podLabels, thingLabel, widthOf } from './labels.ts';
 import { type Sketch, writeOnLine, writeRow } from './sketch.ts';
 
 const widestBox = 40;
@@ -113,16 +113,22 @@ function drawPods(
   const kept = node.pods.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, most);
   const pods = node.pods.filter((pod) => kept.includes(pod));
   const inRow = Math.ceil(pods.length / rows);
-  for (let row = 0; row * inRow < pods.length; row++) {
-    const here = pods.slice(row * inRow, (row + 1) * inRow);
-    const y = top + row;
-    const [, end] = writeRow(sketch, podLabels(here), { x: x + 2, y, width: room });
+  let y = top;
+  for (let first = 0; first < pods.length; first += inRow, y++) {
+    const here = pods.slice(first, first + inRow);
+    const [alone] = inRow === 1 ? here : [];
+    const labels = podLabels(here);
+    // With a row to spare, a long state stands below the name.
+    const hasSpareRow = top + rows - y > pods.length - first;
+    const twoRows = alone && hasSpareRow && widthOf(labels[0]?.forms[0] ?? []) > room ? podInTwoRows(alone) : undefined;
+    const [, end] = writeRow(sketch, twoRows ? [twoRows[0]] : labels, { x: x + 2, y, width: room });
     for (const { key } of here)
       if (wires.some(({ to }) => to === key))
         sketch.wires.set(key, [
           { x: door, y },
           { x: Math.min(end + 1, door - 1), y },
         ]);
+    if (twoRows) writeRow(sketch, [twoRows[1]], { x: x + 4, y: ++y, width: room - 2 });
   }
 }
 

@@ -40,7 +40,10 @@ export function planRows(picture: Picture, width: number, height: number): RowPl
     Array.from({ length: Math.max(0, to - from + 1) }, (_, index): Wish => [band, from + index]);
 
   const cardRows = fullRows(chains, width).length;
-  const podRows = Math.min(mostPodRows, Math.max(1, ...nodes.map(({ pods }) => pods.length)));
+  const podRows = Math.min(
+    mostPodRows,
+    Math.max(1, ...nodes.map(({ pods }) => pods.length + Number(pods.some(isLitTrouble)))),
+  );
   const boxes: Wish[] = nodes.length > 0 ? [['nodes', frameRows + 1]] : [];
   const wires: Wish[] = wiredCard(chains) && nodes.length > 0 ? [['wires', 1]] : [];
   const lines: Wish[] = [['plane', planeRows]];
@@ -65,6 +68,7 @@ export function planRows(picture: Picture, width: number, height: number): RowPl
     ...(nodes.length > 0 ? upTo('nodes', frameRows + 2, frameRows + Math.max(2, podRows)) : []),
     ['gap', 1],
     ...wires.map((): Wish => ['wires', 2]),
+    ...boxes.map((): Wish => ['nodes', frameRows + 3]),
   ];
 
   const plan: RowPlan = { requests: 0, cards: 0, wires: 0, nodes: 0, otherNodes: 0, gap: 0, plane: 0, access: 0 };

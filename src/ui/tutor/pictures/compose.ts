@@ -121,7 +121,8 @@ function podsByNode({ subject, view }: Stage): (node: string) => { shown: PodVie
     const here = byNode.get(pod.node) ?? { shown: [], count: 0 };
     byNode.set(pod.node, here);
     here.count++;
-    if (!isOfSystem(pod.namespace) || isBroken(pod) || subject.pods.has(key)) here.shown.push(pod);
+    if (subject.showsSystem || !isOfSystem(pod.namespace) || isBroken(pod) || subject.pods.has(key))
+      here.shown.push(pod);
   }
   return (node) => byNode.get(node) ?? { shown: [], count: 0 };
 }
@@ -140,7 +141,7 @@ function tilesOf(stage: Stage, pods: readonly PodView[]): PodTile[] {
       return {
         ...tile,
         ...mark,
-        isLit: isWhole || mark !== undefined || isBroken(tile),
+        isLit: (isWhole && !isOfSystem(pod.namespace)) || mark !== undefined || isBroken(tile),
         isFenced: subject.fenced.has(tile.key),
       };
     });

@@ -3,6 +3,7 @@
 import { waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { chartOf } from '../charts/chart-of.ts';
+import { isPart } from '../cluster/cluster-map.ts';
 import type { ClusterView } from '../view.ts';
 import { addCauses } from './causes.ts';
 import { composePicture, type Showing } from './compose.ts';
@@ -12,8 +13,12 @@ import { lightLesson, markOpenGoal } from './lesson-subject.ts';
 import { addStrays } from './machines.ts';
 import { hasTrouble, type Picture } from './picture.ts';
 import { requestsOf } from './requests.ts';
+import { isOfSystem } from './tiles.ts';
 import { callerOf, recentRequests, tripsOf } from './trips.ts';
 import { lightWhole, wayTo } from './whole.ts';
+
+/** Outside a lesson the cluster's own pods are drawn, unless add-ons have brought more than this. */
+const fewSystemPods = 4;
 
 const noLesson: Focus = { lesson: { goals: {}, mode: 'fix', picture: [], track: 'tour' }, isSecret: false, goals: {} };
 
@@ -25,6 +30,8 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
   const context = pictureContextOf(world, focus ?? noLesson, language);
   const { subject } = context;
   if (focus) lightLesson(context, lesson);
+  else
+    subject.showsSystem = view.pods.filter((pod) => isOfSystem(pod.namespace) && !isPart(pod)).length <= fewSystemPods;
   if (lesson.requests !== undefined) lightClient(context, lesson.requests);
   // Which other objects exist may be the answer.
   if (!isSecret) {

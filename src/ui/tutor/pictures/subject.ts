@@ -19,6 +19,8 @@ export interface Subject {
   /** By `HOST/PROGRAM` for one copy, by `PROGRAM` for a component of the control plane, and `kubectl`. */
   readonly parts: Map<string, Mark>;
   readonly workloads: Map<string, Workload>;
+  /** The cluster's own pods get dimmed tiles. */
+  showsSystem?: boolean;
   /** The members of an etcd by its own list. */
   members?: readonly Copy[];
   requests?: Requests | undefined;

@@ -170,9 +170,18 @@ function workloadState(
   const path = workload.kind === 'DaemonSet' ? 'status.updatedNumberScheduled' : 'status.updatedReplicas';
   const updated = Number(textAt(workload, path));
   if (alive.length < wanted) return (ready === 0 ? broken : warning)(words.wantsHas(wanted, alive.length));
-  if (ready < wanted) return (ready === 0 ? broken : warning)(words.readyOf(ready, wanted));
+  if (ready < wanted) return readiness(context, alive, wanted);
   if (updated < wanted) return { health: 'working', word: words.updatedOf(updated, wanted) };
   return wanted === 0 ? off(words.wantsHas(0, alive.length)) : good(words.readyOf(ready, wanted));
+}
+
+/** Too few pods are Ready. That is no fault while the others are on their way. */
+function readiness(context: PictureContext, pods: readonly Pod[], wanted: number): State {
+  const healths = pods.map((pod) => podState(context, pod).health);
+  const ready = healths.filter((health) => health === 'good').length;
+  const isComing = healths.filter((health) => health === 'working').length >= wanted - ready;
+  const word = pods.length === 0 ? context.words.pods(0) : context.words.readyOf(ready, wanted);
+  return { health: isComing ? 'working' : ready === 0 ? 'broken' : 'warning', word };
 }
 
 /** Why the newest ReplicaSet cannot create pods, the pods of the new and the old ones, or the image that a learner has chosen. */
@@ -212,8 +221,7 @@ function goalState(context: PictureContext, { labels, name, namespace, pods }: P
   const ready = pods.filter((pod) => podState(context, pod).health === 'good').length;
   const wanted = Math.max(0, ...counts.map(({ predicate }) => predicate.count));
   return worstOf(
-    ready < wanted &&
-      (ready === 0 ? broken : warning)(pods.length === 0 ? words.pods(0) : words.readyOf(ready, wanted)),
+    ready < wanted && readiness(context, pods, wanted),
     counts.some(({ predicate }) => predicate.nodes !== undefined) && warning(words.tooFewNodes),
     // kubectl does not show containers that run without a pod.
     ...(isSecret ? [] : containers).map(({ predicate: { count, host = '' } }) =>

@@ -183,7 +183,10 @@ test('a pod waits at the scheduler, and one that is wanted and does not exist is
   await run(stop('cp-1', 'kube-controller-manager'));
   await run('kubectl scale deployment web --replicas=5');
   const { nodes, plane } = await pictureNow(world);
-  expect(nodes.flatMap(({ pods }) => pods.map(({ stage }) => stage))).toEqual(['ready', 'ready']);
+  expect(nodes.flatMap(({ pods }) => pods.flatMap(({ isLit, stage }) => (isLit ? stage : [])))).toEqual([
+    'ready',
+    'ready',
+  ]);
   expect(plane.waiting.map(({ group, stage }) => [group, stage])).toEqual([['web', 'waiting']]);
   expect(plane.workloads).toMatchObject([{ name: 'web', missing: 2, word: 'wants 5, has 3' }]);
 });
@@ -202,7 +205,7 @@ test('a policy fences the pods that it selects', async () => {
   await run(web, client, `kubectl create -f - <<< '${policy}'`);
   const { chains, nodes } = await pictureNow(world);
   expect(chains.flat()).toMatchObject([{ shape: 'fence', word: 'fences 2 pods', detail: 'admits no one' }]);
-  expect(nodes[0]?.pods.map(({ group, isFenced }) => [group, isFenced])).toEqual([
+  expect(nodes[0]?.pods.filter(({ isLit }) => isLit).map(({ group, isFenced }) => [group, isFenced])).toEqual([
     ['', false],
     ['web', true],
     ['web', true],
