@@ -27,7 +27,7 @@ function markSign({ kind }: MarkView, theme: Theme): string {
 }
 
 /** @returns for example `✗ 0:10:02 fault     power node-2` */
-export function markLine(mark: MarkView, theme: Theme, text: Text): string {
+function markLine(mark: MarkView, theme: Theme, text: Text): string {
   const what = mark.subject === '' ? mark.what : `${mark.subject}  ${mark.what}`;
   const kind = theme.paint('dim', toWidth(text.time.marks[mark.kind], 8));
   return `${markSign(mark, theme)} ${formatTime(mark.atUs, true)} ${kind} ${neutralise(what).replaceAll('\n', ' ')}`;

@@ -64,7 +64,7 @@ export function createActions(
     session.cluster.history.look(undefined);
     // The X-ray returns to its last subject.
     if (tab === 'xray' && session.state.partId !== '') return session.send({ type: 'overlay.open', overlay: 'xray' });
-    if (tab !== 'scene') return session.give(tab, paneText[session.state.language].tabs[tab]);
+    if (tab !== 'scene') return session.give(tab, `“${paneText[session.state.language].tabs[tab]}”`);
     const wasOnMap = look().overlay === 'map';
     session.move({ closeUp: '' });
     session.send({ type: 'overlay.closeAll' });
