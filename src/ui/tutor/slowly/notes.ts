@@ -8,12 +8,14 @@ import type { Story } from './story.ts';
 import { slowlyWords } from './words.ts';
 
 const longestCommand = 64;
+/** What happens within this time is not worth the remark that it is still to come. */
+const soonUs = 10_000_000;
 
 /** The beat's sentence, after the title or the remark that belongs before it. */
 export function notesAt(story: Story, index: number, language: LessonLanguage): string[] {
   const { beats, change, nowUs } = story;
   const words = slowlyWords[language];
-  const isAhead = (at: number) => (beats[at]?.facts[0]?.atUs ?? 0) > nowUs;
+  const isAhead = (at: number) => (beats[at]?.facts[0]?.atUs ?? 0) > nowUs + soonUs;
   return [
     ...(index === 0 ? [`**${words.title}** ${literal(clip(change.line.replace(/\s+/g, ' '), longestCommand))}`] : []),
     ...(isAhead(index) && !beats.slice(0, index).some((_, at) => isAhead(at)) ? [`*${words.ahead}*`] : []),
