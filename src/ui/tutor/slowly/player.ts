@@ -95,7 +95,8 @@ export function createSlowlyPlayer(world: World, typed: () => readonly Typed[], 
       play = { listener, work: undefined, story: undefined, index: -1, shownMs: 0, skips: 1 };
     },
     next() {
-      if (play) play.skips++;
+      // A key that is pressed before the first beat shows must not skip it.
+      if (play && play.index >= 0) play.skips++;
     },
     stop,
     story: () => runAllSteps(search()),

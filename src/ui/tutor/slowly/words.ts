@@ -8,7 +8,7 @@ const english = {
   title: 'Slowly:',
   ahead: 'The rest has not happened yet: a copy of the cluster runs ahead.',
   partial: 'Failures are left out while the task is open: finding them is your part.',
-  later: (time: string) => `${time} later:`,
+  later: (time: string) => `After ${time},`,
   and: 'and',
   more: (count: number) => `${count} more`,
   objects: (kind: string, names: string, count: number) =>
@@ -90,7 +90,7 @@ const spanish: SlowlyWords = {
   title: 'Despacio:',
   ahead: 'Lo que sigue aún no ha pasado: una copia del clúster se adelanta.',
   partial: 'Mientras la tarea siga abierta se omiten los fallos: encontrarlos te toca a ti.',
-  later: (time) => `${time} después:`,
+  later: (time) => `Tras ${time},`,
   and: 'y',
   more: (count) => `${count} más`,
   objects: (kind, names, count) =>

@@ -88,7 +88,7 @@ test('it says where it runs ahead of the cluster', async () => {
   await withWeb();
   await type('fault inject power node-2', 100);
   const notes = allNotes(story(), 'en');
-  expect(notes[notes.findIndex((note) => note.includes('has not happened yet')) + 1]).toContain('5 min later');
+  expect(notes[notes.findIndex((note) => note.includes('has not happened yet')) + 1]).toContain('After 5 min');
 });
 
 test('a pod that crashes all the time is no consequence of another change', async () => {
