@@ -171,11 +171,12 @@ function shortCard(lesson: LessonSummary, lang: Language): LessonCard {
   const text = textFor(lang);
   const { id, isNext, level, minutes, standing, subject, title } = lesson;
   const progress = standing === 'new' ? '' : text.learning.standing[standing];
-  const facts = [wordFor(lesson, text) || progress, subject, text.home.level(level), text.home.minutes(minutes)];
+  const size = [text.home.level(level), text.home.minutes(minutes)].map((fact) => fact.replace(' ', '\u00a0'));
+  const facts = [capitalized(wordFor(lesson, text) || progress), subject, ...size];
   const action: Action = { kind: 'open', link: { lesson: id, lang } };
   return {
     label: title,
-    remark: [facts[0] && capitalized(facts[0]), ...facts.slice(1)].filter(Boolean).join(' · '),
+    remark: facts.filter(Boolean).join(' · '),
     state: standing === 'new' || standing === 'started' ? standing : 'done',
     sign: isOpen(lesson) ? '' : standingSigns[standing][0],
     isPrimary: isNext,
