@@ -1,5 +1,5 @@
 /** The page's own dialogs, for what a terminal does with flags, files and its window. */
-import { type ComponentProps, type ReactNode, useRef } from 'react';
+import { type ReactNode, useRef } from 'react';
 import { decodeText } from '../../../platform/decode-text.ts';
 import { type PageDialog, useHost, useWords } from './host.ts';
 import { Menu, type MenuProps } from './pages/menu.tsx';
@@ -44,11 +44,10 @@ interface TextDialogProps {
   readonly accept: string;
   /** Gets undefined if the dialog was cancelled. */
   readonly onEnd: (text: string | undefined) => void;
-  readonly listeners?: Pick<ComponentProps<'textarea'>, 'onInput' | 'onKeyDown'>;
   readonly children?: ReactNode;
 }
 
-export function TextDialog({ accept, children, listeners, onEnd, text, title }: TextDialogProps) {
+function TextDialog({ accept, children, onEnd, text, title }: TextDialogProps) {
   const box = useRef<HTMLTextAreaElement>(null);
   return (
     <Dialog className="editor" title={title} onClose={() => onEnd(undefined)}>
@@ -59,7 +58,6 @@ export function TextDialog({ accept, children, listeners, onEnd, text, title }: 
         spellCheck={false}
         autoCapitalize="off"
         autoCorrect="off"
-        {...listeners}
       />
       {children}
       <button type="button" className="button primary" onClick={() => onEnd(box.current?.value)}>
