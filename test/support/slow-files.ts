@@ -105,6 +105,7 @@ export const SLOW_FILES = [
   'test/ui/web/old-browser.test.ts',
   'test/ui/web/pages.test.ts',
   'test/ui/web/picture.test.ts',
+  'test/ui/web/pane.test.ts',
   'test/ui/web/room.test.ts',
   'test/ui/web/static-pages.test.ts',
 ];

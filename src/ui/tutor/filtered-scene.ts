@@ -1,7 +1,12 @@
 /** Applies the filters to the scene before it is drawn, so that screens need not know about filters. */
 import type { FindState } from './find.ts';
 import { holds, holdsPhrase, rank } from './matching.ts';
+import { createMemo } from './memo.ts';
+import { composePicture } from './pictures/compose.ts';
+import type { Picture } from './pictures/picture.ts';
+import { emptySubject } from './pictures/subject.ts';
 import type { TutorScene } from './scene.ts';
+import type { Language } from './text/language.ts';
 import type { ClusterProvider, ClusterView, LessonSummary } from './view.ts';
 
 /** Maximum number of trace rows to search for matches. */
@@ -44,8 +49,10 @@ function filteredCluster(
   cluster: ClusterProvider,
   { map, trace }: Readonly<Record<'map' | 'trace', string>>,
 ): ClusterProvider {
-  const filtered: Pick<ClusterProvider, 'cluster' | 'trace'> = {
+  const filtered: Pick<ClusterProvider, 'cluster' | 'picture' | 'trace'> = {
     cluster: () => filterCluster(cluster.cluster(), map),
+    picture: (language, isWhole) =>
+      map === '' ? cluster.picture(language, isWhole) : pictureOfMatches(cluster.cluster(), map, language),
     trace: (count) =>
       trace === ''
         ? cluster.trace(count)
@@ -55,6 +62,14 @@ function filteredCluster(
             .slice(-count),
   };
   return Object.setPrototypeOf(filtered, cluster);
+}
+
+const lastPicture = createMemo<Picture>();
+
+function pictureOfMatches(view: ClusterView, query: string, language: Language): Picture {
+  return lastPicture([view, query, language], () =>
+    composePicture(filterCluster(view, query), { ...emptySubject(), showsSystem: true }, { language, isWhole: true }),
+  );
 }
 
 /** Keeps matching parts and pods on their nodes; a matching node keeps all of its own. */

@@ -18,7 +18,8 @@ type MapScene = Pick<Scene, 'cluster' | 'state' | 'text' | 'theme'>;
 
 /** @returns the current map: its lines and the positions of its items */
 export function pictureOf(scene: MapScene): DrawnPicture {
-  const { state, cluster } = scene;
+  const { state, cluster, text, theme } = scene;
+  if (cluster.cluster().nodes.length === 0) return { lines: [theme.paint('dim', text.cluster.noNodes)], items: [] };
   const size = mapSize(scene);
   const { width, height } = inside(size.width, size.height);
   const least = state.isLarge ? 0 : height >= 30 ? 6 : height >= 16 ? 3 : height >= 8 ? 1 : 0;

@@ -109,7 +109,7 @@ function drawPods(
 ): void {
   const room = (wires.length > 0 ? door - 1 : x + width - 1) - (x + 2);
   const most = rows * Math.floor((room + 1) / (node.pods.some(({ isFenced }) => isFenced) ? 4 : 2));
-  // The pods in trouble stay, and the last sign says that there are more.
+  // If not all fit, those in trouble stay.
   const kept = node.pods.toSorted((a, b) => Number(isTrouble(b)) - Number(isTrouble(a))).slice(0, most);
   const pods = node.pods.filter((pod) => kept.includes(pod));
   const inRow = Math.ceil(pods.length / rows);

@@ -65,7 +65,8 @@ function drawRow(sketch: Sketch, columns: readonly Column[], y: number): number 
     const area = { x, y, width, height };
     sketch.places.set(node.key, area);
     sketch.frames.push(plainShape(`frame ${node.key}`, 'node', area, { health: node.health, looks: title.looks }));
-    sketch.shapes.push(title);
+    // The first page has no pane for a machine's processes.
+    sketch.shapes.push(switches ? title : { ...title, action: { kind: 'closeUp', id: node.name } });
     if (podsHeight > 0) drawPods(sketch, node.pods, { ...inner, y: y + titleHeight + 2 }, grid);
     if (node.used !== undefined) drawRoom(sketch, node, { ...inner, y: y + titleHeight + podsHeight + 4, height: 8 });
     const parts = partsOf(node);
