@@ -9,7 +9,7 @@ import { prepare } from '../../src/lessons/start/prepare.ts';
 import { shortVersionOf, versionsFor, withShortVersions } from '../../src/lessons/texts/short-version.ts';
 import { ACCOUNT_PARTS, accountsIn, COMPONENTS } from '../../src/shell/laptop/accounts/accounts.ts';
 import { chartOf } from '../../src/ui/tutor/charts/chart-of.ts';
-import { requestsOf } from '../../src/ui/tutor/pictures/requests.ts';
+import { requestsOf } from '../../src/ui/tutor/pictures/subjects/requests.ts';
 import { beatsOf } from '../../src/ui/tutor/present/beats.ts';
 
 const { lessons } = loadLibrary(nodeFiles);

@@ -32,9 +32,11 @@ function borderOf(node: NodeBox): Style {
   return node.isLit && isTrouble(node) ? healthStyle[node.health] : 'border';
 }
 
-function titleOf(node: NodeBox, { width }: Column): Label {
-  const label = thingLabel(node, width < 20 ? node.name.replace(/^node-/, 'n') : node.name, 'bold');
-  return { ...label, forms: label.forms.filter((form) => form.length > 0), rank: isTrouble(node) ? 8 : 3 };
+function titleOf(node: NodeBox): Label {
+  const label = thingLabel(node, node.name, 'bold');
+  const short =
+    thingLabel(node, node.name.replace(/^node-/, ''), 'bold').forms.findLast((form) => form.length > 0) ?? [];
+  return { ...label, forms: [...label.forms.filter((form) => form.length > 0), short], rank: isTrouble(node) ? 8 : 3 };
 }
 
 function partLabels({ parts }: NodeBox): Label[] {
@@ -64,7 +66,7 @@ export function drawFoldedNodes(sketch: Sketch, columns: readonly Column[], y: n
   for (const column of columns) {
     const { node, x, width } = column;
     for (const side of [x, x + width - 1]) sketch.canvas.put(side, y, '│', borderOf(node));
-    const title = titleOf(node, column);
+    const title = titleOf(node);
     const parts = node.parts
       .filter(({ isLit }) => isLit)
       .filter((part) => isTrouble(part) || !node.pods.some(({ isLit }) => isLit));
@@ -92,7 +94,7 @@ export function drawNodeBoxes(
     canvas.frame(x, top, width, height, borderOf(node));
     const isWired = node.pods.some(({ key }) => wires.some(({ to }) => to === key));
     const space = { x: x + 1, width: door - x - 1 };
-    writeOnLine(sketch, [titleOf(node, column)], { ...space, y: top, ...(!isWired && { width: width - 2 }) });
+    writeOnLine(sketch, [titleOf(node)], { ...space, y: top, ...(!isWired && { width: width - 2 }) });
     const isAboutRoom = node.used !== undefined && !node.parts.some(isTrouble);
     const below = isAboutRoom ? [roomLabel(node, node.used ?? 0, words.room)] : partLabels(node);
     writeOnLine(sketch, below, { ...space, y: top + height - 1 });

@@ -32,6 +32,7 @@ export interface WorkPanes {
 }
 
 const wholePictureRows = 9;
+const slowlyBesideTextFrom = 36;
 
 type Panes = Omit<WorkPanes, 'main'>;
 
@@ -125,6 +126,8 @@ export function indented(rows: readonly Row[]): Row[] {
 export function textRows(scene: Scene): readonly Row[] {
   const { screen, state } = scene;
   if (screen === 'sandbox' || state.isZoomed || (screen === 'talk' && state.stage.pane !== 'lesson')) return [];
+  // On a small screen, a change that is played slowly needs these rows.
+  if (state.isSlowly && state.height < slowlyBesideTextFrom) return [];
   const { pages, size } = stepTextOf(scene);
   const index = Math.min(screen === 'exam' ? state.exam.top : state.reading.page, pages.length - 1);
   const { rows = [] } = pages[index] ?? {};

@@ -2,8 +2,8 @@
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import type { Files } from '../../../platform/files.ts';
 import { createWorldProvider } from '../cluster/provider.ts';
-import type { Focus } from '../pictures/context.ts';
 import type { Picture } from '../pictures/picture.ts';
+import type { Focus } from '../pictures/subjects/context.ts';
 import type { Language } from '../text/language.ts';
 import type { ClusterProvider } from '../view.ts';
 import { demoLesson, demoSpeed } from './demo-world.ts';

@@ -2,7 +2,7 @@
 import { sentenceToKeep } from '../../../lessons/cure.ts';
 import type { LessonPlay } from '../../../lessons/run.ts';
 import { assignmentAt, lastTask } from '../../../lessons/tasks.ts';
-import type { Focus } from '../pictures/context.ts';
+import type { Focus } from '../pictures/subjects/context.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView, StepView } from '../view.ts';
 import { stepAfterRepair, taskOf } from './lesson-view.ts';

@@ -5,17 +5,17 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { chartOf } from '../charts/chart-of.ts';
 import { isPart } from '../cluster/cluster-map.ts';
 import type { ClusterView } from '../view.ts';
-import { addCauses } from './causes.ts';
 import { composePicture, type Showing } from './compose.ts';
-import { type Focus, fullTarget, type PictureContext, pictureContextOf } from './context.ts';
-import { lightEntries } from './entries.ts';
-import { lightLesson, markOpenGoal } from './lesson-subject.ts';
-import { addStrays } from './machines.ts';
 import { hasTrouble, type Picture } from './picture.ts';
-import { requestsOf } from './requests.ts';
+import { addCauses } from './subjects/causes.ts';
+import { type Focus, fullTarget, type PictureContext, pictureContextOf } from './subjects/context.ts';
+import { lightEntries } from './subjects/entries.ts';
+import { lightLesson, markOpenGoal } from './subjects/lesson-subject.ts';
+import { addStrays } from './subjects/machines.ts';
+import { requestsOf } from './subjects/requests.ts';
+import { callerOf, recentRequests, tripsOf } from './subjects/trips.ts';
+import { lightWhole, wayTo } from './subjects/whole.ts';
 import { isOfSystem } from './tiles.ts';
-import { callerOf, recentRequests, tripsOf } from './trips.ts';
-import { lightWhole, wayTo } from './whole.ts';
 
 /** Outside a lesson the cluster's own pods are drawn, unless add-ons have brought more than this. */
 const fewSystemPods = 4;

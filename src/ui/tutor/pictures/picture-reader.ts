@@ -3,9 +3,9 @@ import type { World } from '../../../sim/cluster/world.ts';
 import { createMemo } from '../memo.ts';
 import type { Language } from '../text/language.ts';
 import type { ClusterProvider, ClusterView } from '../view.ts';
-import type { Focus } from './context.ts';
 import type { Picture } from './picture.ts';
 import { pictureOf } from './picture-of.ts';
+import type { Focus } from './subjects/context.ts';
 
 /**
  * @param shown  the world on screen, which may be a past one

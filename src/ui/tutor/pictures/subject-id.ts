@@ -5,10 +5,10 @@ import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import { storedObject } from '../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { createClusterReader } from '../cluster/cluster-view.ts';
-import { textAt } from './context.ts';
-import { controlPlaneHosts } from './control-plane.ts';
 import { isTrouble, thingsOfNodes } from './picture.ts';
 import { pictureOf } from './picture-of.ts';
+import { textAt } from './subjects/context.ts';
+import { controlPlaneHosts } from './subjects/control-plane.ts';
 
 const programs: Partial<Record<Lesson['track'], string>> = {
   etcd: 'etcd',

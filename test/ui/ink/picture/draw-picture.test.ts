@@ -7,9 +7,9 @@ import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
 import type { TrafficView } from '../../../../src/ui/tutor/cluster/traffic-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { composePicture } from '../../../../src/ui/tutor/pictures/compose.ts';
-import { card } from '../../../../src/ui/tutor/pictures/context.ts';
 import type { Picture } from '../../../../src/ui/tutor/pictures/picture.ts';
 import { emptySubject, podKey } from '../../../../src/ui/tutor/pictures/subject.ts';
+import { card } from '../../../../src/ui/tutor/pictures/subjects/context.ts';
 import type { ClusterView } from '../../../../src/ui/tutor/view.ts';
 import { expectGolden } from '../golden.ts';
 

@@ -1,10 +1,10 @@
 /** What the picture of a whole cluster shows: the users' own Services and workloads, with whoever last called them. */
 
-import { waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
-import type { KubeObject, Service } from '../../../sim/k8s/api/types.ts';
+import { waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
+import type { KubeObject, Service } from '../../../../sim/k8s/api/types.ts';
+import { isOfSystem } from '../tiles.ts';
 import { type PictureContext, targetOf } from './context.ts';
 import { lightEntries } from './entries.ts';
-import { isOfSystem } from './tiles.ts';
 import { callerOf } from './trips.ts';
 import { groupOf, lightPods, workloadsIn } from './workloads.ts';
 

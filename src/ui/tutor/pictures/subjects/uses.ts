@@ -1,11 +1,13 @@
 /** Objects that pods use or that apply to them, with a wire to each of these pods: ConfigMaps, Secrets, claims and NetworkPolicies. */
 
-import { isOver, objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { processesOfPod } from '../../../sim/cluster/observe/processes.ts';
-import { claimNameOf } from '../../../sim/k8s/api/pods/pod-claims.ts';
-import { matchesSelector, selectorOf } from '../../../sim/k8s/api/selector.ts';
-import type { KubeObject, Pod } from '../../../sim/k8s/api/types.ts';
-import { decodeBase64 } from '../../../sim/lib/base64.ts';
+import { isOver, objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { processesOfPod } from '../../../../sim/cluster/observe/processes.ts';
+import { claimNameOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
+import { matchesSelector, selectorOf } from '../../../../sim/k8s/api/selector.ts';
+import type { KubeObject, Pod } from '../../../../sim/k8s/api/types.ts';
+import { decodeBase64 } from '../../../../sim/lib/base64.ts';
+import { type Card, isTrouble } from '../picture.ts';
+import { light, podKey } from '../subject.ts';
 import {
   broken,
   card,
@@ -22,8 +24,6 @@ import {
   warning,
 } from './context.ts';
 import { objectCard } from './objects.ts';
-import { type Card, isTrouble } from './picture.ts';
-import { light, podKey } from './subject.ts';
 import { lightPods, wiresTo } from './workloads.ts';
 
 interface Use {

@@ -1,10 +1,10 @@
 /** Lays the recorded requests of users and applications onto the things of a picture. */
 
-import { hasFailed, type Way, waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
+import { hasFailed, type Way, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
+import type { Requests, Trip } from '../picture.ts';
+import { podKey } from '../subject.ts';
 import { fullTarget, type PictureContext, targetOf } from './context.ts';
-import type { Requests, Trip } from './picture.ts';
 import { goneKey } from './services.ts';
-import { podKey } from './subject.ts';
 
 /** A request is drawn for this long after it ended, or after it began if it is still waiting. */
 const shownUs = 1_500_000;

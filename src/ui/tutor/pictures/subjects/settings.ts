@@ -1,8 +1,10 @@
 /** Notes about the inside of a pod: its containers, labels, probes and resources, and why it does not run. */
 
-import { isOver, objectNamed } from '../../../sim/cluster/observe/objects.ts';
-import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
-import type { Container, ContainerStatus, Pod } from '../../../sim/k8s/api/types.ts';
+import { isOver, objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { summarizePod } from '../../../../sim/k8s/api/pods/pod-row.ts';
+import type { Container, ContainerStatus, Pod } from '../../../../sim/k8s/api/types.ts';
+import { type Card, isTrouble, type State } from '../picture.ts';
+import { light, podKey } from '../subject.ts';
 import {
   broken,
   card,
@@ -16,8 +18,6 @@ import {
   valueAt,
   warning,
 } from './context.ts';
-import { type Card, isTrouble, type State } from './picture.ts';
-import { light, podKey } from './subject.ts';
 import { lightPods, type PodGroup, podState, wiresTo } from './workloads.ts';
 
 /** Writes its labels below each pod of a namespace. */

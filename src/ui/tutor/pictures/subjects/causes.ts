@@ -1,12 +1,12 @@
 /** Adds what explains the trouble of the lit pods: why they do not fit or start, what they lack, and the policies that fence them. */
 
-import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
+import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import { isTrouble } from '../picture.ts';
+import { podKey } from '../subject.ts';
 import { type PictureContext, targetOf, textAt } from './context.ts';
 import { lightEntries } from './entries.ts';
 import { lightPlacement } from './nodes.ts';
-import { isTrouble } from './picture.ts';
 import { containerNotes } from './settings.ts';
-import { podKey } from './subject.ts';
 import { podsOfPolicy, usesOf } from './uses.ts';
 import { podState } from './workloads.ts';
 

@@ -1,12 +1,12 @@
 /** What a lesson lights: the entries of its `picture`, then each goal that these do not show. A lesson of the mode `learn` lights only what it lists. */
 
-import type { Lesson, Predicate } from '../../../lessons/lesson.ts';
-import { claimNameOf } from '../../../sim/k8s/api/pods/pod-claims.ts';
+import type { Lesson, Predicate } from '../../../../lessons/lesson.ts';
+import { claimNameOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
+import type { Card } from '../picture.ts';
+import { light, type Subject } from '../subject.ts';
 import { card, good, off, type PictureContext, targetOf, type Verdict, warning } from './context.ts';
 import { lightEntries } from './entries.ts';
 import { clusterHosts } from './machines.ts';
-import type { Card } from './picture.ts';
-import { light, type Subject } from './subject.ts';
 import { groupOf, labelsOf, selects, workloadsIn } from './workloads.ts';
 
 export function lightLesson(context: PictureContext, { picture, track }: Pick<Lesson, 'picture' | 'track'>): void {

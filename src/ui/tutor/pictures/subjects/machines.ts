@@ -1,15 +1,15 @@
 /** What only the machines know: which components were started, the ranges of their pods, and containers that run without a pod. */
 
-import { hasRouteTo, isUnitStarted, podRangeOf } from '../../../sim/cluster/observe/machines.ts';
-import { isTrue } from '../../../sim/cluster/observe/objects.ts';
-import { processOf } from '../../../sim/cluster/observe/processes.ts';
-import { allHostsOf, type World } from '../../../sim/cluster/world.ts';
-import { isPart } from '../cluster/cluster-map.ts';
-import type { PodView } from '../view.ts';
+import { hasRouteTo, isUnitStarted, podRangeOf } from '../../../../sim/cluster/observe/machines.ts';
+import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import { processOf } from '../../../../sim/cluster/observe/processes.ts';
+import { allHostsOf, type World } from '../../../../sim/cluster/world.ts';
+import { isPart } from '../../cluster/cluster-map.ts';
+import type { PodView } from '../../view.ts';
+import { light, podKey } from '../subject.ts';
+import { isOfSystem } from '../tiles.ts';
 import { broken, good, named, off, type PictureContext, warning } from './context.ts';
 import { controlPlaneHosts } from './control-plane.ts';
-import { light, podKey } from './subject.ts';
-import { isOfSystem } from './tiles.ts';
 import { lightPods } from './workloads.ts';
 
 const controlPlanePrograms = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'];

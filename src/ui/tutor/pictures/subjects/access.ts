@@ -1,10 +1,10 @@
 /** The chain user → binding → role → verb, by RBAC's own rules. */
 
-import type { Predicate } from '../../../lessons/lesson.ts';
-import { rulesAllow } from '../../../sim/cluster/observe/components.ts';
-import type { RbacSubject, RoleBindingObject } from '../../../sim/k8s/api/types.ts';
+import type { Predicate } from '../../../../lessons/lesson.ts';
+import { rulesAllow } from '../../../../sim/cluster/observe/components.ts';
+import type { RbacSubject, RoleBindingObject } from '../../../../sim/k8s/api/types.ts';
+import { type Card, unrevealed } from '../picture.ts';
 import { broken, card, good, idOf, linked, named, type PictureContext } from './context.ts';
-import { type Card, unrevealed } from './picture.ts';
 
 export function accessChain(context: PictureContext, goal: Extract<Predicate, { kind: 'canI' }>): Card[] {
   const { words, isSecret } = context;

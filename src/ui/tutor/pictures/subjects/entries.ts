@@ -33,17 +33,17 @@
  * nothing is drawn as missing.
  */
 
-import { objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { Card } from '../picture.ts';
+import { isOfSystem } from '../tiles.ts';
 import { accessChain } from './access.ts';
 import { broken, card, fullTarget, linked, type PictureContext, type Verdict } from './context.ts';
 import { keysCard, lightComponent, lightCopies, lightEtcd, lightKubectl, lightWatches } from './control-plane.ts';
 import { lightMachine, lightPodNetwork } from './machines.ts';
 import { lightNode, lightNodes, lightPlacement } from './nodes.ts';
 import { objectCard, releaseCard } from './objects.ts';
-import type { Card } from './picture.ts';
 import { rulesCard, serviceCards } from './services.ts';
 import { containerNotes, lightLabels, probeNotes, resourceNotes, variableOf } from './settings.ts';
-import { isOfSystem } from './tiles.ts';
 import { dnsCard, entriesOfUrl, gatewayCard, ingressCard, routeCard, visitorCard } from './traffic.ts';
 import { claimCards, policyCard, settingCard } from './uses.ts';
 import { groupOf, lightGroup, lightPods, workloadKinds } from './workloads.ts';

@@ -1,14 +1,14 @@
 /** Lights nodes: their health, or whether a waiting pod fits their room, taints and labels. */
 
-import { isOver, isTrue } from '../../../sim/cluster/observe/objects.ts';
-import { demandOn } from '../../../sim/cluster/observe/scheduler.ts';
-import { matchesRequiredNodeAffinity } from '../../../sim/k8s/api/pods/node-selector.ts';
-import { firstUntoleratedTaint } from '../../../sim/k8s/api/pods/tolerations.ts';
-import type { Node, Pod } from '../../../sim/k8s/api/types.ts';
+import { isOver, isTrue } from '../../../../sim/cluster/observe/objects.ts';
+import { demandOn } from '../../../../sim/cluster/observe/scheduler.ts';
+import { matchesRequiredNodeAffinity } from '../../../../sim/k8s/api/pods/node-selector.ts';
+import { firstUntoleratedTaint } from '../../../../sim/k8s/api/pods/tolerations.ts';
+import type { Node, Pod } from '../../../../sim/k8s/api/types.ts';
+import { type Card, isTrouble, type State, unrevealed } from '../picture.ts';
+import { light, podKey } from '../subject.ts';
 import { broken, card, good, isUnmet, named, off, type PictureContext, take, warning, worstOf } from './context.ts';
 import { objectCard } from './objects.ts';
-import { type Card, isTrouble, type State, unrevealed } from './picture.ts';
-import { light, podKey } from './subject.ts';
 
 /** @returns a note about the nodes that a goal wants and that do not exist */
 export function lightNodes(context: PictureContext): Card[] {

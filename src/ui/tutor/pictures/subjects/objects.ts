@@ -1,9 +1,10 @@
 /** Cards of single objects of any kind, and of Helm releases. */
 
-import { fieldText } from '../../../lessons/goals/object-field.ts';
-import { objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { findKind } from '../../../sim/k8s/api/kinds.ts';
-import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { fieldText } from '../../../../lessons/goals/object-field.ts';
+import { objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { findKind } from '../../../../sim/k8s/api/kinds.ts';
+import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
+import { type Card, type State, unrevealed } from '../picture.ts';
 import {
   absent,
   broken,
@@ -21,7 +22,6 @@ import {
   warning,
   worstOf,
 } from './context.ts';
-import { type Card, type State, unrevealed } from './picture.ts';
 
 const shortKinds: Readonly<Record<string, string>> = {
   CertificateSigningRequest: 'CSR',

@@ -1,16 +1,16 @@
 /** A Service with a wire for each rule on the caller's node. A stale rule leads to a pod that is gone. */
 
-import { nftablesOf } from '../../../sim/cluster/observe/close-ups/nftables.ts';
-import { iptablesOf, type ServiceRules } from '../../../sim/cluster/observe/netfilter.ts';
-import { partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { processOf } from '../../../sim/cluster/observe/processes.ts';
-import { formatSelector, matchesSelector, selectorOfMap } from '../../../sim/k8s/api/selector.ts';
-import type { Pod, Service } from '../../../sim/k8s/api/types.ts';
-import { contains, parseCidr, parseIp, splitHostPort } from '../../../sim/lib/address.ts';
+import { nftablesOf } from '../../../../sim/cluster/observe/close-ups/nftables.ts';
+import { iptablesOf, type ServiceRules } from '../../../../sim/cluster/observe/netfilter.ts';
+import { partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { processOf } from '../../../../sim/cluster/observe/processes.ts';
+import { formatSelector, matchesSelector, selectorOfMap } from '../../../../sim/k8s/api/selector.ts';
+import type { Pod, Service } from '../../../../sim/k8s/api/types.ts';
+import { contains, parseCidr, parseIp, splitHostPort } from '../../../../sim/lib/address.ts';
+import type { Card, Wire } from '../picture.ts';
+import { light, podKey } from '../subject.ts';
 import { broken, card, fullTarget, good, named, type PictureContext, worstOf } from './context.ts';
 import { objectCard } from './objects.ts';
-import type { Card, Wire } from './picture.ts';
-import { light, podKey } from './subject.ts';
 import { groupOf, lightGroup, lightPods } from './workloads.ts';
 
 export function serviceOf(context: PictureContext, target: string): Service | undefined {

@@ -1,12 +1,12 @@
 /** Lights the components of the control plane, and adds what the `ClusterView` does not know: watches, alarms and the members of etcd. */
 
-import { hasUnsyncedCache } from '../../../sim/cluster/observe/components.ts';
-import { etcdDiskOf, etcdServersOf } from '../../../sim/cluster/observe/etcd.ts';
-import { memoryOf } from '../../../sim/cluster/observe/processes.ts';
-import { allHostsOf, type Process, type World } from '../../../sim/cluster/world.ts';
+import { hasUnsyncedCache } from '../../../../sim/cluster/observe/components.ts';
+import { etcdDiskOf, etcdServersOf } from '../../../../sim/cluster/observe/etcd.ts';
+import { memoryOf } from '../../../../sim/cluster/observe/processes.ts';
+import { allHostsOf, type Process, type World } from '../../../../sim/cluster/world.ts';
+import { type Card, type Copy, unrevealed } from '../picture.ts';
+import { light } from '../subject.ts';
 import { broken, card, good, isUnmet, type PictureContext, take, warning, worstOf } from './context.ts';
-import { type Card, type Copy, unrevealed } from './picture.ts';
-import { light } from './subject.ts';
 import { selects } from './workloads.ts';
 
 export function controlPlaneHosts({ spec }: World): string[] {

@@ -1,9 +1,12 @@
 /** Lights groups of pods, and gives their workloads a row at the controller manager. */
 
-import { isOver, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import { matchesSelector, parseSelector } from '../../../sim/k8s/api/selector.ts';
-import type { KubeObject, Pod, StringMap } from '../../../sim/k8s/api/types.ts';
-import { podView } from '../cluster/cluster-view.ts';
+import { isOver, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { matchesSelector, parseSelector } from '../../../../sim/k8s/api/selector.ts';
+import type { KubeObject, Pod, StringMap } from '../../../../sim/k8s/api/types.ts';
+import { podView } from '../../cluster/cluster-view.ts';
+import { type Card, isTrouble, type State, unrevealed, type Wire } from '../picture.ts';
+import { light, podKey } from '../subject.ts';
+import { podTile } from '../tiles.ts';
 import {
   absent,
   broken,
@@ -21,9 +24,6 @@ import {
   worstOf,
 } from './context.ts';
 import { objectCard } from './objects.ts';
-import { type Card, isTrouble, type State, unrevealed, type Wire } from './picture.ts';
-import { light, podKey } from './subject.ts';
-import { podTile } from './tiles.ts';
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 

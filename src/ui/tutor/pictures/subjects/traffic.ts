@@ -1,7 +1,8 @@
 /** The way of a request up to its Service: the visitor, DNS, and an Ingress or a Gateway. */
 
-import { customObjects, objectNamed, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import type { KubeObject } from '../../../sim/k8s/api/types.ts';
+import { customObjects, objectNamed, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { KubeObject } from '../../../../sim/k8s/api/types.ts';
+import { type Card, isTrouble, type State, unrevealed } from '../picture.ts';
 import {
   broken,
   card,
@@ -16,7 +17,6 @@ import {
   worstOf,
 } from './context.ts';
 import { objectCard } from './objects.ts';
-import { type Card, isTrouble, type State, unrevealed } from './picture.ts';
 import { endpointsOf, serviceOf } from './services.ts';
 import { groupOf, lightGroup, podState } from './workloads.ts';
 

@@ -1,6 +1,6 @@
 /** The requests of a client pod, read from its log on its node, so that they are known also while the API is down. */
-import type { World } from '../../../sim/cluster/world.ts';
-import type { Requests } from './picture.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import type { Requests } from '../picture.ts';
 
 const maxShown = 200;
 

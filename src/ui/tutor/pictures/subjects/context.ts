@@ -1,17 +1,17 @@
 /** What the routines of one picture share: the cluster's objects, the lesson's goals, what may be told, and what is lit so far. */
 
-import { checkPassive } from '../../../lessons/goals/goals.ts';
-import { isPassive, type Lesson, type Predicate } from '../../../lessons/lesson.ts';
-import type { RunState } from '../../../lessons/run.ts';
-import { objectsOf, partsOfTarget } from '../../../sim/cluster/observe/objects.ts';
-import type { World } from '../../../sim/cluster/world.ts';
-import { findKind } from '../../../sim/k8s/api/kinds.ts';
-import type * as Api from '../../../sim/k8s/api/types.ts';
-import type { Language } from '../text/language.ts';
-import { subjectId } from '../xray/subjects.ts';
-import { type Card, isTrouble, type State, unrevealed } from './picture.ts';
-import { emptySubject, type Subject } from './subject.ts';
-import { type Words, wordsIn } from './words.ts';
+import { checkPassive } from '../../../../lessons/goals/goals.ts';
+import { isPassive, type Lesson, type Predicate } from '../../../../lessons/lesson.ts';
+import type { RunState } from '../../../../lessons/run.ts';
+import { objectsOf, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import type { World } from '../../../../sim/cluster/world.ts';
+import { findKind } from '../../../../sim/k8s/api/kinds.ts';
+import type * as Api from '../../../../sim/k8s/api/types.ts';
+import type { Language } from '../../text/language.ts';
+import { subjectId } from '../../xray/subjects.ts';
+import { type Card, isTrouble, type State, unrevealed } from '../picture.ts';
+import { emptySubject, type Subject } from '../subject.ts';
+import { type Words, wordsIn } from '../words.ts';
 
 /** A lesson at one of its steps, as far as its picture depends on it. */
 export interface Focus {
