@@ -33,7 +33,7 @@ for (const [device, options] of devices)
         if (device === 'a phone') expect.soft(await page.evaluate(smallTargets), String(text)).toEqual([]);
       };
       await page.locator('.flight').first().waitFor({ state: 'attached' });
-      await check('the site answers');
+      await check(/\d+ ok/);
       await taps('Lessons');
       await check('Ways through the lessons');
       await page.locator('.folds summary').first().tap();
