@@ -91,6 +91,8 @@ export function cardLabel(card: Card): Label {
     card,
     form([kind], title, stateOf(card), fact),
     form([kind], title, isTrouble(card) ? stateOf(card) : sign, [isTrouble(card) ? fact[0] : detail]),
+    // A note is there for its detail.
+    ...(shape === 'note' && detail !== '' ? [form(title, sign, [detail]), form(sign, [detail])] : []),
     form([kind], title, isTrouble(card) ? stateOf(card) : sign),
     form(title, isTrouble(card) ? stateOf(card) : sign),
     form(title, sign),
@@ -102,7 +104,7 @@ export const missingSign = '◌';
 
 /** The sign fills as a pod starts. */
 export function podSign({ health, stage }: Pick<PodTile, 'health' | 'stage'>): Piece {
-  const isFault = health === 'broken' || (health === 'warning' && stage !== 'running');
+  const isFault = health === 'broken' || (health === 'warning' && stage !== 'running' && stage !== 'waiting');
   return [(isFault ? undefined : stageSigns[stage]) ?? glyphs[health], healthStyle[health]];
 }
 

@@ -42,7 +42,8 @@ function titleOf(node: NodeBox): Label {
 function partLabels({ parts }: NodeBox): Label[] {
   return parts.map((part) => {
     const label = thingLabel(part, part.name.replace('kube-', ''));
-    return { ...label, forms: [...label.forms.filter((form) => form.length > 0), []] };
+    const rank = label.rank + (part.name === 'kubelet' ? 2 : 0);
+    return { ...label, rank, forms: [...label.forms.filter((form) => form.length > 0), []] };
   });
 }
 
@@ -94,11 +95,19 @@ export function drawNodeBoxes(
     canvas.frame(x, top, width, height, borderOf(node));
     const isWired = node.pods.some(({ key }) => wires.some(({ to }) => to === key));
     const space = { x: x + 1, width: door - x - 1 };
-    writeOnLine(sketch, [titleOf(node)], { ...space, y: top, ...(!isWired && { width: width - 2 }) });
-    const isAboutRoom = node.used !== undefined && !node.parts.some(isTrouble);
-    const below = isAboutRoom ? [roomLabel(node, node.used ?? 0, words.room)] : partLabels(node);
-    writeOnLine(sketch, below, { ...space, y: top + height - 1 });
-    drawPods(sketch, column, top + 1, height - 2, isWired ? wires : []);
+    const title = titleOf(node);
+    const titleWidth = isWired ? space.width : width - 2;
+    writeOnLine(sketch, [title], { ...space, y: top, width: titleWidth });
+    // A state that the title has no room for stands in the last row, or else in the lower border.
+    const isCut =
+      node.health !== 'good' && node.word !== '' && node.name.length + node.word.length + 3 > titleWidth - 2;
+    const state = labelOf({ ...node, id: undefined, key: '' }, [[node.word, healthStyle[node.health]]]);
+    const hasFreeRow = node.pods.length < height - 2;
+    if (isCut && hasFreeRow) writeRow(sketch, [state], { x: x + 2, y: top + height - 2, width: width - 4 });
+    const room = node.used === undefined ? undefined : roomLabel(node, node.used, words.room);
+    const instead = node.parts.some(isTrouble) ? undefined : isCut && !hasFreeRow ? state : room;
+    writeOnLine(sketch, instead ? [instead] : partLabels(node), { ...space, y: top + height - 1 });
+    drawPods(sketch, column, top + 1, height - 2 - Number(isCut && hasFreeRow), isWired ? wires : []);
   }
 }
 

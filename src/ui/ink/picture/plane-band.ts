@@ -79,7 +79,7 @@ export function drawPlane(
   for (const [{ copies }, labels = [], row, isLeft] of arms) {
     const y = top + row;
     const space = isLeft ? { x: left, y, width: trunk - 2 - left } : { x: trunk + 4, y, width: right - trunk - 4 };
-    const [from, to] = writeRow(sketch, labels, space, { gap: isLeft ? 1 : 2 });
+    const [from, to] = writeRow(sketch, labels, space, { gap: 2 });
     const way = [{ x: isLeft ? to + 1 : from - 2, y }, { x: trunk, y }, hub];
     canvas.line(way);
     for (const { key } of copies) ways.set(key, way);

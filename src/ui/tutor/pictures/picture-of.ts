@@ -13,7 +13,7 @@ import { lightEntries } from './subjects/entries.ts';
 import { lightLesson, markOpenGoal } from './subjects/lesson-subject.ts';
 import { addStrays } from './subjects/machines.ts';
 import { requestsOf } from './subjects/requests.ts';
-import { callerOf, recentRequests, tripsOf } from './subjects/trips.ts';
+import { callerOf, markLostWires, recentRequests, tripsOf } from './subjects/trips.ts';
 import { lightWhole, wayTo } from './subjects/whole.ts';
 import { isOfSystem } from './tiles.ts';
 
@@ -38,6 +38,7 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
     if (isWhole) lightWhole(context);
     addCauses(context);
     addStrays(context, view.pods);
+    markLostWires(context);
   }
   subject.requests = lesson.requests === undefined ? recentRequests(context) : requestsOf(world, lesson.requests);
   subject.trips = tripsOf(context);

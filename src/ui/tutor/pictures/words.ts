@@ -98,7 +98,7 @@ const english = {
   sameRange: 'range used twice',
   noRouteTo: (nodes: string) => `no route to ${nodes}`,
   hasRoutes: 'has its routes',
-  mustNotLead: 'still leader',
+  stillLeads: (member: string) => `${member} still leads`,
   keys: (count: number) => (count === 1 ? '1 key' : `${count} keys`),
   wrongKeys: (count: number) => `${count} wrong`,
   // Storage and access
@@ -235,7 +235,7 @@ const spanish: Words = {
   sameRange: 'rango repetido',
   noRouteTo: (nodes) => `sin ruta a ${nodes}`,
   hasRoutes: 'tiene sus rutas',
-  mustNotLead: 'aún es líder',
+  stillLeads: (member) => `${member} aún es líder`,
   keys: (count) => (count === 1 ? '1 clave' : `${count} claves`),
   wrongKeys: (count) => `${count} mal`,
   noClass: 'sin clase',

@@ -84,7 +84,7 @@ function sideBySide(sketch: Sketch, plane: ControlPlane, y: number): number {
   const beside = { x: laptop.x + laptop.width + 8, y: laptop.y, width: side - laptop.width - 8 };
   const below = { ...store, y: laptop.y + chipHeight + 4 };
   const shown = sketch.switches ? [] : machines;
-  const fitsBeside = shown.length * 42 <= beside.width && !shown.some(isTrouble);
+  const fitsBeside = shown.length * 52 <= beside.width && !shown.some(isTrouble);
   return Math.max(
     lower.y + lower.height,
     laptop.y + chipHeight,

@@ -88,7 +88,12 @@ const ShapeView = memo(
       <g ref={group} className={`shape ${kind} ${health} ${looks}`} transform={`translate(${x} ${y})`}>
         <Body shape={shape} />
         {labels.map((label, index) => (
-          <LabelView key={index} {...label} isInside={label.y < height} isHidden={action !== undefined} />
+          <LabelView
+            key={index}
+            {...label}
+            isInside={label.y < height && label.x > 0}
+            isHidden={action !== undefined}
+          />
         ))}
         {name && <title>{name}</title>}
         {action && <Target action={action} name={name} width={width - (toggle ? targetSize : 0)} height={height} />}

@@ -1,4 +1,4 @@
-/** Adds what explains the trouble of the lit pods: why they do not fit or start, what they lack, and the policies that fence them. */
+/** Adds what explains the trouble of the lit pods: why they do not fit or start, what they lack or have old values of, and the policies that fence them. */
 
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
 import { isTrouble } from '../picture.ts';
@@ -7,10 +7,12 @@ import { type PictureContext, targetOf, textAt } from './context.ts';
 import { lightEntries } from './entries.ts';
 import { lightPlacement } from './nodes.ts';
 import { containerNotes } from './settings.ts';
-import { podsOfPolicy, usesOf } from './uses.ts';
-import { podState } from './workloads.ts';
+import { outdatedUsesOf, podsOfPolicy, usesOf } from './uses.ts';
+import { isRefused, podState } from './workloads.ts';
 
 const mostOfAKind = 2;
+/** Looking for old values reads the processes of each pod. */
+const mostChecked = 12;
 
 export function addCauses(context: PictureContext): void {
   const { subject, world } = context;
@@ -19,10 +21,10 @@ export function addCauses(context: PictureContext): void {
     for (const target of [...new Set(targets)].filter((each) => !isDrawn(each)).slice(0, mostOfAKind))
       lightEntries(context, [target]);
   };
-  const troubled = context
+  const lit = context
     .all('Pod')
-    .filter((pod) => subject.pods.has(podKey(pod.metadata)) && isTrouble(podState(context, pod)))
-    .filter(({ metadata }) => metadata.deletionTimestamp === undefined);
+    .filter(({ metadata }) => subject.pods.has(podKey(metadata)) && !metadata.deletionTimestamp);
+  const troubled = lit.filter((pod) => isTrouble(podState(context, pod)));
 
   const isLacking = (target: string) => {
     const object = objectNamed(world.kernel.state, target);
@@ -34,18 +36,20 @@ export function addCauses(context: PictureContext): void {
     .filter(isLacking);
   add(lacking);
 
-  // Every pod waits for a moment, until the scheduler has looked at it.
-  const refused = troubled.filter(({ status }) => status?.conditions?.some(({ reason }) => reason === 'Unschedulable'));
+  add(lit.slice(0, mostChecked).flatMap((pod) => outdatedUsesOf(context, pod)));
+
+  const refused = troubled.filter(isRefused);
   if (refused.length > 0 && lacking.length === 0) lightPlacement(context, refused);
 
-  const failing = troubled.filter(
-    (pod) => podState(context, pod).health === 'broken' || podState(context, pod).stage === 'running',
-  );
+  // One pod is enough, and it may be one of thousands.
+  const [failing] = troubled
+    .filter(({ spec }) => spec.nodeName)
+    .sort(
+      (a, b) => Number(podState(context, b).health === 'broken') - Number(podState(context, a).health === 'broken'),
+    );
   const hasNotes = subject.chains.flat().some(({ shape, wires }) => shape === 'note' && wires !== undefined);
-  const [note] =
-    hasNotes || lacking.length > 0
-      ? []
-      : containerNotes(context, { pods: failing }).filter(({ health }) => health === 'broken' || health === 'warning');
+  const notes = failing && !hasNotes && lacking.length === 0 ? containerNotes(context, { pods: [failing] }) : [];
+  const note = notes.find(({ health }) => health === 'broken' || health === 'warning');
   if (note) subject.chains.push([{ ...note, link: undefined }]);
 
   const isInScene = (key: string) => subject.pods.has(key) || subject.visitors.has(key);

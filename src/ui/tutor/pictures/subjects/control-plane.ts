@@ -100,7 +100,7 @@ export function lightEtcd(context: PictureContext, unit?: string): void {
         !leader && broken(words.noLeader),
         alarm !== undefined && broken(alarm),
         goals.some(isUnmet) && warning(count),
-        leads.length > 0 && warning(words.mustNotLead),
+        leads.length > 0 && warning(words.stillLeads(leader?.host ?? '')),
         good(members.length > 1 ? count : words.up),
       );
   const copies = members.map(({ id, name }): Copy => {

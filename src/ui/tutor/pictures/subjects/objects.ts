@@ -46,6 +46,11 @@ const tellingColumns: Readonly<Record<string, string>> = {
 /** An object works only if these conditions are true. */
 const vitalConditions = /^(Ready|Available|Accepted|Programmed|ScalingActive)$/;
 
+/** Two objects may differ only in their namespace. */
+export function shownName(namespace: string, name: string): string {
+  return namespace === 'default' || namespace.startsWith('kube-') ? name : `${namespace}/${name}`;
+}
+
 /**
  * @param target  `configmap/shop/menu`
  * @param own     what a routine knows about this kind; no detail is shown while the cause is secret
@@ -53,14 +58,18 @@ const vitalConditions = /^(Ready|Available|Accepted|Programmed|ScalingActive)$/;
 export function objectCard(context: PictureContext, target: string, own: Partial<Card> = {}): Card {
   const { isSecret, words, world } = context;
   const object = objectNamed(world.kernel.state, target);
-  const { kind: kindName, name } = partsOfTarget(target);
+  const { kind: kindName, namespace, name } = partsOfTarget(target);
   const kind = object?.kind ?? findKind(kindName)?.kind ?? kindName;
   const isThis = (goal: { readonly target: string }) => fullTarget(goal.target) === fullTarget(target);
   take(context, 'exists', isThis);
   const fields = take(context, 'object', isThis);
   const goals = [...fields, ...take(context, 'like', isThis)];
   const mustGo = fields.some(({ predicate }) => predicate.path === 'metadata.name' && predicate.equals === '<none>');
-  const plain = card('tag', shortKinds[kind] ?? kind, name, { ...own, key: fullTarget(target), detail: '' });
+  const plain = card('tag', shortKinds[kind] ?? kind, shownName(namespace, name), {
+    ...own,
+    key: fullTarget(target),
+    detail: '',
+  });
   if (!object) return { ...plain, ...(mustGo ? good(words.gone) : absent(context)) };
   const { health, word } = worstOf(
     object.metadata.deletionTimestamp !== undefined && warning('Terminating'),

@@ -5,6 +5,7 @@ import { summarizePod } from '../../../../sim/k8s/api/pods/pod-row.ts';
 import type { Container, ContainerStatus, Pod } from '../../../../sim/k8s/api/types.ts';
 import { type Card, isTrouble, type State } from '../picture.ts';
 import { light, podKey } from '../subject.ts';
+import { endOf, lastErrorOf, lastWarningOf } from './complaints.ts';
 import {
   broken,
   card,
@@ -88,7 +89,7 @@ export function containerNotes(context: PictureContext, { pods }: Pick<PodGroup,
     const status = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
     const isDone = pod.status?.phase === 'Succeeded' || (isInit && status?.state?.terminated?.exitCode === 0);
     return noteOn(pod, isInit ? 'init' : context.words.container, container.name, {
-      ...(status && containerState(context, container, status, isDone)),
+      ...(status && containerState(context, pod, container, status, isDone)),
       link: isInit ? 'unrevealed' : undefined,
     });
   });
@@ -98,7 +99,8 @@ export function containerNotes(context: PictureContext, { pods }: Pick<PodGroup,
 const killedCodes = [0, 137, 143];
 
 function containerState(
-  { words }: PictureContext,
+  { isBuilding, words, world }: PictureContext,
+  pod: Pod,
   container: Container,
   { ready, state, lastState }: ContainerStatus,
   isDone: boolean,
@@ -106,6 +108,8 @@ function containerState(
   const { image = '', livenessProbe, readinessProbe } = container;
   const end = state?.terminated ?? (state?.running && ready ? undefined : lastState?.terminated);
   const { reason = '', message = '' } = state?.waiting ?? {};
+  // A learner who builds is about to read the log.
+  const error = () => (isBuilding ? '' : lastErrorOf(world, pod, container.name));
   if (end && isDone) return off(words.exitCode(end.exitCode));
   if (/Image/.test(reason)) return { ...broken(words.noImage), detail: image };
   if (end?.reason === 'OOMKilled')
@@ -113,10 +117,15 @@ function containerState(
   if (end)
     return {
       ...broken(words.exitCode(end.exitCode)),
-      detail: livenessProbe && killedCodes.includes(end.exitCode) ? 'livenessProbe' : '',
+      detail: livenessProbe && killedCodes.includes(end.exitCode) ? 'livenessProbe' : error(),
     };
-  if (/Error/.test(reason)) return { ...broken(words.cannotStart), detail: message.slice(0, 60) };
+  if (/Error/.test(reason)) return { ...broken(words.cannotStart), detail: endOf(message) };
+  const warned = state?.running ? undefined : lastWarningOf(world, pod);
+  if (warned) return { ...warning(warned.reason), detail: warned.message };
   if (!state?.running) return { health: 'working', word: words.waits, detail: image };
   if (ready) return { ...good('Ready'), detail: image };
-  return { ...warning(words.notReady), detail: `readinessProbe ${textAt(readinessProbe, 'httpGet.path')}`.trim() };
+  return {
+    ...warning(words.notReady),
+    detail: error() || `readinessProbe ${textAt(readinessProbe, 'httpGet.path')}`.trim(),
+  };
 }

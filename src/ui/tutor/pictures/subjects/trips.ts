@@ -1,7 +1,7 @@
 /** Lays the recorded requests of users and applications onto the things of a picture. */
 
 import { hasFailed, type Way, waysOf } from '../../../../sim/cluster/observe/requests/ways.ts';
-import type { Requests, Trip } from '../picture.ts';
+import type { Requests, Trip, Wire } from '../picture.ts';
 import { podKey } from '../subject.ts';
 import { fullTarget, type PictureContext, targetOf } from './context.ts';
 import { goneKey } from './services.ts';
@@ -9,8 +9,9 @@ import { goneKey } from './services.ts';
 /** A request is drawn for this long after it ended, or after it began if it is still waiting. */
 const shownUs = 1_500_000;
 const mostTrips = 8;
-/** Fewer requests make no strip. */
+/** Fewer requests make no strip, and a visitor loses its strip this long after its last request. */
 const fewestRequests = 3;
+const stripUs = 120_000_000;
 
 const hasEnded = (way: Way) => way.answer !== undefined || hasFailed(way);
 
@@ -52,13 +53,27 @@ function tripOf(context: PictureContext, way: Way): Trip | undefined {
   return { key: String(way.id), from: callerOf(way), via: via?.key, to: end, isAnswered: !hasFailed(way) };
 }
 
+/** While a visitor's requests fail, a wire on which the last one was lost is broken. */
+export function markLostWires(context: PictureContext): void {
+  const { subject, world } = context;
+  const failing = new Set(subject.chains.flat().flatMap(({ key, link }) => (link === 'broken' ? key : [])));
+  const ways =
+    failing.size === 0 ? [] : waysOf(world.kernel.state).filter((way) => hasEnded(way) && failing.has(callerOf(way)));
+  const isLost = new Map(ways.map((way) => [tripOf(context, way)?.to, way.server === undefined]));
+  const marked = (wire: Wire): Wire => (isLost.get(wire.to) ? { ...wire, health: 'broken' } : wire);
+  for (const [index, chain] of subject.chains.entries())
+    subject.chains[index] = chain.map((each) =>
+      each.shape === 'pill' ? { ...each, wires: each.wires?.map(marked) } : each,
+    );
+}
+
 /** The strip of the first visitor that keeps sending requests. */
 export function recentRequests({ subject, world }: PictureContext): Requests | undefined {
   const visitors = subject.chains.flat().filter(({ shape }) => shape === 'visitor');
   const ways = visitors.length === 0 ? [] : waysOf(world.kernel.state).filter(hasEnded);
   for (const { key, name } of visitors) {
     const own = ways.filter((way) => callerOf(way) === key);
-    if (own.length >= fewestRequests)
+    if (own.length >= fewestRequests && world.now - (own.at(-1)?.at ?? 0) < stripUs)
       return { name, answered: own.map((way) => !hasFailed(way)), count: own.length, caption: '' };
   }
   return undefined;

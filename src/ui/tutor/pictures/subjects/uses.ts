@@ -73,6 +73,14 @@ function hasOldValue({ world }: PictureContext, pod: Pod, object: KubeObject): b
   });
 }
 
+/** The ConfigMaps and Secrets that have changed since the pod read them into variables. */
+export function outdatedUsesOf(context: PictureContext, pod: Pod): string[] {
+  return usesOf(pod).flatMap(({ target, variableFor }) => {
+    const object = variableFor && objectNamed(context.world.kernel.state, target);
+    return object && hasOldValue(context, pod, object) ? target : [];
+  });
+}
+
 function usersOf(context: PictureContext, target: string): Pod[] {
   const wanted = fullTarget(target);
   const pods = context

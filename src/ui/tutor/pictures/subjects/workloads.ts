@@ -23,7 +23,7 @@ import {
   warning,
   worstOf,
 } from './context.ts';
-import { objectCard } from './objects.ts';
+import { objectCard, shownName } from './objects.ts';
 
 export const workloadKinds = ['Deployment', 'StatefulSet', 'DaemonSet', 'CronJob', 'Job'] as const;
 
@@ -87,9 +87,15 @@ function childrenOf(context: PictureContext, workload: WorkloadObject): readonly
   return context.all(kind, workload.metadata.namespace).filter((child) => owns(workload, child));
 }
 
+/** Every pod waits for a moment, but this one has been through the scheduler. */
+export function isRefused({ status }: Pod): boolean {
+  return status?.conditions?.some(({ reason }) => reason === 'Unschedulable') === true;
+}
+
 /** While the cause is secret, a pod that has a node shows only whether it is Ready: the reason in its status often names the cause. */
 export function podState({ isSecret, words }: PictureContext, pod: Pod) {
   const { health, stage, word } = podTile(podView(pod), words);
+  if (stage === 'waiting' && isRefused(pod)) return { ...warning(word), stage };
   const isHidden = isSecret && isTrouble({ health }) && stage !== 'waiting' && stage !== 'leaving';
   if (!isHidden) return { health, word, stage };
   return health === 'working'
@@ -121,11 +127,13 @@ export function lightGroup(context: PictureContext, entry: string, group = group
   const targets = isNamed ? [fullTarget(entry)] : workloadsIn(context, namespace).filter(isOwner).map(targetOf);
   for (const target of targets) lightWorkload(context, target, ofGoals);
   const isShown = targets.length > 0 || alive.some((pod) => isTrouble(podState(context, pod)));
-  return isShown || !isTrouble(ofGoals) ? [] : [card('note', 'pods', name || namespace, ofGoals)];
+  return isShown || !isTrouble(ofGoals)
+    ? []
+    : [card('note', 'pods', name === '' ? namespace : shownName(namespace, name), ofGoals)];
 }
 
 function lightWorkload(context: PictureContext, target: string, ofGoals: State): void {
-  const { isSecret, subject } = context;
+  const { isSecret, subject, words } = context;
   const workload = workloadOf(context, target);
   const alive = groupOf(context, target).pods.filter((pod) => !isOver(pod) && !pod.metadata.deletionTimestamp);
   const wanted = Number(
@@ -133,8 +141,10 @@ function lightWorkload(context: PictureContext, target: string, ofGoals: State):
   );
   const own = workload ? workloadState(context, workload, alive, wanted) : absent(context);
   const known = subject.workloads.get(target);
+  // The goal may ask for pods with other labels.
+  const wish = alive.length > 0 && ofGoals.word === words.pods(0) ? warning(words.goalOpen) : ofGoals;
   // A count of zero is often the cause.
-  const state = worstOf(isTrouble(known) && known, isTrouble(own) && own, ofGoals, isSecret ? unrevealed : own);
+  const state = worstOf(isTrouble(known) && known, isTrouble(own) && own, wish, isSecret ? unrevealed : own);
   const detail = workload?.kind === 'Deployment' ? rolloutOf(context, workload, wanted) : '';
   const { kind, name, id, health, word, ...shown } = objectCard(context, target, {
     ...state,
