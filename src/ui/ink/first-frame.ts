@@ -4,12 +4,12 @@
  */
 import { builtInLessonHeads, readBuildOutput } from '../../lessons/start/build-output.ts';
 import type { Files } from '../../platform/files.ts';
+import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
-import type { ClusterView } from '../tutor/view.ts';
 import { welcomeLines } from './parts/home.ts';
 import type { Scene } from './scene.ts';
 import { asciiLine, type Theme } from './theme.ts';

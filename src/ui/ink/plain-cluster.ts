@@ -2,13 +2,14 @@
 
 import { partsInOrder } from '../tutor/cluster/cluster-map.ts';
 import { describeChanges, describeCluster } from '../tutor/cluster/cluster-words.ts';
+import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { findSubject } from '../tutor/commands/views.ts';
 import { formatMoment, formatTime } from '../tutor/format-time.ts';
 import { neutralise } from '../tutor/line.ts';
 import { holds } from '../tutor/matching.ts';
 import type { Session } from '../tutor/session.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
-import type { ClusterProvider, ClusterView } from '../tutor/view.ts';
+import type { ClusterProvider } from '../tutor/view.ts';
 import { composeTab } from './parts/xray/compose-tab.ts';
 import { plainTheme } from './plain-screen.ts';
 

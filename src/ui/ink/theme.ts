@@ -2,7 +2,7 @@
  * Colours and glyphs. A state always has a glyph, a word and a colour, never only a colour. Only the terminal's sixteen colours are used, so that the
  * user's palette works on dark and light backgrounds.
  */
-import type { Health } from '../tutor/view.ts';
+import type { Health } from '../tutor/health.ts';
 
 export type Style =
   | 'accent'

@@ -1,4 +1,6 @@
 /** Applies the filters to the scene before it is drawn, so that screens need not know about filters. */
+
+import type { ClusterView } from './cluster/parts-view.ts';
 import type { FindState } from './find.ts';
 import { holds, holdsPhrase, rank } from './matching.ts';
 import { createMemo } from './memo.ts';
@@ -7,7 +9,7 @@ import type { Picture } from './pictures/picture.ts';
 import { emptySubject } from './pictures/subject.ts';
 import type { TutorScene } from './scene.ts';
 import type { Language } from './text/language.ts';
-import type { ClusterProvider, ClusterView, LessonSummary } from './view.ts';
+import type { ClusterProvider, LessonSummary } from './view.ts';
 
 /** Maximum number of trace rows to search for matches. */
 const traceReach = 5_000;

@@ -4,7 +4,8 @@
  */
 import type { Language } from '../tutor/text/language.ts';
 import type { Problem } from '../tutor/text-editor/syntax.ts';
-import type { Action, Frame } from './frame/frame.ts';
+import type { Action } from './frame/controls.ts';
+import type { Frame } from './frame/frame.ts';
 import type { Link } from './link.ts';
 
 export interface Start {

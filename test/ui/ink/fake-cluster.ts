@@ -5,8 +5,10 @@ import type { TraceRow } from '../../../src/sim/cluster/observe/trace.ts';
 import { FAULTS } from '../../../src/sim/cluster/world.ts';
 import type { Scene } from '../../../src/ui/ink/scene.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
+import type { ClusterView, NodeView, XRayView } from '../../../src/ui/tutor/cluster/parts-view.ts';
 import { staticCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
 import type { TrafficView } from '../../../src/ui/tutor/cluster/traffic-view.ts';
+import type { Health } from '../../../src/ui/tutor/health.ts';
 import { arrange } from '../../../src/ui/tutor/lessons/lesson-order.ts';
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/shell/scrollback.ts';
@@ -14,16 +16,12 @@ import { createState, type TutorState } from '../../../src/ui/tutor/state.ts';
 import { type Language, textFor } from '../../../src/ui/tutor/text/language.ts';
 import type {
   ClusterProvider,
-  ClusterView,
-  Health,
   HistoryProvider,
   LessonProvider,
   LessonRun,
   LessonSummary,
   LessonView,
-  NodeView,
   WhyLineView,
-  XRayView,
 } from '../../../src/ui/tutor/view.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good') => ({

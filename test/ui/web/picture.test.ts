@@ -5,14 +5,44 @@ import { inBrowser, isMoving, serveWeb, sharedBrowser } from './browser.ts';
 
 const visit = sharedBrowser();
 
-inBrowser('a switch of the first page stops its component, whose statechart opens by a click', async () => {
+inBrowser('a switch of the first page stops its component, whose close-up opens by a click', async () => {
   const visitor = await visit(await serveWeb());
   const { page } = visitor;
   await isMoving(visitor);
   await page.getByRole('switch', { name: 'scheduler' }).click();
   await page.getByRole('button', { name: 'scheduler down' }).waitFor();
   await page.getByRole('button', { name: 'Delete a pod' }).click();
-  await visitor.sees('without a node');
-  await page.getByRole('button', { name: 'etcd leader' }).press('Enter');
-  expect(await page.locator('dialog .current .title').textContent()).toBe('leader');
+  await visitor.sees('1 Pending');
+  await page.getByRole('button', { name: 'etcd running' }).press('Enter');
+  await visitor.sees('X-ray: cp-1/etcd');
+  expect(await page.locator('dialog .close-up').count()).toBe(1);
+});
+
+inBrowser('a pod that is gone keeps its wire, on which a request is lost', async () => {
+  const visitor = await visit(await serveWeb());
+  const { page } = visitor;
+  await isMoving(visitor);
+  await page.getByRole('switch', { name: 'kube-proxy' }).click();
+  await visitor.sees('frozen');
+  await page.getByRole('button', { name: 'Delete a pod' }).click();
+  await page.locator('.pod.gone').first().waitFor();
+  await page.locator('.broken > .lost').first().waitFor({ state: 'attached' });
+  expect(await page.locator('.wire.request.good').count()).toBe(2);
+});
+
+inBrowser('a new pod travels from the scheduler to its node, unless the visitor prefers reduced motion', async () => {
+  const visitor = await visit(`${await serveWeb()}#view=sandbox`);
+  const { page } = visitor;
+  await visitor.sees('coredns');
+  await page.evaluate(`const { animate } = Element.prototype;
+    window.arrivals = 0;
+    Element.prototype.animate = function (...given) { window.arrivals += this.matches('.pod'); return animate.apply(this, given); };`);
+  // Its image does not exist, so it stays at the start however late the next frame is drawn.
+  await visitor.enters('kubectl run first --image=no-such-image');
+  await page.getByRole('button', { name: /^pod first (Err|Image)/ }).waitFor();
+  expect(await page.evaluate('arrivals')).toBe(1);
+  await page.emulateMedia({ reducedMotion: 'reduce' });
+  await visitor.enters('kubectl run second --image=no-such-image');
+  await page.getByRole('button', { name: /^pod second (Err|Image)/ }).waitFor();
+  expect(await page.evaluate('arrivals')).toBe(1);
 });

@@ -1,5 +1,7 @@
 /** Test data: a cluster with many nodes and pods, some of them unhealthy. */
-import type { ClusterView, Health, NodeView, PartView, PodView } from '../../../ui/tutor/view.ts';
+
+import type { ClusterView, NodeView, PartView, PodView } from '../../../ui/tutor/cluster/parts-view.ts';
+import type { Health } from '../../../ui/tutor/health.ts';
 
 const part = (host: string, name: string, state: string, health: Health = 'good', isLeader = false): PartView => ({
   id: `${host}/${name}`,

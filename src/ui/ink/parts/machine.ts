@@ -1,9 +1,10 @@
 /** Draws one machine from the inside: its process tree and all its pods. */
 
+import type { ClusterView, NodeView } from '../../tutor/cluster/parts-view.ts';
 import { stateIn } from '../../tutor/cluster/state-words.ts';
+import { isPlain } from '../../tutor/health.ts';
 import { linkTroubles } from '../../tutor/pictures/link-faults.ts';
 import { stageOf } from '../../tutor/pictures/tiles.ts';
-import { type ClusterView, isPlain, type NodeView } from '../../tutor/view.ts';
 import { createCanvas } from '../picture/canvas.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
 import { podSign } from '../picture/labels.ts';

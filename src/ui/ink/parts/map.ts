@@ -1,7 +1,7 @@
 /** The map: the scene of the whole cluster with a selected item, and the latest messages below it. */
 
+import type { Health } from '../../tutor/health.ts';
 import { block } from '../../tutor/line.ts';
-import type { Health } from '../../tutor/view.ts';
 import { type DrawnPicture, drawPicture } from '../picture/draw-picture.ts';
 import type { Scene } from '../scene.ts';
 import { drawMachine } from './machine.ts';

@@ -1,10 +1,10 @@
 /** Lists the messages between the components as text, newest first. */
 
 import type { Hop } from '../../../sim/cluster/observe/hops.ts';
+import type { ClusterView } from '../../tutor/cluster/parts-view.ts';
 import { formatMoment } from '../../tutor/format-time.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
-import type { ClusterView } from '../../tutor/view.ts';
 import type { Scene } from '../scene.ts';
 
 const silenceUs = 5_000_000;

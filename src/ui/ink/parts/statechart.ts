@@ -1,9 +1,9 @@
 /** Draws the statechart of one component, in as many rows as it needs. */
 
 import { chartsOfTab } from '../../tutor/charts/chart-of.ts';
+import type { XRayView } from '../../tutor/cluster/parts-view.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import { languageOf } from '../../tutor/text/language.ts';
-import type { XRayView } from '../../tutor/view.ts';
 import { drawChart } from '../charts/draw-chart.ts';
 import type { Theme } from '../theme.ts';
 

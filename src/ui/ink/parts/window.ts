@@ -1,10 +1,10 @@
 /** The lines of the help and of the glossary. */
 import { mentions } from '../../../lessons/texts/terms.ts';
+import type { Health } from '../../tutor/health.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { holds } from '../../tutor/matching.ts';
 import { wordsIn } from '../../tutor/pictures/words.ts';
 import { textFor } from '../../tutor/text/language.ts';
-import type { Health } from '../../tutor/view.ts';
 import { wordsOn } from '../../tutor/words.ts';
 import { type KeyContext, keymap } from '../input/keymap.ts';
 import { missingSign, podSign } from '../picture/labels.ts';

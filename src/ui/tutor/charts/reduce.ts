@@ -1,6 +1,6 @@
 /** Reduces a whole statechart to the states and arrows that matter. */
 import type { LessonLanguage } from '../../../lessons/lesson.ts';
-import type { ChartView, TransitionView } from '../view.ts';
+import type { ChartView, TransitionView } from '../cluster/parts-view.ts';
 import { accounts } from './causes.ts';
 import type { Chart, Token } from './chart.ts';
 import { chartWords } from './words.ts';

@@ -1,5 +1,5 @@
 /** The five close-ups as plain data, with all their words. `ink/close-ups` lays them out in characters, and `web/close-ups` for the page. */
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 import type { CloseUpWords } from './words-en.ts';
 
 export interface CloseUpTab {

@@ -3,7 +3,7 @@ import { etcdDiskOf } from '../../../sim/cluster/observe/etcd.ts';
 import { processesRunning } from '../../../sim/cluster/observe/processes.ts';
 import { type RaftCell, type RaftMember, type RaftRow, raftOf } from '../../../sim/cluster/observe/raft.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 import type { EtcdCloseUp, LogCell, Member, Statement, Wire } from './close-up.ts';
 import type { CloseUpWords } from './words-en.ts';
 

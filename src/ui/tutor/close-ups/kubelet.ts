@@ -4,7 +4,7 @@ import { type KernelState, wallMs } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { memoizeLast } from '../../../sim/lib/memoize-last.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 import type { BackOff, KubeletCloseUp, Statement, Station } from './close-up.ts';
 import { byAge, endOfName, eventsAbout, keyOf, podLink, storedPods } from './pieces.ts';
 import { type ContainerProgress, type PodProgress, progressIn, reportedProgress } from './pod-progress.ts';

@@ -1,6 +1,8 @@
 /** Summary of the cluster, and lists of its nodes and parts. */
+
+import type { Health } from '../health.ts';
 import type { Text } from '../text/en.ts';
-import type { ClusterView, Health, NodeView, PartView, PodView } from '../view.ts';
+import type { ClusterView, NodeView, PartView, PodView } from './parts-view.ts';
 
 /** @returns all parts in the order of the map */
 export function partsInOrder(view: ClusterView): readonly PartView[] {

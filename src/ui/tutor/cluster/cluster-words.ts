@@ -1,7 +1,9 @@
 /** Describes the cluster and its changes in sentences, for screen readers. */
+
+import { isPlain } from '../health.ts';
 import { neutralise } from '../line.ts';
 import type { Text } from '../text/en.ts';
-import { type ClusterView, isPlain } from '../view.ts';
+import type { ClusterView } from './parts-view.ts';
 import { stateIn, withStatesIn } from './state-words.ts';
 
 /** If more things change at once, only their number is given. */

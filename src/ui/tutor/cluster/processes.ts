@@ -1,7 +1,7 @@
 /** The process tree of a machine, including the processes in its containers. */
 import type { KernelState, Process } from '../../../sim/cluster/world.ts';
-import type { ProcessView } from '../view.ts';
 import { partView } from './cluster-view.ts';
+import type { ProcessView } from './parts-view.ts';
 
 export function processesOf(state: KernelState, host: string): readonly ProcessView[] {
   const children = new Map<string, Process[]>();

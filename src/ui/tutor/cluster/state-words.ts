@@ -1,6 +1,6 @@
 /** Translates states on the map. Kubernetes' own terms, such as Ready, Pending and leader, are not translated. */
 import type { Text } from '../text/en.ts';
-import type { ClusterView, NodeView } from '../view.ts';
+import type { ClusterView, NodeView } from './parts-view.ts';
 
 export function stateIn({ map }: Text, state: string): string {
   return map.states[state] ?? state;

@@ -3,7 +3,8 @@ import { createMemo } from '../memo.ts';
 import { composePicture } from '../pictures/compose.ts';
 import type { Picture } from '../pictures/picture.ts';
 import { emptySubject } from '../pictures/subject.ts';
-import type { ClusterProvider, ClusterView } from '../view.ts';
+import type { ClusterProvider } from '../view.ts';
+import type { ClusterView } from './parts-view.ts';
 
 export function staticCluster(view: () => ClusterView): ClusterProvider {
   const lastPicture = createMemo<Picture>();

@@ -4,7 +4,7 @@ import { waysOf } from '../../../sim/cluster/observe/requests/ways.ts';
 import type { World } from '../../../sim/cluster/world.ts';
 import { chartOf } from '../charts/chart-of.ts';
 import { isPart } from '../cluster/cluster-map.ts';
-import type { ClusterView } from '../view.ts';
+import type { ClusterView } from '../cluster/parts-view.ts';
 import { composePicture, type Showing } from './compose.ts';
 import { hasTrouble, type Picture } from './picture.ts';
 import { addCauses } from './subjects/causes.ts';

@@ -1,8 +1,9 @@
 /** Keeps the pictures of a running cluster, so that a screen is drawn again only when its picture has changed. */
 import type { World } from '../../../sim/cluster/world.ts';
+import type { ClusterView } from '../cluster/parts-view.ts';
 import { createMemo } from '../memo.ts';
 import type { Language } from '../text/language.ts';
-import type { ClusterProvider, ClusterView } from '../view.ts';
+import type { ClusterProvider } from '../view.ts';
 import type { Picture } from './picture.ts';
 import { pictureOf } from './picture-of.ts';
 import type { Focus } from './subjects/context.ts';

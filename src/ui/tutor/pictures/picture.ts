@@ -2,12 +2,12 @@
  * The scene as plain data. From top to bottom: visitors, Services and what pods are given; the nodes with their pods; the control plane.
  * `ink/picture` lays it out in characters, `web/drawing` in SVG, and `describe-picture.ts` in sentences.
  */
+import type { LessonLanguage } from '../../../lessons/lesson.ts';
 import type { Chart } from '../charts/chart.ts';
-import type { Language } from '../text/language.ts';
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 
 export interface Picture {
-  readonly language: Language;
+  readonly language: LessonLanguage;
   readonly requests: Requests | undefined;
   /** What stands above the nodes, the most important chain first. */
   readonly chains: readonly Chain[];

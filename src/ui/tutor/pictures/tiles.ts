@@ -1,5 +1,5 @@
 /** The tile of a pod: the end of its name, and how far it has come. */
-import type { PodView } from '../view.ts';
+import type { PodView } from '../cluster/parts-view.ts';
 import type { PodStage, PodTile } from './picture.ts';
 import { podKey, type Stray } from './subject.ts';
 import type { Words } from './words.ts';

@@ -101,25 +101,15 @@ export const en = {
     nothingEarlier: 'This is the beginning: there is nothing earlier to go back to.',
   },
   cluster: {
-    controlPlane: 'Control plane',
-    workers: 'Nodes',
     noNodes: 'No node has registered yet.',
     pods: (count: number) => (count === 1 ? '1 pod' : `${count} pods`),
     nodes: (count: number) => (count === 1 ? '1 node' : `${count} nodes`),
     services: (count: number) => (count === 1 ? '1 service' : `${count} services`),
-    unscheduled: 'waiting for a node',
     more: (count: number) => `… ${count} more`,
     allWell: 'all well',
     unwell: (count: number) => `${count} not well`,
     notReady: (count: number) => (count === 1 ? '1 pod not ready' : `${count} pods not ready`),
     refuses: 'the API server refuses',
-    /** Meaning of the pod symbols, by state. */
-    podSigns: {
-      Pending: 'waiting for a node',
-      ContainerCreating: 'starting',
-      Running: 'running, not ready yet',
-      Terminating: 'ending',
-    },
     legend: {
       good: 'well',
       working: 'on its way',

@@ -8,12 +8,8 @@ const english = {
   begin: 'Start your first repair',
   goOn: 'Continue learning',
   demo: {
-    description: 'A running cluster that serves a website, with a switch on each component',
     invitation: 'Switch something off. Does the website notice? Time runs four times as fast here.',
     deletePod: 'Delete a pod',
-    visitor: 'A visitor',
-    noNode: 'without a node',
-    site: { good: 'the site answers', warning: 'some requests fail', broken: 'the site is down' },
     /** By the program that was switched off. They say what it is for; the simulation shows what happens without it. */
     about: {
       node: 'This machine has lost power. How long until the cluster notices and moves its pods?',
@@ -45,7 +41,6 @@ const english = {
   output: 'Output of the shell',
   command: 'Command',
   typeHere: 'type a command',
-  requests: (answered: number, all: number) => `${answered} of the last ${all} requests were answered`,
   inExam: 'An exam is running: end it before you leave.',
   inBrowser: 'In a browser',
   browserKeys: [
@@ -71,7 +66,6 @@ const english = {
     talk: 'This talk',
     exam: 'This exam',
     cluster: 'The cluster',
-    site: 'Find your way',
     more: 'More',
   },
   close: 'Close',
@@ -122,12 +116,8 @@ const spanish: typeof english = {
   begin: 'Haz tu primera reparación',
   goOn: 'Seguir aprendiendo',
   demo: {
-    description: 'Un clúster en marcha que sirve un sitio web, con un interruptor en cada componente',
     invitation: 'Apaga algo. ¿Lo nota el sitio web? Aquí el tiempo corre cuatro veces más rápido.',
     deletePod: 'Borrar un pod',
-    visitor: 'Un visitante',
-    noNode: 'sin nodo',
-    site: { good: 'el sitio responde', warning: 'a veces falla', broken: 'el sitio está caído' },
     about: {
       node: 'Esta máquina se quedó sin corriente. ¿Cuánto tarda el clúster en notarlo y mover sus pods?',
       kubelet: 'El kubelet arranca los pods de su nodo e informa de su estado. Observa ese nodo un rato.',
@@ -158,7 +148,6 @@ const spanish: typeof english = {
   output: 'Salida de la terminal',
   command: 'Comando',
   typeHere: 'escribe un comando',
-  requests: (answered, all) => `${answered} de las últimas ${all} peticiones tuvieron respuesta`,
   inExam: 'Hay un examen en curso: termínalo antes de salir.',
   inBrowser: 'En un navegador',
   browserKeys: [
@@ -185,7 +174,6 @@ const spanish: typeof english = {
     talk: 'Esta charla',
     exam: 'Este examen',
     cluster: 'El clúster',
-    site: 'Para orientarte',
     more: 'Más',
   },
   close: 'Cerrar',

@@ -26,7 +26,6 @@ export const xrayEnglish = {
   recent: 'Last moves, and what led to them',
   now: 'now',
   start: 'starts here',
-  anyState: '(any)',
   noMoves: 'It has not moved for as long as the trace remembers.',
   none: 'Nothing has this name now: it has stopped, or was deleted.',
   thisOne: 'this one',

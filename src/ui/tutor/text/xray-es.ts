@@ -26,7 +26,6 @@ export const xraySpanish: typeof xrayEnglish = {
   recent: 'Últimos pasos y qué los provocó',
   now: 'ahora',
   start: 'empieza aquí',
-  anyState: '(cualquiera)',
   noMoves: 'No se ha movido desde que la traza tiene memoria.',
   none: 'Ahora no hay nada con este nombre: se paró o se borró.',
   thisOne: 'este',

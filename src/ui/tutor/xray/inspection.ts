@@ -7,7 +7,7 @@ import type { RaftView } from '../../../sim/cluster/observe/raft.ts';
 import type { DecisionsView } from '../../../sim/cluster/observe/scheduler.ts';
 import type { WatchersView } from '../../../sim/cluster/observe/watchers.ts';
 import type { CloseUpTab } from '../close-ups/close-up.ts';
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 import type { ConfigTab } from './config.ts';
 import type { EventsTab } from './events.ts';
 import type { FieldsTab, HistoryTab } from './history.ts';

@@ -8,7 +8,7 @@ import type { Process, World } from '../../../sim/cluster/world.ts';
 import type { Pod } from '../../../sim/k8s/api/types.ts';
 import { everywhere } from '../charts/reduce.ts';
 import { partView } from '../cluster/cluster-view.ts';
-import type { ChartView, StateView, XRayView } from '../view.ts';
+import type { ChartView, StateView, XRayView } from '../cluster/parts-view.ts';
 
 export interface MachineTab {
   readonly kind: 'machine';
@@ -72,11 +72,6 @@ export function chartViewOf(machine: AnyStateMachine, current: string): ChartVie
   const chart = charts.get(machine) ?? describeChart(machine);
   charts.set(machine, chart);
   return { ...chart, current };
-}
-
-/** @returns all states with their transitions, in order of definition; those of the root come last, as state `*` */
-export function statesOf(machine: AnyStateMachine): readonly StateView[] {
-  return chartViewOf(machine, '').states;
 }
 
 function describeChart(machine: AnyStateMachine): Omit<ChartView, 'current'> {

@@ -9,7 +9,7 @@ import { formatMilli, resourceBaseUnits } from '../../../sim/k8s/api/quantity.ts
 import type { KubeObject, Node, Pod } from '../../../sim/k8s/api/types.ts';
 import { parseMicroTime, parseTime } from '../../../sim/lib/time/time.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 
 export interface NodeTab {
   readonly kind: 'node';

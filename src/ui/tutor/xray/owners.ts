@@ -8,7 +8,7 @@ import { allKinds, storageRange } from '../../../sim/k8s/api/kinds.ts';
 import { summarizePod } from '../../../sim/k8s/api/pods/pod-row.ts';
 import type { KubeObject, OwnerReference, Pod } from '../../../sim/k8s/api/types.ts';
 import { podHealth } from '../cluster/cluster-view.ts';
-import type { Health } from '../view.ts';
+import type { Health } from '../health.ts';
 import { subjectId } from './subjects.ts';
 
 export interface OwnersTab {

@@ -1,10 +1,10 @@
 /** A drawing as plain data, which one component turns into SVG. Text is fitted by the usual width of its letters, so that no browser is needed. */
 
 import { glyphs } from '../../ink/theme.ts';
+import type { Health } from '../../tutor/health.ts';
 import { clip, neutralise } from '../../tutor/line.ts';
 import type { State } from '../../tutor/pictures/picture.ts';
-import type { Health } from '../../tutor/view.ts';
-import type { Action } from '../frame/frame.ts';
+import type { Action } from '../frame/controls.ts';
 
 export interface Drawing {
   readonly width: number;

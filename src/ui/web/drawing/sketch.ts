@@ -28,6 +28,7 @@ export interface Sketch {
 }
 
 const narrowBelow = 560;
+const smallestTarget = 28;
 
 export function createSketch(width: number, language: Language, switches?: Switches): Sketch {
   const empty = { frames: [], wires: [], shapes: [], places: new Map(), ways: new Map() };
@@ -62,7 +63,8 @@ export function shapeOf(
     looks: !isLit ? 'dimmed' : isTrouble(thing) ? 'troubled' : '',
     labels: labels.filter(({ text }) => text !== ''),
     name: [title, word, detail].filter(Boolean).join(' '),
-    action: id === undefined ? undefined : xrayOf(id),
+    // On a phone, small shapes are too close together for a finger. Their node lists them.
+    action: id === undefined || (sketch.isNarrow && area.height < smallestTarget) ? undefined : xrayOf(id),
     toggle: toggleOf(sketch, thing, title),
   };
 }

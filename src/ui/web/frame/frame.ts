@@ -1,15 +1,14 @@
 /** All that the page shows, as plain data. The worker computes it from the tutor's actor, and the static pages are drawn from the same type. */
 
-import type { Click } from '../../ink/rows.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { GoalView } from '../../tutor/task-view.ts';
 import type { Language } from '../../tutor/text/language.ts';
 import type { MarkKind } from '../../tutor/view.ts';
-import type { TabId } from '../../tutor/xray/inspection.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { CloseUpBlock } from '../close-ups/blocks.ts';
 import type { Drawing } from '../drawing/drawing.ts';
 import type { Link } from '../link.ts';
+import type { Action, Button, Card, Field, PaneTab } from './controls.ts';
 import type { DataBlock } from './data-blocks.ts';
 import type { Heading } from './heading.ts';
 import type { Tool } from './menu.ts';
@@ -49,46 +48,6 @@ export interface Frame {
   readonly clock?: Clock | undefined;
   /** Opens over the screen. */
   readonly sheet?: Sheet | undefined;
-}
-
-export type Action =
-  | Click
-  | { readonly kind: 'open'; readonly link: Link }
-  /** What Enter does on an empty prompt. */
-  | { readonly kind: 'enter' }
-  /** At the prompt: text inserted at the cursor, and any other change of the line. */
-  | { readonly kind: 'type'; readonly text: string }
-  | { readonly kind: 'setLine'; readonly line: string; readonly cursor: number }
-  /** The text of the open `Field` has changed, or Enter was pressed in it. */
-  | { readonly kind: 'field'; readonly text: string }
-  | { readonly kind: 'submit' }
-  | { readonly kind: 'close' }
-  | { readonly kind: 'deletePod' | 'endTalk' | 'newest' }
-  | { readonly kind: 'flip' | 'closeUp'; readonly id: string }
-  | { readonly kind: 'menuRow' | 'whyRow' | 'examPage'; readonly index: number }
-  | { readonly kind: 'tab'; readonly tab: TabId }
-  | { readonly kind: 'paneTab'; readonly tab: PaneTab }
-  /** A short cut of the view in the pane. At the prompt, the same key would type. */
-  | { readonly kind: 'viewKey'; readonly name: string }
-  | { readonly kind: 'lookAt'; readonly atUs: number };
-
-/** With the action `open`, it is a link. */
-export interface Button {
-  readonly label: string;
-  readonly action: Action;
-  /** The obvious next thing, or the current one of several. */
-  readonly isPrimary?: boolean;
-}
-
-export interface Card extends Button {
-  readonly about?: string;
-  readonly remark?: string;
-}
-
-export interface Field {
-  readonly label: string;
-  readonly value: string;
-  readonly wantsFocus: boolean;
 }
 
 export type Block =
@@ -149,8 +108,6 @@ export interface Work {
   readonly buttons: readonly Button[];
   readonly isZoomed?: boolean;
 }
-
-export type PaneTab = 'scene' | 'timeline' | 'trace' | 'why' | 'xray';
 
 export interface Pane {
   readonly tab: PaneTab;

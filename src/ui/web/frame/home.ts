@@ -6,7 +6,8 @@ import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { ClusterProvider, LessonSummary } from '../../tutor/view.ts';
 import { drawPicture } from '../drawing/draw-picture.ts';
-import type { Card, Home } from './frame.ts';
+import type { Card } from './controls.ts';
+import type { Home } from './frame.ts';
 import { commandButton } from './parts.ts';
 
 const longestOutput = 110;

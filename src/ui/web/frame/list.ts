@@ -15,7 +15,8 @@ import { groupsOf, type LessonGroup, stationsOf } from '../../tutor/lessons/stat
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { LessonSummary } from '../../tutor/view.ts';
-import type { Action, Block, Button, Card, Sheet } from './frame.ts';
+import type { Action, Button, Card } from './controls.ts';
+import type { Block, Sheet } from './frame.ts';
 import type { Fold, LessonCard, PathCard } from './page-blocks.ts';
 import { capitalized, commandButton } from './parts.ts';
 import { inlineOf, textOf } from './rich.ts';

@@ -2,7 +2,7 @@
 import type { Session } from '../../tutor/session.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import { type WordCommand, wordsOn } from '../../tutor/words.ts';
-import type { Button } from './frame.ts';
+import type { Button } from './controls.ts';
 import { capitalized, commandButton, type PageScene, wordButton } from './parts.ts';
 
 /** `task` is the lesson, the talk or the exam. `more` is folded: it has what is rare, or throws work away. */

@@ -1,7 +1,7 @@
 /** The blocks that pages and menus are made of. */
 import type { Station } from '../../tutor/lessons/stations.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
-import type { Action, Button, Card } from './frame.ts';
+import type { Action, Button, Card } from './controls.ts';
 import type { Rich } from './rich.ts';
 import type { Thumbnail } from './thumbnail.ts';
 

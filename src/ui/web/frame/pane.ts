@@ -4,7 +4,8 @@ import { type ClusterOverlay, isClusterOverlay, type TutorScene } from '../../tu
 import { pageText } from '../../tutor/text/page.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import { mapSheet, traceSheet, whySheet } from './cluster-sheets.ts';
-import type { Button, Clock, Pane, Sheet } from './frame.ts';
+import type { Button } from './controls.ts';
+import type { Clock, Pane, Sheet } from './frame.ts';
 import { bindingsOn } from './keys.ts';
 import { commandButton, type PageScene, widePixels } from './parts.ts';
 import { timelineSheet } from './timeline.ts';

@@ -6,7 +6,7 @@ import { filterTarget } from '../../tutor/find.ts';
 import type { Follower } from '../../tutor/present/follow.ts';
 import type { TutorScene } from '../../tutor/scene.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
-import type { Action, Button, Field } from './frame.ts';
+import type { Action, Button, Field } from './controls.ts';
 
 export interface PageScene extends Scene {
   /** Of the window, in CSS pixels. */

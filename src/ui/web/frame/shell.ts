@@ -9,7 +9,8 @@ import { createMemo } from '../../tutor/memo.ts';
 import { replaceWord, searchResult } from '../../tutor/shell/line-editor.ts';
 import type { Note } from '../../tutor/shell/scrollback.ts';
 import type { ShellPane } from '../../tutor/shell/shell-pane.ts';
-import type { Button, OutputBlock, Prompt } from './frame.ts';
+import type { Button } from './controls.ts';
+import type { OutputBlock, Prompt } from './frame.ts';
 import { filterField } from './parts.ts';
 import { richOf } from './rich.ts';
 

@@ -9,7 +9,8 @@ import type { Presentation } from '../../tutor/present/board.ts';
 import { mostVoted } from '../../tutor/present/votes.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import type { Button, Sheet, Slide, Verdict } from './frame.ts';
+import type { Button } from './controls.ts';
+import type { Sheet, Slide, Verdict } from './frame.ts';
 import { commandButton } from './parts.ts';
 import { element, richOf } from './rich.ts';
 

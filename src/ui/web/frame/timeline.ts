@@ -6,8 +6,9 @@ import { clip, neutralise } from '../../tutor/line.ts';
 import { paneText } from '../../tutor/text/pane.ts';
 import type { MarkKind, MarkView } from '../../tutor/view.ts';
 import { wholeCluster } from './cluster-sheets.ts';
+import type { Button } from './controls.ts';
 import { type DataBlock, definitionList, dim, disclosure, key, line, strong, subtitle, table } from './data-blocks.ts';
-import type { Button, Pin, Sheet, TrackBlock } from './frame.ts';
+import type { Pin, Sheet, TrackBlock } from './frame.ts';
 import { capitalized, commandButton, type PageScene, widePixels } from './parts.ts';
 import { changeOf } from './xray/object.ts';
 

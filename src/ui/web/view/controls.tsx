@@ -1,6 +1,6 @@
 /** Buttons, links and fields, which send their actions to the tutor. */
 import { type MouseEvent, type ReactNode, useEffect, useRef } from 'react';
-import type { Action, Button, Field } from '../frame/frame.ts';
+import type { Action, Button, Field } from '../frame/controls.ts';
 import { addressOf } from '../link.ts';
 import { useHost } from './host.ts';
 import { Icon, type IconName } from './icons.tsx';

@@ -1,12 +1,24 @@
 /** Turns a drawing into SVG. */
-import { type KeyboardEvent, memo, useEffect, useLayoutEffect, useRef, useState } from 'react';
+import {
+  createContext,
+  type KeyboardEvent,
+  memo,
+  useContext,
+  useEffect,
+  useLayoutEffect,
+  useRef,
+  useState,
+} from 'react';
 import { type Drawing, type Flight, hexagon, type Label, type Shape, targetSize } from '../drawing/drawing.ts';
-import type { Action } from '../frame/frame.ts';
+import type { Action } from '../frame/controls.ts';
 import { useHost } from './host.ts';
 
 /** Flights that have ended are invisible, and are dropped when newer ones come. */
 const maxFlights = 32;
 const arrivalMs = 900;
+
+/** The least size of a target in the drawing's units. It is 0 for a mouse, and grows for a finger as the drawing is scaled down. */
+const LeastTarget = createContext(0);
 
 export function DrawingView({ className = '', drawing }: { readonly className?: string; readonly drawing: Drawing }) {
   const { caption, description, flights, frames, height, shapes, width, wires } = drawing;
@@ -14,13 +26,26 @@ export function DrawingView({ className = '', drawing }: { readonly className?: 
   useEffect(() => {
     isShown.current = true;
   }, []);
+  const svg = useRef<SVGSVGElement>(null);
+  const [leastTarget, setLeastTarget] = useState(0);
+  useLayoutEffect(() => {
+    if (!svg.current || !matchMedia('(pointer: coarse)').matches) return;
+    const observer = new ResizeObserver(([entry]) => {
+      const box = entry?.contentRect;
+      const scale = box ? Math.min(box.width / (width + 6), box.height / (height + 6)) : 0;
+      if (scale > 0) setLeastTarget(Math.ceil(targetSize / scale));
+    });
+    observer.observe(svg.current);
+    return () => observer.disconnect();
+  }, [width, height]);
   // A frame from the worker is a new object, although most of its shapes are as before.
   const layer = (some: readonly Shape[]) =>
     some.map((shape) => <ShapeView key={shape.key} shape={shape} look={JSON.stringify(shape)} isNew={isShown} />);
   const kind = frames.length === 0 ? 'strip' : 'scene';
   return (
-    <>
+    <LeastTarget value={leastTarget}>
       <svg
+        ref={svg}
         className={`drawing ${kind} ${className}`}
         viewBox={`-3 -3 ${width + 6} ${height + 6}`}
         role="group"
@@ -38,7 +63,7 @@ export function DrawingView({ className = '', drawing }: { readonly className?: 
         <g>{layer(shapes.filter(({ kind }) => kind === 'pod').sort((a, b) => (a.key < b.key ? -1 : 1)))}</g>
       </svg>
       {caption && <p className="beat">{caption}</p>}
-    </>
+    </LeastTarget>
   );
 }
 
@@ -158,8 +183,28 @@ function usePressing(action: Action) {
   };
 }
 
-function Target({ action, name, ...size }: Pick<Shape, 'height' | 'name' | 'width'> & { readonly action: Action }) {
-  return <rect className="target" role="button" aria-label={name} {...size} rx={9} {...usePressing(action)} />;
+/** @returns a rectangle around the same middle that a finger can hit */
+function useTargetArea(ownWidth: number, ownHeight: number) {
+  const least = useContext(LeastTarget);
+  const [width, height] = [Math.max(least, ownWidth), Math.max(least, ownHeight)];
+  return { x: (ownWidth - width) / 2, y: (ownHeight - height) / 2, width, height, rx: 9 };
+}
+
+function Target({
+  action,
+  height,
+  name,
+  width,
+}: Pick<Shape, 'height' | 'name' | 'width'> & { readonly action: Action }) {
+  return (
+    <rect
+      className="target"
+      role="button"
+      aria-label={name}
+      {...useTargetArea(width, height)}
+      {...usePressing(action)}
+    />
+  );
 }
 
 type SwitchProps = NonNullable<Shape['toggle']> & {
@@ -178,7 +223,7 @@ function Switch({ action, height, isLow, isOn, name, x }: SwitchProps) {
       transform={`translate(${x} 0)`}
       {...usePressing(action)}
     >
-      <rect className="target" width={targetSize} height={height} rx={9} />
+      <rect className="target" {...useTargetArea(targetSize, height)} />
       <g transform={`translate(10 ${height / 2 - (isLow ? 0 : 8)})`}>
         <rect className="track" width={28} height={16} rx={8} />
         <circle cx={8} cy={8} r={6} />

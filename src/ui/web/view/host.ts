@@ -2,7 +2,8 @@
 import { createContext, useContext } from 'react';
 import { pageText } from '../../tutor/text/page.ts';
 import { pageEditorWords } from '../../tutor/text-editor/page-words.ts';
-import type { Action, Frame } from '../frame/frame.ts';
+import type { Action } from '../frame/controls.ts';
+import type { Frame } from '../frame/frame.ts';
 import type { Editing, ToWorker } from '../messages.ts';
 
 export type PageDialog =

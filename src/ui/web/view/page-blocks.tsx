@@ -1,5 +1,5 @@
 /** Draws the blocks of pages and menus. */
-import type { Card } from '../frame/frame.ts';
+import type { Card } from '../frame/controls.ts';
 import type { PageBlock } from '../frame/page-blocks.ts';
 import { Buttons, Control } from './controls.tsx';
 import { DocsCards, DocsChart, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';

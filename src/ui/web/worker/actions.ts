@@ -12,7 +12,7 @@ import type { Session } from '../../tutor/session.ts';
 import { lineLimit } from '../../tutor/shell/shell-pane.ts';
 import { beginning } from '../../tutor/state.ts';
 import { paneText } from '../../tutor/text/pane.ts';
-import type { Action, PaneTab } from '../frame/frame.ts';
+import type { Action, PaneTab } from '../frame/controls.ts';
 import { bindingsOn, hasViewBeside, pageKeymap, screenBindings } from '../frame/keys.ts';
 import { asksForTrace } from '../frame/pane.ts';
 import type { PageScene } from '../frame/parts.ts';

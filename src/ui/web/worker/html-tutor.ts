@@ -15,7 +15,7 @@ import type { Follower } from '../../tutor/present/follow.ts';
 import { type Remote, until } from '../../tutor/remote.ts';
 import { createSession, type Session } from '../../tutor/session.ts';
 import { remoteOf } from '../../tutor/session-remote.ts';
-import type { Action } from '../frame/frame.ts';
+import type { Action } from '../frame/controls.ts';
 import { homeOf } from '../frame/home.ts';
 import { type PageScene, sheetPixels } from '../frame/parts.ts';
 import { frameOf } from '../frame/screen.ts';

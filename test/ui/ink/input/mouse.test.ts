@@ -76,10 +76,10 @@ test('a click runs the command that Enter has put into the prompt', async () => 
 
 test('a click on a component opens its X-ray, on the first screen and on the map', () => {
   const tutor = openFake();
-  tutor.click('leader');
+  tutor.click('etcd');
   expect(opened(tutor)).toEqual(['xray', 'cp-1/etcd']);
   tutor.type('qm');
-  tutor.click('◆ cp-1 leading');
+  tutor.click('scheduler');
   expect(opened(tutor)).toEqual(['xray', 'cp-1/kube-scheduler']);
 });
 

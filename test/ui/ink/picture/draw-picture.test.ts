@@ -4,13 +4,13 @@ import { bigCluster, withOneChange } from '../../../../src/host/dev/bench/fake-c
 import type { Hop } from '../../../../src/sim/cluster/observe/hops.ts';
 import { type DrawOptions, drawPicture } from '../../../../src/ui/ink/picture/draw-picture.ts';
 import { asciiLine, createTheme } from '../../../../src/ui/ink/theme.ts';
+import type { ClusterView } from '../../../../src/ui/tutor/cluster/parts-view.ts';
 import type { TrafficView } from '../../../../src/ui/tutor/cluster/traffic-view.ts';
 import { cells } from '../../../../src/ui/tutor/line.ts';
 import { composePicture } from '../../../../src/ui/tutor/pictures/compose.ts';
 import type { Picture } from '../../../../src/ui/tutor/pictures/picture.ts';
 import { emptySubject, podKey } from '../../../../src/ui/tutor/pictures/subject.ts';
 import { card } from '../../../../src/ui/tutor/pictures/subjects/context.ts';
-import type { ClusterView } from '../../../../src/ui/tutor/view.ts';
 import { expectGolden } from '../golden.ts';
 
 const theme = createTheme({ hasColour: false, isAscii: false, isPlain: true });

@@ -1,9 +1,9 @@
 /** Draws the work queues of a component, failing items first. */
 
 import type { QueueItem, QueuesView } from '../../../../sim/cluster/observe/queues.ts';
+import type { Health } from '../../../tutor/health.ts';
 import { neutralise, toWidth } from '../../../tutor/line.ts';
 import type { Text } from '../../../tutor/text/en.ts';
-import type { Health } from '../../../tutor/view.ts';
 import type { Theme } from '../../theme.ts';
 import { formatDuration } from './format-duration.ts';
 import { rows } from './rows.ts';

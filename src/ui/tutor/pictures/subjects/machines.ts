@@ -5,7 +5,7 @@ import { isTrue } from '../../../../sim/cluster/observe/objects.ts';
 import { processOf } from '../../../../sim/cluster/observe/processes.ts';
 import { allHostsOf, type World } from '../../../../sim/cluster/world.ts';
 import { isPart } from '../../cluster/cluster-map.ts';
-import type { PodView } from '../../view.ts';
+import type { PodView } from '../../cluster/parts-view.ts';
 import { light, podKey } from '../subject.ts';
 import { isOfSystem } from '../tiles.ts';
 import { broken, good, named, off, type PictureContext, warning } from './context.ts';

@@ -1,6 +1,6 @@
 /** The blocks of a practice exam's pages, and the numbered tasks that its header has too. */
 import { useEffect, useRef } from 'react';
-import type { Action, Button } from '../../frame/frame.ts';
+import type { Action, Button } from '../../frame/controls.ts';
 import type { Bars, BlockOf, Chip } from '../../frame/page-blocks.ts';
 import { Control, keepFocus } from '../controls.tsx';
 import { useHost } from '../host.ts';

@@ -1,0 +1,7 @@
+/** How an item of the cluster is doing; the theme defines its glyph and colour. `unrevealed`: not revealed to the learner yet. */
+export type Health = 'good' | 'working' | 'warning' | 'broken' | 'off' | 'unknown' | 'unrevealed';
+
+/** Whether an item needs no highlighting: it is healthy, or its health is not revealed yet. */
+export function isPlain(health: Health): boolean {
+  return health === 'good' || health === 'unrevealed';
+}
