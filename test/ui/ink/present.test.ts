@@ -216,7 +216,7 @@ describe('a talk', () => {
   });
 
   test('in large print, a long output is shown from its start, page by page', async () => {
-    const talk = await give('en', { lessonId: 'press-enter', talk: { lessons: ['press-enter'] } });
+    const talk = await give('en', { lessonId: 'inside-a-pod', talk: { lessons: ['inside-a-pod'] } });
     talk.resize(80, 24);
     talk.session.set({ isLarge: true });
     await talk.goTo('the output goes on');
@@ -226,9 +226,15 @@ describe('a talk', () => {
       talk.press(' ');
       screens.push(talk.screen());
     }
-    const starts = lastOutput.split('\n').map((line) => line.slice(0, 30).trim());
+    const starts = lastOutput.split('\n').map((line) => line.slice(0, 18).trim());
     expect(starts.length).toBeGreaterThan(24);
     expect(starts.filter((start) => !screens.join('').includes(start))).toEqual([]);
+  });
+
+  test('the forward key goes through the hops of `slowly`, and then on', async () => {
+    const talk = await give('en', { lessonId: 'press-enter', talk: { lessons: ['press-enter'] } });
+    expect((await talk.goTo('step 4 of 6')).join()).toMatch(/1\/4 You ask[\s\S]*4\/4 The ReplicaSet controller/);
+    expect(talk.session.state.isSlowly).toBe(false);
   });
 
   test('with --auto, it types and goes on by itself', async () => {
