@@ -15,7 +15,7 @@ const memory = names.map((key) => ({ key, value: '1' }));
 function crowdedCluster(): ClusterProvider {
   const cluster = fakeProvider();
   const chart = { ...cluster.xray('cp-1/etcd')!, memory };
-  const view = { kind: 'machine', charts: [{ title: '', ...chart }], ...chart, atUs: 0 } as const;
+  const view = { kind: 'machine', charts: [{ title: '', ...chart }], ...chart, showsMemory: true, atUs: 0 } as const;
   return {
     ...cluster,
     pass: () => {},
