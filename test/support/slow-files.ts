@@ -97,6 +97,8 @@ export const SLOW_FILES = [
   'test/ui/ink/work/journeys.test.ts',
   'test/ui/tutor/demo.test.ts',
   'test/ui/tutor/pictures/routines.test.ts',
+  'test/ui/tutor/slowly/playing.test.ts',
+  'test/ui/tutor/slowly/stories.test.ts',
   'test/ui/tutor/words.test.ts',
   'test/ui/ink/xray/close-ups.test.ts',
   'test/ui/web/close-ups.test.ts',

@@ -92,7 +92,9 @@ export function cardLabel(card: Card): Label {
     form([kind], title, stateOf(card), fact),
     form([kind], title, isTrouble(card) ? stateOf(card) : sign, [isTrouble(card) ? fact[0] : detail]),
     // A note is there for its detail.
-    ...(shape === 'note' && detail !== '' ? [form(title, sign, [detail]), form(sign, [detail])] : []),
+    ...(shape === 'note' && detail !== ''
+      ? [form([kind], title, sign, [detail]), form([kind || name, 'bold'], sign, [detail]), form(sign, [detail])]
+      : []),
     form([kind], title, isTrouble(card) ? stateOf(card) : sign),
     form(title, isTrouble(card) ? stateOf(card) : sign),
     form(title, sign),

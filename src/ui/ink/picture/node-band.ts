@@ -71,7 +71,7 @@ export function drawFoldedNodes(sketch: Sketch, columns: readonly Column[], y: n
     const parts = node.parts
       .filter(({ isLit }) => isLit)
       .filter((part) => isTrouble(part) || !node.pods.some(({ isLit }) => isLit));
-    const plain: Label = { ...title, forms: [[[node.name, node.isLit ? 'bold' : 'dim']]] };
+    const plain: Label = { ...title, forms: [[[`${node.name}:`, node.isLit ? 'bold' : 'dim']]] };
     const labels = [
       node.word === '' || node.health === 'good' ? plain : title,
       ...podLabels(node.pods),

@@ -7,7 +7,7 @@ import { isPart } from '../cluster/cluster-map.ts';
 import type { ClusterView } from '../cluster/parts-view.ts';
 import { composePicture, type Showing } from './compose.ts';
 import { hasTrouble, type Picture } from './picture.ts';
-import { addCauses } from './subjects/causes.ts';
+import { addCauses, addErrorsOfParts } from './subjects/causes.ts';
 import { type Focus, fullTarget, type PictureContext, pictureContextOf } from './subjects/context.ts';
 import { lightEntries } from './subjects/entries.ts';
 import { lightLesson, markOpenGoal } from './subjects/lesson-subject.ts';
@@ -37,6 +37,7 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
   if (!isSecret) {
     if (isWhole) lightWhole(context);
     addCauses(context);
+    addErrorsOfParts(context, view);
     addStrays(context, view.pods);
     markLostWires(context);
   }

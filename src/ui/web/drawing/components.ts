@@ -102,7 +102,7 @@ function drawCopies(sketch: Sketch, component: Component, { x, y, width }: Recta
 
 /** A component that holds nothing. */
 export function drawEmpty(sketch: Sketch, component: Component, area: Rectangle): void {
-  drawComponent(sketch, component, area, area.width < 150 ? 0 : drawCopies(sketch, component, area));
+  drawComponent(sketch, component, area, area.width < 165 ? 0 : drawCopies(sketch, component, area));
 }
 
 export const ringHeight = 104;
@@ -182,19 +182,18 @@ export function drawScheduler(sketch: Sketch, plane: ControlPlane, area: Rectang
 }
 
 /** The title stands at the left of the workloads. */
-const controllersTitle = { wide: 112, narrow: 100 };
+const controllersTitle = 108;
 const narrowestWorkload = 170;
 
-function workloadGrid({ isNarrow }: Sketch, workloads: readonly Workload[], width: number) {
-  const left = controllersTitle[isNarrow ? 'narrow' : 'wide'];
-  const inRow = Math.max(1, Math.min(workloads.length, Math.floor((width - left) / narrowestWorkload)));
+function workloadGrid(workloads: readonly Workload[], width: number) {
+  const inRow = Math.max(1, Math.min(workloads.length, Math.floor((width - controllersTitle) / narrowestWorkload)));
   const rowHeight = workloads.some(({ detail }) => detail !== '') ? 54 : 40;
-  return { left, inRow, rowHeight, height: Math.ceil(workloads.length / inRow) * (rowHeight + 5) + 5 };
+  return { inRow, rowHeight, height: Math.ceil(workloads.length / inRow) * (rowHeight + 5) + 5 };
 }
 
-export function controllersHeight(sketch: Sketch, { controllers, workloads }: ControlPlane, width: number): number {
+export function controllersHeight({ controllers, workloads }: ControlPlane, width: number): number {
   const copies = workloads.length > 0 && controllers.copies.length > 1 ? copySize : 0;
-  return Math.max(titleHeight + copies, workloadGrid(sketch, workloads, width).height);
+  return Math.max(titleHeight + copies, workloadGrid(workloads, width).height);
 }
 
 /** A row for each workload. A pod that it wants and does not have is an outline. */
@@ -203,8 +202,8 @@ export function drawControllers(sketch: Sketch, { controllers, workloads }: Cont
     drawEmpty(sketch, controllers, area);
     return;
   }
-  const grid = workloadGrid(sketch, workloads, area.width);
-  const left = grid.left + (toggleOf(sketch, controllers, '') ? switchRoom : 0);
+  const grid = workloadGrid(workloads, area.width);
+  const left = controllersTitle + (toggleOf(sketch, controllers, '') ? switchRoom : 0);
   const lit = { ...controllers, isLit: true };
   drawComponent(sketch, lit, area, area.width - left);
   drawCopies(sketch, lit, {
@@ -235,7 +234,8 @@ function drawWorkload(sketch: Sketch, workload: Workload, row: Rectangle): void 
   const labels = shown.map(
     (line, at): Label => ({ ...line, x: 8, y: row.height / 2 + (at - (shown.length - 1) / 2) * 15 }),
   );
-  sketch.shapes.push(shapeOf(sketch, workload, 'part', row, labels, `${kind} ${name}`));
+  const shape = shapeOf(sketch, workload, 'part', row, labels, `${kind} ${name}`);
+  sketch.shapes.push(workload.id === undefined ? { ...shape, looks: `${shape.looks} dashed` } : shape);
   for (let index = 0; index < outlines; index++) {
     const place = { ...smallTile, x: row.x + row.width - 2 - (outlines - index) * step, y: row.y + 6 };
     sketch.shapes.push(plainShape(`missing ${key} ${index}`, 'pod', place, { health, fill: 0, looks: 'gone' }));

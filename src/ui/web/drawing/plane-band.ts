@@ -27,9 +27,14 @@ export function drawPlane(sketch: Sketch, plane: ControlPlane, nodes: readonly N
   const gap = nodes.length === 0 ? 0 : sketch.isNarrow ? 18 : 30;
   const bottom = (sketch.isNarrow ? stacked : sideBySide)(sketch, plane, nodesBottom + gap);
   const hub = sketch.places.get(plane.apiServer.key);
+  const lastRowBottom = Math.max(
+    ...nodes.flatMap(({ key }) => sketch.places.get(key) ?? []).map((area) => bottomOf(area)[1]),
+  );
   for (const { key } of nodes) {
     const area = sketch.places.get(key);
-    if (hub && area) connect(sketch, [{ key }], elbow(bottomOf(area), topOf(hub), nodesBottom + gap / 2));
+    // The wire of a node in an upper row begins below the last row, so that it crosses no other node.
+    if (hub && area)
+      connect(sketch, [{ key }], elbow([bottomOf(area)[0], lastRowBottom], topOf(hub), nodesBottom + gap / 2));
   }
   for (const { key } of plane.apiServer.copies) sketch.ways.set(key, []);
   return bottom > nodesBottom + gap ? bottom : nodesBottom;
@@ -57,7 +62,7 @@ function sideBySide(sketch: Sketch, plane: ControlPlane, y: number): number {
     x: 0,
     y: y + Math.max(upper.height + 8, titleHeight + 14),
     width: lowerWidth,
-    height: controllersHeight(sketch, plane, lowerWidth),
+    height: controllersHeight(plane, lowerWidth),
   };
   const store = { x: width - side, y, width: side, height: etcd.copies.length > 1 ? ringHeight : titleHeight };
   const laptop = { x: store.x, y: y + store.height + 14, width: you.word === '' ? 52 : 130, height: chipHeight };
@@ -132,7 +137,7 @@ function stacked(sketch: Sketch, plane: ControlPlane, top: number): number {
   }
   const rows = [
     [scheduler, drawScheduler, schedulerHeight(plane), waiting.length > 0],
-    [controllers, drawControllers, controllersHeight(sketch, plane, width - 12), workloads.length > 0],
+    [controllers, drawControllers, controllersHeight(plane, width - 12), workloads.length > 0],
   ] as const;
   const hubBottom = hub.y + titleHeight;
   const busY = y - gap / 2;

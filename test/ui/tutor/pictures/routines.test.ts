@@ -31,7 +31,7 @@ test('a URL leads through its Ingress to the Service of the longest path', async
   const { run, says } = await openScene();
   await run('kubectl create ingress shop --rule="shop.example/*=front:80" --rule="shop.example/cart*=cart:80"');
   const lesson = lessonWith([{ ...reach, from: 'laptop', to: 'http://shop.example/cart/1' }]);
-  expect(await says(lesson)).toMatch(/Ingress shop: no class.*Problem: Service cart: missing/);
+  expect(await says(lesson)).toMatch(/Ingress shop: \/\*, \/cart\*, no class.*Problem: Service cart: missing/);
 });
 
 test('the rules of a node without kube-proxy go out of date', async () => {
@@ -210,4 +210,25 @@ test('a policy fences the pods that it selects', async () => {
     ['web', true],
     ['web', true],
   ]);
+});
+
+test('the scene repeats the error that ends a component, and that of a container', async () => {
+  const { run, says } = await openScene('single');
+  await run('kubectl create deployment web --image=busybox:1.36 -- sh -c "echo cannot open /etc/menu; exit 1"');
+  await run('ssh cp-1 sed -i s/--leader-elect=true/--sausage/ /etc/kubernetes/manifests/kube-scheduler.yaml');
+  expect(await says()).toMatch(
+    /exit code 1, cannot open \/etc\/menu.*kube-scheduler cp-1: last error, .*unknown flag: --sausage/,
+  );
+  expect(await says(lessonWith([twoReady]), true)).not.toMatch(/menu|sausage/);
+});
+
+test('a Secret shows the key that a pod needs and that it lacks', async () => {
+  const { run, says } = await openScene('single');
+  await run(
+    web,
+    'kubectl create secret generic db --from-literal=user=a',
+    'kubectl set env deployment/web --from=secret/db',
+  );
+  await run('kubectl delete secret db', 'kubectl create secret generic db --from-literal=name=a');
+  expect(await says(lessonWith([], { picture: ['secret/db'] }))).toContain('Problem: Secret db: lacks user, key name');
 });

@@ -1,9 +1,11 @@
 /** Adds what explains the trouble of the lit pods: why they do not fit or start, what they lack or have old values of, and the policies that fence them. */
 
 import { objectNamed } from '../../../../sim/cluster/observe/objects.ts';
+import type { ClusterView } from '../../cluster/parts-view.ts';
 import { isTrouble } from '../picture.ts';
 import { podKey } from '../subject.ts';
-import { type PictureContext, targetOf, textAt } from './context.ts';
+import { lastErrorOfPart } from './complaints.ts';
+import { broken, card, type PictureContext, targetOf, textAt } from './context.ts';
 import { lightEntries } from './entries.ts';
 import { lightPlacement } from './nodes.ts';
 import { containerNotes } from './settings.ts';
@@ -11,6 +13,7 @@ import { outdatedUsesOf, podsOfPolicy, usesOf } from './uses.ts';
 import { isRefused, podState } from './workloads.ts';
 
 const mostOfAKind = 2;
+const mostErrors = 3;
 /** Looking for old values reads the processes of each pod. */
 const mostChecked = 12;
 
@@ -59,4 +62,17 @@ export function addCauses(context: PictureContext): void {
       .map(targetOf)
       .filter((target) => podsOfPolicy(context, target).some(({ metadata }) => isInScene(podKey(metadata)))),
   );
+}
+
+/** Adds the last error of each component that has ended, and of a kubelet whose node is not Ready. */
+export function addErrorsOfParts({ subject, words, world }: PictureContext, { nodes }: ClusterView): void {
+  const troubled = nodes.flatMap((node) =>
+    node.parts.filter(({ health, name }) => health === 'broken' || (name === 'kubelet' && node.health === 'broken')),
+  );
+  // The copies of a component usually fail alike.
+  const firsts = troubled.filter((part) => troubled.find(({ name }) => name === part.name) === part);
+  for (const { host, id, name, state } of firsts.slice(0, mostErrors)) {
+    const detail = lastErrorOfPart(world, host, name, state !== 'down');
+    if (detail !== '') subject.chains.push([card('note', name, host, { ...broken(words.lastError), id, detail })]);
+  }
 }

@@ -1,6 +1,6 @@
-/** What the cluster itself says about a pod in trouble: its container's last error, or its last warning. */
+/** What the cluster itself says about a pod or a component in trouble: the last error in its log, or its last warning. */
 
-import { podLogs } from '../../../../sim/cluster/observe/logs.ts';
+import { containerLog, podLogs, unitLog } from '../../../../sim/cluster/observe/logs.ts';
 import { storedObject } from '../../../../sim/cluster/observe/revisions.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import type { Pod } from '../../../../sim/k8s/api/types.ts';
@@ -30,4 +30,19 @@ export function lastWarningOf({ kernel }: World, { metadata }: Pod): { reason: s
   const event =
     stored && eventsTabOf(stored).events.find(({ isWarning, reason }) => isWarning && reason !== 'FailedScheduling');
   return event && { reason: event.reason, message: endOf(event.message) };
+}
+
+/** An error that ends a component, and one that it logs and goes on. */
+const fatalLine = /^(Error|error|F\d{4})|command failed|"level":"(fatal|panic)"|flag provided but not defined/;
+const errorLine = /^E\d{4}/;
+
+/**
+ * @param isRunning  its last error counts; otherwise only the one that it ended with, because a stopped component may have logged old ones
+ * @returns          empty if there is none
+ */
+export function lastErrorOfPart({ kernel }: World, machine: string, program: string, isRunning: boolean): string {
+  const host = kernel.state.hosts.get(machine);
+  const lines = (host && (unitLog(kernel, host, program) ?? containerLog(host, program))) ?? [];
+  const found = lines.slice(-lastLines).findLast(({ text }) => (isRunning ? errorLine : fatalLine).test(text));
+  return endOf(found?.text.replace(/^.*?\berr="(.*?[^\\])".*$/, '$1').replaceAll('\\"', '"') ?? '');
 }

@@ -48,6 +48,8 @@ function noteOn({ isBuilding, isSecret, words }: PictureContext, { isMet, predic
     case 'answer':
     case 'file':
       return card('note', predicate.host, predicate.path.split('/').at(-1) ?? '', state);
+    case 'succeeds':
+      return card('note', words.check, /^[\w ./=:-]{0,32}/.exec(predicate.script)?.[0].trim() ?? '', state);
     case 'encrypted':
       return card('tag', 'etcd', predicate.keys, isMet ? good(words.encrypted) : warning(words.notEncrypted));
     case 'reservations':

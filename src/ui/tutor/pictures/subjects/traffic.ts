@@ -22,18 +22,20 @@ import { groupOf, lightGroup, podState } from './workloads.ts';
 
 /** A pod or machine, with the result of the first goal not yet drawn that sends a request from it. */
 export function visitorCard(context: PictureContext, from: string): Card {
-  const { drawn, goals, subject } = context;
+  const { drawn, goals, isSecret, subject } = context;
   const goal = goals.find(
     (each) => !drawn.has(each) && 'from' in each.predicate && fullTarget(each.predicate.from) === fullTarget(from),
   );
   if (goal) drawn.add(goal);
   const state = goal ? requestState(context, goal) : unrevealed;
-  if (!from.includes('/')) return card('visitor', '', from, { key: from, ...state, link: state.health });
+  const path = goal && 'to' in goal.predicate ? (/^\w+:\/\/[^/]+(\/.+)$/.exec(goal.predicate.to)?.[1] ?? '') : '';
+  const detail = isSecret ? '' : path;
+  if (!from.includes('/')) return card('visitor', '', from, { key: from, detail, ...state, link: state.health });
   const [pod] = groupOf(context, from).pods;
   const own = objectCard(context, from, { shape: 'visitor', ...(pod && podState(context, pod)) });
   const { health, word } = isTrouble(own) || !pod ? own : state;
   if (!isTrouble(own)) subject.visitors.add(own.key);
-  return { ...own, kind: '', detail: '', health, word, link: state.health };
+  return { ...own, kind: '', detail, health, word, link: state.health };
 }
 
 function mustBeBlocked(predicate: Verdict['predicate']): boolean {
@@ -94,7 +96,11 @@ export function ingressCard(context: PictureContext, target: string): Card {
   const { namespace, name } = partsOfTarget(target);
   const spec = named(context.all('Ingress', namespace), name)?.spec;
   const [rule] = spec?.rules ?? [];
-  const exact = rule?.http?.paths.find(({ pathType }) => pathType === 'Exact');
+  const paths = (rule?.http?.paths ?? [])
+    .slice(0, 2)
+    .map(
+      ({ path = '/', pathType }) => `${pathType === 'Exact' ? 'Exact ' : ''}${path}${pathType === 'Exact' ? '' : '*'}`,
+    );
   const backend = rule?.http?.paths[0]?.backend.service;
   const port = backend?.port?.number;
   const ports = serviceOf(context, `service/${namespace}/${backend?.name}`)?.spec.ports;
@@ -102,11 +108,7 @@ export function ingressCard(context: PictureContext, target: string): Card {
   const className = spec?.ingressClassName ? `class ${spec.ingressClassName}` : words.noClass;
   return objectCard(context, target, {
     shape: 'pill',
-    detail: isBuilding
-      ? `${rule?.host ?? '*'} → :${port ?? backend?.port?.name}`
-      : exact
-        ? `Exact ${exact.path}`
-        : className,
+    detail: isBuilding ? `${rule?.host ?? '*'} → :${port ?? backend?.port?.name}` : [...paths, className].join(', '),
     ...(lacksPort && { ...broken(words.noPort(String(port))), link: 'broken' }),
   });
 }

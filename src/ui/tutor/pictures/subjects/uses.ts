@@ -28,6 +28,8 @@ import { lightPods, wiresTo } from './workloads.ts';
 
 interface Use {
   readonly target: string;
+  /** The key without which its container does not start. */
+  readonly key?: string;
   /** Set if the pod reads it into variables. @returns the variable that gets this key's value */
   readonly variableFor?: (key: string) => string | undefined;
 }
@@ -43,11 +45,12 @@ export function usesOf(pod: Pod): Use[] {
       ...listAt(container, 'envFrom').flatMap((each) =>
         use(kind, textAt(each, `${kind}Ref.name`), (key) => textAt(each, 'prefix') + key),
       ),
-      ...listAt(container, 'env').flatMap((each) =>
-        use(kind, textAt(each, `valueFrom.${kind}KeyRef.name`), (key) =>
-          key === textAt(each, `valueFrom.${kind}KeyRef.key`) ? textAt(each, 'name') : undefined,
-        ),
-      ),
+      ...listAt(container, 'env').flatMap((each) => {
+        const source = valueAt(each, `valueFrom.${kind}KeyRef`);
+        const own = textAt(source, 'key');
+        const uses = use(kind, textAt(source, 'name'), (key) => (key === own ? textAt(each, 'name') : undefined));
+        return valueAt(source, 'optional') === true ? uses : uses.map((one) => ({ ...one, key: own }));
+      }),
     ]);
   return [
     ...variables('configMap'),
@@ -81,6 +84,10 @@ export function outdatedUsesOf(context: PictureContext, pod: Pod): string[] {
   });
 }
 
+function hasKey(object: KubeObject, key: string): boolean {
+  return Object.hasOwn(valueAt(object, 'data') ?? {}, key);
+}
+
 function usersOf(context: PictureContext, target: string): Pod[] {
   const wanted = fullTarget(target);
   const pods = context
@@ -98,6 +105,10 @@ export function settingCard(context: PictureContext, target: string): Card {
   const object = objectNamed(world.kernel.state, target);
   if (isSecret) return own;
   if (!object) return { ...own, ...(pods.length > 0 && broken(words.missing)), wires: wiresTo(pods, 'broken') };
+  const lacking = pods
+    .flatMap(usesOf)
+    .find(({ key, target }) => target === own.key && key !== undefined && !hasKey(object, key));
+  if (lacking) return { ...own, ...broken(words.lacksKey(lacking.key ?? '')), wires: wiresTo(pods, 'broken') };
   const stale = pods.filter((pod) => hasOldValue(context, pod, object));
   const state =
     stale.length > 0
