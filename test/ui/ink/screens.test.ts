@@ -122,7 +122,7 @@ test('an error in a component is reported as a bug', async () => {
   const { tutor, session } = openFake({ openCluster: () => cluster });
   const wrong = new Error('made up');
   const bug = new Promise((resolve) => mountApp({ width: 80, height: 24, write: () => {} }, tutor, resolve));
-  cluster.cluster = () => {
+  cluster.picture = () => {
     throw wrong;
   };
   session.send({ type: 'frame' });

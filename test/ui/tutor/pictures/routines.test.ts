@@ -136,7 +136,7 @@ test('an object is drawn with its owner, a cause only after the secret, and an u
   await run('kubectl create configmap menu');
   const lesson = lessonWith([], { picture: ['cause:configmap/menu', 'sausage', 'sausage/a/b'] });
   expect(await says(lesson)).toMatch(
-    /^ConfigMap menu: not used.* Problem: sausage: missing. Problem: sausage b: missing.$/,
+    /^ConfigMap menu: not used.* Problem: sausage: missing. Problem: sausage a\/b: missing.$/,
   );
   expect(await says(lesson, true)).not.toContain('menu');
 });
@@ -205,7 +205,8 @@ test('a policy fences the pods that it selects', async () => {
   await run(web, client, `kubectl create -f - <<< '${policy}'`);
   const { chains, nodes } = await pictureNow(world);
   expect(chains.flat()).toMatchObject([{ shape: 'fence', word: 'fences 2 pods', detail: 'admits no one' }]);
-  expect(nodes[0]?.pods.filter(({ isLit }) => isLit).map(({ group, isFenced }) => [group, isFenced])).toEqual([
+  const lit = nodes.flatMap(({ pods }) => pods).filter(({ isLit }) => isLit);
+  expect(lit.map(({ group, isFenced }) => [group, isFenced]).sort()).toEqual([
     ['', false],
     ['web', true],
     ['web', true],
