@@ -20,7 +20,15 @@ import {
   WINDOWS,
   type Window,
 } from './state.ts';
-import { commandRunBy, dueCommand, hasOpenTask, isLastPage, isUnanswered, needsOnlyTime } from './step.ts';
+import {
+  commandRunBy,
+  dueCommand,
+  hasOpenTask,
+  haveSameCommands,
+  isLastPage,
+  isUnanswered,
+  needsOnlyTime,
+} from './step.ts';
 import { textFor } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';
 import type { LessonView } from './view.ts';
@@ -145,8 +153,7 @@ const takeLesson = change<'lesson.change'>((draft, { lesson, pages, trace }) => 
   const before = draft.lesson;
   if (before?.stepIndex !== lesson?.stepIndex) draft.trace = trace;
   const isOtherStep = before?.id !== lesson?.id || before?.stepIndex !== lesson?.stepIndex;
-  if (isOtherStep || before?.commands.join('\n') !== lesson?.commands.join('\n'))
-    draft.reading.ran = [...(lesson?.ranBefore ?? [])];
+  if (isOtherStep || !haveSameCommands(before, lesson)) draft.reading.ran = [...(lesson?.ranBefore ?? [])];
   // A command of a solution stays in the prompt when the goals are met without it.
   if (isOtherStep) draft.reading.offered = undefined;
   // The commands of a solution, and goals that were just met, are pinned on the last page.

@@ -1,4 +1,5 @@
 /** What is left to do at a step. The machine's guards and the views ask the same questions. */
+import { isSlowly } from '../../lessons/texts/slowly.ts';
 import type { TutorScene } from './scene.ts';
 import type { TutorState } from './state.ts';
 import type { LessonView } from './view.ts';
@@ -31,6 +32,13 @@ export function commandRunBy({ lesson, reading }: AtStep, line: string): number 
   return reading.offered !== undefined && start(commands[reading.offered]) === start(line)
     ? reading.offered
     : undefined;
+}
+
+/** `slowly` and `despacio` are one command, so a change of language does not make it due again. */
+export function haveSameCommands(a: LessonView | undefined, b: LessonView | undefined): boolean {
+  const textOf = (lesson: LessonView | undefined) =>
+    lesson?.commands.map((line) => (isSlowly(line) ? 'slowly' : line)).join('\n');
+  return textOf(a) === textOf(b);
 }
 
 export function isUnanswered(lesson: LessonView | undefined): boolean {
