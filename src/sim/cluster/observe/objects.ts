@@ -10,10 +10,13 @@ import { withoutEncryption } from '../../k8s/client/encrypted-value.ts';
 import type { KernelState } from '../../kernel/state.ts';
 import { clusterStore, type EtcdStore, entriesBelow, entryAt } from './etcd.ts';
 
-/** Objects of a kind (`pods`, `deploy`, `Deployment`) in one namespace or in all, sorted by key. */
-export function objectsOf(state: KernelState, kindName: string, namespace?: string): KubeObject[] {
+/**
+ * Objects of a kind (`pods`, `deploy`, `Deployment`) in one namespace or in all, sorted by key.
+ * @param cluster  the name of the second cluster; without it, the first one
+ */
+export function objectsOf(state: KernelState, kindName: string, namespace?: string, cluster?: string): KubeObject[] {
   const kind = kindNamed(kindName);
-  const store = clusterStore(state);
+  const store = clusterStore(state, cluster);
   if (kind === undefined || store === undefined) return [];
   return objectsBelow(store, storageRange(kind, namespace)).map((object) => withKind(kind, object));
 }

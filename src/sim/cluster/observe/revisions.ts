@@ -23,16 +23,21 @@ export interface StoredObject {
   readonly isDeleted: boolean;
 }
 
-/** @param id  singular kind, namespace if it has one, and name: `pod/default/web-…`, `node/node-1` */
+/**
+ * An object of the first cluster, or else of the second one.
+ * @param id  singular kind, namespace if it has one, and name: `pod/default/web-…`, `node/node-1`
+ */
 export function storedObject(state: KernelState, id: string): StoredObject | undefined {
   const [word = '', ...rest] = id.split('/');
   const kind = allKinds.find(({ singular, stored }) => stored && singular === word);
-  const store = clusterStore(state);
-  if (!kind || !store || rest.length !== (kind.namespaced ? 2 : 1)) return undefined;
+  if (!kind || rest.length !== (kind.namespaced ? 2 : 1)) return undefined;
   const key = storageKey(kind, rest[0], rest.at(-1) ?? '');
-  const revisions = store.keys.get(key)?.revisions ?? [];
+  const second = [...state.hosts.values()].find(({ cluster }) => cluster !== undefined)?.cluster;
+  const stores = [clusterStore(state), second === undefined ? undefined : clusterStore(state, second)];
+  const store = stores.find((each) => each?.keys.has(key));
+  const revisions = store?.keys.get(key)?.revisions ?? [];
   const newest = revisions.findLast(({ version }) => version > 0);
-  if (!newest) return undefined;
+  if (!store || !newest) return undefined;
   return { id, kind, store, revisions, object: asReturned(kind, newest), isDeleted: revisions.at(-1)?.version === 0 };
 }
 

@@ -1,6 +1,6 @@
 /** Reads a node's conditions, lease, resource requests compared with its capacity, and pods. */
 
-import { isOver, objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts';
+import { isOver, objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../../sim/cluster/world.ts';
 import { wallMs } from '../../../sim/cluster/world.ts';
 import { podRequests } from '../../../sim/k8s/api/pods/pod-resources.ts';
@@ -53,10 +53,11 @@ const shownResources = ['cpu', 'memory', 'pods', 'ephemeral-storage'] as const;
 export function nodeTabOf(state: KernelState, node: Node & KubeObject): NodeTab {
   const { name } = node.metadata;
   const nowMs = wallMs(state, 'cp-1');
-  const pods = (objectsOf(state, 'pods') as (Pod & KubeObject)[]).filter(({ spec }) => spec.nodeName === name);
+  const all = (kind: string, namespace?: string) => objectsOf(state, kind, namespace, state.hosts.get(name)?.cluster);
+  const pods = (all('pods') as (Pod & KubeObject)[]).filter(({ spec }) => spec.nodeName === name);
   const podsRequests = pods.filter((pod) => !isOver(pod)).map(({ spec }) => podRequests(spec));
-  const renewed = (objectNamed(state, `lease/kube-node-lease/${name}`) as { spec?: { renewTime?: string } } | undefined)
-    ?.spec?.renewTime;
+  const lease = all('leases', 'kube-node-lease').find(({ metadata }) => metadata.name === name);
+  const renewed = (lease as { spec?: { renewTime?: string } } | undefined)?.spec?.renewTime;
   const renewedUs = parseMicroTime(renewed);
   return {
     kind: 'node',
