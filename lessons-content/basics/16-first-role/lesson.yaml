@@ -33,7 +33,7 @@ steps:
   - { id: elsewhere }
   - { id: sam, picture: [access/board/list/pods] }
   - { id: fix, goals: [listed] }
-  - { id: debrief }
+  - { id: debrief, picture: [access/board/list/pods, access/monitor/list/deployments.apps] }
 goals:
   granted:
     canI: { as: "system:serviceaccount:default:monitor", verb: list, resource: deployments.apps }
