@@ -50,9 +50,11 @@ export function createNews(): News {
       known = all;
       if (!isAsked) for (const { key } of all.filter(isNew)) unasked.add(key);
       const linesOf = (statements: readonly Statement[]) => statements.filter(isNew).map(({ line }) => line);
-      const picture = linesOf(above.filter(({ kind }) => kind === 'picture')).join(' ');
+      const sentences = linesOf(above.filter(({ kind }) => kind === 'picture'));
+      const picture = sentences.length === 0 ? [] : [sentences.join(' ')];
       const text = linesOf(above.filter(({ kind }) => kind !== 'picture'));
-      return [...text, ...(picture === '' ? [] : [picture]), ...noted, ...linesOf(pinned)];
+      // The picture belongs to a new step's text. Within a step a verdict comes first, because the picture then reveals the answer.
+      return [...(text.length > 0 ? [...text, ...picture, ...noted] : [...noted, ...picture]), ...linesOf(pinned)];
     },
     forget(...kinds) {
       known = known.filter(({ kind }) => kinds.length > 0 && !kinds.includes(kind));
