@@ -206,13 +206,14 @@ describe('a talk', () => {
     );
   });
 
-  test('in large print, the title is a slide above the stream of requests, and the members of etcd are large', async () => {
+  test('in large print, the title is a slide above the stream of requests, and the members of etcd have their names', async () => {
     const talk = await give('en', { lessonId: 'descomponiendo', talk: { lessons: ['descomponiendo'] } });
     talk.resize(80, 24);
     talk.session.set({ isLarge: true });
     expect(talk.screen()).toMatch(/■{9}.* ✗ 0[\s\S]*█ █ ██ {2}███[\s\S]*We remove the components/);
     const [screen] = (await talk.goTo('key-value database')).slice(-1);
-    expect(screen).toMatch(/███████.*\n.*\n.*3 of 3 members.*leader.*\n.*majority: 2.*\n.*voted cp-\d/);
+    expect(screen?.match(/[◆●] cp-\d (leader|follower)/g)?.join(' ')).toMatch(/^. cp-1 \w+ . cp-2 \w+ . cp-3 \w+$/);
+    expect(screen?.match(/◆ cp-\d leader/g)).toHaveLength(1);
   });
 
   test('in large print, a long output is shown from its start, page by page', async () => {

@@ -11,7 +11,7 @@ import { drawRequests } from './draw-requests.ts';
 import { drawMessages, drawTrip } from './flights.ts';
 import { columnsOf, drawFoldedNodes, drawNodeBoxes, drawOtherNodes, drawWires } from './node-band.ts';
 import { planRows } from './plan-rows.ts';
-import { drawFoldedPlane, drawPlane, planeRows } from './plane-band.ts';
+import { drawFoldedPlane, drawMembers, drawPlane, planeRows } from './plane-band.ts';
 import { type MapItem, mark, type Sketch } from './sketch.ts';
 
 export interface DrawOptions {
@@ -80,7 +80,8 @@ function draw(picture: Picture, { height, marked, theme, traffic, width }: DrawO
   if (plan.otherNodes > 0) drawOtherNodes(sketch, otherNodes, nodesTop + plan.nodes);
   if (plan.plane >= planeRows) drawPlane(sketch, plane, { top: planeTop, rows: plan.plane }, columns, nodesBottom);
   else if (plan.plane === 1) drawFoldedPlane(sketch, plane, planeTop);
-  drawCards(sketch, access, planeTop + plan.plane, plan.access);
+  if (plan.members > 0) drawMembers(sketch, plane.etcd, planeTop + plan.plane);
+  drawCards(sketch, access, planeTop + plan.plane + plan.members, plan.access);
 
   if (traffic) {
     drawMessages(sketch, traffic);

@@ -3,6 +3,7 @@ import { cells, neutralise } from '../../tutor/line.ts';
 import {
   type Card,
   type Component,
+  type Copy,
   isTrouble,
   type PodStage,
   type PodTile,
@@ -168,16 +169,26 @@ export function thingLabel(thing: Thing, shortName = thing.name, style?: Style):
   );
 }
 
+const copySign = ({ health, isLeader }: Copy): string => (isLeader && health === 'good' ? '◆' : glyphs[health]);
+
+/** A copy by its name. It cannot be selected, because its sign at the component can. */
+export function copyLabel(copy: Copy): Label {
+  const { detail, health, isLeader, name, word } = copy;
+  const style = healthStyle[health];
+  const form = (...pieces: readonly Piece[]): Form => spaced([copySign(copy), style], [name, 'bold'], ...pieces);
+  const label = labelOf(
+    { ...copy, id: undefined, key: '' },
+    form([word, style], [detail && `· ${detail}`]),
+    form([word, style]),
+    form(),
+  );
+  return { ...label, rank: label.rank + Number(isLeader) };
+}
+
 export function componentLabel(component: Component): Label {
   const { copies, detail, health, name, word } = component;
   const signs: Form =
-    copies.length < 2
-      ? [signOf(component)]
-      : copies.map((copy) => [
-          copy.isLeader && copy.health === 'good' ? '◆' : glyphs[copy.health],
-          healthStyle[copy.health],
-          copy.id,
-        ]);
+    copies.length < 2 ? [signOf(component)] : copies.map((copy) => [copySign(copy), healthStyle[copy.health], copy.id]);
   const state: Piece =
     copies.length < 2 || health === 'good'
       ? [copies.length < 2 ? troubleOf(component)[0] : word, healthStyle[health]]

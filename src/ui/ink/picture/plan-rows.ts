@@ -15,6 +15,8 @@ export interface RowPlan {
   gap: number;
   /** 1 is a row without lines. */
   plane: number;
+  /** The members of etcd by name. */
+  members: number;
   access: number;
 }
 
@@ -54,6 +56,7 @@ export function planRows(picture: Picture, width: number, height: number): RowPl
     ['requests', Number(requests !== undefined)],
     ...bandsWith(isLitTrouble),
     ...bandsWith(({ isLit }) => isLit),
+    ['members', Number(etcd.namesCopies)],
     ['nodes', Number(nodes.length > 0)],
     ['otherNodes', Number(otherNodes.length > 0)],
     ...upTo('access', 2, fullRows(access, width).length),
@@ -71,7 +74,17 @@ export function planRows(picture: Picture, width: number, height: number): RowPl
     ...boxes.map((): Wish => ['nodes', frameRows + 3]),
   ];
 
-  const plan: RowPlan = { requests: 0, cards: 0, wires: 0, nodes: 0, otherNodes: 0, gap: 0, plane: 0, access: 0 };
+  const plan: RowPlan = {
+    requests: 0,
+    cards: 0,
+    wires: 0,
+    nodes: 0,
+    otherNodes: 0,
+    gap: 0,
+    plane: 0,
+    members: 0,
+    access: 0,
+  };
   let left = height;
   for (const [band, rows] of wishes) {
     const more = rows - plan[band];

@@ -1,7 +1,16 @@
 /** Lays out the control plane below the nodes: everything hangs on the API server. */
 import { type Component, type ControlPlane, isTrouble } from '../../tutor/pictures/picture.ts';
 import type { Point } from './canvas.ts';
-import { componentLabel, fitRow, type Label, podLabels, thingLabel, widthOfRow, workloadLabel } from './labels.ts';
+import {
+  componentLabel,
+  copyLabel,
+  fitRow,
+  type Label,
+  podLabels,
+  thingLabel,
+  widthOfRow,
+  workloadLabel,
+} from './labels.ts';
 import type { Column } from './node-band.ts';
 import { type Sketch, writeRow } from './sketch.ts';
 
@@ -39,6 +48,13 @@ export function drawFoldedPlane(sketch: Sketch, plane: ControlPlane, y: number):
     ...machineLabels({ ...plane, machines: plane.machines.filter(isTrouble) }),
   ];
   writeRow(sketch, labels, { x: 0, y, width: sketch.canvas.width }, { gap: 2, isCentred: true });
+}
+
+/** Who leads, who follows and who is down, in one row. */
+export function drawMembers(sketch: Sketch, { copies, name }: Component, y: number): void {
+  const title: Label = { key: '', forms: [[[`${name}:`, 'bold']], []], rank: 5 };
+  const space = { x: 0, y, width: sketch.canvas.width };
+  writeRow(sketch, [title, ...copies.map(copyLabel)], space, { gap: 3, isCentred: true });
 }
 
 /**

@@ -218,5 +218,6 @@ function componentOf(stage: Stage, program: string, name: string): Component {
           : { health, word };
   const id = (copies.find(({ isLeader }) => isLeader) ?? up[0] ?? copies[0])?.id;
   const thing = marked(stage, subject.parts.get(program), { key: program, name, id, ...state });
-  return { ...thing, isLit: thing.isLit || copies.some(({ isLit }) => isLit), copies };
+  const namesCopies = copies === subject.members && copies.length > 1;
+  return { ...thing, isLit: thing.isLit || copies.some(({ isLit }) => isLit), copies, namesCopies };
 }

@@ -86,6 +86,8 @@ export interface NodeBox extends Thing {
 export interface Component extends Thing {
   /** Named by their machines. */
   readonly copies: readonly Copy[];
+  /** Its copies are the subject, so a layout names each of them. */
+  readonly namesCopies: boolean;
 }
 
 export interface Copy extends Thing {
