@@ -1,5 +1,6 @@
 /** What a learner sees on the lesson screen at 80×24. */
 import { expect, onTestFinished, test } from 'vitest';
+import { workPanes } from '../../../../src/ui/ink/work/panes.ts';
 import { openTutor } from '../open-tutor.ts';
 
 async function open(lessonId: string, step = 0) {
@@ -55,7 +56,7 @@ test('the question stays in view after its command has run, and a digit answers 
   expect(app.screen()).not.toContain('command not found');
 });
 
-test('no pane moves while the learner works', async () => {
+test('only the picture gives way to the output while the learner works', async () => {
   const app = await open('two-faults', 1);
   app.toLastPage();
   const above = () =>
@@ -63,11 +64,16 @@ test('no pane moves while the learner works', async () => {
       .screen()
       .split('\n')
       .findIndex((row) => row.startsWith(' ──'));
-  const before = [above(), app.pinned().split('\n').length];
-  for (const line of ['kubectl describe node node-2', 'hint', 'clear', 'sleep 30']) {
+  const fixed = () => [workPanes(app.tutor.scene()).text, app.pinned().split('\n').length];
+  const [before, rule] = [fixed(), above()];
+  await app.run('kubectl describe node node-2');
+  expect(above()).toBeLessThan(rule);
+  expect(fixed()).toEqual(before);
+  for (const line of ['hint', 'clear', 'sleep 30']) {
     await app.run(line);
-    expect([above(), app.pinned().split('\n').length]).toEqual(before);
+    expect(fixed()).toEqual(before);
   }
+  expect(above()).toBe(rule);
 });
 
 test('a fix that leaves the lamp dark keeps the goal open and says why, until it is undone', async () => {
