@@ -51,7 +51,7 @@ test('the user can open a lesson, answer a question, use the shell and quit', as
   app.enters('map');
   await app.sees('● well');
   app.press('right', 'enter');
-  await app.sees('╔');
+  await app.sees(/X-ray: cp-1\/etcd[\s\S]*follower.*candidate/);
   app.press('l');
   await app.sees('Lo que recuerda');
   app.press('q', 'q');

@@ -11,7 +11,7 @@ const open = (args: readonly string[], home: string) => openProgram(home, { widt
 async function boot(app: TerminalUser): Promise<void> {
   await app.sees('kubectl get', 20_000);
   app.enters('speed 10');
-  await app.sees(/● cored.*● cored/, 60_000);
+  await app.sees(/● coredns[\s\S]*● coredns/, 60_000);
 }
 
 test('a fault can be injected from the menu, explained, rewound, forked and shared', async () => {
@@ -40,7 +40,7 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   await app.sees('powered true → false');
   app.type('g');
   await app.sees('What came after is kept');
-  await app.sees(/● node-1 +Ready/);
+  await app.sees(/╭ ● node-1 ─/);
 
   app.type('S');
   await app.sees('Save this moment');
@@ -55,7 +55,7 @@ test('a fault can be injected from the menu, explained, rewound, forked and shar
   const [saved = ''] = readdirSync(sandbox);
   const again = open(['--lang', 'es', '--state', join(sandbox, saved)], home);
   await again.sees('parado', 60_000);
-  await again.sees(/● node-1 +Ready/);
+  await again.sees(/╭ ● node-1 ─/);
   again.press('ctrl+q');
   expect(await again.ended()).toMatchObject({ status: 0, restored: true });
 }, 240_000);

@@ -52,7 +52,8 @@ test('a talk of three lessons has one clock and survives an improvised answer an
   await stage.sees('~$ kubectl get pods -o wide', timeoutMs);
   stage.type(' ');
   await stage.sees('NOMINATED NODE', timeoutMs);
-  const before = await stage.sees(/Service.*\n.* web /);
+  // The command's request is no longer on its way through the scene.
+  const before = await stage.sees(/Service web[\s\S]*─┼── . etcd *\n.*─┴── you/, timeoutMs);
 
   // Somebody asks: "What if you delete it? And without etcd?"
   stage.type('u');

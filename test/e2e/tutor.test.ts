@@ -89,7 +89,7 @@ test('in the sandbox, a component can be inspected, and time paused, stepped and
   app.enters('mapa');
   await app.sees('● bien');
   app.press('right', 'x');
-  await app.sees('● leader · ahora');
+  await app.sees(/cp-1\/etcd +● leader[\s\S]*◆ cp-1 líder/);
   app.type(' ');
   await app.sees('parado');
   app.type('.');

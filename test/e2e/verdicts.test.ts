@@ -24,12 +24,12 @@ test('the map does not reveal the cause until the learner has answered', async (
   await app.sees('step 1 of 5', 30_000);
   expect(app.screen()).not.toMatch(/down|all well/);
   app.enters('map');
-  expect(await app.sees('scheduler')).not.toMatch(/cp-1 down|all well/);
+  expect(await app.sees('scheduler')).not.toMatch(/scheduler down|all well/);
   app.press('q', 'f6');
   await app.sees('step 2 of 5');
   app.enters('2');
   app.enters('map');
-  await app.sees('✗ cp-1 down', 10_000);
+  await app.sees('✗ scheduler down', 10_000);
 }, 60_000);
 
 test('a fix that grants too much keeps the goal open, and the screen says what is wrong with it', async () => {
