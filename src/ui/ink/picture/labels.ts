@@ -1,5 +1,5 @@
 /** The things of a picture as text. Each label has several forms, so that a row gives up its least important words first. */
-import { cells, neutralise } from '../../tutor/line.ts';
+import { cells, clip, neutralise } from '../../tutor/line.ts';
 import {
   type Card,
   type Component,
@@ -111,6 +111,9 @@ export function podSign({ health, stage }: Pick<PodTile, 'health' | 'stage'>): P
   return [(isFault ? undefined : stageSigns[stage]) ?? glyphs[health], healthStyle[health]];
 }
 
+/** A long name without a generated end is cut before it is left out. */
+const shortNameCells = 12;
+
 /** @param isRepeated  another pod beside it is in the same state, and says its word */
 function podLabel(pod: PodTile, isRepeated = false): Label {
   const { detail, group, isFenced, name, restarts } = pod;
@@ -130,7 +133,7 @@ function podLabel(pod: PodTile, isRepeated = false): Label {
     form([name], word, count, fact),
     ...(hasMore && detail !== '' ? [form(word, fact)] : []),
     form([name], word[0] === '' ? fact : word),
-    hasMore ? form(word[0] === '' ? fact : word) : form([name]),
+    hasMore ? form(word[0] === '' ? fact : word) : form([clip(name, shortNameCells)]),
     form(),
   );
   // A dimmed pod keeps its sign.
