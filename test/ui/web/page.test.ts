@@ -172,11 +172,11 @@ inBrowser(
 
 inBrowser('the sandbox breaks a machine from its menu, goes back in time, and saves a moment', async () => {
   const learner = await visit(`${await serveWeb()}#view=sandbox`, phone);
-  await learner.page.getByRole('button', { name: 'node-3, Ready' }).waitFor();
+  await learner.page.getByRole('button', { name: 'node-3 Ready' }).waitFor();
   await learner.taps('Break something');
   await learner.taps('a machine loses power');
   await learner.page.locator('dialog').getByRole('button', { name: 'node-2' }).tap();
-  await learner.page.getByRole('button', { name: 'node-2, powered off' }).waitFor();
+  await learner.page.getByRole('button', { name: 'node-2 powered off' }).waitFor();
   await learner.chooses('Save, share');
   await learner.taps('Save this moment');
   await learner.page.getByRole('textbox', { name: 'Name' }).fill('mine');
@@ -450,6 +450,7 @@ inBrowser('a screen reader gets plain sentences in a live region', async () => {
   const learner = await visit(await serveWeb('--lesson', 'first-look'));
   await learner.isInLesson();
   await learner.press('F10');
+  await learner.page.locator('dialog summary').press('Enter');
   await learner.page.locator('dialog').getByRole('button', { name: 'screen readers' }).press('Enter');
   await learner.sees('Nobody home, step 1 of 6.');
   await learner.enters('kubectl get deployment web');

@@ -34,15 +34,18 @@ inBrowser('a new pod travels from the scheduler to its node, unless the visitor 
   const visitor = await visit(`${await serveWeb()}#view=sandbox`);
   const { page } = visitor;
   await visitor.sees('coredns');
+  // A pod that a frame has shown at the scheduler glides by a transition. Any other is animated from there.
   await page.evaluate(`const { animate } = Element.prototype;
-    window.arrivals = 0;
-    Element.prototype.animate = function (...given) { window.arrivals += this.matches('.pod'); return animate.apply(this, given); };`);
+    window.arrivals = new Set();
+    const note = (shape) => shape.matches('.pod.starting') && arrivals.add(shape.querySelector('title').textContent.split(' ')[1]);
+    document.addEventListener('transitionrun', ({ propertyName, target }) => propertyName === 'transform' && note(target));
+    Element.prototype.animate = function (...given) { note(this); return animate.apply(this, given); };`);
   // Its image does not exist, so it stays at the start however late the next frame is drawn.
   await visitor.enters('kubectl run first --image=no-such-image');
   await page.getByRole('button', { name: /^pod first (Err|Image)/ }).waitFor();
-  expect(await page.evaluate('arrivals')).toBe(1);
+  await expect.poll(() => page.evaluate('arrivals.has("first")')).toBe(true);
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await visitor.enters('kubectl run second --image=no-such-image');
   await page.getByRole('button', { name: /^pod second (Err|Image)/ }).waitFor();
-  expect(await page.evaluate('arrivals')).toBe(1);
+  expect(await page.evaluate('arrivals.has("second")')).toBe(false);
 });

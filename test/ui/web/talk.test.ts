@@ -106,7 +106,7 @@ inBrowser(
     await beatsUntil('The room ');
     await first.sees('Your vote was wrong. The answer: kubectl, also for reading');
     await second.sees('✓ Acertaste');
-    await first.page.getByRole('button', { name: 'cp-2, down' }).waitFor();
+    await first.page.getByRole('group', { name: 'etcd on cp-2: down' }).waitFor();
 
     const notes = visitorOf(await speaker.page.context().newPage());
     await notes.page.goto(notesLink!);
