@@ -198,6 +198,14 @@ test('a container that outlives its kubelet and its pod is still on its node', a
   expect(await says()).toContain('Problem: pod web: still running');
 });
 
+test('the pods of a node that does not answer do not count as Ready', async () => {
+  const { run, says } = await openScene('single');
+  await run(web);
+  expect(await says()).toContain('Deployment web: 2 of 2 Ready');
+  await run('ssh node-1 systemctl stop kubelet', 'sleep 70');
+  expect(await says()).toContain('Problem: Deployment web: 0 of 2 Ready');
+});
+
 test('a policy fences the pods that it selects', async () => {
   const { run, world } = await openScene('single');
   const policy =

@@ -1,6 +1,6 @@
 /** Lights groups of pods, and gives their workloads a row at the controller manager. */
 
-import { isOver, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
+import { isOver, isTrue, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import { matchesSelector, parseSelector } from '../../../../sim/k8s/api/selector.ts';
 import type { KubeObject, Pod, StringMap } from '../../../../sim/k8s/api/types.ts';
 import { podView } from '../../cluster/cluster-view.ts';
@@ -96,6 +96,8 @@ export function isRefused({ status }: Pod): boolean {
 export function podState({ isSecret, words }: PictureContext, pod: Pod) {
   const { health, stage, word } = podTile(podView(pod), words);
   if (stage === 'waiting' && isRefused(pod)) return { ...warning(word), stage };
+  // On a node that does not answer, the containers keep their last status, and only the pod's condition changes.
+  if (health === 'good' && !isTrue(pod, 'Ready')) return { ...warning(words.notReady), stage: 'running' as const };
   const isHidden = isSecret && isTrouble({ health }) && stage !== 'waiting' && stage !== 'leaving';
   if (!isHidden) return { health, word, stage };
   return health === 'working'
