@@ -10,6 +10,7 @@ import {
   initScripts,
   isAmbiguous,
   isOwnDirectory,
+  isReadOnlyMount,
   isWritable,
   quoteForShell,
   runLine,
@@ -110,6 +111,10 @@ const PASSWORD_MISSING = `Error: Database is uninitialized and superuser passwor
 function start(run: PostgresRun): void {
   const { io, state, me } = run;
   const { directory, facts } = state;
+  if (isReadOnlyMount(run, run.state.directory)) {
+    end(run, 1, `chown: changing ownership of '${run.state.directory}': Read-only file system`);
+    return;
+  }
   if (isBitnami(run)) {
     beginSetup(run, 'POSTGRESQL_* env vars..');
     if (!reportProblems(run, postgresProblems(run))) return;

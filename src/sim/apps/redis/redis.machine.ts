@@ -12,6 +12,7 @@ import { uidOf } from '../../linux/container/server-user.ts';
 import { terminalOf } from '../../linux/container/terminal.ts';
 import { bitnamiRedis } from '../bitnami/redis.ts';
 import { makeDirectory, writeData } from '../shared/databases/data-files.ts';
+import { isReadOnlyMount } from '../shared/databases/entrypoint.ts';
 import {
   dumpRedis,
   printReply,
@@ -100,6 +101,11 @@ function start(me: ServerMemory, io: Io): void {
   // The image's entrypoint gives the directory to the server's user.
   const uid = uidOf('redis-server', me.config);
   const data = store.settings.get('dir') ?? '';
+  if (store.settings.get('appendonly') === 'yes' && isReadOnlyMount({ io }, data)) {
+    log(io, 'M', "# Can't open or create append-only dir appendonlydir: Read-only file system");
+    io.exit(1);
+    return;
+  }
   if (uid !== (me.config?.user?.uid ?? 0) && io.readNode(data)?.uid !== uid) makeDirectory(io, data, uid);
   const dump = io.readFile(`${data}/${DUMP}`);
   if (dump !== undefined && !loadDump(store, dump, io.wallMs())) {

@@ -78,6 +78,11 @@ function isReadOnly({ io }: Pick<ServerRun, 'io'>, directory: string): boolean {
   return problem === 'read-only file system';
 }
 
+/** Not even root can write there. */
+export function isReadOnlyMount(run: Pick<ServerRun, 'io'>, directory: string): boolean {
+  return !isOwnDirectory(run, directory) && run.io.isDirectory(directory) && isReadOnly(run, directory);
+}
+
 /** Whether the container's user can store data in a directory. */
 export function isWritable(run: Parameters<typeof containerFiles>[0], directory: string): boolean {
   // The image's own data directory is writable for all users.
@@ -85,7 +90,7 @@ export function isWritable(run: Parameters<typeof containerFiles>[0], directory:
   const { config } = run.me;
   const uid = config?.user?.uid ?? 0;
   // As root, the entrypoint changes the owner of the directory to the server's user.
-  if (uid === 0 && !run.io.squashesRoot(directory)) return true;
+  if (uid === 0 && !run.io.squashesRoot(directory)) return !isReadOnlyMount(run, directory);
   const files = containerFiles(run);
   // A missing directory is created in its nearest existing parent.
   let place = directory;
