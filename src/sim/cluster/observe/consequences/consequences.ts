@@ -155,7 +155,8 @@ export function createConsequenceReader(hosts: readonly string[]): (traced: Trac
     if (causeAt !== undefined && row.at - causeAt <= longestLinkUs) caused.set(row.seq, row.at);
     if (row.event.type === 'STREAM' && state.processes.get(row.from)?.program === 'kube-apiserver')
       servers.set(row.to, partOf(row.from, state));
-    if (isWriteRequest(row) && nameOf(row.from, state) === 'you') userRequests.set(row.event['call'], row);
+    if (isEvent(row.event, 'REQUEST') && isWriteRequest(row) && nameOf(row.from, state) === 'you')
+      userRequests.set(row.event.call, row);
     const write = readWrite(row, state);
     return [
       ...(write ? factsOfWrite(write, state) : []),

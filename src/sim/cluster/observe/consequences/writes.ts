@@ -28,7 +28,7 @@ export function createWriteReader(): (row: QueueRow, state: KernelState) => Writ
   const requests = new Map<string, QueueRow>();
   return (row, state) => {
     const { event } = row;
-    if (isWriteRequest(row)) requests.set(`${row.to} ${String(event['call'])}`, row);
+    if (isEvent(event, 'REQUEST') && isWriteRequest(row)) requests.set(`${row.to} ${event.call}`, row);
     if (!hasTag<EtcdTag>(event, 'tries') || event.type !== 'REPLY' || event.tag.kind !== 'request') return undefined;
     const request = requests.get(`${row.to} ${event.tag.request}`);
     const revision = request && writtenBy(event.body);
