@@ -136,7 +136,5 @@ function drawCard(sketch: Sketch, card: Card, area: Rectangle): void {
   const title = card.kind === 'kube-proxy' ? card.kind : `${card.kind} ${card.name}`.trim();
   const shape = shapeOf(sketch, card, card.shape, area, labels, title);
   const isAbsent = card.id === undefined && card.word === sketch.words.missing;
-  // Two chains may begin with the same visitor.
-  const key = sketch.shapes.some((each) => each.key === card.key) ? `${card.key} ${sketch.shapes.length}` : card.key;
-  sketch.shapes.push({ ...shape, key, looks: `${isTrouble(card) ? 'troubled' : ''}${isAbsent ? ' dashed' : ''}` });
+  sketch.shapes.push({ ...shape, looks: `${isTrouble(card) ? 'troubled' : ''}${isAbsent ? ' dashed' : ''}` });
 }

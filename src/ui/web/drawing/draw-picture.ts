@@ -67,7 +67,17 @@ export function drawPicture(picture: Picture, { switches, traffic, width }: Draw
     caption: traffic?.beat && `${traffic.beat.index + 1}/${traffic.beat.count} · ${traffic.beat.sentence}`,
     frames: sketch.frames.map(finished),
     wires: sketch.wires,
-    shapes: sketch.shapes.map(finished),
+    shapes: withOwnKeys(sketch.shapes.map(finished)),
     flights,
   };
+}
+
+/** Two chains may begin with the same visitor, and the laptop is also "you". React would leave a copy of such a shape behind. */
+function withOwnKeys(shapes: readonly Shape[]): Shape[] {
+  const counts = new Map<string, number>();
+  return shapes.map((shape) => {
+    const before = counts.get(shape.key) ?? 0;
+    counts.set(shape.key, before + 1);
+    return before === 0 ? shape : { ...shape, key: `${shape.key} ${before}` };
+  });
 }
