@@ -1,0 +1,164 @@
+area: configuration
+causes:
+  secret-key:
+    lesson: config-error
+    subject: Secret/<namespace>/<app>
+    draw: { key: [db-password, dbPassword] }
+    log: { en: "<app>: Secret now comes from the vault", es: "<app>: el Secret viene ahora del vault" }
+    breaks: k create secret generic <app> --from-literal=<key>=<password> --dry-run=client -o yaml | k replace -f -
+    look: k describe secret <app>
+    shows: <key>
+    en: The pods of `<app>` read the key `password` from their Secret, and it had only `<key>`. The old pods had read it before; the new ones could not start.
+    es: Los pods de `<app>` leen la clave `password` de su Secret, y este solo tenía `<key>`. Los pods antiguos ya la habían leído; los nuevos no podían arrancar.
+    cure: ["k get secret <app> -o yaml | sed 's/<key>:/password:/' | kubectl replace -f -"]
+  secret-newline:
+    lesson: right-password
+    subject: Secret/<namespace>/<app>
+    log: { en: "<app>: Secret encoded anew, with the same password", es: "<app>: Secret codificado de nuevo, con la misma contraseña" }
+    breaks: "k patch secret <app> -p \"data: {password: $(echo <password> | base64)}\""
+    look: k get secret <app> -o jsonpath='{.data.password}' | base64 -d | od -c
+    shows: \n
+    en: The password in the Secret `<app>` ended in a line break, because it was encoded with `echo`. The database refused it.
+    es: La contraseña del Secret `<app>` terminaba en un salto de línea, porque se codificó con `echo`. La base de datos la rechazaba.
+    cure: ["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]
+  password-half-changed:
+    lesson: right-password
+    subject: Secret/<namespace>/<app>
+    draw: { new: [winter-2026, s3cond-try] }
+    log: { en: "<app>: yearly change of passwords begun", es: "<app>: iniciado el cambio anual de contraseñas" }
+    breaks: "k patch secret <app> -p 'stringData: {password: <new>}'"
+    look: k get secret <app> -o jsonpath='{.data.password}' | base64 -d
+    shows: <new>
+    en: The Secret `<app>` had a new password, and the database still had the one in the Secret `<store>`.
+    es: El Secret `<app>` tenía una contraseña nueva, y la base de datos seguía con la del Secret `<store>`.
+    cure: ["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]
+  wrong-namespace:
+    lesson: db-not-found
+    subject: ConfigMap/<namespace>/<app>
+    draw: { other: [default, staging, data] }
+    log: { en: "<app>: short names replaced by full ones", es: "<app>: nombres cortos sustituidos por nombres completos" }
+    breaks: "k patch configmap <app> -p 'data: {DB_HOST: <store>.<other>.svc.cluster.local}'"
+    look: k describe configmap <app>
+    shows: <store>.<other>.svc
+    en: "`<app>` looked for `<store>` in the namespace `<other>`, and it is in `<namespace>`. A container reads its variables only when it starts."
+    es: "`<app>` buscaba `<store>` en el namespace `<other>`, y está en `<namespace>`. Un contenedor solo lee sus variables al arrancar."
+    cure: ["k patch configmap <app> -p 'data: {DB_HOST: <store>}'", k rollout restart deployment <app>]
+  localhost:
+    lesson: db-not-found
+    subject: Deployment/<namespace>/<front>
+    log: { en: "<front>: a developer's settings merged", es: "<front>: integrados los ajustes de un desarrollador" }
+    breaks: k set env deployment <front> <appUrl>=http://localhost:<appPort>
+    look: k describe deployment <front>
+    shows: http://localhost
+    en: "`<front>` called `<app>` at `localhost`. In a pod, that is the pod itself; another workload is reached through its Service."
+    es: "`<front>` llamaba a `<app>` en `localhost`. En un pod, eso es el propio pod; a otra carga se llega por su Service."
+    cure: ["k set env deployment <front> <appUrl>=http://<app>:<appPort>"]
+  configmap-deleted:
+    lesson: config-error
+    subject: ConfigMap/<namespace>/<app>
+    log: { en: "clean-up: ConfigMaps that no volume mounts deleted", es: "limpieza: eliminados los ConfigMaps que no monta ningún volumen" }
+    breaks: k delete configmap <app>
+    look: k get configmap <app>
+    shows: '"<app>" not found'
+    en: The ConfigMap `<app>` was deleted. Its pods take `DB_HOST` from it, so the new ones could not start.
+    es: Se eliminó el ConfigMap `<app>`. Sus pods toman de él `DB_HOST`, así que los nuevos no podían arrancar.
+    cure: [k create configmap <app> --from-literal=DB_HOST=<store>]
+  proxy-port:
+    lesson: wrong-door
+    subject: ConfigMap/<namespace>/<proxyConfig>
+    draw: { port: [8000, 3000] }
+    log: { en: "<front>: nginx configuration reformatted", es: "<front>: reformateada la configuración de nginx" }
+    breaks: k get configmap <proxyConfig> -o yaml | sed 's/<app>:<appPort>/<app>:<port>/' | kubectl replace -f -
+    look: k describe configmap <proxyConfig>
+    shows: <app>:<port>
+    en: nginx passed requests to port <port> of the Service `<app>`, which has only port <appPort>.
+    es: nginx pasaba las peticiones al puerto <port> del Service `<app>`, que solo tiene el <appPort>.
+    cure: ["k get configmap <proxyConfig> -o yaml | sed 's/<app>:<port>/<app>:<appPort>/' | kubectl replace -f -", k rollout restart deployment <front>]
+  proxy-path:
+    lesson: only-the-root
+    weight: 2
+    subject: ConfigMap/<namespace>/<proxyConfig>
+    draw: { prefix: [v2, internal] }
+    log: { en: "<front>: ready for the next interface of <app>", es: "<front>: listo para la próxima interfaz de <app>" }
+    breaks: k get configmap <proxyConfig> -o yaml | sed 's|<app>:<appPort>|&/<prefix>/|' | kubectl replace -f -
+    look: k describe configmap <proxyConfig>
+    shows: /<prefix>/
+    en: The `proxy_pass` of nginx ended in `/<prefix>/`, so nginx put that before every path. `<app>` has no such paths, and answered 404.
+    es: El `proxy_pass` de nginx terminaba en `/<prefix>/`, así que nginx lo anteponía a cada ruta. `<app>` no tiene esas rutas y respondía 404.
+    cure: ["k get configmap <proxyConfig> -o yaml | sed 's|/<prefix>/||' | kubectl replace -f -", k rollout restart deployment <front>]
+  admin-open:
+    lesson: too-open
+    weight: 2
+    subject: ConfigMap/<namespace>/<proxyConfig>
+    log: { en: "<front>: locations renamed for consistency", es: "<front>: locations renombradas por coherencia" }
+    breaks: k get configmap <proxyConfig> -o yaml | sed 's|location /admin|location /Admin|' | kubectl replace -f -
+    look: k describe configmap <proxyConfig>
+    shows: location /Admin
+    en: nginx refused `/Admin` instead of `/admin`. Its locations are case-sensitive, so it passed `/admin` on to `<app>`.
+    es: nginx rechazaba `/Admin` en vez de `/admin`. Sus locations distinguen mayúsculas, así que pasaba `/admin` a `<app>`.
+    cure: ["k get configmap <proxyConfig> -o yaml | sed 's|/Admin|/admin|' | kubectl replace -f -", k rollout restart deployment <front>]
+  ingress-bypass:
+    lesson: too-open
+    weight: 2
+    subject: Ingress/<namespace>/<name>
+    needs: [proxyConfig]
+    draw: { name: [monitoring, debug] }
+    log: { en: "<app>: reachable for the new monitoring", es: "<app>: accesible para la nueva monitorización" }
+    breaks: |
+      k create ingress <name> --class=<ingressClass> --rule='<host>/admin*=<app>:<appPort>'
+      k create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: <name>}, spec: {podSelector: {matchLabels: {app: <app>}}, ingress: [{from: [{namespaceSelector: {matchLabels: {kubernetes.io/metadata.name: <doorNamespace>}}}]}]}}'
+    look: k get ingress,networkpolicy
+    shows: /<name>
+    en: A second Ingress, `<name>`, sent `/admin` straight to `<app>`, and a NetworkPolicy of that name let it through. So the proxy that refuses this path never saw it.
+    es: Un segundo Ingress, `<name>`, enviaba `/admin` directamente a `<app>`, y una NetworkPolicy con ese nombre lo dejaba pasar. El proxy que rechaza esa ruta no llegaba a verla.
+    cure: ["k delete ingress,networkpolicy <name>"]
+  quota-pods:
+    lesson: two-of-eight
+    subject: ResourceQuota/<namespace>/fair-share
+    log: { en: "finance: a budget for each namespace", es: "finanzas: un presupuesto para cada namespace" }
+    breaks: k create quota fair-share --hard=pods=3
+    look: k get resourcequota
+    shows: /3
+    en: The ResourceQuota `fair-share` allowed three pods, fewer than were running. It left those alone, and refused every new one.
+    es: La ResourceQuota `fair-share` permitía tres pods, menos de los que ya había. No tocó los existentes, y rechazaba todos los nuevos.
+    cure: ["k patch quota fair-share -p 'spec: {hard: {pods: 20}}'", k rollout restart deployment]
+  must-specify:
+    lesson: must-specify
+    subject: ResourceQuota/<namespace>/compute
+    log: { en: "finance: generous limits for all teams", es: "finanzas: límites generosos para todos los equipos" }
+    breaks: k create quota compute --hard=limits.cpu=40
+    look: k get resourcequota compute -o yaml
+    shows: limits.cpu
+    en: The ResourceQuota `compute` counted CPU limits. Such a quota refuses every new pod without a CPU limit, however much room is left.
+    es: La ResourceQuota `compute` contaba límites de CPU. Una cuota así rechaza todo pod nuevo sin límite de CPU, aunque sobre espacio.
+    cure: ["k patch quota compute -p 'spec: {hard: {limits.cpu: null, requests.cpu: 40}}'", k rollout restart deployment]
+  limit-range:
+    lesson: must-specify
+    subject: LimitRange/<namespace>/defaults
+    log: { en: "platform: sensible defaults for containers", es: "plataforma: valores por defecto razonables para los contenedores" }
+    breaks: "k create -f - <<< '{apiVersion: v1, kind: LimitRange, metadata: {name: defaults}, spec: {limits: [{type: Container, max: {memory: 100Mi}}]}}'"
+    look: k describe limitrange
+    shows: 100Mi
+    en: The LimitRange `defaults` allowed a container at most 100Mi, and `<app>` has a limit of 128Mi. The API server refused its new pods.
+    es: El LimitRange `defaults` permitía como mucho 100Mi por contenedor, y `<app>` tiene un límite de 128Mi. El API server rechazaba sus pods nuevos.
+    cure: ["k patch limitrange defaults -p 'spec: {limits: [{type: Container, max: {memory: 1Gi}}]}'", k rollout restart deployment]
+  pod-security:
+    lesson: who-runs-this
+    subject: Namespace/<namespace>
+    log: { en: "security review: warnings about unsafe pods switched on", es: "revisión de seguridad: activados los avisos sobre pods inseguros" }
+    breaks: kubectl label namespace <namespace> pod-security.kubernetes.io/enforce=restricted
+    look: kubectl get namespace <namespace> --show-labels
+    shows: enforce=restricted
+    en: The namespace enforced the level `restricted` of Pod Security, where only a warning was meant. The API server refused every new pod.
+    es: El namespace imponía el nivel `restricted` de Pod Security, cuando solo se quería un aviso. El API server rechazaba todos los pods nuevos.
+    cure: [kubectl label namespace <namespace> pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn=restricted, k rollout restart deployment]
+  account-deleted:
+    lesson: nameless-pods
+    subject: ServiceAccount/<namespace>/<app>
+    log: { en: "security review: accounts without any permission deleted", es: "revisión de seguridad: eliminadas las cuentas sin ningún permiso" }
+    breaks: k delete serviceaccount <app>
+    look: k get serviceaccount <app>
+    shows: '"<app>" not found'
+    en: The ServiceAccount `<app>` was deleted. The API server refuses a pod whose ServiceAccount does not exist.
+    es: Se eliminó la ServiceAccount `<app>`. El API server rechaza un pod cuya ServiceAccount no existe.
+    cure: [k create serviceaccount <app>, k rollout restart deployment <app>]

@@ -1,0 +1,410 @@
+area: network
+causes:
+  service-selector:
+    lesson: service-selector
+    subject: Service/<namespace>/<app>
+    draw: { suffix: [v2, next, blue] }
+    log: { en: "<app>: labels prepared for the next version", es: "<app>: etiquetas preparadas para la próxima versión" }
+    breaks: k set selector service <app> app=<app>-<suffix>
+    look: k get service <app> -o wide
+    shows: <app>-<suffix>
+    en: The Service `<app>` selected `app=<app>-<suffix>`, and its pods have the label `app=<app>`. So it had no endpoints.
+    es: El Service `<app>` seleccionaba `app=<app>-<suffix>`, y sus pods tienen la etiqueta `app=<app>`. Por eso no tenía endpoints.
+    cure: [k set selector service <app> app=<app>]
+  selector-too-narrow:
+    lesson: service-selector
+    subject: Service/<namespace>/<front>
+    draw: { tier: [frontend, public, edge] }
+    log: { en: "<front>: manifests adapted to the company's naming rules", es: "<front>: manifiestos adaptados a las normas de nombres de la empresa" }
+    breaks: k set selector service <front> app=<front>,tier=<tier>
+    look: k get service <front> -o wide
+    shows: <tier>
+    en: The Service `<front>` also asked for the label `tier=<tier>`. A pod must have every label of a selector, and none had this one.
+    es: El Service `<front>` pedía además la etiqueta `tier=<tier>`. Un pod debe tener todas las etiquetas del selector, y ninguno tenía esa.
+    cure: [k set selector service <front> app=<front>]
+  store-selector:
+    lesson: service-selector
+    subject: Service/<namespace>/<store>
+    log: { en: "<store>: first step towards a standby replica", es: "<store>: primer paso hacia una réplica de reserva" }
+    breaks: k set selector service <store> app=<store>,role=primary
+    look: k get service <store> -o wide
+    shows: primary
+    en: The Service `<store>` selected only pods with `role=primary`, and nobody had given that label to `<store>-0`.
+    es: El Service `<store>` solo seleccionaba pods con `role=primary`, y nadie le había puesto esa etiqueta a `<store>-0`.
+    cure: [k set selector service <store> app=<store>]
+  target-port:
+    lesson: wrong-door
+    subject: Service/<namespace>/<app>
+    draw: { port: [8081, 8443, 9091] }
+    log: { en: "<app>: Service copied from the test cluster", es: "<app>: Service copiado del clúster de pruebas" }
+    breaks: "k patch service <app> -p 'spec: {ports: [{port: <appPort>, targetPort: <port>}]}'"
+    look: k describe service <app>
+    shows: <port>
+    en: The Service `<app>` sent requests to port <port> of its pods, which listen on <appPort>. Kubernetes does not check a `targetPort`.
+    es: El Service `<app>` enviaba las peticiones al puerto <port> de sus pods, que escuchan en el <appPort>. Kubernetes no comprueba un `targetPort`.
+    cure: ["k patch service <app> -p 'spec: {ports: [{port: <appPort>, targetPort: <appPort>}]}'"]
+  named-port:
+    lesson: wrong-door
+    subject: Service/<namespace>/<front>
+    draw: { name: [http-main, http-public] }
+    log: { en: "<front>: ports get names instead of numbers", es: "<front>: los puertos pasan a tener nombre en vez de número" }
+    breaks: "k patch service <front> -p 'spec: {ports: [{port: <frontPort>, targetPort: <name>}]}'"
+    look: k describe service <front>
+    shows: <name>
+    en: The `targetPort` of the Service `<front>` was the name `<name>`, and no container has a port of that name. So its endpoints had no port.
+    es: El `targetPort` del Service `<front>` era el nombre `<name>`, y ningún contenedor tiene un puerto con ese nombre. Sus endpoints no tenían puerto.
+    cure: ["k patch service <front> -p 'spec: {ports: [{port: <frontPort>, targetPort: <frontPort>}]}'"]
+  service-port:
+    lesson: wrong-door
+    subject: Service/<namespace>/<app>
+    draw: { port: [8000, 8888] }
+    log: { en: "<app>: Service aligned with the template of the platform team", es: "<app>: Service ajustado a la plantilla del equipo de plataforma" }
+    breaks: "k patch service <app> --type=json -p '[{op: replace, path: /spec/ports/0/port, value: <port>}]'"
+    look: k get service <app>
+    shows: <port>/TCP
+    en: The Service `<app>` moved to port <port>, and `<front>` still calls port <appPort>. No rule on a node matches that port, so nothing answered.
+    es: El Service `<app>` pasó al puerto <port>, y `<front>` sigue llamando al <appPort>. Ninguna regla de los nodos cubre ese puerto, así que nadie respondía.
+    cure: ["k patch service <app> --type=json -p '[{op: replace, path: /spec/ports/0/port, value: <appPort>}]'"]
+  service-protocol:
+    lesson: wrong-door
+    subject: Service/<namespace>/<store>
+    log: { en: "<store>: Service written anew, from the example of a metrics agent", es: "<store>: Service reescrito a partir del ejemplo de un agente de métricas" }
+    breaks: "k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: UDP}]'"
+    look: k get service <store>
+    shows: <storePort>/UDP
+    en: The port of the Service `<store>` had the protocol UDP. kube-proxy wrote rules only for UDP, and `<app>` connects with TCP.
+    es: El puerto del Service `<store>` tenía el protocolo UDP. kube-proxy solo escribió reglas para UDP, y `<app>` se conecta por TCP.
+    cure: ["k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: TCP}]'"]
+  service-deleted:
+    lesson: init-0-of-1
+    subject: Service/<namespace>/<store>
+    log: { en: "clean-up: objects without an owner label removed", es: "limpieza: eliminados los objetos sin etiqueta de responsable" }
+    breaks: k delete service <store>
+    look: k get service <store>
+    shows: services "<store>" not found
+    en: The Service `<store>` was deleted. Its pod kept running, but the name `<store>` no longer resolved.
+    es: Se eliminó el Service `<store>`. Su pod siguió funcionando, pero el nombre `<store>` ya no se resolvía.
+    cure: [k create service clusterip <store> --tcp=<storePort>]
+  foreign-pods:
+    lesson: half-blue
+    weight: 2
+    subject: Deployment/<namespace>/<name>
+    draw: { name: [preview, mock-up, prototype] }
+    log: { en: "design team: a draft of the new look is online for internal use", es: "equipo de diseño: publicado un borrador del nuevo aspecto, para uso interno" }
+    breaks: |
+      k create -f - <<'EOF'
+      apiVersion: apps/v1
+      kind: Deployment
+      metadata: { name: <name> }
+      spec:
+        replicas: 2
+        selector: { matchLabels: { app: <front>, draft: <name> } }
+        template:
+          metadata: { labels: { app: <front>, draft: <name> } }
+          spec:
+            terminationGracePeriodSeconds: 5
+            containers: [{ name: page, image: hashicorp/http-echo:1.0, args: ['-listen=:<frontPort>', -text=Lorem ipsum] }]
+      EOF
+    look: k get pods -l app=<front>
+    shows: <name>-
+    en: The pods of the Deployment `<name>` had the label `app=<front>` too. The Service `<front>` selects by that label, so it sent them a share of the visitors.
+    es: Los pods del Deployment `<name>` también tenían la etiqueta `app=<front>`. El Service `<front>` selecciona por ella, así que les enviaba parte de los visitantes.
+    cure: [k delete deployment <name>]
+  ingress-class:
+    lesson: ingress-404
+    weight: 2
+    subject: Ingress/<namespace>/<ingress>
+    draw: { class: [haproxy, contour, external] }
+    log: { en: "ingress: preparations for next year's controller", es: "ingress: preparativos para el controlador del año que viene" }
+    breaks: "k patch ingress <ingress> -p 'spec: {ingressClassName: <class>}'"
+    look: k get ingress <ingress>
+    shows: <class>
+    en: The Ingress had the class `<class>`. The only controller serves the class `<ingressClass>`, so it ignored the Ingress and answered 404.
+    es: El Ingress tenía la clase `<class>`. El único controlador atiende la clase `<ingressClass>`, así que lo ignoraba y respondía 404.
+    cure: ["k patch ingress <ingress> -p 'spec: {ingressClassName: <ingressClass>}'"]
+  ingress-backend:
+    lesson: ingress-404
+    subject: Ingress/<namespace>/<ingress>
+    log: { en: "ingress: now generated from a chart", es: "ingress: ahora se genera con un chart" }
+    breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>-svc}]'"
+    look: k describe ingress <ingress>
+    shows: <front>-svc
+    en: The Ingress sent requests to the Service `<front>-svc`, which does not exist. The API server does not check such references.
+    es: El Ingress enviaba las peticiones al Service `<front>-svc`, que no existe. El API server no comprueba esas referencias.
+    cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>}]'"]
+  ingress-host:
+    lesson: ingress-404
+    weight: 2
+    subject: Ingress/<namespace>/<ingress>
+    draw: { prefix: [www, staging, new] }
+    log: { en: "ingress: a request from marketing implemented", es: "ingress: aplicada una petición de marketing" }
+    breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/host, value: <prefix>.<host>}]'"
+    look: k get ingress <ingress>
+    shows: <prefix>.<host>
+    en: The only rule of the Ingress was for the host `<prefix>.<host>`. Visitors ask for `<host>`, so no rule matched.
+    es: La única regla del Ingress era para el host `<prefix>.<host>`. Los visitantes piden `<host>`, así que ninguna regla coincidía.
+    cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/host, value: <host>}]'"]
+  ingress-exact:
+    lesson: only-the-root
+    weight: 2
+    subject: Ingress/<namespace>/<ingress>
+    log: { en: "ingress: a linter's warning fixed", es: "ingress: corregido un aviso del linter" }
+    breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/pathType, value: Exact}]'"
+    look: k get ingress <ingress> -o yaml
+    shows: "pathType: Exact"
+    en: The path `/` of the Ingress had the type `Exact`, so it matched only the home page.
+    es: La ruta `/` del Ingress era de tipo `Exact`, así que solo coincidía con la portada.
+    cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/pathType, value: Prefix}]'"]
+  route-hostname:
+    lesson: gateway-no-address
+    weight: 2
+    subject: HTTPRoute/<namespace>/<route>
+    log: { en: "route: subdomains for the branches allowed", es: "ruta: permitidos los subdominios de las sucursales" }
+    breaks: "k patch httproute <route> --type=merge -p 'spec: {hostnames: [\"*.<host>\"]}'"
+    look: k get httproute <route>
+    shows: "*.<host>"
+    en: The HTTPRoute had only the hostname `*.<host>`. A wildcard matches subdomains, but not `<host>` itself.
+    es: El HTTPRoute solo tenía el hostname `*.<host>`. Un comodín cubre los subdominios, pero no `<host>`.
+    cure: ["k patch httproute <route> --type=merge -p 'spec: {hostnames: [<host>]}'"]
+  route-parent:
+    lesson: gateway-no-address
+    weight: 2
+    subject: HTTPRoute/<namespace>/<route>
+    draw: { name: [shared-gateway, main-gateway] }
+    log: { en: "route: manifest taken over from the central template", es: "ruta: manifiesto tomado de la plantilla central" }
+    breaks: "k patch httproute <route> --type=merge -p 'spec: {parentRefs: [{name: <name>}]}'"
+    look: k get httproute <route> -o jsonpath='{.spec.parentRefs}'
+    shows: <name>
+    en: The HTTPRoute named the Gateway `<name>`, which does not exist. The Gateway `<gateway>` had no route left, and answered 404.
+    es: El HTTPRoute nombraba el Gateway `<name>`, que no existe. El Gateway `<gateway>` se quedó sin rutas y respondía 404.
+    cure: ["k patch httproute <route> --type=merge -p 'spec: {parentRefs: [{name: <gateway>}]}'"]
+  route-canary:
+    lesson: nine-of-ten
+    weight: 2
+    subject: HTTPRoute/<namespace>/<route>
+    log: { en: "route: everything is ready for next week's canary", es: "ruta: todo listo para el canary de la semana que viene" }
+    breaks: |
+      k create service clusterip <front>-canary --tcp=<frontPort>
+      k patch httproute <route> --type=merge -p 'spec: {rules: [{backendRefs: [{name: <front>, port: <frontPort>}, {name: <front>-canary, port: <frontPort>}]}]}'
+    look: k get httproute <route> -o jsonpath='{.spec.rules}'
+    shows: <front>-canary
+    en: The HTTPRoute had a second backend, `<front>-canary`, which has no pods yet. The default weight is 1, so it got half of the requests.
+    es: El HTTPRoute tenía un segundo backend, `<front>-canary`, que aún no tiene pods. El peso por defecto es 1, así que recibía la mitad de las peticiones.
+    cure: ["k patch httproute <route> --type=json -p '[{op: remove, path: /spec/rules/0/backendRefs/1}]'"]
+  gateway-class:
+    lesson: gateway-no-address
+    subject: Gateway/<namespace>/<gateway>
+    draw: { class: [istio, envoy, cilium] }
+    log: { en: "gateway: manifest updated from a blog post", es: "gateway: manifiesto actualizado según un artículo de un blog" }
+    breaks: "k patch gateway <gateway> --type=merge -p 'spec: {gatewayClassName: <class>}'"
+    look: k get gateway <gateway>
+    shows: <class>
+    en: The Gateway had the class `<class>`, which no controller in this cluster serves. So its routes led nowhere.
+    es: El Gateway tenía la clase `<class>`, que ningún controlador de este clúster atiende. Sus rutas no llevaban a ninguna parte.
+    cure: ["k patch gateway <gateway> --type=merge -p 'spec: {gatewayClassName: <gatewayClass>}'"]
+  door-scaled-to-zero:
+    lesson: first-look
+    subject: Deployment/<doorNamespace>/<door>
+    log: { en: "savings: a script now stops idle workloads", es: "ahorro: un script detiene ahora las cargas inactivas" }
+    breaks: kubectl -n <doorNamespace> scale deployment <door> --replicas=0
+    look: kubectl -n <doorNamespace> get deployment <door>
+    shows: 0/0
+    en: The Deployment `<door>` was scaled to zero. It is the proxy that takes all requests from outside, so its address had no pod behind it.
+    es: El Deployment `<door>` se escaló a cero. Es el proxy que recibe todas las peticiones de fuera, así que su dirección no tenía ningún pod detrás.
+    cure: [kubectl -n <doorNamespace> scale deployment <door> --replicas=1]
+  door-not-exposed:
+    lesson: local-only
+    subject: Service/<doorNamespace>/<door>
+    log: { en: "security review: fewer Services are exposed", es: "revisión de seguridad: hay menos Services expuestos" }
+    breaks: "kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: NodePort}'"
+    look: kubectl -n <doorNamespace> get service <door>
+    shows: NodePort
+    en: The Service `<door>` got the type `NodePort`. MetalLB then took back its external address, to which `<host>` points.
+    es: El Service `<door>` pasó al tipo `NodePort`. MetalLB le retiró entonces la dirección externa a la que apunta `<host>`.
+    cure: ["kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: LoadBalancer}'"]
+  policy-label:
+    lesson: nothing-resolves
+    subject: NetworkPolicy/<namespace>/<appPolicy>
+    draw: { label: [frontend, proxy, nginx] }
+    log: { en: "network policies: reviewed and tidied up", es: "políticas de red: revisadas y ordenadas" }
+    breaks: "k patch networkpolicy <appPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels/app, value: <label>}]'"
+    look: k describe networkpolicy <appPolicy>
+    shows: app=<label>
+    en: The NetworkPolicy `<appPolicy>` admitted only pods with `app=<label>`. The pods of `<front>` have `app=<front>`, so their packets were dropped.
+    es: La NetworkPolicy `<appPolicy>` solo admitía pods con `app=<label>`. Los de `<front>` tienen `app=<front>`, así que sus paquetes se descartaban.
+    cure: ["k patch networkpolicy <appPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels/app, value: <front>}]'"]
+  policy-namespace:
+    lesson: too-open
+    subject: NetworkPolicy/<namespace>/<frontPolicy>
+    log: { en: "network policies: one naming scheme for all teams", es: "políticas de red: un mismo esquema de nombres para todos los equipos" }
+    breaks: "k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: ingress-system}}]'"
+    look: k describe networkpolicy <frontPolicy>
+    shows: ingress-system
+    en: The NetworkPolicy `<frontPolicy>` admitted only the namespace `ingress-system`. The proxy `<door>` runs in `<doorNamespace>`, so its packets were dropped.
+    es: La NetworkPolicy `<frontPolicy>` solo admitía el namespace `ingress-system`. El proxy `<door>` está en `<doorNamespace>`, así que sus paquetes se descartaban.
+    cure: ["k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: <doorNamespace>}}]'"]
+  policy-dns:
+    lesson: nothing-resolves
+    subject: NetworkPolicy/<namespace>/<egressPolicy>
+    log: { en: "security review: outgoing traffic limited to what is documented", es: "revisión de seguridad: tráfico de salida limitado a lo documentado" }
+    breaks: "k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 5353}]'"
+    look: k describe networkpolicy <egressPolicy>
+    shows: "5353"
+    en: The NetworkPolicy `<egressPolicy>` allowed UDP only to port 5353. DNS lookups go to port 53, so no pod could resolve a name.
+    es: La NetworkPolicy `<egressPolicy>` solo permitía UDP al puerto 5353. Las consultas DNS van al 53, así que ningún pod podía resolver nombres.
+    cure: ["k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 53}]'"]
+  policy-port:
+    lesson: nothing-resolves
+    subject: NetworkPolicy/<namespace>/<storePolicy>
+    log: { en: "<store>: preparations for a connection pool", es: "<store>: preparativos para un pool de conexiones" }
+    breaks: "k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: 6432}]'"
+    look: k describe networkpolicy <storePolicy>
+    shows: "6432"
+    en: The NetworkPolicy `<storePolicy>` opened only port 6432, and `<store>` listens on <storePort>.
+    es: La NetworkPolicy `<storePolicy>` solo abría el puerto 6432, y `<store>` escucha en el <storePort>.
+    cure: ["k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: <storePort>}]'"]
+  policy-too-open:
+    lesson: too-open
+    weight: 2
+    subject: NetworkPolicy/<namespace>/<storePolicy>
+    log: { en: "<store>: access for the coming backup job", es: "<store>: acceso para el futuro job de copias de seguridad" }
+    breaks: "k patch networkpolicy <storePolicy> --type=json -p '[{op: add, path: /spec/ingress/0/from/-, value: {namespaceSelector: {}}}, {op: add, path: /spec/ingress/0/from/-, value: {podSelector: {matchLabels: {app: backup}}}}]'"
+    look: k get networkpolicy <storePolicy> -o yaml
+    shows: "- namespaceSelector: {}"
+    en: "In the NetworkPolicy `<storePolicy>`, `namespaceSelector: {}` was an item of its own. Each item of `from` admits on its own, and this one admitted every pod."
+    es: "En la NetworkPolicy `<storePolicy>`, `namespaceSelector: {}` era un elemento aparte. Cada elemento de `from` admite por sí solo, y este admitía a todos los pods."
+    cure: ["k patch networkpolicy <storePolicy> --type=json -p '[{op: remove, path: /spec/ingress/0/from/1}]'"]
+  policy-left-over:
+    lesson: too-open
+    weight: 2
+    subject: NetworkPolicy/<namespace>/<name>
+    needs: [appPolicy]
+    draw: { name: [debug-session, load-test] }
+    log: { en: "<app>: slow answers investigated; nothing found", es: "<app>: investigadas unas respuestas lentas; no se encontró nada" }
+    breaks: "k create -f - <<< '{apiVersion: networking.k8s.io/v1, kind: NetworkPolicy, metadata: {name: <name>}, spec: {podSelector: {matchLabels: {app: <app>}}, ingress: [{}]}}'"
+    look: k get networkpolicies
+    shows: <name>
+    en: The NetworkPolicy `<name>` admitted everybody to `<app>`. Policies only add up, so the stricter ones could not take that back.
+    es: La NetworkPolicy `<name>` admitía a todo el mundo en `<app>`. Las políticas solo suman, así que las más estrictas no podían anularlo.
+    cure: [k delete networkpolicy <name>]
+  dns-scaled-to-zero:
+    lesson: db-not-found
+    subject: Deployment/kube-system/coredns
+    log: { en: "savings: replicas in kube-system reduced", es: "ahorro: menos réplicas en kube-system" }
+    breaks: kubectl -n kube-system scale deployment coredns --replicas=0
+    look: kubectl -n kube-system get deployment coredns
+    shows: 0/0
+    en: CoreDNS was scaled to zero, so no pod could resolve the name of a Service.
+    es: CoreDNS se escaló a cero, así que ningún pod podía resolver el nombre de un Service.
+    cure: [kubectl -n kube-system scale deployment coredns --replicas=2]
+  dns-zone:
+    lesson: full-names-only
+    subject: ConfigMap/kube-system/coredns
+    draw: { zone: [cluster.lan, corp.internal] }
+    log: { en: "DNS: configuration merged with that of the second site", es: "DNS: configuración unificada con la de la segunda sede" }
+    breaks: |
+      kubectl -n kube-system get configmap coredns -o yaml | sed 's/kubernetes cluster.local/kubernetes <zone>/' | kubectl replace -f -
+      kubectl -n kube-system delete pods -l k8s-app=kube-dns
+    look: kubectl -n kube-system get configmap coredns -o yaml
+    shows: kubernetes <zone>
+    en: CoreDNS served the zone `<zone>`, and the pods look for Services in `cluster.local`.
+    es: CoreDNS servía la zona `<zone>`, y los pods buscan los Services en `cluster.local`.
+    cure:
+      - kubectl -n kube-system get configmap coredns -o yaml | sed 's/<zone>/cluster.local/' | kubectl replace -f -
+      - kubectl -n kube-system rollout restart deployment coredns
+  corefile-typo:
+    lesson: sleeping-typo
+    subject: ConfigMap/kube-system/coredns
+    draw: { typo: [loadbalancer, loadbalnce] }
+    log: { en: "DNS: comments and order of the Corefile tidied up", es: "DNS: ordenados los comentarios y las líneas del Corefile" }
+    breaks: |
+      kubectl -n kube-system get configmap coredns -o yaml | sed 's/loadbalance/<typo>/' | kubectl replace -f -
+      kubectl -n kube-system delete pods -l k8s-app=kube-dns
+    look: kubectl -n kube-system get configmap coredns -o yaml
+    shows: <typo>
+    en: The Corefile named the plugin `<typo>` instead of `loadbalance`. CoreDNS exits on an unknown plugin, so no name resolved.
+    es: El Corefile nombraba el plugin `<typo>` en vez de `loadbalance`. CoreDNS termina ante un plugin desconocido, así que no se resolvía ningún nombre.
+    cure:
+      - kubectl -n kube-system get configmap coredns -o yaml | sed 's/<typo>/loadbalance/' | kubectl replace -f -
+      - kubectl -n kube-system rollout restart deployment coredns
+  dns-selector:
+    lesson: mended-and-still
+    subject: Service/kube-system/kube-dns
+    log: { en: "kube-system: old names replaced by the current ones", es: "kube-system: nombres antiguos sustituidos por los actuales" }
+    breaks: kubectl -n kube-system set selector service kube-dns k8s-app=coredns
+    look: kubectl -n kube-system get service kube-dns -o wide
+    shows: k8s-app=coredns
+    en: The Service `kube-dns` selected `k8s-app=coredns`. The pods of CoreDNS still have the label `k8s-app=kube-dns`, so lookups reached none of them.
+    es: El Service `kube-dns` seleccionaba `k8s-app=coredns`. Los pods de CoreDNS siguen con la etiqueta `k8s-app=kube-dns`, así que las consultas no llegaban a ninguno.
+    cure: [kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns]
+  dns-rights:
+    lesson: behind-the-first
+    subject: ClusterRole/system:coredns
+    log: { en: "security review: permissions that seemed unused removed", es: "revisión de seguridad: retirados los permisos que parecían no usarse" }
+    breaks: |
+      kubectl patch clusterrole system:coredns --type=json -p '[{op: remove, path: /rules/1}]'
+      kubectl -n kube-system delete pods -l k8s-app=kube-dns
+    look: kubectl auth can-i list endpointslices -A --as=system:serviceaccount:kube-system:coredns 2>&1 | sed 's/^/may list EndpointSlices? /'
+    shows: may list EndpointSlices? no
+    en: The ClusterRole `system:coredns` no longer allowed reading EndpointSlices. CoreDNS could not fill its cache, and never became Ready.
+    es: El ClusterRole `system:coredns` ya no permitía leer EndpointSlices. CoreDNS no podía llenar su caché y nunca llegaba a estar Ready.
+    cure: ["kubectl patch clusterrole system:coredns --type=json -p '[{op: add, path: /rules/-, value: {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}}]'"]
+  dns-policy:
+    lesson: wrong-nameserver
+    subject: Deployment/<namespace>/<app>
+    log: { en: "<app>: default values written out in the manifest", es: "<app>: valores por defecto escritos en el manifiesto" }
+    breaks: "k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: Default}}}'"
+    look: k get deployment <app> -o yaml
+    shows: "dnsPolicy: Default"
+    en: "The pods of `<app>` had `dnsPolicy: Default`, which is not the default. They used the node's name server, which knows no Service."
+    es: "Los pods de `<app>` tenían `dnsPolicy: Default`, que no es el valor por defecto. Usaban el servidor de nombres del nodo, que no conoce ningún Service."
+    cure: ["k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: ClusterFirst}}}'"]
+  host-alias:
+    lesson: stale-record
+    subject: Deployment/<namespace>/<app>
+    draw: { address: [10.96.40.17, 10.96.77.3] }
+    log: { en: "<app>: a trick from the old cluster saves DNS lookups", es: "<app>: un truco del clúster antiguo ahorra consultas DNS" }
+    breaks: "k patch deployment <app> -p 'spec: {template: {spec: {hostAliases: [{ip: <address>, hostnames: [<store>]}]}}}'"
+    look: k get deployment <app> -o yaml
+    shows: <address>
+    en: "`hostAliases` wrote `<store>` into the `/etc/hosts` of `<app>`, with the address <address>. That file wins over DNS, and no Service has that address."
+    es: "`hostAliases` escribía `<store>` en el `/etc/hosts` de `<app>`, con la dirección <address>. Ese archivo tiene prioridad sobre el DNS, y ningún Service tiene esa dirección."
+    cure: ["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/hostAliases}]'"]
+  proxy-gone:
+    lesson: frozen-rules
+    subject: DaemonSet/kube-system/kube-proxy
+    draw: { os: [linus, Linux, ubuntu] }
+    log: { en: "add-ons: manifests tidied up", es: "complementos: limpieza en los manifiestos" }
+    breaks: "kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: <os>}}}}'"
+    look: kubectl -n kube-system get daemonset kube-proxy
+    shows: os=<os>
+    en: The `nodeSelector` of kube-proxy asked for the system `<os>`, so it left all nodes. Its old rules stayed, and led to the pods from before the release.
+    es: El `nodeSelector` de kube-proxy pedía el sistema `<os>`, así que desapareció de todos los nodos. Sus reglas antiguas siguieron llevando a los pods anteriores al despliegue.
+    cure: ["kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: linux}}}}'"]
+  proxy-server:
+    lesson: since-the-move
+    subject: ConfigMap/kube-system/kube-proxy
+    draw: { port: [8443, 7443] }
+    log: { en: "add-ons: configuration restored from the repository", es: "complementos: configuración restaurada desde el repositorio" }
+    breaks: |
+      kubectl -n kube-system get configmap kube-proxy -o yaml | sed 's/:6443/:<port>/' | kubectl replace -f -
+      kubectl -n kube-system delete pods -l k8s-app=kube-proxy
+    look: kubectl -n kube-system get configmap kube-proxy -o yaml
+    shows: :<port>
+    en: kube-proxy looked for the API server on port <port> instead of 6443. It learned of no new pod, so the rules on the nodes went out of date.
+    es: kube-proxy buscaba el API server en el puerto <port> en vez del 6443. No se enteraba de los pods nuevos, y las reglas de los nodos quedaron desactualizadas.
+    cure:
+      - kubectl -n kube-system get configmap kube-proxy -o yaml | sed 's/:<port>/:6443/' | kubectl replace -f -
+      - kubectl -n kube-system delete pods -l k8s-app=kube-proxy
+  proxy-rights:
+    lesson: rbac-forbidden
+    subject: ClusterRoleBinding/kubeadm:node-proxier
+    log: { en: "security review: bindings that no person uses deleted", es: "revisión de seguridad: eliminados los bindings que no usa ninguna persona" }
+    breaks: |
+      kubectl delete clusterrolebinding kubeadm:node-proxier
+      kubectl -n kube-system delete pods -l k8s-app=kube-proxy
+    look: kubectl get clusterrolebinding kubeadm:node-proxier
+    shows: '"kubeadm:node-proxier" not found'
+    en: The ClusterRoleBinding that gives kube-proxy the role `system:node-proxier` was deleted. kube-proxy could not read Services, so its rules went out of date.
+    es: Se eliminó el ClusterRoleBinding que da a kube-proxy el rol `system:node-proxier`. kube-proxy no podía leer los Services, y sus reglas quedaron desactualizadas.
+    cure: [kubectl create clusterrolebinding kubeadm:node-proxier --clusterrole=system:node-proxier --serviceaccount=kube-system:kube-proxy]

@@ -1,0 +1,175 @@
+# Traefik, two own images and Redis, on a routed network without policies. A release first stops all old pods of the application.
+title: { en: the box office, es: la taquilla }
+about:
+  en: Requests pass the Ingress `tickets`, the front end `counter` and the application `seats`, which keeps the bookings in Redis, `ledger`.
+  es: Las peticiones pasan por el Ingress `tickets`, el frontend `counter` y la aplicación `seats`, que guarda las reservas en Redis, `ledger`.
+namespace: tickets
+host: tickets.example
+cluster: |
+  workers: 3
+  addons: { traefik: true, metallb: true, localPath: true }
+  images:
+    registry.example/tickets/counter:
+      listens: [3000]
+      needs: [SEATS_URL]
+      logs: [listening on port 3000]
+      http: { /healthz: ok, /admin: 403, /: Box office }
+      calls:
+        /bookings: { url: $SEATS_URL/bookings, timeout: 3s, failure: { status: 502, body: Something went wrong } }
+    registry.example/tickets/seats:1.4: &seats
+      listens: [9090]
+      readyAfter: 4s
+      user: 0
+      memory: 60Mi
+      needs: [DB_HOST, DB_PASSWORD]
+      writes: { /tmp/seats.pid: '1' }
+      logs: [listening on port 9090]
+      http: { /healthz: ok, /: 404 }
+      calls:
+        GET /bookings: { url: 'redis://$DB_HOST', password: $DB_PASSWORD, statement: LRANGE bookings 0 -1, timeout: 2s }
+        POST /bookings:
+          url: redis://$DB_HOST
+          password: $DB_PASSWORD
+          statement: RPUSH bookings ${body.seat}
+          timeout: 2s
+          answer: { body: 'booking ${result} saved' }
+    registry.example/tickets/seats:1.5: *seats
+roles:
+  door: traefik
+  doorNamespace: traefik
+  ingress: tickets
+  ingressClass: traefik
+  front: counter
+  frontPort: 3000
+  appUrl: SEATS_URL
+  app: seats
+  appPort: 9090
+  appImage: registry.example/tickets/seats
+  store: ledger
+  storePort: 6379
+  storeData: /data
+  redis: ledger
+  password: encore-77
+  node: [node-1, node-2, node-3]
+  routedNode: [node-1, node-2, node-3]
+released: [counter, seats]
+picture: [ingress/tickets/tickets, service/tickets/counter, service/tickets/seats, service/tickets/ledger]
+journeys:
+  home: { en: the home page, es: la portada, path: /, says: Box office }
+  bookings: { en: the list of bookings, es: la lista de reservas, path: /bookings, says: row-7-seat-12, isOldData: true }
+  book: { en: the booking form, es: el formulario de reserva, path: /bookings, send: seat=row-9-seat-3, says: saved }
+fences:
+  admin: { en: Visitors cannot open `/admin`, es: Los visitantes no pueden abrir `/admin`, path: /admin }
+manifests: |
+  apiVersion: networking.k8s.io/v1
+  kind: Ingress
+  metadata: { name: tickets }
+  spec:
+    ingressClassName: traefik
+    rules:
+      - host: tickets.example
+        http: { paths: [{ path: /, pathType: Prefix, backend: { service: { name: counter, port: { number: 3000 } } } }] }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: counter }
+  spec: { selector: { app: counter }, ports: [{ port: 3000, targetPort: 3000 }] }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: seats }
+  spec: { selector: { app: seats }, ports: [{ port: 9090, targetPort: 9090 }] }
+  ---
+  apiVersion: v1
+  kind: Service
+  metadata: { name: ledger }
+  spec: { selector: { app: ledger }, ports: [{ port: 6379, targetPort: 6379 }] }
+  ---
+  apiVersion: v1
+  kind: ServiceAccount
+  metadata: { name: seats }
+  ---
+  apiVersion: v1
+  kind: ConfigMap
+  metadata: { name: seats }
+  data: { DB_HOST: ledger }
+  ---
+  apiVersion: v1
+  kind: Secret
+  metadata: { name: seats }
+  stringData: { password: encore-77 }
+  ---
+  apiVersion: v1
+  kind: Secret
+  metadata: { name: ledger }
+  stringData: { password: encore-77 }
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: counter }
+  spec:
+    replicas: 3
+    selector: { matchLabels: { app: counter } }
+    template:
+      metadata: { labels: { app: counter } }
+      spec:
+        terminationGracePeriodSeconds: 5
+        nodeSelector: { pool: apps }
+        topologySpreadConstraints:
+          - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: counter } }, matchLabelKeys: [pod-template-hash] }
+        containers:
+          - name: counter
+            image: registry.example/tickets/counter:2.0
+            ports: [{ containerPort: 3000 }]
+            env: [{ name: SEATS_URL, value: 'http://seats:9090' }]
+            resources: { requests: { cpu: 50m, memory: 64Mi } }
+            readinessProbe: { httpGet: { path: /healthz, port: 3000 }, periodSeconds: 5 }
+  ---
+  apiVersion: apps/v1
+  kind: Deployment
+  metadata: { name: seats }
+  spec:
+    replicas: 3
+    strategy: { type: Recreate }
+    selector: { matchLabels: { app: seats } }
+    template:
+      metadata: { labels: { app: seats } }
+      spec:
+        serviceAccountName: seats
+        terminationGracePeriodSeconds: 5
+        nodeSelector: { pool: apps }
+        topologySpreadConstraints:
+          - { maxSkew: 1, topologyKey: kubernetes.io/hostname, whenUnsatisfiable: DoNotSchedule, labelSelector: { matchLabels: { app: seats } }, matchLabelKeys: [pod-template-hash] }
+        containers:
+          - name: seats
+            image: registry.example/tickets/seats:1.4
+            ports: [{ containerPort: 9090 }]
+            env:
+              - { name: DB_HOST, valueFrom: { configMapKeyRef: { name: seats, key: DB_HOST } } }
+              - { name: DB_PASSWORD, valueFrom: { secretKeyRef: { name: seats, key: password } } }
+            resources: { requests: { cpu: 100m, memory: 128Mi }, limits: { memory: 128Mi } }
+            readinessProbe: { httpGet: { path: /healthz, port: 9090 }, periodSeconds: 5 }
+  ---
+  apiVersion: apps/v1
+  kind: StatefulSet
+  metadata: { name: ledger }
+  spec:
+    serviceName: ledger
+    selector: { matchLabels: { app: ledger } }
+    template:
+      metadata: { labels: { app: ledger } }
+      spec:
+        terminationGracePeriodSeconds: 5
+        containers:
+          - name: ledger
+            image: redis:7.4
+            args: [--appendonly, 'yes', --requirepass, $(PASSWORD)]
+            ports: [{ containerPort: 6379 }]
+            env: [{ name: PASSWORD, valueFrom: { secretKeyRef: { name: ledger, key: password } } }]
+            resources: { requests: { cpu: 100m, memory: 256Mi }, limits: { memory: 512Mi } }
+            readinessProbe: { tcpSocket: { port: 6379 }, periodSeconds: 5 }
+            volumeMounts: [{ name: data, mountPath: /data }]
+    volumeClaimTemplates:
+      - { metadata: { name: data }, spec: { accessModes: [ReadWriteOnce], resources: { requests: { storage: 1Gi } } } }
+before: kubectl label node node-1 node-2 node-3 pool=apps
+after: curl -fsS --retry 10 --retry-all-errors --retry-delay 3 http://tickets.example/bookings -d seat=row-7-seat-12
