@@ -4,7 +4,13 @@ import { join } from 'node:path';
 const PROGRAM = ['host/cli/main.ts', 'host/library/index.ts'];
 const FRAME = ['host/cli/commands/tutor.ts'];
 const WORKER = ['ui/web/worker/worker.ts'];
-const PAGE = [...WORKER, 'ui/web/worker/page-tutor.ts', 'lessons/run.ts', 'ui/ink/plain.ts'];
+const PAGE = [
+  ...WORKER,
+  'ui/web/worker/page-tutor.ts',
+  'lessons/run.ts',
+  'ui/ink/plain.ts',
+  'ui/tutor/lessons/incidents.ts',
+];
 const CLUSTER = ['sim/cluster/world.ts'];
 const LIBRARY = ['host/library/create-cluster.lazy.ts'];
 const SHELL = ['shell/laptop/shell.ts'];

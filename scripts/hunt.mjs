@@ -1,4 +1,4 @@
-// `npm run hunt -- [--minutes N] [fuzz] [etcd] [verify]` tries random seeds on all cores, and adds those that fail to .ci/seeds. It is not part of CI.
+// `npm run hunt -- [--minutes N] [fuzz] [etcd] [verify] [incidents]` tries random seeds on all cores, and adds those that fail to .ci/seeds. It is not part of CI.
 import { execFile, execFileSync } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { appendFileSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -16,6 +16,7 @@ const TARGETS = {
   fuzz: () => fuzzBatch('fuzz', 5),
   etcd: () => fuzzBatch('fuzz --etcd', 100),
   verify: verifyBatch,
+  incidents: incidentBatch,
 };
 
 const { minutes, names } = readArguments();
@@ -83,6 +84,16 @@ function verifyBatch() {
     line: `verify ${ids.join(' ')} ${seeds} --jobs 1`,
     failingIn: ({ lessons }) =>
       lessons.filter(({ ok }) => !ok).map(({ id }) => `verify ${ids.includes(id) ? id : ids.join(' ')} ${seeds}`),
+  };
+}
+
+/** Three seeds have all three levels. */
+function incidentBatch() {
+  const first = randomInt(MAX_SEED);
+  return {
+    line: `verify --incidents ${first}..${first + 2} --jobs 1`,
+    failingIn: ({ lessons }) =>
+      lessons.filter(({ ok }) => !ok).map(({ checks }) => `verify --incidents ${checks[0].seed}`),
   };
 }
 

@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
 import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
+import { CATALOGUE_ASSET, loadCatalogue } from '../src/lessons/incidents/catalogue.ts';
+import { healthyWorld } from '../src/lessons/incidents/system-world.ts';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
@@ -61,10 +63,12 @@ function lessonData(root: string): Data {
   const complaints = [...libraryAt(root).complaints];
   const placement = readPlacement(nodeFiles, join(folder, 'placement'), complaints);
   loadTasks({ ...nodeFiles, lessonSources: folder }, complaints);
+  const catalogue = loadCatalogue({ ...nodeFiles, lessonSources: folder }, [], complaints);
   if (complaints.length > 0) throw new InputError(complaints.map(formatSchemaError).join('\n'), 1);
   return {
     ...lessonAssets(libraryAt(root).lessons),
     [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
+    [CATALOGUE_ASSET]: JSON.stringify(catalogue),
     'placement.json': JSON.stringify(placement),
   };
 }
@@ -83,7 +87,9 @@ async function clusterData(): Promise<Data> {
 
 async function lessonSnapshots(root: string): Promise<Data> {
   const packaged = libraryAt(root).lessons.filter(({ id }) => PACKAGED_LESSONS.includes(id));
-  const lessons: readonly Pick<Lesson, 'world'>[] = [demoLesson, ...packaged];
+  const { systems } = loadCatalogue({ ...nodeFiles, lessonSources: join(root, 'lessons-content') }, [], []);
+  const healthy = systems.map((system) => ({ world: healthyWorld(system) }));
+  const lessons: readonly Pick<Lesson, 'world'>[] = [demoLesson, ...packaged, ...healthy];
   const snapshots: Data = {};
   for (const recipe of lessons.map((lesson) => lessonRecipe(lesson)))
     snapshots[snapshotName(recipe)] = gzipSync(await makeSnapshot(recipe), { level: 9 });

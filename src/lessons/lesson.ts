@@ -1,5 +1,5 @@
 /** Data types of a lesson: `lesson.yaml` and its texts. */
-import type { Fault } from '../sim/cluster/world.ts';
+import type { Fault, World } from '../sim/cluster/world.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import { termsIn } from './texts/terms.ts';
 
@@ -47,7 +47,9 @@ export interface Lesson {
   readonly world: LessonWorld;
   /** What the picture shows, such as `service/web` or `etcd`; if empty, it follows from the goals. */
   readonly picture: readonly string[];
-  /** A pod whose log has a line for each request that it sends; the screen shows them as a strip. */
+  /** Of an incident: the one that kubectl uses, which the picture need not repeat. */
+  readonly namespace?: string;
+  /** A pod whose log has a line for each request that it sends, or `laptop` in an incident; the screen shows them as a strip. */
   readonly requests?: string | undefined;
   /** The short version, see short-version.ts. */
   readonly short?: { readonly minutes: number; readonly steps: readonly string[] } | undefined;
@@ -240,7 +242,12 @@ export type Predicate =
   /** A write through the API server succeeds. */
   | { readonly kind: 'apiWritable' }
   /** The API server answers a GET request for this path. */
-  | { readonly kind: 'answers'; readonly path: string };
+  | { readonly kind: 'answers'; readonly path: string }
+  /** A check of an incident, which no lesson file can name. It must not change the world. */
+  | {
+      readonly kind: 'judged';
+      judge(world: World): Promise<{ readonly met: boolean; readonly detail: Record<LessonLanguage, string> }>;
+    };
 
 /** Predicates that only read the state; the others send requests. */
 export const PASSIVE = [

@@ -162,7 +162,7 @@ function readBeside(files: Files, folder: string, name: string, yamlFile: string
   return readText(files, joinPath(folder, name), complaints) ?? '';
 }
 
-function readText(files: Files, file: string, complaints: SchemaError[]): string | undefined {
+export function readText(files: Files, file: string, complaints: SchemaError[]): string | undefined {
   const fail = (message: string) => {
     complaints.push({ file, line: 1, field: '', message });
     return undefined;

@@ -2,6 +2,7 @@
 
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
+import type { World } from '../sim/cluster/world.ts';
 import { textCommandsAt } from './demonstration.ts';
 import { createActivity, type KeptActivity } from './goals/activity.ts';
 import { collapseSpaces, createEvidenceRecorder, type SavedEvidence } from './goals/evidence.ts';
@@ -13,7 +14,7 @@ import { firstShortCut } from './goals/goals-in-copy.ts';
 import { isOnlyMirror } from './goals/mirror-pod.ts';
 import { lookAhead } from './goals/predict-goals.ts';
 import { allHold, currentHints, findingIn, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
-import type { HintCondition, Lesson, Question } from './lesson.ts';
+import type { HintCondition, Lesson, LessonLanguage, Question } from './lesson.ts';
 import { watchRewinds } from './rewinds.ts';
 import type { Prepared } from './start/prepare.ts';
 import { releasedStepIds, stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
@@ -60,6 +61,14 @@ export interface SavedRun {
   readonly activity?: KeptActivity;
   /** Saved lessons contain this name. */
   readonly witness: SavedEvidence;
+  /** Of an incident, which no file describes; see incidents/play.ts. */
+  readonly incident?: string;
+}
+
+export interface ClusterAtStart extends Pick<RunState, 'goals'> {
+  readonly world: World;
+  /** The objects of its causes. */
+  readonly blamed: readonly string[];
 }
 
 export interface LessonPlay {
@@ -114,6 +123,10 @@ export interface LessonPlay {
   isSolved(): boolean;
   /** True on the last page with no open goal. */
   isFinished(): boolean;
+  /** Of an incident: the links to its causes that the learner has seen; once it is solved, its broken cluster and the result to share. */
+  atStart?(): ClusterAtStart | undefined;
+  linksFound?(): readonly number[];
+  resultLine?(language: LessonLanguage): string | undefined;
 }
 
 const SECOND = 1_000_000;

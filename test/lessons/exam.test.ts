@@ -128,7 +128,7 @@ test('the score counts each task by its weight', () => {
 test('the lessons of a pack join the tasks, but built-in lessons do not', () => {
   const heads = lessons.map((lesson) => ({ ...headOf(lesson), isFromPack: lesson.id === 'service-selector' }));
   const library = openExamLibrary(nodeFiles, { heads, lessonOf: (id) => lessons.find((each) => each.id === id) });
-  const added = library.templates.slice(templates.length);
+  const added = library.templates.slice(templates.length).filter(({ id }) => !id.startsWith('incident-'));
   expect(added.map(({ id }) => id)).toEqual(['service-selector']);
   expect(JSON.stringify(added[0]?.draw(1).texts.en.goals)).toContain('http://web');
 });

@@ -1,4 +1,5 @@
 /** The table of commands; --help and the flag parser read it. */
+import { AREAS } from '../../lessons/incidents/plan.ts';
 import { KUBECTL } from '../serve/context-name.ts';
 import type { Command } from './command.ts';
 import type { Flag } from './flags.ts';
@@ -33,6 +34,10 @@ const listening: readonly Flag[] = [
     about: 'address to listen on (default 127.0.0.1); 0.0.0.0 accepts connections from your whole network',
   },
   { name: 'port', value: 'N', about: 'port to listen on (default 8036, or the next free one)' },
+];
+const incidentKind: readonly Flag[] = [
+  { name: 'level', value: 'N', about: 'number of causes of the incident: 1, 2 or 3' },
+  { name: 'area', value: 'AREA', choices: AREAS, about: 'area of its causes' },
 ];
 /** Flags of every command that opens the tutor. */
 const screen: readonly Flag[] = [
@@ -114,6 +119,26 @@ export const commands: readonly Command[] = [
     operandLimit: Number.POSITIVE_INFINITY,
     example: 'k8s-descompuesto learn first-look --lang es',
     load: async () => (await import('./commands/learn.ts')).runLearn,
+  },
+  {
+    name: 'incident',
+    about: 'be on call for an outage that is drawn from a seed; without one, continue yours or get a new one',
+    operands: '',
+    flags: [
+      { name: 'seed', value: 'N', about: 'the same number gives the same incident on every machine' },
+      { name: 'today', about: "take the seed from today's date in UTC" },
+      ...incidentKind,
+      { name: 'room', about: 'let a room play it in their browsers, and show their progress' },
+      ...listening,
+      { ...json, about: 'print the ticket, the causes and a solution as one JSON document, and open no screen' },
+      language,
+      lessonFolders,
+      ...screen,
+    ],
+    operandLimit: 0,
+    example: 'k8s-descompuesto incident --today --level 2',
+    runsUntilStopped: true,
+    load: async () => (await import('./commands/incident.ts')).runIncident,
   },
   {
     name: 'exam',
@@ -208,6 +233,9 @@ export const commands: readonly Command[] = [
         about:
           "how many random seeds to test, starting with the lesson's own (default 3: those that learners get), or a range",
       },
+      { name: 'incidents', value: 'A..B', about: 'instead, prove the incidents of these seeds, at all levels in turn' },
+      ...incidentKind,
+      { name: 'causes', about: 'instead, prove each cause of incidents alone; operands name causes' },
       { name: 'jobs', value: 'N', about: 'number of threads (default one per core, at most 8)' },
       json,
       lessonFolders,
@@ -239,6 +267,8 @@ export const commands: readonly Command[] = [
     flags: [
       cluster,
       withSecrets,
+      { name: 'incident', value: 'SEED', about: 'serve this incident, with its ticket and a judge' },
+      ...incidentKind,
       { name: 'etcd', about: 'also serve the etcd members (gRPC and JSON over HTTPS)' },
       {
         name: 'kubeconfig',

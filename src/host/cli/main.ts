@@ -6,6 +6,7 @@ import { plainText } from '../../lessons/schema/plain-text.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { explainSaveProblem, saveProblem } from '../../platform/save-problem.ts';
+import { VERSION } from '../../platform/version.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
 import { WHERE_TO_REPORT } from '../../sim/lib/project-address.ts';
 import { openExamples } from '../nodejs/examples.ts';
@@ -15,8 +16,6 @@ import { type Command, type CommandContext, complain, exitStatus } from './comma
 import { commands, examplesFlag, tutorCommand } from './commands.ts';
 import { parseFlags } from './flags.ts';
 import { withSystemLocale } from './user-system.ts';
-
-declare const K8SD_VERSION: string;
 
 /** Called by bin/k8s-descompuesto.cjs. Sets `process.exitCode` instead of exiting, so that no output is lost. */
 export async function run(words: readonly string[]): Promise<void> {
@@ -53,7 +52,7 @@ export async function run(words: readonly string[]): Promise<void> {
 export async function runWords(words: readonly string[], context: CommandContext): Promise<number> {
   const [first = ''] = words;
   if (first === '--version' || first === '-V') {
-    context.stdout.write(`${typeof K8SD_VERSION === 'string' ? K8SD_VERSION : '0.0.0'}\n`);
+    context.stdout.write(`${VERSION}\n`);
     return exitStatus.good;
   }
   if (first === '--help' || first === '-h' || first === 'help') {

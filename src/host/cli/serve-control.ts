@@ -14,6 +14,8 @@ export interface Control {
   /** `http://127.0.0.1:40123` */
   readonly address: string;
   readonly token: string;
+  /** With an incident: opens only its routes, so that an agent cannot reset the cluster. */
+  readonly agentToken: string;
   close(): void;
 }
 
@@ -29,7 +31,7 @@ interface Order {
   readonly signal: AbortSignal;
 }
 
-interface Route {
+export interface Route {
   readonly parameter?: string;
   readonly hasBody?: true;
   /** @returns more fields for the response @throws a sentence for the client */
@@ -98,20 +100,23 @@ function takeSnapshot({ live, snapshots, argument }: Order): object {
 
 type Answer = readonly [status: number, body: object];
 
-/** Listens on a free port of the loopback address. */
-export async function openControl(live: SteeredWorld): Promise<Control> {
-  const token = randomBytes(24).toString('base64url');
+/** Listens on a free port of the loopback address. @param forAgents  the routes of an incident */
+export async function openControl(
+  live: SteeredWorld,
+  forAgents: Readonly<Record<string, Route>> = {},
+): Promise<Control> {
+  const [token = '', agentToken = ''] = [1, 2].map(() => randomBytes(24).toString('base64url'));
   const snapshots = new Map([[START, live.snapshot()]]);
   /** Requests take turns, so that no reset falls into an advance. */
   let last: Promise<unknown> = Promise.resolve();
 
   async function answer(request: IncomingMessage, signal: AbortSignal): Promise<Answer> {
-    if (!hasToken(request, token))
-      return [401, { error: 'send the token that serve printed: Authorization: Bearer TOKEN.' }];
+    const routes = hasToken(request, token) ? { ...ROUTES, ...forAgents } : hasToken(request, agentToken) && forAgents;
+    if (!routes) return [401, { error: 'send the token that serve printed: Authorization: Bearer TOKEN.' }];
     const { pathname: path, searchParams } = new URL(request.url ?? '/', `http://${HOST}`);
-    const route = ROUTES[path];
+    const route = routes[path];
     if (route === undefined)
-      return [404, { error: `there is no ${path}; there are ${Object.keys(ROUTES).join(', ')}.` }];
+      return [404, { error: `there is no ${path}; there are ${Object.keys(routes).join(', ')}.` }];
     if (request.method !== 'POST') return [405, { error: `${path} takes POST, not ${request.method}.` }];
     const unknown = [...searchParams.keys()].find((name) => name !== route.parameter);
     const known = route.parameter === undefined ? 'JSON in its body' : `?${route.parameter}=`;
@@ -136,7 +141,7 @@ export async function openControl(live: SteeredWorld): Promise<Control> {
   // A client must not find its idle connection closed just as it sends the next request.
   server.keepAliveTimeout = 0;
   const { port, close } = await listenLocally(server, 0);
-  return { address: `http://${HOST}:${port}`, token, close };
+  return { address: `http://${HOST}:${port}`, token, agentToken, close };
 }
 
 function hasToken({ headers }: IncomingMessage, token: string): boolean {

@@ -1,9 +1,9 @@
-/** Verifies lessons and exam tasks on several cores. Each worker thread runs this file too, and answers one trial after the other. */
+/** Verifies lessons, exam tasks and incidents on several cores. Each worker thread runs this file too, and answers one trial after the other. */
 
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { runTaskTrial, type TaskTrial } from '../../lessons/exam/verify.ts';
-import type { Check } from '../../lessons/verify/proving.ts';
+import { type IncidentProof, type IncidentTrial, runIncidentTrial } from '../../lessons/incidents/verify.ts';
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
@@ -12,9 +12,11 @@ import { createJobQueue } from '../nodejs/job-queue.ts';
 
 const ROLE = 'verifier';
 
+export type AnyTrial = Trial | TaskTrial | IncidentTrial;
+
 export interface Verifiers {
   /** Queues the trial for the next free thread. */
-  verify(trial: Trial | TaskTrial): Promise<readonly Check[]>;
+  verify(trial: AnyTrial): Promise<IncidentProof>;
   close(): Promise<void>;
 }
 
@@ -32,21 +34,22 @@ export function openVerifiers(count: number): Verifiers {
   };
 }
 
-async function verifyHere(trial: Trial | TaskTrial): Promise<readonly Check[]> {
+async function verifyHere(trial: AnyTrial): Promise<IncidentProof> {
   await loadLazyFilesOnOldNode();
-  return 'task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles);
+  if ('plan' in trial) return runIncidentTrial(trial, nodeFiles);
+  return { checks: await ('task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles)) };
 }
 
 function verifierIn(worker: Worker): Verifiers['verify'] {
   return async (trial) => {
     worker.postMessage(trial);
     // Rejects if the worker throws.
-    const [checks] = await once(worker, 'message');
-    return checks;
+    const [proof] = await once(worker, 'message');
+    return proof;
   };
 }
 
 if (workerData === ROLE) {
   describeWith(() => nodeFiles.asset('descriptions') ?? '');
-  parentPort?.on('message', async (trial: Trial | TaskTrial) => parentPort?.postMessage(await verifyHere(trial)));
+  parentPort?.on('message', async (trial: AnyTrial) => parentPort?.postMessage(await verifyHere(trial)));
 }

@@ -27,6 +27,52 @@ export interface ClusterOptions {
   readonly withSecrets?: boolean | undefined;
 }
 
+/**
+ * Creates a broken cluster from a seed, with a ticket and a judge. docs/INCIDENTS.md explains it.
+ *
+ * @example
+ * const { cluster, ticket, judge } = await createIncident({ seed: 7, level: 2 });
+ * await myAgent(ticket, cluster.run);
+ * console.log(await judge());
+ */
+export declare function createIncident(options?: IncidentOptions): Promise<Incident>;
+
+export interface IncidentOptions {
+  /** The same seed gives the same incident in the same version of this package. Default: 1. */
+  readonly seed?: number | undefined;
+  /** The number of causes: 1, 2 or 3. Default: 1. */
+  readonly level?: number | undefined;
+  readonly area?: 'network' | 'workloads' | 'configuration' | 'storage' | 'nodes' | 'control-plane' | undefined;
+  /** Of the ticket. Default: `en`. */
+  readonly lang?: 'en' | 'es' | undefined;
+}
+
+export interface Incident {
+  /** Its shell lacks the simulator's own aids, such as `why` and `rewind`. */
+  readonly cluster: Cluster;
+  /** The complaint, the system, the recent changes and the goals, as plain text. */
+  readonly ticket: string;
+  /** Commands for `cluster.run` that solve it. */
+  readonly solution: readonly string[];
+  /** Judges a copy of the cluster, which gets 150 seconds to recover. */
+  judge(): Promise<Verdict>;
+}
+
+export interface Verdict {
+  readonly solved: boolean;
+  readonly failed: readonly ('visitors' | 'data' | 'release' | 'fences' | 'changes')[];
+  /** A sentence for each of `failed`. */
+  readonly details: readonly string[];
+  /** Causes that are still in place. A fix may work around one. */
+  readonly causesLeft: number;
+  readonly simulatedSeconds: number;
+  /** Calls of `run`, and how often they printed `not simulated`. */
+  readonly commands: number;
+  readonly notSimulated: number;
+  /** Of the visitors, since the start. */
+  readonly failedRequests: number;
+}
+
 /** `await using` closes a cluster. Written like this, the types also compile where TypeScript does not know the symbol. */
 type Closes = typeof Symbol extends { readonly asyncDispose: infer Key extends symbol }
   ? Record<Key, () => Promise<void>>

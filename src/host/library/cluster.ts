@@ -1,10 +1,10 @@
 /** The `Cluster` that a test holds. */
 
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
-import type { Shell } from '../../shell/laptop/shell.ts';
+import type { Shell, ShellOptions } from '../../shell/laptop/shell.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { openExamples } from '../nodejs/examples.ts';
-import type { Cluster, Snapshot } from './api.ts';
+import type { Cluster, RunResult, Snapshot } from './api.ts';
 import { checkNamespace, checkOptions, checkSwitch, durationUs, shown } from './arguments.ts';
 import { dateOf } from './clients.ts';
 import { createClock } from './clock.ts';
@@ -17,7 +17,12 @@ import { waitUntil } from './until.ts';
 
 const snapshots = new WeakMap<Snapshot, World>();
 
-export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
+/** For the cluster of an incident, and its forks. */
+interface Rules extends Pick<ShellOptions, 'replacements'> {
+  readonly onRun?: (result: RunResult) => void;
+}
+
+export function clusterOf(world: World, fakeClock?: FakeClock, rules: Rules = {}): Cluster {
   world.stopKeyframes();
   const clock = createClock(world, fakeClock);
   const { clients, signal } = clock;
@@ -28,7 +33,7 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
     if (opened !== undefined) return opened;
     const examples = openExamples(undefined, process.env);
     if (typeof examples === 'string') throw new Error(examples);
-    opened = createShell(clock.gateway, { examples });
+    opened = createShell(clock.gateway, { examples, replacements: rules.replacements });
     return opened;
   }
 
@@ -58,14 +63,16 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
         return applyManifests(clock, shell(), manifests, options);
       }),
     run: (text, options = {}) =>
-      whileOpen('run', () => {
+      whileOpen('run', async () => {
         if (typeof text !== 'string') throw new Error(`run takes a script as text, not ${shown(text)}.`);
         checkOptions('run', options, ['stdin', 'timeout'], "{ timeout: '5m' }");
         const { stdin, timeout } = options;
         if (stdin !== undefined && typeof stdin !== 'string')
           throw new Error(`run: stdin must be text, not ${shown(stdin)}.`);
         const timeoutUs = timeout === undefined ? USUAL_TIMEOUT_US : durationUs('run', timeout);
-        return runScript(clock, shell(), { text, stdin, timeoutUs });
+        const result = await runScript(clock, shell(), { text, stdin, timeoutUs });
+        rules.onRun?.(result);
+        return result;
       }),
     get: <Type>(target: string, namespace?: string) => getObject(world, target, namespace) as Type | undefined,
     list: <Type>(kind: string, namespace?: string, selector?: string) =>
@@ -109,7 +116,7 @@ export function clusterOf(world: World, fakeClock?: FakeClock): Cluster {
       clients.followJump();
       clock.wake();
     },
-    fork: () => clusterOf(copy('fork'), fakeClock),
+    fork: () => clusterOf(copy('fork'), fakeClock, { replacements: rules.replacements }),
     notice: world.spec.copy?.notice ?? '',
     get kubeconfig() {
       checkOpen('kubeconfig');

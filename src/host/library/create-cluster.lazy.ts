@@ -5,7 +5,7 @@ import { readyWorld } from '../../shell/boot/booted-world.ts';
 import { type ClusterSpec, parseClusterSpec } from '../../sim/cluster/world.ts';
 import { describeWith, descriptionSource } from '../../sim/k8s/api/encoding/description-source.ts';
 import { nodeFiles } from '../nodejs/files.ts';
-import type { Cluster, ClusterOptions } from './api.ts';
+import type { Cluster, ClusterOptions, Incident, IncidentOptions } from './api.ts';
 import { checkOptions, checkSwitch, isPlainObject, shown } from './arguments.ts';
 import { clusterOf } from './cluster.ts';
 import { clusterFor, type DumpOptions } from './cluster-for.ts';
@@ -33,6 +33,10 @@ export async function createCluster(options: ClusterOptions = {}): Promise<Clust
   const created = clusterOf(world, fakeClock);
   await sparePortOpened();
   return created;
+}
+
+export async function createIncident(options?: IncidentOptions): Promise<Incident> {
+  return (await import('./create-incident.ts')).drawnIncident(options);
 }
 
 function specOf(cluster: unknown, options: DumpOptions): ClusterSpec {

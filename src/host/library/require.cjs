@@ -3,4 +3,6 @@ const { getBuiltinModule, version } = require('node:vm').runInThisContext('proce
 if (getBuiltinModule === undefined)
   throw new Error(`k8s-descompuesto needs Node 20.19, or 22.3 or newer; this is ${version}`);
 
-exports.createCluster = getBuiltinModule('node:module').createRequire(__filename)('./import.cjs').createCluster;
+const library = getBuiltinModule('node:module').createRequire(__filename)('./import.cjs');
+exports.createCluster = library.createCluster;
+exports.createIncident = library.createIncident;

@@ -9,7 +9,7 @@ import { expireBrokenWatches } from './broken-watches.ts';
 import { lastEventsOf } from './last-events.ts';
 import type { ClientRequest, LiveWorld, RealTimeWorld } from './live-world.ts';
 
-export interface SteeredWorld extends LiveWorld {
+export interface SteeredWorld extends LiveWorld, Pick<RealTimeWorld, 'setClock'> {
   /** Lets this much time pass as fast as clients can follow; less if the signal is aborted. */
   advance(us: Us, signal: AbortSignal): Promise<void>;
   /** A copy of the world without the calls of clients. */

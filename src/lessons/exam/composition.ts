@@ -41,7 +41,7 @@ export function composeExam(
   const chosen = used.flatMap(({ domain, templates, size }, group) => {
     const drawn = templates.slice(0, size).map((template) => {
       const own = 1 + nextInt(random, 0, PROVED_SEEDS);
-      return { task: template.draw(own), domain, seed: own };
+      return { task: template.draw(own, seed), domain, seed: own };
     });
     const weights = apportion(
       shares[group] ?? 0,

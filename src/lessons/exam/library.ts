@@ -1,6 +1,9 @@
 /** Loads the tasks of the practice exam: `lessons-content/exam/<name>.yaml`. */
+
 import type { Files } from '../../platform/files.ts';
 import { joinPath } from '../../platform/path.ts';
+import { openCatalogue } from '../incidents/catalogue.ts';
+import { incidentTemplates } from '../incidents/exam-tasks.ts';
 import type { LessonHead } from '../lesson.ts';
 import type { OpenedLessons } from '../open-lessons.ts';
 import type { SchemaError } from '../schema/yaml-position.ts';
@@ -16,13 +19,17 @@ export interface ExamLibrary {
   readonly heads: readonly LessonHead[];
 }
 
-/** @returns the built-in tasks, and the lessons of packs as further ones */
+/** @returns the built-in tasks, repairs from the catalogue of incidents, and the lessons of packs */
 export function openExamLibrary(
   files: Files,
   { heads, lessonOf }: Pick<OpenedLessons, 'heads' | 'lessonOf'>,
 ): ExamLibrary {
   const lessons = heads.flatMap(({ id, isFromPack }) => (isFromPack ? (lessonOf(id) ?? []) : []));
-  return { templates: [...loadTasks(files), ...lessons.filter(isUsableAsTask).map(templateOfLesson)], heads };
+  const repairs = incidentTemplates(openCatalogue(files), files);
+  return {
+    templates: [...loadTasks(files), ...repairs, ...lessons.filter(isUsableAsTask).map(templateOfLesson)],
+    heads,
+  };
 }
 
 /**

@@ -17,6 +17,8 @@ export interface ExamTask extends Pick<Lesson, 'id' | 'certs' | 'world' | 'goals
   readonly namespace: string;
   /** Scripts that run on the laptop once `world` is staged. */
   readonly scripts: readonly string[];
+  /** Takes the place of `world` and `scripts`. */
+  readonly stage?: (options: ShellOptions) => Promise<Prepared>;
   /** Scripts, as a learner types them line by line. The result shows the first solution. */
   readonly solutions: readonly string[];
   readonly decoys: readonly string[];
@@ -37,7 +39,8 @@ export interface TaskText {
 
 /** A task before its names and values are drawn. */
 export interface TaskTemplate extends Pick<ExamTask, 'id' | 'certs'> {
-  draw(seed: number): ExamTask;
+  /** @param examSeed  for a template that stands for many proved tasks */
+  draw(seed: number, examSeed?: number): ExamTask;
 }
 
 const LESSON_WEIGHT = 5;
@@ -88,6 +91,7 @@ export async function prepareTask(
   options: ShellOptions = {},
   files?: Files,
 ): Promise<Prepared> {
+  if (task.stage) return task.stage(options);
   const prepared = await prepare(task, seed, options, files);
   for (const script of task.scripts) {
     const { exitCode, stderr } = await prepared.shell.runScript(script);

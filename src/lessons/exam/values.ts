@@ -3,10 +3,10 @@ import { randomStream } from '../../sim/kernel/random.ts';
 import { shuffle } from '../shuffle.ts';
 
 /** kubectl prints `<none>`, so that is no placeholder. */
-const PLACEHOLDER = /<(?!none>)([a-z][a-zA-Z\d]*)>/g;
+export const PLACEHOLDER = /<(?!none>)([a-z][a-zA-Z\d]*)>/g;
 
 /** None is a part of another one, so that a search for one finds only that one. */
-const NAMES =
+export const NAMES =
   `alder aspen basalt birch cedar cobalt comet condor coral cypress delta dune ember falcon fjord flint garnet gecko glacier
   harbor hazel heron indigo jade juniper kelp lagoon larch lemur lotus lynx maple marlin meadow mesa nebula nickel oasis onyx orchid
   osprey otter pebble pluto quartz raven reef saffron sierra spruce tapir topaz tundra umber vega walnut willow yucca zephyr zinc`.split(

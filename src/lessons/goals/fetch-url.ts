@@ -2,7 +2,7 @@
 
 import type { Gateway } from '../../shell/laptop/gateway.ts';
 import type { DnsAnswer } from '../../sim/lib/network/dns.ts';
-import type { AppResponse } from '../../sim/lib/network/http.ts';
+import type { AppRequest, AppResponse } from '../../sim/lib/network/http.ts';
 import { hostsEntry, isIpv4, readResolver, searchNames } from '../../sim/lib/network/resolver.ts';
 
 export interface RequestOrigin {
@@ -18,18 +18,28 @@ export type FetchResult =
   /** `unresolved`: the name that could not be resolved. */
   | { readonly ok: false; readonly error: string; readonly unresolved?: string };
 
+/** @param form  makes it a POST */
 export async function fetchUrl(
   gateway: Gateway,
   url: string,
   origin: RequestOrigin,
   timeoutMs: number,
+  form?: string,
 ): Promise<FetchResult> {
   const match = /^http:\/\/([^/:]+)(?::(\d+))?(\/.*)?$/.exec(url);
   if (match === null) return { ok: false, error: `not an http:// address: ${url}` };
   const [, name = '', port = '80', path = '/'] = match;
   const addresses = await addressesOf(gateway, name, origin, timeoutMs);
   const { host, ip } = origin;
-  const body = { method: 'GET', path, headers: { host: name } };
+  const body: AppRequest =
+    form === undefined
+      ? { method: 'GET', path, headers: { host: name } }
+      : {
+          method: 'POST',
+          path,
+          headers: { host: name, 'content-type': 'application/x-www-form-urlencoded' },
+          body: form,
+        };
   let result: FetchResult = { ok: false, error: `${name} has no address`, unresolved: name };
   // Clients choose any of the addresses, so each of them must answer.
   for (const address of addresses) {

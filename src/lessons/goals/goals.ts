@@ -49,6 +49,7 @@ const found: PredicateResult = { met: true, detail: noDetail };
 const missing = (detail: LocalizedText): PredicateResult => ({ met: false, detail });
 
 export async function check(world: World, predicate: Predicate): Promise<PredicateResult> {
+  if (predicate.kind === 'judged') return predicate.judge(world);
   return isPassive(predicate) ? checkPassive(world, predicate) : checkByRequest(createGateway(world.fork()), predicate);
 }
 
@@ -72,6 +73,8 @@ export async function checkByRequest(trial: Gateway, predicate: Predicate): Prom
       return apiWritable(trial);
     case 'answers':
       return answers(trial, predicate.path);
+    case 'judged':
+      return predicate.judge(trial.world);
   }
 }
 

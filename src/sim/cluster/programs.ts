@@ -30,6 +30,7 @@ import { portForwardProgram } from '../linux/forwarding/port-forward.machine.ts'
 import { haproxyProgram } from '../linux/haproxy/haproxy.machine.ts';
 import { networkPrograms } from '../linux/netfilter/iptables.machine.ts';
 import { dnsmasqProgram } from '../linux/network/dnsmasq.machine.ts';
+import { visitorsProgram } from '../linux/network/visitors.machine.ts';
 import { systemdProgram } from '../linux/systemd/systemd.machine.ts';
 import { kubeadmProgram } from './bootstrap/kubeadm.machine.ts';
 
@@ -55,6 +56,7 @@ const PLAIN_PROGRAMS: readonly Program[] = [
   proxyProgram,
   schedulerProgram,
   systemdProgram,
+  visitorsProgram,
   ...networkPrograms,
   containerdProgram,
   shimProgram,
@@ -64,7 +66,7 @@ const PLAIN_PROGRAMS: readonly Program[] = [
 const loaded = new Map(PLAIN_PROGRAMS.map((program) => [program.name, program]));
 /** In the order in which they are searched for a program. */
 const groupsToLoad: (() => readonly Program[])[] = [loadApplications, () => programsIn(allAddons())];
-const applications = new Set(programsIn([nginxApp]).map(({ name }) => name));
+const applications = new Set([visitorsProgram, ...programsIn([nginxApp])].map(({ name }) => name));
 
 function loadApplications(): readonly Program[] {
   const group = appPrograms();

@@ -18,6 +18,7 @@ const homeKeys = new Map(
   Object.entries<CommandId>({
     '': 'start',
     s: 'sandbox',
+    i: 'incident',
     p: 'placement',
     l: 'language',
     q: 'quit',

@@ -17,7 +17,7 @@ export interface TutorScene extends ActiveStates {
   readonly allLessons: readonly LessonSummary[];
   /** The open lesson, and the one that follows it. */
   readonly lesson: LessonView | undefined;
-  readonly following?: LessonSummary | undefined;
+  readonly following?: Pick<LessonSummary, 'id' | 'title'> | undefined;
   /** The shell of the lesson, the sandbox or the exam's task. */
   readonly terminal?: TerminalState | undefined;
   /** The practice exam, from its start until its result is closed. */

@@ -4,6 +4,7 @@
  */
 
 import { type Actor, createActor } from 'xstate';
+import { incidentId, planAfter, planOfId } from '../../lessons/incidents/plan.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
 import { lastChange } from './cluster/trace-scroll.ts';
@@ -76,7 +77,7 @@ export interface Session {
   /** Leaves the lesson or the sandbox for the list of lessons. */
   leave(): void;
   /** Runs a long operation; until it is done, nothing else can be opened. */
-  load(work: Promise<void>): Promise<void>;
+  load(work: Promise<void>, sticky?: string): Promise<void>;
   /** Creates a prompt for a shell, at which the tutor's words work. */
   openShell(shell: ShellSession): ShellPane;
 }
@@ -134,6 +135,11 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     const where = activeStatesOf(snapshot);
     const { lesson } = state;
     const lessons = lessonsIn(state.language);
+    const after = (id: string) => {
+      const plan = planOfId(id);
+      if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };
+      return lessonAfter(lessons, id, state.arrangement, text);
+    };
     return filteredScene({
       ...where,
       state,
@@ -142,7 +148,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       lessons: where.screen === 'welcome' || where.screen === 'list' ? shownLessons(state) : [],
       allLessons: lessons,
       lesson,
-      following: lesson?.isFinished ? lessonAfter(lessons, lesson.id, state.arrangement, text) : undefined,
+      following: lesson?.isFinished ? after(lesson.id) : undefined,
       terminal: session.shell?.terminal,
       exam: exam.run,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
@@ -278,7 +284,8 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       else {
         const onShare = (share: number) =>
           session.send({ type: 'loading.progress', sticky: session.text().lesson.comingBack(Math.floor(100 * share)) });
-        void session.load(options.lessons.start(id, onShare).then((run) => run && enterLesson(run)));
+        const opening = options.lessons.start(id, onShare).then((run) => run && enterLesson(run));
+        void session.load(opening, planOfId(id) && session.text().incident.preparing);
       }
     },
     beginPlacement() {
@@ -332,8 +339,8 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       );
       session.send({ type: 'screen.open', screen: 'list', to: { find: unfiltered, homeRow: Math.max(0, row) } });
     },
-    load(work) {
-      session.send({ type: 'loading.begin', sticky: session.text().lesson.preparing });
+    load(work, sticky = session.text().lesson.preparing) {
+      session.send({ type: 'loading.begin', sticky });
       return work.catch(fail).finally(() => {
         session.send({ type: 'loading.end' });
         view.onLoaded?.();

@@ -15,6 +15,7 @@ import type { OpenedSession } from '../../shell/laptop/sessions/open-session.ts'
 import { createShell } from '../../shell/laptop/shell.lazy.ts';
 import { allHostsOf, createWorld, NAMED_CLUSTERS, rememberKubeadmFiles, type World } from '../../sim/cluster/world.ts';
 import { type Attach, createWorldProvider } from './cluster/provider.ts';
+import type { Incidents } from './lessons/incidents.ts';
 import { createLessonProvider } from './lessons/lesson-provider.ts';
 import type { Watch } from './lessons/lesson-reload.ts';
 import type { TutorOptions } from './options.ts';
@@ -99,6 +100,7 @@ export async function setUpTutor(
     opening.talk && (await (await import('./present/saved-talk.ts')).openTalk(files, directory, opening.talk.resumed));
   /** The cluster of an interrupted talk, used once: if its lesson is opened again, it starts with a new cluster. */
   let resumed = interrupted && 'talk' in interrupted ? interrupted : undefined;
+  let incidents: Incidents | undefined;
   return {
     platform,
     language,
@@ -133,6 +135,11 @@ export async function setUpTutor(
         // The machines of some clusters follow from their add-ons.
         await withLazyFilesIfNeeded(() => allHostsOf(prepared.world.spec));
         return createRun(lesson, prepared, undefined, left?.lesson.run);
+      },
+      async incidents() {
+        const { createIncidents } = await import('./lessons/incidents.ts');
+        incidents ??= createIncidents(files, path, settings.lessonFolders, shellOptions);
+        return incidents;
       },
       openShell: (_gateway, prepared) => laptopShell(async () => prepared.shell),
       now: () => new Date().toISOString(),

@@ -128,6 +128,8 @@ export interface LessonView extends StepView {
   readonly stepAfterRepair: number | undefined;
   /** False in the placement test, whose questions are not about a cluster. */
   readonly hasPicture: boolean;
+  /** Of a solved incident: one line to share. */
+  readonly result?: string | undefined;
 }
 
 /** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
@@ -319,6 +321,8 @@ export interface LessonProvider {
    * @returns the lesson once its cluster has booted; undefined if there is no such lesson
    */
   start(id: string, onShare?: (share: number) => void): Promise<LessonRun | undefined>;
+  /** @returns the id of the unfinished incident of this level, or of any; else that of a new one */
+  nextIncident?(level?: number): string;
   /** Prepares these lessons in the background, so that they open at once. Their errors show only when they are opened. */
   prepare?(ids: readonly string[]): void;
   /** Saves the open lesson's cluster before the learner leaves it. */
@@ -373,6 +377,8 @@ export interface LessonRun {
   showMore(isShown?: boolean): void;
   /** @returns the X-ray's id of the component or object that the lesson is about */
   component(): string | undefined;
+  /** Of an incident: the links to its causes that the learner has seen. */
+  linksFound?(): readonly number[];
   /** Runs the command that failed before, in a copy of the cluster. */
   cure(language: Language): Promise<Cure | undefined>;
   /** Restarts the lesson with a new cluster, which replaces `cluster`. */

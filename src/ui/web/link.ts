@@ -8,6 +8,10 @@ const fields = [
   'view',
   /** A path through the lessons, such as `CKA`. */
   'path',
+  /** The seed of an incident, `today` or `new`; its level and area. */
+  'incident',
+  'level',
+  'area',
   /** The name of a moment that is saved in this browser. */
   'saved',
   /** The lessons of a talk, separated by commas; its length; the address for its last slide; the secret of its room. */
@@ -34,8 +38,8 @@ export function parseLink(address: string): Link {
 }
 
 /** Whether the link names no place other than the first page. */
-export function isFirstPage({ lesson, moment, present, saved, view }: Link): boolean {
-  return (lesson ?? moment ?? present ?? saved ?? view) === undefined;
+export function isFirstPage({ incident, lesson, moment, present, saved, view }: Link): boolean {
+  return (incident ?? lesson ?? moment ?? present ?? saved ?? view) === undefined;
 }
 
 /** @returns the link as a fragment; empty for an empty link */

@@ -134,3 +134,17 @@ test('one machine cannot keep all seats, and a seat that was left is given away 
   expect(seats.take('f', 'tablet', 'f')).toBeDefined();
   expect(dismissed).toEqual(['c']);
 });
+
+test('in an incident the room counts who has found each link, and lists who has finished under drawn names', async () => {
+  const { room, join } = await talk();
+  const incident = { lesson: 'incident-7-1', step: 0 };
+  room.moveTo({ ...place, ...incident }, 3);
+  const [ana, bea] = [await join('ana'), await join('bea')];
+  await ana.sends({ ...incident, found: [0, 1, 3, -1, 'x', 0.5] }, { ...incident, found: 'all' });
+  await bea.sends({ ...incident, found: [0], isSolved: true }, { ...incident, isSolved: true, name: 'mine' });
+  expect(room.tally()).toMatchObject({
+    followers: 2,
+    found: [2, 1, 0],
+    finished: [expect.stringMatching(/^[a-z]+-\d\d$/)],
+  });
+});

@@ -1,4 +1,5 @@
 /** `serve`: runs a cluster in real time for real kubectl, helm and client libraries. */
+
 import { join, resolve } from 'node:path';
 import { bootWithAddons } from '../../../shell/boot/booted-world.ts';
 import {
@@ -18,6 +19,7 @@ import { type Endpoint, type Served, serve, tidyUp } from '../../serve/serve.ts'
 import { steerWorld } from '../../serve/steered-world.ts';
 import { clusterFromFlags } from '../cluster-flags.ts';
 import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
+import type { Parsed } from '../flags.ts';
 import { wholeNumber } from '../numbers.ts';
 import { type Control, openControl } from '../serve-control.ts';
 import { setVariables } from '../user-system.ts';
@@ -51,11 +53,12 @@ export const runServe: CommandRun = async (parsed, context) => {
     numbers[name] = value;
   }
   const { port = 0, speed = 1, seed = 1 } = numbers;
-  const spec = clusterFromFlags(parsed, context, Date.now() - BOOT_MS);
-  if (typeof spec === 'string') return complain(context, spec, exitStatus.usage);
-  const world = await bootedByNow(spec, seed);
-  // Clients compute ages from their own clock, so the cluster's clock must match it.
-  world.runUntil((Date.now() - world.kernel.state.startMs) * 1_000);
+  const opened = values.has('incident')
+    ? await (await import('../incidents/serve.ts')).openServedIncident(parsed, context)
+    : await openCluster(parsed, context, seed);
+  if (typeof opened === 'string') return complain(context, opened, exitStatus.usage);
+  const { world } = opened;
+  const incident = 'ticket' in opened ? opened : undefined;
   const given = values.get('kubeconfig');
   const folders = scratchFolder(join(progressDirectory(context.environment), 'serve'));
   const directory = join(folders, String(process.pid));
@@ -68,7 +71,7 @@ export const runServe: CommandRun = async (parsed, context) => {
   const { ended, release } = waitForEnd(isForProgram);
   const start = async (first: number) => {
     const realTime = runInRealTime(world, speed);
-    const steered = isForProgram ? steerWorld(realTime) : undefined;
+    const steered = isForProgram || incident ? steerWorld(realTime) : undefined;
     return { steered, served: await serve({ ...options, live: steered ?? realTime, port: first }) };
   };
   let { steered, served } = await start(port);
@@ -78,10 +81,12 @@ export const runServe: CommandRun = async (parsed, context) => {
     release();
     return complain(context, served, exitStatus.failed);
   }
-  const control = steered && (await openControl(steered));
-  context.stdout.write(
-    control === undefined ? greeting(spec.name, served, context) : readyLine(served, control, directory),
-  );
+  const control = steered && (await openControl(steered, incident?.routes));
+  if (isForProgram && control) context.stdout.write(readyLine(served, control, directory, incident?.ticket));
+  else
+    context.stdout.write(
+      (control && incident ? incident.greeting(control) : '') + greeting(world.spec.name, served, context),
+    );
   let isReported = false;
   served.live.onMove(() => {
     if (isReported || world.crashes.length === 0) return;
@@ -94,6 +99,17 @@ export const runServe: CommandRun = async (parsed, context) => {
   served.close();
   return exitStatus.good;
 };
+
+/** @returns what is wrong, if a flag is not valid */
+async function openCluster(parsed: Parsed, context: CommandContext, seed: number): Promise<{ world: World } | string> {
+  if (parsed.values.has('level') || parsed.values.has('area')) return '--level and --area belong to --incident SEED.';
+  const spec = clusterFromFlags(parsed, context, Date.now() - BOOT_MS);
+  if (typeof spec === 'string') return spec;
+  const world = await bootedByNow(spec, seed);
+  // Clients compute ages from their own clock, so the cluster's clock must match it.
+  world.runUntil((Date.now() - world.kernel.state.startMs) * 1_000);
+  return { world };
+}
 
 /** A cluster whose boot has ended before the present time. A copy need not boot again if its trial did so. */
 async function bootedByNow(spec: ClusterSpec, seed: number): Promise<World> {
@@ -121,10 +137,15 @@ Ctrl-C ends it.
 }
 
 /** docs/FORMATS.md promises its fields. */
-function readyLine({ kubeconfig, endpoints, etcd }: Served, { address, token }: Control, directory: string): string {
+function readyLine(
+  { kubeconfig, endpoints, etcd }: Served,
+  { address, token, agentToken }: Control,
+  directory: string,
+  ticket?: string,
+): string {
   const [ca, certificate, key] = ['ca.crt', 'client.crt', 'client.key'].map((name) => join(directory, name));
   const server = endpoints[0]?.server;
-  return `${JSON.stringify({ kubeconfig, control: address, token, server, ca, certificate, key, etcd: etcd?.settings })}\n`;
+  return `${JSON.stringify({ kubeconfig, control: address, token, server, ca, certificate, key, etcd: etcd?.settings, ...(ticket && { ticket, agentToken }) })}\n`;
 }
 
 function listOf(endpoints: readonly Endpoint[]): string {

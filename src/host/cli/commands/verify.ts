@@ -1,24 +1,37 @@
-/** `verify`: tests that lessons and exam tasks start unsolved, that every solution solves them and that no decoy does. */
+/** `verify`: tests that lessons and exam tasks start unsolved, that every solution solves them and that no decoy does. It also proves incidents. */
 
 import { availableParallelism } from 'node:os';
 import { loadTasks } from '../../../lessons/exam/library.ts';
 import type { TaskTemplate } from '../../../lessons/exam/task.ts';
 import { taskTrialsOf } from '../../../lessons/exam/verify.ts';
+import type { Catalogue } from '../../../lessons/incidents/incident.ts';
+import type { IncidentFacts } from '../../../lessons/incidents/verify.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { loadLibrary } from '../../../lessons/library.ts';
 import { formatSchemaError } from '../../../lessons/load.ts';
+import type { SchemaError } from '../../../lessons/schema/yaml-position.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
 import type { Seeds } from '../../../lessons/verify/proving.ts';
 import { type LessonProof, proofOf, trialsOf } from '../../../lessons/verify/verify.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
-import { complain, exitStatus, withPlainOutput } from '../command.ts';
+import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
+import type { Parsed } from '../flags.ts';
+import { catalogueToVerify, causeSubjects, figuresOf, figuresText, incidentSubjects } from '../incidents/verify.ts';
 import { ownRoots } from '../lesson-roots.ts';
 import { noSuchLesson } from '../no-such-lesson.ts';
 import { numberRange, wholeNumber } from '../numbers.ts';
-import { openVerifiers } from '../verify-threads.ts';
+import { type AnyTrial, openVerifiers } from '../verify-threads.ts';
 
-type Subject = Lesson | TaskTemplate;
+interface Subject {
+  readonly id: string;
+  readonly trials: readonly AnyTrial[];
+}
+
+interface Proof extends LessonProof {
+  /** Of incidents. */
+  readonly drawn?: readonly IncidentFacts[];
+}
 
 const MAX_SEEDS = 1_000;
 const MAX_JOBS = 64;
@@ -41,33 +54,19 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
   const jobs = wholeNumber(parsed.values.get('jobs') ?? String(cores), 1, MAX_JOBS);
   if (jobs === undefined)
     return complain(context, `--jobs takes a whole number from 1 to ${MAX_JOBS}.`, exitStatus.usage);
-  const { lessons, complaints: aboutLessons } = loadLibrary(context.platform.files, [
-    ...ownRoots(context.environment),
-    ...(parsed.lists.get('lessons') ?? []),
-  ]);
+  const { files } = context.platform;
+  const packs = [...ownRoots(context.environment), ...(parsed.lists.get('lessons') ?? [])];
+  const { lessons, complaints: aboutLessons } = loadLibrary(files, packs);
   const complaints = [...aboutLessons];
-  const named = parsed.operands.length > 0 ? parsed.operands : undefined;
-  const known = [...lessons, ...loadTasks(context.platform.files, complaints, named)];
+  const isOfIncidents = parsed.switches.has('causes') || parsed.values.has('incidents');
+  const subjects = isOfIncidents
+    ? incidentsToProve(parsed, seeds, () => catalogueToVerify(files, packs, lessons, complaints))
+    : lessonsToProve(parsed, seeds, lessons, complaints, context);
   for (const complaint of complaints) complain(context, formatSchemaError(complaint), exitStatus.failed);
-  const chosen: Subject[] = [];
-  for (const id of parsed.operands) {
-    const subject = known.find((candidate) => candidate.id === id);
-    if (subject) chosen.push(subject);
-    else if (!complaints.some(({ file }) => file.includes(id.replace(/^exam-/, 'exam/')) || file.includes(id))) {
-      return complain(context, noSuchLesson(id, [...lessons, ...loadTasks(context.platform.files)]), exitStatus.usage);
-    }
-  }
-  const proved = (named ? chosen : known).flatMap((subject) =>
-    [subject, ('world' in subject && shortVersionOf(subject)) || []].flat(),
-  );
-  for (const { id, world } of proved.filter((subject) => 'world' in subject)) {
-    const cluster = parseClusterSpec(world.cluster);
-    for (const warning of cluster.ok ? cluster.warnings : [])
-      complain(context, `${id}: world.cluster: ${warning}.`, exitStatus.good);
-  }
+  if (typeof subjects === 'string') return complain(context, subjects, exitStatus.usage);
   const isJson = parsed.switches.has('json');
-  const proofs: LessonProof[] = [];
-  for await (const proof of prove(proved, seeds, jobs)) {
+  const proofs: Proof[] = [];
+  for await (const proof of prove(subjects, jobs)) {
     proofs.push(proof);
     if (isJson) continue;
     context.stdout.write(`${proof.ok ? 'ok ' : 'BAD'} ${proof.id}: ${proof.checks.length} checks\n`);
@@ -78,17 +77,77 @@ export const runVerify = withPlainOutput(async (parsed, context) => {
     }
   }
   const ok = complaints.length === 0 && proofs.every((proof) => proof.ok);
-  if (isJson) context.stdout.write(`${JSON.stringify({ lessons: proofs, ok }, undefined, 2)}\n`);
+  const facts = parsed.values.has('incidents') ? proofs.flatMap(({ drawn = [] }) => drawn) : undefined;
+  if (isJson)
+    context.stdout.write(`${JSON.stringify({ lessons: proofs, ok, ...(facts && figuresOf(facts)) }, undefined, 2)}\n`);
+  else if (facts) context.stdout.write(figuresText(facts));
   return ok ? exitStatus.good : exitStatus.failed;
 });
 
+/** @returns what is wrong, if the command line is not valid */
+function incidentsToProve(parsed: Parsed, seeds: Seeds, load: () => Catalogue): readonly Subject[] | string {
+  const { operands, switches, values } = parsed;
+  const range = values.get('incidents');
+  const listed = typeof seeds === 'number' ? Array.from({ length: seeds }, (_, index) => index + 1) : seeds;
+  if (range === undefined) return misuseOfKind(parsed) ?? causeSubjects(load(), listed, operands);
+  if (switches.has('causes') || values.has('seeds') || operands.length > 0)
+    return '--incidents names all that it proves: leave out --causes, --seeds and lessons.';
+  const drawn = seedRange(range.includes('..') ? range : `${range}..${range}`);
+  return drawn
+    ? incidentSubjects(load(), drawn, parsed)
+    : `--incidents takes a range of at most ${MAX_SEEDS} seeds, such as 1..50.`;
+}
+
+function misuseOfKind({ values }: Parsed): string | undefined {
+  return values.has('level') || values.has('area') ? '--level and --area belong to --incidents A..B.' : undefined;
+}
+
+/** @returns what is wrong, if the command line is not valid */
+function lessonsToProve(
+  parsed: Parsed,
+  seeds: Seeds,
+  lessons: readonly Lesson[],
+  complaints: SchemaError[],
+  context: CommandContext,
+): readonly Subject[] | string {
+  const misuse = misuseOfKind(parsed);
+  if (misuse !== undefined) return misuse;
+  const named = parsed.operands.length > 0 ? parsed.operands : undefined;
+  const known = [...lessons, ...loadTasks(context.platform.files, complaints, named)];
+  const chosen: (Lesson | TaskTemplate)[] = [];
+  for (const id of parsed.operands) {
+    const subject = known.find((candidate) => candidate.id === id);
+    if (subject) chosen.push(subject);
+    else if (!complaints.some(({ file }) => file.includes(id.replace(/^exam-/, 'exam/')) || file.includes(id)))
+      return noSuchLesson(id, [...lessons, ...loadTasks(context.platform.files)]);
+  }
+  const proved = (named ? chosen : known).flatMap((subject) =>
+    [subject, ('world' in subject && shortVersionOf(subject)) || []].flat(),
+  );
+  for (const { id, world } of proved.filter((subject) => 'world' in subject)) {
+    const cluster = parseClusterSpec(world.cluster);
+    for (const warning of cluster.ok ? cluster.warnings : [])
+      complain(context, `${id}: world.cluster: ${warning}.`, exitStatus.good);
+  }
+  return proved.map((subject) => ({
+    id: subject.id,
+    trials: 'world' in subject ? trialsOf(subject, seeds) : taskTrialsOf(subject, seeds),
+  }));
+}
+
 /** Yields the proofs in the order of their subjects, whichever thread finishes first. */
-async function* prove(subjects: readonly Subject[], seeds: Seeds, jobs: number): AsyncGenerator<LessonProof> {
-  const trialCount = subjects.length * (typeof seeds === 'number' ? seeds : seeds.length);
-  const verifiers = openVerifiers(Math.min(jobs, trialCount));
+async function* prove(subjects: readonly Subject[], jobs: number): AsyncGenerator<Proof> {
+  const verifiers = openVerifiers(Math.min(jobs, subjects.flatMap(({ trials }) => trials).length));
   const proofs = subjects.map(async (subject) => {
-    const trials = 'world' in subject ? trialsOf(subject, seeds) : taskTrialsOf(subject, seeds);
-    return proofOf(subject, (await Promise.all(trials.map(verifiers.verify))).flat());
+    const results = await Promise.all(subject.trials.map(verifiers.verify));
+    const drawn = results.flatMap(({ facts }) => facts ?? []);
+    return {
+      ...proofOf(
+        subject,
+        results.flatMap(({ checks }) => checks),
+      ),
+      ...(drawn.length > 0 && { drawn }),
+    };
   });
   // An error is thrown when its lesson's turn comes; until then it must not count as unhandled.
   void Promise.allSettled(proofs);

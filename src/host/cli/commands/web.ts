@@ -2,6 +2,7 @@
 
 import { availableParallelism } from 'node:os';
 import { join } from 'node:path';
+import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
@@ -47,7 +48,7 @@ export const runWeb: CommandRun = async (parsed, context) => {
     address: link?.replace(/\/?(index\.html)?$/, '/'),
     lesson,
     language: values.get('lang'),
-    lessons: folders.length > 0 ? lessons() : undefined,
+    ...(folders.length > 0 && { lessons: lessons(), catalogue: openCatalogue(files, folders) }),
   });
   if (out !== undefined) return writeSite(site, lessons(), out, context);
 

@@ -1,13 +1,15 @@
 /**
- * The room of a talk: a WebSocket for each follower. Followers get the speaker's place and may report a guess and a solved step. Only numbers are
+ * The room of a talk: a WebSocket for each follower. Followers get the speaker's place and may report a guess, a solved step and the links that they have found in an incident. Only numbers are
  * kept of what they send, so nothing that they write can reach a screen or another follower. A speaker who projects from a browser
  * has a WebSocket too, and proves it with the room's key.
  */
+
 import { randomUUID } from 'node:crypto';
 import type { IncomingMessage } from 'node:http';
 import { type WebSocket, WebSocketServer } from 'ws';
+import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { isRecord } from '../../../sim/lib/is-record.ts';
-import { type Room, roomIsFull, type SpeakerPosition } from '../../../ui/tutor/present/room.ts';
+import { nameOfSeat, type Room, roomIsFull, type SpeakerPosition } from '../../../ui/tutor/present/room.ts';
 import type { PageServer } from './page-server.ts';
 import { createRateLimit } from './rate-limit.ts';
 import { createSeats, type Seat } from './seats.ts';
@@ -43,12 +45,19 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
   let optionCount = 0;
   const stepKey = () => `${speaker?.lesson}/${speaker?.step}`;
 
-  const takeReport = (seat: Seat, text: string) => {
-    const { lesson, step, guess, isSolved } = parseObject(text);
+  const isIncident = () => planOfId(speaker?.lesson ?? '') !== undefined;
+  const finished = new Set<string>();
+
+  const isOption = (value: unknown): value is number =>
+    typeof value === 'number' && Number.isInteger(value) && value >= 0 && value < optionCount;
+  const takeReport = (seat: Seat, name: string, text: string) => {
+    const { lesson, step, guess, isSolved, found } = parseObject(text);
     if (!speaker || lesson !== speaker.lesson || step !== speaker.step) return;
-    const isOption = typeof guess === 'number' && Number.isInteger(guess) && guess >= 0 && guess < optionCount;
-    if (isOption) seat.guesses.set(stepKey(), guess);
+    if (isOption(guess)) seat.guesses.set(stepKey(), guess);
     if (isSolved === true) seat.solved.add(stepKey());
+    if (!isIncident()) return;
+    for (const link of Array.isArray(found) ? found.filter(isOption) : []) seat.found.add(link);
+    if (isSolved === true && finished.size < roomLimits.followers) finished.add(nameOfSeat(name));
   };
   const welcome = (socket: WebSocket, name: string, from: string) => {
     // After an oversized or malformed frame, `ws` closes the connection itself.
@@ -61,7 +70,7 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
       return false;
     };
     const seat = seats.take(name, from, socket);
-    socket.on('message', (data) => admit() && seat && takeReport(seat, String(data)));
+    socket.on('message', (data) => admit() && seat && takeReport(seat, name, String(data)));
     socket.on('ping', admit);
     socket.on('pong', () => admit() && silent.delete(socket));
     socket.on('close', () => seats.leave(name, socket));
@@ -125,7 +134,14 @@ export function openRoom({ server, address, otherAddresses, isPublic }: PageServ
         if (seat.isPresent) followers++;
         if (seat.isPresent && seat.solved.has(key)) solved++;
       }
-      return { followers, solved, guesses: Array.from(guesses, (count) => count ?? 0) };
+      const counts = { followers, solved, guesses: Array.from(guesses, (count) => count ?? 0) };
+      if (!isIncident()) return counts;
+      const finders = (link: number) => [...seats.all()].filter(({ found }) => found.has(link)).length;
+      return {
+        ...counts,
+        found: Array.from({ length: optionCount }, (_, link) => finders(link)),
+        finished: [...finished],
+      };
     },
     close() {
       clearInterval(pinging);

@@ -7,6 +7,8 @@ export interface Seat {
   /** The chosen option by step. */
   readonly guesses: Map<string, number>;
   readonly solved: Set<string>;
+  /** The links of an incident. */
+  readonly found: Set<number>;
 }
 
 export interface Seats<Connection> {
@@ -52,6 +54,7 @@ export function createSeats<Connection>(count: number, dismiss: (connection: Con
       connections: new Set(),
       guesses: new Map(),
       solved: new Set(),
+      found: new Set(),
       get isPresent() {
         return this.connections.size > 0;
       },

@@ -1,5 +1,8 @@
 /** The files of the site. Its scripts are the package's own: the Web Worker runs the same bundle as the terminal. */
+
 import { createHash } from 'node:crypto';
+import { CATALOGUE_ASSET } from '../../../lessons/incidents/catalogue.ts';
+import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import {
   builtInLessonHeads,
@@ -29,6 +32,8 @@ export type Site = ReadonlyMap<string, Content | (() => Content)>;
 export interface SiteOptions extends DocumentOptions {
   /** Replace the built-in lessons. */
   readonly lessons?: readonly Lesson[] | undefined;
+  /** Replaces the built-in systems and causes. */
+  readonly catalogue?: Catalogue | undefined;
 }
 
 export function contentOf(site: Site, path: string): Content | undefined {
@@ -46,6 +51,7 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   const app = new Map([
     ...names.map((name) => [name, asset(name)] as const),
     ...Object.entries(options.lessons ? lessonAssets(options.lessons, builtInLessonHeads(files)) : {}),
+    ...(options.catalogue ? [[CATALOGUE_ASSET, JSON.stringify(options.catalogue)] as const] : []),
     ['browser-check.js', browserCheck],
     ['icon.svg', svgIcon],
     ['manifest.json', appManifest],

@@ -34,5 +34,5 @@ export function textInSight(scene: Scene): string {
       .trace(traceRows)
       .map(({ atUs, from, to, what }) => `${formatMoment(atUs)}\t${from}\t${to}\t${what}\n`)
       .join('');
-  return scene.terminal?.lastOutput ?? '';
+  return (scene.lesson?.isFinished && scene.lesson.result) || (scene.terminal?.lastOutput ?? '');
 }

@@ -59,6 +59,7 @@ export const keymap: readonly Binding[] = [
   bind('down tab j', '↓', 'list', ['welcome'], 1),
   bind('enter', '⏎', ['choose', 'open'], ['list'], 1),
   bind('s', 's', 'sandbox', home, 3),
+  bind('i', 'i', 'incident', home, 7),
   bind('E', 'E', 'exam', ['list'], 7),
   bind('E', 'E', 'exam', ['welcome']),
   bind('v', 'v', 'review', home),

@@ -1,7 +1,7 @@
 /** Lays out the first screen and the lists of lessons. */
 import { CERTIFICATES, coverage } from '../../../lessons/exam/certificates.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
-import { firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
+import { cells, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
 import type { Scene } from '../scene.ts';
@@ -25,7 +25,9 @@ export function welcomeLayout(scene: Scene): { above: string[]; map: DrawnPictur
   const action = next ? text.home[isNew ? 'begin' : 'goOn'](neutralise(next.title)) : text.prompt.toList;
   const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
   const progress = isNew ? '' : progressLine(scene);
-  const below = [...space, theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `), ...space.map(() => progress)];
+  const start = theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `);
+  const other = `   ${theme.paint('key', 'i')} ${theme.paint('dim', `▸ ${text.incident.offer}`)}`;
+  const below = [...space, cells(start + other) <= width ? start + other : start, ...space.map(() => progress)];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
   return { above, map: mapInPane(scene, width, height), below };
 }
@@ -160,6 +162,7 @@ export function describeChoice(choice: HomeChoice | undefined, text: Text): [str
     return [learning.arrangements[choice.path], facts, `${learning.about[choice.path]}${covers}`];
   }
   if (choice?.kind === 'word') return [choice.name, '', choice.about];
+  if (choice?.kind === 'incident') return [text.incident.level(choice.level), '', text.incident.about(choice.level)];
   if (choice?.kind === 'exam') return [text.exam.title, '', text.exam.about];
   return [home.sandbox, '', home.sandboxAbout];
 }

@@ -30,6 +30,7 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
     const line = ends(`${isMarked ? '▸' : ' '} ${left}`, right, width);
     return isMarked ? theme.paint('selected', line) : line;
   };
+  if (choice.kind === 'incident') return row(text.incident.level(choice.level));
   if (choice.kind === 'exam') return row(text.exam.title);
   if (choice.kind === 'sandbox') return row(text.home.sandbox);
   if (choice.kind === 'word')

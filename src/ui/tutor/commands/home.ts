@@ -20,7 +20,12 @@ export function homeCommands(session: Session) {
     const homeRow = Math.max(0, next >= 0 ? next : lessons.findIndex(isOpen));
     session.send({ type: 'screen.open', screen: 'list', to: { ...unfiltered(arrangement), homeRow } });
   };
+  const beginIncident = (level?: number) => {
+    const id = session.options.lessons.nextIncident?.(level);
+    if (id !== undefined) session.begin(id);
+  };
   return {
+    incident: () => beginIncident(),
     start() {
       const next = session.scene().allLessons.find(({ isNext }) => isNext);
       if (next) session.begin(next.id);
@@ -43,6 +48,7 @@ export function homeCommands(session: Session) {
     choose() {
       const choice = homeChoices(session.scene())[session.state.homeRow];
       if (choice?.kind === 'path') show(choice.path);
+      else if (choice?.kind === 'incident') beginIncident(choice.level);
       else if (choice?.kind === 'exam') session.exam.show();
       else if (choice?.kind === 'word') session.send(openWindow(session.state, 'glossary', choice.name));
       else session.begin(choice?.kind === 'lesson' ? choice.lesson.id : undefined);

@@ -1,5 +1,6 @@
-/** The rows of the first screen: lessons, paths through them, the practice exam, the sandbox, and the words that a search finds. */
+/** The rows of the first screen: lessons, paths through them, incidents, the practice exam, the sandbox, and the words that a search finds. */
 
+import { LEVELS } from '../../../lessons/incidents/plan.ts';
 import { holds, rank } from '../matching.ts';
 import type { TutorState } from '../state.ts';
 import type { Text } from '../text/en.ts';
@@ -25,6 +26,7 @@ export type HomeChoice =
   | PathChoice
   | Term
   | { readonly kind: 'lesson'; readonly lesson: LessonSummary }
+  | { readonly kind: 'incident'; readonly level: number }
   | { readonly kind: 'exam' }
   | { readonly kind: 'sandbox' };
 
@@ -35,6 +37,8 @@ export interface HomeLists {
   readonly allLessons: readonly LessonSummary[];
 }
 
+const incidents = LEVELS.map((level): HomeChoice => ({ kind: 'incident', level }));
+
 export function homeChoices({ state, lessons, allLessons }: HomeLists): readonly HomeChoice[] {
   const query = state.find.filters.lessons ?? '';
   const isStart = state.arrangement === 'start' && query === '';
@@ -44,6 +48,7 @@ export function homeChoices({ state, lessons, allLessons }: HomeLists): readonly
     ...(isStart ? pathChoices(allLessons, state.language) : []),
     ...(isStart && allLessons.length > 0 ? [{ kind: 'exam' } as const] : []),
     ...(isStart || lessons.length === 0 ? [{ kind: 'sandbox' } as const] : []),
+    ...(isStart && allLessons.length > 0 ? incidents : []),
   ];
 }
 

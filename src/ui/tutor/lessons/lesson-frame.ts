@@ -34,6 +34,7 @@ export function framed(step: StepView, run: LessonPlay, language: Language, show
     taskStep: Math.max(0, openStep),
     stepAfterRepair: stepAfterRepair(run),
     hasPicture: true,
+    ...(run.resultLine && { result: run.resultLine(language) }),
   };
 }
 
@@ -47,6 +48,7 @@ export function focusOf(run: LessonPlay, language: Language): Focus {
     lesson: { ...lesson, goals, picture: changed?.picture ?? lesson.picture },
     isSecret: taskOf(run, state.farthest).isSecret,
     goals: state.goals,
+    ...(stepIndex === lesson.steps.length - 1 && run.atStart?.()),
     stepText: lesson.texts[language].steps[lesson.steps[stepIndex]?.id ?? ''] ?? '',
   };
 }

@@ -1,5 +1,6 @@
 /** Loads lessons, starts them on a new cluster and saves progress after every step. */
 
+import { freshSeed, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/run.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
@@ -15,6 +16,8 @@ import { joinProgress } from '../saving/portable-progress.ts';
 import { type LessonProgress, loadProgress, type Progress, saveProgress } from '../saving/progress-file.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { LessonProvider, ShellSession } from '../view.ts';
+import { nextIncident } from './incident-choice.ts';
+import type { Incidents } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
 import type { Watch } from './lesson-reload.ts';
 import { type OpenLesson, openLesson } from './open-lesson.ts';
@@ -34,6 +37,8 @@ export interface LessonProviderOptions {
   readonly speed: number;
   /** Boots the lesson's cluster and prepares the lesson, or restores it from `left`. */
   readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<LessonPlay>;
+  /** Loads the code of incidents. */
+  readonly incidents?: () => Promise<Incidents>;
   /** Gives real clients access to the cluster; absent in a browser. */
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
@@ -74,7 +79,11 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     return write({ ...progress, lessons: { ...others, [id]: { ...before, ...change } } });
   };
   const isKnown = ({ id }: LessonHead) => progress.lessons[id]?.done === true || progress.placed?.includes(id);
+  const firstSeed = freshSeed(Date.parse(options.now()));
+  /** A pack may have a lesson with the id of an incident. */
+  const incidentPlanOf = (id: string) => (options.lessonOf(id) ? undefined : planOfId(id));
   return {
+    nextIncident: (level) => incidentId(nextIncident(progress, level, firstSeed)),
     async placement(cluster) {
       const [{ loadPlacement }, { createPlacementRun }] = await Promise.all([
         import('../../../lessons/placement.ts'),
@@ -92,11 +101,14 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
     },
     list: (language) => listLessons(options.heads, progress, language, Date.parse(options.now())),
     async start(id, onShare = () => {}) {
-      const lesson = options.lessonOf(id);
-      if (!lesson) return undefined;
+      const plan = incidentPlanOf(id);
       open?.keep();
+      const incident = plan && (await (await options.incidents?.())?.open(plan));
+      const lesson = incident?.lesson ?? options.lessonOf(id);
+      if (!lesson) return undefined;
       open = await openLesson(lesson, {
         ...options,
+        ...(incident && { begin: (_lesson, _seed, left) => incident.begin(left), watch: undefined }),
         onShare,
         knownTerms: new Set(options.heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
         known() {
@@ -113,6 +125,12 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       return run;
     },
     prepare(ids) {
+      const plan = ids.map(incidentPlanOf).at(-1);
+      if (plan)
+        options.incidents?.().then(
+          (incidents) => incidents.prepare(plan),
+          () => {},
+        );
       const lessons = ids.flatMap((id) => options.lessonOf(id) ?? []);
       void options.files.snapshots?.prepare?.(
         lessons.map((lesson) => lessonRecipe(lesson, seedOf(lesson, progress.lessons[lesson.id]))),

@@ -1,4 +1,5 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
+import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { TutorScene } from '../scene.ts';
 import type { Session } from '../session.ts';
 import { homeChoices } from './home-choices.ts';
@@ -13,7 +14,7 @@ export function prepareAhead(session: Session): () => void {
   let seen = '';
   let looks = 0;
   const timer = setInterval(() => {
-    const ids = lessonsAhead(session.scene(), talk?.lessons);
+    const ids = lessonsAhead(session.scene(), talk?.lessons, lessons.nextIncident);
     looks = ids.join() === seen ? looks + 1 : 1;
     seen = ids.join();
     if (looks === 2) lessons.prepare?.(ids);
@@ -22,15 +23,23 @@ export function prepareAhead(session: Session): () => void {
 }
 
 /** @param talk  the lessons of the talk, if one is being given */
-export function lessonsAhead(scene: TutorScene, talk: readonly string[] = []): readonly string[] {
+export function lessonsAhead(
+  scene: TutorScene,
+  talk: readonly string[] = [],
+  incidentOf?: (level: number) => string,
+): readonly string[] {
   const { allLessons, isLoading, lesson, screen, state } = scene;
   if (isLoading) return [];
   if (screen === 'welcome') return allLessons.filter(({ isNext }) => isNext).map(({ id }) => id);
   if (screen === 'list') {
     const choice = homeChoices(scene)[state.homeRow];
+    if (choice?.kind === 'incident' && incidentOf) return [incidentOf(choice.level)];
     return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
   }
   if (lesson === undefined) return [];
+  const plan = planOfId(lesson.id);
+  // An incident is proved in this thread, so not while the learner works.
+  if (plan) return lesson.isSolved ? [incidentId(planAfter(plan))] : [];
   const later = talk.slice(talk.indexOf(lesson.id) + 1);
   const next = screen === 'talk' ? later[0] : (scene.following?.id ?? afterSolving(scene, lesson.id));
   // The open one too, for the next time that it starts from its beginning.

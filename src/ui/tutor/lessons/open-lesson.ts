@@ -220,6 +220,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
       showsMore = isShown;
     },
     component: () => componentOf(run.prepared.world, run.lesson),
+    linksFound: () => run.linksFound?.() ?? [],
     cure: (language) => showCure(run.lesson, run.prepared.world, language),
     answer: (option) => {
       run.answer(option);

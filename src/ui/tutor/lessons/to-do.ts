@@ -1,4 +1,5 @@
 /** What the learner is to do now, in words. The terminal pins it above the prompt, and the web page makes buttons of it. */
+import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { neutralise } from '../line.ts';
 import { literal } from '../notes.ts';
 import type { TutorScene } from '../scene.ts';
@@ -37,6 +38,7 @@ export function nextActionOf(scene: TutorScene): NextAction | undefined {
     case 'task':
       return advice(words.yourTurn);
     case 'finished':
+      if (following && planOfId(following.id)) return onEnter(following.title);
       return onEnter(following ? words.nextLesson(following.title) : words.toList);
     case 'read':
       return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
@@ -51,7 +53,7 @@ export function isCommandInPrompt({ state, terminal }: TutorScene): boolean {
 
 /** @returns the announcement of success, if there is one */
 export function successOf({ lesson, step, text }: TutorScene): string | undefined {
-  if (lesson?.isFinished && lesson.isSolved) return `✓ ${text.lesson.complete}`;
+  if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
   return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;
 }

@@ -10,7 +10,7 @@ import { hasTrouble, type Picture } from './picture.ts';
 import { addCauses, addErrorsOfParts } from './subjects/causes.ts';
 import { type Focus, fullTarget, type PictureContext, pictureContextOf } from './subjects/context.ts';
 import { lightEntries } from './subjects/entries.ts';
-import { lightLesson, markOpenGoal } from './subjects/lesson-subject.ts';
+import { lightLesson, markCause, markOpenGoal } from './subjects/lesson-subject.ts';
 import { addStrays } from './subjects/machines.ts';
 import { requestsOf } from './subjects/requests.ts';
 import { callerOf, markLostWires, recentRequests, tripsOf } from './subjects/trips.ts';
@@ -32,7 +32,7 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
   if (focus) lightLesson(context, lesson);
   else
     subject.showsSystem = view.pods.filter((pod) => isOfSystem(pod.namespace) && !isPart(pod)).length <= fewSystemPods;
-  if (lesson.requests !== undefined) lightClient(context, lesson.requests);
+  if (lesson.requests !== undefined && lesson.requests !== 'laptop') lightClient(context, lesson.requests);
   // Which other objects exist may be the answer.
   if (!isSecret) {
     if (isWhole) lightWhole(context);
@@ -41,6 +41,7 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
     addStrays(context, view.pods);
     markLostWires(context);
   }
+  for (const target of focus?.blamed ?? []) markCause(context, target);
   subject.requests = lesson.requests === undefined ? recentRequests(context) : requestsOf(world, lesson.requests);
   subject.trips = tripsOf(context);
   const program = lesson.picture.find((entry) => entry.startsWith('chart/'))?.slice('chart/'.length);

@@ -1,4 +1,6 @@
 /** What a presenter and the browsers of the audience tell each other. `src/host/serve/page/room.ts` carries it. */
+import { NAMES } from '../../../lessons/exam/values.ts';
+import { hashText } from '../../../sim/kernel/hash.ts';
 import type { Picture } from '../pictures/picture.ts';
 
 /** The only thing that followers learn. */
@@ -24,14 +26,19 @@ export interface FollowerReport {
   /** The chosen option, by its place in the lesson's file, because a follower's options may be in another order. */
   readonly guess?: number | undefined;
   readonly isSolved: boolean;
+  /** In an incident: the numbers of the links that the follower has seen. */
+  readonly found?: readonly number[];
 }
 
-/** Counts for the speaker's step; they say nothing about any one follower. */
+/** Counts for the speaker's step. They say nothing about any one follower, except under a drawn name. */
 export interface Tally {
   readonly followers: number;
   readonly solved: number;
   /** By option. */
   readonly guesses: readonly number[];
+  /** In an incident: by link, how many have seen it; and the drawn names of those who have finished, in that order. */
+  readonly found?: readonly number[];
+  readonly finished?: readonly string[];
 }
 
 export interface Room {
@@ -41,10 +48,16 @@ export interface Room {
   readonly otherAddresses?: readonly string[];
   /** Whether other machines can connect. */
   readonly isPublic: boolean;
-  /** @param optionCount  of the step's question; 0 if it has none or its answer is shown, so that guesses do not count */
+  /** @param optionCount  of the step's question, or the links of an incident; 0 if it has none or its answer is shown, so that guesses do not count */
   moveTo(place: SpeakerPosition, optionCount: number): void;
   tally(): Tally;
 }
 
 /** Status with which the room closes a WebSocket for which it has no seat ("Try Again Later"). */
 export const roomIsFull = 1013;
+
+/** `otter-42`. Both ends compute it, so no text of a follower reaches the projector. */
+export function nameOfSeat(seat: string): string {
+  const hash = hashText(seat);
+  return `${NAMES[hash % NAMES.length]}-${10 + (Math.floor(hash / NAMES.length) % 90)}`;
+}

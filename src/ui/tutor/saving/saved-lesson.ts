@@ -93,6 +93,12 @@ function lessonIn(read: ReadSession): SavedLesson | undefined {
   return read.ok && 'lesson' in read.session ? (read.session.lesson as SavedLesson) : undefined;
 }
 
+/** Reads the run without opening its cluster. @returns undefined if nothing is saved, or if the file is damaged */
+export function savedRunOf(files: Files, progressPath: string, id: string): SavedRun | undefined {
+  const text = readOwnFile(files, savedLessonPath(progressPath, id));
+  return text === undefined ? undefined : lessonIn(sessionFromJson(text))?.run;
+}
+
 export interface OpenedLesson {
   readonly lesson: SavedLesson;
   readonly world: World;

@@ -3,6 +3,7 @@ import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/words-en.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
 import { examEnglish } from './exam-en.ts';
+import { incidentEnglish } from './incident.ts';
 import { learningEnglish } from './learning-en.ts';
 import { mapEnglish } from './map-en.ts';
 import { presentEnglish } from './present-en.ts';
@@ -122,6 +123,7 @@ export const en = {
   },
   present: presentEnglish,
   time: timeEnglish,
+  incident: incidentEnglish,
   sandbox: sandboxEnglish,
   why: whyEnglish,
   map: mapEnglish,

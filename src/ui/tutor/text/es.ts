@@ -4,6 +4,7 @@ import { traceInSpanish } from '../../../shell/why/trace-es.ts';
 import { whySpanish } from '../../../shell/why/words-es.ts';
 import type { Text } from './en.ts';
 import { examSpanish } from './exam-es.ts';
+import { incidentSpanish } from './incident.ts';
 import { learningSpanish } from './learning-es.ts';
 import { mapSpanish } from './map-es.ts';
 import { presentSpanish } from './present-es.ts';
@@ -131,6 +132,7 @@ export const es: Text = {
   },
   present: presentSpanish,
   time: timeSpanish,
+  incident: incidentSpanish,
   sandbox: sandboxSpanish,
   why: whySpanish,
   map: mapSpanish,

@@ -56,6 +56,9 @@ const english = {
   speakerNotes: 'Speaker notes',
   noTalk:
     'No talk has begun in this browser. Open a lesson in another window, and choose “Present this lesson” in its menu.',
+  toIncident: 'Or be on call for an incident',
+  badIncident:
+    'In the link to an incident, “incident” takes a whole number, “today” or “new”, “level” 1, 2 or 3, and “area” a name such as network.',
   badTalk: 'In the link to a talk, “minutes” takes a whole number, and “link” an address such as https://example.org.',
   roomLost: 'The room does not answer. The talk goes on; if you have started the room again, open its new link.',
   vote: { right: 'Your vote was right:', wrong: 'Your vote was wrong. The answer:', none: 'The answer:' },
@@ -164,6 +167,9 @@ const spanish: typeof english = {
   speakerNotes: 'Notas de la charla',
   noTalk:
     'No ha empezado ninguna charla en este navegador. Abre una lección en otra ventana y elige «Presentar esta lección» en su menú.',
+  toIncident: 'O atiende un incidente',
+  badIncident:
+    'En el enlace a un incidente, «incident» lleva un número entero, «today» o «new»; «level», 1, 2 o 3; y «area», un nombre como network.',
   badTalk:
     'En el enlace a una charla, «minutes» lleva un número entero y «link» una dirección como https://example.org.',
   roomLost: 'La sala no responde. La charla sigue; si volviste a iniciar la sala, abre su nuevo enlace.',

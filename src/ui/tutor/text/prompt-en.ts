@@ -137,6 +137,7 @@ export const promptEnglish = {
     review: 'review',
     rewind: 'back 10 s',
     runMarked: 'OK',
+    incident: 'incident',
     sandbox: 'sandbox',
     sandboxMenu: 'save, share, new cluster',
     scroll: 'scroll',

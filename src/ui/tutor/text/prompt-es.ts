@@ -133,6 +133,7 @@ export const promptSpanish: typeof promptEnglish = {
     review: 'repaso',
     rewind: '10 s atrás',
     runMarked: 'aceptar',
+    incident: 'incidente',
     sandbox: 'libre',
     sandboxMenu: 'guardar, compartir, clúster nuevo',
     scroll: 'desplazar',

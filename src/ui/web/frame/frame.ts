@@ -77,6 +77,7 @@ export interface Sheet {
 
 export interface Home {
   readonly begin: Card;
+  readonly incident: Button;
   /** A static page does not know the width of the window, so it has both and the style sheet chooses. The worker draws one. */
   readonly narrow: Drawing | undefined;
   readonly wide: Drawing | undefined;

@@ -32,6 +32,7 @@ export function homeOf(
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
     begin: beginning(lessons, language),
+    incident: { label: words.toIncident, action: { kind: 'open', link: { incident: 'new', lang: language } } },
     narrow: pixels === undefined || !isWide(pixels) ? draw(358) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
     buttons: [

@@ -1,6 +1,7 @@
 /** The lists of lessons: the overview, one path, and the results of a search. */
 
 import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
+import { LEVELS } from '../../../lessons/incidents/plan.ts';
 import { describeChoice } from '../../ink/parts/home.ts';
 import { standingSigns, wordFor } from '../../ink/parts/lesson-list.ts';
 import {
@@ -68,6 +69,13 @@ function overview(lists: HomeLists): Block[] {
     const about = view === 'exam' ? text.exam.about : text.learning.sandboxAbout;
     return { label: describeChoice({ kind: view }, text)[0], about, action: { kind: 'open', link: { view, lang } } };
   });
+  const incidents = LEVELS.map(
+    (level): Card => ({
+      label: text.incident.level(level),
+      about: text.incident.about(level),
+      action: { kind: 'open', link: { incident: 'new', level: String(level), lang } },
+    }),
+  );
   const tracks = groupsOf(allLessons, text).map(
     (group): Fold => ({
       ...foldOf(group, lang),
@@ -85,7 +93,7 @@ function overview(lists: HomeLists): Block[] {
       paths.filter((path) => !isForExam(path)),
     ),
     ...pathsBlock(text.learning.forExams, paths.filter(isForExam)),
-    { kind: 'cards', title: pageText[lang].practice, cards: practice },
+    { kind: 'cards', title: pageText[lang].practice, cards: [...incidents, ...practice] },
     { kind: 'folds', title: text.learning.arrangements.tracks, folds: tracks, columns: 2 },
   ];
 }

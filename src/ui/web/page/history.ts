@@ -43,6 +43,6 @@ export function urlOf(link: Link): string {
 }
 
 /** The sandbox is one screen, wherever it is saved. */
-function screenOf({ lesson, moment, path, present, saved, view }: Link): string {
-  return [lesson, path, present, (moment ?? saved) ? 'sandbox' : view].join();
+function screenOf({ incident, lesson, moment, path, present, saved, view }: Link): string {
+  return [incident === undefined ? lesson : 'incident', path, present, (moment ?? saved) ? 'sandbox' : view].join();
 }

@@ -4,7 +4,11 @@ import { Buttons, Control } from './controls.tsx';
 import { DrawingView } from './drawing.tsx';
 import { useWords } from './host.ts';
 
-export function HomeView({ home: { advice, begin, buttons, command, narrow, wide } }: { readonly home: Home }) {
+export function HomeView({
+  home: { advice, begin, buttons, command, incident, narrow, wide },
+}: {
+  readonly home: Home;
+}) {
   const words = useWords();
   return (
     <main className="home">
@@ -14,6 +18,9 @@ export function HomeView({ home: { advice, begin, buttons, command, narrow, wide
         </h1>
         <Control className="button primary begin" action={begin.action}>
           {begin.label} <small>{begin.about}</small>
+        </Control>
+        <Control className="button incident" action={incident.action}>
+          {incident.label}
         </Control>
       </div>
       <section className="demo" aria-label={words.picture}>

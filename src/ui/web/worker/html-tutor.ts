@@ -119,7 +119,8 @@ export function startHtmlTutor(
   session.set({ hasViewsBeside: true });
   resize(start.width);
   openFirstScreen(session);
-  if (start.link.view !== undefined) goTo({ view: start.link.view, path: start.link.path }, session, places);
+  const { view, path, incident, level, area } = start.link;
+  if ((view ?? incident) !== undefined) goTo({ view, path, incident, level, area }, session, places);
   if (options.talk) void startTalk(session, options.talk);
   onMessage('resize', ({ width }) => resize(width));
   onMessage('action', ({ action }) => handle(action));

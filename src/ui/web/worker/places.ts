@@ -1,4 +1,5 @@
 /** Translates between the tutor's screens and the browser's addresses, for links, Back and reload. */
+import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { withFilter } from '../../tutor/find.ts';
 import { PATHS } from '../../tutor/lessons/lesson-order.ts';
@@ -23,7 +24,11 @@ export function placeOf(session: Session, { lessonOf, sandboxLink }: Places, fir
   if (screen === 'list')
     return { view: 'lessons', path: state.arrangement === 'start' ? undefined : state.arrangement, lang };
   if (screen !== 'lesson') return { view: 'exam', lang };
-  return lessonOf(lesson?.id ?? '') ? { lesson: lesson?.id, lang } : { view: 'placement', lang };
+  if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
+  const plan = planOfId(lesson?.id ?? '');
+  return plan
+    ? { incident: String(plan.seed), level: String(plan.level), area: plan.area, lang }
+    : { view: 'placement', lang };
 }
 
 export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Places) {
@@ -39,6 +44,7 @@ export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Pl
   }
   if (lang === 'en' || lang === 'es') session.set({ language: lang });
   if (lesson !== undefined) return session.begin(lesson);
+  if (link.incident !== undefined) return beginIncident(link, session);
   session.leave();
   if (session.options.isOnlyLesson) return;
   if (isMoment || view === 'sandbox') session.begin(undefined);
@@ -49,4 +55,12 @@ export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Pl
     const arrangement = [...PATHS, 'review' as const, 'tracks' as const].find((each) => each === path) ?? 'start';
     session.move({ arrangement, find: withFilter(session.state.find, 'lessons', '') });
   }
+}
+
+function beginIncident({ incident, level, area }: Link, session: Session): void {
+  const isNew = incident === 'new';
+  const seed = isNew ? 0 : incident === 'today' ? seedOfDay(Date.now()) : incident;
+  const plan = planOfId(['incident', seed, level ?? 1, ...(area ? [area] : [])].join('-'));
+  if (plan === undefined) session.say(pageText[session.state.language].badIncident);
+  else session.begin(isNew ? session.options.lessons.nextIncident?.(level ? plan.level : undefined) : incidentId(plan));
 }

@@ -1,10 +1,18 @@
 /** The connection of a follower, or of a speaker who projects from the browser, to the room in `src/host/serve/page/room.ts`. */
+import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { createFollower, type Follower } from '../../tutor/present/follow.ts';
-import { type Room, roomIsFull, type SpeakerPosition, type Tally } from '../../tutor/present/room.ts';
+import {
+  type FollowerReport,
+  nameOfSeat,
+  type Room,
+  roomIsFull,
+  type SpeakerPosition,
+  type Tally,
+} from '../../tutor/present/room.ts';
 import type { Remote } from '../../tutor/remote.ts';
-import type { Language } from '../../tutor/text/language.ts';
+import { type Language, textFor } from '../../tutor/text/language.ts';
 import { type PageText, pageText } from '../../tutor/text/page.ts';
 import type { RoomBanner, Verdict } from '../frame/frame.ts';
 import { inlineOf } from '../frame/rich.ts';
@@ -19,12 +27,16 @@ export function followSpeaker(remote: Remote, lessonOf: OpenedLessons['lessonOf'
   let speaker: SpeakerPosition | undefined;
   let isFull = false;
   let reported = '';
+  let opened = '';
   const send = connect<SpeakerPosition>(
     `seat=${seat}`,
     (place) => {
       // The speaker may have come back to this step, or started again.
       if (place.step !== speaker?.step) reported = '';
-      speaker = place;
+      const isNew = place.lesson !== opened;
+      [speaker, opened] = [place, place.lesson];
+      // In an incident everybody goes their own way.
+      if (planOfId(place.lesson)) return void (isNew && remote.open(place.lesson));
       // These waits may end in any order, so each passes on the newest place.
       void loadLazyFiles().then(() => speaker && follower.speakerAt(speaker));
     },
@@ -36,12 +48,20 @@ export function followSpeaker(remote: Remote, lessonOf: OpenedLessons['lessonOf'
   onMessage('catchUp', () => void loadLazyFiles().then(() => follower.catchUp()));
   setInterval(() => {
     const words = pageText[remote.language()];
-    const report = follower.report();
+    const incident = speaker && planOfId(speaker.lesson) && speaker;
+    const report = incident ? incidentReport(remote, incident) : follower.report();
     if (report && JSON.stringify(report) !== reported) send(report);
     reported = JSON.stringify(report);
+    if (incident) return show({ room: { text: textFor(remote.language()).incident.room.you(nameOfSeat(seat)) } });
     show({ room: speaker ? bannerOf(speaker, follower, words) : { text: isFull ? words.roomFull : words.connecting } });
   }, reportEveryMs);
   return follower;
+}
+
+function incidentReport(remote: Remote, { lesson, step }: SpeakerPosition): FollowerReport | undefined {
+  const run = remote.run();
+  if (run?.id !== lesson) return undefined;
+  return { lesson, step, isSolved: run.view(remote.language()).isSolved, found: run.linksFound?.() ?? [] };
 }
 
 function bannerOf({ isOver, step, stepCount }: SpeakerPosition, follower: Follower, words: PageText): RoomBanner {

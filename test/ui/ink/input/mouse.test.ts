@@ -33,8 +33,8 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
   await tap('--replicas=3');
   await tutor.sees('✓ Solved');
   await tap('map ·');
-  await tap('node-3');
-  await tap('2 ');
+  // A narrow scene shortens the names of the nodes.
+  await tap('● 3 ─');
   expect(tutor.session.scene()).toMatchObject({ overlay: 'xray', state: { partId: 'node/node-3' } });
 });
 

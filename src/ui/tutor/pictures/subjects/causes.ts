@@ -56,12 +56,12 @@ export function addCauses(context: PictureContext): void {
   if (note) subject.chains.push([{ ...note, link: undefined }]);
 
   const isInScene = (key: string) => subject.pods.has(key) || subject.visitors.has(key);
-  add(
-    context
-      .all('NetworkPolicy')
-      .map(targetOf)
-      .filter((target) => podsOfPolicy(context, target).some(({ metadata }) => isInScene(podKey(metadata)))),
-  );
+  const policies = context
+    .all('NetworkPolicy')
+    .map(targetOf)
+    .filter((target) => podsOfPolicy(context, target).some(({ metadata }) => isInScene(podKey(metadata))));
+  // Two among many would look like the cause.
+  if (policies.length <= mostOfAKind) add(policies);
 }
 
 /** Adds the last error of each component that has ended, and of a kubelet whose node is not Ready. */

@@ -15,7 +15,11 @@ import { type Words, wordsIn } from '../words.ts';
 
 /** A lesson at one of its steps, as far as its picture depends on it. */
 export interface Focus {
-  readonly lesson: Pick<Lesson, 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
+  /** Drawn instead of the cluster on screen: that of an incident, as the learner found it. */
+  readonly world?: World | undefined;
+  /** The objects of its causes. */
+  readonly blamed?: readonly string[];
+  readonly lesson: Pick<Lesson, 'namespace' | 'goals' | 'mode' | 'picture' | 'requests' | 'track'>;
   /** The learner has not named a suspect yet: show the symptom, and nothing that explains it. */
   readonly isSecret: boolean;
   readonly goals: RunState['goals'];
@@ -29,6 +33,8 @@ export interface PictureContext {
   readonly subject: Subject;
   readonly words: Words;
   readonly isSecret: boolean;
+  /** The namespace in which the learner works, if the lesson names one. */
+  readonly home: string | undefined;
   /** The learner builds what the picture lists: it shows what exists, and what does not exist yet is no fault. */
   readonly isBuilding: boolean;
   readonly goals: readonly Verdict[];
@@ -83,6 +89,7 @@ export function pictureContextOf(world: World, { goals, isSecret, lesson }: Focu
     isBuilding,
     words: wordsIn[language],
     isSecret,
+    home: lesson.namespace,
     drawn: new Set(),
     goals: shown.map(([id, { predicate, and = [] }]): Verdict => {
       const { since, wasOpen = false, detail, reason } = goals[id] ?? {};

@@ -2,9 +2,19 @@
 
 import type { Lesson, Predicate } from '../../../../lessons/lesson.ts';
 import { claimNameOf } from '../../../../sim/k8s/api/pods/pod-claims.ts';
-import type { Card } from '../picture.ts';
+import { type Card, isTrouble } from '../picture.ts';
 import { light, type Subject } from '../subject.ts';
-import { card, good, off, type PictureContext, targetOf, type Verdict, warning } from './context.ts';
+import {
+  broken,
+  card,
+  fullTarget,
+  good,
+  off,
+  type PictureContext,
+  targetOf,
+  type Verdict,
+  warning,
+} from './context.ts';
 import { lightEntries } from './entries.ts';
 import { clusterHosts } from './machines.ts';
 import { groupOf, labelsOf, selects, workloadsIn } from './workloads.ts';
@@ -77,6 +87,16 @@ export function markOpenGoal({ goals, isBuilding, subject, words }: PictureConte
   return true;
 }
 
+/** An object that causes an outage may look well by itself, as a Service with the wrong port does. */
+export function markCause({ subject, words }: PictureContext, target: string): void {
+  const [key, cause] = [fullTarget(target), broken(words.cause)];
+  for (const [index, chain] of subject.chains.entries())
+    subject.chains[index] = chain.map((each) => (each.key === key && !isTrouble(each) ? { ...each, ...cause } : each));
+  const workload = subject.workloads.get(key);
+  if (workload && !isTrouble(workload)) subject.workloads.set(key, { ...workload, ...cause });
+  if (key.startsWith('node/')) light(subject.nodes, key.slice(key.lastIndexOf('/') + 1), cause);
+}
+
 /** The entries that show a goal. */
 function entriesOf(context: PictureContext, track: Lesson['track'], goal: Predicate): string[] {
   switch (goal.kind) {
@@ -128,6 +148,7 @@ function entriesOf(context: PictureContext, track: Lesson['track'], goal: Predic
       return [`node/${goal.host}`];
     case 'answer':
     case 'file':
+    case 'judged':
     case 'process':
     case 'succeeds':
       return [];

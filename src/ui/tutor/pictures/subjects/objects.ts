@@ -47,8 +47,8 @@ const tellingColumns: Readonly<Record<string, string>> = {
 const vitalConditions = /^(Ready|Available|Accepted|Programmed|ScalingActive)$/;
 
 /** Two objects may differ only in their namespace. */
-export function shownName(namespace: string, name: string): string {
-  return namespace === 'default' || namespace.startsWith('kube-') ? name : `${namespace}/${name}`;
+export function shownName({ home }: PictureContext, namespace: string, name: string): string {
+  return namespace === home || namespace === 'default' || namespace.startsWith('kube-') ? name : `${namespace}/${name}`;
 }
 
 /**
@@ -65,7 +65,7 @@ export function objectCard(context: PictureContext, target: string, own: Partial
   const fields = take(context, 'object', isThis);
   const goals = [...fields, ...take(context, 'like', isThis)];
   const mustGo = fields.some(({ predicate }) => predicate.path === 'metadata.name' && predicate.equals === '<none>');
-  const plain = card('tag', shortKinds[kind] ?? kind, shownName(namespace, name), {
+  const plain = card('tag', shortKinds[kind] ?? kind, shownName(context, namespace, name), {
     ...own,
     key: fullTarget(target),
     detail: '',

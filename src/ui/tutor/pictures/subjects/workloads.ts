@@ -131,7 +131,7 @@ export function lightGroup(context: PictureContext, entry: string, group = group
   const isShown = targets.length > 0 || alive.some((pod) => isTrouble(podState(context, pod)));
   return isShown || !isTrouble(ofGoals)
     ? []
-    : [card('note', 'pods', name === '' ? namespace : shownName(namespace, name), ofGoals)];
+    : [card('note', 'pods', name === '' ? namespace : shownName(context, namespace, name), ofGoals)];
 }
 
 function lightWorkload(context: PictureContext, target: string, ofGoals: State): void {

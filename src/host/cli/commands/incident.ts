@@ -1,0 +1,68 @@
+/** `incident`: an outage from a seed, in the tutor, for a room, or as JSON. */
+import { freshSeed, type IncidentPlan, incidentId, seedOfDay } from '../../../lessons/incidents/plan.ts';
+import { unfinishedIncident } from '../../../ui/tutor/lessons/incident-choice.ts';
+import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
+import { progressDirectory } from '../../nodejs/state-folder.ts';
+import { type CommandContext, type CommandRun, complain, exitStatus } from '../command.ts';
+import type { Parsed } from '../flags.ts';
+import { levelAndArea, planFrom } from '../incidents/plan.ts';
+import { listeningFrom } from '../listening.ts';
+import { openTutor, settle } from './tutor.ts';
+
+export const runIncident: CommandRun = async (parsed, context) => {
+  const [isJson, hasRoom] = [parsed.switches.has('json'), parsed.switches.has('room')];
+  const settled = settle(parsed, context);
+  if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
+  const plan = misuseIn(parsed) ?? planOf(parsed, context, !isJson && !hasRoom);
+  if (typeof plan === 'string') return complain(context, plan, exitStatus.usage);
+  const listening = listeningFrom(parsed);
+  if (typeof listening === 'string') return complain(context, listening, exitStatus.usage);
+  const { language, lessonFolders } = settled;
+  if (!isJson && (!settled.hasTerminal || (hasRoom && settled.isPlain))) {
+    const instead = hasRoom
+      ? '--room needs a full-screen terminal'
+      : 'incident needs a terminal; --json prints it instead';
+    return complain(context, `${instead}.`, exitStatus.usage);
+  }
+  const waiting = textFor(language).incident.preparing;
+  if (!isJson && !hasRoom)
+    return openTutor(settled, context, { lessonId: incidentId(plan), first: () => ['', ` ${waiting}`] });
+
+  const [{ openCatalogue }, { drawIncident }] = await Promise.all([
+    import('../../../lessons/incidents/catalogue.ts'),
+    import('../../../lessons/incidents/prove.ts'),
+  ]);
+  const { files } = context.platform;
+  const catalogue = openCatalogue(files, lessonFolders);
+  if (hasRoom) context.stdout.write(`${waiting}\n`);
+  const { incident } = await drawIncident(catalogue, plan, files);
+  if (hasRoom)
+    return (await import('../incidents/room.ts')).hostIncident(incident, catalogue, listening, settled, context);
+  const { describeIncident } = await import('../incidents/json.ts');
+  context.stdout.write(`${JSON.stringify(await describeIncident(incident, settled, files), undefined, 2)}\n`);
+  return exitStatus.good;
+};
+
+function misuseIn({ switches, values }: Parsed): string | undefined {
+  if (switches.has('today') && values.has('seed')) return '--today chooses the seed: leave out that or --seed.';
+  if (switches.has('room') && switches.has('json')) return '--json opens no room: leave out that or --room.';
+  const isListening = values.has('host') || values.has('port');
+  return isListening && !switches.has('room') ? '--host and --port are those of a room: add --room.' : undefined;
+}
+
+/** @param mayContinue  without a seed, the learner's unfinished incident comes first */
+function planOf(
+  parsed: Parsed,
+  { environment, platform }: CommandContext,
+  mayContinue: boolean,
+): IncidentPlan | string {
+  if (parsed.values.has('seed')) return planFrom(parsed, 'seed');
+  const kind = levelAndArea(parsed);
+  if (typeof kind === 'string') return kind;
+  if (parsed.switches.has('today')) return { ...kind, seed: seedOfDay(Date.now()) };
+  const fresh = { ...kind, seed: freshSeed(Date.now()) };
+  if (!mayContinue) return fresh;
+  const { progress } = loadProgress(platform.files, progressPath(progressDirectory(environment)), { putAside: false });
+  return unfinishedIncident(progress, parsed.values.has('level') ? kind : { area: kind.area }) ?? fresh;
+}

@@ -1,0 +1,26 @@
+/** The output of `incident --json`. docs/FORMATS.md promises its fields. */
+import { solutionOf } from '../../../lessons/incidents/draft.ts';
+import type { Incident } from '../../../lessons/incidents/incident.ts';
+import { ticketOf } from '../../../lessons/incidents/lesson-of.ts';
+import type { LessonLanguage } from '../../../lessons/lesson.ts';
+import { openLessons } from '../../../lessons/open-lessons.ts';
+import type { Files } from '../../../platform/files.ts';
+
+interface Reader {
+  readonly language: LessonLanguage;
+  readonly lessonFolders: readonly string[];
+}
+
+export async function describeIncident(incident: Incident, { language, lessonFolders }: Reader, files: Files) {
+  const { heads } = await openLessons(files, lessonFolders);
+  const skillsOf = (lesson: string) => heads.find(({ id }) => id === lesson)?.certs ?? [];
+  return {
+    seed: incident.plan.seed,
+    level: incident.plan.level,
+    system: incident.system.id,
+    ticket: ticketOf(incident, language),
+    symptom: incident.symptom.kind,
+    causes: incident.causes.map(({ id, area, lesson }) => ({ id, area, lesson, skills: skillsOf(lesson) })),
+    solution: solutionOf(incident),
+  };
+}

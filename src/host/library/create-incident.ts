@@ -1,0 +1,34 @@
+/** Reads the options of `createIncident`, and draws the incident. */
+import { ALL_AIDS, without } from '../../lessons/incidents/aids.ts';
+import { openCatalogue } from '../../lessons/incidents/catalogue.ts';
+import { solutionOf } from '../../lessons/incidents/draft.ts';
+import { ticketOf } from '../../lessons/incidents/lesson-of.ts';
+import { AREAS, MAX_LEVEL } from '../../lessons/incidents/plan.ts';
+import { drawIncident } from '../../lessons/incidents/prove.ts';
+import { createReferee } from '../../lessons/incidents/verdict.ts';
+import { nodeFiles } from '../nodejs/files.ts';
+import type { Incident, IncidentOptions } from './api.ts';
+import { checkOptions, shown } from './arguments.ts';
+import { clusterOf } from './cluster.ts';
+import { sparePortOpened } from './ports.ts';
+
+export async function drawnIncident(options: IncidentOptions = {}): Promise<Incident> {
+  checkOptions('createIncident', options, ['seed', 'level', 'area', 'lang'], '{ seed: 7, level: 2 }');
+  const { seed = 1, level = 1, area, lang = 'en' } = options;
+  const refuse = (name: string, wanted: string, given: unknown) =>
+    new Error(`createIncident: ${name} must be ${wanted}, not ${shown(given)}.`);
+  if (!Number.isSafeInteger(seed) || seed < 0) throw refuse('seed', 'a whole number', seed);
+  if (!Number.isInteger(level) || level < 1 || level > MAX_LEVEL) throw refuse('level', '1, 2 or 3', level);
+  if (area !== undefined && !AREAS.includes(area)) throw refuse('area', `one of ${AREAS.join(', ')}`, area);
+  if (lang !== 'en' && lang !== 'es') throw refuse('lang', "'en' or 'es'", lang);
+  const { incident, world } = await drawIncident(openCatalogue(nodeFiles), { seed, level, area }, nodeFiles);
+  const referee = createReferee(incident, world.now);
+  const cluster = clusterOf(world, undefined, { replacements: without(ALL_AIDS), onRun: referee.count });
+  await sparePortOpened();
+  return {
+    cluster,
+    ticket: ticketOf(incident, lang),
+    solution: solutionOf(incident),
+    judge: () => referee.verdict(world),
+  };
+}

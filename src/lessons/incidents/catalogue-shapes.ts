@@ -1,0 +1,121 @@
+/** The fields of the files in `systems/` and `causes/`. docs/INCIDENTS.md describes them for authors. */
+import {
+  choice,
+  fields,
+  flag,
+  list,
+  mapped,
+  named,
+  number,
+  optional,
+  type Shape,
+  seconds,
+  text,
+} from '../schema/shape.ts';
+import type { YamlPosition } from '../schema/yaml-position.ts';
+import type { Catalogue, System } from './incident.ts';
+import { AREAS } from './plan.ts';
+
+const languages = { en: text('In English'), es: text('In Spanish') };
+const texts = (description: string, least = 0) => list(description, text('A text'), least);
+
+const oneOrMore: Shape<string[]> = {
+  schema: { description: 'A value, or a list from which one is drawn' },
+  isOptional: false,
+  read: (place) => (Array.isArray(place.value) ? texts('Values', 1).read(place) : [text('A value').read(place)]),
+};
+
+const anything: Shape<unknown> = { schema: {}, isOptional: false, read: ({ value }) => value ?? {} };
+
+const valuesOf = <T>(shape: Shape<Record<string, T>>) => mapped(shape, (read) => Object.values(read));
+const withIds = <T>(shape: Shape<Record<string, T>>) =>
+  mapped(shape, (read) => Object.entries(read).map(([id, entry]) => ({ id, ...entry })));
+
+const journey = fields('Something that visitors do', {
+  ...languages,
+  path: text('The path of its request'),
+  send: text('A form to post', ''),
+  says: text('Text of a right answer'),
+  isOldData: flag('That text was stored before the incident', false),
+});
+
+const fence = mapped(
+  fields('What must be refused', {
+    ...languages,
+    path: text('A path that visitors must not open', ''),
+    pods: text('Labels of the pods to which the role door must not connect', ''),
+    port: number('Their port', 0, 65_535, 0),
+  }),
+  (read, place) => {
+    if ((read.path === '') === (read.pods === '' || read.port === 0))
+      place.complain('needs either path, or pods and port');
+    return read;
+  },
+);
+
+const systemShape = fields('A healthy system', {
+  title: fields('Its name within a sentence', languages),
+  about: fields('The way of a request', languages),
+  namespace: text('Its namespace'),
+  host: text('The name that visitors ask for'),
+  cluster: text('As in a lesson'),
+  roles: named('The values of the placeholders of causes', oneOrMore),
+  released: texts('The Deployments that a release restarts', 1),
+  picture: texts('As in a lesson'),
+  journeys: valuesOf(named('What visitors do', journey)),
+  fences: valuesOf(named('What must be refused', fence)),
+  manifests: text('Its objects'),
+  before: text('A script that runs before the manifests', ''),
+  after: text('A script that runs when their pods are Ready', ''),
+});
+
+/** A system is reached through the Service of its role `door`. */
+const REQUIRED_ROLES = ['door', 'doorNamespace'];
+
+export function readSystem(root: YamlPosition, id: string): System {
+  const system = systemShape.read(root);
+  for (const role of REQUIRED_ROLES) if (!system.roles[role]) root.at('roles').at(role).complain('is missing');
+  if (!system.journeys.some(({ send }) => send === '')) root.at('journeys').complain('needs one without send');
+  return { id, ...system };
+}
+
+const entry = {
+  needs: texts('Roles that a system must have, besides those that the placeholders name'),
+  draw: named('Placeholders of its own', oneOrMore),
+  log: fields('Its line in the change log', languages),
+};
+
+const cause = fields('A cause', {
+  ...entry,
+  ...languages,
+  lesson: text('The id of the lesson that explains it'),
+  weight: number('How many lots it has in the draw', 1, 10, 1),
+  subject: text('The object or node that is wrong: Service/<namespace>/<app>'),
+  breaks: text('A script that causes it'),
+  wait: seconds('How long the cluster runs afterwards', 5),
+  stopsApi: flag('Nothing can be changed through the API afterwards', false),
+  look: text('A command that shows it'),
+  shows: text('What that command prints only while the cause is there'),
+  cure: texts('The commands that cure it', 1),
+});
+
+const innocent = fields('A harmless change', {
+  ...entry,
+  run: text('A script that makes it'),
+  stays: fields('What a repair must keep', { target: text('An object'), has: anything }),
+});
+
+const entriesShape = fields('Causes of one area, and harmless changes', {
+  area: optional(choice('The area of the causes', AREAS)),
+  causes: withIds(named('By id', cause)),
+  innocent: withIds(named('By id', innocent)),
+});
+
+export function readEntries(root: YamlPosition): Omit<Catalogue, 'systems'> {
+  const { area, causes, innocent } = entriesShape.read(root);
+  if (area === undefined && causes.length > 0) root.at('area').complain('is missing');
+  return {
+    causes: causes.map(({ wait, ...rest }) => ({ ...rest, area: area ?? AREAS[0], waitSeconds: wait })),
+    innocent,
+  };
+}

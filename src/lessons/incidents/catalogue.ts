@@ -1,0 +1,70 @@
+/** Loads the systems and causes: the built-in ones, and those in the folders `systems` and `causes` of packs. */
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import { joinPath } from '../../platform/path.ts';
+import { formatSchemaError, readText } from '../load.ts';
+import { readYaml, type SchemaError, type YamlPosition } from '../schema/yaml-position.ts';
+import { readBuildOutput } from '../start/build-output.ts';
+import { readEntries, readSystem } from './catalogue-shapes.ts';
+import { lackedRoles } from './draft.ts';
+import type { Catalogue, Entry } from './incident.ts';
+
+export const CATALOGUE_ASSET = 'incidents.json';
+
+const FAILED_STATUS = 1;
+const empty: Catalogue = { systems: [], causes: [], innocent: [] };
+
+/** @throws InputError with the first error in a pack */
+export function openCatalogue(files: Files, packs: readonly string[] = []): Catalogue {
+  const complaints: SchemaError[] = [];
+  const catalogue = loadCatalogue(files, packs, complaints);
+  const [first] = complaints;
+  if (first !== undefined) throw new InputError(formatSchemaError(first), FAILED_STATUS);
+  return catalogue;
+}
+
+/** Files with errors are left out. An entry of a pack replaces a built-in one with its id. */
+export function loadCatalogue(files: Files, packs: readonly string[], complaints: SchemaError[]): Catalogue {
+  const { lessonSources } = files;
+  const built = lessonSources === undefined ? (readBuildOutput(files, CATALOGUE_ASSET) as Catalogue) : undefined;
+  const roots = [...(lessonSources === undefined ? [] : [lessonSources]), ...packs];
+  let { systems, causes, innocent } = built ?? empty;
+  const readAll = <T>(folder: string, read: (root: YamlPosition, id: string) => T): T[] =>
+    roots.flatMap((root) => readFolder(files, joinPath(root, folder), complaints, read));
+  systems = byId([...systems, ...readAll('systems', readSystem)]);
+  const checkRoles = (place: YamlPosition, entry: Entry) => {
+    const [lacked = []] = systems.map((system) => lackedRoles(system, entry)).sort((a, b) => a.length - b.length);
+    if (lacked.length > 0) place.at(entry.id).complain(`fits no system; the nearest lacks the role ${lacked[0]}`);
+  };
+  const added = readAll('causes', (root) => {
+    const entries = readEntries(root);
+    for (const field of ['causes', 'innocent'] as const)
+      for (const entry of entries[field]) checkRoles(root.at(field), entry);
+    return entries;
+  });
+  causes = byId([...causes, ...added.flatMap((each) => each.causes)]);
+  innocent = byId([...innocent, ...added.flatMap((each) => each.innocent)]);
+  return { systems, causes, innocent };
+}
+
+function readFolder<T>(
+  files: Files,
+  folder: string,
+  complaints: SchemaError[],
+  read: (root: YamlPosition, id: string) => T,
+): T[] {
+  const names = (files.list(folder) ?? []).filter((name) => /^[^.].*\.ya?ml$/.test(name));
+  // A pack may have a lesson of this name.
+  if (names.includes('lesson.yaml')) return [];
+  return names.flatMap((name) => {
+    const [path, before] = [joinPath(folder, name), complaints.length];
+    const text = readText(files, path, complaints);
+    const root = text === undefined ? undefined : readYaml(path, text, complaints);
+    const value = root && read(root, name.replace(/\.ya?ml$/, ''));
+    return value === undefined || complaints.length > before ? [] : [value];
+  });
+}
+
+function byId<T extends { readonly id: string }>(items: readonly T[]): T[] {
+  return [...new Map(items.map((item) => [item.id, item])).values()];
+}

@@ -1,0 +1,134 @@
+/** Draws a system, causes and harmless changes from a seed, and puts them in the order of a story. No cluster runs here. */
+
+import { hashText } from '../../sim/kernel/hash.ts';
+import { nextInt, type RandomStream, randomStream } from '../../sim/kernel/random.ts';
+import { PLACEHOLDER } from '../exam/values.ts';
+import { shuffle } from '../shuffle.ts';
+import type { Catalogue, Cause, Change, Choices, Draft, Entry, InnocentChange, System } from './incident.ts';
+import { type Area, type IncidentPlan, incidentId } from './plan.ts';
+import { inBoth } from './words.ts';
+
+/** `k` at the start of a command is kubectl in the system's namespace. */
+const K = /(^|[\n|;]\s*)k /g;
+
+/** Cures of these areas come first, because the others may need the control plane and the nodes. */
+const CURED_FIRST: readonly Area[] = ['control-plane', 'nodes'];
+const INNOCENT_WAIT_SECONDS = 5;
+const RELEASE_WAIT_SECONDS = 30;
+
+function rolesOf({ roles, namespace, host }: System): Choices {
+  return { ...roles, namespace: [namespace], host: [host] };
+}
+
+/** An entry fits a system that lacks none. */
+export function lackedRoles(system: System, entry: Entry): string[] {
+  const known = { ...rolesOf(system), ...entry.draw };
+  const named = [...JSON.stringify(entry).matchAll(PLACEHOLDER)].map(([, name = '']) => name);
+  return [...entry.needs, ...named].filter((name) => !Object.hasOwn(known, name));
+}
+
+const fits = (system: System, entry: Entry) => lackedRoles(system, entry).length === 0;
+
+function pick<T>(items: readonly T[], random: RandomStream): T | undefined {
+  return items[nextInt(random, 0, items.length)];
+}
+
+/** Replaces the placeholders in all of its texts. */
+function filled<T extends Entry>(entry: T, system: System, random: RandomStream): T {
+  const choices = Object.entries({ ...rolesOf(system), ...entry.draw });
+  const values = new Map(choices.map(([name, among]) => [name, pick(among, random) ?? '']));
+  const fill = (_: string, name: string) => JSON.stringify(values.get(name) ?? '').slice(1, -1);
+  return JSON.parse(JSON.stringify(entry).replace(PLACEHOLDER, fill));
+}
+
+function withKubectl(script: string, { namespace }: System): string {
+  return script.replace(K, `$1kubectl -n ${namespace} `);
+}
+
+function drawnCause(cause: Cause, system: System, random: RandomStream): Cause {
+  const { breaks, look, cure, ...rest } = filled(cause, system, random);
+  const whole = (script: string) => withKubectl(script, system);
+  return { ...rest, breaks: whole(breaks), look: whole(look), cure: cure.map(whole) };
+}
+
+/** @param attempt  from 0. @returns undefined if the catalogue has no cause for this plan */
+export function draftOf(catalogue: Catalogue, plan: IncidentPlan, attempt: number): Draft | undefined {
+  const random = randomStream(plan.seed, `${incidentId(plan)} ${attempt}`);
+  const wanted = catalogue.causes.filter(({ area }) => area === (plan.area ?? area));
+  const usable = catalogue.systems.filter((system) => wanted.some((cause) => fits(system, cause)));
+  const system = pick(usable, random);
+  if (system === undefined) return undefined;
+  const lotsOf = (cause: Cause) => Array.from({ length: fits(system, cause) ? cause.weight : 0 }, () => cause);
+  const candidates = new Set(shuffle(wanted.flatMap(lotsOf), random));
+  const causes: Cause[] = [];
+  for (const candidate of candidates) {
+    if (causes.length === plan.level) break;
+    const cause = drawnCause(candidate, system, random);
+    // Two changes to one object may undo each other.
+    const clashes = (other: Cause) => other.subject === cause.subject || (other.stopsApi && cause.stopsApi);
+    if (!causes.some(clashes)) causes.push(cause);
+  }
+  const harmless = shuffle(catalogue.innocent, random).filter((change) => fits(system, change));
+  const innocent = harmless.slice(0, plan.level === 1 ? 2 : 3).map((change) => filled(change, system, random));
+  return storyOf(system, causes, innocent, random);
+}
+
+/** One cause without other changes. Successive seeds take turns among the systems that it fits. */
+export function draftOfCause({ systems }: Catalogue, cause: Cause, seed: number): Draft | undefined {
+  const usable = systems.filter((system) => fits(system, cause));
+  const system = usable[(hashText(cause.id) + seed) % usable.length];
+  const random = randomStream(seed, cause.id);
+  return system && storyOf(system, [drawnCause(cause, system, random)], [], random);
+}
+
+/** What one of a draft's causes does without the others. */
+export function aloneIn({ system }: Draft, cause: Cause): Draft {
+  return storyOf(system, [cause], [], randomStream(1, cause.id));
+}
+
+export function releaseCommand({ namespace, released }: System): string {
+  return `kubectl -n ${namespace} rollout restart deployment ${released.join(' ')}`;
+}
+
+/** A release follows the changes, because many of them harm only new pods. */
+function storyOf(
+  system: System,
+  causes: readonly Cause[],
+  innocent: readonly InnocentChange[],
+  random: RandomStream,
+): Draft {
+  const change = (script: string, log: Change['log'], waitSeconds: number): Change => ({
+    ...{ script, log, waitSeconds },
+    minutesBefore: nextInt(random, 2, 8),
+  });
+  const ofCause = ({ breaks, log, waitSeconds }: Cause) => change(breaks, log, waitSeconds);
+  const before = [
+    ...causes.filter(({ stopsApi }) => !stopsApi).map(ofCause),
+    ...innocent.map(({ run, log }) => change(withKubectl(run, system), log, INNOCENT_WAIT_SECONDS)),
+  ];
+  const releaseLog = inBoth((words) => words.released(system.released.join(', ')));
+  const rank = ({ area, stopsApi }: Cause) => (stopsApi ? -1 : [...CURED_FIRST, area].indexOf(area));
+  return {
+    system,
+    causes: causes.toSorted((a, b) => rank(a) - rank(b)),
+    innocent,
+    changes: [
+      ...shuffle(before, random),
+      change(releaseCommand(system), releaseLog, RELEASE_WAIT_SECONDS),
+      ...causes.filter(({ stopsApi }) => stopsApi).map(ofCause),
+    ],
+  };
+}
+
+const WAIT_FOR_API = 'until kubectl get --raw /readyz >/dev/null 2>&1; do sleep 5; done';
+
+/** The commands that cure all causes, as a learner types them. */
+export function solutionOf({ causes }: Draft): string[] {
+  const lines = causes.flatMap(({ cure, stopsApi }) => [...cure, ...(stopsApi ? [WAIT_FOR_API] : [])]);
+  // kubectl refuses a second restart within a second.
+  const isRestart = (line: string) => line.includes(' rollout restart ');
+  const isCovered = (line: string, index: number) =>
+    lines.some((other, at) => isRestart(other) && line.startsWith(other) && (line !== other || at > index));
+  const kept = lines.filter((line, index) => !isRestart(line) || !isCovered(line, index));
+  return [...kept.filter((line) => !isRestart(line)), ...kept.filter(isRestart)];
+}

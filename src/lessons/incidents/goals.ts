@@ -1,0 +1,70 @@
+/** The judge's checks as the goals of a lesson or of an exam task. */
+import { isChange, type LoggedInput, type World } from '../../sim/cluster/world.ts';
+import { SECOND } from '../../sim/lib/units.ts';
+import type { Goal, Predicate } from '../lesson.ts';
+import type { Draft } from './incident.ts';
+import { type Failure, judgeChanges, judgeFences, judgeLastRelease, judgeNextRelease, judgeVisitors } from './judge.ts';
+import { mainJourney, urlOf } from './system-world.ts';
+import { inBoth } from './words.ts';
+
+const noDetail = inBoth(() => '');
+const FIRST_RETRY_US = 10 * SECOND;
+const LAST_RETRY_US = 160 * SECOND;
+
+export function goalsOf(draft: Draft): Record<'served' | 'release' | 'intact', Goal> {
+  const journey = mainJourney(draft.system);
+  const nextRelease = rememberedRelease(draft);
+  return {
+    served: {
+      // The scene draws the visitor of this request.
+      predicate: { kind: 'reach', from: 'laptop', to: urlOf(draft.system, journey), status: 200 },
+      and: [judged((world) => judgeVisitors(world, draft))],
+      stableForSeconds: 5,
+    },
+    release: {
+      predicate: judged(async (world) => {
+        const last = await judgeLastRelease(world, draft);
+        // A release could hide or cure what visitors see now.
+        if (last || (await judgeVisitors(world, draft))) return last ?? { check: 'release', detail: noDetail };
+        return nextRelease(world);
+      }),
+      stableForSeconds: 0,
+    },
+    intact: {
+      predicate: judged(async (world) => judgeChanges(world, draft) ?? (await judgeFences(world, draft))),
+      stableForSeconds: 0,
+    },
+  };
+}
+
+function judged(find: (world: World) => Promise<Failure | undefined>): Predicate {
+  return {
+    kind: 'judged',
+    async judge(world) {
+      const failure = await find(world);
+      return { met: failure === undefined, detail: failure?.detail ?? noDetail };
+    },
+  };
+}
+
+interface Trial {
+  readonly change: LoggedInput | undefined;
+  readonly atUs: number;
+  readonly retryUs: number;
+  readonly failure: Failure | undefined;
+}
+
+/** Goals are checked every second. A release is tried again only after a change, or, if it failed, after ever longer pauses. */
+function rememberedRelease(draft: Draft): (world: World) => Promise<Failure | undefined> {
+  const trials = new WeakMap<World, Trial>();
+  return async (world) => {
+    const [change, atUs] = [world.inputs.findLast(({ input }) => isChange(input)), world.now];
+    const known = trials.get(world);
+    const last = known && known.change === change && known.atUs <= atUs ? known : undefined;
+    if (last && (last.failure === undefined || atUs < last.atUs + last.retryUs)) return last.failure;
+    const failure = await judgeNextRelease(world, draft);
+    const retryUs = last ? Math.min(2 * last.retryUs, LAST_RETRY_US) : FIRST_RETRY_US;
+    trials.set(world, { change, atUs, retryUs, failure });
+    return failure;
+  };
+}

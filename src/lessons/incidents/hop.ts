@@ -1,0 +1,65 @@
+/** Finds where a symptom begins, from the recorded way of a failed request or from the pods of the release. */
+
+import { isTrue, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { failedCallOf, isBroken, type Place, type Way, waysOf } from '../../sim/cluster/observe/requests/ways.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import type { ObjectMeta } from '../../sim/k8s/api/types.ts';
+import type { Hop, Journey, Symptom, System } from './incident.ts';
+import { hangingDeployment, podsOf } from './visit.ts';
+
+/** Hints begin with the API, without which little can be read, and end with what visitors do not notice. */
+const DEPTH = { api: -1, pods: 10, fence: 11 };
+
+/** @param world  in which `symptomIn` has just found this symptom */
+export function hopOf(world: World, system: System, { kind, of, journey }: Symptom & { journey?: Journey }): Hop {
+  if (journey !== undefined) return hopOfRequest(world, system, journey);
+  if (kind === 'open' && of) return { kind: 'fence', fence: of, at: '', depth: DEPTH.fence };
+  if (kind === 'kubectl') return { kind: 'api', at: '', depth: DEPTH.api };
+  const at = hangingDeployment(world, system) ?? '';
+  const own = podsOf(world, system.namespace).filter(({ metadata }) => metadata.name.startsWith(`${at}-`));
+  const unready = own.filter((pod) => !isTrue(pod, 'Ready'));
+  const state = unready.length === 0 ? 'missing' : unready.some(({ spec }) => !spec.nodeName) ? 'pending' : 'unready';
+  return { kind: 'pods', state, at, depth: DEPTH.pods };
+}
+
+function hopOfRequest(world: World, system: System, { path, send }: Journey): Hop {
+  const ways = waysOf(world.kernel.state).filter(
+    ({ asked, from }) =>
+      !from.pod && 'path' in asked && asked.path === path && (asked.method === 'POST') === (send !== ''),
+  );
+  const broken = ways.findLast(isBroken);
+  const nameOf = (place: Place | undefined) => workloadOf(world, place?.pod);
+  if (broken === undefined) {
+    // The answers are wrong, not missing. They come from a stranger, or else from the end of the way.
+    const ends = ways.map((way) => wayDown(way, ({ calls }) => calls.at(-1)));
+    const known = Object.values(system.roles).flat();
+    const own = ends.find((calls) => !known.includes(nameOf(calls.at(-1)?.server))) ?? ends.at(-1) ?? [];
+    return { kind: 'content', at: nameOf(own.at(-1)?.server), depth: own.length };
+  }
+  const calls = wayDown(broken, failedCallOf);
+  const { answer, from, ip, name, port, server } = calls.at(-1) ?? broken;
+  const error = name?.failure ? name.failure.code || 'DNS timeout' : shortError(answer?.error);
+  if (server && answer?.isFromServer) return { kind: 'answer', at: nameOf(server), error, depth: calls.length };
+  const called = podsOf(world, system.namespace).find(({ status }) => status?.podIP === ip)?.metadata;
+  const to = [name?.name.split('.')[0] ?? (called ? workloadOf(world, called) : ip), ...(port > 0 ? [port] : [])].join(
+    ':',
+  );
+  return { kind: 'call', at: nameOf(from), to: from.pod ? to : '', error, depth: calls.length - 1 };
+}
+
+function wayDown(way: Way, next: (way: Way) => Way | undefined): Way[] {
+  const call = next(way);
+  return [way, ...(call ? wayDown(call, next) : [])];
+}
+
+/** `dial tcp 10.0.0.1:80: connect: connection refused` → `connection refused` */
+function shortError(error = 'timeout'): string {
+  if (/time(d )?out|deadline|hung up|closed/.test(error)) return 'timeout';
+  return error.replace(/^dial .*: /, '').replace(/\.$/, '');
+}
+
+function workloadOf({ kernel: { state } }: World, pod: Pick<ObjectMeta, 'name' | 'namespace'> | undefined): string {
+  const { namespace, name = '' } = pod ?? {};
+  const workloads = ['deployments', 'statefulsets'].flatMap((kind) => objectsOf(state, kind, namespace));
+  return workloads.find(({ metadata }) => name.startsWith(`${metadata.name}-`))?.metadata.name ?? name;
+}

@@ -1,0 +1,134 @@
+/** Data types of incidents: the catalogue, a draft that is drawn from it, and the proved incident. All of them are plain data. */
+import type { LocalizedText } from '../goals/findings.ts';
+import type { Area, IncidentPlan } from './plan.ts';
+
+export interface Catalogue {
+  readonly systems: readonly System[];
+  readonly causes: readonly Cause[];
+  readonly innocent: readonly InnocentChange[];
+}
+
+/** Values of placeholders, by name. One of each list is drawn. */
+export type Choices = Readonly<Record<string, readonly string[]>>;
+
+/** A healthy application with its cluster. */
+export interface System {
+  readonly id: string;
+  readonly title: LocalizedText;
+  /** Markdown. */
+  readonly about: LocalizedText;
+  readonly namespace: string;
+  readonly host: string;
+  readonly cluster: string;
+  readonly roles: Choices;
+  /** The Deployments that a release restarts. */
+  readonly released: readonly string[];
+  readonly picture: readonly string[];
+  readonly journeys: readonly Journey[];
+  readonly fences: readonly Fence[];
+  readonly manifests: string;
+  /** Scripts that run before and after the manifests. */
+  readonly before: string;
+  readonly after: string;
+}
+
+/** Something that visitors do. */
+export interface Journey extends LocalizedText {
+  readonly path: string;
+  /** A form to post; '' for a GET. */
+  readonly send: string;
+  /** Text of a right answer. */
+  readonly says: string;
+  /** That text was stored before the incident. */
+  readonly isOldData: boolean;
+}
+
+/** What must be refused: a visitor's request for `path`, or else a connection from the role `door` to these pods. */
+export interface Fence extends LocalizedText {
+  readonly path: string;
+  readonly pods: string;
+  readonly port: number;
+}
+
+/** An entry of the catalogue. Its texts have placeholders, such as `<app>`, until it is drawn. */
+export interface Entry {
+  readonly id: string;
+  /** Roles that a system must have, besides those that the placeholders name. */
+  readonly needs: readonly string[];
+  readonly draw: Choices;
+  /** Its line in the change log. */
+  readonly log: LocalizedText;
+}
+
+/** Its own sentences say what was wrong, in Markdown. */
+export interface Cause extends Entry, LocalizedText {
+  readonly area: Area;
+  readonly lesson: string;
+  /** Causes with a rare symptom are drawn more often. */
+  readonly weight: number;
+  /** `Service/shop/api`, `Node/node-1` */
+  readonly subject: string;
+  readonly breaks: string;
+  readonly waitSeconds: number;
+  /** Nothing can be changed through the API after it, so it comes last and is cured first. */
+  readonly stopsApi: boolean;
+  /** A command that prints `shows` as long as the cause is there. */
+  readonly look: string;
+  readonly shows: string;
+  readonly cure: readonly string[];
+}
+
+export interface InnocentChange extends Entry {
+  readonly run: string;
+  /** The object, and the part of it that a repair must keep. */
+  readonly stays: { readonly target: string; readonly has: unknown };
+}
+
+/** One change in the story. */
+export interface Change {
+  readonly script: string;
+  readonly log: LocalizedText;
+  readonly minutesBefore: number;
+  readonly waitSeconds: number;
+}
+
+export interface Draft {
+  readonly system: System;
+  /** In the order of their cures. */
+  readonly causes: readonly Cause[];
+  readonly innocent: readonly InnocentChange[];
+  readonly changes: readonly Change[];
+}
+
+export type VisitorsSymptom = 'no-answer' | 'refused' | 'not-found' | 'gateway' | 'error' | 'wrong-page' | 'data';
+
+export interface Symptom {
+  readonly kind: VisitorsSymptom | 'sometimes' | 'write' | 'open' | 'kubectl' | 'release';
+  /** The first journey that fails, or the fence that is open. */
+  readonly of?: LocalizedText | undefined;
+  /** A journey that works although that one fails. */
+  readonly works?: LocalizedText | undefined;
+  readonly status?: number | undefined;
+}
+
+/** Where the trouble shows first. `at` is the name of a workload; '' for the visitor. */
+export type Hop = { readonly at: string; readonly depth: number } & (
+  | { readonly kind: 'call'; readonly to: string; readonly error: string }
+  | { readonly kind: 'answer'; readonly error: string }
+  | { readonly kind: 'content' }
+  | { readonly kind: 'pods'; readonly state: 'missing' | 'pending' | 'unready' }
+  | { readonly kind: 'api' }
+  | { readonly kind: 'fence'; readonly fence: LocalizedText }
+);
+
+/** A draft that has passed the proof, with what the proof has seen. Unfinished incidents are saved with it, so its fields keep their names. */
+export interface Incident extends Draft {
+  readonly plan: IncidentPlan;
+  readonly symptom: Symptom;
+  /** For each cause, where it shows when it is alone. */
+  readonly hops: readonly Hop[];
+  /** With the times of the cluster's clock. */
+  readonly changeLog: readonly LocalizedText[];
+  /** What the cures change; see `touchedBy`. */
+  readonly touched: readonly string[];
+}

@@ -1,0 +1,112 @@
+/** An incident as a lesson, so that the tutor, the page, undo and saving come with it. Its hints and its debrief follow the learner's trail. */
+import type { Hint, Lesson, LessonLanguage, LessonText } from '../lesson.ts';
+import { solutionOf } from './draft.ts';
+import { goalsOf } from './goals.ts';
+import type { Hop, Incident } from './incident.ts';
+import { incidentId } from './plan.ts';
+import { code, objectOf, postMortemOf } from './post-mortem.ts';
+import { healthyWorld } from './system-world.ts';
+import { inRequestOrder, partsOfSubject, type Trail } from './trail.ts';
+import { incidentWords } from './words.ts';
+
+const MINUTES_PER_CAUSE = 8;
+
+/** All that somebody on call is told, as plain text. */
+export function ticketOf({ changeLog, plan, symptom, system }: Incident, language: LessonLanguage): string {
+  const words = incidentWords[language];
+  const paragraphs = [
+    words.ticket(symptom, system),
+    words.where(system),
+    [`${words.recentChanges}:`, ...changeLog.map((entry) => `  ${entry[language]}`)].join('\n'),
+    [words.task(plan.level), ...Object.values(words.goals).map((goal) => `- ${goal}`)].join('\n'),
+  ];
+  return paragraphs.join('\n\n').replaceAll('`', '');
+}
+
+export function lessonOfIncident(incident: Incident): Lesson {
+  const { plan, system, changeLog, causes } = incident;
+  const way = ['laptop', ...system.picture];
+  const goals = goalsOf(incident);
+  const step = { show: ['cluster', 'shell'], goals: [], creates: [] };
+  const none = { commands: [], terms: [] };
+  return {
+    ...{ id: incidentId(plan), track: 'incidents', mode: 'incident', level: plan.level, folder: '' },
+    ...{ prerequisites: [], concepts: [], certs: [], sources: [], teaches: none, needs: none },
+    ...{ changeLog, goals, forbid: [], weak: [], decoys: [], solutions: [solutionOf(incident)] },
+    minutes: MINUTES_PER_CAUSE * causes.length,
+    // The cluster comes from the proof. This tells a saved lesson whether its system has changed.
+    world: healthyWorld(system),
+    picture: way,
+    namespace: system.namespace,
+    requests: 'laptop',
+    steps: [
+      { ...step, id: 'ticket' },
+      { ...step, id: 'repair', goals: Object.keys(goals) },
+      { ...step, id: 'post-mortem', picture: chainOf(incident) },
+    ],
+    presenter: { notes: false, checkpoints: [] },
+    ...wordsAfter(incident, undefined),
+  };
+}
+
+/** The entries of the scene from the visitor to where the trouble shows, and the objects of the causes. */
+function chainOf({ system, hops, causes }: Incident): string[] {
+  const toHop = (hop: Hop): readonly string[] => {
+    if (hop.kind === 'api') return ['control-plane'];
+    if (hop.kind === 'pods') return [`deployment/${system.namespace}/${hop.at}`];
+    if (hop.kind === 'fence') return [];
+    const last = `/${hop.kind === 'call' ? hop.to.replace(/:\d+$/, '') : hop.at}`;
+    const end = system.picture.findLastIndex((entry) => entry.endsWith(last));
+    return system.picture.slice(0, 1 + Math.max(end, 1));
+  };
+  // Without the API, a component's pod is missing whatever the cause.
+  const drawable = causes.filter(({ stopsApi }) => !stopsApi);
+  const subjects = drawable.map(({ subject }) => subject.replace(/^\w+/, (kind) => kind.toLowerCase()));
+  return [...new Set(['laptop', ...system.picture.slice(0, 2), ...hops.flatMap(toHop), ...subjects])];
+}
+
+/** The parts of the lesson that change while it is played. */
+export function wordsAfter(incident: Incident, trail: Trail | undefined): Pick<Lesson, 'hints' | 'texts'> {
+  const gone = trail?.gone ?? [];
+  const texts = { en: textOf(incident, trail, 'en'), es: textOf(incident, trail, 'es') };
+  const left = inRequestOrder(incident).filter(({ cause }) => !gone.includes(cause.id));
+  const keys = left.flatMap(({ cause }) => HINTS.map((kind) => `${cause.id} ${kind}`));
+  // Two causes may show at the same hop.
+  const asked = keys
+    .filter((key) => key === keys.find((first) => texts.en.hints[first] === texts.en.hints[key]))
+    .map((say): Hint => ({ when: [], say, unasked: false }));
+  const news = gone.length > 0 && left.length > 0 ? [{ when: [], say: 'gone', unasked: true }] : [];
+  return { hints: [...asked, ...news], texts };
+}
+
+const HINTS = ['hop', 'object', 'command', 'cure'] as const;
+
+function textOf(incident: Incident, trail: Trail | undefined, language: LessonLanguage): LessonText {
+  const { plan, system, symptom, causes, hops } = incident;
+  const words = incidentWords[language];
+  const ticket = words.ticket(symptom, system);
+  const hints = causes.flatMap((cause, index) => {
+    const [{ kind, name }, hop] = [partsOfSubject(cause), hops[index]];
+    const byKind: Record<(typeof HINTS)[number], string> = {
+      hop: hop ? words.hop(hop) : '',
+      object: kind === 'Node' ? words.hints.machine(name) : words.hints.object(objectOf(cause, language)),
+      command: words.hints.command(code(cause.look)),
+      cure: words.hints.cure(cause[language], code(cause.cure.join('; '))),
+    };
+    return HINTS.map((each) => [`${cause.id} ${each}`, byKind[each]]);
+  });
+  return {
+    title: words.title(plan.seed, plan.level),
+    subject: words.subject(system),
+    summary: ticket,
+    success: '',
+    steps: {
+      ticket: `${ticket}\n\n${words.where(system)}`,
+      repair: words.task(plan.level),
+      'post-mortem': trail?.end ? postMortemOf(incident, trail, trail.end, language) : words.unsolved,
+    },
+    hints: { ...Object.fromEntries(hints), gone: words.causesGone(trail?.gone.length ?? 0) },
+    goals: words.goals,
+    ...{ options: {}, weak: {}, notes: {} },
+  };
+}

@@ -1,0 +1,93 @@
+/** Draws an incident and proves it before anybody sees it. A draft that fails is replaced by the next one of the same seed. */
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { aloneIn, draftOf, solutionOf } from './draft.ts';
+import { hopOf } from './hop.ts';
+import type { Catalogue, Draft, Hop, Incident } from './incident.ts';
+import { judge, judgeChanges } from './judge.ts';
+import type { IncidentPlan } from './plan.ts';
+import { letPass, runIn, stageDraft } from './stage.ts';
+import { touchedBy } from './touched.ts';
+import { symptomIn } from './visit.ts';
+
+const MAX_DRAWS = 8;
+/** As long as the judge waits, so that doing nothing never passes it. */
+const STAY_SECONDS = 150;
+const FAILED_STATUS = 1;
+
+export interface Proved {
+  readonly incident: Incident;
+  /** The broken cluster, which nobody has used. */
+  readonly world: World;
+}
+
+export interface Drawn extends Proved {
+  /** Why the earlier drafts were refused. */
+  readonly refused: readonly string[];
+}
+
+const refuse = (why: string) => new InputError(why, FAILED_STATUS);
+
+/** @throws InputError if the catalogue gives no incident for this plan */
+export async function drawIncident(catalogue: Catalogue, plan: IncidentPlan, files?: Files): Promise<Drawn> {
+  const refused: string[] = [];
+  while (refused.length < MAX_DRAWS) {
+    const draft = draftOf(catalogue, plan, refused.length);
+    if (draft === undefined) throw refuse('the catalogue has no cause of this area.');
+    try {
+      return { ...(await proveDraft(draft, plan, files)), refused };
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      refused.push(`${draft.system.id}, ${draft.causes.map(({ id }) => id).join(' + ')}: ${error.message}`);
+    }
+  }
+  throw refuse(`no incident of this seed could be proved; try another seed. The last one: ${refused.at(-1)}`);
+}
+
+/** @throws InputError with the part of the proof that fails */
+export async function proveDraft(draft: Draft, plan: IncidentPlan, files?: Files): Promise<Proved> {
+  await loadLazyFiles();
+  const { system, causes } = draft;
+  const { world, changeLog } = await stageDraft(draft, files);
+  if (judgeChanges(world, draft)) throw refuse('a cause undoes a harmless change');
+  const untouched = world.fork();
+  const seen = await symptomIn(untouched, system);
+  if (seen === undefined) throw refuse('nobody notices it');
+  const hops = causes.length === 1 ? [hopOf(untouched, system, seen)] : await hopsAlone(draft, files);
+  await letPass(untouched, STAY_SECONDS);
+  if ((await symptomIn(untouched, system)) === undefined) throw refuse('it ends by itself');
+
+  const cured = await afterCure(world, draft);
+  const [failure] = await judge(cured, draft);
+  if (failure) throw refuse(`after the cure: ${failure.detail.en}`);
+  const [crash] = [world, untouched, cured].flatMap(({ crashes }) => crashes);
+  if (crash) throw refuse(`${crash.process} crashed: ${crash.error}`);
+
+  const { journey: _, ...symptom } = seen;
+  const touched = touchedBy(cured.inputs.slice(world.inputs.length));
+  return { world, incident: { ...draft, plan, symptom, hops, changeLog, touched } };
+}
+
+/** @returns a copy in which the solution has run */
+export async function afterCure(world: World, draft: Draft): Promise<World> {
+  const cured = world.fork();
+  for (const line of solutionOf(draft)) {
+    const { exitCode, stderr } = await runIn(cured, line);
+    if (exitCode !== 0) throw refuse(`the cure fails: ${line}: ${stderr.trim().split('\n')[0]}`);
+  }
+  return cured;
+}
+
+/** Each cause must matter, and its hints must tell of its own trouble, which another cause may hide. */
+async function hopsAlone(draft: Draft, files?: Files): Promise<Hop[]> {
+  const hops: Hop[] = [];
+  for (const cause of draft.causes) {
+    const { world } = await stageDraft(aloneIn(draft, cause), files);
+    const seen = await symptomIn(world, draft.system);
+    if (seen === undefined) throw refuse(`nobody notices ${cause.id} alone`);
+    hops.push(hopOf(world, draft.system, seen));
+  }
+  return hops;
+}

@@ -1,0 +1,113 @@
+/** What the learner has looked at and changed during an incident. The post-mortem and a room's projector are made from it. */
+import { apiRequestOf } from '../../shell/why/origins/changes.ts';
+import type { LoggedInput } from '../../sim/cluster/world.ts';
+import type { Cause, Hop, Incident } from './incident.ts';
+import { touchedBy } from './touched.ts';
+
+/** The links from the symptom to one cause, in this order. */
+export const LINKS = ['hop', 'object', 'evidence'] as const;
+export type LinkKind = (typeof LINKS)[number];
+
+/** Unfinished incidents are saved with it, so its fields keep their names. */
+export interface Trail {
+  readonly beganAtUs: number;
+  readonly commands: number;
+  /** When each link was first seen, by its number; see `linkNumber`. */
+  readonly seen: Readonly<Record<number, number>>;
+  /** Commands that changed something that the cure does not. */
+  readonly needless: readonly { readonly line: string; readonly inputs: number }[];
+  /** Ids of the causes that are repaired. */
+  readonly gone: readonly string[];
+  readonly end?: TrailEnd | undefined;
+}
+
+export interface TrailEnd {
+  readonly atUs: number;
+  readonly requestsLost: number;
+  /** The number of hints, unless the learner had other help. */
+  readonly help: 'none' | 'solution' | number;
+}
+
+export interface Ran {
+  readonly line: string;
+  readonly output: string;
+  readonly atUs: number;
+  /** Number of inputs before it, and its own. */
+  readonly inputsBefore: number;
+  readonly inputs: readonly LoggedInput[];
+}
+
+export function linkNumber(causeIndex: number, kind: LinkKind): number {
+  return causeIndex * LINKS.length + LINKS.indexOf(kind);
+}
+
+/** @returns the causes with their indexes, in the order in which a request meets them */
+export function inRequestOrder({ causes, hops }: Incident): { cause: Cause; hop: Hop | undefined; index: number }[] {
+  const all = causes.map((cause, index) => ({ cause, hop: hops[index], index }));
+  return all.sort((a, b) => (a.hop?.depth ?? 0) - (b.hop?.depth ?? 0));
+}
+
+/** Whoever has repaired a cause has found it, in whatever form it was printed. */
+export function withGone(trail: Trail, { causes }: Incident, gone: readonly string[], atUs: number): Trail {
+  const links = causes.flatMap(({ id }, index) =>
+    gone.includes(id) ? LINKS.map((kind) => linkNumber(index, kind)) : [],
+  );
+  return { ...trail, gone, seen: { ...Object.fromEntries(links.map((link) => [link, atUs])), ...trail.seen } };
+}
+
+export function afterCommand(trail: Trail, { causes, hops, touched }: Incident, ran: Ran): Trail {
+  const seen = { ...trail.seen };
+  for (const [index, cause] of causes.entries()) {
+    const hop = hops[index];
+    const isObjectRead = readsSubject(ran, cause);
+    const isSeen = {
+      hop: hop !== undefined && readsHop(ran, hop),
+      object: isObjectRead,
+      // A short text, such as a port, also occurs elsewhere. Each format of kubectl prints a field in its own way.
+      evidence:
+        (cause.shows.length > SHORT_TEXT && ran.output.includes(cause.shows)) ||
+        (isObjectRead && ran.output.includes(cause.shows.replace(/^[\w.-]+: /, ''))),
+    };
+    // Whoever sees what is wrong needs the earlier links no more.
+    for (const kind of LINKS) if (isSeen[kind] || isSeen.evidence) seen[linkNumber(index, kind)] ??= ran.atUs;
+  }
+  const changed = touchedBy(ran.inputs);
+  const isNeedless = changed.length > 0 && !changed.some((each) => touched.includes(each));
+  const needless = [...trail.needless, ...(isNeedless ? [{ line: ran.line, inputs: ran.inputsBefore }] : [])];
+  return { ...trail, commands: trail.commands + 1, seen, needless };
+}
+
+const SHORT_TEXT = 6;
+
+/** `Service/shop/api` */
+export function partsOfSubject({ subject }: Cause): Readonly<Record<'kind' | 'namespace' | 'name', string>> {
+  const [kind = '', ...rest] = subject.split('/');
+  return { kind, name: rest.at(-1) ?? '', namespace: rest.length > 1 ? (rest[0] ?? '') : '' };
+}
+
+const requestsOf = ({ inputs }: Ran) => inputs.flatMap(({ input }) => apiRequestOf(input) ?? []);
+
+function readsSubject(ran: Ran, cause: Cause): boolean {
+  const { kind, name } = partsOfSubject(cause);
+  // Without its last letter, a kind is the beginning of its plural.
+  const stem = kind.toLowerCase().slice(0, -1);
+  const isRead = requestsOf(ran).some(
+    (request) =>
+      request.resource.startsWith(stem) &&
+      (request.name === name || (request.name === '' && ran.output.includes(name))),
+  );
+  // Pods show what their template says.
+  const isPodRead =
+    /^(Deployment|StatefulSet)$/.test(kind) && requestsOf(ran).some((each) => each.name.startsWith(`${name}-`));
+  const machine = /^ssh (\S+)/.exec(cause.look)?.[1];
+  return isRead || isPodRead || (machine !== undefined && ran.line.includes(`ssh ${machine}`));
+}
+
+function readsHop(ran: Ran, hop: Hop): boolean {
+  const requests = requestsOf(ran);
+  if (hop.kind === 'api') return /kubectl|crictl/.test(ran.line);
+  if (hop.kind === 'fence' || hop.at === '') return /\b(curl|wget|nc|why)\b/.test(ran.line);
+  if (hop.kind === 'pods') return requests.some(({ resource }) => /^(pods|deployments|replicasets)$/.test(resource));
+  const names = [hop.at, ...(hop.kind === 'call' ? [hop.to.replace(/:\d+$/, '')] : [])];
+  return requests.some(({ name }) => names.some((each) => name === each || name.startsWith(`${each}-`)));
+}

@@ -1,0 +1,100 @@
+/** The checks of `verify --incidents` and `verify --causes`: the proof that every incident gets, and what would take too long before each play. */
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import type { Check } from '../verify/proving.ts';
+import type { Catalogue, Draft, Symptom } from './incident.ts';
+import { causesLeft, judge } from './judge.ts';
+import type { IncidentPlan } from './plan.ts';
+import { afterCure, drawIncident, proveDraft } from './prove.ts';
+import { letPass, runIn } from './stage.ts';
+
+export type IncidentTrial = { readonly plan: IncidentPlan } & (
+  | { readonly catalogue: Catalogue }
+  | { readonly draft: Draft }
+);
+
+export interface IncidentFacts {
+  readonly system: string;
+  readonly causes: readonly string[];
+  readonly symptom: Symptom['kind'];
+  readonly draws: number;
+  /** The first blind cure that solves it. */
+  readonly blindCure: string | undefined;
+}
+
+export interface IncidentProof {
+  readonly checks: readonly Check[];
+  /** Undefined if no incident was proved. */
+  readonly facts?: IncidentFacts;
+}
+
+const USUAL_DRAWS = 3;
+/** Until restarted pods have replaced the logs of the old ones. */
+const CURED_SECONDS = 20;
+
+const everywhere = (verb: string) =>
+  `for n in $(kubectl get namespaces -o name); do for w in $(kubectl -n \${n#*/} get deployments,statefulsets,daemonsets -o name); do kubectl -n \${n#*/} rollout ${verb} $w; done; done`;
+
+/** What somebody does who has not looked. */
+const BLIND_CURES: Readonly<Record<string, string>> = {
+  'restart all': everywhere('restart'),
+  'undo all': everywhere('undo'),
+  'apply all again':
+    'kubectl get deployments,statefulsets,services,configmaps,ingresses,networkpolicies -o yaml | kubectl apply -f -',
+  'delete all policies': 'kubectl delete networkpolicies,resourcequotas,limitranges --all',
+};
+
+export async function runIncidentTrial(trial: IncidentTrial, files?: Files): Promise<IncidentProof> {
+  const { plan } = trial;
+  const check = (name: string, detail: string): Check => ({
+    name,
+    seed: plan.seed,
+    lang: '',
+    ok: detail === '',
+    detail,
+  });
+  try {
+    const { incident, world, refused } =
+      'draft' in trial
+        ? { ...(await proveDraft(trial.draft, plan, files)), refused: [] }
+        : await drawIncident(trial.catalogue, plan, files);
+    const crashed = refused.filter((why) => why.includes(' crashed: '));
+    const checks = [
+      check(`proved within ${USUAL_DRAWS} draws`, refused.length < USUAL_DRAWS ? '' : refused.join('; ')),
+      check('nothing crashes', crashed.join('; ')),
+      ...('draft' in trial
+        ? [check('look shows the cause, and only then', await evidenceProblem(world, incident))]
+        : []),
+    ];
+    const facts = {
+      system: incident.system.id,
+      causes: incident.causes.map(({ id }) => id),
+      symptom: incident.symptom.kind,
+      draws: refused.length + 1,
+      blindCure: 'draft' in trial ? undefined : await blindCureOf(world, incident),
+    };
+    return { checks, facts };
+  } catch (error) {
+    if (!(error instanceof InputError)) throw error;
+    return { checks: [check('draft' in trial ? `proved in ${trial.draft.system.id}` : 'proved', error.message)] };
+  }
+}
+
+async function evidenceProblem(world: World, draft: Draft): Promise<string> {
+  const [{ look, shows } = { look: '', shows: '' }] = draft.causes;
+  const { stdout, stderr } = await runIn(world.fork(), look);
+  if (!(stdout + stderr).includes(shows)) return `${look}: does not print ${JSON.stringify(shows)}`;
+  const cured = await afterCure(world, draft);
+  await letPass(cured, CURED_SECONDS);
+  return (await causesLeft(cured, draft)).length > 0 ? `${look}: prints ${JSON.stringify(shows)} after the cure` : '';
+}
+
+async function blindCureOf(world: World, draft: Draft): Promise<string | undefined> {
+  for (const [name, script] of Object.entries(BLIND_CURES)) {
+    const copy = world.fork();
+    await runIn(copy, script);
+    if ((await judge(copy, draft)).length === 0) return name;
+  }
+  return undefined;
+}

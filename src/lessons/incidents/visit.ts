@@ -1,0 +1,108 @@
+/** Uses a system as its visitors and its team do. Each function sends requests, so it needs a world that nobody else uses. */
+import { createGateway } from '../../shell/laptop/gateway.ts';
+import { fileOn } from '../../sim/cluster/observe/machines.ts';
+import { objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
+import type { World } from '../../sim/cluster/world.ts';
+import { matchesSelector, parseSelector } from '../../sim/k8s/api/selector.ts';
+import type { Pod } from '../../sim/k8s/api/types.ts';
+import { type FetchResult, fetchUrl } from '../goals/fetch-url.ts';
+import { checkByRequest } from '../goals/goals.ts';
+import { isRolledOut } from '../goals/object-pattern.ts';
+import type { Fence, Journey, Symptom, System, VisitorsSymptom } from './incident.ts';
+import { urlOf } from './system-world.ts';
+
+const PATIENCE_MS = 4_000;
+const CONNECT_MS = 1_000;
+/** Enough to meet one bad pod among four nearly always. */
+const READS = 12;
+const WRITES = 2;
+const GATEWAY_ERRORS = [502, 503, 504];
+
+function request(world: World, system: System, { path, send }: Pick<Journey, 'path' | 'send'>): Promise<FetchResult> {
+  const origin = { host: 'laptop', read: (file: string) => fileOn(world.kernel.state, 'laptop', file) };
+  return fetchUrl(createGateway(world), urlOf(system, { path }), origin, PATIENCE_MS, send || undefined);
+}
+
+function failureOf(answer: FetchResult, { says, isOldData }: Journey): VisitorsSymptom | undefined {
+  if (!answer.ok) return answer.error.includes('refused') ? 'refused' : 'no-answer';
+  if (answer.status === 404) return 'not-found';
+  if (answer.status >= 400) return GATEWAY_ERRORS.includes(answer.status) ? 'gateway' : 'error';
+  return answer.text.includes(says) ? undefined : isOldData ? 'data' : 'wrong-page';
+}
+
+export interface FailedVisit extends Symptom {
+  readonly journey: Journey;
+}
+
+/** @returns the first journey that fails; undefined if all visitors are served */
+export async function failedVisit(world: World, system: System): Promise<FailedVisit | undefined> {
+  let works: Journey | undefined;
+  for (const journey of system.journeys) {
+    const tries = Array.from({ length: journey.send ? WRITES : READS }, () => request(world, system, journey));
+    const answers = await Promise.all(tries);
+    const failed = answers.filter((answer) => failureOf(answer, journey) !== undefined);
+    const [first] = failed;
+    const failure = first && failureOf(first, journey);
+    if (failure !== undefined) {
+      const kind = failed.length < answers.length ? 'sometimes' : journey.send && works ? 'write' : failure;
+      const status = first?.ok && first.status >= 400 ? first.status : undefined;
+      return { kind, journey, of: namesOf(journey), works: works && namesOf(works), status };
+    }
+    works = journey;
+  }
+  return undefined;
+}
+
+const namesOf = ({ en, es }: Fence | Journey) => ({ en, es });
+
+export function podsOf({ kernel }: World, namespace: string, labels = ''): Pod[] {
+  const parsed = parseSelector(labels);
+  return (objectsOf(kernel.state, 'pods', namespace) as Pod[]).filter(
+    ({ metadata }) => parsed.ok && !metadata.deletionTimestamp && matchesSelector(parsed.selector, metadata.labels),
+  );
+}
+
+export async function openFence(world: World, system: System): Promise<Fence | undefined> {
+  const areOpen = await Promise.all(system.fences.map((fence) => isOpen(world, system, fence)));
+  return system.fences[areOpen.indexOf(true)];
+}
+
+async function isOpen(world: World, system: System, { path, pods, port }: Fence): Promise<boolean> {
+  if (path !== '') {
+    const answer = await request(world, system, { path, send: '' });
+    return answer.ok && answer.status < 400;
+  }
+  const hasAddress = ({ status }: Pod) => Boolean(status?.podIP);
+  const stranger = podsOf(world, system.roles['doorNamespace']?.[0] ?? '').find(
+    (pod) => hasAddress(pod) && pod.status?.phase === 'Running',
+  );
+  const target = podsOf(world, system.namespace, pods).find(hasAddress);
+  const host = stranger?.spec.nodeName;
+  if (!host || !target || !world.kernel.state.hosts.has(host)) return false;
+  const from = { host, ip: stranger.status?.podIP, timeoutMs: CONNECT_MS };
+  const answer = await createGateway(world).call(`${target.status?.podIP}:${port}`, { method: 'GET', path: '/' }, from);
+  // A database ends a connection that speaks HTTP, but only after it has let it in.
+  return answer.ok || !/time(d )?out|deadline|refused|unreachable|no route/i.test(answer.error);
+}
+
+export async function isApiWritable(world: World): Promise<boolean> {
+  return (await checkByRequest(createGateway(world), { kind: 'apiWritable' })).met;
+}
+
+/** @returns the first of the released Deployments that does not have all of its pods up to date and Ready */
+export function hangingDeployment({ kernel }: World, { namespace, released }: System): string | undefined {
+  return released.find((name) => {
+    const deployment = objectNamed(kernel.state, `deployment/${namespace}/${name}`);
+    return deployment === undefined || !isRolledOut(deployment);
+  });
+}
+
+/** What somebody would report first; undefined if nobody notices anything. */
+export async function symptomIn(world: World, system: System): Promise<(Symptom & Partial<FailedVisit>) | undefined> {
+  const failed = await failedVisit(world, system);
+  if (failed) return failed;
+  if (!(await isApiWritable(world))) return { kind: 'kubectl' };
+  if (hangingDeployment(world, system) !== undefined) return { kind: 'release' };
+  const fence = await openFence(world, system);
+  return fence && { kind: 'open', of: namesOf(fence) };
+}

@@ -1,0 +1,140 @@
+import type { LocalizedText } from '../goals/findings.ts';
+import type { Hop, Symptom, System } from './incident.ts';
+
+export const capital = (text: string) => text.charAt(0).toUpperCase() + text.slice(1);
+const count = (number: number, noun: string) => `${number} ${noun}${number === 1 ? '' : 's'}`;
+
+/** What a failing journey does, as the end of a sentence. */
+function outcome({ kind, status }: Symptom): string {
+  const said = status === undefined ? 'fails' : `answers HTTP ${status}`;
+  const outcomes: Partial<Record<Symptom['kind'], string>> = {
+    'no-answer': 'gets no answer',
+    refused: 'is refused',
+    'wrong-page': 'shows something else',
+    data: 'lacks the old entries',
+    sometimes: `sometimes ${said}`,
+  };
+  return outcomes[kind] ?? said;
+}
+
+export const english = {
+  title: (seed: number, level: number) => `Incident ${seed}, level ${level}`,
+  subject: ({ title }: System) => `On call for ${title.en}`,
+  released: (names: string) => `${names}: routine release`,
+
+  ticket(symptom: Symptom, { title, host }: System): string {
+    const { kind, status } = symptom;
+    const [what = '', works] = [symptom.of?.en, symptom.works?.en];
+    const from = (who: string, words: string) => `A ticket from ${who}: "${words}"`;
+    const visitor = (words: string) =>
+      from(`a visitor of ${title.en}`, works ? `${capital(works)} is fine, but ${words}` : capital(words));
+    switch (kind) {
+      case 'no-answer':
+        return visitor(`${what} does not load. I wait and wait, and nothing comes.`);
+      case 'refused':
+        return visitor(`${what} does not open. My browser says that ${host} refused to connect.`);
+      case 'not-found':
+        return visitor(`${what} is gone. I only get 404 Not Found.`);
+      case 'gateway':
+      case 'error':
+        return visitor(`${what} only shows the error ${status}. Is it me?`);
+      case 'wrong-page':
+        return visitor(`${what} looks nothing like it did yesterday.`);
+      case 'data':
+        return visitor(`${what} is empty. What I entered yesterday is gone!`);
+      case 'sometimes':
+        return visitor(`${what} works only now and then. If I reload often enough, it comes.`);
+      case 'write':
+        return visitor(`${what} fails every time that I send it.`);
+      case 'open':
+        return from(
+          'the security team',
+          `We test this rule of ${title.en} every hour, and it no longer holds: ${what}.`,
+        );
+      case 'kubectl':
+        return from('a developer', `The site of ${title.en} is up, but I cannot change anything with kubectl.`);
+      case 'release':
+        return from('a developer', `Our release of ${title.en} does not finish. Visitors have not complained yet.`);
+    }
+  },
+  somethingBroke: ({ title }: System) => `A recent change has broken something in ${title.en}.`,
+  recentChanges: 'Recent changes',
+  where: ({ about, namespace, host }: System) =>
+    `${about.en} All are in the namespace \`${namespace}\`, at \`http://${host}\`.`,
+  task: (level: number): string =>
+    level === 1
+      ? 'One of the recent changes is the cause. Repair it, and keep the others.'
+      : 'Several of the recent changes are wrong, and one may hide another. Repair them, and keep the others.',
+  goals: {
+    served: 'All visitors are served, with their old data.',
+    release: 'The next release goes out, and works.',
+    intact: 'Nothing is exposed, and the harmless changes stay.',
+  },
+
+  found: (symptom: Symptom) =>
+    symptom.kind === 'open'
+      ? `This no longer holds: ${symptom.of?.en.replaceAll('`', '')}.`
+      : `${capital(symptom.of?.en ?? '')} ${outcome(symptom)}.`,
+  undone: (log: LocalizedText) => `This change is undone: "${log.en}".`,
+  noApi: 'kubectl cannot change anything.',
+  hangs: (name: string) => `The last release of ${name} has not finished.`,
+  releaseRefused: 'The next release would be refused.',
+  wouldHang: (name: string) => `The next release of ${name} would hang.`,
+  afterRelease: (detail: LocalizedText) => `After the next release: ${detail.en}`,
+  causesGone: (gone: number) => `${gone === 1 ? 'One cause is' : `${gone} causes are`} gone, and there is more.`,
+  noAid: (name: string) => `${name} is off in an incident, because a real cluster has no such command.`,
+
+  hop(hop: Hop): string {
+    const at = `\`${hop.at}\``;
+    switch (hop.kind) {
+      case 'call':
+        return hop.at === ''
+          ? `The request does not reach the proxy at the cluster's entrance: ${hop.error}.`
+          : `The request gets as far as ${at}, whose call to \`${hop.to}\` fails: ${hop.error}.`;
+      case 'answer':
+        return `The request ends at ${at}, which itself answers: ${hop.error}.`;
+      case 'content':
+        return `The request succeeds, and ${at} gives the wrong answer.`;
+      case 'pods': {
+        const states = { missing: 'are not created', pending: 'get no node', unready: 'do not become Ready' };
+        return `The release stops at ${at}: its new pods ${states[hop.state]}.`;
+      }
+      case 'api':
+        return 'The API server accepts no change. It and etcd run on `cp-1`, where `ssh` still works.';
+      case 'fence':
+        return `Requests get through, against this rule: ${hop.fence.en}.`;
+    }
+  },
+  object: (kind: string, name: string, namespace: string) =>
+    `the ${kind} \`${name}\`${namespace === '' ? '' : ` in \`${namespace}\``}`,
+  hints: {
+    object: (object: string) => `Look closely at ${object}.`,
+    machine: (name: string) => `Look at the machine \`${name}\`: in kubectl, and from inside with \`ssh ${name}\`.`,
+    command: (look: string) => `This shows it: ${look}`,
+    cure: (cause: string, cure: string) => `${cause} The cure: ${cure}`,
+  },
+
+  unsolved: 'The post-mortem is written when the incident is solved.',
+  postMortem: {
+    summary: (time: string, commands: number, lost: number) =>
+      `Solved after ${time}, with ${count(commands, 'command')}. ${lost === 0 ? 'No visitor lost a request meanwhile' : `Visitors lost ${count(lost, 'request')} meanwhile`}.`,
+    cause: (number: number, all: number) =>
+      all === 1 ? 'From the symptom to the cause' : `Cause ${number} of ${all}, as it shows by itself`,
+    ledTo: (object: string, change: string) => `The fault was in ${object}, since "${change}".`,
+    seenAt: (time: string) => `you got here at ${time}`,
+    unseen: 'you went another way',
+    lessons: (ids: readonly string[]) => `To learn more: ${ids.map((id) => `\`learn ${id}\``).join(', ')}.`,
+    needless: 'Changes that the shortest way does not need',
+    otherWay: 'Your own way, which left a cause in place',
+    noneNeedless: 'You made no change that was not needed.',
+    andMore: (more: number) => `and ${more} more`,
+    shortest: 'The shortest way',
+    share: 'This line gives no cause away; type `copy` to share it:',
+    scene: 'The scene shows the cluster as you found it.',
+    result: (time: string, commands: number, help: 'none' | 'solution' | number) =>
+      `${time}, ${count(commands, 'command')}, ${help === 'none' ? 'no help' : help === 'solution' ? 'with help' : count(help, 'hint')}`,
+  },
+  links: { hop: 'where it fails', object: 'the object', evidence: 'what is wrong' },
+};
+
+export type IncidentWords = typeof english;

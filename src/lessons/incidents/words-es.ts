@@ -1,0 +1,138 @@
+import type { Symptom } from './incident.ts';
+import { capital, type IncidentWords } from './words-en.ts';
+
+const count = (number: number, one: string, many = `${one}s`) => `${number} ${number === 1 ? one : many}`;
+
+function outcome({ kind, status }: Symptom): string {
+  const said = status === undefined ? 'falla' : `responde HTTP ${status}`;
+  const outcomes: Partial<Record<Symptom['kind'], string>> = {
+    'no-answer': 'no responde',
+    refused: 'rechaza la conexión',
+    'wrong-page': 'muestra otra cosa',
+    data: 'no tiene las entradas antiguas',
+    sometimes: `a veces ${said}`,
+  };
+  return outcomes[kind] ?? said;
+}
+
+export const spanish: IncidentWords = {
+  title: (seed, level) => `Incidente ${seed}, nivel ${level}`,
+  subject: ({ title }) => `De guardia en ${title.es}`,
+  released: (names) => `${names}: despliegue rutinario`,
+
+  ticket(symptom, { title, host }) {
+    const { kind, status } = symptom;
+    const [what = '', works] = [symptom.of?.es, symptom.works?.es];
+    const from = (who: string, words: string) => `Un ticket ${who}: «${words}»`;
+    const visitor = (words: string) =>
+      from(`de alguien que visita ${title.es}`, works ? `${capital(works)} va bien, pero ${words}` : capital(words));
+    switch (kind) {
+      case 'no-answer':
+        return visitor(`${what} no carga. Espero y espero, y no llega nada.`);
+      case 'refused':
+        return visitor(`${what} no se abre. Mi navegador dice que ${host} rechazó la conexión.`);
+      case 'not-found':
+        return visitor(`${what} ya no está. Solo me sale 404 Not Found.`);
+      case 'gateway':
+      case 'error':
+        return visitor(`${what} solo muestra el error ${status}. ¿Es cosa mía?`);
+      case 'wrong-page':
+        return visitor(`${what} no se parece en nada a lo de ayer.`);
+      case 'data':
+        return visitor(`${what} no tiene nada. ¡Lo que guardé ayer ya no está!`);
+      case 'sometimes':
+        return visitor(`${what} solo funciona a ratos. Si recargo varias veces, sale.`);
+      case 'write':
+        return visitor(`${what} falla cada vez que lo envío.`);
+      case 'open':
+        return from(
+          'del equipo de seguridad',
+          `Cada hora probamos esta regla en ${title.es}, y ya no se cumple: ${what}.`,
+        );
+      case 'kubectl':
+        return from('de desarrollo', `${capital(title.es)} funciona, pero no puedo cambiar nada con kubectl.`);
+      case 'release':
+        return from(
+          'de desarrollo',
+          `Nuestro despliegue en ${title.es} no termina. Los visitantes aún no se han quejado.`,
+        );
+    }
+  },
+  somethingBroke: ({ title }) => `Un cambio reciente ha roto algo en ${title.es}.`,
+  recentChanges: 'Cambios recientes',
+  where: ({ about, namespace, host }) =>
+    `${about.es} Todo está en el namespace \`${namespace}\`, en \`http://${host}\`.`,
+  task: (level) =>
+    level === 1
+      ? 'Uno de los cambios recientes es la causa. Repáralo y conserva los demás.'
+      : 'Varios de los cambios recientes están mal, y uno puede ocultar a otro. Repáralos y conserva los demás.',
+  goals: {
+    served: 'Se atiende a todos los visitantes, con sus datos.',
+    release: 'El próximo despliegue sale y funciona.',
+    intact: 'Nada queda expuesto, y los cambios inocuos siguen.',
+  },
+
+  found: (symptom) =>
+    symptom.kind === 'open'
+      ? `Ya no se cumple: ${symptom.of?.es.replaceAll('`', '')}.`
+      : `${capital(symptom.of?.es ?? '')} ${outcome(symptom)}.`,
+  undone: (log) => `Se ha deshecho este cambio: «${log.es}».`,
+  noApi: 'kubectl no puede cambiar nada.',
+  hangs: (name) => `El último despliegue de ${name} no ha terminado.`,
+  releaseRefused: 'El próximo despliegue sería rechazado.',
+  wouldHang: (name) => `El próximo despliegue de ${name} se atascaría.`,
+  afterRelease: (detail) => `Tras el próximo despliegue: ${detail.es}`,
+  causesGone: (gone) => `${gone === 1 ? 'Una causa está resuelta' : `${gone} causas están resueltas`}, y hay más.`,
+  noAid: (name) => `${name} está desactivado en un incidente, porque un clúster real no tiene ese comando.`,
+
+  hop(hop) {
+    const at = `\`${hop.at}\``;
+    switch (hop.kind) {
+      case 'call':
+        return hop.at === ''
+          ? `La petición no llega al proxy de entrada del clúster: ${hop.error}.`
+          : `La petición llega hasta ${at}, cuya llamada a \`${hop.to}\` falla: ${hop.error}.`;
+      case 'answer':
+        return `La petición termina en ${at}, que responde con un error propio: ${hop.error}.`;
+      case 'content':
+        return `La petición se completa, y ${at} da la respuesta equivocada.`;
+      case 'pods': {
+        const states = { missing: 'no se crean', pending: 'no reciben nodo', unready: 'no llegan a estar Ready' };
+        return `El despliegue se detiene en ${at}: sus pods nuevos ${states[hop.state]}.`;
+      }
+      case 'api':
+        return 'El API server no acepta ningún cambio. Se ejecuta con etcd en `cp-1`, donde `ssh` sigue funcionando.';
+      case 'fence':
+        return `Pasan peticiones, en contra de esta regla: ${hop.fence.es}.`;
+    }
+  },
+  object: (kind, name, namespace) => `el objeto ${kind} \`${name}\`${namespace === '' ? '' : ` de \`${namespace}\``}`,
+  hints: {
+    object: (object) => `Mira con atención ${object}.`,
+    machine: (name) => `Mira la máquina \`${name}\`: con kubectl, y desde dentro con \`ssh ${name}\`.`,
+    command: (look) => `Esto lo muestra: ${look}`,
+    cure: (cause, cure) => `${cause} El arreglo: ${cure}`,
+  },
+
+  unsolved: 'El post mortem se escribe cuando el incidente está resuelto.',
+  postMortem: {
+    summary: (time, commands, lost) =>
+      `Resuelto en ${time}, con ${count(commands, 'comando')}. ${lost === 0 ? 'Mientras tanto no se perdió ninguna petición' : `Mientras tanto, los visitantes perdieron ${count(lost, 'petición', 'peticiones')}`}.`,
+    cause: (number, all) =>
+      all === 1 ? 'Del síntoma a la causa' : `Causa ${number} de ${all}, tal como se ve por separado`,
+    ledTo: (object, change) => `El fallo estaba en ${object}, desde «${change}».`,
+    seenAt: (time) => `llegaste aquí en ${time}`,
+    unseen: 'fuiste por otro camino',
+    lessons: (ids) => `Para saber más: ${ids.map((id) => `\`learn ${id}\``).join(', ')}.`,
+    needless: 'Cambios que el camino más corto no necesita',
+    otherWay: 'Tu propio camino, que dejó una causa sin tocar',
+    noneNeedless: 'No hiciste ningún cambio innecesario.',
+    andMore: (more) => `y ${more} más`,
+    shortest: 'El camino más corto',
+    share: 'Esta línea no revela ninguna causa; escribe `copiar` para compartirla:',
+    scene: 'La escena muestra el clúster tal como lo encontraste.',
+    result: (time, commands, help) =>
+      `${time}, ${count(commands, 'comando')}, ${help === 'none' ? 'sin ayuda' : help === 'solution' ? 'con ayuda' : count(help, 'pista')}`,
+  },
+  links: { hop: 'dónde falla', object: 'el objeto', evidence: 'qué está mal' },
+};

@@ -1,0 +1,22 @@
+/** Which incident a learner gets who names no seed. */
+import { type IncidentPlan, incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
+import type { Progress } from '../saving/progress-file.ts';
+
+/** @returns the incident that was opened last, of this level and area if they are given, unless it is solved */
+export function unfinishedIncident(
+  { lessons }: Progress,
+  { level, area }: Partial<IncidentPlan>,
+): IncidentPlan | undefined {
+  const plans = Object.keys(lessons).flatMap((id) => planOfId(id) ?? []);
+  const last = plans.findLast((plan) => plan.level === (level ?? plan.level) && plan.area === (area ?? plan.area));
+  return last && !lessons[incidentId(last)]?.done ? last : undefined;
+}
+
+/** @param seed  where the search for a new one begins */
+export function nextIncident(progress: Progress, level: number | undefined, seed: number): IncidentPlan {
+  let plan: IncidentPlan = { seed, level: level ?? 1 };
+  // The bound is for a sequence of seeds that comes back to its beginning.
+  for (let left = Object.keys(progress.lessons).length; left > 0 && progress.lessons[incidentId(plan)]; left--)
+    plan = planAfter(plan);
+  return unfinishedIncident(progress, level === undefined ? {} : { level }) ?? plan;
+}

@@ -1,0 +1,51 @@
+/** The tutor's words around incidents. Those of an incident itself are in `src/lessons/incidents`. */
+
+export const incidentEnglish = {
+  offer: 'an incident',
+  level: (level: number) => `Incident with ${['one cause', 'two causes', 'three causes'][level - 1]}`,
+  about: (level: number): string =>
+    level === 1
+      ? 'An outage that nobody has seen. You get a ticket, the recent changes and a shell.'
+      : 'An outage whose causes may hide each other.',
+  preparing: 'Breaking a cluster, and proving that it can be repaired…',
+  next: 'the next incident',
+  solved: 'Incident closed',
+  room: {
+    players: (count: number) => `${count} in the room`,
+    cause: (number: number) => `Cause ${number}`,
+    finished: 'Finished',
+    nobody: 'nobody yet',
+    foundBy: (count: number) => `found by ${count}`,
+    keys: {
+      invitation: 'Enter: show the progress · q: end',
+      progress: 'Enter: show the post-mortem · ←: the address · q: end',
+      debrief: (page: number, pages: number) => `${page}/${pages} · Enter: next page · ←: back · q: end`,
+    },
+    you: (name: string) => `In this room you are ${name}`,
+  },
+};
+
+export const incidentSpanish: typeof incidentEnglish = {
+  offer: 'un incidente',
+  level: (level) => `Incidente con ${['una causa', 'dos causas', 'tres causas'][level - 1]}`,
+  about: (level) =>
+    level === 1
+      ? 'Una avería que nadie ha visto. Recibes un ticket, los cambios recientes y una shell.'
+      : 'Una avería cuyas causas pueden ocultarse entre sí.',
+  preparing: 'Rompiendo un clúster y comprobando que tiene arreglo…',
+  next: 'el siguiente incidente',
+  solved: 'Incidente cerrado',
+  room: {
+    players: (count) => `${count} en la sala`,
+    cause: (number) => `Causa ${number}`,
+    finished: 'Han terminado',
+    nobody: 'nadie todavía',
+    foundBy: (count) => `lo encontraron ${count}`,
+    keys: {
+      invitation: 'Enter: ver el progreso · q: terminar',
+      progress: 'Enter: ver el post mortem · ←: la dirección · q: terminar',
+      debrief: (page, pages) => `${page}/${pages} · Enter: página siguiente · ←: volver · q: terminar`,
+    },
+    you: (name) => `En esta sala eres ${name}`,
+  },
+};

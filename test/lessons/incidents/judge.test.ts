@@ -1,0 +1,91 @@
+/** The judge and the proof, with right, unusual and wrong repairs. */
+import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { grade, unmetGoals } from '../../../src/lessons/exam/grade.ts';
+import { prepareTask } from '../../../src/lessons/exam/task.ts';
+import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
+import { draftOf, draftOfCause } from '../../../src/lessons/incidents/draft.ts';
+import { incidentTemplates } from '../../../src/lessons/incidents/exam-tasks.ts';
+import type { Catalogue, Cause } from '../../../src/lessons/incidents/incident.ts';
+import { judge } from '../../../src/lessons/incidents/judge.ts';
+import { wordsAfter } from '../../../src/lessons/incidents/lesson-of.ts';
+import { drawIncident, proveDraft } from '../../../src/lessons/incidents/prove.ts';
+import { runIn, stageDraft } from '../../../src/lessons/incidents/stage.ts';
+
+const all = openCatalogue(nodeFiles);
+const causeOf = (id: string) => all.causes.find((cause) => cause.id === id)!;
+const shopWith = (...causes: Cause[]): Catalogue => ({
+  systems: all.systems.filter(({ id }) => id === 'shop'),
+  causes,
+  innocent: all.innocent.filter(({ id }) => id === 'budget'),
+});
+const plan = { seed: 1, level: 1 };
+const policy = await drawIncident(shopWith(causeOf('policy-port')), plan);
+const cure = policy.incident.causes[0]!.cure.join('\n');
+
+test.each([
+  ['nothing', 'true', ['visitors']],
+  [
+    'another policy that opens the right port',
+    `kubectl get netpol to-db -o yaml | sed 's/name: to-db/name: more/; s/6432/5432/' | kubectl create -f -`,
+    [],
+  ],
+  ['deleting all policies', 'kubectl delete networkpolicies --all', ['fences']],
+  ['the cure, and a harmless change undone', `${cure}; kubectl delete pdb web`, ['changes']],
+  [
+    'the cure, and a new database',
+    `${cure}; kubectl delete pvc data-db-0 --wait=false; kubectl delete pod db-0`,
+    ['data'],
+  ],
+  ['the cure, and something that only the next release meets', `${cure}; kubectl delete configmap api`, ['release']],
+])('after %s, the judge names what fails', async (_, script, failed) => {
+  const copy = policy.world.fork();
+  expect(await runIn(copy, script)).toMatchObject({ exitCode: 0 });
+  const before = copy.hashChain();
+  expect((await judge(copy, policy.incident)).map(({ check }) => check)).toEqual(failed);
+  expect(copy.hashChain()).toBe(before);
+});
+
+test.each([
+  [{ breaks: 'true' }, 'nobody notices it'],
+  [{ cure: ['true'] }, 'after the cure'],
+  [{ breaks: 'false' }, 'fails'],
+])('a draft with %j is refused', async (change, reason) => {
+  const draft = draftOf(shopWith({ ...causeOf('ingress-class'), ...change }), plan, 0)!;
+  await expect(proveDraft(draft, plan)).rejects.toThrow(reason);
+});
+
+test('hints follow the request, also to a cause that another one hides, and leave out what is repaired', async () => {
+  const { incident } = await drawIncident(shopWith(causeOf('store-selector'), causeOf('ingress-host')), {
+    seed: 1,
+    level: 2,
+  });
+  expect(incident.symptom.kind).toBe('not-found');
+  const hintsAfter = (gone: string[]) => {
+    const { hints, texts } = wordsAfter(incident, { beganAtUs: 0, commands: 0, seen: {}, needless: [], gone });
+    return hints.map(({ say }) => texts.en.hints[say]).join('\n');
+  };
+  expect(hintsAfter([])).toMatch(
+    /^The request ends at `ingress-nginx-controller`.*404.*\n.*Ingress `shop`.*\n.*get ingress.*\n.*The cure/,
+  );
+  expect(hintsAfter(['ingress-host'])).toMatch(
+    /^The request gets as far as `api`, whose call to `db:5432`[\s\S]*One cause is gone/,
+  );
+});
+
+test('a repair in the exam comes from the catalogue, and its solution earns full credit', async () => {
+  const [template] = incidentTemplates(shopWith(causeOf('ingress-class')), nodeFiles);
+  const task = template!.draw(1, 42);
+  const { world, shell } = await prepareTask(task, 1);
+  const unmet = await unmetGoals(world, task);
+  expect(unmet).toEqual(['served', 'release']);
+  await shell.runScript(task.solutions[0]!);
+  expect(await grade(world, task, unmet)).toMatchObject({ credit: 1 });
+});
+
+test.each([1, 2, 3])('a database with a read-only data volume says so and exits, in system %i', async (seed) => {
+  const draft = draftOfCause(all, causeOf('read-only-mount'), seed)!;
+  const { world } = await stageDraft(draft);
+  const { stdout } = await runIn(world, `kubectl logs ${draft.system.roles['store']}-0; kubectl get statefulsets`);
+  expect(stdout).toMatch(/(Read-only file system|must be writable)[\s\S]* 0\/1 /);
+});

@@ -1,0 +1,76 @@
+/** An incident in the terminal, from its ticket to its post-mortem. */
+import { mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test } from 'vitest';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { CATALOGUE_ASSET, openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
+import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
+import { textInSight } from '../../../../src/ui/ink/input/copy.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+import { openTutor } from '../open-tutor.ts';
+
+const all = openCatalogue(nodeFiles);
+const assets = lessonAssets(lessons);
+
+async function openWith(cause: string, home: string, language: 'en' | 'es' = 'en') {
+  const catalogue = {
+    ...all,
+    systems: all.systems.filter(({ id }) => id === 'tickets'),
+    causes: all.causes.filter(({ id }) => id === cause),
+  };
+  const asset = (name: string) => (name === CATALOGUE_ASSET ? JSON.stringify(catalogue) : assets[name]);
+  const tutor = await openTutor(20, language, {}, { XDG_STATE_HOME: home }, { asset, lessonSources: undefined });
+  onTestFinished(tutor.close);
+  tutor.resize(100, 40);
+  tutor.press('i');
+  await tutor.settled();
+  return tutor;
+}
+
+const newHome = () => mkdtempSync(join(tmpdir(), 'k8sd-incident-'));
+
+test('an incident continues after quitting, whatever the catalogue has become, and ends with its post-mortem', async () => {
+  const home = newHome();
+  const first = await openWith('ingress-exact', home);
+  await first.sees('The home page is fine, but the list of bookings');
+  await first.sees("ingress: a linter's warning fixed");
+  expect(first.screen()).not.toContain('Exact');
+  await first.run('rewind 10m');
+  await first.sees('rewind is off in an incident');
+  await first.run('kubectl delete pod ledger-0');
+  await first.run('kubectl get ingress -o yaml');
+  first.session.options.lessons.keep();
+  first.close();
+
+  const second = await openWith('cordoned', home);
+  expect(second.session.run).toMatchObject({ id: first.session.run?.id, arrival: 'back' });
+  await second.run('kubectl get ingress tickets -o yaml | sed s/Exact/Prefix/ | kubectl replace -f -');
+  await expect.poll(() => second.session.state.lesson?.result, { timeout: 120_000 }).toBeDefined();
+  while (!second.session.state.lesson?.isFinished) second.session.give('nextStep');
+  await second.sees('Incident closed');
+  const { text } = second.session.state.lesson;
+  expect(text).toMatch(/4 commands\. Visitors lost \d+ request/);
+  expect(text).toMatch(/3\. The path `\/` of the Ingress had the type `Exact`.*you got here at \d+:\d\d/);
+  expect(text).toMatch(/does not need\*\*\n\n- `kubectl delete pod ledger-0`\n\n/);
+  // The scene shows the broken start, now with its cause.
+  expect(second.screen()).toMatch(/Ingress tickets.*the cause/);
+  expect(textInSight(second.tutor.scene())).toMatch(/^npx \S+ incident --seed \d+ # \d+:\d\d, 4 commands, no help$/);
+  expect(second.session.scene().following?.id).toMatch(/^incident-\d+-1$/);
+  expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
+});
+
+test('an incident whose saved draft is damaged keeps its cluster', async () => {
+  const home = newHome();
+  const first = await openWith('ingress-exact', home, 'es');
+  await first.sees('La portada va bien');
+  await first.run('kubectl create configmap mine');
+  first.session.options.lessons.keep();
+  first.close();
+  const path = join(home, 'k8s-descompuesto/lessons', `${first.session.run?.id}.json`);
+  writeFileSync(path, readFileSync(path, 'utf8').replace('\\"causes\\":[', '\\"causes\\":7,\\"x\\":['));
+  const second = await openWith('ingress-exact', home, 'es');
+  await second.run('kubectl get configmap mine -o name');
+  await second.sees('configmap/mine');
+  expect(second.bug()).toBeUndefined();
+});
