@@ -105,8 +105,8 @@ causes:
             terminationGracePeriodSeconds: 5
             containers: [{ name: page, image: hashicorp/http-echo:1.0, args: ['-listen=:<frontPort>', -text=Lorem ipsum] }]
       EOF
-    look: k get pods -l app=<front>
-    shows: <name>-
+    look: k get deployments -o wide
+    shows: draft=<name>
     en: The pods of the Deployment `<name>` had the label `app=<front>` too. The Service `<front>` selects by that label, so it sent them a share of the visitors.
     es: Los pods del Deployment `<name>` también tenían la etiqueta `app=<front>`. El Service `<front>` selecciona por ella, así que les enviaba parte de los visitantes.
     cure: [k delete deployment <name>]

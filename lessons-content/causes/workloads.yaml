@@ -109,8 +109,8 @@ causes:
     subject: Deployment/<namespace>/<app>
     log: { en: "security review: containers of <app> hardened", es: "revisión de seguridad: reforzados los contenedores de <app>" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, securityContext: {readOnlyRootFilesystem: true}}]}}}'"
-    look: k logs -l app=<app> --tail=3
-    shows: ead-only file system
+    look: "k get deployment <app> -o jsonpath='read-only: {..readOnlyRootFilesystem}, mounts: [{..mountPath}]'"
+    shows: "read-only: true, mounts: []"
     en: The root file system of `<app>` was read-only, and the program writes a file in `/tmp` when it starts. It needs a volume there.
     es: El sistema de archivos raíz de `<app>` era de solo lectura, y el programa escribe un archivo en `/tmp` al arrancar. Necesita un volumen ahí.
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: tmp, emptyDir: {}}], containers: [{name: <app>, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}}'"]

@@ -95,7 +95,7 @@ export function createIncidentRun(
       const hasChanged = await run.observe();
       const [before, hadStart] = [trail, start];
       if (run.isSolved()) start ??= await startOf(incident, first, await broken());
-      // Some causes show in logs, which outlast the change for a while.
+      // The `look` of a cause may show the effect of a change only later.
       if (lastChange() !== examined || (run.isSolved() && trail.end === undefined)) await examine();
       trail = { ...trail, end: run.isSolved() ? (trail.end ?? endNow()) : undefined };
       if (start === hadStart && trail.end === before.end && trail.gone.join() === before.gone.join()) return hasChanged;
