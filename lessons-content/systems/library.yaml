@@ -107,6 +107,7 @@ manifests: |
     default.conf: |
       server {
         listen 80;
+        proxy_connect_timeout 2s;
         location /healthz { return 200 "ok\n"; }
         location /admin { return 403; }
         location = / { return 200 "Town library\n"; }

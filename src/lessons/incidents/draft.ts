@@ -101,7 +101,7 @@ function storyOf(
     ...{ script, log, waitSeconds },
     minutesBefore: nextInt(random, 2, 8),
   });
-  const ofCause = ({ breaks, log, waitSeconds }: Cause) => change(breaks, log, waitSeconds);
+  const ofCause = (cause: Cause) => change(cause.breaks + restartAfter(cause), cause.log, cause.waitSeconds);
   const before = [
     ...causes.filter(({ stopsApi }) => !stopsApi).map(ofCause),
     ...innocent.map(({ run, log }) => change(withKubectl(run, system), log, INNOCENT_WAIT_SECONDS)),
@@ -118,6 +118,12 @@ function storyOf(
       ...causes.filter(({ stopsApi }) => stopsApi).map(ofCause),
     ],
   };
+}
+
+/** The release restarts only Deployments. Without a further revision, a blind `rollout undo` would cure the other workloads. */
+function restartAfter({ subject }: Cause): string {
+  const [, kind, namespace, name] = /^(StatefulSet|DaemonSet)\/(.+)\/(.+)$/.exec(subject) ?? [];
+  return kind ? `\nsleep 1; kubectl -n ${namespace} rollout restart ${kind.toLowerCase()} ${name}` : '';
 }
 
 const WAIT_FOR_API = 'until kubectl get --raw /readyz >/dev/null 2>&1; do sleep 5; done';

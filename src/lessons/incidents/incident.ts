@@ -100,7 +100,15 @@ export interface Draft {
   readonly changes: readonly Change[];
 }
 
-export type VisitorsSymptom = 'no-answer' | 'refused' | 'not-found' | 'gateway' | 'error' | 'wrong-page' | 'data';
+export type VisitorsSymptom =
+  | 'no-answer'
+  | 'refused'
+  | 'not-found'
+  | 'gateway'
+  | 'timeout'
+  | 'error'
+  | 'wrong-page'
+  | 'data';
 
 export interface Symptom {
   readonly kind: VisitorsSymptom | 'sometimes' | 'write' | 'open' | 'kubectl' | 'release';

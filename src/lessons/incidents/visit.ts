@@ -16,7 +16,12 @@ const CONNECT_MS = 1_000;
 /** Enough to meet one bad pod among four nearly always. */
 const READS = 12;
 const WRITES = 2;
-const GATEWAY_ERRORS = [502, 503, 504];
+const BY_STATUS: Readonly<Record<number, VisitorsSymptom>> = {
+  404: 'not-found',
+  502: 'gateway',
+  503: 'gateway',
+  504: 'timeout',
+};
 
 function request(world: World, system: System, { path, send }: Pick<Journey, 'path' | 'send'>): Promise<FetchResult> {
   const origin = { host: 'laptop', read: (file: string) => fileOn(world.kernel.state, 'laptop', file) };
@@ -25,8 +30,7 @@ function request(world: World, system: System, { path, send }: Pick<Journey, 'pa
 
 function failureOf(answer: FetchResult, { says, isOldData }: Journey): VisitorsSymptom | undefined {
   if (!answer.ok) return answer.error.includes('refused') ? 'refused' : 'no-answer';
-  if (answer.status === 404) return 'not-found';
-  if (answer.status >= 400) return GATEWAY_ERRORS.includes(answer.status) ? 'gateway' : 'error';
+  if (answer.status >= 400) return BY_STATUS[answer.status] ?? 'error';
   return answer.text.includes(says) ? undefined : isOldData ? 'data' : 'wrong-page';
 }
 

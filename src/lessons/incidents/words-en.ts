@@ -35,6 +35,8 @@ export const english = {
         return visitor(`${what} does not open. My browser says that ${host} refused to connect.`);
       case 'not-found':
         return visitor(`${what} is gone. I only get 404 Not Found.`);
+      case 'timeout':
+        return visitor(`${what} keeps me waiting, and then says 504 Gateway Time-out.`);
       case 'gateway':
       case 'error':
         return visitor(`${what} only shows the error ${status}. Is it me?`);

@@ -33,6 +33,8 @@ export const spanish: IncidentWords = {
         return visitor(`${what} no se abre. Mi navegador dice que ${host} rechazó la conexión.`);
       case 'not-found':
         return visitor(`${what} ya no está. Solo me sale 404 Not Found.`);
+      case 'timeout':
+        return visitor(`${what} me hace esperar, y luego dice 504 Gateway Time-out.`);
       case 'gateway':
       case 'error':
         return visitor(`${what} solo muestra el error ${status}. ¿Es cosa mía?`);
