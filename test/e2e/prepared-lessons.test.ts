@@ -18,6 +18,8 @@ import { promisify } from 'node:util';
 import { gunzipSync, gzipSync } from 'node:zlib';
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
+import { openCatalogue } from '../../src/lessons/incidents/catalogue.ts';
+import { healthyWorld } from '../../src/lessons/incidents/system-world.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
 import { loadLessons } from '../../src/lessons/load.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
@@ -63,8 +65,10 @@ function newHome() {
   return { home, env, cache, run, tutor, prepared, brokenPack };
 }
 
-test('the package has the snapshots of the first lessons, the talk and the first page', () => {
-  const expected = [demoLesson, ...['first-look', 'first-pod', 'descomponiendo'].map(lessonOf)];
+const systems = openCatalogue(nodeFiles).systems.map((system) => ({ world: healthyWorld(system) }));
+
+test('the package has the snapshots of the first lessons, the talk, the first page and the systems of incidents', () => {
+  const expected = [demoLesson, ...systems, ...['first-look', 'first-pod', 'descomponiendo'].map(lessonOf)];
   expect(packaged.sort()).toEqual(expected.map(nameOf).sort());
 });
 
@@ -105,7 +109,9 @@ test('web --out takes snapshots from the cache, makes the others, and names a le
   const { stdout } = await run('web', '--out', 'site', '--lessons', folder);
   expect(stdout).toContain(`${lessons.length + 1} of ${lessons.length + 1}\nNot prepared: broken.`);
   const written = (lesson: Lesson) => readFileSync(join(home, 'site/images', nameOf(lesson)));
-  expect(readdirSync(join(home, 'site/images')).sort()).toEqual([demoLesson, ...lessons].map(nameOf).sort());
+  expect(readdirSync(join(home, 'site/images')).sort()).toEqual(
+    [demoLesson, ...systems, ...lessons].map(nameOf).sort(),
+  );
   expect(written(lessonOf('first-job'))).toEqual(cached);
   expect(readBootSnapshot(gunzipSync(written(missing)).toString()).state.hosts.has('cp-1')).toBe(true);
 });

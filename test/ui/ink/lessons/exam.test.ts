@@ -2,7 +2,7 @@
 import { expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
 import { composeExam } from '../../../../src/lessons/exam/composition.ts';
-import { loadTasks } from '../../../../src/lessons/exam/library.ts';
+import { openExamLibrary } from '../../../../src/lessons/exam/library.ts';
 import { createKeyReader } from '../../../../src/ui/ink/input/keys.ts';
 import { examWordOf } from '../../../../src/ui/tutor/exam/exam-commands.ts';
 import { cells, withoutColours } from '../../../../src/ui/tutor/line.ts';
@@ -12,7 +12,7 @@ import { words } from '../../../../src/ui/tutor/words.ts';
 import { openTutor } from '../open-tutor.ts';
 
 const [F6, F7, F9] = ['\x1b[17~', '\x1b[18~', '\x1b[20~'];
-const templates = loadTasks(nodeFiles);
+const { templates } = openExamLibrary(nodeFiles, { heads: [], lessonOf: () => undefined });
 
 /** @returns an exam that begins with the repair of a Service, and that task */
 function examOf(tasks: number) {
