@@ -66,7 +66,9 @@ const run = (engine: string, ...words: string[]) =>
 
 async function runScript(engine: string, script: string): Promise<{ output: string; hash: string }> {
   const session = join(newFolder(), 'session.json');
-  const output = await run(engine, packageBin(), 'shell', '--state', session, '-c', `set -eo pipefail\n${script}`);
+  // The order between two pipes is a race, so everything goes to one.
+  const whole = `set -eo pipefail\n{\n${script}\n} 2>&1`;
+  const output = await run(engine, packageBin(), 'shell', '--state', session, '-c', whole);
   return { output, hash: JSON.parse(readFileSync(session, 'utf8')).hash };
 }
 
