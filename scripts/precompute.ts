@@ -4,12 +4,15 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
-import { loadTasks, TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
+import { TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
 import { CATALOGUE_ASSET, loadCatalogue } from '../src/lessons/incidents/catalogue.ts';
 import { healthyWorld } from '../src/lessons/incidents/system-world.ts';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
 import { readPlacement } from '../src/lessons/placement.ts';
+import { EXERCISES_ASSET, exerciseFiles } from '../src/lessons/skills/exercise-yaml.ts';
+import { SKILLS_ASSET } from '../src/lessons/skills/load-skills.ts';
+import { readSkills } from '../src/lessons/skills/read-skills.ts';
 import { lessonAssets } from '../src/lessons/start/build-output.ts';
 import { makeSnapshot } from '../src/lessons/start/make-snapshot.ts';
 import { lessonRecipe } from '../src/lessons/start/recipe.ts';
@@ -62,13 +65,15 @@ function lessonData(root: string): Data {
   const folder = join(root, 'lessons-content');
   const complaints = [...libraryAt(root).complaints];
   const placement = readPlacement(nodeFiles, join(folder, 'placement'), complaints);
-  loadTasks({ ...nodeFiles, lessonSources: folder }, complaints);
-  const catalogue = loadCatalogue({ ...nodeFiles, lessonSources: folder }, [], complaints);
+  const catalogue = loadCatalogue({ ...nodeFiles, lessonSources: folder }, [], []);
+  const skills = readSkills({ ...nodeFiles, lessonSources: folder }, libraryAt(root).lessons, complaints);
   if (complaints.length > 0) throw new InputError(complaints.map(formatSchemaError).join('\n'), 1);
   return {
     ...lessonAssets(libraryAt(root).lessons),
     [TASKS_ASSET]: JSON.stringify(taskFiles(nodeFiles, folder)),
     [CATALOGUE_ASSET]: JSON.stringify(catalogue),
+    [SKILLS_ASSET]: JSON.stringify(skills),
+    [EXERCISES_ASSET]: JSON.stringify(exerciseFiles({ ...nodeFiles, lessonSources: folder })),
     'placement.json': JSON.stringify(placement),
   };
 }

@@ -2,6 +2,7 @@ area: configuration
 causes:
   secret-key:
     lesson: config-error
+    skills: [secrets]
     subject: Secret/<namespace>/<app>
     draw: { key: [db-password, dbPassword] }
     log: { en: "<app>: Secret now comes from the vault", es: "<app>: el Secret viene ahora del vault" }
@@ -13,6 +14,7 @@ causes:
     cure: ["k get secret <app> -o yaml | sed 's/<key>:/password:/' | kubectl replace -f -"]
   secret-newline:
     lesson: right-password
+    skills: [secrets]
     subject: Secret/<namespace>/<app>
     log: { en: "<app>: Secret encoded anew, with the same password", es: "<app>: Secret codificado de nuevo, con la misma contraseña" }
     breaks: "k patch secret <app> -p \"data: {password: $(echo <password> | base64)}\""
@@ -23,6 +25,7 @@ causes:
     cure: ["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]
   password-half-changed:
     lesson: right-password
+    skills: [secrets]
     subject: Secret/<namespace>/<app>
     draw: { new: [winter-2026, s3cond-try] }
     log: { en: "<app>: yearly change of passwords begun", es: "<app>: iniciado el cambio anual de contraseñas" }
@@ -34,6 +37,7 @@ causes:
     cure: ["k patch secret <app> -p 'stringData: {password: <password>}'", k rollout restart deployment <app>]
   wrong-namespace:
     lesson: db-not-found
+    skills: [service-names]
     subject: ConfigMap/<namespace>/<app>
     draw: { other: [default, staging, data] }
     log: { en: "<app>: short names replaced by full ones", es: "<app>: nombres cortos sustituidos por nombres completos" }
@@ -45,6 +49,7 @@ causes:
     cure: ["k patch configmap <app> -p 'data: {DB_HOST: <store>}'", k rollout restart deployment <app>]
   localhost:
     lesson: db-not-found
+    skills: [service-names]
     subject: Deployment/<namespace>/<front>
     log: { en: "<front>: a developer's settings merged", es: "<front>: integrados los ajustes de un desarrollador" }
     breaks: k set env deployment <front> <appUrl>=http://localhost:<appPort>
@@ -55,6 +60,7 @@ causes:
     cure: ["k set env deployment <front> <appUrl>=http://<app>:<appPort>"]
   configmap-deleted:
     lesson: config-error
+    skills: [configmaps]
     subject: ConfigMap/<namespace>/<app>
     log: { en: "clean-up: ConfigMaps that no volume mounts deleted", es: "limpieza: eliminados los ConfigMaps que no monta ningún volumen" }
     breaks: k delete configmap <app>
@@ -65,6 +71,7 @@ causes:
     cure: [k create configmap <app> --from-literal=DB_HOST=<store>]
   proxy-port:
     lesson: wrong-door
+    skills: [configmaps]
     subject: ConfigMap/<namespace>/<proxyConfig>
     draw: { port: [8000, 3000] }
     log: { en: "<front>: nginx configuration reformatted", es: "<front>: reformateada la configuración de nginx" }
@@ -76,6 +83,7 @@ causes:
     cure: ["k get configmap <proxyConfig> -o yaml | sed 's/<app>:<port>/<app>:<appPort>/' | kubectl replace -f -", k rollout restart deployment <front>]
   proxy-path:
     lesson: only-the-root
+    skills: [configmaps]
     weight: 2
     subject: ConfigMap/<namespace>/<proxyConfig>
     draw: { prefix: [v2, internal] }
@@ -88,6 +96,7 @@ causes:
     cure: ["k get configmap <proxyConfig> -o yaml | sed 's|/<prefix>/||' | kubectl replace -f -", k rollout restart deployment <front>]
   admin-open:
     lesson: too-open
+    skills: [configmaps]
     weight: 2
     subject: ConfigMap/<namespace>/<proxyConfig>
     log: { en: "<front>: locations renamed for consistency", es: "<front>: locations renombradas por coherencia" }
@@ -99,6 +108,7 @@ causes:
     cure: ["k get configmap <proxyConfig> -o yaml | sed 's|/Admin|/admin|' | kubectl replace -f -", k rollout restart deployment <front>]
   ingress-bypass:
     lesson: too-open
+    skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<name>
     needs: [proxyConfig]
@@ -114,6 +124,7 @@ causes:
     cure: ["k delete ingress,networkpolicy <name>"]
   quota-pods:
     lesson: two-of-eight
+    skills: [quotas]
     subject: ResourceQuota/<namespace>/fair-share
     log: { en: "finance: a budget for each namespace", es: "finanzas: un presupuesto para cada namespace" }
     breaks: k create quota fair-share --hard=pods=3
@@ -124,6 +135,7 @@ causes:
     cure: ["k patch quota fair-share -p 'spec: {hard: {pods: 20}}'", k rollout restart deployment]
   must-specify:
     lesson: must-specify
+    skills: [quotas]
     subject: ResourceQuota/<namespace>/compute
     log: { en: "finance: generous limits for all teams", es: "finanzas: límites generosos para todos los equipos" }
     breaks: k create quota compute --hard=limits.cpu=40
@@ -134,6 +146,7 @@ causes:
     cure: ["k patch quota compute -p 'spec: {hard: {limits.cpu: null, requests.cpu: 40}}'", k rollout restart deployment]
   limit-range:
     lesson: must-specify
+    skills: [quotas]
     subject: LimitRange/<namespace>/defaults
     log: { en: "platform: sensible defaults for containers", es: "plataforma: valores por defecto razonables para los contenedores" }
     breaks: "k create -f - <<< '{apiVersion: v1, kind: LimitRange, metadata: {name: defaults}, spec: {limits: [{type: Container, max: {memory: 100Mi}}]}}'"
@@ -144,6 +157,7 @@ causes:
     cure: ["k patch limitrange defaults -p 'spec: {limits: [{type: Container, max: {memory: 1Gi}}]}'", k rollout restart deployment]
   pod-security:
     lesson: who-runs-this
+    skills: [pod-security]
     subject: Namespace/<namespace>
     log: { en: "security review: warnings about unsafe pods switched on", es: "revisión de seguridad: activados los avisos sobre pods inseguros" }
     breaks: kubectl label namespace <namespace> pod-security.kubernetes.io/enforce=restricted
@@ -154,6 +168,7 @@ causes:
     cure: [kubectl label namespace <namespace> pod-security.kubernetes.io/enforce- pod-security.kubernetes.io/warn=restricted, k rollout restart deployment]
   account-deleted:
     lesson: nameless-pods
+    skills: [service-accounts]
     subject: ServiceAccount/<namespace>/<app>
     log: { en: "security review: accounts without any permission deleted", es: "revisión de seguridad: eliminadas las cuentas sin ningún permiso" }
     breaks: k delete serviceaccount <app>

@@ -2,6 +2,7 @@ area: control-plane
 causes:
   scheduler-flag:
     lesson: two-of-eight
+    skills: [controllers]
     subject: Pod/kube-system/kube-scheduler-cp-1
     draw: { flag: [--algorithm-provider=DefaultProvider, --policy-config-file=/etc/policy.json] }
     log: { en: "cp-1: tuning from an old talk applied", es: "cp-1: aplicados unos ajustes de una charla antigua" }
@@ -14,6 +15,7 @@ causes:
     cure: ["ssh cp-1 \"sed -i '\\|<flag>|d' /etc/kubernetes/manifests/kube-scheduler.yaml\""]
   scheduler-manifest:
     lesson: static-pod-typo
+    skills: [static-pods]
     subject: Pod/kube-system/kube-scheduler-cp-1
     draw: { kind: [Pdo, Pot] }
     log: { en: "cp-1: manifests read through, nothing changed", es: "cp-1: manifiestos revisados, sin cambios" }
@@ -26,6 +28,7 @@ causes:
     cure: ["ssh cp-1 \"sed -i 's/^kind: <kind>/kind: Pod/' /etc/kubernetes/manifests/kube-scheduler.yaml\""]
   scheduler-kubeconfig:
     lesson: since-the-move
+    skills: [controllers]
     subject: Pod/kube-system/kube-scheduler-cp-1
     log: { en: "cp-1: first step towards a load balancer for the API", es: "cp-1: primer paso hacia un balanceador para la API" }
     breaks: ssh cp-1 'sed -i s/:6443/:16443/ /etc/kubernetes/scheduler.conf; pkill kube-scheduler'
@@ -37,6 +40,7 @@ causes:
     cure: ["ssh cp-1 'sed -i s/:16443/:6443/ /etc/kubernetes/scheduler.conf; pkill kube-scheduler'"]
   manager-kubeconfig:
     lesson: no-control-pods
+    skills: [controllers]
     subject: Pod/kube-system/kube-controller-manager-cp-1
     log: { en: "cp-1: file names in the manifests unified", es: "cp-1: unificados los nombres de archivo en los manifiestos" }
     breaks: ssh cp-1 "sed -i 's|--kubeconfig=/etc/kubernetes/controller-manager.conf|--kubeconfig=/etc/kubernetes/manager.conf|' /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -48,6 +52,7 @@ causes:
     cure: ["ssh cp-1 \"sed -i 's|/manager.conf|/controller-manager.conf|' /etc/kubernetes/manifests/kube-controller-manager.yaml\""]
   no-endpoints-controller:
     lesson: new-namespace
+    skills: [controllers]
     subject: Pod/kube-system/kube-controller-manager-cp-1
     log: { en: "cp-1: a deprecated controller switched off", es: "cp-1: desactivado un controlador obsoleto" }
     breaks: ssh cp-1 "sed -i 's/tokencleaner/&,-endpointslice-controller/' /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -59,6 +64,7 @@ causes:
     cure: ["ssh cp-1 sed -i s/,-endpointslice-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml"]
   no-replicaset-controller:
     lesson: new-namespace
+    skills: [controllers]
     subject: Pod/kube-system/kube-controller-manager-cp-1
     log: { en: "cp-1: controllers for kinds that nobody writes switched off", es: "cp-1: desactivados los controladores de tipos que nadie escribe" }
     breaks: ssh cp-1 "sed -i 's/tokencleaner/&,-replicaset-controller/' /etc/kubernetes/manifests/kube-controller-manager.yaml"
@@ -70,6 +76,7 @@ causes:
     cure: ["ssh cp-1 sed -i s/,-replicaset-controller// /etc/kubernetes/manifests/kube-controller-manager.yaml"]
   dead-webhook:
     lesson: absent-guard
+    skills: [admission]
     subject: ValidatingWebhookConfiguration/image-scanner
     log: { en: "security: trial of an image scanner ended, its namespace deleted", es: "seguridad: terminó la prueba de un escáner de imágenes y se borró su namespace" }
     breaks: |
@@ -91,6 +98,7 @@ causes:
     cure: [kubectl delete validatingwebhookconfiguration image-scanner, k rollout restart deployment]
   api-flag:
     lesson: port-6443
+    skills: [api-server]
     subject: Pod/kube-system/kube-apiserver-cp-1
     stopsApi: true
     draw: { flag: [--event-tll=2h, --events-ttl=2h] }
@@ -104,6 +112,7 @@ causes:
     cure: ["ssh cp-1 sed -i s/<flag>/--event-ttl=2h/ /etc/kubernetes/manifests/kube-apiserver.yaml"]
   api-etcd-port:
     lesson: etcd-is-fine
+    skills: [api-server]
     subject: Pod/kube-system/kube-apiserver-cp-1
     stopsApi: true
     draw: { port: [2397, 4001, 23790] }
@@ -117,6 +126,7 @@ causes:
     cure: ["ssh cp-1 sed -i s/127.0.0.1:<port>/127.0.0.1:2379/ /etc/kubernetes/manifests/kube-apiserver.yaml"]
   api-certificate:
     lesson: not-valid-for
+    skills: [certificates]
     subject: Pod/kube-system/kube-apiserver-cp-1
     stopsApi: true
     log: { en: "cp-1: paths for the next certificates entered", es: "cp-1: anotadas las rutas de los próximos certificados" }
@@ -129,6 +139,7 @@ causes:
     cure: [ssh cp-1 sed -i s/apiserver-2027/apiserver/ /etc/kubernetes/manifests/kube-apiserver.yaml]
   etcd-moved:
     lesson: static-pod-typo
+    skills: [static-pods]
     subject: Pod/kube-system/etcd-cp-1
     stopsApi: true
     log: { en: "cp-1: backup of etcd's directory made by hand", es: "cp-1: copia manual del directorio de etcd" }
@@ -141,6 +152,7 @@ causes:
     cure: [ssh cp-1 mv /root/etcd.yaml /etc/kubernetes/manifests/]
   etcd-client-port:
     lesson: etcd-is-fine
+    skills: [etcd]
     subject: Pod/kube-system/etcd-cp-1
     stopsApi: true
     log: { en: "cp-1: etcd listens on fewer addresses", es: "cp-1: etcd escucha en menos direcciones" }
@@ -153,6 +165,7 @@ causes:
     cure: ["ssh cp-1 \"sed -i 's|listen-client-urls=|&https://127.0.0.1:2379,|' /etc/kubernetes/manifests/etcd.yaml\""]
   etcd-quota:
     lesson: etcd-full
+    skills: [etcd]
     subject: Pod/kube-system/etcd-cp-1
     stopsApi: true
     log: { en: "cp-1: etcd's quota raised to 8 GB", es: "cp-1: cuota de etcd aumentada a 8 GB" }

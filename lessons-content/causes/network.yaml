@@ -2,6 +2,7 @@ area: network
 causes:
   service-selector:
     lesson: service-selector
+    skills: [services]
     subject: Service/<namespace>/<app>
     draw: { suffix: [v2, next, blue] }
     log: { en: "<app>: labels prepared for the next version", es: "<app>: etiquetas preparadas para la próxima versión" }
@@ -13,6 +14,7 @@ causes:
     cure: [k set selector service <app> app=<app>]
   selector-too-narrow:
     lesson: service-selector
+    skills: [services]
     subject: Service/<namespace>/<front>
     draw: { tier: [frontend, public, edge] }
     log: { en: "<front>: manifests adapted to the company's naming rules", es: "<front>: manifiestos adaptados a las normas de nombres de la empresa" }
@@ -24,6 +26,7 @@ causes:
     cure: [k set selector service <front> app=<front>]
   store-selector:
     lesson: service-selector
+    skills: [services]
     subject: Service/<namespace>/<store>
     log: { en: "<store>: first step towards a standby replica", es: "<store>: primer paso hacia una réplica de reserva" }
     breaks: k set selector service <store> app=<store>,role=primary
@@ -34,6 +37,7 @@ causes:
     cure: [k set selector service <store> app=<store>]
   target-port:
     lesson: wrong-door
+    skills: [services]
     subject: Service/<namespace>/<app>
     draw: { port: [8081, 8443, 9091] }
     log: { en: "<app>: Service copied from the test cluster", es: "<app>: Service copiado del clúster de pruebas" }
@@ -45,6 +49,7 @@ causes:
     cure: ["k patch service <app> -p 'spec: {ports: [{port: <appPort>, targetPort: <appPort>}]}'"]
   named-port:
     lesson: wrong-door
+    skills: [services]
     subject: Service/<namespace>/<front>
     draw: { name: [http-main, http-public] }
     log: { en: "<front>: ports get names instead of numbers", es: "<front>: los puertos pasan a tener nombre en vez de número" }
@@ -56,6 +61,7 @@ causes:
     cure: ["k patch service <front> -p 'spec: {ports: [{port: <frontPort>, targetPort: <frontPort>}]}'"]
   service-port:
     lesson: wrong-door
+    skills: [services]
     subject: Service/<namespace>/<app>
     draw: { port: [8000, 8888] }
     log: { en: "<app>: Service aligned with the template of the platform team", es: "<app>: Service ajustado a la plantilla del equipo de plataforma" }
@@ -67,6 +73,7 @@ causes:
     cure: ["k patch service <app> --type=json -p '[{op: replace, path: /spec/ports/0/port, value: <appPort>}]'"]
   service-protocol:
     lesson: wrong-door
+    skills: [services]
     subject: Service/<namespace>/<store>
     log: { en: "<store>: Service written anew, from the example of a metrics agent", es: "<store>: Service reescrito a partir del ejemplo de un agente de métricas" }
     breaks: "k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: UDP}]'"
@@ -77,6 +84,7 @@ causes:
     cure: ["k patch service <store> --type=json -p '[{op: replace, path: /spec/ports/0/protocol, value: TCP}]'"]
   service-deleted:
     lesson: init-0-of-1
+    skills: [services]
     subject: Service/<namespace>/<store>
     log: { en: "clean-up: objects without an owner label removed", es: "limpieza: eliminados los objetos sin etiqueta de responsable" }
     breaks: k delete service <store>
@@ -87,6 +95,7 @@ causes:
     cure: [k create service clusterip <store> --tcp=<storePort>]
   foreign-pods:
     lesson: half-blue
+    skills: [labels]
     weight: 2
     subject: Deployment/<namespace>/<name>
     draw: { name: [preview, mock-up, prototype] }
@@ -112,6 +121,7 @@ causes:
     cure: [k delete deployment <name>]
   ingress-class:
     lesson: ingress-404
+    skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
     draw: { class: [haproxy, contour, external] }
@@ -124,6 +134,7 @@ causes:
     cure: ["k patch ingress <ingress> -p 'spec: {ingressClassName: <ingressClass>}'"]
   ingress-backend:
     lesson: ingress-404
+    skills: [ingress]
     subject: Ingress/<namespace>/<ingress>
     log: { en: "ingress: now generated from a chart", es: "ingress: ahora se genera con un chart" }
     breaks: "k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>-svc}]'"
@@ -134,6 +145,7 @@ causes:
     cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/backend/service/name, value: <front>}]'"]
   ingress-host:
     lesson: ingress-404
+    skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
     draw: { prefix: [www, staging, new] }
@@ -146,6 +158,7 @@ causes:
     cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/host, value: <host>}]'"]
   ingress-exact:
     lesson: only-the-root
+    skills: [ingress]
     weight: 2
     subject: Ingress/<namespace>/<ingress>
     log: { en: "ingress: a linter's warning fixed", es: "ingress: corregido un aviso del linter" }
@@ -157,6 +170,7 @@ causes:
     cure: ["k patch ingress <ingress> --type=json -p '[{op: replace, path: /spec/rules/0/http/paths/0/pathType, value: Prefix}]'"]
   route-hostname:
     lesson: gateway-no-address
+    skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
     log: { en: "route: subdomains for the branches allowed", es: "ruta: permitidos los subdominios de las sucursales" }
@@ -168,6 +182,7 @@ causes:
     cure: ["k patch httproute <route> --type=merge -p 'spec: {hostnames: [<host>]}'"]
   route-parent:
     lesson: gateway-no-address
+    skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
     draw: { name: [shared-gateway, main-gateway] }
@@ -180,6 +195,7 @@ causes:
     cure: ["k patch httproute <route> --type=merge -p 'spec: {parentRefs: [{name: <gateway>}]}'"]
   route-canary:
     lesson: nine-of-ten
+    skills: [gateways]
     weight: 2
     subject: HTTPRoute/<namespace>/<route>
     log: { en: "route: everything is ready for next week's canary", es: "ruta: todo listo para el canary de la semana que viene" }
@@ -193,6 +209,7 @@ causes:
     cure: ["k patch httproute <route> --type=json -p '[{op: remove, path: /spec/rules/0/backendRefs/1}]'"]
   gateway-class:
     lesson: gateway-no-address
+    skills: [gateways]
     subject: Gateway/<namespace>/<gateway>
     draw: { class: [istio, envoy, cilium] }
     log: { en: "gateway: manifest updated from a blog post", es: "gateway: manifiesto actualizado según un artículo de un blog" }
@@ -204,6 +221,7 @@ causes:
     cure: ["k patch gateway <gateway> --type=merge -p 'spec: {gatewayClassName: <gatewayClass>}'"]
   door-scaled-to-zero:
     lesson: first-look
+    skills: [deployments]
     subject: Deployment/<doorNamespace>/<door>
     log: { en: "savings: a script now stops idle workloads", es: "ahorro: un script detiene ahora las cargas inactivas" }
     breaks: kubectl -n <doorNamespace> scale deployment <door> --replicas=0
@@ -214,6 +232,7 @@ causes:
     cure: [kubectl -n <doorNamespace> scale deployment <door> --replicas=1]
   door-not-exposed:
     lesson: local-only
+    skills: [node-ports]
     subject: Service/<doorNamespace>/<door>
     log: { en: "security review: fewer Services are exposed", es: "revisión de seguridad: hay menos Services expuestos" }
     breaks: "kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: NodePort}'"
@@ -224,6 +243,7 @@ causes:
     cure: ["kubectl -n <doorNamespace> patch service <door> -p 'spec: {type: LoadBalancer}'"]
   policy-label:
     lesson: nothing-resolves
+    skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<appPolicy>
     draw: { label: [frontend, proxy, nginx] }
     log: { en: "network policies: reviewed and tidied up", es: "políticas de red: revisadas y ordenadas" }
@@ -235,6 +255,7 @@ causes:
     cure: ["k patch networkpolicy <appPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/podSelector/matchLabels/app, value: <front>}]'"]
   policy-namespace:
     lesson: too-open
+    skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<frontPolicy>
     log: { en: "network policies: one naming scheme for all teams", es: "políticas de red: un mismo esquema de nombres para todos los equipos" }
     breaks: "k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: ingress-system}}]'"
@@ -245,6 +266,7 @@ causes:
     cure: ["k patch networkpolicy <frontPolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/from/0/namespaceSelector/matchLabels, value: {kubernetes.io/metadata.name: <doorNamespace>}}]'"]
   policy-dns:
     lesson: nothing-resolves
+    skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<egressPolicy>
     log: { en: "security review: outgoing traffic limited to what is documented", es: "revisión de seguridad: tráfico de salida limitado a lo documentado" }
     breaks: "k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 5353}]'"
@@ -255,6 +277,7 @@ causes:
     cure: ["k patch networkpolicy <egressPolicy> --type=json -p '[{op: replace, path: /spec/egress/1/ports/0/port, value: 53}]'"]
   policy-port:
     lesson: nothing-resolves
+    skills: [network-policies]
     subject: NetworkPolicy/<namespace>/<storePolicy>
     log: { en: "<store>: preparations for a connection pool", es: "<store>: preparativos para un pool de conexiones" }
     breaks: "k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: 6432}]'"
@@ -265,6 +288,7 @@ causes:
     cure: ["k patch networkpolicy <storePolicy> --type=json -p '[{op: replace, path: /spec/ingress/0/ports/0/port, value: <storePort>}]'"]
   policy-too-open:
     lesson: too-open
+    skills: [network-policies]
     weight: 2
     subject: NetworkPolicy/<namespace>/<storePolicy>
     log: { en: "<store>: access for the coming backup job", es: "<store>: acceso para el futuro job de copias de seguridad" }
@@ -276,6 +300,7 @@ causes:
     cure: ["k patch networkpolicy <storePolicy> --type=json -p '[{op: remove, path: /spec/ingress/0/from/1}]'"]
   policy-left-over:
     lesson: too-open
+    skills: [network-policies]
     weight: 2
     subject: NetworkPolicy/<namespace>/<name>
     needs: [appPolicy]
@@ -289,6 +314,7 @@ causes:
     cure: [k delete networkpolicy <name>]
   dns-scaled-to-zero:
     lesson: db-not-found
+    skills: [cluster-dns]
     subject: Deployment/kube-system/coredns
     log: { en: "savings: replicas in kube-system reduced", es: "ahorro: menos réplicas en kube-system" }
     breaks: kubectl -n kube-system scale deployment coredns --replicas=0
@@ -299,6 +325,7 @@ causes:
     cure: [kubectl -n kube-system scale deployment coredns --replicas=2]
   dns-zone:
     lesson: full-names-only
+    skills: [cluster-dns]
     subject: ConfigMap/kube-system/coredns
     draw: { zone: [cluster.lan, corp.internal] }
     log: { en: "DNS: configuration merged with that of the second site", es: "DNS: configuración unificada con la de la segunda sede" }
@@ -314,6 +341,7 @@ causes:
       - kubectl -n kube-system rollout restart deployment coredns
   corefile-typo:
     lesson: sleeping-typo
+    skills: [cluster-dns]
     subject: ConfigMap/kube-system/coredns
     draw: { typo: [loadbalancer, loadbalnce] }
     log: { en: "DNS: comments and order of the Corefile tidied up", es: "DNS: ordenados los comentarios y las líneas del Corefile" }
@@ -329,6 +357,7 @@ causes:
       - kubectl -n kube-system rollout restart deployment coredns
   dns-selector:
     lesson: mended-and-still
+    skills: [cluster-dns]
     subject: Service/kube-system/kube-dns
     log: { en: "kube-system: old names replaced by the current ones", es: "kube-system: nombres antiguos sustituidos por los actuales" }
     breaks: kubectl -n kube-system set selector service kube-dns k8s-app=coredns
@@ -339,6 +368,7 @@ causes:
     cure: [kubectl -n kube-system set selector service kube-dns k8s-app=kube-dns]
   dns-rights:
     lesson: behind-the-first
+    skills: [rbac]
     subject: ClusterRole/system:coredns
     log: { en: "security review: permissions that seemed unused removed", es: "revisión de seguridad: retirados los permisos que parecían no usarse" }
     breaks: |
@@ -351,6 +381,7 @@ causes:
     cure: ["kubectl patch clusterrole system:coredns --type=json -p '[{op: add, path: /rules/-, value: {apiGroups: [discovery.k8s.io], resources: [endpointslices], verbs: [list, watch]}}]'"]
   dns-policy:
     lesson: wrong-nameserver
+    skills: [cluster-dns]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: default values written out in the manifest", es: "<app>: valores por defecto escritos en el manifiesto" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: Default}}}'"
@@ -361,6 +392,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {dnsPolicy: ClusterFirst}}}'"]
   host-alias:
     lesson: stale-record
+    skills: [service-names]
     subject: Deployment/<namespace>/<app>
     draw: { address: [10.96.40.17, 10.96.77.3] }
     log: { en: "<app>: a trick from the old cluster saves DNS lookups", es: "<app>: un truco del clúster antiguo ahorra consultas DNS" }
@@ -372,6 +404,7 @@ causes:
     cure: ["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/hostAliases}]'"]
   proxy-gone:
     lesson: frozen-rules
+    skills: [kube-proxy]
     subject: DaemonSet/kube-system/kube-proxy
     draw: { os: [linus, Linux, ubuntu] }
     log: { en: "add-ons: manifests tidied up", es: "complementos: limpieza en los manifiestos" }
@@ -383,6 +416,7 @@ causes:
     cure: ["kubectl -n kube-system patch daemonset kube-proxy -p 'spec: {template: {spec: {nodeSelector: {kubernetes.io/os: linux}}}}'"]
   proxy-server:
     lesson: since-the-move
+    skills: [kube-proxy]
     subject: ConfigMap/kube-system/kube-proxy
     draw: { port: [8443, 7443] }
     log: { en: "add-ons: configuration restored from the repository", es: "complementos: configuración restaurada desde el repositorio" }
@@ -398,6 +432,7 @@ causes:
       - kubectl -n kube-system delete pods -l k8s-app=kube-proxy
   proxy-rights:
     lesson: rbac-forbidden
+    skills: [rbac]
     subject: ClusterRoleBinding/kubeadm:node-proxier
     log: { en: "security review: bindings that no person uses deleted", es: "revisión de seguridad: eliminados los bindings que no usa ninguna persona" }
     breaks: |

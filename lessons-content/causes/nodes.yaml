@@ -2,6 +2,7 @@ area: nodes
 causes:
   kubelet-stopped:
     lesson: two-faults
+    skills: [kubelet]
     subject: Node/<node>
     log: { en: "<node>: packages updated", es: "<node>: paquetes actualizados" }
     breaks: ssh <node> systemctl stop kubelet
@@ -13,6 +14,7 @@ causes:
     cure: [ssh <node> systemctl start kubelet]
   kubelet-threshold:
     lesson: kubelet-exits
+    skills: [kubelet]
     subject: Node/<node>
     log: { en: "<node>: old images are now removed sooner", es: "<node>: las imágenes antiguas se borran ahora antes" }
     breaks: "ssh <node> 'echo imageGCHighThresholdPercent: 70 >> /var/lib/kubelet/config.yaml; systemctl restart kubelet'"
@@ -24,6 +26,7 @@ causes:
     cure: ["ssh <node> 'sed -i /imageGCHighThresholdPercent/d /var/lib/kubelet/config.yaml; systemctl restart kubelet'"]
   kubelet-flag:
     lesson: after-the-upgrade
+    skills: [kubelet]
     subject: Node/<node>
     draw: { flag: [--network-plugin=cni, --allow-privileged=true] }
     log: { en: "<node>: set-up script run again", es: "<node>: ejecutado de nuevo el script de instalación" }
@@ -36,6 +39,7 @@ causes:
     cure: ["ssh <node> 'echo KUBELET_EXTRA_ARGS= > /etc/default/kubelet; systemctl restart kubelet'"]
   kubelet-server:
     lesson: since-the-move
+    skills: [kubelet]
     subject: Node/<node>
     draw: { port: [8443, 6444] }
     log: { en: "<node>: /etc restored from a backup", es: "<node>: /etc restaurado desde una copia de seguridad" }
@@ -48,6 +52,7 @@ causes:
     cure: ["ssh <node> 'sed -i s/:<port>/:6443/ /etc/kubernetes/kubelet.conf; systemctl restart kubelet'"]
   containerd-stopped:
     lesson: kubelet-is-fine
+    skills: [kubelet]
     subject: Node/<node>
     log: { en: "<node>: leftovers of Docker removed", es: "<node>: eliminados los restos de Docker" }
     breaks: ssh <node> systemctl stop containerd
@@ -59,6 +64,7 @@ causes:
     cure: [ssh <node> systemctl start containerd]
   cluster-dns:
     lesson: wrong-nameserver
+    skills: [cluster-dns]
     weight: 2
     subject: Node/<node>
     draw: { address: [10.32.0.10, 10.96.0.53] }
@@ -71,6 +77,7 @@ causes:
     cure: ["ssh <node> 'sed -i s/<address>/10.96.0.10/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'", k rollout restart deployment]
   cluster-domain:
     lesson: full-names-only
+    skills: [cluster-dns]
     weight: 2
     subject: Node/<node>
     draw: { domain: [corp.local, prod.local] }
@@ -83,6 +90,7 @@ causes:
     cure: ["ssh <node> 'sed -i s/<domain>/cluster.local/ /var/lib/kubelet/config.yaml; systemctl restart kubelet'", k rollout restart deployment]
   ip-forward:
     lesson: after-the-reboot
+    skills: [pod-network]
     subject: Node/<node>
     log: { en: "<node>: hardening guide for servers applied", es: "<node>: aplicada la guía de seguridad para servidores" }
     breaks: ssh <node> 'echo net.ipv4.ip_forward=0 > /etc/sysctl.d/99-hardening.conf; sysctl -w net.ipv4.ip_forward=0'
@@ -93,6 +101,7 @@ causes:
     cure: ["ssh <node> 'rm /etc/sysctl.d/99-hardening.conf; sysctl -w net.ipv4.ip_forward=1'"]
   firewall:
     lesson: logs-time-out
+    skills: [pod-network]
     subject: Node/<node>
     log: { en: "<node>: ports that a scanner found closed", es: "<node>: cerrados los puertos que encontró un escáner" }
     breaks: ssh <node> iptables -I FORWARD -p tcp --dport <appPort> -j DROP
@@ -103,6 +112,7 @@ causes:
     cure: [ssh <node> iptables -D FORWARD -p tcp --dport <appPort> -j DROP]
   blackhole-route:
     lesson: some-requests
+    skills: [pod-network]
     subject: Node/<routedNode>
     log: { en: "<routedNode>: route to the new office added", es: "<routedNode>: añadida la ruta a la nueva oficina" }
     breaks: ssh <routedNode> 'for net in 0 1 2 3; do ip route add 10.244.$net.0/25 via 192.168.56.254; done'
@@ -113,6 +123,7 @@ causes:
     cure: ["ssh <routedNode> 'for net in 0 1 2 3; do ip route del 10.244.$net.0/25; done'"]
   cni-renamed:
     lesson: lost-network
+    skills: [pod-network]
     subject: Node/<routedNode>
     log: { en: "<routedNode>: files that belong to no package set aside", es: "<routedNode>: apartados los archivos que no pertenecen a ningún paquete" }
     breaks: ssh <routedNode> 'cd /etc/cni/net.d; for file in *; do mv $file $file.old; done'
@@ -124,6 +135,7 @@ causes:
     cure: ["ssh <routedNode> 'cd /etc/cni/net.d; for file in *.old; do mv $file ${file%.old}; done'"]
   no-execute:
     lesson: pods-sent-away
+    skills: [placement]
     subject: Node/<node>
     draw: { team: [ml, analytics] }
     log: { en: "nodes: reserved for the team <team> from next month on", es: "nodos: reservados para el equipo <team> a partir del mes que viene" }
@@ -135,6 +147,7 @@ causes:
     cure: [kubectl taint nodes -l pool=apps team-]
   cordoned:
     lesson: press-enter
+    skills: [draining]
     subject: Node/<node>
     log: { en: "nodes: maintenance postponed at the last minute", es: "nodos: mantenimiento aplazado en el último momento" }
     breaks: kubectl cordon -l pool=apps
@@ -145,6 +158,7 @@ causes:
     cure: [kubectl uncordon -l pool=apps]
   pool-renamed:
     lesson: zero-of-four
+    skills: [placement]
     subject: Node/<node>
     draw: { pool: [general, applications] }
     log: { en: "nodes: inventory labels updated", es: "nodos: actualizadas las etiquetas de inventario" }

@@ -2,6 +2,7 @@ area: storage
 causes:
   mount-path:
     lesson: data-gone
+    skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
     draw: { path: [/mnt/data, /srv/storage] }
@@ -15,6 +16,7 @@ causes:
     cure: ["k patch statefulset <store> --type=json -p '[{op: replace, path: /spec/template/spec/containers/0/volumeMounts/0/mountPath, value: <storeData>}]'"]
   sub-path:
     lesson: data-gone
+    skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
     draw: { folder: [files, primary] }
@@ -28,6 +30,7 @@ causes:
     cure: ["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/subPath}]'"]
   empty-dir:
     lesson: data-gone
+    skills: [keeping-data]
     weight: 2
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: a setting from the load test made it much faster", es: "<store>: un ajuste de la prueba de carga lo ha hecho mucho más rápido" }
@@ -41,6 +44,7 @@ causes:
     cure: ["k patch statefulset <store> -p 'spec: {template: {spec: {containers: [{name: <store>, volumeMounts: [{name: data, mountPath: <storeData>}]}]}}}'"]
   read-only-mount:
     lesson: last-words
+    skills: [volumes]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "security review: mounts of <store> restricted", es: "revisión de seguridad: restringidos los montajes de <store>" }
     breaks: "k patch statefulset <store> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly, value: true}]'"
@@ -51,6 +55,7 @@ causes:
     cure: ["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/volumeMounts/0/readOnly}]'", k delete pod <store>-0]
   host-path:
     lesson: one-node-refuses
+    skills: [volumes]
     subject: Deployment/<namespace>/<app>
     draw: { path: [/var/log/apps, /srv/audit] }
     log: { en: "<app>: also keeps its logs on the node", es: "<app>: guarda sus logs también en el nodo" }
@@ -62,6 +67,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: logs, hostPath: {path: <path>, type: DirectoryOrCreate}}]}}}'"]
   claim-missing:
     lesson: claim-pending
+    skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: gets a volume for its backups", es: "<store>: recibe un volumen para sus copias de seguridad" }
     breaks: |
@@ -74,6 +80,7 @@ causes:
     cure: ["k patch statefulset <store> -p 'spec: {template: {spec: {volumes: [{name: backup, persistentVolumeClaim: {claimName: backups}}]}}}'", k delete pod <store>-0]
   claim-class:
     lesson: database-waits
+    skills: [pending-claims]
     subject: StatefulSet/<namespace>/<store>
     draw: { class: [gp3, fast-ssd, premium] }
     log: { en: "<store>: a second volume, as in the cloud", es: "<store>: un segundo volumen, como en la nube" }

@@ -2,6 +2,7 @@ area: workloads
 causes:
   scaled-to-zero:
     lesson: first-look
+    skills: [deployments]
     subject: Deployment/<namespace>/<app>
     log: { en: "savings: the night schedule of the test cluster rolled out everywhere", es: "ahorro: el horario nocturno del clúster de pruebas, aplicado en todas partes" }
     breaks: k scale deployment <app> --replicas=0
@@ -12,6 +13,7 @@ causes:
     cure: [k scale deployment <app> --replicas=2]
   store-scaled-to-zero:
     lesson: first-look
+    skills: [deployments]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: cold backup made", es: "<store>: hecha una copia de seguridad en frío" }
     breaks: k scale statefulset <store> --replicas=0
@@ -22,6 +24,7 @@ causes:
     cure: [k scale statefulset <store> --replicas=1]
   image-tag:
     lesson: first-rollout
+    skills: [rollouts]
     subject: Deployment/<namespace>/<app>
     draw: { tag: ['1.50', v1.5, '15'] }
     log: { en: "<app>: version 1.5", es: "<app>: versión 1.5" }
@@ -33,6 +36,7 @@ causes:
     cure: [k set image deployment <app> <app>=<appImage>:1.5]
   pull-never:
     lesson: first-rollout
+    skills: [rollouts]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: version 1.5, tested on a laptop", es: "<app>: versión 1.5, probada en un portátil" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, image: \"<appImage>:1.5\", imagePullPolicy: Never}]}}}'"
@@ -43,6 +47,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, imagePullPolicy: IfNotPresent}]}}}'"]
   probe-port:
     lesson: impatient-probe
+    skills: [probes]
     subject: Deployment/<namespace>/<app>
     draw: { port: [8081, 9102] }
     log: { en: "<app>: health checks aligned with the other teams", es: "<app>: comprobaciones de salud unificadas con los demás equipos" }
@@ -54,6 +59,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, readinessProbe: {httpGet: {port: <appPort>}}}]}}}'"]
   impatient-probe:
     lesson: impatient-probe
+    skills: [probes]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: hung processes are now detected faster", es: "<app>: los procesos colgados se detectan ahora antes" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {tcpSocket: {port: <appPort>}, periodSeconds: 1, failureThreshold: 1}}]}}}'"
@@ -64,6 +70,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, livenessProbe: {failureThreshold: 20}}]}}}'"]
   memory-limit:
     lesson: exit-137
+    skills: [resources]
     subject: Deployment/<namespace>/<app>
     draw: { limit: [32Mi, 40Mi, 48Mi] }
     log: { en: "<app>: resources set as a cost tool recommends", es: "<app>: recursos ajustados según una herramienta de costes" }
@@ -75,6 +82,7 @@ causes:
     cure: [k set resources deployment <app> --requests=memory=128Mi --limits=memory=128Mi]
   args-as-command:
     lesson: exit-128
+    skills: [crashing-pods]
     subject: Deployment/<namespace>/<app>
     log: { en: "<app>: logs are now written as JSON", es: "<app>: los logs se escriben ahora en JSON" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, command: [sh, -c, echo log format is json]}]}}}'"
@@ -85,6 +93,7 @@ causes:
     cure: ["k patch deployment <app> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/command}]'"]
   init-waits:
     lesson: init-0-of-1
+    skills: [sidecars]
     subject: Deployment/<namespace>/<app>
     draw: { name: [database, storage, backend-db] }
     log: { en: "<app>: now starts only after its database", es: "<app>: ahora arranca solo después de su base de datos" }
@@ -96,6 +105,7 @@ causes:
     cure: ["k get deployment <app> -o yaml | sed 's/nc -z <name>/nc -z <store>/' | kubectl replace -f -"]
   run-as-non-root:
     lesson: who-runs-this
+    skills: [pod-security]
     subject: Deployment/<namespace>/<app>
     log: { en: "security review: first finding for <app> closed", es: "revisión de seguridad: cerrado el primer hallazgo de <app>" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {securityContext: {runAsNonRoot: true}}}}'"
@@ -106,6 +116,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {securityContext: {runAsUser: 1000}}}}'"]
   read-only-root:
     lesson: last-words
+    skills: [pod-security]
     subject: Deployment/<namespace>/<app>
     log: { en: "security review: containers of <app> hardened", es: "revisión de seguridad: reforzados los contenedores de <app>" }
     breaks: "k patch deployment <app> -p 'spec: {template: {spec: {containers: [{name: <app>, securityContext: {readOnlyRootFilesystem: true}}]}}}'"
@@ -116,6 +127,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {volumes: [{name: tmp, emptyDir: {}}], containers: [{name: <app>, volumeMounts: [{name: tmp, mountPath: /tmp}]}]}}}'"]
   cpu-request:
     lesson: fits-nowhere
+    skills: [pending-pods]
     subject: Deployment/<namespace>/<app>
     draw: { cpu: [200, 250, 500] }
     log: { en: "<app>: a little more CPU for the weekend", es: "<app>: un poco más de CPU para el fin de semana" }
@@ -127,6 +139,7 @@ causes:
     cure: [k set resources deployment <app> --requests=cpu=<cpu>m]
   scheduler-name:
     lesson: nobodys-pod
+    skills: [pending-pods]
     subject: Deployment/<namespace>/<app>
     draw: { name: [volcano, green-scheduler] }
     log: { en: "<app>: takes part in a trial of the platform team", es: "<app>: participa en una prueba del equipo de plataforma" }
@@ -138,6 +151,7 @@ causes:
     cure: ["k patch deployment <app> -p 'spec: {template: {spec: {schedulerName: default-scheduler}}}'"]
   store-node-selector:
     lesson: zero-of-four
+    skills: [placement]
     subject: StatefulSet/<namespace>/<store>
     draw: { disk: [nvme, ssd] }
     log: { en: "<store>: prepared for the faster disks that are on order", es: "<store>: preparado para los discos más rápidos que están pedidos" }
@@ -149,6 +163,7 @@ causes:
     cure: ["k patch statefulset <store> --type=json -p '[{op: remove, path: /spec/template/spec/nodeSelector}]'", k delete pod <store>-0]
   store-memory-limit:
     lesson: exit-137
+    skills: [resources]
     subject: StatefulSet/<namespace>/<store>
     log: { en: "<store>: resources copied from the test cluster", es: "<store>: recursos copiados del clúster de pruebas" }
     breaks: k set resources statefulset <store> --requests=memory=6Mi --limits=memory=6Mi
@@ -159,6 +174,7 @@ causes:
     cure: [k set resources statefulset <store> --requests=memory=512Mi --limits=memory=1Gi, k delete pod <store>-0]
   store-on-loopback:
     lesson: no-shell
+    skills: [services]
     subject: StatefulSet/<namespace>/<redis>
     log: { en: "security review: <redis> configured as its manual recommends", es: "revisión de seguridad: <redis> configurado como recomienda su manual" }
     breaks: "k patch statefulset <redis> --type=json -p '[{op: add, path: /spec/template/spec/containers/0/args/0, value: 127.0.0.1}, {op: add, path: /spec/template/spec/containers/0/args/0, value: --bind}]'"
@@ -171,6 +187,7 @@ causes:
       - k delete pod <redis>-0
   store-read-only:
     lesson: last-words
+    skills: [crashing-pods]
     weight: 2
     subject: StatefulSet/<namespace>/<redis>
     log: { en: "<redis>: settings shared with the coming second site", es: "<redis>: ajustes compartidos con la futura segunda sede" }
@@ -182,6 +199,7 @@ causes:
     cure: ["k patch statefulset <redis> --type=json -p '[{op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}, {op: remove, path: /spec/template/spec/containers/0/args/0}]'"]
   store-frozen:
     lesson: last-words
+    skills: [crashing-pods]
     weight: 2
     subject: StatefulSet/<namespace>/<mysql>
     log: { en: "<mysql>: consistent export made for the auditors", es: "<mysql>: hecha una exportación coherente para los auditores" }

@@ -2,6 +2,7 @@ title: { en: Switch from blue to green, es: Pasar de blue a green }
 certs: [CKAD/blue-green-canary, CKAD/services]
 weight: 6
 study: [half-blue]
+skills: [labels, rollouts]
 draw: { count: 2..3, tag: ["1.27", "1.28"] }
 namespace: <ns>
 setup: |

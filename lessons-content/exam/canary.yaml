@@ -2,6 +2,7 @@ title: { en: A canary beside a Deployment, es: Un canary junto a un Deployment }
 certs: [CKAD/blue-green-canary]
 weight: 7
 study: [half-blue, nine-of-ten]
+skills: [gateways, rollouts]
 draw: { tenths: 2..4, tag: ["1.27", "1.28"] }
 namespace: <ns>
 setup: |

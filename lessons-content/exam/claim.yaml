@@ -2,6 +2,7 @@ title: { en: A claim for a Deployment, es: Un claim para un Deployment }
 certs: [CKA/volume-claims, CKA/storage-classes, CKAD/volumes]
 weight: 5
 study: [first-volume, database-waits]
+skills: [volumes]
 draw: { size: 1..5 }
 cluster: "{ workers: 1, addons: { localPath: true } }"
 namespace: <ns>

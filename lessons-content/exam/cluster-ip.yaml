@@ -2,6 +2,7 @@ title: { en: A Service inside the cluster, es: Un Service dentro del clúster }
 certs: [CKA/service-types, CKAD/services]
 weight: 4
 study: [first-service, service-selector]
+skills: [services]
 draw: { port: 3000..3999, target: 8001..8099 }
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: ClusterRoles for a user, es: ClusterRoles para un usuario }
 certs: [CKA/rbac, CKAD/access-control]
 weight: 6
 study: [first-role, rbac-forbidden]
+skills: [rbac]
 draw: { kind: [deployments, statefulsets, daemonsets], wide: [nodes, persistentvolumes] }
 namespace: <ns>
 goals:

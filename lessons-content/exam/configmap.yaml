@@ -2,6 +2,7 @@ title: { en: A ConfigMap as variable and file, es: Un ConfigMap como variable y 
 certs: [CKA/configuration, CKAD/configmaps]
 weight: 6
 study: [first-configmap, config-error]
+skills: [configmaps]
 draw: { workers: 2..32 }
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: Ask the container runtime, es: Consultar el runtime de contenedores
 certs: [CKA/extension-interfaces, CKA/container-output]
 weight: 4
 study: [kubelet-is-fine, logs-time-out]
+skills: [kubelet]
 draw: { node: [node-1, node-2], code: 1000..9999 }
 cluster: "workers: 2"
 namespace: <ns>

@@ -2,6 +2,7 @@ title: { en: Create a Deployment, es: Crear un Deployment }
 certs: [CKA/self-healing, CKAD/workload-types]
 weight: 4
 study: [first-deployment, first-look]
+skills: [deployments]
 draw: { count: 3..5, tag: ["1.26", "1.27", "1.28"], least: 1..2 }
 namespace: <ns>
 goals:

@@ -2,6 +2,7 @@ title: { en: A CronJob, es: Un CronJob }
 certs: [CKAD/workload-types]
 weight: 6
 study: [first-job, two-hours-late]
+skills: [jobs]
 draw: { hour: 13..23, minute: [10, 15, 30, 45], kept: 4..9, deadline: [30, 45, 90] }
 namespace: <ns>
 goals:

@@ -2,6 +2,7 @@ title: { en: Reserve a node, es: Reservar un nodo }
 certs: [CKA/pod-placement]
 weight: 6
 study: [zero-of-four, fits-nowhere]
+skills: [placement]
 draw: { node: [node-1, node-2], count: 2..4 }
 cluster: "workers: 2"
 namespace: <ns>

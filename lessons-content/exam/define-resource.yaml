@@ -2,6 +2,7 @@ title: { en: Define a custom resource, es: Definir un recurso propio }
 certs: [CKA/operators, CKAD/custom-resources]
 weight: 7
 study: [waiting-operator, unknown-spec-field]
+skills: [custom-resources]
 draw: { days: 3..30 }
 namespace: <ns>
 goals:

@@ -2,6 +2,7 @@ title: { en: A name of your own in CoreDNS, es: Un nombre propio en CoreDNS }
 certs: [CKA/coredns]
 weight: 6
 study: [sleeping-typo, db-not-found]
+skills: [cluster-dns]
 draw: { address: 10..99 }
 namespace: <ns>
 setup: k run <client> --image=busybox:1.37 -- sleep infinity

@@ -2,6 +2,7 @@ title: { en: Empty a node for maintenance, es: Vaciar un nodo para mantenimiento
 certs: [CKA/life-cycle]
 weight: 4
 study: [drain-hangs]
+skills: [draining]
 draw: { node other: [node-1, node-2], count: 2..4 }
 cluster: "workers: 2"
 namespace: <ns>

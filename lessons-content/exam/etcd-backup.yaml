@@ -2,6 +2,7 @@ title: { en: Back up etcd, es: Hacer una copia de etcd }
 certs: [CKA/life-cycle]
 weight: 5
 study: [good-backup, etcd-yesterday]
+skills: [etcd-backup]
 host: cp-1
 settle: 1s
 setup: k create configmap <marker>

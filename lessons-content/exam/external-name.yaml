@@ -2,6 +2,7 @@ title: { en: A DNS alias for a Service, es: Un alias DNS para un Service }
 certs: [CKA/coredns, CKAD/services]
 weight: 4
 study: [service-names, db-not-found]
+skills: [service-names]
 namespace: <ns>
 setup: |
   kubectl create namespace <far>

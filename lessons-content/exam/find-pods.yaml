@@ -2,6 +2,7 @@ title: { en: Find pods by label and state, es: Buscar pods por label y estado }
 certs: [CKAD/cli-monitoring]
 weight: 4
 study: [first-labels, first-look]
+skills: [labels]
 namespace: <ns>
 settle: 25s
 setup: |

@@ -2,6 +2,7 @@ title: { en: Install a Helm chart, es: Instalar un chart de Helm }
 certs: [CKA/helm-kustomize, CKAD/helm]
 weight: 5
 study: [first-chart, another-operation]
+skills: [helm]
 draw: { version: [6.7.1, 6.9.2], count: 2..4 }
 namespace: <ns>
 goals:

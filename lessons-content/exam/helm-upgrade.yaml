@@ -2,6 +2,7 @@ title: { en: Upgrade and remove Helm releases, es: Actualizar y eliminar release
 certs: [CKA/helm-kustomize, CKAD/helm]
 weight: 6
 study: [first-chart, another-operation]
+skills: [helm]
 draw: { version: [6.9.2, 6.14.1] }
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: Run an image with another command, es: Ejecutar una imagen con otro
 certs: [CKAD/images]
 weight: 4
 study: [exit-128, who-runs-this]
+skills: [pods, crashing-pods]
 draw: { tag: ["1.26", "1.27", "1.28"], policy: [Always, IfNotPresent] }
 namespace: <ns>
 setup: kubectl -n <ns> create secret docker-registry <spare> --docker-server=old.example.com --docker-username=old --docker-password=old

@@ -2,6 +2,7 @@ title: { en: An Ingress with two paths, es: Un Ingress con dos rutas }
 certs: [CKA/ingress, CKAD/ingress]
 weight: 6
 study: [first-ingress, ingress-404]
+skills: [ingress]
 draw: { port: 8001..8099 }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 namespace: <ns>

@@ -2,6 +2,7 @@ title: { en: An Ingress with TLS, es: Un Ingress con TLS }
 certs: [CKA/ingress, CKAD/ingress, CKAD/secrets]
 weight: 5
 study: [first-ingress, ingress-404]
+skills: [ingress]
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 namespace: <ns>
 setup: |

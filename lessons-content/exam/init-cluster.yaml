@@ -2,6 +2,7 @@ title: { en: Create a cluster with kubeadm, es: Crear un clúster con kubeadm }
 certs: [CKA/kubeadm, CKA/infrastructure]
 weight: 8
 study: [cannot-join, no-control-pods]
+skills: [kubeadm]
 draw: { pods: 20..90, services: 100..120, node: [node-1, node-2] }
 cluster: bare
 host: cp-1

@@ -2,6 +2,7 @@ title: { en: An init container writes a page, es: Un init container escribe una 
 certs: [CKAD/multi-container-pods, CKAD/volumes]
 weight: 6
 study: [init-0-of-1]
+skills: [sidecars]
 draw: { code: 100..999 }
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: A Job with parallel pods, es: Un Job con pods en paralelo }
 certs: [CKAD/workload-types]
 weight: 5
 study: [first-job, two-hours-late]
+skills: [jobs]
 draw: { count: 4..6, parallel: 2..3, retries: 1..4 }
 namespace: <ns>
 goals:

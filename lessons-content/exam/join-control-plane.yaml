@@ -2,6 +2,7 @@ title: { en: Add a control plane node, es: Añadir un nodo al control plane }
 certs: [CKA/high-availability, CKA/kubeadm]
 weight: 8
 study: [etcd-quorum, one-in-three]
+skills: [kubeadm]
 draw: { node: [cp-2, cp-3] }
 cluster: "{ controlPlanes: 3, workers: 0 }"
 host: <node>

@@ -2,6 +2,7 @@ title: { en: Join a worker, es: Unir un worker }
 certs: [CKA/kubeadm]
 weight: 5
 study: [cannot-join]
+skills: [kubeadm]
 draw: { node: [node-1, node-2] }
 cluster: "workers: 2"
 host: <node>

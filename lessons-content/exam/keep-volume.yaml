@@ -2,6 +2,7 @@ title: { en: Move a volume to a new claim, es: Pasar un volumen a otro claim }
 certs: [CKA/volume-types, CKA/volume-claims]
 weight: 7
 study: [data-gone, claim-terminating]
+skills: [keeping-data]
 cluster: "{ workers: 1, addons: { localPath: true } }"
 namespace: <ns>
 settle: 2s

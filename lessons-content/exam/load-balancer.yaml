@@ -2,6 +2,7 @@ title: { en: A LoadBalancer Service, es: Un Service LoadBalancer }
 certs: [CKA/service-types]
 weight: 4
 study: [local-only, wrong-sender]
+skills: [node-ports]
 draw: { port: 8001..8099, taken: 1..3 }
 cluster: "{ workers: 1, addons: { metallb: true } }"
 namespace: <ns>

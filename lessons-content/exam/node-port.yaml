@@ -2,6 +2,7 @@ title: { en: A NodePort with a named port, es: Un NodePort con un puerto con nom
 certs: [CKA/service-types, CKAD/services]
 weight: 5
 study: [first-service, local-only]
+skills: [node-ports]
 draw: { nodePort: 30010..30080 }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27 --replicas=2

@@ -2,6 +2,7 @@ title: { en: Install a pod network, es: Instalar una red de pods }
 certs: [CKA/extension-interfaces, CKA/pod-connectivity]
 weight: 6
 study: [hand-pod-network, lost-network]
+skills: [pod-network]
 cluster: "{ network: none, workers: 1 }"
 namespace: <ns>
 settle: 2s

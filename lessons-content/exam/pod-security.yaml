@@ -2,6 +2,7 @@ title: { en: Enforce a Pod Security Standard, es: Imponer un Pod Security Standa
 certs: [CKAD/access-control, CKAD/security-contexts]
 weight: 6
 study: [who-runs-this, absent-guard]
+skills: [pod-security]
 draw: { user: 1001..1999 }
 namespace: <ns>
 setup: k create deployment <app> --image=busybox:1.37 -- sh -c 'trap exit TERM; sleep infinity & wait'

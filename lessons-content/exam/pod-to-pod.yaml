@@ -2,6 +2,7 @@ title: { en: From pod to pod, es: De pod a pod }
 certs: [CKA/pod-connectivity]
 weight: 4
 study: [hand-pod-network, some-requests]
+skills: [pod-network]
 draw: { code: 1000..9999, port: 8001..8099, node other: [node-1, node-2] }
 cluster: "workers: 2"
 namespace: <ns>

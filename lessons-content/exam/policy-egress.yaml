@@ -2,6 +2,7 @@ title: { en: Limit outgoing connections, es: Limitar las conexiones salientes }
 certs: [CKA/network-policies, CKAD/network-policies]
 weight: 6
 study: [first-policy, nothing-resolves]
+skills: [network-policies]
 cluster: "{ workers: 1, addons: { calico: true } }"
 namespace: <ns>
 setup: |

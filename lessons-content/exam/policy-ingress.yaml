@@ -2,6 +2,7 @@ title: { en: Allow only one client, es: Permitir un solo cliente }
 certs: [CKA/network-policies, CKAD/network-policies]
 weight: 6
 study: [first-policy, too-open]
+skills: [network-policies]
 cluster: "{ workers: 1, addons: { calico: true } }"
 namespace: <ns>
 setup: |

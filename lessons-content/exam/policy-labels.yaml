@@ -2,6 +2,7 @@ title: { en: Meet existing NetworkPolicies, es: Cumplir las NetworkPolicies exis
 certs: [CKAD/network-policies, CKA/network-policies]
 weight: 4
 study: [first-policy, too-open]
+skills: [network-policies]
 cluster: "{ workers: 1, addons: { calico: true } }"
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: Prepare a machine for kubeadm, es: Preparar una máquina para kubea
 certs: [CKA/infrastructure]
 weight: 4
 study: [after-the-reboot, missing-node]
+skills: [kubeadm]
 draw: { node: [node-1, node-2], max: [131072, 196608, 393216, 524288] }
 cluster: bare
 host: <node>

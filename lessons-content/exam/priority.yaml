@@ -2,6 +2,7 @@ title: { en: A PriorityClass, es: Una PriorityClass }
 certs: [CKA/pod-placement]
 weight: 4
 study: [healthy-newcomer, search-pending]
+skills: [placement]
 draw: { high: 50..99, low: 10..49 }
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: Readiness and liveness probes, es: Readiness y liveness probes }
 certs: [CKAD/probes, CKA/self-healing]
 weight: 5
 study: [first-probes, impatient-probe]
+skills: [probes]
 draw: { delay: 3..9, period: [4, 5, 6, 15], failures: 4..6 }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27 --replicas=2

@@ -2,6 +2,7 @@ title: { en: A quota and default requests, es: Una cuota y requests por defecto 
 certs: [CKAD/quotas, CKA/pod-placement]
 weight: 5
 study: [must-specify, two-of-eight]
+skills: [quotas]
 draw: { pods: 4..12, cpus: 1..3, cpu: [50, 100, 200], memory: [128, 256, 512] }
 namespace: <ns>
 goals:

@@ -2,6 +2,7 @@ title: { en: Extract lines from logs, es: Extraer líneas de los logs }
 certs: [CKAD/container-logs]
 weight: 4
 study: [inside-a-pod, last-words]
+skills: [logs]
 draw: { first second third fourth: 1000..9999 }
 namespace: <ns>
 setup: |

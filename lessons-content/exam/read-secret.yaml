@@ -2,6 +2,7 @@ title: { en: Read and change a Secret, es: Leer y cambiar un Secret }
 certs: [CKAD/secrets, CKA/configuration]
 weight: 4
 study: [first-secret, three-readers]
+skills: [secrets]
 draw: { old new spare: 1000..9999 }
 namespace: <ns>
 setup: |

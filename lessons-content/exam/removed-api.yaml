@@ -2,6 +2,7 @@ title: { en: Manifests with removed APIs, es: Manifiestos con API eliminadas }
 certs: [CKAD/api-deprecations]
 weight: 5
 study: [no-matches, after-the-upgrade]
+skills: [manifests]
 draw: { port: 8001..8099, hour: 13..23 }
 namespace: <ns>
 settle: 0s

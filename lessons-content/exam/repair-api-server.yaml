@@ -2,6 +2,7 @@ title: { en: The API server is down, es: El API server está caído }
 certs: [CKA/components]
 weight: 7
 study: [api-crashloop, port-6443]
+skills: [api-server]
 draw: { port: [2380, 2397, 2739] }
 host: cp-1
 settle: 60s

@@ -2,6 +2,7 @@ title: { en: A Deployment does not scale, es: Un Deployment no escala }
 certs: [CKA/components]
 weight: 6
 study: [frozen-manager, static-pod-typo]
+skills: [controllers]
 draw: { count: 3..5, wrong: [leader-select, leader-election, elect-leader] }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27

@@ -2,6 +2,7 @@ title: { en: Find and limit the busiest pod, es: Encontrar y limitar el pod más
 certs: [CKA/resource-usage, CKAD/cli-monitoring]
 weight: 5
 study: [top-says-nothing, pods-sent-away]
+skills: [autoscaling]
 draw: { cpu: [100, 200, 250] }
 cluster: "{ workers: 1, addons: { metricsServer: true } }"
 namespace: <ns>

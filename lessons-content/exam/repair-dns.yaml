@@ -2,6 +2,7 @@ title: { en: Names do not resolve, es: Los nombres no se resuelven }
 certs: [CKA/services-and-networking, CKA/coredns]
 weight: 6
 study: [sleeping-typo, behind-the-first]
+skills: [cluster-dns]
 draw: { wrong: [kubernets, kuberentes, kubernetis] }
 namespace: <ns>
 setup: |

@@ -2,6 +2,7 @@ title: { en: A crash that the log explains, es: Una caída que explica el log }
 certs: [CKA/container-output, CKAD/container-logs, CKAD/debugging]
 weight: 5
 study: [last-words, quiet-crash]
+skills: [crashing-pods, logs]
 draw: { code: 100..999, variable: [QUEUE_NAME, REGION, TENANT] }
 namespace: <ns>
 breaks: |

@@ -2,6 +2,7 @@ title: { en: New Services do not work, es: Los Services nuevos no funcionan }
 certs: [CKA/services-and-networking]
 weight: 6
 study: [frozen-rules, three-shut-doors]
+skills: [kube-proxy]
 namespace: <ns>
 breaks: |
   kubectl -n kube-system get daemonset kube-proxy -o yaml | sed 's#--config=/var/lib/kube-proxy/config.conf#--config=/var/lib/kube-proxy/<wrong>.conf#' | kubectl replace -f -

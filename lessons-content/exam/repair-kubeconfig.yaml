@@ -2,6 +2,7 @@ title: { en: A broken kubeconfig, es: Un kubeconfig roto }
 certs: [CKA/clusters-and-nodes]
 weight: 4
 study: [port-6443, not-valid-for]
+skills: [certificates]
 draw: { port: [443, 6433, 8443] }
 namespace: <ns>
 settle: 0s

@@ -2,6 +2,7 @@ title: { en: A kubelet with a wrong path, es: Un kubelet con una ruta equivocada
 certs: [CKA/clusters-and-nodes]
 weight: 7
 study: [kubelet-exits, missing-node]
+skills: [kubelet]
 draw: { node: [node-1, node-2] }
 cluster: "workers: 2"
 settle: 60s

@@ -2,6 +2,7 @@ title: { en: A kubelet that does not run, es: Un kubelet que no corre }
 certs: [CKA/clusters-and-nodes]
 weight: 5
 study: [kubelet-exits, kubelet-is-fine]
+skills: [kubelet]
 draw: { node: [node-1, node-2], unit: [kubelet, containerd] }
 cluster: "workers: 2"
 settle: 60s

@@ -2,6 +2,7 @@ title: { en: A container that is killed, es: Un contenedor que muere }
 certs: [CKA/resource-usage, CKAD/debugging, CKAD/resource-requirements]
 weight: 5
 study: [exit-137]
+skills: [crashing-pods, resources]
 draw: { need: [150, 180, 200], limit: [256, 384, 512] }
 namespace: <ns>
 settle: 20s

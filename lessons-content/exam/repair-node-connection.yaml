@@ -2,6 +2,7 @@ title: { en: A node that cannot reach the API server, es: Un nodo que no llega a
 certs: [CKA/clusters-and-nodes]
 weight: 6
 study: [missing-node, port-6443]
+skills: [kubelet]
 draw: { node: [node-1, node-2], port: [6433, 6444, 8443] }
 cluster: "workers: 2"
 host: <node>

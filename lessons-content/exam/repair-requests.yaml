@@ -2,6 +2,7 @@ title: { en: Pods that do not fit, es: Pods que no caben }
 certs: [CKA/resource-usage]
 weight: 5
 study: [fits-nowhere, one-node-full]
+skills: [pending-pods]
 draw: { count: 3..4, memory: [3, 5] }
 namespace: <ns>
 breaks: |

@@ -2,6 +2,7 @@ title: { en: A rollout with two mistakes, es: Un rollout con dos errores }
 certs: [CKAD/debugging]
 weight: 6
 study: [config-error, two-faults]
+skills: [rollouts]
 draw: { wrong: [ngnix, ngimx, nginz] }
 namespace: <ns>
 breaks: |

@@ -2,6 +2,7 @@ title: { en: Pods stay Pending, es: Los pods se quedan en Pending }
 certs: [CKA/components]
 weight: 6
 study: [static-pod-typo, nobodys-pod]
+skills: [controllers]
 draw: { count: 2..4, wrong: [schedulr.conf, scheduler.cfg, scheduler.config] }
 namespace: <ns>
 breaks: |

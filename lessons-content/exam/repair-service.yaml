@@ -2,6 +2,7 @@ title: { en: A Service without an answer, es: Un Service que no responde }
 certs: [CKA/services-and-networking, CKAD/services]
 weight: 5
 study: [service-selector, wrong-door]
+skills: [services]
 draw: { port wrong: 8001..8099 }
 namespace: <ns>
 breaks: |

@@ -2,6 +2,7 @@ title: { en: Two containers on one port, es: Dos contenedores en un puerto }
 certs: [CKA/container-output, CKAD/debugging, CKAD/multi-container-pods]
 weight: 6
 study: [last-words, silent-log]
+skills: [sidecars]
 draw: { port: 9001..9099 }
 namespace: <ns>
 settle: 20s

@@ -2,6 +2,7 @@ title: { en: Requests and limits, es: Requests y limits }
 certs: [CKAD/resource-requirements, CKA/pod-placement]
 weight: 4
 study: [requests-and-limits, exit-137]
+skills: [resources]
 draw: { cpu: [100, 200, 250], most: [500, 750], memory: [128, 256] }
 namespace: <ns>
 setup: k create deployment <other> --image=nginx:1.27

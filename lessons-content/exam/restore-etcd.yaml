@@ -2,6 +2,7 @@ title: { en: Restore etcd from a snapshot, es: Restaurar etcd desde un snapshot 
 certs: [CKA/components, CKA/life-cycle]
 weight: 8
 study: [etcd-yesterday, good-backup]
+skills: [etcd-backup]
 draw: { code: 1000..9999 }
 host: cp-1
 settle: 2s

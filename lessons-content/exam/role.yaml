@@ -2,6 +2,7 @@ title: { en: A Role for a ServiceAccount, es: Un Role para una ServiceAccount }
 certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts]
 weight: 5
 study: [first-role, rbac-forbidden]
+skills: [rbac]
 draw: { kind other: [configmaps, secrets, services], verb: [create, update, patch] }
 namespace: <ns>
 goals:

@@ -2,6 +2,7 @@ title: { en: Return to an earlier revision, es: Volver a una revisión anterior 
 certs: [CKA/rollouts, CKAD/rolling-updates]
 weight: 5
 study: [rolling-update, first-rollout]
+skills: [rollouts]
 draw: { wanted: 1..3, first second third fourth: 100..999 }
 namespace: <ns>
 settle: 5s

@@ -2,6 +2,7 @@ title: { en: A rolling update without a gap, es: Un rolling update sin cortes }
 certs: [CKA/rollouts, CKAD/rolling-updates]
 weight: 5
 study: [rolling-update, first-rollout]
+skills: [rollouts]
 draw: { count: 3..4, surge: 1..2, tag: ["1.27", "1.28"], ticket: 100..999 }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.26 --replicas=<count>

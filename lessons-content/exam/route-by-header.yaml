@@ -2,6 +2,7 @@ title: { en: Route by header and by weight, es: Enrutar por cabecera y por peso 
 certs: [CKA/gateway-api]
 weight: 6
 study: [nine-of-ten]
+skills: [gateways]
 draw: { percent: [20, 25, 40] }
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 namespace: <ns>

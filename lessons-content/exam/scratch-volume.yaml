@@ -2,6 +2,7 @@ title: { en: Ephemeral volumes, es: Volúmenes efímeros }
 certs: [CKAD/volumes]
 weight: 5
 study: [first-volume, pods-sent-away]
+skills: [volumes]
 draw: { size: [32, 64, 128] }
 namespace: <ns>
 setup: k create deployment <app> --image=nginx:1.27

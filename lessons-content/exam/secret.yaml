@@ -2,6 +2,7 @@ title: { en: A Secret for a pod, es: Un Secret para un pod }
 certs: [CKA/configuration, CKAD/secrets]
 weight: 5
 study: [first-secret, right-password]
+skills: [secrets]
 draw: { code: 1000..9999 }
 namespace: <ns>
 goals:

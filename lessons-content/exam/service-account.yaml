@@ -2,6 +2,7 @@ title: { en: ServiceAccounts and their tokens, es: ServiceAccounts y sus tokens 
 certs: [CKAD/service-accounts]
 weight: 5
 study: [first-role, after-an-hour]
+skills: [service-accounts]
 namespace: <ns>
 setup: |
   for name in <account> <second> <third>; do k create serviceaccount $name; done

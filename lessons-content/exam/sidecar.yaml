@@ -2,6 +2,7 @@ title: { en: A sidecar that prints a log file, es: Un sidecar que imprime un arc
 certs: [CKAD/multi-container-pods, CKAD/volumes, CKAD/container-logs]
 weight: 7
 study: [silent-log, first-call]
+skills: [sidecars]
 namespace: <ns>
 setup: |
   k create deployment <app> --image=busybox:1.37 -- sh -c 'mkdir -p /var/log/app; while true; do echo <word> >> /var/log/app/<file>.log; sleep 5; done'

@@ -2,6 +2,7 @@ title: { en: A slow start, es: Un arranque lento }
 certs: [CKAD/probes, CKAD/debugging]
 weight: 5
 study: [impatient-probe]
+skills: [probes]
 draw: { start: [50, 60, 70] }
 namespace: <ns>
 breaks: |

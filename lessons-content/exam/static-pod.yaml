@@ -2,6 +2,7 @@ title: { en: A static pod, es: Un static pod }
 certs: [CKA/pod-placement]
 weight: 5
 study: [hand-kubelet, static-pod-typo]
+skills: [static-pods]
 draw: { tag: ["1.26", "1.27", "1.28"] }
 host: node-1
 settle: 5s

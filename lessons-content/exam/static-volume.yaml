@@ -2,6 +2,7 @@ title: { en: A PersistentVolume and its claim, es: Un PersistentVolume y su clai
 certs: [CKA/volume-types, CKA/volume-claims, CKAD/volumes]
 weight: 5
 study: [first-volume, claim-pending]
+skills: [pending-claims]
 draw: { size: 2..9, mode: [ReadWriteOnce, ReadWriteMany, ReadOnlyMany] }
 namespace: <ns>
 goals:

@@ -2,6 +2,7 @@ title: { en: A new default StorageClass, es: Una nueva StorageClass por defecto 
 certs: [CKA/storage-classes]
 weight: 5
 study: [database-waits, data-gone]
+skills: [pending-claims]
 cluster: "{ workers: 1, addons: { localPath: true } }"
 goals:
   class:

@@ -2,6 +2,7 @@ title: { en: Upgrade the control plane, es: Actualizar el control plane }
 certs: [CKA/life-cycle, CKA/kubeadm]
 weight: 8
 study: [upgrade-day]
+skills: [kubeadm]
 cluster: "{ kubernetesVersion: v1.35.4, workers: 1 }"
 host: cp-1
 text:

@@ -2,6 +2,7 @@ title: { en: Discover and use a custom resource, es: Descubrir y usar un recurso
 certs: [CKA/operators, CKAD/custom-resources]
 weight: 5
 study: [waiting-operator, kind-not-found]
+skills: [custom-resources]
 draw: { version: [v1alpha1, v1beta1, v2], field: [maxLength, maxMessages, depth], size: 100..900 }
 namespace: <ns>
 settle: 2s

@@ -2,6 +2,7 @@ title: { en: A client certificate for a user, es: Un certificado de cliente para
 certs: [CKA/rbac]
 weight: 7
 study: [csr-pending, rbac-forbidden]
+skills: [certificates]
 settle: 1s
 setup: |
   openssl genrsa -out /opt/<user>.key 2048

@@ -38,6 +38,8 @@ export interface Lesson {
   readonly minutes: number;
   readonly prerequisites: readonly string[];
   readonly concepts: readonly string[];
+  /** Ids of the skills that it trains. */
+  readonly skills: readonly string[];
   readonly teaches: Vocabulary;
   /** What it uses without explaining it. */
   readonly needs: Vocabulary;
@@ -328,7 +330,7 @@ export type HintCondition =
 export interface LessonHead
   extends Pick<
     Lesson,
-    'id' | 'track' | 'level' | 'minutes' | 'certs' | 'concepts' | 'mode' | 'sources' | 'isFromPack'
+    'id' | 'track' | 'level' | 'minutes' | 'certs' | 'concepts' | 'skills' | 'mode' | 'sources' | 'isFromPack'
   > {
   /** The commands of its texts and solutions, for searches. */
   readonly commands: readonly string[];
@@ -345,14 +347,14 @@ export interface LessonBody extends Omit<Lesson, keyof LessonHead> {
 }
 
 export function headOf(lesson: Lesson): LessonHead {
-  const { id, track, level, minutes, certs, concepts, mode, sources, solutions, texts } = lesson;
+  const { id, track, level, minutes, certs, concepts, skills, mode, sources, solutions, texts } = lesson;
   const ofList = ({ title, subject, summary }: LessonText) => ({ title, subject, summary });
   const shown = Object.values(texts.en.steps).flatMap(commandsIn);
   const commands = new Set(
     [...shown, ...solutions.flat(), ...lesson.steps.flatMap(({ solution = [] }) => solution)].map(withoutArguments),
   );
   return {
-    ...{ id, track, level, minutes, certs, concepts, mode, sources, commands: [...commands] },
+    ...{ id, track, level, minutes, certs, concepts, skills, mode, sources, commands: [...commands] },
     cluster: lesson.world.cluster,
     ...(lesson.isFromPack && { isFromPack: true }),
     glossaryTerms: [...new Set(Object.values(texts.en.steps).flatMap(termsIn))],
@@ -367,7 +369,15 @@ function withoutArguments(line: string): string {
 
 /** Splits a lesson into the data for lists and the rest; `joinLesson` reverses it. */
 export function splitLesson(lesson: Lesson): [LessonHead, LessonBody] {
-  const { id: _id, track: _track, level: _level, minutes: _minutes, certs: _certs, ...others } = lesson;
+  const {
+    id: _id,
+    track: _track,
+    level: _level,
+    minutes: _minutes,
+    certs: _certs,
+    skills: _skills,
+    ...others
+  } = lesson;
   const { concepts: _concepts, mode: _mode, sources: _sources, isFromPack: _isFromPack, texts, ...body } = others;
   const rest = ({ title: _title, subject: _subject, summary: _summary, ...words }: LessonText) => words;
   return [headOf(lesson), { ...body, texts: { en: rest(texts.en), es: rest(texts.es) } }];

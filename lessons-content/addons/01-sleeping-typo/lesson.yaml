@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [DNS, CoreDNS, ConfigMap, reload]
+skills: [cluster-dns]
 needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl -n, kubectl -l, kubectl logs, kubectl rollout, nano, kubectl apply], terms: [kubectl, pod, Service, CoreDNS, Deployment, ConfigMap, kubelet] }
 certs: [CKA/coredns, CKA/configuration]
 mode: fix

@@ -4,6 +4,7 @@ level: 3
 minutes: 9
 prerequisites: [fits-nowhere]
 concepts: [CNI, pod network, hostNetwork, node conditions]
+skills: [pod-network]
 teaches: { commands: [kubectl events, ssh], terms: [CNI] }
 needs: { commands: [kubectl get, kubectl -o, kubectl describe, kubectl apply, kubectl rollout], terms: [Deployment, kubectl, label, node, pod, event, container, kubelet] }
 certs: [CKA/extension-interfaces, CKA/clusters-and-nodes, CKA/pod-connectivity]

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [namespaces, DNS, Service]
+skills: [service-names, namespaces]
 needs: { commands: [kubectl get, kubectl logs, kubectl -A, kubectl exec, kubectl edit], terms: [Deployment, kubectl, pod, probe] }
 certs: [CKA/coredns, CKAD/services]
 mode: symptom

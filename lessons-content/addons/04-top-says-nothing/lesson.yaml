@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [metrics-server, kubectl top, kubelet, certificates]
+skills: [autoscaling]
 teaches: { terms: [add-on, certificate, kubeadm] }
 needs: { commands: [kubectl top, kubectl get, kubectl -n, kubectl -l, kubectl logs, kubectl -o, kubectl edit], terms: [kubectl, pod, API server, kubelet, node, request, Deployment, probe] }
 certs: [CKA/resource-usage, CKAD/cli-monitoring]

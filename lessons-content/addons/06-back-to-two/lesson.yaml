@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [hpa-unknown]
 concepts: [HorizontalPodAutoscaler, kubectl apply, ownership of fields, GitOps]
+skills: [autoscaling]
 needs: { commands: [kubectl get, kubectl -l, kubectl logs, kubectl describe, nano, kubectl apply], terms: [Deployment, event, kubectl, pod, Job] }
 certs: [CKA/autoscaling]
 mode: symptom

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [fits-nowhere]
 concepts: [cluster autoscaler, node groups, requests]
+skills: [autoscaling]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl logs, kubectl -n, kubectl -o, kubectl edit], terms: [Deployment, kubectl, node, pod, event, request] }
 certs: [CKA/autoscaling, CKA/clusters-and-nodes]

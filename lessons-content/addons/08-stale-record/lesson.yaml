@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [ExternalDNS, DNS, ownership, several clusters]
+skills: [node-ports]
 teaches: { terms: [add-on] }
 needs: { commands: [kubectl get, kubectl -o, kubectl logs, kubectl -n], terms: [Ingress, kubectl, Service, container, pod] }
 certs: [CKA/coredns]

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [service-selector]
 concepts: [several clusters, contexts, DNS, ExternalDNS, health checks]
+skills: [node-ports]
 teaches: { commands: [kubectl west] }
 needs: { commands: [kubectl get, kubectl logs], terms: [kubectl, pod, Service] }
 certs: [KCNA/ecosystem, CKA/coredns]

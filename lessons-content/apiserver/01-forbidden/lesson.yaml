@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [RBAC, ServiceAccount, RoleBinding, least privilege]
+skills: [rbac]
 needs: { commands: [kubectl get, kubectl -n, kubectl auth, kubectl create], terms: [kubectl, namespace, pod, ServiceAccount, API server, Secret] }
 certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts]
 mode: fix

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look]
 concepts: [certificates, TLS, kubeconfig, kubeadm]
+skills: [certificates]
 teaches: { commands: [kubeadm certs, ssh, crictl ps, crictl stop], terms: [certificate, kubeadm] }
 needs: { commands: [kubectl get, kubectl scale, kubectl logs, kubectl -n, kubectl -l], terms: [kubectl, node, pod, API server, control plane, controller, Deployment] }
 certs: [CKA/life-cycle, CKA/components]

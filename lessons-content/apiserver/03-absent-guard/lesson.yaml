@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look]
 concepts: [admission webhooks, failurePolicy, namespaceSelector]
+skills: [admission]
 needs: { commands: [kubectl get, kubectl rollout, kubectl describe, kubectl -l, kubectl -o, kubectl -n, kubectl edit], terms: [Deployment, kubectl, pod, namespace] }
 certs: [CKA/components, CKAD/access-control]
 mode: symptom

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [first-look, static-pod-typo]
 concepts: [audit log, audit policy, static pods, disks]
+skills: [hardening]
 teaches: { commands: [crictl ps, ssh, crictl logs, crictl stop] }
 needs: { commands: [kubectl get, nano], terms: [API server, kubectl, node, container, manifest] }
 certs: [CKA/components, CKS/audit-logs]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [first-look]
 concepts: [high availability, load balancer, health checks, readyz]
+skills: [api-server]
 teaches: { commands: [systemctl reload, ssh, journalctl] }
 needs: { commands: [kubectl get, nano], terms: [API server, control plane, kubectl] }
 certs: [CKA/high-availability]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [API server, static pods, crictl, /var/log/pods]
+skills: [api-server]
 teaches: { commands: [crictl ps, ssh, crictl logs], terms: [static pod] }
 needs: { commands: [kubectl scale, kubectl get, nano], terms: [API server, Deployment, kubectl, node, pod, container, kubelet, manifest] }
 certs: [CKA/components]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [security context, runAsNonRoot, runAsUser, CreateContainerConfigError]
+skills: [pod-security]
 needs: { commands: [kubectl get, kubectl logs, kubectl -l, kubectl -o, kubectl edit], terms: [Deployment, kubectl, pod] }
 certs: [CKAD/security-contexts, CKAD/images]
 mode: symptom

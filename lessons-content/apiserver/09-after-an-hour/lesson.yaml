@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [rbac-forbidden]
 concepts: [ServiceAccount tokens, HTTPS, 401 and 403]
+skills: [service-accounts]
 needs: { commands: [kubectl get, kubectl logs, kubectl delete, kubectl -l, kubectl -o, kubectl exec, kubectl create, nano, kubectl apply], terms: [API server, Deployment, kubectl, pod, Secret, kubelet, ServiceAccount, manifest] }
 certs: [CKAD/service-accounts, CKAD/access-control, CKS/service-accounts]
 mode: fix

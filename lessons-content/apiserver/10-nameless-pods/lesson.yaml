@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [rbac-forbidden, port-6443]
 concepts: [admission plugins, ServiceAccount, mutation]
+skills: [admission, service-accounts]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl get, kubectl -l, kubectl rollout, kubectl delete, kubectl logs, kubectl -o, nano], terms: [API server, Deployment, kubectl, pod] }
 certs: [CKA/components, CKAD/access-control, CKAD/service-accounts]

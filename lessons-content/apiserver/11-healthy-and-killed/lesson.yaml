@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [port-6443]
 concepts: [anonymous requests, probes, AuthenticationConfiguration]
+skills: [hardening]
 teaches: { commands: [crictl ps, ssh], terms: [static pod] }
 needs: { commands: [kubectl get, kubectl -n, kubectl -l, kubectl delete, kubectl -o, nano], terms: [API server, kubectl, pod, container, kubelet, event, probe, manifest] }
 certs: [CKA/components, CKS/api-access]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [expired-certificates]
 concepts: [TLS, names in certificates, private keys, kubeadm]
+skills: [certificates]
 teaches: { commands: [kubectl https, ssh, openssl, crictl logs, crictl ps], terms: [certificate, kubeconfig] }
 needs: { commands: [kubectl get], terms: [API server, kubectl, node] }
 certs: [CKA/components, CKA/high-availability, CKA/kubeadm]

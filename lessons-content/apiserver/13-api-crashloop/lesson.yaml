@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [port-6443, expired-certificates]
 concepts: [client certificates, etcd, kubeadm certs]
+skills: [certificates, api-server]
 teaches: { commands: [crictl ps, ssh, crictl logs, etcdctl endpoint, kubeadm certs] }
 needs: { commands: [kubectl get], terms: [API server, container, kubectl, node, kubelet] }
 certs: [CKA/components, CKA/life-cycle]

@@ -4,6 +4,7 @@ level: 3
 minutes: 11
 prerequisites: [one-in-three]
 concepts: [endpoints of the Service kubernetes, health checks, readyz, HAProxy]
+skills: [api-server]
 teaches: { commands: [ssh, iptables-save, journalctl, systemctl reload], terms: [etcd, lease] }
 needs: { commands: [kubectl get, nano], terms: [API server, kubectl, pod, Service, node] }
 certs: [CKA/high-availability, CKA/components]

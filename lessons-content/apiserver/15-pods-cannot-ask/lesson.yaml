@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [service-selector, port-6443]
 concepts: [advertise-address, Service kubernetes, endpoints]
+skills: [api-server]
 teaches: { commands: [ssh], terms: [EndpointSlice] }
 needs: { commands: [kubectl get, kubectl -l, kubectl logs, kubectl exec, kubectl -o, nano], terms: [API server, Deployment, kubectl, pod, Service, node, selector] }
 certs: [CKA/components, CKA/services-and-networking]

@@ -4,6 +4,7 @@ level: 3
 minutes: 9
 prerequisites: [port-6443]
 concepts: [API groups and versions, runtime-config, discovery, etcd]
+skills: [api-server]
 teaches: { commands: [kubectl api-versions, etcdctl get, ssh] }
 needs: { commands: [kubectl get, kubectl apply, nano], terms: [CronJob, kubectl, pod, manifest] }
 certs: [CKA/components, CKAD/api-deprecations]

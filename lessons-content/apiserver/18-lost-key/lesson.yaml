@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [right-password, static-pod-typo]
 concepts: [encryption at rest, Secret, etcd, kube-apiserver]
+skills: [hardening]
 teaches: { commands: [etcdctl get, ssh, crictl ps, crictl stop, kubectl replace], terms: [etcd] }
 needs: { commands: [kubectl get, nano, kubectl -o], terms: [API server, kubectl, Secret] }
 certs: [CKS/secrets, CKA/components]

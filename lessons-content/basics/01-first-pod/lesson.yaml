@@ -4,6 +4,7 @@ level: 1
 mode: learn
 minutes: 5
 concepts: [Pod, node, kubectl]
+skills: [pods]
 certs: [KCNA/core-concepts, KCNA/containers, CKAD/workload-types]
 teaches:
   commands: [kubectl get, kubectl run, kubectl delete]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-pod]
 minutes: 7
 concepts: [Pod, describe, logs, exec]
+skills: [logs]
 certs: [CKAD/container-logs, CKAD/debugging, CKA/container-output]
 teaches:
   commands: [kubectl describe, kubectl logs, kubectl exec]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [inside-a-pod]
 minutes: 7
 concepts: [manifest, YAML, Pod]
+skills: [manifests]
 certs: [KCNA/core-concepts, CKAD/images, CKAD/debugging]
 teaches:
   commands: [kubectl apply, kubectl explain, kubectl -o, nano]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-manifest]
 minutes: 5
 concepts: [labels, selector]
+skills: [labels]
 certs: [KCNA/core-concepts, CKAD/cli-monitoring]
 teaches:
   commands: [kubectl label, kubectl -l]

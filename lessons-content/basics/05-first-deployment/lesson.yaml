@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-labels]
 minutes: 7
 concepts: [Deployment, ReplicaSet, replicas]
+skills: [deployments]
 certs: [CKA/self-healing, CKAD/workload-types, KCNA/core-concepts]
 teaches:
   commands: [kubectl create, kubectl edit, kubectl scale]

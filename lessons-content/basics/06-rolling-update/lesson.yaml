@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-deployment]
 minutes: 7
 concepts: [Deployment, rollout, ReplicaSet]
+skills: [rollouts]
 certs: [CKA/rollouts, CKAD/rolling-updates, KCNA/delivery]
 teaches:
   commands: [kubectl set, kubectl rollout]

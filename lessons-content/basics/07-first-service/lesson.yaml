@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [rolling-update]
 minutes: 7
 concepts: [Service, selector, endpoints]
+skills: [services]
 certs: [CKA/service-types, CKAD/services, KCNA/networking]
 teaches:
   commands: [kubectl expose]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-service]
 minutes: 7
 concepts: [DNS, Service, environment variables]
+skills: [service-names]
 certs: [CKA/coredns, CKAD/services, KCNA/networking]
 teaches:
   terms: [CoreDNS]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [service-names]
 minutes: 7
 concepts: [ConfigMap, environment variables]
+skills: [configmaps]
 certs: [CKA/configuration, CKAD/configmaps]
 teaches:
   terms: [ConfigMap]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-configmap]
 minutes: 8
 concepts: [Secret, environment variables]
+skills: [secrets]
 certs: [CKA/configuration, CKAD/secrets, KCNA/security]
 teaches:
   terms: [Secret]

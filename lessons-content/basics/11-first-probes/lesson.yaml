@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-secret]
 minutes: 8
 concepts: [readiness probe, liveness probe]
+skills: [probes]
 certs: [CKA/self-healing, CKAD/probes]
 teaches:
   terms: [probe]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-probes]
 minutes: 8
 concepts: [requests, limits, scheduling]
+skills: [resources]
 certs: [CKAD/resource-requirements, CKA/resource-usage, KCNA/scheduling]
 teaches:
   commands: [kubectl top]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [requests-and-limits]
 minutes: 7
 concepts: [Job, CronJob]
+skills: [jobs]
 certs: [CKAD/workload-types, KCNA/core-concepts]
 teaches:
   terms: [Job, CronJob]

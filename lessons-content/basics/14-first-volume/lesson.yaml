@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-job]
 minutes: 8
 concepts: [volume, PersistentVolumeClaim, StorageClass]
+skills: [volumes]
 certs: [CKA/volume-claims, CKAD/volumes, KCNA/storage]
 teaches:
   terms: [volume, PersistentVolumeClaim, PersistentVolume, StorageClass]

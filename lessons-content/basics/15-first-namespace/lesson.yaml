@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-volume]
 minutes: 7
 concepts: [namespace, DNS]
+skills: [namespaces]
 certs: [KCNA/core-concepts, KCNA/administration, CKAD/services]
 teaches:
   commands: [kubectl -n, kubectl -A]

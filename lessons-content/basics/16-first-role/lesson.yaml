@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-namespace]
 minutes: 8
 concepts: [RBAC, ServiceAccount, Role, RoleBinding]
+skills: [rbac]
 certs: [CKA/rbac, CKAD/access-control, CKAD/service-accounts, KCNA/security]
 teaches:
   commands: [kubectl auth]

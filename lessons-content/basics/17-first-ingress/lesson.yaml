@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-role]
 minutes: 7
 concepts: [Ingress, ingress controller, Service]
+skills: [ingress]
 certs: [CKA/ingress, CKAD/ingress, KCNA/networking]
 teaches:
   terms: [Ingress]

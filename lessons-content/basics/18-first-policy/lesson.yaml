@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-ingress]
 minutes: 8
 concepts: [NetworkPolicy, labels]
+skills: [network-policies]
 certs: [CKA/network-policies, CKAD/network-policies, KCNA/security]
 teaches:
   terms: [NetworkPolicy]

@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-policy]
 minutes: 8
 concepts: [Helm, chart, release]
+skills: [helm]
 certs: [CKAD/helm, CKA/helm-kustomize, KCNA/delivery]
 teaches:
   commands: [helm list, helm install, helm uninstall, helm upgrade, helm history, helm rollback]

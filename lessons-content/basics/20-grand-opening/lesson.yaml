@@ -5,6 +5,7 @@ mode: learn
 prerequisites: [first-chart]
 minutes: 15
 concepts: [Deployment, Service, Ingress, ConfigMap, Secret, probes, namespace]
+skills: [deployments, ingress, probes, secrets]
 certs: [CKAD/workload-types, CKAD/configmaps, CKAD/secrets, CKAD/probes, CKAD/ingress, CKA/self-healing]
 needs:
   commands: [kubectl get, kubectl create, kubectl apply, kubectl expose, kubectl explain, kubectl logs, kubectl delete, kubectl -n, kubectl -o, nano, kubectl describe]

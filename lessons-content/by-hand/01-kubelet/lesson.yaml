@@ -3,6 +3,7 @@ track: by-hand
 level: 2
 minutes: 8
 concepts: [kubelet, static pod, systemd]
+skills: [static-pods]
 teaches:
   commands: [ssh, kubelet, crictl ps, crictl stop, systemctl edit, systemctl enable, systemctl status, systemctl restart, systemctl daemon-reload]
   terms: [kubelet, containerd, static pod, API server]

@@ -4,6 +4,7 @@ level: 2
 minutes: 6
 prerequisites: [hand-kubelet]
 concepts: [etcd, keys, watch]
+skills: [etcd]
 teaches:
   commands: [etcd, etcdctl put, etcdctl get, etcdctl watch, systemctl stop, systemctl start, journalctl]
   terms: [etcd, control plane, watch]

@@ -4,6 +4,7 @@ level: 2
 minutes: 12
 prerequisites: [hand-etcd]
 concepts: [API server, certificates, kubeconfig]
+skills: [certificates, api-server]
 teaches:
   commands: [kube-apiserver, openssl]
   terms: [certificate, kubeconfig]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [hand-api-server]
 concepts: [controller manager, Deployment, ReplicaSet]
+skills: [controllers]
 teaches:
   commands: [kube-controller-manager]
   terms: [controller]

@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [hand-controller-manager]
 concepts: [Node, kubelet, CNI]
+skills: [kubelet]
 teaches:
   commands: [scp]
   terms: [CNI]

@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [hand-node]
 concepts: [scheduler, Binding, Pending]
+skills: [pending-pods, controllers]
 teaches:
   commands: [kube-scheduler, kubectl replace]
   terms: [scheduler]

@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [hand-scheduler]
 concepts: [pod network, CNI, routes]
+skills: [pod-network]
 teaches:
   commands: [ip route, ip link]
 needs:

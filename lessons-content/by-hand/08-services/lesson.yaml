@@ -4,6 +4,7 @@ level: 2
 minutes: 15
 prerequisites: [hand-pod-network]
 concepts: [kube-proxy, Service, CoreDNS]
+skills: [cluster-dns, kube-proxy]
 teaches:
   commands: [kube-proxy, iptables-save, kubectl replace]
   terms: [kube-proxy, CoreDNS]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [first-look]
 concepts: [controller manager, leader election, Lease, liveness]
+skills: [controllers]
 teaches: { commands: [systemctl is-active, ssh, systemctl status, systemctl start], terms: [lease] }
 needs: { commands: [kubectl get, kubectl -n, kubectl -o, kubectl -l], terms: [Deployment, event, kubectl, pod, ReplicaSet, controller, kubelet, probe] }
 certs: [CKA/components]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [first-look]
 concepts: [finalizers, namespaces, garbage collection, deletion]
+skills: [namespaces, custom-resources]
 needs: { commands: [kubectl get, kubectl -A, kubectl describe, kubectl -n, kubectl -o, kubectl edit], terms: [kubectl, namespace] }
 certs: [CKA/components]
 mode: symptom

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [first-look, expired-certificates]
 concepts: [ServiceAccount, tokens, controller manager, authentication]
+skills: [service-accounts, controllers]
 teaches: { commands: [ssh, openssl, crictl stop, crictl ps], terms: [certificate] }
 needs: { commands: [kubectl get, kubectl -A, kubectl logs, kubectl -n, kubectl -l], terms: [Deployment, kubectl, pod, API server, replica, controller, ServiceAccount] }
 certs: [CKA/components]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look]
 concepts: [operator, custom resources, reconciliation, quorum]
+skills: [custom-resources]
 teaches: { terms: [etcd, operator, watch] }
 needs: { commands: [kubectl get, kubectl -l, kubectl logs, kubectl edit, kubectl delete], terms: [controller, kubectl, pod, Deployment, event] }
 certs: [CKA/operators, CKAD/custom-resources]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [blue/green, Service, labels, selector]
+skills: [labels, rollouts]
 needs: { commands: [kubectl describe, kubectl logs, kubectl -l, kubectl get, kubectl -o, kubectl edit], terms: [kubectl, label, pod, Deployment] }
 certs: [CKAD/blue-green-canary, CKA/rollouts]
 mode: symptom

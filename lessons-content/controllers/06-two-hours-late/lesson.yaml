@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [CronJob, Job, schedule, time zones]
+skills: [jobs]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [CronJob, Job, kubectl, controller] }
 certs: [CKAD/workload-types, KCNA/core-concepts]

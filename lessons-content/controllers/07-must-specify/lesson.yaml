@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [fits-nowhere]
 concepts: [ResourceQuota, LimitRange, ReplicaSet, admission]
+skills: [quotas]
 needs: { commands: [kubectl get, kubectl -n, kubectl -o, kubectl describe, kubectl rollout, kubectl explain, kubectl edit], terms: [Deployment, kubectl, namespace, pod, event, ReplicaSet, limit] }
 certs: [CKAD/quotas, CKAD/resource-requirements, CKA/pod-placement]
 mode: fix

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [frozen-manager]
 concepts: [kube-controller-manager, kube-root-ca.crt, projected volumes, namespaces]
+skills: [controllers]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl get, kubectl -n, kubectl -A, nano], terms: [Deployment, kubectl, namespace, pod] }
 certs: [CKA/components, CKA/clusters-and-nodes]

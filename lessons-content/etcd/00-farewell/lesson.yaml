@@ -4,6 +4,7 @@ level: 1
 minutes: 7
 prerequisites: [first-look]
 concepts: [etcd, leader, elections]
+skills: [etcd]
 teaches: { commands: [etcdctl endpoint, ssh, crictl stop, crictl ps, etcdctl member, etcdctl move-leader], terms: [etcd, leader] }
 needs: { commands: [kubectl label], terms: [control plane, container, kubectl, label, node] }
 certs: [CKA/high-availability]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [first-look]
 concepts: [etcd, raft, leader, quorum]
+skills: [etcd]
 teaches: { commands: [etcdctl get, ssh, etcdctl endpoint], terms: [etcd, leader, static pod] }
 needs: { commands: [kubectl get, kubectl scale], terms: [control plane, Deployment, kubectl, pod, namespace, kubelet, manifest, API server] }
 certs: [CKA/high-availability, CKA/components]

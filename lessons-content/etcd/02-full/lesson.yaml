@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [first-look]
 concepts: [etcd, revisions, compaction, defragmentation, quota]
+skills: [etcd]
 teaches: { commands: [ssh, etcdctl alarm, etcdctl endpoint, etcdctl get, etcdctl compaction] }
 needs: { commands: [kubectl get, kubectl scale], terms: [Deployment, kubectl, pod, control plane, API server] }
 certs: [CKA/life-cycle, CKA/components]

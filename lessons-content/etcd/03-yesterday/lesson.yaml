@@ -4,6 +4,7 @@ level: 3
 minutes: 14
 prerequisites: [etcd-quorum]
 concepts: [etcd, snapshot, revisions, watch, restore]
+skills: [etcd-backup]
 teaches: { commands: [crictl ps, ssh, etcdctl endpoint, systemctl restart, crictl stop], terms: [etcd, watch] }
 needs: { commands: [kubectl get], terms: [Deployment, kubectl, node, container, pod, API server, kubelet, controller, scheduler] }
 certs: [CKA/life-cycle, CKA/components]

@@ -4,6 +4,7 @@ level: 3
 minutes: 18
 prerequisites: [etcd-quorum]
 concepts: [etcd, static cluster, discovery, SRV records]
+skills: [etcd]
 teaches: { commands: [ssh, journalctl, etcdctl put, etcdctl get, systemctl restart], terms: [etcd] }
 needs: { terms: [node, Service] }
 certs: [CKA/high-availability]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [etcd-quorum]
 concepts: [etcd, TLS, peer certificates]
+skills: [etcd, certificates]
 teaches: { commands: [etcdctl endpoint, ssh, crictl logs, crictl ps, kubeadm certs], terms: [etcd, leader] }
 needs: { commands: [kubectl get, kubectl -n, kubectl -l], terms: [kubectl, pod] }
 certs: [CKA/high-availability, CKA/components]

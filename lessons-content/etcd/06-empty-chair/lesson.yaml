@@ -4,6 +4,7 @@ level: 3
 minutes: 11
 prerequisites: [etcd-quorum]
 concepts: [etcd, membership, quorum, learners]
+skills: [etcd]
 teaches: { commands: [crictl logs, crictl ps, ssh, etcdctl member], terms: [etcd] }
 needs: { commands: [kubectl get, kubectl create, nano], terms: [ConfigMap, kubectl, node, container, API server] }
 certs: [CKA/high-availability, CKA/life-cycle]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look]
 concepts: [etcd, leases, TTL, locks]
+skills: [etcd]
 teaches: { commands: [etcdctl get, ssh, etcdctl lease], terms: [etcd, lease] }
 certs: []
 mode: fix

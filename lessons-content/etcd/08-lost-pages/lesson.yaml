@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look]
 concepts: [etcd, watch, revisions, compaction]
+skills: [etcd]
 teaches: { commands: [etcdctl watch, ssh, etcdctl get, etcdctl put, etcdctl del], terms: [etcd, watch] }
 certs: []
 mode: symptom

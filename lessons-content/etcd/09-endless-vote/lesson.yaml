@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [etcd-quorum]
 concepts: [etcd, elections, heartbeat, fsync]
+skills: [etcd]
 teaches: { commands: [etcdctl endpoint, ssh, crictl logs, crictl ps], terms: [etcd, raft, leader] }
 needs: { commands: [kubectl get, nano], terms: [kubectl, node] }
 certs: [CKA/high-availability, CKA/components]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [port-6443]
 concepts: [etcd gateway, etcd-servers, gRPC]
+skills: [api-server]
 teaches: { commands: [etcdctl endpoint, ssh, systemctl daemon-reload, systemctl status, systemctl cat, crictl logs, crictl ps, systemctl restart], terms: [etcd] }
 needs: { commands: [kubectl get, nano], terms: [kubectl, node, API server] }
 certs: [CKA/components, CKA/high-availability]

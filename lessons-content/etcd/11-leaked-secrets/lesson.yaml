@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [api-crashloop, rbac-forbidden]
 concepts: [client certificates, Secrets in etcd, trusted-ca-file]
+skills: [hardening]
 teaches: { commands: [etcdctl get, ssh], terms: [etcd, certificate] }
 needs: { commands: [kubectl get, kubectl -n, kubectl auth, nano, kubectl edit], terms: [kubectl, pod, RBAC, Secret, ServiceAccount, API server, node, manifest, namespace] }
 certs: [CKS/cis-benchmark, CKS/secrets, CKA/components]

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [service-selector, static-pod-typo]
 concepts: [kube-proxy, DaemonSet, iptables, EndpointSlice]
+skills: [kube-proxy]
 teaches: { commands: [ssh, iptables-save] }
 needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl describe, kubectl -n, kubectl edit], terms: [kubectl, pod, Service] }
 certs: [CKA/services-and-networking, CKA/service-types]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look, fits-nowhere]
 concepts: [kubelet, node NotReady, rollout, ImagePullBackOff]
+skills: [rollouts, kubelet]
 teaches: { commands: [systemctl is-active, ssh, systemctl start, kubectl events] }
 needs: { commands: [kubectl get, kubectl -o, kubectl describe, kubectl edit, kubectl set], terms: [Deployment, kubectl, node, pod, rollout] }
 certs: [CKA/clusters-and-nodes, CKA/rollouts]

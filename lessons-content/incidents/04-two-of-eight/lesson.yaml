@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [fits-nowhere, static-pod-typo, frozen-manager]
 concepts: [ResourceQuota, scheduler flags, static pods, life of a pod]
+skills: [quotas, controllers]
 teaches: { commands: [ssh, kubectl events] }
 needs: { commands: [kubectl get, kubectl -n, kubectl rollout, kubectl logs, kubectl -l, nano, kubectl edit], terms: [Deployment, kubectl, namespace, pod, replica, control plane] }
 certs: [CKA/components, CKA/pod-placement, CKAD/quotas]

@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [service-selector, rbac-forbidden, sleeping-typo]
 concepts: [DNS, RBAC, Service, targetPort, EndpointSlice]
+skills: [cluster-dns, services]
 needs: { commands: [kubectl exec, kubectl get, kubectl -n, kubectl -l, kubectl logs, kubectl edit, kubectl describe], terms: [kubectl, pod, Service] }
 certs: [CKA/coredns, CKA/services-and-networking, CKA/rbac]
 mode: incident

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [fits-nowhere]
 concepts: [CronJob, Job, requests, concurrencyPolicy]
+skills: [jobs, pending-pods]
 needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -o, kubectl logs, kubectl explain, kubectl edit, kubectl delete], terms: [Deployment, kubectl, pod, CronJob, node] }
 certs: [CKA/resource-usage, CKA/pod-placement, CKAD/workload-types]
 mode: incident

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [fits-nowhere]
 concepts: [PriorityClass, preemption, requests, Events]
+skills: [placement]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl -o, kubectl create, kubectl edit], terms: [Deployment, kubectl, pod] }
 certs: [CKA/pod-placement, CKA/resource-usage, CKAD/resource-requirements]

@@ -4,6 +4,7 @@ level: 2
 minutes: 11
 prerequisites: [kubelet-exits, service-selector]
 concepts: [kubeconfig, kubelet, kube-proxy, API server]
+skills: [kube-proxy, kubelet]
 teaches: { commands: [ssh, journalctl, kubectl cluster-info, systemctl restart] }
 needs: { commands: [kubectl exec, kubectl get, kubectl rollout, kubectl -n, nano, kubectl logs, kubectl -l, kubectl edit], terms: [kubectl, node, pod, Service] }
 certs: [CKA/clusters-and-nodes, CKA/services-and-networking, CKA/infrastructure]

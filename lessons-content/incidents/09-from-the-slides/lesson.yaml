@@ -4,6 +4,7 @@ level: 2
 minutes: 14
 prerequisites: [static-pod-typo, kubelet-exits]
 concepts: [static pods, flags, API server, scheduler, kubelet]
+skills: [api-server]
 teaches: { commands: [ssh, crictl ps, crictl logs, kubectl events, journalctl, systemctl restart], terms: [kube-proxy] }
 needs: { commands: [kubectl get, nano, kubectl logs, kubectl -n, kubectl -l, kubectl rollout], terms: [kubectl, node, pod, control plane, kubelet] }
 certs: [CKA/components, CKA/life-cycle]

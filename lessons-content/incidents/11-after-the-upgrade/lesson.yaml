@@ -4,6 +4,7 @@ level: 3
 minutes: 13
 prerequisites: [kubelet-exits, sleeping-typo]
 concepts: [removed flags, node labels, DaemonSet, routes, CNI]
+skills: [pod-network]
 teaches: { commands: [ssh, journalctl, systemctl restart] }
 needs: { commands: [kubectl exec, kubectl get, nano, kubectl describe, kubectl -n, kubectl -o, kubectl edit], terms: [kubectl, node, pod, Service] }
 certs: [CKA/life-cycle, CKA/clusters-and-nodes, CKAD/api-deprecations]

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [service-selector, lost-network]
 concepts: [routes, pod network, Service]
+skills: [pod-network]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl exec, kubectl get, kubectl -l, kubectl -o], terms: [kubectl, pod, Service] }
 certs: [CKA/pod-connectivity, CKA/clusters-and-nodes]

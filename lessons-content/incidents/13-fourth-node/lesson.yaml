@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [fits-nowhere, lost-network]
 concepts: [podCIDR, flannel, kube-controller-manager, CNI]
+skills: [pod-network]
 teaches: { commands: [kubectl events, ssh], terms: [add-on] }
 needs: { commands: [kubectl get, kubectl -o, kubectl logs, kubectl -n, kubectl -l, nano, kubectl delete], terms: [Deployment, kubectl, node, pod] }
 certs: [CKA/components, CKA/extension-interfaces, CKA/pod-connectivity]

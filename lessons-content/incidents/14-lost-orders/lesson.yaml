@@ -4,6 +4,7 @@ level: 3
 minutes: 11
 prerequisites: [terminating]
 concepts: [StatefulSet, Terminating, fencing, kubelet]
+skills: [keeping-data]
 teaches: { commands: [crictl ps, ssh, crictl stop], terms: [StatefulSet] }
 needs: { commands: [kubectl exec, kubectl logs, kubectl get], terms: [kubectl, node, pod, volume] }
 certs: [CKA/clusters-and-nodes, CKA/self-healing, CKAD/workload-types]

@@ -4,6 +4,7 @@ level: 3
 minutes: 13
 prerequisites: [etcd-yesterday, expired-certificates]
 concepts: [certificate authority, etcd snapshot, service account keys, backup]
+skills: [etcd-backup, certificates]
 teaches: { commands: [ssh, journalctl], terms: [etcd] }
 needs: { commands: [kubectl get, kubectl -n, kubectl rollout], terms: [control plane, Deployment, kubectl, node, pod, Service] }
 certs: [CKA/life-cycle, CKA/kubeadm, CKA/components]

@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [static-pod-typo, kubelet-exits]
 concepts: [static pods, kubelet, control plane, DaemonSet]
+skills: [static-pods]
 teaches: { commands: [ssh, journalctl, crictl ps] }
 needs: { commands: [kubectl get, kubectl -n, kubectl delete], terms: [kubectl, kubelet, node, API server, control plane, CronJob, pod] }
 certs: [CKA/components, CKA/high-availability, CKA/kubeadm]

@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [rbac-forbidden, fits-nowhere]
 concepts: [RBAC, ServiceAccount, ClusterRoleBinding, requests]
+skills: [pending-pods, rbac]
 needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -o, kubectl -A, kubectl logs, kubectl -n, kubectl delete], terms: [Deployment, kubectl, node, pod, request] }
 certs: [CKS/rbac, CKA/resource-usage, CKA/rbac]
 mode: incident

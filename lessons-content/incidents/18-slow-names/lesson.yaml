@@ -4,6 +4,7 @@ level: 3
 minutes: 11
 prerequisites: [service-selector, sleeping-typo]
 concepts: [conntrack, DNS, kube-proxy, nf_conntrack_max, kernel log]
+skills: [cluster-dns]
 teaches: { commands: [ssh, kubectl debug, sysctl] }
 needs: { commands: [kubectl logs, kubectl -l, kubectl get, kubectl -o, kubectl rollout, kubectl -n], terms: [kubectl, pod, Service] }
 certs: [CKA/services-and-networking, CKA/coredns]

@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [one-in-three, two-keys]
 concepts: [ServiceAccount, tokens, high availability, authentication]
+skills: [service-accounts]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl logs, kubectl get, kubectl -n, kubectl -l, kubectl rollout], terms: [ConfigMap, Deployment, kubectl, API server, Service] }
 certs: [CKA/high-availability, CKA/components]

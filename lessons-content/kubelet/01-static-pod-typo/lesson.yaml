@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [first-look]
 concepts: [kubelet, static pods, manifests]
+skills: [static-pods]
 teaches: { commands: [ssh, journalctl], terms: [static pod, watch] }
 needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -n, nano], terms: [Deployment, event, kubectl, pod, node, kubelet, scheduler, manifest] }
 certs: [CKA/components]

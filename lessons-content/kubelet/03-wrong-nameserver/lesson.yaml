@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-look, service-selector]
 concepts: [kubelet configuration, clusterDNS, resolv.conf, DaemonSet]
+skills: [cluster-dns]
 teaches: { commands: [kubectl events, ssh, systemctl restart], terms: [DaemonSet] }
 needs: { commands: [kubectl get, kubectl -l, kubectl -o, kubectl delete, kubectl exec, kubectl -n, nano], terms: [kubectl, node, pod, probe] }
 certs: [CKA/coredns, CKA/clusters-and-nodes]

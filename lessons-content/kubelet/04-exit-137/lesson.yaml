@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [quiet-crash]
 concepts: [memory limit, requests, OOMKilled, exit code]
+skills: [resources, crashing-pods]
 needs: { commands: [kubectl get, kubectl logs, kubectl describe, kubectl -l, kubectl -o, kubectl edit], terms: [Deployment, kubectl, pod, container, kubelet, node, limit, request, scheduler] }
 certs: [CKA/resource-usage, CKA/self-healing, CKAD/resource-requirements]
 mode: fix

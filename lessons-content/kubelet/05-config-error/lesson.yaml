@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [Secret, secretKeyRef, CreateContainerConfigError, optional]
+skills: [secrets]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl logs, kubectl describe, nano], terms: [container, Deployment, image, kubectl, kubelet, node, pod, event, Secret] }
 certs: [CKA/configuration, CKAD/configmaps, CKAD/secrets]

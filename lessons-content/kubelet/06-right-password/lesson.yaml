@@ -4,6 +4,7 @@ level: 1
 minutes: 7
 prerequisites: [config-error]
 concepts: [Secret, base64, stringData, environment variables]
+skills: [secrets]
 needs: { commands: [kubectl logs, kubectl get, kubectl -o, kubectl rollout, kubectl describe, kubectl edit], terms: [Deployment, kubectl, Secret, pod] }
 certs: [CKA/configuration, CKAD/secrets]
 mode: symptom

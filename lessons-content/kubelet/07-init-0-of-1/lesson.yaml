@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [init containers, Service, kubectl logs -c]
+skills: [sidecars]
 teaches: { terms: [init container, watch] }
 needs: { commands: [kubectl get, kubectl logs, kubectl expose], terms: [container, Deployment, kubectl, pod, Service] }
 certs: [CKAD/multi-container-pods]

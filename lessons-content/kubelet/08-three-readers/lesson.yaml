@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [config-error]
 concepts: [ConfigMap, environment variables, subPath, volumes, rollout restart]
+skills: [configmaps]
 needs: { commands: [kubectl get, kubectl -o, kubectl logs, kubectl -l, kubectl exec, kubectl apply, kubectl rollout], terms: [ConfigMap, Deployment, kubectl, pod, container, kubelet] }
 certs: [CKA/configuration, CKAD/configmaps, CKAD/secrets]
 mode: fix

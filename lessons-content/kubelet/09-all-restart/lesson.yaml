@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [impatient-probe]
 concepts: [liveness probe, readiness probe, dependencies, CrashLoopBackOff]
+skills: [probes]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, nano], terms: [Deployment, kubectl, pod, replica] }
 certs: [CKA/self-healing, CKAD/probes]

@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [init-0-of-1]
 concepts: [sidecar, init containers, startup probe, Job]
+skills: [sidecars, jobs]
 teaches: { commands: [kubectl replace], terms: [sidecar, init container] }
 needs: { commands: [kubectl get, kubectl logs, nano, kubectl apply], terms: [container, Job, kubectl, pod, probe] }
 certs: [CKAD/multi-container-pods, CKAD/workload-types]

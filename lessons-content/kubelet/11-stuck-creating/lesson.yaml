@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [first-rollout]
 concepts: [images, kubelet configuration, serializeImagePulls, maxParallelImagePulls]
+skills: [kubelet]
 teaches: { commands: [kubectl events, systemctl restart, ssh] }
 needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -A, kubectl -o, kubectl -n, nano], terms: [Deployment, event, image, kubectl, pod, namespace, node, kubelet, container] }
 certs: [CKA/clusters-and-nodes]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [static-pod-typo]
 concepts: [static pods, mirror pods, kubelet configuration, ownerReferences]
+skills: [static-pods]
 teaches: { commands: [ssh, systemctl restart] }
 needs: { commands: [kubectl get, kubectl logs, kubectl describe, nano], terms: [kubectl, node, pod, container, Service] }
 certs: [CKA/clusters-and-nodes, CKS/cis-benchmark]

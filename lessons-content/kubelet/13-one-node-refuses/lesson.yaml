@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [config-error]
 concepts: [seccomp, security context, DaemonSet, nodes]
+skills: [pod-security]
 teaches: { commands: [kubectl events, ssh], terms: [DaemonSet] }
 needs: { commands: [kubectl get, kubectl -o], terms: [kubectl, node, pod, event, kubelet] }
 certs: [CKS/apparmor-seccomp, CKAD/security-contexts]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [static-pod-typo]
 concepts: [static pods, kubelet, kube-apiserver, NodePort]
+skills: [static-pods]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl apply, kubectl get, kubectl -n, kubectl -o], terms: [API server, kubectl, manifest, node, Service] }
 certs: [CKA/components]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [Ingress, IngressClass, ingress controller, Service]
+skills: [ingress]
 teaches: { commands: [kubectl patch], terms: [watch] }
 needs: { commands: [kubectl get, kubectl describe, kubectl edit], terms: [kubectl, pod, controller, Ingress, Service] }
 certs: [CKA/ingress, CKAD/ingress]

@@ -4,6 +4,7 @@ level: 1
 minutes: 7
 prerequisites: [first-look]
 concepts: [NetworkPolicy, egress, DNS]
+skills: [network-policies]
 needs: { commands: [kubectl get, kubectl exec, kubectl -n, kubectl -l, kubectl -o, kubectl apply, nano, kubectl describe], terms: [kubectl, pod, Service, namespace, NetworkPolicy] }
 certs: [CKA/network-policies, CKAD/network-policies, CKS/network-policies]
 mode: faded

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [Ingress, path types]
+skills: [ingress]
 needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl explain, nano, kubectl apply], terms: [manifest] }
 certs: [CKA/ingress, CKAD/ingress]
 mode: symptom

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [Gateway API, GatewayClass, Gateway, HTTPRoute]
+skills: [gateways]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl describe, nano, kubectl apply], terms: [kubectl, pod, event, controller, manifest, Service] }
 certs: [CKA/gateway-api]

@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [nothing-resolves]
 concepts: [NetworkPolicy, namespaceSelector, podSelector]
+skills: [network-policies]
 needs: { commands: [kubectl exec, kubectl -n, kubectl apply, kubectl describe, nano], terms: [kubectl, namespace, Secret, Service, label, manifest, pod] }
 certs: [CKA/network-policies, CKAD/network-policies, CKS/network-policies]
 mode: symptom

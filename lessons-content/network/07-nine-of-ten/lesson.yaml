@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [gateway-no-address]
 concepts: [Gateway API, HTTPRoute, weights, canary]
+skills: [gateways]
 teaches: { commands: [kubectl patch] }
 needs: { commands: [kubectl get, kubectl -o, nano, kubectl apply], terms: [Deployment, kubectl, Service, pod] }
 certs: [CKA/gateway-api, CKAD/blue-green-canary]

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [after-the-reboot]
 concepts: [overlay network, VXLAN, MTU]
+skills: [pod-network]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl exec, kubectl get, kubectl -o], terms: [kubectl, pod, Service, node] }
 certs: [CKA/pod-connectivity, CKA/extension-interfaces, CKA/services-and-networking]

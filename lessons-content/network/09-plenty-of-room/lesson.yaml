@@ -4,6 +4,7 @@ level: 3
 minutes: 12
 prerequisites: [lost-network]
 concepts: [podCIDR, CNI, flannel, kube-controller-manager]
+skills: [pod-network]
 teaches: { commands: [kubectl events, ssh, kubectl drain] }
 needs: { commands: [kubectl get, kubectl -o, kubectl describe, nano, kubectl delete], terms: [kubectl, node, pod] }
 certs: [CKA/pod-connectivity, CKA/extension-interfaces]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [kubelet-exits]
 concepts: [container runtime, containerd, crictl, node conditions]
+skills: [kubelet]
 teaches: { commands: [crictl ps, ssh, systemctl status, systemctl start, systemctl enable] }
 needs: { commands: [kubectl get, kubectl describe], terms: [kubectl, node] }
 certs: [CKA/clusters-and-nodes, CKA/extension-interfaces]

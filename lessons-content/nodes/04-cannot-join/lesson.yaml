@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [kubeadm join, bootstrap tokens, certificates]
+skills: [kubeadm]
 teaches: { commands: [ssh, kubeadm join, kubeadm token], terms: [kubeadm, certificate] }
 needs: { commands: [kubectl get], terms: [kubectl, node, Secret, kubelet, control plane] }
 certs: [CKA/kubeadm]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [kubelet-exits]
 concepts: [node names, hostname-override, client certificates, NodeRestriction]
+skills: [kubelet]
 teaches: { commands: [systemctl is-active, ssh, systemctl restart, journalctl, systemctl status, systemctl cat] }
 needs: { commands: [kubectl get, nano], terms: [kubectl, kubelet, node, pod] }
 certs: [CKA/infrastructure, CKA/clusters-and-nodes]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [kubelet-exits]
 concepts: [kubelet API, port 10250, firewall, kubectl logs]
+skills: [kubelet]
 teaches: { commands: [ssh, iptables] }
 needs: { commands: [kubectl get, kubectl logs, kubectl exec, kubectl scale], terms: [Deployment, kubectl, pod, API server, container, kubelet, node] }
 certs: [CKA/infrastructure, CKA/container-output]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [search domains, clusterDomain, resolv.conf, CoreDNS]
+skills: [cluster-dns]
 teaches: { commands: [ssh, systemctl restart] }
 needs: { commands: [kubectl get, kubectl exec, kubectl rollout, nano], terms: [Deployment, kubectl, node, pod, Service, namespace, container, CoreDNS, kubelet, probe] }
 certs: [CKA/coredns, CKA/clusters-and-nodes]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [kubelet-exits]
 concepts: [control plane, systemd units, kube-controller-manager, kube-proxy]
+skills: [controllers]
 teaches: { commands: [systemctl daemon-reload, ssh, systemctl restart, systemctl list-units, journalctl] }
 needs: { commands: [kubectl get, kubectl -n, nano], terms: [Deployment, kubectl, pod] }
 certs: [CKA/components, CKA/infrastructure]

@@ -4,6 +4,7 @@ level: 2
 minutes: 9
 prerequisites: [cannot-join]
 concepts: [TLS bootstrap, CertificateSigningRequest, approval, ClusterRoleBinding]
+skills: [kubeadm, certificates]
 teaches: { commands: [systemctl is-active, ssh, kubeadm join, kubectl certificate, kubeadm init], terms: [kubeadm, certificate] }
 needs: { commands: [kubectl get, kubectl describe, kubectl -o, kubectl auth, kubectl create], terms: [kubectl, kubelet, node, controller] }
 certs: [CKA/kubeadm, CKS/api-access]

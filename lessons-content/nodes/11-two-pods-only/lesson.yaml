@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [lost-network]
 concepts: [CNI, host-local, pod sandbox, crictl]
+skills: [pod-network]
 teaches: { commands: [kubectl events, ssh, crictl pods, kubectl drain, kubectl uncordon] }
 needs: { commands: [kubectl get, kubectl -o, kubectl -A], terms: [kubectl, node, pod] }
 certs: [CKA/clusters-and-nodes, CKA/extension-interfaces]

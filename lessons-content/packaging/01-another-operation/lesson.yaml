@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [Helm, releases, revisions, rollback]
+skills: [helm]
 teaches: { commands: [helm status, helm name] }
 needs: { commands: [helm upgrade, kubectl get, kubectl -l, kubectl -o, helm history, helm rollback], terms: [node, pod, kubectl, Secret] }
 certs: [CKA/helm-kustomize, CKAD/helm]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-rollout]
 concepts: [Kustomize, ConfigMap, environment variables, rollout]
+skills: [kustomize, configmaps]
 teaches: { commands: [ssh] }
 needs: { commands: [kubectl apply, kubectl get, kubectl -o, kubectl scale, nano], terms: [ConfigMap, kubectl, manifest, node, pod, Deployment, container, rollout] }
 certs: [CKAD/kustomize, CKAD/configmaps, CKA/helm-kustomize, CKA/configuration]

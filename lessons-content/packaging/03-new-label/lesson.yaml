@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [service-selector, nothing-restarts]
 concepts: [Kustomize, labels, selectors, immutable fields]
+skills: [kustomize, labels]
 needs: { commands: [kubectl describe, kubectl get, kubectl -o, kubectl apply, nano], terms: [kubectl, node, pod, label] }
 certs: [CKAD/kustomize, CKA/helm-kustomize]
 mode: symptom

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [another-operation]
 concepts: [Helm, CustomResourceDefinition, schema]
+skills: [custom-resources, helm]
 teaches: { terms: [CRD] }
 needs: { commands: [helm upgrade, helm history, kubectl explain, kubectl apply], terms: [kubectl] }
 certs: [CKA/helm-kustomize, CKA/operators, CKAD/custom-resources, CKAD/helm]

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [Service, EndpointSlice, labels, kube-proxy]
+skills: [services]
 teaches: { commands: [ssh, iptables-save], terms: [kube-proxy, EndpointSlice] }
 needs: { commands: [kubectl get, kubectl -o, kubectl exec, kubectl edit], terms: [kubectl, label, node, pod, selector, Service] }
 certs: [CKA/service-types, CKA/services-and-networking, CKAD/services]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [NodePort, externalTrafficPolicy, kube-proxy, source address]
+skills: [node-ports]
 teaches: { commands: [ssh, iptables-save] }
 needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [kubectl, node, pod, Service] }
 certs: [CKA/service-types, CKAD/services]

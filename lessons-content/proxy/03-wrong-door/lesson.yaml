@@ -4,6 +4,7 @@ level: 1
 minutes: 7
 prerequisites: [service-selector]
 concepts: [Service, targetPort, EndpointSlice, connection refused]
+skills: [services]
 needs: { commands: [kubectl get, kubectl exec, kubectl logs, kubectl describe, kubectl edit], terms: [Deployment, kubectl, pod, rollout, Service] }
 certs: [CKA/service-types, CKA/services-and-networking, CKAD/services]
 mode: symptom

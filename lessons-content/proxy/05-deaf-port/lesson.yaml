@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [service-selector]
 concepts: [kube-proxy, iptables, NodePort, hostNetwork]
+skills: [node-ports, kube-proxy]
 teaches: { commands: [ssh, iptables-save] }
 needs: { commands: [kubectl get, kubectl -l, kubectl -n, kubectl -o, kubectl label], terms: [Deployment, kubectl, node, pod, Service] }
 certs: [CKA/services-and-networking, CKA/service-types]

@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [local-only]
 concepts: [kube-proxy, hostname override, externalTrafficPolicy, node names]
+skills: [kube-proxy]
 teaches: { commands: [ssh, iptables-save] }
 needs: { commands: [kubectl get, kubectl -l, kubectl -o, kubectl logs, kubectl -n, kubectl edit], terms: [kubectl, node, pod, Service] }
 certs: [CKA/services-and-networking, CKA/service-types, CKA/components]

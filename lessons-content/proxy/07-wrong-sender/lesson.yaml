@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [service-selector, local-only]
 concepts: [clusterCIDR, masquerading, source address, kube-proxy]
+skills: [node-ports, kube-proxy]
 teaches: { commands: [ssh, iptables-save], terms: [kube-proxy] }
 needs: { commands: [kubectl exec, kubectl get, kubectl -o, kubectl -l, kubectl logs, kubectl -n, kubectl edit], terms: [kubectl, node, pod, Service, Deployment, ConfigMap] }
 certs: [CKA/services-and-networking, CKA/service-types]

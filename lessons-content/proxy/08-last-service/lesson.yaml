@@ -4,6 +4,7 @@ level: 3
 minutes: 9
 prerequisites: [service-selector]
 concepts: [ClusterIP, ServiceCIDR, IPAddress, headless Service]
+skills: [services]
 needs: { commands: [kubectl apply, kubectl get, kubectl explain, nano], terms: [kubectl, manifest, Service] }
 certs: [CKA/service-types, CKA/services-and-networking]
 mode: symptom

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [scheduler, filters, requests, allocatable]
+skills: [pending-pods]
 teaches: { commands: [kubectl events], terms: [taint] }
 needs: { commands: [kubectl get, kubectl -l, kubectl describe, kubectl -o, kubectl edit], terms: [Deployment, kubectl, node, pod, scheduler, event, request, rollout] }
 certs: [CKA/pod-placement, CKAD/resource-requirements]

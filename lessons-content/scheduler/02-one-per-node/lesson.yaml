@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [fits-nowhere]
 concepts: [pod anti-affinity, rolling update, maxSurge, maxUnavailable]
+skills: [placement, rollouts]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [Deployment, kubectl, node, pod, rollout, event, scheduler] }
 certs: [CKA/pod-placement, CKA/rollouts, CKAD/rolling-updates]

@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [fits-nowhere]
 concepts: [schedulerName, scheduler profiles, binding, events]
+skills: [pending-pods]
 needs: { commands: [kubectl get, kubectl -n, kubectl run, kubectl -o, kubectl edit], terms: [Deployment, event, kubectl, pod, node, scheduler] }
 certs: [CKA/pod-placement]
 mode: symptom

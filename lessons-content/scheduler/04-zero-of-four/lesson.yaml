@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [labels, nodeSelector, taints, FailedScheduling]
+skills: [placement]
 teaches: { commands: [kubectl events], terms: [taint] }
 needs: { commands: [kubectl get, kubectl label], terms: [Deployment, event, kubectl, node, pod, scheduler, label] }
 certs: [CKA/pod-placement, KCNA/scheduling]

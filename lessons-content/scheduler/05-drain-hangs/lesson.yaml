@@ -4,6 +4,7 @@ level: 2
 minutes: 7
 prerequisites: [zero-of-four]
 concepts: [kubectl drain, PodDisruptionBudget, eviction, cordon]
+skills: [draining]
 teaches: { commands: [kubectl drain], terms: [drain] }
 needs: { commands: [kubectl get, kubectl -l, kubectl -o, kubectl edit, kubectl scale], terms: [Deployment, kubectl, node, pod] }
 certs: [CKA/life-cycle, CKA/self-healing, CKAD/rolling-updates]

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [fits-nowhere]
 concepts: [taints, cloud controller manager, routes]
+skills: [placement]
 teaches: { commands: [kubectl events, kubectl taint], terms: [taint, DaemonSet] }
 needs: { commands: [kubectl get, kubectl -l, kubectl describe, kubectl exec, kubectl -n, kubectl apply], terms: [Deployment, event, kubectl, node, pod, scheduler, controller, manifest] }
 certs: [CKA/extension-interfaces, CKA/clusters-and-nodes]

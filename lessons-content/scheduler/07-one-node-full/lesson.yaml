@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [fits-nowhere, one-per-node]
 concepts: [KubeSchedulerConfiguration, scores, MostAllocated, topologySpreadConstraints]
+skills: [placement]
 teaches: { commands: [ssh, crictl stop] }
 needs: { commands: [kubectl get, kubectl -l, kubectl -o, kubectl delete, kubectl explain, kubectl edit], terms: [Deployment, kubectl, node, pod, scheduler, manifest] }
 certs: [CKA/pod-placement, CKA/self-healing]

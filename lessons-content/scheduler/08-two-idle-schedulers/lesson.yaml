@@ -4,6 +4,7 @@ level: 3
 minutes: 10
 prerequisites: [nobodys-pod, rbac-forbidden]
 concepts: [leader election, Lease, second scheduler, RBAC]
+skills: [controllers]
 needs: { commands: [kubectl describe, kubectl get, kubectl -n, kubectl -l, kubectl logs, kubectl -o, kubectl create], terms: [Deployment, kubectl, pod, scheduler, Secret] }
 certs: [CKA/components, CKA/pod-placement, CKA/rbac]
 mode: symptom

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [PersistentVolume, PersistentVolumeClaim, access modes]
+skills: [pending-claims]
 needs: { commands: [kubectl get, kubectl describe, kubectl -l, kubectl -o, kubectl apply, kubectl delete, nano], terms: [Deployment, event, kubectl, node, PersistentVolume, PersistentVolumeClaim, pod, volume] }
 certs: [CKA/volume-claims, CKA/volume-types, CKAD/volumes]
 mode: fix

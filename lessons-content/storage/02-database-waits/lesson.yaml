@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [claim-pending]
 concepts: [StorageClass, provisioner, PersistentVolumeClaim]
+skills: [pending-claims]
 teaches: { terms: [annotation] }
 needs: { commands: [kubectl get, kubectl -o, kubectl describe, kubectl edit, nano], terms: [Deployment, kubectl, PersistentVolumeClaim, pod, volume, event, StorageClass] }
 certs: [CKA/storage-classes, CKA/volume-claims, CKAD/volumes]

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [claim-pending]
 concepts: [PersistentVolumeClaim, finalizers, pvc-protection]
+skills: [keeping-data]
 needs: { commands: [kubectl get, kubectl -l, kubectl apply, kubectl describe, kubectl delete], terms: [Deployment, kubectl, PersistentVolumeClaim, pod, volume] }
 certs: [CKA/volume-claims]
 mode: symptom

@@ -4,6 +4,7 @@ level: 2
 minutes: 10
 prerequisites: [claim-pending, database-waits]
 concepts: [reclaim policy, PersistentVolume, claimRef]
+skills: [keeping-data]
 needs: { commands: [kubectl exec, kubectl -n, kubectl get, kubectl -o, kubectl edit, kubectl delete, nano], terms: [Deployment, namespace, node, pod, kubectl, PersistentVolume, volume] }
 certs: [CKA/volume-types, CKA/storage-classes, CKA/volume-claims]
 mode: fix

@@ -4,6 +4,7 @@ level: 2
 minutes: 8
 prerequisites: [claim-pending]
 concepts: [CSI, CSINode, DaemonSet, node labels]
+skills: [pending-claims]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl -o, kubectl -n, kubectl label, kubectl edit], terms: [Deployment, kubectl, node, pod, volume, kubelet] }
 certs: [CKA/extension-interfaces, CKA/storage-classes]

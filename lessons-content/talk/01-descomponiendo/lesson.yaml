@@ -3,6 +3,7 @@ track: talk
 level: 1
 minutes: 40
 concepts: [etcd, kubelet, kube-proxy, API server, scheduler, controller manager, add-ons]
+skills: [components]
 teaches: { commands: [etcdctl get, ssh, systemctl restart, systemctl stop, journalctl, iptables-save, kubectl patch, etcdctl endpoint, systemctl start], terms: [etcd, leader, watch, certificate, static pod, kube-proxy, DaemonSet, admission, kubeadm, webhook, lease, affinity, taint, add-on] }
 needs: { commands: [kubectl get, kubectl describe, kubectl -n, kubectl scale, kubectl logs, kubectl auth, kubectl -o, kubectl run, kubectl -l, kubectl exec, kubectl rollout, kubectl top], terms: [kubectl, pod, Service, API server, control plane, controller, node, scheduler, manifest, container, kubelet, probe, image, volume, ConfigMap, Deployment, ServiceAccount, event, ReplicaSet, namespace, CoreDNS, Ingress, rollout] }
 certs: [CKA/components]

@@ -3,6 +3,7 @@ track: tour
 level: 1
 minutes: 4
 concepts: [Deployment, ReplicaSet, Pod, reconciliation]
+skills: [look-around]
 teaches: { commands: [kubectl get, kubectl scale], terms: [container, Deployment, kubectl, pod, API server, controller, etcd, kubelet, node, ReplicaSet, scheduler] }
 certs: [CKAD/workload-types, CKAD/cli-monitoring, KCNA/core-concepts]
 mode: worked

@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [first-look]
 concepts: [kubectl apply, rolling update, ReplicaSet, image pull, events]
+skills: [rollouts]
 teaches: { commands: [kubectl events] }
 needs: { commands: [kubectl get, kubectl apply, nano], terms: [Deployment, image, kubectl, pod, ReplicaSet, rollout, event] }
 certs: [CKA/rollouts, CKAD/rolling-updates, CKAD/cli-monitoring, KCNA/delivery]

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [apiVersion, API removals, kubectl explain, CronJob]
+skills: [manifests]
 teaches: { commands: [kubectl api-resources] }
 needs: { commands: [kubectl apply, kubectl create, kubectl logs, kubectl explain, nano], terms: [container, CronJob, kubectl, manifest, Job] }
 certs: [CKAD/api-deprecations]

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [container, process, exit code, CrashLoopBackOff, kubectl diff]
+skills: [crashing-pods]
 teaches: { commands: [kubectl diff] }
 needs: { commands: [kubectl get, kubectl logs, kubectl delete, kubectl -l, kubectl describe, kubectl edit, kubectl apply], terms: [container, Deployment, kubectl, pod] }
 certs: [CKAD/debugging, KCNA/debugging]

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [image, entrypoint, command, args, exit code]
+skills: [crashing-pods]
 needs: { commands: [kubectl get, kubectl exec, kubectl logs, kubectl describe, kubectl -l, nano], terms: [Deployment, kubectl, pod, Service] }
 certs: [CKAD/images, KCNA/containers]
 mode: symptom

@@ -4,6 +4,7 @@ level: 1
 minutes: 5
 prerequisites: [first-look]
 concepts: [logs, restarts, kubectl logs --previous, log rotation]
+skills: [logs, crashing-pods]
 needs: { commands: [kubectl get, kubectl logs, kubectl describe, kubectl -l, kubectl set], terms: [container, Deployment, kubectl, pod] }
 certs: [CKA/container-output, CKAD/container-logs]
 mode: fix

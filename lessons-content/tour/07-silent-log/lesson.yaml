@@ -4,6 +4,7 @@ level: 1
 minutes: 6
 prerequisites: [last-words]
 concepts: [logs, stdout, kubectl exec, sidecar]
+skills: [logs, sidecars]
 needs: { commands: [kubectl get, kubectl logs, kubectl set, kubectl exec], terms: [Deployment, kubectl, pod, probe] }
 certs: [CKA/container-output, CKAD/container-logs]
 mode: symptom

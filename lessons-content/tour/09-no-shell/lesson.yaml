@@ -4,6 +4,7 @@ level: 1
 minutes: 7
 prerequisites: [silent-log]
 concepts: [kubectl exec, kubectl debug, ephemeral containers, localhost]
+skills: [logs]
 teaches: { commands: [kubectl debug] }
 needs: { commands: [kubectl get, kubectl exec, kubectl logs, nano], terms: [kubectl, pod, Service, container, image] }
 certs: [CKAD/debugging]

@@ -1,9 +1,10 @@
-/** Verifies lessons, exam tasks and incidents on several cores. Each worker thread runs this file too, and answers one trial after the other. */
+/** Verifies lessons, exam tasks, exercises and incidents on several cores. Each worker thread runs this file too, and answers one trial after the other. */
 
 import { once } from 'node:events';
 import { parentPort, Worker, workerData } from 'node:worker_threads';
 import { runTaskTrial, type TaskTrial } from '../../lessons/exam/verify.ts';
 import { type IncidentProof, type IncidentTrial, runIncidentTrial } from '../../lessons/incidents/verify.ts';
+import { type ExerciseTrial, runExerciseTrial } from '../../lessons/skills/verify.ts';
 import { runTrial, type Trial } from '../../lessons/verify/verify.ts';
 import { loadLazyFilesOnOldNode } from '../../platform/lazy-files.ts';
 import { describeWith } from '../../sim/k8s/api/encoding/description-source.ts';
@@ -12,7 +13,7 @@ import { createJobQueue } from '../nodejs/job-queue.ts';
 
 const ROLE = 'verifier';
 
-export type AnyTrial = Trial | TaskTrial | IncidentTrial;
+export type AnyTrial = Trial | TaskTrial | IncidentTrial | ExerciseTrial;
 
 export interface Verifiers {
   /** Queues the trial for the next free thread. */
@@ -37,6 +38,7 @@ export function openVerifiers(count: number): Verifiers {
 async function verifyHere(trial: AnyTrial): Promise<IncidentProof> {
   await loadLazyFilesOnOldNode();
   if ('plan' in trial) return runIncidentTrial(trial, nodeFiles);
+  if ('exercise' in trial) return { checks: await runExerciseTrial(trial, nodeFiles) };
   return { checks: await ('task' in trial ? runTaskTrial(trial, nodeFiles) : runTrial(trial, nodeFiles)) };
 }
 

@@ -56,13 +56,12 @@ export function loadTasks(files: Files, complaints: SchemaError[] = [], ids?: re
 }
 
 /** @param root  the folder `lessons-content` */
-export function taskFiles(files: Files, root: string): TaskFile[] {
-  const folder = joinPath(root, 'exam');
-  return (files.list(folder) ?? [])
+export function taskFiles(files: Files, root: string, folder = 'exam', prefix = 'exam'): TaskFile[] {
+  return (files.list(joinPath(root, folder)) ?? [])
     .filter((name) => name.endsWith('.yaml'))
     .map((name) => ({
-      id: `exam-${name.replace(/\.yaml$/, '')}`,
-      path: `exam/${name}`,
-      text: files.read(joinPath(folder, name)) ?? '',
+      id: `${prefix}-${name.replace(/\.yaml$/, '')}`,
+      path: `${folder}/${name}`,
+      text: files.read(joinPath(joinPath(root, folder), name)) ?? '',
     }));
 }

@@ -7,7 +7,7 @@ import type { Lesson, LessonLanguage, Predicate } from '../lesson.ts';
 import { type Prepared, prepare } from '../start/prepare.ts';
 import { standaloneTask } from '../tasks.ts';
 
-export interface ExamTask extends Pick<Lesson, 'id' | 'certs' | 'world' | 'goals' | 'weak' | 'forbid'> {
+export interface ExamTask extends Pick<Lesson, 'id' | 'certs' | 'skills' | 'world' | 'goals' | 'weak' | 'forbid'> {
   /** Its size beside the other tasks of its domain. */
   readonly weight: number;
   /** Ids of the lessons to study. */
@@ -53,7 +53,7 @@ export function isUsableAsTask(lesson: Lesson): boolean {
 }
 
 export function templateOfLesson(lesson: Lesson): TaskTemplate {
-  const { id, certs, world, goals, weak, forbid, steps, changeLog } = lesson;
+  const { id, certs, skills, world, goals, weak, forbid, steps, changeLog } = lesson;
   const textIn = (language: LessonLanguage): TaskText => {
     const words = lesson.texts[language];
     const sentences = Object.entries(goals).map(([name, { predicate }]) => [
@@ -70,6 +70,7 @@ export function templateOfLesson(lesson: Lesson): TaskTemplate {
   };
   const task: ExamTask = {
     ...{ id, certs, world, goals, weak, forbid, weight: LESSON_WEIGHT, study: [id], host: 'laptop', namespace: '' },
+    skills,
     scripts: [],
     solutions: lesson.solutions.map((commands) => commands.join('\n')),
     decoys: [],

@@ -30,8 +30,10 @@ export function withDrawnValues(
     for (const name of key.split(' ')) values.set(name, drawn.pop());
   }
   const names = shuffle(NAMES, random);
-  return text.replace(PLACEHOLDER, (placeholder, name: string) => {
+  const fill = (placeholder: string, name: string) => {
     if (!values.has(name)) values.set(name, names.pop());
     return values.get(name) ?? placeholder;
-  });
+  };
+  // A value may contain the placeholder of a name.
+  return text.replace(PLACEHOLDER, fill).replace(PLACEHOLDER, fill);
 }

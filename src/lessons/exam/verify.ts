@@ -71,13 +71,14 @@ export async function runTaskTrial({ task, seed }: TaskTrial, files?: Files): Pr
 }
 
 /** Types a script line by line, so that `ssh` and `exit` work as for a learner. @returns the commands that failed */
-function typeScript(world: World, script: string): Promise<string[]> {
+export function typeScript(world: World, script: string, write = (_text: string) => {}): Promise<string[]> {
   const { gateway, shell } = enter(world);
   return withinLimit(gateway, MAX_SCRIPT_SECONDS, async (signal) => {
     const errors: string[] = [];
     for (const line of script.trimEnd().split('\n')) {
       const output: string[] = [];
       const exitCode = await shell.run(line, (text) => output.push(text), signal);
+      write(output.join(''));
       if (exitCode !== 0 && shell.prompt() !== '> ')
         errors.push(`${line}: ${output.join('').trim().split('\n').at(-1)} (exit ${exitCode})`);
     }

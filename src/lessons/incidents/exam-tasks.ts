@@ -49,6 +49,7 @@ function taskOf(draft: Draft, files: Files): Omit<ExamTask, 'id' | 'certs'> {
   return {
     ...{ weight: WEIGHT, host: 'laptop', namespace: system.namespace, weak: [], forbid: [], scripts: [], decoys: [] },
     study: causes.map(({ lesson }) => lesson),
+    skills: causes.flatMap(({ skills }) => skills),
     world: healthyWorld(system),
     stage: async (options) => enter((await stageDraft(draft, files)).world, options),
     goals: goalsOf(draft),

@@ -33,6 +33,7 @@ export function lessonOfIncident(incident: Incident): Lesson {
     ...{ id: incidentId(plan), track: 'incidents', mode: 'incident', level: plan.level, folder: '' },
     ...{ prerequisites: [], concepts: [], certs: [], sources: [], teaches: none, needs: none },
     ...{ changeLog, goals, forbid: [], weak: [], decoys: [], solutions: [solutionOf(incident)] },
+    skills: [...new Set(causes.flatMap(({ skills }) => skills))],
     minutes: MINUTES_PER_CAUSE * causes.length,
     // The cluster comes from the proof. This tells a saved lesson whether its system has changed.
     world: healthyWorld(system),

@@ -77,6 +77,7 @@ export const lessonShape = fields('A lesson', {
   minutes: number('How many minutes it takes', 1, 60),
   prerequisites: list('Lessons to take first', text('An id')),
   concepts: list('The concepts that it teaches', text('A concept: Service, labels, …')),
+  skills: list('The skills that it trains; `k8s-descompuesto skills` lists them', text('An id')),
   teaches: vocabulary('What its texts explain'),
   needs: vocabulary('What it uses without explaining it'),
   certs: list('The competences of exams that it covers', text('An exam and a competence: CKA/services')),

@@ -1,9 +1,10 @@
-/** `verify`: tests that lessons and exam tasks start unsolved, that every solution solves them and that no decoy does. It also proves incidents. */
+/** `verify`: tests that lessons, exam tasks and exercises start unsolved, that every solution solves them and that no decoy does. It also proves incidents. */
 
 import { availableParallelism } from 'node:os';
 import { loadTasks } from '../../../lessons/exam/library.ts';
 import type { TaskTemplate } from '../../../lessons/exam/task.ts';
 import { taskTrialsOf } from '../../../lessons/exam/verify.ts';
+import { openCatalogue } from '../../../lessons/incidents/catalogue.ts';
 import type { Catalogue } from '../../../lessons/incidents/incident.ts';
 import type { IncidentFacts } from '../../../lessons/incidents/verify.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
@@ -11,9 +12,13 @@ import { loadLibrary } from '../../../lessons/library.ts';
 import { formatSchemaError } from '../../../lessons/load.ts';
 import type { SchemaError } from '../../../lessons/schema/yaml-position.ts';
 import { PROVED_SEEDS } from '../../../lessons/seeds.ts';
+import { exerciseFiles, readExercise } from '../../../lessons/skills/exercise-yaml.ts';
+import { loadSkills, unknownSkills } from '../../../lessons/skills/load-skills.ts';
+import { causeOfExercise } from '../../../lessons/skills/skill.ts';
 import { shortVersionOf } from '../../../lessons/texts/short-version.ts';
-import type { Seeds } from '../../../lessons/verify/proving.ts';
+import { type Seeds, seedList } from '../../../lessons/verify/proving.ts';
 import { type LessonProof, proofOf, trialsOf } from '../../../lessons/verify/verify.ts';
+import type { Files } from '../../../platform/files.ts';
 import { parseClusterSpec } from '../../../sim/cluster/world.ts';
 import { type CommandContext, complain, exitStatus, withPlainOutput } from '../command.ts';
 import type { Parsed } from '../flags.ts';
@@ -112,14 +117,18 @@ function lessonsToProve(
 ): readonly Subject[] | string {
   const misuse = misuseOfKind(parsed);
   if (misuse !== undefined) return misuse;
+  const { files } = context.platform;
   const named = parsed.operands.length > 0 ? parsed.operands : undefined;
-  const known = [...lessons, ...loadTasks(context.platform.files, complaints, named)];
+  const known = [...lessons, ...loadTasks(files, complaints, named)];
+  // The tutor proves each exercise again with the seed that a learner gets.
+  const exercises = exerciseSubjects(files, parsed.values.has('seeds') ? seeds : 1, named, complaints);
   const chosen: (Lesson | TaskTemplate)[] = [];
   for (const id of parsed.operands) {
     const subject = known.find((candidate) => candidate.id === id);
     if (subject) chosen.push(subject);
-    else if (!complaints.some(({ file }) => file.includes(id.replace(/^exam-/, 'exam/')) || file.includes(id)))
-      return noSuchLesson(id, [...lessons, ...loadTasks(context.platform.files)]);
+    else if (exercises.some((exercise) => exercise.id === id)) continue;
+    else if (!complaints.some(({ file }) => file.includes(pathOf(id)) || file.includes(id)))
+      return noSuchLesson(id, [...lessons, ...loadTasks(files)]);
   }
   const proved = (named ? chosen : known).flatMap((subject) =>
     [subject, ('world' in subject && shortVersionOf(subject)) || []].flat(),
@@ -129,10 +138,36 @@ function lessonsToProve(
     for (const warning of cluster.ok ? cluster.warnings : [])
       complain(context, `${id}: world.cluster: ${warning}.`, exitStatus.good);
   }
-  return proved.map((subject) => ({
-    id: subject.id,
-    trials: 'world' in subject ? trialsOf(subject, seeds) : taskTrialsOf(subject, seeds),
-  }));
+  const inPacks = lessons.filter(({ isFromPack }) => isFromPack);
+  if (inPacks.some(({ skills }) => skills.length > 0)) complaints.push(...unknownSkills(inPacks, loadSkills(files)));
+  const trialsFor = (subject: Lesson | TaskTemplate) =>
+    'world' in subject ? trialsOf(subject, seeds) : taskTrialsOf(subject, seeds);
+  return [...proved.map((subject) => ({ id: subject.id, trials: trialsFor(subject) })), ...exercises];
+}
+
+const pathOf = (id: string) => id.replace(/^exam-/, 'exam/').replace(/^exercise-/, 'exercises/');
+
+/** The repairs from the catalogue are proved only if they are named; `--causes` proves all of them. */
+function exerciseSubjects(
+  files: Files,
+  seeds: Seeds,
+  named: readonly string[] | undefined,
+  complaints: SchemaError[],
+): readonly Subject[] {
+  const listed = seedList(seeds, 1);
+  const written = exerciseFiles(files)
+    .filter(({ id }) => named?.includes(id) !== false)
+    .flatMap((file) => {
+      if (readExercise(file, 1, complaints) === undefined) return [];
+      const exercises = listed.flatMap((seed) => readExercise(file, seed, complaints) ?? []);
+      return [{ id: file.id, trials: exercises.map((exercise) => ({ exercise })) }];
+    });
+  const repairs = (named ?? []).flatMap((id) => {
+    const cause = causeOfExercise(id);
+    const found = cause === undefined ? [] : causeSubjects(openCatalogue(files), listed, [cause]);
+    return typeof found === 'string' ? [] : found.map((subject) => ({ ...subject, id }));
+  });
+  return [...written, ...repairs];
 }
 
 /** Yields the proofs in the order of their subjects, whichever thread finishes first. */

@@ -13,14 +13,19 @@ interface Reader {
 
 export async function describeIncident(incident: Incident, { language, lessonFolders }: Reader, files: Files) {
   const { heads } = await openLessons(files, lessonFolders);
-  const skillsOf = (lesson: string) => heads.find(({ id }) => id === lesson)?.certs ?? [];
+  const skillsOf = (lesson: string) => heads.find(({ id }) => id === lesson)?.skills ?? [];
   return {
     seed: incident.plan.seed,
     level: incident.plan.level,
     system: incident.system.id,
     ticket: ticketOf(incident, language),
     symptom: incident.symptom.kind,
-    causes: incident.causes.map(({ id, area, lesson }) => ({ id, area, lesson, skills: skillsOf(lesson) })),
+    causes: incident.causes.map(({ id, area, lesson, skills }) => ({
+      id,
+      area,
+      lesson,
+      skills: skills.length > 0 ? skills : skillsOf(lesson),
+    })),
     solution: solutionOf(incident),
   };
 }

@@ -6,7 +6,8 @@ import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 const head = (id: string): LessonHead => {
   const words = { title: id, subject: '', summary: '' };
   return {
-    ...{ id, level: 1, minutes: 5, certs: [], concepts: [], commands: [], glossaryTerms: [], mode: 'fix', sources: [] },
+    ...{ id, level: 1, minutes: 5, certs: [], concepts: [],
+  skills: [], commands: [], glossaryTerms: [], mode: 'fix', sources: [] },
     cluster: 'small',
     track: id.startsWith('etcd') ? 'etcd' : id === 'first-pod' ? 'basics' : 'tour',
     texts: { en: words, es: words },

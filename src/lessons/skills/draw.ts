@@ -1,0 +1,81 @@
+/** Gives an exercise its values, and proves it. Values that fail the proof are replaced by those of the next seed. */
+import type { Files } from '../../platform/files.ts';
+import { InputError } from '../../platform/input-error.ts';
+import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import type { ShellOptions } from '../../shell/laptop/shell.ts';
+import { TIME_TRAVEL, without } from '../incidents/aids.ts';
+import { openCatalogue } from '../incidents/catalogue.ts';
+import { draftOf } from '../incidents/draft.ts';
+import { lessonOfIncident } from '../incidents/lesson-of.ts';
+import { createIncidentRun } from '../incidents/play.ts';
+import { proveDraft } from '../incidents/prove.ts';
+import type { Lesson } from '../lesson.ts';
+import { createRun, type LessonPlay } from '../run.ts';
+import { enter } from '../start/prepare.ts';
+import { exerciseFiles, readExercise } from './exercise-yaml.ts';
+import { lessonOfExercise } from './lesson-of.ts';
+import { proveExercise } from './prove.ts';
+import { causeOfExercise, type Skill } from './skill.ts';
+
+export interface DrawnExercise {
+  /** A repair from the catalogue has the id of its incident. */
+  readonly lesson: Lesson;
+  /** Starts it in a new copy of its cluster. */
+  begin(options: ShellOptions): LessonPlay;
+}
+
+const MAX_DRAWS = 3;
+/** Far more seeds than it takes to meet the rarest cause. */
+const MAX_SEEDS_SEARCHED = 5_000;
+const FAILED_STATUS = 1;
+
+/** @throws InputError if there is no such exercise, or no values of it can be proved */
+export async function drawExercise(files: Files, skill: Skill, id: string, seed: number): Promise<DrawnExercise> {
+  await loadLazyFiles();
+  const cause = causeOfExercise(id);
+  const draws = cause === undefined ? writtenDraws(files, skill, id, seed) : incidentDraws(files, cause, seed);
+  let [left, problem] = [MAX_DRAWS, 'there is no such exercise'];
+  for (const draw of draws) {
+    try {
+      return await draw();
+    } catch (error) {
+      if (!(error instanceof InputError)) throw error;
+      problem = error.message;
+    }
+    if (--left === 0) break;
+  }
+  throw new InputError(`${id} cannot be prepared: ${problem}`, FAILED_STATUS);
+}
+
+type Draws = Iterable<() => Promise<DrawnExercise>>;
+
+function* writtenDraws(files: Files, skill: Skill, id: string, first: number): Draws {
+  const file = exerciseFiles(files).find((each) => each.id === id);
+  for (let seed = first; file && seed < first + MAX_DRAWS; seed++) {
+    const exercise = readExercise(file, seed, []);
+    if (exercise === undefined) continue;
+    yield async () => {
+      const { world, answer } = await proveExercise(exercise, files);
+      const lesson = lessonOfExercise(exercise, skill, answer);
+      return { lesson, begin: (options) => createRun(lesson, enter(world.fork(), options)) };
+    };
+  }
+}
+
+/** The incidents of level 1 that have this cause, so that the learner can send one on like any other. */
+function* incidentDraws(files: Files, cause: string, first: number): Draws {
+  const catalogue = openCatalogue(files);
+  for (let seed = first; seed < first + MAX_SEEDS_SEARCHED; seed++) {
+    const plan = { seed, level: 1 };
+    const draft = draftOf(catalogue, plan, 0);
+    if (draft?.causes[0]?.id !== cause) continue;
+    yield async () => {
+      const { incident, world } = await proveDraft(draft, plan, files);
+      const begin = (options: ShellOptions) => {
+        const prepared = enter(world.fork(), { ...options, replacements: without(TIME_TRAVEL) });
+        return createIncidentRun(incident, prepared, async () => world.fork());
+      };
+      return { lesson: lessonOfIncident(incident), begin };
+    };
+  }
+}

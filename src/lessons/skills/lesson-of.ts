@@ -1,0 +1,58 @@
+/** An exercise as a lesson, so that it runs in the lesson's engine and on its screen. No step before the answer shows a command. */
+import type { Lesson, LessonLanguage, LessonText, Step } from '../lesson.ts';
+import type { Exercise } from './exercise-yaml.ts';
+import type { Skill } from './skill.ts';
+
+const step = { show: ['cluster', 'shell'], goals: [], creates: [] };
+const none = { commands: [], terms: [] };
+
+/** @param answer  of a prediction, from its proof */
+export function lessonOfExercise(exercise: Exercise, skill: Pick<Skill, 'title'>, answer = ''): Lesson {
+  const { head, task, hints, picture } = exercise;
+  const { goals, world, solutions, namespace } = task;
+  return {
+    ...{ id: head.id, track: 'practice', level: 1, minutes: head.minutes, skills: [head.skill], folder: '' },
+    // A repair's picture must not give its cause away.
+    mode: head.kind === 'repair' ? 'symptom' : 'fix',
+    ...{ prerequisites: [head.lesson], concepts: [], certs: [], sources: [], teaches: none, needs: none },
+    ...{ goals, world, picture, changeLog: [], forbid: [], weak: [], decoys: [] },
+    ...(namespace !== '' && { namespace }),
+    solutions: solutions.slice(0, 1).map((script) => script.trimEnd().split('\n')),
+    steps: [...stepsOf(exercise, answer), { ...step, id: 'debrief' }],
+    hints: hints.map((_, index) => ({ when: [], say: String(index), unasked: false })),
+    presenter: { notes: false, checkpoints: [] },
+    texts: { en: textOf(exercise, skill, 'en'), es: textOf(exercise, skill, 'es') },
+  };
+}
+
+function stepsOf({ task, prediction }: Exercise, answer: string): Step[] {
+  if (!prediction) return [{ ...step, id: 'task', goals: Object.keys(task.goals) }];
+  const options = Object.keys(prediction.options);
+  const shownBy = [prediction.options[answer]?.shows ?? ''];
+  return [
+    { ...step, id: 'task', ask: { options, answer, observeAt: 'try', shownBy, evidence: [], also: [] } },
+    { ...step, id: 'try' },
+  ];
+}
+
+const TRY_IT = { en: 'Now let the cluster answer:', es: 'Ahora deja que responda el clúster:' };
+
+function textOf(
+  { task, hints, prediction }: Exercise,
+  skill: Pick<Skill, 'title'>,
+  language: LessonLanguage,
+): LessonText {
+  const { title, situation, goals, note } = task.texts[language];
+  const commands = prediction?.run.map((line) => `$ ${line}`) ?? [];
+  const options = Object.entries(prediction?.options ?? {}).map(([id, option]) => [`task/${id}`, option[language]]);
+  return {
+    ...{ title, goals, subject: skill.title[language], summary: situation, success: '', weak: {}, notes: {} },
+    steps: {
+      task: situation,
+      ...(prediction && { try: [`${TRY_IT[language]}\n`, '```sh', ...commands, '```'].join('\n') }),
+      debrief: note,
+    },
+    options: Object.fromEntries(options),
+    hints: Object.fromEntries(hints.map((hint, index) => [index, hint[language]])),
+  };
+}

@@ -1,0 +1,29 @@
+/** Loads the skills that the build has put together. */
+import type { Files } from '../../platform/files.ts';
+import { joinPath } from '../../platform/path.ts';
+import type { Lesson } from '../lesson.ts';
+import { didYouMean } from '../schema/did-you-mean.ts';
+import type { SchemaError } from '../schema/yaml-position.ts';
+import { readBuildOutput } from '../start/build-output.ts';
+import type { Skill } from './skill.ts';
+
+export const SKILLS_ASSET = 'skills.json';
+
+/** @returns none in a source tree without a build, see `readSkills` */
+export function loadSkills(files: Files): readonly Skill[] {
+  return (readBuildOutput(files, SKILLS_ASSET) as readonly Skill[] | undefined) ?? [];
+}
+
+export function unknownSkills(
+  lessons: readonly Pick<Lesson, 'folder' | 'skills'>[],
+  skills: readonly Pick<Skill, 'id'>[],
+): SchemaError[] {
+  return lessons.flatMap((lesson) => unknownIn(joinPath(lesson.folder, 'lesson.yaml'), lesson.skills, skills));
+}
+
+export function unknownIn(file: string, named: readonly string[], skills: readonly Pick<Skill, 'id'>[]): SchemaError[] {
+  const ids = skills.map(({ id }) => id);
+  return named
+    .filter((id) => !ids.includes(id))
+    .map((id) => ({ file, line: 1, field: 'skills', message: `there is no skill '${id}'${didYouMean(id, ids)}` }));
+}
