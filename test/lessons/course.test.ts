@@ -8,7 +8,7 @@ import { lessons } from './all-lessons.ts';
 import { givesSymptomAlone, guidedRuns, styleFaults } from './style.ts';
 import { declarationFaults, orderFaults } from './vocabulary.ts';
 
-const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en', 0);
+const listed = listLessons(lessons.map(headOf), { version: 1, lessons: {} }, 'en');
 const lessonsOn = (path: Arrangement) =>
   arrange(listed, path, textFor('en')).flatMap(({ id }) => lessons.filter((lesson) => lesson.id === id));
 const faultsOf = (check: (lesson: Lesson) => string[]) =>

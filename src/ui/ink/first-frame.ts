@@ -34,7 +34,7 @@ export function firstFrame(options: FirstFrame, width: number, height: number): 
 function firstScene({ files, directory, theme, language }: FirstFrame, width: number, height: number): Scene {
   const path = progressPath(directory);
   const { progress } = loadProgress(files, path, { putAside: false });
-  const lessons = listLessons(builtInLessonHeads(files) ?? [], progress, language, Date.now());
+  const lessons = listLessons(builtInLessonHeads(files) ?? [], progress, language);
   const view = (readBuildOutput(files, 'first-cluster.json') as ClusterView | undefined) ?? noCluster;
   const state = { ...createState(language), width, height };
   return {

@@ -31,8 +31,8 @@ export interface ClockView {
   readonly earliestUs: number;
 }
 
-/** Progress in a lesson. `mastered`: solved twice without help, with different seeds; `placed`: may be skipped after the placement test. */
-export type Standing = 'mastered' | 'new' | 'placed' | 'solved' | 'started';
+/** Progress in a lesson. `placed`: may be skipped after the placement test. */
+export type Standing = 'new' | 'placed' | 'solved' | 'started';
 
 export interface LessonSummary {
   readonly id: string;
@@ -56,8 +56,6 @@ export interface LessonSummary {
   readonly standing: Standing;
   /** `CKA/services`, … */
   readonly certs: readonly string[];
-  /** Days until a solved lesson is due for review; 0 or less if it is due now. */
-  readonly reviewInDays: number | undefined;
   /** Heading of its group, if it is not grouped by track. */
   readonly heading?: string;
   /** The recommended next lesson. */

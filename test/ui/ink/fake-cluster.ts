@@ -329,7 +329,6 @@ export const fakeLessons: readonly LessonSummary[] = [
     certs: ['CKA/services'],
     mode: 'fix',
     talk: [],
-    reviewInDays: 0,
     isNext: false,
   },
   {
@@ -344,7 +343,6 @@ export const fakeLessons: readonly LessonSummary[] = [
     certs: ['CKA/services'],
     mode: 'fix',
     talk: [],
-    reviewInDays: undefined,
     isNext: true,
   },
   {
@@ -359,7 +357,6 @@ export const fakeLessons: readonly LessonSummary[] = [
     certs: ['CKA/services'],
     mode: 'fix',
     talk: [],
-    reviewInDays: undefined,
     isNext: false,
   },
 ];

@@ -19,7 +19,7 @@ import { thumbnailOf } from '../../../src/ui/web/frame/thumbnail.ts';
 
 const text = textFor('en');
 const heads = (await openLessons(nodeFiles, [])).lessons().map(headOf);
-const fresh = listLessons(heads, { version: progressVersion, lessons: {} }, 'en', 0);
+const fresh = listLessons(heads, { version: progressVersion, lessons: {} }, 'en');
 const solved = (lesson: LessonSummary): LessonSummary => ({ ...lesson, standing: 'solved', isNext: false });
 const listFor = (arrangement: Arrangement, allLessons = fresh) =>
   listOf({ state: { ...createState('en'), arrangement }, lessons: arrange(allLessons, arrangement, text), allLessons });

@@ -24,7 +24,7 @@ export function tutorPages(lessons: readonly Lesson[], demo: DemoViews, { langua
 
 function pagesIn(language: Language, lessons: readonly Lesson[], demo: DemoView): Page[] {
   const [text, words] = [textFor(language), pageText[language]];
-  const allLessons = listLessons(lessons.map(headOf), { version: progressVersion, lessons: {} }, language, 0);
+  const allLessons = listLessons(lessons.map(headOf), { version: progressVersion, lessons: {} }, language);
   const page = (
     link: Link,
     [title, subject, description]: readonly [string, string, string],

@@ -62,7 +62,6 @@ export const keymap: readonly Binding[] = [
   bind('i', 'i', 'incident', home, 7),
   bind('E', 'E', 'exam', ['list'], 7),
   bind('E', 'E', 'exam', ['welcome']),
-  bind('v', 'v', 'review', home),
   bind('a', 'a', 'placement', home),
   bind('C', 'C', 'certificate', home),
   bind('S', 'S', 'sandboxMenu', [...home, 'map', 'xray']),

@@ -1,6 +1,6 @@
 /** Draws the list of lessons and the learner's progress in each track. */
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
-import { isDue, isOpen } from '../../tutor/lessons/lesson-order.ts';
+import { isOpen } from '../../tutor/lessons/lesson-order.ts';
 import { stationsOf } from '../../tutor/lessons/stations.ts';
 import { cells, ends, neutralise, toWidth } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
@@ -13,7 +13,6 @@ export const standingSigns: Readonly<Record<Standing, readonly [string, Style]>>
   new: ['○', 'dim'],
   started: ['◐', 'info'],
   solved: ['✓', 'good'],
-  mastered: ['◆', 'good'],
   placed: ['»', 'dim'],
 };
 
@@ -104,15 +103,13 @@ export function composeMastery(lessons: readonly LessonSummary[], width: number,
   return tracks.map((track) => {
     const same = lessons.filter((lesson) => lesson.track === track);
     const all = (...wanted: Standing[]) => same.every(({ standing }) => wanted.includes(standing));
-    const state: Standing = all('mastered')
-      ? 'mastered'
-      : all('mastered', 'solved')
-        ? 'solved'
-        : all('new')
-          ? 'new'
-          : all('mastered', 'solved', 'placed')
-            ? 'placed'
-            : 'started';
+    const state: Standing = all('solved')
+      ? 'solved'
+      : all('new')
+        ? 'new'
+        : all('solved', 'placed')
+          ? 'placed'
+          : 'started';
     const name = toWidth(text.tracks[track] ?? track, nameWidth);
     return toWidth(`${name}${signsOf(same, theme)} ${theme.paint('dim', text.learning.track[state])}`, width);
   });
@@ -122,10 +119,7 @@ function signsOf(lessons: readonly LessonSummary[], theme: Theme): string {
   return lessons.map(({ standing }) => theme.paint(standingSigns[standing][1], standingSigns[standing][0])).join('');
 }
 
-export function wordFor(lesson: LessonSummary, { home, learning }: Text): string {
-  const { standing, reviewInDays } = lesson;
-  if (lesson.isNext) return standing === 'started' ? home.continueHere : home.startHere;
-  if (isDue(lesson)) return learning.again;
-  if (lesson.heading === learning.dueLater && reviewInDays !== undefined) return learning.inDays(reviewInDays);
-  return '';
+export function wordFor({ isNext, standing }: LessonSummary, { home }: Text): string {
+  if (!isNext) return '';
+  return standing === 'started' ? home.continueHere : home.startHere;
 }

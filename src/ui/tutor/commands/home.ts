@@ -57,8 +57,6 @@ export function homeCommands(session: Session) {
       const certificate = nextCertificate(session.state.arrangement);
       show(certificate, session.text().learning.noLessonsFor(certificate));
     },
-    review: () =>
-      show(session.state.arrangement === 'review' ? 'start' : 'review', session.text().learning.nothingToReview),
     placement: () => session.beginPlacement(),
     sandbox: () => session.begin(undefined),
     lessons: () => session.leave(),

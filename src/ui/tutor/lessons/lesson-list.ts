@@ -1,20 +1,14 @@
 /** Creates the lesson list of the first screen, with the learner's progress. */
 import type { LessonHead } from '../../../lessons/lesson.ts';
-import { daysUntilReview, isMastered } from '../../../lessons/review.ts';
 import type { Progress } from '../saving/progress-file.ts';
 import type { Language } from '../text/language.ts';
 import type { LessonSummary, Standing } from '../view.ts';
 import { nextLesson } from './lesson-order.ts';
 
-export function listLessons(
-  lessons: readonly LessonHead[],
-  progress: Progress,
-  language: Language,
-  nowMs: number,
-): LessonSummary[] {
+export function listLessons(lessons: readonly LessonHead[], progress: Progress, language: Language): LessonSummary[] {
   const standingOf = ({ id }: LessonHead): Standing => {
     const known = progress.lessons[id];
-    if (known?.done) return isMastered(known) ? 'mastered' : 'solved';
+    if (known?.done) return 'solved';
     if (known) return 'started';
     return progress.placed?.includes(id) ? 'placed' : 'new';
   };
@@ -23,14 +17,12 @@ export function listLessons(
   return known.map((lesson) => {
     const { id, track, level, minutes, certs, cluster, concepts, commands, mode, sources, standing, texts } = lesson;
     const { title, subject, summary } = texts[language];
-    const success = progress.lessons[id];
     return {
       ...{ id, track, level, minutes, title, subject, summary, certs, cluster, mode, standing },
       words: `${texts.en.title} ${texts.es.title} ${texts.en.subject} ${texts.es.subject}`,
       terms: [...concepts, ...commands].join(' '),
       talk: sources.flatMap((source) => /^talk (\d+):/.exec(source)?.[1] ?? []).map(Number),
       isFromPack: lesson.isFromPack === true,
-      reviewInDays: success && daysUntilReview(success, nowMs),
       isNext: lesson === next,
     };
   });

@@ -1,4 +1,4 @@
-/** Order of the lessons on the first screen: suggestions, paths through the lessons, all of them by track, or by review date. */
+/** Order of the lessons on the first screen: suggestions, paths through the lessons, or all of them by track. */
 import { CERTIFICATES, type Certificate, domainOf } from '../../../lessons/exam/certificates.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
@@ -8,7 +8,7 @@ export const PATHS = ['pack', 'first-steps', 'talk', 'by-hand', 'on-call', ...CE
 export type Path = (typeof PATHS)[number];
 
 /** `start`: a few suggestions; the first screen shows the paths below them. */
-export type Arrangement = 'review' | 'start' | 'tracks' | Path;
+export type Arrangement = 'start' | 'tracks' | Path;
 
 /** A first repair in three minutes. The first steps follow it. */
 const opener = 'first-look';
@@ -36,11 +36,6 @@ export function arrange(
       return suggest(lessons, text);
     case 'tracks':
       return lessons;
-    case 'review':
-      return lessons
-        .filter(({ reviewInDays }) => reviewInDays !== undefined)
-        .map((lesson) => ({ ...lesson, heading: isDue(lesson) ? text.learning.dueNow : text.learning.dueLater }))
-        .sort((a, b) => (a.reviewInDays ?? 0) - (b.reviewInDays ?? 0));
     case 'pack':
       return lessons.filter(({ isFromPack }) => isFromPack === true);
     case 'first-steps':
@@ -100,12 +95,11 @@ function forCertificate(lessons: readonly LessonSummary[], certificate: Certific
     .map(({ lesson }) => lesson);
 }
 
-/** The next lesson, one that is due for review, and others that are open. */
+/** The next lesson, and others that are open. */
 function suggest(lessons: readonly LessonSummary[], text: Text): readonly LessonSummary[] {
   const next = lessons.filter(({ isNext }) => isNext);
-  const due = arrange(lessons, 'review', text).filter(isDue).slice(0, 1);
   const open = [...inFirstSteps(lessons), ...lessons].filter(isOpen);
-  const suggested = new Map([...next, ...due, ...open].map((lesson) => [lesson.id, lesson]));
+  const suggested = new Map([...next, ...open].map((lesson) => [lesson.id, lesson]));
   return [...suggested.values()]
     .slice(0, suggestionCount)
     .map((lesson) => ({ ...lesson, heading: text.learning.forYou }));
@@ -155,10 +149,6 @@ function groupOf({ heading, track }: Candidate): string {
 
 export function isOpen({ standing }: Pick<LessonSummary, 'standing'>): boolean {
   return standing === 'new' || standing === 'started';
-}
-
-export function isDue({ reviewInDays }: LessonSummary): boolean {
-  return reviewInDays !== undefined && reviewInDays <= 0;
 }
 
 const round: readonly Arrangement[] = ['start', ...CERTIFICATES];

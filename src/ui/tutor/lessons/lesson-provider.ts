@@ -99,7 +99,7 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
         },
       });
     },
-    list: (language) => listLessons(options.heads, progress, language, Date.parse(options.now())),
+    list: (language) => listLessons(options.heads, progress, language),
     async start(id, onShare = () => {}) {
       const plan = incidentPlanOf(id);
       open?.keep();

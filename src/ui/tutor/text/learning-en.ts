@@ -1,4 +1,4 @@
-/** Texts about learning: hypotheses, hints, mastery, reviews. */
+/** Texts about learning: hypotheses, hints, and the lists of lessons. */
 import type { Arrangement } from '../lessons/lesson-order.ts';
 
 export const learningEnglish = {
@@ -44,7 +44,6 @@ export const learningEnglish = {
     talk: 'Descomponiendo Kubernetes',
     'on-call': 'On call',
     tracks: 'All lessons by subject',
-    review: 'Review',
     CKA: 'CKA exam',
     CKAD: 'CKAD exam',
     CKS: 'CKS exam',
@@ -61,7 +60,6 @@ export const learningEnglish = {
     talk: 'First the talk, 40 minutes: remove each component of one cluster and see what stops. Then follow-up lessons on each component, to pick from.',
     'on-call': 'Something is broken, the first clue may mislead, and nobody tells you which part it is.',
     tracks: 'Everything there is, part by part.',
-    review: '',
     CKA: 'Certified Kubernetes Administrator: the lessons for each domain of the exam. There is also a practice exam against the clock.',
     CKAD: 'Certified Kubernetes Application Developer: the lessons for each domain of the exam. There is also a practice exam against the clock.',
     CKS: 'Certified Kubernetes Security Specialist: in part. Without a Linux kernel there is no runtime detection (Falco), no real sandbox or encryption, and no scanning of images.',
@@ -92,14 +90,9 @@ export const learningEnglish = {
   forYou: 'For you now',
   paths: 'Ways through the lessons',
   timeLeft: (minutes: number) => (minutes < 90 ? `${minutes} min left` : `${Math.round(minutes / 60)} h left`),
-  standing: { new: 'new', started: 'started', solved: 'solved', mastered: 'mastered', placed: 'you know this' },
-  track: { new: 'not begun', started: 'on the way', solved: 'solved', mastered: 'mastered', placed: 'you know this' },
+  standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
+  track: { new: 'not begun', started: 'on the way', solved: 'solved', placed: 'you know this' },
   whatYouKnow: 'What you know',
-  dueNow: 'Time to see these again',
-  dueLater: 'Later',
-  again: 'due today',
-  inDays: (days: number) => (days === 1 ? 'tomorrow' : `in ${days} days`),
-  nothingToReview: 'Nothing to review yet. Lessons that you solve come back here after some days, on another cluster.',
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
   maySkip: 'You may skip these lessons. They stay open, and have the sign » in the list.',
   nothingToSkip: 'Begin at the beginning: the first lessons are made for you.',

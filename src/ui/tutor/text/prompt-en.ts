@@ -134,7 +134,6 @@ export const promptEnglish = {
     pause: 'pause time',
     placement: 'what do I know?',
     quit: 'quit',
-    review: 'review',
     rewind: 'back 10 s',
     runMarked: 'OK',
     incident: 'incident',

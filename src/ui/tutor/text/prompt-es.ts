@@ -130,7 +130,6 @@ export const promptSpanish: typeof promptEnglish = {
     pause: 'parar el tiempo',
     placement: '¿qué sé ya?',
     quit: 'salir',
-    review: 'repaso',
     rewind: '10 s atrás',
     runMarked: 'aceptar',
     incident: 'incidente',

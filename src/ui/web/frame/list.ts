@@ -11,7 +11,7 @@ import {
   type PathChoice,
   progressIn,
 } from '../../tutor/lessons/home-choices.ts';
-import { isDue, isOpen } from '../../tutor/lessons/lesson-order.ts';
+import { isOpen } from '../../tutor/lessons/lesson-order.ts';
 import { groupsOf, type LessonGroup, stationsOf } from '../../tutor/lessons/stations.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -44,23 +44,16 @@ export function listOf(lists: HomeLists): Sheet {
     title: text.learning.arrangements[arrangement],
     remark: query === '' ? progress : text.find.found(lessons.length),
     field: { label: text.learning.search, value: query, wantsFocus: find.asking?.kind === 'filter' },
-    buttons: isStart ? startButtons(lists) : [back],
+    buttons: isStart ? [commandButton('placement', text.keys.placement)] : [back],
     blocks: query !== '' ? found(lists, query) : isStart ? overview(lists) : onePath(lists),
   };
-}
-
-function startButtons({ allLessons, state }: HomeLists): Button[] {
-  const { keys } = textFor(state.language);
-  const hasReview = allLessons.some(({ reviewInDays }) => reviewInDays !== undefined);
-  return [commandButton('placement', keys.placement), ...(hasReview ? [commandButton('review', keys.review)] : [])];
 }
 
 function overview(lists: HomeLists): Block[] {
   const { allLessons, lessons } = lists;
   const lang = lists.state.language;
   const text = textFor(lang);
-  const [next, ...others] = lessons;
-  const due = others.filter(isDue).map((lesson) => lessonCard(lesson, lang));
+  const [next] = lessons;
   const paths = homeChoices(lists).flatMap((choice) =>
     choice.kind === 'path' && choice.path !== 'tracks' ? [choice] : [],
   );
@@ -87,7 +80,6 @@ function overview(lists: HomeLists): Block[] {
     its.length === 0 ? [] : [{ kind: 'paths', title, paths: its.map((path) => pathCard(path, lang)) }];
   return [
     ...continueWith(next, allLessons, lang),
-    ...(due.length > 0 ? [{ kind: 'lessons', lessons: due, isLine: false } as const] : []),
     ...pathsBlock(
       text.learning.paths,
       paths.filter((path) => !isForExam(path)),
@@ -104,7 +96,7 @@ function onePath({ lessons, state: { arrangement, language } }: HomeLists): Bloc
   const groups = groupsOf(lessons, text);
   const next = lessons.find(isOpen);
   const reached = next ?? lessons[0];
-  const about = arrangement === 'review' && !reached ? text.learning.nothingToReview : text.learning.about[arrangement];
+  const about = text.learning.about[arrangement];
   const folds = groups.map((group) => ({
     ...foldOf(group, language),
     isOpen: lessons.length <= stationsInCard || group.lessons.some((lesson) => lesson === reached),
@@ -112,7 +104,7 @@ function onePath({ lessons, state: { arrangement, language } }: HomeLists): Bloc
   return [
     ...(about === '' ? [] : [{ kind: 'text', text: [about] } as const]),
     ...continueWith(next, lessons, language),
-    folds.length === 1 && arrangement !== 'review'
+    folds.length === 1
       ? { kind: 'lessons', lessons: folds.flatMap((fold) => fold.lessons), isLine: true }
       : { kind: 'folds', folds, columns: 1 },
   ];
@@ -139,7 +131,7 @@ function continueWith(next: LessonSummary | undefined, among: readonly LessonSum
   if (!next) return [];
   const { home, learning } = textFor(lang);
   const isNew = among.every(({ standing }) => standing === 'new');
-  const reason = isDue(next) && !isOpen(next) ? learning.again : isNew ? home.startHere : home.continueHere;
+  const reason = isNew ? home.startHere : home.continueHere;
   const lesson = lessonCard({ ...next, isNext: false }, lang);
   return [{ kind: 'continue', reason, lesson, button: isNew ? learning.begin : learning.goOn }];
 }

@@ -52,7 +52,7 @@ export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Pl
   else if (view === 'placement') session.beginPlacement();
   else if (view !== 'lessons') session.send({ type: 'screen.open', screen: 'welcome' });
   else {
-    const arrangement = [...PATHS, 'review' as const, 'tracks' as const].find((each) => each === path) ?? 'start';
+    const arrangement = [...PATHS, 'tracks' as const].find((each) => each === path) ?? 'start';
     session.move({ arrangement, find: withFilter(session.state.find, 'lessons', '') });
   }
 }

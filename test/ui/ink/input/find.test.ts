@@ -50,7 +50,6 @@ test.each([
       talk: [],
       standing: 'new',
       isNext: false,
-      reviewInDays: undefined,
     };
   });
   const find = { asking: undefined, filters: { lessons: query } };

@@ -6,8 +6,18 @@ import { listLessons } from '../../../../src/ui/tutor/lessons/lesson-list.ts';
 const head = (id: string): LessonHead => {
   const words = { title: id, subject: '', summary: '' };
   return {
-    ...{ id, level: 1, minutes: 5, certs: [], concepts: [],
-  skills: [], commands: [], glossaryTerms: [], mode: 'fix', sources: [] },
+    ...{
+      id,
+      level: 1,
+      minutes: 5,
+      certs: [],
+      concepts: [],
+      skills: [],
+      commands: [],
+      glossaryTerms: [],
+      mode: 'fix',
+      sources: [],
+    },
     cluster: 'small',
     track: id.startsWith('etcd') ? 'etcd' : id === 'first-pod' ? 'basics' : 'tour',
     texts: { en: words, es: words },
@@ -19,7 +29,7 @@ const started = { step: 1, done: false, unaided: [] };
 /** @param lessons  progress in the order in which the lessons were opened */
 function recommended(lessons: Readonly<Record<string, typeof solved>>): string | undefined {
   const ids = ['first-rollout', 'first-look', 'etcd-1', 'etcd-2', 'etcd-3', 'service-selector', 'first-pod'];
-  return listLessons(ids.map(head), { version: 1, lessons }, 'en', 0).find(({ isNext }) => isNext)?.id;
+  return listLessons(ids.map(head), { version: 1, lessons }, 'en').find(({ isNext }) => isNext)?.id;
 }
 
 test('the first steps come first', () => {
