@@ -1,5 +1,6 @@
 /** Exports progress as one line of text, and merges it with the progress on another machine. */
 
+import { attemptsIn, withAttempts } from '../../../lessons/skills/attempt.ts';
 import { deflateBest, inflateUpTo } from '../../../platform/deflate.ts';
 import { base64ToBytes, bytesToBase64Url, textOfUtf8 } from '../../../sim/lib/base64.ts';
 import { type LessonProgress, type Progress, parseProgress, progressVersion } from './progress-file.ts';
@@ -24,7 +25,7 @@ export function unpackProgress(text: string): Progress | 'damaged' | 'newer' {
   return content === undefined ? 'damaged' : parseProgress(content);
 }
 
-/** Merges two progress records; for each lesson, the better result is kept. */
+/** Merges two progress records; for each lesson, the better result is kept, and the attempts of both. */
 export function joinProgress(own: Progress, other: Progress): Progress {
   const lessons: Record<string, LessonProgress> = { ...own.lessons };
   for (const [id, theirs] of Object.entries(other.lessons)) {
@@ -32,7 +33,8 @@ export function joinProgress(own: Progress, other: Progress): Progress {
     lessons[id] = mine === undefined ? theirs : joinLesson(mine, theirs);
   }
   const placed = new Set([...(own.placed ?? []), ...(other.placed ?? [])]);
-  return { ...other, ...own, lessons, placed: [...placed] };
+  const joined = { ...other, ...own, lessons, placed: [...placed] };
+  return withAttempts(joined, [...attemptsIn(other), ...attemptsIn(own)]);
 }
 
 function joinLesson(mine: LessonProgress, theirs: LessonProgress): LessonProgress {

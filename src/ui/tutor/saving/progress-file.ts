@@ -23,6 +23,8 @@ export interface Progress {
   readonly lessons: Readonly<Record<string, LessonProgress>>;
   /** Lessons that may be skipped after the placement test. */
   readonly placed?: readonly string[];
+  /** What was tried, and with what result; read it with `attemptsIn`, which skips what is damaged. */
+  readonly learner?: unknown;
   /** Fields of other versions are kept. */
   readonly [field: string]: unknown;
 }

@@ -1,0 +1,144 @@
+/** Chooses exercises: those of today, of one skill, and of the hardening path. The same learner on the same day gets the same plan. */
+import { hashText } from '../../sim/kernel/hash.ts';
+import { type Attempt, isMiss } from './attempt.ts';
+import { type Learner, type SkillStanding, standingsOf } from './learner.ts';
+import { dayOf } from './memory.ts';
+import type { ExerciseHead, Skill } from './skill.ts';
+
+export interface PlannedExercise extends ExerciseHead {
+  readonly seed: number;
+}
+
+export const DAY_MINUTES = 10;
+/** A skill that keeps failing gets further exercises until the day has this many minutes. The rest is for what else is due. */
+const MISSES_MINUTES = 7;
+const MOST_OF_ONE_SKILL = 5;
+const EXERCISES_OF_A_SKILL = 3;
+const SEEDS = 1_000_000;
+/** Among exercises that were never played, the first of these kinds is chosen. */
+const KINDS: readonly ExerciseHead['kind'][] = ['drill', 'prediction', 'repair', 'incident'];
+
+/** @returns what is left of today: first the skills that went wrong, then those that have been due longest */
+export function planDay(learner: Learner, nowMs: number): PlannedExercise[] {
+  const today = learner.attempts.filter(({ at }) => dayOf(at) === dayOf(nowMs));
+  const standings = standingsOf(learner, nowMs).sort((a, b) => (a.dueInDays ?? 0) - (b.dueInDays ?? 0));
+  const missed = mixAreas(standings.filter(({ misses }) => misses > 0));
+  const others = mixAreas(standings.filter(({ misses }) => misses === 0));
+  const plan: ExerciseHead[] = [];
+  const minutesUsed = () => totalMinutes([...today, ...plan]);
+  const choices = ({ skill, misses }: SkillStanding) =>
+    nextOfSkill(learner, skill, plan).filter(({ kind }) => misses === 0 || kind !== 'incident');
+  const addFirstThatFits = (exercises: readonly ExerciseHead[], limit: number) =>
+    plan.push(...exercises.filter(({ minutes }) => minutesUsed() + minutes <= limit).slice(0, 1));
+  // A skill whose exercise is too long waits for tomorrow. With a shorter one instead, a full day would get only predictions.
+  const addIfDue = (standing: SkillStanding) =>
+    standing.state === 'due' && addFirstThatFits(choices(standing).slice(0, 1), DAY_MINUTES);
+
+  missed.forEach(addIfDue);
+  for (let round = 1; round < MOST_OF_ONE_SKILL; round++)
+    for (const standing of missed)
+      if (round <= furtherExercises(standing, today)) addFirstThatFits(choices(standing), MISSES_MINUTES);
+  others.forEach(addIfDue);
+  return withSeeds(plan, learner.attempts, nowMs);
+}
+
+/** A skill gets an exercise for each miss in a row before today. @returns how many are left after today's first */
+function furtherExercises({ skill, state, misses }: SkillStanding, today: readonly Attempt[]): number {
+  const own = today.filter(({ skills }) => skills.includes(skill.id));
+  const played = state === 'due' ? 1 : own.filter(({ minutes }) => minutes !== undefined).length;
+  return played === 0 ? 0 : Math.min(misses - own.filter(isMiss).length, MOST_OF_ONE_SKILL) - played;
+}
+
+/** A few different exercises of one skill, whether it is due or not. */
+export function planSkill(learner: Learner, skillId: string, nowMs: number): PlannedExercise[] {
+  const skill = learner.skills.find(({ id }) => id === skillId);
+  if (!skill) return [];
+  const plan: ExerciseHead[] = [];
+  const isPossible = (exercise: ExerciseHead) =>
+    !plan.includes(exercise) && totalMinutes([...plan, exercise]) <= DAY_MINUTES;
+  for (let count = 0; count < EXERCISES_OF_A_SKILL; count++)
+    plan.push(...nextOfSkill(learner, skill, plan).filter(isPossible).slice(0, 1));
+  return withSeeds(plan, learner.attempts, nowMs);
+}
+
+/** The next hardening drills that were not solved, or only with the solution. One that has just gone wrong waits for the next. */
+export function planHardening({ skills, attempts }: Learner, nowMs: number): PlannedExercise[] {
+  const solved = new Set(attempts.filter((attempt) => !isMiss(attempt)).map(({ id }) => id));
+  const open = skills
+    .flatMap(({ exercises }) => exercises)
+    .filter(({ id, hardening }) => hardening !== undefined && !solved.has(id))
+    .sort((a, b) => (a.hardening ?? 0) - (b.hardening ?? 0));
+  const [first, second, ...later] = open;
+  const ordered = first && second && first.id === attempts.at(-1)?.id ? [second, first, ...later] : open;
+  const plan = ordered.filter((_, index) => totalMinutes(ordered.slice(0, index + 1)) <= DAY_MINUTES);
+  return withSeeds(plan, attempts, nowMs);
+}
+
+export interface EndOfDay {
+  readonly becameSolid: readonly Skill[];
+  /** 0 if today's plan has more; undefined if no skill with exercises has been met. */
+  readonly backInDays: number | undefined;
+}
+
+export function endOfDay(before: Learner, after: Learner, nowMs: number): EndOfDay {
+  const solidOf = (learner: Learner) =>
+    standingsOf(learner, nowMs).flatMap(({ skill, state }) => (state === 'solid' ? [skill] : []));
+  const wasSolid = new Set(solidOf(before).map(({ id }) => id));
+  const days = standingsOf(after, nowMs)
+    .filter(({ skill }) => nextOfSkill(after, skill, []).length > 0)
+    .flatMap(({ dueInDays }) => dueInDays ?? []);
+  const nextDay = days.length > 0 ? Math.max(1, Math.min(...days)) : undefined;
+  return {
+    becameSolid: solidOf(after).filter(({ id }) => !wasSolid.has(id)),
+    backInDays: planDay(after, nowMs).length > 0 ? 0 : nextDay,
+  };
+}
+
+/** Rounded up, to tell the learner. */
+export function minutesOf(plan: readonly Pick<ExerciseHead, 'minutes'>[]): number {
+  return Math.ceil(totalMinutes(plan));
+}
+
+export function totalMinutes(exercises: readonly Pick<Attempt, 'minutes'>[]): number {
+  return exercises.reduce((sum, { minutes = 0 }) => sum + minutes, 0);
+}
+
+/** The seed changes with the day and with each play, but not while the learner plays other exercises, so that one can be prepared ahead. */
+export function withSeeds(
+  plan: readonly ExerciseHead[],
+  attempts: readonly Attempt[],
+  nowMs: number,
+): PlannedExercise[] {
+  const today = attempts.filter(({ at }) => dayOf(at) === dayOf(nowMs));
+  return plan.map((exercise, index) => {
+    const plays = [...today, ...plan.slice(0, index)].filter(({ id }) => id === exercise.id).length;
+    return { ...exercise, seed: 1 + (hashText(`${plays} ${dayOf(nowMs)} ${exercise.id}`) % SEEDS) };
+  });
+}
+
+/** @returns the exercises that may follow the plan, first the one that was played longest ago, never the one that was played last */
+function nextOfSkill({ attempts, done, placed }: Learner, skill: Skill, plan: readonly ExerciseHead[]): ExerciseHead[] {
+  const played = [...attempts.filter(({ kind }) => kind !== 'lesson'), ...plan].map(({ id }) => id);
+  const own = skill.exercises.filter(({ kind, lesson }) => kind !== 'incident' || done.includes(lesson));
+  const last = own.length > 1 ? played.findLast((id) => own.some((exercise) => exercise.id === id)) : played.at(-1);
+  const possible = own.filter(({ id }) => id !== last);
+  const taught = possible.filter(({ lesson }) => done.includes(lesson) || placed.includes(lesson));
+  const isHardening = ({ hardening }: ExerciseHead) => Number(hardening !== undefined);
+  return (taught.length > 0 ? taught : possible).sort(
+    (a, b) =>
+      played.lastIndexOf(a.id) - played.lastIndexOf(b.id) ||
+      isHardening(a) - isHardening(b) ||
+      KINDS.indexOf(a.kind) - KINDS.indexOf(b.kind),
+  );
+}
+
+/** Keeps the order, except that a skill waits while the one before it has the same area and another does not. */
+function mixAreas(standings: readonly SkillStanding[]): SkillStanding[] {
+  const left = standings.filter(({ state }) => state === 'due');
+  const mixed: SkillStanding[] = [];
+  while (left.length > 0) {
+    const other = left.findIndex(({ skill }) => skill.area !== mixed.at(-1)?.skill.area);
+    mixed.push(...left.splice(Math.max(0, other), 1));
+  }
+  return [...mixed, ...standings.filter(({ state }) => state !== 'due')];
+}

@@ -1,0 +1,102 @@
+/** Finds a learner's level with drills at the prompt. Only a drill that is solved unaided counts, so neither guessing nor Enter waives anything. */
+import type { LessonHead } from '../lesson.ts';
+import type { Attempt } from './attempt.ts';
+import { DAY_MINUTES, type PlannedExercise, totalMinutes, withSeeds } from './day.ts';
+import type { ExerciseHead, Skill } from './skill.ts';
+
+export const PLACEMENT_DRILLS = 8;
+const LONGEST_DRILL_MINUTES = 2;
+/** Deep enough to spare somebody who knows Kubernetes the first commands, and two drills away from them for a beginner. */
+const FIRST_DEPTH = 2;
+
+export interface PlacementOutcome {
+  /** The skills whose drill was solved unaided. */
+  readonly shown: readonly Skill[];
+  /** What those build on. */
+  readonly implied: readonly Skill[];
+  /** Ids of the lessons that may be skipped. */
+  readonly placed: readonly string[];
+  /** Id of a lesson. */
+  readonly beginWith: string | undefined;
+}
+
+/**
+ * Asks only what the results so far leave open: nothing that a solved drill builds on, and nothing that builds on a missed one.
+ * @param done  the attempts of this placement, the oldest first
+ * @returns undefined when it is over
+ */
+export function nextPlacementDrill(
+  skills: readonly Skill[],
+  done: readonly Attempt[],
+  nowMs: number,
+): PlannedExercise | undefined {
+  if (done.length >= PLACEMENT_DRILLS) return undefined;
+  const { depthOf, basesOf } = treeOf(skills);
+  const { shown, implied, missed } = findingsOf(skills, done);
+  const known = [...shown, ...implied];
+  const asked = done.flatMap((attempt) => skills.filter(({ id }) => attempt.skills.includes(id)));
+  const [last, isUp] = [asked.at(-1), done.at(-1)?.outcome === 'unaided'];
+  // Long strides find the level, and short ones follow once there is both a success and a miss.
+  const stride = (shown.length > 0 && missed.length > 0 ? 1 : 2) * (isUp ? 1 : -1);
+  const target = last ? depthOf(last) + stride : FIRST_DEPTH;
+  const minutesLeft = DAY_MINUTES - totalMinutes(done);
+  const open = skills
+    .filter((skill) => !known.includes(skill) && ![skill, ...basesOf(skill)].some((each) => missed.includes(each)))
+    .flatMap((skill) => drillsOf(skill, minutesLeft).map((drill) => ({ skill, drill })));
+  const onward = open.filter(({ skill }) => !last || (depthOf(skill) - depthOf(last)) * stride > 0);
+  const cost = ({ skill, drill }: (typeof open)[number]) =>
+    Math.abs(depthOf(skill) - target) +
+    asked.filter(({ area }) => area === skill.area).length +
+    drill.minutes -
+    basesOf(skill).filter((base) => !known.includes(base)).length / 2;
+  const [next] = (onward.length > 0 ? onward : open).toSorted((a, b) => cost(a) - cost(b));
+  return next && withSeeds([next.drill], done, nowMs)[0];
+}
+
+function drillsOf({ exercises }: Skill, minutesLeft: number): ExerciseHead[] {
+  const longest = Math.min(LONGEST_DRILL_MINUTES, minutesLeft);
+  return exercises.filter(({ kind, minutes, hardening }) => kind === 'drill' && minutes <= longest && !hardening);
+}
+
+/** A skill that was shown waives only the lessons that introduce it: the first steps, and its easiest lesson. */
+export function placementOutcome(
+  skills: readonly Skill[],
+  lessons: readonly Pick<LessonHead, 'id' | 'skills' | 'track'>[],
+  done: readonly Attempt[],
+): PlacementOutcome {
+  const { depthOf, basesOf } = treeOf(skills);
+  const { shown, implied, missed } = findingsOf(skills, done);
+  const known = [...shown, ...implied];
+  const isKnown = (id: string) => known.some((skill) => skill.id === id);
+  const firstSteps = lessons.filter(({ track }) => track === 'basics').map(({ id }) => id);
+  const introductions = [...firstSteps, ...known.map((skill) => skill.lessons[0])];
+  const placed = lessons
+    .filter(({ id, skills: own }) => introductions.includes(id) && own.length > 0 && own.every(isKnown))
+    .map(({ id }) => id);
+  const firstLesson = (skill: Skill) => skill.lessons.find((id) => firstSteps.includes(id)) ?? skill.lessons[0];
+  const unknown = skills.filter((skill) => !known.includes(skill)).sort((a, b) => depthOf(a) - depthOf(b));
+  const gaps = unknown.filter((skill) => missed.some((each) => each === skill || basesOf(each).includes(skill)));
+  // Who has solved a whole placement is not sent to a first step that it had no time to ask about.
+  const isFlawless = missed.length === 0 && totalMinutes(done) >= DAY_MINUTES / 2;
+  const beyond = isFlawless ? unknown.filter((skill) => !firstSteps.includes(firstLesson(skill) ?? '')) : [];
+  const [beginWith] = [...gaps, ...beyond, ...unknown].flatMap((skill) => firstLesson(skill) ?? []);
+  return { shown, implied, placed, beginWith };
+}
+
+function findingsOf(skills: readonly Skill[], done: readonly Attempt[]) {
+  const { basesOf } = treeOf(skills);
+  const attemptsAt = ({ id }: Skill) => done.filter((attempt) => attempt.skills.includes(id));
+  const missed = skills.filter((skill) => attemptsAt(skill).some(({ outcome }) => outcome !== 'unaided'));
+  const shown = skills.filter((skill) => attemptsAt(skill).length > 0 && !missed.includes(skill));
+  const bases = shown.flatMap(basesOf);
+  const implied = skills.filter((skill) => bases.includes(skill) && attemptsAt(skill).length === 0);
+  return { shown, implied, missed };
+}
+
+function treeOf(skills: readonly Skill[]) {
+  const parentsOf = ({ buildsOn }: Skill) => skills.filter(({ id }) => buildsOn.includes(id));
+  /** The length of the longest chain of skills below it. */
+  const depthOf = (skill: Skill): number => Math.max(0, ...parentsOf(skill).map((parent) => 1 + depthOf(parent)));
+  const basesOf = (skill: Skill): Skill[] => [...new Set(parentsOf(skill).flatMap((each) => [each, ...basesOf(each)]))];
+  return { depthOf, basesOf };
+}
