@@ -3,7 +3,7 @@
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
 import type { World } from '../sim/cluster/world.ts';
-import { textCommandsAt } from './demonstration.ts';
+import { scriptOf, textCommandsAt } from './demonstration.ts';
 import { createActivity, type KeptActivity } from './goals/activity.ts';
 import { collapseSpaces, createEvidenceRecorder, type SavedEvidence } from './goals/evidence.ts';
 import type { LocalizedText } from './goals/findings.ts';
@@ -91,8 +91,8 @@ export interface LessonPlay {
   hintInMs(): number;
   /** Shows a solution immediately. */
   peek(): void;
-  /** True if the learner asked for no hint, cause or solution. */
-  isUnaided(): boolean;
+  /** True if the learner changed the cluster in another way than with the commands that the steps offer. */
+  isFixTyped(): boolean;
   /** The evidence for this question's answer that the learner's shell has printed; else the cause that `why` named. */
   seen(question: Question): string | undefined;
   /** The line with one of these texts that the learner's shell has printed. */
@@ -362,7 +362,11 @@ export function createRun(
         if (stepId !== undefined) draft.solutionsShown = [...(draft.solutionsShown ?? []), stepId];
       });
     },
-    isUnaided: () => state.hints.length === 0 && !state.isSolutionShown && state.cause === undefined,
+    isFixTyped() {
+      const changing = activity.changingCommands();
+      // The learner's own kubectl changes the cluster without a command here.
+      return run.hasOwnChange() && (changing.length === 0 || changing.some((line) => !isOffered(lesson, line)));
+    },
     seen: ({ evidence }) => recorder.seen(evidence) ?? (state.cause || undefined),
     saw: (texts) => recorder.seen(texts),
     shown: ({ shownBy }) => recorder.shown(shownBy),
@@ -493,6 +497,12 @@ function isUnrecorded(lesson: Lesson, { goals, solved, shortCut }: RunState): bo
 function isFromText(lesson: Lesson, line: string): boolean {
   const shown = tasksOf(lesson).flatMap(({ leadIn }) => leadIn.flatMap((index) => textCommandsAt(lesson, index, 'en')));
   return shown.some((command) => collapseSpaces(command) === collapseSpaces(line));
+}
+
+/** True for a command of any step, except one that opens an editor, where the learner types. */
+function isOffered(lesson: Lesson, line: string): boolean {
+  const offered = lesson.steps.flatMap((_, index) => scriptOf(lesson, index, 'en'));
+  return offered.some((command) => collapseSpaces(command) === collapseSpaces(line));
 }
 
 /** Older files have only the shell's history, in which any command may have changed something. */

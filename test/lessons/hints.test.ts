@@ -46,7 +46,7 @@ test('a hint that matches the state of the cluster comes first', async () => {
 
 test('showing the solution counts as help', () => {
   const run = begin();
-  expect(run.isUnaided()).toBe(true);
+  expect(run.state.isSolutionShown).toBe(false);
   run.peek();
-  expect(run.isUnaided()).toBe(false);
+  expect(run.state.isSolutionShown).toBe(true);
 });

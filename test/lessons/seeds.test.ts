@@ -8,15 +8,14 @@ import { PROVED_SEEDS, seedOf } from '../../src/lessons/seeds.ts';
 import { trialsOf } from '../../src/lessons/verify/verify.ts';
 import { lessons } from './all-lessons.ts';
 
-const YEAR_MS = 365 * 86_400_000;
 const lesson = lessons.find(({ world }) => world.seed >= 10)!;
 const proved = trialsOf(lesson, PROVED_SEEDS).map(({ seed }) => seed);
 
-test('reviews go round the seeds that verify proves', () => {
+test('replays go round the seeds that verify proves', () => {
   let known: Success | undefined;
-  const seeds = [...proved, ...proved].map((_, year) => {
+  const seeds = [...proved, ...proved].map(() => {
     const seed = seedOf(lesson, known);
-    known = afterSuccess(known, seed, true, year * YEAR_MS);
+    known = afterSuccess(known, seed, true, '2026-12-01T10:00:00.000Z');
     return seed;
   });
   expect(seeds).toEqual([...proved, ...proved]);

@@ -197,9 +197,9 @@ test('why counts as help, and the cause it names counts as seen', async () => {
   const ask = () => guarded.run('why', (piece) => (output += piece), new AbortController().signal);
   expect(await ask()).toBe(1);
   expect(output).toMatch(/^This gives the whole answer away/);
-  expect(run.isUnaided()).toBe(true);
+  expect(run.state.cause).toBeUndefined();
   expect(await ask()).toBe(0);
-  expect(run.isUnaided()).toBe(false);
+  expect(run.state.cause).toBeDefined();
   goTo(run, 'predict');
   run.answer('selector');
   expect(view().question).toMatchObject({ answer: 'selector', seen: expect.stringContaining('web') });

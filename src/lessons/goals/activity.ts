@@ -12,6 +12,8 @@ export interface KeptActivity {
 export interface Activity {
   keep(): KeptActivity;
   typed(): readonly string[];
+  /** The commands during or after which something was changed. */
+  changingCommands(): readonly string[];
   /** Virtual time of the last change or rewind; -Infinity if there was none. */
   changedAtUs(): number;
   /** True if the learner has changed more than the text told them to. */
@@ -42,6 +44,12 @@ export function createActivity(world: World, kept: KeptActivity = { commands: []
       return { commands, ownChange };
     },
     typed: () => commands.map(({ line }) => line),
+    changingCommands: () =>
+      commands
+        .filter(({ inputs }, index) =>
+          world.inputs.slice(inputs, commands[index + 1]?.inputs).some(({ input }) => isChange(input)),
+        )
+        .map(({ line }) => line),
     changedAtUs() {
       catchUp();
       return changedAtUs;

@@ -12,8 +12,17 @@ export function debriefParts(markdown: string): string[] {
   return markdown.split(/\n\n(?=\*\*[^*]+[.:?!]\*\* )/);
 }
 
-/** @param showsMore  the learner has asked for the whole debrief */
-export function framed(step: StepView, run: LessonPlay, language: Language, showsMore: boolean): LessonView {
+/**
+ * @param showsMore  the learner has asked for the whole debrief
+ * @param ending     what the last page says about this play, Markdown
+ */
+export function framed(
+  step: StepView,
+  run: LessonPlay,
+  language: Language,
+  showsMore: boolean,
+  ending = '',
+): LessonView {
   const { lesson, state } = run;
   const texts = lesson.texts[language];
   const keep = sentenceToKeep(texts);
@@ -24,7 +33,7 @@ export function framed(step: StepView, run: LessonPlay, language: Language, show
   const openStep = lesson.steps.findIndex(({ goals }) => goals.some((goal) => !state.solved.includes(goal)));
   return {
     ...step,
-    text: (showsMore && more.length > 0 ? more : [...remarks, cause]).join('\n\n'),
+    text: (showsMore && more.length > 0 ? more : [...remarks, cause, ...(ending === '' ? [] : [ending])]).join('\n\n'),
     subject: texts.subject,
     summary: texts.summary,
     keep,

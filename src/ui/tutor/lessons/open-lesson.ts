@@ -6,6 +6,8 @@ import type { Lesson } from '../../../lessons/lesson.ts';
 import { afterSuccess } from '../../../lessons/review.ts';
 import type { LessonPlay, SavedRun } from '../../../lessons/run.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
+import type { SkillStanding } from '../../../lessons/skills/learner.ts';
 import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { goalsUpTo, standaloneTask } from '../../../lessons/tasks.ts';
 import { newTermsByStep } from '../../../lessons/texts/terms.ts';
@@ -22,6 +24,8 @@ import { type OpenedLesson, openSavedLesson, type SavedLesson, shareLessonFile }
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonView } from '../view.ts';
+import { createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed } from './lesson-frame.ts';
 import type { LessonProviderOptions } from './lesson-provider.ts';
 import { createLessonReload } from './lesson-reload.ts';
@@ -39,12 +43,21 @@ export interface OpenLessonOptions extends LessonProviderOptions {
   readonly save: (change: Partial<LessonProgress>) => SaveProblem | undefined;
   /** Called with the name of this cluster in the sandbox's menu, if another tutor has continued the lesson. */
   readonly onCopy: (name: string) => void;
+  /** Set for an exercise, which has no saved cluster and no entry among the lessons of the progress. */
+  readonly exercise?: PlayedExercise | undefined;
+  /** Adds results to the progress. @returns the problem if saving failed */
+  readonly record?: (attempts: readonly Attempt[]) => SaveProblem | undefined;
+  readonly standings?: () => readonly SkillStanding[];
 }
 
 export interface OpenLesson {
   readonly run: LessonRun;
   /** Saves the cluster now. */
   keep(): void;
+  /** The recorded result. An exercise has one once it is solved or answered, or its solution is shown. */
+  attempt(): Attempt | undefined;
+  /** Call when the learner moves on: an exercise without a result is recorded as skipped. */
+  giveUp(): Attempt;
 }
 
 /** Saving the cluster may take at most 1/20 of the time, so that it is not noticeable. */
@@ -57,8 +70,9 @@ const keepEveryMs = 30_000;
 const longestWaitUs = 600_000_000;
 
 export async function openLesson(first: Lesson, options: OpenLessonOptions): Promise<OpenLesson> {
-  const { files, keepsProgress = true, known: progress, save } = options;
-  const known = progress();
+  const { files, exercise, known: progress, save } = options;
+  const keepsProgress = options.keepsProgress !== false && exercise === undefined;
+  const known = exercise ? undefined : progress();
   const file = shareLessonFile(files, options.progressPath, first.id, options.onCopy);
   const opened = keepsProgress
     ? await openSavedLesson(files, options.progressPath, first.id, options.onShare)
@@ -99,6 +113,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   };
   const onCommandEnd = (inputsBefore: number) => {
     commandsEnded++;
+    attempts.notice(run);
     const { inputs } = run.prepared.world;
     if (inputs.length < inputsBefore || inputs.slice(inputsBefore).some(({ input }) => isChange(input))) changes++;
   };
@@ -122,6 +137,14 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   let isCounted = left !== undefined && wasSolved(left.lesson.run);
   /** Whether the lesson was read to its end; next time, it starts from the beginning. */
   let isOver = false;
+  const attempts = createAttemptKeeper(first, {
+    exercise,
+    now: options.now,
+    solvedAt: isCounted ? known?.finishedAt : undefined,
+    record(attempt) {
+      if (options.keepsProgress !== false) saveProblem = options.record?.([attempt]) ?? saveProblem;
+    },
+  });
 
   const marked = new Set(left ? run.state.solved : []);
   /** Adds a mark to the timeline for each goal that is met, in the current language. */
@@ -159,12 +182,15 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     if (sinceMs > kept.tookMs * keepingShare && (isOld || achieved() !== kept.what)) keepCluster();
   };
   const keepProgress = () => {
+    attempts.notice(run);
+    if (exercise) return;
     isOver ||= run.isFinished();
     const isNew = !isCounted && (isOver || run.isSolved());
     isCounted ||= isNew;
     const success = () => {
       const before = progress();
-      return afterSuccess(before?.done ? before : undefined, seed, run.isUnaided(), Date.parse(options.now()));
+      const { outcome, at = options.now() } = attempts.attempt ?? {};
+      return afterSuccess(before?.done ? before : undefined, seed, outcome === 'unaided', at);
     };
     const step = isOver ? 0 : run.state.stepIndex;
     // The step belongs to the cluster in the lesson's file.
@@ -176,6 +202,14 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
 
   const newTerms = newTermsByStep(first, options.knownTerms);
   let arrival: LessonRun['arrival'] = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
+  const lastEnding = createMemo<string>();
+  const ending = (language: Language) => {
+    const { attempt } = attempts;
+    if (!keepsProgress || !attempt || !run.isFinished()) return '';
+    return lastEnding([attempt, language], () =>
+      describeEnd(run.lesson, attempt, options.standings?.() ?? [], language),
+    );
+  };
   const lastView = createMemo<LessonView>();
   const lessonRun: LessonRun = {
     id: first.id,
@@ -201,11 +235,11 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
       spoken = language;
       // The pause between two hints passes in real time.
       const hintInSeconds = run.state.hints.length > 0 && Math.ceil(run.hintInMs() / 1_000);
-      const ofLesson = [run.state, rewriting.revision, language, showsMore, hintInSeconds];
+      const ofLesson = [run.state, rewriting.revision, language, showsMore, hintInSeconds, attempts.attempt];
       return lastView([...ofLesson, cluster.revision, outputs, commandsEnded], () => {
         const view = viewOf(run, run.state.farthest, language);
         const step = { ...view, newTerms: newTerms[view.stepIndex] ?? [] };
-        return rewriting.remark(framed(step, run, language, showsMore), language);
+        return rewriting.remark(framed(step, run, language, showsMore, ending(language)), language);
       });
     },
     next() {
@@ -223,19 +257,26 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
     linksFound: () => run.linksFound?.() ?? [],
     cure: (language) => showCure(run.lesson, run.prepared.world, language),
     answer: (option) => {
+      attempts.notice(run);
       run.answer(option);
       keepProgress();
     },
     hint: () => {
       run.hint();
     },
-    peek: () => run.peek(),
+    peek() {
+      attempts.notice(run);
+      run.peek();
+      attempts.notice(run);
+    },
     nameCause: (cause) => run.nameCause(cause),
     async restart() {
+      attempts.notice(run);
       seed = seedOf(rewriting.lesson, progress());
       const { stepIndex } = run.state;
       run = await options.begin(rewriting.lesson, seed);
       rewriting.restarted();
+      attempts.restart();
       file.leaveCopy();
       begun = beginningOf(run);
       cluster = openCluster();
@@ -274,7 +315,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
         reported = run.state;
         if (observed === run) {
           if (changed) markGoals();
-          if (!isCounted && run.isSolved()) keepProgress();
+          if (exercise || (!isCounted && run.isSolved())) keepProgress();
           keepSometimes();
           predict();
         }
@@ -286,7 +327,7 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
       }
     },
   };
-  return { run: lessonRun, keep: keepCluster };
+  return { run: lessonRun, keep: keepCluster, attempt: () => attempts.attempt, giveUp: () => attempts.giveUp(run) };
 }
 
 function describe({ world }: Lesson): string {

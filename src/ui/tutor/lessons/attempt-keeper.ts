@@ -1,0 +1,79 @@
+/** Follows an open lesson, incident or exercise, and records its one result. */
+import { planOfId } from '../../../lessons/incidents/plan.ts';
+import type { Lesson } from '../../../lessons/lesson.ts';
+import type { LessonPlay } from '../../../lessons/run.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
+import { attemptOf, helpUntilNow, NO_HELP, type Played } from '../../../lessons/skills/attempt-of.ts';
+import type { ExerciseHead } from '../../../lessons/skills/skill.ts';
+
+export interface PlayedExercise extends ExerciseHead {
+  readonly isPlacement?: boolean | undefined;
+}
+
+export interface AttemptKeeper {
+  /** Undefined while there is no result. */
+  readonly attempt: Attempt | undefined;
+  /** Call before and after the learner acts. Records the result as soon as there is one. */
+  notice(run: LessonPlay): void;
+  /** Records what happened so far, unless there is a result. */
+  giveUp(run: LessonPlay): Attempt;
+  /** A lesson that has its result is played anew. An exercise keeps it. */
+  restart(): void;
+}
+
+interface KeeperOptions {
+  readonly exercise: PlayedExercise | undefined;
+  readonly now: () => string;
+  readonly record: (attempt: Attempt) => void;
+  /** When a continued lesson was solved, if that was before it was left. */
+  readonly solvedAt: string | undefined;
+}
+
+export function createAttemptKeeper(lesson: Lesson, { exercise, now, record, solvedAt }: KeeperOptions): AttemptKeeper {
+  const played = playedOf(lesson, exercise);
+  let help = NO_HELP;
+  let attempt: Attempt | undefined;
+  let earlier = solvedAt;
+  const decide = (run: LessonPlay, at: string) => {
+    attempt = attemptOf(played, run, help, at);
+    record(attempt);
+    return attempt;
+  };
+  const isDecided = (run: LessonPlay) => {
+    if (exercise === undefined) return run.isSolved() || run.isFinished();
+    return run.isSolved() || help.isSolutionShown || Object.keys(run.state.answers).length > 0;
+  };
+  return {
+    get attempt() {
+      return attempt;
+    },
+    notice(run) {
+      if (attempt === undefined) {
+        help = helpUntilNow(help, run, played);
+        if (!isDecided(run)) return;
+        // The result of a continued incident is in the progress already.
+        if (earlier !== undefined && played.kind !== 'lesson') attempt = attemptOf(played, run, help, earlier);
+        else decide(run, earlier ?? now());
+      } else if (played.kind === 'lesson' && hasNewAnswer(run, attempt)) decide(run, attempt.at);
+    },
+    giveUp(run) {
+      help = helpUntilNow(help, run, played);
+      return attempt ?? decide(run, now());
+    },
+    restart() {
+      if (played.kind !== 'lesson' || attempt === undefined) return;
+      [help, attempt, earlier] = [NO_HELP, undefined, undefined];
+    },
+  };
+}
+
+/** A lesson may ask its last question after the repair. */
+function hasNewAnswer(run: LessonPlay, { answers = {} }: Attempt): boolean {
+  return run.isSolved() && Object.entries(run.state.answers).some(([step, option]) => answers[step]?.option !== option);
+}
+
+function playedOf({ id, skills, isFromPack }: Lesson, exercise: PlayedExercise | undefined): Played {
+  if (exercise === undefined) return { id, skills, kind: planOfId(id) && !isFromPack ? 'incident' : 'lesson' };
+  const { kind, minutes, isPlacement } = exercise;
+  return { id: exercise.id, kind, skills: [exercise.skill], minutes, ...(isPlacement && { isPlacement }) };
+}

@@ -1,0 +1,42 @@
+/** What the end of a lesson says about this play: what was unaided, and which skill comes back when. */
+import type { Lesson } from '../../../lessons/lesson.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
+import type { SkillStanding } from '../../../lessons/skills/learner.ts';
+import type { Language } from '../text/language.ts';
+import { lessonEndWords } from '../text/lesson-end.ts';
+
+/** @returns one paragraph of Markdown; '' if there is nothing to say */
+export function describeEnd(
+  { steps }: Pick<Lesson, 'steps'>,
+  attempt: Attempt,
+  standings: readonly SkillStanding[],
+  language: Language,
+): string {
+  const words = lessonEndWords[language];
+  const answers = Object.values(attempt.answers ?? {});
+  // A skipped question was asked too. One that the cluster did not bear out has no right answer.
+  const asked = steps.filter(({ ask }) => ask).length - answers.filter(({ isRight }) => isRight === undefined).length;
+  const sentences = [
+    // The post-mortem of an incident names the help itself.
+    attempt.kind === 'lesson' ? describeFix(attempt, language) : '',
+    asked > 0 ? words.answers(answers.filter(({ isRight }) => isRight).length, asked) : '',
+    describeReturn(attempt, standings, language),
+  ].filter((sentence) => sentence !== '');
+  return sentences.length > 0 ? `**${words.heading}** ${sentences.join(' ')}` : '';
+}
+
+function describeFix({ fix, hints = [], isCauseNamed }: Attempt, language: Language): string {
+  const words = lessonEndWords[language];
+  if (fix !== 'typed') return fix === undefined ? '' : words[fix];
+  if (hints.length > 0) return words.withHints(hints.length);
+  return isCauseNamed ? words.withWhy : words.unaided;
+}
+
+function describeReturn({ skills }: Attempt, standings: readonly SkillStanding[], language: Language): string {
+  const own = skills
+    .flatMap((id) => standings.filter(({ skill }) => skill.id === id && skill.exercises.length > 0))
+    .flatMap(({ skill, dueInDays }) => (dueInDays === undefined ? [] : [{ skill, days: Math.max(0, dueInDays) }]));
+  const soonest = Math.min(...own.map(({ days }) => days));
+  const [first, ...others] = own.filter(({ days }) => days === soonest);
+  return first ? lessonEndWords[language].comesBack(first.skill.title[language], others.length, soonest) : '';
+}
