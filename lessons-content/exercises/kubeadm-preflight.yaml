@@ -1,0 +1,37 @@
+title: { en: A machine that kubeadm refuses, es: Una máquina que kubeadm rechaza }
+skills: [kubeadm]
+lesson: cannot-join
+minutes: 3
+draw: { host: 100..199 }
+settle: 2s
+setup: |
+  kubectl delete node node-1
+  ssh node-1 kubeadm reset -f
+  k create deployment <app> --image=nginx:1.27
+  k expose deployment <app> --port=80 --cluster-ip=10.96.0.<host>
+breaks: ssh node-1 sysctl -w net.ipv4.ip_forward=0
+picture: [deployment/<app>, nodes]
+text:
+  en: The Deployment `<app>` waits for a worker. A colleague tried to join the machine `node-1` to the control plane `cp-1`, and gave up. Finish the job.
+  es: El Deployment `<app>` espera un worker. Un compañero intentó unir la máquina `node-1` al control plane `cp-1` y se rindió. Termina el trabajo.
+goals:
+  joined:
+    en: "`node-1` is a Ready node."
+    es: "`node-1` es un nodo Ready."
+    check: { like: { target: node/node-1, ready: true }, stableFor: 1s }
+  serving:
+    en: "`cp-1` gets an answer from the Service of `<app>`, at `10.96.0.<host>`."
+    es: "`cp-1` recibe respuesta del Service de `<app>`, en `10.96.0.<host>`."
+    check: { reach: { from: cp-1, to: "http://10.96.0.<host>/" }, stableFor: 1s }
+hints:
+  - { en: "Get a join command from `kubeadm token` on `cp-1`. Run it on `node-1`, and read the line with `ERROR`.", es: Pide un comando de unión a `kubeadm token` en `cp-1`. Ejecútalo en `node-1` y lee la línea con `ERROR`. }
+  - { en: "Write the expected value to the file that the error names, or set it with `sysctl -w`. Then join again.", es: "Escribe el valor esperado en el archivo que nombra el error, o fíjalo con `sysctl -w`. Luego repite la unión." }
+solutions:
+  - |
+    ssh node-1 sysctl -w net.ipv4.ip_forward=1
+    ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command)
+decoys:
+  - ssh node-1 $(ssh cp-1 kubeadm token create --print-join-command) --ignore-preflight-errors=all
+note:
+  en: "`net.ipv4.ip_forward` was 0, so the machine could not route packets to its pods. Repair what a preflight check reports: ignoring it only postpones the fault."
+  es: "`net.ipv4.ip_forward` estaba en 0, así que la máquina no podía enviar paquetes a sus pods. Arregla lo que indique una comprobación preflight: ignorarla solo aplaza el fallo."
