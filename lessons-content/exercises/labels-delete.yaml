@@ -1,0 +1,38 @@
+title: { en: Clean up after one team, es: Limpia lo de un equipo }
+skills: [labels]
+lesson: first-labels
+minutes: 1
+draw: { env kept: [test, demo, dev] }
+setup: |
+  k run <first> --image=nginx:1.27 --labels=team=<team>,env=<env>
+  k run <second> --image=nginx:1.27 --labels=team=<team>,env=<env>
+  k run <third> --image=nginx:1.27 --labels=team=<team>,env=<kept>
+  k run <fourth> --image=nginx:1.27 --labels=team=<other>,env=<env>
+picture: [labels]
+text:
+  en: Every pod here has the labels `team` and `env`. The team `<team>` no longer needs its pods in the environment `<env>`. Remove them.
+  es: Aquí cada pod tiene los labels `team` y `env`. El equipo `<team>` ya no necesita sus pods del entorno `<env>`. Bórralos.
+goals:
+  cleaned:
+    en: Those pods are gone, and all others still run.
+    es: Esos pods ya no existen, y los demás siguen corriendo.
+    check:
+      containers: { pods: default/<first>, count: 0 }
+      and:
+        - containers: { pods: default/<second>, count: 0 }
+        - like: { target: pod/<third>, ready: true }
+        - like: { target: pod/<fourth>, ready: true }
+      stableFor: 1s
+hints:
+  - en: "`-l` takes a selector, in which a comma means “and”. Try it with `kubectl get` first."
+    es: "`-l` recibe un selector, en el que una coma significa «y». Pruébalo antes con `kubectl get`."
+  - en: "`kubectl delete pods` takes the same selector. If you deleted too much, type `undo`."
+    es: "`kubectl delete pods` acepta el mismo selector. Si borraste de más, escribe `undo`."
+solutions:
+  - |
+    kubectl get pods -l team=<team>,env=<env>
+    kubectl delete pods -l team=<team>,env=<env>
+alsoWrong: { "team=<team>,": "" }
+note:
+  en: Each label in a selector narrows it. `delete` does not ask, so try the selector with `get` first.
+  es: Cada label de un selector lo hace más estricto. `delete` no pregunta, así que prueba antes el selector con `get`.

@@ -1,0 +1,32 @@
+title: { en: The pod that is left out, es: El pod que se queda fuera }
+skills: [labels]
+lesson: first-labels
+minutes: 1
+draw: { labels: ["team=<team>,env=Prod", "team=<team>,env=production", "team=<team>,stage=prod"] }
+setup: for name in <first> <second>; do k run $name --image=nginx:1.27 --labels=team=<team>,env=prod; done
+breaks: k run <app> --image=nginx:1.27 --labels=<labels>
+settle: 5s
+picture: [nodes]
+text:
+  en: A backup script picks its pods with the selector `team=<team>,env=prod`. It should find all three pods, but finds only two. Fix that.
+  es: Un script de copias elige sus pods con el selector `team=<team>,env=prod`. Debería encontrar los tres pods, pero solo encuentra dos. Arréglalo.
+goals:
+  found:
+    en: The selector finds all three pods.
+    es: El selector encuentra los tres pods.
+    check:
+      like: { target: pod/<app>, has: { metadata: { labels: { team: <team>, env: prod } } } }
+      and: [{ podsReady: { selector: "team=<team>,env=prod", count: 3 } }]
+      stableFor: 1s
+hints:
+  - en: "`--show-labels` adds the labels to a list of pods. Compare them letter by letter."
+    es: "`--show-labels` añade los labels a la lista de pods. Compáralos letra por letra."
+  - en: "`kubectl label` sets a label. To change one that exists, it needs `--overwrite`."
+    es: "`kubectl label` pone un label. Para cambiar uno que ya existe, necesita `--overwrite`."
+solutions:
+  - |
+    kubectl get pods --show-labels
+    kubectl label pod <app> env=prod --overwrite
+note:
+  en: The pod had `<labels>`. A selector needs the exact key and value, in upper and lower case too.
+  es: El pod tenía `<labels>`. Un selector exige la clave y el valor exactos, también en mayúsculas y minúsculas.

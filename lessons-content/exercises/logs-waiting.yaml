@@ -1,0 +1,30 @@
+title: { en: "What is it waiting for?", es: "¿Qué está esperando?" }
+skills: [logs]
+lesson: inside-a-pod
+minutes: 2
+setup: |
+  k run <app> --image=busybox:1.37 -- sh -c 'echo waiting for the file /tmp/<file>; until [ -f /tmp/<file> ]; do sleep 1; done; echo import finished; sleep infinity'
+settle: 5s
+picture: [pod/<app>]
+text:
+  en: The program in the pod `<app>` waits for a file, and has printed which one. Create that file in its container, with any content.
+  es: El programa del pod `<app>` espera un archivo, y ha escrito cuál. Crea ese archivo en su contenedor, con cualquier contenido.
+goals:
+  finished:
+    en: The program prints `import finished`.
+    es: El programa escribe `import finished`.
+    check: { log: { pods: default/<app>, has: import finished }, stableFor: 1s }
+hints:
+  - en: "`kubectl logs` shows what a program has printed."
+    es: "`kubectl logs` muestra lo que ha escrito un programa."
+  - en: "`kubectl exec` runs the command after `--` in the container. `touch FILE` creates an empty file."
+    es: "`kubectl exec` ejecuta en el contenedor el comando que sigue a `--`. `touch ARCHIVO` crea un archivo vacío."
+solutions:
+  - |
+    kubectl logs <app>
+    kubectl exec <app> -- touch /tmp/<file>
+decoys:
+  - kubectl exec <app> -- echo go > /tmp/<file>
+note:
+  en: A container has its own files. A `>` that you type at the laptop's prompt writes on the laptop, even after `kubectl exec`.
+  es: Un contenedor tiene sus propios archivos. Un `>` que escribes en el prompt del portátil escribe en el portátil, incluso tras `kubectl exec`.
