@@ -1,0 +1,33 @@
+title: { en: Somewhere in this cluster, es: En algún lugar del clúster }
+skills: [namespaces]
+lesson: first-namespace
+minutes: 1
+draw: { count: 2..3 }
+setup: |
+  for name in <here> <there> <empty>; do kubectl create namespace $name; done
+  sleep 1
+  kubectl -n <here> create deployment <app> --image=nginx:1.27
+  kubectl -n <there> create deployment <other> --image=nginx:1.27
+settle: 5s
+picture: [nodes]
+text:
+  en: The Deployment `<app>` needs <count> pods. It runs somewhere in this cluster, but nobody remembers in which namespace.
+  es: El Deployment `<app>` necesita <count> pods. Corre en algún lugar de este clúster, pero nadie recuerda en qué namespace.
+goals:
+  scaled:
+    en: That Deployment has <count> Ready pods.
+    es: Ese Deployment tiene <count> pods Ready.
+    check: { like: { target: deployment/<here>/<app>, ready: true, has: { spec: { replicas: <count> } } }, stableFor: 1s }
+hints:
+  - en: "`kubectl get` lists all namespaces at once with `-A`."
+    es: Con `-A`, `kubectl get` lista todos los namespaces a la vez.
+  - en: "`kubectl scale` needs the namespace too, with `-n`."
+    es: "`kubectl scale` también necesita el namespace, con `-n`."
+solutions:
+  - |
+    kubectl get deployments -A
+    kubectl scale deployment <app> --replicas=<count> -n <here>
+alsoWrong: { " -n <here>": "" }
+note:
+  en: Without `-n`, kubectl looks only in `default`. If an object seems lost, list with `-A`.
+  es: Sin `-n`, kubectl solo mira en `default`. Si un objeto parece perdido, lista con `-A`.
