@@ -1,0 +1,57 @@
+id: first-snapshot
+track: storage
+level: 1
+minutes: 8
+mode: learn
+prerequisites: [claim-pending]
+concepts: [VolumeSnapshot, VolumeSnapshotClass, dataSource, CSI]
+skills: [snapshots]
+teaches: { terms: [CSI] }
+needs: { commands: [kubectl get, kubectl exec, kubectl apply, kubectl delete, kubectl edit, nano], terms: [Deployment, kubectl, pod, volume] }
+world:
+  cluster: "{ workers: 1, addons: { csiHostPath: true } }"
+  settle: 2s
+  manifests: [kitchen.yaml]
+  files: [snapshot.yaml, restored.yaml, afternoon.sh]
+  timeline:
+    - { at: 0s, run: "kubectl rollout status deployment kitchen; kubectl exec deployment/kitchen -- sh -c 'echo flan > /data/recipes; echo tortilla >> /data/recipes'" }
+picture: [deployment/kitchen, pvc/recipes]
+steps:
+  - { id: see }
+  - id: take
+    picture: [deployment/kitchen, pvc/recipes, volumesnapshot/morning]
+    goals: [taken]
+    solution: ["sed -i 's/CLAIM/recipes/' snapshot.yaml", "kubectl apply -f snapshot.yaml"]
+  - { id: predict, ask: { options: [two, three, oops], answer: two, observeAt: fix } }
+  - { id: accident }
+  - id: restore
+    picture: [deployment/kitchen, volumesnapshot/morning, pvc/restored]
+    goals: [restored]
+    solution:
+      - "echo '  dataSource: { apiGroup: snapshot.storage.k8s.io, kind: VolumeSnapshot, name: morning }' >> restored.yaml"
+      - "kubectl apply -f restored.yaml"
+    decoys: [["kubectl apply -f restored.yaml"]]
+  - { id: fix, goals: [back] }
+  - { id: debrief }
+goals:
+  taken:
+    like: { target: volumesnapshot/morning, has: { spec: { source: { persistentVolumeClaimName: recipes } }, status: { readyToUse: true } } }
+    stableFor: 1s
+  restored:
+    like: { target: pvc/restored, has: { spec: { dataSource: { kind: VolumeSnapshot, name: morning } }, status: { phase: Bound } } }
+    stableFor: 1s
+  back:
+    like: { target: deployment/kitchen, ready: true, has: { spec: { template: { spec: { volumes: [{ persistentVolumeClaim: { claimName: restored } }] } } } } }
+    and:
+      - { succeeds: "kubectl exec deployment/kitchen -- grep -q tortilla /data/recipes" }
+    stableFor: 1s
+hints:
+  - { say: source, goals: [taken], when: { exists: volumesnapshot/morning } }
+  - { say: claim, goals: [taken] }
+  - { say: empty, goals: [restored], when: { exists: pvc/restored } }
+  - { say: field, goals: [restored] }
+  - { say: edit, goals: [back] }
+solutions:
+  - ["sed -i 's/claimName: recipes/claimName: restored/' kitchen.yaml", "kubectl apply -f kitchen.yaml"]
+decoys:
+  - ["kubectl rollout restart deployment kitchen"]
