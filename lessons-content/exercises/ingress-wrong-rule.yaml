@@ -1,0 +1,34 @@
+title: { en: Open inside and closed outside, es: Abierto por dentro y cerrado por fuera }
+skills: [ingress]
+lesson: first-ingress
+minutes: 2
+draw:
+  port target: 8001..8099
+  rule: ["www.<site>.example/*=<service>:<port>", "<site>.example/*=<app>:<port>", "<site>.example/*=<service>:<target>"]
+cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
+breaks: |
+  k create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<page> -listen=:<target>
+  k expose deployment <app> --name=<service> --port=<port> --target-port=<target>
+  k create ingress <site> --rule='<rule>'
+  echo '192.168.56.240 <site>.example' >> /etc/hosts
+picture: [laptop, ingress/<site>, deployment/<app>]
+text:
+  en: Customers should see the page of the Deployment `<app>` at `<site>.example`, but they get an error. Find out why, and mend it.
+  es: Los clientes deberían ver la página del Deployment `<app>` en `<site>.example`, pero reciben un error. Averigua por qué y arréglalo.
+goals:
+  reached:
+    en: "`<site>.example` shows the page on your laptop."
+    es: "`<site>.example` muestra la página en tu laptop."
+    check: { reach: { from: laptop, to: "http://<site>.example/", says: <page> }, stableFor: 1s }
+hints:
+  - en: Follow the request. `kubectl describe ingress` shows a host, a Service and a port. Is each of them right?
+    es: Sigue la petición. `kubectl describe ingress` muestra un host, un Service y un puerto. ¿Están bien los tres?
+  - en: Compare them with the address above and with `kubectl get services`. Change the Ingress with `kubectl edit`.
+    es: Compáralos con la dirección de arriba y con `kubectl get services`. Cambia el Ingress con `kubectl edit`.
+solutions:
+  - |
+    kubectl delete ingress <site>
+    kubectl create ingress <site> --rule='<site>.example/*=<service>:<port>'
+note:
+  en: The rule was `<rule>`. It needs the host that customers call, and the name and port of the Service. Nothing checks them when you create an Ingress.
+  es: La regla era `<rule>`. Necesita el host al que llaman los clientes, y el nombre y el puerto del Service. Nadie los comprueba al crear un Ingress.
