@@ -1,5 +1,5 @@
 title: { en: A sidecar that prints a log file, es: Un sidecar que imprime un archivo de log }
-certs: [CKAD/multi-container-pods, CKAD/volumes, CKAD/container-logs]
+certs: [CKA/self-healing, CKA/container-output, CKAD/multi-container-pods, CKAD/volumes, CKAD/container-logs]
 weight: 7
 study: [silent-log, first-call]
 skills: [sidecars]

@@ -1,0 +1,38 @@
+title: { en: Immutable ConfigMaps, es: ConfigMaps inmutables }
+certs: [CKA/configuration, CKAD/configmaps]
+weight: 5
+study: [first-configmap, config-error]
+skills: [configmaps]
+draw: { workers: 2..32 }
+namespace: <ns>
+setup: |
+  k create configmap <config> --from-literal=MODE=<old> --from-literal=WORKERS=<workers>
+  k patch configmap <config> -p '{"immutable":true}'
+  k create configmap <other> --from-literal=REGION=<region>
+  k create deployment <app> --image=nginx:1.27 --dry-run=client -o json |
+    jq '.spec.template.spec.containers[0].envFrom = [{configMapRef: {name: "<config>"}}]' | k create -f -
+goals:
+  locked:
+    en: Make the ConfigMap `<other>` immutable, with the data that it has.
+    es: Haz inmutable el ConfigMap `<other>`, con los datos que tiene.
+    check: { like: { target: configmap/<ns>/<other>, has: { immutable: true, data: { REGION: <region> } } } }
+  changed:
+    en: The ConfigMap `<config>` is immutable already. Set its key `MODE` to `<new>`. It keeps its name and its other key, and ends up immutable.
+    es: El ConfigMap `<config>` ya es inmutable. Pon su clave `MODE` en `<new>`. Conserva su nombre y su otra clave, y queda inmutable.
+    check: { like: { target: configmap/<ns>/<config>, has: { immutable: true, data: { MODE: <new>, WORKERS: "<workers>" } } } }
+  used:
+    en: The pod of the Deployment `<app>` gets the new value from that ConfigMap.
+    es: El pod del Deployment `<app>` recibe el valor nuevo de ese ConfigMap.
+    check:
+      like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { template: { spec: { containers: [{ $has: <config>, env: { $not: [{ value: <new> }] } }] } } } } }
+      and: [{ succeeds: kubectl -n <ns> exec deployment/<app> -- printenv MODE | grep -qx <new> }]
+solutions:
+  - |
+    kubectl -n <ns> patch configmap <other> -p '{"immutable":true}'
+    kubectl -n <ns> get configmap <config> -o yaml | sed 's/MODE: .*/MODE: <new>/' > config.yaml
+    kubectl replace --force -f config.yaml
+    kubectl -n <ns> rollout restart deployment <app>
+alsoWrong: { " --force": "", rollout restart: get }
+note:
+  en: Nobody can change the data of an immutable ConfigMap, or make it mutable again. Delete it and create it anew, and then replace its pods.
+  es: Nadie puede cambiar los datos de un ConfigMap inmutable, ni volverlo mutable. Bórralo y créalo de nuevo, y luego reemplaza sus pods.

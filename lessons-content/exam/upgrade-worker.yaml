@@ -1,0 +1,64 @@
+title: { en: Upgrade a worker, es: Actualizar un worker }
+certs: [CKA/life-cycle, CKA/kubeadm]
+weight: 7
+study: [upgrade-day]
+skills: [kubeadm]
+draw: { node other: [node-1, node-2] }
+cluster: "{ kubernetesVersion: v1.35.4, workers: 2 }"
+setup: |
+  ssh cp-1 bash <<'EOF'
+  set -e
+  sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+  apt-get update
+  apt-get install -y --allow-change-held-packages kubeadm='1.36.2-*'
+  kubeadm upgrade apply v1.36.2 -y
+  apt-get install -y --allow-change-held-packages kubelet='1.36.2-*'
+  systemctl daemon-reload
+  systemctl restart kubelet
+  EOF
+  k cordon <other>
+  k create deployment <app> --image=nginx:1.27
+  k rollout status deployment <app>
+  k label pods -l app=<app> started=before-upgrade
+  k uncordon <other>
+text:
+  en: The control plane runs v1.36.2. Upgrade the worker `<node>`, and no other. Its packages come from `/etc/apt/sources.list.d/kubernetes.list`.
+  es: El control plane usa v1.36.2. Actualiza el worker `<node>`, y ningún otro. Sus paquetes vienen de `/etc/apt/sources.list.d/kubernetes.list`.
+goals:
+  configuration:
+    en: Upgrade its kubeadm to v1.36.2, and with it the node’s configuration.
+    es: Actualiza su kubeadm a v1.36.2, y con él la configuración del nodo.
+    check:
+      succeeds: ssh <node> 'kubeadm version -o short | grep -qx v1.36.2 && ls /etc/kubernetes/tmp | grep -q kubeadm-kubelet-config'
+  drained:
+    en: Evict its pods. The Deployment `<app>` must be Ready afterwards.
+    es: Desaloja sus pods. Después, el Deployment `<app>` debe estar Ready.
+    check:
+      like: { target: deployment/<app>, ready: true }
+      and: [{ succeeds: 'left=$(kubectl get pods -l started=before-upgrade -o name) && [ -z "$left" ]' }]
+  kubelet:
+    en: Upgrade its kubelet too. The node must be Ready and not cordoned.
+    es: Actualiza también su kubelet. El nodo debe quedar Ready y sin cordon.
+    check:
+      like: { target: node/<node>, ready: true, has: { spec: { unschedulable: { $not: true } }, status: { nodeInfo: { kubeletVersion: v1.36.2 } } } }
+      and: [{ like: { target: node/<other>, has: { status: { nodeInfo: { kubeletVersion: v1.35.4 } } } } }]
+solutions:
+  - |
+    ssh <node>
+    sed -i s/v1.35/v1.36/ /etc/apt/sources.list.d/kubernetes.list
+    apt-get update
+    apt-mark unhold kubeadm kubelet
+    apt-get install -y kubeadm='1.36.2-*'
+    kubeadm upgrade node
+    exit
+    kubectl drain <node> --ignore-daemonsets
+    ssh <node>
+    apt-get install -y kubelet='1.36.2-*'
+    apt-mark hold kubeadm kubelet
+    systemctl daemon-reload && systemctl restart kubelet
+    exit
+    kubectl uncordon <node>
+alsoWrong: { kubeadm upgrade node: "" }
+note:
+  en: On a worker, `kubeadm upgrade node` fetches the kubelet’s configuration from the cluster. It does not install the new kubelet.
+  es: En un worker, `kubeadm upgrade node` trae del clúster la configuración del kubelet. No instala el kubelet nuevo.
