@@ -30,7 +30,7 @@ const sum = (numbers: readonly number[]) => numbers.reduce((all, each) => all + 
 describe('the tasks', () => {
   test('load, and name competences and lessons that exist', () => {
     expect(complaints.map(formatSchemaError)).toEqual([]);
-    expect(tasks.length).toBeGreaterThanOrEqual(60);
+    expect(tasks.length).toBeGreaterThanOrEqual(90);
     const ids = lessons.map(({ id }) => id);
     expect(tasks.flatMap(({ study }) => study).filter((id) => !ids.includes(id))).toEqual([]);
     expect(tasks.filter(({ id }) => ids.includes(id))).toEqual([]);
@@ -142,6 +142,7 @@ title: { en: a, es: a }
 certs: [CKA/rbac]
 weight: 2
 study: [first-look]
+skills: [configmaps]
 goals:
   map: { en: a, es: a, check: { succeeds: kubectl get configmap a } }
   names: { en: b, es: b, check: { answer: { names: [a, b] } } }
