@@ -9,7 +9,6 @@ import { CATALOGUE_ASSET, loadCatalogue } from '../src/lessons/incidents/catalog
 import { healthyWorld } from '../src/lessons/incidents/system-world.ts';
 import type { Lesson } from '../src/lessons/lesson.ts';
 import { formatSchemaError, loadLessons } from '../src/lessons/load.ts';
-import { readPlacement } from '../src/lessons/placement.ts';
 import { EXERCISES_ASSET, exerciseFiles } from '../src/lessons/skills/exercise-yaml.ts';
 import { SKILLS_ASSET } from '../src/lessons/skills/load-skills.ts';
 import { readSkills } from '../src/lessons/skills/read-skills.ts';
@@ -64,7 +63,6 @@ function libraryAt(root: string) {
 function lessonData(root: string): Data {
   const folder = join(root, 'lessons-content');
   const complaints = [...libraryAt(root).complaints];
-  const placement = readPlacement(nodeFiles, join(folder, 'placement'), complaints);
   const catalogue = loadCatalogue({ ...nodeFiles, lessonSources: folder }, [], []);
   const skills = readSkills({ ...nodeFiles, lessonSources: folder }, libraryAt(root).lessons, complaints);
   if (complaints.length > 0) throw new InputError(complaints.map(formatSchemaError).join('\n'), 1);
@@ -74,7 +72,6 @@ function lessonData(root: string): Data {
     [CATALOGUE_ASSET]: JSON.stringify(catalogue),
     [SKILLS_ASSET]: JSON.stringify(skills),
     [EXERCISES_ASSET]: JSON.stringify(exerciseFiles({ ...nodeFiles, lessonSources: folder })),
-    'placement.json': JSON.stringify(placement),
   };
 }
 

@@ -73,9 +73,20 @@ function* incidentDraws(files: Files, cause: string, first: number): Draws {
       const { incident, world } = await proveDraft(draft, plan, files);
       const begin = (options: ShellOptions) => {
         const prepared = enter(world.fork(), { ...options, replacements: without(TIME_TRAVEL) });
-        return createIncidentRun(incident, prepared, async () => world.fork());
+        return withoutCommandHints(createIncidentRun(incident, prepared, async () => world.fork()));
       };
       return { lesson: lessonOfIncident(incident), begin };
     };
   }
+}
+
+/** After the hint that names the object, those of an incident give whole commands. An exercise leaves them to its solution. */
+function withoutCommandHints(run: LessonPlay): LessonPlay {
+  const isOver = () => run.state.hints.some((key) => key.endsWith(' object'));
+  const own: Partial<LessonPlay> = {
+    hintInMs: () => (isOver() ? Number.POSITIVE_INFINITY : run.hintInMs()),
+    hint: () => !isOver() && run.hint(),
+  };
+  // The run has getters, which spreading would freeze.
+  return Object.assign(Object.create(run), own);
 }

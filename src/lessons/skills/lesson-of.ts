@@ -1,5 +1,7 @@
 /** An exercise as a lesson, so that it runs in the lesson's engine and on its screen. No step before the answer shows a command. */
+import { randomStream } from '../../sim/kernel/random.ts';
 import type { Lesson, LessonLanguage, LessonText, Step } from '../lesson.ts';
+import { shuffle } from '../shuffle.ts';
 import type { Exercise } from './exercise-yaml.ts';
 import type { Skill } from './skill.ts';
 
@@ -17,7 +19,7 @@ export function lessonOfExercise(exercise: Exercise, skill: Pick<Skill, 'title'>
     ...{ prerequisites: [head.lesson], concepts: [], certs: [], sources: [], teaches: none, needs: none },
     ...{ goals, world, picture, changeLog: [], forbid: [], weak: [], decoys: [] },
     ...(namespace !== '' && { namespace }),
-    solutions: solutions.slice(0, 1).map((script) => script.trimEnd().split('\n')),
+    solutions: solutions.slice(0, 1).map(commandsOf),
     steps: [...stepsOf(exercise, answer), { ...step, id: 'debrief' }],
     hints: hints.map((_, index) => ({ when: [], say: String(index), unasked: false })),
     presenter: { notes: false, checkpoints: [] },
@@ -25,9 +27,15 @@ export function lessonOfExercise(exercise: Exercise, skill: Pick<Skill, 'title'>
   };
 }
 
-function stepsOf({ task, prediction }: Exercise, answer: string): Step[] {
+/** A here-document or a continued line stays one command, so that Enter offers it whole. */
+function commandsOf(script: string): string[] {
+  return script.match(/^.*<<-? *['"]?(\w+)[\s\S]*?^\s*\1$|^(?:.*\\\n)*.+$/gm) ?? [];
+}
+
+function stepsOf({ prediction, seed, task }: Exercise, answer: string): Step[] {
   if (!prediction) return [{ ...step, id: 'task', goals: Object.keys(task.goals) }];
-  const options = Object.keys(prediction.options);
+  // The cluster's seed is the same at each play, so it cannot vary the order.
+  const options = shuffle(Object.keys(prediction.options), randomStream(seed, task.id));
   const shownBy = [prediction.options[answer]?.shows ?? ''];
   return [
     { ...step, id: 'task', ask: { options, answer, observeAt: 'try', shownBy, evidence: [], also: [] } },

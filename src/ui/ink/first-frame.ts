@@ -7,6 +7,7 @@ import type { Files } from '../../platform/files.ts';
 import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
+import { emptyOverview } from '../tutor/practice/empty-overview.ts';
 import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
@@ -47,6 +48,7 @@ function firstScene({ files, directory, theme, language }: FirstFrame, width: nu
     overlay: undefined,
     window: undefined,
     isLoading: false,
+    overview: () => emptyOverview,
     cluster: staticCluster(() => view),
     lessons: [],
     allLessons: lessons,

@@ -2,7 +2,7 @@
 
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
 import { homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
-import { successOf } from '../tutor/lessons/to-do.ts';
+import { positionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
 import type { TutorScene } from '../tutor/scene.ts';
@@ -112,11 +112,12 @@ function choiceLines(scene: TutorScene): string[] {
   return lines.map((line, index) => `${index + 1}. ${line}`);
 }
 
-function stepLines(lesson: LessonView, { text: { glossary, lesson: words } }: TutorScene): string[] {
-  const { newTerms = [], question, stepCount, stepIndex, subject, text, title } = lesson;
-  const step = words.step(stepIndex + 1, stepCount);
+function stepLines(lesson: LessonView, scene: TutorScene): string[] {
+  const { glossary } = scene.text;
+  const { newTerms = [], question, stepIndex, subject, text, title } = lesson;
+  const heading = [title, positionOf(scene)?.label].filter(Boolean).join(', ');
   return [
-    stepIndex > 0 || subject === '' ? `${title}, ${step}.` : `${title}, ${step}. ${sentence(subject)}`,
+    stepIndex > 0 || subject === '' ? `${heading}.` : `${heading}. ${sentence(subject)}`,
     ...spoken(question ? splitQuestion(text)[0] : text),
     ...newTerms.map((term) => `${glossary.nameOf(term)}: ${glossary.explanations[term]}`),
   ];

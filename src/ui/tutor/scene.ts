@@ -1,6 +1,7 @@
 /** Everything that a view of the tutor may read: the machine's snapshot, and the cluster and the shell at that moment. */
 import type { ExamRun } from './exam/exam-state.ts';
 import type { ActiveStates } from './machine.ts';
+import type { SkillsOverview } from './practice/overview.ts';
 import type { SavedMoment } from './saving/sandbox-files.ts';
 import type { TerminalState } from './shell/shell-pane.ts';
 import type { Overlay, TutorState } from './state.ts';
@@ -15,6 +16,8 @@ export interface TutorScene extends ActiveStates {
   readonly lessons: readonly LessonSummary[];
   /** All lessons, unfiltered, in the order of the tracks. */
   readonly allLessons: readonly LessonSummary[];
+  /** The learner's skills and today's exercises. */
+  overview(): SkillsOverview;
   /** The open lesson, and the one that follows it. */
   readonly lesson: LessonView | undefined;
   readonly following?: Pick<LessonSummary, 'id' | 'title'> | undefined;

@@ -19,6 +19,8 @@ import { arrange, lessonAfter } from './lessons/lesson-order.ts';
 import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
 import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
+import { isSeries } from './practice/ids.ts';
+import type { SkillsOverview } from './practice/overview.ts';
 import type { Presenter } from './present/presenter.ts';
 import { type LastCluster, openLastCluster } from './saving/last-cluster.ts';
 import { hasLastMoment, lastMoment, sandboxDirectory, savedMoments } from './saving/sandbox-files.ts';
@@ -29,7 +31,7 @@ import type { ShellPane } from './shell/shell-pane.ts';
 import { createState, type Positions, type Settings, type TutorState } from './state.ts';
 import type { Text } from './text/en.ts';
 import { type Language, textFor } from './text/language.ts';
-import type { ClusterProvider, LessonRun, LessonSummary, ShellSession } from './view.ts';
+import type { ClusterProvider, LessonRun, LessonSummary, LessonView, ShellSession } from './view.ts';
 import { nameOf } from './words.ts';
 
 export interface Session {
@@ -48,6 +50,7 @@ export interface Session {
   /** Set while presenting. */
   presenter: Presenter | undefined;
   text(): Text;
+  overview(): SkillsOverview;
   scene(snapshot?: TutorSnapshot): TutorScene;
   /** Sends an event to the machine, carries out the effects that it emits, and reports their result. */
   send(event: TutorEvent): void;
@@ -61,10 +64,8 @@ export interface Session {
   say(sentence: string): void;
   /** Sends `lesson.change` if the lesson or its pages have changed, as they do while the cluster runs. @returns whether it did */
   refresh(): boolean;
-  /** Opens a lesson, or the sandbox without an id. */
+  /** Opens a lesson, an incident or a series of exercises; without an id, the sandbox. */
   begin(id: string | undefined): void;
-  /** Opens the placement test. */
-  beginPlacement(): void;
   /** Opens a sandbox with this world. @param isOld  true for a saved world, which starts paused */
   openSandbox(world: World, isOld: boolean, lost?: readonly string[]): void;
   /** Saves the sandbox for the next start. */
@@ -135,7 +136,8 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     const where = activeStatesOf(snapshot);
     const { lesson } = state;
     const lessons = lessonsIn(state.language);
-    const after = (id: string) => {
+    const after = ({ id, practice }: LessonView) => {
+      if (practice) return practice.following;
       const plan = planOfId(id);
       if (plan) return { id: incidentId(planAfter(plan)), title: text.incident.next };
       return lessonAfter(lessons, id, state.arrangement, text);
@@ -147,8 +149,9 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       cluster: session.cluster,
       lessons: where.screen === 'welcome' || where.screen === 'list' ? shownLessons(state) : [],
       allLessons: lessons,
+      overview: session.overview,
       lesson,
-      following: lesson?.isFinished ? after(lesson.id) : undefined,
+      following: lesson?.isFinished ? after(lesson) : undefined,
       terminal: session.shell?.terminal,
       exam: exam.run,
       progressPath: options.platform.download ? text.help.browser : options.progressPath,
@@ -180,7 +183,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     session.shell?.interrupt();
     open = workspace;
     const { run } = workspace;
-    // The placement test cannot be presented.
+    // An exercise cannot be presented.
     const screen = !run ? 'sandbox' : options.talk?.lessonOf(run.id) ? 'talk' : 'lesson';
     session.send({ type: 'workspace.open', screen });
   };
@@ -204,6 +207,11 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
     );
     const { save } = session.text();
     if (aside) session.say(`${save.lastCluster} ${save.keptAside(aside)}`);
+  };
+  const practise = (id: string) => {
+    const request = { isContinued: open?.run?.id === id, language: session.state.language, cluster: home };
+    const opening = options.lessons.practise?.(id, request).then((run) => run && enterLesson(run));
+    if (opening) void session.load(opening, session.text().practice.preparing);
   };
   const fail = (error: unknown) => (error instanceof InputError ? session.say(error.message) : options.onBug(error));
 
@@ -232,6 +240,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
       return lastCluster;
     },
     text: () => textFor(session.state.language),
+    overview: () => options.lessons.overview(),
     scene(snapshot = actor.getSnapshot()) {
       const scene = scenes.get(snapshot) ?? sceneOf(snapshot);
       scenes.set(snapshot, scene);
@@ -281,16 +290,13 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
         enterSandbox();
         if (isFirstVisit && hasLastMoment(files, directory)) session.say(session.text().sandbox.lastKept);
       } else if (kept?.run?.id === id && !kept.run.isFinished && !kept.run.isContinuedElsewhere?.()) enter(kept);
+      else if (isSeries(id) && !session.scene().allLessons.some((lesson) => lesson.id === id)) practise(id);
       else {
         const onShare = (share: number) =>
           session.send({ type: 'loading.progress', sticky: session.text().lesson.comingBack(Math.floor(100 * share)) });
         const opening = options.lessons.start(id, onShare).then((run) => run && enterLesson(run));
         void session.load(opening, planOfId(id) && session.text().incident.preparing);
       }
-    },
-    beginPlacement() {
-      if (!session.scene().isLoading)
-        void session.load(options.lessons.placement(home()).then((run) => run && enterLesson(run)));
     },
     openSandbox(world, isOld, lost = []) {
       homeCluster = options.openCluster(world, isOld, lost);

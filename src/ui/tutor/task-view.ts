@@ -31,8 +31,6 @@ export interface QuestionView {
   readonly isOpen: boolean;
   /** For a hypothesis, the output line that supports the answer, empty if there is none yet. Undefined for a prediction. */
   readonly seen: string | undefined;
-  /** A question of the placement test, unrelated to the cluster. */
-  readonly isTest?: boolean;
 }
 
 /** Whether an answer at an earlier step was right. */

@@ -4,6 +4,7 @@
  */
 
 import type { Cure } from '../../lessons/cure.ts';
+import type { Attempt } from '../../lessons/skills/attempt.ts';
 import type { SaveProblem } from '../../platform/save-problem.ts';
 import type { KeyFolder } from '../../shell/laptop/sessions/exact-state.ts';
 import type { TraceRow } from '../../sim/cluster/observe/trace.ts';
@@ -11,6 +12,8 @@ import type { Crash } from '../../sim/cluster/world.ts';
 import type { ClusterView, ProcessView, XRayView } from './cluster/parts-view.ts';
 import type { TrafficView } from './cluster/traffic-view.ts';
 import type { Picture } from './pictures/picture.ts';
+import type { SkillsOverview } from './practice/overview.ts';
+import type { PracticeView } from './practice/practice-view.ts';
 import type { KeptAside } from './saving/unopened-session.ts';
 import type { Slowly } from './slowly/player.ts';
 import type { GoalView, QuestionView, VerdictView } from './task-view.ts';
@@ -110,7 +113,7 @@ export interface StepView {
 
 /** An open lesson at its current step. */
 export interface LessonView extends StepView {
-  /** Markdown; absent in the placement test. */
+  /** Markdown; absent on the pages around exercises. */
   readonly summary?: string;
   readonly subject: string;
   /** One sentence to remember, Markdown; may be empty. */
@@ -124,10 +127,12 @@ export interface LessonView extends StepView {
   readonly taskStep: number;
   /** Set if the lesson was solved before it asked for that: the step to go on with. */
   readonly stepAfterRepair: number | undefined;
-  /** False in the placement test, whose questions are not about a cluster. */
+  /** False on the pages around exercises, which are not about a cluster. */
   readonly hasPicture: boolean;
   /** Of a solved incident: one line to share. */
   readonly result?: string | undefined;
+  /** Set in practice and in the placement. */
+  readonly practice?: PracticeView;
 }
 
 /** The laptop's shell. Output arrives in pieces, and simulated time passes while a command runs. */
@@ -327,8 +332,24 @@ export interface LessonProvider {
   keep(): void;
   /** @returns the names of the clusters saved in the sandbox since the last call, because another tutor had continued their lesson */
   takeCopies?(): readonly string[];
-  /** Starts the placement test, which finds out which lessons may be skipped; `cluster` is shown beside it. */
-  placement(cluster: ClusterProvider): Promise<LessonRun | undefined>;
+  /** @returns the same object until the progress or the day changes */
+  overview(): SkillsOverview;
+  /** Saves results that rate the learner's skills. */
+  record(attempts: readonly Attempt[]): void;
+  /**
+   * @param id  of a series of exercises; see `practice/ids.ts`
+   * @returns   its next exercise or page
+   * @throws    InputError with what to do instead, if there is nothing to practise
+   */
+  practise?(id: string, request: SeriesRequest): Promise<LessonRun | undefined>;
+}
+
+export interface SeriesRequest {
+  /** The learner comes from an exercise or page of this series. Otherwise it is planned anew. */
+  readonly isContinued: boolean;
+  readonly language: Language;
+  /** @returns a cluster for the prompt below a page that comes before any exercise */
+  cluster(): ClusterProvider;
 }
 
 /** What to do at a step when the lesson plays automatically. */
@@ -367,6 +388,8 @@ export interface LessonRun {
   back(): void;
   answer(optionId: string): void;
   hint(): void;
+  /** Of an exercise: goes to its end, which proves nothing unless it has a result. */
+  skip?(): void;
   /** Call when `why` has revealed the cause; the lesson then does not count as solved without help. */
   nameCause(cause: string): void;
   /** Shows a solution; the lesson then does not count as solved without help. */

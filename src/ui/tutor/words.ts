@@ -22,6 +22,8 @@ export const words = [
   { command: 'solution', en: 'solution', es: 'solución', screens: lesson },
   { command: 'goal', en: 'goal', es: 'objetivo', screens: lesson },
   { command: 'more', en: 'more', es: 'más', screens: lesson },
+  { command: 'skip', en: 'skip', es: 'saltar', screens: lesson },
+  { command: 'study', en: 'study', es: 'estudiar', screens: lesson },
   { command: 'undo', en: 'undo', es: 'deshacer', screens: ['lesson', 'sandbox'] },
   { command: 'slowly', en: 'slowly', es: 'despacio', screens: cluster },
   { command: 'map', en: 'map', es: 'mapa', screens: cluster },

@@ -4,8 +4,10 @@
  */
 const fields = [
   'lesson',
-  /** `lessons`, `sandbox`, `exam`, `placement` or `notes`. */
+  /** `lessons`, `sandbox`, `exam`, `notes`, or one of `shortViews`. */
   'view',
+  /** The skill to practise. */
+  'practice',
   /** A path through the lessons, such as `CKA`. */
   'path',
   /** The seed of an incident, `today` or `new`; its level and area. */
@@ -24,6 +26,9 @@ const fields = [
   'moment',
 ] as const;
 
+/** The fragment names these alone, as in `#skills`. */
+const shortViews = ['practice', 'placement', 'skills'];
+
 export type Link = { readonly [Field in (typeof fields)[number]]?: string | undefined };
 
 /** @param address  relative to the site's root, without a query. Some hosts drop `.html` */
@@ -31,9 +36,11 @@ export function parseLink(address: string): Link {
   const [path = '', hash = ''] = address.split('#');
   const [, lang, list, lesson] = /^(en|es)\/(?:(lessons)|learn\/([^/.]+))?/.exec(path) ?? [];
   const values = new URLSearchParams(hash);
-  const named: Link = Object.fromEntries(
-    fields.flatMap((field) => (values.get(field) ? [[field, values.get(field)]] : [])),
-  );
+  const view = shortViews.find((name) => values.has(name));
+  const named: Link = {
+    ...(view && { view }),
+    ...Object.fromEntries(fields.flatMap((field) => (values.get(field) ? [[field, values.get(field)]] : []))),
+  };
   return { lang, ...(isFirstPage(named) && { lesson, view: list }), ...named };
 }
 
@@ -45,8 +52,10 @@ export function isFirstPage({ incident, lesson, moment, present, saved, view }: 
 /** @returns the link as a fragment; empty for an empty link */
 export function formatLink(link: Link): string {
   const values = new URLSearchParams();
-  for (const field of fields) if (link[field]) values.set(field, link[field]);
-  return String(values) === '' ? '' : `#${values}`;
+  const short = shortViews.find((name) => name === link.view);
+  for (const field of fields) if (link[field] && !(short && field === 'view')) values.set(field, link[field]);
+  const parts = [...(short && !values.has(short) ? [short] : []), ...(String(values) === '' ? [] : [String(values)])];
+  return parts.length === 0 ? '' : `#${parts.join('&')}`;
 }
 
 /** @returns the address relative to the site's root: the nearest static page, and the rest as its fragment */

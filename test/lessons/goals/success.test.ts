@@ -1,5 +1,4 @@
 import { readFileSync } from 'node:fs';
-import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { cureProblem, sentenceToKeep, showCure } from '../../../src/lessons/cure.ts';
 import { LANGUAGES, type Lesson } from '../../../src/lessons/lesson.ts';
@@ -28,8 +27,7 @@ describe.each(LANGUAGES)('the built-in lessons in %s', (language) => {
   });
 
   it('name no function key, Esc or Alt', () => {
-    const placement = fileURLToPath(new URL('../../../lessons-content/placement', import.meta.url));
-    const folders = [placement, ...lessons.map(({ folder }) => folder)];
+    const folders = lessons.map(({ folder }) => folder);
     expect(folders.filter((folder) => /(?<!\p{L})(F\d\d?|Esc|Alt)(?![\p{L}\d])/u.test(markdownIn(folder)))).toEqual([]);
   });
 });

@@ -1,10 +1,7 @@
 /** The right answer cannot be told by its place. */
-import { fileURLToPath } from 'node:url';
 import { expect, test } from 'vitest';
 import { handoutPage } from '../../../src/host/cli/commands/handout.ts';
-import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { optionOrder } from '../../../src/lessons/option-order.ts';
-import { readPlacement } from '../../../src/lessons/placement.ts';
 import { lessons } from '../all-lessons.ts';
 
 /** The share of the answers at each of three places. */
@@ -18,14 +15,6 @@ test("with the lessons' own seeds, the right answer stands about equally often a
     ),
   );
   for (const share of shares(places)) expect(Math.abs(share - 1 / 3)).toBeLessThan(0.07);
-});
-
-test('no place has more than half of the answers of the placement test', () => {
-  const folder = fileURLToPath(new URL('../../../lessons-content/placement', import.meta.url));
-  const places = readPlacement(nodeFiles, folder).questions.map((ask) =>
-    optionOrder({ id: 'placement' }, { id: ask.id, ask }, 1).indexOf(ask.answer),
-  );
-  expect(Math.max(...shares(places))).toBeLessThanOrEqual(0.5);
 });
 
 test('the order depends on the seed', () => {

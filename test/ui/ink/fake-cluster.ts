@@ -10,6 +10,7 @@ import { staticCluster } from '../../../src/ui/tutor/cluster/static-cluster.ts';
 import type { TrafficView } from '../../../src/ui/tutor/cluster/traffic-view.ts';
 import type { Health } from '../../../src/ui/tutor/health.ts';
 import { arrange } from '../../../src/ui/tutor/lessons/lesson-order.ts';
+import { emptyOverview } from '../../../src/ui/tutor/practice/empty-overview.ts';
 import { createEditor } from '../../../src/ui/tutor/shell/line-editor.ts';
 import { createScrollback, print } from '../../../src/ui/tutor/shell/scrollback.ts';
 import { createState, type TutorState } from '../../../src/ui/tutor/state.ts';
@@ -422,7 +423,8 @@ export function fakeLessonProvider(): LessonProvider {
   return {
     list: () => fakeLessons,
     keep: () => {},
-    placement: async () => fakeRun(),
+    overview: () => emptyOverview,
+    record: () => {},
     start: async (id) => (fakeLessons.some((lesson) => lesson.id === id) ? fakeRun() : undefined),
   };
 }
@@ -507,6 +509,7 @@ export function fakeScene(changes: Partial<TutorState> = {}, scene: Partial<Scen
     cluster: fakeProvider(),
     lessons: arrange(fakeLessons, 'start', textFor(state.language)),
     allLessons: fakeLessons,
+    overview: () => emptyOverview,
     lesson: state.lesson,
     terminal: { scrollback, editor, prompt: 'laptop:~$ ', isBusy: false },
     progressPath: '/home/you/.local/state/k8s-descompuesto',

@@ -31,6 +31,8 @@ const outcomes: Record<WordCommand, Check> = {
   solution: shows(/does not count as unaided/),
   goal: shows(/Goals:\n.*The client pod reaches/),
   more: calls('showMore'),
+  skip: calls('next'),
+  study: shows(/opens the lesson of an exercise/),
   undo: shows(/nothing yet that could be undone/),
   slowly: shows(/nothing to play yet/),
   map: isAt({ overlay: 'map' }),

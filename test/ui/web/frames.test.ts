@@ -24,6 +24,10 @@ test.each([
   ['es/learn/first-look.html#moment=k8sd5.a', 'es/index.html#moment=k8sd5.a'],
   ['index.html#saved=mine', 'en/index.html#saved=mine'],
   ['en/lessons.html#path=CKA', 'en/lessons.html#path=CKA'],
+  ['#practice', 'en/index.html#practice'],
+  ['#practice=services&lang=es', 'es/index.html#practice=services'],
+  ['#skills', 'en/index.html#skills'],
+  ['#view=placement', 'en/index.html#placement'],
   ['#lesson=../../x', 'en/learn/..%2F..%2Fx.html'],
 ])('%s is at %s', (link, address) => {
   expect(addressOf(parseLink(link))).toBe(address);

@@ -6,6 +6,7 @@ import { mountApp } from '../../../ui/ink/mount.tsx';
 import { createTheme } from '../../../ui/ink/theme.ts';
 import { createTutor, type Tutor } from '../../../ui/ink/tutor.ts';
 import { createWorldProvider } from '../../../ui/tutor/cluster/provider.ts';
+import { emptyOverview } from '../../../ui/tutor/practice/empty-overview.ts';
 import type { ClusterProvider } from '../../../ui/tutor/view.ts';
 import { createNodePlatform } from '../../nodejs/platform.ts';
 
@@ -18,7 +19,8 @@ export function fail(error: unknown): never {
 
 /** The map at 120×40, not yet connected to a terminal. */
 export function openMap(cluster: ClusterProvider): Tutor {
-  const lessons = { list: () => [], keep: () => {}, start: async () => undefined, placement: async () => undefined };
+  const overview = () => emptyOverview;
+  const lessons = { list: () => [], keep: () => {}, start: async () => undefined, overview, record: () => {} };
   const app = createTutor(
     {
       platform: createNodePlatform({}),

@@ -1,6 +1,7 @@
 /** The last row of every screen: an open filter, a message, or the most useful words or keys, always in the same order. */
 import { filterTarget } from '../../tutor/find.ts';
 import { cells, toWidth } from '../../tutor/line.ts';
+import type { PracticeView } from '../../tutor/practice/practice-view.ts';
 import { nameOf, type WordCommand } from '../../tutor/words.ts';
 import { footerBindings, type KeyContext } from '../input/keymap.ts';
 import { type Click, joined, type Row, rowsFrom } from '../rows.ts';
@@ -64,8 +65,14 @@ function keysRow(start: string, place: KeyContext, { state, text, theme }: Scene
   return filled(filled({ text: start }, others, state.width - cells(help.text)), [help], state.width);
 }
 
+function practiceWords({ canSkip, explainedBy }: PracticeView): readonly WordCommand[] {
+  if (canSkip) return ['hint', 'solution', 'skip', 'undo', 'help', 'quit'];
+  return [...(explainedBy ? (['study'] as const) : []), 'lessons', 'help', 'quit'];
+}
+
 function wordsRow({ lesson, screen, state, text, theme }: Scene): Row {
-  const commands = [...(footerWords[screen] ?? []), ...(lesson?.hasMore ? (['more'] as const) : [])];
+  const usual = lesson?.practice ? practiceWords(lesson.practice) : (footerWords[screen] ?? []);
+  const commands = [...usual, ...(lesson?.hasMore ? (['more'] as const) : [])];
   const words = commands.map((command) => {
     const how = nameOf(command, state.language);
     return button(how, { kind: 'command', command, how });

@@ -1,7 +1,7 @@
 /** The first row of the work screen. It has a clock only where time does not run as usual. */
 
+import { positionOf } from '../../tutor/lessons/to-do.ts';
 import { ends, neutralise } from '../../tutor/line.ts';
-import type { LessonView } from '../../tutor/view.ts';
 import { composeClock } from '../parts/clock.ts';
 import { examClock } from '../parts/exam.ts';
 import type { Row } from '../rows.ts';
@@ -10,11 +10,11 @@ import type { Scene } from '../scene.ts';
 const phoneWidth = 60;
 
 export function workHeader(scene: Scene): Row {
-  const { lesson, screen, state, text, theme } = scene;
+  const { screen, state, theme } = scene;
   const { title, subject, clock } = headingOfWork(scene);
-  const stepOf = ({ stepCount, stepIndex }: LessonView) =>
-    state.width < phoneWidth ? `${stepIndex + 1}/${stepCount}` : text.lesson.step(stepIndex + 1, stepCount);
-  const right = [clock, lesson && screen !== 'exam' ? theme.paint('dim', stepOf(lesson)) : ''];
+  const position = screen === 'exam' ? undefined : positionOf(scene);
+  const label = position && (state.width < phoneWidth ? `${position.index + 1}/${position.count}` : position.label);
+  const right = [clock, label ? theme.paint('dim', label) : ''];
   return {
     text: ends(
       ` ${theme.paint('heading', neutralise(title))}${subject === '' ? '' : theme.paint('dim', ` · ${neutralise(subject)}`)}`,
@@ -42,5 +42,5 @@ export function headingOfWork(scene: Scene): Readonly<Record<'clock' | 'subject'
     return { title: text.home.sandbox, subject: cluster.cluster().name, clock: composeClock(clock, theme, text) };
   const isUsual = screen === 'talk' ? clock.isPaused || clock.speed === 1 : !clock.isPaused && clock.speed === 1;
   const pace = theme.paint('warn', clock.isPaused ? `■ ${text.clock.paused}` : text.clock.speed(clock.speed));
-  return { title: lesson.title, subject: lesson.subject, clock: isUsual ? '' : pace };
+  return { title: lesson.title, subject: lesson.subject, clock: isUsual || !lesson.hasPicture ? '' : pace };
 }

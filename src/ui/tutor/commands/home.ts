@@ -3,6 +3,7 @@ import { openWindow } from '../decisions/views.ts';
 import { withFilter } from '../find.ts';
 import { homeChoices } from '../lessons/home-choices.ts';
 import { type Arrangement, arrange, isOpen, nextCertificate } from '../lessons/lesson-order.ts';
+import { PLACEMENT } from '../practice/ids.ts';
 import type { Session } from '../session.ts';
 import { shownAs } from '../words.ts';
 
@@ -57,7 +58,7 @@ export function homeCommands(session: Session) {
       const certificate = nextCertificate(session.state.arrangement);
       show(certificate, session.text().learning.noLessonsFor(certificate));
     },
-    placement: () => session.beginPlacement(),
+    placement: () => session.begin(PLACEMENT),
     sandbox: () => session.begin(undefined),
     lessons: () => session.leave(),
     /** The word and Ctrl-Q quit at once, unless that ends a talk or an exam; a key that may be a slip asks first. */

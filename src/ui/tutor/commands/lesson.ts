@@ -10,6 +10,10 @@ import type { DifferenceView, UndoneCommand } from '../view.ts';
 const longestQuote = 60;
 
 export function lessonCommands(session: Session) {
+  const sayIfUnsaved = () => {
+    const problem = session.run?.saveProblem;
+    if (problem) session.say(session.text().save.problem(problem));
+  };
   const goTo = (step: number | undefined) => {
     const { run } = session;
     const { stepIndex = 0 } = session.state.lesson ?? {};
@@ -17,7 +21,7 @@ export function lessonCommands(session: Session) {
     run.cluster.slowly?.stop();
     for (let index = stepIndex; index < step; index++) run.next();
     for (let index = stepIndex; index > step; index--) run.back();
-    if (run.saveProblem) session.say(session.text().save.problem(run.saveProblem));
+    sayIfUnsaved();
   };
   const stepBy = (steps: 1 | -1) => goTo((session.state.lesson?.stepIndex ?? 0) + steps);
   const tell = (markdown: string) => session.shell?.tell({ tone: 'info', markdown });
@@ -32,6 +36,12 @@ export function lessonCommands(session: Session) {
       const { following } = session.scene();
       if (following) session.begin(following.id);
       else session.leave();
+    },
+    openLesson: (_how: string, id: string) => session.begin(id),
+    skipExercise() {
+      session.shell?.interrupt();
+      session.run?.skip?.();
+      sayIfUnsaved();
     },
     restartLesson: () => session.restart(),
     takeCommand() {

@@ -20,7 +20,9 @@ export type LessonCommand =
   | 'more'
   | 'next'
   | 'restart'
+  | 'skip'
   | 'solution'
+  | 'study'
   | 'takeCommand';
 
 export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
@@ -43,14 +45,19 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
     if (canHint) return [effect('showHint')];
     return [say(now, !needsHelp ? noHintNeeded : hintInSeconds === undefined ? noHint : hintPause(hintInSeconds))];
   }),
-  solution: inLesson(({ isSolved, kind, needsHelp = !isSolved, solution }, now) => {
+  solution: inLesson(({ allGoals, isSolved, kind, needsHelp = !isSolved, practice, solution }, now) => {
     const { learning, lesson } = now.text;
+    if (practice?.place && allGoals.length === 0 && !needsHelp) return [say(now, now.text.practice.settled)];
     if (solution.length > 0) return [effect('printSolution')];
     if (!needsHelp && kind !== 'do') return [say(now, isSolved ? learning.otherWay : lesson.noGoal)];
     return !needsHelp || now.isConfirmed
       ? [effect('showSolution')]
       : ask('solution', learning.ask.solution(now.how), now);
   }),
+  skip: inLesson((lesson, now) => (lesson.practice?.canSkip ? [effect('skipExercise')] : next(lesson, now, 'skip'))),
+  study: inLesson(({ practice }, now) => [
+    practice?.explainedBy ? effect('openLesson', practice.explainedBy) : say(now, now.text.practice.nothingToStudy),
+  ]),
   goal: inLesson(() => [effect('printGoals')]),
   more: inLesson(({ hasMore }, now) =>
     hasMore ? [turnPage(0), effect('showMore')] : [say(now, now.text.lesson.noMore)],
@@ -60,12 +67,12 @@ export const lessonDecisions: Readonly<Record<LessonCommand, Decision>> = {
   ),
 };
 
-function next(lesson: LessonView, now: Situation): Outcome[] {
+function next(lesson: LessonView, now: Situation, command: CommandId = 'next'): Outcome[] {
   if (!isLastPage(now.state)) return [turnPage(now.state.reading.page + 1)];
   if (lesson.isFinished) return [effect('nextLesson')];
   if (lesson.kind === 'debrief') return [say(now, now.text.lesson.lastStep)];
   const question = skipQuestion(lesson, now);
-  return question === '' || now.isConfirmed ? [effect('nextStep')] : ask('next', question, now);
+  return question === '' || now.isConfirmed ? [effect('nextStep')] : ask(command, question, now);
 }
 
 function back({ showsMore, stepIndex }: LessonView, now: Situation): Outcome[] {

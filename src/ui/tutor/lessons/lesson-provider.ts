@@ -4,6 +4,10 @@ import { freshSeed, incidentId, planOfId } from '../../../lessons/incidents/plan
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
 import type { LessonPlay } from '../../../lessons/run.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
+import { type Attempt, withAttempts } from '../../../lessons/skills/attempt.ts';
+import { loadSkills } from '../../../lessons/skills/load-skills.ts';
+import { dayOf } from '../../../lessons/skills/memory.ts';
+import type { Skill } from '../../../lessons/skills/skill.ts';
 import type { Prepared } from '../../../lessons/start/prepare.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import type { Files } from '../../../platform/files.ts';
@@ -12,6 +16,10 @@ import { nextTurn } from '../../../platform/next-turn.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
 import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Attach } from '../cluster/provider.ts';
+import { createMemo } from '../memo.ts';
+import { isSeries } from '../practice/ids.ts';
+import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
+import type { Practice, PracticeOptions } from '../practice/practice.ts';
 import { joinProgress } from '../saving/portable-progress.ts';
 import { type LessonProgress, loadProgress, type Progress, saveProgress } from '../saving/progress-file.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
@@ -20,7 +28,7 @@ import { nextIncident } from './incident-choice.ts';
 import type { Incidents } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
 import type { Watch } from './lesson-reload.ts';
-import { type OpenLesson, openLesson } from './open-lesson.ts';
+import { type OpenLesson, type OpenLessonOptions, openLesson } from './open-lesson.ts';
 
 export interface LessonProviderOptions {
   readonly files: Files;
@@ -39,6 +47,8 @@ export interface LessonProviderOptions {
   readonly begin: (lesson: Lesson, seed: number, left?: OpenedLesson) => Promise<LessonPlay>;
   /** Loads the code of incidents. */
   readonly incidents?: () => Promise<Incidents>;
+  /** Loads the code of exercises. */
+  readonly practice?: (options: Omit<PracticeOptions, 'shellOptions'>) => Promise<Practice>;
   /** Gives real clients access to the cluster; absent in a browser. */
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
@@ -47,6 +57,9 @@ export interface LessonProviderOptions {
   /** Current real time in RFC 3339, to schedule reviews. */
   readonly now: () => string;
 }
+
+/** What differs between a lesson, an incident and an exercise. */
+type OwnOptions = Partial<Pick<OpenLessonOptions, 'begin' | 'exercise' | 'onShare' | 'watch'>>;
 
 /** Handles keys typed while the cluster booted before the lesson opens, because they were meant for the previous screen. */
 const keysRead = () => new Promise<void>((resolve) => setTimeout(resolve, 0)).then(nextTurn);
@@ -71,33 +84,71 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       : joinProgress(progress, saved);
   };
   /** @returns the problem if saving failed */
-  const save = (id: string, change: Partial<LessonProgress>): SaveProblem | undefined => {
+  const update = (change: (before: Progress) => Progress): SaveProblem | undefined => {
     if (options.keepsProgress === false) return undefined;
     readAgain();
-    const { [id]: before = { step: 0, done: false, unaided: [] }, ...others } = progress.lessons;
-    // The most recent lesson comes last.
-    return write({ ...progress, lessons: { ...others, [id]: { ...before, ...change } } });
+    return write(change(progress));
   };
+  const save = (id: string, change: Partial<LessonProgress>) =>
+    update((all) => {
+      const { [id]: before = { step: 0, done: false, unaided: [] }, ...others } = all.lessons;
+      // The most recent lesson comes last.
+      return { ...all, lessons: { ...others, [id]: { ...before, ...change } } };
+    });
   const isKnown = ({ id }: LessonHead) => progress.lessons[id]?.done === true || progress.placed?.includes(id);
   const firstSeed = freshSeed(Date.parse(options.now()));
   /** A pack may have a lesson with the id of an incident. */
   const incidentPlanOf = (id: string) => (options.lessonOf(id) ? undefined : planOfId(id));
+  const nowMs = () => Date.parse(options.now());
+  let skills: readonly Skill[] | undefined;
+  const lastOverview = createMemo<SkillsOverview>();
+  const overview = () =>
+    lastOverview([progress, dayOf(nowMs())], () => {
+      skills ??= loadSkills(options.files);
+      return overviewOf(progress, skills, nowMs());
+    });
+  const record = (attempts: readonly Attempt[]) => update((before) => withAttempts(before, attempts));
+  const openWith = async (lesson: Lesson, own: OwnOptions): Promise<OpenLesson> => {
+    const { id } = lesson;
+    open = await openLesson(lesson, {
+      ...options,
+      onShare: () => {},
+      knownTerms: new Set(options.heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
+      known() {
+        if (options.keepsProgress !== false) readAgain();
+        return progress.lessons[id];
+      },
+      onCopy: (name) => copies.push(name),
+      save: (change) => save(id, change),
+      record,
+      standings: () => overview().standings,
+      ...own,
+    });
+    const opened = open;
+    // The lesson is shown before the lazy files are loaded, unless its first screen needs one.
+    await withLazyFilesIfNeeded(() => [opened.run.view('en'), opened.run.cluster.cluster()]);
+    await keysRead();
+    return opened;
+  };
+  let practice: Promise<Practice> | undefined;
+  const loadPractice = () => {
+    practice ??= options.practice?.({
+      ...{ files: options.files, heads: options.heads, nowMs, overview, progress: () => progress },
+      open: (lesson, own) => openWith(lesson, { ...own, watch: undefined }),
+      place: (lessons) =>
+        update((before) => ({ ...before, placed: [...new Set([...(before.placed ?? []), ...lessons])] })),
+    });
+    return practice;
+  };
   return {
     nextIncident: (level) => incidentId(nextIncident(progress, level, firstSeed)),
-    async placement(cluster) {
-      const [{ loadPlacement }, { createPlacementRun }] = await Promise.all([
-        import('../../../lessons/placement.ts'),
-        import('./placement-run.ts'),
-      ]);
-      return createPlacementRun({
-        test: loadPlacement(options.files),
-        lessons: options.lessons(),
-        cluster,
-        save(placed) {
-          readAgain();
-          return write({ ...progress, placed });
-        },
-      });
+    overview,
+    record,
+    async practise(id, request) {
+      open?.keep();
+      // Another tutor may have practised meanwhile.
+      readAgain();
+      return (await loadPractice())?.next(id, request);
     },
     list: (language) => listLessons(options.heads, progress, language),
     async start(id, onShare = () => {}) {
@@ -106,29 +157,21 @@ export function createLessonProvider(options: LessonProviderOptions): LessonProv
       const incident = plan && (await (await options.incidents?.())?.open(plan));
       const lesson = incident?.lesson ?? options.lessonOf(id);
       if (!lesson) return undefined;
-      open = await openLesson(lesson, {
-        ...options,
-        ...(incident && { begin: (_lesson, _seed, left) => incident.begin(left), watch: undefined }),
-        onShare,
-        knownTerms: new Set(options.heads.filter(isKnown).flatMap(({ glossaryTerms }) => glossaryTerms)),
-        known() {
-          if (options.keepsProgress !== false) readAgain();
-          return progress.lessons[id];
-        },
-        onCopy: (name) => copies.push(name),
-        save: (change) => save(id, change),
-      });
-      const { run } = open;
-      // The lesson is shown before the lazy files are loaded, unless its first screen needs one.
-      await withLazyFilesIfNeeded(() => [run.view('en'), run.cluster.cluster()]);
-      await keysRead();
-      return run;
+      const own =
+        incident && ({ begin: (_lesson, _seed, left) => incident.begin(left), watch: undefined } satisfies OwnOptions);
+      return (await openWith(lesson, { ...own, onShare })).run;
     },
     prepare(ids) {
       const plan = ids.map(incidentPlanOf).at(-1);
       if (plan)
         options.incidents?.().then(
           (incidents) => incidents.prepare(plan),
+          () => {},
+        );
+      const series = ids.find((id) => isSeries(id) && !options.lessonOf(id));
+      if (series)
+        loadPractice()?.then(
+          (loaded) => loaded.prepare(series),
           () => {},
         );
       const lessons = ids.flatMap((id) => options.lessonOf(id) ?? []);

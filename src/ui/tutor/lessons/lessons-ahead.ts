@@ -1,5 +1,6 @@
 /** Has the lessons that the learner will probably open next prepared in the background. */
 import { incidentId, planAfter, planOfId } from '../../../lessons/incidents/plan.ts';
+import { TODAY } from '../practice/ids.ts';
 import type { TutorScene } from '../scene.ts';
 import type { Session } from '../session.ts';
 import { homeChoices } from './home-choices.ts';
@@ -30,13 +31,19 @@ export function lessonsAhead(
 ): readonly string[] {
   const { allLessons, isLoading, lesson, screen, state } = scene;
   if (isLoading) return [];
-  if (screen === 'welcome') return allLessons.filter(({ isNext }) => isNext).map(({ id }) => id);
+  if (screen === 'welcome') {
+    const next = allLessons.filter(({ isNext }) => isNext).map(({ id }) => id);
+    return scene.overview().today.length > 0 ? [TODAY, ...next] : next;
+  }
   if (screen === 'list') {
     const choice = homeChoices(scene)[state.homeRow];
     if (choice?.kind === 'incident' && incidentOf) return [incidentOf(choice.level)];
     return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
   }
   if (lesson === undefined) return [];
+  // A series prepares its own exercises.
+  if (lesson.practice)
+    return scene.following && scene.following.id !== lesson.practice.series ? [scene.following.id] : [];
   const plan = planOfId(lesson.id);
   // An incident is proved in this thread, so not while the learner works.
   if (plan) return lesson.isSolved ? [incidentId(planAfter(plan))] : [];

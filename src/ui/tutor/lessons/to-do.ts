@@ -2,6 +2,7 @@
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import { neutralise } from '../line.ts';
 import { literal } from '../notes.ts';
+import { PLACEMENT } from '../practice/ids.ts';
 import type { TutorScene } from '../scene.ts';
 import { commandOnOffer, isUnanswered } from '../step.ts';
 import type { GoalView, QuestionView } from '../task-view.ts';
@@ -36,9 +37,10 @@ export function nextActionOf(scene: TutorScene): NextAction | undefined {
     case 'question':
       return advice(words.answer(lesson?.question?.options.length ?? 0));
     case 'task':
-      return advice(words.yourTurn);
+      if (lesson?.practice?.series === PLACEMENT) return advice(text.practice.placement.yourTurn);
+      return advice(lesson?.practice ? text.practice.yourTurn : words.yourTurn);
     case 'finished':
-      if (following && planOfId(following.id)) return onEnter(following.title);
+      if (following && (lesson?.practice || planOfId(following.id))) return onEnter(following.title);
       return onEnter(following ? words.nextLesson(following.title) : words.toList);
     case 'read':
       return onEnter(lesson?.question?.isOpen && !isUnanswered(lesson) ? words.goOnOrChange : words.step.read);
@@ -51,8 +53,19 @@ export function isCommandInPrompt({ state, terminal }: TutorScene): boolean {
   return state.reading.offered !== undefined && terminal?.editor.line !== '';
 }
 
+/** @returns the place that the header shows: of the step in its lesson, or of the exercise in its series */
+export function positionOf({ lesson, text }: TutorScene): { index: number; count: number; label: string } | undefined {
+  if (!lesson) return undefined;
+  const { practice, stepCount, stepIndex } = lesson;
+  if (!practice) return { index: stepIndex, count: stepCount, label: text.lesson.step(stepIndex + 1, stepCount) };
+  const { place } = practice;
+  return place && { ...place, label: text.practice.place(place.index + 1, place.count) };
+}
+
 /** @returns the announcement of success, if there is one */
 export function successOf({ lesson, step, text }: TutorScene): string | undefined {
+  // The end of an exercise says itself how it counted.
+  if (lesson?.isFinished && lesson.practice) return undefined;
   if (lesson?.isFinished && lesson.isSolved) return `✓ ${lesson.result ? text.incident.solved : text.lesson.complete}`;
   if (step !== 'solved' && step !== 'repairedEarly') return undefined;
   return `✓ ${lesson?.isSolved ? text.lesson.solved : text.lesson.goalMet}`;

@@ -6,6 +6,7 @@ import { examEnglish } from './exam-en.ts';
 import { incidentEnglish } from './incident.ts';
 import { learningEnglish } from './learning-en.ts';
 import { mapEnglish } from './map-en.ts';
+import { practiceEnglish } from './practice.ts';
 import { presentEnglish } from './present-en.ts';
 import { promptEnglish } from './prompt-en.ts';
 import { sandboxEnglish } from './sandbox-en.ts';
@@ -124,6 +125,7 @@ export const en = {
   present: presentEnglish,
   time: timeEnglish,
   incident: incidentEnglish,
+  practice: practiceEnglish,
   sandbox: sandboxEnglish,
   why: whyEnglish,
   map: mapEnglish,

@@ -7,6 +7,7 @@ import { examSpanish } from './exam-es.ts';
 import { incidentSpanish } from './incident.ts';
 import { learningSpanish } from './learning-es.ts';
 import { mapSpanish } from './map-es.ts';
+import { practiceSpanish } from './practice.ts';
 import { presentSpanish } from './present-es.ts';
 import { promptSpanish } from './prompt-es.ts';
 import { sandboxSpanish } from './sandbox-es.ts';
@@ -133,6 +134,7 @@ export const es: Text = {
   present: presentSpanish,
   time: timeSpanish,
   incident: incidentSpanish,
+  practice: practiceSpanish,
   sandbox: sandboxSpanish,
   why: whySpanish,
   map: mapSpanish,

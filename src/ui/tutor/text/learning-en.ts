@@ -94,8 +94,6 @@ export const learningEnglish = {
   track: { new: 'not begun', started: 'on the way', solved: 'solved', placed: 'you know this' },
   whatYouKnow: 'What you know',
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
-  maySkip: 'You may skip these lessons. They stay open, and have the sign » in the list.',
-  nothingToSkip: 'Begin at the beginning: the first lessons are made for you.',
   /** @param commands  in Markdown */
   skipped: (what: string, commands: string) =>
     `This page needs ${what}, which does not exist. An earlier page creates it:\n\n${commands}`,

@@ -89,8 +89,6 @@ export const learningSpanish: typeof learningEnglish = {
   track: { new: 'sin empezar', started: 'en camino', solved: 'resuelto', placed: 'ya lo sabes' },
   whatYouKnow: 'Lo que ya sabes',
   noLessonsFor: (certificate) => `Todavía no hay lecciones para ${certificate}.`,
-  maySkip: 'Puedes saltarte estas lecciones. Siguen abiertas, y llevan el signo » en la lista.',
-  nothingToSkip: 'Empieza por el principio: las primeras lecciones están hechas para ti.',
   skipped: (what, commands) =>
     `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,
   mirrorDeleted:

@@ -34,6 +34,8 @@ export const promptEnglish = {
     solution: 'show one way to fix it',
     goal: 'show the goals and the recent changes',
     more: 'on the last step: history and real cases',
+    skip: 'skip an exercise',
+    study: 'after an exercise: open its lesson',
     undo: 'take back your last change',
     slowly: 'play what your last change set off, hop by hop',
     map: 'see the whole cluster',

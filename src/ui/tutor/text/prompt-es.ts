@@ -31,6 +31,8 @@ export const promptSpanish: typeof promptEnglish = {
     solution: 'ver una manera de arreglarlo',
     goal: 'ver los objetivos y los cambios recientes',
     more: 'en el último paso: historia y casos reales',
+    skip: 'saltar un ejercicio',
+    study: 'tras un ejercicio: abrir su lección',
     undo: 'deshacer tu último cambio',
     slowly: 'ver paso a paso lo que desencadenó tu último cambio',
     map: 'ver el clúster entero',

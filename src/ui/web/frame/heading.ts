@@ -2,6 +2,7 @@
 import { clockTime, isUrgent } from '../../ink/parts/exam.ts';
 import { headingOfWork } from '../../ink/work/header.ts';
 import { type ExamRun, stateOfTask } from '../../tutor/exam/exam-state.ts';
+import { positionOf } from '../../tutor/lessons/to-do.ts';
 import { withoutColours } from '../../tutor/line.ts';
 import type { Chip } from './page-blocks.ts';
 import type { PageScene } from './parts.ts';
@@ -24,15 +25,10 @@ export interface ExamHeading {
 }
 
 export function headingOf(scene: PageScene): Heading {
-  const { exam, lesson, screen, text } = scene;
+  const { exam, screen } = scene;
   const { title, subject, clock } = headingOfWork(scene);
   if (screen === 'exam' && exam) return { title, subject, clock: '', exam: examHeadingOf(exam, scene) };
-  const step = lesson && {
-    index: lesson.stepIndex,
-    count: lesson.stepCount,
-    label: text.lesson.step(lesson.stepIndex + 1, lesson.stepCount),
-  };
-  return { title, subject, step, clock: withoutColours(clock) };
+  return { title, subject, step: positionOf(scene), clock: withoutColours(clock) };
 }
 
 function examHeadingOf({ leftMs, tasks }: ExamRun, { state, text: { exam } }: PageScene): ExamHeading {

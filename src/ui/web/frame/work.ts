@@ -12,6 +12,8 @@ import {
   successOf,
   usualQuestion,
 } from '../../tutor/lessons/to-do.ts';
+import { PLACEMENT } from '../../tutor/practice/ids.ts';
+import type { PracticeView } from '../../tutor/practice/practice-view.ts';
 import { mostVoted, votesOn } from '../../tutor/present/votes.ts';
 import type { QuestionView } from '../../tutor/task-view.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -108,12 +110,22 @@ function otherButtons(scene: PageScene): Button[] {
   if (screen === 'exam')
     return [...words('back', 'next'), flagButton(scene), commandButton('examEnd', text.keys.examEnd)];
   if (!lesson) return words('faults', 'slowly', 'undo');
-  const { hasMore, isSolved, needsHelp = !isSolved, question } = lesson;
+  const { hasMore, isSolved, needsHelp = !isSolved, practice } = lesson;
+  if (practice) return practiceButtons(lesson, practice, scene);
   return words(
     'back',
-    needsHelp && !question?.isTest && 'hint',
+    needsHelp && 'hint',
     step === 'task' && state.asking !== 'solution' && 'solution',
-    step === 'question' && question?.isTest === true && 'next',
     hasMore && 'more',
   );
+}
+
+function practiceButtons({ stepIndex }: LessonView, practice: PracticeView, scene: PageScene): Button[] {
+  const { state, step, text } = scene;
+  if (practice.explainedBy) return [commandButton('study', text.practice.studyButton)];
+  if (step !== 'task' && step !== 'question')
+    return practice.canSkip && stepIndex > 0 ? [wordButton('back', scene)] : [];
+  if (practice.series === PLACEMENT) return [commandButton('skip', text.practice.placement.dontKnow)];
+  const solution = state.asking === 'solution' ? [] : [wordButton('solution', scene)];
+  return [wordButton('hint', scene), ...solution, wordButton('skip', scene)];
 }

@@ -119,8 +119,8 @@ export function startHtmlTutor(
   session.set({ hasViewsBeside: true });
   resize(start.width);
   openFirstScreen(session);
-  const { view, path, incident, level, area } = start.link;
-  if ((view ?? incident) !== undefined) goTo({ view, path, incident, level, area }, session, places);
+  const { view, path, practice, incident, level, area } = start.link;
+  if ((view ?? incident) !== undefined) goTo({ view, path, practice, incident, level, area }, session, places);
   if (options.talk) void startTalk(session, options.talk);
   onMessage('resize', ({ width }) => resize(width));
   onMessage('action', ({ action }) => handle(action));

@@ -29,6 +29,8 @@ export function keepOutput(session: Session, first: Link): () => void {
   return () => {
     const { lesson: open, screen, terminal } = session.scene();
     if (!terminal || terminal.isBusy || (screen !== 'lesson' && screen !== 'sandbox')) return;
+    // An exercise has no saved cluster to come back to.
+    if (open?.practice) return;
     const lesson = open?.id ?? '';
     // Each saved cluster has its own output, because other tabs may show other clusters.
     const path = joinPath(folder, 'output', open ? `lessons/${lesson}.json` : `${session.lastCluster?.name}.json`);

@@ -10,6 +10,7 @@ import type { Start } from '../messages.ts';
 import { draftsIn } from './drafts.ts';
 import { startHtmlTutor } from './html-tutor.ts';
 import { openLink } from './open-link.ts';
+import { seriesOf } from './places.ts';
 import { followSpeaker } from './room.ts';
 import { watchSandbox } from './sandbox.ts';
 import { onMessage, send, show } from './scope.ts';
@@ -38,6 +39,7 @@ export async function startPageTutor(
     ? await (await import('../../ink/plain.ts')).startPlainTutor({
         ...options,
         isSandbox: options.isSandbox || link.view === 'sandbox',
+        lessonId: options.lessonId ?? seriesOf(link),
       })
     : startHtmlTutor(
         { ...options, onQuit: program.exit },
@@ -82,7 +84,7 @@ export function showNotes({ directory, language, platform }: TutorSettings): voi
   }, reportEveryMs);
 }
 
-/** Tells the page when a lesson is opened and solved. @param counts  whether to report the run with this id, which may be the placement test */
+/** Tells the page when a lesson is opened and solved. @param counts  whether to report the run with this id, which may be an exercise */
 function reportLessons(remote: Remote, counts: (id: string) => boolean): void {
   let [opened, solved]: unknown[] = [];
   setInterval(() => {

@@ -3,6 +3,7 @@ import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { withFilter } from '../../tutor/find.ts';
 import { PATHS } from '../../tutor/lessons/lesson-order.ts';
+import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import type { Session } from '../../tutor/session.ts';
 import { pageText } from '../../tutor/text/page.ts';
 import type { Link } from '../link.ts';
@@ -24,11 +25,18 @@ export function placeOf(session: Session, { lessonOf, sandboxLink }: Places, fir
   if (screen === 'list')
     return { view: 'lessons', path: state.arrangement === 'start' ? undefined : state.arrangement, lang };
   if (screen !== 'lesson') return { view: 'exam', lang };
+  const series = lesson?.practice?.series;
+  if (series === PLACEMENT) return { view: 'placement', lang };
+  if (series) return { view: 'practice', practice: skillOfPractice(series), lang };
   if (lessonOf(lesson?.id ?? '')) return { lesson: lesson?.id, lang };
   const plan = planOfId(lesson?.id ?? '');
-  return plan
-    ? { incident: String(plan.seed), level: String(plan.level), area: plan.area, lang }
-    : { view: 'placement', lang };
+  return plan ? { incident: String(plan.seed), level: String(plan.level), area: plan.area, lang } : { lang };
+}
+
+/** @returns the id of the series of exercises that the link names */
+export function seriesOf({ practice, view }: Link): string | undefined {
+  if (view === 'practice') return practice === undefined ? TODAY : practiceOf(practice);
+  return view === 'placement' ? PLACEMENT : undefined;
 }
 
 export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Places) {
@@ -49,7 +57,7 @@ export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Pl
   if (session.options.isOnlyLesson) return;
   if (isMoment || view === 'sandbox') session.begin(undefined);
   else if (view === 'exam') session.exam.show();
-  else if (view === 'placement') session.beginPlacement();
+  else if (seriesOf(link)) session.begin(seriesOf(link));
   else if (view !== 'lessons') session.send({ type: 'screen.open', screen: 'welcome' });
   else {
     const arrangement = [...PATHS, 'tracks' as const].find((each) => each === path) ?? 'start';

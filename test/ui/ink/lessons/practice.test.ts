@@ -1,0 +1,235 @@
+/** A day of practice and the placement, played at the prompt with a few small exercises. */
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, onTestFinished, test, vi } from 'vitest';
+import { type Attempt, attemptsIn } from '../../../../src/lessons/skills/attempt.ts';
+import { EXERCISES_ASSET, readExercise } from '../../../../src/lessons/skills/exercise-yaml.ts';
+import { SKILLS_ASSET } from '../../../../src/lessons/skills/load-skills.ts';
+import type { Skill } from '../../../../src/lessons/skills/skill.ts';
+import { lessonAssets } from '../../../../src/lessons/start/build-output.ts';
+import { createProofs } from '../../../../src/ui/tutor/practice/proofs.ts';
+import type { Progress } from '../../../../src/ui/tutor/saving/progress-file.ts';
+import { lessons } from '../../../lessons/all-lessons.ts';
+import { type OpenTutor, openTutor } from '../open-tutor.ts';
+
+const both = (text: string) => ({ en: text, es: text });
+
+function fileOf(name: string, skill: string, fields: object) {
+  const common = { title: both(`Title ${name}`), skills: [skill], lesson: 'first-pod', settle: '1s' };
+  const words = { hints: [both('Think of ConfigMaps.')], note: both('The note.'), picture: ['control-plane'] };
+  return { id: `exercise-${name}`, path: name, text: JSON.stringify({ ...common, ...words, ...fields }) };
+}
+
+const drill = (name: string, skill: string, more = {}) =>
+  fileOf(name, skill, {
+    minutes: 1,
+    text: both(`Create the ConfigMap ${name}.`),
+    goals: { made: { ...both('It exists.'), check: { exists: `configmap/${name}`, stableFor: '1s' } } },
+    solutions: [`kubectl apply -f - <<EOF\napiVersion: v1\nkind: ConfigMap\nmetadata: { name: ${name} }\nEOF`],
+    ...more,
+  });
+
+const files = [
+  drill('one', 'look-around'),
+  drill('unprovable', 'logs', { solutions: ['true'] }),
+  drill('two', 'manifests', { hardening: 1 }),
+  drill('three', 'labels'),
+  fileOf('guess', 'pods', {
+    text: both('What is the phase of the namespace?'),
+    options: Object.fromEntries(['Active', 'Pending', 'Bound'].map((shows) => [shows.toLowerCase(), { ...both(shows), shows }])),
+    run: ['kubectl get namespace default'],
+  }),
+];
+const heads = files.flatMap((file) => {
+  const complaints: never[] = [];
+  const head = readExercise(file, 1, complaints)?.head;
+  expect(complaints).toEqual([]);
+  return head ?? [];
+});
+
+/** Each builds on the one before. */
+const skills = ['look-around', 'pods', 'logs', 'manifests', 'labels'].map(
+  (id, index, all): Skill => ({
+    ...{ id, area: 'workloads', title: both(`Skill ${id}`), buildsOn: all.slice(Math.max(0, index - 1), index) },
+    ...{ lessons: lessons.filter((lesson) => lesson.skills[0] === id).map((lesson) => lesson.id), certs: [] },
+    exercises: heads.filter(({ skill }) => skill === id),
+  }),
+);
+const assets: Record<string, string> = {
+  ...lessonAssets(lessons),
+  [SKILLS_ASSET]: JSON.stringify(skills),
+  [EXERCISES_ASSET]: JSON.stringify(files),
+};
+
+function homeWith(attempts: readonly Attempt[] = []) {
+  const home = mkdtempSync(join(tmpdir(), 'k8sd-practice-'));
+  const folder = join(home, 'k8s-descompuesto');
+  const path = join(folder, 'progress.json');
+  mkdirSync(folder);
+  writeFileSync(path, JSON.stringify({ version: 1, lessons: {}, learner: { attempts } }));
+  const progress = (): Progress => JSON.parse(readFileSync(path, 'utf8'));
+  return {
+    folder,
+    progress,
+    results: () =>
+      attemptsIn(progress())
+        .slice(attempts.length)
+        .map(({ id, outcome }) => `${id} ${outcome}`),
+    async open(id: string, language: 'en' | 'es' = 'en') {
+      const own = { asset: (name: string) => assets[name], lessonSources: undefined };
+      const tutor = await openTutor(20, language, { lessonId: id }, { XDG_STATE_HOME: home }, own);
+      onTestFinished(tutor.close);
+      await tutor.settled();
+      return tutor;
+    },
+  };
+}
+
+function solvedEarlier(skill: string, daysAgo: number): Attempt {
+  const at = new Date(Date.now() - daysAgo * 86_400_000).toISOString();
+  return { id: `exercise-earlier-${skill}`, kind: 'drill', skills: [skill], outcome: 'unaided', at, minutes: 1 };
+}
+
+async function answer(tutor: OpenTutor, option: string) {
+  const options = tutor.session.state.lesson?.question?.options ?? [];
+  await tutor.run(String(options.findIndex(({ text }) => text === option) + 1));
+}
+
+async function solve(tutor: OpenTutor, name: string) {
+  await tutor.run(`kubectl create configmap ${name}`);
+  await tutor.sees(/Solved|Resuelto/);
+  await tutor.run('');
+}
+
+async function expectNoOffer(tutor: OpenTutor) {
+  await tutor.run('');
+  tutor.session.give('takeCommand');
+  expect(tutor.session.shell?.terminal.editor.line).toBe('');
+  expect(tutor.screen()).not.toContain('kubectl');
+}
+
+test('a day continues after quitting, passes over what cannot be proved, and ends with what became solid', async () => {
+  const home = homeWith(['look-around', 'logs', 'pods', 'labels'].map((skill, index) => solvedEarlier(skill, 30 - index)));
+  const first = await home.open('practice');
+  expect(first.screen()).toMatch(/Title one.* 1 of 4/);
+  await expectNoOffer(first);
+  await solve(first, 'one');
+  await first.sees('Solved without help. “Skill look-around” is solid');
+  await first.run('');
+  expect(first.screen()).toMatch(/Title guess.* 2 of 3/);
+  await answer(first, 'Bound');
+  expect(home.results()).toEqual(['exercise-one unaided', 'exercise-guess wrong']);
+  first.session.options.lessons.keep();
+  first.close();
+
+  const second = await home.open('practice');
+  await second.sees('Title three');
+  await second.run('hint');
+  await second.sees('Think of ConfigMaps.');
+  await expectNoOffer(second);
+  await solve(second, 'three');
+  await second.sees('with some help');
+  await second.run('');
+  expect(second.screen()).toMatch(/Done for today.*✓ Skill look-around.*Come back tomorrow/s);
+  expect(second.screen()).not.toContain('Skill labels');
+  await second.run('');
+  expect(second.session.scene().screen).toBe('list');
+  expect(home.progress().lessons).toEqual({});
+  expect(readdirSync(home.folder)).toEqual(['progress.json']);
+  expect([first.bug(), second.bug()]).toEqual([undefined, undefined]);
+});
+
+test('a skipped exercise proves nothing, and its end leads to its lesson', async () => {
+  const home = homeWith();
+  const tutor = await home.open('practice:look-around', 'es');
+  await tutor.run('saltar');
+  await tutor.sees('no demuestra nada');
+  await tutor.run('atrás');
+  await solve(tutor, 'one');
+  expect(home.results()).toEqual(['exercise-one skipped']);
+  await tutor.run('estudiar');
+  expect(tutor.session.state.lesson?.id).toBe('first-pod');
+});
+
+test.each([
+  { how: 'a right answer', lines: [], outcome: 'unaided' },
+  { how: 'a hint', lines: ['hint'], outcome: 'hint' },
+  { how: 'why', lines: ['why', 'why'], outcome: 'hint' },
+  { how: 'a change that is undone', lines: ['kubectl create configmap x', 'undo'], outcome: 'hint' },
+  { how: 'a look at the next step', lines: ['next', 'next', 'back', 'back'], outcome: 'skipped' },
+])('a prediction with $how counts as $outcome', async ({ lines, outcome }) => {
+  const home = homeWith();
+  const tutor = await home.open('practice:pods');
+  await expectNoOffer(tutor);
+  for (const line of lines) await tutor.run(line);
+  await answer(tutor, 'Active');
+  expect(home.results()).toEqual([`exercise-guess ${outcome}`]);
+});
+
+test('the solution of a prediction names the answer, and then the cluster shows it', async () => {
+  const home = homeWith();
+  const tutor = await home.open('practice:pods');
+  for (const line of ['solution', 'solution']) await tutor.run(line);
+  expect(tutor.screen()).toMatch(/The answer: Active.*Enter ▸ kubectl get namespace default/s);
+  expect(home.results()).toEqual(['exercise-guess solution']);
+});
+
+test('the solution of a hardening drill is offered as one command, and the drill stays on the path', async () => {
+  const home = homeWith();
+  const tutor = await home.open('practice:hardening');
+  for (const line of ['solution', 'solution', '', '']) await tutor.run(line);
+  await tutor.sees('Solved');
+  for (const line of ['', '']) await tutor.run(line);
+  await tutor.sees('Enter ▸ the next hardening drills');
+  expect(home.results()).toEqual(['exercise-two solution']);
+});
+
+test('with nothing to practise, one sentence says what to do', async () => {
+  const tutor = await homeWith().open('practice');
+  await tutor.sees('finish a lesson first');
+  for (const [id, sentence] of [
+    ['practice:lables', 'did you mean labels?'],
+    ['practice:logs', 'No exercise could be prepared'],
+  ] as const) {
+    tutor.session.begin(id);
+    await tutor.sees(sentence);
+  }
+  expect(tutor.session.run).toBeUndefined();
+});
+
+test('the placement marks what was solved, and Enter opens the lesson to begin with', async () => {
+  const home = homeWith();
+  const tutor = await home.open('placement');
+  expect(tutor.screen()).toContain('I know some Kubernetes');
+  expect(tutor.screen()).not.toContain('×');
+  await tutor.run('');
+  expect(tutor.screen()).toMatch(/1 of 8.*Create the ConfigMap three.*if you do not know this one/s);
+  for (const line of ['skip', '']) await tutor.run(line);
+  await solve(tutor, 'one');
+  await tutor.run('');
+  expect(tutor.screen()).toMatch(/Where to begin.*✓ Skill look-around/s);
+  expect(home.results()).toEqual(['exercise-three skipped', 'exercise-one unaided']);
+  expect(home.progress().placed).toEqual(['first-look']);
+  await tutor.run('');
+  expect(tutor.session.state.lesson?.id).toBe('first-pod');
+});
+
+test('the placement begins no drill after ten minutes', async () => {
+  const tutor = await homeWith().open('placement');
+  for (const line of ['', 'skip']) await tutor.run(line);
+  vi.setSystemTime(Date.now() + 600_000);
+  onTestFinished(() => void vi.useRealTimers());
+  await tutor.run('');
+  expect(tutor.screen()).toContain('Where to begin');
+});
+
+test('an exercise that was prepared ahead is not proved again', async () => {
+  const planned = heads.map((head) => ({ ...head, seed: 1 }));
+  const draw = vi.fn(async () => ({ lesson: lessons[0]!, begin: vi.fn() }));
+  const proofs = createProofs(draw);
+  proofs.prepare([() => planned[0], () => planned[1]]);
+  await expect.poll(() => draw.mock.calls.length).toBe(2);
+  expect((await proofs.first(() => planned[1]))?.planned).toBe(planned[1]);
+  expect(draw).toHaveBeenCalledTimes(2);
+});
