@@ -121,6 +121,16 @@ export const commands: readonly Command[] = [
     load: async () => (await import('./commands/learn.ts')).runLearn,
   },
   {
+    name: 'practice',
+    about: "play today's exercises, ten minutes at most; or those of one skill; `hardening` plays the hardening drills",
+    operands: '[SKILL]',
+    flags: [language, speed, lessonFolders, examplesFlag, ...screen],
+    operandLimit: 1,
+    example: 'k8s-descompuesto practice services',
+    runsUntilStopped: true,
+    load: async () => (await import('./commands/practice.ts')).runPractice,
+  },
+  {
     name: 'incident',
     about: 'be on call for an outage that is drawn from a seed; without one, continue yours or get a new one',
     operands: '',

@@ -1,0 +1,40 @@
+/** `practice`: opens today's exercises, those of one skill, or the hardening drills. Without a terminal, it lists them. */
+import { minutesOf } from '../../../lessons/skills/day.ts';
+import { loadSkills } from '../../../lessons/skills/load-skills.ts';
+import { practiceOf, TODAY } from '../../../ui/tutor/practice/ids.ts';
+import { overviewOf } from '../../../ui/tutor/practice/overview.ts';
+import { planOf, whyNoPlan } from '../../../ui/tutor/practice/plans.ts';
+import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
+import { textFor } from '../../../ui/tutor/text/language.ts';
+import { progressDirectory } from '../../nodejs/state-folder.ts';
+import { complain, exitStatus, withPlainOutput } from '../command.ts';
+import { openTutor, settle } from './tutor.ts';
+
+export const runPractice = withPlainOutput(async (parsed, context) => {
+  const settled = settle(parsed, context);
+  if (!settled.ok) return complain(context, settled.message, exitStatus.usage);
+  const { language } = settled;
+  const { files } = context.platform;
+  const [name] = parsed.operands;
+  const id = name === undefined ? TODAY : practiceOf(name);
+  const { progress } = loadProgress(files, progressPath(progressDirectory(context.environment)), { putAside: false });
+  const overview = overviewOf(progress, loadSkills(files), Date.now());
+  const plan = planOf(id, overview);
+  if (plan.length === 0) {
+    const sentence = whyNoPlan(id, overview, language).replaceAll('`', '');
+    const isUnknown = name !== undefined && !overview.skills.some((skill) => skill.id === name);
+    if (isUnknown) return complain(context, sentence, exitStatus.usage);
+    context.stdout.write(`${sentence}\n`);
+    return exitStatus.good;
+  }
+  const words = textFor(language).practice;
+  if (settled.hasTerminal)
+    return openTutor(settled, context, { lessonId: id, first: () => ['', ` ${words.preparing}`] });
+  const titles = overview.skills.filter((skill) => plan.some((each) => each.skill === skill.id));
+  const lines = [
+    words.needsTerminal(plan.length, minutesOf(plan)),
+    ...titles.map(({ title }) => `  ${title[language]}`),
+  ];
+  context.stdout.write(`${lines.join('\n')}\n`);
+  return exitStatus.good;
+});
