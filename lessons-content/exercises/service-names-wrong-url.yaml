@@ -29,14 +29,14 @@ breaks: |
         containers:
         - name: <caller>
           image: curlimages/curl:8.11.1
-          command: [sh, -c, 'while true; do curl -sS -m 1 \$STOCK_URL; sleep 1; done']
+          command: [sh, -c, 'while true; do curl -sS -m 3 \$STOCK_URL; sleep 1; done']
           env:
           - name: STOCK_URL
             value: http://<wrong>
         terminationGracePeriodSeconds: 1
   EOF
   k apply -f <caller>.yaml
-settle: 5s
+settle: 8s
 picture: [deployment/<caller>, deployment/<app>]
 text:
   en: The Deployment `<caller>`, from `<caller>.yaml`, asks the pods of `<app>` for the stock every second, and logs the answer. It only logs errors. Find out why, and fix it.
