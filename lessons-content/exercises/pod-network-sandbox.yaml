@@ -2,10 +2,10 @@ title: { en: Pods without an address, es: Pods sin dirección }
 skills: [pod-network]
 lesson: lost-network
 minutes: 3
-draw: { wrong: [hostlocal, host_local, local-host] }
+draw: { wrong: [brigde, bridged, linux-bridge] }
 settle: 6s
 breaks: |
-  ssh node-1 sed -i s/host-local/<wrong>/ /etc/cni/net.d/10-bridge.conflist
+  ssh node-1 sed -i /type/s/bridge/<wrong>/ /etc/cni/net.d/10-bridge.conflist
   k create deployment <app> --image=nginx:1.27 --replicas=2
 picture: [deployment/<app>, nodes]
 text:
@@ -25,8 +25,8 @@ hints:
 solutions:
   - |
     ssh node-1 ls /opt/cni/bin
-    ssh node-1 sed -i s/<wrong>/host-local/ /etc/cni/net.d/10-bridge.conflist
+    ssh node-1 sed -i s/<wrong>/bridge/ /etc/cni/net.d/10-bridge.conflist
 decoys: [kubectl delete pods -l app=<app>]
 note:
-  en: The CNI configuration named the plugin `<wrong>` instead of `host-local`, which hands out the addresses. The kubelet retries, so the pods start once the file is right.
-  es: La configuración CNI nombraba el plugin `<wrong>` en vez de `host-local`, que reparte las direcciones. El kubelet reintenta, así que los pods arrancan en cuanto el archivo está bien.
+  en: The CNI configuration named the plugin `<wrong>` instead of `bridge`, and the runtime found no such program. The kubelet retries, so the pods start once the file is right.
+  es: La configuración CNI nombraba el plugin `<wrong>` en vez de `bridge`, y el runtime no encontraba ese programa. El kubelet reintenta, así que los pods arrancan en cuanto el archivo está bien.

@@ -21,7 +21,7 @@ goals:
       and:
         - containers: { pods: default/<other>-, count: 1 }
         - process: { process: node-1/kubelet }
-      stableFor: 15s
+      stableFor: 2s
 hints:
   - { en: The API has only a copy of a static pod. The original is a file on its node., es: La API solo tiene una copia de un static pod. El original es un archivo de su nodo. }
   - { en: "Search `/etc/kubernetes/manifests` for the pod's name with `grep`, and move that file elsewhere.", es: "Busca el nombre del pod en `/etc/kubernetes/manifests` con `grep`, y mueve ese archivo a otro sitio." }
