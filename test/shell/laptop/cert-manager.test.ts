@@ -51,7 +51,7 @@ metadata: {name: lost}
 spec: {secretName: lost, dnsNames: [lost.example.com], issuerRef: {name: nobody}}
 `;
 
-test("cert-manager signs certificates with the cluster's issuers and recreates deleted Secrets", async () => {
+test("cert-manager signs certificates with the cluster's issuers, follows changes, and recreates what is deleted", async () => {
   const world = createWorld(NAMED_CLUSTERS.small, 1);
   world.advance(60_000_000);
   const shell = createShell(createGateway(world));
@@ -74,4 +74,22 @@ test("cert-manager signs certificates with the cluster's issuers and recreates d
   );
   await run('kubectl delete secret shop-tls; sleep 5');
   expect(await run('kubectl get secret shop-tls -o name')).toBe('secret/shop-tls\n');
+
+  // A corrected issuer takes effect at once.
+  await run(`kubectl patch certificate lost --type=merge -p '{"spec":{"issuerRef":{"name":"ca"}}}'; sleep 5`);
+  expect(await run('kubectl get secret lost -o name')).toBe('secret/lost\n');
+  await run('kubectl annotate ingress shop cert-manager.io/issuer=own --overwrite');
+  await run(`kubectl patch ingress shop --type=json -p '[{op: add, path: /spec/tls/0/hosts/-, value: a.example.com}]'`);
+  await run('sleep 5');
+  const again = await run("kubectl get secret shop-tls -o jsonpath='{.data.tls\\.crt}' | base64 -d");
+  expect(parseCertificates(again)[0]).toMatchObject({
+    issuer: { cn: '' },
+    sans: ['shop.example.com', 'a.example.com'],
+  });
+  await run('kubectl annotate ingress shop cert-manager.io/issuer=ca --overwrite; sleep 5');
+  expect(await run('kubectl describe certificate shop-tls')).toContain(
+    'previously issued by "Issuer.cert-manager.io/own"',
+  );
+  await run('kubectl delete certificate shop-tls; sleep 5');
+  expect(await run('kubectl get certificate shop-tls -o name')).toBe('certificate.cert-manager.io/shop-tls\n');
 });

@@ -119,6 +119,9 @@ function work({ context: { me, io }, event }: ActionArgs<CertManager, CertManage
       if (type !== 'deleted' && name !== 'secrets') add(queue, keyFor(name, object));
       // Secrets, issuers and requests can affect other objects.
       if (/^(secrets|issuers|clusterissuers|requests)$/.test(name)) addDependents(me, name, object);
+      // An Ingress gets its Certificate back if that is changed or deleted.
+      for (const owner of name === 'certificates' ? (object.metadata.ownerReferences ?? []) : [])
+        if (owner.kind === 'Ingress') add(queue, `ingresses ${object.metadata.namespace}/${owner.name}`);
     });
   if (informers.synced(caches)) reconcileQueue(me, io, client);
 }

@@ -173,6 +173,9 @@ function issuerOf(
 
 const decoded = (secret: KubeObject | undefined, key: string) => decodeBase64(((secret?.['data'] ?? {}) as Record<string, string>)[key] ?? '') ?? ''; // biome-ignore format: one expression
 
+const namesOf = ({ dnsNames = [], ipAddresses = [] }: CertificateSpec) => [...dnsNames, ...ipAddresses];
+const issuerName = ({ kind = 'Issuer', name }: IssuerRef) => `${kind}.cert-manager.io/${name}`;
+
 /** Why a certificate must be issued; undefined if its Secret contains a valid one. */
 function issuingReason(
   spec: CertificateSpec,
@@ -182,8 +185,12 @@ function issuingReason(
   if (secret === undefined) return ['DoesNotExist', 'Issuing certificate as Secret does not exist'];
   const [certificate] = parseCertificates(decoded(secret, 'tls.crt'));
   if (certificate === undefined) return ['MissingData', 'Issuing certificate as Secret does not contain a certificate'];
-  const names = [...(spec.dnsNames ?? []), ...(spec.ipAddresses ?? [])];
-  if (names.join() !== certificate.sans.join()) return ['SecretMismatch', 'Existing issued Secret is not up to date for spec: [spec.dnsNames]']; // biome-ignore format: a message
+  const { 'cert-manager.io/issuer-name': name, 'cert-manager.io/issuer-kind': kind } =
+    secret.metadata.annotations ?? {};
+  const earlier = issuerName(name === undefined ? spec.issuerRef : { name, kind: kind || 'Issuer' });
+  if (earlier !== issuerName(spec.issuerRef))
+    return ['IncorrectIssuer', `Issuing certificate as Secret was previously issued by "${earlier}"`];
+  if (namesOf(spec).join() !== certificate.sans.join()) return ['SecretMismatch', 'Existing issued Secret is not up to date for spec: [spec.dnsNames]']; // biome-ignore format: a message
   const renewal = renewalMs(certificate, spec);
   if (nowMs >= renewal) return ['Renewing', `Renewing certificate as renewal was scheduled at ${formatTime(renewal)}`]; // biome-ignore format: a message
   return undefined;
@@ -246,7 +253,17 @@ function certificateSteps(certificate: KubeObject, context: ReconcileContext): I
       { kind: 'write', request: newRequest(certificate, context) },
     ];
   }
+  if (isOutdated(specOf<RequestSpec>(request), spec)) {
+    const path = `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}`;
+    return [{ kind: 'write', request: { method: 'DELETE', path } }];
+  }
   return isTrue(request, 'Ready') ? storeCertificate(certificate, request, secret, context) : [];
+}
+
+/** Whether the Certificate has changed since this request was made. */
+function isOutdated({ issuerRef, request }: RequestSpec, spec: CertificateSpec): boolean {
+  const { sans = namesOf(spec) } = parseSigningRequest(decodeBase64(request) ?? '') ?? {};
+  return issuerName(issuerRef) !== issuerName(spec.issuerRef) || sans.join() !== namesOf(spec).join();
 }
 
 /** Updates the status of a certificate whose Secret is valid. */
@@ -438,8 +455,12 @@ function ingressSteps(ingress: KubeObject, { caches }: ReconcileContext): Issuan
     controller: true,
     blockOwnerDeletion: true,
   };
-  return tls.flatMap(({ hosts = [], secretName = '' }): IssuanceStep[] => {
-    if (secretName === '' || caches.certificates.objects.has(`${namespace}/${secretName}`)) return [];
+  return tls.flatMap(({ hosts = [], secretName = '' }, index): IssuanceStep[] => {
+    if (secretName === '') return [];
+    const existing = caches.certificates.objects.get(`${namespace}/${secretName}`);
+    // Of several entries with one Secret, the first decides.
+    if (tls.findIndex((entry) => entry.secretName === secretName) < index) return [];
+    if (existing !== undefined) return followIngress(existing, ingress, { dnsNames: hosts, issuerRef });
     const body = {
       apiVersion: 'cert-manager.io/v1',
       kind: 'Certificate',
@@ -451,4 +472,21 @@ function ingressSteps(ingress: KubeObject, { caches }: ReconcileContext): Issuan
       event('ingress-shim', ingress, 'CreateCertificate', `Successfully created Certificate "${secretName}"`),
     ];
   });
+}
+
+/** The Certificate of an Ingress follows its hosts and its issuer. */
+function followIngress(
+  certificate: KubeObject,
+  ingress: KubeObject,
+  spec: Required<Pick<CertificateSpec, 'dnsNames' | 'issuerRef'>>,
+): IssuanceStep[] {
+  const { namespace, name, ownerReferences = [] } = certificate.metadata;
+  const { dnsNames = [], issuerRef } = specOf<CertificateSpec>(certificate);
+  const isSame = dnsNames.join() === spec.dnsNames.join() && issuerName(issuerRef) === issuerName(spec.issuerRef);
+  if (isSame || !ownerReferences.some(({ uid }) => uid === ingress.metadata.uid)) return [];
+  const path = `${GROUP}/namespaces/${namespace}/certificates/${name}`;
+  return [
+    { kind: 'write', request: { method: 'PATCH', path, body: { spec }, contentType: 'application/merge-patch+json' } },
+    event('ingress-shim', ingress, 'UpdateCertificate', `Successfully updated Certificate "${name}"`),
+  ];
 }
