@@ -8,6 +8,8 @@ export const PLACEMENT_DRILLS = 8;
 const LONGEST_DRILL_MINUTES = 2;
 /** Deep enough to spare somebody who knows Kubernetes the first commands, and two drills away from them for a beginner. */
 const FIRST_DEPTH = 2;
+/** A success implies about this many further skills: with fewer the time runs out, and with more a drill is a leap. */
+const BASES_AT_ONCE = 2;
 
 export interface PlacementOutcome {
   /** The skills whose drill was solved unaided. */
@@ -40,16 +42,23 @@ export function nextPlacementDrill(
   const stride = (shown.length > 0 && missed.length > 0 ? 1 : 2) * (isUp ? 1 : -1);
   const target = last ? depthOf(last) + stride : FIRST_DEPTH;
   const minutesLeft = DAY_MINUTES - totalMinutes(done);
+  // A miss below a solved drill may have been a slip, so it bars nothing.
+  const barriers = missed.filter((skill) => shown.every((each) => depthOf(each) <= depthOf(skill)));
   const open = skills
-    .filter((skill) => !known.includes(skill) && ![skill, ...basesOf(skill)].some((each) => missed.includes(each)))
+    .filter(
+      (skill) => ![...known, ...missed].includes(skill) && !basesOf(skill).some((base) => barriers.includes(base)),
+    )
     .flatMap((skill) => drillsOf(skill, minutesLeft).map((drill) => ({ skill, drill })));
   const onward = open.filter(({ skill }) => !last || (depthOf(skill) - depthOf(last)) * stride > 0);
-  const cost = ({ skill, drill }: (typeof open)[number]) =>
+  // Of drills at the right depth, take one of another area, a short one, and one that rests on a few skills which were not asked yet.
+  const costOf = ({ skill, drill }: (typeof open)[number]) =>
     Math.abs(depthOf(skill) - target) +
-    asked.filter(({ area }) => area === skill.area).length +
-    drill.minutes -
-    basesOf(skill).filter((base) => !known.includes(base)).length / 2;
-  const [next] = (onward.length > 0 ? onward : open).toSorted((a, b) => cost(a) - cost(b));
+    asked.filter(({ area }) => area === skill.area).length / 2 +
+    drill.minutes +
+    Math.abs(basesOf(skill).filter((base) => !known.includes(base)).length - BASES_AT_ONCE) / 2;
+  const [next] = (onward.length > 0 ? onward : open)
+    .map((choice) => ({ ...choice, cost: costOf(choice) }))
+    .sort((a, b) => a.cost - b.cost);
   return next && withSeeds([next.drill], done, nowMs)[0];
 }
 
@@ -74,12 +83,15 @@ export function placementOutcome(
     .filter(({ id, skills: own }) => introductions.includes(id) && own.length > 0 && own.every(isKnown))
     .map(({ id }) => id);
   const firstLesson = (skill: Skill) => skill.lessons.find((id) => firstSteps.includes(id)) ?? skill.lessons[0];
-  const unknown = skills.filter((skill) => !known.includes(skill)).sort((a, b) => depthOf(a) - depthOf(b));
-  const gaps = unknown.filter((skill) => missed.some((each) => each === skill || basesOf(each).includes(skill)));
-  // Who has solved a whole placement is not sent to a first step that it had no time to ask about.
-  const isFlawless = missed.length === 0 && totalMinutes(done) >= DAY_MINUTES / 2;
-  const beyond = isFlawless ? unknown.filter((skill) => !firstSteps.includes(firstLesson(skill) ?? '')) : [];
-  const [beginWith] = [...gaps, ...beyond, ...unknown].flatMap((skill) => firstLesson(skill) ?? []);
+  const isLater = (skill: Skill) => Number(!firstSteps.includes(firstLesson(skill) ?? ''));
+  const unknown = skills
+    .filter((skill) => !known.includes(skill))
+    .sort((a, b) => depthOf(a) - depthOf(b) || isLater(a) - isLater(b));
+  // What lies below the learner's level and was not asked is probably known. It is not waived, but it is no place to begin.
+  const level = Math.min(Math.max(0, ...shown.map(depthOf)), ...missed.map(depthOf));
+  const ahead = unknown.filter((skill) => depthOf(skill) >= level);
+  const gaps = ahead.filter((skill) => missed.some((each) => each === skill || basesOf(each).includes(skill)));
+  const [beginWith] = [...gaps, ...ahead, ...unknown.toReversed()].flatMap((skill) => firstLesson(skill) ?? []);
   return { shown, implied, placed, beginWith };
 }
 
