@@ -71,7 +71,7 @@ test('the learner fixes the first lesson, and progress is saved', async () => {
   app.press('q', 'q', 'q');
   expect(await app.ended()).toMatchObject({ status: 0, restored: true });
   const { lessons } = JSON.parse(readFileSync(join(home, 'k8s-descompuesto/progress.json'), 'utf8'));
-  expect(lessons['first-look']).toMatchObject({ done: true, unaided: [1] });
+  expect(lessons['first-look']).toMatchObject({ done: true, unaided: [] });
 }, 120_000);
 
 test('in the sandbox, a component can be inspected, and time paused, stepped and rewound', async () => {

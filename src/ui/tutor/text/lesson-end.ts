@@ -6,7 +6,7 @@ const en = {
   unaided: 'You typed the fix yourself, unaided.',
   withHints: (count: number) => `You typed the fix yourself, with ${count > 1 ? `${count} hints` : 'a hint'}.`,
   withWhy: 'You typed the fix yourself, after `why`.',
-  offered: 'You ran the offered commands.',
+  offered: 'The lesson gave you the commands.',
   solution: 'You used the solution.',
   answers: (right: number, asked: number) => `Right answers: ${right} of ${asked}.`,
   /** @param others  how many more skills come back */
@@ -21,7 +21,7 @@ const es: typeof en = {
   unaided: 'Escribiste tú el arreglo, sin ayuda.',
   withHints: (count) => `Escribiste tú el arreglo, con ${count > 1 ? `${count} pistas` : 'una pista'}.`,
   withWhy: 'Escribiste tú el arreglo, después de `why`.',
-  offered: 'Ejecutaste los comandos propuestos.',
+  offered: 'La lección te dio los comandos.',
   solution: 'Usaste la solución.',
   answers: (right, asked) => `Respuestas correctas: ${right} de ${asked}.`,
   comesBack: (skill, others, days) =>

@@ -106,14 +106,14 @@ test('a lesson counts as solved when its task is, even if it was not read to the
   await type(run, 'kubectl scale deployment web --replicas=3');
   await live(run, 20);
   expect([run.view('en').isSolved, run.view('en').isFinished]).toEqual([true, false]);
-  expect(progressOf(home)).toMatchObject({ done: true, unaided: [1] });
+  expect(progressOf(home)).toMatchObject({ done: true, unaided: [] });
   lessons.keep();
   const { lessons: again, run: back } = await open(home);
   goTo(back, 'debrief');
   expect(back.view('en').isFinished).toBe(true);
-  expect(progressOf(home)).toMatchObject({ done: true, unaided: [1], step: 0 });
+  expect(progressOf(home)).toMatchObject({ done: true, unaided: [], step: 0 });
   again.keep();
-  // Next time, it is a review with another seed.
+  // Next time, it starts from the beginning.
   expect((await open(home)).run.arrival).toBe('new');
 }, 120_000);
 

@@ -1,0 +1,148 @@
+/** What is recorded of a lesson or an exercise that is played in a real cluster, and what its end says. */
+import { mkdtempSync, readdirSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import type { Lesson } from '../../../src/lessons/lesson.ts';
+import { createRun } from '../../../src/lessons/run.ts';
+import { attemptsIn, withAttempts } from '../../../src/lessons/skills/attempt.ts';
+import { drawExercise } from '../../../src/lessons/skills/draw.ts';
+import { learnerOf, standingsOf } from '../../../src/lessons/skills/learner.ts';
+import { prepare } from '../../../src/lessons/start/prepare.ts';
+import { type OpenLessonOptions, openLesson } from '../../../src/ui/tutor/lessons/open-lesson.ts';
+import { lessons } from '../../lessons/all-lessons.ts';
+import { NO_PROGRESS, skills, timeOf } from '../../lessons/skills/scripted-learner.ts';
+
+async function play(lesson: Lesson, own: Pick<OpenLessonOptions, 'begin' | 'exercise'>) {
+  const folder = mkdtempSync(join(tmpdir(), 'k8sd-'));
+  let progress = NO_PROGRESS;
+  let nowMs = timeOf(0);
+  const open = await openLesson(lesson, {
+    ...{ files: nodeFiles, heads: [], lessons: () => [], lessonOf: () => undefined, progress, speed: 1, ...own },
+    progressPath: join(folder, 'progress.json'),
+    openShell: (_gateway, { shell }) => shell,
+    now: () => new Date(nowMs++).toISOString(),
+    onShare() {},
+    onCopy() {},
+    knownTerms: new Set(),
+    known: () => progress.lessons[lesson.id],
+    save(change) {
+      const saved = { step: 0, done: false, unaided: [], ...progress.lessons[lesson.id], ...change };
+      progress = { ...progress, lessons: { [lesson.id]: saved } };
+      return undefined;
+    },
+    record(attempts) {
+      progress = withAttempts(progress, attempts);
+      return undefined;
+    },
+    standings: () => standingsOf(learnerOf(progress, skills), nowMs),
+  });
+  const { run } = open;
+  const type = (line: string) => run.cluster.shell().run(line, () => {}, new AbortController().signal);
+  return {
+    ...{ open, run, folder, type },
+    progress: () => progress,
+    attempts: () => attemptsIn(progress),
+    async solve(lines: readonly string[]) {
+      for (const line of lines) await type(line);
+      await expect
+        .poll(
+          async () => {
+            await type('sleep 2');
+            await run.observe();
+            return run.view('en').isSolved;
+          },
+          { timeout: 60_000 },
+        )
+        .toBe(true);
+    },
+  };
+}
+
+describe('a lesson', () => {
+  const lesson = lessons.find(({ id }) => id === 'first-look')!;
+  const [offered = [], typed = []] = lesson.solutions;
+
+  async function playLesson(answers: readonly string[], fix: readonly string[], asksForHint = false) {
+    const played = await play(lesson, { begin: async () => createRun(lesson, await prepare(lesson)) });
+    for (const answer of answers) {
+      played.run.next();
+      played.run.answer(answer);
+    }
+    played.run.next();
+    if (asksForHint) played.run.hint();
+    await played.solve(fix);
+    played.run.next();
+    played.run.next();
+    return played;
+  }
+
+  test('with a skipped question, a wrong answer and the offered command is not unaided', async () => {
+    const { attempts, progress, run } = await playLesson(['', 'nothing'], offered);
+    expect(attempts()).toMatchObject([
+      { kind: 'lesson', outcome: 'wrong', fix: 'offered', answers: { predict: { option: 'nothing', isRight: false } } },
+    ]);
+    expect(progress().lessons[lesson.id]).toMatchObject({ done: true, unaided: [], streak: 0 });
+    expect(run.view('en').text).toContain(
+      'The lesson gave you the commands. Right answers: 0 of 2. “See what runs, and scale it” comes back as a short exercise tomorrow.',
+    );
+  });
+
+  test('with right answers and a fix of their own is unaided', async () => {
+    const { attempts, progress, run } = await playLesson(['wanted', 'pods-start'], typed);
+    expect(attempts()).toMatchObject([{ outcome: 'unaided', fix: 'typed' }]);
+    expect(progress().lessons[lesson.id]?.unaided).toEqual([1]);
+    expect(run.view('es').text).toContain('Escribiste tú el arreglo, sin ayuda. Respuestas correctas: 2 de 2.');
+  });
+
+  test('keeps each hint', async () => {
+    const { attempts } = await playLesson(['wanted', 'pods-start'], typed, true);
+    expect(attempts()).toMatchObject([{ outcome: 'hint', hints: ['where'] }]);
+  });
+});
+
+describe('an exercise', () => {
+  const skill = skills.find(({ id }) => id === 'services')!;
+
+  async function playExercise(name: string) {
+    const exercise = skill.exercises.find(({ id }) => id === `exercise-services-${name}`)!;
+    const { lesson, begin } = await drawExercise(nodeFiles, skill, exercise.id, 1);
+    const played = await play(lesson, { exercise, begin: async () => begin({}) });
+    return { ...played, solution: lesson.solutions[0] ?? [], answer: lesson.steps[0]?.ask?.answer ?? '' };
+  }
+
+  test('records one result, and saves neither a cluster nor a lesson', async () => {
+    const { attempts, folder, open, progress, run, solution, solve } = await playExercise('expose');
+    expect(open.attempt()).toBeUndefined();
+    await solve(solution);
+    run.peek();
+    open.keep();
+    expect(attempts()).toEqual([open.giveUp()]);
+    expect(attempts()).toMatchObject([{ kind: 'drill', skills: ['services'], outcome: 'unaided', minutes: 1 }]);
+    expect([readdirSync(folder), progress().lessons]).toEqual([[], {}]);
+  });
+
+  test('remembers a hint after a restart', async () => {
+    const { attempts, run, solution, solve } = await playExercise('expose');
+    run.hint();
+    await run.restart();
+    await solve(solution);
+    expect(attempts()).toMatchObject([{ outcome: 'hint' }]);
+  });
+
+  test('is a miss as soon as its solution is shown, or when the learner moves on', async () => {
+    const [peeked, left] = [await playExercise('expose'), await playExercise('expose')];
+    peeked.run.peek();
+    left.open.giveUp();
+    expect([...peeked.attempts(), ...left.attempts()].map(({ outcome }) => outcome)).toEqual(['solution', 'skipped']);
+  });
+
+  test('that is a prediction is not unaided if the learner tried it out first', async () => {
+    const [thought, tried] = [await playExercise('endpoints'), await playExercise('endpoints')];
+    thought.run.answer(thought.answer);
+    await tried.type('kubectl run extra --image=nginx:1.27');
+    tried.run.answer(tried.answer);
+    expect([...thought.attempts(), ...tried.attempts()].map(({ outcome }) => outcome)).toEqual(['unaided', 'hint']);
+  });
+});
