@@ -5,7 +5,7 @@ import { composeExam } from '../../src/lessons/exam/composition.ts';
 import { grade, unmetGoals } from '../../src/lessons/exam/grade.ts';
 import { loadTasks, openExamLibrary, taskFiles } from '../../src/lessons/exam/library.ts';
 import { EXAMS, MAX_TASKS, USUAL_TASKS } from '../../src/lessons/exam/plan.ts';
-import { resultOf } from '../../src/lessons/exam/result.ts';
+import { attemptsOfExam, resultOf } from '../../src/lessons/exam/result.ts';
 import { beginSitting } from '../../src/lessons/exam/sitting.ts';
 import { prepareTask } from '../../src/lessons/exam/task.ts';
 import { runTaskTrial } from '../../src/lessons/exam/verify.ts';
@@ -19,6 +19,7 @@ import { markdownRows } from '../../src/ui/ink/work/pages.ts';
 import { taskMarkdown } from '../../src/ui/tutor/exam/exam-commands.ts';
 import { textFor } from '../../src/ui/tutor/text/language.ts';
 import { lessons } from './all-lessons.ts';
+import { skills } from './skills/scripted-learner.ts';
 
 const complaints: SchemaError[] = [];
 const templates = loadTasks(nodeFiles, complaints);
@@ -122,7 +123,22 @@ test('the score counts each task by its weight', () => {
     domain.name === 'Troubleshooting' ? { credit: 0.5, unmet: [], isShortCut: false } : undefined,
   );
   // Troubleshooting has 30 of the 75 points of the three largest domains.
-  expect(resultOf(sitting, grades, 'en').percent).toBe(20);
+  expect(resultOf(sitting, grades, 'en', []).percent).toBe(20);
+});
+
+test('the result says which skills cost the points, and rates those of the tasks that were begun', () => {
+  const sitting = beginSitting({ templates, heads: [] }, { certificate: 'CKA', tasks: 3, seed: 1 }, () => 0);
+  const grades = [...[1, 0.5].map((credit) => ({ credit, unmet: [], isShortCut: false })), undefined];
+  const result = resultOf(sitting, grades, 'en', skills);
+  const [solved, ...others] = sitting.tasks.map(({ task }) => task.skills);
+  const lost = result.skills.map((skill) => skill.lost);
+  expect(new Set(result.skills.map(({ id }) => id))).toEqual(new Set(others.flat()));
+  expect(Math.abs(sum(lost) + result.percent - 100)).toBeLessThan(1);
+  expect(lost).toEqual(lost.toSorted((a, b) => b - a));
+  expect(attemptsOfExam(sitting, grades, '2027-01-04T09:00:00.000Z')).toMatchObject([
+    { kind: 'exam', skills: solved, outcome: 'unaided' },
+    { kind: 'exam', skills: others[0], outcome: 'wrong' },
+  ]);
 });
 
 test('the lessons of a pack join the tasks, but built-in lessons do not', () => {

@@ -1,6 +1,8 @@
 /** The result of a practice exam, as `exam --json` prints it. */
 
 import type { LessonLanguage } from '../lesson.ts';
+import type { Attempt } from '../skills/attempt.ts';
+import type { Skill } from '../skills/skill.ts';
 import { curricula } from './certificates.ts';
 import type { Grade } from './grade.ts';
 import type { Sitting } from './sitting.ts';
@@ -22,6 +24,8 @@ export interface GradedTask {
   readonly domain: string;
   /** `CKA/ingress`, … */
   readonly competences: readonly string[];
+  /** Ids of the skills that it needs. */
+  readonly skills: readonly string[];
   readonly isBegun: boolean;
   readonly isShortCut: boolean;
   /** 0…1 */
@@ -40,6 +44,13 @@ export interface Score {
   readonly percent: number;
 }
 
+export interface CostlySkill {
+  readonly id: string;
+  readonly name: string;
+  /** Points of 100. The points that a task lost are shared among its skills. */
+  readonly lost: number;
+}
+
 export interface ExamResult {
   readonly certificate: string;
   readonly seed: number;
@@ -49,6 +60,8 @@ export interface ExamResult {
   readonly domains: readonly Score[];
   /** Those that a task practised, weakest first. A task counts for each of its competences. */
   readonly competences: readonly (Score & { readonly id: string })[];
+  /** Those that cost points, the most first. */
+  readonly skills: readonly CostlySkill[];
   readonly tasks: readonly GradedTask[];
 }
 
@@ -57,6 +70,7 @@ export function resultOf(
   sitting: Sitting,
   grades: readonly (Grade | undefined)[],
   language: LessonLanguage,
+  allSkills: readonly Pick<Skill, 'id' | 'title'>[],
 ): ExamResult {
   const { certificate, seed, minutes } = sitting;
   const tasks = sitting.tasks.map(({ domain, task, weight }, index): GradedTask => {
@@ -73,6 +87,7 @@ export function resultOf(
       domain: domain.name,
       weight,
       competences: task.certs.filter((cert) => cert.startsWith(`${certificate}/`)),
+      skills: task.skills,
       isBegun: found !== undefined,
       isShortCut: found?.isShortCut === true,
       credit: found?.credit ?? 0,
@@ -94,7 +109,25 @@ export function resultOf(
       return its.length === 0 ? [] : [{ id, name, percent: percentOf(its) }];
     })
     .sort((a, b) => a.percent - b.percent);
-  return { certificate, seed, minutes, percent: percentOf(tasks), needed: NEEDED, domains, competences, tasks };
+  const skills = allSkills
+    .map(({ id, title }) => ({ id, name: title[language], lost: pointsLost(id, tasks) }))
+    .filter(({ lost }) => lost > 0)
+    .sort((a, b) => b.lost - a.lost);
+  return { certificate, seed, minutes, percent: percentOf(tasks), needed: NEEDED, domains, competences, skills, tasks };
+}
+
+/** A task that was never opened says nothing about its skills. @param at  RFC 3339 */
+export function attemptsOfExam({ tasks }: Sitting, grades: readonly (Grade | undefined)[], at: string): Attempt[] {
+  return tasks.flatMap(({ task: { id, skills } }, index): Attempt[] => {
+    const credit = grades[index]?.credit;
+    return credit === undefined ? [] : [{ id, kind: 'exam', skills, at, outcome: credit === 1 ? 'unaided' : 'wrong' }];
+  });
+}
+
+function pointsLost(skill: string, tasks: readonly GradedTask[]): number {
+  const own = tasks.filter(({ skills }) => skills.includes(skill));
+  const lost = own.reduce((sum, { credit, skills, weight }) => sum + ((1 - credit) * weight) / skills.length, 0);
+  return Number(lost.toFixed(1));
 }
 
 function percentOf(tasks: readonly GradedTask[]): number {

@@ -25,7 +25,7 @@ export interface TutorOptions {
   /** Creates a cluster for the first screen and the sandbox. */
   readonly openCluster: (world?: World, isOld?: boolean, lost?: readonly string[]) => ClusterProvider;
   /** Starts the clock of a practice exam. */
-  readonly beginExam?: (plan: ExamPlan) => Promise<ExamRun>;
+  readonly beginExam?: (plan: ExamPlan, record: LessonProvider['record']) => Promise<ExamRun>;
   /** Start on the page before this exam. */
   readonly exam?: ExamPlan | undefined;
   /** Start in the sandbox. */

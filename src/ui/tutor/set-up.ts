@@ -165,9 +165,9 @@ export async function setUpTutor(
       else provider.pass(0, bootBeforeFirstFrameMs);
       return provider;
     },
-    async beginExam(plan) {
+    async beginExam(plan, record) {
       const [{ beginExamRun }] = await Promise.all([import('./exam/exam-run.ts'), loadLazyFiles()]);
-      return beginExamRun(plan, { files, lessons: { heads, lessonOf }, shellOptions, speed: speed ?? 1 });
+      return beginExamRun(plan, { files, lessons: { heads, lessonOf }, record, shellOptions, speed: speed ?? 1 });
     },
     exam: opening.exam,
     progressPath: path,

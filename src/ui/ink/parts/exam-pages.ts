@@ -1,5 +1,5 @@
 /** The texts of a practice exam as lines: the score, and the result of a task. The plain shell and the tutor's screen show the same. */
-import type { ExamResult, GradedTask, Score } from '../../../lessons/exam/result.ts';
+import type { CostlySkill, ExamResult, GradedTask, Score } from '../../../lessons/exam/result.ts';
 import { cells, toWidth, wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
 import type { Text } from '../../tutor/text/en.ts';
@@ -19,6 +19,8 @@ export interface PageLook {
 const tall = 30;
 /** A narrower page has no room for a bar beside a name. */
 const barsFrom = 70;
+/** More than these are no longer a place to begin. */
+const costlySkillsShown = 5;
 
 /** The task again with the parts that were missed, a solution, and what to study. */
 export function debriefLines(task: GradedTask, look: PageLook): string[] {
@@ -52,14 +54,22 @@ export function commandToRepeat({ certificate, minutes, seed, tasks }: ExamResul
   return `k8s-descompuesto exam ${certificate.toLowerCase()} --tasks ${tasks.length} --minutes ${minutes} --seed ${seed}`;
 }
 
+export function costliestSkills({ skills }: ExamResult): readonly CostlySkill[] {
+  return skills.slice(0, costlySkillsShown);
+}
+
 /** @param repeat  how to repeat a task that was not solved, Markdown */
 export function scoreLines(result: ExamResult, repeat: (task: GradedTask) => string, look: PageLook): string[] {
   const { competences, domains, needed, percent, tasks } = result;
   const { width, theme, text } = look;
+  const costly = costliestSkills(result).map(
+    ({ id, lost, name }) => `${literal(name)}: ${text.exam.pointsLost(lost)} (\`practice ${id}\`)`,
+  );
   const sections = [
     scoreBar(result, look),
     wrap(`${text.exam.result(percent, needed)} ${text.exam.onlyPractice}`, width),
     tableLines(text.exam.byDomain, domains, needed, look),
+    listLines(text.exam.bySkill, costly, look),
     tableLines(text.exam.byCompetence, competences, needed, { width, theme, text }),
     listLines(text.exam.repeat, tasks.filter(({ credit }) => credit < 1).map(repeat), look),
     [theme.paint('bold', text.exam.again), ...wrap(commandToRepeat(result), width)],

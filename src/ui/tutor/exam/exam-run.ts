@@ -2,9 +2,11 @@
 import type { Grade } from '../../../lessons/exam/grade.ts';
 import { openExamLibrary } from '../../../lessons/exam/library.ts';
 import type { ExamPlan } from '../../../lessons/exam/plan.ts';
-import { resultOf } from '../../../lessons/exam/result.ts';
+import { attemptsOfExam, resultOf } from '../../../lessons/exam/result.ts';
 import { beginSitting, gradeAll } from '../../../lessons/exam/sitting.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
+import type { Attempt } from '../../../lessons/skills/attempt.ts';
+import { loadSkills } from '../../../lessons/skills/load-skills.ts';
 import type { Files } from '../../../platform/files.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
 import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
@@ -18,9 +20,13 @@ export interface ExamRunOptions {
   readonly shellOptions: ShellOptions;
   /** Simulated seconds per real second. */
   readonly speed: number;
+  /** Adds the graded tasks to the progress. */
+  readonly record: (attempts: readonly Attempt[]) => void;
 }
 
-export function beginExamRun(plan: ExamPlan, { files, lessons, shellOptions, speed }: ExamRunOptions): ExamRun {
+export function beginExamRun(plan: ExamPlan, options: ExamRunOptions): ExamRun {
+  const { files, lessons, record, shellOptions, speed } = options;
+  const skills = loadSkills(files);
   const withoutAids = { ...shellOptions, replacements: disabledAids(textFor) };
   const sitting = beginSitting(openExamLibrary(files, lessons), plan, () => Date.now(), withoutAids);
   const { tasks } = sitting;
@@ -49,7 +55,8 @@ export function beginExamRun(plan: ExamPlan, { files, lessons, shellOptions, spe
     },
     async end() {
       grades = await gradeAll(sitting);
+      record(attemptsOfExam(sitting, grades, new Date().toISOString()));
     },
-    result: (language) => grades && resultOf(sitting, grades, language),
+    result: (language) => grades && resultOf(sitting, grades, language, skills),
   };
 }

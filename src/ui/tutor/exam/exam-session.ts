@@ -60,7 +60,8 @@ export function createExamSession(session: Session, onError: (error: unknown) =>
         session.send({ type: 'screen.open', screen: 'exam' });
         exam.turnTo(0);
       };
-      if (!isBeginning) session.options.beginExam?.(plan).then(enter).catch(onError);
+      const { beginExam, lessons } = session.options;
+      if (!isBeginning) beginExam?.(plan, lessons.record).then(enter).catch(onError);
       isBeginning = true;
     },
     turnTo(wanted) {

@@ -3,7 +3,7 @@ import { curricula } from '../../../lessons/exam/certificates.ts';
 import { EXAMS, minutesOf } from '../../../lessons/exam/plan.ts';
 import type { ExamResult, GradedTask } from '../../../lessons/exam/result.ts';
 import { clockTime } from '../../ink/parts/exam.ts';
-import { commandToRepeat, remarkOn } from '../../ink/parts/exam-pages.ts';
+import { commandToRepeat, costliestSkills, remarkOn } from '../../ink/parts/exam-pages.ts';
 import type { Scene } from '../../ink/scene.ts';
 import type { Card } from './controls.ts';
 import type { Block, Sheet } from './frame.ts';
@@ -61,6 +61,13 @@ function scoreBlocks(result: ExamResult, scene: Scene): Block[] {
   const { competences, domains, needed, percent, tasks } = result;
   const { exam } = scene.text;
   const weakest = competences.map(({ name, percent }) => ({ name: capitalized(name), percent }));
+  const costly = costliestSkills(result).map(
+    ({ id, lost, name }): Card => ({
+      label: name,
+      about: `${exam.pointsLost(lost)} · ${exam.practise}`,
+      action: { kind: 'open', link: { view: 'practice', practice: id, lang: scene.state.language } },
+    }),
+  );
   const command = { tag: 'pre', children: [commandToRepeat(result)], attributes: { tabIndex: 0 } };
   return [
     {
@@ -72,6 +79,7 @@ function scoreBlocks(result: ExamResult, scene: Scene): Block[] {
       remark: exam.onlyPractice,
       domains: { title: headline(exam.byDomain), bars: domains, full: 100, needed },
     },
+    ...(costly.length > 0 ? [{ kind: 'cards', title: headline(exam.bySkill), cards: costly } as const] : []),
     { kind: 'gradedTasks', title: exam.tasks, tasks: tasks.map((task) => rowOf(task, scene)) },
     { kind: 'bars', title: headline(exam.byCompetence), bars: weakest, full: 100, needed },
     { kind: 'text', text: [element('p', exam.again), command] },
