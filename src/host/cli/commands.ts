@@ -233,6 +233,15 @@ export const commands: readonly Command[] = [
     load: async () => (await import('./commands/lessons.ts')).runLessons,
   },
   {
+    name: 'skills',
+    about: 'show which skills are solid, which are weak, and what to do next',
+    operands: '',
+    flags: [json, language],
+    operandLimit: 0,
+    example: 'k8s-descompuesto skills',
+    load: async () => (await import('./commands/skills.ts')).runSkills,
+  },
+  {
     name: 'verify',
     about: 'test that lessons and exam tasks start unsolved and that their solutions solve them',
     operands: '[LESSON…]',

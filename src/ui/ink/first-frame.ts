@@ -8,7 +8,7 @@ import type { ClusterView } from '../tutor/cluster/parts-view.ts';
 import { staticCluster } from '../tutor/cluster/static-cluster.ts';
 import { listLessons } from '../tutor/lessons/lesson-list.ts';
 import { emptyOverview } from '../tutor/practice/empty-overview.ts';
-import { loadProgress, progressPath } from '../tutor/saving/progress-file.ts';
+import { loadProgress, type Progress, progressPath } from '../tutor/saving/progress-file.ts';
 import { createState, smallestScreen } from '../tutor/state.ts';
 import { type Language, textFor } from '../tutor/text/language.ts';
 import { welcomeLines } from './parts/home.ts';
@@ -28,13 +28,19 @@ const noCluster: ClusterView = { name: '', nodes: [], pods: [], services: 0 };
 /** @returns the lines of the first frame; none in a terminal that is too small */
 export function firstFrame(options: FirstFrame, width: number, height: number): string[] {
   if (width < smallestScreen.width || height < smallestScreen.height) return [];
-  const lines = welcomeLines(firstScene(options, width, height));
+  const { progress } = loadProgress(options.files, progressPath(options.directory), { putAside: false });
+  // Planning the day takes too long for this frame, so for somebody who returns it does not say yet what Enter does.
+  const isNew = Object.keys(progress.lessons).length === 0 && !progress.placed && !progress.learner;
+  const lines = welcomeLines(firstScene(options, progress, width, height), isNew);
   return options.theme.isAscii ? lines.map(asciiLine) : lines;
 }
 
-function firstScene({ files, directory, theme, language }: FirstFrame, width: number, height: number): Scene {
-  const path = progressPath(directory);
-  const { progress } = loadProgress(files, path, { putAside: false });
+function firstScene(
+  { files, directory, theme, language }: FirstFrame,
+  progress: Progress,
+  width: number,
+  height: number,
+): Scene {
   const lessons = listLessons(builtInLessonHeads(files) ?? [], progress, language);
   const view = (readBuildOutput(files, 'first-cluster.json') as ClusterView | undefined) ?? noCluster;
   const state = { ...createState(language), width, height };
@@ -53,7 +59,7 @@ function firstScene({ files, directory, theme, language }: FirstFrame, width: nu
     lessons: [],
     allLessons: lessons,
     lesson: undefined,
-    progressPath: path,
+    progressPath: progressPath(directory),
     savedMoments: () => [],
   };
 }

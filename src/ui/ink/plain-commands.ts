@@ -6,7 +6,7 @@ import { plainTexts } from '../tutor/text/plain.ts';
 import { readWord, wordsOn } from '../tutor/words.ts';
 import type { ClusterAnnouncer } from './plain-cluster.ts';
 import type { News } from './plain-news.ts';
-import { numberedRows } from './plain-screen.ts';
+import { numberedRows, skillLines } from './plain-screen.ts';
 
 interface PlainView {
   readonly say: (...lines: readonly string[]) => void;
@@ -46,6 +46,7 @@ export function plainCommands(session: () => Session, { cluster, say }: PlainVie
     xray: (_how, name) => cluster.xray(name || (session().run?.component() ?? '')),
     trace: (_how, word) => cluster.trace(word),
     timeline: cluster.marks,
+    skills: () => say(...skillLines(session().scene())),
     pause() {
       session().cluster.setPaused(!session().cluster.clock().isPaused);
       cluster.clock();

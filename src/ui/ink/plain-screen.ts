@@ -1,12 +1,14 @@
 /** What the screen shows, as statements for a screen reader. The plain tutor says those that are new. */
 
 import { describeCluster } from '../tutor/cluster/cluster-words.ts';
-import { homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
+import { describeChoice } from '../tutor/lessons/describe-choice.ts';
+import { type HomeChoice, homeChoices, progressIn } from '../tutor/lessons/home-choices.ts';
 import { positionOf, successOf } from '../tutor/lessons/to-do.ts';
 import { literal } from '../tutor/notes.ts';
 import { describePicture } from '../tutor/pictures/describe-picture.ts';
 import type { TutorScene } from '../tutor/scene.ts';
 import type { Note } from '../tutor/shell/scrollback.ts';
+import { adviceFor, describeState, skillMapOn } from '../tutor/skills/skill-map.ts';
 import type { GoalView } from '../tutor/task-view.ts';
 import { plainTexts } from '../tutor/text/plain.ts';
 import type { LessonView } from '../tutor/view.ts';
@@ -96,19 +98,43 @@ export function statementsOn(scene: TutorScene): readonly [above: Statement[], p
 
 /** @returns the rows of the list that a number chooses; the exam and the sandbox have their own command and letter */
 export function numberedRows(scene: TutorScene): number[] {
-  return homeChoices(scene).flatMap(({ kind }, row) => (kind === 'lesson' || kind === 'path' ? [row] : []));
+  return homeChoices(scene).flatMap((choice, row) => (isNumbered(choice) ? [row] : []));
+}
+
+function isNumbered(choice: HomeChoice): boolean {
+  return choice.kind === 'place' ? choice.place !== 'exam' && choice.place !== 'sandbox' : choice.kind !== 'word';
+}
+
+/** @returns the map of skills in sentences, the weakest first */
+export function skillLines(scene: TutorScene): string[] {
+  const { skills: words } = scene.text;
+  const { areas, exams, weakest } = skillMapOn(scene);
+  return [
+    ...weakest.map(
+      (skill) =>
+        `${skill.title}, ${describeState(skill, scene.text)}. ${words.weakest}: ${sentence(adviceFor(skill, scene.text))}`,
+    ),
+    ...exams.map(({ all, name, solid }) => `${name}: ${words.solid(solid, all)}.`),
+    ...areas.map(
+      ({ area, skills }) =>
+        `${words.areas[area]}: ${skills.map(({ state, title }) => `${title}, ${words.states[state]}`).join('; ')}.`,
+    ),
+  ];
 }
 
 function choiceLines(scene: TutorScene): string[] {
   const { home, learning } = scene.text;
-  const lines = homeChoices(scene).flatMap((choice) => {
-    if (choice.kind === 'path')
-      return `${learning.arrangements[choice.path]}: ${home.done(progressIn(choice.lessons).done, choice.lessons.length)}.`;
-    if (choice.kind !== 'lesson') return [];
-    const { title, subject, minutes, standing, isNext } = choice.lesson;
-    const facts = [subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]];
-    return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
-  });
+  const lines = homeChoices(scene)
+    .filter(isNumbered)
+    .map((choice) => {
+      if (choice.kind === 'path')
+        return `${learning.arrangements[choice.path]}: ${home.done(progressIn(choice.lessons).done, choice.lessons.length)}.`;
+      if (choice.kind !== 'lesson')
+        return sentence(describeChoice(choice, scene.text).slice(0, 2).filter(Boolean).join(': '));
+      const { title, subject, minutes, standing, isNext } = choice.lesson;
+      const facts = [subject, home.minutes(minutes), isNext ? home.startHere : learning.standing[standing]];
+      return `${sentence(title)} ${sentence(facts.filter(Boolean).join(', '))}`;
+    });
   return lines.map((line, index) => `${index + 1}. ${line}`);
 }
 

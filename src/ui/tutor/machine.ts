@@ -33,7 +33,7 @@ import { textFor } from './text/language.ts';
 import type { TextDocument } from './text-editor/document.ts';
 import type { LessonView } from './view.ts';
 
-const SCREENS = ['welcome', 'list', 'sandbox', 'lesson', 'talk', 'examStart', 'exam', 'examResult'] as const;
+const SCREENS = ['welcome', 'list', 'skills', 'sandbox', 'lesson', 'talk', 'examStart', 'exam', 'examResult'] as const;
 export type Screen = (typeof SCREENS)[number];
 
 /** What is selected in a view when it opens. */
@@ -215,7 +215,8 @@ export const tutorMachine = tutor.createMachine({
       },
       states: {
         welcome: { description: 'One sentence, the running cluster, and Enter to begin.' },
-        list: { description: 'Lessons, paths through them, the exam and the sandbox.' },
+        list: { description: 'One thing to do, and the ways to all lessons, the exam and the sandbox.' },
+        skills: { description: 'What the learner can do, and what to do next.' },
         sandbox: {
           description: 'A cluster and a shell without a task.',
           on: { enter: [nextHop, { actions: run('takeCommand') }] },

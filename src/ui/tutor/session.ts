@@ -15,7 +15,7 @@ import { filteredScene, filterLessons } from './filtered-scene.ts';
 import { withFilter } from './find.ts';
 import { createLessonAnnouncer } from './lesson-announcer.ts';
 import { aboutArrival } from './lessons/arrival.ts';
-import { arrange, lessonAfter } from './lessons/lesson-order.ts';
+import { arrange, lessonAfter, searchedIn } from './lessons/lesson-order.ts';
 import { activeStatesOf, type EffectEvent, type TutorEvent, type TutorSnapshot, tutorMachine } from './machine.ts';
 import { createMemo } from './memo.ts';
 import type { TutorOptions, ViewPort } from './options.ts';
@@ -126,8 +126,7 @@ export function createSession(options: TutorOptions, view: ViewPort): Session {
 
   const shownLessons = (state: TutorState) => {
     const isSearching = (state.find.filters.lessons ?? '') !== '';
-    // A search from the suggestions finds all lessons.
-    const arrangement = isSearching && state.arrangement === 'start' ? 'tracks' : state.arrangement;
+    const arrangement = isSearching ? searchedIn(state.arrangement) : state.arrangement;
     return filterLessons(arrange(lessonsIn(state.language), arrangement, textFor(state.language)), state.find);
   };
   const sceneOf = (snapshot: TutorSnapshot): TutorScene => {

@@ -73,6 +73,8 @@ export interface XRayState {
 export interface Positions {
   readonly arrangement: Arrangement;
   readonly homeRow: number;
+  /** The selected row of the map of skills, and the screen to which it returns. */
+  readonly skills: { readonly row: number; readonly from: 'list' | 'welcome' };
   /** Id of the part, node or object that is selected on the map and open in the X-ray. */
   readonly partId: string;
   /** The node that the map shows in detail; empty for all nodes. */
@@ -158,6 +160,7 @@ export function createState(language: Language): TutorState {
     hasViewsBeside: false,
     arrangement: 'start',
     homeRow: 0,
+    skills: { row: 0, from: 'list' },
     partId: '',
     closeUp: '',
     xray: { tab: undefined, reading: beginning, opened: [] },

@@ -43,6 +43,7 @@ export const words = [
   { command: 'language', en: 'language', es: 'idioma', screens: all },
   { command: 'restart', en: 'restart', es: 'reiniciar', screens: lesson },
   { command: 'lessons', en: 'lessons', es: 'lecciones', screens: cluster },
+  { command: 'skills', en: 'skills', es: 'habilidades', screens: ['lesson', 'sandbox'] },
   { command: 'help', en: 'help', es: 'ayuda', screens: all },
   { command: 'quit', en: 'quit', es: 'salir', screens: all },
 ] as const satisfies readonly Word[];

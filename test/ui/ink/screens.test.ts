@@ -7,6 +7,7 @@ import { cells, withoutColours } from '../../../src/ui/tutor/line.ts';
 import type { TutorState } from '../../../src/ui/tutor/state.ts';
 import type { Language } from '../../../src/ui/tutor/text/language.ts';
 import { fakeLesson, fakeProvider, fakeQuestion, fakeScene } from './fake-cluster.ts';
+import { returningLearner } from './fake-skills.ts';
 import { expectGolden, onTerminal } from './golden.ts';
 import { frameOfScene, openFake, openStep } from './open-fake.ts';
 
@@ -20,7 +21,9 @@ const languages: readonly Language[] = ['en', 'es'];
 const inLesson = { screen: 'lesson', step: 'command', lesson: fakeLesson } as const;
 const screens: Readonly<Record<string, readonly [Partial<TutorState>, Partial<Scene>]>> = {
   welcome: [{}, {}],
-  list: [{}, { screen: 'list' }],
+  today: [{}, { overview: returningLearner }],
+  list: [{}, { screen: 'list', overview: returningLearner }],
+  skills: [{}, { screen: 'skills', overview: returningLearner }],
   lesson: [{}, inLesson],
   question: [{}, { screen: 'lesson', step: 'question', lesson: fakeQuestion }],
   sandbox: [{}, { screen: 'sandbox' }],

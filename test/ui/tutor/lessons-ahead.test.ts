@@ -8,8 +8,7 @@ test('the lessons to prepare are the recommended one, the marked one, and the on
   const { session } = tutor;
   expect(lessonsAhead(session.scene())).toEqual(['first-look']);
   session.give('list');
-  tutor.press('down');
-  expect(lessonsAhead(session.scene())).toEqual(['first-pod']);
+  expect(lessonsAhead(session.scene())).toEqual(['first-look']);
   tutor.press('down');
   expect(lessonsAhead(session.scene())).toEqual([]);
   session.begin('inside-a-pod');

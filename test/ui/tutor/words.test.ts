@@ -52,6 +52,7 @@ const outcomes: Record<WordCommand, Check> = {
   language: shows(/paso 3 de 4/),
   restart: shows(/This throws your cluster away/),
   lessons: isAt({ screen: 'list' }),
+  skills: isAt({ screen: 'skills' }),
   help: isAt({ window: 'help' }),
   quit: (tutor) => expect(tutor.quits()).toBe(1),
 };

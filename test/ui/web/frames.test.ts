@@ -71,7 +71,7 @@ test('the first page has the drawing for the width of the window, and both if th
     output: '',
   };
   const drawn = (pixels?: number) => {
-    const { narrow, wide } = homeOf(demo, [], 'en', pixels);
+    const { narrow, wide } = homeOf(demo, fakeScene(), 'en', pixels);
     return [narrow && 'narrow', wide && 'wide'].filter(Boolean).join();
   };
   expect([659, 660, 899, 900, 1_199, 1_200].map(drawn)).toEqual(['narrow', 'wide', 'wide', 'narrow', 'narrow', 'wide']);

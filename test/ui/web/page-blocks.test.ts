@@ -16,21 +16,34 @@ import type { LessonSummary } from '../../../src/ui/tutor/view.ts';
 import { createDocsSearch } from '../../../src/ui/web/frame/docs-search.ts';
 import { listOf } from '../../../src/ui/web/frame/list.ts';
 import { thumbnailOf } from '../../../src/ui/web/frame/thumbnail.ts';
+import { returningLearner } from '../ink/fake-skills.ts';
 
 const text = textFor('en');
 const heads = (await openLessons(nodeFiles, [])).lessons().map(headOf);
 const fresh = listLessons(heads, { version: progressVersion, lessons: {} }, 'en');
 const solved = (lesson: LessonSummary): LessonSummary => ({ ...lesson, standing: 'solved', isNext: false });
 const listFor = (arrangement: Arrangement, allLessons = fresh) =>
-  listOf({ state: { ...createState('en'), arrangement }, lessons: arrange(allLessons, arrangement, text), allLessons });
+  listOf({
+    overview: () => ({ standings: [], today: [] }),
+    state: { ...createState('en'), arrangement },
+    lessons: arrange(allLessons, arrangement, text),
+    allLessons,
+  });
 
 test('the overview begins with one lesson to continue, and has every lesson in a folded group', () => {
   const { blocks, remark } = listFor('start');
   expect(remark).not.toMatch(/\d/);
   expect(blocks[0]).toMatchObject({ kind: 'continue', lesson: { label: 'Nobody home' }, button: 'Start' });
-  const folds = blocks.flatMap((block) => (block.kind === 'folds' ? block.folds : []));
+  const folds = blocks.flatMap((block) => (block.kind === 'places' ? block.all.folds : []));
   expect(folds.flatMap(({ lessons }) => lessons)).toHaveLength(heads.length);
   expect(folds.filter(({ isOpen }) => isOpen)).toEqual([]);
+});
+
+test('with something to practise, the overview begins with that, and the next lesson is its first quiet row', () => {
+  const lists = { state: createState('en'), lessons: arrange(fresh, 'start', text), allLessons: fresh };
+  const [today, places] = listOf({ ...lists, overview: returningLearner }).blocks;
+  expect(today).toMatchObject({ lesson: { label: "Today's practice", action: { link: { view: 'practice' } } } });
+  expect(places?.kind === 'places' && places.cards[0]?.label).toBe('Next lesson: Nobody home');
 });
 
 test('a long path opens only the group that the learner has reached', () => {

@@ -15,20 +15,31 @@ inBrowser('Back and Forward go through the first page, the lists and a lesson, w
   };
   await isMoving(learner);
   await follow('Lessons', 'en/lessons.html');
+  await follow('Ways through the lessons', 'en/lessons.html#path=paths');
   await follow('First steps', 'en/lessons.html#path=first-steps');
   await follow('Nobody home', 'en/learn/first-look.html');
   await learner.isInLesson();
   await learner.enters('echo $((6 * 7))');
   await learner.sees(/^42$/m);
-  for (const text of [/^First steps\s+\d+ lessons/m, 'Ways through the lessons', welcome]) {
+  for (const text of [/^First steps\s+\d+ lessons/m, 'For a certification', 'Hardening drills', welcome]) {
     await page.goBack();
     await learner.sees(text);
   }
-  await page.evaluate('history.go(3)');
+  await page.evaluate('history.go(4)');
   await learner.sees(/^42$/m);
   await follow('Español', 'es/learn/first-look.html');
   await page.goBack();
   await learner.sees(/^Primeros pasos\s+\d+ lecciones/m);
+});
+
+inBrowser('the map of skills opens from its link, and a skill leads to its lesson', async () => {
+  const learner = await visit(`${await serveWeb()}#skills`);
+  await learner.sees(/What to do next[\s\S]*Control plane/);
+  await learner.page.locator('.skill summary', { hasText: 'Give a pod a Secret' }).click();
+  await learner.page.locator('.skill[open] .lessons a').first().click();
+  await learner.sees('step 1 of');
+  await learner.page.goBack();
+  await learner.sees('What to do next');
 });
 
 inBrowser('a practice exam loads its tasks, and shows a solution at the end', async () => {

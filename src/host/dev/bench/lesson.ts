@@ -67,7 +67,7 @@ function inLesson(measure: Measure): Promise<number> {
 async function wordsToFirstRepair({ remote, scene, session }: Tutor): Promise<number> {
   session.set({ width: 80, height: 24 });
   const { above, below } = welcomeLayout(scene());
-  const lines = new Set([...above, ...below]);
+  const lines = new Set([...above, ...below.map(({ text }) => text)]);
   session.give('start');
   await until(() => scene().lesson !== undefined && !scene().isLoading);
   for (;;) {

@@ -41,9 +41,11 @@ function pagesIn(language: Language, lessons: readonly Lesson[], demo: DemoView)
       frame: () => ({ language, place, ...screen() }),
     };
   };
-  const list = () => listOf({ state: createState(language), lessons: arrange(allLessons, 'start', text), allLessons });
+  const newLearner = { allLessons, overview: () => ({ standings: [], today: [] }) };
+  const list = () =>
+    listOf({ ...newLearner, state: createState(language), lessons: arrange(allLessons, 'start', text) });
   return [
-    page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(demo, allLessons, language) })),
+    page({}, [words.sentence, words.motto, words.description], () => ({ home: homeOf(demo, newLearner, language) })),
     page({ view: 'lessons' }, [words.lessons, text.tagline, words.description], () => ({ page: list() })),
     ...[...lessons, ...lessons.flatMap((lesson) => shortVersionOf(lesson) ?? [])].map((lesson) => {
       const { subject, summary, title } = lesson.texts[language];

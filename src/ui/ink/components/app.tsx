@@ -10,6 +10,7 @@ import { ExamPageScreen } from '../screens/exam-screen.tsx';
 import { ListScreen, WelcomeScreen } from '../screens/home-screen.tsx';
 import { MapScreen } from '../screens/map-screen.tsx';
 import { MenuScreen } from '../screens/menu-screen.tsx';
+import { SkillsScreen } from '../screens/skills-screen.tsx';
 import { TimelineScreen } from '../screens/timeline-screen.tsx';
 import { TraceScreen } from '../screens/trace-screen.tsx';
 import { WhyScreen } from '../screens/why-screen.tsx';
@@ -32,6 +33,7 @@ export function App({ tutor }: { readonly tutor: Pick<Tutor, 'scene' | 'session'
 const views: Readonly<Record<Overlay | Screen | 'cover' | 'tooSmall' | 'window', ComponentType>> = {
   welcome: WelcomeScreen,
   list: ListScreen,
+  skills: SkillsScreen,
   lesson: WorkScreen,
   sandbox: WorkScreen,
   talk: WorkScreen,

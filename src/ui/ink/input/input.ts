@@ -33,6 +33,10 @@ export function createInput(
     ...navigation,
     ...findActions(session, look, (click) => follow(click)),
     ...xrayActions(session, look),
+    escape() {
+      const { shell } = session;
+      if (!shell?.press('esc', '') && shell?.terminal.editor.line === '') session.give('lessons', 'esc');
+    },
   };
   const isViewAction = (action: ActionId): action is ViewAction => action in viewActions;
   /** nano asks for the file's name after its question, so its users press Enter once more. */
@@ -68,12 +72,15 @@ export function createInput(
     if (isTyping(scene) && session.shell?.isSearching && session.shell.press(name, text)) return;
     if (name === 'esc' && !asking && clearFilter(session)) return;
     const action = bindingFor(name, place)?.action;
+    // Esc is its own confirmation, so it leaves the question open.
+    if (action === 'escape') return viewActions.escape(name);
     if (action) return isViewAction(action) ? actInView(() => viewActions[action](name)) : session.give(action, name);
     if (asking) return typeFind(session, asking, name, text);
     if (isTyping(scene) && session.shell?.press(name, text)) return;
     // On a busy machine, Esc and the next key arrive together and look like Alt.
     if (/^alt\+.$/.test(name)) {
-      press('esc', '');
+      if (place === 'prompt') session.shell?.press('esc', '');
+      else press('esc', '');
       press(name.slice(-1), name.slice(-1));
     } else if (place === 'presented') session.say(scene.text.present.noKey);
   };

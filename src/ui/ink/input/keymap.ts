@@ -13,6 +13,7 @@ type Label = keyof Text['keys'];
 export type ViewAction =
   | 'cancelFind'
   | 'closeUp'
+  | 'escape'
   | 'followLink'
   | 'move'
   | 'nextPart'
@@ -49,8 +50,8 @@ const home: readonly KeyContext[] = ['welcome', 'list'];
 const viewing: readonly KeyContext[] = ['map', 'xray', 'trace'];
 const examPages: readonly KeyContext[] = ['examStart', 'examResult'];
 /** Places where letters are short cuts, because nothing is typed there. */
-const withLetters: readonly KeyContext[] = [...home, ...viewing, 'timeline', 'why', 'menu', 'window'];
-const scrolling: readonly KeyContext[] = ['list', ...viewing, 'why', 'menu', 'window', ...examPages];
+const withLetters: readonly KeyContext[] = [...home, 'skills', ...viewing, 'timeline', 'why', 'menu', 'window'];
+const scrolling: readonly KeyContext[] = ['list', 'skills', ...viewing, 'why', 'menu', 'window', ...examPages];
 const typing: readonly KeyContext[] = ['prompt', 'exam', 'improvising'];
 const finding: readonly KeyContext[] = ['filter', 'palette'];
 
@@ -58,7 +59,12 @@ export const keymap: readonly Binding[] = [
   bind('enter', '⏎', 'start', ['welcome']),
   bind('down tab j', '↓', 'list', ['welcome'], 1),
   bind('enter', '⏎', ['choose', 'open'], ['list'], 1),
-  bind('s', 's', 'sandbox', home, 3),
+  bind('v', 'v', 'today', ['list'], 1),
+  bind('v', 'v', 'today', ['welcome', 'skills']),
+  bind('h', 'h', 'skills', home, 1),
+  bind('n', 'n', 'recommended', home),
+  bind('s', 's', 'sandbox', ['welcome'], 3),
+  bind('s', 's', 'sandbox', ['list'], 7),
   bind('i', 'i', 'incident', home, 7),
   bind('E', 'E', 'exam', ['list'], 7),
   bind('E', 'E', 'exam', ['welcome']),
@@ -68,6 +74,13 @@ export const keymap: readonly Binding[] = [
   bind('q esc left', 'q', ['listBack', 'close'], ['list'], 6),
   bind('q', 'q', 'quit', ['welcome'], 6),
 
+  bind('left right tab shift+tab', '← →', 'skillArea', ['skills'], 1),
+  bind('enter', '⏎', ['skillNext', 'open'], ['skills']),
+  bind('p', 'p', 'skillPractice', ['skills'], 2),
+  bind('n', 'n', ['recommended', 'skillLesson'], ['skills'], 3),
+  bind('q esc', 'q', ['skillsBack', 'close'], ['skills'], 0),
+
+  bind('esc', 'Esc', ['escape', 'leaveLesson'], ['prompt']),
   bind('f5', 'F5', 'hint', ['prompt']),
   bind('f6', 'F6', 'next', ['prompt', 'exam']),
   bind('f7', 'F7', 'takeCommand', ['prompt']),
@@ -91,7 +104,8 @@ export const keymap: readonly Binding[] = [
   bind('K', 'K', 'attach', ['map', 'xray']),
   bind('y', 'y', 'copy', viewing),
   bind('L', 'L', 'large', [...home, 'map', 'xray']),
-  bind('W', 'W', ['word', 'glossary'], [...home, ...viewing], 4),
+  bind('W', 'W', ['word', 'glossary'], viewing, 4),
+  bind('W', 'W', ['word', 'glossary'], home, 8),
   bind('space f8', '␣', 'pause', viewing, 5),
   bind('.', '.', 'oneEvent', viewing, 9),
   bind('>', '>', 'seek', viewing, 10),
@@ -151,7 +165,7 @@ export const keymap: readonly Binding[] = [
   bind(':', ':', 'palette', withLetters),
   bind('enter', '⏎', 'runMarked', finding, 1),
   bind('esc ctrl+c ctrl+g', 'Esc', 'cancelFind', finding, 4),
-  bind('l', 'l', ['language', 'otherLanguage'], home, 5),
+  bind('l', 'l', ['language', 'otherLanguage'], [...home, 'skills'], 5),
   bind('l', 'l', ['language', 'otherLanguage'], [...viewing, 'timeline', 'why', 'menu', 'window', ...examPages]),
   bind('?', '?', 'help', [...withLetters, ...examPages, 'presented'], 6),
   bind('f1', 'F1', 'help', ['anywhere']),

@@ -5,6 +5,7 @@ import { moveTrace, traceInSight } from '../../tutor/cluster/trace-scroll.ts';
 import { homeChoices } from '../../tutor/lessons/home-choices.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Session } from '../../tutor/session.ts';
+import { skillMapOn } from '../../tutor/skills/skill-map.ts';
 import { examPage } from '../parts/exam.ts';
 import { homeLayout } from '../parts/home.ts';
 import { nodeOf } from '../parts/machine.ts';
@@ -84,7 +85,10 @@ export function navigationActions(session: Session, look: () => Scene) {
     } else if (overlay === 'menu')
       session.move({ menu: { ...state.menu, row: within(state.menu.row + rows, menuRows(scene).length - 1) } });
     else if (screen === 'list') session.move({ homeRow: movedInList(scene, distance) });
-    else if (screen === 'examStart' || screen === 'examResult') {
+    else if (screen === 'skills') {
+      const row = within(state.skills.row + rows, skillMapOn(scene).rows.length - 1);
+      session.move({ skills: { ...state.skills, row } });
+    } else if (screen === 'examStart' || screen === 'examResult') {
       const { lines, height } = examPage(scene);
       session.move({
         exam: { ...state.exam, top: within(state.exam.top + distance(height - 2), lines.length - height + 2) },

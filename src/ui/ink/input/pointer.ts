@@ -9,6 +9,7 @@ import { homeLayout, welcomeLayout } from '../parts/home.ts';
 import { pictureOf } from '../parts/map.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
+import { skillRows } from '../parts/skills.ts';
 import { openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { tabBorder } from '../parts/xray/tab-pane.ts';
 import type { MapItem } from '../picture/sketch.ts';
@@ -46,10 +47,13 @@ export function clickOn(session: Session, scene: Scene, row: number, column: num
   }
   if (overlay || screen === 'examStart' || screen === 'examResult') return undefined;
   if (screen === 'welcome') {
-    const { above, map } = welcomeLayout(scene);
+    const { above, below, map } = welcomeLayout(scene);
     const mapRow = row - 1 - above.length;
-    return mapRow >= map.lines.length ? enter : onMap(map.items, mapRow, column - 1);
+    return mapRow < map.lines.length
+      ? onMap(map.items, mapRow, column - 1)
+      : (clickAt(below[mapRow - map.lines.length], column - 1) ?? enter);
   }
+  if (screen === 'skills') return clickAt(skillRows(scene)[row - 1], column);
   if (screen === 'list') {
     const { indexes, list } = homeLayout(scene);
     const homeRow = column < list.width ? indexes[row - corner.row] : undefined;

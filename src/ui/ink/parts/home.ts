@@ -1,35 +1,51 @@
 /** Lays out the first screen and the lists of lessons. */
-import { CERTIFICATES, coverage } from '../../../lessons/exam/certificates.ts';
-import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
-import { cells, firstAround, neutralise, toWidth, wrap } from '../../tutor/line.ts';
+import { describeChoice, sizeOf } from '../../tutor/lessons/describe-choice.ts';
+import { type HomeChoice, homeChoices, isNewLearner, progressIn, todayOn } from '../../tutor/lessons/home-choices.ts';
+import { cells, firstAround, neutralise, wrap } from '../../tutor/line.ts';
 import type { Text } from '../../tutor/text/en.ts';
 import type { DrawnPicture } from '../picture/draw-picture.ts';
+import { joined, type Row, rowsFrom, toHeight } from '../rows.ts';
 import type { Scene } from '../scene.ts';
 import { footerRow } from './footer.ts';
 import { headerLine } from './header.ts';
-import { choiceLine, composeMastery, groupLine } from './lesson-list.ts';
+import { choiceLine, groupLine } from './lesson-list.ts';
 import { mapInPane } from './map.ts';
+import { offerRow } from './offers.ts';
 import { inside, type PaneView } from './pane.ts';
 
 /** From this width on, the description stands beside the list. */
 const besideFrom = 130;
 const progressCells = 20;
 
-/** One sentence, the running cluster, and what Enter does. */
-export function welcomeLayout(scene: Scene): { above: string[]; map: DrawnPicture; below: string[] } {
-  const { allLessons, state, text, theme } = scene;
+/** One sentence, the running cluster, and what Enter does. @param hasOffers  false leaves the rows of the offers empty */
+export function welcomeLayout(scene: Scene, hasOffers = true): { above: string[]; map: DrawnPicture; below: Row[] } {
+  const { state, text, theme } = scene;
   const width = state.width - 2;
   const space = state.height >= 20 ? [''] : [];
-  const next = allLessons.find(({ isNext }) => isNext);
-  const isNew = allLessons.every(({ standing }) => standing === 'new');
-  const action = next ? text.home[isNew ? 'begin' : 'goOn'](neutralise(next.title)) : text.prompt.toList;
   const above = [...space, ...wrap(text.home.sentence, width).map((line) => theme.paint('bold', line)), ...space];
-  const progress = isNew ? '' : progressLine(scene);
-  const start = theme.paint('success', ` ${text.prompt.enter} ▸ ${action} `);
-  const other = `   ${theme.paint('key', 'i')} ${theme.paint('dim', `▸ ${text.incident.offer}`)}`;
-  const below = [...space, cells(start + other) <= width ? start + other : start, ...space.map(() => progress)];
+  const offers = hasOffers ? offerRows(scene, width) : [];
+  const below = [...rowsFrom(space), ...toHeight(offers, state.height >= 14 ? 2 : 1)];
   const height = Math.max(0, state.height - 2 - above.length - below.length);
   return { above, map: mapInPane(scene, width, height), below };
+}
+
+/** The second offer stands beside the first, or else below it in the place of the progress. An incident is offered if there is room. */
+function offerRows(scene: Scene, width: number): Row[] {
+  const { allLessons, text } = scene;
+  const next = allLessons.find(({ isNext }) => isNext);
+  const title = neutralise(next?.title ?? '');
+  const today = todayOn(scene);
+  const isNew = isNewLearner(scene);
+  const lesson = next ? text.home[isNew ? 'begin' : 'goOn'](title) : text.prompt.toList;
+  const first = offerRow('enter', today ? text.skills.today.offer(sizeOf(today, text)) : lesson, scene);
+  const second = isNew
+    ? offerRow('a', text.keys.placement, scene)
+    : today && next && offerRow('n', text.prompt.nextLesson(title), scene);
+  const withOffer = (row: Row, offer: Row) =>
+    cells(row.text + offer.text) + 3 <= width ? joined(row, '   ', offer) : row;
+  const both = second ? withOffer(first, second) : first;
+  if (second && both === first) return [first, joined(' ', second)];
+  return [withOffer(both, offerRow('i', text.incident.offer, scene)), { text: isNew ? '' : progressLine(scene) }];
 }
 
 function progressLine({ allLessons, text, theme }: Scene): string {
@@ -40,12 +56,12 @@ function progressLine({ allLessons, text, theme }: Scene): string {
 }
 
 /** @returns all rows of the first screen; they are also shown before Ink is loaded */
-export function welcomeLines(scene: Scene): string[] {
+export function welcomeLines(scene: Scene, hasOffers = true): string[] {
   const { state, theme } = scene;
-  const { above, map, below } = welcomeLayout(scene);
+  const { above, map, below } = welcomeLayout(scene, hasOffers);
   return [
     headerLine('', '', state.width, theme),
-    ...[...above, ...map.lines, ...below].map((line) => ` ${line}`),
+    ...[...above, ...map.lines, ...below.map(({ text }) => text)].map((line) => ` ${line}`),
     footerRow(scene).text,
   ];
 }
@@ -84,15 +100,21 @@ function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, h
   const title = text.learning.arrangements[state.arrangement];
   // Search results are sorted by relevance, not grouped.
   const isFiltered = (state.find.filters.lessons ?? '') !== '';
-  if (lessons.length === 0 && choices.length < 2)
+  const isStart = state.arrangement === 'start' && !isFiltered;
+  // The first row of the first list is the one thing to do, so it stands apart.
+  const hasLead = isStart && (choices[0]?.kind === 'today' || choices[0]?.kind === 'lesson');
+  const space = room.height >= choices.length + 3 ? [{ line: '' }] : [];
+  if (hasLead) rows.push(...space, { line: theme.paint('bold', text.learning.forYou) });
+  if (choices.length === 1 && choices[0]?.kind === 'place')
     rows.push({ line: theme.paint('dim', isFiltered ? text.find.none : text.home.none) });
   for (const [index, choice] of choices.entries()) {
-    const itsHeading = isFiltered ? '' : headingOf(choice, text);
+    const itsHeading = isFiltered || isStart ? '' : headingOf(choice, text);
     if (itsHeading !== '' && itsHeading !== heading && itsHeading !== title) {
       heading = itsHeading;
       rows.push({ line: headingLine(heading, scene, room.width) });
     }
     rows.push({ line: choiceLine(choice, index === state.homeRow, room.width, scene), index });
+    if (hasLead && index === 0) rows.push(...space);
   }
   const first = firstAround(
     rows.findIndex(({ index }) => index === state.homeRow),
@@ -100,7 +122,7 @@ function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, h
     room.height,
   );
   const shown = rows.slice(first, first + room.height);
-  const counted = state.arrangement === 'start' && !isFiltered ? allLessons : lessons;
+  const counted = isStart ? allLessons : lessons;
   const hidden = rows.length - first - shown.length;
   const remarks = [
     ...(counted.length > 0 ? [text.home.done(progressIn(counted).done, counted.length)] : []),
@@ -118,51 +140,25 @@ function listPane(scene: Scene, choices: readonly HomeChoice[], width: number, h
   return { list, indexes: shown.map(({ index }) => index) };
 }
 
-export function headingOf(choice: HomeChoice, text: Text): string {
-  if (choice.kind === 'path') return text.learning.paths;
+function headingOf(choice: HomeChoice, text: Text): string {
   if (choice.kind !== 'lesson') return '';
   const { heading, track } = choice.lesson;
   return heading ?? text.tracks[track] ?? track;
 }
 
-/** The progress symbols stand beside the names of complete groups, not beside the suggestions. */
-function headingLine(heading: string, { state, lessons, text, theme }: Scene, width: number): string {
-  if (state.arrangement === 'start') return theme.paint('bold', toWidth(heading, width));
+function headingLine(heading: string, { lessons, text, theme }: Scene, width: number): string {
   const same = lessons.filter((lesson) => headingOf({ kind: 'lesson', lesson }, text) === heading);
   return groupLine(heading, same, width, theme);
 }
 
 function aboutPane(scene: Scene, choice: HomeChoice | undefined, width: number, height: number): PaneView {
-  const { theme, text, allLessons } = scene;
+  const { theme, text } = scene;
   const room = inside(width, height);
-  const [title, facts, about] = describeChoice(choice, text);
+  const [title, facts, about] = choice ? describeChoice(choice, text) : ['', '', ''];
   const lines = [
     ...wrap(neutralise(about).replaceAll('`', '').replace(/\s+/g, ' '), room.width),
-    theme.paint('dim', facts),
+    // The facts of a place stand in its row.
+    choice?.kind === 'place' ? '' : theme.paint('dim', facts),
   ];
-  const mastery = allLessons.length === 0 ? [] : composeMastery(allLessons, room.width, theme, text);
-  if (mastery.length > 0 && lines.length + mastery.length + 2 <= room.height)
-    lines.push('', theme.paint('bold', text.learning.whatYouKnow), ...mastery);
   return { title: neutralise(title), width, height, lines };
-}
-
-/** @returns name, facts and description */
-export function describeChoice(choice: HomeChoice | undefined, text: Text): [string, string, string] {
-  const { home, learning, tracks } = text;
-  if (choice?.kind === 'lesson') {
-    const { level, minutes, summary, title, track } = choice.lesson;
-    return [title, `${tracks[track] ?? track} · ${home.level(level)} · ${home.minutes(minutes)}`, summary];
-  }
-  if (choice?.kind === 'path') {
-    const { done, minutesLeft } = progressIn(choice.lessons);
-    const facts = `${home.done(done, choice.lessons.length)} · ${learning.timeLeft(minutesLeft)}`;
-    const certificate = CERTIFICATES.find((name) => name === choice.path);
-    const competences = certificate && coverage(choice.lessons, certificate);
-    const covers = competences ? ` ${learning.covers(competences.covered, competences.all)}` : '';
-    return [learning.arrangements[choice.path], facts, `${learning.about[choice.path]}${covers}`];
-  }
-  if (choice?.kind === 'word') return [choice.name, '', choice.about];
-  if (choice?.kind === 'incident') return [text.incident.level(choice.level), '', text.incident.about(choice.level)];
-  if (choice?.kind === 'exam') return [text.exam.title, '', text.exam.about];
-  return [home.sandbox, '', home.sandboxAbout];
 }

@@ -1,4 +1,5 @@
-/** Draws the list of lessons and the learner's progress in each track. */
+/** Draws the rows of the lists of lessons. */
+import { describeChoice } from '../../tutor/lessons/describe-choice.ts';
 import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
 import { isOpen } from '../../tutor/lessons/lesson-order.ts';
 import { stationsOf } from '../../tutor/lessons/stations.ts';
@@ -23,21 +24,30 @@ export function groupLine(name: string, lessons: readonly LessonSummary[], width
 }
 
 /** @returns the row of a lesson with its subject, of a path with its progress, or of anything else to choose */
-export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, { text, theme }: Scene): string {
+export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number, scene: Scene): string {
+  const { state, text, theme } = scene;
   const paint: Theme['paint'] = (style, words) => (isMarked ? words : theme.paint(style, words));
   const row = (left: string, right = '') => {
     const line = ends(`${isMarked ? '▸' : ' '} ${left}`, right, width);
     return isMarked ? theme.paint('selected', line) : line;
   };
   if (choice.kind === 'incident') return row(text.incident.level(choice.level));
-  if (choice.kind === 'exam') return row(text.exam.title);
-  if (choice.kind === 'sandbox') return row(text.home.sandbox);
   if (choice.kind === 'word')
     return row(`${choice.name}  ${paint('dim', choice.about)}`, paint('dim', ` ${text.find.kinds.word}`));
   const column = Math.floor(width * 0.36);
+  if (choice.kind === 'place' || choice.kind === 'today') {
+    const [name, facts] = describeChoice(choice, text);
+    const padded = width < 70 ? `${name} ` : toWidth(name, Math.max(cells(name), column + 2));
+    if (choice.kind === 'today') return row(`${padded} ${facts}`);
+    const standings = choice.place === 'skills' ? scene.overview().standings : [];
+    const solid = standings.filter((standing) => standing.state === 'solid').length;
+    const count = standings.length > 0 ? paint('dim', ` ${solid}/${standings.length}`) : '';
+    return row(width < 70 ? name : `${padded} ${paint('dim', facts)}`, count);
+  }
   if (choice.kind === 'path') {
     const name = text.learning.arrangements[choice.path];
-    const line = width < 70 ? '' : stationLine(choice.lessons, width - column - 14, paint, text);
+    const line =
+      width < 70 || state.arrangement === 'start' ? '' : stationLine(choice.lessons, width - column - 14, paint, text);
     const count = paint('dim', `${progressIn(choice.lessons).done}/${choice.lessons.length}`);
     return row(line === '' ? name : `${toWidth(name, Math.max(cells(name), column + 2))} ${line}`, count);
   }
@@ -62,57 +72,19 @@ function stationLine(lessons: readonly LessonSummary[], width: number, paint: Th
   return drawn.join('');
 }
 
-/**
- * Uses the rows that the choices leave free: for the lessons that come next on the marked path, or else for the progress in each track.
- * @param hasMastery  another pane shows that progress
- */
-export function withOutlook(list: PaneView, hasMastery: boolean, scene: Scene): PaneView {
-  const { allLessons, state, text, theme } = scene;
+/** Uses the rows that the paths leave free for the lessons that come next on the marked one. */
+export function withOutlook(list: PaneView, scene: Scene): PaneView {
+  const { state, text, theme } = scene;
   const { width, height } = inside(list.width, list.height);
   const free = height - list.lines.length - 2;
   const choice = homeChoices(scene)[state.homeRow];
-  if (state.arrangement !== 'start' || state.find.filters.lessons || free < 3 || !choice) return list;
-  const section = (title: string, lines: readonly string[]) =>
-    lines.length === 0 ? list : { ...list, lines: [...list.lines, '', theme.paint('bold', title), ...lines] };
-  const coming = (name: string, lessons: readonly LessonSummary[]) =>
-    section(
-      text.learning.nextIn(neutralise(name)),
-      lessons
-        .filter(isOpen)
-        .slice(0, free)
-        .map((lesson) => choiceLine({ kind: 'lesson', lesson }, false, width, scene)),
-    );
-  if (choice.kind === 'path' && choice.path !== 'tracks')
-    return coming(text.learning.arrangements[choice.path], choice.lessons);
-  if (hasMastery) {
-    const track = choice.kind === 'lesson' ? choice.lesson.track : '';
-    const same = allLessons.filter((lesson) => lesson.track === track);
-    return coming(text.tracks[track] ?? track, same);
-  }
-  const columnWidth = Math.floor(width / 2);
-  const tracks = composeMastery(allLessons, columnWidth - 2, theme, text);
-  const rows = Math.ceil(tracks.length / 2);
-  const lines = tracks.slice(0, rows).map((line, row) => `  ${line}  ${tracks[row + rows] ?? ''}`);
-  return section(text.learning.whatYouKnow, rows <= free && width >= 100 ? lines : []);
-}
-
-/** @returns one line per track with its progress as symbols and a word */
-export function composeMastery(lessons: readonly LessonSummary[], width: number, theme: Theme, text: Text): string[] {
-  const tracks = [...new Set(lessons.map(({ track }) => track))];
-  const nameWidth = Math.max(...tracks.map((track) => cells(text.tracks[track] ?? track))) + 2;
-  return tracks.map((track) => {
-    const same = lessons.filter((lesson) => lesson.track === track);
-    const all = (...wanted: Standing[]) => same.every(({ standing }) => wanted.includes(standing));
-    const state: Standing = all('solved')
-      ? 'solved'
-      : all('new')
-        ? 'new'
-        : all('solved', 'placed')
-          ? 'placed'
-          : 'started';
-    const name = toWidth(text.tracks[track] ?? track, nameWidth);
-    return toWidth(`${name}${signsOf(same, theme)} ${theme.paint('dim', text.learning.track[state])}`, width);
-  });
+  if (state.arrangement !== 'paths' || free < 3 || choice?.kind !== 'path') return list;
+  const coming = choice.lessons
+    .filter(isOpen)
+    .slice(0, free)
+    .map((lesson) => choiceLine({ kind: 'lesson', lesson }, false, width, scene));
+  const title = theme.paint('bold', text.learning.nextIn(text.learning.arrangements[choice.path]));
+  return coming.length === 0 ? list : { ...list, lines: [...list.lines, '', title, ...coming] };
 }
 
 function signsOf(lessons: readonly LessonSummary[], theme: Theme): string {

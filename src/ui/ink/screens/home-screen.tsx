@@ -17,7 +17,7 @@ export function ListScreen() {
     const layout = homeLayout(scene);
     return {
       ...layout,
-      list: withOutlook(layout.list, layout.isBeside, scene),
+      list: withOutlook(layout.list, scene),
       title: scene.theme.paint('dim', scene.text.tagline),
       language: scene.state.language.toUpperCase(),
     };

@@ -1,6 +1,7 @@
 /** The effects that the machine emits: they read or change the cluster, the lesson, the shell or files. Each file beside this one has those of one subject. */
 import type { DecidedCommand } from '../decisions/decide.ts';
 import type { Session } from '../session.ts';
+import { skillCommands } from '../skills/commands.ts';
 import { attachCommands } from './attach.ts';
 import { clockCommands } from './clock.ts';
 import { editorCommands } from './editor.ts';
@@ -34,6 +35,7 @@ export function createCommands(session: Session) {
     ...lessonCommands(session),
     ...menuCommands(session),
     ...presentCommands(session),
+    ...skillCommands(session),
     ...slowlyCommands(session),
     ...timelineCommands(session),
     ...viewCommands(session),

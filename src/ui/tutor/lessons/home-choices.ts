@@ -1,7 +1,8 @@
-/** The rows of the first screen: lessons, paths through them, incidents, the practice exam, the sandbox, and the words that a search finds. */
+/** The rows of the lists. The first list has one thing to do, and below it the ways to everything else. */
 
 import { LEVELS } from '../../../lessons/incidents/plan.ts';
 import { holds, rank } from '../matching.ts';
+import type { SkillsOverview } from '../practice/overview.ts';
 import type { TutorState } from '../state.ts';
 import type { Text } from '../text/en.ts';
 import { textFor } from '../text/language.ts';
@@ -22,34 +23,75 @@ export interface Term {
   readonly about: string;
 }
 
+/** A row of the first list that leads somewhere else. */
+export type Place = 'exam' | 'hardening' | 'incidents' | 'paths' | 'placement' | 'sandbox' | 'skills';
+
+/** What is left of today's practice. */
+export interface TodayChoice {
+  readonly kind: 'today';
+  readonly exercises: number;
+  readonly minutes: number;
+}
+
 export type HomeChoice =
   | PathChoice
   | Term
+  | TodayChoice
   | { readonly kind: 'lesson'; readonly lesson: LessonSummary }
   | { readonly kind: 'incident'; readonly level: number }
-  | { readonly kind: 'exam' }
-  | { readonly kind: 'sandbox' };
+  | { readonly kind: 'place'; readonly place: Place };
 
 export interface HomeLists {
   readonly state: Pick<TutorState, 'arrangement' | 'find' | 'language'>;
   /** The lessons in sight, in order. */
   readonly lessons: readonly LessonSummary[];
   readonly allLessons: readonly LessonSummary[];
+  readonly overview: () => Pick<SkillsOverview, 'standings' | 'today'>;
 }
 
-const incidents = LEVELS.map((level): HomeChoice => ({ kind: 'incident', level }));
+const places = (...names: Place[]) => names.map((place): HomeChoice => ({ kind: 'place', place }));
 
-export function homeChoices({ state, lessons, allLessons }: HomeLists): readonly HomeChoice[] {
+export function homeChoices(lists: HomeLists): readonly HomeChoice[] {
+  const { allLessons, state } = lists;
   const query = state.find.filters.lessons ?? '';
-  const isStart = state.arrangement === 'start' && query === '';
+  const text = textFor(state.language);
+  const lessons = lists.lessons.map((lesson): HomeChoice => ({ kind: 'lesson', lesson }));
+  const paths = (...names: Arrangement[]) =>
+    names
+      .map((path): PathChoice => ({ kind: 'path', path, lessons: arrange(allLessons, path, text) }))
+      .filter((choice) => choice.lessons.length > 0);
+  const shown = query === '' && allLessons.length > 0 ? state.arrangement : undefined;
+  if (shown === 'paths') return paths(...PATHS);
+  if (shown === 'incidents') return LEVELS.map((level) => ({ kind: 'incident', level }));
+  if (shown !== 'start')
+    return [
+      ...lessons,
+      ...(query === '' ? [] : findTerms(text, query)),
+      ...(lessons.length > 0 ? [] : places('sandbox')),
+    ];
+  const today = todayOn(lists);
   return [
-    ...lessons.map((lesson): HomeChoice => ({ kind: 'lesson', lesson })),
-    ...(query === '' ? [] : findTerms(textFor(state.language), query)),
-    ...(isStart ? pathChoices(allLessons, state.language) : []),
-    ...(isStart && allLessons.length > 0 ? [{ kind: 'exam' } as const] : []),
-    ...(isStart || lessons.length === 0 ? [{ kind: 'sandbox' } as const] : []),
-    ...(isStart && allLessons.length > 0 ? incidents : []),
+    ...(today ? [today] : []),
+    ...lessons,
+    ...paths('pack'),
+    ...places('skills', 'paths', 'hardening', 'incidents', 'exam', 'sandbox'),
+    ...paths('tracks'),
+    ...places('placement'),
   ];
+}
+
+/** @returns undefined if there is nothing to practise */
+export function todayOn({ overview }: Pick<HomeLists, 'overview'>): TodayChoice | undefined {
+  const { today } = overview();
+  const minutes = Math.ceil(today.reduce((sum, exercise) => sum + exercise.minutes, 0));
+  return today.length > 0 ? { kind: 'today', exercises: today.length, minutes } : undefined;
+}
+
+/** Whether the learner has neither opened a lesson nor tried a skill. */
+export function isNewLearner({ allLessons, overview }: Pick<HomeLists, 'allLessons' | 'overview'>): boolean {
+  return (
+    allLessons.every(({ standing }) => standing === 'new') && overview().standings.every(({ state }) => state === 'new')
+  );
 }
 
 /** @returns the glossary's entries with this in their English or Spanish name, best first */
@@ -64,12 +106,6 @@ export function findTerms({ glossary }: Text, query: string): readonly Term[] {
     .filter(({ names }) => holds(names, query.replace(/(?<=...)s$/, '')))
     .sort((a, b) => a.name.length - b.name.length);
   return [...new Set([...rank(terms, query, ({ name }) => name), ...terms])];
-}
-
-function pathChoices(lessons: readonly LessonSummary[], language: TutorState['language']): readonly PathChoice[] {
-  return [...PATHS, 'tracks' as const]
-    .map((path): PathChoice => ({ kind: 'path', path, lessons: arrange(lessons, path, textFor(language)) }))
-    .filter((choice) => choice.lessons.length > 0);
 }
 
 /** @returns how many lessons are solved or may be skipped, and the minutes that the others take */

@@ -1,14 +1,19 @@
-/** Order of the lessons on the first screen: suggestions, paths through the lessons, or all of them by track. */
+/** Order of the lessons in the lists: the next one, paths through the lessons, or all of them by track. */
 import { CERTIFICATES, type Certificate, domainOf } from '../../../lessons/exam/certificates.ts';
 import type { Text } from '../text/en.ts';
 import type { LessonSummary } from '../view.ts';
 
-/** Ways through the lessons, in the order in which the first screen offers them. */
+/** Ways through the lessons, in the order in which they are offered. */
 export const PATHS = ['pack', 'first-steps', 'talk', 'by-hand', 'on-call', ...CERTIFICATES] as const;
-export type Path = (typeof PATHS)[number];
 
-/** `start`: a few suggestions; the first screen shows the paths below them. */
-export type Arrangement = 'start' | 'tracks' | Path;
+/** `start` has only the next lesson. `paths` and `incidents` have none: they are menus. */
+export const ARRANGEMENTS = ['start', 'paths', 'incidents', 'tracks', ...PATHS] as const;
+export type Arrangement = (typeof ARRANGEMENTS)[number];
+
+/** A search from a list that is no path finds all lessons. */
+export function searchedIn(arrangement: Arrangement): Arrangement {
+  return PATHS.some((path) => path === arrangement) ? arrangement : 'tracks';
+}
 
 /** A first repair in three minutes. The first steps follow it. */
 const opener = 'first-look';
@@ -24,8 +29,6 @@ const slides = [
   [106, 'addons'],
 ] as const;
 
-const suggestionCount = 2;
-
 export function arrange(
   lessons: readonly LessonSummary[],
   arrangement: Arrangement,
@@ -33,7 +36,10 @@ export function arrange(
 ): readonly LessonSummary[] {
   switch (arrangement) {
     case 'start':
-      return suggest(lessons, text);
+      return lessons.filter(({ isNext }) => isNext);
+    case 'paths':
+    case 'incidents':
+      return [];
     case 'tracks':
       return lessons;
     case 'pack':
@@ -95,16 +101,6 @@ function forCertificate(lessons: readonly LessonSummary[], certificate: Certific
     .map(({ lesson }) => lesson);
 }
 
-/** The next lesson, and others that are open. */
-function suggest(lessons: readonly LessonSummary[], text: Text): readonly LessonSummary[] {
-  const next = lessons.filter(({ isNext }) => isNext);
-  const open = [...inFirstSteps(lessons), ...lessons].filter(isOpen);
-  const suggested = new Map([...next, ...open].map((lesson) => [lesson.id, lesson]));
-  return [...suggested.values()]
-    .slice(0, suggestionCount)
-    .map((lesson) => ({ ...lesson, heading: text.learning.forYou }));
-}
-
 function inFirstSteps<L extends Pick<LessonSummary, 'id' | 'track'>>(lessons: readonly L[]): readonly L[] {
   return [...lessons.filter(({ id }) => id === opener), ...lessons.filter(({ track }) => track === 'basics')];
 }
@@ -153,7 +149,7 @@ export function isOpen({ standing }: Pick<LessonSummary, 'standing'>): boolean {
 
 const round: readonly Arrangement[] = ['start', ...CERTIFICATES];
 
-/** Cycles through the certificates and back to the suggestions. */
+/** Cycles through the certificates and back to the first list. */
 export function nextCertificate(arrangement: Arrangement): Arrangement {
   return round[round.indexOf(arrangement) + 1] ?? 'start';
 }

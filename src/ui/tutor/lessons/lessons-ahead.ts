@@ -37,6 +37,7 @@ export function lessonsAhead(
   }
   if (screen === 'list') {
     const choice = homeChoices(scene)[state.homeRow];
+    if (choice?.kind === 'today') return [TODAY];
     if (choice?.kind === 'incident' && incidentOf) return [incidentOf(choice.level)];
     return choice?.kind === 'lesson' ? [choice.lesson.id] : [];
   }

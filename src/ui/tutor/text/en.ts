@@ -10,6 +10,7 @@ import { practiceEnglish } from './practice.ts';
 import { presentEnglish } from './present-en.ts';
 import { promptEnglish } from './prompt-en.ts';
 import { sandboxEnglish } from './sandbox-en.ts';
+import { skillsEnglish } from './skills.ts';
 import { timeEnglish } from './time-en.ts';
 import { xrayEnglish } from './xray-en.ts';
 
@@ -127,6 +128,7 @@ export const en = {
   incident: incidentEnglish,
   practice: practiceEnglish,
   sandbox: sandboxEnglish,
+  skills: skillsEnglish,
   why: whyEnglish,
   map: mapEnglish,
   trace: { none: 'Nothing has been said yet.', yours: 'you', said: (what: string): string => what },

@@ -11,6 +11,7 @@ import { practiceSpanish } from './practice.ts';
 import { presentSpanish } from './present-es.ts';
 import { promptSpanish } from './prompt-es.ts';
 import { sandboxSpanish } from './sandbox-es.ts';
+import { skillsSpanish } from './skills.ts';
 import { timeSpanish } from './time-es.ts';
 import { xraySpanish } from './xray-es.ts';
 
@@ -136,6 +137,7 @@ export const es: Text = {
   incident: incidentSpanish,
   practice: practiceSpanish,
   sandbox: sandboxSpanish,
+  skills: skillsSpanish,
   why: whySpanish,
   map: mapSpanish,
   trace: { none: 'Todavía nadie dijo nada.', yours: 'tú', said: traceInSpanish },

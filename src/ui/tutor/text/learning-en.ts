@@ -38,6 +38,8 @@ export const learningEnglish = {
   nothingToUndo: 'You have changed nothing yet that could be undone.',
   arrangements: {
     start: 'Lessons',
+    paths: 'Ways through the lessons',
+    incidents: 'Incidents',
     pack: 'Your own lessons',
     'first-steps': 'First steps',
     'by-hand': 'A cluster by hand',
@@ -52,6 +54,8 @@ export const learningEnglish = {
   /** What the lists are for. */
   about: {
     start: '',
+    paths: '',
+    incidents: '',
     pack: 'The lessons of the folders that you named with --lessons.',
     'first-steps':
       'For people who know a shell and a little Docker. You build one thing in each lesson, from a pod to a small application.',
@@ -84,15 +88,10 @@ export const learningEnglish = {
   goOn: 'Continue',
   count: (lessons: number) => (lessons === 1 ? '1 lesson' : `${lessons} lessons`),
   forExams: 'For a certification',
-  sandboxAbout:
-    'A cluster of your own with no task: type commands, break things, watch every part, rewind and try again.',
   nextIn: (name: string) => `Next in ${name}`,
   forYou: 'For you now',
-  paths: 'Ways through the lessons',
   timeLeft: (minutes: number) => (minutes < 90 ? `${minutes} min left` : `${Math.round(minutes / 60)} h left`),
   standing: { new: 'new', started: 'started', solved: 'solved', placed: 'you know this' },
-  track: { new: 'not begun', started: 'on the way', solved: 'solved', placed: 'you know this' },
-  whatYouKnow: 'What you know',
   noLessonsFor: (certificate: string) => `No lesson is for ${certificate} yet.`,
   /** @param commands  in Markdown */
   skipped: (what: string, commands: string) =>

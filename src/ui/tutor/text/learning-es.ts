@@ -36,6 +36,8 @@ export const learningSpanish: typeof learningEnglish = {
   nothingToUndo: 'Todavía no has cambiado nada que se pueda deshacer.',
   arrangements: {
     start: 'Lecciones',
+    paths: 'Caminos por las lecciones',
+    incidents: 'Incidentes',
     pack: 'Tus propias lecciones',
     'first-steps': 'Primeros pasos',
     'by-hand': 'Un clúster a mano',
@@ -49,6 +51,8 @@ export const learningSpanish: typeof learningEnglish = {
   },
   about: {
     start: '',
+    paths: '',
+    incidents: '',
     pack: 'Las lecciones de las carpetas que indicaste con --lessons.',
     'first-steps':
       'Para quien conoce la terminal y algo de Docker. En cada lección construyes una cosa, desde un pod hasta una pequeña aplicación.',
@@ -79,15 +83,10 @@ export const learningSpanish: typeof learningEnglish = {
   goOn: 'Continuar',
   count: (lessons) => (lessons === 1 ? '1 lección' : `${lessons} lecciones`),
   forExams: 'Para una certificación',
-  sandboxAbout:
-    'Un clúster para ti, sin tarea: escribe comandos, rompe cosas, mira cada parte, rebobina y prueba otra vez.',
   nextIn: (name) => `Lo que sigue en ${name}`,
   forYou: 'Para ti, ahora',
-  paths: 'Caminos por las lecciones',
   timeLeft: (minutes) => (minutes < 90 ? `quedan ${minutes} min` : `quedan ${Math.round(minutes / 60)} h`),
   standing: { new: 'nueva', started: 'empezada', solved: 'resuelta', placed: 'ya lo sabes' },
-  track: { new: 'sin empezar', started: 'en camino', solved: 'resuelto', placed: 'ya lo sabes' },
-  whatYouKnow: 'Lo que ya sabes',
   noLessonsFor: (certificate) => `Todavía no hay lecciones para ${certificate}.`,
   skipped: (what, commands) =>
     `Esta página necesita ${what}, que no existe. Se crea en una página anterior:\n\n${commands}`,

@@ -25,7 +25,6 @@ const english = {
   sandbox: 'Sandbox',
   docs: 'Docs',
   project: 'Package on npm',
-  practice: 'Practice',
   otherLanguage: 'Español',
   needsScript: 'The cluster runs in your browser, so it needs JavaScript.',
   tooOld:
@@ -136,7 +135,6 @@ const spanish: typeof english = {
   sandbox: 'Modo libre',
   docs: 'Manual',
   project: 'Paquete en npm',
-  practice: 'Práctica',
   otherLanguage: 'English',
   needsScript: 'El clúster corre en tu navegador, así que necesita JavaScript.',
   tooOld:

@@ -1,14 +1,18 @@
 /** The first page. */
 import type { DemoView } from '../../tutor/demo/demo.ts';
 import { demoSwitches } from '../../tutor/demo/demo-world.ts';
+import { sizeOf } from '../../tutor/lessons/describe-choice.ts';
+import { type HomeLists, isNewLearner, todayOn } from '../../tutor/lessons/home-choices.ts';
 import { clip, withoutColours } from '../../tutor/line.ts';
 import { type Language, textFor } from '../../tutor/text/language.ts';
 import { pageText } from '../../tutor/text/page.ts';
-import type { ClusterProvider, LessonSummary } from '../../tutor/view.ts';
+import type { ClusterProvider } from '../../tutor/view.ts';
 import { drawPicture } from '../drawing/draw-picture.ts';
-import type { Card } from './controls.ts';
+import type { Action } from './controls.ts';
 import type { Home } from './frame.ts';
-import { commandButton } from './parts.ts';
+import { capitalized, commandButton } from './parts.ts';
+
+type Learner = Pick<HomeLists, 'allLessons' | 'overview'>;
 
 const longestOutput = 110;
 
@@ -18,7 +22,7 @@ const longestOutput = 110;
  */
 export function homeOf(
   demo: DemoView,
-  lessons: readonly LessonSummary[],
+  learner: Learner,
   language: Language,
   pixels?: number,
   cluster?: ClusterProvider,
@@ -31,7 +35,7 @@ export function homeOf(
   const stopped = demo.off.at(-1);
   const lastLine = withoutColours(demo.output).trim().split('\n').at(-1) ?? '';
   return {
-    begin: beginning(lessons, language),
+    ...offersTo(learner, language),
     incident: { label: words.toIncident, action: { kind: 'open', link: { incident: 'new', lang: language } } },
     narrow: pixels === undefined || !isWide(pixels) ? draw(358) : undefined,
     wide: pixels === undefined || isWide(pixels) ? draw(640) : undefined,
@@ -49,15 +53,29 @@ function isWide(pixels: number): boolean {
   return (pixels >= 660 && pixels < 900) || pixels >= 1_200;
 }
 
-function beginning(lessons: readonly LessonSummary[], lang: Language): Card {
-  const words = pageText[lang];
-  const next = lessons.find(({ isNext }) => isNext);
-  if (!next)
-    return { label: words.lessons, action: { kind: 'open', link: { view: 'lessons', lang } }, isPrimary: true };
+function offersTo(learner: Learner, lang: Language): Pick<Home, 'begin' | 'second'> {
+  const [text, words] = [textFor(lang), pageText[lang]];
+  const next = learner.allLessons.find(({ isNext }) => isNext);
+  const today = todayOn(learner);
+  const isNew = isNewLearner(learner);
+  const action: Action = { kind: 'open', link: next ? { lesson: next.id, lang } : { view: 'lessons', lang } };
+  if (today)
+    return {
+      begin: {
+        label: text.skills.today.title,
+        about: sizeOf(today, text),
+        action: { kind: 'open', link: { view: 'practice', lang } },
+      },
+      second: next && { label: capitalized(text.prompt.nextLesson(next.title)), action },
+    };
+  if (!next) return { begin: { label: words.lessons, action } };
+  const [label] = text.skills.places[isNew ? 'placement' : 'skills'];
   return {
-    label: lessons.every(({ standing }) => standing === 'new') ? words.begin : words.goOn,
-    about: `${next.title} · ${textFor(lang).home.minutes(next.minutes)}`,
-    action: { kind: 'open', link: { lesson: next.id, lang } },
-    isPrimary: true,
+    begin: {
+      label: isNew ? words.begin : words.goOn,
+      about: `${next.title} · ${text.home.minutes(next.minutes)}`,
+      action,
+    },
+    second: { label, action: { kind: 'open', link: { view: isNew ? 'placement' : 'skills', lang } } },
   };
 }

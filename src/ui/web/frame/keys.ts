@@ -9,6 +9,7 @@ const leftOut = [
   'cancelFind',
   'choose',
   'closeUp',
+  'escape',
   'followLink',
   'hint',
   'large',
@@ -20,6 +21,10 @@ const leftOut = [
   'quit',
   'runMarked',
   'sideways',
+  'skillArea',
+  'skillNext',
+  'skillPractice',
+  'skillsBack',
   'toRoot',
   'xray',
 ] as const;
@@ -33,7 +38,8 @@ export const pageKeymap = keymap.filter(
 /** @returns the bindings of the view on top, the most specific first */
 export function bindingsOn(scene: TutorScene): typeof pageKeymap {
   return [screenContextOf(scene), 'anywhere' as const].flatMap((place) =>
-    pageKeymap.filter(({ places }) => places.includes(place)),
+    // The page's map of skills has no selected skill whose lesson a key could open.
+    pageKeymap.filter(({ label, places }) => places.includes(place) && label !== 'skillLesson'),
   );
 }
 

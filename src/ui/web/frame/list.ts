@@ -2,14 +2,17 @@
 
 import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
 import { LEVELS } from '../../../lessons/incidents/plan.ts';
-import { describeChoice } from '../../ink/parts/home.ts';
 import { standingSigns, wordFor } from '../../ink/parts/lesson-list.ts';
+import { describeChoice } from '../../tutor/lessons/describe-choice.ts';
 import {
   findTerms,
   type HomeLists,
   homeChoices,
   type PathChoice,
+  type Place,
   progressIn,
+  type TodayChoice,
+  todayOn,
 } from '../../tutor/lessons/home-choices.ts';
 import { isOpen } from '../../tutor/lessons/lesson-order.ts';
 import { groupsOf, type LessonGroup, stationsOf } from '../../tutor/lessons/stations.ts';
@@ -19,7 +22,7 @@ import type { LessonSummary } from '../../tutor/view.ts';
 import type { Action, Button, Card } from './controls.ts';
 import type { Block, Sheet } from './frame.ts';
 import type { Fold, LessonCard, PathCard } from './page-blocks.ts';
-import { capitalized, commandButton } from './parts.ts';
+import { capitalized } from './parts.ts';
 import { inlineOf, textOf } from './rich.ts';
 import { thumbnailOf } from './thumbnail.ts';
 
@@ -34,7 +37,9 @@ export function listOf(lists: HomeLists): Sheet {
   const query = find.filters.lessons ?? '';
   const isStart = arrangement === 'start';
   const isNew = isStart && progressIn(allLessons).done === 0;
-  const progress = isNew ? text.learning.invitation : countOf(isStart ? allLessons : lessons, language);
+  const progress = isNew
+    ? text.learning.invitation
+    : countOf(lessons.length === 0 || isStart ? allLessons : lessons, language);
   const back: Button = {
     label: `‹ ${pageText[language].lessons}`,
     action: { kind: 'open', link: { view: 'lessons', lang: language } },
@@ -42,51 +47,108 @@ export function listOf(lists: HomeLists): Sheet {
   return {
     id: `list ${arrangement}`,
     title: text.learning.arrangements[arrangement],
-    remark: query === '' ? progress : text.find.found(lessons.length),
+    remark: query !== '' ? text.find.found(lessons.length) : arrangement === 'incidents' ? '' : progress,
     field: { label: text.learning.search, value: query, wantsFocus: find.asking?.kind === 'filter' },
-    buttons: isStart ? [commandButton('placement', text.keys.placement)] : [back],
-    blocks: query !== '' ? found(lists, query) : isStart ? overview(lists) : onePath(lists),
+    buttons: isStart ? [] : [back],
+    blocks: query !== '' ? found(lists, query) : blocksOf(lists),
   };
 }
 
+const icons: Readonly<Record<Place, string>> = {
+  exam: 'timeline',
+  hardening: 'hardening',
+  incidents: 'faults',
+  paths: 'paths',
+  placement: 'goal',
+  sandbox: 'sandbox',
+  skills: 'skills',
+};
+
+function blocksOf(lists: HomeLists): Block[] {
+  const { arrangement, language: lang } = lists.state;
+  if (arrangement === 'start') return overview(lists);
+  if (arrangement === 'paths') return allPaths(lists);
+  if (arrangement !== 'incidents') return onePath(lists);
+  const { incident } = textFor(lang);
+  const cards = LEVELS.map(
+    (level): Card => ({
+      label: incident.level(level),
+      about: incident.about(level),
+      action: { kind: 'open', link: { incident: 'new', level: String(level), lang } },
+    }),
+  );
+  return [{ kind: 'cards', cards }];
+}
+
+/** One thing to do, and below it the ways to everything else. */
 function overview(lists: HomeLists): Block[] {
   const { allLessons, lessons } = lists;
   const lang = lists.state.language;
   const text = textFor(lang);
-  const [next] = lessons;
-  const paths = homeChoices(lists).flatMap((choice) =>
-    choice.kind === 'path' && choice.path !== 'tracks' ? [choice] : [],
-  );
-  const isForExam = ({ path }: PathChoice) => CERTIFICATES.some((name) => name === path);
-  const practice = (['exam', 'sandbox'] as const).map((view): Card => {
-    const about = view === 'exam' ? text.exam.about : text.learning.sandboxAbout;
-    return { label: describeChoice({ kind: view }, text)[0], about, action: { kind: 'open', link: { view, lang } } };
+  const today = todayOn(lists);
+  const cards = homeChoices(lists).flatMap((choice) => {
+    const [label, facts] = describeChoice(choice, text);
+    const card = (icon: string, action: Action, name = label) => ({
+      label: name,
+      about: capitalized(facts),
+      icon,
+      action,
+    });
+    if (choice.kind === 'place') return card(icons[choice.place], actionFor(choice.place, lang));
+    if (choice.kind === 'path' && choice.path !== 'tracks') return card('lessons', pathCard(choice, lang).action);
+    if (choice.kind !== 'lesson' || !today) return [];
+    return card('next', shortCard(choice.lesson, lang).action, capitalized(text.prompt.nextLesson(label)));
   });
-  const incidents = LEVELS.map(
-    (level): Card => ({
-      label: text.incident.level(level),
-      about: text.incident.about(level),
-      action: { kind: 'open', link: { incident: 'new', level: String(level), lang } },
-    }),
-  );
-  const tracks = groupsOf(allLessons, text).map(
+  const folds = groupsOf(allLessons, text).map(
     (group): Fold => ({
       ...foldOf(group, lang),
       ...(group.lessons[0] && { thumbnail: thumbnailOf(group.lessons[0]) }),
       lessons: group.lessons.map((lesson) => shortCard(lesson, lang)),
     }),
   );
-  const pathsBlock = (title: string, its: readonly PathChoice[]): Block[] =>
-    its.length === 0 ? [] : [{ kind: 'paths', title, paths: its.map((path) => pathCard(path, lang)) }];
+  const all = { title: text.learning.arrangements.tracks, remark: countOf(allLessons, lang), folds };
   return [
-    ...continueWith(next, allLessons, lang),
-    ...pathsBlock(
-      text.learning.paths,
-      paths.filter((path) => !isForExam(path)),
-    ),
-    ...pathsBlock(text.learning.forExams, paths.filter(isForExam)),
-    { kind: 'cards', title: pageText[lang].practice, cards: [...incidents, ...practice] },
-    { kind: 'folds', title: text.learning.arrangements.tracks, folds: tracks, columns: 2 },
+    ...(today ? [practiceToday(today, lists)] : continueWith(lessons[0], allLessons, lang)),
+    { kind: 'places', cards, all },
+  ];
+}
+
+function actionFor(place: Place, lang: Language): Action {
+  if (place === 'hardening') return { kind: 'open', link: { view: 'practice', practice: place, lang } };
+  const isList = place === 'paths' || place === 'incidents';
+  return { kind: 'open', link: isList ? { view: 'lessons', path: place, lang } : { view: place, lang } };
+}
+
+/** It has the picture of the lesson that explains its first exercise. */
+function practiceToday(today: TodayChoice, { allLessons, overview, state }: HomeLists): Block {
+  const text = textFor(state.language);
+  const [label, remark, about] = describeChoice(today, text);
+  const first = allLessons.find(({ id }) => id === overview().today[0]?.lesson);
+  const card: Card = {
+    label,
+    remark,
+    about,
+    action: { kind: 'open', link: { view: 'practice', lang: state.language } },
+  };
+  return {
+    kind: 'continue',
+    reason: text.learning.forYou,
+    lesson: { ...card, ...(first && { thumbnail: thumbnailOf(first) }), state: 'new', sign: '' },
+    button: text.learning.begin,
+  };
+}
+
+function allPaths(lists: HomeLists): Block[] {
+  const lang = lists.state.language;
+  const paths = homeChoices(lists).filter((choice) => choice.kind === 'path');
+  const isForExam = ({ path }: PathChoice) => CERTIFICATES.some((name) => name === path);
+  const cards = (its: readonly PathChoice[]) => its.map((path) => pathCard(path, lang));
+  const forExams = cards(paths.filter(isForExam));
+  return [
+    { kind: 'paths', paths: cards(paths.filter((path) => !isForExam(path))) },
+    ...(forExams.length > 0
+      ? [{ kind: 'paths', title: textFor(lang).learning.forExams, paths: forExams } as const]
+      : []),
   ];
 }
 
@@ -168,7 +230,7 @@ function lessonCard(lesson: LessonSummary, lang: Language): LessonCard {
   return { ...shortCard(lesson, lang), about: textOf(inlineOf(lesson.summary)), thumbnail: thumbnailOf(lesson) };
 }
 
-function shortCard(lesson: LessonSummary, lang: Language): LessonCard {
+export function shortCard(lesson: LessonSummary, lang: Language): LessonCard {
   const text = textFor(lang);
   const { id, isNext, level, minutes, standing, subject, title } = lesson;
   const progress = standing === 'new' ? '' : text.learning.standing[standing];

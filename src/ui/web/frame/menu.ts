@@ -40,6 +40,11 @@ export function toolsOf({ options }: Session, scene: PageScene): Tool[] {
     add('task', 'end', commandButton('examEnd', keys.examEnd));
   } else {
     add('site', 'search', { label: capitalized(keys.search), action: { kind: 'key', name: 'f3' } });
+    if (!options.talk && !options.isOnlyLesson)
+      add('site', 'skills', {
+        label: text.skills.title,
+        action: { kind: 'open', link: { view: 'skills', lang: state.language } },
+      });
     add('site', 'word', wordButton('word', scene));
   }
   add('site', 'help', wordButton('help', scene));

@@ -1,4 +1,5 @@
 /** The blocks that pages and menus are made of. */
+import type { SkillState } from '../../../lessons/skills/learner.ts';
 import type { Station } from '../../tutor/lessons/stations.ts';
 import type { ChartBlock } from '../chart/shapes.ts';
 import type { Action, Button, Card } from './controls.ts';
@@ -9,6 +10,7 @@ export type PageBlock =
   | { readonly kind: 'cards' | 'rows'; readonly title?: string; readonly cards: readonly Card[] }
   | { readonly kind: 'buttons'; readonly buttons: readonly Button[] }
   | ListBlock
+  | SkillsBlock
   | ExamBlock
   | DocsBlock;
 
@@ -16,10 +18,16 @@ export type BlockOf<Kind> = Extract<PageBlock, { kind: Kind }>;
 
 type ListBlock =
   | { readonly kind: 'continue'; readonly reason: string; readonly lesson: LessonCard; readonly button: string }
-  | { readonly kind: 'paths'; readonly title: string; readonly paths: readonly PathCard[] }
+  /** The quiet rows of the first list. All lessons unfold below them, also without scripts. */
+  | {
+      readonly kind: 'places';
+      readonly cards: readonly (Card & { readonly icon: string })[];
+      readonly all: Pick<Fold, 'remark' | 'title'> & { readonly folds: readonly Fold[] };
+    }
+  | { readonly kind: 'paths'; readonly title?: string; readonly paths: readonly PathCard[] }
   /** On a line, unless they are the results of a search. */
   | { readonly kind: 'lessons'; readonly lessons: readonly LessonCard[]; readonly isLine: boolean }
-  | { readonly kind: 'folds'; readonly title?: string; readonly folds: readonly Fold[]; readonly columns: 1 | 2 };
+  | { readonly kind: 'folds'; readonly folds: readonly Fold[]; readonly columns: 1 | 2 };
 
 export interface LessonCard extends Card {
   readonly thumbnail?: Thumbnail;
@@ -38,6 +46,37 @@ export interface Fold {
   readonly thumbnail?: Thumbnail;
   readonly stations: readonly Station[];
   readonly isOpen: boolean;
+  readonly lessons: readonly LessonCard[];
+}
+
+type SkillsBlock =
+  | {
+      readonly kind: 'skillTotals';
+      readonly states: readonly { readonly state: SkillState; readonly label: string; readonly count: number }[];
+      /** `share` is from 0 to 1. */
+      readonly exams: readonly { readonly name: string; readonly remark: string; readonly share: number }[];
+    }
+  | { readonly kind: 'weakSkills'; readonly title: string; readonly skills: readonly SkillCard[] }
+  | {
+      readonly kind: 'skillAreas';
+      readonly title: string;
+      readonly isOpen: boolean;
+      readonly areas: readonly {
+        readonly title: string;
+        readonly remark: string;
+        readonly skills: readonly SkillCard[];
+      }[];
+    };
+
+export interface SkillCard {
+  readonly title: string;
+  readonly state: SkillState;
+  readonly stateName: string;
+  /** Its state and when it is due. */
+  readonly remark: string;
+  readonly practise: Button;
+  /** What to do next: its practice, or a lesson. */
+  readonly next: Button;
   readonly lessons: readonly LessonCard[];
 }
 

@@ -11,6 +11,7 @@ import { clockOf, paneOf, viewOf } from './pane.ts';
 import type { PageScene } from './parts.ts';
 import { sheetOf } from './sheets.ts';
 import { outputOf, promptOf } from './shell.ts';
+import { skillsOf } from './skills.ts';
 import { talkSlide } from './talk.ts';
 import { workOf } from './work.ts';
 
@@ -53,6 +54,8 @@ function screenOf({ shell }: Session, scene: PageScene, home: () => Home): Parti
       return { home: home() };
     case 'list':
       return { page: listOf(scene) };
+    case 'skills':
+      return { page: skillsOf(scene) };
     case 'examStart':
       return { page: examStartOf(scene) };
     case 'examResult':

@@ -5,7 +5,7 @@ import { DrawingView } from './drawing.tsx';
 import { useWords } from './host.ts';
 
 export function HomeView({
-  home: { advice, begin, buttons, command, incident, narrow, wide },
+  home: { advice, begin, buttons, command, incident, narrow, second, wide },
 }: {
   readonly home: Home;
 }) {
@@ -19,9 +19,16 @@ export function HomeView({
         <Control className="button primary begin" action={begin.action}>
           {begin.label} <small>{begin.about}</small>
         </Control>
-        <Control className="button incident" action={incident.action}>
-          {incident.label}
-        </Control>
+        <div className="others">
+          {second && (
+            <Control className="button" action={second.action}>
+              {second.label}
+            </Control>
+          )}
+          <Control className="button incident" action={incident.action}>
+            {incident.label}
+          </Control>
+        </div>
       </div>
       <section className="demo" aria-label={words.picture}>
         <p role="status">{advice}</p>

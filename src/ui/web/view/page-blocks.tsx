@@ -4,7 +4,8 @@ import type { PageBlock } from '../frame/page-blocks.ts';
 import { Buttons, Control } from './controls.tsx';
 import { DocsCards, DocsChart, DocsIndex, DocsSearch, LostRequest } from './pages/docs.tsx';
 import { BarList, ExamPlan, GradedTasks, Parts, ResultChips, Score } from './pages/exam.tsx';
-import { Continue, Folds, Lessons, Paths } from './pages/list.tsx';
+import { Continue, Folds, Lessons, Paths, Places } from './pages/list.tsx';
+import { SkillAreas, SkillTotals, WeakSkills } from './pages/skills.tsx';
 
 export function PageBlockView({ block }: { readonly block: PageBlock }) {
   switch (block.kind) {
@@ -12,6 +13,14 @@ export function PageBlockView({ block }: { readonly block: PageBlock }) {
       return <Buttons buttons={block.buttons} />;
     case 'continue':
       return <Continue {...block} />;
+    case 'places':
+      return <Places {...block} />;
+    case 'skillTotals':
+      return <SkillTotals {...block} />;
+    case 'weakSkills':
+      return <WeakSkills {...block} />;
+    case 'skillAreas':
+      return <SkillAreas {...block} />;
     case 'paths':
       return <Paths {...block} />;
     case 'lessons':

@@ -60,7 +60,7 @@ export function startHtmlTutor(
     const { language } = session.state;
     const view = demo?.view(language) ?? (readBuildOutput(files, DEMO_ASSET) as DemoViews)[language];
     const cluster = areLazyFilesLoaded() ? demo?.cluster : undefined;
-    return homeOf(view, look().allLessons, language, pixels, cluster);
+    return homeOf(view, look(), language, pixels, cluster);
   };
   const paint = () => {
     session.refresh();
@@ -84,7 +84,7 @@ export function startHtmlTutor(
   const holder = createClockHolder(() => session);
   const session: Session = createSession(options, {
     pages: () => [0],
-    hidesCluster: ({ overlay, screen }) => screen === 'list' && !overlay,
+    hidesCluster: ({ overlay, screen }) => (screen === 'list' || screen === 'skills') && !overlay,
     onChange: () => draw(false),
     onLoaded: () => draw(true),
     welcomeCluster: () => demo?.cluster ?? noCluster,

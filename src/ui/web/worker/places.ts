@@ -2,7 +2,7 @@
 import { incidentId, planOfId, seedOfDay } from '../../../lessons/incidents/plan.ts';
 import type { OpenedLessons } from '../../../lessons/open-lessons.ts';
 import { withFilter } from '../../tutor/find.ts';
-import { PATHS } from '../../tutor/lessons/lesson-order.ts';
+import { ARRANGEMENTS } from '../../tutor/lessons/lesson-order.ts';
 import { PLACEMENT, practiceOf, skillOfPractice, TODAY } from '../../tutor/practice/ids.ts';
 import type { Session } from '../../tutor/session.ts';
 import { pageText } from '../../tutor/text/page.ts';
@@ -22,6 +22,7 @@ export function placeOf(session: Session, { lessonOf, sandboxLink }: Places, fir
   if (session.options.talk) return { ...first, key: undefined, lang };
   if (screen === 'welcome') return { lang };
   if (screen === 'sandbox') return { ...sandboxLink(), lang };
+  if (screen === 'skills') return { view: 'skills', lang };
   if (screen === 'list')
     return { view: 'lessons', path: state.arrangement === 'start' ? undefined : state.arrangement, lang };
   if (screen !== 'lesson') return { view: 'exam', lang };
@@ -57,10 +58,11 @@ export function goTo(link: Link, session: Session, { lessonOf, sandboxLink }: Pl
   if (session.options.isOnlyLesson) return;
   if (isMoment || view === 'sandbox') session.begin(undefined);
   else if (view === 'exam') session.exam.show();
+  else if (view === 'skills') session.give('skills');
   else if (seriesOf(link)) session.begin(seriesOf(link));
   else if (view !== 'lessons') session.send({ type: 'screen.open', screen: 'welcome' });
   else {
-    const arrangement = [...PATHS, 'tracks' as const].find((each) => each === path) ?? 'start';
+    const arrangement = ARRANGEMENTS.find((each) => each === path) ?? 'start';
     session.move({ arrangement, find: withFilter(session.state.find, 'lessons', '') });
   }
 }

@@ -96,7 +96,7 @@ test('/ filters the lessons, and Enter opens the first match', async () => {
   expect(app.screen()).not.toContain('A first look');
   app.type(esc);
   expect(app.screen()).not.toContain('/ Lessons');
-  expect(app.screen()).toContain('A first look');
+  expect(app.screen()).toContain('For you now');
   app.type('/quorum\r');
   await new Promise((resolve) => setTimeout(resolve, 0));
   expect(app.screen()).toContain('What do you expect to be wrong?');
@@ -145,7 +145,7 @@ test('the footer of a lesson stays the same from step to step', async () => {
   const footer = () => app.screen().split('\n').at(-1);
   await app.run('/leads');
   const first = footer();
-  expect(first).toMatch(/hint · undo · map · help/);
+  expect(first).toMatch(/hint · undo · map · lessons · help/);
   for (const line of ['2', 'next', '', '']) {
     await app.run(line);
     expect(footer()).toBe(first);

@@ -21,6 +21,7 @@ const englishPlaces: Partial<Record<Place, string>> = {
 const spanishPlaces: Record<Place, string> = {
   welcome: 'primera pantalla',
   list: 'lista',
+  skills: 'habilidades',
   lesson: 'lección',
   sandbox: 'modo libre',
   talk: 'charla',

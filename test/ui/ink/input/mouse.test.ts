@@ -19,6 +19,7 @@ test('on a phone, taps alone lead from the first screen to a solved lesson, and 
     await tutor.settled();
   };
   await tap('lessons');
+  await tap('Ways through');
   await tap('First steps');
   await tap('Nobody home');
   await tap('$ kubectl get deployment');

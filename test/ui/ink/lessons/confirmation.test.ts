@@ -41,10 +41,10 @@ test('continuing from a task that is done, or only has to hold for a while, need
   expect(tutor.calls).toEqual(['next', 'next']);
 });
 
-test('q returns from the reviews to the list and to the first screen, and quits only when pressed again', () => {
+test('q returns from the skills to the list and to the first screen, and quits only when pressed again', () => {
   const tutor = openFake();
-  tutor.type('v');
-  expect(tutor.screen()).toContain('─ Review');
+  tutor.type('jh');
+  expect(tutor.screen()).toContain('─ By area');
   tutor.type('q');
   expect(tutor.screen()).toContain('─ Lessons');
   tutor.type('qq');

@@ -22,13 +22,6 @@ test.each(['en', 'es'] as const)(
   },
 );
 
-test('at 80×24, the first list shows the exam and the sandbox, and the key of the glossary', async () => {
-  const tutor = await openTutor(1);
-  onTestFinished(tutor.close);
-  tutor.type('j');
-  expect(tutor.screen()).toMatch(/All lessons by subject.*\n.*Practice exam.*\n.*Sandbox[\s\S]*W glossary/);
-});
-
 test.each(['/', ':'])('the search %s finds a term of the glossary, and Enter explains it', (key) => {
   const tutor = openFake();
   tutor.type(`${key}taint`);

@@ -2,6 +2,7 @@
 import type { Station } from '../../../tutor/lessons/stations.ts';
 import type { BlockOf, Fold, LessonCard } from '../../frame/page-blocks.ts';
 import { Control } from '../controls.tsx';
+import { Icon } from './icon.tsx';
 import { ThumbnailView } from './thumbnail.tsx';
 
 export function Continue({ button, lesson: { about, action, label, remark, thumbnail }, reason }: BlockOf<'continue'>) {
@@ -19,10 +20,40 @@ export function Continue({ button, lesson: { about, action, label, remark, thumb
   );
 }
 
+export function Places({ all, cards }: BlockOf<'places'>) {
+  return (
+    <section className="places">
+      <ul>
+        {cards.map(({ about, action, icon, label }) => (
+          <li key={label}>
+            <Control action={action}>
+              <Icon name={icon} />
+              <span>
+                <strong>{label}</strong>
+                <small>{about}</small>
+              </span>
+            </Control>
+          </li>
+        ))}
+      </ul>
+      <details>
+        <summary>
+          <Icon name="lessons" />
+          <span>
+            <strong>{all.title}</strong>
+            <small>{all.remark}</small>
+          </span>
+        </summary>
+        <Folds folds={all.folds} columns={2} />
+      </details>
+    </section>
+  );
+}
+
 export function Paths({ paths, title }: BlockOf<'paths'>) {
   return (
     <section className="paths">
-      <h2>{title}</h2>
+      {title && <h2>{title}</h2>}
       <ul>
         {paths.map(({ about, action, label, remark, stations }) => (
           <li key={label}>
@@ -88,11 +119,10 @@ function LessonRow({ about, action, isPrimary, label, remark, sign, state, thumb
 }
 
 /** The columns are separate lists, so that a group which opens moves only those below it. */
-export function Folds({ columns, folds, title }: BlockOf<'folds'>) {
+export function Folds({ columns, folds }: Omit<BlockOf<'folds'>, 'kind'>) {
   const size = Math.ceil(folds.length / columns);
   return (
     <section className="folds">
-      {title && <h2>{title}</h2>}
       <div>
         {Array.from({ length: Math.min(columns, folds.length) }, (_, column) => (
           <div key={column}>

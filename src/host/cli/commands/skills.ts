@@ -1,0 +1,71 @@
+/** `skills`: prints the map of skills. */
+import { openLessons } from '../../../lessons/open-lessons.ts';
+import { learnerOf, standingsOf } from '../../../lessons/skills/learner.ts';
+import { loadSkills } from '../../../lessons/skills/load-skills.ts';
+import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skill-signs.ts';
+import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
+import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
+import { cells, toWidth, wrap } from '../../../ui/tutor/line.ts';
+import { loadProgress, progressPath } from '../../../ui/tutor/saving/progress-file.ts';
+import { type SkillMap, skillMapOf } from '../../../ui/tutor/skills/skill-map.ts';
+import type { Text } from '../../../ui/tutor/text/en.ts';
+import { decideLanguage, textFor } from '../../../ui/tutor/text/language.ts';
+import { progressDirectory } from '../../nodejs/state-folder.ts';
+import { type CommandRun, complain, exitStatus } from '../command.ts';
+
+const WIDTH = 80;
+const NAME_CELLS = 17;
+
+export const runSkills: CommandRun = async (parsed, context) => {
+  const { environment, platform, stdout } = context;
+  const language = decideLanguage(parsed.values.get('lang'), environment);
+  if (!language) return complain(context, 'K8SD_LANG takes es or en.', exitStatus.usage);
+  const { files } = platform;
+  const { progress } = loadProgress(files, progressPath(progressDirectory(environment)), { putAside: false });
+  const standings = standingsOf(learnerOf(progress, loadSkills(files)), Date.now());
+  if (parsed.switches.has('json')) {
+    const rows = standings.map(({ skill: { id, area, title, lessons, exercises }, state, dueAt }) => ({
+      id,
+      area,
+      title,
+      state,
+      due: dueAt ?? null,
+      lessons,
+      exercises: exercises.map((exercise) => exercise.id),
+    }));
+    stdout.write(`${JSON.stringify(rows, undefined, 2)}\n`);
+    return exitStatus.good;
+  }
+  const { heads } = await openLessons(files, []);
+  const hasColour = decideColour(environment, stdout.isTTY);
+  const theme = createTheme({ hasColour, isPlain: !hasColour, isAscii: decideAscii(environment) });
+  const map = skillMapOf(standings, listLessons(heads, progress, language), language);
+  for (const line of mapLines(map, textFor(language), theme))
+    stdout.write(`${theme.isAscii ? asciiLine(line) : line}\n`);
+  return exitStatus.good;
+};
+
+/** Skills are named by their ids, which `practice` takes. */
+function mapLines(map: SkillMap, text: Text, theme: Theme): string[] {
+  const { skills: words } = text;
+  const areas = map.areas.flatMap(({ area, skills }) => {
+    const named = skills.map(({ id, state }) => `${signOf(state, theme)}\u00a0${id}`).join(' ');
+    return wrap(named, WIDTH - NAME_CELLS).map(
+      (line, at) =>
+        theme.paint('bold', toWidth(at === 0 ? words.areas[area] : '', NAME_CELLS)) + line.replaceAll('\u00a0', ' '),
+    );
+  });
+  const column = Math.max(...map.weakest.map(({ title }) => cells(title))) + 2;
+  const weakest = map.weakest.map(({ id, lessonFirst, state, title }) => {
+    const command = lessonFirst ? `learn ${lessonFirst.id}` : `practice ${id}`;
+    return `${signOf(state, theme)} ${toWidth(title, column)}${theme.paint('code', command)}`;
+  });
+  const heading = toWidth(theme.paint('bold', words.weakest), column + 2);
+  return [
+    `${theme.paint('bold', words.solid(map.solid, map.all))}   ${map.exams.map((exam) => examBar(exam, 27, theme)).join('   ')}`,
+    '',
+    ...areas,
+    `${' '.repeat(NAME_CELLS)}${theme.paint('dim', `(${legendOf(text)})`)}`,
+    ...(weakest.length > 0 ? [`${heading}${theme.paint('dim', 'k8s-descompuesto …')}`, ...weakest] : [words.allSolid]),
+  ];
+}

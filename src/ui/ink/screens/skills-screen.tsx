@@ -1,0 +1,21 @@
+/** The map of skills. */
+import { Footer } from '../components/footer.tsx';
+import { Header } from '../components/header.tsx';
+import { Lines } from '../components/lines.tsx';
+import { useTutor } from '../hooks/use-scene.ts';
+import { skillRows } from '../parts/skills.ts';
+
+export function SkillsScreen() {
+  const { title, language, lines } = useTutor((scene) => ({
+    title: scene.text.skills.title,
+    language: scene.state.language.toUpperCase(),
+    lines: skillRows(scene).map(({ text }) => text),
+  }));
+  return (
+    <>
+      <Header title={title} right={language} />
+      <Lines lines={lines} />
+      <Footer />
+    </>
+  );
+}

@@ -1,0 +1,112 @@
+/** The map of skills as data: the areas, the three skills to work on, and how much of each exam is solid. */
+import { EXAMS } from '../../../lessons/exam/plan.ts';
+import type { SkillStanding, SkillState } from '../../../lessons/skills/learner.ts';
+import { SKILL_AREAS, type SkillArea } from '../../../lessons/skills/skill.ts';
+import { isOpen } from '../lessons/lesson-order.ts';
+import { practiceOf } from '../practice/ids.ts';
+import type { TutorScene } from '../scene.ts';
+import type { Text } from '../text/en.ts';
+import type { Language } from '../text/language.ts';
+import type { LessonSummary } from '../view.ts';
+
+export interface MappedSkill extends Pick<SkillStanding, 'dueInDays' | 'misses' | 'state'> {
+  readonly id: string;
+  readonly area: SkillArea;
+  readonly title: string;
+  readonly lessons: readonly LessonSummary[];
+  /** The first of its lessons that is open, or else the first one. */
+  readonly nextLesson: LessonSummary | undefined;
+  /** Set if what to do next is a lesson and not an exercise, because the skill is new or has no exercise. */
+  readonly lessonFirst: LessonSummary | undefined;
+}
+
+export interface SolidCount {
+  readonly solid: number;
+  readonly all: number;
+}
+
+export interface SkillMap extends SolidCount {
+  readonly areas: readonly ({ readonly area: SkillArea; readonly skills: readonly MappedSkill[] } & SolidCount)[];
+  /** Weak skills, the weakest first. New ones fill the free places. */
+  readonly weakest: readonly MappedSkill[];
+  /** Counts the skills that each exam asks for. */
+  readonly exams: readonly ({ readonly name: string } & SolidCount)[];
+  /** What can be selected, in order: the weakest, then all skills by area. */
+  readonly rows: readonly MappedSkill[];
+}
+
+export const SKILL_STATES: readonly SkillState[] = ['solid', 'learning', 'due', 'new'];
+
+const weakestCount = 3;
+
+export function skillMapOf(
+  standings: readonly SkillStanding[],
+  allLessons: readonly LessonSummary[],
+  language: Language,
+): SkillMap {
+  const byId = new Map(allLessons.map((lesson) => [lesson.id, lesson]));
+  const mapped = ({ skill, state, dueInDays, misses }: SkillStanding): MappedSkill => {
+    const lessons = skill.lessons.flatMap((id) => byId.get(id) ?? []);
+    const nextLesson = lessons.find(({ isNext }) => isNext) ?? lessons.find(isOpen) ?? lessons[0];
+    const lessonFirst = state === 'new' || skill.exercises.length === 0 ? nextLesson : undefined;
+    const { id, area, title } = skill;
+    return { id, area, title: title[language], state, dueInDays, misses, lessons, nextLesson, lessonFirst };
+  };
+  const areas = SKILL_AREAS.map((area) => {
+    const its = standings.filter(({ skill }) => skill.area === area);
+    return { area, skills: its.map(mapped), ...countSolid(its) };
+  }).filter(({ all }) => all > 0);
+  const weakest = weakestOf(standings, allLessons.find(({ isNext }) => isNext)?.id).map(mapped);
+  const exams = EXAMS.map((name) => ({
+    name,
+    ...countSolid(standings.filter(({ skill }) => skill.certs.some((cert) => cert.startsWith(`${name}/`)))),
+  }));
+  const rows = [...weakest, ...areas.flatMap(({ skills }) => skills)];
+  return { ...countSolid(standings), areas, weakest, exams, rows };
+}
+
+export function skillMapOn({ allLessons, overview, state }: TutorScene): SkillMap {
+  return skillMapOf(overview().standings, allLessons, state.language);
+}
+
+export function selectedSkill(scene: TutorScene): MappedSkill | undefined {
+  return skillMapOn(scene).rows[scene.state.skills.row];
+}
+
+/** Among the new skills, those of the recommended lesson come first, then those that build on nothing new. */
+function weakestOf(standings: readonly SkillStanding[], nextLesson = ''): SkillStanding[] {
+  const weak = standings.filter(({ state }) => state === 'learning' || state === 'due');
+  const fresh = standings.filter(({ state }) => state === 'new');
+  const isNew = (id: string) => fresh.some(({ skill }) => skill.id === id);
+  const distance = ({ skill }: SkillStanding) =>
+    skill.lessons.includes(nextLesson) ? 0 : skill.buildsOn.some(isNew) ? 2 : 1;
+  return [...weak.sort((a, b) => b.weakness - a.weakness), ...fresh.sort((a, b) => distance(a) - distance(b))].slice(
+    0,
+    weakestCount,
+  );
+}
+
+function countSolid(standings: readonly SkillStanding[]): SolidCount {
+  return { solid: standings.filter(({ state }) => state === 'solid').length, all: standings.length };
+}
+
+export function firstRowOf(area: SkillArea, { rows, weakest }: SkillMap): number {
+  return rows.findIndex((skill, row) => row >= weakest.length && skill.area === area);
+}
+
+/** @returns the id that `session.begin` takes for what to do next with this skill */
+export function nextStepOf({ id, lessonFirst }: MappedSkill): string {
+  return lessonFirst?.id ?? practiceOf(id);
+}
+
+/** @returns `practise`, or `lesson: …` */
+export function adviceFor({ lessonFirst }: MappedSkill, { skills }: Text): string {
+  return lessonFirst ? skills.lesson(lessonFirst.title) : skills.practise;
+}
+
+/** @returns its state and when it is due, such as `learning · due tomorrow` */
+export function describeState({ dueInDays, misses, state }: MappedSkill, { skills }: Text): string {
+  if (dueInDays === undefined) return skills.states[state];
+  const when = dueInDays > 0 ? skills.back(dueInDays) : skills.dueSince(Math.abs(dueInDays));
+  return [...(state === 'due' ? [] : [skills.states[state]]), ...(misses > 0 ? [skills.missed] : []), when].join(' · ');
+}
