@@ -217,7 +217,7 @@ static-pods:
   area: nodes
   buildsOn: [kubelet]
   en: Run and repair static pods
-  es: Ejecutar y reparar pods estáticos
+  es: Ejecutar y reparar static pods
 kubeadm:
   area: nodes
   buildsOn: [draining, kubelet]

@@ -99,8 +99,11 @@ function incidentBatch() {
 
 async function lessonsAndTasks() {
   const lessons = JSON.parse((await run('lessons --json')).stdout).map(({ id }) => id);
-  const tasks = readdirSync(join(root, 'lessons-content/exam')).filter((name) => name.endsWith('.yaml'));
-  return [...lessons, ...tasks.map((name) => `exam-${name.replace('.yaml', '')}`)];
+  const idsIn = (folder, prefix) =>
+    readdirSync(join(root, 'lessons-content', folder))
+      .filter((name) => name.endsWith('.yaml'))
+      .map((name) => `${prefix}-${name.replace('.yaml', '')}`);
+  return [...lessons, ...idsIn('exam', 'exam'), ...idsIn('exercises', 'exercise')];
 }
 
 async function retryOpenSeeds() {

@@ -27,7 +27,7 @@ setup: |
 breaks: k create deployment <app> --image=nginx:1.27 --replicas=2
 picture: [deployment/<app>]
 text:
-  en: The Deployment `<app>` was created without an error, but it has no pods, not even Pending ones. Find out why, and mend it. Change only the Deployment.
+  en: The Deployment `<app>` was created without an error, but it has no pods, not even Pending ones. Find out why, and fix it. Change only the Deployment.
   es: El Deployment `<app>` se creó sin errores, pero no tiene pods, ni siquiera en Pending. Averigua por qué y arréglalo. Cambia solo el Deployment.
 goals:
   running:

@@ -11,7 +11,7 @@ breaks: |
   kubectl -n kube-system delete pods -l k8s-app=kube-dns
 picture: [pod/client, dns, service/<app>]
 text:
-  en: No pod can call a Service by its name, although the pods of CoreDNS in `kube-system` are Ready. Mend that for the whole cluster, without changing the nodes.
+  en: No pod can call a Service by its name, although the pods of CoreDNS in `kube-system` are Ready. Fix that for the whole cluster, without changing the nodes.
   es: Ningún pod puede llamar a un Service por su nombre, aunque los pods de CoreDNS en `kube-system` están Ready. Arréglalo para todo el clúster, sin cambiar los nodos.
 goals:
   reached:

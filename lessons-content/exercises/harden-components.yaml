@@ -44,7 +44,7 @@ hints:
   - en: etcd needs `--client-cert-auth` and `--trusted-ca-file`. Its flags that begin with `--peer-` show the values.
     es: etcd necesita `--client-cert-auth` y `--trusted-ca-file`. Sus flags que empiezan por `--peer-` muestran los valores.
   - en: The API server takes `--enable-admission-plugins`. A static pod restarts when its file changes, which can take a minute.
-    es: El API server acepta `--enable-admission-plugins`. Un pod estático se reinicia cuando cambia su archivo, y eso puede tardar un minuto.
+    es: El API server acepta `--enable-admission-plugins`. Un static pod se reinicia cuando cambia su archivo, y eso puede tardar un minuto.
 solutions:
   - |
     ssh node-1

@@ -13,7 +13,7 @@ breaks: |
   echo '192.168.56.240 <site>.example' >> /etc/hosts
 picture: [laptop, ingress/<site>, deployment/<app>]
 text:
-  en: Customers should see the page of the Deployment `<app>` at `<site>.example`, but they get an error. Find out why, and mend it.
+  en: Customers should see the page of the Deployment `<app>` at `<site>.example`, but they get an error. Find out why, and fix it.
   es: Los clientes deberían ver la página del Deployment `<app>` en `<site>.example`, pero reciben un error. Averigua por qué y arréglalo.
 goals:
   reached:

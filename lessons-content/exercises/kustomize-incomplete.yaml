@@ -20,7 +20,7 @@ breaks: |
   k run client --image=curlimages/curl:8.11.1 --command -- sleep infinity
 picture: [pod/client, service/<app>, deployment/<app>]
 text:
-  en: The kustomization in the folder `<app>` was applied without an error, but the application does not answer. Mend it in that folder, so that it also works in the next cluster.
+  en: The kustomization in the folder `<app>` was applied without an error, but the application does not answer. Fix it in that folder, so that it also works in the next cluster.
   es: La kustomization de la carpeta `<app>` se aplicó sin errores, pero la aplicación no responde. Arréglalo en esa carpeta, para que también funcione en el próximo clúster.
 goals:
   served:

@@ -14,7 +14,7 @@ setup: |
   for file in /tmp/pod-*.yaml; do k create -f $file; rm $file; done
 picture: [control-plane]
 text:
-  en: Four pods are Pending, each for another reason. Do not mend them. Label two of them for your colleagues, and no others.
+  en: Four pods are Pending, each for another reason. Do not fix them. Label two of them for your colleagues, and no others.
   es: Hay cuatro pods en Pending, cada uno por un motivo distinto. No los arregles. Ponles un label a dos de ellos para tus colegas, y a ningún otro.
 goals:
   short:

@@ -36,7 +36,7 @@ breaks: |
   k run client --image=curlimages/curl:8.11.1 --command -- sleep infinity
 picture: [pod/client, service/<app>, deployment/<app>]
 text:
-  en: The Deployment in `<app>.yaml` should serve the page from the ConfigMap `<config>`, but its web server never starts. Find out why, and mend it.
+  en: The Deployment in `<app>.yaml` should serve the page from the ConfigMap `<config>`, but its web server never starts. Find out why, and fix it.
   es: El Deployment de `<app>.yaml` debería servir la página del ConfigMap `<config>`, pero su servidor web nunca arranca. Averigua por qué y arréglalo.
 goals:
   served:

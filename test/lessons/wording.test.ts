@@ -19,7 +19,7 @@ const english = [
   `${root}docs/AUTHORING.md`,
 ];
 const spanish = [
-  ...lessonFiles.filter((name) => /\/(es\.md|lesson\.yaml)$/.test(name)),
+  ...lessonFiles.filter((name) => /\/(es\.md|lesson\.yaml|exercises\/.*\.yaml)$/.test(name)),
   ...screenWords.filter((name) => /\/(es|\w+-es)\.ts$/.test(name)),
   `${root}docs/AUTHORING.es.md`,
 ];

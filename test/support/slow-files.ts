@@ -20,6 +20,8 @@ const SLOW_FOLDERS = ['e2e', 'recipes', 'released', 'host/serve', 'host/dev', 's
 export const SLOW_FILES = [
   ...SLOWEST_FILES,
   ...SLOW_FOLDERS.map((folder) => `test/${folder}/**/*.test.{ts,tsx}`),
+  'test/lessons/skills/content.test.ts',
+  'test/lessons/skills/proof.test.ts',
   'test/host/cli/bench.test.ts',
   'test/host/cli/cached-clusters.test.ts',
   'test/host/cli/closed-pipe.test.ts',

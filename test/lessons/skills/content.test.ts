@@ -1,0 +1,83 @@
+/** The built-in skills and exercises follow the rules of `lessons-content/exercises/README.md`. `verify` proves that they can be solved. */
+import { expect, test } from 'vitest';
+import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
+import { LANGUAGES } from '../../../src/lessons/lesson.ts';
+import { formatSchemaError } from '../../../src/lessons/load.ts';
+import { exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
+import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
+import { lessons } from '../all-lessons.ts';
+import { toolsIn } from '../vocabulary.ts';
+
+const complaints = [];
+const skills = readSkills(nodeFiles, lessons, complaints);
+const files = exerciseFiles(nodeFiles);
+const exercises = files.flatMap((file) => readExercise(file, 1, []) ?? []);
+const firstSteps = lessons
+  .filter(({ id, track }) => id === 'first-look' || track === 'basics')
+  .toSorted((a, b) => Number(b.id === 'first-look') - Number(a.id === 'first-look'));
+const idsOf = (items) => items.map((item) => item.id ?? item.head.id);
+
+test('every lesson and cause names a skill, and every name exists', () => {
+  expect(complaints.map(formatSchemaError)).toEqual([]);
+  expect(idsOf([...lessons, ...openCatalogue(nodeFiles).causes].filter((each) => each.skills.length === 0))).toEqual(
+    [],
+  );
+});
+
+test('every skill has a lesson, two exercises at the prompt and a prediction', () => {
+  const count = ({ exercises: own }, ...kinds) => own.filter(({ kind }) => kinds.includes(kind)).length;
+  const isComplete = (skill) =>
+    skill.lessons.length > 0 && count(skill, 'drill', 'repair') >= 2 && count(skill, 'prediction') >= 1;
+  expect(skills.length).toBeGreaterThanOrEqual(50);
+  expect(idsOf(skills.filter((skill) => !isComplete(skill)))).toEqual([]);
+});
+
+test('no skill builds on itself', () => {
+  const known = new Set();
+  for (const _ of skills)
+    for (const { id, buildsOn } of skills) if (buildsOn.every((base) => known.has(base))) known.add(id);
+  expect(known.size).toBe(skills.length);
+});
+
+test('each exercise differs with other seeds', () => {
+  const wordsOf = (file, seed) => JSON.stringify(readExercise(file, seed, [])?.task.texts.en);
+  const isFixed = (file) => [2, 3, 4, 5, 6].every((seed) => wordsOf(file, seed) === wordsOf(file, 1));
+  const scriptsOf = (file, seed) => readExercise(file, seed, [])?.task.scripts.join();
+  const isSame = (file) =>
+    isFixed(file) && [2, 3, 4, 5, 6].every((seed) => scriptsOf(file, seed) === scriptsOf(file, 1));
+  expect(idsOf(files.filter(isSame))).toEqual([]);
+});
+
+test('no task or hint gives a whole command that solves it', () => {
+  const givesAway = ({ task, hints }) => {
+    const texts = LANGUAGES.flatMap((language) => [
+      task.texts[language].situation,
+      ...Object.values(task.texts[language].goals),
+      ...hints.map((hint) => hint[language]),
+    ]);
+    const lines = (task.solutions[0] ?? '')
+      .split('\n')
+      .filter((line) => /^(kubectl|helm) (?!get|describe)\w+ \S+ \S/.test(line));
+    return lines.some((line) => texts.some((text) => text.includes(line)));
+  };
+  expect(idsOf(exercises.filter(givesAway))).toEqual([]);
+});
+
+test('an exercise of the first steps shows only commands that have been taught by then', () => {
+  const untaught = exercises.flatMap(({ head, task, hints, prediction }) => {
+    const until = firstSteps.findIndex(({ id }) => id === head.lesson);
+    if (until < 0 || head.hardening) return [];
+    const taught = firstSteps.slice(0, until + 1).flatMap(({ teaches }) => teaches.commands);
+    const words = [task.texts.en.situation, ...Object.values(task.texts.en.goals), ...hints.map(({ en }) => en)];
+    const code = words.flatMap((text) => [...text.matchAll(/`([^`]+)`/g)].map(([, line]) => `${line} `));
+    const used = [...code, ...(prediction?.run ?? [])].flatMap(toolsIn);
+    return used.filter((tool) => !taught.includes(tool)).map((tool) => `${head.id}: ${tool}`);
+  });
+  expect(untaught).toEqual([]);
+});
+
+test('the hardening drills are numbered from 1 to 12', () => {
+  const places = exercises.flatMap(({ head }) => head.hardening ?? []);
+  expect(places.toSorted((a, b) => a - b)).toEqual(Array.from({ length: 12 }, (_, index) => index + 1));
+});
