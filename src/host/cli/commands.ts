@@ -243,14 +243,14 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'verify',
-    about: 'test that lessons and exam tasks start unsolved and that their solutions solve them',
+    about: 'test that lessons, exercises and exam tasks start unsolved and that their solutions solve them',
     operands: '[LESSON…]',
     flags: [
       {
         name: 'seeds',
         value: 'N|A..B',
         about:
-          "how many random seeds to test, starting with the lesson's own (default 3: those that learners get), or a range",
+          "how many random seeds to test, starting with the lesson's own (default 3: those that learners get; 1 for an exercise), or a range",
       },
       { name: 'incidents', value: 'A..B', about: 'instead, prove the incidents of these seeds, at all levels in turn' },
       ...incidentKind,

@@ -89,7 +89,7 @@ const cause = fields('A cause', {
   ...entry,
   ...languages,
   lesson: text('The id of the lesson that explains it'),
-  skills: texts('The skills that its repair takes; by default those of the lesson'),
+  skills: texts('The skills that its repair takes'),
   weight: number('How many lots it has in the draw', 1, 10, 1),
   subject: text('The object or node that is wrong: Service/<namespace>/<app>'),
   breaks: text('A script that causes it'),

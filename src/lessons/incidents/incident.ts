@@ -64,7 +64,7 @@ export interface Entry {
 export interface Cause extends Entry, LocalizedText {
   readonly area: Area;
   readonly lesson: string;
-  /** The skills that its repair takes; without any, those of its lesson. */
+  /** The skills that its repair takes. */
   readonly skills: readonly string[];
   /** Causes with a rare symptom are drawn more often. */
   readonly weight: number;

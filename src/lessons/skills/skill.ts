@@ -1,4 +1,4 @@
-/** Skills, and the exercises that train them. docs/SKILLS.md describes both. */
+/** Skills, and the exercises that train them. */
 import type { LessonLanguage } from '../lesson.ts';
 
 export const SKILL_AREAS = [
