@@ -13,7 +13,11 @@ goals:
   written:
     en: The file `answer.txt` holds the password, in plain text.
     es: El archivo `answer.txt` contiene la contraseña, en texto claro.
-    check: { succeeds: grep -qx "$(echo <encoded> | base64 -d)" /root/answer.txt, stableFor: 0s }
+    check:
+      # Every password has a dash. The picture shows the first condition, so that is the one about the file.
+      file: { host: laptop, path: /root/answer.txt, has: "-" }
+      and: [{ succeeds: grep -qx "$(echo <encoded> | base64 -d)" /root/answer.txt }]
+      stableFor: 0s
 hints:
   - en: "`kubectl get` with `-o yaml` shows the values of a Secret, in base64."
     es: "`kubectl get` con `-o yaml` muestra los valores de un Secret, en base64."
