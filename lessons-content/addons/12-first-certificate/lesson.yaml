@@ -32,7 +32,10 @@ steps:
   - { id: predict, ask: { options: [gone, back, expiry], answer: back, observeAt: delete, shownBy: [kubernetes.io/tls] } }
   - { id: delete }
   - { id: sam, picture: [ingress/menu, "cause:certificate/menu-tls", secret/menu-tls] }
-  - { id: fix, goals: [trusted], symptomOnly: true }
+  - id: fix
+    goals: [trusted]
+    symptomOnly: true
+    solution: ["sed -i 's|^metadata:|&\\n  annotations: { cert-manager.io/cluster-issuer: cafe-ca }|' menu.yaml", "kubectl apply -f menu.yaml"]
   - { id: debrief }
 goals:
   trusted:
@@ -44,7 +47,7 @@ hints:
   - { say: compare }
   - { say: add }
 solutions:
-  - ["sed -i 's|^metadata:|&\\n  annotations: { cert-manager.io/cluster-issuer: cafe-ca }|' menu.yaml", "kubectl apply -f menu.yaml"]
+  - ["kubectl annotate ingress menu cert-manager.io/cluster-issuer=cafe", "sleep 5", "kubectl annotate ingress menu cert-manager.io/cluster-issuer=cafe-ca --overwrite"]
 decoys:
   - ["kubectl annotate ingress menu cert-manager.io/issuer=cafe-ca"]
   - ["sed -i 's/menu-tls/web-tls/' menu.yaml", "kubectl apply -f menu.yaml"]
