@@ -40,7 +40,8 @@ export function lightLesson(context: PictureContext, { picture, track }: Pick<Le
     if (drawn.has(goal) || (!isEmpty(subject) && (isWithheld || isGuard))) continue;
     if (!isByHand) lightEntries(context, entriesOf(context, track, predicate));
     if (predicate.kind === 'process') light(subject.parts, predicate.process, {});
-    const note = noteOn(context, goal);
+    // The script of a check may show the command that an exercise asks for.
+    const note = track === 'practice' && predicate.kind === 'succeeds' ? undefined : noteOn(context, goal);
     if (note) subject.chains.push([note]);
   }
   if (isEmpty(subject)) lightEntries(context, ['control-plane']);
