@@ -15,10 +15,10 @@ text:
   en: "You applied a Deployment with `replicas: 2`, and its HPA has scaled it to 4. Today that line of the file reads `<line>`, and you apply it again. How many replicas does the Deployment ask for right afterwards?"
   es: "Aplicaste un Deployment con `replicas: 2`, y su HPA lo escaló a 4. Hoy esa línea del archivo dice `<line>`, y lo aplicas de nuevo. ¿Cuántas réplicas pide el Deployment justo después?"
 options:
-  one: { en: "1", es: "1", shows: "replicas: 1" }
-  two: { en: "2", es: "2", shows: "replicas: 2" }
-  three: { en: "3", es: "3", shows: "replicas: 3" }
-  four: { en: "4", es: "4", shows: "replicas: 4" }
+  one: { en: 1 replica, es: 1 réplica, shows: "replicas: 1" }
+  two: { en: 2 replicas, es: 2 réplicas, shows: "replicas: 2" }
+  three: { en: 3 replicas, es: 3 réplicas, shows: "replicas: 3" }
+  four: { en: 4 replicas, es: 4 réplicas, shows: "replicas: 4" }
 run:
   - |-
     kubectl apply -f <app>.yaml -o jsonpath='replicas: {.spec.replicas}{"\n"}'

@@ -44,10 +44,10 @@ text:
   en: The release `<app>` is at revision <count>. You roll it back to revision 1. Which number does its current revision have then?
   es: La release `<app>` está en la revisión <count>. Haces un rollback a la revisión 1. ¿Qué número tiene entonces su revisión actual?
 options:
-  one: { en: "1", es: "1", shows: "current: 1" }
-  two: { en: "2", es: "2", shows: "current: 2" }
-  three: { en: "3", es: "3", shows: "current: 3" }
-  four: { en: "4", es: "4", shows: "current: 4" }
+  one: { en: Revision 1, es: Revisión 1, shows: "current: 1" }
+  two: { en: Revision 2, es: Revisión 2, shows: "current: 2" }
+  three: { en: Revision 3, es: Revisión 3, shows: "current: 3" }
+  four: { en: Revision 4, es: Revisión 4, shows: "current: 4" }
 run:
   - helm rollback <app> 1
   - helm history <app>

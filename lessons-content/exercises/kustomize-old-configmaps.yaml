@@ -20,10 +20,10 @@ text:
   en: "A kustomization generates a ConfigMap, with `disableNameSuffixHash: <disabled>`. You have applied it <count> times, each with a new value. You change the value and apply it once more. How many of its ConfigMaps exist then?"
   es: "Una kustomization genera un ConfigMap, con `disableNameSuffixHash: <disabled>`. La aplicaste <count> veces, cada una con un valor nuevo. Cambias el valor y la aplicas otra vez. ¿Cuántos ConfigMaps suyos hay entonces?"
 options:
-  one: { en: "1", es: "1", shows: "ConfigMaps: 1" }
-  two: { en: "2", es: "2", shows: "ConfigMaps: 2" }
-  three: { en: "3", es: "3", shows: "ConfigMaps: 3" }
-  four: { en: "4", es: "4", shows: "ConfigMaps: 4" }
+  one: { en: 1 ConfigMap, es: 1 ConfigMap, shows: "ConfigMaps: 1" }
+  two: { en: 2 ConfigMaps, es: 2 ConfigMaps, shows: "ConfigMaps: 2" }
+  three: { en: 3 ConfigMaps, es: 3 ConfigMaps, shows: "ConfigMaps: 3" }
+  four: { en: 4 ConfigMaps, es: 4 ConfigMaps, shows: "ConfigMaps: 4" }
 run:
   - sed -i s/LEVEL=<count>/LEVEL=9/ <app>/kustomization.yaml
   - kubectl apply -k <app>

@@ -11,10 +11,10 @@ text:
   en: The only worker has 4 CPUs, and its system pods request less than `500m`. You start 4 pods that each have a CPU request of `<request>` and a limit of `3`. They use almost no CPU. How many of them run?
   es: El único worker tiene 4 CPU, y sus pods de sistema piden menos de `500m`. Arrancas 4 pods, cada uno con un request de CPU de `<request>` y un límite de `3`. Casi no usan CPU. ¿Cuántos corren?
 options:
-  one: { en: "1", es: "1", shows: "1/4" }
-  two: { en: "2", es: "2", shows: "2/4" }
-  three: { en: "3", es: "3", shows: "3/4" }
-  four: { en: "4", es: "4", shows: "4/4" }
+  one: { en: 1 pod, es: 1 pod, shows: "1/4" }
+  two: { en: 2 pods, es: 2 pods, shows: "2/4" }
+  three: { en: 3 pods, es: 3 pods, shows: "3/4" }
+  four: { en: 4 pods, es: 4 pods, shows: "4/4" }
 run:
   - kubectl scale deployment <app> --replicas=4
   - sleep 10; kubectl get deployment <app>

@@ -9,10 +9,10 @@ text:
   en: The namespace `<ns>` holds only the 3 pods of the Deployment `<app>`. You give it a ResourceQuota of <most> pods, and then scale the Deployment to 5. How many pods run afterwards?
   es: El namespace `<ns>` solo tiene los 3 pods del Deployment `<app>`. Le pones una ResourceQuota de <most> pods, y después escalas el Deployment a 5. ¿Cuántos pods corren al final?
 options:
-  two: { en: "2", es: "2", shows: "2/5" }
-  three: { en: "3", es: "3", shows: "3/5" }
-  four: { en: "4", es: "4", shows: "4/5" }
-  five: { en: "5", es: "5", shows: "5/5" }
+  two: { en: 2 pods, es: 2 pods, shows: "2/5" }
+  three: { en: 3 pods, es: 3 pods, shows: "3/5" }
+  four: { en: 4 pods, es: 4 pods, shows: "4/5" }
+  five: { en: 5 pods, es: 5 pods, shows: "5/5" }
 run:
   - kubectl -n <ns> create quota <quota> --hard=pods=<most>
   - sleep 2; kubectl -n <ns> scale deployment <app> --replicas=5
