@@ -39,7 +39,11 @@ goals:
   kept:
     en: That object keeps each copy for <days> days, and makes copies as often as before.
     es: Ese objeto conserva cada copia <days> días, y hace copias con la misma frecuencia.
-    check: { like: { target: <kind>/<ns>/<name>, has: { spec: { <field>: <days>, <other>: 7 } } }, stableFor: 1s }
+    # With `like`, the picture would show the object that the learner has to find.
+    check:
+      succeeds: >-
+        kubectl get '<kind>/<name>' -n <ns> -o jsonpath='{.spec.<field>} {.spec.<other>}' | grep -qx '<days> 7'
+      stableFor: 1s
 hints:
   - en: "`kubectl get crd` lists the added kinds. `get -A` and `edit` work on them as on any other."
     es: "`kubectl get crd` lista los tipos añadidos. `get -A` y `edit` funcionan con ellos como con cualquier otro."

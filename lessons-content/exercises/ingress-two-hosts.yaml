@@ -9,24 +9,30 @@ setup: |
   k expose deployment <front> --port=<frontPort> --target-port=5678
   k expose deployment <back> --port=<backPort> --target-port=5678
   echo '192.168.56.240 <site>.example api.<site>.example' >> /etc/hosts
-picture: [laptop, "http://<site>.example/", service/<front>, service/<back>]
+picture: [deployment/<front>, deployment/<back>]
 text:
-  en: The names `<site>.example` and `api.<site>.example` already lead to the Ingress controller. Publish a Service at each.
-  es: Los nombres `<site>.example` y `api.<site>.example` ya llevan al controlador de Ingress. Publica un Service en cada uno.
+  en: The names `<site>.example` and `api.<site>.example` already lead to the Ingress controller. Publish a Service at each, with an Ingress that is named like the Service.
+  es: Los nombres `<site>.example` y `api.<site>.example` ya llevan al controlador de Ingress. Publica un Service en cada uno, con un Ingress que se llame como el Service.
 goals:
   site:
     en: Every path of `<site>.example` goes to the Service `<front>`.
     es: Todas las rutas de `<site>.example` van al Service `<front>`.
-    check: { reach: { from: laptop, to: "http://<site>.example/news", says: page of <front> }, stableFor: 1s }
+    check:
+      exists: ingress/<front>
+      and: [{ reach: { from: laptop, to: "http://<site>.example/news", says: page of <front> } }]
+      stableFor: 1s
   api:
     en: Every path of `api.<site>.example` goes to the Service `<back>`.
     es: Todas las rutas de `api.<site>.example` van al Service `<back>`.
-    check: { reach: { from: laptop, to: "http://api.<site>.example/news", says: page of <back> }, stableFor: 1s }
+    check:
+      exists: ingress/<back>
+      and: [{ reach: { from: laptop, to: "http://api.<site>.example/news", says: page of <back> } }]
+      stableFor: 1s
 hints:
   - en: A rule needs the port of its Service. `kubectl get services` shows the ports.
     es: Una regla necesita el puerto de su Service. `kubectl get services` muestra los puertos.
-  - en: "`kubectl create ingress` takes `--rule='HOST/*=SERVICE:PORT'`, once or several times."
-    es: "`kubectl create ingress` acepta `--rule='HOST/*=SERVICE:PUERTO'`, una o varias veces."
+  - en: "`kubectl create ingress` takes `--rule='HOST/*=SERVICE:PORT'` after the name."
+    es: "`kubectl create ingress` acepta `--rule='HOST/*=SERVICE:PUERTO'` después del nombre."
 solutions:
   - |
     kubectl create ingress <front> --rule='<site>.example/*=<front>:<frontPort>'

@@ -4,7 +4,7 @@ lesson: first-ingress
 minutes: 2
 draw:
   port target: 8001..8099
-  rule: ["www.<site>.example/*=<service>:<port>", "<site>.example/*=<app>:<port>", "<site>.example/*=<service>:<target>"]
+  rule: ["<site>.example/shop*=<service>:<port>", "<site>.example/*=<app>:<port>", "<site>.example/*=<service>:<target>"]
 cluster: "{ workers: 1, addons: { traefik: true, metallb: true } }"
 breaks: |
   k create deployment <app> --image=hashicorp/http-echo:1.0 -- /http-echo -text=<page> -listen=:<target>
@@ -21,8 +21,8 @@ goals:
     es: "`<site>.example` muestra la página en tu laptop."
     check: { reach: { from: laptop, to: "http://<site>.example/", says: <page> }, stableFor: 1s }
 hints:
-  - en: Follow the request. `kubectl describe ingress` shows a host, a Service and a port. Is each of them right?
-    es: Sigue la petición. `kubectl describe ingress` muestra un host, un Service y un puerto. ¿Están bien los tres?
+  - en: Follow the request. `kubectl describe ingress` shows a path, a Service and a port. Is each of them right?
+    es: Sigue la petición. `kubectl describe ingress` muestra una ruta, un Service y un puerto. ¿Están bien los tres?
   - en: Compare them with the address above and with `kubectl get services`. Change the Ingress with `kubectl edit`.
     es: Compáralos con la dirección de arriba y con `kubectl get services`. Cambia el Ingress con `kubectl edit`.
 solutions:
@@ -30,5 +30,5 @@ solutions:
     kubectl delete ingress <site>
     kubectl create ingress <site> --rule='<site>.example/*=<service>:<port>'
 note:
-  en: The rule was `<rule>`. It needs the host that customers call, and the name and port of the Service. Nothing checks them when you create an Ingress.
-  es: La regla era `<rule>`. Necesita el host al que llaman los clientes, y el nombre y el puerto del Service. Nadie los comprueba al crear un Ingress.
+  en: The rule was `<rule>`. It needs the host and path that customers call, and the name and port of the Service. Nothing checks them when you create an Ingress.
+  es: La regla era `<rule>`. Necesita el host y la ruta a los que llaman los clientes, y el nombre y el puerto del Service. Nadie los comprueba al crear un Ingress.

@@ -29,10 +29,12 @@ goals:
     en: "`<app>/prod` builds the Deployment `prod-<app>`, with <count> replicas of `nginx:<tag>`."
     es: "`<app>/prod` genera el Deployment `prod-<app>`, con <count> réplicas de `nginx:<tag>`."
     check:
-      succeeds: >-
-        grep -q base ~/<app>/prod/kustomization.y*ml && grep -q nginx:1.25 ~/<app>/base/deployment.yaml &&
-        kubectl create -k ~/<app>/prod --dry-run=client -o jsonpath='{.metadata.name} {.spec.replicas} {..image}' |
-        grep -qx 'prod-<app> <count> nginx:<tag>'
+      file: { host: laptop, path: /root/<app>/prod/kustomization.yaml, has: resources }
+      and:
+        - succeeds: >-
+            grep -q nginx:1.25 ~/<app>/base/deployment.yaml &&
+            kubectl create -k ~/<app>/prod --dry-run=client -o jsonpath='{.metadata.name} {.spec.replicas} {..image}' |
+            grep -qx 'prod-<app> <count> nginx:<tag>'
       stableFor: 1s
   applied:
     en: That Deployment runs in the cluster.

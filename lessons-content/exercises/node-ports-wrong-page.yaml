@@ -10,7 +10,7 @@ breaks: |
   sleep 1
   kubectl -n <far> create deployment <other> --image=hashicorp/http-echo:1.0 -- /http-echo -text='test page'
   kubectl -n <far> create service nodeport <other> --tcp=80:5678 --node-port=<nodePort>
-picture: [laptop, service/<app>, deployment/<app>]
+picture: [service/<app>, deployment/<app>]
 text:
   en: Customers call `node-1:<nodePort>` for the Service `<app>` of the namespace `default`, but they get a test page. That page must stay open too, on port <spare>.
   es: Los clientes llaman a `node-1:<nodePort>` buscando el Service `<app>` del namespace `default`, pero reciben una página de pruebas. Esa página también debe seguir abierta, en el puerto <spare>.
@@ -18,7 +18,10 @@ goals:
   reached:
     en: "`node-1:<nodePort>` shows the page of `<app>`."
     es: "`node-1:<nodePort>` muestra la página de `<app>`."
-    check: { reach: { from: laptop, to: "http://node-1:<nodePort>/", says: page of <app> }, stableFor: 1s }
+    check:
+      like: { target: service/<app>, has: { spec: { ports: [{ nodePort: <nodePort> }] } } }
+      and: [{ reach: { from: laptop, to: "http://node-1:<nodePort>/", says: page of <app> } }]
+      stableFor: 1s
   moved:
     en: "`node-1:<spare>` shows the test page."
     es: "`node-1:<spare>` muestra la página de pruebas."

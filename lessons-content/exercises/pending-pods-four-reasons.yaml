@@ -20,17 +20,12 @@ goals:
   short:
     en: The pod for which no node has enough `<resource>` has the label `cause=<resource>`.
     es: El pod para el que ningún nodo tiene bastante `<resource>` lleva el label `cause=<resource>`.
-    check:
-      like: { target: pod/<short>, has: { metadata: { labels: { cause: <resource> } } } }
-      and: [{ succeeds: "kubectl get pods -l cause=<resource> -o name | wc -l | grep -qx 1" }]
-      stableFor: 1s
+    # With `like`, the picture would show the pod that the learner has to find.
+    check: { succeeds: kubectl get pods -l cause=<resource> -o name | xargs | grep -qx pod/<short>, stableFor: 1s }
   ignored:
     en: The pod that no scheduler has looked at has the label `cause=scheduler`.
     es: El pod que ningún scheduler ha mirado lleva el label `cause=scheduler`.
-    check:
-      like: { target: pod/<ignored>, has: { metadata: { labels: { cause: scheduler } } } }
-      and: [{ succeeds: "kubectl get pods -l cause=scheduler -o name | wc -l | grep -qx 1" }]
-      stableFor: 1s
+    check: { succeeds: kubectl get pods -l cause=scheduler -o name | xargs | grep -qx pod/<ignored>, stableFor: 1s }
 hints:
   - en: When the scheduler finds no node for a pod, it says why in an event. `kubectl get events` shows them all.
     es: Cuando el scheduler no encuentra nodo para un pod, dice por qué en un evento. `kubectl get events` los muestra todos.
