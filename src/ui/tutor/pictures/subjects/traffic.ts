@@ -82,8 +82,10 @@ export function entriesOfUrl(context: PictureContext, url: string, from: string)
   );
   const outside = from.includes('/') || known?.spec.clusterIP === host ? [] : [`dns/${host}`];
   if (known) return [...outside, targetOf(known)];
-  const [name, namespace = from.includes('/') ? partsOfTarget(from).namespace : 'default'] = host.split('.');
-  return [...outside, `service/${namespace}/${name}`];
+  // Only pods know the names of Services.
+  if (!from.includes('/')) return outside;
+  const [name, namespace = partsOfTarget(from).namespace] = host.split('.');
+  return [`service/${namespace}/${name}`];
 }
 
 function backendEntry({ metadata }: KubeObject, service: string | undefined): string[] {
