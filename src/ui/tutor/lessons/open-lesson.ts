@@ -1,7 +1,7 @@
 /** An open lesson: its run and its cluster. Both are saved continuously, so that nothing is lost when the learner leaves. */
 
 import { showCure } from '../../../lessons/cure.ts';
-import { commandsBeforeAnswer, shellMovesUpTo } from '../../../lessons/demonstration.ts';
+import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { afterSuccess } from '../../../lessons/review.ts';
 import type { LessonPlay, SavedRun } from '../../../lessons/run.ts';
@@ -12,25 +12,23 @@ import { savedStep } from '../../../lessons/step-after-edit.ts';
 import { goalsUpTo, standaloneTask } from '../../../lessons/tasks.ts';
 import { newTermsByStep } from '../../../lessons/texts/terms.ts';
 import type { SaveProblem } from '../../../platform/save-problem.ts';
-import type { Shell } from '../../../shell/laptop/shell.ts';
 import { isChange } from '../../../sim/cluster/world.ts';
 import { hashText } from '../../../sim/kernel/hash.ts';
-import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { componentOf } from '../pictures/subject-id.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
 import type { LessonProgress } from '../saving/progress-file.ts';
 import { type OpenedLesson, openSavedLesson, type SavedLesson, shareLessonFile } from '../saving/saved-lesson.ts';
-import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
 import type { Autoplay, LessonRun, LessonView } from '../view.ts';
 import { createAttemptKeeper, type PlayedExercise } from './attempt-keeper.ts';
+import { clusterOf } from './lesson-cluster.ts';
 import { describeEnd } from './lesson-end.ts';
 import { focusOf, framed } from './lesson-frame.ts';
 import type { LessonProviderOptions } from './lesson-provider.ts';
 import { createLessonReload } from './lesson-reload.ts';
 import { taskOf, viewOf } from './lesson-view.ts';
-import { guardWhy, type WhyGuard } from './why-guard.ts';
+import type { WhyGuard } from './why-guard.ts';
 
 export interface OpenLessonOptions extends LessonProviderOptions {
   /** Called with the progress of restoring a saved cluster, 0…1. */
@@ -350,58 +348,6 @@ function beginningOf(
     describedAs = describe(lesson),
   } = left?.lesson ?? {};
   return { beganAtUs, inputsBefore, describedAs };
-}
-
-/** Callbacks from the cluster to its lesson. */
-interface LessonHooks {
-  readonly task: () => TaskView;
-  readonly focus: (language: Language) => Focus;
-  readonly whyGuard: WhyGuard;
-  readonly onOutput: () => void;
-  /** @param inputsBefore  number of inputs before the command */
-  readonly onCommandEnd: (inputsBefore: number) => void;
-}
-
-function clusterOf(
-  { lesson, prepared, state }: LessonPlay,
-  options: OpenLessonOptions,
-  left: OpenedLesson | undefined,
-  { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
-): WorldProvider {
-  const { world, gateway } = prepared;
-  const cluster = createWorldProvider({
-    attach: options.attach,
-    world,
-    gateway,
-    openShell() {
-      const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
-      return {
-        ...shell,
-        lost: left?.lost,
-        returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
-        run(line, write, signal) {
-          const before = world.inputs.length;
-          const print = (output: string) => {
-            onOutput();
-            write(output);
-          };
-          return shell.run(line, print, signal).finally(() => onCommandEnd(before));
-        },
-      };
-    },
-    speed: options.speed,
-    earliestUs: left?.lesson.beganAtUs ?? world.now,
-    commands: left?.lesson.commands,
-    task,
-    focus,
-  });
-  // In a presentation, time is paused until the presenter continues.
-  if (options.keepsProgress === false) cluster.setPaused(true);
-  return cluster;
-}
-
-async function typeQuietly(shell: Pick<Shell, 'run'>, lines: readonly string[]): Promise<void> {
-  for (const line of lines) await shell.run(line, () => {}, new AbortController().signal);
 }
 
 /** @returns the answer and commands that solve this step */

@@ -1,0 +1,63 @@
+/** The cluster of an open lesson, with a shell that reports to the lesson. */
+import { shellMovesUpTo } from '../../../lessons/demonstration.ts';
+import type { LessonPlay } from '../../../lessons/run.ts';
+import type { Shell } from '../../../shell/laptop/shell.ts';
+import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
+import type { Focus } from '../pictures/subjects/context.ts';
+import type { OpenedLesson } from '../saving/saved-lesson.ts';
+import type { TaskView } from '../task-view.ts';
+import type { Language } from '../text/language.ts';
+import type { LessonProviderOptions } from './lesson-provider.ts';
+import { guardWhy, type WhyGuard } from './why-guard.ts';
+
+/** Callbacks from the cluster to its lesson. */
+interface LessonHooks {
+  readonly task: () => TaskView;
+  readonly focus: (language: Language) => Focus;
+  readonly whyGuard: WhyGuard;
+  readonly onOutput: () => void;
+  /** @param inputsBefore  number of inputs before the command */
+  readonly onCommandEnd: (inputsBefore: number) => void;
+}
+
+export function clusterOf(
+  { lesson, prepared, state }: LessonPlay,
+  options: Pick<LessonProviderOptions, 'attach' | 'keepsProgress' | 'openShell' | 'speed'>,
+  left: OpenedLesson | undefined,
+  { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
+): WorldProvider {
+  const { world, gateway } = prepared;
+  const cluster = createWorldProvider({
+    attach: options.attach,
+    world,
+    gateway,
+    openShell() {
+      const shell = guardWhy(options.openShell(gateway, prepared), whyGuard);
+      return {
+        ...shell,
+        lost: left?.lost,
+        returning: left && typeQuietly(shell, shellMovesUpTo(lesson, state.farthest)),
+        run(line, write, signal) {
+          const before = world.inputs.length;
+          const print = (output: string) => {
+            onOutput();
+            write(output);
+          };
+          return shell.run(line, print, signal).finally(() => onCommandEnd(before));
+        },
+      };
+    },
+    speed: options.speed,
+    earliestUs: left?.lesson.beganAtUs ?? world.now,
+    commands: left?.lesson.commands,
+    task,
+    focus,
+  });
+  // In a presentation, time is paused until the presenter continues.
+  if (options.keepsProgress === false) cluster.setPaused(true);
+  return cluster;
+}
+
+async function typeQuietly(shell: Pick<Shell, 'run'>, lines: readonly string[]): Promise<void> {
+  for (const line of lines) await shell.run(line, () => {}, new AbortController().signal);
+}
