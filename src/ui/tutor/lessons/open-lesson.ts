@@ -198,7 +198,8 @@ export async function openLesson(first: Lesson, options: OpenLessonOptions): Pro
   };
   keepProgress();
 
-  const newTerms = newTermsByStep(first, options.knownTerms);
+  // An exercise teaches no term, and needs the rows for its task.
+  const newTerms = exercise ? [] : newTermsByStep(first, options.knownTerms);
   let arrival: LessonRun['arrival'] = left ? 'back' : keptAside || resumeAt > 0 ? 'lost' : 'new';
   const lastEnding = createMemo<string>();
   const ending = (language: Language) => {
