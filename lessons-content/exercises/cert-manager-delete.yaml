@@ -11,7 +11,7 @@ setup: |
   { apiVersion: cert-manager.io/v1, kind: Certificate, metadata: { name: <app> }, spec: { secretName: <app>-tls, dnsNames: [<site>.example], issuerRef: { kind: ClusterIssuer, name: <issuer> } } }
   X
 settle: 5s
-picture: [certificate/<app>, secret/<app>-tls]
+picture: [certificate/<app>]
 text:
   en: The Certificate `<app>` is Ready. The ClusterIssuer `<issuer>` signed it, and it is stored in the Secret `<app>-tls`. You delete `<what>`. What is in that Secret five seconds later?
   es: El Certificate `<app>` está Ready. Lo firmó el ClusterIssuer `<issuer>`, y se guarda en el Secret `<app>-tls`. Borras `<what>`. ¿Qué hay en ese Secret cinco segundos después?

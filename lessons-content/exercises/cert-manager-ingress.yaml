@@ -9,7 +9,7 @@ setup: |
   k create service clusterip <app> --tcp=80
   k create ingress <app> --rule='<site>.example/*=<app>:80'
 settle: 3s
-picture: [ingress/<app>, secret/<app>-tls]
+picture: [ingress/<app>, certificate/<app>-tls]
 text:
   en: The Ingress `<app>` has no TLS yet. cert-manager is installed, with the ClusterIssuer `<issuer>`.
   es: El Ingress `<app>` todavía no tiene TLS. cert-manager está instalado, con el ClusterIssuer `<issuer>`.

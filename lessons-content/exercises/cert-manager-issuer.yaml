@@ -16,7 +16,7 @@ breaks: |
   { apiVersion: cert-manager.io/v1, kind: Certificate, metadata: { name: <app> }, spec: { secretName: <app>-tls, dnsNames: [<site>.example], issuerRef: { name: <issuer> } } }
   X
 settle: 3s
-picture: [certificate/<app>, secret/<app>-tls]
+picture: [certificate/<app>]
 text:
   en: The Certificate `<app>` should be signed by the team's own CA, but it does not become Ready. Find out why, and fix it.
   es: La CA propia del equipo debería firmar el Certificate `<app>`, pero este no llega a Ready. Averigua por qué y arréglalo.

@@ -24,14 +24,14 @@ world:
     - { at: 1s, run: "openssl req -x509 -newkey rsa:2048 -nodes -days 3650 -subj /CN=cafe-ca -keyout ca.key -out ca.crt" }
     - { at: 1s, run: "kubectl create secret tls cafe-ca -n cert-manager --cert=ca.crt --key=ca.key; rm ca.key" }
     - { at: 15s, run: "kubectl apply -f issuer.yaml -f web.yaml" }
-picture: [ingress/web, certificate/web-tls, secret/web-tls]
+picture: [ingress/web, certificate/web-tls]
 steps:
   - { id: https }
   - { id: issuer }
   - { id: ingress }
   - { id: predict, ask: { options: [gone, back, expiry], answer: back, observeAt: delete, shownBy: [kubernetes.io/tls] } }
   - { id: delete }
-  - { id: sam, picture: [ingress/menu, "cause:certificate/menu-tls", secret/menu-tls] }
+  - { id: sam, picture: [ingress/menu, certificate/menu-tls] }
   - id: fix
     goals: [trusted]
     symptomOnly: true

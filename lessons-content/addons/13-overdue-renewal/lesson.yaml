@@ -25,7 +25,7 @@ world:
 changeLog:
   - { en: "yesterday 10:00 payments: certificates now last 24 hours", es: "ayer 10:00 payments: los certificados ahora duran 24 horas" }
   - { en: "yesterday 16:00 security: private keys tidied up", es: "ayer 16:00 seguridad: se ordenaron las claves privadas" }
-picture: [certificate/payments, secret/payments-tls, "cause:clusterissuer/cafe-ca"]
+picture: [certificate/payments, "cause:clusterissuer/cafe-ca"]
 steps:
   - { id: look, show: [cluster, shell] }
   - { id: fix, goals: [renewed] }

@@ -22,7 +22,7 @@ steps:
     picture: [deployment/kitchen, pvc/recipes, volumesnapshot/morning]
     goals: [taken]
     solution: ["sed -i 's/CLAIM/recipes/' snapshot.yaml", "kubectl apply -f snapshot.yaml"]
-  - { id: predict, ask: { options: [two, three, oops], answer: two, observeAt: fix } }
+  - { id: predict, ask: { options: [two, three, oops], answer: two, observeAt: read, shownBy: [tortilla] } }
   - { id: accident }
   - id: restore
     picture: [deployment/kitchen, volumesnapshot/morning, pvc/restored]
@@ -32,6 +32,7 @@ steps:
       - "kubectl apply -f restored.yaml"
     decoys: [["kubectl apply -f restored.yaml"]]
   - { id: fix, goals: [back] }
+  - { id: read }
   - { id: debrief }
 goals:
   taken:

@@ -7,7 +7,7 @@ prerequisites: [first-snapshot]
 concepts: [VolumeSnapshot, VolumeSnapshotClass, default class, CSI]
 skills: [snapshots]
 sources: ["kubernetes-csi/external-snapshotter#807"]
-needs: { commands: [kubectl get, kubectl describe, kubectl -o, kubectl edit], terms: [kubectl, volume] }
+needs: { commands: [kubectl get, kubectl describe, kubectl -o, kubectl edit], terms: [kubectl] }
 world:
   cluster: "{ workers: 1, addons: { csiHostPath: true } }"
   clock: "14:00"
