@@ -113,11 +113,18 @@ export function settingCard(context: PictureContext, target: string): Card {
   const state =
     stale.length > 0
       ? warning(words.outdatedIn(words.pods(stale.length)))
-      : pods.length > 0
+      : pods.length > 0 || isUsedForTls(context, object)
         ? good(words.used)
         : off(words.notUsed);
   const fresh = pods.filter((pod) => !stale.includes(pod));
   return { ...own, ...(!isTrouble(own) && state), wires: [...wiresTo(fresh), ...wiresTo(stale, 'warning')] };
+}
+
+function isUsedForTls(context: PictureContext, { kind, metadata }: KubeObject): boolean {
+  const ingresses = context.all('Ingress').filter((ingress) => ingress.metadata.namespace === metadata.namespace);
+  return (
+    kind === 'Secret' && ingresses.some(({ spec }) => spec.tls?.some(({ secretName }) => secretName === metadata.name))
+  );
 }
 
 /** Claim → class → volume. */
