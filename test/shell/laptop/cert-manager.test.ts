@@ -92,4 +92,15 @@ test("cert-manager signs certificates with the cluster's issuers, follows change
   );
   await run('kubectl delete certificate shop-tls; sleep 5');
   expect(await run('kubectl get certificate shop-tls -o name')).toBe('certificate.cert-manager.io/shop-tls\n');
+
+  // Without its issuer, a certificate of an hour is Ready until it expires.
+  const short = '{secretName: short, dnsNames: [s.example.com], duration: 1h, issuerRef: {name: ca}}';
+  await run(
+    `kubectl apply -f - <<EOF\napiVersion: cert-manager.io/v1\nkind: Certificate\nmetadata: {name: short}\nspec: ${short}\nEOF`,
+  );
+  const ready = `kubectl get certificate short -o jsonpath='{.status.conditions[?(@.type=="Ready")].reason}'`;
+  await run('sleep 5; kubectl delete issuer ca; sleep 3000');
+  expect(await run(ready)).toBe('Ready');
+  await run('sleep 610');
+  expect(await run(ready)).toBe('Expired');
 });

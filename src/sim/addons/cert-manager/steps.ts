@@ -12,7 +12,7 @@ import {
   privateKeyPem,
   signingRequestPem,
 } from '../../lib/certificates/certificate.ts';
-import { durationMs, formatTime } from '../../lib/time/time.ts';
+import { durationMs, formatTime, rfc1123 } from '../../lib/time/time.ts';
 
 export type CertManagerCaches = InformerSet<
   'certificates' | 'clusterissuers' | 'ingresses' | 'issuers' | 'requests' | 'secrets'
@@ -257,7 +257,26 @@ function certificateSteps(certificate: KubeObject, context: ReconcileContext): I
     const path = `${GROUP}/namespaces/${namespace}/certificaterequests/${request.metadata.name}`;
     return [{ kind: 'write', request: { method: 'DELETE', path } }];
   }
-  return isTrue(request, 'Ready') ? storeCertificate(certificate, request, secret, context) : [];
+  if (isTrue(request, 'Ready')) return storeCertificate(certificate, request, secret, context);
+  return reason === 'Renewing' ? expirySteps(certificate, secret, context) : [];
+}
+
+/** A certificate whose renewal is stuck is Ready until it expires. */
+function expirySteps(
+  certificate: KubeObject,
+  secret: KubeObject | undefined,
+  context: ReconcileContext,
+): IssuanceStep[] {
+  const [issued] = parseCertificates(decoded(secret, 'tls.crt'));
+  if (issued === undefined) return [];
+  if (context.nowMs < issued.notAfter) return [{ kind: 'later', delayMs: issued.notAfter - context.nowMs }];
+  const message = `Certificate expired on ${rfc1123(issued.notAfter, 'UTC')}`;
+  return statusSteps(
+    'certificates',
+    certificate,
+    [{ type: 'Ready', status: 'False', reason: 'Expired', message }],
+    context,
+  );
 }
 
 /** Whether the Certificate has changed since this request was made. */

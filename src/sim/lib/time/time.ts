@@ -279,3 +279,15 @@ function civilFromDays(days: number): { year: number; month: number; day: number
   const month = monthIndex < 10 ? monthIndex + 3 : monthIndex - 9;
   return { year: yearOfEra + era * 400 + (month <= 2 ? 1 : 0), month, day };
 }
+
+const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
+const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
+
+/** `Thu, 01 Jan 2026 09:00:00 +0000` */
+export function rfc1123(epochMs: number, zone = '+0000'): string {
+  const time = civilTime(epochMs);
+  const two = (value: number): string => String(value).padStart(2, '0');
+  const weekday = weekdays[(Math.floor(epochMs / 86_400_000) + 4) % 7] ?? '';
+  const clock = `${two(time.hour)}:${two(time.minute)}:${two(time.second)}`;
+  return `${weekday}, ${two(time.day)} ${months[time.month - 1] ?? ''} ${time.year} ${clock} ${zone}`;
+}

@@ -6,7 +6,7 @@
 import { at, compareText, has, integer, objects, record, sortedEntries, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs, describeOptions, terminalSafe } from '../../../lib/tabwriter.ts';
-import { civilTime, humanDuration, parseMicroTime, parseTime } from '../../../lib/time/time.ts';
+import { humanDuration, parseMicroTime, parseTime, rfc1123 } from '../../../lib/time/time.ts';
 
 export class DescribeWriter {
   /** Virtual wall clock, for ages. */
@@ -169,17 +169,6 @@ export function timeMs(value: unknown): number | undefined {
   if (typeof value !== 'string' || value === '') return undefined;
   const micros = value.includes('.') ? parseMicroTime(value) : undefined;
   return micros === undefined ? parseTime(value) : micros / 1000;
-}
-
-const weekdays = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
-const months = ['Jan', 'Feb', 'Mar', 'Apr', 'May', 'Jun', 'Jul', 'Aug', 'Sep', 'Oct', 'Nov', 'Dec'];
-
-export function rfc1123(epochMs: number): string {
-  const time = civilTime(epochMs);
-  const two = (value: number): string => String(value).padStart(2, '0');
-  const weekday = weekdays[(Math.floor(epochMs / 86_400_000) + 4) % 7] ?? '';
-  const clock = `${two(time.hour)}:${two(time.minute)}:${two(time.second)}`;
-  return `${weekday}, ${two(time.day)} ${months[time.month - 1] ?? ''} ${time.year} ${clock} +0000`;
 }
 
 export function tolerationText(toleration: JsonObject): string {
