@@ -45,6 +45,16 @@ function stepsOf({ prediction, seed, task }: Exercise, answer: string): Step[] {
 
 const TRY_IT = { en: 'Now let the cluster answer:', es: 'Ahora deja que responda el clúster:' };
 
+const DIGITS = {
+  en: ['zero', 'one', 'two', 'three', 'four', 'five', 'six', 'seven', 'eight', 'nine'],
+  es: ['cero', 'uno', 'dos', 'tres', 'cuatro', 'cinco', 'seis', 'siete', 'ocho', 'nueve'],
+};
+
+/** The learner answers with an option's number, and would mistake an option that is one digit for that. */
+function spelled(option: string, language: LessonLanguage): string {
+  return DIGITS[language].find((_, digit) => String(digit) === option) ?? option;
+}
+
 function textOf(
   { task, hints, prediction }: Exercise,
   skill: Pick<Skill, 'title'>,
@@ -52,7 +62,7 @@ function textOf(
 ): LessonText {
   const { title, situation, goals, note } = task.texts[language];
   const commands = prediction?.run.map((line) => `$ ${line}`) ?? [];
-  const options = Object.entries(prediction?.options ?? {}).map(([id, option]) => [`task/${id}`, option[language]]);
+  const options = Object.entries(prediction?.options ?? {}).map(([id, option]) => [`task/${id}`, spelled(option[language], language)]);
   return {
     ...{ title, goals, subject: skill.title[language], summary: situation, success: '', weak: {}, notes: {} },
     steps: {

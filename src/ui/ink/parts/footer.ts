@@ -65,13 +65,15 @@ function keysRow(start: string, place: KeyContext, { state, text, theme }: Scene
   return filled(filled({ text: start }, others, state.width - cells(help.text)), [help], state.width);
 }
 
-function practiceWords({ canSkip, explainedBy }: PracticeView): readonly WordCommand[] {
-  if (canSkip) return ['hint', 'solution', 'skip', 'undo', 'help', 'quit'];
+function practiceWords({ canSkip, explainedBy }: PracticeView, needsHelp: boolean): readonly WordCommand[] {
+  if (canSkip) return [...(needsHelp ? (['hint', 'solution'] as const) : []), 'skip', 'undo', 'help', 'quit'];
   return [...(explainedBy ? (['study'] as const) : []), 'lessons', 'help', 'quit'];
 }
 
 function wordsRow({ lesson, screen, state, text, theme }: Scene): Row {
-  const usual = lesson?.practice ? practiceWords(lesson.practice) : (footerWords[screen] ?? []);
+  const usual = lesson?.practice
+    ? practiceWords(lesson.practice, lesson.needsHelp === true)
+    : (footerWords[screen] ?? []);
   const commands = [...usual, ...(lesson?.hasMore ? (['more'] as const) : [])];
   const words = commands.map((command) => {
     const how = nameOf(command, state.language);

@@ -9,6 +9,7 @@ import {
 } from '../../tutor/lessons/to-do.ts';
 import { cells, neutralise, wrap } from '../../tutor/line.ts';
 import { literal } from '../../tutor/notes.ts';
+import { PLACEMENT } from '../../tutor/practice/ids.ts';
 import type { StageState } from '../../tutor/state.ts';
 import { isLastPage } from '../../tutor/step.ts';
 import type { GoalView, QuestionView } from '../../tutor/task-view.ts';
@@ -41,6 +42,8 @@ export function pinnedRows(scene: Scene, width: number): Row[] {
 /** The first status that does not fit beside its goal. It stands under that goal, and replaces the row of advice. */
 function statusWithoutRoom(scene: Scene, width: number): { at: number; rows: Row[] } | undefined {
   if (scene.screen !== 'lesson' || scene.step !== 'task' || isCommandInPrompt(scene)) return undefined;
+  // Until the learner has tried something, the advice says how to pass on a drill of the placement.
+  if (scene.lesson?.practice?.series === PLACEMENT && scene.terminal?.lastOutput === undefined) return undefined;
   let at = 0;
   for (const goal of scene.lesson?.goals ?? []) {
     const rows = goalRows(goal, scene, width);

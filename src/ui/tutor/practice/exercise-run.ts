@@ -52,7 +52,8 @@ export function createExerciseRun(lesson: Lesson, open: OpenLesson, frame: Exerc
     view(language) {
       spoken = language;
       const [view, result] = [run.view(language), open.attempt()];
-      return lastView([view, result], () => framed(view, result, language));
+      // The glossary's sentence on a term may be the very thing that is to be recalled.
+      return lastView([view, result], () => framed({ ...view, newTerms: [] }, result, language));
     },
     skip,
     // The step after a question shows its commands, so nobody gets there and back without a result.

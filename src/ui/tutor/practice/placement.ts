@@ -44,11 +44,11 @@ export function placementSeries({ heads, nowMs, place, skills }: PlacementOption
       if (outcome === 'unaided') return outcomes.unaided;
       return outcome === 'skipped' ? placement.skipped : placement.helped;
     },
-    finish(done) {
+    keep: (done) => place(placementOutcome(skills, heads, done).placed),
+    lastPage(done) {
       const outcome = placementOutcome(skills, heads, done);
-      place(outcome.placed);
       const first = heads.find(({ id }) => id === outcome.beginWith);
-      return (language) => lastPage(outcome, first, language);
+      return (language) => endOfPlacement(outcome, first, language);
     },
   };
 }
@@ -58,7 +58,7 @@ function minutesSpent([first]: readonly Attempt[], nowMs: number): number {
   return first ? (first.minutes ?? 0) + Math.floor((nowMs - Date.parse(first.at)) / MINUTE_MS) : 0;
 }
 
-function lastPage(
+function endOfPlacement(
   { implied, placed, shown }: PlacementOutcome,
   first: LessonHead | undefined,
   language: Language,

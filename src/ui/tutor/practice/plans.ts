@@ -53,10 +53,10 @@ export function plannedSeries(id: string, overview: () => SkillsOverview, progre
       if (skill === undefined || dueInDays === undefined) return result;
       return `${result} ${words[state === 'solid' ? 'isSolid' : 'comesBack'](skill.title[language], words.when(dueInDays))}`;
     },
-    finish() {
+    lastPage() {
       const after = overview();
       const before = beforeToday(progress(), after);
-      return (language) => lastPage(id, before, after, language);
+      return (language) => endOfPlan(id, before, after, language);
     },
   };
 }
@@ -73,23 +73,19 @@ function verdictOn({ isCauseNamed, kind, outcome }: Attempt, language: Language)
   return outcome === 'solution' && isCauseNamed ? words.causeNamed : words.outcomes[outcome];
 }
 
-function lastPage(id: string, before: Learner, after: SkillsOverview, language: Language): Page {
+function endOfPlan(id: string, before: Learner, after: SkillsOverview, language: Language): Page {
   const { end, when } = textFor(language).practice;
   const { backInDays, becameSolid } = endOfDay(before, after.learner, after.nowMs);
   const solid = becameSolid.map(({ title }) => `- ✓ ${title[language]}`).join('\n');
   const drillsLeft = id === HARDENING && planOf(id, after).length > 0;
-  const isDayOpen = id !== TODAY && after.today.length > 0;
+  const today = id !== TODAY && after.today.length > 0 ? { id: TODAY, title: end.toToday } : undefined;
   return {
     title: id === TODAY ? end.today : end.title,
     paragraphs: [
       solid === '' ? end.noneSolid : `${end.solid}\n\n${solid}`,
       ...(id === HARDENING ? [drillsLeft ? end.hardeningGoesOn : end.hardeningDone] : []),
-      ...(isDayOpen || backInDays === undefined ? [] : [end.comeBack(when(backInDays))]),
+      ...(today || backInDays === undefined ? [] : [end.comeBack(when(backInDays))]),
     ],
-    following: drillsLeft
-      ? { id, title: end.moreHardening }
-      : isDayOpen
-        ? { id: TODAY, title: end.toToday }
-        : undefined,
+    following: drillsLeft ? { id, title: end.moreHardening } : today,
   };
 }

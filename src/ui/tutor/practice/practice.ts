@@ -106,13 +106,16 @@ export function createPractice(options: PracticeOptions): Practice {
       }
       const current = sitting;
       const { done, open, series } = current;
-      if (open) done.push(open.giveUp());
+      if (open) {
+        done.push(open.giveUp());
+        series.keep?.(done);
+      }
       current.open = undefined;
       const exercise = await proofs.first(after(series, done));
       if (exercise) return play(current, exercise);
       sitting = undefined;
       if (!open) throw new InputError(textFor(language).practice.nothing.proved, FAILED_STATUS);
-      return createPageRun(id, series.finish(done), open.run.cluster);
+      return createPageRun(id, series.lastPage(done), open.run.cluster);
     },
     prepare: (id) => proofs.prepare([after(seriesOf(id), [])]),
   };

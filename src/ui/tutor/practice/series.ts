@@ -14,6 +14,7 @@ export interface Series {
   count(done: readonly Attempt[], unproved: ReadonlySet<string>): number;
   /** @returns how the result counted, Markdown */
   counted(result: Attempt, language: Language): string;
-  /** Saves what follows from the results. @returns the last page */
-  finish(done: readonly Attempt[]): PageIn;
+  /** Saves what follows from the results, after each of them. */
+  keep?(done: readonly Attempt[]): void;
+  lastPage(done: readonly Attempt[]): PageIn;
 }

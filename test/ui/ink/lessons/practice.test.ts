@@ -3,6 +3,8 @@ import { mkdirSync, mkdtempSync, readdirSync, readFileSync, writeFileSync } from
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, onTestFinished, test, vi } from 'vitest';
+import { nodeFiles } from '../../../../src/host/nodejs/files.ts';
+import { CATALOGUE_ASSET, openCatalogue } from '../../../../src/lessons/incidents/catalogue.ts';
 import { type Attempt, attemptsIn } from '../../../../src/lessons/skills/attempt.ts';
 import { EXERCISES_ASSET, readExercise } from '../../../../src/lessons/skills/exercise-yaml.ts';
 import { SKILLS_ASSET } from '../../../../src/lessons/skills/load-skills.ts';
@@ -37,7 +39,9 @@ const files = [
   drill('three', 'labels'),
   fileOf('guess', 'pods', {
     text: both('What is the phase of the namespace?'),
-    options: Object.fromEntries(['Active', 'Pending', 'Bound'].map((shows) => [shows.toLowerCase(), { ...both(shows), shows }])),
+    options: Object.fromEntries(
+      ['Active', 'Pending', 'Bound'].map((shows) => [shows.toLowerCase(), { ...both(shows), shows }]),
+    ),
     run: ['kubectl get namespace default'],
   }),
 ];
@@ -56,18 +60,23 @@ const skills = ['look-around', 'pods', 'logs', 'manifests', 'labels'].map(
     exercises: heads.filter(({ skill }) => skill === id),
   }),
 );
+const repairs: Skill = {
+  ...{ id: 'ingress', area: 'network', title: both('Skill ingress'), buildsOn: ['labels'], lessons: [], certs: [] },
+  exercises: [{ id: 'repair-ingress-exact', skill: 'ingress', kind: 'incident', minutes: 5, lesson: 'first-pod' }],
+};
 const assets: Record<string, string> = {
   ...lessonAssets(lessons),
-  [SKILLS_ASSET]: JSON.stringify(skills),
+  [SKILLS_ASSET]: JSON.stringify([...skills, repairs]),
+  [CATALOGUE_ASSET]: JSON.stringify(openCatalogue(nodeFiles)),
   [EXERCISES_ASSET]: JSON.stringify(files),
 };
 
-function homeWith(attempts: readonly Attempt[] = []) {
+function homeWith(attempts: readonly Attempt[] = [], solved: Progress['lessons'] = {}) {
   const home = mkdtempSync(join(tmpdir(), 'k8sd-practice-'));
   const folder = join(home, 'k8s-descompuesto');
   const path = join(folder, 'progress.json');
   mkdirSync(folder);
-  writeFileSync(path, JSON.stringify({ version: 1, lessons: {}, learner: { attempts } }));
+  writeFileSync(path, JSON.stringify({ version: 1, lessons: solved, learner: { attempts } }));
   const progress = (): Progress => JSON.parse(readFileSync(path, 'utf8'));
   return {
     folder,
@@ -110,7 +119,9 @@ async function expectNoOffer(tutor: OpenTutor) {
 }
 
 test('a day continues after quitting, passes over what cannot be proved, and ends with what became solid', async () => {
-  const home = homeWith(['look-around', 'logs', 'pods', 'labels'].map((skill, index) => solvedEarlier(skill, 30 - index)));
+  const home = homeWith(
+    ['look-around', 'logs', 'pods', 'labels'].map((skill, index) => solvedEarlier(skill, 30 - index)),
+  );
   const first = await home.open('practice');
   expect(first.screen()).toMatch(/Title one.* 1 of 4/);
   await expectNoOffer(first);
@@ -183,6 +194,19 @@ test('the solution of a hardening drill is offered as one command, and the drill
   for (const line of ['', '']) await tutor.run(line);
   await tutor.sees('Enter ▸ the next hardening drills');
   expect(home.results()).toEqual(['exercise-two solution']);
+});
+
+test('a repair from the incidents keeps whole commands out of its hints', async () => {
+  const home = homeWith([], { 'first-pod': { step: 0, done: true, unaided: [] } });
+  const tutor = await home.open('practice:ingress');
+  await tutor.run('');
+  for (const line of ['hint', 'true', 'hint', 'true', 'hint']) await tutor.run(line);
+  await tutor.sees('There are no more hints');
+  await expectNoOffer(tutor);
+  await tutor.run('skip');
+  await tutor.sees('Skipped');
+  expect(home.results()).toEqual(['repair-ingress-exact skipped']);
+  expect(readdirSync(home.folder)).toEqual(['progress.json']);
 });
 
 test('with nothing to practise, one sentence says what to do', async () => {
