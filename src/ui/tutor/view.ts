@@ -34,7 +34,7 @@ export interface ClockView {
   readonly earliestUs: number;
 }
 
-/** Progress in a lesson. `placed`: may be skipped after the placement test. */
+/** Progress in a lesson. `placed`: may be skipped after the placement. */
 export type Standing = 'new' | 'placed' | 'solved' | 'started';
 
 export interface LessonSummary {

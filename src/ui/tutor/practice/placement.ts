@@ -70,13 +70,13 @@ function endOfPlacement(
   return {
     title: words.result,
     paragraphs: [
+      ...(first ? [words.beginWith(title)] : []),
       shown.length === 0 ? words.noneShown : `${words.shown}\n\n${list}`,
       [
         ...(implied.length > 0 ? [words.implied(implied.length)] : []),
         ...(placed.length > 0 ? [words.placed(placed.length)] : []),
         words.nothingLocked,
       ].join(' '),
-      ...(first ? [words.beginWith(title)] : []),
     ],
     following: first && { id: first.id, title: home.begin(title) },
   };

@@ -53,10 +53,10 @@ export function plannedSeries(id: string, overview: () => SkillsOverview, progre
       if (skill === undefined || dueInDays === undefined) return result;
       return `${result} ${words[state === 'solid' ? 'isSolid' : 'comesBack'](skill.title[language], words.when(dueInDays))}`;
     },
-    lastPage() {
+    lastPage(done) {
       const after = overview();
       const before = beforeToday(progress(), after);
-      return (language) => endOfPlan(id, before, after, language);
+      return (language) => endOfPlan(id, done, before, after, language);
     },
   };
 }
@@ -73,15 +73,23 @@ function verdictOn({ isCauseNamed, kind, outcome }: Attempt, language: Language)
   return outcome === 'solution' && isCauseNamed ? words.causeNamed : words.outcomes[outcome];
 }
 
-function endOfPlan(id: string, before: Learner, after: SkillsOverview, language: Language): Page {
+function endOfPlan(
+  id: string,
+  done: readonly Attempt[],
+  before: Learner,
+  after: SkillsOverview,
+  language: Language,
+): Page {
   const { end, when } = textFor(language).practice;
   const { backInDays, becameSolid } = endOfDay(before, after.learner, after.nowMs);
   const solid = becameSolid.map(({ title }) => `- ✓ ${title[language]}`).join('\n');
+  const unaided = done.filter(({ outcome }) => outcome === 'unaided').length;
   const drillsLeft = id === HARDENING && planOf(id, after).length > 0;
   const today = id !== TODAY && after.today.length > 0 ? { id: TODAY, title: end.toToday } : undefined;
   return {
     title: id === TODAY ? end.today : end.title,
     paragraphs: [
+      ...(unaided > 0 ? [end.played(done.length, unaided)] : []),
       solid === '' ? end.noneSolid : `${end.solid}\n\n${solid}`,
       ...(id === HARDENING ? [drillsLeft ? end.hardeningGoesOn : end.hardeningDone] : []),
       ...(today || backInDays === undefined ? [] : [end.comeBack(when(backInDays))]),

@@ -31,6 +31,7 @@ export const practiceEnglish = {
   end: {
     today: 'Done for today',
     title: 'Practice done',
+    played: (count: number, unaided: number) => `Solved without help: ${unaided} of ${count}.`,
     solid: 'This became solid today:',
     noneSolid: 'No skill became solid today. That takes two different exercises without help, on different days.',
     comeBack: (when: string) => `**Come back ${when}.**`,
@@ -100,6 +101,7 @@ export const practiceSpanish: typeof practiceEnglish = {
   end: {
     today: 'Listo por hoy',
     title: 'Práctica terminada',
+    played: (count, unaided) => `Resueltos sin ayuda: ${unaided} de ${count}.`,
     solid: 'Esto quedó firme hoy:',
     noneSolid:
       'Hoy no quedó firme ninguna habilidad. Hacen falta dos ejercicios distintos sin ayuda, en días distintos.',

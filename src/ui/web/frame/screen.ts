@@ -61,7 +61,7 @@ function screenOf({ shell }: Session, scene: PageScene, home: () => Home): Parti
     case 'examResult':
       return { page: examResultOf(scene) };
     default: {
-      const hasPane = screen !== 'exam';
+      const hasPane = screen !== 'exam' && (lesson?.hasPicture !== false || scene.overlay !== undefined);
       const view = hasPane ? viewOf(scene) : undefined;
       return {
         heading: headingOf(scene),

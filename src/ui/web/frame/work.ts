@@ -126,6 +126,7 @@ function practiceButtons({ stepIndex }: LessonView, practice: PracticeView, scen
   if (step !== 'task' && step !== 'question')
     return practice.canSkip && stepIndex > 0 ? [wordButton('back', scene)] : [];
   if (practice.series === PLACEMENT) return [commandButton('skip', text.practice.placement.dontKnow)];
-  const solution = state.asking === 'solution' ? [] : [wordButton('solution', scene)];
+  // Beside a question, a phone has no room for this button. The menu has it.
+  const solution = step === 'task' && state.asking !== 'solution' ? [wordButton('solution', scene)] : [];
   return [wordButton('hint', scene), ...solution, wordButton('skip', scene)];
 }
