@@ -2,6 +2,7 @@
 import type { Files } from '../../platform/files.ts';
 import { InputError } from '../../platform/input-error.ts';
 import { loadLazyFiles } from '../../platform/lazy-files.ts';
+import { nextTurn } from '../../platform/next-turn.ts';
 import type { ShellOptions } from '../../shell/laptop/shell.ts';
 import { TIME_TRAVEL, without } from '../incidents/aids.ts';
 import { openCatalogue } from '../incidents/catalogue.ts';
@@ -35,7 +36,7 @@ export async function drawExercise(files: Files, skill: Skill, id: string, seed:
   const cause = causeOfExercise(id);
   const draws = cause === undefined ? writtenDraws(files, skill, id, seed) : incidentDraws(files, cause, seed);
   let [left, problem] = [MAX_DRAWS, 'there is no such exercise'];
-  for (const draw of draws) {
+  for await (const draw of draws) {
     try {
       return await draw();
     } catch (error) {
@@ -47,9 +48,9 @@ export async function drawExercise(files: Files, skill: Skill, id: string, seed:
   throw new InputError(`${id} cannot be prepared: ${problem}`, FAILED_STATUS);
 }
 
-type Draws = Iterable<() => Promise<DrawnExercise>>;
+type Draws = AsyncIterable<() => Promise<DrawnExercise>>;
 
-function* writtenDraws(files: Files, skill: Skill, id: string, first: number): Draws {
+async function* writtenDraws(files: Files, skill: Skill, id: string, first: number): Draws {
   const file = exerciseFiles(files).find((each) => each.id === id);
   for (let seed = first; file && seed < first + MAX_DRAWS; seed++) {
     const exercise = readExercise(file, seed, []);
@@ -63,9 +64,11 @@ function* writtenDraws(files: Files, skill: Skill, id: string, first: number): D
 }
 
 /** The incidents of level 1 that have this cause, so that the learner can send one on like any other. */
-function* incidentDraws(files: Files, cause: string, first: number): Draws {
+async function* incidentDraws(files: Files, cause: string, first: number): Draws {
   const catalogue = openCatalogue(files);
   for (let seed = first; seed < first + MAX_SEEDS_SEARCHED; seed++) {
+    // The learner may be typing in another exercise.
+    await nextTurn();
     const plan = { seed, level: 1 };
     const draft = draftOf(catalogue, plan, 0);
     if (draft?.causes[0]?.id !== cause) continue;

@@ -19,11 +19,10 @@ import type { Attach } from '../cluster/provider.ts';
 import { createMemo } from '../memo.ts';
 import { isSeries } from '../practice/ids.ts';
 import { overviewOf, type SkillsOverview } from '../practice/overview.ts';
-import type { Practice, PracticeOptions } from '../practice/practice.ts';
 import { joinProgress } from '../saving/portable-progress.ts';
 import { type LessonProgress, loadProgress, type Progress, saveProgress } from '../saving/progress-file.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
-import type { LessonProvider, ShellSession } from '../view.ts';
+import type { LessonProvider, LessonRun, SeriesRequest, ShellSession } from '../view.ts';
 import { nextIncident } from './incident-choice.ts';
 import type { Incidents } from './incidents.ts';
 import { listLessons } from './lesson-list.ts';
@@ -48,7 +47,7 @@ export interface LessonProviderOptions {
   /** Loads the code of incidents. */
   readonly incidents?: () => Promise<Incidents>;
   /** Loads the code of exercises. */
-  readonly practice?: (options: Omit<PracticeOptions, 'shellOptions'>) => Promise<Practice>;
+  readonly practice?: (options: PracticeOptions) => Promise<Practice>;
   /** Gives real clients access to the cluster; absent in a browser. */
   readonly attach?: Attach | undefined;
   readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
@@ -56,6 +55,25 @@ export interface LessonProviderOptions {
   readonly watch?: Watch | undefined;
   /** Current real time in RFC 3339, to schedule reviews. */
   readonly now: () => string;
+}
+
+/** What a series of exercises needs from the provider. */
+export interface PracticeOptions {
+  readonly files: Files;
+  readonly heads: readonly LessonHead[];
+  readonly nowMs: () => number;
+  readonly progress: () => Progress;
+  readonly overview: () => SkillsOverview;
+  readonly open: (lesson: Lesson, own: OwnOptions) => Promise<OpenLesson>;
+  /** Saves the ids of lessons that may be skipped. */
+  readonly place: (lessons: readonly string[]) => void;
+}
+
+export interface Practice {
+  /** @returns the next exercise or page of the series. @throws InputError with what to do instead, if it has no exercise */
+  next(id: string, request: SeriesRequest): Promise<LessonRun>;
+  /** Proves its first exercise in the background. */
+  prepare(id: string): void;
 }
 
 /** What differs between a lesson, an incident and an exercise. */

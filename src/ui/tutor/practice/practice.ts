@@ -1,42 +1,20 @@
 /** Plays a series of exercises one after the other, and proves the next while one is open. */
-import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
 import type { Attempt, Outcome } from '../../../lessons/skills/attempt.ts';
 import type { PlannedExercise } from '../../../lessons/skills/day.ts';
 import { drawExercise } from '../../../lessons/skills/draw.ts';
-import type { Files } from '../../../platform/files.ts';
 import { InputError } from '../../../platform/input-error.ts';
 import type { ShellOptions } from '../../../shell/laptop/shell.ts';
-import type { OpenLesson, OpenLessonOptions } from '../lessons/open-lesson.ts';
-import type { Progress } from '../saving/progress-file.ts';
+import type { Practice, PracticeOptions } from '../lessons/lesson-provider.ts';
+import type { OpenLesson } from '../lessons/open-lesson.ts';
 import { type Language, textFor } from '../text/language.ts';
-import type { LessonRun, SeriesRequest } from '../view.ts';
+import type { LessonRun } from '../view.ts';
 import { createExerciseRun } from './exercise-run.ts';
 import { PLACEMENT } from './ids.ts';
-import type { SkillsOverview } from './overview.ts';
 import { createPageRun } from './page-run.ts';
 import { placementSeries } from './placement.ts';
 import { plannedSeries, planOf, whyNoPlan } from './plans.ts';
 import { type ChooseExercise, createProofs, type ProvedExercise } from './proofs.ts';
 import type { Series } from './series.ts';
-
-export interface PracticeOptions {
-  readonly files: Files;
-  readonly heads: readonly LessonHead[];
-  readonly shellOptions: ShellOptions;
-  readonly nowMs: () => number;
-  readonly progress: () => Progress;
-  readonly overview: () => SkillsOverview;
-  readonly open: (lesson: Lesson, own: Pick<OpenLessonOptions, 'begin' | 'exercise'>) => Promise<OpenLesson>;
-  /** Saves the ids of lessons that may be skipped. */
-  readonly place: (lessons: readonly string[]) => void;
-}
-
-export interface Practice {
-  /** @returns the next exercise or page of the series. @throws InputError with what to do instead, if it has no exercise */
-  next(id: string, request: SeriesRequest): Promise<LessonRun>;
-  /** Proves its first exercise in the background. */
-  prepare(id: string): void;
-}
 
 /** A series that is being played. */
 interface Sitting {
@@ -49,8 +27,8 @@ interface Sitting {
 
 const FAILED_STATUS = 1;
 
-export function createPractice(options: PracticeOptions): Practice {
-  const { files, heads, nowMs, overview, shellOptions } = options;
+export function createPractice(options: PracticeOptions, shellOptions: ShellOptions): Practice {
+  const { files, heads, nowMs, overview } = options;
   const { skills } = overview();
   const proofs = createProofs(async ({ id, seed, skill: skillId }) => {
     const skill = skills.find((each) => each.id === skillId);

@@ -1,12 +1,12 @@
 import { glossaryEnglish } from '../../../lessons/texts/glossary-en.ts';
 import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/words-en.ts';
+import { practiceEnglish } from '../practice/words.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
 import { examEnglish } from './exam-en.ts';
 import { incidentEnglish } from './incident.ts';
 import { learningEnglish } from './learning-en.ts';
 import { mapEnglish } from './map-en.ts';
-import { practiceEnglish } from './practice.ts';
 import { presentEnglish } from './present-en.ts';
 import { promptEnglish } from './prompt-en.ts';
 import { sandboxEnglish } from './sandbox-en.ts';

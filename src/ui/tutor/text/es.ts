@@ -2,12 +2,12 @@ import { glossarySpanish, spanishNames } from '../../../lessons/texts/glossary-e
 import type { SaveCause } from '../../../platform/save-problem.ts';
 import { traceInSpanish } from '../../../shell/why/trace-es.ts';
 import { whySpanish } from '../../../shell/why/words-es.ts';
+import { practiceSpanish } from '../practice/words.ts';
 import type { Text } from './en.ts';
 import { examSpanish } from './exam-es.ts';
 import { incidentSpanish } from './incident.ts';
 import { learningSpanish } from './learning-es.ts';
 import { mapSpanish } from './map-es.ts';
-import { practiceSpanish } from './practice.ts';
 import { presentSpanish } from './present-es.ts';
 import { promptSpanish } from './prompt-es.ts';
 import { sandboxSpanish } from './sandbox-es.ts';

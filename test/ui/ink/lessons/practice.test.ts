@@ -228,12 +228,11 @@ test('the placement marks what was solved, and Enter opens the lesson to begin w
   expect(tutor.screen()).toContain('I know some Kubernetes');
   expect(tutor.screen()).not.toContain('×');
   await tutor.run('');
-  expect(tutor.screen()).toMatch(/1 of 8.*Create the ConfigMap three.*if you do not know this one/s);
-  for (const line of ['skip', '']) await tutor.run(line);
+  expect(tutor.screen()).toMatch(/1 of 8.*Create the ConfigMap one.*if you do not know this one/s);
   await solve(tutor, 'one');
-  await tutor.run('');
+  for (const line of ['', 'skip', '']) await tutor.run(line);
   expect(tutor.screen()).toMatch(/Where to begin.*✓ Skill look-around/s);
-  expect(home.results()).toEqual(['exercise-three skipped', 'exercise-one unaided']);
+  expect(home.results()).toEqual(['exercise-one unaided', 'exercise-three skipped']);
   expect(home.progress().placed).toEqual(['first-look']);
   await tutor.run('');
   expect(tutor.session.state.lesson?.id).toBe('first-pod');
@@ -241,7 +240,8 @@ test('the placement marks what was solved, and Enter opens the lesson to begin w
 
 test('the placement begins no drill after ten minutes', async () => {
   const tutor = await homeWith().open('placement');
-  for (const line of ['', 'skip']) await tutor.run(line);
+  await tutor.run('');
+  await solve(tutor, 'one');
   vi.setSystemTime(Date.now() + 600_000);
   onTestFinished(() => void vi.useRealTimers());
   await tutor.run('');
