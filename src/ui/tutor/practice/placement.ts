@@ -66,7 +66,7 @@ function endOfPlacement(
   const { home, practice } = textFor(language);
   const words = practice.placement;
   const title = first?.texts[language].title ?? '';
-  const list = shown.map((skill) => `- ✓ ${skill.title[language]}`).join('\n');
+  const list = shown.map((skill) => `- ${skill.title[language]}`).join('\n');
   return {
     title: words.result,
     paragraphs: [

@@ -82,7 +82,7 @@ function endOfPlan(
 ): Page {
   const { end, when } = textFor(language).practice;
   const { backInDays, becameSolid } = endOfDay(before, after.learner, after.nowMs);
-  const solid = becameSolid.map(({ title }) => `- ✓ ${title[language]}`).join('\n');
+  const solid = becameSolid.map(({ title }) => `- ${title[language]}`).join('\n');
   const unaided = done.filter(({ outcome }) => outcome === 'unaided').length;
   const drillsLeft = id === HARDENING && planOf(id, after).length > 0;
   const today = id !== TODAY && after.today.length > 0 ? { id: TODAY, title: end.toToday } : undefined;

@@ -65,7 +65,9 @@ export const practiceEnglish = {
     shown: 'You solved these without help:',
     noneShown: 'The first lessons are made for you: they need no Kubernetes.',
     implied: (count: number) =>
-      count === 1 ? 'One skill below them is marked too.' : `${count} skills below them are marked too.`,
+      count === 1
+        ? 'That builds on one other skill, which counts as met.'
+        : `That builds on ${count} other skills, which count as met.`,
     placed: (count: number) => `You may skip ${count === 1 ? 'one lesson' : `${count} lessons`}.`,
     nothingLocked: 'Every lesson stays open.',
     beginWith: (lesson: string) => `**Begin with “${lesson}”.**`,
@@ -137,8 +139,8 @@ export const practiceSpanish: typeof practiceEnglish = {
     noneShown: 'Las primeras lecciones están hechas para ti: no piden saber Kubernetes.',
     implied: (count) =>
       count === 1
-        ? 'También queda marcada una habilidad previa.'
-        : `También quedan marcadas ${count} habilidades previas.`,
+        ? 'Eso se apoya en otra habilidad, que se da por vista.'
+        : `Eso se apoya en otras ${count} habilidades, que se dan por vistas.`,
     placed: (count) => `Puedes saltarte ${count === 1 ? 'una lección' : `${count} lecciones`}.`,
     nothingLocked: 'Todas las lecciones siguen abiertas.',
     beginWith: (lesson) => `**Empieza por «${lesson}».**`,

@@ -142,7 +142,7 @@ test('a day continues after quitting, passes over what cannot be proved, and end
   await solve(second, 'three');
   await second.sees('with some help');
   await second.run('');
-  expect(second.screen()).toMatch(/Done for today.*✓ Skill look-around.*Come back tomorrow/s);
+  expect(second.screen()).toMatch(/Done for today.*• Skill look-around.*Come back tomorrow/s);
   expect(second.screen()).not.toContain('Skill labels');
   await second.run('');
   expect(second.session.scene().screen).toBe('list');
@@ -231,7 +231,7 @@ test('the placement marks what was solved, and Enter opens the lesson to begin w
   expect(tutor.screen()).toMatch(/1 of 8.*Create the ConfigMap one.*if you do not know this one/s);
   await solve(tutor, 'one');
   for (const line of ['', 'skip', '']) await tutor.run(line);
-  expect(tutor.screen()).toMatch(/Where to begin.*✓ Skill look-around/s);
+  expect(tutor.screen()).toMatch(/Where to begin.*• Skill look-around/s);
   expect(home.results()).toEqual(['exercise-one unaided', 'exercise-three skipped']);
   expect(home.progress().placed).toEqual(['first-look']);
   await tutor.run('');
