@@ -20,10 +20,10 @@ text:
   en: "The pod in `<app>.yaml` has the image `busybox:1.37` and `command: <command>`. The image has `sh`, `cat` and `echo`, but no program or file named `<word>`. With which exit code does the container end?"
   es: "El pod de `<app>.yaml` tiene la imagen `busybox:1.37` y `command: <command>`. La imagen tiene `sh`, `cat` y `echo`, pero ningún programa ni archivo llamado `<word>`. ¿Con qué código de salida termina el contenedor?"
 options:
-  done: { en: "0", es: "0", shows: "Exit Code:    0" }
-  failed: { en: "1", es: "1", shows: "Exit Code:    1\n" }
-  unknown: { en: "127", es: "127", shows: "Exit Code:    127" }
-  unstarted: { en: "128", es: "128", shows: "Exit Code:    128" }
+  done: { en: code 0, es: código 0, shows: "Exit Code:    0" }
+  failed: { en: code 1, es: código 1, shows: "Exit Code:    1\n" }
+  unknown: { en: code 127, es: código 127, shows: "Exit Code:    127" }
+  unstarted: { en: code 128, es: código 128, shows: "Exit Code:    128" }
 run:
   - kubectl apply -f <app>.yaml
   - sleep 8; kubectl describe pod <app> | grep -A 3 'Last State'

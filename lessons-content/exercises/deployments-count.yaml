@@ -13,9 +13,9 @@ text:
   en: The Deployment `<app>` has 2 replicas and the selector `app=<app>`. There are no other pods. You type `<action>`. How many pods are there ten seconds later?
   es: El Deployment `<app>` tiene 2 réplicas y el selector `app=<app>`. No hay otros pods. Escribes `<action>`. ¿Cuántos pods hay diez segundos después?
 options:
-  zero: { en: "0", es: "0", shows: "pods: 0" }
-  two: { en: "2", es: "2", shows: "pods: 2" }
-  four: { en: "4", es: "4", shows: "pods: 4" }
+  zero: { en: no pods, es: ningún pod, shows: "pods: 0" }
+  two: { en: two pods, es: dos pods, shows: "pods: 2" }
+  four: { en: four pods, es: cuatro pods, shows: "pods: 4" }
 run:
   - <action>
   - sleep 10; kubectl get pods --show-labels

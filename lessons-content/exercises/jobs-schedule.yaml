@@ -10,8 +10,8 @@ cluster: |
 settle: 0s
 picture: [cronjob/<task>]
 text:
-  en: The image `shop/cleanup:1.0` removes old shopping carts and then exits. Have the cluster run it every day at <hour>:<minute>.
-  es: La imagen `shop/cleanup:1.0` borra los carritos viejos y después termina. Haz que el clúster la ejecute cada día a las <hour>:<minute>.
+  en: The image `shop/cleanup:1.0` removes old shopping carts and then exits. Have a CronJob named `<task>` run it every day at <hour>:<minute>.
+  es: La imagen `shop/cleanup:1.0` borra los carritos viejos y después termina. Haz que un CronJob llamado `<task>` la ejecute cada día a las <hour>:<minute>.
 goals:
   scheduled:
     en: The CronJob `<task>` runs that image daily at <hour>:<minute>.

@@ -17,8 +17,10 @@ goals:
     en: Those pods are gone, and all others still run.
     es: Esos pods ya no existen, y los demás siguen corriendo.
     check:
-      containers: { pods: default/<first>, count: 0 }
+      # The picture shows the first condition, so that one does not name a pod.
+      succeeds: test -z "$(kubectl get pods -l team=<team>,env=<env> -o name)"
       and:
+        - containers: { pods: default/<first>, count: 0 }
         - containers: { pods: default/<second>, count: 0 }
         - like: { target: pod/<third>, ready: true }
         - like: { target: pod/<fourth>, ready: true }

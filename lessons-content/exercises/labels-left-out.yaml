@@ -6,10 +6,10 @@ draw: { labels: ["team=<team>,env=Prod", "team=<team>,env=production", "team=<te
 setup: for name in <first> <second>; do k run $name --image=nginx:1.27 --labels=team=<team>,env=prod; done
 breaks: k run <app> --image=nginx:1.27 --labels=<labels>
 settle: 5s
-picture: [nodes]
+picture: [node/node-1]
 text:
   en: A backup script picks its pods with the selector `team=<team>,env=prod`. It should find all three pods, but finds only two. Fix that.
-  es: Un script de copias elige sus pods con el selector `team=<team>,env=prod`. Debería encontrar los tres pods, pero solo encuentra dos. Arréglalo.
+  es: Un script de respaldo elige sus pods con el selector `team=<team>,env=prod`. Debería encontrar los tres pods, pero solo encuentra dos. Arréglalo.
 goals:
   found:
     en: The selector finds all three pods.

@@ -12,10 +12,10 @@ text:
   en: There are three pods. One has the labels `app=<app>,env=prod`, one `app=<app>,env=test`, and one `app=<other>,env=prod`. How many does the selector `<selector>` find?
   es: Hay tres pods. Uno tiene los labels `app=<app>,env=prod`, otro `app=<app>,env=test` y otro `app=<other>,env=prod`. ¿Cuántos encuentra el selector `<selector>`?
 options:
-  zero: { en: "0", es: "0", shows: "pods: 0" }
-  one: { en: "1", es: "1", shows: "pods: 1" }
-  two: { en: "2", es: "2", shows: "pods: 2" }
-  three: { en: "3", es: "3", shows: "pods: 3" }
+  zero: { en: no pods, es: ningún pod, shows: "pods: 0" }
+  one: { en: one pod, es: un pod, shows: "pods: 1" }
+  two: { en: two pods, es: dos pods, shows: "pods: 2" }
+  three: { en: three pods, es: tres pods, shows: "pods: 3" }
 run:
   - kubectl get pods -l <selector> --show-labels
   - "echo pods: $(kubectl get pods -l <selector> -o name | wc -l)"

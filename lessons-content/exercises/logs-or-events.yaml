@@ -9,8 +9,8 @@ cluster: |
 settle: 0s
 picture: [pod/<app>]
 text:
-  en: The image `shop/<app>` exists only in version `1.0`, whose program prints `no database` and exits. You start a pod from `shop/<app>:<tag>`. What does `kubectl logs` show ten seconds later?
-  es: La imagen `shop/<app>` solo existe en la versión `1.0`, cuyo programa escribe `no database` y termina. Arrancas un pod con `shop/<app>:<tag>`. ¿Qué muestra `kubectl logs` diez segundos después?
+  en: The image `shop/<app>` exists only in version `1.0`, whose program prints the line `no database` and exits. You start a pod from `shop/<app>:<tag>`. What does `kubectl logs` show ten seconds later?
+  es: La imagen `shop/<app>` solo existe en la versión `1.0`, cuyo programa escribe la línea `no database` y termina. Arrancas un pod con `shop/<app>:<tag>`. ¿Qué muestra `kubectl logs` diez segundos después?
 options:
   printed: { en: the line that the program printed, es: la línea que escribió el programa, shows: "no database" }
   events: { en: the events of the pod, es: los eventos del pod, shows: "Successfully assigned" }

@@ -8,10 +8,10 @@ text:
   en: The Deployment `<app>` runs 2 pods. You scale it with `--replicas=<count>`. How many pods does it have a moment later?
   es: El Deployment `<app>` tiene 2 pods. Lo escalas con `--replicas=<count>`. ¿Cuántos pods tiene un momento después?
 options:
-  one: { en: "1", es: "1", shows: "1/1" }
-  two: { en: "2", es: "2", shows: "2/2" }
-  three: { en: "3", es: "3", shows: "3/3" }
-  five: { en: "5", es: "5", shows: "5/5" }
+  one: { en: one pod, es: un pod, shows: "1/1" }
+  two: { en: two pods, es: dos pods, shows: "2/2" }
+  three: { en: three pods, es: tres pods, shows: "3/3" }
+  five: { en: five pods, es: cinco pods, shows: "5/5" }
 run:
   - kubectl scale deployment <app> --replicas=<count>
   - sleep 5; kubectl get deployment <app>

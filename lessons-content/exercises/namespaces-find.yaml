@@ -9,7 +9,7 @@ setup: |
   kubectl -n <here> create deployment <app> --image=nginx:1.27
   kubectl -n <there> create deployment <other> --image=nginx:1.27
 settle: 5s
-picture: [nodes]
+picture: [node/node-1]
 text:
   en: The Deployment `<app>` needs <count> pods. It runs somewhere in this cluster, but nobody remembers in which namespace.
   es: El Deployment `<app>` necesita <count> pods. Corre en algún lugar de este clúster, pero nadie recuerda en qué namespace.
@@ -17,7 +17,11 @@ goals:
   scaled:
     en: That Deployment has <count> Ready pods.
     es: Ese Deployment tiene <count> pods Ready.
-    check: { like: { target: deployment/<here>/<app>, ready: true, has: { spec: { replicas: <count> } } }, stableFor: 1s }
+    check:
+      # The picture shows the first condition, so that one does not name the namespace.
+      succeeds: kubectl get deployments -A | grep -q ' <app> .*/<count> '
+      and: [{ like: { target: deployment/<here>/<app>, ready: true, has: { spec: { replicas: <count> } } } }]
+      stableFor: 1s
 hints:
   - en: "`kubectl get` lists all namespaces at once with `-A`."
     es: Con `-A`, `kubectl get` lista todos los namespaces a la vez.

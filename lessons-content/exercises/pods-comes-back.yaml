@@ -7,8 +7,8 @@ setup: |
   echo 'kubectl exec <app> -- nginx -s stop 2>/dev/null' > crash.sh
 picture: [pod/<app>]
 text:
-  en: You started the pod `<app>` with `kubectl run`. The script `crash.sh` would end its program, as a crash does. You type `<action>`. What do you find ten seconds later?
-  es: Arrancaste el pod `<app>` con `kubectl run`. El script `crash.sh` terminaría su programa, como en un fallo. Escribes `<action>`. ¿Qué encuentras diez segundos después?
+  en: You started the pod `<app>` with `kubectl run`. You also have a script, `crash.sh`, that makes its program exit. You type `<action>`. What do you find ten seconds later?
+  es: Arrancaste el pod `<app>` con `kubectl run`. También tienes un script, `crash.sh`, que hace terminar su programa. Escribes `<action>`. ¿Qué encuentras diez segundos después?
 options:
   restarted: { en: "the same pod, with one restart", es: "el mismo pod, con un reinicio", shows: "Running   1" }
   replaced: { en: "a new pod, with no restarts", es: "un pod nuevo, sin reinicios", shows: "Running   0" }

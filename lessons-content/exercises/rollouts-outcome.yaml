@@ -13,10 +13,10 @@ text:
   en: The Deployment `<app>` has 2 pods of `shop/<app>:1.0`. That image exists in the versions 1.0 and 2.0, and both work. You set the image to `shop/<app>:<tag>`. What do you find ten seconds later?
   es: El Deployment `<app>` tiene 2 pods de `shop/<app>:1.0`. Esa imagen existe en las versiones 1.0 y 2.0, y ambas funcionan. Cambias la imagen a `shop/<app>:<tag>`. ¿Qué encuentras diez segundos después?
 options:
-  done: { en: "2 new pods that work", es: "2 pods nuevos que funcionan", shows: "2/2     2" }
-  waits: { en: "2 old pods, and a new one that fails", es: "2 pods viejos y uno nuevo que falla", shows: "2/2     1" }
-  half: { en: "1 old pod, and a new one that fails", es: "1 pod viejo y uno nuevo que falla", shows: "1/2" }
-  down: { en: "2 new pods that fail", es: "2 pods nuevos que fallan", shows: "0/2" }
+  done: { en: "two new pods that work", es: "dos pods nuevos que funcionan", shows: "2/2     2" }
+  waits: { en: "two old pods, and a new one that fails", es: "dos pods viejos y uno nuevo que falla", shows: "2/2     1" }
+  half: { en: "one old pod, and a new one that fails", es: "un pod viejo y uno nuevo que falla", shows: "1/2" }
+  down: { en: "two new pods that fail", es: "dos pods nuevos que fallan", shows: "0/2" }
 run:
   - kubectl set image deployment/<app> <app>=shop/<app>:<tag>
   - sleep 10; kubectl get deployment <app>

@@ -11,9 +11,9 @@ text:
   en: The Service `<app>` selects `app=<app>`, and has the 2 pods of a Deployment behind it. The pod `extra` was started by hand, and is Ready. You give it the label `<label>`. How many endpoints does the Service have then?
   es: El Service `<app>` selecciona `app=<app>` y tiene detrás los 2 pods de un Deployment. El pod `extra` se arrancó a mano y está Ready. Le pones el label `<label>`. ¿Cuántos endpoints tiene entonces el Service?
 options:
-  one: { en: "1", es: "1", shows: "endpoints: 1" }
-  two: { en: "2", es: "2", shows: "endpoints: 2" }
-  three: { en: "3", es: "3", shows: "endpoints: 3" }
+  one: { en: one endpoint, es: un endpoint, shows: "endpoints: 1" }
+  two: { en: two endpoints, es: dos endpoints, shows: "endpoints: 2" }
+  three: { en: three endpoints, es: tres endpoints, shows: "endpoints: 3" }
 run:
   - kubectl label pod extra <label>
   - sleep 2; kubectl describe service <app> | grep Endpoints

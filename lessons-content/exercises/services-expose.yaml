@@ -12,8 +12,8 @@ text:
   es: Los pods del Deployment `<app>` escuchan en el puerto <target>. Dales un Service con el mismo nombre, en el puerto <port>.
 goals:
   reached:
-    en: "`client` gets an answer from `<app>:<port>`."
-    es: "`client` recibe respuesta de `<app>:<port>`."
+    en: "The pod `client` gets an answer from `<app>:<port>`."
+    es: "El pod `client` recibe respuesta de `<app>:<port>`."
     check: { reach: { from: pod/client, to: "http://<app>:<port>/", says: <page> }, stableFor: 1s }
 hints:
   - { en: "One kubectl command creates a Service for a Deployment: `expose`.", es: "Un comando de kubectl crea un Service para un Deployment: `expose`." }

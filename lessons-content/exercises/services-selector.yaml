@@ -15,8 +15,8 @@ text:
   es: El Service `<app>` debería llevar a los pods del Deployment `<app>`, pero las llamadas fallan. Averigua por qué y arréglalo.
 goals:
   reached:
-    en: "`client` gets an answer from `<app>`."
-    es: "`client` recibe respuesta de `<app>`."
+    en: "The pod `client` gets an answer from `<app>`."
+    es: "El pod `client` recibe respuesta de `<app>`."
     check: { reach: { from: pod/client, to: "http://<app>/", says: <page> }, stableFor: 1s }
 hints:
   - en: When a Service fails, look at its endpoints first. `describe` shows them.
