@@ -6,6 +6,9 @@ import type { ExerciseHead, Skill } from './skill.ts';
 
 export const PLACEMENT_DRILLS = 8;
 const LONGEST_DRILL_MINUTES = 2;
+/** After this many misses in a row the level is found, and more would only discourage. */
+const LAST_MISS = 3;
+const LONG_STRIDE = 2;
 /** Deep enough to spare somebody who knows Kubernetes the first commands, and two drills away from them for a beginner. */
 const FIRST_DEPTH = 2;
 /** A success implies about this many further skills: with fewer the time runs out, and with more a drill is a leap. */
@@ -32,19 +35,22 @@ export function nextPlacementDrill(
   done: readonly Attempt[],
   nowMs: number,
 ): PlannedExercise | undefined {
-  if (done.length >= PLACEMENT_DRILLS) return undefined;
+  const missesInARow = done.length - 1 - done.findLastIndex(({ outcome }) => outcome === 'unaided');
+  if (done.length >= PLACEMENT_DRILLS || missesInARow >= LAST_MISS) return undefined;
   const { depthOf, basesOf } = treeOf(skills);
   const { shown, implied, missed } = findingsOf(skills, done);
   const known = [...shown, ...implied];
   const asked = done.flatMap((attempt) => skills.filter(({ id }) => attempt.skills.includes(id)));
   const [last, isUp] = [asked.at(-1), done.at(-1)?.outcome === 'unaided'];
   // Long strides find the level, and short ones follow once there is both a success and a miss.
-  const stride = (shown.length > 0 && missed.length > 0 ? 1 : 2) * (isUp ? 1 : -1);
+  const stride = (shown.length > 0 && missed.length > 0 ? 1 : LONG_STRIDE) * (isUp ? 1 : -1);
   const target = last ? depthOf(last) + stride : FIRST_DEPTH;
+  const deepest = last ? depthOf(last) + (isUp ? LONG_STRIDE : 0) : FIRST_DEPTH;
   const minutesLeft = DAY_MINUTES - totalMinutes(done);
   // A miss below a solved drill may have been a slip, so it bars nothing.
   const barriers = missed.filter((skill) => shown.every((each) => depthOf(each) <= depthOf(skill)));
   const open = skills
+    .filter((skill) => depthOf(skill) <= deepest)
     .filter(
       (skill) => ![...known, ...missed].includes(skill) && !basesOf(skill).some((base) => barriers.includes(base)),
     )

@@ -68,6 +68,13 @@ test.each([0, 1, 2, 3, 4, 5, 6, 7, 8])('who knows the skills up to depth %i skip
   expect(placed).not.toContain(beginWith);
 });
 
+test('a miss is never followed by a harder drill, and three in a row end it', () => {
+  let asked = 0;
+  const depths = takePlacement(() => (asked++ < 2 ? 'unaided' : 'skipped')).map(({ skills: [id] }) => depthOf(id));
+  expect(depths).toHaveLength(5);
+  expect(depths.slice(2)).toEqual(depths.slice(2).sort().reverse());
+});
+
 test('one slip at the start does not hide what a learner knows', () => {
   let asked = 0;
   const done = takePlacement(() => (asked++ === 0 ? 'hint' : 'unaided'));
