@@ -20,7 +20,7 @@ const tall = 30;
 /** A narrower page has no room for a bar beside a name. */
 const barsFrom = 70;
 /** More than these are no longer a place to begin. */
-const costlySkillsShown = 5;
+const costlySkillsShown = 6;
 
 /** The task again with the parts that were missed, a solution, and what to study. */
 export function debriefLines(task: GradedTask, look: PageLook): string[] {
