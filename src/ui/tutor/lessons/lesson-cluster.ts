@@ -1,14 +1,23 @@
 /** The cluster of an open lesson, with a shell that reports to the lesson. */
 import { shellMovesUpTo } from '../../../lessons/demonstration.ts';
 import type { LessonPlay } from '../../../lessons/run.ts';
+import type { Prepared } from '../../../lessons/start/prepare.ts';
+import type { Gateway } from '../../../shell/laptop/gateway.ts';
 import type { Shell } from '../../../shell/laptop/shell.ts';
-import { createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
+import { type Attach, createWorldProvider, type WorldProvider } from '../cluster/provider.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
 import type { OpenedLesson } from '../saving/saved-lesson.ts';
 import type { TaskView } from '../task-view.ts';
 import type { Language } from '../text/language.ts';
-import type { LessonProviderOptions } from './lesson-provider.ts';
+import type { ShellSession } from '../view.ts';
 import { guardWhy, type WhyGuard } from './why-guard.ts';
+
+interface ClusterOptions {
+  readonly attach?: Attach | undefined;
+  readonly openShell: (gateway: Gateway, prepared: Prepared) => ShellSession;
+  readonly speed: number;
+  readonly keepsProgress?: boolean | undefined;
+}
 
 /** Callbacks from the cluster to its lesson. */
 interface LessonHooks {
@@ -22,7 +31,7 @@ interface LessonHooks {
 
 export function clusterOf(
   { lesson, prepared, state }: LessonPlay,
-  options: Pick<LessonProviderOptions, 'attach' | 'keepsProgress' | 'openShell' | 'speed'>,
+  options: ClusterOptions,
   left: OpenedLesson | undefined,
   { task, focus, whyGuard, onOutput, onCommandEnd }: LessonHooks,
 ): WorldProvider {

@@ -3,7 +3,7 @@ import type { Lesson } from '../../../lessons/lesson.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';
 import type { Language } from '../text/language.ts';
-import { lessonEndWords } from '../text/lesson-end.ts';
+import { lessonEndWords } from './lesson-end-words.ts';
 
 /** @returns one paragraph of Markdown; '' if there is nothing to say */
 export function describeEnd(

@@ -1,5 +1,5 @@
 /** The words at the end of a lesson about what the learner did alone, and what comes back. */
-import type { Language } from './language.ts';
+import type { Language } from '../text/language.ts';
 
 const en = {
   heading: 'This time.',
