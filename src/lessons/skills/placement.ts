@@ -45,7 +45,7 @@ export function nextPlacementDrill(
   // Long strides find the level, and short ones follow once there is both a success and a miss.
   const stride = (shown.length > 0 && missed.length > 0 ? 1 : LONG_STRIDE) * (isUp ? 1 : -1);
   const target = last ? depthOf(last) + stride : FIRST_DEPTH;
-  const deepest = last ? depthOf(last) + (isUp ? LONG_STRIDE : 0) : FIRST_DEPTH;
+  const deepest = last ? depthOf(last) + (isUp ? LONG_STRIDE : 0) : Number.POSITIVE_INFINITY;
   const minutesLeft = DAY_MINUTES - totalMinutes(done);
   // A miss below a solved drill may have been a slip, so it bars nothing.
   const barriers = missed.filter((skill) => shown.every((each) => depthOf(each) <= depthOf(skill)));
