@@ -1,22 +1,25 @@
 /** The built-in skills and exercises follow the rules of `lessons-content/exercises/README.md`. `verify` proves that they can be solved. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import type { TaskFile } from '../../../src/lessons/exam/yaml.ts';
 import { openCatalogue } from '../../../src/lessons/incidents/catalogue.ts';
 import { LANGUAGES } from '../../../src/lessons/lesson.ts';
 import { formatSchemaError } from '../../../src/lessons/load.ts';
-import { exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
+import type { SchemaError } from '../../../src/lessons/schema/yaml-position.ts';
+import { type Exercise, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
+import type { Skill } from '../../../src/lessons/skills/skill.ts';
 import { lessons } from '../all-lessons.ts';
 import { toolsIn } from '../vocabulary.ts';
 
-const complaints = [];
+const complaints: SchemaError[] = [];
 const skills = readSkills(nodeFiles, lessons, complaints);
 const files = exerciseFiles(nodeFiles);
 const exercises = files.flatMap((file) => readExercise(file, 1, []) ?? []);
 const firstSteps = lessons
   .filter(({ id, track }) => id === 'first-look' || track === 'basics')
   .toSorted((a, b) => Number(b.id === 'first-look') - Number(a.id === 'first-look'));
-const idsOf = (items) => items.map((item) => item.id ?? item.head.id);
+const idsOf = (items: readonly { id: string }[]) => items.map(({ id }) => id);
 
 test('every lesson and cause names a skill, and every name exists', () => {
   expect(complaints.map(formatSchemaError)).toEqual([]);
@@ -26,8 +29,9 @@ test('every lesson and cause names a skill, and every name exists', () => {
 });
 
 test('every skill has a lesson, two exercises at the prompt and a prediction', () => {
-  const count = ({ exercises: own }, ...kinds) => own.filter(({ kind }) => kinds.includes(kind)).length;
-  const isComplete = (skill) =>
+  const count = ({ exercises: own }: Skill, ...kinds: string[]) =>
+    own.filter(({ kind }) => kinds.includes(kind)).length;
+  const isComplete = (skill: Skill) =>
     skill.lessons.length > 0 && count(skill, 'drill', 'repair') >= 2 && count(skill, 'prediction') >= 1;
   expect(skills.length).toBeGreaterThanOrEqual(50);
   expect(idsOf(skills.filter((skill) => !isComplete(skill)))).toEqual([]);
@@ -41,16 +45,16 @@ test('no skill builds on itself', () => {
 });
 
 test('each exercise differs with other seeds', () => {
-  const wordsOf = (file, seed) => JSON.stringify(readExercise(file, seed, [])?.task.texts.en);
-  const isFixed = (file) => [2, 3, 4, 5, 6].every((seed) => wordsOf(file, seed) === wordsOf(file, 1));
-  const scriptsOf = (file, seed) => readExercise(file, seed, [])?.task.scripts.join();
-  const isSame = (file) =>
+  const wordsOf = (file: TaskFile, seed: number) => JSON.stringify(readExercise(file, seed, [])?.task.texts.en);
+  const isFixed = (file: TaskFile) => [2, 3, 4, 5, 6].every((seed) => wordsOf(file, seed) === wordsOf(file, 1));
+  const scriptsOf = (file: TaskFile, seed: number) => readExercise(file, seed, [])?.task.scripts.join();
+  const isSame = (file: TaskFile) =>
     isFixed(file) && [2, 3, 4, 5, 6].every((seed) => scriptsOf(file, seed) === scriptsOf(file, 1));
   expect(idsOf(files.filter(isSame))).toEqual([]);
 });
 
 test('no task or hint gives a whole command that solves it', () => {
-  const givesAway = ({ task, hints }) => {
+  const givesAway = ({ task, hints }: Exercise) => {
     const texts = LANGUAGES.flatMap((language) => [
       task.texts[language].situation,
       ...Object.values(task.texts[language].goals),
@@ -61,7 +65,7 @@ test('no task or hint gives a whole command that solves it', () => {
       .filter((line) => /^(kubectl|helm) (?!get|describe)\w+ \S+ \S/.test(line));
     return lines.some((line) => texts.some((text) => text.includes(line)));
   };
-  expect(idsOf(exercises.filter(givesAway))).toEqual([]);
+  expect(exercises.filter(givesAway).map(({ head }) => head.id)).toEqual([]);
 });
 
 test('an exercise of the first steps shows only commands that have been taught by then', () => {

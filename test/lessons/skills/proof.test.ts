@@ -1,21 +1,24 @@
 /** A learner gets only an exercise that is proved, and `verify` notices one that is wrong. */
 import { expect, test } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
+import type { TaskFile } from '../../../src/lessons/exam/yaml.ts';
 import { drawExercise } from '../../../src/lessons/skills/draw.ts';
 import { EXERCISES_ASSET, exerciseFiles, readExercise } from '../../../src/lessons/skills/exercise-yaml.ts';
+import type { Skill } from '../../../src/lessons/skills/skill.ts';
 import { runExerciseTrial } from '../../../src/lessons/skills/verify.ts';
 
-const skill = { title: { en: 'Services', es: 'Services' } };
-const fileOf = (id) => exerciseFiles(nodeFiles).find((file) => file.id === id);
-const edited = (id, from, to) => {
+const title = { en: 'Services', es: 'Services' };
+const skill: Skill = { id: 'services', area: 'network', title, buildsOn: [], lessons: [], certs: [], exercises: [] };
+const fileOf = (id: string) => exerciseFiles(nodeFiles).find((file) => file.id === id)!;
+const edited = (id: string, from: RegExp, to: string) => {
   const file = fileOf(id);
   expect(file.text).toMatch(from);
   return { ...file, text: file.text.replace(from, to) };
 };
-const filesWith = (file) => ({
+const filesWith = (file: TaskFile) => ({
   ...nodeFiles,
   lessonSources: undefined,
-  asset: (name) => (name === EXERCISES_ASSET ? JSON.stringify([file]) : nodeFiles.asset(name)),
+  asset: (name: string) => (name === EXERCISES_ASSET ? JSON.stringify([file]) : nodeFiles.asset(name)),
 });
 
 test('an exercise whose solution does not work is refused', async () => {
@@ -24,16 +27,16 @@ test('an exercise whose solution does not work is refused', async () => {
 }, 120_000);
 
 test('the answer to a prediction is what the cluster does with the drawn values', async () => {
-  const answerWith = async (label) => {
+  const answerWith = async (label: string) => {
     const file = edited('exercise-services-endpoints', /label: \[.*\]/, `label: ["${label}"]`);
     const { lesson } = await drawExercise(filesWith(file), skill, file.id, 1);
-    return lesson.steps[0].ask.answer;
+    return lesson.steps[0]?.ask?.answer;
   };
   expect([await answerWith('app=<app>'), await answerWith('tier=<app>')]).toEqual(['three', 'two']);
 }, 120_000);
 
 test('verify fails a prediction of which no option comes true', async () => {
   const file = edited('exercise-services-endpoints', /shows: "/g, 'shows: "never ');
-  const checks = await runExerciseTrial({ exercise: readExercise(file, 1, []) });
+  const checks = await runExerciseTrial({ exercise: readExercise(file, 1, [])! });
   expect(checks).toMatchObject([{ ok: false, detail: expect.stringContaining('the commands show no option') }]);
 }, 120_000);
