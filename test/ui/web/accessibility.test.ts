@@ -46,7 +46,7 @@ for (const [device, options] of devices)
       await taps('Lessons');
       await taps('Skills What');
       await page.locator('.skill-areas').waitFor();
-      for (const area of await page.locator('.skill-area:first-child:not([open]) > summary').all()) await area.tap();
+      if (device === 'a phone') await page.locator('.skill-area > summary').first().tap();
       await page.locator('.skill summary').first().tap();
       await check('What to do next');
       await page.goBack();

@@ -66,7 +66,8 @@ function keysRow(start: string, place: KeyContext, { state, text, theme }: Scene
 }
 
 function practiceWords({ canSkip, explainedBy }: PracticeView, needsHelp: boolean): readonly WordCommand[] {
-  if (canSkip) return [...(needsHelp ? (['hint', 'solution'] as const) : []), 'skip', 'undo', 'help', 'quit'];
+  if (canSkip)
+    return [...(needsHelp ? (['hint', 'solution'] as const) : []), 'skip', 'undo', 'lessons', 'help', 'quit'];
   return [...(explainedBy ? (['study'] as const) : []), 'lessons', 'help', 'quit'];
 }
 

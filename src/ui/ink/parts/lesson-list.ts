@@ -1,6 +1,6 @@
 /** Draws the rows of the lists of lessons. */
 import { describeChoice } from '../../tutor/lessons/describe-choice.ts';
-import { type HomeChoice, homeChoices, progressIn } from '../../tutor/lessons/home-choices.ts';
+import { type HomeChoice, homeChoices, progressIn, todayOn } from '../../tutor/lessons/home-choices.ts';
 import { isOpen } from '../../tutor/lessons/lesson-order.ts';
 import { stationsOf } from '../../tutor/lessons/stations.ts';
 import { cells, ends, neutralise, toWidth } from '../../tutor/line.ts';
@@ -55,8 +55,13 @@ export function choiceLine(choice: HomeChoice, isMarked: boolean, width: number,
   const [sign, style] = standingSigns[lesson.standing];
   const title = neutralise(lesson.title);
   const name = cells(title) < column && width >= 70 ? toWidth(title, column) : `${title} `;
-  const word = width < 70 ? '' : wordFor(lesson, text);
-  const right = word === '' ? paint('dim', ` ${text.home.minutes(lesson.minutes)}`) : paint('accent', ` ${word}`);
+  // Below today's practice, the next lesson does not also ask to start here.
+  const isSecond = state.arrangement === 'start' && lesson.isNext && todayOn(scene) !== undefined;
+  const word = width < 70 ? '' : isSecond ? text.keys.recommended : wordFor(lesson, text);
+  const right =
+    word === ''
+      ? paint('dim', ` ${text.home.minutes(lesson.minutes)}`)
+      : paint(isSecond ? 'dim' : 'accent', ` ${word}`);
   return row(`${paint(style, sign)} ${name} ${paint('dim', neutralise(lesson.subject))}`, right);
 }
 

@@ -166,7 +166,7 @@ function detailPane(skill: MappedSkill | undefined, height: number, scene: Scene
   }
   const remark = describeState(skill, text);
   const hasRemark = cells(skill.title) + cells(remark) + 10 <= state.width;
-  const start = hasRemark ? theme.paint('dim', `${text.skills.lessons}:`) : stateLine;
+  const start = hasRemark ? theme.paint('dim', `${text.skills.lessons}:`) : `${stateLine}  ${theme.paint('dim', '│')}`;
   const moreOf = (count: number) => (count > 0 ? theme.paint('dim', `  +${count}`) : '');
   const withLessons = (count: number) =>
     joined(

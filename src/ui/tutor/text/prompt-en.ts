@@ -13,7 +13,7 @@ export const promptEnglish = {
     yourTurn: 'Type a command, or `hint`.',
     goOnOrChange: 'next step, or type another number',
     nextLesson: (title: string) => `next lesson: ${title}`,
-    escAgain: 'Esc again goes to the list of lessons. Your cluster is kept.',
+    escAgain: 'Esc again goes to the list of lessons.',
     toList: 'list of lessons',
     step: {
       read: 'next step',

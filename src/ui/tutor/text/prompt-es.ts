@@ -10,7 +10,7 @@ export const promptSpanish: typeof promptEnglish = {
     yourTurn: 'Escribe un comando, o `pista`.',
     goOnOrChange: 'paso siguiente, o escribe otro número',
     nextLesson: (title) => `siguiente lección: ${title}`,
-    escAgain: 'Con Esc otra vez vas a la lista de lecciones. Tu clúster se conserva.',
+    escAgain: 'Con Esc otra vez vas a la lista de lecciones.',
     toList: 'lista de lecciones',
     step: {
       read: 'paso siguiente',

@@ -57,31 +57,49 @@ export function WeakSkills({ skills, title }: BlockOf<'weakSkills'>) {
   );
 }
 
+const COLUMNS = [0, 1, 2];
+
+/** The columns are separate lists of about as many skills, so that a skill which opens moves only those below it. */
 export function SkillAreas({ areas, isOpen, title }: BlockOf<'skillAreas'>) {
+  const before = (index: number) => areas.slice(0, index).reduce((sum, { skills }) => sum + skills.length, 0);
+  const columnOf = (index: number) => Math.floor((COLUMNS.length * before(index)) / before(areas.length));
   return (
     <section className="skill-areas">
       <h2>{title}</h2>
       <div>
-        {areas.map(({ remark, skills, title: name }) => (
-          <details key={name} className="skill-area" open={isOpen}>
-            <summary>
-              <span>
-                <strong>{name}</strong>
-                <small>{remark}</small>
-                <span>
-                  {skills.map((skill) => (
-                    <Sign key={skill.title} state={skill.state} />
-                  ))}
-                </span>
-              </span>
-            </summary>
-            {skills.map((skill) => (
-              <SkillRow key={skill.title} {...skill} />
-            ))}
-          </details>
+        {COLUMNS.map((column) => (
+          <div key={column}>
+            {areas.map((area, index) => columnOf(index) === column && <Area key={index} {...area} isOpen={isOpen} />)}
+          </div>
         ))}
       </div>
     </section>
+  );
+}
+
+function Area({
+  isOpen,
+  remark,
+  skills,
+  title,
+}: BlockOf<'skillAreas'>['areas'][number] & { readonly isOpen: boolean }) {
+  return (
+    <details className="skill-area" open={isOpen}>
+      <summary>
+        <span>
+          <strong>{title}</strong>
+          <small>{remark}</small>
+          <span>
+            {skills.map(({ state }, index) => (
+              <Sign key={index} state={state} />
+            ))}
+          </span>
+        </span>
+      </summary>
+      {skills.map((skill, index) => (
+        <SkillRow key={index} {...skill} />
+      ))}
+    </details>
   );
 }
 
