@@ -107,6 +107,6 @@ export function adviceFor({ lessonFirst }: MappedSkill, { skills }: Text): strin
 /** @returns its state and when it is due, such as `learning · due tomorrow` */
 export function describeState({ dueInDays, misses, state }: MappedSkill, { skills }: Text): string {
   if (dueInDays === undefined) return skills.states[state];
-  const when = dueInDays > 0 ? skills.back(dueInDays) : skills.dueSince(Math.abs(dueInDays));
+  const when = dueInDays > 0 ? skills.back(dueInDays) : skills.dueToday;
   return [...(state === 'due' ? [] : [skills.states[state]]), ...(misses > 0 ? [skills.missed] : []), when].join(' · ');
 }
