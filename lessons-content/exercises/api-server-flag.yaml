@@ -3,7 +3,7 @@ skills: [api-server]
 lesson: port-6443
 minutes: 3
 draw: { low: [20000, 22000, 25000], port: 26000..26099 }
-settle: 0s
+settle: 6s
 setup: k create deployment <app> --image=nginx:1.27
 picture: [api-server, deployment/<app>]
 text:

@@ -12,7 +12,7 @@ text:
 goals:
   first:
     en: "`/opt/first` names who reported `<first>`, as the event does."
-    es: "`/opt/first` nombra a quien emitió `<first>`, tal como lo hace el evento."
+    es: "`/opt/first` nombra a quien emitió `<first>`, con el nombre que da el evento."
     check:
       succeeds: >-
         case <first> in Successful*) name=replicaset;; *) name=deployment;; esac;

@@ -25,7 +25,7 @@ goals:
       stableFor: 1s
 hints:
   - { en: "`etcdutl snapshot status` shows the revision of a snapshot. Revisions only grow.", es: "`etcdutl snapshot status` muestra la revisión de un snapshot. Las revisiones solo crecen." }
-  - { en: "Move the manifests out of `/etc/kubernetes/manifests`, and wait until the containers have stopped. Set `/var/lib/etcd` aside.", es: Saca los manifiestos de `/etc/kubernetes/manifests` y espera a que paren los contenedores. Aparta `/var/lib/etcd`. }
+  - { en: "Move the manifests out of `/etc/kubernetes/manifests`, and wait until the containers have stopped: a running API server keeps its cache. Set `/var/lib/etcd` aside.", es: "Saca los manifiestos de `/etc/kubernetes/manifests` y espera a que paren los contenedores: un API server en marcha conserva su caché. Aparta `/var/lib/etcd`." }
   - { en: "`restore` with `--data-dir`, `--bump-revision` and `--mark-compacted`. Then move the manifests back.", es: "Usa `restore` con `--data-dir`, `--bump-revision` y `--mark-compacted`. Luego devuelve los manifiestos." }
 solutions:
   - |

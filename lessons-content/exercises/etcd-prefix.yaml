@@ -7,17 +7,15 @@ setup: |
   ssh cp-1 'for key in <app>/<first> <app>/<second> <app>/jobs/<third> <app>-v2/<first> <app>-v2/<second>; do etcdctl put /$key on; done'
 picture: [api-server, etcd]
 text:
-  en: A retired program left its keys under `/<app>/` in the etcd on `cp-1`. Its successor uses the same etcd.
-  es: Un programa retirado dejó sus claves bajo `/<app>/` en el etcd de `cp-1`. Su sucesor usa el mismo etcd.
+  en: A retired program left its keys under `/<app>/` in the etcd on `cp-1`. Its successor uses the same etcd. On that machine, `etcdctl` already knows its endpoint and its certificates.
+  es: Un programa retirado dejó sus claves bajo `/<app>/` en el etcd de `cp-1`. Su sucesor usa el mismo etcd. En esa máquina, `etcdctl` ya conoce su endpoint y sus certificados.
 goals:
   cleaned:
     en: No key under `/<app>/` is left, and the successor's keys are untouched.
     es: No queda ninguna clave bajo `/<app>/`, y las del sucesor están intactas.
     check:
-      etcdKey: { machine: cp-1, key: /<app>/<first> }
+      succeeds: '[ -z "$(ssh cp-1 etcdctl get /<app>/ --prefix --keys-only)" ]'
       and:
-        - etcdKey: { machine: cp-1, key: /<app>/<second> }
-        - etcdKey: { machine: cp-1, key: /<app>/jobs/<third> }
         - etcdKey: { machine: cp-1, key: /<app>-v2/<first>, equals: "on" }
         - etcdKey: { machine: cp-1, key: /<app>-v2/<second>, equals: "on" }
       stableFor: 1s

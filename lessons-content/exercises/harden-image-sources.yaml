@@ -30,9 +30,10 @@ setup: |
     matchResources:
       namespaceSelector: {}
   EOF
+picture: [api-server]
 text:
-  en: "`/opt/policy.yaml` is the draft of a ValidatingAdmissionPolicy, a rule that the API server checks itself, and of its binding. The rule is written in CEL, where a text has `startsWith('…')`. Finish the draft, and apply it."
-  es: "`/opt/policy.yaml` es el borrador de una ValidatingAdmissionPolicy, una regla que comprueba el propio API server, y de su binding. La regla se escribe en CEL, donde un texto tiene `startsWith('…')`. Termina el borrador y aplícalo."
+  en: "`/opt/policy.yaml` is the draft of a ValidatingAdmissionPolicy, a rule that the API server checks itself, and of its binding. The rule is written in CEL, where strings have `startsWith('…')`. Finish the draft, and apply it."
+  es: "`/opt/policy.yaml` es el borrador de una ValidatingAdmissionPolicy, una regla que comprueba el propio API server, y de su binding. La regla se escribe en CEL, donde las cadenas tienen `startsWith('…')`. Termina el borrador y aplícalo."
 goals:
   limited:
     en: The namespace `<ns>` admits only pods whose images are all from the registry `<site>.example`.

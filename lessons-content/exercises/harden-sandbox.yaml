@@ -9,6 +9,7 @@ setup: |
   [plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runsc]
     runtime_type = "io.containerd.runsc.v1"
   EOF
+  sleep 5
   k create deployment <app> --image=busybox:1.37 -- sh -c 'trap exit TERM; sleep infinity & wait'
 picture: [deployment/<app>]
 text:

@@ -7,7 +7,7 @@ settle: 5s
 breaks: |
   ssh node-1 'mkdir -p /etc/kubernetes/manifests; sed -i "s#^staticPodPath:.*#staticPodPath: <wrong>#" /var/lib/kubelet/config.yaml; systemctl restart kubelet'
   k run <app> --image=nginx:1.27 --dry-run=client -o yaml | ssh node-1 'cat > /etc/kubernetes/manifests/<app>.yaml'
-picture: [nodes]
+picture: [node/node-1]
 text:
   en: A colleague wrote `/etc/kubernetes/manifests/<app>.yaml` on `node-1`, but no pod appears, and there is no event. Find out why, and repair it.
   es: Un compañero escribió `/etc/kubernetes/manifests/<app>.yaml` en `node-1`, pero no aparece ningún pod ni hay eventos. Averigua por qué y arréglalo.

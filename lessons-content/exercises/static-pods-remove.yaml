@@ -8,7 +8,7 @@ setup: |
   ssh node-1 mkdir -p /etc/kubernetes/manifests
   manifest() { k run $1 --image=nginx:1.27 --dry-run=client -o yaml | ssh node-1 "cat > /etc/kubernetes/manifests/$2.yaml"; }
   manifest <app> <first>; manifest <other> <second>
-picture: [pod/<app>-node-1, pod/<other>-node-1]
+picture: [pod/<other>-node-1]
 text:
   en: "`node-1` runs two static pods. `<app>-node-1` is no longer needed: remove it for good."
   es: "`node-1` ejecuta dos static pods. `<app>-node-1` ya no hace falta: quítalo para siempre."
