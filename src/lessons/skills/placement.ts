@@ -45,7 +45,7 @@ export function nextPlacementDrill(
   // Long strides find the level, and short ones follow once there is both a success and a miss.
   const stride = (shown.length > 0 && missed.length > 0 ? 1 : LONG_STRIDE) * (isUp ? 1 : -1);
   const target = last ? depthOf(last) + stride : FIRST_DEPTH;
-  const deepest = last ? depthOf(last) + (isUp ? LONG_STRIDE : 0) : Number.POSITIVE_INFINITY;
+  const deepest = last && !isUp ? depthOf(last) : Number.POSITIVE_INFINITY;
   const minutesLeft = DAY_MINUTES - totalMinutes(done);
   // A miss below a solved drill may have been a slip, so it bars nothing.
   const barriers = missed.filter((skill) => shown.every((each) => depthOf(each) <= depthOf(skill)));
@@ -55,7 +55,8 @@ export function nextPlacementDrill(
       (skill) => ![...known, ...missed].includes(skill) && !basesOf(skill).some((base) => barriers.includes(base)),
     )
     .flatMap((skill) => drillsOf(skill, minutesLeft).map((drill) => ({ skill, drill })));
-  const onward = open.filter(({ skill }) => !last || (depthOf(skill) - depthOf(last)) * stride > 0);
+  const isOnward = (rise: number) => rise * stride > 0 && rise <= LONG_STRIDE;
+  const onward = open.filter(({ skill }) => !last || isOnward(depthOf(skill) - depthOf(last)));
   // Of drills at the right depth, take one of another area, a short one, and one that rests on a few skills which were not asked yet.
   const costOf = ({ skill, drill }: (typeof open)[number]) =>
     Math.abs(depthOf(skill) - target) +
