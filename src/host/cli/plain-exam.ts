@@ -9,7 +9,7 @@ import { type Attempt, withAttempts } from '../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../lessons/skills/load-skills.ts';
 import { InputError } from '../../platform/input-error.ts';
 import type { World } from '../../sim/cluster/world.ts';
-import { debriefLines, type PageLook, scoreLines } from '../../ui/ink/parts/exam-pages.ts';
+import { debriefLines, type PageLook, scoreLines } from '../../ui/ink/parts/exam/exam-pages.ts';
 import { composeMarkdown } from '../../ui/ink/parts/markdown.ts';
 import { createTheme } from '../../ui/ink/theme.ts';
 import {

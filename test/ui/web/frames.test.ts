@@ -11,7 +11,7 @@ import {
   removeNote,
 } from '../../../src/ui/tutor/shell/scrollback.ts';
 import { homeOf } from '../../../src/ui/web/frame/home.ts';
-import { listOf } from '../../../src/ui/web/frame/list.ts';
+import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { richOf, textOf } from '../../../src/ui/web/frame/rich.ts';
 import { outputOf } from '../../../src/ui/web/frame/shell.ts';
 import { addressOf, parseLink } from '../../../src/ui/web/link.ts';

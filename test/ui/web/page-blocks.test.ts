@@ -4,7 +4,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { headOf } from '../../../src/lessons/lesson.ts';
 import { openLessons } from '../../../src/lessons/open-lessons.ts';
 import { parseClusterSpec } from '../../../src/sim/cluster/world.ts';
-import { barOf } from '../../../src/ui/ink/parts/exam-pages.ts';
+import { barOf } from '../../../src/ui/ink/parts/exam/exam-pages.ts';
 import { createTheme } from '../../../src/ui/ink/theme.ts';
 import { listLessons } from '../../../src/ui/tutor/lessons/lesson-list.ts';
 import { type Arrangement, arrange } from '../../../src/ui/tutor/lessons/lesson-order.ts';
@@ -14,7 +14,7 @@ import { createState } from '../../../src/ui/tutor/state.ts';
 import { textFor } from '../../../src/ui/tutor/text/language.ts';
 import type { LessonSummary } from '../../../src/ui/tutor/view.ts';
 import { createDocsSearch } from '../../../src/ui/web/frame/docs-search.ts';
-import { listOf } from '../../../src/ui/web/frame/list.ts';
+import { listOf } from '../../../src/ui/web/frame/pages/list.ts';
 import { thumbnailOf } from '../../../src/ui/web/frame/thumbnail.ts';
 import { returningLearner } from '../ink/fake-skills.ts';
 

@@ -2,7 +2,7 @@
 import { openLessons } from '../../../lessons/open-lessons.ts';
 import { learnerOf, standingsOf } from '../../../lessons/skills/learner.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';
-import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skill-signs.ts';
+import { examBar, legendOf, signOf } from '../../../ui/ink/parts/skills/skill-signs.ts';
 import { asciiLine, createTheme, decideAscii, decideColour, type Theme } from '../../../ui/ink/theme.ts';
 import { listLessons } from '../../../ui/tutor/lessons/lesson-list.ts';
 import { cells, toWidth, wrap } from '../../../ui/tutor/line.ts';

@@ -10,7 +10,7 @@ import { type Language, textFor } from '../../../ui/tutor/text/language.ts';
 import { pageText } from '../../../ui/tutor/text/page.ts';
 import type { Frame } from '../../../ui/web/frame/frame.ts';
 import { homeOf } from '../../../ui/web/frame/home.ts';
-import { listOf } from '../../../ui/web/frame/list.ts';
+import { listOf } from '../../../ui/web/frame/pages/list.ts';
 import { inlineOf, richOf, textOf } from '../../../ui/web/frame/rich.ts';
 import { addressOf, type Link } from '../../../ui/web/link.ts';
 import type { DocumentOptions, Page } from './document.ts';

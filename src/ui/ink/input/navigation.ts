@@ -6,7 +6,7 @@ import { homeChoices } from '../../tutor/lessons/home-choices.ts';
 import { menuRows } from '../../tutor/menu.ts';
 import type { Session } from '../../tutor/session.ts';
 import { skillMapOn } from '../../tutor/skills/skill-map.ts';
-import { examPage } from '../parts/exam.ts';
+import { examPage } from '../parts/exam/exam.ts';
 import { homeLayout } from '../parts/home.ts';
 import { nodeOf } from '../parts/machine.ts';
 import { markedPart, pictureOf } from '../parts/map.ts';

@@ -9,7 +9,7 @@ import { homeLayout, welcomeLayout } from '../parts/home.ts';
 import { pictureOf } from '../parts/map.ts';
 import { paletteLayout } from '../parts/palette.ts';
 import { inside } from '../parts/pane.ts';
-import { skillRows } from '../parts/skills.ts';
+import { skillRows } from '../parts/skills/skills.ts';
 import { openIndex, openTab } from '../parts/xray/open-tab.ts';
 import { tabBorder } from '../parts/xray/tab-pane.ts';
 import type { MapItem } from '../picture/sketch.ts';

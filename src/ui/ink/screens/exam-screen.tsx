@@ -5,7 +5,7 @@ import { Header } from '../components/header.tsx';
 import { Line } from '../components/lines.tsx';
 import { Pane } from '../components/pane.tsx';
 import { useTutor } from '../hooks/use-scene.ts';
-import { examPanes } from '../parts/exam.ts';
+import { examPanes } from '../parts/exam/exam.ts';
 
 export function ExamPageScreen() {
   const { title, right, strip, list, page } = useTutor(examPanes);

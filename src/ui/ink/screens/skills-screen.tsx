@@ -3,7 +3,7 @@ import { Footer } from '../components/footer.tsx';
 import { Header } from '../components/header.tsx';
 import { Lines } from '../components/lines.tsx';
 import { useTutor } from '../hooks/use-scene.ts';
-import { skillRows } from '../parts/skills.ts';
+import { skillRows } from '../parts/skills/skills.ts';
 
 export function SkillsScreen() {
   const { title, language, lines } = useTutor((scene) => ({

@@ -3,7 +3,7 @@
 import { positionOf } from '../../tutor/lessons/to-do.ts';
 import { ends, neutralise } from '../../tutor/line.ts';
 import { composeClock } from '../parts/clock.ts';
-import { examClock } from '../parts/exam.ts';
+import { examClock } from '../parts/exam/exam.ts';
 import type { Row } from '../rows.ts';
 import type { Scene } from '../scene.ts';
 

@@ -3,6 +3,7 @@ import { explainSaveProblem } from '../../../platform/save-problem.ts';
 import { whyEnglish } from '../../../shell/why/words-en.ts';
 import { practiceEnglish } from '../practice/words.ts';
 import type { KeptAside } from '../saving/unopened-session.ts';
+import { skillsEnglish } from '../skills/words.ts';
 import { examEnglish } from './exam-en.ts';
 import { incidentEnglish } from './incident.ts';
 import { learningEnglish } from './learning-en.ts';
@@ -10,7 +11,6 @@ import { mapEnglish } from './map-en.ts';
 import { presentEnglish } from './present-en.ts';
 import { promptEnglish } from './prompt-en.ts';
 import { sandboxEnglish } from './sandbox-en.ts';
-import { skillsEnglish } from './skills.ts';
 import { timeEnglish } from './time-en.ts';
 import { xrayEnglish } from './xray-en.ts';
 

@@ -3,6 +3,7 @@ import type { SaveCause } from '../../../platform/save-problem.ts';
 import { traceInSpanish } from '../../../shell/why/trace-es.ts';
 import { whySpanish } from '../../../shell/why/words-es.ts';
 import { practiceSpanish } from '../practice/words.ts';
+import { skillsSpanish } from '../skills/words.ts';
 import type { Text } from './en.ts';
 import { examSpanish } from './exam-es.ts';
 import { incidentSpanish } from './incident.ts';
@@ -11,7 +12,6 @@ import { mapSpanish } from './map-es.ts';
 import { presentSpanish } from './present-es.ts';
 import { promptSpanish } from './prompt-es.ts';
 import { sandboxSpanish } from './sandbox-es.ts';
-import { skillsSpanish } from './skills.ts';
 import { timeSpanish } from './time-es.ts';
 import { xraySpanish } from './xray-es.ts';
 

@@ -1,5 +1,5 @@
 /** What the header says about a lesson, the sandbox, a talk or an exam's task. */
-import { clockTime, isUrgent } from '../../ink/parts/exam.ts';
+import { clockTime, isUrgent } from '../../ink/parts/exam/exam.ts';
 import { headingOfWork } from '../../ink/work/header.ts';
 import { type ExamRun, stateOfTask } from '../../tutor/exam/exam-state.ts';
 import { positionOf } from '../../tutor/lessons/to-do.ts';

@@ -1,17 +1,17 @@
 /** Makes the frame for the state that the tutor's actor is in. */
 import type { Session } from '../../tutor/session.ts';
-import { examResultOf, examStartOf } from './exam.ts';
 import { figureOf, requestsOf } from './figure.ts';
 import type { Frame, Home } from './frame.ts';
 import { headingOf } from './heading.ts';
 import { hasViewBeside, screenBindings } from './keys.ts';
-import { listOf } from './list.ts';
 import { toolsOf } from './menu.ts';
+import { examResultOf, examStartOf } from './pages/exam.ts';
+import { listOf } from './pages/list.ts';
+import { skillsOf } from './pages/skills.ts';
 import { clockOf, paneOf, viewOf } from './pane.ts';
 import type { PageScene } from './parts.ts';
 import { sheetOf } from './sheets.ts';
 import { outputOf, promptOf } from './shell.ts';
-import { skillsOf } from './skills.ts';
 import { talkSlide } from './talk.ts';
 import { workOf } from './work.ts';
 

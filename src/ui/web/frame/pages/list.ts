@@ -1,9 +1,9 @@
 /** The lists of lessons: the overview, one path, and the results of a search. */
 
-import { CERTIFICATES } from '../../../lessons/exam/certificates.ts';
-import { LEVELS } from '../../../lessons/incidents/plan.ts';
-import { standingSigns, wordFor } from '../../ink/parts/lesson-list.ts';
-import { describeChoice } from '../../tutor/lessons/describe-choice.ts';
+import { CERTIFICATES } from '../../../../lessons/exam/certificates.ts';
+import { LEVELS } from '../../../../lessons/incidents/plan.ts';
+import { standingSigns, wordFor } from '../../../ink/parts/lesson-list.ts';
+import { describeChoice } from '../../../tutor/lessons/describe-choice.ts';
 import {
   findTerms,
   type HomeLists,
@@ -13,18 +13,18 @@ import {
   progressIn,
   type TodayChoice,
   todayOn,
-} from '../../tutor/lessons/home-choices.ts';
-import { isOpen } from '../../tutor/lessons/lesson-order.ts';
-import { groupsOf, type LessonGroup, stationsOf } from '../../tutor/lessons/stations.ts';
-import { type Language, textFor } from '../../tutor/text/language.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import type { LessonSummary } from '../../tutor/view.ts';
-import type { Action, Button, Card } from './controls.ts';
-import type { Block, Sheet } from './frame.ts';
-import type { Fold, LessonCard, PathCard } from './page-blocks.ts';
-import { capitalized } from './parts.ts';
-import { inlineOf, textOf } from './rich.ts';
-import { thumbnailOf } from './thumbnail.ts';
+} from '../../../tutor/lessons/home-choices.ts';
+import { isOpen } from '../../../tutor/lessons/lesson-order.ts';
+import { groupsOf, type LessonGroup, stationsOf } from '../../../tutor/lessons/stations.ts';
+import { type Language, textFor } from '../../../tutor/text/language.ts';
+import { pageText } from '../../../tutor/text/page.ts';
+import type { LessonSummary } from '../../../tutor/view.ts';
+import type { Action, Button, Card } from '../controls.ts';
+import type { Block, Sheet } from '../frame.ts';
+import type { Fold, LessonCard, PathCard } from '../page-blocks.ts';
+import { capitalized } from '../parts.ts';
+import { inlineOf, textOf } from '../rich.ts';
+import { thumbnailOf } from '../thumbnail.ts';
 
 /** So many stations fit on a phone: across a card, and beside the name of a group. */
 const stationsInCard = 24;

@@ -1,15 +1,15 @@
 /** The page before a practice exam, its result, and the explanation of each task. */
-import { curricula } from '../../../lessons/exam/certificates.ts';
-import { EXAMS, minutesOf } from '../../../lessons/exam/plan.ts';
-import type { ExamResult, GradedTask } from '../../../lessons/exam/result.ts';
-import { clockTime } from '../../ink/parts/exam.ts';
-import { commandToRepeat, costliestSkills, remarkOn } from '../../ink/parts/exam-pages.ts';
-import type { Scene } from '../../ink/scene.ts';
-import type { Card } from './controls.ts';
-import type { Block, Sheet } from './frame.ts';
-import type { GradedRow, Outcome } from './page-blocks.ts';
-import { capitalized, commandButton } from './parts.ts';
-import { element, inlineOf, richOf } from './rich.ts';
+import { curricula } from '../../../../lessons/exam/certificates.ts';
+import { EXAMS, minutesOf } from '../../../../lessons/exam/plan.ts';
+import type { ExamResult, GradedTask } from '../../../../lessons/exam/result.ts';
+import { clockTime } from '../../../ink/parts/exam/exam.ts';
+import { commandToRepeat, costliestSkills, remarkOn } from '../../../ink/parts/exam/exam-pages.ts';
+import type { Scene } from '../../../ink/scene.ts';
+import type { Card } from '../controls.ts';
+import type { Block, Sheet } from '../frame.ts';
+import type { GradedRow, Outcome } from '../page-blocks.ts';
+import { capitalized, commandButton } from '../parts.ts';
+import { element, inlineOf, richOf } from '../rich.ts';
 
 /** No shell is open, so commands are only text, as in the docs. */
 const withoutShell = { resolve: () => undefined };

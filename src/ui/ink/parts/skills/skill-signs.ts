@@ -1,8 +1,8 @@
 /** The signs and bars that the map of skills has on the screen and as printed text. */
-import type { SkillState } from '../../../lessons/skills/learner.ts';
-import { SKILL_STATES, type SkillMap } from '../../tutor/skills/skill-map.ts';
-import type { Text } from '../../tutor/text/en.ts';
-import type { Style, Theme } from '../theme.ts';
+import type { SkillState } from '../../../../lessons/skills/learner.ts';
+import { SKILL_STATES, type SkillMap } from '../../../tutor/skills/skill-map.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { Style, Theme } from '../../theme.ts';
 
 const signs: Readonly<Record<SkillState, readonly [string, Style]>> = {
   solid: ['●', 'good'],

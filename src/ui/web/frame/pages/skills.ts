@@ -1,11 +1,11 @@
 /** The map of skills as a page. */
-import { describeState, type MappedSkill, SKILL_STATES, skillMapOn } from '../../tutor/skills/skill-map.ts';
-import { pageText } from '../../tutor/text/page.ts';
-import type { Button } from './controls.ts';
-import type { Sheet } from './frame.ts';
+import { describeState, type MappedSkill, SKILL_STATES, skillMapOn } from '../../../tutor/skills/skill-map.ts';
+import { pageText } from '../../../tutor/text/page.ts';
+import type { Button } from '../controls.ts';
+import type { Sheet } from '../frame.ts';
+import type { SkillCard } from '../page-blocks.ts';
+import { capitalized, type PageScene, widePixels } from '../parts.ts';
 import { shortCard } from './list.ts';
-import type { SkillCard } from './page-blocks.ts';
-import { capitalized, type PageScene, widePixels } from './parts.ts';
 
 export function skillsOf(scene: PageScene): Sheet {
   const { skills: words } = scene.text;

@@ -1,5 +1,5 @@
 /** Lays out the map of skills: what to do next, the areas beside the skills of one of them, and the selected skill. */
-import { cells, ends, firstAround, neutralise, toWidth } from '../../tutor/line.ts';
+import { cells, ends, firstAround, neutralise, toWidth } from '../../../tutor/line.ts';
 import {
   adviceFor,
   describeState,
@@ -7,12 +7,12 @@ import {
   type MappedSkill,
   type SkillMap,
   skillMapOn,
-} from '../../tutor/skills/skill-map.ts';
-import { type Click, joined, type Row, rowsFrom } from '../rows.ts';
-import type { Scene } from '../scene.ts';
-import { standingSigns } from './lesson-list.ts';
-import { offerRow } from './offers.ts';
-import { inside, type PaneView, plainPane } from './pane.ts';
+} from '../../../tutor/skills/skill-map.ts';
+import { type Click, joined, type Row, rowsFrom } from '../../rows.ts';
+import type { Scene } from '../../scene.ts';
+import { standingSigns } from '../lesson-list.ts';
+import { offerRow } from '../offers.ts';
+import { inside, type PaneView, plainPane } from '../pane.ts';
 import { examBar, legendOf, signOf } from './skill-signs.ts';
 
 /** A smaller terminal gets one list that scrolls. */

@@ -1,15 +1,15 @@
 /** Lays out the page before a practice exam and its result, and draws its clock. */
 
-import { curricula } from '../../../lessons/exam/certificates.ts';
-import { EXAMS, type ExamPlan, minutesOf } from '../../../lessons/exam/plan.ts';
-import type { GradedTask } from '../../../lessons/exam/result.ts';
-import { cells, clip, firstAround, toWidth, wrap } from '../../tutor/line.ts';
-import type { Text } from '../../tutor/text/en.ts';
-import type { Scene } from '../scene.ts';
-import type { Style, Theme } from '../theme.ts';
-import { bigLetters } from './big-letters.ts';
+import { curricula } from '../../../../lessons/exam/certificates.ts';
+import { EXAMS, type ExamPlan, minutesOf } from '../../../../lessons/exam/plan.ts';
+import type { GradedTask } from '../../../../lessons/exam/result.ts';
+import { cells, clip, firstAround, toWidth, wrap } from '../../../tutor/line.ts';
+import type { Text } from '../../../tutor/text/en.ts';
+import type { Scene } from '../../scene.ts';
+import type { Style, Theme } from '../../theme.ts';
+import { bigLetters } from '../big-letters.ts';
+import { inside, type PaneView, scrolled } from '../pane.ts';
 import { barOf, barWidthIn, debriefLines, type PageLook, percentCell, scoreLines } from './exam-pages.ts';
-import { inside, type PaneView, scrolled } from './pane.ts';
 
 /** A task, or a page of the result, in the list of all. */
 interface ExamRow {
