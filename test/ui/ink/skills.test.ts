@@ -4,6 +4,7 @@ import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { headOf } from '../../../src/lessons/lesson.ts';
 import { readSkills } from '../../../src/lessons/skills/read-skills.ts';
 import { skillRows } from '../../../src/ui/ink/parts/skills/skills.ts';
+import { skillLines } from '../../../src/ui/ink/plain-screen.ts';
 import { listLessons } from '../../../src/ui/tutor/lessons/lesson-list.ts';
 import { overviewOf } from '../../../src/ui/tutor/practice/overview.ts';
 import { skillMapOn } from '../../../src/ui/tutor/skills/skill-map.ts';
@@ -92,6 +93,12 @@ test('arrows and clicks go from area to area, and only a second click opens a sk
   expect(begun).toEqual([]);
   tutor.click('◆ Read logs');
   expect(begun).toEqual(['practice:logs']);
+});
+
+test('a screen reader hears the map in sentences, the weakest skill first', () => {
+  const lines = skillLines(fakeScene({}, { overview: returningLearner }));
+  expect(lines[0]).toMatch(/^Run a pod, learning.* What to do next: practise\.$/);
+  expect(lines).toContain('Workloads: See what runs, solid; Run a pod, learning; Read logs, due.');
 });
 
 test('the word opens the map from a lesson, in both languages', async () => {
