@@ -53,7 +53,7 @@ export async function boot(cluster: string, seed: number, files?: Files): Promis
 async function stage(lesson: Pick<Lesson, 'world'>, world: World, options: ShellOptions = {}): Promise<Prepared> {
   const prepared = enter(world, options);
   const { gateway, shell } = prepared;
-  if (lesson.world.clock !== undefined) await sleepUntil(lesson.world.clock, prepared);
+  if (lesson.world.clock !== undefined) await sleepUntil(lesson.world.clock, gateway, shell);
   for (const [name, text] of Object.entries(lesson.world.files)) {
     gateway.inject({ type: 'write-file', host: 'laptop', path: `/root/${name}`, content: text });
   }
@@ -67,7 +67,7 @@ async function stage(lesson: Pick<Lesson, 'world'>, world: World, options: Shell
   for (const { atSeconds, clock, fault, run } of lesson.world.timeline) {
     const at = from + atSeconds * SECOND;
     if (at > world.now) await advanceInPieces(world, at - world.now);
-    if (clock !== undefined) await sleepUntil(clock, prepared);
+    if (clock !== undefined) await sleepUntil(clock, gateway, shell);
     if (fault !== undefined) {
       const result = gateway.inject({ type: 'fault', fault, heal: false });
       if (!result.ok)

@@ -1,6 +1,7 @@
 /** Times of day in a lesson's story. The machines are suspended between them, so that objects have the age the story needs. */
+import type { Gateway } from '../../shell/laptop/gateway.ts';
+import type { Shell } from '../../shell/laptop/shell.ts';
 import { objectsOf } from '../../sim/cluster/observe/objects.ts';
-import type { Prepared } from '../start/prepare.ts';
 
 const DAYS = ['Sun', 'Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat'];
 const DAY_MS = 86_400_000;
@@ -27,7 +28,8 @@ export function nextMoment(clock: string, nowMs: number): number {
 }
 
 /** Suspends the machines until their clocks show this time. */
-export async function sleepUntil(clock: string, { world, gateway, shell }: Prepared): Promise<void> {
+export async function sleepUntil(clock: string, gateway: Gateway, shell: Shell): Promise<void> {
+  const { world } = gateway;
   const nowMs = gateway.now('laptop');
   const ms = nextMoment(clock, nowMs) - nowMs;
   if (ms <= 0) return;
