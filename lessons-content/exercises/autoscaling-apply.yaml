@@ -10,7 +10,7 @@ setup: |
   k apply -f <app>.yaml
   k autoscale deployment <app> --min=4 --max=8 --cpu=70%
   sed -i 's/replicas: 2/<line>/' <app>.yaml
-picture: [hpa/<app>, deployment/<app>]
+picture: [deployment/<app>]
 text:
   en: "You applied a Deployment with `replicas: 2`, and its HPA has scaled it to 4. Today that line of the file reads `<line>`, and you apply it again. How many replicas does the Deployment ask for right afterwards?"
   es: "Aplicaste un Deployment con `replicas: 2`, y su HPA lo escaló a 4. Hoy esa línea del archivo dice `<line>`, y lo aplicas de nuevo. ¿Cuántas réplicas pide el Deployment justo después?"

@@ -8,8 +8,8 @@ setup: |
   k run client --image=curlimages/curl:8.11.1 --command -- sleep infinity
 picture: [dns, service/<app>]
 text:
-  en: The Service `<app>` has the address `10.96.0.<address>`. You scale CoreDNS to 0. Then a pod that was already running calls `<called>`. What does it get?
-  es: El Service `<app>` tiene la dirección `10.96.0.<address>`. Escalas CoreDNS a 0. Después, un pod que ya estaba corriendo llama a `<called>`. ¿Qué recibe?
+  en: The Service `<app>` has the address `10.96.0.<address>`. You scale CoreDNS to 0. Then a pod that was already running runs `curl <called>`. What does it get?
+  es: El Service `<app>` tiene la dirección `10.96.0.<address>`. Escalas CoreDNS a 0. Después, un pod que ya estaba corriendo ejecuta `curl <called>`. ¿Qué recibe?
 options:
   page: { en: The page of the Service, es: La página del Service, shows: page of <app> }
   lookup: { en: An error from the name lookup, es: Un error al resolver el nombre, shows: esolv }

@@ -23,7 +23,7 @@ setup: |
       volumeMounts: [{ name: data, mountPath: /data }, { name: cache, mountPath: /cache }]
   EOF
   k wait --for=condition=Ready pod/<app> --timeout=90s
-picture: [pod/<app>, pvc/<kept>, pvc/<scratch>]
+picture: [pod/<app>, pvc/<kept>]
 text:
   en: The pod `<app>` and its two claims are no longer needed. The data of the claim `<kept>` must be kept for an audit; that of `<scratch>` must go.
   es: El pod `<app>` y sus dos claims ya no hacen falta. Los datos del claim `<kept>` deben conservarse para una auditoría; los de `<scratch>` deben desaparecer.

@@ -24,8 +24,8 @@ text:
   es: La kustomization de la carpeta `<app>` se aplicó sin errores, pero la aplicación no responde. Arréglalo en esa carpeta, para que también funcione en el próximo clúster.
 goals:
   served:
-    en: "`client` gets an answer from `<app>`, and the kustomization builds all that it takes."
-    es: "`client` recibe respuesta de `<app>`, y la kustomization genera todo lo necesario."
+    en: "`client` gets an answer from `<app>`, and the kustomization builds every object needed."
+    es: "`client` recibe respuesta de `<app>`, y la kustomization genera todos los objetos necesarios."
     check:
       reach: { from: pod/client, to: "http://<app>/" }
       and:

@@ -10,9 +10,9 @@ text:
   en: The 2 pods of the Deployment `<app>` run as root, which the standard `restricted` forbids. You give their namespace `<ns>` the label `pod-security.kubernetes.io/<rule>`, and scale to 3. How many pods run then?
   es: Los 2 pods del Deployment `<app>` corren como root, algo que el estándar `restricted` prohíbe. Le pones a su namespace `<ns>` el label `pod-security.kubernetes.io/<rule>`, y escalas a 3. ¿Cuántos pods corren entonces?
 options:
-  none: { en: "0", es: "0", shows: "running: 0" }
-  two: { en: "2", es: "2", shows: "running: 2" }
-  three: { en: "3", es: "3", shows: "running: 3" }
+  none: { en: 0 pods, es: 0 pods, shows: "running: 0" }
+  two: { en: 2 pods, es: 2 pods, shows: "running: 2" }
+  three: { en: 3 pods, es: 3 pods, shows: "running: 3" }
 run:
   - kubectl label namespace <ns> pod-security.kubernetes.io/<rule>
   - kubectl -n <ns> scale deployment <app> --replicas=3

@@ -15,11 +15,14 @@ text:
   es: El Deployment `<app>` del namespace `<ns>` solo tiene 2 de sus 4 pods. Cada uno necesita `100m` de CPU y `128Mi` de memoria. No cambies nada más que el Deployment.
 goals:
   complete:
-    en: All 4 replicas are Ready.
-    es: Las 4 réplicas están Ready.
+    en: All 4 replicas are Ready, and each requests exactly what it needs.
+    es: Las 4 réplicas están Ready, y cada una pide justo lo que necesita.
     check:
       like: { target: deployment/<ns>/<app>, ready: true, has: { spec: { replicas: 4 } } }
-      and: [{ like: { target: resourcequota/<ns>/<quota>, has: { spec: { hard: { requests.cpu: 1, requests.memory: 1Gi } } } } }]
+      and:
+        - like: { target: resourcequota/<ns>/<quota>, has: { spec: { hard: { requests.cpu: 1, requests.memory: 1Gi } } } }
+        - succeeds: >-
+            kubectl -n <ns> get deployment <app> -o jsonpath='{..requests.cpu} {..requests.memory}' | grep -qx '100m 128Mi'
       stableFor: 1s
 hints:
   - en: A pod that does not exist has no events. Read those of its ReplicaSet.
@@ -32,6 +35,7 @@ solutions:
     kubectl -n <ns> set resources deployment <app> --requests=cpu=100m,memory=128Mi
 decoys:
   - kubectl -n <ns> delete quota <quota>
+  - kubectl -n <ns> set resources deployment <app> --requests=cpu=10m,memory=16Mi
 note:
   en: The pods requested `<requests>`, so a third one exceeded the quota. A quota adds up requests, not usage. During a rollout it counts both the old and the new pods.
   es: Los pods pedían `<requests>`, así que un tercero superaba la cuota. Una cuota suma requests, no uso real. Durante un rollout cuenta los pods viejos y los nuevos.

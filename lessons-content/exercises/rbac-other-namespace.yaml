@@ -14,7 +14,7 @@ text:
 goals:
   granted:
     en: It may `list` and `<verb>` `<kind>` in `<ns>`, and no more.
-    es: Tiene `list` y `<verb>` sobre `<kind>` en `<ns>`, y nada más.
+    es: Puede hacer `list` y `<verb>` de `<kind>` en `<ns>`, y nada más.
     check:
       canI: { as: "system:serviceaccount:default:<account>", verb: <verb>, resource: <kind>, namespace: <ns> }
       and:

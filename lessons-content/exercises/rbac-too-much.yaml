@@ -1,4 +1,4 @@
-title: { en: More rights than it needs, es: Más permisos de la cuenta }
+title: { en: More rights than it needs, es: Más permisos de los necesarios }
 skills: [rbac]
 lesson: first-role
 minutes: 2
