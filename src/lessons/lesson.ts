@@ -22,7 +22,6 @@ export const TRACKS = [
   'packaging',
   'incidents',
 ] as const;
-export type Track = (typeof TRACKS)[number];
 
 export const MODES = ['learn', 'worked', 'faded', 'fix', 'symptom', 'incident'] as const;
 export type Mode = (typeof MODES)[number];

@@ -62,7 +62,10 @@ function textOf(
 ): LessonText {
   const { title, situation, goals, note } = task.texts[language];
   const commands = prediction?.run.map((line) => `$ ${line}`) ?? [];
-  const options = Object.entries(prediction?.options ?? {}).map(([id, option]) => [`task/${id}`, spelled(option[language], language)]);
+  const options = Object.entries(prediction?.options ?? {}).map(([id, option]) => [
+    `task/${id}`,
+    spelled(option[language], language),
+  ]);
   return {
     ...{ title, goals, subject: skill.title[language], summary: situation, success: '', weak: {}, notes: {} },
     steps: {

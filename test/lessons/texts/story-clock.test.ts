@@ -25,7 +25,7 @@ it('no node looks silent after a suspension, whenever it begins', async () => {
   for (let start = 0; start < 10; start++) {
     booted.advance(1_000_000);
     const prepared = enter(booted.fork());
-    await sleepUntil('09:45', prepared);
+    await sleepUntil('09:45', prepared.gateway, prepared.shell);
     prepared.world.advance(10_000_000);
     const reasons = objectsOf(prepared.world.kernel.state, 'events').map(({ reason }) => reason);
     expect(reasons).toContain('RegisteredNode');
