@@ -48,7 +48,8 @@ export function pictureOf(world: World, view: ClusterView, focus: Focus | undefi
   if (program !== undefined && !isSecret && !isWhole) subject.chart = chartOf(world, program, language, stepText);
   const compose = () => composePicture(view, subject, { language, isWhole });
   const picture = compose();
-  return !hasTrouble(picture) && markOpenGoal(context) ? compose() : picture;
+  // The picture of an exercise is often only its setting, which an open goal must not blame.
+  return lesson.track !== 'practice' && !hasTrouble(picture) && markOpenGoal(context) ? compose() : picture;
 }
 
 /** The pod that keeps sending requests stays in the picture, with the Service that it calls. */

@@ -126,6 +126,6 @@ function containerState(
   if (ready) return { ...good('Ready'), detail: image };
   return {
     ...warning(words.notReady),
-    detail: error() || `readinessProbe ${textAt(readinessProbe, 'httpGet.path')}`.trim(),
+    detail: error() || (readinessProbe ? `readinessProbe ${textAt(readinessProbe, 'httpGet.path')}`.trim() : image),
   };
 }
