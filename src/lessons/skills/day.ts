@@ -61,16 +61,15 @@ export function planSkill(learner: Learner, skillId: string, nowMs: number): Pla
   return withSeeds(plan, learner.attempts, nowMs);
 }
 
-/** The next hardening drills that were not solved, or only with the solution. One that has just gone wrong waits for the next. */
+/** The next hardening drills that were not solved, or only with the solution. One that has gone wrong waits until the others have been tried. */
 export function planHardening({ skills, attempts }: Learner, nowMs: number): PlannedExercise[] {
   const solved = new Set(attempts.filter((attempt) => !isMiss(attempt)).map(({ id }) => id));
+  const lastTry = ({ id }: ExerciseHead) => attempts.findLastIndex((attempt) => attempt.id === id);
   const open = skills
     .flatMap(({ exercises }) => exercises)
     .filter(({ id, hardening }) => hardening !== undefined && !solved.has(id))
-    .sort((a, b) => (a.hardening ?? 0) - (b.hardening ?? 0));
-  const [first, second, ...later] = open;
-  const ordered = first && second && first.id === attempts.at(-1)?.id ? [second, first, ...later] : open;
-  const plan = ordered.filter((_, index) => totalMinutes(ordered.slice(0, index + 1)) <= DAY_MINUTES);
+    .sort((a, b) => lastTry(a) - lastTry(b) || (a.hardening ?? 0) - (b.hardening ?? 0));
+  const plan = open.filter((_, index) => totalMinutes(open.slice(0, index + 1)) <= DAY_MINUTES);
   return withSeeds(plan, attempts, nowMs);
 }
 

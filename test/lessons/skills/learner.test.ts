@@ -126,13 +126,16 @@ test('each skill can be practised while it is new, with three different exercise
 
 test('the hardening path goes on with the drills that are not solved', () => {
   const planAfter = (plays: readonly Play[]) => planHardening(learnerOf(afterPlays(plays), skills), timeOf(1, 30));
-  const [first, second, third] = planAfter([]);
+  const [first, second] = planAfter([]);
   expect([first?.hardening, second?.hardening]).toEqual([1, 2]);
   const next = planAfter([
     [1, first!, 'hint'],
     [1, second!, 'solution'],
   ]);
-  expect(next.slice(0, 2).map(({ id }) => id)).toEqual([third?.id, second?.id]);
+  expect(next.slice(0, 2).map(({ hardening }) => hardening)).toEqual([3, 4]);
+  const others = skills.flatMap(({ exercises }) => exercises).filter(({ hardening = 0 }) => hardening > 2);
+  const solved = [first!, ...others].map((drill): Play => [1, drill, 'unaided']);
+  expect(planAfter([[1, second!, 'skipped'], ...solved]).map(({ id }) => id)).toEqual([second?.id]);
   expect(totalMinutes(next)).toBeLessThanOrEqual(10);
 });
 
