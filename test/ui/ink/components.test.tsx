@@ -61,7 +61,7 @@ test('Header shows the clock at the right end unless told otherwise', () => {
 test('Footer shows an open filter, else a message, else the keys of the place', () => {
   const tutor = openFake();
   const footer = () => rowsOf(<Footer />, tutor).join('\n');
-  expect(footer()).toMatch(/^ ↓ lessons {2}\/ search/);
+  expect(footer()).toMatch(/^ ↓ lessons {2}h skills {2}\/ search/);
   tutor.session.say('Saved.');
   expect(footer()).toBe(' ▲ Saved.');
   tutor.type('/etcd');

@@ -401,7 +401,7 @@ inBrowser('a bad link or import gets one sentence, and the tutor goes on', async
   await learner.sees('neither exported progress nor a saved moment');
   await close();
   await imports('{"version":1,"lessons":{"first-look":{"step":0,"done":true,"unaided":[1]}}}');
-  await learner.sees('Continue learning');
+  await learner.sees("Today's practice");
   await learner.page.goto(`${address}#moment=k8sd3.00000000.AAAA`);
   await learner.sees('This moment is damaged');
 });
