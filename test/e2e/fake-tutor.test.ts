@@ -165,11 +165,11 @@ test('only changed rows are written', async () => {
   const app = open({ width: 120, height: 40 });
   await app.sees(welcome);
   app.press('down');
-  await app.sees("▸ Today's practice");
+  await app.sees('continue here');
   await new Promise((resolve) => setTimeout(resolve, 2_000));
   const before = app.written;
   app.press('down');
-  await app.sees('▸ ◐ Losing the leader');
+  await app.sees('▸ Skills');
   await new Promise((resolve) => setTimeout(resolve, 20));
   // A full frame has 10 kB.
   expect(app.written - before).toBeLessThan(3_000);

@@ -96,6 +96,7 @@ inBrowser(
     expect(await page.getByText('broken on purpose').isVisible()).toBe(true);
 
     await page.goto(`${address}en/lessons.html`);
+    await page.locator('summary', { hasText: 'All lessons' }).click();
     await page.locator('summary', { hasText: 'etcd' }).click();
     expect(await page.getByRole('link', { name: 'Two out of three' }).isVisible()).toBe(true);
 
