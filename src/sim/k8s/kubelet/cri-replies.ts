@@ -4,18 +4,18 @@ import { isOwnEvent, type StreamEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
 import type { CriResult, ExecOutput, ContainerEvent as RuntimeEvent } from '../api/protocols/cri.ts';
-import { stopLater } from './containers/container-actions.ts';
 import { hookDone } from './containers/hook-results.ts';
 import { commandError } from './containers/hooks.ts';
 import { handleImageStatusReply, handlePullReply } from './containers/image-results.ts';
 import { handleExecProbeReply } from './containers/probes.ts';
+import { stopLater } from './containers/termination.ts';
 import { memoryMeasured } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
 import { handleRuntimeDown, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
 import { usageMeasured } from './pods/resize.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
-import { type ContainerWorker, containerSpec, type PodWorker, type ProbeKind } from './pods/worker.ts';
+import { type ContainerWorker, containerSpec, isEnding, type PodWorker, type ProbeKind } from './pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from './record.ts';
 import { containersListed, runtimeEvent } from './relist.ts';
 import { handleStatsReply } from './resource-metrics.ts';
@@ -172,7 +172,7 @@ function handleContainerReply(
       const result = criResult<'StopContainer'>(event);
       if (!result.ok && isUnavailable(result.error)) {
         sendToPod(me, io, pod, { type: 'STOP_FAILED' });
-        if (pod.state === 'Running' && container.state === 'Stopping') stopLater(io, pod, container);
+        if (!isEnding(pod) && container.state === 'Stopping') stopLater({ me, io, pod, container });
       } else criRequest<'ListContainers'>(io, { method: 'ListContainers', podUid: pod.uid }, { uid: pod.uid });
       return;
     }

@@ -2,26 +2,16 @@
 
 import type { Io } from '../../../kernel/io.ts';
 import { formatGoDuration } from '../../../lib/time/time.ts';
-import { MILLISECOND } from '../../../lib/units.ts';
 import { klog } from '../../client/klog.ts';
 import { environmentView, fetchObjects } from '../objects.ts';
-import {
-  type ContainerEvent,
-  type ContainerWorker,
-  instanceId,
-  POST_START_ERROR,
-  type PodWorker,
-  specOf,
-} from '../pods/worker.ts';
+import { type ContainerEvent, type ContainerWorker, POST_START_ERROR, type PodWorker, specOf } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
-import { setTimer } from '../timers.ts';
-import type { ContainerContext } from './container.machine.ts';
 import { containerConfig } from './container-config.ts';
+import type { ContainerContext } from './container-context.ts';
 import { environmentObjects } from './environment.ts';
-import { runPreStop } from './hooks.ts';
 import { ensureImages } from './images.ts';
-import { beginProbes, endProbes } from './probe-timers.ts';
+import { beginProbes, endProbes, isStillProbed } from './probe-timers.ts';
 
 const FIRST_BACK_OFF_MS = 10_000;
 const RESYNC_MS = 10_000;
@@ -106,42 +96,24 @@ export function stopProbes({ io, pod, container }: ContainerContext): void {
   endProbes(io, pod, container);
 }
 
-export function recordExit({ io, pod, container }: ContainerContext): void {
+/** The readiness probe goes on while a container stops, because servers drain by failing it. */
+export function stopKillingProbes({ io, pod, container }: ContainerContext): void {
+  endProbes(io, pod, container, ['startup', 'liveness']);
+}
+
+export function recordExit(context: ContainerContext): void {
+  const { io, pod, container } = context;
+  if (isStillProbed(pod)) stopKillingProbes(context);
+  else stopProbes(context);
+  // After a back-off, only the restart policy decides.
+  if (container.termination === undefined || isInBackOff(context)) container.replaced = false;
+  container.termination = undefined;
   container.ready = false;
   container.started = false;
   if (container.waiting?.reason !== POST_START_ERROR) container.waiting = undefined;
   const ended = container.current;
   if (ended !== undefined)
     io.note(`container ${container.name} of pod ${pod.key} ended: ${ended.reason} (exit code ${ended.exitCode})`);
-}
-
-/** Kills the container: preStop hook, then SIGTERM, then SIGKILL after the grace period. */
-export function killContainer(context: ContainerContext, event: ContainerEvent): void {
-  if (event.type !== 'KILL') return;
-  const { me, io, pod, container } = context;
-  const message = event.message === '' ? `Stopping container ${container.name}` : event.message;
-  recordContainerEvent(me, io, pod, container, 'Normal', 'Killing', message);
-  const hook = specOf(context).lifecycle?.preStop;
-  const seconds = event.graceSeconds;
-  if (hook === undefined || seconds <= 0) {
-    stop(context, seconds);
-    return;
-  }
-  runPreStop(context, hook, seconds);
-}
-
-/** The runtime did not answer; the next sync of the pod tries again. */
-export function stopLater(io: Io, pod: PodWorker, container: ContainerWorker): void {
-  const detail = `preStop/${io.now + RESYNC_MS * MILLISECOND}`;
-  const again = { type: 'HOOK_DONE', hook: { uid: pod.uid, container: container.name, detail } } as const;
-  setTimer(io, `hook/${pod.uid}/${container.name}`, RESYNC_MS * MILLISECOND, again);
-}
-
-export function stop({ io, pod, container }: ContainerContext, seconds: number): void {
-  const id = instanceId(container);
-  const timeoutSeconds = Math.max(2, seconds);
-  const tag = { uid: pod.uid, container: container.name };
-  criRequest<'StopContainer'>(io, { method: 'StopContainer', id, timeoutSeconds }, tag, (timeoutSeconds + 120) * 1_000);
 }
 
 /** Whether the restart back-off, counted from the container's exit, is still running. */
@@ -152,7 +124,8 @@ export function isInBackOff({ me, io, container }: ContainerContext): boolean {
 /** Doubles the back-off for the restart after this one. */
 export function raiseBackOff({ me, io, container }: ContainerContext): void {
   const cap = capMs(me);
-  const finishedMs = container.current?.finishedAtMs ?? 0;
+  const finishedMs = lastExitMs(container);
+  if (finishedMs === undefined) return;
   const isFresh = container.backOffMs === 0 || finishedMs - container.backOffAtMs > 2 * cap;
   container.backOffMs = isFresh ? Math.min(FIRST_BACK_OFF_MS, cap) : Math.min(container.backOffMs * 2, cap);
   container.backOffAtMs = io.wallMs();
@@ -186,17 +159,21 @@ export function resyncMs({ io }: ContainerContext, soon = false): number {
   return soon ? 1_000 * (1 + io.random()) : RESYNC_MS * (1 + io.random() / 2);
 }
 
-function remainingMs({ current, backOffMs, backOffAtMs }: ContainerWorker, nowMs: number, cap: number): number {
-  const finishedMs = current?.finishedAtMs ?? 0;
+/**
+ * The exit from which the back-off counts. The kubelet kills and replaces a container in one sync, which knows only the exit before.
+ * So a failing liveness probe restarts a container several times before CrashLoopBackOff. @source pkg/kubelet/kuberuntime/kuberuntime_manager.go doBackOff
+ */
+function lastExitMs({ replaced, current, previous }: ContainerWorker): number | undefined {
+  return replaced ? previous?.finishedAtMs : (current?.finishedAtMs ?? 0);
+}
+
+function remainingMs(container: ContainerWorker, nowMs: number, cap: number): number {
+  const { backOffMs, backOffAtMs } = container;
+  const finishedMs = lastExitMs(container) ?? 0;
   if (backOffMs === 0 || finishedMs - backOffAtMs > 2 * cap) return 0;
   return finishedMs + backOffMs - nowMs;
 }
 
 function capMs(me: ContainerContext['me']): number {
   return me.config?.maxContainerRestartMs ?? 300_000;
-}
-
-/** The pod's termination grace period in seconds. */
-export function graceOf({ pod, graceSeconds }: PodWorker): number {
-  return pod.metadata.deletionTimestamp === undefined ? (pod.spec.terminationGracePeriodSeconds ?? 30) : graceSeconds;
 }

@@ -3,9 +3,7 @@
  * State names are the words that `kubectl get pods` shows. Models pkg/kubelet/kuberuntime.
  * Delays: the crash back-off doubles from 10 s to 300 s and resets after running for twice its cap; the image back-off is the same.
  */
-import type { Io } from '../../../kernel/io.ts';
 import { givenByKernel, setup } from '../../../kernel/statechart.ts';
-import type { KubeletMemory } from '../memory.ts';
 import { restartsAfter } from '../pods/pod-status.ts';
 import {
   type ContainerEvent,
@@ -20,7 +18,6 @@ import {
   createContainer,
   fetchEnvironment,
   isInBackOff,
-  killContainer,
   raiseBackOff,
   recordExit,
   recordRunning,
@@ -29,16 +26,12 @@ import {
   resyncMs,
   setWaiting,
   startContainer,
+  stopKillingProbes,
   stopProbes,
 } from './container-actions.ts';
+import type { ContainerContext } from './container-context.ts';
 import { runPostStart } from './hooks.ts';
-
-export interface ContainerContext {
-  readonly me: KubeletMemory;
-  readonly io: Io;
-  readonly pod: PodWorker;
-  readonly container: ContainerWorker;
-}
+import { killContainer } from './termination.ts';
 
 type Args = { context: ContainerContext; event: ContainerEvent };
 
@@ -54,6 +47,7 @@ export const containerMachine = setup({
     recordRunning: ({ context }: Args) => recordRunning(context),
     kill: ({ context, event }: Args) => killContainer(context, event),
     stopProbes: ({ context }: Args) => stopProbes(context),
+    stopKillingProbes: ({ context }: Args) => stopKillingProbes(context),
     recordExit: ({ context }: Args) => recordExit(context),
     raiseBackOff: ({ context }: Args) => raiseBackOff(context),
     reportBackOff: ({ context }: Args) => reportBackOff(context),
@@ -63,13 +57,14 @@ export const containerMachine = setup({
     },
     reset: ({ context: { container } }: Args) => {
       container.waiting = undefined;
+      container.termination = undefined;
       container.ready = false;
       container.started = false;
     },
   },
   guards: {
     isPullBackingOff: ({ event }) => 'reason' in event && event.reason === 'ImagePullBackOff',
-    /** It was killed to change its image. The new image cannot be pulled, and the restart policy does not demand a restart. */
+    /** It was killed to be replaced. The image cannot be pulled, and the restart policy does not demand a restart. */
     needsNoRestart: ({ context: { pod, container } }) =>
       container.replaced && isDone(pod, { ...container, replaced: false }),
     hasPostStart: ({ context: { pod, container } }) =>
@@ -131,10 +126,12 @@ export const containerMachine = setup({
     },
     ErrImagePull: {
       description: 'The last pull has failed; waits for the next sync of the pod.',
+      on: { SPEC_CHANGED: 'Pulling' },
       after: { pullRetry: 'Pulling' },
     },
     ImagePullBackOff: {
       description: 'Waits between failed pulls, from 10 seconds doubling to 5 minutes.',
+      on: { SPEC_CHANGED: 'Pulling' },
       after: { pullRetry: 'Pulling' },
     },
     ErrImageNeverPull: {
@@ -186,7 +183,6 @@ export const containerMachine = setup({
     Running: {
       description: 'Runs the startup, liveness and readiness probes.',
       entry: 'recordRunning',
-      exit: 'stopProbes',
       on: {
         RUNNING: { actions: 'recordRunning' },
         EXITED: 'Exited',
@@ -195,8 +191,8 @@ export const containerMachine = setup({
     },
     Stopping: {
       description: 'Runs the preStop hook, then has the runtime send SIGTERM, and SIGKILL after the grace period.',
-      entry: 'kill',
-      on: { EXITED: 'Exited', KILL: { actions: 'kill' } },
+      entry: ['stopKillingProbes', 'kill'],
+      on: { EXITED: 'Exited' },
     },
     Exited: {
       description: 'Records the exit, and decides whether the container restarts.',
@@ -212,6 +208,7 @@ export const containerMachine = setup({
     CrashLoopBackOff: {
       description: 'Waits before the next restart, from 10 seconds doubling to 5 minutes.',
       entry: 'reportBackOff',
+      on: { SPEC_CHANGED: { target: 'Pulling', actions: 'raiseBackOff' } },
       after: {
         backOff: [
           { guard: 'isPodTerminating', target: 'Error' },

@@ -1,13 +1,13 @@
 /** Handles the result of a lifecycle hook: the container continues, is stopped, or is killed because the hook failed. */
 import type { Io } from '../../../kernel/io.ts';
-import { SECOND } from '../../../lib/units.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { POST_START_ERROR, specOf } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
-import type { ContainerContext } from './container.machine.ts';
-import { logSyncError, stop } from './container-actions.ts';
+import { logSyncError } from './container-actions.ts';
+import type { ContainerContext } from './container-context.ts';
 import type { HookId } from './hooks.ts';
+import { stopInTurn } from './termination.ts';
 
 /** @param error  why the hook failed; undefined if it succeeded */
 export function hookDone(me: KubeletMemory, io: Io, { uid, container: name, detail }: HookId, error?: string): void {
@@ -19,8 +19,8 @@ export function hookDone(me: KubeletMemory, io: Io, { uid, container: name, deta
   if (kind === 'preStop') {
     if (error !== undefined)
       recordContainerEvent(me, io, pod, container, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
-    // The container gets the rest of the grace period.
-    stop(context, Math.floor((Number(argument) - io.now) / SECOND));
+    // The hook may have outlived its container.
+    if (Number(argument) === container.termination?.deadline) stopInTurn(context);
   } else if (container.state !== 'PostStartHook' || argument !== container.createdId) return;
   else if (error === undefined) sendToContainer(me, io, pod, container, { type: 'HOOK_DONE' });
   else postStartFailed(context, error);

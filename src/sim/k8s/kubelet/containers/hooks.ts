@@ -8,7 +8,7 @@ import type { Container } from '../../api/types.ts';
 import { instanceId, specOf } from '../pods/worker.ts';
 import { criRequest, description } from '../runtime.ts';
 import { setTimer } from '../timers.ts';
-import type { ContainerContext } from './container.machine.ts';
+import type { ContainerContext } from './container-context.ts';
 import { containerPort, httpGetRequest, httpGetTls } from './http-get.ts';
 
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['postStart']>;

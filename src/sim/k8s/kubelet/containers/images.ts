@@ -10,7 +10,7 @@ import type { KubeletMemory, PullJob } from '../memory.ts';
 import type { ContainerWorker, PodWorker } from '../pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
-import type { ContainerContext } from './container.machine.ts';
+import type { ContainerContext } from './container-context.ts';
 
 export const MAX_BACK_OFF_MS = 300_000;
 

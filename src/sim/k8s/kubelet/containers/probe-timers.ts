@@ -28,9 +28,13 @@ export function beginProbes(me: KubeletMemory, io: Io, pod: PodWorker, container
   else armOthers(io, pod, container, spec);
 }
 
-export function endProbes(io: Io, pod: PodWorker, container: ContainerWorker): void {
-  for (const kind of container.probes.keys()) io.clearTimer(timerOf(pod, container, kind));
-  container.probes.clear();
+export function endProbes(io: Io, pod: PodWorker, container: ContainerWorker, kinds = KINDS): void {
+  for (const kind of kinds) if (container.probes.delete(kind)) io.clearTimer(timerOf(pod, container, kind));
+}
+
+/** A terminating pod reports no exit until its last container has exited, so the readiness probes of the others go on and fail. */
+export function isStillProbed({ state, containers }: PodWorker): boolean {
+  return state === 'Terminating' && containers.some(({ current }) => current?.state === 'CONTAINER_RUNNING');
 }
 
 export function armOthers(io: Io, pod: PodWorker, container: ContainerWorker, spec: Container): void {

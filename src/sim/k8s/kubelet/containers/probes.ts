@@ -31,7 +31,7 @@ import {
   localRedirect,
   type PodResponse,
 } from './http-get.ts';
-import { arm, armOthers, probeOf, timerOf } from './probe-timers.ts';
+import { arm, armOthers, endProbes, isStillProbed, probeOf, timerOf } from './probe-timers.ts';
 
 export interface ProbeTag {
   readonly for: 'probe';
@@ -56,7 +56,11 @@ export function probeDue(
   const pod = me.pods.get(event.uid);
   const container = pod?.containers.find(({ name }) => name === event.container);
   const state = container?.probes.get(event.probe);
-  if (pod === undefined || container === undefined || state === undefined || container.state !== 'Running') return;
+  if (pod === undefined || container === undefined || state === undefined) return;
+  if (container.state !== 'Running' && container.state !== 'Stopping' && !isStillProbed(pod)) {
+    endProbes(io, pod, container);
+    return;
+  }
   const spec = containerSpec(pod.pod, container.name);
   const probe = spec === undefined ? undefined : probeOf(spec, event.probe);
   if (spec === undefined || probe === undefined) return;
@@ -78,7 +82,12 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
   if (spec === undefined || probe === undefined) return;
   const { to: httpGet = probe.httpGet, count = 0 } = tag.redirected ?? {};
   const response = event.type === 'REPLY' ? event.body : undefined;
-  let problem = problemOf(event, pod, spec, tag.redirected === undefined ? probe : { ...probe, httpGet });
+  let problem = problemOf(
+    event,
+    podAddress(me, pod),
+    spec,
+    tag.redirected === undefined ? probe : { ...probe, httpGet },
+  );
   if (httpGet !== undefined && response !== undefined && problem === undefined && (response.status ?? 0) >= 300) {
     const host = httpGet.host || podAddress(me, pod);
     const to = localRedirect(response, httpGet, host);
@@ -96,6 +105,7 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
 }
 
 const MAX_REQUESTS = 10;
+const MAX_OUTPUT = 10_240;
 
 function podAddress(me: KubeletMemory, { pod, ip }: PodWorker): string {
   return pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : ip;
@@ -125,7 +135,8 @@ export function handleExecProbeReply(
 
 /** A command that could not be run gives no result; one that times out is a failure. @source pkg/probe/exec/exec.go */
 function commandProblem(result: CriResult<'ExecSync'>, probe: Probe): Problem {
-  if (result.ok) return result.exitCode === 0 ? undefined : (result.stdout + result.stderr).trimEnd();
+  if (result.ok)
+    return result.exitCode === 0 ? undefined : (result.stdout + result.stderr).slice(0, MAX_OUTPUT).trimEnd();
   if (!result.error.includes('DeadlineExceeded')) return { errored: result.error };
   const command = (probe.exec?.command ?? []).join(' ');
   return `command timed out: "${command}" timed out after ${probe.timeoutSeconds ?? 1}s`;
@@ -160,6 +171,7 @@ function recordResult(
   const before = state.result;
   state.result = passing;
   if (kind === 'readiness') {
+    if (before !== passing && container.state !== 'Running') me.dirty.add(pod.uid);
     if (container.ready !== passing) {
       container.ready = passing;
       me.dirty.add(pod.uid);
@@ -191,8 +203,10 @@ function fail(
 ): void {
   const policy = containerSpec(pod.pod, container.name)?.restartPolicy ?? pod.pod.spec.restartPolicy;
   const again = policy === 'Never' ? '' : ', will be restarted';
+  container.replaced = policy !== 'Never';
   const graceSeconds = probe.terminationGracePeriodSeconds ?? pod.pod.spec.terminationGracePeriodSeconds ?? 30;
-  const message = `Container ${container.name} failed ${kind} probe${again}`;
+  const what = `${container.name} failed ${kind} probe`;
+  const message = container.kind === 'sidecar' ? `Init container ${what}` : `Container ${what}${again}`;
   sendToContainer(me, io, pod, container, { type: 'KILL', message, graceSeconds });
 }
 
@@ -238,11 +252,10 @@ function staticCommand({ env = [] }: Container, probe: Probe): readonly string[]
   return command.map((word) => expandReferences(word, (name) => env.find((each) => each.name === name)?.value));
 }
 
-function problemOf(event: ProbeReply, pod: PodWorker, spec: Container, probe: Probe): Problem {
+function problemOf(event: ProbeReply, ip: string, spec: Container, probe: Probe): Problem {
   const { error } = event;
   const response = event.type === 'REPLY' ? event.body : undefined;
-  if (probe.grpc !== undefined)
-    return healthProblem(response, `${pod.ip}:${probe.grpc.port}`, probe.timeoutSeconds ?? 1);
+  if (probe.grpc !== undefined) return healthProblem(response, `${ip}:${probe.grpc.port}`, probe.timeoutSeconds ?? 1);
   if (probe.httpGet === undefined) return error;
   if (error === undefined) {
     const status = response?.status;
@@ -250,7 +263,7 @@ function problemOf(event: ProbeReply, pod: PodWorker, spec: Container, probe: Pr
       return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
   }
   const { host, port, path, scheme = 'HTTP' } = probe.httpGet;
-  const where = `${scheme.toLowerCase()}://${host ?? pod.ip}:${containerPort(spec, port)}${absolutePath(path)}`;
+  const where = `${scheme.toLowerCase()}://${host || ip}:${containerPort(spec, port)}${absolutePath(path)}`;
   const why =
     error === undefined
       ? 'malformed HTTP response'

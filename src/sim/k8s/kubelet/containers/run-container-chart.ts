@@ -3,7 +3,8 @@ import type { KernelEvent } from '../../../kernel/queue.ts';
 import { type Chart, chartOf, dispatch, type Instance, start, type Timers } from '../../../kernel/run-machine.ts';
 import type { ContainerEvent, DelayEvent } from '../pods/worker.ts';
 import { setTimer } from '../timers.ts';
-import { type ContainerContext, containerMachine } from './container.machine.ts';
+import { containerMachine } from './container.machine.ts';
+import type { ContainerContext } from './container-context.ts';
 
 /** Dispatches an event, then the events that its actions have queued. */
 export function runWorker(

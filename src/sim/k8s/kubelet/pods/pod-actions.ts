@@ -2,9 +2,9 @@
 
 import type { Io } from '../../../kernel/io.ts';
 import { klog } from '../../client/klog.ts';
-import { graceOf } from '../containers/container-actions.ts';
 import { hostnameProblem, runtimeClassOf, sandboxConfig, writePodFiles } from '../containers/container-config.ts';
 import { runContainer } from '../containers/run-container-chart.ts';
+import { isNeeded, stopInTurn } from '../containers/termination.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { armRefresh, environmentView, fetchObjects, volumesRead } from '../objects.ts';
 import { recordPodEvent } from '../record.ts';
@@ -19,7 +19,7 @@ import {
   type ContainerWorker,
   containerSpec,
   type DelayEvent,
-  instanceId,
+  isAlive,
   isBlockedByPostStart,
   type PodWorker,
   wantsAllRestarted,
@@ -140,9 +140,16 @@ export function progress({ me, io, pod }: PodContext): void {
     return;
   }
   if (pod.state === 'PodInitializing') {
-    for (const container of pod.containers) {
+    // A pod that is stuck in its init containers can be debugged.
+    for (const container of pod.containers)
+      if (container.kind === 'ephemeral' && mayStart(container))
+        runContainer({ me, io, pod, container }, { type: 'START' });
+    const newest = pod.containers.findLastIndex((container) => container.kind !== 'ephemeral' && !mayStart(container));
+    for (const [index, container] of pod.containers.entries()) {
       if (container.kind !== 'init' && container.kind !== 'sidecar') continue;
-      if (isInitialized(container)) continue;
+      // A sidecar that has let the next container begin holds nothing up when it crashes later.
+      if (isInitialized(container) || (container.kind === 'sidecar' && index < newest && !mayStart(container)))
+        continue;
       if (container.kind === 'init' && container.state === 'Error') {
         pod.finished = true;
         pod.next.push({ type: 'ALL_DONE' });
@@ -167,39 +174,39 @@ export function progress({ me, io, pod }: PodContext): void {
   }
 }
 
-/** Stops the containers, then the sidecars in reverse order. A second call shortens the grace period of those still terminating. */
+/** Stops the containers. Those that are being stopped keep their grace period; the runtime is asked again in case it did not answer. */
 export function stopContainers(context: PodContext): void {
   const { io, pod } = context;
   io.clearTimer(`pod/${pod.uid}/refresh`);
-  const graceSeconds = graceOf(pod);
   for (const container of pod.containers) {
-    if (container.state === 'Stopping') shortenGracePeriod(io, pod, container, graceSeconds);
+    if (container.termination?.step === 'signal') stopInTurn({ ...context, container });
     else if (STATES_BEFORE_START.has(container.state)) runContainer({ ...context, container }, { type: 'RESET' });
   }
   continueStop(context);
 }
 
-/** Stops the next running containers, or the sandbox if there are none. */
+/** Stops the running containers, and the sidecars whose turn has come; or the sandbox if none is left. */
 export function continueStop({ me, io, pod }: PodContext): void {
   if (pod.stopped) return;
-  const graceSeconds = graceOf(pod);
   const running = pod.containers.filter(isAlive);
-  const mains = running.filter(({ kind }) => kind !== 'sidecar');
-  const batch = mains.length > 0 ? mains : running.slice(-1);
-  if (batch.length === 0) {
-    pod.next.push({ type: 'CONTAINERS_STOPPED' });
-    return;
-  }
-  for (const container of batch) {
+  if (running.length === 0) pod.next.push({ type: 'CONTAINERS_STOPPED' });
+  for (const container of running) {
+    const context = { me, io, pod, container };
     const runs = container.state === 'Running' && container.current?.state === 'CONTAINER_RUNNING';
     if (runs || container.state === 'PostStartHook')
-      sendToOwnContainer({ me, io, pod }, container, { type: 'KILL', message: '', graceSeconds });
+      sendToOwnContainer({ me, io, pod }, container, { type: 'KILL', message: '', graceSeconds: graceOf(pod) });
     else if (container.state !== 'Stopping') {
       // It was created but not seen running yet, so its state is relisted first.
       me.relist.add(pod.uid);
       armRelist(me, io);
-    }
+    } else if (container.termination?.step === 'turn' && !isNeeded(context)) stopInTurn(context);
   }
+}
+
+/** At least a second, so that preStop hooks run even after a forced deletion. @source pkg/kubelet/pod_workers.go calculateEffectiveGracePeriod */
+function graceOf({ pod, verdict, graceSeconds }: PodWorker): number {
+  const isGiven = pod.metadata.deletionTimestamp !== undefined || verdict !== undefined;
+  return Math.max(1, isGiven ? graceSeconds : (pod.spec.terminationGracePeriodSeconds ?? 30));
 }
 
 export function stopSandbox({ io, pod }: PodContext): void {
@@ -322,21 +329,3 @@ const STATES_BEFORE_START: ReadonlySet<string> = new Set([
   'CreateContainerConfigError',
   'CreateContainerError',
 ]);
-const STATES_OF_LIFE: ReadonlySet<string> = new Set(['Starting', 'PostStartHook', 'Running', 'Stopping']);
-
-/** The container runs, or may turn out to run. */
-export function isAlive({ state, current }: ContainerWorker): boolean {
-  return STATES_OF_LIFE.has(state) || current?.state === 'CONTAINER_RUNNING';
-}
-
-/** Stops the container again, because its grace period was shortened. */
-function shortenGracePeriod(io: Io, pod: PodWorker, container: ContainerWorker, graceSeconds: number): void {
-  const id = instanceId(container);
-  const timeoutSeconds = Math.max(2, graceSeconds);
-  criRequest<'StopContainer'>(
-    io,
-    { method: 'StopContainer', id, timeoutSeconds },
-    { uid: pod.uid, container: container.name, detail: 'again' },
-    (timeoutSeconds + 120) * 1_000,
-  );
-}

@@ -48,10 +48,16 @@ function abandoned(status: PodStatus): PodStatus {
   const isInitialized = status.conditions?.some((each) => each.type === 'Initialized' && each.status === 'True');
   const message = 'The container could not be located when the pod was terminated';
   const terminated = { exitCode: 137, reason: 'ContainerStatusUnknown', message };
-  const containerStatuses = (status.containerStatuses ?? []).map((each) =>
-    isInitialized && each.state?.terminated === undefined ? { ...each, state: { terminated } } : each,
-  );
-  return { ...status, phase: 'Failed', containerStatuses };
+  const end = (each: ContainerStatus) => (each.state?.terminated ? each : { ...each, state: { terminated } });
+  const { containerStatuses = [], initContainerStatuses: init } = status;
+  // Init containers whose turn has not come keep waiting.
+  const reached = init?.findLastIndex(({ state, lastState }) => !state?.waiting || lastState?.terminated) ?? 0;
+  return {
+    ...status,
+    phase: 'Failed',
+    ...(init && { initContainerStatuses: init.map((each, at) => (at <= Math.max(0, reached) ? end(each) : each)) }),
+    containerStatuses: isInitialized ? containerStatuses.map(end) : containerStatuses,
+  };
 }
 
 function observedStatus(worker: PodWorker, view: StatusView): PodStatus {
@@ -65,19 +71,20 @@ function observedStatus(worker: PodWorker, view: StatusView): PodStatus {
   const all = [...initContainerStatuses, ...containerStatuses];
   const isTerminal = worker.finished || worker.verdict !== undefined || worker.state === 'Terminated';
   let phase: string = podPhase(pod, all, isTerminal && !worker.isStatic);
-  // While a container is replaced to change its image, the pod stays Running.
-  if (worker.containers.some(({ replaced }) => replaced) && !isTerminal) phase = 'Running';
+  // While a container is replaced, the pod stays Running.
+  if (worker.containers.some(({ kind, replaced }) => replaced && kind === 'main') && !isTerminal) phase = 'Running';
   if (worker.verdict !== undefined) phase = worker.verdict.phase;
   const before = pod.status?.phase ?? old?.phase;
   if (before === 'Failed' || before === 'Succeeded') phase = before;
   // The scheduler counts a pod as gone once its phase is Failed or Succeeded, so a deleted pod keeps its phase until the kubelet has freed its resources.
   else if (before !== undefined && worker.state === 'Terminating' && !isTerminal) phase = before;
   const conditions = conditionsOf(worker, all, phase, old?.conditions ?? [], view.nowMs, generation);
-  // A pod whose containers have finished is no longer Ready, but keeps its phase until its sidecars and its sandbox have stopped.
-  if (worker.finished && worker.verdict === undefined && worker.state !== 'Terminated') phase = old?.phase ?? phase;
+  // A pod that has finished or failed is no longer Ready, but keeps its phase until its containers and its sandbox have stopped.
+  if (isTerminal && worker.state !== 'Terminated') phase = old?.phase ?? phase;
+  const verdict = worker.verdict?.phase === phase ? worker.verdict : undefined;
   const keeps = old?.phase === phase ? old : undefined;
-  const reason = worker.verdict?.reason ?? keeps?.reason;
-  const message = worker.verdict?.message ?? keeps?.message;
+  const reason = verdict?.reason ?? keeps?.reason;
+  const message = verdict?.message ?? keeps?.message;
   const toIps = (addresses: readonly string[]) => addresses.map((ip) => ({ ip }));
   const [hostIP = ''] = view.hostIps;
   const podIps = pod.spec.hostNetwork === true ? view.hostIps : [worker.ip, ...worker.additionalIps];
@@ -134,7 +141,8 @@ function statusBefore(worker: PodWorker, container: ContainerWorker): ContainerS
   const { initContainerStatuses = [], containerStatuses = [] } = worker.status ?? {};
   const before = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
   // A postStart hook delays only the report that containers run.
-  return worker.state !== 'Terminating' && before?.state?.running !== undefined ? undefined : before;
+  if (worker.state !== 'Terminating') return before?.state?.running === undefined ? before : undefined;
+  return before && container.probes.get('readiness')?.result === false ? { ...before, ready: false } : before;
 }
 
 /** What the API knows about an exited container that the runtime has removed. @source pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses */

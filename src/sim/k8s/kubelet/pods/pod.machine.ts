@@ -131,7 +131,8 @@ export const podMachine = setup({
       description: 'Stops the containers within the grace period, and then the pod sandbox.',
       entry: 'stopContainers',
       on: {
-        DELETE: { target: 'Terminating', reenter: true },
+        // As in the real kubelet, a second deletion does not shorten a grace period that has begun.
+        DELETE: {},
         KILL: {},
         SANDBOX_READY: { target: 'Terminating', reenter: true },
         CONTAINERS_STOPPED: [

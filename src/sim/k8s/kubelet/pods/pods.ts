@@ -4,7 +4,8 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import { formatTime } from '../../../lib/time/time.ts';
+import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { semanticEqual } from '../../api/equal.ts';
 import type { Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
@@ -25,7 +26,7 @@ import { resourcesChanged } from './resize.ts';
 import { expectReturn } from './returning-pods.ts';
 import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
 import { observedByApi } from './status-manager.ts';
-import { newContainerWorker, newPodWorker, type PodWorker } from './worker.ts';
+import { containerSpec, isEnding, newContainerWorker, newPodWorker, type PodWorker } from './worker.ts';
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
@@ -104,9 +105,10 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
     // The pod had already failed or succeeded, but an earlier kubelet did not finish stopping it.
     const { phase, reason = '', message = '' } = pod.status ?? {};
     worker.verdict = { phase: phase === 'Failed' ? 'Failed' : 'Succeeded', reason, message };
+    worker.graceSeconds = pod.spec.terminationGracePeriodSeconds ?? 30;
     sendToPod(me, io, worker, { type: 'KILL' });
   } else if (olderOfName(me, worker) === undefined) sendToPod(me, io, worker, { type: 'BEGIN' });
-  if (pod.spec.activeDeadlineSeconds !== undefined) armDeadline(io, worker, pod.spec.activeDeadlineSeconds);
+  if (pod.spec.activeDeadlineSeconds !== undefined) armDeadline(me, io, worker, pod.spec.activeDeadlineSeconds);
   if (pod.metadata.deletionTimestamp !== undefined) deleted(me, io, worker);
   if (isStatic) reconcileMirror(me, io, worker);
 }
@@ -178,8 +180,8 @@ function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {
     before.spec.activeDeadlineSeconds !== pod.spec.activeDeadlineSeconds &&
     pod.spec.activeDeadlineSeconds !== undefined
   )
-    armDeadline(io, worker, pod.spec.activeDeadlineSeconds);
-  imagesChanged(me, io, worker, before);
+    armDeadline(me, io, worker, pod.spec.activeDeadlineSeconds);
+  containersChanged(me, io, worker, before);
   resourcesChanged(me, io, worker, before);
   for (const { name } of pod.spec.ephemeralContainers ?? []) {
     if (worker.containers.some((container) => container.name === name)) continue;
@@ -190,15 +192,24 @@ function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {
   me.dirty.add(worker.uid);
 }
 
-/** A container's image can change while the pod runs. The container is then killed and started with the new one. */
-function imagesChanged(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod): void {
-  for (const spec of worker.pod.spec.containers) {
-    const old = before.spec.containers.find(({ name }) => name === spec.name);
-    const container = worker.containers.find(({ name }) => name === spec.name);
-    if (old === undefined || container === undefined || old.image === spec.image) continue;
-    container.pullBackOffMs = 0;
-    container.replaced = container.current?.state === 'CONTAINER_RUNNING';
-    const message = `Container ${spec.name} definition changed, will be restarted`;
+/**
+ * New resources or a new image end a container's back-off. A running container or sidecar is killed and started with the new image.
+ * @source pkg/kubelet/kuberuntime/helpers.go GetBackoffKey
+ */
+function containersChanged(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod): void {
+  if (isEnding(worker)) return;
+  for (const container of worker.containers) {
+    const { name, kind, current } = container;
+    const [old, spec] = [containerSpec(before, name), containerSpec(worker.pod, name)];
+    const hasNewImage = old?.image !== spec?.image;
+    if (!hasNewImage && semanticEqual(old?.resources, spec?.resources)) continue;
+    container.backOffMs = 0;
+    if (hasNewImage) container.pullBackOffMs = 0;
+    sendToContainer(me, io, worker, container, { type: 'SPEC_CHANGED' });
+    if (!hasNewImage || kind === 'init') continue;
+    container.replaced = current?.state === 'CONTAINER_RUNNING';
+    const what = `${name} definition changed`;
+    const message = kind === 'sidecar' ? `Init container ${what}` : `Container ${what}, will be restarted`;
     const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
     sendToContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
   }
@@ -233,8 +244,11 @@ function olderOfName(me: KubeletMemory, worker: PodWorker): string | undefined {
   return first === worker.uid ? undefined : first;
 }
 
-function armDeadline(io: Io, worker: PodWorker, seconds: number): void {
-  const restMs = worker.startedAtMs + seconds * 1_000 - io.wallMs();
+/** The deadline counts from the pod's start time, which survives a restart of the kubelet. A copied pod starts anew. */
+function armDeadline(me: KubeletMemory, io: Io, worker: PodWorker, seconds: number): void {
+  const startTime = me.copy?.pods.includes(worker.uid) === true ? undefined : worker.pod.status?.startTime;
+  const startedAtMs = (startTime && parseTime(startTime)) || worker.startedAtMs;
+  const restMs = startedAtMs + seconds * 1_000 - io.wallMs();
   setTimer(io, `pod/${worker.uid}/deadline`, Math.max(0, restMs) * 1_000, {
     type: 'DEADLINE_EXCEEDED',
     uid: worker.uid,

@@ -6,7 +6,8 @@ import type { CriContainer } from '../../api/protocols/cri.ts';
 import { RESTARTING_ALL } from '../containers/restart-policy.ts';
 import { criRequest } from '../runtime.ts';
 import type { PodContext } from './pod.machine.ts';
-import { isAlive, sendToOwnContainer } from './pod-actions.ts';
+import { sendToOwnContainer } from './pod-actions.ts';
+import { isAlive } from './worker.ts';
 
 /** Kills running containers without grace period or hooks. When none is left, the containers start again. */
 export function stopForRestart(context: PodContext): void {

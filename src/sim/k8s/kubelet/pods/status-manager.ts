@@ -67,7 +67,7 @@ function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
 }
 
 /**
- * The real kubelet stops a changed container and starts the new one in one sync, and computes no status in between. Only a readiness probe
+ * The real kubelet stops a changed or unhealthy container and starts the new one in one sync, and computes no status in between. Only a readiness probe
  * would notice the gap. @source pkg/kubelet/kubelet.go SyncPod
  */
 function isReplacingContainer({ containers, pod, state, status }: PodWorker): boolean {

@@ -1,5 +1,6 @@
 /** The kubelet's state of each pod and container, and the events of their statecharts. Plain data. */
 
+import type { Us } from '../../../lib/units.ts';
 import { limitsStorage } from '../../api/pods/pod-resources.ts';
 import type { CriContainer } from '../../api/protocols/cri.ts';
 import type {
@@ -54,8 +55,10 @@ export interface ContainerWorker {
   started: boolean;
   ready: boolean;
   readonly probes: Map<ProbeKind, ProbeState>;
-  /** Killed because its image has changed, so it restarts whatever the restart policy says. */
+  /** Killed in order to start it again, whatever its exit code: its definition has changed, or a probe has failed. */
   replaced: boolean;
+  /** While it is being stopped: when its grace period ends, and whether it runs its hook, waits for other containers or has been signalled. */
+  termination: { readonly deadline: Us; step: 'preStop' | 'turn' | 'signal' } | undefined;
   /** ID of the newest instance, known from the reply that created it. */
   createdId: string;
   /** Events queued by its own actions; empty between steps. */
@@ -78,6 +81,7 @@ export type ContainerEvent =
         | 'EXITED'
         | 'HOOK_DONE'
         | 'RESET'
+        | 'SPEC_CHANGED'
         | 'ADOPT';
     }
   | {
@@ -133,6 +137,7 @@ export interface PodWorker {
   /** Objects that the pod uses: `configmap/x` → the object, or an error message. */
   readonly objects: Map<string, KubeObject | string>;
   mountFailures: number;
+  /** Grace period with which its containers are stopped, once it is deleted or has a verdict. */
   graceSeconds: number;
   /** Set when the kubelet itself ends the pod: rejection, eviction or deadline. */
   verdict: { readonly phase: 'Failed' | 'Succeeded'; readonly reason: string; readonly message: string } | undefined;
@@ -184,6 +189,13 @@ export function wantsAllRestarted({ pod, verdict }: PodWorker, { name, current }
   if (current?.state !== 'CONTAINER_EXITED' || current.reason === RESTARTING_ALL) return false;
   if (verdict !== undefined || pod.metadata.deletionTimestamp !== undefined) return false;
   return restartAction(containerSpec(pod, name), current.exitCode) === 'RestartAllContainers';
+}
+
+const STATES_OF_LIFE: ReadonlySet<string> = new Set(['Starting', 'PostStartHook', 'Running', 'Stopping']);
+
+/** The container runs, or may turn out to run. */
+export function isAlive({ state, current }: ContainerWorker): boolean {
+  return STATES_OF_LIFE.has(state) || current?.state === 'CONTAINER_RUNNING';
 }
 
 export const POST_START_ERROR = 'PostStartHookError';
@@ -299,6 +311,7 @@ export function newContainerWorker(name: string, kind: ContainerKind): Container
     ready: false,
     probes: new Map(),
     replaced: false,
+    termination: undefined,
     createdId: '',
     next: [],
   };
