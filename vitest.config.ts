@@ -67,7 +67,7 @@ export default defineConfig(({ mode }) => {
             env: { NODE_ENV: 'production', ...(isGenerating && { UPDATE_GOLDEN: '1' }) },
             name: 'together',
             isolate: false,
-            setupFiles: ['test/support/descriptions.ts', 'test/support/child-timeouts.ts'],
+            setupFiles: ['test/support/descriptions.ts', 'test/support/child-timeouts.ts', 'test/support/coverage.ts'],
             include: INCLUDED[mode] ?? ['test/**/*.test.{ts,tsx}'],
             exclude: isSystems ? [] : [systems, ...(isQuick ? SLOW_FILES : alone)],
           },

@@ -13,10 +13,11 @@ import { thirdPartyLicenses } from './licenses.mjs';
 
 const began = new Date();
 const outdir = join(root, 'dist');
+const isForCoverage = process.argv.includes('--coverage');
 const ids = { build: buildId(), simulator: await simulatorId() };
 
 rmSync(outdir, { recursive: true, force: true });
-const [program, data] = await Promise.all([bundleProgram({ outdir, ids }), precomputed()]);
+const [program, data] = await Promise.all([bundleProgram({ outdir, ids, isForCoverage }), precomputed()]);
 copyFileSync(join(root, 'src/host/library/require.cjs'), join(outdir, 'library.cjs'));
 copyFileSync(join(root, 'src/host/library/import.cjs'), join(outdir, 'import.cjs'));
 for (const types of ['library.d.ts', 'library.d.cts'])

@@ -22,6 +22,8 @@ const FOR_THE_PACKAGE = {
   },
 };
 const FOR_DEVELOPMENT = { minify: false, sourcemap: true, sourcemapExcludeSources: true };
+/** Node would copy a source map that the code names into the coverage of every process. */
+const FOR_COVERAGE = { ...FOR_DEVELOPMENT, sourcemap: 'hidden' };
 
 /** @param ids  `build` names the snapshots of clusters, and `simulator` the code that replays a session exactly */
 export function constants(ids) {
@@ -39,7 +41,7 @@ export function constants(ids) {
  * @param entries  source files by the name of their output; they add to the program's own, or replace them
  * @returns        the names of all written files and of those that the Web Worker may load, and the paths of all bundled modules
  */
-export async function bundleProgram({ outdir, ids, isDev = false, entries = {} }) {
+export async function bundleProgram({ outdir, ids, isDev = false, isForCoverage = false, entries = {} }) {
   const lazy = lazyFiles(root);
   const { output } = await build({
     cwd: root,
@@ -64,7 +66,7 @@ export async function bundleProgram({ outdir, ids, isDev = false, entries = {} }
       codeSplitting: codeSplitting(root),
       // CommonJS packages load Node's built-in modules with `require`. A browser has no `process`, and loads none of those packages.
       banner: "const require = globalThis.process?.getBuiltinModule('module').createRequire(import.meta.url);",
-      ...(isDev ? FOR_DEVELOPMENT : FOR_THE_PACKAGE),
+      ...(isDev ? FOR_DEVELOPMENT : isForCoverage ? FOR_COVERAGE : FOR_THE_PACKAGE),
     },
   });
   const chunks = output.filter(({ type }) => type === 'chunk');
