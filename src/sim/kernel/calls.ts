@@ -3,26 +3,27 @@
 import { MILLISECOND, SECOND } from '../lib/units.ts';
 import { callOf, type InternalEvent, isEvent } from './events.ts';
 import { EXTERNAL } from './hosts.ts';
-import type { Address, CallId, ListenOptions, RequestOptions } from './io.ts';
+import type { Address, CallId, RequestOptions } from './io.ts';
 import type { Kernel } from './kernel.ts';
-import { certificateFor, createDialer, type Dialed, networkSpace, socketKey } from './network/dial.ts';
+import { certificateFor, createDialer, type Dialed } from './network/dial.ts';
 import { createLookups } from './network/dns-lookup.ts';
 import { getsStuck, losesCertificates } from './network/large-messages.ts';
+import { crosses, setLink } from './network/links.ts';
 import {
   CONNECTION_LOST_US,
   datagramDelay,
   hold,
-  impair,
   isCut,
   release,
   SYN_WAIT_SECONDS,
   streamDelay,
 } from './network/network.ts';
+import { closePorts, createPorts, type Ports } from './network/ports.ts';
 import { createOutsideCalls, type OutsideCalls } from './outside-calls.ts';
 import type { KernelEvent, QueueRow } from './queue.ts';
 import { HUNG_UP } from './recorded-calls.ts';
 import { partyOf, recordOf } from './recorder.ts';
-import type { Call, Forward, Link, Lookup, Process, Syn } from './state.ts';
+import type { Call, Link, Lookup, Process, Syn } from './state.ts';
 
 const DEFAULT_TIMEOUT_MS = 30_000;
 const NO_HANDSHAKE = 'net/http: TLS handshake timeout';
@@ -31,7 +32,7 @@ type Connection = Extract<Dialed, { readonly error?: undefined }>;
 
 export type SavedCall = Pick<Call, 'id' | 'address' | 'body' | 'options' | 'inputTo' | 'heldInput'>;
 
-export interface Calls {
+export interface Calls extends Ports {
   readonly outside: OutsideCalls;
   send(from: Process, to: string, event: KernelEvent): void;
   post(from: Process, address: Address, event: KernelEvent): void;
@@ -46,10 +47,6 @@ export interface Calls {
   takeInput(server: Process, call: CallId, to: 'own' | CallId): void;
   cancel(process: Process, call: CallId, error?: string): void;
   isOpen(process: Process, call: CallId): boolean;
-  listen(process: Process, port: number, options: ListenOptions): boolean;
-  unlisten(process: Process, port: number, ip?: string): void;
-  listenAt(process: Process, path: string): void;
-  forwardTo(process: Process, port: number, addresses: readonly Address[], ip?: string): void;
   connect(
     from: Process,
     address: Address,
@@ -335,14 +332,10 @@ export function createCalls(kernel: Kernel): Calls {
     if (call !== undefined) deliver(call, true, { type: 'INPUT', call: id, item });
   }
 
-  function close(key: string): void {
-    const listener = state.listeners.get(key);
-    if (listener !== undefined) listener.isOpen = false;
-    state.listeners.delete(key);
-  }
-
   return {
+    ...createPorts(kernel),
     outside,
+    setLink: (from, to, change) => setLink(kernel, from, to, change),
 
     send(from, to, event) {
       const target = state.processes.get(to);
@@ -424,50 +417,6 @@ export function createCalls(kernel: Kernel): Calls {
       return call !== undefined && (call.caller === process || (call.server === process && !call.isAnswered));
     },
 
-    listen(process, port, options) {
-      const keys = [`${networkSpace(process)}@127.0.0.1:${port}`];
-      const space = process.ownNetwork ? `${process.host}/` : '';
-      if (options.ip === undefined || options.ip === '0.0.0.0') keys.push(`${space}${process.ip}:${port}`);
-      else if (options.ip !== '127.0.0.1') keys.splice(0, 1, `${space}${options.ip}:${port}`);
-      if (keys.some((key) => state.listeners.has(key))) return false;
-      const forward: Forward | undefined =
-        options.forward === undefined
-          ? undefined
-          : { addresses: options.forward, next: 0, tellsRefusals: options.tellsRefusals === true };
-      const { protocol = 'tcp' } = options;
-      const only = protocol === 'both' ? undefined : protocol;
-      for (const key of keys) {
-        state.listeners.set(key, { process, isOpen: true, only, tls: options.tls, forward });
-        process.ports.add(key);
-      }
-      return true;
-    },
-
-    unlisten(process, port, ip = '') {
-      for (const key of [...process.ports]) {
-        if (!key.endsWith(`${ip}:${port}`)) continue;
-        close(key);
-        process.ports.delete(key);
-      }
-    },
-
-    listenAt(process, path) {
-      const socket = kernel.files.hostPath(process, path);
-      const key = socketKey(process.host, socket);
-      close(key);
-      kernel.files.removeHost(process.host, socket);
-      kernel.files.writeHost(process.host, socket, '');
-      state.listeners.set(key, { process, isOpen: true, tls: undefined, forward: undefined });
-      process.ports.add(key);
-    },
-
-    forwardTo(process, port, addresses, ip = '') {
-      for (const key of process.ports) {
-        const forward = key.endsWith(`${ip}:${port}`) ? state.listeners.get(key)?.forward : undefined;
-        if (forward !== undefined) forward.addresses = addresses;
-      }
-    },
-
     connect(from, address, { tag, timeoutMs: connectTimeoutMs = DEFAULT_TIMEOUT_MS, serverName }) {
       const options = { tag, timeoutMs: 0, connectTimeoutMs, tls: { serverName }, stopsAfter: 'connect' } as const;
       open(newCall(from, address, undefined, options, undefined));
@@ -496,8 +445,7 @@ export function createCalls(kernel: Kernel): Calls {
     },
 
     closeAll(process, silently) {
-      for (const key of process.ports) close(key);
-      process.ports.clear();
+      closePorts(state, process);
       if (!process.hasCalls) return;
       for (const call of [...state.calls.values()]) {
         const { id, caller, server, via, tag, isAnswered } = call;
@@ -553,32 +501,6 @@ export function createCalls(kernel: Kernel): Calls {
         }
       }
     },
-
-    setLink(from, to, change) {
-      const wasCut = isCut(network, from, to);
-      impair(network, from, to, change);
-      const cut = isCut(network, from, to);
-      if (cut && !wasCut) kernel.enqueue(CONNECTION_LOST_US, '', { type: 'LINK_LOST', from, to });
-      if (wasCut && !cut) {
-        let at = state.now;
-        for (const row of release(network, from, to)) {
-          const call = state.calls.get(callOf(row.event) ?? 0);
-          const toServer = call !== undefined && row.to === call.server?.id;
-          const receiver = toServer ? call.server : call?.caller;
-          // Behind a load balancer the message crosses a second link, which may be cut as well.
-          if (receiver !== undefined && call?.via?.host === to && isCut(network, to, receiver.host)) {
-            hold(network, to, receiver.host, row);
-            continue;
-          }
-          // Deliver in the order sent, and let no later message overtake them.
-          const earliest = (toServer ? call.toServerAt : call?.toCallerAt) ?? 0;
-          at = Math.max(at, earliest, state.now + Math.max(0, streamDelay(network, state.random, from, to)));
-          kernel.enqueue(at - state.now, row.to, row.event, row.from, row.life);
-          if (toServer) call.toServerAt = at;
-          else if (call !== undefined) call.toCallerAt = at;
-        }
-      }
-    },
   };
 }
 
@@ -599,9 +521,4 @@ function timeoutError({ address, caller, server, tls, options, connected, resolv
   // The host of a frozen server has accepted the connection, which only a client with a connect timeout tells apart.
   if (server !== undefined && options.connectTimeoutMs !== undefined) return 'context deadline exceeded';
   return `dial tcp ${address}: i/o timeout`;
-}
-
-function crosses({ caller, server, via }: Call, from: string, to: string): boolean {
-  if (via === undefined) return caller.host === from && server?.host === to;
-  return (caller.host === from && via.host === to) || (via.host === from && server?.host === to);
 }

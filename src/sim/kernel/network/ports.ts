@@ -1,0 +1,80 @@
+/** The ports and Unix sockets on which processes listen. */
+import type { Address, ListenOptions } from '../io.ts';
+import type { Forward, KernelState, Process } from '../state.ts';
+import { networkSpace, socketKey } from './dial.ts';
+
+export interface Ports {
+  listen(process: Process, port: number, options: ListenOptions): boolean;
+  unlisten(process: Process, port: number, ip?: string): void;
+  listenAt(process: Process, path: string): void;
+  forwardTo(process: Process, port: number, addresses: readonly Address[], ip?: string): void;
+}
+
+interface PortKernel {
+  readonly state: KernelState;
+  readonly files: {
+    hostPath(process: Process, path: string): string;
+    removeHost(host: string, path: string): void;
+    writeHost(host: string, path: string, content: string): void;
+  };
+}
+
+export function createPorts(kernel: PortKernel): Ports {
+  const { state } = kernel;
+  return {
+    listen(process, port, options) {
+      const keys = [`${networkSpace(process)}@127.0.0.1:${port}`];
+      const space = process.ownNetwork ? `${process.host}/` : '';
+      if (options.ip === undefined || options.ip === '0.0.0.0') keys.push(`${space}${process.ip}:${port}`);
+      else if (options.ip !== '127.0.0.1') keys.splice(0, 1, `${space}${options.ip}:${port}`);
+      if (keys.some((key) => state.listeners.has(key))) return false;
+      const forward: Forward | undefined =
+        options.forward === undefined
+          ? undefined
+          : { addresses: options.forward, next: 0, tellsRefusals: options.tellsRefusals === true };
+      const { protocol = 'tcp' } = options;
+      const only = protocol === 'both' ? undefined : protocol;
+      for (const key of keys) {
+        state.listeners.set(key, { process, isOpen: true, only, tls: options.tls, forward });
+        process.ports.add(key);
+      }
+      return true;
+    },
+
+    unlisten(process, port, ip = '') {
+      for (const key of [...process.ports]) {
+        if (!key.endsWith(`${ip}:${port}`)) continue;
+        close(state, key);
+        process.ports.delete(key);
+      }
+    },
+
+    listenAt(process, path) {
+      const socket = kernel.files.hostPath(process, path);
+      const key = socketKey(process.host, socket);
+      close(state, key);
+      kernel.files.removeHost(process.host, socket);
+      kernel.files.writeHost(process.host, socket, '');
+      state.listeners.set(key, { process, isOpen: true, tls: undefined, forward: undefined });
+      process.ports.add(key);
+    },
+
+    forwardTo(process, port, addresses, ip = '') {
+      for (const key of process.ports) {
+        const forward = key.endsWith(`${ip}:${port}`) ? state.listeners.get(key)?.forward : undefined;
+        if (forward !== undefined) forward.addresses = addresses;
+      }
+    },
+  };
+}
+
+export function closePorts(state: KernelState, process: Process): void {
+  for (const key of process.ports) close(state, key);
+  process.ports.clear();
+}
+
+function close(state: KernelState, key: string): void {
+  const listener = state.listeners.get(key);
+  if (listener !== undefined) listener.isOpen = false;
+  state.listeners.delete(key);
+}
