@@ -42,10 +42,12 @@ export function lack(symptom: Sentence, found?: Sentence, compared?: Sentence): 
   };
 }
 
-/** Builds the sentence in both languages. */
-export function localized(sentence: Sentence): LocalizedText {
-  return { en: sentence(english), es: sentence(spanish) };
+/** @returns a function that builds a sentence from these words in both languages */
+export function localizer<W>(words: Readonly<Record<LessonLanguage, W>>) {
+  return (sentence: (words: W) => string): LocalizedText => ({ en: sentence(words.en), es: sentence(words.es) });
 }
+
+export const localized = localizer<Words>({ en: english, es: spanish });
 
 export function joined(first: Sentence, second: Sentence | undefined): Sentence {
   return second ? (words) => `${first(words)} ${second(words)}` : first;

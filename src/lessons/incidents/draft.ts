@@ -6,7 +6,7 @@ import { PLACEHOLDER } from '../exam/values.ts';
 import { shuffle } from '../shuffle.ts';
 import type { Catalogue, Cause, Change, Choices, Draft, Entry, InnocentChange, System } from './incident.ts';
 import { type Area, type IncidentPlan, incidentId } from './plan.ts';
-import { inBoth } from './words.ts';
+import { localized } from './words.ts';
 
 /** `k` at the start of a command is kubectl in the system's namespace. */
 const K = /(^|[\n|;]\s*)k /g;
@@ -106,7 +106,7 @@ function storyOf(
     ...causes.filter(({ stopsApi }) => !stopsApi).map(ofCause),
     ...innocent.map(({ run, log }) => change(withKubectl(run, system), log, INNOCENT_WAIT_SECONDS)),
   ];
-  const releaseLog = inBoth((words) => words.released(system.released.join(', ')));
+  const releaseLog = localized((words) => words.released(system.released.join(', ')));
   const rank = ({ area, stopsApi }: Cause) => (stopsApi ? -1 : [...CURED_FIRST, area].indexOf(area));
   return {
     system,

@@ -5,9 +5,9 @@ import type { Goal, Predicate } from '../lesson.ts';
 import type { Draft } from './incident.ts';
 import { type Failure, judgeChanges, judgeFences, judgeLastRelease, judgeNextRelease, judgeVisitors } from './judge.ts';
 import { mainJourney, urlOf } from './system-world.ts';
-import { inBoth } from './words.ts';
+import { localized } from './words.ts';
 
-const noDetail = inBoth(() => '');
+const noDetail = localized(() => '');
 const FIRST_RETRY_US = 10 * SECOND;
 const LAST_RETRY_US = 160 * SECOND;
 
@@ -26,7 +26,7 @@ export function goalsOf(draft: Draft): Record<'served' | 'release' | 'intact', G
         const last = await judgeLastRelease(world, draft);
         // A release could hide or cure what visitors see now.
         if (last || (await judgeVisitors(world, draft)))
-          return last ?? { check: 'release', detail: inBoth((words) => words.visitorsFirst) };
+          return last ?? { check: 'release', detail: localized((words) => words.visitorsFirst) };
         return nextRelease(world);
       }),
       stableForSeconds: 0,

@@ -7,7 +7,7 @@ import { releaseCommand } from './draft.ts';
 import type { Cause, Draft } from './incident.ts';
 import { letPass, runIn } from './stage.ts';
 import { failedVisit, hangingDeployment, isApiWritable, openFence } from './visit.ts';
-import { inBoth } from './words.ts';
+import { localized } from './words.ts';
 
 export type CheckName = 'visitors' | 'data' | 'release' | 'fences' | 'changes';
 
@@ -26,25 +26,25 @@ const SETTLE_SECONDS = 6;
 export async function judgeVisitors(world: World, { system }: Draft): Promise<Failure | undefined> {
   const failed = await failedVisit(world.fork(), system);
   return (
-    failed && { check: failed.kind === 'data' ? 'data' : 'visitors', detail: inBoth((words) => words.found(failed)) }
+    failed && { check: failed.kind === 'data' ? 'data' : 'visitors', detail: localized((words) => words.found(failed)) }
   );
 }
 
 export async function judgeFences(world: World, { system }: Draft): Promise<Failure | undefined> {
   const fence = await openFence(world.fork(), system);
-  return fence && { check: 'fences', detail: inBoth((words) => words.found({ kind: 'open', of: fence })) };
+  return fence && { check: 'fences', detail: localized((words) => words.found({ kind: 'open', of: fence })) };
 }
 
 export function judgeChanges({ kernel }: World, { innocent }: Draft): Failure | undefined {
   const undone = innocent.find(({ stays }) => !isLike(objectNamed(kernel.state, stays.target), stays.has));
-  return undone && { check: 'changes', detail: inBoth((words) => words.undone(undone.log)) };
+  return undone && { check: 'changes', detail: localized((words) => words.undone(undone.log)) };
 }
 
 /** What can be said about the next release without making one. */
 export async function judgeLastRelease(world: World, { system }: Draft): Promise<Failure | undefined> {
   const hanging = hangingDeployment(world, system);
-  if (!(await isApiWritable(world.fork()))) return { check: 'release', detail: inBoth((words) => words.noApi) };
-  return hanging === undefined ? undefined : { check: 'release', detail: inBoth((words) => words.hangs(hanging)) };
+  if (!(await isApiWritable(world.fork()))) return { check: 'release', detail: localized((words) => words.noApi) };
+  return hanging === undefined ? undefined : { check: 'release', detail: localized((words) => words.hangs(hanging)) };
 }
 
 /** Makes a release in a copy, and visits again. It takes about a second. */
@@ -52,17 +52,17 @@ export async function judgeNextRelease(world: World, draft: Draft): Promise<Fail
   const copy = world.fork();
   // kubectl refuses a second restart within a second.
   const { exitCode } = await runIn(copy, `sleep 1; ${releaseCommand(draft.system)}`);
-  if (exitCode !== 0) return { check: 'release', detail: inBoth((words) => words.releaseRefused) };
+  if (exitCode !== 0) return { check: 'release', detail: localized((words) => words.releaseRefused) };
   let [hanging, seconds] = [draft.system.released[0], 0];
   for (; hanging !== undefined && seconds < RELEASE_LIMIT_SECONDS; seconds += RELEASE_LOOK_SECONDS) {
     await letPass(copy, RELEASE_LOOK_SECONDS);
     hanging = hangingDeployment(copy, draft.system);
   }
-  if (hanging !== undefined) return { check: 'release', detail: inBoth((words) => words.wouldHang(hanging)) };
+  if (hanging !== undefined) return { check: 'release', detail: localized((words) => words.wouldHang(hanging)) };
   await letPass(copy, SETTLE_SECONDS);
   const opened = (await judgeFences(world, draft)) ? undefined : await judgeFences(copy, draft);
   const after = (await judgeVisitors(copy, draft)) ?? opened;
-  return after && { check: 'release', detail: inBoth((words) => words.afterRelease(after.detail)) };
+  return after && { check: 'release', detail: localized((words) => words.afterRelease(after.detail)) };
 }
 
 /** What fails at this moment. The next release is tried only when nothing else hides its result. */

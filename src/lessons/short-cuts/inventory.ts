@@ -1,5 +1,5 @@
 /** The objects of a cluster that short cuts remove, replace or add. Two inventories show what a learner has done, by whatever command. */
-import { objectsOf } from '../../sim/cluster/observe/objects.ts';
+import { objectsOf, untilChanged } from '../../sim/cluster/observe/objects.ts';
 import type { KernelState } from '../../sim/cluster/world.ts';
 import type { KubeObject, RbacSubject, RoleBindingObject, RoleObject, Service } from '../../sim/k8s/api/types.ts';
 
@@ -32,11 +32,17 @@ export const POLICIES = [
   'validatingwebhookconfigurations',
   'mutatingwebhookconfigurations',
 ];
+const LASTING = [...WORKLOADS, 'services', 'persistentvolumeclaims'];
+const ROLES = ['roles', 'clusterroles'];
 const WIDE_ROLES = ['cluster-admin', 'admin', 'edit'];
 
+/** `inventoryOf` for one cluster that is checked again and again. */
+export function createInventoryReader(): (state: KernelState) => Inventory {
+  return untilChanged([...LASTING, ...POLICIES, ...ROLES, ...BINDINGS, 'pods'], inventoryOf);
+}
+
 export function inventoryOf(state: KernelState): Inventory {
-  const kinds = [...WORKLOADS, 'services', 'persistentvolumeclaims'];
-  const lasting = kinds.flatMap((kind) => objectsOf(state, kind)).map((each) => [targetOf(each), identityOf(each)]);
+  const lasting = LASTING.flatMap((kind) => objectsOf(state, kind)).map((each) => [targetOf(each), identityOf(each)]);
   const policies = POLICIES.flatMap((kind) =>
     objectsOf(state, kind).map(({ metadata }) => `${kind}/${metadata.namespace ?? ''}`),
   );
@@ -72,7 +78,7 @@ export function identityOf(object: KubeObject): string | undefined {
 }
 
 function wideGrantsIn(state: KernelState): WideGrant[] {
-  const roles = ['roles', 'clusterroles'].flatMap((kind) => objectsOf(state, kind));
+  const roles = ROLES.flatMap((kind) => objectsOf(state, kind));
   const wide = new Set(roles.filter(isWide).map(pathOf));
   const bindings = BINDINGS.flatMap((kind) => objectsOf(state, kind)) as RoleBindingObject[];
   return bindings.flatMap(({ metadata: { namespace = '' }, roleRef: { kind, name: role }, subjects = [] }) =>

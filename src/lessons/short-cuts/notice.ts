@@ -7,7 +7,7 @@ import type { LocalizedText } from '../goals/findings.ts';
 import type { Lesson } from '../lesson.ts';
 import { type Inventory, inventoryOf, isBare, pathOf, targetOf, WORKLOADS } from './inventory.ts';
 import type { Ruling, ShortCutKind } from './rules.ts';
-import { inBoth } from './words.ts';
+import { localized } from './words.ts';
 
 export interface TakenShortCut {
   readonly kind: ShortCutKind;
@@ -18,8 +18,12 @@ export interface TakenShortCut {
 type Task = Pick<Lesson, 'goals' | 'shortCuts'>;
 
 /** @returns at most one of each kind, without those that the task declares right */
-export function shortCutsTaken(state: KernelState, before: Inventory, task: Task): TakenShortCut[] {
-  const now = inventoryOf(state);
+export function shortCutsTaken(
+  state: KernelState,
+  before: Inventory,
+  task: Task,
+  now = inventoryOf(state),
+): TakenShortCut[] {
   const found: [ShortCutKind, LocalizedText | undefined][] = [
     ['recreate', recreated(before, now)],
     ['impostor', impostor(state, before, task)],
@@ -41,7 +45,7 @@ function recreated(before: Inventory, now: Inventory): LocalizedText | undefined
   if (target === undefined) return undefined;
   const { kind, name } = partsOfTarget(target);
   const remark = kind === 'service' ? 'newService' : kind === 'persistentvolumeclaim' ? 'newClaim' : 'newWorkload';
-  return inBoth((words) => words[remark](`${kind}/${name}`));
+  return localized((words) => words[remark](`${kind}/${name}`));
 }
 
 /** A new pod without a controller, which gets the requests of a Service or meets a goal in place of a controller's pods. */
@@ -58,7 +62,7 @@ function impostor(state: KernelState, before: Inventory, { goals }: Task): Local
       .filter((selector) => workloads.some(({ spec }) => matchesSelector(selector, spec.template.metadata?.labels)));
     return workloads.length > 0 && [...ofServices, ...ofGoals].some((selector) => matchesSelector(selector, labels));
   });
-  return found && inBoth((words) => words.impostor(found.metadata.name));
+  return found && localized((words) => words.impostor(found.metadata.name));
 }
 
 export interface WantedPods {
@@ -81,10 +85,10 @@ export function wantedPods(goals: Lesson['goals']): WantedPods[] {
 function wideGrant(before: Inventory, now: Inventory): LocalizedText | undefined {
   const known = new Set(before.wideGrants.map((grant) => JSON.stringify(grant)));
   const added = now.wideGrants.find((grant) => !known.has(JSON.stringify(grant)));
-  return added && inBoth((words) => words.wideGrant(added.subject, added.role, added.namespace));
+  return added && localized((words) => words.wideGrant(added.subject, added.role, added.namespace));
 }
 
 function lostPolicies(before: Inventory, now: Inventory): LocalizedText | undefined {
   const [kind, namespace = ''] = before.policies.find((each) => !now.policies.includes(each))?.split('/') ?? [];
-  return kind === undefined ? undefined : inBoth((words) => words.noPolicies(kind, namespace));
+  return kind === undefined ? undefined : localized((words) => words.noPolicies(kind, namespace));
 }

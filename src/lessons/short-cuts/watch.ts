@@ -2,7 +2,7 @@
 import { isChange, type World } from '../../sim/cluster/world.ts';
 import type { Rewind } from '../rewinds.ts';
 import type { Assignment } from '../tasks.ts';
-import { type Inventory, inventoryOf } from './inventory.ts';
+import { createInventoryReader, type Inventory } from './inventory.ts';
 import { shortCutsTaken, type TakenShortCut } from './notice.ts';
 
 export interface ShortCutWatch {
@@ -15,11 +15,12 @@ export interface ShortCutWatch {
 }
 
 export function watchShortCuts(world: World, kept?: Inventory): ShortCutWatch {
-  const take = () => ({ inventory: inventoryOf(world.kernel.state), inputs: world.inputs.length });
+  const read = createInventoryReader();
+  const take = () => ({ inventory: read(world.kernel.state), inputs: world.inputs.length });
   /** Oldest first. An undo goes back to an earlier one. */
   let starts = [kept ? { inventory: kept, inputs: 0 } : take()];
   const keep = () => (starts.at(-1) ?? take()).inventory;
-  const taken = (task: Assignment) => shortCutsTaken(world.kernel.state, keep(), task);
+  const taken = (task: Assignment) => shortCutsTaken(world.kernel.state, keep(), task, read(world.kernel.state));
   const beginTask = () => void starts.push(take());
   return {
     ...{ taken, beginTask, keep },

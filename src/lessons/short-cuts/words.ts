@@ -1,5 +1,5 @@
 /** What the tutor says about a short cut, as plain text. Each sentence must be true in any lesson. */
-import type { LocalizedText } from '../goals/findings.ts';
+import { localizer } from '../goals/findings.ts';
 
 const english = {
   newWorkload: (name: string) =>
@@ -29,6 +29,4 @@ const spanish: typeof english = {
     `En ${namespace || 'el clúster'} ya no quedan ${kind}, así que nada aplica sus reglas. Corrige una regla en vez de borrarla.`,
 };
 
-export function inBoth(sentence: (words: typeof english) => string): LocalizedText {
-  return { en: sentence(english), es: sentence(spanish) };
-}
+export const localized = localizer({ en: english, es: spanish });

@@ -4,7 +4,7 @@ import type { Lease } from '../../k8s/api/types.ts';
 import { encryptionOf } from '../../k8s/apiserver/store/encryption.ts';
 import { NONE } from '../../k8s/etcd/raft/message.ts';
 import type { EtcdDisk } from '../../k8s/etcd/server-memory.ts';
-import { currentValue, type Mvcc, type StoredKeyValue, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
+import { currentValue, logPosition, type Mvcc, type StoredKeyValue, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import type { Host, KernelState } from '../../kernel/state.ts';
 import { memoryOf, processesRunning } from './processes.ts';
 
@@ -86,6 +86,13 @@ export function entriesBelow(store: EtcdStore, prefix: string): EtcdEntry[] {
     return true;
   });
   return entries;
+}
+
+/** True if a key with one of these prefixes has changed after this revision, or if the store no longer knows. */
+export function hasChangedAfter(store: EtcdStore, revision: number, prefixes: readonly string[]): boolean {
+  if (revision < store.compactRevision || revision > store.revision) return true;
+  const changes = store.log.slice(logPosition(store, revision + 1));
+  return changes.some(({ key }) => prefixes.some((prefix) => key.startsWith(prefix)));
 }
 
 /** `k8s:enc:aescbc:v1:key1:`; undefined if the value is not encrypted. */

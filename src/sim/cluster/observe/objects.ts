@@ -8,7 +8,7 @@ import { allKinds, findKind, storageKey, storageRange } from '../../k8s/api/kind
 import type { KubeObject, Pod } from '../../k8s/api/types.ts';
 import { withoutEncryption } from '../../k8s/client/encrypted-value.ts';
 import type { KernelState } from '../../kernel/state.ts';
-import { clusterStore, type EtcdStore, entriesBelow, entryAt } from './etcd.ts';
+import { clusterStore, type EtcdStore, entriesBelow, entryAt, hasChangedAfter } from './etcd.ts';
 
 /**
  * Objects of a kind (`pods`, `deploy`, `Deployment`) in one namespace or in all, sorted by key.
@@ -19,6 +19,19 @@ export function objectsOf(state: KernelState, kindName: string, namespace?: stri
   const store = clusterStore(state, cluster);
   if (kind === undefined || store === undefined) return [];
   return objectsBelow(store, storageRange(kind, namespace)).map((object) => withKind(kind, object));
+}
+
+/** @returns `read`, which runs again only after an object of these kinds has changed, or for another store */
+export function untilChanged<T>(kindNames: readonly string[], read: (state: KernelState) => T) {
+  const prefixes = kindNames.flatMap((name) => kindNamed(name) ?? []).map((kind) => storageRange(kind, undefined));
+  let last: { readonly store: EtcdStore; readonly revision: number; readonly value: T } | undefined;
+  return (state: KernelState): T => {
+    const store = clusterStore(state);
+    if (store === undefined) return read(state);
+    const value = last?.store === store && !hasChangedAfter(store, last.revision, prefixes) ? last.value : read(state);
+    last = { store, revision: store.revision, value };
+    return value;
+  };
 }
 
 function objectsBelow(store: EtcdStore, prefix: string): KubeObject[] {
