@@ -1,151 +1,27 @@
-/** The state of one lesson in progress: steps, predictions, goals, hints. Immutable, updated with Immer. */
+/** Runs a lesson: updates its state, with Immer, from the learner's actions and from the cluster. */
 
 import { type Draft, produce } from 'immer';
 import type { Shell } from '../shell/laptop/shell.ts';
-import type { World } from '../sim/cluster/world.ts';
 import { scriptOf, textCommandsAt } from './demonstration.ts';
 import { createActivity, type KeptActivity } from './goals/activity.ts';
-import { collapseSpaces, createEvidenceRecorder, type SavedEvidence } from './goals/evidence.ts';
-import type { LocalizedText } from './goals/findings.ts';
+import { collapseSpaces, createEvidenceRecorder } from './goals/evidence.ts';
 import { checkGoal, type GoalFinding, sendsRequests } from './goals/goal-check.ts';
 import { type GoalState, rewoundGoal, unseen, updatedGoal } from './goals/goal-state.ts';
 import { check } from './goals/goals.ts';
 import { firstShortCut } from './goals/goals-in-copy.ts';
 import { isOnlyMirror } from './goals/mirror-pod.ts';
 import { lookAhead } from './goals/predict-goals.ts';
-import {
-  allHold,
-  currentHints,
-  type FindingHint,
-  findingIn,
-  nextFindingHint,
-  nextHint,
-  unaskedHints,
-  weakFixRemarks,
-} from './hints.ts';
-import type { HintCondition, Lesson, LessonLanguage, Question } from './lesson.ts';
+import { allHold, currentHints, findingIn, nextFindingHint, nextHint, unaskedHints, weakFixRemarks } from './hints.ts';
+import type { Lesson } from './lesson.ts';
+import type { LessonPlay } from './lesson-play.ts';
 import { watchRewinds } from './rewinds.ts';
-import type { Inventory } from './short-cuts/inventory.ts';
+import { AT_START, adaptedTo, goalGroupsOf, isUnrecorded, type RunState, type SavedRun } from './run-state.ts';
 import { refusalAmong, type TakenShortCut } from './short-cuts/notice.ts';
 import { watchShortCuts } from './short-cuts/watch.ts';
 import type { Prepared } from './start/prepare.ts';
-import { releasedStepIds, stepAfterEdit, stepIdsOf } from './step-after-edit.ts';
+import { releasedStepIds, stepIdsOf } from './step-after-edit.ts';
 import { type Assignment, assignmentAt, goalsUpTo, hasGoals, lastTask, taskFor, tasksOf } from './tasks.ts';
 import { awaitedPredictions, showingCommand } from './verdicts.ts';
-
-export interface RunState {
-  readonly stepIndex: number;
-  /** Index of the furthest step opened. */
-  readonly farthest: number;
-  /** Step id → chosen option. */
-  readonly answers: Readonly<Record<string, string>>;
-  /** Keys of the hints shown, oldest first. */
-  readonly hints: readonly string[];
-  /** The newest hint that each goal gave after the lesson's own. Absent in older files. */
-  readonly findingHints?: readonly FindingHint[];
-  /** A solution has been shown. */
-  readonly isSolutionShown: boolean;
-  /** The `stepId` of each task whose solution has been shown. Absent in older files. */
-  readonly solutionsShown?: readonly string[];
-  /** Keys of hints shown without being requested. */
-  readonly remarks: readonly string[];
-  /** A static pod was deleted in the API, but its containers still run. */
-  readonly isMirrorDeleted: boolean;
-  /** Keys of the remarks on a weak fix, once the lesson is solved. */
-  readonly weak: readonly string[];
-  /** Ids of the predictions whose outcome cannot be seen any more, because the learner repaired the cluster first. */
-  readonly overtaken: readonly string[];
-  /** The cause that `why` named before the lesson was solved. */
-  readonly cause: string | undefined;
-  readonly goals: Readonly<Record<string, GoalState>>;
-  /** Goals that were met together with all others of their step. Only a rewind to before that moment opens them again. */
-  readonly solved: readonly string[];
-  /** The forbidden shortcut that was taken. */
-  readonly shortCut: LocalizedText | undefined;
-  /** Remarks on the general short cuts by which the current task was solved. Absent in older files. */
-  readonly shortCutRemarks?: readonly LocalizedText[];
-}
-
-/** Data for resuming a lesson later, without its cluster. */
-export interface SavedRun {
-  readonly state: RunState;
-  /** Ids of the lesson's steps, to find the place again after the lesson was edited. Absent in older files. */
-  readonly stepIds?: readonly string[];
-  /** Commands the learner has run. */
-  readonly typed: readonly string[];
-  /** Absent in older files. */
-  readonly activity?: KeptActivity;
-  /** The cluster at the start of the current task. Absent in older files. */
-  readonly inventory?: Inventory;
-  /** Saved lessons contain this name. */
-  readonly witness: SavedEvidence;
-  /** Of an incident, which no file describes; see incidents/play.ts. */
-  readonly incident?: string;
-}
-
-export interface ClusterAtStart extends Pick<RunState, 'goals'> {
-  readonly world: World;
-  /** The objects of its causes. */
-  readonly blamed: readonly string[];
-}
-
-export interface LessonPlay {
-  readonly lesson: Lesson;
-  readonly prepared: Prepared;
-  readonly state: RunState;
-  /** What concerns the learner now: this step's task, or else the last one that was skipped. */
-  focus(): Assignment;
-  /** True if the solution of the task in focus has been shown. */
-  isSolutionShown(): boolean;
-  /** Goes to the next step, which is always allowed. */
-  next(): void;
-  back(): void;
-  answer(option: string): void;
-  /** Shows the next hint for the current situation; false if it is too early or none is left. */
-  hint(): boolean;
-  /** Keys of the hints shown so far that are about something still broken. */
-  currentHints(): readonly string[];
-  /** Real time until the next hint, ms; infinite if none is left. The pause between hints ends when the learner runs a command. */
-  hintInMs(): number;
-  /** Shows a solution immediately. */
-  peek(): void;
-  /** True if the learner changed the cluster in another way than with the commands that the steps offer. */
-  isFixTyped(): boolean;
-  /** The evidence for this question's answer that the learner's shell has printed; else the cause that `why` named. */
-  seen(question: Question): string | undefined;
-  /** The line with one of these texts that the learner's shell has printed. */
-  saw(texts: readonly string[]): string | undefined;
-  /** The line that shows the outcome, printed after the prediction. */
-  shown(question: Question): string | undefined;
-  /** True if the learner has run this command and it has finished. */
-  hasRun(line: string): boolean;
-  /** True if all these conditions hold now. */
-  holds(conditions: readonly HintCondition[]): boolean;
-  /** True if the learner has changed more than the steps before the task told them to. */
-  hasOwnChange(): boolean;
-  /** Records that `why` named this cause, which counts as help. */
-  nameCause(cause: string): void;
-  /** Replaces the lesson after the author changed it, keeping step and cluster. */
-  rewrite(next: Lesson): void;
-  /** Checks the goals, at most once per virtual second or change. Returns true if something changed. */
-  observe(): Promise<boolean>;
-  /**
-   * Predicts when the open goals will be met without further action.
-   * @param isWanted  false once the result is outdated
-   */
-  lookAhead(isWanted: () => boolean): Promise<void>;
-  /** The lesson's state without the cluster, as plain data. */
-  keep(): SavedRun;
-  isStepDone(): boolean;
-  /** True if the lesson has goals and all of them were met. */
-  isSolved(): boolean;
-  /** True on the last page with no open goal. */
-  isFinished(): boolean;
-  /** Of an incident: the links to its causes that the learner has seen; once it is solved, its broken cluster and the result to share. */
-  atStart?(): ClusterAtStart | undefined;
-  linksFound?(): readonly number[];
-  resultLine?(language: LessonLanguage): string | undefined;
-}
 
 const SECOND = 1_000_000;
 const hintPauseMs = 15_000;
@@ -197,22 +73,7 @@ export function createRun(
   const observations = { begun: 0, applied: 0 };
   let lastHint: { readonly atMs: number; readonly typed: number } | undefined;
   const typed = () => shell.history();
-  let state: RunState = {
-    stepIndex: 0,
-    farthest: 0,
-    answers: {},
-    hints: [],
-    isSolutionShown: false,
-    remarks: [],
-    isMirrorDeleted: false,
-    weak: [],
-    overtaken: [],
-    cause: undefined,
-    solved: [],
-    shortCut: undefined,
-    goals: {},
-    ...kept?.state,
-  };
+  let state: RunState = { ...AT_START, ...kept?.state };
   state = adaptedTo(state, kept && (kept.stepIds ?? releasedStepIds(lesson)), lesson);
 
   const step = () => lesson.steps[state.stepIndex]!;
@@ -499,42 +360,6 @@ export function createRun(
     isFinished: () => unsolved().length === 0 && state.stepIndex === lesson.steps.length - 1,
   };
   return run;
-}
-
-/**
- * Adapts the state to a lesson that may have been edited since. Hints that are gone stay in it, because they were help.
- * @param before  ids of the steps that the state refers to
- */
-function adaptedTo(state: RunState, before: readonly string[] | undefined, lesson: Lesson): RunState {
-  const ids = stepIdsOf(lesson);
-  const stepIndex = stepAfterEdit(state.stepIndex, before, ids);
-  const answers = Object.entries(state.answers).flatMap(([id, option]) => {
-    const was = before?.indexOf(id) ?? -1;
-    const step = lesson.steps[was < 0 ? ids.indexOf(id) : stepAfterEdit(was, before, ids)];
-    const isSameQuestion = step !== undefined && (step.id === id || before?.includes(step.id) === false);
-    return isSameQuestion && step.ask?.options.includes(option) ? [[step.id, option]] : [];
-  });
-  return {
-    ...state,
-    stepIndex,
-    farthest: Math.max(stepIndex, stepAfterEdit(state.farthest, before, ids)),
-    answers: Object.fromEntries(answers),
-    goals: Object.fromEntries(Object.keys(lesson.goals).map((id) => [id, state.goals[id] ?? unseen])),
-    solved: state.solved.filter((id) => Object.hasOwn(lesson.goals, id)),
-  };
-}
-
-/** Groups of goals that must be met together: those of each step, and those that no step lists. */
-function goalGroupsOf({ goals, steps }: Lesson): readonly (readonly string[])[] {
-  const named = steps.map((step) => step.goals);
-  return [...named, Object.keys(goals).filter((goal) => !named.some((each) => each.includes(goal)))];
-}
-
-/** True if all goals of a group are met but not recorded as solved, as when they were met before their step. */
-function isUnrecorded(lesson: Lesson, { goals, solved, shortCut }: RunState): boolean {
-  const isDone = (group: readonly string[]) =>
-    group.every((id) => goals[id]?.met) && group.some((id) => !solved.includes(id));
-  return shortCut === undefined && goalGroupsOf(lesson).some(isDone);
 }
 
 /** True for a command that a step on the way to a task shows. All languages show the same commands. */

@@ -5,7 +5,7 @@
  */
 
 import type { Lesson, Question } from './lesson.ts';
-import type { LessonPlay } from './run.ts';
+import type { LessonPlay } from './lesson-play.ts';
 import { hasGoals } from './tasks.ts';
 import { commandsIn } from './texts/commands-in.ts';
 import { isSlowly } from './texts/slowly.ts';

@@ -3,8 +3,9 @@ import { describe, expect, test } from 'vitest';
 import { nodeFiles } from '../../src/host/nodejs/files.ts';
 import { demonstrationOf, readingSeconds } from '../../src/lessons/demonstration.ts';
 import type { Lesson } from '../../src/lessons/lesson.ts';
+import type { LessonPlay } from '../../src/lessons/lesson-play.ts';
 import { loadLibrary } from '../../src/lessons/library.ts';
-import { createRun, type LessonPlay } from '../../src/lessons/run.ts';
+import { createRun } from '../../src/lessons/run.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 
 const SECOND = 1_000_000;

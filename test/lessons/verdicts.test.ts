@@ -1,6 +1,7 @@
 /** Messages about answers, fixes and goals are true for what this learner has seen, and appear only when it can be seen. */
 import { expect, test } from 'vitest';
-import { createRun, type LessonPlay } from '../../src/lessons/run.ts';
+import type { LessonPlay } from '../../src/lessons/lesson-play.ts';
+import { createRun } from '../../src/lessons/run.ts';
 import { prepare } from '../../src/lessons/start/prepare.ts';
 import { verdictOn } from '../../src/lessons/verdicts.ts';
 import { viewOf } from '../../src/ui/tutor/lessons/lesson-view.ts';

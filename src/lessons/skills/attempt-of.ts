@@ -1,5 +1,5 @@
 /** Judges a play of a lesson, an incident or an exercise: what was answered, which help was used, and who typed the fix. */
-import type { LessonPlay } from '../run.ts';
+import type { LessonPlay } from '../lesson-play.ts';
 import { verdictOn } from '../verdicts.ts';
 import type { Answer, Attempt, Outcome } from './attempt.ts';
 

@@ -3,8 +3,9 @@
 import { awaitState, waitForOf } from '../../../lessons/awaited.ts';
 import { demonstrationOf, goalLimitUs } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { optionOrder } from '../../../lessons/option-order.ts';
-import { createRun, type LessonPlay } from '../../../lessons/run.ts';
+import { createRun } from '../../../lessons/run.ts';
 import { openCluster } from '../../../lessons/start/open-cluster.ts';
 import { solutionAt } from '../../../lessons/tasks.ts';
 import { drawPicture } from '../../../ui/ink/picture/draw-picture.ts';

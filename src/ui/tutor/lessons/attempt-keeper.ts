@@ -1,7 +1,7 @@
 /** Follows an open lesson, incident or exercise, and records its one result. */
 import { planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/run.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import { attemptOf, helpUntilNow, NO_HELP, type Played } from '../../../lessons/skills/attempt-of.ts';
 import type { ExerciseHead } from '../../../lessons/skills/skill.ts';

@@ -8,7 +8,7 @@ import { createIncidentRun, savedIncident } from '../../../lessons/incidents/pla
 import { drawIncident, type Proved } from '../../../lessons/incidents/prove.ts';
 import { stageDraft } from '../../../lessons/incidents/stage.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/run.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { enter } from '../../../lessons/start/prepare.ts';
 import type { Files } from '../../../platform/files.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';

@@ -1,6 +1,6 @@
 /** What surrounds a step on screen: the lesson's subject, its picture, and what is left to read at the end. */
 import { sentenceToKeep } from '../../../lessons/cure.ts';
-import type { LessonPlay } from '../../../lessons/run.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { assignmentAt, lastTask } from '../../../lessons/tasks.ts';
 import type { Focus } from '../pictures/subjects/context.ts';
 import { type Language, textFor } from '../text/language.ts';

@@ -2,7 +2,7 @@
 
 import { freshSeed, incidentId, planOfId } from '../../../lessons/incidents/plan.ts';
 import type { Lesson, LessonHead } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/run.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import { type Attempt, withAttempts } from '../../../lessons/skills/attempt.ts';
 import { loadSkills } from '../../../lessons/skills/load-skills.ts';

@@ -1,6 +1,6 @@
 /** Reloads an open lesson when its files change, for `learn --watch`. Errors are shown above the text. */
 import type { Lesson } from '../../../lessons/lesson.ts';
-import type { LessonPlay } from '../../../lessons/run.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { type Language, textFor } from '../text/language.ts';
 import type { LessonView } from '../view.ts';
 

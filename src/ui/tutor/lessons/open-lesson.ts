@@ -3,8 +3,9 @@
 import { showCure } from '../../../lessons/cure.ts';
 import { commandsBeforeAnswer } from '../../../lessons/demonstration.ts';
 import type { Lesson } from '../../../lessons/lesson.ts';
+import type { LessonPlay } from '../../../lessons/lesson-play.ts';
 import { afterSuccess } from '../../../lessons/review.ts';
-import type { LessonPlay, SavedRun } from '../../../lessons/run.ts';
+import type { SavedRun } from '../../../lessons/run-state.ts';
 import { seedOf } from '../../../lessons/seeds.ts';
 import type { Attempt } from '../../../lessons/skills/attempt.ts';
 import type { SkillStanding } from '../../../lessons/skills/learner.ts';

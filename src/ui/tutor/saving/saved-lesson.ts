@@ -3,7 +3,7 @@
  * learner's progress added.
  */
 
-import type { RunState, SavedRun } from '../../../lessons/run.ts';
+import type { RunState, SavedRun } from '../../../lessons/run-state.ts';
 import type { Files } from '../../../platform/files.ts';
 import { loadLazyFiles } from '../../../platform/lazy-files.ts';
 import { folderOf, joinPath } from '../../../platform/path.ts';

@@ -4,7 +4,7 @@ import { checkGoal } from '../../../../src/lessons/goals/goal-check.ts';
 import { unseen, updatedGoal } from '../../../../src/lessons/goals/goal-state.ts';
 import { check } from '../../../../src/lessons/goals/goals.ts';
 import type { Lesson, Predicate } from '../../../../src/lessons/lesson.ts';
-import type { RunState } from '../../../../src/lessons/run.ts';
+import type { RunState } from '../../../../src/lessons/run-state.ts';
 import { boot, enter } from '../../../../src/lessons/start/prepare.ts';
 import type { World } from '../../../../src/sim/cluster/world.ts';
 import { createClusterReader } from '../../../../src/ui/tutor/cluster/cluster-view.ts';

@@ -2,7 +2,7 @@
 
 import { checkPassive } from '../../../../lessons/goals/goals.ts';
 import { isPassive, type Lesson, type Predicate } from '../../../../lessons/lesson.ts';
-import type { RunState } from '../../../../lessons/run.ts';
+import type { RunState } from '../../../../lessons/run-state.ts';
 import { objectsOf, partsOfTarget } from '../../../../sim/cluster/observe/objects.ts';
 import type { World } from '../../../../sim/cluster/world.ts';
 import { findKind } from '../../../../sim/k8s/api/kinds.ts';

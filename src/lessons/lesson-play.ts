@@ -1,0 +1,70 @@
+/** What the tutor can ask of a lesson or an incident in progress, and do with it. */
+import type { World } from '../sim/cluster/world.ts';
+import type { HintCondition, Lesson, LessonLanguage, Question } from './lesson.ts';
+import type { RunState, SavedRun } from './run-state.ts';
+import type { Prepared } from './start/prepare.ts';
+import type { Assignment } from './tasks.ts';
+
+export interface ClusterAtStart extends Pick<RunState, 'goals'> {
+  readonly world: World;
+  /** The objects of its causes. */
+  readonly blamed: readonly string[];
+}
+
+export interface LessonPlay {
+  readonly lesson: Lesson;
+  readonly prepared: Prepared;
+  readonly state: RunState;
+  /** What concerns the learner now: this step's task, or else the last one that was skipped. */
+  focus(): Assignment;
+  /** True if the solution of the task in focus has been shown. */
+  isSolutionShown(): boolean;
+  /** Goes to the next step, which is always allowed. */
+  next(): void;
+  back(): void;
+  answer(option: string): void;
+  /** Shows the next hint for the current situation; false if it is too early or none is left. */
+  hint(): boolean;
+  /** Keys of the hints shown so far that are about something still broken. */
+  currentHints(): readonly string[];
+  /** Real time until the next hint, ms; infinite if none is left. The pause between hints ends when the learner runs a command. */
+  hintInMs(): number;
+  /** Shows a solution immediately. */
+  peek(): void;
+  /** True if the learner changed the cluster in another way than with the commands that the steps offer. */
+  isFixTyped(): boolean;
+  /** The evidence for this question's answer that the learner's shell has printed; else the cause that `why` named. */
+  seen(question: Question): string | undefined;
+  /** The line with one of these texts that the learner's shell has printed. */
+  saw(texts: readonly string[]): string | undefined;
+  /** The line that shows the outcome, printed after the prediction. */
+  shown(question: Question): string | undefined;
+  /** True if the learner has run this command and it has finished. */
+  hasRun(line: string): boolean;
+  /** True if all these conditions hold now. */
+  holds(conditions: readonly HintCondition[]): boolean;
+  /** True if the learner has changed more than the steps before the task told them to. */
+  hasOwnChange(): boolean;
+  /** Records that `why` named this cause, which counts as help. */
+  nameCause(cause: string): void;
+  /** Replaces the lesson after the author changed it, keeping step and cluster. */
+  rewrite(next: Lesson): void;
+  /** Checks the goals, at most once per virtual second or change. Returns true if something changed. */
+  observe(): Promise<boolean>;
+  /**
+   * Predicts when the open goals will be met without further action.
+   * @param isWanted  false once the result is outdated
+   */
+  lookAhead(isWanted: () => boolean): Promise<void>;
+  /** The lesson's state without the cluster, as plain data. */
+  keep(): SavedRun;
+  isStepDone(): boolean;
+  /** True if the lesson has goals and all of them were met. */
+  isSolved(): boolean;
+  /** True on the last page with no open goal. */
+  isFinished(): boolean;
+  /** Of an incident: the links to its causes that the learner has seen; once it is solved, its broken cluster and the result to share. */
+  atStart?(): ClusterAtStart | undefined;
+  linksFound?(): readonly number[];
+  resultLine?(language: LessonLanguage): string | undefined;
+}
