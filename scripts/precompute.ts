@@ -2,7 +2,8 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { promisify } from 'node:util';
+import { brotliCompress, constants } from 'node:zlib';
 import { nodeFiles } from '../src/host/nodejs/files.ts';
 import { TASKS_ASSET, taskFiles } from '../src/lessons/exam/library.ts';
 import { CATALOGUE_ASSET, loadCatalogue } from '../src/lessons/incidents/catalogue.ts';
@@ -92,8 +93,14 @@ async function lessonSnapshots(root: string): Promise<Data> {
   const { systems } = loadCatalogue({ ...nodeFiles, lessonSources: join(root, 'lessons-content') }, [], []);
   const healthy = systems.map((system) => ({ world: healthyWorld(system) }));
   const lessons: readonly Pick<Lesson, 'world'>[] = [demoLesson, ...packaged, ...healthy];
-  const snapshots: Data = {};
+  const snapshots: Promise<[string, Uint8Array]>[] = [];
+  // Another thread compresses each snapshot while this one makes the next.
   for (const recipe of lessons.map((lesson) => lessonRecipe(lesson)))
-    snapshots[snapshotName(recipe)] = gzipSync(await makeSnapshot(recipe), { level: 9 });
-  return snapshots;
+    snapshots.push(compress(await makeSnapshot(recipe)).then((bytes) => [snapshotName(recipe), bytes]));
+  return Object.fromEntries(await Promise.all(snapshots));
+}
+
+/** The highest quality, 11, saves 2 % more and takes three times as long. */
+function compress(text: string): Promise<Uint8Array> {
+  return promisify(brotliCompress)(text, { params: { [constants.BROTLI_PARAM_QUALITY]: 10 } });
 }

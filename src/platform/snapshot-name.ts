@@ -1,4 +1,4 @@
-/** Names the file of a snapshot, which is its text compressed with gzip. The checksum of gzip reveals damage. */
+/** Names the file of a snapshot, which is its text compressed with gzip, whose checksum reveals damage. Only the package uses Brotli. */
 import { sha256 } from '@noble/hashes/sha2.js';
 import { bytesToHex, utf8ToBytes } from '@noble/hashes/utils.js';
 

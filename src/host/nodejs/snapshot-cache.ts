@@ -33,7 +33,7 @@ const ABANDONED_MS = 2 * MINUTE_MS;
 const OWN_NAME = new RegExp(`^\\w+-[0-9a-f]{32}\\${SNAPSHOT_ENDING}`);
 
 /** @returns undefined if it is missing or damaged */
-export function readSnapshotFile(path: string): SnapshotFile | undefined {
+function readSnapshotFile(path: string): SnapshotFile | undefined {
   return attempt(() => {
     // Reading a pipe would never end.
     if (!lstatSync(path).isFile()) return undefined;

@@ -1,11 +1,12 @@
 /** Where snapshots are on Node: in the package and in the user's cache. */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { gzipSync } from 'node:zlib';
+import { brotliDecompressSync, gzipSync } from 'node:zlib';
 import { BUILD_ID, SNAPSHOT_ENDING } from '../../platform/snapshot-name.ts';
+import { attempt } from './attempt.ts';
 import { cacheFolder } from './cache-folder.ts';
 import { programFolder } from './program-folder.ts';
-import { readCached, readSnapshotFile, type SnapshotFile, writeCached } from './snapshot-cache.ts';
+import { readCached, type SnapshotFile, writeCached } from './snapshot-cache.ts';
 
 /** @returns undefined if the cache is off; then no snapshot is made either */
 export function activeCache(): string | undefined {
@@ -13,9 +14,25 @@ export function activeCache(): string | undefined {
   return BUILD_ID === 'source' ? undefined : cacheFolder(process.env);
 }
 
-export function findSnapshot(name: string): SnapshotFile | undefined {
+/** @returns its text */
+export function findSnapshot(name: string): string | undefined {
+  return readPackaged(name)?.toString() ?? findCached(name)?.text;
+}
+
+/** @returns the snapshot compressed with gzip, which browsers can unpack */
+export function findCompressed(name: string): Uint8Array | undefined {
+  const packaged = readPackaged(name);
+  return packaged === undefined ? findCached(name)?.compressed : gzipSync(packaged);
+}
+
+/** The package has its snapshots in Brotli, which is a quarter smaller and as fast to unpack, but slow to write. */
+function readPackaged(name: string): Buffer | undefined {
+  return attempt(() => brotliDecompressSync(readFileSync(join(programFolder, name))));
+}
+
+function findCached(name: string): SnapshotFile | undefined {
   const cache = activeCache();
-  return readSnapshotFile(join(programFolder, name)) ?? (cache === undefined ? undefined : readCached(cache, name));
+  return cache === undefined ? undefined : readCached(cache, name);
 }
 
 /** Adds a snapshot to the cache, unless that is off. @returns the content of its file */
@@ -30,8 +47,7 @@ export function hasSnapshot(name: string): boolean {
   return [programFolder, activeCache()].some((folder) => folder !== undefined && existsSync(join(folder, name)));
 }
 
-/** @returns their files, by name */
-export function packagedSnapshots(): ReadonlyMap<string, Uint8Array> {
-  const names = readdirSync(programFolder).filter((name) => name.endsWith(SNAPSHOT_ENDING));
-  return new Map(names.map((name) => [name, readFileSync(join(programFolder, name))]));
+/** @returns their names */
+export function packagedSnapshots(): string[] {
+  return readdirSync(programFolder).filter((name) => name.endsWith(SNAPSHOT_ENDING));
 }

@@ -23,7 +23,7 @@ let isCacheWritable = true;
 export async function read(recipe: string): Promise<string | undefined> {
   if (making?.recipe === recipe && performance.now() - making.sinceMs > WORTH_WAITING_MS)
     await Promise.race([making.done, new Promise((resolve) => setTimeout(resolve, MAX_WAIT_MS).unref())]);
-  return findSnapshot(snapshotName(recipe))?.text;
+  return findSnapshot(snapshotName(recipe));
 }
 
 export function keep(recipe: string, text: () => string, later: Later): void {

@@ -2,7 +2,7 @@
 import type { Lesson } from '../../../lessons/lesson.ts';
 import { lessonRecipe } from '../../../lessons/start/recipe.ts';
 import { snapshotName } from '../../../platform/snapshot-name.ts';
-import { activeCache, findSnapshot } from '../../nodejs/snapshot-places.ts';
+import { activeCache, findCompressed } from '../../nodejs/snapshot-places.ts';
 import { createSnapshotThreads } from '../../nodejs/snapshot-threads.ts';
 
 export interface SiteSnapshots {
@@ -23,7 +23,7 @@ export function createSiteSnapshots(lessons: readonly Lesson[], threadCount: num
   const threads = createSnapshotThreads(threadCount);
   const snapshots = new Map<string, Promise<Uint8Array | undefined>>();
   const obtain = async (recipe: string) =>
-    findSnapshot(snapshotName(recipe))?.compressed ?? (activeCache() === undefined ? undefined : threads.make(recipe));
+    findCompressed(snapshotName(recipe)) ?? (activeCache() === undefined ? undefined : threads.make(recipe));
   return {
     async get(path) {
       const lesson = byPath.get(path);

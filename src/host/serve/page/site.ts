@@ -14,7 +14,7 @@ import type { Files } from '../../../platform/files.ts';
 import type { DemoViews } from '../../../ui/tutor/demo/demo.ts';
 import { DEMO_ASSET } from '../../../ui/tutor/demo/demo-world.ts';
 import type { RenderPage } from '../../../ui/web/frame/frame.ts';
-import { packagedSnapshots } from '../../nodejs/snapshot-places.ts';
+import { findCompressed, packagedSnapshots } from '../../nodejs/snapshot-places.ts';
 import { appManifest, pngIcons, svgIcon } from './app-manifest.ts';
 import { browserCheck } from './browser-check.ts';
 import { docsPages, readDocs } from './docs/docs-pages.ts';
@@ -78,7 +78,7 @@ export async function createSite(files: Files, options: SiteOptions): Promise<Si
   const html = (page: Page) => [page.path, () => documentOf(page, render, folder, options)] as const;
   return new Map<string, Content | (() => Content)>([
     ...versioned,
-    ...[...packagedSnapshots()].map(([name, snapshot]) => [SNAPSHOTS_FOLDER + name, snapshot] as const),
+    ...packagedSnapshots().map((name) => [SNAPSHOTS_FOLDER + name, () => findCompressed(name) ?? ''] as const),
     ['offline.js', `const site = ${JSON.stringify({ folder, paths })};\n${asset('offline.js')}`],
     ...sources.images,
     ...pages.map(({ preview, subject, title }) => {
