@@ -38,6 +38,7 @@ export const SLOW_FILES = [
   'test/host/library/clients.test.ts',
   'test/host/library/cluster.test.ts',
   'test/host/library/package.test.ts',
+  'test/host/library/tokens.test.ts',
   'test/host/library/webhooks.test.ts',
   'test/host/nodejs/interrupted-save.test.ts',
   'test/lessons/content.test.ts',

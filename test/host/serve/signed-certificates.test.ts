@@ -1,6 +1,7 @@
 import { generateKeyPairSync, sign, X509Certificate } from 'node:crypto';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { bits, identifier, implicit, integer, sequence, set, text } from '../../../src/sim/lib/certificates/der.ts';
+import { isVerified, prolonged } from '../../support/verify-token.ts';
 import { ask } from './https-client.ts';
 import { type ServedCluster, serveCluster } from './served-cluster.ts';
 
@@ -53,4 +54,10 @@ it('a certificate signed by the cluster identifies its owner', async () => {
   const { status, text: said } = await ask(server, '/api/v1/pods', { client: { cert: certificate, key } });
   expect(status).toBe(403);
   expect(said).toContain('User \\"maria\\" cannot list resource \\"pods\\"');
+});
+
+it('a real verifier accepts a token with the published keys, but not a changed one', async () => {
+  const { stdout: token } = await cluster.kubectl('create token default');
+  const { stdout: jwks } = await cluster.kubectl('get --raw /openid/v1/jwks');
+  expect([isVerified(token, jwks), isVerified(prolonged(token), jwks)]).toEqual([true, false]);
 });

@@ -57,8 +57,8 @@ test.each([
   ['ha', 1, 20_000],
   // The dictionary has only the uids of seed 1.
   ['single', 3, 20_000],
-  ['small', 3, 20_000],
-  ['ha', 3, 26_000],
+  ['small', 3, 23_000],
+  ['ha', 3, 30_000],
 ] as const)('the text of a fresh cluster (%s, seed %i) is short', async (name, seed, limit) => {
   const world = createWorld(NAMED_CLUSTERS[name], seed);
   world.advance(49_000_000);

@@ -9,7 +9,7 @@ test('API servers with different ServiceAccount keys', { timeout: SLOW }, async 
     for i in 1 2 3 4 5 6; do kubectl --token $(ssh cp-1 kubectl create token default) --kubeconfig /dev/null --insecure-skip-tls-verify -s https://cp-2:6443 get --raw /api; done`;
   const said = await told('ha', script, 'why; kubectl logs -n kube-system kube-apiserver-cp-2');
   expect(said).toMatch(/different ServiceAccount keys.*\n.*certs sa” on cp-2, which created sa.key +←/);
-  expect(said).toContain('[invalid bearer token, go-jose/go-jose: error in cryptographic primitive]');
+  expect(said).toContain('[invalid bearer token, invalid signature, no keys found]');
 });
 
 test('a flag that only one API server has', { timeout: SLOW }, async () => {

@@ -2,6 +2,7 @@
 
 import { latest } from '../../../sim/addons/diagnosis.ts';
 import type { Memories } from '../../../sim/cluster/observe/processes.ts';
+import { privateKeyIdOf } from '../../../sim/lib/certificates/certificate.ts';
 import { type Finding, finding, type Investigation, processesOf, proven } from '../finding.ts';
 import { inputFinding } from '../input-finding.ts';
 import { lastChangeToFile } from '../past-inputs.ts';
@@ -47,7 +48,7 @@ function latestOf(findings: readonly (Finding | undefined)[]): Finding | undefin
 
 function whyOtherKeys(context: Investigation, one: Server, other: Server): Finding | undefined {
   const refuses = (verifier: Server, signer: Server) =>
-    !verifier.me.credentials.serviceAccountKeys.includes(signer.me.credentials.signingKey);
+    !verifier.me.credentials.serviceAccountKeys.includes(privateKeyIdOf(signer.me.credentials.signingKey) ?? '');
   const [verifier, signer] = refuses(one, other) ? [one, other] : [other, one];
   if (!refuses(verifier, signer)) return undefined;
   const { serviceAccountKeyFiles, serviceAccountSigningKeyFile } = one.me.options;

@@ -4,6 +4,7 @@
  */
 import { isSignedBy, parseToken } from '../../k8s/api/certificates/service-account-token.ts';
 import { apiRequest, createApiClient, inClusterConfig, readReply } from '../../k8s/client/api-client.ts';
+import type { WebKey } from '../../lib/certificates/web-signature.ts';
 import { flagTable, flagText } from '../../lib/flags/flag-table.ts';
 import { cobraFlags } from '../shared/cobra.ts';
 import { goFatal, goLog } from '../shared/go-http.ts';
@@ -18,7 +19,7 @@ interface Verification {
 interface Published {
   readonly issuer?: string;
   readonly jwks_uri?: string;
-  readonly keys?: readonly { readonly kid: string }[];
+  readonly keys?: readonly WebKey[];
 }
 
 export const issuerDiscovery: Server<Verification, 'provider' | 'keys'> = {
@@ -56,13 +57,7 @@ export const issuerDiscovery: Server<Verification, 'provider' | 'keys'> = {
     const { audience } = run.state;
     if (!aud.includes(audience)) return failed(run, `oidc: expected audience "${audience}" got ["${aud.join('" "')}"]`);
     if (exp * 1_000 < run.io.wallMs()) return failed(run, 'oidc: token is expired');
-    if (
-      !isSignedBy(
-        token,
-        keys.map(({ kid }) => kid),
-      )
-    )
-      return failed(run, 'failed to verify signature: failed to verify id token signature');
+    if (!isSignedBy(token, keys)) return failed(run, 'failed to verify signature: failed to verify id token signature');
     goLog(run, 'OK: Validated signature on JWT');
     goLog(run, 'OK: Got valid claims from token!');
     run.io.exit(0);

@@ -11,7 +11,7 @@ import {
   type KeyUsage,
   newKeyId,
   privateKeyPem,
-  publicKeyPem,
+  tokenKeyPair,
 } from '../../lib/certificates/certificate.ts';
 import { EPOCH_MS } from '../../lib/units.ts';
 import { serviceIp } from '../spec/hosts.ts';
@@ -44,12 +44,11 @@ export interface ClusterPki {
 }
 
 export function clusterPki(keys: KeySource): ClusterPki {
-  const saKeyId = keyId(keys, 'sa');
   return {
     ca: authority(keys, 'kubernetes'),
     etcdCa: authority(keys, 'etcd-ca'),
     frontProxyCa: authority(keys, 'front-proxy-ca'),
-    serviceAccountKey: { private: privateKeyPem(saKeyId), public: publicKeyPem(saKeyId) },
+    serviceAccountKey: tokenKeyPair(keyId(keys, 'sa')),
   };
 }
 

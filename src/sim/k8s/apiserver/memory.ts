@@ -3,6 +3,7 @@
 import type { CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { ProcessStart } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
+import type { WebKey } from '../../lib/certificates/web-signature.ts';
 import type { JsonObject } from '../../lib/is-record.ts';
 import type { Us } from '../../lib/units.ts';
 import type { TokenClaims } from '../api/certificates/service-account-token.ts';
@@ -81,9 +82,11 @@ export interface Credentials {
   readonly clientCa: string;
   readonly servingCertificate: string;
   readonly servingKey: string;
-  /** Public keys that verify service-account tokens. */
+  /** Ids of the public keys that verify service-account tokens. */
   readonly serviceAccountKeys: readonly string[];
-  /** Private key that signs service-account tokens. */
+  /** The same keys, as they are published. */
+  readonly publicTokenKeys: readonly WebKey[];
+  /** PEM of the private key that signs service-account tokens. */
   readonly signingKey: string;
   readonly etcdTls: ClientTls | undefined;
   readonly kubeletTls: ClientTls;
@@ -405,6 +408,7 @@ const NO_CREDENTIALS: Credentials = Object.freeze({
   servingCertificate: '',
   servingKey: '',
   serviceAccountKeys: [],
+  publicTokenKeys: [],
   signingKey: '',
   etcdTls: undefined,
   kubeletTls: {},

@@ -2,7 +2,7 @@
 
 import { md5, sha1 } from '@noble/hashes/legacy.js';
 import { sha256, sha384, sha512 } from '@noble/hashes/sha2.js';
-import { bytesToHex, hexToBytes } from '@noble/hashes/utils.js';
+import { bytesToHex } from '@noble/hashes/utils.js';
 import { base64ToBytes, utf8Bytes } from '../base64.ts';
 import { formatDate } from '../time/strftime.ts';
 import { civilTime } from '../time/time.ts';
@@ -12,13 +12,13 @@ import {
   nameProblem,
   parseCertificates,
   publicKeyPem,
+  publicNumbersOf,
   type SigningRequest,
   type VerifyOptions,
   verify,
 } from './certificate.ts';
 import { type ExtensionText, nameHash, pairs, realExtensions, sansText, USAGES } from './extension-text.ts';
 import { formatName, type NameFormat, USUAL_NAMES } from './name-format.ts';
-import { publicKeyOf } from './real-keys.ts';
 import type { PublicKey } from './types.ts';
 import { partsOf } from './x509.ts';
 
@@ -69,12 +69,6 @@ function rows(hex: string, bytes: number, indent: number): string {
   return text;
 }
 
-/** A simulated key is shown as an RSA key of 2,048 bits. */
-function keyOf(keyId: string): PublicKey {
-  const real = publicKeyOf(keyId);
-  return real ?? { type: 'RSA', modulus: hexToBytes(`c${bytesFor(keyId, 256).slice(1)}`), exponent: Uint8Array.of(1, 0, 1) }; // biome-ignore format: one key
-}
-
 function sizeOf(key: PublicKey): number {
   if (key.type === 'RSA') return key.modulus.length * 8 - (Math.clz32(key.modulus[0] ?? 0) - 24);
   return key.type === 'Ed25519' ? 256 : Number(key.type.slice('P-'.length));
@@ -83,7 +77,7 @@ function sizeOf(key: PublicKey): number {
 const CURVE_NAMES = { 'P-256': 'prime256v1', 'P-384': 'secp384r1', 'P-521': 'secp521r1' };
 
 function keyText(keyId: string): string {
-  const key = keyOf(keyId);
+  const key = publicNumbersOf(keyId);
   const line = (text: string) => `                ${text}\n`;
   const head = (algorithm: string) =>
     `        Subject Public Key Info:\n            Public Key Algorithm: ${algorithm}\n`;
@@ -108,7 +102,7 @@ function keyText(keyId: string): string {
 
 /** `openssl rsa -text`. The secret numbers are placeholders. */
 export function wholeKeyText(keyId: string, isPublic: boolean): string {
-  const key = keyOf(keyId);
+  const key = publicNumbersOf(keyId);
   const shown = keyText(keyId)
     .split('\n')
     .slice(2)
@@ -195,7 +189,7 @@ ${rows(bytesFor(`request ${keyId}`, 256), 18, 8)}`;
 }
 
 export function modulusText(keyId: string): string {
-  const key = keyOf(keyId);
+  const key = publicNumbersOf(keyId);
   return `Modulus=${key.type === 'RSA' ? bytesToHex(key.modulus).toUpperCase() : 'No modulus for this public key type'}\n`;
 }
 
@@ -325,7 +319,7 @@ export function serverText(
   const { code, text } = verifyResult(chain, checks);
   const links = certificates.map(
     (one, index) =>
-      ` ${index} s:${styledName(one.subject, style)}\n   i:${styledName(one.issuer, style)}\n   a:PKEY: ${keySummary(keyOf(one.keyId))}; sigalg: ${algorithmOf(one)}\n   v:NotBefore: ${timeText(one.notBefore)}; NotAfter: ${timeText(one.notAfter)}\n${showsAll ? blocks[index] : ''}`,
+      ` ${index} s:${styledName(one.subject, style)}\n   i:${styledName(one.issuer, style)}\n   a:PKEY: ${keySummary(publicNumbersOf(one.keyId))}; sigalg: ${algorithmOf(one)}\n   v:NotBefore: ${timeText(one.notBefore)}; NotAfter: ${timeText(one.notAfter)}\n${showsAll ? blocks[index] : ''}`,
   );
   const subject = styledName(first.subject, style);
   const early = code === 21 ? [[20, 'unable to get local issuer certificate'] as const] : [];
@@ -354,7 +348,7 @@ ${code === 0 ? 'Verification: OK' : `Verification error: ${text}`}
 ---
 New, TLSv1.3, Cipher is TLS_AES_256_GCM_SHA384
 Protocol: TLSv1.3
-Server public key is ${sizeOf(keyOf(first.keyId))} bit
+Server public key is ${sizeOf(publicNumbersOf(first.keyId))} bit
 This TLS version forbids renegotiation.
 Compression: NONE
 Expansion: NONE

@@ -1,8 +1,8 @@
 /**
- * X.509 certificates and keys as data: PEM blocks whose payload is base64 JSON. There is no real cryptography, but certificates fail here
+ * X.509 certificates and keys as data: PEM blocks whose payload is base64 JSON. Their signatures are only hashes, but certificates fail here
  * as real ones do: they expire, are signed by the wrong CA, are valid for other host names, or do not match their key.
  * Error texts are those of Go's crypto/x509 and crypto/tls.
- * A private key is identified by its `keyId`; whoever has its PEM can sign with it.
+ * A simulated key is only its `keyId`, which its private and its public PEM both hold. Where numbers are needed, the id is the seed of an RSA key.
  * The files of real tools are read into the same shapes, and their signatures are really verified. A chain may mix both kinds.
  */
 
@@ -13,8 +13,9 @@ import { base64ToBytes, bytesToBase64, bytesToBase64Url, utf8Bytes } from '../ba
 import { bytesOf, textOf } from '../bytes.ts';
 import { goQuote } from '../go-quote.ts';
 import { formatTime } from '../time/time.ts';
-import { keyInfoOf, privateKeyIdIn, publicKeyOf, realKeyId } from './real-keys.ts';
-import type { Certificate, DistinguishedName, KeyUsage, SigningRequest } from './types.ts';
+import { keyInfoFor, keyInfoOf, privateKeyIdIn, privateKeyIn, publicKeyOf, realKeyId } from './real-keys.ts';
+import { seededKey } from './rsa.ts';
+import type { Certificate, DistinguishedName, KeyUsage, PrivateKey, PublicKey, SigningRequest } from './types.ts';
 import { readCertificate, readSigningRequest, signatureProblem } from './x509.ts';
 
 export type { Certificate, DistinguishedName, KeyUsage, SigningRequest };
@@ -84,7 +85,21 @@ export function privateKeyPem(keyId: string): string {
   return pemBlock('RSA PRIVATE KEY', JSON.stringify({ privateKey: keyId }));
 }
 
-/** PEM of a public key (`sa.pub`). */
+/** The PEMs of `sa.key` and `sa.pub`. The public one is real, so it does not reveal the seed, and real tools verify tokens with it. */
+export function tokenKeyPair(seed: string): { readonly private: string; readonly public: string } {
+  return { private: pemBlock('RSA PRIVATE KEY', JSON.stringify({ seed })), public: publicKeyPem(seededKeyId(seed)) };
+}
+
+function seededKeyId(seed: string): string {
+  return realKeyId(keyInfoFor(seededKey(seed).publicKey));
+}
+
+/** The numbers of a real or simulated public key. */
+export function publicNumbersOf(keyId: string): PublicKey {
+  return publicKeyOf(keyId) ?? seededKey(keyId).publicKey;
+}
+
+/** PEM of a public key. */
 export function publicKeyPem(keyId: string): string {
   return pemBlock('PUBLIC KEY', publicKeyDer(keyId));
 }
@@ -114,17 +129,34 @@ const privateKeys = new Map<string, string | undefined>();
 /** The private key in a PEM text; undefined when there is none. */
 export function privateKeyIdOf(pem: string): string | undefined {
   if (privateKeys.has(pem)) return privateKeys.get(pem);
-  const id = findPrivateKey(pem);
+  const block = privateKeyBlock(pem);
+  const id = block && keyIdIn(block);
   if (privateKeys.size > MEMO_LIMIT) privateKeys.clear();
   privateKeys.set(pem, id);
   return id;
 }
 
-function findPrivateKey(pem: string): string | undefined {
-  return pemBlocks(pem)
-    .filter(({ type }) => type.endsWith('PRIVATE KEY'))
-    .map(keyIdIn)
-    .find((id) => id !== undefined);
+function privateKeyBlock(pem: string): PemBlock | undefined {
+  return pemBlocks(pem).find((block) => block.type.endsWith('PRIVATE KEY') && keyIdIn(block) !== undefined);
+}
+
+/** The private key in a PEM text, without the other blocks; empty when there is none. */
+export function onlyPrivateKey(pem: string): string {
+  const block = privateKeyBlock(pem);
+  return block === undefined ? '' : pemBlock(block.type, textOf(block.bytes));
+}
+
+const signingKeys = new Map<string, PrivateKey | undefined>();
+
+/** The numbers of the private RSA or ECDSA key in a PEM text; undefined when there is none. */
+export function signingKeyOf(pem: string): PrivateKey | undefined {
+  if (!signingKeys.has(pem)) {
+    const block = privateKeyBlock(pem);
+    const seed = block?.record?.['seed'] ?? block?.record?.['privateKey'];
+    if (signingKeys.size > MEMO_LIMIT) signingKeys.clear();
+    signingKeys.set(pem, typeof seed === 'string' ? seededKey(seed) : block && privateKeyIn(block.bytes));
+  }
+  return signingKeys.get(pem);
 }
 
 /** The ids of all keys a PEM text can verify signatures with: of public keys, private keys and certificates. */
@@ -134,6 +166,7 @@ export function publicKeyIdsOf(pem: string): string[] {
 
 function keyIdIn({ type, bytes, record }: PemBlock): string | undefined {
   if (record !== undefined) {
+    if (typeof record['seed'] === 'string') return seededKeyId(record['seed']);
     const id = type.endsWith('PRIVATE KEY') ? record['privateKey'] : (record['publicKey'] ?? record['keyId']);
     return typeof id === 'string' ? id : undefined;
   }

@@ -10,16 +10,17 @@ import {
   bitsIn,
   childrenOf,
   type Element,
-  elements,
   fieldsIn,
   identifier,
   identifierIn,
+  integer,
   nothing,
   sequence,
   TAG,
   withoutLeadingZeros,
 } from './der.ts';
-import type { Curve, PublicKey } from './types.ts';
+import { rsaPrivateKey } from './rsa.ts';
+import type { Curve, PrivateKey, PublicKey } from './types.ts';
 
 const PREFIX = 'spki.';
 const RSA = '1.2.840.113549.1.1.1';
@@ -52,28 +53,61 @@ export function publicKeyOf(keyId: string): PublicKey | undefined {
   return { type: 'RSA', modulus: withoutLeadingZeros(modulus.content), exponent: exponent.content };
 }
 
+/** The SubjectPublicKeyInfo of a key. */
+export function keyInfoFor(key: PublicKey): Uint8Array {
+  if (key.type === 'RSA') {
+    const numbers = sequence(integer(key.modulus), integer(key.exponent));
+    return sequence(sequence(identifier(RSA), nothing()), bits(numbers));
+  }
+  const names = [...CURVES].filter(([, curve]) => curve === key.type).map(([name]) => name);
+  const algorithm = key.type === 'Ed25519' ? names : [ELLIPTIC, ...names];
+  return sequence(sequence(...algorithm.map(identifier)), bits(key.point));
+}
+
+interface KeyParts {
+  readonly publicKey: PublicKey;
+  /** The primes of an RSA key, or the one secret number of a curve's key. */
+  readonly secrets: readonly Uint8Array[];
+}
+
 /** The id of a private key in PKCS #1, SEC 1 or PKCS #8; undefined for any other data, such as an encrypted key. */
 export function privateKeyIdIn(bytes: Uint8Array): string | undefined {
+  const parts = keyPartsIn(bytes);
+  return parts && realKeyId(keyInfoFor(parts.publicKey));
+}
+
+/** Reads the same formats as `privateKeyIdIn`. @returns undefined also for Ed25519, with which nothing signs here */
+export function privateKeyIn(bytes: Uint8Array): PrivateKey | undefined {
+  const { publicKey, secrets = [] } = keyPartsIn(bytes) ?? {};
+  const [secret] = secrets;
+  if (publicKey === undefined || secret === undefined || publicKey.type === 'Ed25519') return undefined;
+  return publicKey.type === 'RSA' ? rsaPrivateKey(publicKey, secrets) : { type: publicKey.type, publicKey, secret };
+}
+
+function keyPartsIn(bytes: Uint8Array): KeyParts | undefined {
   const [version, second, third] = fieldsIn(bytes);
   if (version?.tag !== TAG.integer || third === undefined) return undefined;
-  if (second?.tag === TAG.integer) return rsaKeyId(second, third);
-  if (second?.tag === TAG.octetString) {
-    const name = childrenOf(third)[0]?.whole ?? nothing();
-    return curveKeyId(elements(sequence(identifier(ELLIPTIC), name))[0], second);
-  }
-  const [, inner, exponent] = fieldsIn(third.content);
-  if (identifierIn(childrenOf(second)[0]) === RSA) return inner && exponent && rsaKeyId(inner, exponent);
-  return curveKeyId(second, curveOf(second) === 'Ed25519' ? childrenOf(third)[0] : inner);
+  if (second?.tag === TAG.integer) return rsaParts(bytes);
+  if (second?.tag === TAG.octetString) return curveParts(curveOf(third), second);
+  if (identifierIn(childrenOf(second)[0]) === RSA) return rsaParts(third.content);
+  const curve = curveOf(second);
+  return curveParts(curve, curve === 'Ed25519' ? childrenOf(third)[0] : fieldsIn(third.content)[1]);
 }
 
-function rsaKeyId(modulus: Element, exponent: Element): string {
-  return realKeyId(sequence(sequence(identifier(RSA), nothing()), bits(sequence(modulus.whole, exponent.whole))));
+function rsaParts(bytes: Uint8Array): KeyParts | undefined {
+  const [, modulus, exponent, , first, second, , , , others] = fieldsIn(bytes);
+  if (modulus === undefined || exponent === undefined) return undefined;
+  const primes = [first, second, ...childrenOf(others).map((other) => childrenOf(other)[0])];
+  return {
+    publicKey: { type: 'RSA', modulus: withoutLeadingZeros(modulus.content), exponent: exponent.content },
+    secrets: primes.flatMap((prime) => (prime === undefined ? [] : [prime.content])),
+  };
 }
 
-function curveKeyId(algorithm: Element | undefined, secret: Element | undefined): string | undefined {
-  const curve = curveOf(algorithm);
-  const point = curve && secret && publicPoint(curve, secret.content);
-  return algorithm && point && realKeyId(sequence(algorithm.whole, bits(point)));
+function curveParts(curve: Curve | undefined, secret: Element | undefined): KeyParts | undefined {
+  if (curve === undefined || secret === undefined) return undefined;
+  const point = publicPoint(curve, secret.content);
+  return point && { publicKey: { type: curve, point }, secrets: [secret.content] };
 }
 
 /** The curve is the algorithm's parameter, or for Ed25519 the algorithm itself. */

@@ -41,8 +41,24 @@ export interface SigningRequest {
   readonly keyId: string;
 }
 
-export type Curve = 'P-256' | 'P-384' | 'P-521' | 'Ed25519';
+export type EcdsaCurve = 'P-256' | 'P-384' | 'P-521';
+export type Curve = EcdsaCurve | 'Ed25519';
 
-export type PublicKey =
-  | { readonly type: 'RSA'; readonly modulus: Uint8Array; readonly exponent: Uint8Array }
-  | { readonly type: Curve; readonly point: Uint8Array };
+export interface RsaPublicKey {
+  readonly type: 'RSA';
+  readonly modulus: Uint8Array;
+  readonly exponent: Uint8Array;
+}
+
+export type PublicKey = RsaPublicKey | { readonly type: Curve; readonly point: Uint8Array };
+
+export interface RsaPrivateKey {
+  readonly type: 'RSA';
+  readonly publicKey: RsaPublicKey;
+  /** For each prime: the private exponent, and a number that is 1 modulo this prime and 0 modulo the others. */
+  readonly factors: readonly { readonly prime: bigint; readonly exponent: bigint; readonly weight: bigint }[];
+}
+
+export type PrivateKey =
+  | RsaPrivateKey
+  | { readonly type: EcdsaCurve; readonly publicKey: PublicKey; readonly secret: Uint8Array };

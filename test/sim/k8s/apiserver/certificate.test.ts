@@ -1,7 +1,24 @@
+import { createHash, generateKeyPairSync, type KeyPairKeyObjectResult } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
-import { isSignedBy, parseToken, signToken } from '../../../../src/sim/k8s/api/certificates/service-account-token.ts';
-import { handshake, issue, privateKeyPem, verify } from '../../../../src/sim/lib/certificates/certificate.ts';
+import {
+  isSavedToken,
+  isSignedBy,
+  parseToken,
+  publishedKeys,
+  signToken,
+} from '../../../../src/sim/k8s/api/certificates/service-account-token.ts';
+import { encodeBase64Url } from '../../../../src/sim/lib/base64.ts';
+import {
+  handshake,
+  issue,
+  privateKeyIdOf,
+  privateKeyPem,
+  signingKeyOf,
+  tokenKeyPair,
+  verify,
+} from '../../../../src/sim/lib/certificates/certificate.ts';
 import { epochMsOf } from '../../../../src/sim/lib/time/time.ts';
+import { isVerified, prolonged } from '../../../support/verify-token.ts';
 
 const start = epochMsOf(2026, 1, 1);
 const end = epochMsOf(2027, 1, 1);
@@ -70,21 +87,60 @@ describe('a certificate', () => {
 });
 
 describe('a service-account token', () => {
-  it('is readable by anyone but only valid with the right key', () => {
-    const claims = {
-      aud: ['a'],
-      exp: 2,
-      iat: 1,
-      iss: 'i',
-      jti: 'j',
-      nbf: 1,
-      sub: 'system:serviceaccount:default:ñandú',
-      'kubernetes.io': { namespace: 'default', serviceaccount: { name: 'x', uid: 'u' } },
+  const claims = {
+    aud: ['a'],
+    exp: 2,
+    iat: 1,
+    iss: 'i',
+    jti: 'j',
+    nbf: 1,
+    sub: 'system:serviceaccount:default:ñandú',
+    'kubernetes.io': { namespace: 'default', serviceaccount: { name: 'x', uid: 'u' } },
+  };
+  const pemOf = ({ privateKey }: KeyPairKeyObjectResult, type: 'pkcs1' | 'pkcs8' | 'sec1') =>
+    String(privateKey.export({ type, format: 'pem' }));
+  const rsa = generateKeyPairSync('rsa', { modulusLength: 1_024 });
+
+  it.each([
+    ["kubeadm's key", tokenKeyPair('sa').private],
+    ['a simulated key', privateKeyPem('sa')],
+    ['RSA in PKCS #1', pemOf(rsa, 'pkcs1')],
+    ['RSA in PKCS #8', pemOf(rsa, 'pkcs8')],
+    ['P-256', pemOf(generateKeyPairSync('ec', { namedCurve: 'P-256' }), 'sec1')],
+    ['P-384', pemOf(generateKeyPairSync('ec', { namedCurve: 'P-384' }), 'pkcs8')],
+    ['P-521', pemOf(generateKeyPairSync('ec', { namedCurve: 'P-521' }), 'sec1')],
+  ])('that is signed with %s is valid only unchanged, and only for that key', (_, pem) => {
+    const text = signToken(claims, signingKeyOf(pem)!);
+    const [own, other] = publishedKeys([privateKeyIdOf(pem)!, 'other']);
+    expect(parseToken(text)?.claims).toEqual(claims);
+    const cases = [
+      [text, [other!, own!], true],
+      [prolonged(text), [own!], false],
+      [text, [{ ...other!, kid: own!.kid }], false],
+    ] as const;
+    for (const [token, keys, isValid] of cases) {
+      expect(isSignedBy(parseToken(token)!, keys)).toBe(isValid);
+      expect(isVerified(token, JSON.stringify({ keys }))).toBe(isValid);
+    }
+  });
+
+  it('cannot be signed with a public key, or with Ed25519', () => {
+    expect(signingKeyOf(tokenKeyPair('sa').public)).toBeUndefined();
+    expect(signingKeyOf(pemOf(generateKeyPairSync('ed25519'), 'pkcs8'))).toBeUndefined();
+  });
+
+  it('with the hash of an old session is valid only for the simulated key of that session', () => {
+    const hashed = (kid: string) => {
+      const text = [{ alg: 'RS256', kid }, claims].map((part) => encodeBase64Url(JSON.stringify(part))).join('.');
+      return parseToken(`${text}.${createHash('sha256').update(`${kid}\n${text}`).digest('base64url')}`)!;
     };
-    const token = parseToken(signToken(claims, 'sa'))!;
-    expect(token.claims).toEqual(claims);
-    expect(isSignedBy(token, ['other', 'sa'])).toBe(true);
-    expect(isSignedBy(token, ['other'])).toBe(false);
+    const real = privateKeyIdOf(tokenKeyPair('sa').private)!;
+    expect(isSavedToken(hashed('sa'), ['sa'])).toBe(true);
+    expect(isSavedToken(hashed('sa'), ['other', real])).toBe(false);
+    expect(isSavedToken(hashed(real), [real])).toBe(false);
+  });
+
+  it('has three parts', () => {
     expect(parseToken('abc')).toBeUndefined();
   });
 });

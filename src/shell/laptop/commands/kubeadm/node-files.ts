@@ -17,12 +17,7 @@ import { MANIFESTS } from '../../../../sim/cluster/bootstrap/static-pods.ts';
 import { KubectlError } from '../../../../sim/k8s/kubectl/errors.ts';
 import { nextFloat, randomStream } from '../../../../sim/kernel/random.ts';
 import type { Authority } from '../../../../sim/lib/certificates/certificate.ts';
-import {
-  newKeyId,
-  parseCertificates,
-  privateKeyPem,
-  publicKeyPem,
-} from '../../../../sim/lib/certificates/certificate.ts';
+import { newKeyId, parseCertificates, tokenKeyPair } from '../../../../sim/lib/certificates/certificate.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
 import type { Patcher } from './patches.ts';
@@ -170,9 +165,9 @@ function makeAccountKey(io: CommandIo, keys: KeySource, directory: string): void
   }
   io.stdout('[certs] Generating "sa" key and public key\n');
   const stream = randomStream(0, `sa/${keys.name}`);
-  const id = newKeyId(() => nextFloat(stream));
-  writeFile(io, `${directory}/sa.key`, privateKeyPem(id));
-  writeFile(io, `${directory}/sa.pub`, publicKeyPem(id));
+  const pair = tokenKeyPair(newKeyId(() => nextFloat(stream)));
+  writeFile(io, `${directory}/sa.key`, pair.private);
+  writeFile(io, `${directory}/sa.pub`, pair.public);
 }
 
 /** Writes a kubeconfig unless there is one. */

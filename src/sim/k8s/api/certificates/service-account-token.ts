@@ -1,9 +1,13 @@
 /**
- * Service-account tokens: JSON Web Tokens with a readable payload and a signature that requires the private key.
+ * Service-account tokens: real JSON Web Tokens, which any verifier can check with the keys that the API server publishes.
  * @source pkg/serviceaccount/claims.go, pkg/serviceaccount/jwt.go
  */
 import { sha256 } from '@noble/hashes/sha2.js';
-import { bytesToBase64Url, decodeBase64, encodeBase64Url, utf8Bytes } from '../../../lib/base64.ts';
+import { bytesToBase64Url, decodeBase64, utf8Bytes } from '../../../lib/base64.ts';
+import { publicNumbersOf } from '../../../lib/certificates/certificate.ts';
+import { keyInfoOf } from '../../../lib/certificates/real-keys.ts';
+import type { PrivateKey } from '../../../lib/certificates/types.ts';
+import { isWebSignature, signedJson, type WebKey, webKeyOf } from '../../../lib/certificates/web-signature.ts';
 
 export interface TokenReference {
   readonly name: string;
@@ -31,19 +35,16 @@ export interface TokenClaims {
 
 export interface ParsedToken {
   readonly claims: TokenClaims;
+  /** The id of the key that the header names; empty if it names none. */
+  readonly kid: string;
   /** The signed part: `header.payload`. */
   readonly signed: string;
   readonly signature: string;
 }
 
 /** Creates `header.payload.signature`, signed with the key. */
-export function signToken(claims: TokenClaims, keyId: string): string {
-  return signed(claims, keyId);
-}
-
-function signed(claims: object, keyId: string): string {
-  const text = `${encodeBase64Url(JSON.stringify({ alg: 'RS256', kid: keyId }))}.${encodeBase64Url(JSON.stringify(claims))}`;
-  return `${text}.${signatureOf(text, keyId)}`;
+export function signToken(claims: TokenClaims, key: PrivateKey): string {
+  return signedJson(claims, key);
 }
 
 /** Issuer of tokens stored in Secrets, which are valid as long as the Secret exists. */
@@ -59,7 +60,7 @@ interface SecretTokenOwner {
 const CLAIM = 'kubernetes.io/serviceaccount/';
 
 /** @source pkg/serviceaccount/legacy.go */
-export function signSecretToken({ namespace, account, secret }: SecretTokenOwner, keyId: string): string {
+export function signSecretToken({ namespace, account, secret }: SecretTokenOwner, key: PrivateKey): string {
   const claims = {
     iss: SECRET_ISSUER,
     [`${CLAIM}namespace`]: namespace,
@@ -68,7 +69,7 @@ export function signSecretToken({ namespace, account, secret }: SecretTokenOwner
     [`${CLAIM}service-account.uid`]: account.uid,
     sub: `system:serviceaccount:${namespace}:${account.name}`,
   };
-  return signed(claims, keyId);
+  return signedJson(claims, key);
 }
 
 /** Converts the claims of a Secret-based token to those of other tokens. It has no expiry and no audience. */
@@ -98,19 +99,35 @@ export function parseToken(token: string): ParsedToken | undefined {
     const payload: unknown = JSON.parse(decodeBase64(parts[1]!) ?? '');
     const claims = isSecretTokenPayload(payload) ? claimsOfSecretToken(payload) : payload;
     if (!isClaims(claims)) return undefined;
-    return { claims, signed: `${parts[0]}.${parts[1]}`, signature: parts[2]! };
+    const header: unknown = JSON.parse(decodeBase64(parts[0]!) ?? '');
+    const kid = typeof header === 'object' && header !== null && 'kid' in header ? String(header.kid) : '';
+    return { claims, kid, signed: `${parts[0]}.${parts[1]}`, signature: parts[2]! };
   } catch {
     return undefined;
   }
 }
 
-/** Whether the token was signed with one of the keys. */
-export function isSignedBy(token: ParsedToken, keyIds: readonly string[]): boolean {
-  return keyIds.some((keyId) => signatureOf(token.signed, keyId) === token.signature);
+/** The public keys with these ids, as /openid/v1/jwks lists them. */
+export function publishedKeys(keyIds: readonly string[]): WebKey[] {
+  return keyIds.flatMap((keyId) => webKeyOf(publicNumbersOf(keyId)) ?? []);
 }
 
-function signatureOf(signed: string, keyId: string): string {
-  return bytesToBase64Url(sha256(utf8Bytes(`${keyId}\n${signed}`)));
+/** The keys that may have signed the token: those that it names, or all if it names none. */
+export function keysFor({ kid }: ParsedToken, keys: readonly WebKey[]): WebKey[] {
+  return keys.filter((key) => kid === '' || key.kid === kid);
+}
+
+export function isSignedBy(token: ParsedToken, keys: readonly WebKey[]): boolean {
+  return keysFor(token, keys).some((key) => isWebSignature(token.signature, token.signed, key));
+}
+
+/**
+ * Whether this is a token from a session that version 1.0.0 or an earlier one has saved. Its signature is a hash of the text and of the id of a
+ * simulated key. The id of a real public key is known to all, so it does not count.
+ */
+export function isSavedToken({ kid, signed, signature }: ParsedToken, keyIds: readonly string[]): boolean {
+  const isOwnKey = keyIds.includes(kid) && keyInfoOf(kid) === undefined;
+  return isOwnKey && signature === bytesToBase64Url(sha256(utf8Bytes(`${kid}\n${signed}`)));
 }
 
 function isSecretTokenPayload(value: unknown): value is Readonly<Record<string, unknown>> {

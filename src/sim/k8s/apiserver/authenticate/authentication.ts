@@ -6,7 +6,9 @@ import { encodeBase64 } from '../../../lib/base64.ts';
 import { certificateFingerprint, parseCertificates, verify } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import {
+  isSavedToken,
   isSignedBy,
+  keysFor,
   parseToken,
   SECRET_ISSUER,
   type TokenClaims,
@@ -61,8 +63,6 @@ export function logRefusal({ io }: Server, errors: readonly string[]): undefined
   klog(io, 'E', 'authentication.go:75', `"Unable to authenticate the request"${text}`);
 }
 
-const WRONG_SIGNATURE = 'go-jose/go-jose: error in cryptographic primitive';
-
 const users = new Map<string, User>();
 
 /** The certificate's CN is the user name, its O entries are the groups. */
@@ -92,22 +92,28 @@ export function readToken(
   let claims = me.tokens.get(text);
   if (claims === undefined) {
     const token = parseToken(text);
-    const signed = token !== undefined && isSignedBy(token, me.credentials.serviceAccountKeys);
+    const { publicTokenKeys, serviceAccountKeys } = me.credentials;
+    const signed =
+      token !== undefined && (isSignedBy(token, publicTokenKeys) || isSavedToken(token, serviceAccountKeys));
     // Frozen, so that copies of the world share the claims and the user made from them.
     claims = signed ? Object.freeze(token.claims) : null;
     if (me.tokens.size > 10_000) me.tokens.clear();
     me.tokens.set(text, claims);
   }
-  if (claims === null) {
-    // The signature is only checked if the token names one of this server's issuers.
-    const issuer = parseToken(text)?.claims.iss ?? '';
-    const isChecked = issuer === SECRET_ISSUER || me.options.serviceAccountIssuers.includes(issuer);
-    return { ok: false, errors: ['invalid bearer token', ...(isChecked ? [WRONG_SIGNATURE] : [])] };
-  }
+  if (claims === null) return { ok: false, errors: ['invalid bearer token', ...signatureErrors(me, text)] };
   const error =
     claims.iss === SECRET_ISSUER ? wrongSecretToken(me, claims, text) : wrongClaims(me, claims, io.wallMs(), audiences);
   if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };
   return { ok: true, user: userOfClaims(claims) };
+}
+
+/** The signature is only checked if the token names one of this server's issuers. */
+function signatureErrors({ options, credentials }: ApiServer, text: string): string[] {
+  const token = parseToken(text);
+  if (token === undefined || ![SECRET_ISSUER, ...options.serviceAccountIssuers].includes(token.claims.iss)) return [];
+  return keysFor(token, credentials.publicTokenKeys).length === 0
+    ? ['invalid signature, no keys found']
+    : ['go-jose/go-jose: error in cryptographic primitive'];
 }
 
 /** A token from a Secret is valid while the Secret exists; expiry and audience are not checked. */

@@ -7,10 +7,13 @@ import {
   parseCertificates,
   privateKeyIdOf,
   publicKeyIdsOf,
+  signingKeyOf,
 } from '../../../lib/certificates/certificate.ts';
+import { publicKeyOf } from '../../../lib/certificates/real-keys.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { selfSigned } from '../../api/certificates/self-signed.ts';
+import { publishedKeys } from '../../api/certificates/service-account-token.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
 import { klog } from '../../client/klog.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
@@ -364,15 +367,16 @@ function readCredentials({ io }: Server, options: ServerOptions): Omit<Credentia
     const pem = io.readFile(path);
     if (pem === undefined) return `error reading public key file ${path}: ${missing(path)}`;
     const ids = publicKeyIdsOf(pem);
-    if (ids.length === 0)
+    if (publishedKeys(ids).length === 0)
       return `error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`;
     serviceAccountKeys.push(...ids);
   }
-  const signing = io.readFile(options.serviceAccountSigningKeyFile);
-  if (signing === undefined)
+  const signingKey = io.readFile(options.serviceAccountSigningKeyFile);
+  if (signingKey === undefined)
     return `failed to parse service-account-issuer-key-file: ${missing(options.serviceAccountSigningKeyFile)}`;
-  const signingKey = privateKeyIdOf(signing);
-  if (signingKey === undefined) {
+  if (signingKeyOf(signingKey) === undefined) {
+    if (publicKeyOf(privateKeyIdOf(signingKey) ?? '')?.type === 'Ed25519')
+      return 'failed to build token generator: unknown private key type ed25519.PrivateKey, must be *rsa.PrivateKey, *ecdsa.PrivateKey, or jose.OpaqueSigner';
     return `failed to parse service-account-issuer-key-file: error parsing private key file ${options.serviceAccountSigningKeyFile}: data does not contain a valid RSA or ECDSA private key`;
   }
   const [servingCertificate, servingKey] = [io.readFile(options.tlsCertFile), io.readFile(options.tlsKeyFile)];
@@ -390,7 +394,8 @@ function readCredentials({ io }: Server, options: ServerOptions): Omit<Credentia
   };
   const proxyClient = { certificate: read(options.proxyCertFile), key: read(options.proxyKeyFile) };
   if (options.proxyCertFile !== '' && proxyClient.certificate === undefined) return missing(options.proxyCertFile);
-  return { clientCa, servingCertificate, servingKey, serviceAccountKeys, signingKey, kubeletTls, proxyClient };
+  const tokenKeys = { serviceAccountKeys, publicTokenKeys: publishedKeys(serviceAccountKeys), signingKey };
+  return { clientCa, servingCertificate, servingKey, ...tokenKeys, kubeletTls, proxyClient };
 }
 
 function readEtcdTls({ io }: Server, options: ServerOptions): Credentials['etcdTls'] | string {

@@ -3,6 +3,7 @@
  * @source pkg/registry/core/serviceaccount/storage/token.go, pkg/serviceaccount/claims.go
  */
 
+import { signingKeyOf } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { signToken, type TokenClaims } from '../../api/certificates/service-account-token.ts';
 import { invalid } from '../../api/field-error.ts';
@@ -116,7 +117,8 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     metadata: { name, namespace, creationTimestamp: formatTime(io.wallMs()) },
     spec: { audiences, expirationSeconds, boundObjectRef: bound ? { ...bound, uid } : null },
     status: {
-      token: signToken(claims, me.credentials.signingKey),
+      // The server does not start without this key.
+      token: signToken(claims, signingKeyOf(me.credentials.signingKey)!),
       expirationTimestamp: formatTime((now + expirationSeconds) * 1_000),
     },
   });

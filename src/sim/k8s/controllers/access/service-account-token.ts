@@ -4,7 +4,7 @@
  * pkg/controller/serviceaccount/tokens_controller.go.
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
-import { privateKeyIdOf } from '../../../lib/certificates/certificate.ts';
+import { signingKeyOf } from '../../../lib/certificates/certificate.ts';
 import { signSecretToken } from '../../api/certificates/service-account-token.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { KubeObject, Secret } from '../../api/types.ts';
@@ -54,11 +54,11 @@ export const serviceAccountTokenController = defineController({
 
 function fill(secret: Secret, account: KubeObject, view: View): ReconcileResult {
   const [ca, key] = ['root-ca-file', 'service-account-private-key-file'].map((flag) => view.readFile(view.flag(flag)));
-  const keyId = privateKeyIdOf(key ?? '');
+  const signingKey = signingKeyOf(key ?? '');
   const { namespace = '', name, annotations } = secret.metadata;
   const { name: accountName, uid = '' } = account.metadata;
-  if (keyId === undefined) return NOTHING_TO_DO;
-  const token = () => signSecretToken({ namespace, account: { name: accountName, uid }, secret: name }, keyId);
+  if (signingKey === undefined) return NOTHING_TO_DO;
+  const token = () => signSecretToken({ namespace, account: { name: accountName, uid }, secret: name }, signingKey);
   const data = {
     ...secret.data,
     ...(ca !== undefined && { 'ca.crt': encodeBase64(ca) }),

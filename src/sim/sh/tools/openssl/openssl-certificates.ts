@@ -6,6 +6,7 @@ import {
   issue,
   keyIdOf,
   newKeyId,
+  onlyPrivateKey,
   parseCertificates,
   parseSigningRequest,
   privateKeyIdOf,
@@ -83,7 +84,7 @@ const convertKey: OpensslCommand = {
     if (options.has('noout')) return emit(call, shown);
     return emit(
       call,
-      shown + inOutputFormat(call, isPublic || options.has('pubout') ? publicKeyPem(key) : privateKeyPem(key)),
+      shown + inOutputFormat(call, isPublic || options.has('pubout') ? publicKeyPem(key) : onlyPrivateKey(text)),
     );
   },
 };
