@@ -8,6 +8,15 @@ import { hostOf } from './hosts.ts';
 import type { Io } from './io.ts';
 import { busyAverages, setBusyTasks } from './load.ts';
 import type { Host, KernelState, Process } from './state.ts';
+import {
+  addThrottling,
+  CPU_PERIOD_US,
+  countRunning,
+  countThrottled,
+  newCounter,
+  type Throttling,
+  type ThrottlingCounter,
+} from './throttling.ts';
 
 /** CPU use of a program. */
 export interface CpuNeed {
@@ -40,6 +49,8 @@ export interface ProcessCpu extends CpuNeed, Pick<CpuShare, 'joins'> {
   since: Us;
   /** When the work from `compute` will be finished. */
   busyUntil: Us;
+  /** Present once it has run under a limit; without the time since `since` in which it has kept cores busy. */
+  throttling?: ThrottlingCounter;
 }
 
 /** CPU time to load a program. */
@@ -50,7 +61,7 @@ const USUAL_SHARE: CpuShare = { limitMillis: 0, weight: 1_000 };
 
 /** @param isInside  its parent counts the time to load it, within their common limit */
 export function createCpu(now: Us, isInside: boolean, need = USUAL_NEED, share = USUAL_SHARE): ProcessCpu {
-  return {
+  const cpu: ProcessCpu = {
     joined: [],
     usedUs: isInside ? 0 : START_US,
     wants: 0,
@@ -60,47 +71,109 @@ export function createCpu(now: Us, isInside: boolean, need = USUAL_NEED, share =
     ...need,
     ...share,
   };
+  if (cpu.limitMillis > 0 && !isInside) countRunning(counterOf(cpu), now, now);
+  return cpu;
 }
 
 /** Counts the CPU time for an event. A process with unfinished work has no time to spare, so the event is part of that work. */
 export function countEvent(cpu: ProcessCpu, now: Us): void {
-  if (cpu.busyUntil <= now) cpu.usedUs += cpu.eventUs;
+  if (cpu.busyUntil > now) return;
+  cpu.usedUs += cpu.eventUs;
+  if (cpu.limitMillis > 0 && cpu.wants === 0) countRunning(counterOf(cpu), now, now);
+}
+
+function counterOf(cpu: ProcessCpu): ThrottlingCounter {
+  cpu.throttling ??= newCounter();
+  return cpu.throttling;
+}
+
+/** Counts the periods since `since` of a process that keeps cores busy. If others leave it less than its limit, it is not throttled. */
+function countSpinning({ now, hosts }: KernelState, { cpu, host }: Process, counter: ThrottlingCounter): void {
+  if (cpu.since === now) return;
+  countRunning(counter, cpu.since, now);
+  if (cpu.gets < cpu.limitMillis / 1_000) return;
+  countThrottled(counter, cpu.since, now, Math.min(cpu.wants, coresOf(hosts.get(host))) - cpu.gets);
+}
+
+function isSpinningUnderLimit({ gets, limitMillis }: ProcessCpu): boolean {
+  return gets > 0 && limitMillis > 0;
+}
+
+/** Adds the use since `since` to the counters. Call it before what a process wants or may use changes. */
+function settle(state: KernelState, process: Process): void {
+  const { cpu } = process;
+  if (isSpinningUnderLimit(cpu)) countSpinning(state, process, counterOf(cpu));
+  cpu.usedUs += cpu.gets * (state.now - cpu.since);
+  cpu.since = state.now;
+}
+
+function ownThrottling(state: KernelState, process: Process): Throttling {
+  const counter = { ...(process.cpu.throttling ?? newCounter()) };
+  if (isSpinningUnderLimit(process.cpu)) countSpinning(state, process, counter);
+  return counter;
+}
+
+/** Of a process and those that joined its cgroup. They may have run in the same periods, so the sum is capped at those that have passed. */
+function throttlingOf(state: KernelState, process: Process): Throttling {
+  const sum = newCounter();
+  for (const each of cgroupOf(state, process)) addThrottling(sum, ownThrottling(state, each));
+  const periods = Math.min(sum.periods, Math.ceil((state.now - process.startedAt) / CPU_PERIOD_US));
+  return { periods, throttledPeriods: Math.min(sum.throttledPeriods, periods), throttledUs: sum.throttledUs };
+}
+
+function cgroupOf({ processes }: KernelState, process: Process): Process[] {
+  return [process, ...process.cpu.joined.flatMap((id) => processes.get(id) ?? [])];
 }
 
 /** The CPU functions of Io. */
 export function cpuIo(
   state: KernelState,
   running: () => Process,
-): Pick<Io, 'compute' | 'spin' | 'limitCpu' | 'cpuTime' | 'machineCpuTime' | 'loadAverages'> {
+): Pick<Io, 'compute' | 'spin' | 'limitCpu' | 'loadAverages' | keyof CpuReadings> {
   return {
+    ...cpuReadings(state, () => running().host),
     compute: (us) => compute(state, running(), us),
     spin: (cores) => spin(state, running(), cores),
     limitCpu: (id, limits) => {
       const process = state.processes.get(id);
       if (process !== undefined) limitCpu(state, process, limits);
     },
+    loadAverages: () => loadAverages(state, running().host),
+  };
+}
+
+type CpuReadings = Pick<Io, 'cpuTime' | 'cpuThrottling' | 'machineCpuTime'>;
+
+/** The counters of a host's cgroups. Reading them changes nothing. */
+export function cpuReadings(state: KernelState, host: () => string): CpuReadings {
+  return {
     cpuTime: (id) => {
       const process = state.processes.get(id);
       return process === undefined ? 0 : cpuTime(state, process);
     },
-    machineCpuTime: () => machineCpuTime(state, running().host),
-    loadAverages: () => loadAverages(state, running().host),
+    cpuThrottling: (id) => {
+      const process = state.processes.get(id);
+      return process === undefined ? newCounter() : throttlingOf(state, process);
+    },
+    machineCpuTime: () => machineCpuTime(state, host()),
   };
 }
 
 /** Keeps this many cores busy, as far as limits and other processes allow; 0 stops. */
 function spin(state: KernelState, process: Process, cores: number): void {
   if (process.cpu.wants === cores) return;
+  settle(state, process);
   process.cpu.wants = cores;
   distributeCores(state, process.host);
 }
 
-function limitCpu(state: KernelState, { cpu, host }: Process, { limitMillis, weight }: CpuShare): void {
-  for (const each of [cpu, ...cpu.joined.flatMap((id) => state.processes.get(id)?.cpu ?? [])]) {
-    each.limitMillis = limitMillis;
-    each.weight = weight;
+function limitCpu(state: KernelState, process: Process, { limitMillis, weight }: CpuShare): void {
+  for (const each of cgroupOf(state, process)) {
+    settle(state, each);
+    each.cpu.limitMillis = limitMillis;
+    each.cpu.weight = weight;
   }
-  distributeCores(state, host);
+  distributeCores(state, process.host);
 }
 
 /**
@@ -110,7 +183,13 @@ function limitCpu(state: KernelState, { cpu, host }: Process, { limitMillis, wei
 function compute({ now, hosts }: KernelState, { cpu, host }: Process, us: Us): Us {
   const rate = withinLimit(cpu, coresOf(hosts.get(host)));
   cpu.usedUs += us;
-  cpu.busyUntil = Math.max(now, cpu.busyUntil) + us / rate;
+  const from = Math.max(now, cpu.busyUntil);
+  cpu.busyUntil = from + us / rate;
+  if (cpu.limitMillis > 0 && cpu.wants === 0) {
+    countRunning(counterOf(cpu), from, cpu.busyUntil);
+    // Work that fits into one quota is not throttled.
+    if (cpu.busyUntil - now > CPU_PERIOD_US) countThrottled(counterOf(cpu), from, cpu.busyUntil, 1 - rate);
+  }
   return Math.ceil(Math.max(us, cpu.busyUntil - now));
 }
 
@@ -150,6 +229,7 @@ export function cpuEnded(state: KernelState, process: Process): void {
   const owner = state.processes.get(process.cpu.joins ?? '');
   if (owner !== undefined) {
     owner.cpu.usedUs += ownTime(state, process);
+    if (process.cpu.limitMillis > 0) addThrottling(counterOf(owner.cpu), ownThrottling(state, process));
     owner.cpu.joined.splice(owner.cpu.joined.indexOf(process.id), 1);
   } else if (host !== undefined) host.endedCpuUs += ownTime(state, process);
   if (process.cpu.wants > 0) distributeCores(state, process.host);
@@ -158,10 +238,10 @@ export function cpuEnded(state: KernelState, process: Process): void {
 /** Divides the cores by weight. A process that needs less than its share gets what it needs; the others divide the rest. */
 function distributeCores(state: KernelState, host: string): void {
   let open: ProcessCpu[] = [];
-  for (const { cpu, host: at } of state.processes.values()) {
-    if (at !== host || (cpu.wants === 0 && cpu.gets === 0)) continue;
-    cpu.usedUs += cpu.gets * (state.now - cpu.since);
-    cpu.since = state.now;
+  for (const process of state.processes.values()) {
+    const { cpu } = process;
+    if (process.host !== host || (cpu.wants === 0 && cpu.gets === 0)) continue;
+    settle(state, process);
     cpu.gets = 0;
     if (cpu.wants > 0) open.push(cpu);
   }

@@ -11,6 +11,7 @@ import type { Address, CallId, ClientTls, Protocol } from './network/call-types.
 import type { KernelEvent } from './queue.ts';
 import type { ChosenRoute } from './recorded-calls.ts';
 import type { FileNode, LogLine } from './state.ts';
+import type { Throttling } from './throttling.ts';
 
 export type { Address, CallId, ClientTls, Protocol };
 
@@ -79,6 +80,8 @@ export interface SpawnOptions {
   readonly root?: string | undefined;
   /** Runs in its parent's network namespace, mounts and cgroup, and is killed when the parent ends. */
   readonly isInside?: true;
+  /** With `isInside`: runs in the network namespace of the host. */
+  readonly hasHostNetwork?: true;
   /** Log file name on the host: a systemd unit or /var/log/pods/…; empty with `isInside`: the parent's log. */
   readonly log: string;
   readonly tag?: unknown;
@@ -285,6 +288,8 @@ export interface Io {
   limitCpu(process: string, limits: CpuShare): void;
   /** CPU time used by a process, in microseconds of one core. */
   cpuTime(process: string): number;
+  /** How often the CPU limit of a process's cgroup has held it back. */
+  cpuThrottling(process: string): Throttling;
   /** Changes another machine from outside, as the hypervisor of a cloud does. */
   changeMachine(host: string, change: MachineChange): void;
   /** The image registries outside the cluster: constant, and the same for all hosts. */

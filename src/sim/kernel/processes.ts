@@ -77,6 +77,7 @@ export function createProcesses(kernel: Kernel): Processes {
       const life = state.nextLife++;
       const inside = options.isInside === true ? parent : undefined;
       const share = inside === undefined ? options.cpu : parentShare(inside);
+      const network = options.hasHostNetwork === true ? undefined : inside;
       const process: Process = {
         id,
         name: options.name,
@@ -84,8 +85,8 @@ export function createProcesses(kernel: Kernel): Processes {
         program: name,
         args: Object.freeze(options.args),
         env: Object.freeze(options.env ?? NO_ENV),
-        ip: options.ip ?? inside?.ip ?? host.ip,
-        ownNetwork: options.ip !== undefined || inside?.ownNetwork === true,
+        ip: options.ip ?? network?.ip ?? host.ip,
+        ownNetwork: options.ip !== undefined || network?.ownNetwork === true,
         mounts: Object.freeze(options.mounts ?? (inside && mountsFrom(inside, options.root))),
         ...(options.directory !== undefined && { directory: options.directory }),
         log: options.log === '' && inside !== undefined ? inside.log : options.log,

@@ -5,6 +5,7 @@ import { loadAverages } from '../../../sim/kernel/cpu.ts';
 import { hashText, mix } from '../../../sim/kernel/hash.ts';
 import { hostnameOf, hostOf } from '../../../sim/kernel/hosts.ts';
 import { limitExceeded } from '../../../sim/lib/limit.ts';
+import { isCgroupPath, refuseCgroupChange } from '../../../sim/linux/cgroups/files.ts';
 import { printError } from '../../../sim/sh/errors.ts';
 import type { Host } from '../../../sim/sh/host.ts';
 import { endTask, exitShell, MAX_TASKS } from '../../../sim/sh/interpreter/processes.ts';
@@ -12,6 +13,7 @@ import { returnToPrompt } from '../../../sim/sh/session.ts';
 import { ShellError, type ShellRun } from '../../../sim/sh/task.ts';
 import type { Gateway } from '../gateway.ts';
 import type { Downloader } from '../urls/known-urls.ts';
+import { withCgroups } from './cgroups.ts';
 import type { MachineDisk } from './disk.ts';
 import type { Driver } from './driver.ts';
 import { machineNetwork } from './network.ts';
@@ -42,6 +44,7 @@ const TOO_LARGE = 'not simulated: more than 64 MiB in a text, or more than 1,000
 export function createHost(options: HostOptions): Host {
   const { gateway, host, disk, programs, print, isOutputFull, hasTerminal } = options;
   const state = () => gateway.world.kernel.state;
+  const files = systemFiles(() => hostOf(state(), host), options.user);
   let draws = 0;
 
   function kill(process: string, signal: string): void {
@@ -62,10 +65,7 @@ export function createHost(options: HostOptions): Host {
     ...disk,
     ...machineSystem(options),
     ...machineNetwork(gateway, host, options.driver, options.downloader),
-    ...machinePrograms(
-      programs,
-      systemFiles(() => hostOf(state(), host), options.user),
-    ),
+    ...withCgroups(machinePrograms(programs, files), gateway, host),
     host,
     wallMs: () => gateway.now(host),
     // The world's generators would be changed by a draw, which is not a logged input.
@@ -73,7 +73,7 @@ export function createHost(options: HostOptions): Host {
       mix(hashText(`${state().seed} ${host} ${state().now} ${gateway.world.inputs.length}`), draws++) / 2 ** 32,
     loadAverages: () => loadAverages(state(), host),
     callProblem: () => undefined,
-    fileProblem: () => undefined,
+    fileProblem: (_run, path, access) => (access === 'w' && isCgroupPath(path) ? refuseCgroupChange(path) : undefined),
     print,
     isOutputFull,
     hasTerminal,

@@ -12,6 +12,7 @@ import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
 import type { HttpRequest } from '../api/http.ts';
+import { podCgroups } from '../api/protocols/pod-cgroups.ts';
 import { handleApiClientEvent } from '../client/api-client.ts';
 import { eventRecorderEvent } from '../client/event-recorder.ts';
 import { klog } from '../client/klog.ts';
@@ -29,7 +30,7 @@ import { measureMemory } from './eviction.ts';
 import { informers, type KubeletMemory, newKubelet } from './memory.ts';
 import { withOwnAddresses } from './node-ip.ts';
 import { requestRuntimeStatus } from './node-runtime.ts';
-import { readMachine } from './node-status.ts';
+import { podsLimits, readMachine } from './node-status.ts';
 import {
   completesRegistration,
   NODE_PERIOD_US,
@@ -218,6 +219,7 @@ function configure(me: KubeletMemory, io: Io): void {
     return;
   }
   me.machine = readMachine(io);
+  podCgroups(io).allocatable = podsLimits(me);
   const copy = readCopiedNode(io);
   if (copy !== undefined) me.copy = copy;
   klog(io, 'I', 'server.go:525', `"Kubelet version" kubeletVersion="${me.machine.kubeletVersion}"`);

@@ -7,6 +7,7 @@ import { cpuMillisOf } from '../../kernel/cpu.ts';
 import type { Io } from '../../kernel/io.ts';
 import { installedVersion } from '../../lib/linux/packages.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
+import type { ContainerLimits } from '../api/protocols/cri.ts';
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
 import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/types.ts';
 import { isExtendedResource } from '../api/validation/pods/resource-validation.ts';
@@ -33,6 +34,22 @@ export function readMachine(io: Io): MachineInfo {
   };
 }
 
+/** In millicores or bytes. */
+function reserved({ config }: KubeletMemory, resource: string): number {
+  const value = resource === 'cpu' ? quantityMilliValue : quantityValue;
+  return value(config?.systemReserved[resource] ?? '0') + value(config?.kubeReserved[resource] ?? '0');
+}
+
+/** Limits of the cgroup of all pods. They include the eviction threshold, so that pods are evicted before the kernel kills them. */
+export function podsLimits(me: KubeletMemory): ContainerLimits {
+  const { cpuMillis = 0, memoryBytes = 0 } = me.machine ?? {};
+  return {
+    cpuRequestMillis: cpuMillis - reserved(me, 'cpu'),
+    cpuLimitMillis: 0,
+    memoryLimitBytes: memoryBytes - reserved(me, 'memory'),
+  };
+}
+
 export function nodeCapacity(me: KubeletMemory): {
   readonly capacity: ResourceList;
   readonly allocatable: ResourceList;
@@ -41,13 +58,9 @@ export function nodeCapacity(me: KubeletMemory): {
   const pods = String(podCapacity(me));
   const huge = { 'hugepages-1Gi': '0', 'hugepages-2Mi': '0' };
   const extended = extendedResources(me);
-  const reserved = (resource: string) => [me.config?.systemReserved[resource], me.config?.kubeReserved[resource]];
-  const sum = (list: readonly (string | undefined)[], value: (text: string) => number) =>
-    list.reduce((total, text) => total + (text === undefined ? 0 : value(text)), 0);
-  const cpu = cpuMillis - sum(reserved('cpu'), quantityMilliValue);
-  const memory = memoryBytes - sum(reserved('memory'), quantityValue) - threshold(me, 'memory.available', memoryBytes);
-  const disk =
-    diskBytes - sum(reserved('ephemeral-storage'), quantityValue) - threshold(me, 'nodefs.available', diskBytes);
+  const cpu = cpuMillis - reserved(me, 'cpu');
+  const memory = memoryBytes - reserved(me, 'memory') - threshold(me, 'memory.available', memoryBytes);
+  const disk = diskBytes - reserved(me, 'ephemeral-storage') - threshold(me, 'nodefs.available', diskBytes);
   return {
     capacity: {
       cpu: cpuMillis % 1_000 === 0 ? String(cpuMillis / 1_000) : `${cpuMillis}m`,

@@ -7,7 +7,9 @@ import type { Io } from '../../kernel/io.ts';
 import { parseCertificates } from '../../lib/certificates/certificate.ts';
 import { formatTime } from '../../lib/time/time.ts';
 import { SECOND } from '../../lib/units.ts';
+import { podQosClass } from '../api/pods/pod-resources.ts';
 import { type ContainerStats, SYSTEM_BYTES } from '../api/protocols/cri.ts';
+import { containerScope } from '../api/protocols/pod-cgroups.ts';
 import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
 import { featureMetric } from '../client/settings/feature-metric.ts';
 import type { KubeletMemory } from './memory.ts';
@@ -60,12 +62,16 @@ export function cadvisorMetrics(me: KubeletMemory, stats: readonly ContainerStat
       containers.flatMap(({ current }) => (current === undefined ? [] : [[current.id, current.config.image] as const])),
     ),
   );
+  const scopeOf = ({ id, labels }: ContainerStats) => {
+    const worker = me.pods.get(labels['io.kubernetes.pod.uid'] ?? '');
+    return worker === undefined ? '' : containerScope(worker.uid, podQosClass(worker.pod), id);
+  };
   const samples = (value: (one: ContainerStats) => number, more: Sample['labels'] = {}): Sample[] =>
     stats.map((one) => ({
       labels: {
         container: one.labels['io.kubernetes.container.name'] ?? '',
         ...more,
-        id: `/kubepods.slice/${one.id}`,
+        id: scopeOf(one),
         image: images.get(one.id) ?? '',
         name: one.id,
         namespace: one.labels['io.kubernetes.pod.namespace'] ?? '',

@@ -2,6 +2,8 @@
 
 import { isRealParameter, parameterAt, SYSCTL } from './kernel-parameters.ts';
 
+export const CGROUP_ROOT = '/sys/fs/cgroup';
+
 /** Rows of `directory name…`. Containers have these too. */
 const OF_KERNEL = `
 /proc buddyinfo cgroups cmdline config.gz cpuinfo crypto devices diskstats filesystems fs interrupts iomem irq kallsyms kcore keys kmsg loadavg locks meminfo
@@ -10,7 +12,7 @@ const OF_KERNEL = `
 /proc/PID oom_score_adj sched setgroups smaps smaps_rollup stack stat statm status task uid_map wchan
 /sys block bus class dev devices firmware kernel module power
 /sys/fs bpf ext4 fuse pstore
-/sys/fs/cgroup *.scope *.slice cgroup.* cpu.* cpuset.* hugetlb.* io.* memory.* pids.*`;
+${CGROUP_ROOT} cgroup.* cpu.* cpuset.* hugetlb.* io.* memory.* pids.*`;
 
 const OF_MACHINE = `
 /proc/PID fd root

@@ -22,8 +22,10 @@ import { containerSystem } from './container-system.ts';
 import { loadProgram, throttledUs } from './program-load.ts';
 import { PROGRAM_DIRECTORIES } from './scripts.ts';
 import { terminalOf } from './terminal.ts';
+import { cgroupChangeProblem } from './tools/container-cgroups.ts';
 import { containerOf, imageOf } from './tools/container-image.ts';
 import { imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
+import { isNodeFile } from './tools/node-files.ts';
 
 /** A pause of this length restores the full number of steps. */
 const PAUSE_US = 1_000;
@@ -41,7 +43,7 @@ export function containerHost(io: Io): ContainerHost {
   return host;
 }
 
-function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles'>> {
+function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles' | 'isDirectory'>> {
   return {
     ...containerSystem(io),
     appendFile(path, text) {
@@ -53,12 +55,14 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles'>> {
       // A file in /var/log/containers changes together with the log that it stands for.
       io.watchFiles(io.sourceOf(path).startsWith('/var/log/containers/') ? `${parentOf(parentOf(path))}/pods` : path);
     },
+    isDirectory: (path) => io.isDirectory(path) && !isNodeFile(io, path),
     listedSize: io.fileSize,
     baseFile: imageFile,
     baseNames: imageNames,
     isBaseDirectory: isImageDirectory,
     callProblem: (run: ContainerContext, call) => callProblem(run, call),
-    fileProblem: (run: ContainerContext, path, access, operation) => fileProblem(run, path, access, operation),
+    fileProblem: (run: ContainerContext, path, access, operation) =>
+      (access === 'w' ? cgroupChangeProblem(run, path) : undefined) ?? fileProblem(run, path, access, operation),
     isGnu: (run) => /^ID(_LIKE)?="?(debian|ubuntu|rhel|fedora)/m.test(readText(run, '/etc/os-release') ?? ''),
     findProgram,
     whereIs,

@@ -14,7 +14,7 @@ export function containerSystem(io: Io): System {
   const disk = () => io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
   return {
     account: ({ me }) => me.config?.user ?? { uid: 0, gid: 0 },
-    bootedAt: () => 0,
+    bootedAt: () => io.processes().find(({ program }) => program === 'systemd')?.startedAt ?? 0,
     usedMemoryBytes: () => usedMemoryBytes(disk()),
     kernelMessages(run: ContainerContext) {
       // gVisor has a kernel of its own, whose messages everybody may read.

@@ -4,11 +4,10 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
+import { CPU_PERIOD_US } from '../../kernel/throttling.ts';
 import { baseName } from '../../lib/paths.ts';
 import { MILLISECOND, type Us } from '../../lib/units.ts';
 import type { ShellMemory } from '../../sh/task.ts';
-
-const PERIOD_US = 100 * MILLISECOND;
 
 /** Estimates for fork, exec, libraries and the first connection: of a network tool, a database client and any other program. */
 const USUAL_MS = { fetch: 10, question: 15, process: 20 };
@@ -27,5 +26,5 @@ export function loadProgram(me: ShellMemory, io: Io, name: string, kind: keyof t
 
 /** How long the script has to wait before it runs on; 0 unless it is throttled. */
 export function throttledUs({ loadsUntil = 0 }: ShellMemory, now: Us): Us {
-  return loadsUntil - now > PERIOD_US ? loadsUntil - now : 0;
+  return loadsUntil - now > CPU_PERIOD_US ? loadsUntil - now : 0;
 }

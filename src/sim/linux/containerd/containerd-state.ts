@@ -51,6 +51,9 @@ export interface StoredContainer {
   message: string;
   process: string;
   memoryBytes: number;
+  /** The most that it has used, and the part of `memoryBytes` that is files in memory; absent until its use changes. */
+  peakMemoryBytes?: number;
+  tmpfsBytes?: number;
   readonly user?: ContainerUser;
   notSimulated?: string;
   /** Set when a program of its image is deleted. Until then, its shells need not look for the files of their commands. */
@@ -144,7 +147,7 @@ export function sandboxOf(stored: StoredSandbox): Sandbox {
 }
 
 export function containerOf(stored: StoredContainer): CriContainer {
-  const { memoryBytes: _, ...container } = stored;
+  const { memoryBytes: _used, peakMemoryBytes: _peak, tmpfsBytes: _files, ...container } = stored;
   return container;
 }
 

@@ -83,7 +83,7 @@ export type ContainerdEvent =
   | { type: 'PULLED'; image: string }
   | { type: 'STAND_IN'; container: string; message: string }
   | { type: 'STOP_TIMEOUT'; container: string }
-  | { type: 'TASK_MEMORY'; container: string; bytes: number }
+  | { type: 'TASK_MEMORY'; container: string; bytes: number; tmpfsBytes: number }
   | { type: 'EXITED'; process: string }
   | { type: 'FILE_CHANGED'; path: string }
   | { type: 'SIGTERM' };
@@ -109,7 +109,10 @@ export const containerdMachine = setup({
     TASK_MEMORY: {
       actions: ({ context, event }) => {
         const container = containerdDisk(context.io).containers.get(event.container);
-        if (container !== undefined) container.memoryBytes = event.bytes;
+        if (container === undefined) return;
+        container.peakMemoryBytes = Math.max(container.peakMemoryBytes ?? 0, container.memoryBytes, event.bytes);
+        container.memoryBytes = event.bytes;
+        container.tmpfsBytes = event.tmpfsBytes;
       },
     },
     STOP_TIMEOUT: { actions: ({ context, event }) => stopTimedOut(context.io, event.container) },

@@ -1,6 +1,7 @@
 /** Lifecycle of a container in containerd: create, start, stop, remove, and recover after a restart. */
 
 import type { ContainerConfig, CriRequestOf } from '../../k8s/api/protocols/cri.ts';
+import { podCgroups } from '../../k8s/api/protocols/pod-cgroups.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { appArmorProblem } from '../container/confinement.ts';
@@ -173,7 +174,17 @@ export function taskEnded(
   const container = containerdDisk(io).containers.get(task.container);
   if (container === undefined || container.state === 'CONTAINER_EXITED') return;
   const reason = task.oomKilled ? 'OOMKilled' : task.exitCode === 0 ? 'Completed' : 'Error';
+  if (task.oomKilled) countOomKill(io, container);
   ended(me, io, container, task.exitCode, reason, task.finishedAtMs);
+}
+
+/** The container's cgroup disappears with it, but those above it keep the count. */
+function countOomKill(io: Io, { podUid }: StoredContainer): void {
+  const { pods, oomKills } = podCgroups(io);
+  const pod = pods.get(podUid);
+  if (pod === undefined) return;
+  pod.oomKills++;
+  oomKills[pod.qosClass]++;
 }
 
 /** The shim died: kill what it ran. The real exit status is lost, so it becomes 255. */

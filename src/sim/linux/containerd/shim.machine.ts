@@ -443,7 +443,7 @@ function memoryExhausted({ context: { me, io }, event }: Args<'OUT_OF_MEMORY'>):
 
 function reportMemory(me: ShimMemory, io: Io, task: Task): void {
   const bytes = task.memoryBytes + task.fileBytes;
-  notifyContainerd(me, io, { type: 'TASK_MEMORY', container: task.container, bytes });
+  notifyContainerd(me, io, { type: 'TASK_MEMORY', container: task.container, bytes, tmpfsBytes: task.fileBytes });
   checkMemory(me, io, task);
 }
 

@@ -67,6 +67,7 @@ nice -2n adjustment
 nl -bdfhilnpsvw body-numbering footer-numbering header-numbering join-blank-lines line-increment no-renumber number-format number-separator
   number-width section-delimiter starting-line-number
 nproc - all ignore
+nsenter -CFGSTUWZaimnprtuw all cgroup follow-context ipc mount net no-fork pid preserve-credentials root setgid setuid target time user uts wd wdns
 od -ANSabcdfijlostvwx address-radix endian format output-duplicates read-bytes skip-bytes strings traditional width
 paste -dsz delimiters serial zero-terminated
 pgrep -AFGLOPUVacdfghilnorstuvwx cgroup count delimiter euid exact full group ignore-ancestors ignore-case inverse lightweight list-full list-name
@@ -168,6 +169,7 @@ mkfifo -m
 mktemp -dpqtu
 mv -Tfint
 nl -bisvw
+nsenter -FGSUimnprtuw ipc mount net no-fork pid preserve-credentials root setgid setuid target user uts wd
 od -ANSabcdfhijlostvwx
 paste -ds
 readlink -fnv

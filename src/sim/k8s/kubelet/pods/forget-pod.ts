@@ -1,6 +1,7 @@
 /** Removes a pod from the kubelet. */
 
 import type { Io } from '../../../kernel/io.ts';
+import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import { klog } from '../../client/klog.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { criRequest } from '../runtime.ts';
@@ -13,6 +14,7 @@ import type { PodWorker } from './worker.ts';
 export function forgetPod(me: KubeletMemory, io: Io, worker: PodWorker): void {
   if (me.pods.get(worker.uid) !== worker) return;
   me.pods.delete(worker.uid);
+  podCgroups(io).pods.delete(worker.uid);
   const rest = (me.byName.get(worker.key) ?? []).filter((uid) => uid !== worker.uid);
   if (rest.length === 0) me.byName.delete(worker.key);
   else me.byName.set(worker.key, rest);

@@ -6,6 +6,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
+import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import { klog } from '../../client/klog.ts';
@@ -155,6 +156,8 @@ export function cleanUpOrphans(me: KubeletMemory, io: Io): void {
     releasePodFiles(me, io, uid);
   }
   me.adopted.clear();
+  const { pods } = podCgroups(io);
+  for (const uid of pods.keys()) if (!me.pods.has(uid)) pods.delete(uid);
 }
 
 function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {

@@ -14,6 +14,7 @@ import { klog } from '../../client/klog.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { setTimer } from '../timers.ts';
 import { forgetPod } from './forget-pod.ts';
+import { syncPodCgroup } from './pod-cgroup.ts';
 import { OWN_CONDITIONS, podStatus } from './pod-status.ts';
 import { isStillReturning } from './returning-pods.ts';
 import { containerSpec, type PodWorker } from './worker.ts';
@@ -51,6 +52,7 @@ export function handleDeletionReply(me: KubeletMemory, io: Io, { uid }: Deletion
 }
 
 function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
+  syncPodCgroup(io, pod, me.pendingResizes.has(pod.uid));
   if (me.removing.has(pod.uid) && pod.state === 'Terminated') {
     me.removing.delete(pod.uid);
     forgetPod(me, io, pod);

@@ -4,33 +4,19 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import { parentOf } from '../../../lib/paths.ts';
-import { CRI_SOCKET } from '../../api/protocols/cri.ts';
+import { CGROUP_ROOT, isKernelPath } from '../../../lib/linux/absent-files.ts';
+import { SPECIAL_FILES, type SpecialKind, SYSTEM_FILES } from '../../../lib/linux/system-files.ts';
+import { isWithin, parentOf } from '../../../lib/paths.ts';
 import type { Volume } from '../../api/types.ts';
 
-type FileKind = 'directory' | 'file' | 'socket file' | 'character device' | 'block device';
+type FileKind = 'directory' | SpecialKind;
 
-/** Paths that exist on every Linux machine but have no content in this simulation. */
-const ALWAYS: Readonly<Record<string, FileKind>> = {
-  ...Object.fromEntries(
-    ['/', '/boot', '/dev', '/dev/shm', '/etc', '/etc/ssl/certs', '/home', '/lib/modules', '/media', '/mnt', '/opt', '/proc', '/root', '/run',
-      '/srv', '/sys', '/sys/fs/bpf', '/sys/fs/cgroup', '/tmp', '/usr', '/usr/share', '/var', '/var/lib', '/var/lib/kubelet', '/var/lib/kubelet/plugins',
-      '/var/lib/kubelet/plugins_registry', '/var/lib/kubelet/pods', '/var/log', '/var/log/containers', '/var/log/pods', '/var/run', '/var/tmp'
-    ].map((path) => [path, 'directory' as const]),
-  ), // biome-ignore format: a list of names reads best as running text
-  '/etc/localtime': 'file',
-  '/dev/fuse': 'character device',
-  '/dev/net/tun': 'character device',
-  '/dev/null': 'character device',
-  '/dev/random': 'character device',
-  '/dev/urandom': 'character device',
-  '/dev/zero': 'character device',
-  '/dev/vda': 'block device',
-  '/dev/vda1': 'block device',
-  [CRI_SOCKET.replace('unix://', '')]: 'socket file',
-  '/var/lib/kubelet/device-plugins/kubelet.sock': 'socket file',
-  '/var/lib/kubelet/pod-resources/kubelet.sock': 'socket file',
-};
+/** Directories that every node has, whether or not they have content here. */
+const DIRECTORIES: ReadonlySet<string> = new Set([
+  '/', '/boot', '/dev', '/dev/shm', '/etc', '/etc/ssl/certs', '/home', '/lib/modules', '/media', '/mnt', '/opt', '/proc', '/root', '/run',
+  '/srv', '/sys', '/sys/fs', '/sys/fs/bpf', '/sys/fs/cgroup', '/tmp', '/usr', '/usr/share', '/var', '/var/lib', '/var/lib/kubelet', '/var/lib/kubelet/plugins',
+  '/var/lib/kubelet/plugins_registry', '/var/lib/kubelet/pods', '/var/log', '/var/log/containers', '/var/log/pods', '/var/run', '/var/tmp',
+]); // biome-ignore format: a list of names reads best as running text
 
 const WANTED: Readonly<Record<string, FileKind>> = {
   Directory: 'directory',
@@ -43,8 +29,8 @@ const WANTED: Readonly<Record<string, FileKind>> = {
 };
 
 export function hostFileKind(io: Io, path: string): FileKind | undefined {
-  if (io.readFile(path) !== undefined) return 'file';
-  return io.isDirectory(path) ? 'directory' : ALWAYS[path.replace(/^\/var\/run\//, '/run/')];
+  if (io.readFile(path) !== undefined || SYSTEM_FILES.has(path)) return 'file';
+  return io.isDirectory(path) || DIRECTORIES.has(path) ? 'directory' : SPECIAL_FILES.get(path);
 }
 
 export function withoutEndSlash(path: string): string {
@@ -55,6 +41,8 @@ export function withoutEndSlash(path: string): string {
 export function setUpHostPath(io: Io, { path, type = '' }: NonNullable<Volume['hostPath']>): string | undefined {
   const place = withoutEndSlash(path);
   const kind = hostFileKind(io, place);
+  // The kernel provides these, so nothing is created. A container that reads one gets its content, or is told that it is not simulated.
+  if (kind === undefined && (isKernelPath(place) || isWithin(place, CGROUP_ROOT))) return undefined;
   // Without a type, the container runtime creates a missing directory.
   if (kind === undefined && (type === 'DirectoryOrCreate' || type === '')) return makeDirectory(io, place, 0o755);
   if (kind === undefined && type === 'FileOrCreate') {

@@ -2,15 +2,17 @@
 
 import { baseName, parentOf } from '../../../lib/paths.ts';
 import type { BaseFile } from '../../../sh/host.ts';
+import { cgroupFile, cgroupNames, isCgroup } from '../../cgroups/files.ts';
 import { type ImageConfig, imageRegistry } from '../../containerd/images.ts';
 import type { ContainerContext } from '../container-run.ts';
+import { cgroupsAt } from './container-cgroups.ts';
 import { imageNameAt, imageOf } from './container-image.ts';
 import { isKernelDirectory, kernelFile, kernelNames, namespaceLink, refuseAbsentFile } from './kernel-files.ts';
-import { isNodeDirectory, nodeFile, nodeNames } from './node-files.ts';
+import { isNodeDirectory, nodeFile, nodeNames, refuseAbsentNodeFile } from './node-files.ts';
 
 const DIRECTORIES: ReadonlySet<string> = new Set([
   '/', '/bin', '/dev', '/dev/pts', '/dev/shm', '/etc', '/home', '/lib', '/mnt', '/opt', '/proc', '/proc/self', '/proc/sys', '/root', '/run', '/sbin',
-  '/srv', '/sys', '/sys/fs', '/tmp', '/usr', '/usr/bin', '/usr/sbin', '/usr/share', '/usr/local', '/usr/local/bin', '/var', '/var/log', '/var/run',
+  '/srv', '/sys', '/sys/fs', '/sys/fs/cgroup', '/tmp', '/usr', '/usr/bin', '/usr/sbin', '/usr/share', '/usr/local', '/usr/local/bin', '/var', '/var/log', '/var/run',
   '/var/lib', '/var/spool', '/var/tmp', '/var/www', '/var/cache',
 ]); // biome-ignore format: a list of names reads best as running text
 
@@ -52,8 +54,10 @@ function placeOf(run: ContainerContext, path: string): RootedPath {
 }
 
 export function isImageDirectory(run: ContainerContext, path: string): boolean {
+  const cgroups = cgroupsAt(run, path);
+  if (cgroups !== undefined) return isCgroup(...cgroups);
   const place = placeOf(run, path);
-  if (place.root === '' && (isKernelDirectory(run, path) || isNodeDirectory(run.io, path))) return true;
+  if ((place.root === '' && isKernelDirectory(run, path)) || isNodeDirectory(run.io, path)) return true;
   return place.image !== undefined && directoriesOf(place.image).has(place.path) && !isCovered(run, place);
 }
 
@@ -63,10 +67,12 @@ function isCovered({ io }: ContainerContext, { root, path }: RootedPath): boolea
 }
 
 export function imageFile(run: ContainerContext, path: string): BaseFile | undefined {
+  const cgroups = cgroupsAt(run, path);
+  const own = cgroups === undefined ? (kernelFile(run, path) ?? nodeFile(run, path)) : cgroupFile(...cgroups);
+  if (own !== undefined) return { text: own, mode: 0o444 };
+  if (cgroups !== undefined) return undefined;
   const place = placeOf(run, path);
   if (place.root === '') {
-    const own = kernelFile(run, path) ?? nodeFile(run.io, path);
-    if (own !== undefined) return { text: own, mode: 0o444 };
     const target = namespaceLink(run, path);
     if (target !== undefined) return { text: '', mode: 0o444, target };
     if (path === '/etc/hostname') return { text: `${run.task.vars.get('HOSTNAME') ?? run.io.host}\n`, mode: 0o644 };
@@ -77,6 +83,8 @@ export function imageFile(run: ContainerContext, path: string): BaseFile | undef
     return typeof file === 'string' ? { text: file, mode: 0o644 } : file;
   }
   if (place.root === '') refuseAbsentFile(run, path);
+  // After chroot, /proc shows the container's processes.
+  if (place.root !== '' || !path.startsWith('/proc/')) refuseAbsentNodeFile(run, path);
   const isBinary = holdsPrograms(files, parentOf(place.path)) && Object.hasOwn(binaries, baseName(place.path));
   return isBinary ? { text: '', mode: 0o755 } : undefined;
 }
@@ -87,9 +95,12 @@ function holdsPrograms(files: ImageConfig['files'], directory: string): boolean 
 }
 
 export function imageNames(run: ContainerContext, directory: string): string[] {
+  const cgroups = cgroupsAt(run, directory);
+  if (cgroups !== undefined) return cgroupNames(...cgroups);
   const place = placeOf(run, directory);
+  if (!directory.startsWith('/proc/') && run.io.listNames(directory).length === 0) refuseAbsentNodeFile(run, directory);
   const { image, path: at } = place;
-  if (image === undefined) return [];
+  if (image === undefined) return [...new Set(nodeNames(run.io, directory))].sort();
   const names = new Set(holdsPrograms(image.files, at) ? Object.keys(image.binaries) : []);
   const below = at === '/' ? '/' : `${at}/`;
   const brought = isCovered(run, place) ? [] : [...directoriesOf(image), ...Object.keys(image.files)];

@@ -27,7 +27,7 @@ export function nonBusyboxProgram(run: ContainerRun, name: string): ContainerToo
 }
 
 /** A program to start as a process of its own on the host. */
-interface Launch {
+export interface Launch {
   readonly program: string;
   readonly args: readonly string[];
   /** Reads all standard input before the program starts. */
@@ -37,6 +37,9 @@ interface Launch {
   readonly image?: string;
   /** Another user than that of the caller. */
   readonly user?: ContainerUser;
+  /** Another host name, and the node's network. */
+  readonly hostname?: string;
+  readonly hasHostNetwork?: true;
 }
 
 /** @param launch  returns what to start, or an exit status */
@@ -92,15 +95,16 @@ function pipeFor({ me, io, task }: ContainerRun): string {
 function spawnProcess(run: ContainerRun, state: ProcessState, hasInput: boolean): string | undefined {
   const { me, io, task } = run;
   const { pipe, input, launch } = state;
-  const { program, args, root, image, user } = launch;
+  const { program, args, root, image, user, hostname, hasHostNetwork } = launch;
   const number = me.nextPid++;
   const started = io.spawn({
     name: `${io.self.slice(io.host.length + 1)}/${task.pid}-${number}`,
     program,
     args,
-    env: Object.fromEntries(environmentOf(task)),
+    env: { ...Object.fromEntries(environmentOf(task)), ...(hostname && { HOSTNAME: hostname }) },
     log: pipe,
     isInside: true,
+    ...(hasHostNetwork && { hasHostNetwork }),
     root,
     config: {
       ...me.config,

@@ -1,20 +1,22 @@
-/** Files that the kernel provides in a container: `/proc`, and the limits of its cgroup below `/sys/fs/cgroup`. */
+/** Files that the kernel provides in a container below `/proc`. */
 
-import { log2, pow } from '../../../lib/engine/more-math.ts';
+import { cpuMillisOf } from '../../../kernel/cpu.ts';
 import { fnv32a } from '../../../lib/fnv.ts';
 import { isKernelPath } from '../../../lib/linux/absent-files.ts';
 import { capabilityMask } from '../../../lib/linux/capabilities.ts';
+import { SECOND } from '../../../lib/units.ts';
 import { environmentOf } from '../../../sh/expansion/variables.ts';
 import { type ProcessRow, processes, programOf } from '../../../sh/interpreter/process-list.ts';
 import { ShellError } from '../../../sh/task.ts';
-import { CONTAINERD_DISK, type ContainerdDisk, type StoredContainer } from '../../containerd/containerd-state.ts';
+import { cpuList } from '../../cgroups/files.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
 import { appArmorLabel } from '../confinement.ts';
 import type { ContainerContext } from '../container-run.ts';
+import { cgroupOfProcess } from './container-cgroups.ts';
 import { containerOf } from './container-image.ts';
 import { sysctlValue } from './sysctl-values.ts';
 
 export function kernelFile(run: ContainerContext, path: string): string | undefined {
-  if (path.startsWith(`${CGROUP}/`)) return cgroupFiles[path.slice(CGROUP.length + 1)]?.(run, containerOf(run));
   if (!path.startsWith('/proc/')) return undefined;
   const [, owner = '', name = ''] = /^\/proc\/(\d+|self|thread-self)\/(\w+|attr\/current)$/.exec(path) ?? [];
   if (owner === '') return machineFiles[path.slice('/proc/'.length)]?.(run) ?? sysctlFile(run, path);
@@ -66,7 +68,6 @@ export function refuseAbsentFile(run: ContainerContext, path: string): void {
 }
 
 export function kernelNames(run: ContainerContext, directory: string): readonly string[] {
-  if (directory === CGROUP) return Object.keys(cgroupFiles);
   if (directory === '/proc')
     return [
       ...Object.keys(machineFiles).filter((name) => !name.includes('/')),
@@ -81,25 +82,44 @@ export function kernelNames(run: ContainerContext, directory: string): readonly 
 
 export function isKernelDirectory(run: ContainerContext, path: string): boolean {
   const pid = /^\/proc\/(\d+)$/.exec(path)?.[1];
-  return path === CGROUP || (pid !== undefined && pidsOf(run).includes(pid));
+  return pid !== undefined && pidsOf(run).includes(pid);
 }
 
 function pidsOf(run: ContainerContext): string[] {
   return processes(run).map(({ pid }) => String(pid));
 }
 
+/** A file of the node's /proc that is the same in all namespaces. */
+export function sharedKernelFile(run: ContainerContext, path: string): string | undefined {
+  const name = path.slice('/proc/'.length);
+  return SHARED_NAMES.includes(name) && path.startsWith('/proc/') ? machineFiles[name]?.(run) : undefined;
+}
+
+export const SHARED_NAMES = ['loadavg', 'uptime', 'version'];
+
 const machineFiles: Readonly<Record<string, (run: ContainerContext) => string>> = {
-  loadavg: ({ io }) => `${io.loadAverages().join(' ')} 1/162 7\n`,
+  loadavg: (run) => {
+    const averages = run.io.loadAverages();
+    const tasks = run.io.processes().reduce((sum, { parts }) => sum + (parts?.length ?? 1), 0);
+    return `${averages.join(' ')} ${Math.max(1, Math.round(Number(averages[0])))}/${tasks} ${run.me.nextPid - 1}\n`;
+  },
   mounts: ({ io }) => io.readFile('/proc/mounts') ?? '',
-  uptime: ({ io }) => `${(io.now / 1_000_000).toFixed(2)} ${((io.now / 1_000_000) * 1.9).toFixed(2)}\n`,
+  uptime: ({ io }) => {
+    const upUs = io.now - io.bootedAt();
+    const idleUs = Math.max(0, (upUs * cpuMillisOf(io.readFile)) / 1_000 - io.machineCpuTime());
+    return `${(upUs / SECOND).toFixed(2)} ${(idleUs / SECOND).toFixed(2)}\n`;
+  },
   version: () => 'Linux version 6.12.48+deb13-amd64 (debian-kernel@lists.debian.org) #1 SMP\n',
   'sys/kernel/hostname': ({ task, io }) => `${task.vars.get('HOSTNAME') ?? io.host}\n`,
   'sys/kernel/osrelease': () => '6.12.48+deb13-amd64\n',
 };
 
-const processFiles: Readonly<Record<string, (run: ContainerContext, row: ProcessRow) => string>> = {
+const processFiles: Readonly<Record<string, (run: ContainerContext, row: ProcessRow) => string | undefined>> = {
   'attr/current': ({ me }) => `${appArmorLabel(me.config)}\n`,
-  cgroup: () => '0::/\n',
+  cgroup: (run, row) => {
+    const path = cgroupOfProcess(run, row);
+    return path && `0::${path}\n`;
+  },
   cmdline: (_run, { command }) => (isTitle(command) ? command : `${command.split(' ').join('\0')}\0`),
   comm: (_run, { command }) => `${programOf(command).slice(0, 15)}\n`,
   environ: (run, row) => Array.from(variablesOf(run, row), ([key, value]) => `${key}=${value}\0`).join(''),
@@ -125,7 +145,17 @@ function variablesOf(
   return Object.entries({ ...env, HOME: env?.['HOME'] ?? (uid === 0 ? '/root' : '/') });
 }
 
-function statusOf({ me, io }: ContainerContext, { pid, parent, uid, command, isTool }: ProcessRow): string {
+/** The memory of a container counts for its first process. The others are small tools. */
+function residentKb({ io }: ContainerContext, { process = io.self, parent }: ProcessRow): number {
+  const containers = io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.containers.values() ?? [];
+  const container = parent === 0 ? [...containers].find((each) => each.process === process) : undefined;
+  return container === undefined ? 1_500 : Math.round((container.memoryBytes - (container.tmpfsBytes ?? 0)) / 1_024);
+}
+
+function statusOf(run: ContainerContext, row: ProcessRow): string {
+  const { me, io } = run;
+  const { pid, parent, uid, command, isTool } = row;
+  const resident = residentKb(run, row);
   const gid = me.config?.user?.gid ?? 0;
   const four = (id: number) => `${id}\t${id}\t${id}\t${id}`;
   const { confinement } = me.config ?? {};
@@ -144,8 +174,8 @@ Uid:\t${four(uid)}
 Gid:\t${four(gid)}
 FDSize:\t64
 Groups:\t${(me.config?.user?.groups ?? [0]).join(' ')} 
-VmSize:\t    4400 kB
-VmRSS:\t    1500 kB
+VmSize:\t${String(resident + 2_900).padStart(8)} kB
+VmRSS:\t${String(resident).padStart(8)} kB
 Threads:\t1
 CapInh:\t0000000000000000
 CapPrm:\t${held}
@@ -184,60 +214,3 @@ const limits = [
       `${name.padEnd(25)} ${soft.padEnd(20)} ${hard.padEnd(20)} ${unit.padEnd(10)}\n`,
   )
   .join('');
-
-const CGROUP = '/sys/fs/cgroup';
-const PERIOD_US = 100_000;
-const MIN_QUOTA_US = 1_000;
-
-type CgroupFile = (run: ContainerContext, container: StoredContainer | undefined) => string;
-
-/** @source kernel:Documentation/admin-guide/cgroup-v2.rst */
-const cgroupFiles: Readonly<Record<string, CgroupFile>> = {
-  'cgroup.controllers': () => 'cpuset cpu io memory hugetlb pids rdma misc\n',
-  'cgroup.procs': (run) =>
-    pidsOf(run)
-      .map((pid) => `${pid}\n`)
-      .join(''),
-  'cgroup.type': () => 'domain\n',
-  'cpu.max': (_run, container) => {
-    const { cpuLimitMillis = 0 } = container?.config ?? {};
-    return `${cpuLimitMillis === 0 ? 'max' : Math.max(MIN_QUOTA_US, (cpuLimitMillis * PERIOD_US) / 1_000)} ${PERIOD_US}\n`;
-  },
-  'cpu.stat': ({ io }, container) => {
-    const used = Math.round(io.cpuTime(container?.process ?? io.self));
-    const [user, system] = [Math.round(used * 0.7), used - Math.round(used * 0.7)];
-    return `usage_usec ${used}\nuser_usec ${user}\nsystem_usec ${system}\nnr_periods 0\nnr_throttled 0\nthrottled_usec 0\n`;
-  },
-  'cpu.weight': (_run, container) => `${cpuWeight(container?.config.cpuRequestMillis ?? 0)}\n`,
-  'cpuset.cpus.effective': ({ io }) => `${cpuList(io)}\n`,
-  'memory.current': (_run, container) => `${pages(container?.memoryBytes ?? 0)}\n`,
-  'memory.events': () => 'low 0\nhigh 0\nmax 0\noom 0\noom_kill 0\noom_group_kill 0\n',
-  'memory.high': () => 'max\n',
-  'memory.low': () => '0\n',
-  'memory.max': (_run, container) => `${pages(container?.config.memoryLimitBytes ?? 0) || 'max'}\n`,
-  'memory.min': () => '0\n',
-  'memory.peak': (_run, container) => `${pages(container?.memoryBytes ?? 0)}\n`,
-  'memory.stat': (_run, container) => `anon ${pages(container?.memoryBytes ?? 0)}\nfile 0\nkernel 0\n`,
-  'memory.swap.current': () => '0\n',
-  'memory.swap.max': (_run, container) => ((container?.config.memoryLimitBytes ?? 0) > 0 ? '0\n' : 'max\n'),
-  'pids.current': (run) => `${pidsOf(run).length}\n`,
-  'pids.max': () => '9437\n',
-};
-
-function cpuList(io: ContainerContext['io']): string {
-  const cores = io.readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
-  return cores > 1 ? `0-${cores - 1}` : '0';
-}
-
-const PAGE_BYTES = 4_096;
-
-function pages(bytes: number): number {
-  return Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES;
-}
-
-/** @source github.com/opencontainers/cgroups utils.go ConvertCPUSharesToCgroupV2Value */
-function cpuWeight(requestMillis: number): number {
-  const shares = Math.max(2, Math.floor((requestMillis * 1_024) / 1_000));
-  const power = log2(shares);
-  return Math.ceil(pow(10, (power * power + 125 * power) / 612 - 7 / 34));
-}

@@ -1,24 +1,63 @@
-/** What a container sees through a hostPath volume besides the node's stored files: its logs and its empty directories. */
+/** What a container sees through a hostPath volume besides the node's stored files: its logs, the files that it does not store and its empty directories. */
 
 import { ON_NODES } from '../../../kernel/files/base-directories.ts';
+import { SWAPS, SWAPS_HEADER } from '../../../kernel/files/swap.ts';
 import type { Io } from '../../../kernel/io.ts';
+import { isMachinePath } from '../../../lib/linux/absent-files.ts';
+import { BOOT_MODULES, MODULES } from '../../../lib/linux/kernel-modules.ts';
+import { SPECIAL_FILES, SYSTEM_FILES } from '../../../lib/linux/system-files.ts';
 import { isWithin } from '../../../lib/paths.ts';
+import { ShellError } from '../../../sh/task.ts';
+import { isCgroupPath } from '../../cgroups/files.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
 import { containerLogPaths, containerLogText, SYSLOG, syslogText } from '../../systemd/log-files.ts';
 import { journalOf, type Logs } from '../../systemd/systemd-units.ts';
+import type { ContainerContext } from '../container-run.ts';
+import { SHARED_NAMES, sharedKernelFile } from './kernel-files.ts';
 
 type Node = Pick<Io, 'host' | 'logNames' | 'machineDisk' | 'readLog' | 'sourceOf'>;
 
 const logsOf = (io: Node): Logs => new Map(io.logNames().map((name) => [name, io.readLog(name)]));
 const containerdOf = (io: Node) => io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
 
-export function nodeFile(io: Node, path: string): string | undefined {
+/** Files that a node has without storing them. */
+const UNSTORED: ReadonlyMap<string, string> = new Map([
+  ...SYSTEM_FILES,
+  [MODULES, BOOT_MODULES],
+  [SWAPS, SWAPS_HEADER],
+]);
+const UNSTORED_PATHS = [...UNSTORED.keys(), ...SHARED_NAMES.map((name) => `/proc/${name}`)];
+
+export function nodeFile(run: ContainerContext, path: string): string | undefined {
+  const { io } = run;
   const source = io.sourceOf(path);
-  if (!source.startsWith('/var/log/')) return undefined;
+  if (source === '/dev/null') return '';
+  if (!source.startsWith('/var/log/'))
+    return isInContainer(run) ? (UNSTORED.get(source) ?? sharedKernelFile(run, source)) : undefined;
   const logs = logsOf(io);
   return source === SYSLOG
     ? syslogText(io.host, logs, journalOf(logs, undefined))
     : containerLogText(logs, containerdOf(io), source);
+}
+
+/** The paths of a process outside of containers are not mounts of the node. */
+function isInContainer({ me }: ContainerContext): boolean {
+  return me.config !== undefined;
+}
+
+/** @throws ShellError if the path leads to a file or directory that only a real node has */
+export function refuseAbsentNodeFile(run: ContainerContext, path: string): void {
+  const source = run.io.sourceOf(path);
+  const isAbsent = SPECIAL_FILES.has(source) || isMachinePath(source.replace(/^\/lib\//, '/usr/lib/'));
+  if (isInContainer(run) && (isAbsent || /^\/proc\/(\d+|self|sys\/.*)$/.test(source)))
+    throw new ShellError(`not simulated: ${source} of the node`, 64);
+}
+
+/** A mount point is a directory, unless the node has another kind of file there. */
+export function isNodeFile(io: Node, path: string): boolean {
+  const source = io.sourceOf(path);
+  const isOfCgroup = isCgroupPath(source) && /\.(?!slice$|scope$)[^./]+$/.test(source);
+  return isOfCgroup || SPECIAL_FILES.has(source) || UNSTORED_PATHS.includes(source);
 }
 
 export function nodeNames(io: Node, directory: string): string[] {
@@ -26,7 +65,7 @@ export function nodeNames(io: Node, directory: string): string[] {
   if (source.startsWith('/var/lib/kubelet/') || isWithin(source, CONTAINERD_DISK)) return [];
   const logs = isWithin(source, '/var/log') ? [SYSLOG, ...containerLogPaths(logsOf(io), containerdOf(io))] : [];
   const above = source === '/' ? '/' : `${source}/`;
-  return [...ON_NODES, ...logs]
+  return [...ON_NODES, ...UNSTORED_PATHS, '/dev/null', ...logs]
     .filter((path) => path.startsWith(above))
     .map((path) => path.slice(above.length).split('/')[0] ?? '');
 }
