@@ -2,10 +2,9 @@
 
 import { latest, shorten } from '../../sim/addons/diagnosis.ts';
 import { isTrue, objectNamed, objectsOf } from '../../sim/cluster/observe/objects.ts';
-import { nextTime } from '../../sim/k8s/api/cronjob-schedule.ts';
 import type { CronJob, KubeObject, Pod } from '../../sim/k8s/api/types.ts';
 import { wallMs } from '../../sim/kernel/kernel.ts';
-import { parseCron } from '../../sim/lib/time/cron-schedule.ts';
+import { nextCronTime, parseCron } from '../../sim/lib/time/cron-schedule.ts';
 import { parseTime } from '../../sim/lib/time/time.ts';
 import { whyNoInstance } from './control-plane/components.ts';
 import { failedCreation, inputsOnRefusal } from './control-plane/refusals.ts';
@@ -83,12 +82,11 @@ const MAX_SKIPPED = 2;
 
 function whySkipped(context: Investigation, cronJob: CronJob): Finding | undefined {
   const { spec, status } = cronJob;
-  const parsed = parseCron(spec.schedule);
+  const parsed = parseCron(spec.schedule, spec.timeZone ?? undefined);
   const job = status?.active?.[0]?.name;
   if (spec.concurrencyPolicy !== 'Forbid' || job === undefined || !parsed.ok) return undefined;
   let dueMs = parseTime(status?.lastScheduleTime) ?? Number.NaN;
-  for (let i = 0; i <= MAX_SKIPPED && dueMs > 0; i++)
-    dueMs = nextTime(parsed.schedule, dueMs, spec.timeZone ?? undefined);
+  for (let i = 0; i <= MAX_SKIPPED && dueMs > 0; i++) dueMs = nextCronTime(parsed.schedule, dueMs) ?? Number.NaN;
   if (!(dueMs < wallMs(context.state, 'laptop'))) return undefined;
   return finding((words) => words.skipsRuns(nameOf(cronJob), job), lastChangeToOwner(context, cronJob));
 }

@@ -81,7 +81,7 @@ describe('a time', () => {
     expect(parseGoDuration('1h30m')).toBe(5_400_000_000);
     expect(parseGoDuration('5')).toBeUndefined();
     expect(badGoDuration('90')).toBe('time: missing unit in duration "90"');
-    expect(badGoDuration('5 s')).toBe('time: invalid duration "5 s"');
+    expect(badGoDuration('5 s')).toBe('time: unknown unit " s" in duration "5 s"');
     fc.assert(
       fc.property(fc.integer({ min: -1e12, max: 1e12 }), (us) => {
         expect(parseGoDuration(formatGoDuration(us))).toBe(us);

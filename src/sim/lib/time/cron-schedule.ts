@@ -1,42 +1,33 @@
 /**
  * Cron schedules: five fields, or a descriptor such as `@hourly`.
- * @source github.com/robfig/cron/v3 parser.go, spec.go
+ * @source github.com/robfig/cron/v3 parser.go, spec.go, constantdelay.go
  */
-import { civilTime, daysInMonth, epochMsOf } from './time.ts';
+import { goQuote } from '../go-quote.ts';
+import { badGoDuration, type CivilTime, civilTime, durationMs, epochMsOf } from './time.ts';
+import { zoneOffsetMs } from './time-zones.ts';
 
-/** The matching minutes, hours, days, months and weekdays. */
-export interface CronSchedule {
-  readonly minutes: ReadonlySet<number>;
-  readonly hours: ReadonlySet<number>;
-  readonly days: ReadonlySet<number>;
-  readonly months: ReadonlySet<number>;
-  readonly weekdays: ReadonlySet<number>;
-  /** Whether days or weekdays are `*`. If one is, both must match; otherwise either may. */
-  readonly anyDay: boolean;
-  readonly anyWeekday: boolean;
-  /** `@every 90s`: a fixed interval. */
-  readonly everyMs?: number;
+interface Field {
+  readonly values: ReadonlySet<number>;
+  /** It has a `*` or `?` without a step. */
+  readonly isStar: boolean;
 }
+
+interface Calendar extends Readonly<Record<'minutes' | 'hours' | 'days' | 'months' | 'weekdays', Field>> {
+  /** Undefined for UTC. */
+  readonly zone: string | undefined;
+}
+
+/** Times on the calendar, or a fixed interval such as `@every 90s`. */
+export type CronSchedule = Calendar | { readonly everyMs: number };
 
 export type CronResult =
   | { readonly ok: true; readonly schedule: CronSchedule }
   | { readonly ok: false; readonly error: string };
 
-interface Bounds {
-  readonly min: number;
-  readonly max: number;
-  readonly names: readonly string[];
-}
+class CronError extends Error {}
 
 const MONTHS = ['jan', 'feb', 'mar', 'apr', 'may', 'jun', 'jul', 'aug', 'sep', 'oct', 'nov', 'dec'];
 const WEEKDAYS = ['sun', 'mon', 'tue', 'wed', 'thu', 'fri', 'sat'];
-const FIELDS: readonly Bounds[] = [
-  { min: 0, max: 59, names: [] },
-  { min: 0, max: 23, names: [] },
-  { min: 1, max: 31, names: [] },
-  { min: 1, max: 12, names: MONTHS },
-  { min: 0, max: 6, names: WEEKDAYS },
-];
 const DESCRIPTORS: Readonly<Record<string, string>> = {
   '@yearly': '0 0 1 1 *',
   '@annually': '0 0 1 1 *',
@@ -46,114 +37,139 @@ const DESCRIPTORS: Readonly<Record<string, string>> = {
   '@midnight': '0 0 * * *',
   '@hourly': '0 * * * *',
 };
+const EVERY = '@every ';
 
-/** Parses a schedule; the error is the text that the CronJob's validation reports. */
-export function parseCron(text: string): CronResult {
-  if (text === '') return { ok: false, error: 'empty spec string' };
-  if (text.startsWith('@')) return parseDescriptor(text);
-  const fields = text.trim().split(/\s+/);
-  if (fields.length !== 5) {
-    return { ok: false, error: `expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]` };
+/**
+ * Parses a schedule; the error is the text that the CronJob's validation reports.
+ * @param zone  the time zone, unless the text begins with `TZ=` or `CRON_TZ=`
+ */
+export function parseCron(text: string, zone?: string): CronResult {
+  try {
+    if (text === '') throw new CronError('empty spec string');
+    return { ok: true, schedule: /^(CRON_)?TZ=/.test(text) ? parseWithZone(text) : parseSchedule(text, zone) };
+  } catch (error) {
+    if (error instanceof CronError) return { ok: false, error: error.message };
+    throw error;
   }
-  const sets: Set<number>[] = [];
-  for (let i = 0; i < 5; i++) {
-    const parsed = parseField(fields[i] ?? '', FIELDS[i]!);
-    if (typeof parsed === 'string') return { ok: false, error: parsed };
-    sets.push(parsed);
-  }
-  const [minutes = NONE, hours = NONE, days = NONE, months = NONE, weekdays = NONE] = sets;
-  const isStar = (field: string | undefined): boolean => /(^|,)[*?]/.test(field ?? '');
-  const schedule = { minutes, hours, days, months, weekdays, anyDay: isStar(fields[2]), anyWeekday: isStar(fields[4]) };
-  return { ok: true, schedule };
 }
 
-const NONE: ReadonlySet<number> = new Set();
-
-function parseDescriptor(text: string): CronResult {
-  const known = DESCRIPTORS[text];
-  if (known !== undefined) return parseCron(known);
-  const every = /^@every (?:(\d+)h)?(?:(\d+)m)?(?:(\d+)s)?$/.exec(text);
-  if (every === null) return { ok: false, error: `unrecognized descriptor: ${text}` };
-  const [hours, minutes, seconds] = [every[1], every[2], every[3]].map((part) => Number(part ?? 0));
-  const everyMs = Math.max(1, (hours ?? 0) * 3600 + (minutes ?? 0) * 60 + (seconds ?? 0)) * 1000;
-  const none = { minutes: NONE, hours: NONE, days: NONE, months: NONE, weekdays: NONE };
-  return { ok: true, schedule: { ...none, anyDay: true, anyWeekday: true, everyMs } };
-}
-
-function parseField(field: string, bounds: Bounds): Set<number> | string {
-  const values = new Set<number>();
-  for (const part of field.split(',')) {
-    const error = addRange(values, part, bounds);
-    if (error !== undefined) return error;
+function parseWithZone(text: string): CronSchedule {
+  const space = text.indexOf(' ');
+  // The library panics here, and Kubernetes reports the panic.
+  if (space === -1) throw new CronError('invalid schedule format: runtime error: slice bounds out of range [:-1]');
+  const zone = text.slice(text.indexOf('=') + 1, space);
+  if (zoneOffsetMs(zone, 0) === undefined) {
+    const problem = /^[/\\]|\.\./.test(zone) ? 'time: invalid location name' : `unknown time zone ${zone}`;
+    throw new CronError(`provided bad location ${zone}: ${problem}`);
   }
-  return values;
+  return parseSchedule(text.slice(space).trim(), zone);
 }
 
-/** `*`, `5`, `mon`, `1-5`, `10/5`, each with an optional step. */
-function addRange(values: Set<number>, part: string, bounds: Bounds): string | undefined {
+function parseSchedule(text: string, zone: string | undefined): CronSchedule {
+  if (text.startsWith(EVERY)) return parseInterval(text);
+  const written = text.startsWith('@') ? DESCRIPTORS[text] : text;
+  if (written === undefined) throw new CronError(`unrecognized descriptor: ${text}`);
+  const fields = written.match(/\P{White_Space}+/gu) ?? [];
+  if (fields.length !== 5)
+    throw new CronError(`expected exactly 5 fields, found ${fields.length}: [${fields.join(' ')}]`);
+  const [minutes = '', hours = '', days = '', months = '', weekdays = ''] = fields;
+  return {
+    minutes: parseField(minutes, { min: 0, max: 59 }),
+    hours: parseField(hours, { min: 0, max: 23 }),
+    days: parseField(days, { min: 1, max: 31 }),
+    months: parseField(months, { min: 1, max: 12, names: MONTHS }),
+    weekdays: parseField(weekdays, { min: 0, max: 6, names: WEEKDAYS }),
+    zone,
+  };
+}
+
+function parseInterval(text: string): CronSchedule {
+  const duration = text.slice(EVERY.length);
+  const ms = durationMs(duration);
+  if (ms === undefined) throw new CronError(`failed to parse duration ${text}: ${badGoDuration(duration)}`);
+  return { everyMs: Math.max(1, Math.floor(ms / 1000)) * 1000 };
+}
+
+interface Bounds {
+  readonly min: number;
+  readonly max: number;
+  readonly names?: readonly string[];
+}
+
+function parseField(field: string, bounds: Bounds): Field {
+  const ranges = field.split(',').flatMap((part) => (part === '' ? [] : parseRange(part, bounds)));
+  return { values: new Set(ranges.flatMap(({ values }) => [...values])), isStar: ranges.some(({ isStar }) => isStar) };
+}
+
+/** `*`, `5`, `mon` or `1-5`, each with an optional step. */
+function parseRange(part: string, { min, max, names = [] }: Bounds): Field {
+  const numberOf = (text: string) => {
+    const index = names.indexOf(text.toLowerCase());
+    return index >= 0 ? BigInt(index + min) : integerOf(text);
+  };
   const [range = '', stepText, ...moreSteps] = part.split('/');
   const [lowText = '', highText, ...moreHyphens] = range.split('-');
-  if (moreSteps.length > 0) return `too many slashes: ${part}`;
-  if (moreHyphens.length > 0) return `too many hyphens: ${part}`;
-  let low: number | string = bounds.min;
-  let high: number | string = bounds.max;
-  if (lowText !== '*' && lowText !== '?') {
-    low = numberOf(lowText, bounds);
-    high = highText !== undefined ? numberOf(highText, bounds) : stepText !== undefined ? bounds.max : low;
+  const isAll = lowText === '*' || lowText === '?';
+  const low = isAll ? min : numberOf(lowText);
+  if (!isAll && moreHyphens.length > 0) throw new CronError(`too many hyphens: ${part}`);
+  const high = isAll ? max : highText !== undefined ? numberOf(highText) : stepText !== undefined ? max : low;
+  if (moreSteps.length > 0) throw new CronError(`too many slashes: ${part}`);
+  const step = stepText === undefined ? 1 : Number(integerOf(stepText));
+  if (low < min) throw new CronError(`beginning of range (${low}) below minimum (${min}): ${part}`);
+  if (high > max) throw new CronError(`end of range (${high}) above maximum (${max}): ${part}`);
+  if (low > high) throw new CronError(`beginning of range (${low}) beyond end of range (${high}): ${part}`);
+  if (step === 0) throw new CronError(`step of range should be a positive number: ${part}`);
+  const values = new Set<number>();
+  for (let value = Number(low); value <= high; value += step) values.add(value);
+  return { values, isStar: isAll && step === 1 };
+}
+
+function integerOf(text: string): bigint {
+  const value = /^[-+]?\d+$/.test(text) ? BigInt(text) : undefined;
+  if (value === undefined || value !== BigInt.asIntN(64, value)) {
+    const problem = value === undefined ? 'invalid syntax' : 'value out of range';
+    throw new CronError(`failed to parse int from ${text}: strconv.Atoi: parsing ${goQuote(text)}: ${problem}`);
   }
-  if (typeof low === 'string') return low;
-  if (typeof high === 'string') return high;
-  const step = stepText === undefined ? 1 : integerOf(stepText);
-  if (typeof step === 'string') return step;
-  if (low < bounds.min) return `beginning of range (${low}) below minimum (${bounds.min}): ${part}`;
-  if (high > bounds.max) return `end of range (${high}) above maximum (${bounds.max}): ${part}`;
-  if (low > high) return `beginning of range (${low}) beyond end of range (${high}): ${part}`;
-  if (step === 0) return `step of range should be a positive number: ${part}`;
-  for (let value = low; value <= high; value += step) values.add(value);
-  return undefined;
+  if (value < 0) throw new CronError(`negative number (${value}) not allowed: ${text}`);
+  return value;
 }
 
-function numberOf(text: string, bounds: Bounds): number | string {
-  const index = bounds.names.indexOf(text.toLowerCase());
-  return index >= 0 ? index + bounds.min : integerOf(text);
-}
-
-function integerOf(text: string): number | string {
-  if (/^\d+$/.test(text)) return Number(text);
-  if (/^-\d+$/.test(text)) return `negative number (${text}) not allowed: ${text}`;
-  return `failed to parse int from ${text}: strconv.Atoi: parsing ${JSON.stringify(text)}: invalid syntax`;
-}
-
+const MINUTE_MS = 60_000;
+const HOUR_MS = 3_600_000;
 const FIVE_YEARS = 5;
 
-/** The first matching time after `afterMs` (UTC, whole minutes); undefined when there is none within five years. */
+/**
+ * The first scheduled time after `afterMs`; undefined when there is none within five years.
+ * An hour that daylight saving time skips is skipped; one that comes twice counts twice.
+ */
 export function nextCronTime(schedule: CronSchedule, afterMs: number): number | undefined {
-  if (schedule.everyMs !== undefined) return Math.floor(afterMs / 1000) * 1000 + schedule.everyMs;
-  let { year, month, day, hour, minute } = civilTime((Math.floor(afterMs / 60_000) + 1) * 60_000);
-  const lastYear = year + FIVE_YEARS;
-  while (year <= lastYear) {
-    if (!schedule.months.has(month)) {
-      [month, day, hour, minute] = [month + 1, 1, 0, 0];
-    } else if (!dayFits(schedule, year, month, day)) {
-      [day, hour, minute] = [day + 1, 0, 0];
-    } else if (!schedule.hours.has(hour)) {
-      [hour, minute] = [hour + 1, 0];
-    } else if (!schedule.minutes.has(minute)) {
-      minute++;
-    } else {
-      return epochMsOf(year, month, day, hour, minute);
-    }
-    if (minute > 59) [minute, hour] = [0, hour + 1];
-    if (hour > 23) [hour, day] = [0, day + 1];
-    if (day > daysInMonth(year, month)) [day, month] = [1, month + 1];
-    if (month > 12) [month, year] = [1, year + 1];
+  if ('everyMs' in schedule) return Math.floor(afterMs / 1000) * 1000 + schedule.everyMs;
+  const { minutes, hours, months, zone } = schedule;
+  // The field `,` is valid and has no values.
+  if (minutes.values.size === 0 || hours.values.size === 0) return undefined;
+  const offsetAt = (ms: number) => zoneOffsetMs(zone, ms) ?? 0;
+  const clockAt = (ms: number) => civilTime(ms + offsetAt(ms));
+  const midnight = (year: number, month: number, day: number) => {
+    const shownMs = epochMsOf(year, month, day);
+    const ms = shownMs - offsetAt(shownMs - offsetAt(shownMs));
+    // Where the clocks skip midnight, this is 23:00 of the day before.
+    return ms + offsetAt(ms) < shownMs ? ms + HOUR_MS : ms;
+  };
+  let atMs = (Math.floor(afterMs / MINUTE_MS) + 1) * MINUTE_MS;
+  const lastYear = clockAt(afterMs + 1000).year + FIVE_YEARS;
+  for (let clock = clockAt(atMs); clock.year <= lastYear; clock = clockAt(atMs)) {
+    const { year, month, day, hour, minute } = clock;
+    if (!months.values.has(month)) atMs = month === 12 ? midnight(year + 1, 1, 1) : midnight(year, month + 1, 1);
+    else if (!dayMatches(schedule, clock)) atMs = midnight(year, month, day + 1);
+    else if (!hours.values.has(hour)) atMs += HOUR_MS - minute * MINUTE_MS;
+    else if (!minutes.values.has(minute)) atMs += MINUTE_MS;
+    else return atMs;
   }
   return undefined;
 }
 
-function dayFits(schedule: CronSchedule, year: number, month: number, day: number): boolean {
-  const { weekday } = civilTime(epochMsOf(year, month, day));
-  const byDay = schedule.days.has(day);
-  const byWeekday = schedule.weekdays.has(weekday);
-  return schedule.anyDay || schedule.anyWeekday ? byDay && byWeekday : byDay || byWeekday;
+/** If neither of the two fields is a star, it is enough that one matches. */
+function dayMatches({ days, weekdays }: Calendar, { day, weekday }: CivilTime): boolean {
+  const [byDay, byWeekday] = [days.values.has(day), weekdays.values.has(weekday)];
+  return days.isStar || weekdays.isStar ? byDay && byWeekday : byDay || byWeekday;
 }

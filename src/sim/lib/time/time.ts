@@ -169,24 +169,26 @@ const GO_UNITS_US: Readonly<Record<string, number>> = {
   ns: 0.001,
   us: 1,
   µs: 1,
+  μs: 1,
   ms: 1000,
   s: 1_000_000,
   m: 60_000_000,
   h: 3_600_000_000,
 };
 
-const GO_DURATION_PART = steadyRegex(/(\d+(?:\.\d*)?|\.\d+)(ns|us|µs|ms|s|m|h)/g);
+const GO_DURATION_PART = steadyRegex(/(\d+(?:\.\d*)?|\.\d+)(ns|us|[µμ]s|ms|s|m|h)/g);
 
 /** Parses a Go duration (`1h2m3.5s`, `300ms`, `0`) to microseconds; undefined when invalid. */
 export function parseGoDuration(text: string): number | undefined {
-  const match = /^([-+]?)((?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|ms|s|m|h))+$/.exec(text);
+  const match = /^([-+]?)((?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|[µμ]s|ms|s|m|h))+$/.exec(text);
   if (/^[-+]?0$/.test(text)) return 0;
   if (match === null) return undefined;
   let us = 0;
   for (const part of text.matchAll(GO_DURATION_PART)) {
     us += Number(part[1]) * (GO_UNITS_US[part[2] ?? ''] ?? 0);
   }
-  return (match[1] === '-' ? -1 : 1) * Math.round(us);
+  // Go counts nanoseconds in an int64.
+  return us * 1000 > 2 ** 63 ? undefined : (match[1] === '-' ? -1 : 1) * Math.round(us);
 }
 
 /** Like `parseGoDuration`, in milliseconds. */
@@ -204,12 +206,15 @@ export function parseDuration(text: string): number | undefined {
   return parts === undefined ? undefined : Math.round(Number(days ?? 0) * 86_400_000_000) + parts;
 }
 
-const BARE_NUMBER = steadyRegex(/^[-+]?(\d+\.?\d*|\.\d+)$/);
-
 /** Go's error for an invalid duration. @source go:time/format.go ParseDuration */
 export function badGoDuration(text: string): string {
-  const problem = BARE_NUMBER.test(text) ? 'missing unit in duration' : 'invalid duration';
-  return `time: ${problem} ${JSON.stringify(text)}`;
+  for (const [, number = '', unit = ''] of text.replace(/^[-+]/, '').matchAll(/(?!$)(\d*\.?\d*)([^\d.]*)/g)) {
+    if (!/\d/.test(number)) break;
+    if (unit === '') return `time: missing unit in duration ${JSON.stringify(text)}`;
+    if (!Object.hasOwn(GO_UNITS_US, unit))
+      return `time: unknown unit ${JSON.stringify(unit)} in duration ${JSON.stringify(text)}`;
+  }
+  return `time: invalid duration ${JSON.stringify(text)}`;
 }
 
 /** Formats a duration like Go's `Duration.String()`: `1h2m3.5s`, `300ms`, `0s`. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { dueTime, nextTime } from '../../../../src/sim/k8s/api/cronjob-schedule.ts';
+import { dueTime, untilNextMs } from '../../../../src/sim/k8s/api/cronjob-schedule.ts';
 import type { CronJob } from '../../../../src/sim/k8s/api/types.ts';
-import { parseCron } from '../../../../src/sim/lib/time/cron-schedule.ts';
+import { nextCronTime, parseCron } from '../../../../src/sim/lib/time/cron-schedule.ts';
 import { createCluster, type TestCluster } from './cluster.ts';
 
 function cronJob(spec: object = {}, image = 'exit-0'): object {
@@ -94,22 +94,26 @@ describe('a CronJob', () => {
     if (!parsed.ok) throw new Error(parsed.error);
     const at = (text: string) => Date.parse(text);
     const job = { metadata: { creationTimestamp: '2026-01-01T00:00:00Z' }, spec: {} } as CronJob;
-    expect(dueTime(job, parsed.schedule, undefined, at('2026-01-01T02:59:00Z')).atMs).toBeUndefined();
-    expect(dueTime(job, parsed.schedule, undefined, at('2026-01-01T03:00:01Z')).atMs).toBe(at('2026-01-01T03:00:00Z'));
-    expect(dueTime(job, parsed.schedule, undefined, at('2026-06-01T04:00:00Z'))).toEqual({
+    expect(dueTime(job, parsed.schedule, at('2026-01-01T02:59:00Z')).atMs).toBeUndefined();
+    expect(dueTime(job, parsed.schedule, at('2026-01-01T03:00:01Z')).atMs).toBe(at('2026-01-01T03:00:00Z'));
+    expect(dueTime(job, parsed.schedule, at('2026-06-01T04:00:00Z'))).toEqual({
       atMs: at('2026-06-01T03:00:00Z'),
       missedMany: true,
     });
-    expect(dueTime(job, parsed.schedule, 'Etc/GMT+5', at('2026-01-01T08:30:00Z')).atMs).toBe(
-      at('2026-01-01T08:00:00Z'),
-    );
+  });
+
+  it('counts an interval from the last start, whenever the controller looks', () => {
+    const job = { metadata: { creationTimestamp: '2026-01-01T00:00:00Z' }, spec: {} } as CronJob;
+    const until = (now: string) => untilNextMs(job, { everyMs: 600_000 }, Date.parse(now));
+    expect(until('2026-01-01T00:04:00Z')).toBe(360_100);
+    expect(until('2026-01-01T00:39:00Z')).toBe(60_100);
   });
 
   it('follows the clocks of its time zone, daylight saving time included', () => {
     const next = (cron: string, after: string, zone: string) => {
-      const parsed = parseCron(cron);
+      const parsed = parseCron(cron, zone);
       if (!parsed.ok) throw new Error(parsed.error);
-      return new Date(nextTime(parsed.schedule, Date.parse(after), zone)).toISOString().slice(0, 16);
+      return new Date(nextCronTime(parsed.schedule, Date.parse(after)) ?? 0).toISOString().slice(0, 16);
     };
     expect(next('0 3 * * *', '2026-01-10T00:00:00Z', 'Europe/Madrid')).toBe('2026-01-10T02:00');
     expect(next('0 3 * * *', '2026-07-10T00:00:00Z', 'Europe/Madrid')).toBe('2026-07-10T01:00');

@@ -190,12 +190,11 @@ export function validateCronJob(cronJob: CronJob): readonly FieldError[] {
   const { spec, metadata } = cronJob;
   if (!spec.schedule) errors.push(required('spec.schedule'));
   else {
-    if (/^(CRON_)?TZ=/.test(spec.schedule)) {
+    const parsed = parseCron(spec.schedule);
+    if (!parsed.ok) errors.push(invalid('spec.schedule', spec.schedule, parsed.error));
+    if (spec.schedule.includes('TZ')) {
       const detail = 'cannot use TZ or CRON_TZ in schedule, use timeZone field instead';
       errors.push(invalid('spec.schedule', spec.schedule, detail));
-    } else {
-      const parsed = parseCron(spec.schedule);
-      if (!parsed.ok) errors.push(invalid('spec.schedule', spec.schedule, parsed.error));
     }
   }
   validateNonNegative(errors, spec.startingDeadlineSeconds, 'spec.startingDeadlineSeconds');

@@ -105,11 +105,11 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileRes
     events: [{ about, type: 'Warning', reason, message }],
   });
   if (spec.suspend === true) return NOTHING_TO_DO;
-  const parsed = parseCron(spec.schedule);
+  const parsed = parseCron(spec.schedule, spec.timeZone);
   if (!parsed.ok)
     return warn('UnparseableSchedule', `unparseable schedule: ${JSON.stringify(spec.schedule)} : ${parsed.error}`);
   const { schedule } = parsed;
-  const requeueAfterMs = untilNextMs(schedule, spec.timeZone, view.nowMs);
+  const requeueAfterMs = untilNextMs(cronJob, schedule, view.nowMs);
   if (requeueAfterMs === undefined) {
     const problem = 'time difference between two schedules is less than 1 second';
     return warn('InvalidSchedule', `invalid schedule: ${spec.schedule} : ${problem}`);
@@ -119,7 +119,7 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileRes
     events: event === undefined ? [] : [{ about, ...event }],
     requeueAfterMs,
   });
-  const { atMs, missedMany } = dueTime(cronJob, schedule, spec.timeZone, view.nowMs);
+  const { atMs, missedMany } = dueTime(cronJob, schedule, view.nowMs);
   const events: EventSpec[] = [];
   if (missedMany) {
     const message = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
