@@ -11,7 +11,8 @@ import { goQuote } from '../../../../sim/lib/go-quote.ts';
 import { truth } from '../../../../sim/lib/go-template/values.ts';
 import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { matchesGlob } from '../../../../sim/lib/regex/glob.ts';
-import { parseRange, parseVersion } from '../../../../sim/lib/semver.ts';
+import { parseVersion, validVersion } from '../../../../sim/lib/versions/semver.ts';
+import { parseRange } from '../../../../sim/lib/versions/semver-range.ts';
 import { perform } from '../../perform.ts';
 import { HelmError } from './errors.ts';
 import { mergeMaps } from './merge-maps.ts';
@@ -215,12 +216,7 @@ function problemOf(metadata: JsonObject): string | undefined {
 }
 
 export function isVersion(version: string): boolean {
-  try {
-    parseVersion(version);
-    return true;
-  } catch {
-    return false;
-  }
+  return validVersion(version) !== undefined;
 }
 
 export function isInRange(range: string, version: string): boolean {

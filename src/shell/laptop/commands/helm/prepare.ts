@@ -124,8 +124,9 @@ async function checkName(run: HelmRun, name: string, cluster: Cluster | undefine
 
 /** Capabilities from flags and defaults, without contacting the cluster. */
 function givenCapabilities({ flags }: HelmRun): Capabilities {
-  const version = flags.text('kube-version');
-  return defaultCapabilities(version === '' ? undefined : `v${version.replace(/^v/, '')}`, flags.list('api-versions'));
+  const capabilities = defaultCapabilities(flags.text('kube-version'), flags.list('api-versions'));
+  if (typeof capabilities === 'string') throw new HelmError(capabilities);
+  return capabilities;
 }
 
 export function hidingProblem(run: HelmRun): HelmError {

@@ -44,7 +44,7 @@ export class BadChart extends HelmError {
 export async function renderChart(run: HelmRun, request: RenderRequest): Promise<Rendered> {
   const { chart, values, release, capabilities, lookup } = request;
   const wanted = text(chart.metadata, 'kubeVersion');
-  if (wanted !== '' && !isInRange(wanted, capabilities.version))
+  if (wanted !== '' && !isInRange(wanted, capabilities.plainVersion ?? capabilities.version))
     throw new BadChart(
       `chart requires kubeVersion: ${wanted} which is incompatible with Kubernetes ${capabilities.version}`,
       '',

@@ -9,6 +9,7 @@ import { errorMessage } from '../../../../sim/lib/engine/error-message.ts';
 import { objects, text } from '../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../sim/lib/go-quote.ts';
 import { isRecord } from '../../../../sim/lib/is-record.ts';
+import { isStrictVersion } from '../../../../sim/lib/versions/semver.ts';
 import { perform } from '../../perform.ts';
 import { type Chart, chartName, definitionsOf, isVersion, loadChart } from './chart.ts';
 import { HelmError, NotSimulated } from './errors.ts';
@@ -132,8 +133,7 @@ function lintMetadata(metadata: Values, say: (severity: Severity, problem: strin
   if (objects(metadata, 'maintainers').some((each) => text(each, 'name') === ''))
     say('ERROR', 'each maintainer requires a name');
   if (text(metadata, 'icon') === '') say('INFO', 'icon is recommended');
-  if (!/^\d+\.\d+\.\d+(-[\w.-]+)?(\+[\w.-]+)?$/.test(version ?? ''))
-    say('WARNING', `version '${version}' is not a valid SemVerV2`);
+  if (!isStrictVersion(version ?? '')) say('WARNING', `version '${version}' is not a valid SemVerV2`);
 }
 
 async function lintTemplates(
@@ -144,13 +144,13 @@ async function lintTemplates(
 ): Promise<void> {
   const dependencies = { ...chart, dependencies: [...chart.dependencies] };
   let files: Map<string, string>;
+  const capabilities = defaultCapabilities(run.flags.text('kube-version'));
+  if (typeof capabilities === 'string') throw new HelmError(capabilities);
   try {
     processDependencies(dependencies, given, run.warn);
     const values = new Coalescing(run.warn).chart(dependencies, given);
     if (!run.flags.is('skip-schema-validation')) checkSchemas(dependencies, values);
     const release = { name: 'test-release', namespace: run.namespace, revision: 0, isUpgrade: false };
-    const version = run.flags.text('kube-version');
-    const capabilities = defaultCapabilities(version === '' ? undefined : `v${version.replace(/^v/, '')}`);
     files = await renderTemplates(() => templatesOf(dependencies, copyOf(values), release, capabilities), {
       environment: () => run.environment(),
       warn: run.warn,

@@ -20,6 +20,7 @@ import { checkFields, strictError } from '../../../../sim/lib/flags/settings.ts'
 import { isRecord, type JsonObject } from '../../../../sim/lib/is-record.ts';
 import { resolvePath } from '../../../../sim/lib/paths.ts';
 import { badGoDuration, parseGoDuration } from '../../../../sim/lib/time/time.ts';
+import { parseKubernetesVersion } from '../../../../sim/lib/versions/kubernetes-version.ts';
 import { loadYaml, loadYamlDocuments } from '../../../../sim/lib/yaml/load.ts';
 import type { CommandIo } from '../../command.ts';
 import { machineOf } from '../../machine-state.ts';
@@ -310,11 +311,13 @@ function chosenVersion(wanted: string, io: CommandIo): string {
   const own = versionOf(io, 'kubeadm');
   const label = /^(?:stable|latest)(?:-1(?:\.(\d+))?)?$/.exec(wanted);
   if (label !== null) return label[1] === undefined ? stableVersion(io) : (versionsOf(Number(label[1]))[0] ?? own);
-  if (!/^v?\d+\.\d+\.\d+(-.*)?$/.test(wanted))
+  if (!/^v?(0|[1-9]\d*)\.(0|[1-9]\d*)\.\d[-\w.+]*$/.test(wanted))
     throw new KubectlError(
       `version "${wanted}" doesn't match patterns for neither semantic version nor labels (stable, latest, ...)`,
     );
   const version = wanted.startsWith('v') ? wanted : `v${wanted}`;
+  const parsed = parseKubernetesVersion(version, 'semantic');
+  if (typeof parsed === 'string') throw new KubectlError(`couldn't parse Kubernetes version "${version}": ${parsed}`);
   if (minorOf(version) < minorOf(own) - 1)
     throw new KubectlError(
       `this version of kubeadm only supports deploying clusters with the control plane version >= 1.${minorOf(own) - 1}.0. Current version: ${version}`,

@@ -6,7 +6,9 @@
 import { resolvePath } from '../../../../../sim/k8s/kubectl/paths.ts';
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { texts } from '../../../../../sim/lib/fields.ts';
-import { compareVersions, parseRange, parseVersion } from '../../../../../sim/lib/semver.ts';
+import { compareVersions } from '../../../../../sim/lib/versions/order.ts';
+import { parseVersion } from '../../../../../sim/lib/versions/semver.ts';
+import { parseRange } from '../../../../../sim/lib/versions/semver-range.ts';
 import { perform } from '../../../perform.ts';
 import { isVersion } from '../chart.ts';
 import { HelmError, NotSimulated } from '../errors.ts';

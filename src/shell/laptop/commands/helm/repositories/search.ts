@@ -6,7 +6,8 @@
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { compareText, text, texts } from '../../../../../sim/lib/fields.ts';
 import { goRegex } from '../../../../../sim/lib/regex/go-regex.ts';
-import { parseRange, parseVersion } from '../../../../../sim/lib/semver.ts';
+import { parseVersion } from '../../../../../sim/lib/versions/semver.ts';
+import { parseRange } from '../../../../../sim/lib/versions/semver-range.ts';
 import { HelmError } from '../errors.ts';
 import { columns, printAs } from '../releases/reports.ts';
 import type { HelmRun } from '../run.ts';

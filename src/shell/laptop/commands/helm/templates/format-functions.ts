@@ -16,13 +16,15 @@ import type { Functions } from '../../../../../sim/lib/go-template/builtins.ts';
 import { entriesOf, GoFunction, GoStruct, Int64, kindOf, plain } from '../../../../../sim/lib/go-template/values.ts';
 import { isRecord } from '../../../../../sim/lib/is-record.ts';
 import { compactJson, toJson } from '../../../../../sim/lib/json-text.ts';
-import { compareVersions, parseRange, parseVersion, type Version, versionText } from '../../../../../sim/lib/semver.ts';
 import { formatDate } from '../../../../../sim/lib/time/strftime.ts';
 import { durationMs, formatGoDuration } from '../../../../../sim/lib/time/time.ts';
+import { parseVersion } from '../../../../../sim/lib/versions/semver.ts';
+import { parseRange } from '../../../../../sim/lib/versions/semver-range.ts';
 import { YamlError } from '../../../../../sim/lib/yaml/cursor.ts';
 import { parseYaml } from '../../../../../sim/lib/yaml/values.ts';
 import { functionsOf, type Row } from './function-table.ts';
 import { textOf } from './text-functions.ts';
+import { versionStruct } from './version-struct.ts';
 
 /** The clock and the random numbers of template functions. */
 export interface TemplateEnvironment {
@@ -147,23 +149,6 @@ const formats: Functions = functionsOf({
     (seconds: unknown) => formatGoDuration((typeof seconds === 'bigint' ? 0 : Number(plain(seconds)) || 0) * 1e6),
   ],
 });
-
-function versionStruct(version: Version): GoStruct {
-  const [major, minor, patch] = version.numbers;
-  return new GoStruct(
-    '*semver.Version',
-    {
-      Major: new Int64(major),
-      Minor: new Int64(minor),
-      Patch: new Int64(patch),
-      Prerelease: version.prerelease,
-      Metadata: version.metadata,
-      Original: version.text,
-      Compare: new GoFunction('a', (other: unknown) => BigInt(compareVersions(version, parseVersion(textOf(other))))),
-    },
-    { text: versionText(version) },
-  );
-}
 
 /** Go's layouts for times are written as an example time, 2006-01-02 15:04:05. */
 const LAYOUT: Readonly<Record<string, string>> = {

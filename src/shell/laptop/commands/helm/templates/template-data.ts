@@ -10,6 +10,7 @@ import { GoFunction, GoList, GoStruct, ValuesMap } from '../../../../../sim/lib/
 import { isRecord } from '../../../../../sim/lib/is-record.ts';
 import { globSource } from '../../../../../sim/lib/regex/glob.ts';
 import { matchesGoRegex } from '../../../../../sim/lib/regex/go-regex.ts';
+import { parseKubernetesVersion } from '../../../../../sim/lib/versions/kubernetes-version.ts';
 import { type Chart, chartName } from '../chart.ts';
 import { isTable, type Values } from '../merge-maps.ts';
 
@@ -24,6 +25,8 @@ export interface ReleaseData {
 export interface Capabilities {
   /** `v1.36.2` */
   readonly version: string;
+  /** The numbers of `--kube-version` without a suffix such as `-gke.1`. Charts' ranges are checked against them. */
+  readonly plainVersion?: string;
   readonly apiVersions: readonly string[];
 }
 
@@ -37,23 +40,28 @@ const KNOWN =
   'resource.k8s.io/v1,v1beta2,v1beta1,v1alpha3 scheduling.k8s.io/v1alpha1,v1beta1,v1 storage.k8s.io/v1beta1,v1,v1alpha1 ' +
   'storagemigration.k8s.io/v1beta1 apiextensions.k8s.io/v1beta1,v1';
 
-export function defaultCapabilities(version = 'v1.35.0', more: readonly string[] = []): Capabilities {
+/** @param given  the value of `--kube-version` @returns helm's error if that is no version */
+export function defaultCapabilities(given: string, more: readonly string[] = []): Capabilities | string {
+  const version = given || 'v1.35.0';
+  const parsed = parseKubernetesVersion(version, 'generic');
+  if (typeof parsed === 'string') return `invalid kube version '${given}': ${parsed}`;
   const known = KNOWN.split(' ').flatMap((each) => {
     const [group, versions] = each.split('/');
     return versions === undefined ? [each] : versions.split(',').map((one) => `${group}/${one}`);
   });
-  return { version, apiVersions: [...known, ...more] };
+  const plainVersion = `v${parsed.numbers.join('.')}`;
+  return { version: version.replace(/^v?/, 'v'), plainVersion, apiVersions: [...known, ...more] };
 }
 
 export const HELM_VERSION = 'v4.1.4';
 
-export function capabilitiesStruct({ version, apiVersions }: Capabilities): GoStruct {
-  const [major = '', minor = ''] = version.slice(1).split('.');
+export function capabilitiesStruct({ version, plainVersion = version, apiVersions }: Capabilities): GoStruct {
+  const [major = '', minor = ''] = plainVersion.slice(1).split('.');
   const versions = GoList.from(apiVersions) as GoList;
   versions.members = { Has: new GoFunction('s', (wanted: string) => apiVersions.includes(wanted)) };
   const kubeVersion = { Version: version, GitVersion: version, Major: major, Minor: minor };
   return new GoStruct('*common.Capabilities', {
-    KubeVersion: new GoStruct('common.KubeVersion', kubeVersion, { text: version }),
+    KubeVersion: new GoStruct('common.KubeVersion', kubeVersion, { text: plainVersion }),
     APIVersions: versions,
     HelmVersion: new GoStruct('version.BuildInfo', { Version: HELM_VERSION }, { text: `{${HELM_VERSION}}` }),
   });

@@ -8,6 +8,7 @@ import type { Flags } from '../../../../../sim/k8s/kubectl/flags.ts';
 import { nameOf, objects, text } from '../../../../../sim/lib/fields.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { alignTabs } from '../../../../../sim/lib/tabwriter.ts';
+import { isOlder } from '../../../../../sim/lib/versions/kubernetes-version.ts';
 import type { CommandIo } from '../../../command.ts';
 import { type ClusterClient, clientOf, readConfigMap } from '../cluster-client.ts';
 import { structuredOutput } from '../flags.ts';
@@ -168,9 +169,4 @@ resetting to kubeadm defaults before a successful upgrade can be performed. The 
 upgrade to is denoted in the "PREFERRED VERSION" column.
 
 ${alignTabs(heading + rows.join(''), { minWidth: 10, padding: 3 })}${LINE}`;
-}
-
-function isOlder(version: string, other: string): boolean {
-  const number = (text: string) => minorOf(text) * 1_000 + Number(text.split('.')[2]);
-  return number(version) < number(other);
 }

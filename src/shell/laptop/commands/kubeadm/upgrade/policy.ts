@@ -2,9 +2,11 @@
  * Which versions a cluster can be upgraded to: one minor release at a time, and kubeadm first.
  * @source cmd/kubeadm/app/phases/upgrade/policy.go, app/cmd/phases/upgrade/apply/preflight.go
  */
+
 import { minorOf } from '../../../../../sim/cluster/spec/releases.ts';
 import { KubectlError } from '../../../../../sim/k8s/kubectl/errors.ts';
 import { objects, text } from '../../../../../sim/lib/fields.ts';
+import { isOlder } from '../../../../../sim/lib/versions/kubernetes-version.ts';
 import type { CommandIo } from '../../../command.ts';
 import type { ClusterClient } from '../cluster-client.ts';
 import { versionOf } from '../installed.ts';
@@ -64,7 +66,7 @@ function skewProblems({ wanted, cluster, own, kubelets }: Versions): { fatal: st
     fatal.push(
       `Specified version to upgrade to "${wanted}" is at least one minor release higher than the kubeadm minor release (${newMinor} > ${ownMinor}). Such an upgrade is not supported`,
     );
-  else if (newMinor === ownMinor && patchOf(wanted) > patchOf(own))
+  else if (newMinor === ownMinor && isOlder(own, wanted))
     skippable.push(
       `Specified version to upgrade to "${wanted}" is higher than the kubeadm version "${own}". Upgrade kubeadm first using the tool you used to install kubeadm`,
     );
@@ -76,8 +78,4 @@ function skewProblems({ wanted, cluster, own, kubelets }: Versions): { fatal: st
       `There are kubelets in this cluster that are too old that have these versions [${tooOld.join(' ')}]`,
     );
   return { fatal, skippable };
-}
-
-function patchOf(version: string): number {
-  return Number(version.split('.')[2]);
 }

@@ -26,6 +26,7 @@ import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { steadyRegex } from '../../../../../sim/lib/regex/steady-regex.ts';
 import { formatDate } from '../../../../../sim/lib/time/strftime.ts';
 import { unifiedDiff } from '../../../../../sim/lib/unified-diff.ts';
+import { parseKubernetesVersion } from '../../../../../sim/lib/versions/kubernetes-version.ts';
 import type { CommandIo } from '../../../command.ts';
 import { machineOf } from '../../../machine-state.ts';
 import { configured, corednsFor, install } from '../addons.ts';
@@ -264,12 +265,8 @@ async function printDiff(io: CommandIo, flags: Flags, version: string | undefine
   const missing = paths.find((path) => !files.has(path));
   if (missing !== undefined)
     throw new KubectlError(`the manifest file "${missing}" does not exist: stat ${missing}: no such file or directory`);
-  if (version !== undefined && !/^v?\d+\.\d+\.\d+([-+].*)?$/.test(version))
-    throw new KubectlError(
-      /^v?\d+(\.\d+)*$/.test(version)
-        ? `illegal version string "${version}"`
-        : `could not parse "${version}" as version`,
-    );
+  const parsed = version === undefined ? undefined : parseKubernetesVersion(version, 'semantic');
+  if (typeof parsed === 'string') throw new KubectlError(parsed);
   const client = await connect(io, flags.text('kubeconfig') || ADMIN);
   const cluster = await readCluster(io, client, 'upgrade/diff');
   const wanted = staticPodManifests(
