@@ -200,7 +200,7 @@ export type Predicate =
       readonly probe?: string | undefined;
     }
   | { readonly kind: 'nodesReady'; readonly count: number }
-  /** A field of an object is this text, or with `isPart` contains it. `target`: `deployment/web`; `path`: JSONPath without braces. */
+  /** A field of an object is this text, or with `isPart` contains it. `target`: `deployment/web`; `path`: `spec.ports[name=http].port`. */
   | {
       readonly kind: 'object';
       readonly target: string;

@@ -6,8 +6,8 @@
 import { ageOf, parseTime } from '../../../lib/time/time.ts';
 import { type DecodeResult, decodeObject } from '../encoding/decode.ts';
 import { deepEqual } from '../equal.ts';
-import { goJson } from '../field-error.ts';
-import { findResults, sprint } from '../json-path/json-path-eval.ts';
+import { parseJsonPath } from '../json-path/json-path.ts';
+import { findResults, printResult, sprint } from '../json-path/json-path-eval.ts';
 import { defineKind, type Kind } from '../kind.ts';
 import type { CustomResourceDefinition, PrinterColumn } from '../kinds/cluster/customresourcedefinitions.ts';
 import { LEDGER, ledgerOf } from '../managed-fields/ledger.ts';
@@ -51,7 +51,7 @@ function customKind({ spec, metadata }: CustomResourceDefinition, version: Versi
     (spec.conversion?.strategy === 'Webhook' ? spec.conversion.webhook : undefined) ?? {};
   const selectable = (version.selectableFields ?? []).map(({ jsonPath }) => jsonPath);
   const own = version.additionalPrinterColumns ?? [];
-  const printed = own.length === 0 ? [AGE] : own;
+  const printed = own.length === 0 ? [AGE] : untilInvalid(own);
   const kind = defineKind<KubeObject>({
     group,
     version: version.name,
@@ -179,6 +179,20 @@ function textAt(object: KubeObject, path: string): string {
 /** The column of a definition without additionalPrinterColumns. */
 const AGE: PrinterColumn = { name: 'Age', type: 'date', jsonPath: '.metadata.creationTimestamp' };
 
+/** The API server accepts a column whose path does not parse, and drops it and the columns after it. */
+function untilInvalid(own: readonly PrinterColumn[]): readonly PrinterColumn[] {
+  const valid: PrinterColumn[] = [];
+  for (const column of own) {
+    try {
+      parseJsonPath(`{${column.jsonPath}}`);
+    } catch {
+      break;
+    }
+    valid.push(column);
+  }
+  return valid;
+}
+
 function columnsOf(own: readonly PrinterColumn[]): readonly Column[] {
   return [
     ...columns('Name'),
@@ -191,7 +205,7 @@ function columnsOf(own: readonly PrinterColumn[]): readonly Column[] {
 }
 
 function cellOf(type: string, value: unknown, nowMs: number): Cell {
-  if (value === undefined || value === null) return null;
+  if (value === undefined) return null;
   switch (type) {
     case 'integer':
       return typeof value === 'number' ? Math.trunc(value) : null;
@@ -202,7 +216,6 @@ function cellOf(type: string, value: unknown, nowMs: number): Cell {
     case 'date':
       return typeof value === 'string' ? (parseTime(value) === undefined ? '<invalid>' : ageOf(value, nowMs)) : null;
     default:
-      // Lists and maps are printed as JSON.
-      return typeof value === 'object' ? goJson(value) : String(value);
+      return printResult(value ?? undefined);
   }
 }

@@ -2,207 +2,235 @@
  * client-go's JSONPath: evaluation and printing.
  * @source staging/src/k8s.io/client-go/util/jsonpath/jsonpath.go
  */
+import { bytesOf } from '../../../lib/bytes.ts';
+import { compareText } from '../../../lib/fields.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import { sprint as sprintValues } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
-import { JsonPathError, type PathNode, parseJsonPath } from './json-path.ts';
+import { compactJson } from '../../../lib/json-text.ts';
+import { Float, JsonPathError, type PathNode, parseJsonPath } from './json-path.ts';
 
 /** The values found by each part of the template, in order; literal text is one value. */
 export function findResults(template: string, data: unknown, allowMissingKeys: boolean): unknown[][] {
-  return evaluate(parseJsonPath(template), data, allowMissingKeys);
+  const run: Run = { nodes: parseJsonPath(template), allowMissingKeys, begun: 0, open: 0, ended: 0, lastEnd: -1 };
+  return resultsFrom(0, data, run).map((values) => values.map(withoutFloat));
 }
 
-function evaluate(nodes: readonly PathNode[], data: unknown, allowMissingKeys: boolean): unknown[][] {
-  const [results] = run(nodes, 0, data, { allowMissingKeys }, false);
-  return results;
+/** The text of one value that was found: lists and maps as JSON. */
+export function printResult(value: unknown): string {
+  if (value === undefined) return '<no value>';
+  return typeof value === 'object' ? compactJson(value) : sprint(value);
 }
 
 /** Formats a value like Go's fmt.Sprint: maps as `map[a:1]`, lists as `[1 2]`, null as `<nil>`. */
 export function sprint(value: unknown): string {
   if (value === null || value === undefined) return '<nil>';
   if (Array.isArray(value)) return `[${value.map(sprint).join(' ')}]`;
-  if (isRecord(value)) {
-    const entries = Object.entries(value).filter(([, each]) => each !== undefined);
-    entries.sort(([a], [b]) => compareText(a, b));
-    return `map[${entries.map(([key, each]) => `${key}:${sprint(each)}`).join(' ')}]`;
-  }
-  return String(value);
+  if (isRecord(value))
+    return `map[${keysOf(value)
+      .map((key) => `${key}:${sprint(value[key])}`)
+      .join(' ')}]`;
+  return goType(value) === 'float64' ? sprintValues([value]) : String(value);
 }
 
-interface Options {
+/** `range` and `end` only count; the loop over the template's parts acts on the counts. */
+interface Run {
+  readonly nodes: readonly PathNode[];
   readonly allowMissingKeys: boolean;
+  begun: number;
+  open: number;
+  ended: number;
+  /** Index of the last `{end}` that was reached. */
+  lastEnd: number;
 }
 
-/** Evaluates nodes from `start` to the matching `{end}` (inside a range) or to the end. @returns the results and where it stopped */
-function run(
-  nodes: readonly PathNode[],
-  start: number,
-  data: unknown,
-  options: Options,
-  inRange: boolean,
-): [unknown[][], number] {
+/** Evaluates the parts from `start` to the `{end}` of the current range, or to the last one. */
+function resultsFrom(start: number, data: unknown, run: Run): unknown[][] {
   const results: unknown[][] = [];
-  let i = start;
-  while (i < nodes.length) {
-    const node = nodes[i];
-    if (node === undefined) break;
-    const marker =
-      node.kind === 'list' ? node.nodes.find((each) => each.kind === 'range' || each.kind === 'end') : undefined;
-    if (marker?.kind === 'end') {
-      if (!inRange) throw new JsonPathError('not in range, nothing to end');
-      return [results, i];
+  for (let i = start, node = run.nodes[i]; node !== undefined; node = run.nodes[++i]) {
+    const values = walk([data], node, run);
+    if (run.ended > 0 && run.ended <= run.open) {
+      run.ended--;
+      run.lastEnd = i;
+      break;
     }
-    if (marker?.kind === 'range') {
-      const values = walk([data], node, options);
-      let stop = nodes.length;
-      if (values.length === 0) stop = skip(nodes, i + 1);
-      for (const value of values) {
-        const [inner, end] = run(nodes, i + 1, value, options, true);
-        results.push(...inner);
-        stop = end;
-      }
-      i = stop + 1;
+    if (run.begun === 0) {
+      results.push(values);
       continue;
     }
-    results.push(walk([data], node, options));
-    i++;
+    run.begun--;
+    run.open++;
+    // The body of an empty range runs once without a value, to find its end.
+    if (values.length === 0) resultsFrom(i + 1, undefined, run);
+    for (const value of values) for (const found of resultsFrom(i + 1, value ?? undefined, run)) results.push(found);
+    run.open--;
+    i = Math.max(i, run.lastEnd);
   }
-  return [results, nodes.length];
+  return results;
 }
 
-function skip(nodes: readonly PathNode[], from: number): number {
-  let depth = 1;
-  for (let i = from; i < nodes.length; i++) {
-    const node = nodes[i];
-    if (node?.kind !== 'list') continue;
-    if (node.nodes.some((each) => each.kind === 'range')) depth++;
-    if (node.nodes.some((each) => each.kind === 'end')) depth--;
-    if (depth === 0) return i;
-  }
-  return nodes.length;
-}
+/** Go returns the input together with this error, so a filter without an operator takes the path for present. */
+class ErrorWithInput extends JsonPathError {}
 
-function walk(input: unknown[], node: PathNode, options: Options): unknown[] {
+function walk(input: unknown[], node: PathNode, run: Run): unknown[] {
   switch (node.kind) {
     case 'text':
       return [node.text];
     case 'list':
-      return node.nodes.reduce((values, each) => walk(values, each, options), input);
+      return node.nodes.reduce((values, each) => walk(values, each, run), input);
     case 'field':
-      return fields(input, node.name, options);
+      return fields(input, node.name, run);
     case 'slice':
-      return input.flatMap((value) => slice(value, node));
+      return slices(input, node);
     case 'union':
-      return node.branches.flatMap((branch) => walk(input, branch, options));
+      return node.branches.flatMap((branch) => walk(input, branch, run));
     case 'filter':
-      return input.flatMap((value) => filter(value, node, options));
+      return input.flatMap((value) => filter(value, node, run));
     case 'wildcard':
       return input.flatMap(childrenOf);
     case 'recursive':
       return recursive(input);
     case 'value':
       return input.map(() => node.value);
-    case 'range':
-      return input;
-    case 'end':
-      return [];
+    case 'identifier':
+      return keyword(input, node.name, run);
   }
 }
 
-function fields(input: readonly unknown[], name: string, options: Options): unknown[] {
+function keyword(input: unknown[], name: string, run: Run): unknown[] {
+  if (name === 'range') {
+    run.begun++;
+    return input;
+  }
+  if (name !== 'end') throw new (input.length > 0 ? ErrorWithInput : JsonPathError)(`unrecognized identifier ${name}`);
+  if (run.open === 0) throw new JsonPathError('not in range, nothing to end');
+  run.ended++;
+  return [];
+}
+
+function fields(input: readonly unknown[], name: string, run: Run): unknown[] {
   if (input.length === 0) return [];
   const found: unknown[] = [];
-  for (const value of input) if (isRecord(value) && value[name] !== undefined) found.push(value[name]);
-  if (found.length === 0 && !options.allowMissingKeys) throw new JsonPathError(`${name} is not found`);
+  for (const value of input.map(withoutFloat))
+    if (isRecord(value) && Object.hasOwn(value, name) && value[name] !== undefined) found.push(value[name]);
+  if (found.length === 0 && !run.allowMissingKeys) throw new JsonPathError(`${name} is not found`);
   return found;
 }
 
-function childrenOf(value: unknown): unknown[] {
-  if (Array.isArray(value)) return value;
-  if (!isRecord(value)) return [];
-  return Object.keys(value)
-    .sort(compareText)
-    .map((key) => value[key]);
+function keysOf(record: Readonly<Record<string, unknown>>): string[] {
+  return Object.keys(record)
+    .filter((key) => record[key] !== undefined)
+    .sort(compareText);
 }
 
+/** The children of a text are its bytes. Go visits the keys of a map in random order. */
+function childrenOf(value: unknown): unknown[] {
+  if (Array.isArray(value)) return value;
+  if (typeof value === 'string') return [...bytesOf(value)];
+  return isRecord(value) && !(value instanceof Float) ? keysOf(value).map((key) => value[key]) : [];
+}
+
+/** All values that have children. */
 function recursive(input: readonly unknown[]): unknown[] {
   return input.flatMap((value) => {
+    if (typeof value === 'string') return value === '' ? [] : [value];
     const children = childrenOf(value);
     return children.length === 0 ? [] : [value, ...recursive(children)];
   });
 }
 
-function slice(value: unknown, node: Extract<PathNode, { kind: 'slice' }>): unknown[] {
-  if (value === null || value === undefined) return [];
-  if (!Array.isArray(value)) throw new JsonPathError(`${goType(value)} is not array or slice`);
-  const length = value.length;
-  let start = node.start ?? 0;
-  if (start < 0) start += length;
-  let end = node.single ? (node.start ?? 0) + 1 : (node.end ?? length);
-  if (end < 0 || (end === 0 && node.single)) end += length;
-  if (start === end) return [];
-  if (start >= length || start < 0)
-    throw new JsonPathError(`array index out of bounds: index ${start}, length ${length}`);
-  if (end > length || end < 0) throw new JsonPathError(`array index out of bounds: index ${end - 1}, length ${length}`);
-  if (start > end) throw new JsonPathError(`starting index ${start} is greater than ending index ${end}`);
-  const step = node.step ?? 1;
-  if (step <= 0) throw new JsonPathError('step must be > 0');
-  return value.slice(start, end).filter((_item, i) => i % step === 0);
+function slices(input: readonly unknown[], node: Extract<PathNode, { kind: 'slice' }>): unknown[] {
+  const found: unknown[] = [];
+  for (const value of input) {
+    if (value === null || value === undefined) continue;
+    if (!Array.isArray(value)) throw new ErrorWithInput(`${goType(value)} is not array or slice`);
+    const { length } = value;
+    let start = node.start ?? 0;
+    if (start < 0) start += length;
+    let end = node.single ? (node.start ?? 0) + 1 : (node.end ?? length);
+    if (end < 0 || (end === 0 && node.single)) end += length;
+    // As in Go, the first empty slice hides the lists after it.
+    if (start === end) break;
+    if (start >= length || start < 0)
+      throw new ErrorWithInput(`array index out of bounds: index ${start}, length ${length}`);
+    if (end > length || end < 0)
+      throw new ErrorWithInput(`array index out of bounds: index ${end - 1}, length ${length}`);
+    if (start > end) throw new ErrorWithInput(`starting index ${start} is greater than ending index ${end}`);
+    const step = node.step ?? 1;
+    if (step <= 0) throw new ErrorWithInput('step must be > 0');
+    for (let i = start; i < end; i += step) found.push(value[i]);
+  }
+  return found;
 }
 
-function filter(value: unknown, node: Extract<PathNode, { kind: 'filter' }>, options: Options): unknown[] {
-  if (!Array.isArray(value)) throw new JsonPathError(`${sprint(value)} is not array or slice and cannot be filtered`);
+function filter(value: unknown, node: Extract<PathNode, { kind: 'filter' }>, run: Run): unknown[] {
+  if (!Array.isArray(value)) {
+    const shown = value === undefined ? '<invalid reflect.Value>' : sprint(withoutFloat(value));
+    throw new ErrorWithInput(`${shown} is not array or slice and cannot be filtered`);
+  }
+  const operand = (item: unknown, side: PathNode): unknown[] => {
+    const values = walk([item], side, run);
+    if (values.length > 1) throw new ErrorWithInput('can only compare one element at a time');
+    return values;
+  };
   return value.filter((item) => {
-    if (node.operator === 'exists') return walkQuietly(item, node.left, options).length > 0;
-    const lefts = walk([item], node.left, options);
-    if (lefts.length === 0) return false;
-    const rights = walk([item], node.right, options);
-    if (rights.length === 0) return false;
-    if (lefts.length > 1 || rights.length > 1) throw new JsonPathError('can only compare one element at a time');
-    return compare(lefts[0], rights[0], node.operator);
+    if (node.operator === 'exists') return exists(item, node.left, run);
+    return operand(item, node.left).some((left) =>
+      operand(item, node.right).some((right) => compare(left, right, node.operator)),
+    );
   });
 }
 
-function walkQuietly(item: unknown, node: PathNode, options: Options): unknown[] {
+function exists(item: unknown, node: PathNode, run: Run): boolean {
   try {
-    return walk([item], node, options);
+    return walk([item], node, run).length > 0;
   } catch (error) {
-    if (error instanceof JsonPathError) return [];
+    if (error instanceof JsonPathError) return error instanceof ErrorWithInput;
     throw error;
   }
 }
 
+const OPERATORS = new Map<string, (order: number) => boolean>([
+  ['==', (order) => order === 0],
+  ['!=', (order) => order !== 0],
+  ['<', (order) => order < 0],
+  ['<=', (order) => order <= 0],
+  ['>', (order) => order > 0],
+  ['>=', (order) => order >= 0],
+]);
+
+/** @source staging/src/k8s.io/client-go/third_party/forked/golang/template/funcs.go */
 function compare(left: unknown, right: unknown, operator: string): boolean {
-  const comparable = typeof left === typeof right && (typeof left === 'string' || typeof left === 'number');
-  if (operator === '==' || operator === '!=') {
-    if (typeof left !== typeof right) throw new JsonPathError('incompatible types for comparison');
-    return (left === right) === (operator === '==');
-  }
-  if (!['<', '>', '<=', '>='].includes(operator)) throw new JsonPathError(`unrecognized filter operator ${operator}`);
-  if (!comparable) throw new JsonPathError('incompatible types for comparison');
-  const order =
-    typeof left === 'number' && typeof right === 'number' ? left - right : compareText(String(left), String(right));
-  if (operator === '<') return order < 0;
-  if (operator === '>') return order > 0;
-  return operator === '<=' ? order <= 0 : order >= 0;
+  const holds = OPERATORS.get(operator);
+  if (holds === undefined) throw new JsonPathError(`unrecognized filter operator ${operator}`);
+  const [a, b] = [withoutFloat(left), withoutFloat(right)];
+  const isScalar = (value: unknown) => value !== undefined && typeof value !== 'object';
+  if (!isScalar(a) || !isScalar(b)) throw new JsonPathError('invalid type for comparison');
+  if (goType(left) !== goType(right)) throw new JsonPathError('incompatible types for comparison');
+  if (typeof a === 'boolean' && /[<>]/.test(operator)) throw new JsonPathError('invalid type for comparison');
+  return holds(typeof a === 'string' && typeof b === 'string' ? compareText(a, b) : Number(a) - Number(b));
 }
 
-function goType(value: unknown): string {
+function withoutFloat(value: unknown): unknown {
+  return value instanceof Float ? value.value : value;
+}
+
+/** Go's type of a value that was decoded from JSON. */
+export function goType(value: unknown): string {
+  if (value instanceof Float) return 'float64';
+  if (Array.isArray(value)) return '[]interface {}';
   if (isRecord(value)) return 'map[string]interface {}';
-  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
+  if (typeof value === 'number') return Number.isInteger(value) && Math.abs(value) <= 2 ** 63 ? 'int64' : 'float64';
   return typeof value === 'boolean' ? 'bool' : 'string';
 }
 
 /** Formats a value like Go's `%#v`, for the error message of a failed template. */
 export function goSyntax(value: unknown): string {
   if (value === null || value === undefined) return 'interface {}(nil)';
-  if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
-  if (isRecord(value)) {
-    const entries = Object.entries(value).sort(([a], [b]) => compareText(a, b));
-    const body = entries.map(([key, each]) => `${JSON.stringify(key)}:${goSyntax(each)}`);
-    return `map[string]interface {}{${body.join(', ')}}`;
-  }
-  return typeof value === 'string' ? JSON.stringify(value) : String(value);
-}
-
-function compareText(left: string, right: string): number {
-  return left < right ? -1 : left === right ? 0 : 1;
+  if (Array.isArray(value)) return `${goType(value)}{${value.map(goSyntax).join(', ')}}`;
+  if (isRecord(value))
+    return `${goType(value)}{${keysOf(value)
+      .map((key) => `${goQuote(key)}:${goSyntax(value[key])}`)
+      .join(', ')}}`;
+  return typeof value === 'string' ? goQuote(value) : sprint(value);
 }

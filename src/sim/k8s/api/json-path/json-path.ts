@@ -3,6 +3,8 @@
  * filters, wildcards, recursive descent, quoted text and range … end.
  * @source staging/src/k8s.io/client-go/util/jsonpath/parser.go
  */
+import { joinedBytes, textOfByte } from '../../../lib/bytes.ts';
+
 export type PathNode =
   | { readonly kind: 'text'; readonly text: string }
   | { readonly kind: 'list'; readonly nodes: readonly PathNode[] }
@@ -18,9 +20,17 @@ export type PathNode =
   | { readonly kind: 'filter'; readonly left: PathNode; readonly right: PathNode; readonly operator: string }
   | { readonly kind: 'wildcard' }
   | { readonly kind: 'recursive' }
-  | { readonly kind: 'value'; readonly value: number | boolean }
-  | { readonly kind: 'range' }
-  | { readonly kind: 'end' };
+  | { readonly kind: 'value'; readonly value: number | boolean | Float }
+  | { readonly kind: 'identifier'; readonly name: string };
+
+/** A number that is written with a point. Go does not compare `1.0` with an integer. */
+export class Float {
+  readonly value: number;
+
+  constructor(value: number) {
+    this.value = value;
+  }
+}
 
 export class JsonPathError extends Error {}
 
@@ -67,7 +77,7 @@ class Parser {
     const nodes: PathNode[] = [];
     for (;;) {
       const rest = this.input.slice(this.pos);
-      const character = rest[0];
+      const [character] = rest;
       if (character === undefined || character === '\n' || character === '\r')
         throw new JsonPathError('unclosed action');
       if (character === '}') {
@@ -96,19 +106,11 @@ class Parser {
   }
 
   private field(): PathNode {
-    let name = '';
-    for (;;) {
-      const character = this.input[this.pos];
-      if (character === undefined || isTerminator(character)) break;
-      if (character === '\\') {
-        name += this.input[this.pos + 1] ?? '';
-        this.pos += 2;
-        continue;
-      }
-      name += character;
-      this.pos++;
-    }
-    return name === '*' ? { kind: 'wildcard' } : { kind: 'field', name };
+    const start = this.pos;
+    while (this.pos < this.input.length && !isTerminator(this.input[this.pos] ?? ''))
+      this.pos += this.input[this.pos] === '\\' ? 2 : 1;
+    const name = this.input.slice(start, this.pos);
+    return name === '*' ? { kind: 'wildcard' } : { kind: 'field', name: name.replaceAll('\\', '') };
   }
 
   private identifier(): PathNode {
@@ -116,8 +118,7 @@ class Parser {
     while (this.pos < this.input.length && !isTerminator(this.input[this.pos] ?? '')) this.pos++;
     const word = this.input.slice(start, this.pos);
     if (word === 'true' || word === 'false') return { kind: 'value', value: word === 'true' };
-    if (word === 'range' || word === 'end') return { kind: word };
-    throw new JsonPathError(`unrecognized identifier ${word}`);
+    return { kind: 'identifier', name: word };
   }
 
   private number(): PathNode {
@@ -127,7 +128,7 @@ class Parser {
     const written = this.input.slice(start, this.pos);
     const value = Number(written);
     if (Number.isNaN(value)) throw new JsonPathError(`cannot parse number ${written}`);
-    return { kind: 'value', value };
+    return { kind: 'value', value: written.includes('.') || Math.abs(value) >= 2 ** 63 ? new Float(value) : value };
   }
 
   private quoted(quote: string): PathNode {
@@ -139,7 +140,7 @@ class Parser {
       this.pos++;
       if (character === quote && this.input[this.pos - 2] !== '\\') break;
     }
-    return { kind: 'text', text: unescapeText(this.input.slice(start + 1, this.pos - 1)) };
+    return { kind: 'text', text: unquote(this.input.slice(start, this.pos)) };
   }
 
   private brackets(): readonly PathNode[] {
@@ -149,7 +150,7 @@ class Parser {
     this.pos = close + 1;
     const parts = inside === '*' ? [':'] : inside.split(',');
     if (parts.length > 1) {
-      const branches = parts.map((part) => parseAction(`[${part.trim()}]`));
+      const branches = parts.map((part) => parseAction(`[${trimSpaces(part)}]`));
       return [{ kind: 'union', branches }];
     }
     const [text = ''] = parts;
@@ -198,9 +199,11 @@ function parseAction(text: string): PathNode {
 function sliceOf(text: string): PathNode {
   const match = /^(-?\d*)(:-?\d*)?(:-?\d*)?$/.exec(text);
   if (match === null) throw new JsonPathError(`invalid array index ${text}`);
-  const [start, end, step] = [match[1], match[2]?.slice(1), match[3]?.slice(1)].map((part) =>
-    part === undefined || part === '' ? undefined : Number(part),
-  );
+  const [start, end, step] = [match[1], match[2]?.slice(1), match[3]?.slice(1)].map((part) => {
+    if (part === undefined || part === '') return undefined;
+    if (!(Math.abs(Number(part)) < 2 ** 63)) throw new JsonPathError(`array index ${part} is not a number`);
+    return Number(part);
+  });
   return {
     kind: 'slice',
     single: match[2] === undefined,
@@ -214,23 +217,33 @@ function isTerminator(character: string): boolean {
   return ' \t\r\n.,[]$@{}'.includes(character);
 }
 
-function unescapeText(text: string): string {
-  const escapes: Readonly<Record<string, string>> = {
-    n: '\n',
-    t: '\t',
-    r: '\r',
-    b: '\b',
-    f: '\f',
-    v: '\v',
-    a: '\u0007',
-  };
-  return text.replace(/\\(u[0-9a-fA-F]{4}|x[0-9a-fA-F]{2}|.)/gs, (_whole, code: string) => {
-    if (code.length > 1) return String.fromCodePoint(Number.parseInt(code.slice(1), 16));
-    return escapes[code] ?? code;
-  });
+function trimSpaces(text: string): string {
+  return /[^ ](?:.*[^ ])?/s.exec(text)?.[0] ?? '';
 }
 
+const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f', v: '\v', a: '\x07' };
+
+/** Go's escapes, in single or double quotes. */
+function unquote(quoted: string): string {
+  const escapes = /\\(u[\da-fA-F]{4}|U[\da-fA-F]{8}|x[\da-fA-F]{2}|[0-3][0-7]{2}|.)/gs;
+  const text = quoted.slice(1, -1).replace(escapes, (_whole, code: string) => {
+    const character = code === '\\' || code === quoted[0] ? code : escaped(code);
+    if (character === undefined) throw new JsonPathError(`unquote string ${quoted} error invalid syntax`);
+    return character;
+  });
+  return joinedBytes(text);
+}
+
+function escaped(code: string): string | undefined {
+  if (code.length === 1) return ESCAPES[code];
+  if (/^\d/.test(code)) return textOfByte(Number.parseInt(code, 8));
+  const value = Number.parseInt(code.slice(1), 16);
+  if (code[0] === 'x') return textOfByte(value);
+  return value > 0x10ffff || (value >= 0xd800 && value <= 0xdfff) ? undefined : String.fromCodePoint(value);
+}
+
+/** Go's `%#U`. */
 function unicodeName(character: string): string {
   const code = (character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0');
-  return `U+${code} '${character}'`;
+  return /[\p{C}\p{Z}]/u.test(character) ? `U+${code}` : `U+${code} '${character}'`;
 }

@@ -4,11 +4,12 @@
  */
 
 import { at, nameOf, objects, text, withField } from '../../../lib/fields.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, goEscape, toJson } from '../../../lib/json-text.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
 import { JsonPathError, parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
-import { findResults, goSyntax, sprint } from '../../api/json-path/json-path-eval.ts';
+import { findResults, goSyntax, printResult, sprint } from '../../api/json-path/json-path-eval.ts';
 import { kindName, type Resource } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
@@ -139,21 +140,18 @@ function jsonPathPrinter(format: string, template: string, missingKeys: boolean)
   try {
     parseJsonPath(template);
   } catch (error) {
-    if (!(error instanceof JsonPathError) || error.message.startsWith('unrecognized identifier')) {
-      if (!(error instanceof JsonPathError)) throw error;
-    } else throw new KubectlError(`error parsing jsonpath ${template}, ${error.message}\n`);
+    if (!(error instanceof JsonPathError)) throw error;
+    throw new KubectlError(`error parsing jsonpath ${template}, ${error.message}\n`);
   }
   return (object) => {
     try {
-      if (format === 'jsonpath-as-json')
-        return findResults(template, object, missingKeys)
-          .map((values) => toJson(values))
-          .join('');
-      return executeJsonPath(template, object, missingKeys);
+      return findResults(template, object, missingKeys)
+        .map((values) => (format === 'jsonpath-as-json' ? toJson(values) : values.map(printResult).join(' ')))
+        .join('');
     } catch (error) {
       if (!(error instanceof JsonPathError)) throw error;
       throw new KubectlError(
-        `error executing jsonpath ${JSON.stringify(template)}: Error executing template: ${error.message}. Printing more information for debugging the template:\n` +
+        `error executing jsonpath ${goQuote(template)}: Error executing template: ${error.message}. Printing more information for debugging the template:\n` +
           `\ttemplate was:\n\t\t${template}\n\tobject given to jsonpath engine was:\n\t\t${goSyntax(object)}\n\n\n`,
       );
     }
@@ -179,16 +177,17 @@ function customColumns(session: Session, spec: string, format: string): Printer 
   const table = (rows: readonly string[]) => (rows.length === 0 ? '' : `${alignTabs(rows.join('\n'))}\n`);
   return (object) => {
     const items = Array.isArray(object['items']) ? objects(object, 'items') : [object];
+    // A watch prints the headers only once.
+    const rows = headers.splice(0);
     try {
       for (const [, path] of columns) parseJsonPath(path);
+      for (const item of items) rows.push(columns.map(([, path]) => columnText(item, path)).join('\t'));
     } catch (error) {
-      // kubectl parses the paths after it has printed the headers.
-      session.out(table(headers));
+      // kubectl has printed the headers and the earlier rows by now.
+      session.out(table(rows));
       throw error instanceof JsonPathError ? new KubectlError(error.message) : error;
     }
-    const rows = items.map((item) => columns.map(([, path]) => columnText(item, path)).join('\t'));
-    // A watch prints the headers only once.
-    return table([...headers.splice(0), ...rows]);
+    return table(rows);
   };
 }
 
@@ -207,8 +206,13 @@ function columnsOfSpec(spec: string): [string, string][] {
 }
 
 function columnPath(expression: string): string {
+  return withPathErrors(() => relaxedPath(expression));
+}
+
+/** Reports an error in a JSONPath expression as kubectl's own. */
+export function withPathErrors<T>(action: () => T): T {
   try {
-    return relaxedPath(expression);
+    return action();
   } catch (error) {
     if (error instanceof JsonPathError) throw new KubectlError(error.message);
     throw error;
@@ -223,15 +227,4 @@ function columnsOfFile(content: string): [string, string][] {
     );
   }
   return headers.map((header, i) => [header, columnPath(specs[i] ?? '')]);
-}
-
-/** Output of `-o jsonpath=` for an object. */
-function executeJsonPath(template: string, data: unknown, allowMissingKeys: boolean): string {
-  return findResults(template, data, allowMissingKeys).map(printResults).join('');
-}
-
-function printResults(values: readonly unknown[]): string {
-  return values
-    .map((value) => (typeof value === 'object' && value !== null ? compactJson(value) : sprint(value)))
-    .join(' ');
 }

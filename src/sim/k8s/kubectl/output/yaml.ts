@@ -299,7 +299,7 @@ function looksLikeSomethingElse(value: string): boolean {
 }
 
 /** Natural order: letters by code point, digits before letters, runs of digits by value. */
-export function naturalOrder(a: string, b: string): number {
+function naturalOrder(a: string, b: string): number {
   const left = [...a];
   const right = [...b];
   for (let i = 0; i < left.length && i < right.length; i++) {

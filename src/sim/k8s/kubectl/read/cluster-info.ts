@@ -11,7 +11,7 @@ import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import { clusterInfoDumpCommand } from './cluster-dump.ts';
-import { sortByPath } from './get.ts';
+import { sortByPath } from './sort-by.ts';
 
 const newestClient = {
   major: '1',

@@ -3,23 +3,20 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/get/get.go
  */
 
-import { errorMessage } from '../../../lib/engine/error-message.ts';
 import { list, nameOf, objects, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { ageOf } from '../../../lib/time/time.ts';
-import { relaxedPath } from '../../api/json-path/json-path.ts';
-import { findResults } from '../../api/json-path/json-path-eval.ts';
 import { isFailure } from '../client.ts';
 import { apiVersionOf, kindName, pathOf, type Resource } from '../discovery.ts';
-import { KubectlError, throwAll, usageError } from '../errors.ts';
+import { KubectlError, RawExit, throwAll, usageError } from '../errors.ts';
 import { outputPrinter } from '../output/printers.ts';
 import { isTable, type TableOptions, TablePrinter } from '../output/table.ts';
-import { naturalOrder } from '../output/yaml.ts';
 import { queryOf, type ResourceInfo, type ResourceQuery, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { FILE_FLAGS, PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
 import { follow, type Task } from '../task.ts';
 import { printRaw, rawTarget, rawText } from './raw.ts';
+import { sortByPath } from './sort-by.ts';
 
 function* get(session: Session): Task<number> {
   const { flags } = session;
@@ -158,35 +155,13 @@ function sorted(table: JsonObject, sortBy: string, tables: number): JsonObject {
   if (sortBy === '') return table;
   if (tables > 1) sortByPath([table], sortBy, (each) => each);
   const rows = list(table, 'rows').filter(isRecord);
+  if (rows.length < 2) return table;
   try {
-    return { ...table, rows: sortByPath(rows, sortBy, (row) => row['object']) };
+    return { ...table, rows: sortByPath(rows, sortBy, (row) => row['object'], '[][][]reflect.Value') };
   } catch (error) {
-    if (!(error instanceof KubectlError)) throw error;
+    if (!(error instanceof KubectlError) || error instanceof RawExit) throw error;
     return { ...table, rows: [] };
   }
-}
-
-/** Sorts by a JSONPath expression, as --sort-by does: numbers, quantities and names each have their own order. */
-export function sortByPath<T>(items: readonly T[], sortBy: string, objectOf: (item: T) => unknown): T[] {
-  let path: string;
-  try {
-    path = relaxedPath(sortBy);
-  } catch (error) {
-    throw new KubectlError(errorMessage(error));
-  }
-  const keyed = items.map((item) => ({ item, key: findResults(path, objectOf(item), true).flat()[0] }));
-  if (items.length > 0 && keyed.every(({ key }) => key === undefined)) {
-    throw new KubectlError(`couldn't find any field with path "${path}" in the list of objects`);
-  }
-  return keyed.sort((a, b) => compareKeys(a.key, b.key)).map(({ item }) => item);
-}
-
-function compareKeys(a: unknown, b: unknown): number {
-  // Items without the field come first, in reverse order, then those with a null.
-  if (a === undefined || b === undefined) return a === undefined ? -1 : 1;
-  if (a === null || b === null) return a === b ? 0 : a === null ? -1 : 1;
-  if (typeof a === 'number' && typeof b === 'number') return a - b;
-  return naturalOrder(String(a), String(b));
 }
 
 function* generic(session: Session, query: ResourceQuery): Task<number> {

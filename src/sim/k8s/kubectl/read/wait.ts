@@ -3,13 +3,13 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/wait
  */
 
-import { errorMessage } from '../../../lib/engine/error-message.ts';
 import { at, integer, objects, text } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
 import { findResults, sprint } from '../../api/json-path/json-path-eval.ts';
 import { resultPrinter } from '../change/changes.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
+import { withPathErrors } from '../output/printers.ts';
 import { collect, queryOf, type ResourceInfo, type ResourceQuery, select } from '../resources.ts';
 import type { Session } from '../session.ts';
 import { PRINT_FLAGS, type Subcommand } from '../subcommand.ts';
@@ -121,26 +121,21 @@ function pathCondition(written: string): Condition {
     );
   }
   if (expression === '') throw new KubectlError('jsonpath expression cannot be empty');
-  let path: string;
-  try {
-    path = relaxedPath(expression);
-    parseJsonPath(path);
-  } catch (error) {
-    throw new KubectlError(errorMessage(error));
-  }
+  const path = withPathErrors(() => relaxedPath(expression));
+  withPathErrors(() => parseJsonPath(path));
   return { kind: 'met', check: (object) => pathHolds(object, path, wanted) };
 }
 
 function pathHolds(object: JsonObject, path: string, wanted: string | undefined): boolean {
-  const found = findResults(path, object, true).flat();
+  const found = withPathErrors(() => findResults(path, object, true).flat());
   const [only] = found;
   if (found.length === 0) return false;
-  if (wanted === undefined) return true;
   if (found.length > 1) throw new KubectlError('given jsonpath expression matches more than one value');
+  if (wanted === undefined) return true;
   if (isRecord(only) || Array.isArray(only)) {
     throw new KubectlError('jsonpath leads to a nested object or list which is not supported');
   }
-  return sprint(only) === wanted;
+  return sprint(only).trim() === wanted.trim();
 }
 
 /** `a==b=c` → `a==b`, `c`. */
