@@ -24,8 +24,8 @@ export interface Cluster {
   readonly files: Map<string, string>;
   /** Completions at the end of a line. */
   complete(line: string): Promise<readonly string[]>;
-  /** Runs one line. Words are split at spaces, except in quotes. */
-  kubectl(line: string, stdin?: string): Promise<Output>;
+  /** Runs one line or its words. A line is split at spaces, except in quotes. */
+  kubectl(line: string | string[], stdin?: string): Promise<Output>;
 }
 
 const spec = NAMED_CLUSTERS.single;
@@ -54,7 +54,7 @@ export async function startCluster(): Promise<Cluster> {
   };
 }
 
-async function run(gateway: Gateway, files: Map<string, string>, line: string, stdin = ''): Promise<Output> {
+async function run(gateway: Gateway, files: Map<string, string>, line: string | string[], stdin = ''): Promise<Output> {
   let out = '';
   let err = '';
   const context = contextOf(gateway, files, {
@@ -66,7 +66,7 @@ async function run(gateway: Gateway, files: Map<string, string>, line: string, s
       err += text;
     },
   });
-  const code = await perform(runKubectl(words(line), context));
+  const code = await perform(runKubectl(typeof line === 'string' ? words(line) : line, context));
   return { out, err, code };
 }
 
