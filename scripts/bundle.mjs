@@ -59,6 +59,8 @@ export async function bundleProgram({ outdir, ids, isDev = false, isForCoverage 
     checks: { ineffectiveDynamicImport: false, pluginTimings: false },
     preserveEntrySignatures: 'allow-extension',
     plugins: [inkPackages(root), smallBrotli, lazy.plugin],
+    // These steps also inline variables and constants, which then seem never to run.
+    ...(isForCoverage && { treeshake: false, optimization: { inlineConst: false } }),
     external: [/^node:/, ...builtinModules],
     transform: { target: 'node20.19', define: { ...constants(ids), ...lazy.define } },
     output: {

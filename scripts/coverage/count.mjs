@@ -80,10 +80,12 @@ function readBundle(file, sources) {
   /** For each source: offset in it → first offset in the bundle. */
   const places = paths.map(() => new Map());
   decode(map.mappings).forEach((segments, line) => {
+    // esbuild maps its import of React's runtime to a file's first element.
+    if (code.startsWith('import ', lineStarts[line])) return;
     for (const [column, index, sourceLine, sourceColumn] of segments) {
       const source = sources.get(paths[index]);
       const offset = source && source.lineStarts[sourceLine] + sourceColumn;
-      if (source && !places[index].has(offset)) places[index].set(offset, lineStarts[line] + column);
+      if (source && !places[index].has(offset)) places[index].set(offset, afterSpaces(code, lineStarts[line] + column));
     }
   });
   const tokens = paths.flatMap((path, index) => {
@@ -95,6 +97,13 @@ function readBundle(file, sources) {
   });
   tokens.sort((a, b) => a.offset - b.offset);
   return { length: code.length, tokens, offsets: Uint32Array.from(tokens, ({ offset }) => offset) };
+}
+
+/** A source map may point at the space before a statement, but V8's range begins after it. */
+function afterSpaces(code, offset) {
+  let at = offset;
+  while (code[at] === ' ' || code[at] === '\t') at++;
+  return at;
 }
 
 function sourceMapOf(file, code) {

@@ -16,6 +16,7 @@ export function report(sources, output) {
     const current = parts.map((part) => part[path]).filter((file) => file?.hash === source.hash);
     if (current.length < parts.length) changed.push(path);
     const counts = source.spans.map((_, span) => current.reduce((sum, file) => sum + file.counts[span], 0));
+    applyLimits(source, counts);
     coverageMap.addFileCoverage(forIstanbul(join(root, path), source, counts));
     neverRun.push(...neverRunIn(source, counts).map((line) => `${path}:${line}\n`));
   }
@@ -28,6 +29,12 @@ export function report(sources, output) {
   console.log('In coverage/: summary.txt, never-run.txt, lcov.info, lcov-report/index.html');
   if (changed.length > 0)
     console.warn(`A part does not count for the files that have changed since it ran:\n${changed.join('\n')}`);
+}
+
+/** After an early return and then a `?:` or `&&`, V8 gives the rest of a block the count of its beginning. */
+function applyLimits({ spans }, counts) {
+  const inOrder = [...spans.keys()].sort((a, b) => spans[a].start - spans[b].start || spans[b].end - spans[a].end);
+  for (const span of inOrder) counts[span] = Math.min(counts[span], counts[spans[span].limit] ?? Infinity);
 }
 
 /** A missing `else` runs whenever its `if` does without the first arm. */
@@ -97,9 +104,10 @@ function tableOf(coverageMap) {
   const files = coverageMap.files().map((path) => [path, coverageMap.fileCoverageFor(path).toSummary()]);
   const row = (name, cells) => name.padEnd(36) + cells.map((cell) => cell.padStart(24)).join('');
   const kinds = ['lines', 'branches', 'functions'];
-  const rows = [...new Set(['src', 'src/sim/k8s', ...listed])].sort().map((folder) => {
+  const rows = [...new Set(['src', 'src/sim/k8s', ...listed])].sort().flatMap((folder) => {
     const sum = istanbul.createCoverageSummary();
     for (const [path, summary] of files) if (path.startsWith(join(root, folder, '/'))) sum.merge(summary);
+    if (sum.lines.total === 0) return [];
     const cellOf = ({ covered, total, pct }) => `${covered}/${total} ${Number(pct).toFixed(1).padStart(5)}%`;
     return row(
       folder,

@@ -7,9 +7,13 @@ import { root } from '../changes.cjs';
 
 const FUNCTION = /^(FunctionDeclaration|FunctionExpression|ArrowFunctionExpression)$/;
 const STATEMENT = /^(?!Block|Empty).*Statement$|^VariableDeclaration$/;
+/** Their parts may run more often than they do. */
+const REPEATING = /Function|^Class|^(For|While|DoWhile)/;
+const SEQUENCE = /^(BlockStatement|SwitchCase)$/;
 
 /**
  * `spans` are the places whose runs are counted, as `{ start, end }`. The other lists refer to them by index.
+ * A span's `limit` is another one that runs at least as often: the statement before it, or what contains it.
  * @returns the files by their path from the project's folder
  */
 export function readSources() {
@@ -20,8 +24,12 @@ export function readSources() {
 function readSource(path) {
   const text = readFileSync(path, 'utf8');
   const [spans, statements, functions, branches] = [[], [], [], []];
-  const span = ({ start, end }) => spans.push({ start, end }) - 1;
-  const visit = (node, parent) => {
+  const indexes = new Map();
+  const span = (node) => {
+    if (!indexes.has(node)) indexes.set(node, spans.push({ start: node.start, end: node.end }) - 1);
+    return indexes.get(node);
+  };
+  const visit = (node, parent, limit) => {
     if (node.declare) return;
     if (STATEMENT.test(node.type)) statements.push(span(node));
     if (FUNCTION.test(node.type) && node.body) {
@@ -31,7 +39,14 @@ function readSource(path) {
     }
     const { type, arms } = branchAt(node, parent) ?? {};
     if (arms) branches.push({ type, whole: span(node), arms: arms.map((arm) => (arm ? span(arm) : undefined)) });
-    for (const child of Object.values(node).flat()) if (child?.type) visit(child, node);
+    const own = indexes.get(node);
+    if (own !== undefined) spans[own].limit = limit;
+    let inner = REPEATING.test(node.type) ? undefined : (own ?? limit);
+    for (const child of Object.values(node).flat()) {
+      if (!child?.type) continue;
+      visit(child, node, inner);
+      if (SEQUENCE.test(node.type) && STATEMENT.test(child.type)) inner = indexes.get(child);
+    }
   };
   visit(parseSync(path, text, { preserveParens: false }).program);
   const hash = createHash('sha256').update(text).digest('hex');
