@@ -8,6 +8,9 @@ const SHORT_ESCAPES: Readonly<Record<string, string>> = {
   '\x07': '\\a',
 };
 
+/** Go's `unicode.IsPrint`: the only space that it accepts is U+0020. */
+export const isPrintable = (character: string): boolean => /[ \p{L}\p{M}\p{N}\p{P}\p{S}]/u.test(character);
+
 /** Go's `%q`. */
 export function goQuote(text: string): string {
   let quoted = '"';
@@ -16,10 +19,12 @@ export function goQuote(text: string): string {
     if (char === '"' || char === '\\') quoted += `\\${char}`;
     else if (code >= 0x20 && code < 0x7f) quoted += char;
     else if (SHORT_ESCAPES[char] !== undefined) quoted += SHORT_ESCAPES[char];
-    else if (code < 0x20 || code === 0x7f) quoted += `\\x${code.toString(16).padStart(2, '0')}`;
-    else if (code < 0xa0 || code === 0xad || code === 0x2028 || code === 0x2029)
-      quoted += `\\u${code.toString(16).padStart(4, '0')}`;
-    else quoted += char;
+    // A byte that is not valid UTF-8 is a lone surrogate; see bytes.ts.
+    else if (code < 0x80 || (code >= 0xdc80 && code <= 0xdcff))
+      quoted += `\\x${(code & 0xff).toString(16).padStart(2, '0')}`;
+    else if (isPrintable(char)) quoted += char;
+    else
+      quoted += code > 0xffff ? `\\U${code.toString(16).padStart(8, '0')}` : `\\u${code.toString(16).padStart(4, '0')}`;
   }
   return `${quoted}"`;
 }

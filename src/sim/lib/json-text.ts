@@ -24,14 +24,16 @@ function serialize(value: unknown, indent: number, margin: string): string {
       if (value[key] === undefined) continue;
       parts.push(`${JSON.stringify(key)}:${indent > 0 ? ' ' : ''}${serialize(value[key], indent, inner)}`);
     }
-  } else return JSON.stringify(value) ?? 'null';
+  } else return typeof value === 'bigint' ? String(value) : (JSON.stringify(value) ?? 'null');
   const [open, close] = isList ? '[]' : '{}';
   if (parts.length === 0 || indent === 0) return `${open}${parts.join(',')}${close}`;
   return `${open}\n${inner}${parts.join(`,\n${inner}`)}\n${margin}${close}`;
 }
 
 export function goEscape(json: string): string {
+  // JSON.stringify escapes a byte that is not UTF-8 as a lone surrogate.
   return json
+    .replace(/\\\\|\\udc[89a-f]./g, (found) => (found.length === 2 ? found : '\\ufffd'))
     .replaceAll('<', '\\u003c')
     .replaceAll('>', '\\u003e')
     .replaceAll('&', '\\u0026')

@@ -61,7 +61,7 @@ describe('the configuration of local-path-provisioner', () => {
     [{}, undefined, 'configuration error, no node was specified'],
     [{ nodePath: '/fast' }, node, "config doesn't contain path /fast on node node-1"],
     [{ pathPattern: 'x/{{ .PVC.Name }}' }, node, /pathPattern must start with .*: x\/data$/],
-    [{ pathPattern: '{{ printf "x" }}' }, node, 'not simulated: the template {{ printf "x" }}'],
+    [{ pathPattern: '{{ .PVC.Generation }}' }, node, 'not simulated: the template {{ .PVC.Generation }}'],
   ])('rejects a storage class with %j', (parameters, chosen, error) => {
     const plan = planVolume(configured(), claim, storageClass(parameters), chosen, () => 0);
     expect(plan.ok ? '' : plan.error).toMatch(error);

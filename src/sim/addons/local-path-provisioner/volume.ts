@@ -6,7 +6,8 @@
 import { quantityValue } from '../../k8s/api/quantity.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, StorageClass } from '../../k8s/api/types.ts';
 import { referenceTo } from '../../k8s/client/event-recorder.ts';
-import { steadyRegex } from '../../lib/regex/steady-regex.ts';
+import { runTemplate } from '../../lib/go-template/run.ts';
+import { GoStruct, stringMap } from '../../lib/go-template/values.ts';
 import { basePath, type Config, configOfClass, isShared } from './config.ts';
 import type { Directory } from './helper-pod.ts';
 
@@ -125,21 +126,22 @@ function folderOf(
   return { ok: true, path: path.replace(/^\/+|\/+$/g, '') };
 }
 
-const TEMPLATE_ACTION = steadyRegex(/\{\{-?\s*(.*?)\s*-?\}\}/g);
-
-/** Fills in fields such as `{{ .PVC.Name }}`; undefined if the template contains anything else. */
-function fillIn(pattern: string, { metadata }: PersistentVolumeClaim): string | undefined {
-  let isKnown = true;
-  const text = pattern.replace(TEMPLATE_ACTION, (_, expression: string) => {
-    const [, map, key = ''] = /^\.PVC\.(Labels|Annotations)\.(\w+)$/.exec(expression) ?? [];
-    if (map !== undefined) return (map === 'Labels' ? metadata.labels : metadata.annotations)?.[key] ?? '<no value>';
-    if (expression === '.PVName') return `pvc-${metadata.uid}`;
-    if (expression === '.PVC.Name') return metadata.name;
-    if (expression === '.PVC.Namespace') return metadata.namespace ?? '';
-    isKnown = false;
-    return '';
+/** Runs a template such as `{{ .PVC.Name }}`; undefined if it fails, or needs another field of the claim. */
+function fillIn(text: string, claim: PersistentVolumeClaim): string | undefined {
+  const { name, namespace = '', uid = '', labels, annotations } = claim.metadata;
+  const PVC = new GoStruct('v1.ObjectMeta', {
+    Name: name,
+    Namespace: namespace,
+    UID: uid,
+    Labels: stringMap({ ...labels }),
+    Annotations: stringMap({ ...annotations }),
   });
-  return isKnown ? text.trim() : undefined;
+  const data = new GoStruct('main.pvMetadata', { PVName: volumeName(claim), PVC });
+  try {
+    return runTemplate({ name: 'pathPattern', text }, data, { functions: {}, missing: 'nothing' }).trim();
+  } catch {
+    return undefined;
+  }
 }
 
 function sourceOf(claim: PersistentVolumeClaim, { metadata }: StorageClass, path: string): object | string {

@@ -230,7 +230,7 @@ function evaluate({ context: { me, io }, event }: ActionArgs<Prometheus, Prometh
   const group = me.groupsOfRules[event.group];
   if (group === undefined) return;
   evaluateLater(io, event.group, group.intervalMs);
-  me.resolved.push(...evaluateGroup(group, evaluationAt(me, io.wallMs())));
+  me.resolved.push(...evaluateGroup(group, evaluationAt(me, io.wallMs()), me.config?.externalLabels ?? {}));
   notify(me, io, group);
 }
 

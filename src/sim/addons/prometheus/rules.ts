@@ -1,12 +1,10 @@
 /** Recording and alerting rules. @source rules/{manager,alerting,recording}.go, model/rulefmt/rulefmt.go of prometheus/prometheus */
 
 import { errorMessage } from '../../lib/engine/error-message.ts';
-import { floorLog2 } from '../../lib/engine/math.ts';
 import { goQuote } from '../../lib/go-quote.ts';
-import { steadyRegex } from '../../lib/regex/steady-regex.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
+import { expandTemplate, templateProblem } from './alert-templates.ts';
 import { type Evaluation, evaluate, pointsOf, type Value } from './promql/evaluate.ts';
-import { promFloat } from './promql/format.ts';
 import { parseQuery } from './promql/parse.ts';
 import { promDurationMs, QueryError } from './promql/tokens.ts';
 import { type Labels, labelsKey, type Point, withoutName } from './promql/values.ts';
@@ -91,6 +89,8 @@ export function readRules(text: string, file: string, defaultMs: number): readon
           `${file}: ${at + 1}:${column}: group ${goQuote(name)}, rule ${i + 1}, ${goQuote(title)}: ${problem}`,
         );
       }
+      for (const mistake of templateProblems(rule))
+        errors.push(`${file}: group ${goQuote(name)}, rule ${i + 1}, ${goQuote(title)}: ${mistake}`);
       return ruleFrom(rule);
     });
     return {
@@ -119,6 +119,16 @@ function problemOf({ alert, record, expr }: RuleText): string | undefined {
   }
 }
 
+function templateProblems({ alert, labels, annotations }: RuleText): string[] {
+  if (alert === undefined) return [];
+  return Object.entries({ label: labels, annotation: annotations }).flatMap(([what, texts]) =>
+    Object.entries(texts ?? {}).flatMap(([name, text]) => {
+      const problem = templateProblem(alert, String(text));
+      return problem === undefined ? [] : `${what} ${goQuote(name)}: ${problem}`;
+    }),
+  );
+}
+
 function ruleFrom(text: RuleText): Rule {
   return {
     type: text.record === undefined ? 'alerting' : 'recording',
@@ -134,7 +144,7 @@ function ruleFrom(text: RuleText): Rule {
 }
 
 /** Evaluates all rules of a group and stores their results. @returns alerts that have ended */
-export function evaluateGroup(group: RuleGroup, at: Evaluation): readonly Alert[] {
+export function evaluateGroup(group: RuleGroup, at: Evaluation, externalLabels: Labels): readonly Alert[] {
   const { nowMs } = at;
   const ended: Alert[] = [];
   const points = group.rules.flatMap((rule): readonly Point[] => {
@@ -150,7 +160,7 @@ export function evaluateGroup(group: RuleGroup, at: Evaluation): readonly Alert[
     if (rule.type === 'recording') {
       return found.map((point) => ({ ...point, labels: { ...point.labels, ...rule.labels, __name__: rule.name } }));
     }
-    ended.push(...updateAlerts(rule, found, nowMs));
+    ended.push(...updateAlerts(rule, found, nowMs, externalLabels));
     return [...rule.active.values()].map(({ labels, state }) => ({
       labels: { __name__: 'ALERTS', ...labels, alertstate: state },
       value: 1,
@@ -174,7 +184,7 @@ function storePoints(source: Source, points: readonly Point[], atMs: number): vo
 }
 
 /** A series becomes a pending alert, and after `for` a firing one. */
-function updateAlerts(rule: Rule, found: readonly Point[], nowMs: number): readonly Alert[] {
+function updateAlerts(rule: Rule, found: readonly Point[], nowMs: number, externalLabels: Labels): readonly Alert[] {
   const seen = new Set<string>();
   for (const { labels, value } of found) {
     const own = withoutName(labels);
@@ -183,7 +193,12 @@ function updateAlerts(rule: Rule, found: readonly Point[], nowMs: number): reado
     const before = rule.active.get(key);
     const activeAtMs = before?.activeAtMs ?? nowMs;
     const expand = (texts: Labels) =>
-      Object.fromEntries(Object.entries(texts).map(([name, text]) => [name, expandTemplate(String(text), own, value)]));
+      Object.fromEntries(
+        Object.entries(texts).map(([name, text]) => [
+          name,
+          expandTemplate(rule.name, String(text), { labels, externalLabels, value }),
+        ]),
+      );
     rule.active.set(key, {
       labels: { ...own, ...expand(rule.labels), alertname: rule.name },
       annotations: expand(rule.annotations),
@@ -199,43 +214,3 @@ function updateAlerts(rule: Rule, found: readonly Point[], nowMs: number): reado
     return alert.state === 'firing' ? [alert] : [];
   });
 }
-
-const TEMPLATE_ACTION = steadyRegex(/\{\{-?\s*(.*?)\s*-?\}\}/g);
-
-/** `{{ $labels.instance }}`, `{{ $value }}` and the usual functions of values. Other templates stay as they are. */
-function expandTemplate(text: string, labels: Labels, value: number): string {
-  return text.replace(TEMPLATE_ACTION, (all, inner: string) => {
-    const label = /^\$labels\.(\w+)$/.exec(inner)?.[1];
-    if (label !== undefined) return labels[label] ?? '';
-    const format = /^\$value(?:\s*\|\s*(\w+))?$/.exec(inner) ?? /^(\w+)\s+\$value$/.exec(inner);
-    if (format === null) return all;
-    return FORMATS[format[1] ?? '']?.(value) ?? all;
-  });
-}
-
-const FORMATS: Readonly<Record<string, (value: number) => string>> = {
-  '': promFloat,
-  humanize: (value) => {
-    const [size, unit] = (
-      [
-        [1e9, 'G'],
-        [1e6, 'M'],
-        [1e3, 'k'],
-      ] as const
-    ).find(([least]) => Math.abs(value) >= least) ?? [1, ''];
-    return `${Number((value / size).toPrecision(4))}${unit}`;
-  },
-  humanize1024: (value) => {
-    const power = Math.min(4, Math.floor(floorLog2(Math.abs(value)) / 10));
-    return `${Number((value / 1024 ** power).toPrecision(4))}${['', 'ki', 'Mi', 'Gi', 'Ti'][power]}`;
-  },
-  humanizePercentage: (value) => `${Number((value * 100).toPrecision(4))}%`,
-  humanizeDuration: (value) => {
-    const [minutes, seconds] = [Math.floor(value / 60), Math.floor(value % 60)];
-    return value < 60
-      ? `${Number(value.toPrecision(4))}s`
-      : minutes < 60
-        ? `${minutes}m ${seconds}s`
-        : `${Math.floor(minutes / 60)}h ${minutes % 60}m ${seconds}s`;
-  },
-};

@@ -1,6 +1,6 @@
 /** A template runs in one piece and cannot be interrupted, so its work is limited. */
 import { checkLimit } from '../limit.ts';
-import { entriesOf, kindOf } from './values.ts';
+import { entriesOf, GoBytes, kindOf } from './values.ts';
 
 const MAX_TEMPLATE_STEPS = 3_000_000;
 const MAX_TEMPLATE_ITEMS = 1_000_000;
@@ -43,11 +43,12 @@ export class Budget {
     if (/^(len|keys|values|omit)$/.test(name) && kindOf(first) === 'map')
       this.spend(Object.keys(entriesOf(first)).length / VISITS_PER_STEP);
     if (DEEP.test(name)) this.spendOnVisit(args);
-    else for (const arg of args) if (typeof arg === 'string') this.spendOnResult(arg);
+    else for (const arg of args) if (typeof arg === 'string' || arg instanceof GoBytes) this.spendOnResult(arg);
   }
 
   spendOnResult(value: unknown): void {
     if (typeof value === 'string') this.spend(checkedLength(value.length) / CHARACTERS_PER_STEP);
+    else if (value instanceof GoBytes) this.spendOnResult(value.text);
     else if (Array.isArray(value)) this.spend(checkedItems(BigInt(value.length)) / ITEMS_PER_STEP);
   }
 
@@ -56,7 +57,7 @@ export class Budget {
     const pending = [...values];
     while (pending.length > 0) {
       const value = pending.pop();
-      if (typeof value === 'string') this.spendOnResult(value);
+      if (typeof value === 'string' || value instanceof GoBytes) this.spendOnResult(value);
       const parts = Array.isArray(value) ? value : kindOf(value) === 'map' ? Object.values(entriesOf(value)) : [];
       this.spend(parts.length / VISITS_PER_STEP);
       for (const part of parts) pending.push(part);

@@ -2,14 +2,33 @@
  * Built-in functions of Go templates.
  * @source text/template/funcs.go
  */
-import { bytesOf, textOf } from '../bytes.ts';
+
+import { bytesOf, sliceBytes } from '../bytes.ts';
 import { compareText } from '../fields.ts';
-import { sprint, sprintf, sprintln } from './format.ts';
-import { entriesOf, GoFunction, kindOf, nothing, plain, sizeOf, truth, typeOf } from './values.ts';
+import { isPrintable } from '../go-quote.ts';
+import { printed, sprint, sprintf, sprintln } from './format.ts';
+import { queryEscaped } from './strings.ts';
+import {
+  collectionTypeOf,
+  entriesOf,
+  type Functions,
+  GoBytes,
+  GoFunction,
+  GoStruct,
+  itemsOf,
+  kindOf,
+  nothing,
+  plain,
+  sizeOf,
+  truth,
+  typed,
+  typeOf,
+  Uint8,
+  Unsupported,
+  zeroItemOf,
+} from './values.ts';
 
-export type Functions = Readonly<Record<string, GoFunction>>;
-
-/** Functions with their parameter types in the notation of `GoFunction`. `and` and `or` are in the engine, because they do not evaluate all arguments. */
+/** Functions with their parameter types in the notation of `GoFunction`. `and`, `or` and `call` are in the engine, which has their arguments before they are evaluated. */
 export const builtins: Functions = {
   and: new GoFunction('vv*', last),
   or: new GoFunction('vv*', last),
@@ -39,22 +58,23 @@ export const builtins: Functions = {
   println: new GoFunction('a*', (...values: unknown[]) => sprintln(values)),
   printf: new GoFunction('sa*', (pattern: string, ...values: unknown[]) => sprintf(pattern, values)),
   html: new GoFunction('a*', (...values: unknown[]) =>
-    sprint(values).replace(/[\0"'&<>]/g, (character) => (character === '\0' ? '\ufffd' : `&${HTML[character]};`)),
+    joined(values).replace(/[\0"'&<>]/g, (character) => (character === '\0' ? '\ufffd' : `&${HTML[character]};`)),
   ),
   js: new GoFunction('a*', (...values: unknown[]) =>
-    sprint(values).replace(/[\\'"<>&=\0-\x1f]/g, (character) => {
+    joined(values).replace(/[\\'"<>&=]|[^ -\x7f]/gu, (character) => {
       if ('\\\'"'.includes(character)) return `\\${character}`;
-      return `\\u${character.charCodeAt(0).toString(16).toUpperCase().padStart(4, '0')}`;
+      if (character > '\x7f' && isPrintable(character)) return character;
+      return `\\u${(character.codePointAt(0) ?? 0).toString(16).toUpperCase().padStart(4, '0')}`;
     }),
   ),
-  urlquery: new GoFunction('a*', (...values: unknown[]) => queryEscaped(sprint(values))),
-  call: new GoFunction('vv*', (callee: unknown, ...args: never[]) => {
-    if (!(callee instanceof GoFunction)) throw new Error(`non-function of type ${typeOf(callee)}`);
-    return callee.run(...args);
-  }),
+  urlquery: new GoFunction('a*', (...values: unknown[]) => queryEscaped(joined(values))),
+  call: new GoFunction('vv*', last),
 };
 
 const HTML: Readonly<Record<string, string>> = { '"': '#34', "'": '#39', '&': 'amp', '<': 'lt', '>': 'gt' };
+
+const joined = (values: readonly unknown[]): string =>
+  sprint(values.map((value) => (kindOf(value) === 'invalid' ? printed(value) : value)));
 
 function last(...values: unknown[]): unknown {
   return values.at(-1);
@@ -75,43 +95,49 @@ function indexed(value: unknown, key: unknown): unknown {
     if (kindOf(key) === 'invalid') throw new Error('value is nil; should be of type string');
     if (typeof key !== 'string') throw new Error(`value has type ${typeOf(key)}; should be string`);
     const entries = entriesOf(value);
-    return Object.hasOwn(entries, key) ? entries[key] : null;
+    return Object.hasOwn(entries, key) ? entries[key] : zeroItemOf(value);
   }
-  if (typeof value !== 'string' && !Array.isArray(value)) throw new Error(`can't index item of type ${typeOf(value)}`);
+  if (kind !== 'string' && kind !== 'slice') throw new Error(`can't index item of type ${typeOf(value)}`);
   const at = place(key, sizeOf(value));
-  if (at === sizeOf(value)) throw new Error(`reflect: slice index out of range`);
-  return typeof value === 'string' ? BigInt(bytesOf(value)[at] ?? 0) : value[at];
-}
-
-/** @source net/url, QueryEscape */
-function queryEscaped(text: string): string {
-  const escaped = (character: string) => `%${character.charCodeAt(0).toString(16).toUpperCase()}`;
-  return encodeURIComponent(text)
-    .replace(/[!'()*]/g, escaped)
-    .replaceAll('%20', '+');
+  if (at === sizeOf(value)) throw new Error(`reflect: ${kind} index out of range`);
+  return typeof value === 'string' ? new Uint8(bytesOf(value)[at] ?? 0) : itemsOf(value)[at];
 }
 
 function sliced(value: unknown, ...keys: unknown[]): unknown {
-  if (kindOf(value) === 'invalid') throw new Error('slice of untyped nil');
-  if (typeof value !== 'string' && !Array.isArray(value)) throw new Error(`can't slice item of type ${typeOf(value)}`);
+  const kind = kindOf(value);
+  if (kind === 'invalid') throw new Error('slice of untyped nil');
+  if (keys.length > 3) throw new Error(`too many slice indexes: ${keys.length}`);
+  if (kind === 'string' && keys.length === 3) throw new Error('cannot 3-index slice a string');
+  if (kind !== 'string' && kind !== 'slice') throw new Error(`can't slice item of type ${typeOf(value)}`);
   const size = sizeOf(value);
-  const [from = 0, to = size] = keys.map((key) => place(key, size));
+  const [from = 0, to = size, capacity = size] = keys.map((key) => place(key, size));
   if (from > to) throw new Error(`invalid slice index: ${from} > ${to}`);
-  if (typeof value !== 'string') return value.slice(from, to);
-  return textOf(bytesOf(value).slice(from, to));
+  if (to > capacity) throw new Error(`invalid slice index: ${to} > ${capacity}`);
+  return typeof value === 'string' ? sliceBytes(value, from, to) : subList(value, from, to);
+}
+
+/** A part of a list, with the type of the whole. */
+export function subList(list: unknown, from: number, to: number): unknown {
+  if (list instanceof GoBytes) return new GoBytes(sliceBytes(list.text, from, to));
+  return typed(itemsOf(list).slice(from, to), collectionTypeOf(list));
 }
 
 function isEqual(left: unknown, right: unknown): boolean {
   const [a, b] = [kindOf(left), kindOf(right)];
-  if (a === 'invalid' || b === 'invalid') return a === b;
+  if (!isBasic(a) && !isBasic(b) && (a === b || a === 'invalid' || b === 'invalid') && (isNil(left) || isNil(right)))
+    return isNil(left) === isNil(right);
+  if (a === 'invalid' || b === 'invalid') return false;
+  if (left instanceof GoStruct && right instanceof GoStruct)
+    throw new Unsupported(`comparing values of type ${left.type}`);
   if (!isBasic(a) && !isBasic(b)) {
-    if (a !== b) throw new Error(sprintf('non-comparable types %s: %T, %T: %s', [left, left, right, right]));
+    if (a !== b) throw new Error(sprintf('non-comparable types %s: %T, %T: %v', [left, left, right, right]));
     throw new Error(sprintf('non-comparable type %s: %T', [right, right]));
   }
   if (a !== b) throw new Error(`incompatible types for comparison: ${typeOf(left)} and ${typeOf(right)}`);
   return plain(left) === plain(right);
 }
 
+const isNil = (value: unknown): boolean => kindOf(value) === 'invalid' || collectionTypeOf(value)?.isNil === true;
 const isBasic = (kind: string): boolean => ['bool', 'int', 'float64', 'string'].includes(kind);
 
 function isLess(left: unknown, right: unknown): boolean {

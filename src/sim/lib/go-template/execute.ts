@@ -3,14 +3,14 @@
  * @source text/template/exec.go
  */
 
-import { byteLength } from '../bytes.ts';
+import { byteLength, joinedBytes } from '../bytes.ts';
 import { errorMessage } from '../engine/error-message.ts';
 import { depthLimit, isStackOverflow } from '../engine/stack-overflow.ts';
 import { compareText } from '../fields.ts';
 import { goQuote } from '../go-quote.ts';
 import { LimitError } from '../limit.ts';
 import { type Budget, checkedItems } from './budget.ts';
-import { builtins, type Functions } from './builtins.ts';
+import { builtins } from './builtins.ts';
 import { printed } from './format.ts';
 import {
   type Branch,
@@ -23,17 +23,20 @@ import {
   type TemplateNode,
 } from './nodes.ts';
 import {
+  collectionTypeOf,
   entriesOf,
+  type Functions,
   GoFunction,
-  GoList,
   GoStruct,
   Int64,
+  itemsOf,
   kindOf,
   nothing,
   plain,
   truth,
   typeNamed,
   typeOf,
+  zeroItemOf,
 } from './values.ts';
 
 /** An error during execution; `cause` is the error of the function that failed. */
@@ -42,8 +45,8 @@ export class TemplateError extends Error {}
 export interface TemplateSet {
   readonly templates: ReadonlyMap<string, Template>;
   readonly functions: Functions;
-  /** Value of a missing map key: `nothing` (the default), null (`missingkey=zero`) or an error. */
-  readonly missing: 'nothing' | 'null' | 'error';
+  /** Value of a missing map key: `nothing` (the default), the zero value of the map's items (`missingkey=zero`) or an error. */
+  readonly missing: 'nothing' | 'zero' | 'error';
   readonly budget: Budget;
 }
 
@@ -54,8 +57,11 @@ interface Slot {
 }
 
 const bare = (value: unknown): Slot => ({ value, boxed: false });
-const boxed = (value: unknown): Slot => ({ value, boxed: true });
 const none = bare(nothing);
+const itemOf = (collection: unknown, value: unknown): Slot => ({
+  value,
+  boxed: collectionTypeOf(collection)?.item === undefined,
+});
 
 /** Go's limit is 100,000 templates, but the JavaScript stack is smaller. Blocks and pipelines count too, also through Helm's `include`. */
 const MAX_DEPTH = 300;
@@ -67,10 +73,11 @@ export function executeTemplate(set: TemplateSet, name: string, data: unknown, o
   if (template === undefined)
     throw new TemplateError(`template: no template ${goQuote(name)} associated with template "gotpl"`);
   new Execution(set, template, bare(data ?? nothing), output).run();
-  return output.join('');
+  return joinedBytes(output.join(''));
 }
 
 type Signal = 'break' | 'continue' | undefined;
+type Literal = Extract<Operand, { kind: 'literal' }>;
 type ErrorContext = Operand | Command | TemplateNode;
 
 class Execution {
@@ -139,14 +146,15 @@ class Execution {
 
   private range({ pipe, body, otherwise = [] }: Branch, dot: Slot): Signal {
     const { value } = this.pipe(pipe, dot);
-    const items = this.itemsOf(value);
+    if (kindOf(value) === 'int' && pipe.names.length > 1)
+      this.fail(`can't use ${printed(value)} to iterate over more than one variable`);
+    const items = this.turnsOf(value);
     this.set.budget.spend(items.length);
-    if (items.length === 0) return this.walk(otherwise, dot);
+    // In `else`, Go's `break` ends this range, but `continue` belongs to the one around it.
+    if (items.length === 0) return this.walk(otherwise, dot) === 'continue' ? 'continue' : undefined;
     const known = this.variables.length;
     for (const [key, item] of items) {
-      const [index, element] = [this.variables[known - 2], this.variables[known - 1]];
-      if (pipe.names.length > 0 && element !== undefined) element.slot = item;
-      if (pipe.names.length > 1 && index !== undefined) index.slot = bare(key);
+      for (const [i, name] of pipe.names.entries()) this.assign(name, i === pipe.names.length - 1 ? item : bare(key));
       const signal = this.walk(body, item);
       this.variables.length = known;
       if (signal === 'break') break;
@@ -154,17 +162,20 @@ class Execution {
     return undefined;
   }
 
-  private itemsOf(value: unknown): readonly (readonly [unknown, Slot])[] {
-    if (Array.isArray(value)) return value.map((item, i) => [BigInt(i), boxed(item)]);
+  private turnsOf(value: unknown): readonly (readonly [key: unknown, item: Slot])[] {
     const kind = kindOf(value);
+    if (kind === 'slice') return itemsOf(value).map((item, i) => [BigInt(i), itemOf(value, item)]);
     if (kind === 'invalid') return [];
     if (kind === 'map') {
       return Object.entries(entriesOf(value))
         .sort(([a], [b]) => compareText(a, b))
-        .map(([key, item]) => [key, boxed(item)]);
+        .map(([key, item]) => [key, itemOf(value, item)]);
     }
     if (kind !== 'int') return this.fail(`range can't iterate over ${printed(value)}`);
-    return Array.from({ length: checkedItems(BigInt(String(plain(value)))) }, (_, i) => [BigInt(i), bare(BigInt(i))]);
+    return Array.from({ length: checkedItems(BigInt(String(plain(value)))) }, (_, i) => [
+      undefined,
+      bare(value instanceof Int64 ? new Int64(i) : BigInt(i)),
+    ]);
   }
 
   private include(node: TemplateNode, dot: Slot): void {
@@ -191,11 +202,8 @@ class Execution {
       slot = bare(value ?? nothing);
     }
     for (const name of pipe.names) {
-      if (!pipe.assigns) this.variables.push({ name, slot: slot ?? none });
-      else {
-        const variable = this.variables.findLast((each) => each.name === name);
-        if (variable !== undefined) variable.slot = slot ?? none;
-      }
+      if (pipe.assigns) this.assign(name, slot ?? none);
+      else this.variables.push({ name, slot: slot ?? none });
     }
     return slot ?? none;
   }
@@ -210,7 +218,7 @@ class Execution {
     }
     if (first.kind === 'field' || first.kind === 'chain' || (first.kind === 'variable' && first.fields.length > 0))
       return this.fields(first, dot, args, piped);
-    this.place = first;
+    if (first.kind !== 'pipe') this.place = first;
     if (args.length > 0 || piped !== undefined)
       return this.fail(`can't give argument to non-function ${sourceText(first)}`);
     if (first.kind === 'nil') return this.fail('nil is not a command');
@@ -225,23 +233,31 @@ class Execution {
       case 'dot':
         return dot;
       case 'literal':
-        return bare(operand.value);
+        return bare(this.constant(operand));
       case 'nil':
         return bare(null);
       case 'function':
         return this.call(operand.name, this.functionNamed(operand.name), operand, [], dot, undefined);
       case 'variable':
-        if (operand.fields.length === 0) return this.variable(operand.name);
+        if (operand.fields.length === 0) return this.variable(operand.name).slot;
     }
     return this.fields(operand, dot, [], undefined);
   }
 
-  private variable(name: string): Slot {
-    return this.variables.findLast((each) => each.name === name)?.slot ?? none;
+  private constant({ value, text }: Literal): unknown {
+    return typeof value === 'bigint' && value >= 2n ** 63n ? this.fail(`${text} overflows int`) : value;
+  }
+
+  private variable(name: string): { slot: Slot } {
+    return this.variables.findLast((each) => each.name === name) ?? this.fail(`undefined variable: ${name}`);
+  }
+
+  private assign(name: string, slot: Slot): void {
+    this.variable(name).slot = slot;
   }
 
   private functionNamed(name: string): GoFunction {
-    const found = this.set.functions[name] ?? builtins[name];
+    const found = Object.hasOwn(this.set.functions, name) ? this.set.functions[name] : builtins[name];
     return found ?? this.fail(`${goQuote(name)} is not a defined function`);
   }
 
@@ -253,7 +269,11 @@ class Execution {
   ): Slot {
     this.place = node;
     let slot =
-      node.kind === 'field' ? dot : node.kind === 'variable' ? this.variable(node.name) : this.operand(node.inner, dot);
+      node.kind === 'field'
+        ? dot
+        : node.kind === 'variable'
+          ? this.variable(node.name).slot
+          : this.operand(node.inner, dot);
     node.fields.forEach((field, i) => {
       const isLast = i === node.fields.length - 1;
       slot = this.field(slot, field, node, dot, isLast ? args : [], isLast ? piped : undefined);
@@ -273,8 +293,9 @@ class Execution {
       return this.set.missing === 'error' ? this.fail(`nil data; no entry for key ${goQuote(name)}`) : none;
     if (value === null) return this.fail(`nil pointer evaluating interface {}.${name}`);
     const hasArguments = args.length > 0 || piped !== undefined;
-    if ((value instanceof GoStruct || value instanceof GoList) && Object.hasOwn(value.members, name)) {
-      const member = value.members[name];
+    const members = value instanceof GoStruct ? value.members : collectionTypeOf(value)?.methods?.(value);
+    if (members !== undefined && Object.hasOwn(members, name)) {
+      const member = members[name];
       if (member instanceof GoFunction) return this.call(name, member, node, args, dot, piped);
       if (hasArguments) return this.fail(`${name} has arguments but cannot be invoked as function`);
       return bare(member);
@@ -282,10 +303,10 @@ class Execution {
     if (kindOf(value) !== 'map')
       return this.fail(`can't evaluate field ${name} in type ${isBoxed ? typeNamed('a') : typeOf(value)}`);
     if (hasArguments) return this.fail(`${name} is not a method but has arguments`);
-    const entries = value instanceof GoStruct ? entriesOf(value) : (value as Record<string, unknown>);
-    if (Object.hasOwn(entries, name)) return boxed(entries[name]);
+    const entries = entriesOf(value);
+    if (Object.hasOwn(entries, name)) return itemOf(value, entries[name]);
     if (this.set.missing === 'error') return this.fail(`map has no entry for key ${goQuote(name)}`);
-    return this.set.missing === 'null' ? boxed(null) : none;
+    return this.set.missing === 'zero' ? itemOf(value, zeroItemOf(value)) : none;
   }
 
   private call(
@@ -314,10 +335,11 @@ class Execution {
     }
     if (piped !== undefined) values.push(this.checked(piped, typeAt(args.length)));
     try {
+      if (name === 'call') throw notCallable(values[0], args[0]);
       this.set.budget.spendOnCall(name, values);
       const result = run(...(values as never[]));
       this.set.budget.spendOnResult(result);
-      return boxed(result);
+      return bare(typeof result === 'string' ? joinedBytes(result) : result);
     } catch (error) {
       if (!(error instanceof Error) || error instanceof Interruption || error instanceof LimitError) throw error;
       this.place = node;
@@ -332,7 +354,7 @@ class Execution {
     if (arg.kind === 'nil') return 'aml'.includes(type) ? null : this.fail(`cannot assign nil to ${typeNamed(type)}`);
     if (arg.kind !== 'literal') return this.checked(this.operand(arg, dot), type);
     const { value } = arg;
-    if ('av'.includes(type)) return value;
+    if ('av'.includes(type)) return this.constant(arg);
     if (type === 'f' && typeof value === 'bigint') return Number(value);
     if (type === 'i' && typeof value === 'number' && Number.isInteger(value)) return BigInt(value);
     const wanted = { s: 'string', i: 'integer', b: 'bool', f: 'float' }[type];
@@ -348,15 +370,8 @@ class Execution {
       return 'aml'.includes(type) ? null : this.fail(`invalid value; expected ${typeNamed(type)}`);
     }
     if ('av'.includes(type)) return value;
-    const kinds: Readonly<Record<string, string>> = {
-      s: 'string',
-      i: 'int',
-      f: 'float64',
-      b: 'bool',
-      m: 'map',
-      l: 'slice',
-    };
-    if (kindOf(value) === kinds[type] && !(value instanceof Int64)) return value;
+    const isPlain = type === 'm' && kindOf(value) === 'map' && collectionTypeOf(value)?.item === undefined;
+    if (isPlain || typeOf(value) === typeNamed(type)) return value;
     const actual = value === null ? typeNamed('a') : typeOf(value);
     return this.fail(`wrong type for value; expected ${typeNamed(type)}; got ${actual}`);
   }
@@ -374,6 +389,12 @@ class Execution {
       },
     );
   }
+}
+
+/** No program puts a function into its data, so `call` always fails. */
+function notCallable(value: unknown, arg: Operand | undefined): Error {
+  if (kindOf(value) === 'invalid') return new Error('call of nil');
+  return new Error(`non-function ${arg === undefined ? printed(value) : sourceText(arg)} of type ${typeOf(value)}`);
 }
 
 /** Passes through the template engine unchanged: a template function needs data that must be requested first. */

@@ -1,74 +1,136 @@
 /**
  * Go's fmt package, for `{{ . }}`, `print` and `printf`.
- * @source fmt/print.go, fmt/format.go, strconv/ftoa.go
+ * @source fmt/print.go, fmt/format.go
  */
 
 import { bytesOf } from '../bytes.ts';
 import { compareText } from '../fields.ts';
-import { goQuote } from '../go-quote.ts';
+import { goQuote, isPrintable } from '../go-quote.ts';
 import { checkedLength } from './budget.ts';
-import { entriesOf, GoStruct, kindOf, nothing, plain, typeOf } from './values.ts';
+import { floatDigits } from './format-float.ts';
+import {
+  collectionTypeOf,
+  entriesOf,
+  GoBytes,
+  GoFunction,
+  GoStruct,
+  integersIn,
+  itemsOf,
+  kindOf,
+  plain,
+  typeOf,
+  Unsupported,
+} from './values.ts';
 
 interface Verb {
   readonly letter: string;
   readonly flags: string;
   readonly width: number;
   readonly precision: number | undefined;
+  /** The flag `#` (Go syntax) or `+` (names of fields) of `%v`, which is then not in `flags`. */
+  readonly style?: string | undefined;
 }
 
 const PLAIN: Verb = { letter: 'v', flags: '', width: 0, precision: undefined };
 
+const isNil = (value: unknown): boolean => kindOf(value) === 'invalid';
+
 /** Text of a value that an action prints. */
-export const printed = (value: unknown): string =>
-  value === nothing || value === null || value === undefined ? '<no value>' : formatted(value, PLAIN);
+export function printed(value: unknown): string {
+  // An action also finds a String method that needs a pointer; fmt does not.
+  const method = value instanceof GoStruct ? value.members['String'] : undefined;
+  if (method instanceof GoFunction) return String(method.run());
+  return isNil(value) ? '<no value>' : operand(value, PLAIN);
+}
+
+/** `%v` of JSON data: `map[a:1 b:[x <nil>]]`. */
+export const goText = (data: unknown): string => operand(integersIn(data), PLAIN);
+
+/** `%#v` of JSON data: `[]interface {}{1, "x"}`. */
+export const goSyntax = (data: unknown): string => formatted(integersIn(data), { ...PLAIN, style: '#' });
 
 /** Go's fmt.Sprint: a space between two operands if neither is a string. */
 export function sprint(values: readonly unknown[]): string {
   return values.reduce<string>((text, value, i) => {
     const isSpaced = i > 0 && typeof value !== 'string' && typeof values[i - 1] !== 'string';
-    return `${text}${isSpaced ? ' ' : ''}${formatted(value, PLAIN)}`;
+    return `${text}${isSpaced ? ' ' : ''}${operand(value, PLAIN)}`;
   }, '');
 }
 
 export const sprintln = (values: readonly unknown[]): string =>
-  `${values.map((value) => formatted(value, PLAIN)).join(' ')}\n`;
+  `${values.map((value) => operand(value, PLAIN)).join(' ')}\n`;
+
+/** Flags, width, precision and letter. An index such as `[2]` may precede a star or the letter. */
+const DIRECTIVE = /%([-+# 0]*)((?:\[\w{0,9}\])?\*|\d+)?(?:\.((?:\[\w{0,9}\])?\*|\d*))?(\[\w{0,9}\])?(.|$)/gsu;
+const MAX_WIDTH = 1_000_000n;
 
 export function sprintf(pattern: string, values: readonly unknown[]): string {
   let next = 0;
-  const taken = (star: string | undefined) => checkedLength(star === '*' ? Number(values[next++]) : Number(star ?? 0));
+  let length = 0;
+  let isReordered = false;
   const text = pattern.replace(
-    /%([-+# 0]*)(\d+|\*)?(?:\.(\d+|\*)?)?([^\d.*]|$)/gu,
-    (whole, flags: string, width: string | undefined, precision: string | undefined, letter: string) => {
-      if (letter === '%') return '%';
-      if (letter === '') return '%!(NOVERB)';
-      const verb = {
-        letter,
-        flags,
-        width: taken(width),
-        precision: whole.includes('.') ? taken(precision) : undefined,
+    DIRECTIVE,
+    (
+      whole,
+      given: string,
+      width: string | undefined,
+      precision: string | undefined,
+      index: string | undefined,
+      letter: string,
+    ) => {
+      let problems = '';
+      let isBadIndex = false;
+      const jump = (part = '') => {
+        if (!part.startsWith('[')) return;
+        isReordered = true;
+        const position = Number(/^\[(\d+)\]/.exec(part)?.[1]);
+        if (position >= 1 && position <= values.length) next = position - 1;
+        else isBadIndex = true;
       };
-      return next < values.length ? formatted(values[next++], verb) : `%!${letter}(MISSING)`;
+      const size = (part: string | undefined, problem: string, least: bigint): number | undefined => {
+        if (!part?.endsWith('*')) return part === undefined ? undefined : checkedLength(Number(part));
+        jump(part);
+        const value = next < values.length ? plain(values[next++]) : undefined;
+        if (typeof value === 'bigint' && value >= least && value <= MAX_WIDTH) return Number(value);
+        problems += problem;
+        return undefined;
+      };
+      const columns = size(width, '%!(BADWIDTH)', -MAX_WIDTH) ?? 0;
+      const places = size(precision, '%!(BADPREC)', 0n);
+      jump(index);
+      if (letter === '[' || (index !== undefined && /[\d.]/.test(letter)))
+        throw new Unsupported(`the format ${whole} of printf`);
+      if (letter === '' || letter === '%') return problems + (letter || '%!(NOVERB)');
+      if (isBadIndex || next >= values.length) return `${problems}%!${letter}(${isBadIndex ? 'BADINDEX' : 'MISSING'})`;
+      const style = letter === 'v' ? ['#', '+'].find((flag) => given.includes(flag)) : undefined;
+      const flags = (style === undefined ? given : given.replace(/[#+]/g, '')) + (columns < 0 ? '-' : '');
+      const result = operand(values[next++], { letter, flags, width: Math.abs(columns), precision: places, style });
+      length = checkedLength(length + result.length);
+      return problems + result;
     },
   );
-  if (next >= values.length) return text;
-  const extra = values
-    .slice(next)
-    .map((value) => `${typeOf(value)}${isNil(value) ? '' : `=${formatted(value, PLAIN)}`}`);
+  if (isReordered || next >= values.length) return text;
+  const extra = values.slice(next).map((value) => `${typeOf(value)}${isNil(value) ? '' : `=${operand(value, PLAIN)}`}`);
   return `${text}%!(EXTRA ${extra.join(', ')})`;
 }
 
-const isNil = (value: unknown): boolean => kindOf(value) === 'invalid';
+/** Formats a whole argument. */
+function operand(value: unknown, verb: Verb): string {
+  const { letter } = verb;
+  if (isNil(value)) return 'vT'.includes(letter) ? padded('<nil>', verb) : `%!${letter}(<nil>)`;
+  if (letter === 'T') return padded(typeOf(value).slice(0, verb.precision), verb);
+  if (letter === 'p' && typeof plain(value) === 'object') throw new Unsupported('the format %p of printf');
+  const isPointer = value instanceof GoStruct && value.text === undefined && value.type.startsWith('*');
+  return (isPointer ? '&' : '') + formatted(value, verb);
+}
 
+/** Formats an argument or one of its parts. */
 function formatted(given: unknown, verb: Verb): string {
   const value = plain(given);
-  if (verb.letter === 'T') return padded(typeOf(given), verb);
-  if (isNil(value)) return verb.letter === 'v' ? padded('<nil>', verb) : `%!${verb.letter}(<nil>)`;
-  if (value instanceof GoStruct && value.text !== undefined) return formatted(value.text, verb);
-  if (Array.isArray(value)) return `[${value.map((item) => formatted(item, verb)).join(' ')}]`;
-  if (typeof value === 'object') {
-    const entries = Object.entries(entriesOf(value)).sort(([a], [b]) => compareText(a, b));
-    return `map[${entries.map(([key, item]) => `${formatted(key, verb)}:${formatted(item, verb)}`).join(' ')}]`;
-  }
+  if (isNil(value)) return verb.style === '#' ? 'interface {}(nil)' : '<nil>';
+  if (value instanceof GoStruct) return structText(value, verb);
+  if (value instanceof GoBytes && 'sqxX'.includes(verb.letter)) return formatted(value.text, verb);
+  if (typeof value === 'object') return collectionText(value, verb);
   const text =
     typeof value === 'string'
       ? stringText(value, verb)
@@ -76,80 +138,101 @@ function formatted(given: unknown, verb: Verb): string {
         ? integerText(value, verb)
         : typeof value === 'number'
           ? floatText(value, verb)
-          : verb.letter === 'v' || verb.letter === 't'
-            ? String(value)
+          : 'vt'.includes(verb.letter)
+            ? padded(String(value), verb)
             : undefined;
-  return text === undefined ? `%!${verb.letter}(${typeOf(given)}=${formatted(value, PLAIN)})` : padded(text, verb);
+  return text ?? `%!${verb.letter}(${typeOf(given)}=${formatted(value, { ...verb, letter: 'v' })})`;
 }
 
-function padded(text: string, { flags, width, letter }: Verb): string {
-  const missing = width - [...text].length;
-  if (missing <= 0) return text;
-  if (flags.includes('-')) return text + ' '.repeat(missing);
-  if (!flags.includes('0') || ('vTsq'.includes(letter) && !/^[-+\d]/.test(text))) return ' '.repeat(missing) + text;
-  return text.replace(/^[-+]?/, (sign) => sign + '0'.repeat(missing));
+function structText(struct: GoStruct, verb: Verb): string {
+  if (verb.style === '#' || !'vsq'.includes(verb.letter))
+    throw new Unsupported(`this format of printf for ${struct.type}`);
+  if (struct.text !== undefined) return formatted(struct.text, verb);
+  const parts = struct.fields().map(([name, field]) => (verb.style === '+' ? `${name}:` : '') + formatted(field, verb));
+  return `{${parts.join(' ')}}`;
 }
 
-function stringText(value: string, { letter, precision, flags }: Verb): string | undefined {
+function collectionText(value: unknown, verb: Verb): string {
+  const isList = kindOf(value) === 'slice';
+  const parts = isList
+    ? itemsOf(value).map((item) => formatted(item, verb))
+    : Object.entries(entriesOf(value))
+        .sort(([a], [b]) => compareText(a, b))
+        .map(([key, item]) => `${formatted(key, verb)}:${formatted(item, verb)}`);
+  if (verb.style !== '#') return `${isList ? '' : 'map'}[${parts.join(' ')}]`;
+  if (value instanceof GoBytes) throw new Unsupported('the format %#v of printf for bytes');
+  return typeOf(value) + (collectionTypeOf(value)?.isNil ? '(nil)' : `{${parts.join(', ')}}`);
+}
+
+const fillsWithZeros = ({ flags }: Verb): boolean => flags.includes('0') && !flags.includes('-');
+
+function padded(text: string, verb: Verb, fill = fillsWithZeros(verb) ? '0' : ' '): string {
+  if (verb.width === 0) return text;
+  const padding = fill.repeat(Math.max(0, verb.width - [...text].length));
+  return verb.flags.includes('-') ? text + padding : padding + text;
+}
+
+function quoted(text: string, { flags }: Verb): string {
+  const escaped = (character: string) => {
+    const hex = (character.codePointAt(0) ?? 0).toString(16);
+    return hex.length > 4 ? `\\U${hex.padStart(8, '0')}` : `\\u${hex.padStart(4, '0')}`;
+  };
+  return flags.includes('+') ? goQuote(text).replace(/[^\0-\x7f]/gu, escaped) : goQuote(text);
+}
+
+function stringText(value: string, verb: Verb): string | undefined {
+  const { letter, precision, flags } = verb;
+  if (letter === 'x' || letter === 'X') {
+    const prefix = flags.includes('#') && value !== '' ? '0x' : '';
+    const pairs = Array.from(bytesOf(value).slice(0, precision), (byte) => byte.toString(16).padStart(2, '0'));
+    const hex = prefix + pairs.join(flags.includes(' ') ? ` ${prefix}` : '');
+    return padded(letter === 'x' ? hex : hex.toUpperCase(), verb);
+  }
+  if (!'vsq'.includes(letter)) return undefined;
   const text = precision === undefined ? value : [...value].slice(0, precision).join('');
-  if (letter === 'v' || letter === 's') return text;
-  if (letter === 'q') return flags.includes('#') && !text.includes('`') ? `\`${text}\`` : goQuote(text);
-  if (letter !== 'x' && letter !== 'X') return undefined;
-  const hex = Array.from(bytesOf(text), (byte) => byte.toString(16).padStart(2, '0')).join('');
-  return letter === 'x' ? hex : hex.toUpperCase();
+  if (letter !== 'q' && verb.style !== '#') return padded(text, verb);
+  const isRaw = flags.includes('#') && !/[`\0-\b\n-\x1f\x7f\ufeff\p{Cs}]/u.test(text);
+  return padded(isRaw ? `\`${text}\`` : quoted(text, verb), verb);
 }
 
 const BASES: Readonly<Record<string, number>> = { v: 10, d: 10, x: 16, X: 16, o: 8, O: 8, b: 2 };
 
-function integerText(value: bigint, { letter, flags }: Verb): string | undefined {
+const signOf = (isNegative: boolean, { flags }: Verb): string =>
+  isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '';
+
+function integerText(value: bigint, verb: Verb): string | undefined {
+  const { letter, flags, precision, width } = verb;
   const base = BASES[letter];
-  if (base !== undefined) {
-    const prefix =
-      letter === 'O' ? '0o' : flags.includes('#') ? ({ x: '0x', X: '0X', o: '0', b: '0b' }[letter] ?? '') : '';
-    const digits = prefix + (value < 0n ? -value : value).toString(base);
-    return signed(value < 0n, letter === 'X' ? digits.toUpperCase() : digits, flags);
-  }
-  const character = value >= 0n && value < 0x110000n ? String.fromCodePoint(Number(value)) : '\ufffd';
-  if (letter === 'c') return character;
-  if (letter === 'q') return `'${character === "'" ? "\\'" : goQuote(character).slice(1, -1).replace('\\"', '"')}'`;
-  return letter === 'U' ? `U+${value.toString(16).toUpperCase().padStart(4, '0')}` : undefined;
+  if (base === undefined) return characterText(value, verb);
+  if (value === 0n && precision === 0) return ' '.repeat(width);
+  const sign = signOf(value < 0n, verb);
+  const least = precision ?? (fillsWithZeros(verb) ? width - sign.length : 0);
+  const digits = (value < 0n ? -value : value).toString(base).padStart(least, '0');
+  const marker = base === 8 ? (digits.startsWith('0') ? '' : '0') : base === 10 ? '' : `0${letter}`;
+  const text = sign + (letter === 'O' ? '0o' : '') + (flags.includes('#') ? marker : '') + digits;
+  return padded(letter === 'X' ? text.toUpperCase() : text, verb, ' ');
 }
 
-const signed = (isNegative: boolean, digits: string, flags: string): string =>
-  (isNegative ? '-' : flags.includes('+') ? '+' : flags.includes(' ') ? ' ' : '') + digits;
+function characterText(value: bigint, verb: Verb): string | undefined {
+  const isValid = value >= 0n && value < 0x110000n && (value < 0xd800n || value >= 0xe000n);
+  const character = isValid ? String.fromCodePoint(Number(value)) : '\ufffd';
+  if (verb.letter === 'c') return padded(character, verb);
+  if (verb.letter === 'q')
+    return padded(`'${quoted(character, verb).slice(1, -1).replace('\\"', '"').replace("'", "\\'")}'`, verb);
+  if (verb.letter !== 'U') return undefined;
+  const hex = BigInt.asUintN(64, value).toString(16).toUpperCase();
+  const shown = verb.flags.includes('#') && isValid && isPrintable(character) ? ` '${character}'` : '';
+  return padded(`U+${hex.padStart(Math.max(4, verb.precision ?? 0), '0')}${shown}`, verb, ' ');
+}
 
-function floatText(value: number, { letter, precision, flags }: Verb): string | undefined {
+function floatText(value: number, verb: Verb): string | undefined {
+  const { letter, precision, flags, width } = verb;
+  if ('bxX'.includes(letter) || (flags.includes('#') && 'gGeEfF'.includes(letter)))
+    throw new Unsupported(`the format %${flags}${letter} of printf for a float64`);
   if (!'vgGeEfF'.includes(letter)) return undefined;
-  if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : signed(value < 0, 'Inf', flags || '+');
-  const size = Math.abs(value);
-  const lower = letter.toLowerCase();
-  const digits =
-    lower === 'f'
-      ? fixed(size, precision ?? 6)
-      : lower === 'e'
-        ? exponential(size.toExponential(precision ?? 6))
-        : shortest(size, precision);
-  return signed(
-    value < 0 || Object.is(value, -0),
-    letter === 'E' || letter === 'G' ? digits.toUpperCase() : digits,
-    flags,
-  );
+  const sign = signOf(value < 0 || Object.is(value, -0), verb);
+  if (!Number.isFinite(value)) return padded(Number.isNaN(value) ? `${sign}NaN` : `${sign || '+'}Inf`, verb, ' ');
+  const digits = floatDigits(Math.abs(value), letter === 'v' ? 'g' : letter.toLowerCase(), precision);
+  const text = 'EG'.includes(letter) ? digits.toUpperCase() : digits;
+  return padded(sign + text.padStart(fillsWithZeros(verb) ? width - sign.length : 0, '0'), verb);
 }
-
-/** %f: rounds half to even, like Go. */
-function fixed(size: number, precision: number): string {
-  const [whole, rest] = [size.toFixed(Math.min(precision + 50, 100)), size.toFixed(precision)];
-  const isHalf = /^50*$/.test(whole.slice(whole.indexOf('.') + 1 + precision));
-  return isHalf && /[13579]$/.test(rest) ? whole.slice(0, whole.indexOf('.') + (precision && precision + 1)) : rest;
-}
-
-/** %g: uses an exponent for very large or small numbers; a million is 1e+06. */
-function shortest(size: number, precision: number | undefined): string {
-  const digits = precision === undefined ? size.toExponential() : size.toExponential(Math.max(precision, 1) - 1);
-  const exponent = Number(digits.split('e')[1]);
-  const limit = precision === undefined ? 6 : precision || 1;
-  if (exponent < -4 || exponent >= limit) return exponential(digits.replace(/\.?0+e/, 'e'));
-  return String(Number(digits));
-}
-
-const exponential = (text: string): string => text.replace(/e([-+])(\d)$/, 'e$10$2');

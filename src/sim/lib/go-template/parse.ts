@@ -2,7 +2,9 @@
  * Parser for Go templates: from tokens to a syntax tree.
  * @source text/template/parse
  */
+
 import { goQuote } from '../go-quote.ts';
+import { parseFloat64, parseInteger, unquote } from './literals.ts';
 import {
   type Branch,
   type Command,
@@ -16,6 +18,7 @@ import {
   type TemplateNode,
 } from './nodes.ts';
 import { type Token, type TokenKind, tokenName, tokensOf } from './tokens.ts';
+import { Unsupported } from './values.ts';
 
 export class TemplateSyntaxError extends Error {}
 
@@ -186,7 +189,7 @@ class Parser {
   }
 
   private name(token: Token, context: string): string {
-    return token.kind === 'string' ? unquote(token.text) : this.unexpected(token, context);
+    return token.kind === 'string' ? this.string(token.text) : this.unexpected(token, context);
   }
 
   private pipe(context: string, end: 'close' | ')'): Pipe {
@@ -286,17 +289,32 @@ class Parser {
       case 'field':
         return { kind: 'field', at, fields: [text.slice(1)] };
       case 'string':
-        return { kind: 'literal', at, text, value: unquote(text) };
-      case 'number': {
-        const value = numberOf(text);
-        if (value === undefined) this.fail(`illegal number syntax: ${goQuote(text)}`);
-        return { kind: 'literal', at, text, value };
-      }
+        return { kind: 'literal', at, text, value: this.string(text) };
+      case 'number':
+        return { kind: 'literal', at, text, value: text.startsWith("'") ? this.character(text) : this.number(text) };
     }
     return this.nested(() => this.pipe('parenthesized pipeline', ')'));
   }
 
-  /** The next token that is not whitespace, without consuming it. */
+  private string(text: string): string {
+    return unquote(text) ?? this.fail('invalid syntax');
+  }
+
+  private character(text: string): bigint {
+    const [first, ...more] = this.string(text);
+    if (first === undefined) this.fail('invalid syntax');
+    if (more.length > 0) this.fail(`malformed character constant: ${text}`);
+    return BigInt(first.codePointAt(0) ?? 0);
+  }
+
+  private number(text: string): number | bigint {
+    if (text.endsWith('i')) throw new Unsupported('complex numbers in a template');
+    const integer = parseInteger(text);
+    if (integer !== undefined && integer >= -(2n ** 63n) && integer < 2n ** 64n) return integer;
+    const float = parseFloat64(text) ?? this.fail(`illegal number syntax: ${goQuote(text)}`);
+    return /[.ep]/i.test(text) ? float : this.fail(`integer overflow: ${goQuote(text)}`);
+  }
+
   private nested<T>(parse: () => T): T {
     if (++this.depth > MAX_NESTING) this.fail('max expression depth exceeded');
     const result = parse();
@@ -304,6 +322,7 @@ class Parser {
     return result;
   }
 
+  /** The next token that is not whitespace, without consuming it. */
   private peek(): Token {
     while (this.tokens[this.next]?.kind === 'space') this.next++;
     const token = this.tokens[this.next] ?? this.tokens.at(-1) ?? { kind: 'end', text: '', at: 0, line: 1 };
@@ -342,34 +361,4 @@ class Parser {
   private fail(message: string): never {
     throw new TemplateSyntaxError(`template: ${this.source.name}:${this.line}: ${message}`);
   }
-}
-
-/** Parses a number like Go: `010` is 8, `0x1p4` is 16. Undefined if it is invalid. */
-function numberOf(text: string): number | bigint | undefined {
-  if (text.startsWith("'")) return BigInt(unquote(`"${text.slice(1, -1)}"`).codePointAt(0) ?? 0);
-  const isNegative = text.startsWith('-');
-  const plain = text.replace(/^[-+]/, '').replaceAll('_', '');
-  const [, whole = '', part = '', power] = /^0x([\da-f]*)\.?([\da-f]*)p(.+)$/i.exec(plain) ?? [];
-  if (power !== undefined)
-    return (isNegative ? -1 : 1) * Number(`0x${whole}${part}`) * 2 ** (Number(power) - 4 * part.length);
-  if (/^(\d+|0[xob][\da-f]+)$/i.test(plain)) {
-    if (/^0\d*[89]/.test(plain)) return undefined;
-    const value = BigInt(plain.replace(/^0+(?=\d)/, '0o'));
-    return isNegative ? -value : value;
-  }
-  const value = Number(plain);
-  return Number.isNaN(value) ? undefined : isNegative ? -value : value;
-}
-
-const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', a: '\x07', b: '\b', f: '\f', v: '\v' };
-
-export function unquote(text: string): string {
-  if (text.startsWith('`')) return text.slice(1, -1);
-  return text
-    .slice(1, -1)
-    .replace(/\\(?:x([\da-f]{2})|u([\da-f]{4})|U([\da-f]{8})|([0-7]{3})|(.))/gi, (_, x, u, long, octal, letter) =>
-      letter === undefined
-        ? String.fromCodePoint(octal === undefined ? Number.parseInt(x ?? u ?? long, 16) : Number.parseInt(octal, 8))
-        : (ESCAPES[letter] ?? letter),
-    );
 }

@@ -1,5 +1,7 @@
 /** Lexer for Go templates. */
+
 import { goQuote } from '../go-quote.ts';
+import { Unsupported } from './values.ts';
 
 export type TokenKind =
   | 'text'
@@ -28,19 +30,21 @@ const CLOSE = /[ \t\r\n]+-\}\}|\}\}/y;
 const SPACES = /[ \t\r\n]+/y;
 const KEYWORDS = ['block', 'break', 'continue', 'define', 'else', 'end', 'if', 'range', 'nil', 'template', 'with'];
 
+/** All that Go reads as a number; the parser checks it. */
+const NUMBER =
+  /(?=[-+\d]|\.\d)[+-]?(?:0[xX][\da-fA-F_]*\.?[\da-fA-F_]*(?:[pP][+-]?[\d_]*)?|0[oO][0-7_]*|0[bB][01_]*|[\d_]*\.?[\d_]*(?:[eE][+-]?[\d_]*)?)i?/y;
+
 /** Tokens inside an action, tried in this order. */
 const PATTERNS: readonly (readonly [TokenKind, RegExp])[] = [
   ['space', SPACES],
   ['string', /"(?:[^"\\\n]|\\[^\n])*"|`[^`]*`/y],
   ['variable', /\$[\p{L}\p{Nd}_]*/uy],
-  [
-    'number',
-    /[+-]?(?:0[xX][\da-fA-F_]+\.?[\da-fA-F_]*(?:[pP][+-]?\d+)?|0[oO][0-7_]+|0[bB][01_]+|(?:\d[\d_]*\.?\d*|\.\d+)(?:[eE][+-]?\d+)?)|'(?:[^'\\\n]|\\.)+'/y,
-  ],
+  ['number', NUMBER],
+  ['number', /'(?:[^'\\\n]|\\.)*'/y],
   ['field', /\.[\p{L}\p{Nd}_]+/uy],
   ['dot', /\./y],
   ['word', /[\p{L}\p{Nd}_]+/uy],
-  ['sign', /:=|[=|(),]/y],
+  ['sign', /:=|(?![:"'`])[!-~]/y],
 ];
 
 /** The tokens of a text. After a syntax error, the last one is an `error` token. */
@@ -101,7 +105,13 @@ export function tokensOf(text: string): Token[] {
       add(kind, content);
       skip(content.length);
       const next = text[at] ?? '';
-      if (kind === 'number' && /[\p{L}\p{Nd}_]/u.test(next)) return `bad number syntax: ${goQuote(content + next)}`;
+      if (kind === 'number' && !content.startsWith("'") && /[\p{L}\p{Nd}_]/u.test(next))
+        return `bad number syntax: ${goQuote(content + next)}`;
+      if (kind === 'number' && !content.startsWith("'") && /[-+]/.test(next)) {
+        const imaginary = matchAt(NUMBER, text, at) ?? '';
+        if (imaginary.endsWith('i')) throw new Unsupported('complex numbers in a template');
+        return `bad number syntax: ${goQuote(content + imaginary)}`;
+      }
       if (NAMES.includes(kind) && !/^[ \t\r\n.,|:)(]?$/.test(next) && !text.startsWith('}}', at))
         return `bad character ${codePoint(text, at)}`;
     }
@@ -130,10 +140,7 @@ function lexErrorAt(text: string, at: number): string {
   if (character === '`') return 'unterminated raw quoted string';
   if (character === "'") return 'unterminated character constant';
   if (character === ':') return 'expected :=';
-  if (/[+-]/.test(character)) return `bad number syntax: ${goQuote(text.slice(at, at + 2))}`;
-  return character < '\x7f'
-    ? `unexpected ${goQuote(character)} in operand`
-    : `unrecognized character in action: ${codePoint(text, at)}`;
+  return `unrecognized character in action: ${codePoint(text, at)}`;
 }
 
 /** Formats a character like Go's %#U. */

@@ -1,10 +1,15 @@
 /** `crictl logs`, `inspect`, `inspectp`, `inspecti`, `info`. */
 
 import type { CriContainer, Sandbox } from '../../../../sim/k8s/api/protocols/cri.ts';
-import { fillGoTemplate } from '../../../../sim/k8s/kubectl/output/go-template.ts';
 import { toYaml } from '../../../../sim/k8s/kubectl/output/yaml.ts';
 import type { LogLine } from '../../../../sim/kernel/state.ts';
+import { errorMessage } from '../../../../sim/lib/engine/error-message.ts';
 import type { GivenFlags } from '../../../../sim/lib/flags/read-flags.ts';
+import { functionsOf, refused } from '../../../../sim/lib/go-template/function-table.ts';
+import { runTemplate } from '../../../../sim/lib/go-template/run.ts';
+import { toLower, toUpper } from '../../../../sim/lib/go-template/strings.ts';
+import { integersIn } from '../../../../sim/lib/go-template/values.ts';
+import { LimitError } from '../../../../sim/lib/limit.ts';
 import { capabilitiesIn, capabilityMask } from '../../../../sim/lib/linux/capabilities.ts';
 import { durationMs, formatMicroTime, parseTime } from '../../../../sim/lib/time/time.ts';
 import { DEFAULT_PROFILE } from '../../../../sim/linux/container/app-armor.ts';
@@ -77,16 +82,22 @@ function printStatuses(statuses: readonly Status[], flags: GivenFlags, io: Comma
   return 0;
 }
 
+const functions = { ...functionsOf({ lower: ['s', toLower], upper: ['s', toUpper] }), ...refused('json title') };
+
 /** The real status has more fields, so a missing one is not the user's mistake. */
 function filled(template: string, status: unknown): string {
-  const own = /[{(|]\s*(json|title|lower|upper)\b/.exec(template)?.[1];
-  if (own !== undefined) throw new CrictlError(`the function ${own} in crictl's templates`, 64);
-  const { text, error } = fillGoTemplate(template, status, false);
-  if (error === undefined) return text;
-  const field = /no entry for key ("\w+")/.exec(error.message)?.[1];
-  throw field === undefined
-    ? new CrictlError(`execute template: ${error.message}`)
-    : new CrictlError(`the field ${field} of this status`, 64);
+  try {
+    return runTemplate({ name: 'tmplExecuteRawJSON', text: template }, integersIn(status), {
+      functions,
+      missing: 'error',
+    });
+  } catch (error) {
+    if (error instanceof LimitError) throw new CrictlError(error.what, 64);
+    const field = /no entry for key ("\w+")/.exec(errorMessage(error))?.[1];
+    throw field === undefined
+      ? new CrictlError(`execute template: ${errorMessage(error)}`)
+      : new CrictlError(`the field ${field} of this status`, 64);
+  }
 }
 
 export function isoTime(ms: number): string {

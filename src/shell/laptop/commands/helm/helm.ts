@@ -26,7 +26,7 @@ import { search } from './repositories/search.ts';
 import { type HelmContext, HelmRun } from './run.ts';
 import { lint, show } from './show.ts';
 import { template } from './template.ts';
-import { HELM_VERSION } from './templates/template-data.ts';
+import { BUILD, HELM_VERSION } from './templates/template-data.ts';
 
 type Handler = (run: HelmRun) => Promise<void>;
 
@@ -190,7 +190,7 @@ function takesNext(word: string, path: string): boolean {
 }
 
 async function version(run: HelmRun): Promise<void> {
-  const commit = '05fa37973dc9e42b76e1d2883494c87174b6074f';
+  const commit = BUILD.GitCommit;
   run.out(
     run.flags.is('short')
       ? `${HELM_VERSION}+g${commit.slice(0, 7)}\n`

@@ -2,7 +2,7 @@
  * Checks an apply configuration against its schema, with the messages of server-side apply.
  * @source sigs.k8s.io/structured-merge-diff/v6/typed/{validate,helpers}.go
  */
-import { goText } from '../patch/strategic-patch.ts';
+import { goSyntax, goText } from '../../../lib/go-template/format.ts';
 import { elementText } from './field-set.ts';
 import { elementOf, isFields } from './list-items.ts';
 import { type Shape, shapeInside } from './shape.ts';
@@ -65,13 +65,4 @@ function goType(value: unknown): string {
   if (Array.isArray(value)) return '[]interface {}';
   if (typeof value === 'object') return 'map[string]interface {}';
   return typeof value === 'boolean' ? 'bool' : typeof value;
-}
-
-/** Formats a value like Go's `%#v`. */
-function goSyntax(value: unknown): string {
-  if (value === null || value === undefined) return 'interface {}(nil)';
-  if (Array.isArray(value)) return `[]interface {}{${value.map(goSyntax).join(', ')}}`;
-  if (!isFields(value)) return JSON.stringify(value);
-  const fields = Object.keys(value).sort();
-  return `map[string]interface {}{${fields.map((name) => `${JSON.stringify(name)}:${goSyntax(value[name])}`).join(', ')}}`;
 }

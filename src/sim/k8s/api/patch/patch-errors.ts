@@ -1,9 +1,9 @@
 /** Error messages for patches whose result cannot be decoded. */
+import { goText } from '../../../lib/go-template/format.ts';
 import { inGoOrder } from '../encoding/encode.ts';
 import { mustTypeSchema, type TypeRef } from '../schema.ts';
 import type { PatchType } from './patch.ts';
 import { applyPatch } from './patch.ts';
-import { goText } from './strategic-patch.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 

@@ -3,6 +3,7 @@
  * Directives: `$patch: replace|delete`, `$retainKeys`, `$deleteFromPrimitiveList/x`, `$setElementOrder/x`.
  * @source staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go
  */
+import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { type FieldSchema, objectTypeOf, typeSchema } from '../schema.ts';
 
@@ -85,8 +86,7 @@ function mergeField(
 
 function wholeMap(directive: unknown, patch: Fields): Fields {
   if (directive === 'delete') return {};
-  if (directive !== 'replace')
-    throw new BadPatch(`unknown patch type: ${String(directive)} in map: ${goMapText(patch)}`);
+  if (directive !== 'replace') throw new BadPatch(`unknown patch type: ${String(directive)} in map: ${goText(patch)}`);
   const { [PATCH_DIRECTIVE]: _directive, ...rest } = patch;
   return rest;
 }
@@ -213,7 +213,7 @@ function normalizeOrder(
 function keyOf(item: unknown, mergeKey: string): unknown {
   if (mergeKey === '' || !isRecord(item)) return item;
   if (item[mergeKey] === undefined) {
-    throw new BadPatch(`map: ${goMapText(item)} does not contain declared merge key: ${mergeKey}`);
+    throw new BadPatch(`map: ${goText(item)} does not contain declared merge key: ${mergeKey}`);
   }
   return item[mergeKey];
 }
@@ -235,18 +235,4 @@ function asList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
   const actual = isRecord(value) ? 'map[string]interface {}' : typeof value === 'string' ? 'string' : typeof value;
   throw new BadPatch(`expected a []interface {}, but received a ${actual}`);
-}
-
-/** Formats a map like Go's `%v`: `map[a:1 b:[x y]]`. */
-export function goMapText(map: Fields): string {
-  return `map[${Object.keys(map)
-    .sort()
-    .map((key) => `${key}:${goText(map[key])}`)
-    .join(' ')}]`;
-}
-
-export function goText(value: unknown): string {
-  if (value === null || value === undefined) return '<nil>';
-  if (Array.isArray(value)) return `[${value.map(goText).join(' ')}]`;
-  return isRecord(value) ? goMapText(value) : String(value);
 }

@@ -1,31 +1,33 @@
 /** `-o go-template`: runs Go templates on an API object, with kubectl's additional functions. */
 
-import { decodeBase64 } from '../../../lib/base64.ts';
-import { Budget } from '../../../lib/go-template/budget.ts';
-import { builtins } from '../../../lib/go-template/builtins.ts';
-import { executeTemplate } from '../../../lib/go-template/execute.ts';
-import { parseTemplate, TemplateSyntaxError } from '../../../lib/go-template/parse.ts';
-import { GoFunction, Int64 } from '../../../lib/go-template/values.ts';
-import { isRecord } from '../../../lib/is-record.ts';
+import { errorMessage } from '../../../lib/engine/error-message.ts';
+import { functionsOf } from '../../../lib/go-template/function-table.ts';
+import { TemplateSyntaxError } from '../../../lib/go-template/parse.ts';
+import { runTemplate } from '../../../lib/go-template/run.ts';
+import { base64Decoded } from '../../../lib/go-template/strings.ts';
+import { entriesOf, integersIn, itemsOf, kindOf, plain, sizeOf } from '../../../lib/go-template/values.ts';
 import { LimitError } from '../../../lib/limit.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 
-const functions = {
-  exists: new GoFunction('ma*', (value: unknown, ...keys: unknown[]) => {
-    let inner = value;
-    for (const key of keys) {
-      if (Array.isArray(inner)) inner = inner[Number(key)];
-      else inner = isRecord(inner) && Object.hasOwn(inner, String(key)) ? inner[String(key)] : undefined;
-      if (inner === undefined) return false;
-    }
-    return true;
-  }),
-  base64decode: new GoFunction('s', (text: string) => {
-    const decoded = decodeBase64(text);
-    if (decoded === undefined) throw new Error('base64 decode failed: illegal base64 data at input byte 0');
-    return decoded;
-  }),
-};
+/** Whether `index` finds something with these keys. */
+function exists(value: unknown, ...keys: unknown[]): boolean {
+  if (keys.length === 0) return true;
+  const key = plain(keys[0]);
+  const entries = entriesOf(value);
+  if (typeof key === 'string') return Object.hasOwn(entries, key) && exists(entries[key], ...keys.slice(1));
+  if (typeof key !== 'bigint' || kindOf(value) === 'map' || key < 0n || key >= sizeOf(value)) return false;
+  return exists(itemsOf(value)[Number(key)], ...keys.slice(1));
+}
+
+function base64decode(text: string): string {
+  try {
+    return base64Decoded(text);
+  } catch (error) {
+    throw new Error(`base64 decode failed: ${errorMessage(error)}`);
+  }
+}
+
+const functions = functionsOf({ exists: ['aa*', exists], base64decode: ['s', base64decode] });
 
 /** Output of a template. If there is an error, the output before it is printed first. */
 export interface TemplateOutput {
@@ -37,12 +39,10 @@ export interface TemplateOutput {
 export function fillGoTemplate(text: string, object: unknown, missingKeys: boolean): TemplateOutput {
   const output: string[] = [];
   try {
-    const source = { name: 'output', text };
-    const templates = parseTemplate(source, (name) => Object.hasOwn(functions, name) || Object.hasOwn(builtins, name));
-    executeTemplate(
-      { templates, functions, missing: missingKeys ? 'nothing' : 'error', budget: new Budget() },
-      'output',
+    runTemplate(
+      { name: 'output', text },
       integersIn(object),
+      { functions, missing: missingKeys ? 'nothing' : 'error' },
       output,
     );
   } catch (error) {
@@ -53,12 +53,4 @@ export function fillGoTemplate(text: string, object: unknown, missingKeys: boole
     return { text: output.join(''), error };
   }
   return { text: output.join(''), error: undefined };
-}
-
-/** Converts the whole numbers of an API object to integers. */
-export function integersIn(value: unknown): unknown {
-  if (typeof value === 'number') return Number.isInteger(value) ? new Int64(value) : value;
-  if (Array.isArray(value)) return value.map(integersIn);
-  if (!isRecord(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, integersIn(item)]));
 }

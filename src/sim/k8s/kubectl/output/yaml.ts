@@ -3,7 +3,9 @@
  * folded after column 80.
  * @source vendor/go.yaml.in/yaml/v2 (encode.go, emitterc.go, sorter.go, resolve.go)
  */
+
 import { byteLength } from '../../../lib/bytes.ts';
+import { sprint } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 
 const foldColumn = 80;
@@ -156,7 +158,7 @@ function literalOf(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (Array.isArray(value)) return '[]';
   if (typeof value === 'object') return '{}';
-  if (typeof value === 'number' && !Number.isInteger(value)) return String(value);
+  if (typeof value === 'number' && !Number.isInteger(value)) return sprint([value]);
   return String(value);
 }
 

@@ -2,17 +2,18 @@
  * Objects of a release in the cluster: created by server-side apply with field manager `helm`, labelled, updated and deleted.
  * @source helm pkg/kube/client.go, pkg/action/validate.go
  */
+
 import { patchObject } from '../../../../../sim/k8s/kubectl/change/changes.ts';
 import { transferOwnership } from '../../../../../sim/k8s/kubectl/change/server-side-apply.ts';
 import { threeWayPatch } from '../../../../../sim/k8s/kubectl/change/strategic.ts';
 import { apiVersionOf, pathOf, type Resource, splitApiVersion } from '../../../../../sim/k8s/kubectl/discovery.ts';
 import { StatusError } from '../../../../../sim/k8s/kubectl/errors.ts';
 import { parseManifests } from '../../../../../sim/k8s/kubectl/manifest.ts';
-import { integersIn } from '../../../../../sim/k8s/kubectl/output/go-template.ts';
 import type { Session } from '../../../../../sim/k8s/kubectl/session.ts';
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { nameOf, namespaceOf, objects, record, text, withField } from '../../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
+import { integersIn } from '../../../../../sim/lib/go-template/values.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { perform } from '../../../perform.ts';
 import { HelmError } from '../errors.ts';

@@ -4,35 +4,81 @@
  */
 
 import { pow } from '../../../../../sim/lib/engine/more-math.ts';
-import { sameValue } from '../../../../../sim/lib/fields.ts';
 import { checkedItems } from '../../../../../sim/lib/go-template/budget.ts';
+import { subList } from '../../../../../sim/lib/go-template/builtins.ts';
+import { functionsOf, type Row } from '../../../../../sim/lib/go-template/function-table.ts';
+import { parseFloat64, parseInteger } from '../../../../../sim/lib/go-template/literals.ts';
 import {
+  collectionTypeOf,
   entriesOf,
+  GoBytes,
+  GoStruct,
   Int64,
+  itemsOf,
   kindOf,
+  nilIfEmpty,
   plain,
+  stringList,
   truth,
+  typed,
+  typeNamed,
   typeOf,
-  ValuesMap,
 } from '../../../../../sim/lib/go-template/values.ts';
-import { functionsOf, type Row } from './function-table.ts';
 import { textOf } from './text-functions.ts';
 
 type Dictionary = Record<string, unknown>;
 
-const reflected = (value: unknown): string => (value instanceof Int64 ? 'int64' : kindOf(value));
+const reflected = (value: unknown): string =>
+  value instanceof Int64 ? typeOf(value) : typeOf(value).startsWith('*') ? 'ptr' : kindOf(value);
 
-/** @param what  beginning of the error message if the value is not a list */
-function listOf(value: unknown, what: string): readonly unknown[] {
-  if (Array.isArray(value)) return value;
+/** @param what  part of the error message if the value is not a list */
+function listOf(
+  value: unknown,
+  what: string,
+  message = (kind: string) => `Cannot ${what} type ${kind}`,
+): readonly unknown[] {
+  if (kindOf(value) === 'slice') return itemsOf(value);
   if (kindOf(value) === 'invalid') throw new Error('runtime error: invalid memory address or nil pointer dereference');
-  throw new Error(`Cannot ${what} type ${reflected(value)}`);
+  throw new Error(message(reflected(value)));
 }
+
+/** Go's reflect.DeepEqual, for which values of different types differ. */
+function deepEqual(a: unknown, b: unknown): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || typeOf(a) !== typeOf(b)) return false;
+  if (a instanceof GoStruct && b instanceof GoStruct) return a.text === b.text && deepEqual(a.fields(), b.fields());
+  if (a instanceof Int64) return a.value === plain(b);
+  if (a instanceof GoBytes && b instanceof GoBytes) return a.text === b.text;
+  const [left, right] = [Object.entries(a ?? {}), new Map(Object.entries(b ?? {}))];
+  return left.length === right.size && left.every(([key, item]) => right.has(key) && deepEqual(item, right.get(key)));
+}
+
+function sliced(list: unknown, ...bounds: unknown[]): unknown {
+  const { length } = listOf(list, 'slice', (kind) => `list should be type of slice or array but ${kind}`);
+  if (length === 0) return null;
+  const [from = 0, to = length] = bounds.map((bound) => Number(toInteger(bound)));
+  if (from < 0 || from > to || to > length) throw new Error('reflect.Value.Slice: slice index out of bounds');
+  return subList(list, from, to);
+}
+
+function chunks(size: bigint, list: unknown): unknown {
+  const items = listOf(list, 'chunk');
+  if (size < 1n) throw new Error('runtime error: makeslice: len out of range');
+  const count = Number(size);
+  const parts = Array.from({ length: Math.ceil(items.length / count) }, (_, i) =>
+    items.slice(i * count, (i + 1) * count),
+  );
+  return typed(parts, { name: '[][]interface {}', item: '[]interface {}' });
+}
+
+/** A part of a list; nil if the list is empty. */
+const partOf = (items: readonly unknown[], from: number, to?: number): unknown =>
+  items.length === 0 ? nilIfEmpty([]) : items.slice(from, to);
 
 /** Converts a value to a number by the rules of spf13/cast. */
 function toFloat(value: unknown): number {
   const bare = plain(value);
-  if (typeof bare === 'string') return Number(/^\s*[-+]?(\d|\.\d)/.test(bare) ? bare : 0) || 0;
+  if (typeof bare === 'string') return parseFloat64(bare) ?? 0;
   return typeof bare === 'object' || typeof bare === 'symbol' ? 0 : Number(bare ?? 0);
 }
 
@@ -40,11 +86,20 @@ function toInteger(value: unknown): bigint {
   const bare = plain(value);
   if (typeof bare === 'bigint') return bare;
   if (typeof bare === 'string') {
-    const [, sign, digits] = /^([-+]?)(0[xX][\da-fA-F]+|0[oO][0-7]+|0[bB][01]+|\d+)(?:\.0*)?$/.exec(bare) ?? [];
-    return digits === undefined ? 0n : BigInt(digits) * (sign === '-' ? -1n : 1n);
+    const integer = parseInteger(bare.replace(/\.0+$/, '')) ?? 0n;
+    return BigInt.asIntN(64, integer) === integer ? integer : 0n;
   }
   const number = Math.trunc(toFloat(bare));
-  return Number.isFinite(number) ? BigInt(number) : 0n;
+  // On x86-64, Go converts a float that does not fit to the smallest integer.
+  return Math.abs(number) < Number(MAX_INT) ? BigInt(number) : -MAX_INT - 1n;
+}
+
+const MAX_INT = 2n ** 63n - 1n;
+
+/** strconv.Atoi without its error: 0 for an invalid text, the nearest integer for one that is too large. */
+function atoi(text: string): bigint {
+  const value = /^[-+]?\d+$/.test(text) ? BigInt(text) : 0n;
+  return value > MAX_INT ? MAX_INT : value < -MAX_INT ? -MAX_INT - 1n : value;
 }
 
 const sum = (values: readonly unknown[], start: bigint, step: (a: bigint, b: bigint) => bigint): Int64 =>
@@ -65,8 +120,8 @@ function decimalOf(value: unknown): Decimal {
 }
 
 /** @param step  called with both numbers scaled to the same number of decimal places */
-const decimals = (step: (a: bigint, b: bigint, places: number) => Decimal, ...more: number[]): Row => [
-  'aa*',
+const decimals = (takes: string, step: (a: bigint, b: bigint, places: number) => Decimal, ...more: number[]): Row => [
+  takes,
   (first: unknown, ...rest: unknown[]) => {
     const [digits, places] = [...rest, ...more].map(decimalOf).reduce(([a, i], [b, j]) => {
       const most = Math.max(i, j);
@@ -89,7 +144,7 @@ const floats = (choose: (...values: number[]) => number): Row => [
 ];
 
 function steps(from: bigint, to: bigint, step: bigint): bigint[] {
-  const found: bigint[] = [];
+  const found = typed<bigint[]>([], { name: '[]int', item: 'int' });
   if (step === 0n || to < from !== step < 0n) return found;
   checkedItems((to - from) / step);
   for (let i = from; step > 0n ? i < to : i > to; i += step) found.push(i);
@@ -102,41 +157,49 @@ function rounded(value: unknown, places: bigint, on = 0.5): number {
   return (digit - Math.trunc(digit) >= on ? Math.ceil(digit) : Math.floor(digit)) / power;
 }
 
+/** Plain assignment would take the key `__proto__` for the prototype. */
+function put(map: Dictionary, key: string, value: unknown): void {
+  Object.defineProperty(map, key, { value, enumerable: true, writable: true, configurable: true });
+}
+
 /** Merges maps. Without `overwrites`, non-empty values of the target are kept. */
-function merged(target: Dictionary, sources: readonly Dictionary[], overwrites: boolean): Dictionary {
+function merged(given: Dictionary | null, sources: readonly (Dictionary | null)[], overwrites: boolean): Dictionary {
+  const target = given ?? {};
   for (const source of sources) {
     for (const [key, value] of Object.entries(source ?? {})) {
-      const own = target[key];
-      if (value === null || value === undefined) {
-        if (overwrites) target[key] = null;
-      } else if (kindOf(value) === 'map' && kindOf(own) === 'map')
-        merged(own as Dictionary, [entriesOf(value)], overwrites);
-      else if (!truth(own) || (overwrites && (kindOf(value) !== 'slice' || truth(value)))) target[key] = value;
+      const own = has(target, key) ? target[key] : undefined;
+      if (kindOf(value) === 'map' && kindOf(own) === 'map') merged(entriesOf(own), [entriesOf(value)], overwrites);
+      else if (overwrites || (kindOf(value) !== 'invalid' && !truth(own))) put(target, key, value);
     }
   }
   return target;
 }
 
 export function deepCopy(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(deepCopy);
-  if (kindOf(value) !== 'map' || value instanceof Int64) return value;
-  return Object.fromEntries(Object.entries(entriesOf(value)).map(([key, item]) => [key, deepCopy(item)]));
+  if (Array.isArray(value)) return typed(value.map(deepCopy), collectionTypeOf(value));
+  if (kindOf(value) !== 'map') return value;
+  const entries = Object.entries(entriesOf(value)).map(([key, item]) => [key, deepCopy(item)]);
+  return typed(Object.fromEntries(entries), collectionTypeOf(value));
 }
 
 function dictionary(...pairs: unknown[]): Dictionary {
   const made: Dictionary = {};
-  for (let i = 0; i < pairs.length; i += 2) made[textOf(pairs[i])] = i + 1 < pairs.length ? pairs[i + 1] : '';
+  for (let i = 0; i < pairs.length; i += 2) put(made, textOf(pairs[i]), i + 1 < pairs.length ? pairs[i + 1] : '');
   return made;
+}
+
+function assertType(value: unknown, type: string): void {
+  if (typeOf(value) !== type)
+    throw new Error(`interface conversion: interface {} is ${typeOf(value).replace('<nil>', 'nil')}, not ${type}`);
 }
 
 function dug(...args: unknown[]): unknown {
   if (args.length < 3) throw new Error('dig needs at least three arguments');
   let inner = args.at(-1);
+  assertType(inner, typeNamed('m'));
+  for (const key of args.slice(0, -2)) assertType(key, 'string');
   for (const key of args.slice(0, -2)) {
-    if (kindOf(inner) !== 'map' || inner instanceof ValuesMap)
-      throw new Error(
-        `interface conversion: interface {} is ${typeOf(inner).replace('<nil>', 'nil')}, not map[string]interface {}`,
-      );
+    assertType(inner, typeNamed('m'));
     const entries = entriesOf(inner);
     if (!Object.hasOwn(entries, String(key))) return args.at(-2);
     inner = entries[String(key)];
@@ -144,7 +207,7 @@ function dug(...args: unknown[]): unknown {
   return inner;
 }
 
-const includes = (list: readonly unknown[], value: unknown): boolean => list.some((item) => sameValue(item, value));
+const includes = (list: readonly unknown[], value: unknown): boolean => list.some((item) => deepEqual(item, value));
 const has = (map: Dictionary | null, key: string): boolean => map !== null && Object.hasOwn(map, key);
 
 /** Functions that also exist as `must…` with the same behaviour. */
@@ -154,8 +217,8 @@ const withMust: Readonly<Record<string, Row>> = {
   prepend: ['aa', (list: unknown, item: unknown) => [item, ...listOf(list, 'prepend on')]],
   first: ['a', (list: unknown) => listOf(list, 'find first on')[0] ?? null],
   last: ['a', (list: unknown) => listOf(list, 'find last on').at(-1) ?? null],
-  rest: ['a', (list: unknown) => listOf(list, 'find rest on').slice(1)],
-  initial: ['a', (list: unknown) => listOf(list, 'find initial on').slice(0, -1)],
+  rest: ['a', (list: unknown) => partOf(listOf(list, 'find rest on'), 1)],
+  initial: ['a', (list: unknown) => partOf(listOf(list, 'find initial on'), 0, -1)],
   reverse: ['a', (list: unknown) => [...listOf(list, 'find reverse on')].reverse()],
   compact: ['a', (list: unknown) => listOf(list, 'compact on').filter(truth)],
   uniq: [
@@ -170,23 +233,17 @@ const withMust: Readonly<Record<string, Row>> = {
     'aa',
     (item: unknown, list: unknown) => kindOf(list) !== 'invalid' && includes(listOf(list, 'find has on'), item),
   ],
-  slice: [
-    'aa*',
-    (list: unknown, from: unknown = 0, to?: unknown) =>
-      listOf(list, 'slice').slice(Number(toInteger(from)), to === undefined ? undefined : Number(toInteger(to))),
-  ],
-  chunk: [
-    'ia',
-    (size: bigint, list: unknown) => {
-      const items = listOf(list, 'chunk');
-      return Array.from({ length: Math.ceil(items.length / Number(size)) }, (_, i) =>
-        items.slice(i * Number(size), (i + 1) * Number(size)),
-      );
-    },
-  ],
+  slice: ['aa*', sliced],
+  chunk: ['ia', chunks],
   merge: ['mm*', (target: Dictionary, ...sources: Dictionary[]) => merged(target, sources, false)],
   mergeOverwrite: ['mm*', (target: Dictionary, ...sources: Dictionary[]) => merged(target, sources, true)],
-  deepCopy: ['a', deepCopy],
+  deepCopy: [
+    'a',
+    (value: unknown) => {
+      if (kindOf(value) === 'invalid') throw new Error('reflect: call of reflect.Value.Type on zero Value');
+      return deepCopy(value);
+    },
+  ],
 };
 
 export const dataFunctions = functionsOf({
@@ -196,27 +253,31 @@ export const dataFunctions = functionsOf({
   ),
   list: ['a*', (...items: unknown[]) => items],
   tuple: ['a*', (...items: unknown[]) => items],
-  concat: ['a*', (...lists: unknown[]) => lists.flatMap((list) => listOf(list, 'concat'))],
+  concat: [
+    'a*',
+    (...lists: unknown[]) =>
+      nilIfEmpty(lists.flatMap((list) => listOf(list, 'concat', (kind) => `Cannot concat type ${kind} as list`))),
+  ],
   dict: ['a*', dictionary],
   get: ['ms', (map: Dictionary, key: string) => (has(map, key) ? map[key] : '')],
   set: [
     'msa',
     (map: Dictionary, key: string, value: unknown) => {
       if (map === null) throw new Error('assignment to entry in nil map');
-      map[key] = value;
+      put(map, key, value);
       return map;
     },
   ],
   unset: [
     'ms',
-    (map: Dictionary, key: string) => {
-      delete map[key];
-      return map;
+    (map: Dictionary | null, key: string) => {
+      delete map?.[key];
+      return map ?? nilIfEmpty({});
     },
   ],
   hasKey: ['ms', has],
   pluck: ['sm*', (key: string, ...maps: Dictionary[]) => maps.filter((map) => has(map, key)).map((map) => map[key])],
-  keys: ['m*', (...maps: Dictionary[]) => maps.flatMap((map) => Object.keys(map ?? {}))],
+  keys: ['m*', (...maps: Dictionary[]) => stringList(maps.flatMap((map) => Object.keys(map ?? {})))],
   values: ['m', (map: Dictionary) => Object.values(map ?? {})],
   pick: [
     'ms*',
@@ -240,12 +301,15 @@ export const dataFunctions = functionsOf({
   typeIsLike: ['sa', (type: string, value: unknown) => [type, `*${type}`].includes(typeOf(value))],
   kindOf: ['a', reflected],
   kindIs: ['sa', (kind: string, value: unknown) => kind === reflected(value)],
-  deepEqual: ['aa', sameValue],
+  deepEqual: ['aa', deepEqual],
   int: ['a', toInteger],
-  atoi: ['s', toInteger],
+  atoi: ['s', atoi],
   int64: ['a', (value: unknown) => new Int64(toInteger(value))],
   float64: ['a', toFloat],
-  toDecimal: ['a', (value: unknown) => new Int64(Number.parseInt(textOf(value), 8) || 0)],
+  toDecimal: [
+    'a',
+    (value: unknown) => new Int64(/^[-+]?[0-7]{1,17}$/.test(textOf(value)) ? Number.parseInt(textOf(value), 8) : 0),
+  ],
   add: ['a*', (...values: unknown[]) => sum(values, 0n, (a, b) => a + b)],
   add1: ['a', (value: unknown) => new Int64(toInteger(value) + 1n)],
   sub: ['aa', (left: unknown, right: unknown) => new Int64(toInteger(left) - toInteger(right))],
@@ -255,11 +319,11 @@ export const dataFunctions = functionsOf({
   max: ['aa*', (first: unknown, ...rest: unknown[]) => sum(rest, toInteger(first), (a, b) => (b > a ? b : a))],
   biggest: ['aa*', (first: unknown, ...rest: unknown[]) => sum(rest, toInteger(first), (a, b) => (b > a ? b : a))],
   min: ['aa*', (first: unknown, ...rest: unknown[]) => sum(rest, toInteger(first), (a, b) => (b < a ? b : a))],
-  addf: decimals((a, b, places) => [a + b, places]),
-  add1f: decimals((a, b, places) => [a + b, places], 1),
-  subf: decimals((a, b, places) => [a - b, places]),
-  mulf: decimals((a, b, places) => [a * b, 2 * places]),
-  divf: decimals(quotient),
+  addf: decimals('a*', (a, b, places) => [a + b, places]),
+  add1f: decimals('a', (a, b, places) => [a + b, places], 1),
+  subf: decimals('aa*', (a, b, places) => [a - b, places]),
+  mulf: decimals('aa*', (a, b, places) => [a * b, 2 * places]),
+  divf: decimals('aa*', quotient),
   maxf: floats(Math.max),
   minf: floats(Math.min),
   floor: ['a', (value: unknown) => Math.floor(toFloat(value))],

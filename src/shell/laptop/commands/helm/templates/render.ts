@@ -8,15 +8,17 @@ import { isStackOverflow } from '../../../../../sim/lib/engine/stack-overflow.ts
 import { compareText } from '../../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import { Budget } from '../../../../../sim/lib/go-template/budget.ts';
-import { builtins, type Functions } from '../../../../../sim/lib/go-template/builtins.ts';
 import {
   executeTemplate,
   Interruption,
   TemplateError,
   type TemplateSet,
 } from '../../../../../sim/lib/go-template/execute.ts';
+import { functionsOf, refused } from '../../../../../sim/lib/go-template/function-table.ts';
 import { isEmpty, type Source, type Template } from '../../../../../sim/lib/go-template/nodes.ts';
-import { parseTemplate, TemplateSyntaxError } from '../../../../../sim/lib/go-template/parse.ts';
+import { TemplateSyntaxError } from '../../../../../sim/lib/go-template/parse.ts';
+import { parseWith } from '../../../../../sim/lib/go-template/run.ts';
+import type { Functions } from '../../../../../sim/lib/go-template/values.ts';
 import type { JsonObject } from '../../../../../sim/lib/is-record.ts';
 import { LimitError } from '../../../../../sim/lib/limit.ts';
 import { steadyRegex } from '../../../../../sim/lib/regex/steady-regex.ts';
@@ -24,8 +26,7 @@ import { HelmError, NotSimulated } from '../errors.ts';
 import type { Warn } from '../values.ts';
 import { dataFunctions } from './data-functions.ts';
 import { formatFunctions, type TemplateEnvironment } from './format-functions.ts';
-import { functionsOf } from './function-table.ts';
-import type { TemplateFile } from './template-data.ts';
+import { asValues, type TemplateFile } from './template-data.ts';
 import { textFunctions } from './text-functions.ts';
 
 /** `apiVersion`, `kind`, `namespace` and `name` of an object that a template looks up. */
@@ -41,23 +42,9 @@ export interface RenderOptions {
 }
 
 /** Functions of the real helm that are not simulated. */
-const ABSENT =
-  'abbrevboth adler32sum b32dec b32enc bcrypt buildCustomCert decryptAES derivePassword durationRound encryptAES fromToml genCAWithKey ' +
-  'genSelfSignedCertWithKey genSignedCertWithKey htpasswd mustToDate randAscii randBytes shuffle toDate toToml toYamlPretty urlJoin ' +
-  'urlParse wrap wrapWith';
-
-const absent = functionsOf(
-  Object.fromEntries(
-    ABSENT.split(' ').map((name) => [
-      name,
-      [
-        'a*',
-        () => {
-          throw new Unavailable(`the template function ${name}`);
-        },
-      ],
-    ]),
-  ),
+const absent = refused(
+  'abbrevboth b32dec b32enc bcrypt buildCustomCert decryptAES derivePassword durationRound encryptAES fromToml genCAWithKey ' +
+    'genSelfSignedCertWithKey genSignedCertWithKey htpasswd mustToDate shuffle toDate toToml toYamlPretty urlJoin urlParse wrap wrapWith',
 );
 
 class Unavailable extends Interruption {}
@@ -154,19 +141,20 @@ function renderOnce(
       ],
     }),
   };
-  const set = including({ templates, functions, missing: 'null', budget: new Budget() });
+  const set = including({ templates, functions, missing: 'zero', budget: new Budget() });
   const sorted = [...files].sort((a, b) => depthOf(b.name) - depthOf(a.name) || compareText(b.name, a.name));
   for (const { name, text } of sorted) {
     try {
       addTemplates(set, templates, { name, text });
     } catch (error) {
+      if (error instanceof LimitError) throw new NotSimulated(`${error.what} (${name})`);
       throw new HelmError(parseProblem(errorMessage(error)));
     }
   }
   const rendered = new Map<string, string>();
   for (const { name, data } of sorted) {
     if (/(^|\/)_[^/]*$/.test(name)) continue;
-    data['Template'] = { Name: name, BasePath: name.replace(/\/templates\/.*$/, '/templates') };
+    data['Template'] = asValues({ Name: name, BasePath: name.replace(/\/templates\/.*$/, '/templates') });
     try {
       rendered.set(name, executeTemplate(set, name, data).replaceAll('<no value>', ''));
     } catch (error) {
@@ -179,8 +167,7 @@ function renderOnce(
 }
 
 function addTemplates({ functions }: TemplateSet, templates: Map<string, Template>, source: Source): void {
-  const isFunction = (name: string) => Object.hasOwn(functions, name) || Object.hasOwn(builtins, name);
-  for (const [name, template] of parseTemplate(source, isFunction))
+  for (const [name, template] of parseWith(functions, source))
     if (!templates.has(name) || !isEmpty(template)) templates.set(name, template);
 }
 

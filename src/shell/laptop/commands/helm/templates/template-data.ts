@@ -4,9 +4,21 @@
  */
 
 import { toYaml } from '../../../../../sim/k8s/kubectl/output/yaml.ts';
-import { encodeBase64 } from '../../../../../sim/lib/base64.ts';
+import { bytesToBase64 } from '../../../../../sim/lib/base64.ts';
+import { bytesOf } from '../../../../../sim/lib/bytes.ts';
 import { objects, text } from '../../../../../sim/lib/fields.ts';
-import { GoFunction, GoList, GoStruct, ValuesMap } from '../../../../../sim/lib/go-template/values.ts';
+import { functionsOf, refused } from '../../../../../sim/lib/go-template/function-table.ts';
+import {
+  type CollectionType,
+  entriesOf,
+  GoBytes,
+  GoFunction,
+  GoStruct,
+  nilIfEmpty,
+  stringList,
+  stringMap,
+  typed,
+} from '../../../../../sim/lib/go-template/values.ts';
 import { isRecord } from '../../../../../sim/lib/is-record.ts';
 import { globSource } from '../../../../../sim/lib/regex/glob.ts';
 import { matchesGoRegex } from '../../../../../sim/lib/regex/go-regex.ts';
@@ -55,39 +67,64 @@ export function defaultCapabilities(given: string, more: readonly string[] = [])
 
 export const HELM_VERSION = 'v4.1.4';
 
+export const BUILD = {
+  Version: HELM_VERSION,
+  GitCommit: '05fa37973dc9e42b76e1d2883494c87174b6074f',
+  GitTreeState: 'clean',
+  GoVersion: 'go1.25.9',
+  KubeClientVersion: 'v1.35',
+};
+
 export function capabilitiesStruct({ version, plainVersion = version, apiVersions }: Capabilities): GoStruct {
   const [major = '', minor = ''] = plainVersion.slice(1).split('.');
-  const versions = GoList.from(apiVersions) as GoList;
-  versions.members = { Has: new GoFunction('s', (wanted: string) => apiVersions.includes(wanted)) };
-  const kubeVersion = { Version: version, GitVersion: version, Major: major, Minor: minor };
+  const methods = () => functionsOf({ Has: ['s', (wanted: string) => apiVersions.includes(wanted)] });
+  const build = Object.entries(BUILD).map(([name, value]) => [name.replace(/\B[A-Z]/g, '_$&').toLowerCase(), value]);
+  const json = { Version: version, Major: major, Minor: minor };
+  const fields = { Version: version, normalizedVersion: plainVersion, Major: major, Minor: minor };
+  const ofVersion = functionsOf({ GitVersion: ['', () => version], String: ['', () => plainVersion] });
   return new GoStruct('*common.Capabilities', {
-    KubeVersion: new GoStruct('common.KubeVersion', kubeVersion, { text: plainVersion }),
-    APIVersions: versions,
-    HelmVersion: new GoStruct('version.BuildInfo', { Version: HELM_VERSION }, { text: `{${HELM_VERSION}}` }),
+    KubeVersion: new GoStruct('common.KubeVersion', { ...fields, ...ofVersion }, { json }),
+    APIVersions: typed([...apiVersions], { name: 'common.VersionSet', item: 'string', methods }),
+    HelmVersion: new GoStruct('version.BuildInfo', BUILD, { json: Object.fromEntries(build) }),
+    ...refused('Copy', 'the method'),
   });
 }
 
-function filesStruct(files: Readonly<Record<string, string>>): GoStruct {
-  const get = new GoFunction('s', (name: string) => files[name] ?? '');
+/** Go may give one map several types. A proxy is another object with the same entries, which can have a type of its own. */
+const alias = (map: Values): Values => new Proxy(map, {});
+
+const VALUES: CollectionType = {
+  name: 'common.Values',
+  methods: (self) => ({
+    AsMap: new GoFunction('', () => alias(entriesOf(self))),
+    ...refused('Encode PathValue Table YAML', 'the method'),
+  }),
+};
+
+export const asValues = (map: Values): Values => typed(alias(map), VALUES);
+
+function filesMap(files: Readonly<Record<string, string>>): Values {
+  const get = (name: string) => (Object.hasOwn(files, name) ? (files[name] ?? '') : '');
   const asYaml = (write: (data: string) => string) =>
     new GoFunction('', () => {
       const entries = Object.entries(files).map(([name, data]) => [name.split('/').at(-1), write(data)]);
       return toYaml(Object.fromEntries(entries)).replace(/\n$/, '');
     });
   const members = {
-    Get: get,
-    GetBytes: get,
+    Get: new GoFunction('s', get),
+    GetBytes: new GoFunction('s', (name: string) => new GoBytes(get(name))),
     Glob: new GoFunction('s', (glob: string) => {
       const pattern = globSource(glob, true);
-      return filesStruct(Object.fromEntries(Object.entries(files).filter(([name]) => matchesGoRegex(pattern, name))));
+      return filesMap(Object.fromEntries(Object.entries(files).filter(([name]) => matchesGoRegex(pattern, name))));
     }),
     Lines: new GoFunction('s', (name: string) =>
-      files[name] === undefined ? [] : files[name].replace(/\n$/, '').split('\n'),
+      stringList(get(name) === '' ? [] : get(name).replace(/\n$/, '').split('\n')),
     ),
     AsConfig: asYaml((data) => data),
-    AsSecrets: asYaml(encodeBase64),
+    AsSecrets: asYaml((data) => bytesToBase64(bytesOf(data))),
   };
-  return new GoStruct('engine.files', members, { entries: files });
+  const contents = Object.entries(files).map(([name, data]) => [name, new GoBytes(data)]);
+  return typed(Object.fromEntries(contents), { name: 'engine.files', item: '[]uint8', methods: () => members });
 }
 
 /** Fields of Chart.yaml by their names in Go, with Go's zero values for absent ones. */
@@ -104,7 +141,7 @@ function chartData({ metadata }: Chart, isRoot: boolean): Values {
     Keywords: metadata['keywords'] ?? [],
     Maintainers: objects(metadata, 'maintainers').map((each) => ({ Email: '', Name: '', URL: '', ...named(each) })),
     Dependencies: objects(metadata, 'dependencies').map(named),
-    Annotations: isRecord(metadata['annotations']) ? metadata['annotations'] : {},
+    Annotations: nilIfEmpty(stringMap(isRecord(metadata['annotations']) ? { ...metadata['annotations'] } : {})),
     Deprecated: metadata['deprecated'] === true,
     IsRoot: isRoot,
   };
@@ -139,12 +176,11 @@ export function templatesOf(
     const path = parent + chartName(one);
     const files = Object.fromEntries(one.files.map((file) => [file.name, file.data]));
     const subcharts: Values = {};
-    Object.setPrototypeOf(own, ValuesMap.prototype);
     const data = {
       ...shared,
       Chart: chartData(one, parent === ''),
-      Files: filesStruct(files),
-      Values: own,
+      Files: filesMap(files),
+      Values: asValues(own),
       Subcharts: subcharts,
     };
     for (const child of one.dependencies) {
@@ -153,7 +189,7 @@ export function templatesOf(
     }
     for (const file of one.templates) {
       if (text(one.metadata, 'type') === 'library' && !/(^|\/)_[^/]*$/.test(file.name)) continue;
-      templates.push({ name: `${path}/${file.name}`, text: file.data, data });
+      templates.push({ name: `${path}/${file.name}`, text: file.data, data: asValues(data) });
     }
     return data;
   };

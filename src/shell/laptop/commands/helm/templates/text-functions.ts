@@ -3,58 +3,110 @@
  * @source github.com/Masterminds/sprig strings.go, regex.go, url.go
  */
 
-import { decodeBase64, encodeBase64 } from '../../../../../sim/lib/base64.ts';
+import { bytesToBase64 } from '../../../../../sim/lib/base64.ts';
+import { byteLength, bytesOf, sliceBytes } from '../../../../../sim/lib/bytes.ts';
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { compareText } from '../../../../../sim/lib/fields.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import { checkedLength } from '../../../../../sim/lib/go-template/budget.ts';
 import { sprint } from '../../../../../sim/lib/go-template/format.ts';
+import { functionsOf, type Row } from '../../../../../sim/lib/go-template/function-table.ts';
+import { base64Decoded, toLower, toTitle, toUpper } from '../../../../../sim/lib/go-template/strings.ts';
+import {
+  GoBytes,
+  itemsOf,
+  kindOf,
+  nilIfEmpty,
+  stringList,
+  stringMap,
+  typeOf,
+  Unsupported,
+} from '../../../../../sim/lib/go-template/values.ts';
+import { LimitError } from '../../../../../sim/lib/limit.ts';
 import { goRegex, matchesGoRegex } from '../../../../../sim/lib/regex/go-regex.ts';
 import { quoteRegex } from '../../../../../sim/lib/regex/quote.ts';
-import { functionsOf, type Row } from './function-table.ts';
 
 const isPresent = (value: unknown): boolean => value !== null && value !== undefined;
-export const textOf = (value: unknown): string => sprint([value]);
+export const textOf = (value: unknown): string => (value instanceof GoBytes ? value.text : sprint([value]));
 
 /** Go's `Sprint` of each item; a single value is treated as a list of one. */
-export function textsOf(value: unknown): string[] {
+function textsOf(value: unknown): string[] {
   if (!isPresent(value)) return [];
-  return Array.isArray(value) ? value.filter(isPresent).map(textOf) : [textOf(value)];
+  return kindOf(value) === 'slice' ? itemsOf(value).filter(isPresent).map(textOf) : [textOf(value)];
 }
 
 function repeated(count: bigint, text: string): string {
+  if (count < 0n) throw new Error('strings: negative Repeat count');
   checkedLength(Number(count) * text.length);
   return text.repeat(Number(count));
 }
 
 const indented = (spaces: bigint, text: string): string => {
   checkedLength(Number(spaces) * text.split('\n').length);
-  const pad = ' '.repeat(Number(spaces));
+  const pad = repeated(spaces, ' ');
   return pad + text.replaceAll('\n', `\n${pad}`);
 };
 
-/** Go's strings.Title: capitalises the first letter of each word; digits, underscores and apostrophes belong to words. */
-const titled = (text: string): string => text.replace(/(?<![\p{L}\p{N}_'])\p{L}/gu, (letter) => letter.toUpperCase());
-
+/** Go counts bytes, so it may cut a character. */
 function truncated(count: bigint, text: string): string {
-  const size = Number(count);
-  if (size < 0) return text.length + size > 0 ? text.slice(size) : text;
-  return text.slice(0, size);
+  return count < 0n
+    ? sliceBytes(text, Math.max(0, byteLength(text) + Number(count)))
+    : sliceBytes(text, 0, Number(count));
 }
 
-function without(characters: string, text: string, ends = 3): string {
-  let [from, to] = [0, text.length];
-  while ((ends & 1) > 0 && from < to && characters.includes(text.charAt(from))) from++;
-  while ((ends & 2) > 0 && to > from && characters.includes(text.charAt(to - 1))) to--;
-  return text.slice(from, to);
+function substring(start: bigint, end: bigint, text: string): string {
+  const size = BigInt(byteLength(text));
+  const outOfRange = (bounds: string) => new Error(`runtime error: slice bounds out of range ${bounds}`);
+  if (start < 0n && end < 0n) throw outOfRange(`[:${end}]`);
+  if (start < 0n && end > size) throw outOfRange(`[:${end}] with length ${size}`);
+  const to = end < 0n || end > size ? size : end;
+  if (start > to) throw outOfRange(`[${start}:${to}]`);
+  return sliceBytes(text, Math.max(0, Number(start)), Number(to));
 }
 
-/** Splits a name in any case style into words. */
-const wordsOf = (text: string): string[] =>
-  text
-    .replace(/([\p{Ll}\d])(?=\p{Lu})|(\p{Lu})(?=\p{Lu}\p{Ll})/gu, '$1$2 ')
-    .split(/[\s_.-]+/)
-    .filter((word) => word !== '');
+function trimmed(text: string, isCut: (character: string) => boolean): string {
+  const characters = [...text];
+  const isKept = (character: string) => !isCut(character);
+  return characters.slice(Math.max(0, characters.findIndex(isKept)), characters.findLastIndex(isKept) + 1).join('');
+}
+
+const isSpace = (character: string): boolean => /\p{White_Space}/u.test(character);
+const trimAll: Row = ['ss', (characters: string, text: string) => trimmed(text, (one) => characters.includes(one))];
+
+/** Some functions read each byte as a character, which garbles all but ASCII. */
+const asLatin1 = (text: string): string => Array.from(bytesOf(text), (byte) => String.fromCharCode(byte)).join('');
+
+/** Digits belong to the word before them, unless small letters follow: `v1Beta1`, `http2xx`. */
+const WORD = /(?:[A-Z]+(?![a-z])|[A-Z]?[a-z]+)(?:\d+(?![a-z\d]))?|\d[a-z\d]*/g;
+
+function separated(connector: string, text: string): string {
+  if (/[^\w\s!"#%&'()*,./:;?@[\\\]{}-]/.test(text))
+    throw new Unsupported('snakecase and kebabcase of symbols and of letters beyond ASCII');
+  return text
+    .replace(/[\s_-]/g, connector)
+    .replace(WORD, (word, at: number) => (/[a-z\d]/i.test(text.charAt(at - 1)) ? connector : '') + word.toLowerCase());
+}
+
+/** One separator between two words disappears. */
+const camelCased = (text: string): string =>
+  text.replace(/[\s_-]+|[^\s_-]+/g, (part, at: number) => {
+    if (!/^[\s_-]/.test(part)) return part.replace(/^\p{Lu}+/u, toLower).replace(/^./u, toUpper);
+    return at === 0 || at + part.length === text.length ? part : part.slice(0, -1);
+  });
+
+/** sprig sorts a list of strings in place. */
+function sorted(list: unknown): unknown {
+  if (Array.isArray(list) && typeOf(list) === '[]string') return list.sort(compareText);
+  return stringList(kindOf(list) === 'slice' ? textsOf(list).sort(compareText) : [textOf(list)]);
+}
+
+function decoded(text: string): string {
+  try {
+    return base64Decoded(text);
+  } catch (error) {
+    return errorMessage(error);
+  }
+}
 
 function split(separator: string, text: string, limit = -1): string[] {
   const parts = separator === '' ? [...text] : text.split(separator);
@@ -63,7 +115,7 @@ function split(separator: string, text: string, limit = -1): string[] {
 }
 
 const numbered = (parts: readonly string[]): Record<string, string> =>
-  Object.fromEntries(parts.map((part, i) => [`_${i}`, part]));
+  stringMap(Object.fromEntries(parts.map((part, i) => [`_${i}`, part])));
 
 function pathClean(path: string): string {
   const isAbsolute = path.startsWith('/');
@@ -75,22 +127,38 @@ function pathClean(path: string): string {
   return (isAbsolute ? '/' : '') + parts.join('/') || '.';
 }
 
+/** Each also exists as `osBase` and so on, which is the same on Linux. */
+const paths: Readonly<Record<string, Row>> = {
+  base: ['s', (path: string) => path.replace(/\/+$/, '').replace(/^.*\//, '') || (path === '' ? '.' : '/')],
+  dir: ['s', (path: string) => pathClean(path.slice(0, path.lastIndexOf('/') + 1))],
+  clean: ['s', pathClean],
+  ext: ['s', (path: string) => /\.[^./]*$/.exec(path)?.[0] ?? ''],
+  isAbs: ['s', (path: string) => path.startsWith('/')],
+};
+
 const regexes = {
   RegexMatch: ['ss', (source: string, text: string) => goRegex(source).test(text)],
   RegexFind: ['ss', (source: string, text: string) => goRegex(source).find(text)?.groups[0] ?? ''],
   RegexFindAll: [
     'ssi',
     (source: string, text: string, most: bigint) =>
-      goRegex(source)
-        .findAll(text, Number(most))
-        .map(({ groups }) => groups[0]),
+      nilIfEmpty(
+        stringList(
+          goRegex(source)
+            .findAll(text, Number(most))
+            .map(({ groups }) => groups[0] ?? ''),
+        ),
+      ),
   ],
   RegexReplaceAll: ['sss', (source: string, text: string, by: string) => goRegex(source).replaceAll(text, by)],
   RegexReplaceAllLiteral: [
     'sss',
     (source: string, text: string, by: string) => goRegex(source).replaceAll(text, () => by),
   ],
-  RegexSplit: ['ssi', (source: string, text: string, most: bigint) => goRegex(source).split(text, Number(most))],
+  RegexSplit: [
+    'ssi',
+    (source: string, text: string, most: bigint) => nilIfEmpty(stringList(goRegex(source).split(text, Number(most)))),
+  ],
 } as const;
 
 const stringified: Row = ['a', textOf];
@@ -103,6 +171,7 @@ function panicking([takes, run]: Row): Row {
       try {
         return run(...args);
       } catch (error) {
+        if (error instanceof LimitError) throw error;
         throw new Error(`regexp: Compile(\`${String(args[0])}\`): ${errorMessage(error)}`);
       }
     },
@@ -119,53 +188,41 @@ export const textFunctions = functionsOf({
   regexMatch: ['ss', matchesGoRegex],
   regexQuoteMeta: ['s', quoteRegex],
   trunc: ['is', truncated],
-  trim: ['s', (text: string) => text.trim()],
-  upper: ['s', (text: string) => text.toUpperCase()],
-  lower: ['s', (text: string) => text.toLowerCase()],
-  title: ['s', titled],
-  untitle: ['s', (text: string) => text.replace(/(?<!\S)\p{L}/gu, (letter) => letter.toLowerCase())],
-  substr: [
-    'iis',
-    (from: bigint, to: bigint, text: string) =>
-      text.slice(from < 0n ? 0 : Number(from), to < 0n ? undefined : Number(to)),
-  ],
+  hello: ['', () => 'Hello!'],
+  trim: ['s', (text: string) => trimmed(text, isSpace)],
+  upper: ['s', toUpper],
+  lower: ['s', toLower],
+  title: ['s', toTitle],
+  untitle: ['s', (text: string) => text.replace(/(?<!\S)\p{L}/gu, toLower)],
+  substr: ['iis', substring],
   repeat: ['is', repeated],
-  trimAll: ['ss', (characters: string, text: string) => without(characters, text)],
-  trimall: ['ss', (characters: string, text: string) => without(characters, text)],
+  trimAll,
+  trimall: trimAll,
   trimSuffix: [
     'ss',
     (end: string, text: string) => (text.endsWith(end) ? text.slice(0, text.length - end.length) : text),
   ],
   trimPrefix: ['ss', (start: string, text: string) => (text.startsWith(start) ? text.slice(start.length) : text)],
-  nospace: ['s', (text: string) => text.replace(/\s/g, '')],
+  nospace: ['s', (text: string) => (isSpace(asLatin1(text)) ? asLatin1(text).replace(/\p{White_Space}/gu, '') : text)],
   initials: [
     's',
     (text: string) =>
-      text
-        .split(/\s+/)
+      asLatin1(text)
+        .split(/\p{White_Space}/u)
         .map((word) => word.charAt(0))
         .join(''),
   ],
   swapcase: [
     's',
-    (text: string) =>
-      text.replace(/\p{L}/gu, (letter) =>
-        letter === letter.toUpperCase() ? letter.toLowerCase() : letter.toUpperCase(),
-      ),
+    (text: string) => text.replace(/\p{L}/gu, (one) => (/\p{Ll}/u.test(one) ? toUpper(one) : toLower(one))),
   ],
-  snakecase: ['s', (text: string) => wordsOf(text).join('_').toLowerCase()],
-  kebabcase: ['s', (text: string) => wordsOf(text).join('-').toLowerCase()],
-  camelcase: [
-    's',
-    (text: string) =>
-      wordsOf(text)
-        .map((word) => titled(word.toLowerCase()))
-        .join(''),
-  ],
+  snakecase: ['s', (text: string) => separated('_', text)],
+  kebabcase: ['s', (text: string) => separated('-', text)],
+  camelcase: ['s', camelCased],
   abbrev: [
     'is',
     (width: bigint, text: string) =>
-      width < 4n || text.length <= Number(width) ? text : `${text.slice(0, Number(width) - 3)}...`,
+      width < 4n || byteLength(text) <= width ? text : `${truncated(width - 3n, text)}...`,
   ],
   contains: ['ss', (part: string, text: string) => text.includes(part)],
   hasPrefix: ['ss', (part: string, text: string) => text.startsWith(part)],
@@ -183,26 +240,34 @@ export const textFunctions = functionsOf({
     (...values: unknown[]) =>
       values
         .filter(isPresent)
-        .map((value) => `'${textOf(value)}'`)
+        .map((value) => `'${sprint([value])}'`)
         .join(' '),
   ],
-  cat: ['a*', (...values: unknown[]) => values.filter(isPresent).map(textOf).join(' ')],
+  cat: [
+    'a*',
+    (...values: unknown[]) =>
+      values
+        .filter(isPresent)
+        .map((value) => sprint([value]))
+        .join(' '),
+  ],
   indent: ['is', indented],
   nindent: ['is', (spaces: bigint, text: string) => `\n${indented(spaces, text)}`],
-  replace: ['sss', (old: string, by: string, text: string) => text.replaceAll(old, () => by)],
+  replace: [
+    'sss',
+    (old: string, by: string, text: string) =>
+      old === '' ? ['', ...text, ''].join(by) : text.replaceAll(old, () => by),
+  ],
   plural: ['ssi', (one: string, many: string, count: bigint) => (count === 1n ? one : many)],
   toString: stringified,
-  toStrings: ['a', textsOf],
+  toStrings: ['a', (list: unknown) => stringList(textsOf(list))],
   join: ['sa', (separator: string, list: unknown) => textsOf(list).join(separator)],
-  sortAlpha: ['a', (list: unknown) => textsOf(list).sort(compareText)],
+  sortAlpha: ['a', sorted],
   split: ['ss', (separator: string, text: string) => numbered(split(separator, text))],
   splitn: ['sis', (separator: string, limit: bigint, text: string) => numbered(split(separator, text, Number(limit)))],
-  splitList: ['ss', (separator: string, text: string) => split(separator, text)],
-  b64enc: ['s', encodeBase64],
-  b64dec: ['s', (text: string) => decodeBase64(text) ?? 'illegal base64 data at input byte 0'],
-  base: ['s', (path: string) => path.replace(/\/+$/, '').replace(/^.*\//, '') || (path === '' ? '.' : '/')],
-  dir: ['s', (path: string) => pathClean(path.slice(0, path.lastIndexOf('/') + 1))],
-  clean: ['s', pathClean],
-  ext: ['s', (path: string) => /\.[^./]*$/.exec(path)?.[0] ?? ''],
-  isAbs: ['s', (path: string) => path.startsWith('/')],
+  splitList: ['ss', (separator: string, text: string) => stringList(split(separator, text))],
+  b64enc: ['s', (text: string) => bytesToBase64(bytesOf(text))],
+  b64dec: ['s', decoded],
+  ...paths,
+  ...Object.fromEntries(Object.entries(paths).map(([name, row]) => [`os${toTitle(name)}`, row])),
 });
