@@ -36,13 +36,15 @@ export async function startRealEtcd(): Promise<RealServer | undefined> {
 }
 
 /** A kube-apiserver with RBAC on an etcd of its own. @returns the reason if it cannot be started */
-export async function startRealApiServer(): Promise<RealServer | string> {
+export async function startRealApiServer(
+  moreFlags: Readonly<Record<string, string>> = {},
+): Promise<RealServer | string> {
   if (findProgram('etcd') === undefined || findProgram('kube-apiserver') === undefined)
     return 'it needs kube-apiserver and etcd in PATH';
-  return startServers(startApiServer).catch((problem: Error) => problem.message);
+  return startServers((place) => startApiServer(place, moreFlags)).catch((problem: Error) => problem.message);
 }
 
-async function startApiServer(place: ServerFolder): Promise<string> {
+async function startApiServer(place: ServerFolder, moreFlags: Readonly<Record<string, string>>): Promise<string> {
   const etcd = await startEtcd(place);
   const { directory, file } = place;
   const port = await freePort();
@@ -66,6 +68,7 @@ async function startApiServer(place: ServerFolder): Promise<string> {
     'service-account-key-file': file('server.crt'),
     'service-account-signing-key-file': file('server.key'),
     'service-cluster-ip-range': '10.96.0.0/12',
+    ...moreFlags,
   };
   await place.start('kube-apiserver', flags, `${url}/readyz`);
   return url;

@@ -7,7 +7,7 @@ import { corednsObjects } from '../../addons/coredns/manifest.ts';
 import { metricsServerObjects } from '../../addons/metrics-server/manifest.ts';
 import { decodeObject } from '../../k8s/api/encoding/decode.ts';
 import { mustKindOf } from '../../k8s/api/kinds.ts';
-import { amountTexts, podRequests } from '../../k8s/api/pods/pod-resources.ts';
+import { podQuantities } from '../../k8s/api/pods/pod-resources.ts';
 import type { Deployment, KubeObject, PodSpec, Service, StringMap } from '../../k8s/api/types.ts';
 import { withTokenVolume } from '../../k8s/apiserver/admit/service-account-admission.ts';
 import { at, withField } from '../../lib/fields.ts';
@@ -134,7 +134,7 @@ function takeOver(dump: Dump, app: SystemApp, manifests: readonly KubeObject[], 
 /** The pod or workload with our container, which requests what all of its own containers did. */
 function withProgram({ object, spec, pod }: PodSource, ours: PodSpec): KubeObject {
   const { initContainers: _init, securityContext: _security, ...placement } = spec;
-  const resources = { requests: amountTexts(podRequests(spec)) };
+  const resources = { requests: podQuantities(spec, 'requests') };
   const own: PodSpec = {
     ...placement,
     containers: ours.containers.map((container) => ({ ...container, resources })),

@@ -1,20 +1,24 @@
 import { describe, expect, test } from 'vitest';
 import { fieldErrorText } from '../../../../src/sim/k8s/api/field-error.ts';
+import { pods } from '../../../../src/sim/k8s/api/kinds/workloads/pods.ts';
 import type { Pod } from '../../../../src/sim/k8s/api/types.ts';
-import { resizePod } from '../../../../src/sim/k8s/api/validation/pods/pod-resize.ts';
+import { prepareResize, validateResize } from '../../../../src/sim/k8s/api/validation/pods/pod-resize.ts';
 
 const podWith = (resources: object, told: object = { resources: {} }): Pod =>
-  ({
+  pods.defaults({
     apiVersion: 'v1',
     kind: 'Pod',
-    metadata: { name: 'a' },
+    metadata: { name: 'a', namespace: 'default' },
     spec: { containers: [{ name: 'c', image: 'x', resources }] },
-    status: { containerStatuses: [{ name: 'c', state: { running: {} }, ...told }] },
-  }) as unknown as Pod;
+    status: {
+      containerStatuses: [
+        { name: 'c', state: { running: {} }, ready: true, restartCount: 0, image: 'x', imageID: '', ...told },
+      ],
+    },
+  });
 
 function complaints(old: Pod, wanted: Pod): readonly string[] {
-  const result = resizePod(old, wanted);
-  return result.ok ? [] : result.errors.map(fieldErrorText);
+  return validateResize(prepareResize(wanted, old), old).map(fieldErrorText);
 }
 
 describe('resizing a pod', () => {

@@ -253,10 +253,13 @@ describe('quotas and limits', () => {
   });
 
   it('refuse pods that exceed a quota', () => {
+    const hard = { pods: '1', 'requests.cpu': '1' };
     world.post('/api/v1/namespaces/default/resourcequotas', {
       metadata: { name: 'q' },
-      spec: { hard: { pods: '1', 'requests.cpu': '1' } },
+      spec: { hard },
     });
+    const status = { hard, used: { pods: '0', 'requests.cpu': '0' } };
+    world.patch('/api/v1/namespaces/default/resourcequotas/q/status', { status });
     expect(message(world.post(PODS, pod('x')))).toBe(
       'pods "x" is forbidden: failed quota: q: must specify requests.cpu for: c',
     );

@@ -35,6 +35,7 @@ describe('the state of a waiting request names what it waits for', () => {
     world.post(`${NAMESPACE}/serviceaccounts`, { metadata: { name: 'default' } });
     const hard = { pods: '5' };
     world.post(`${NAMESPACE}/resourcequotas`, { metadata: { name: 'few' }, spec: { hard } });
+    world.patch(`${NAMESPACE}/resourcequotas/few/status`, { status: { hard, used: { pods: '0' } } });
     world.run(1);
     const create = { method: 'POST', path: `${NAMESPACE}/pods`, body: pod } as const;
     expect(statesOf(world, create)).toEqual(['chargingQuotas', 'writing']);

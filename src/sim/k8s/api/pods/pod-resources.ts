@@ -2,7 +2,7 @@
  * The total requests and limits of a pod, and its QoS class.
  * @source staging/src/k8s.io/component-helpers/resource/helpers.go, pkg/apis/core/v1/helper/qos/qos.go
  */
-import { compareQuantities, formatBytes, formatMilli, mustParseQuantity, resourceBaseUnits } from '../quantity.ts';
+import { compareQuantities, formatQuantity, mustParseQuantity, resourceBaseUnits } from '../quantity.ts';
 import type { Container, Pod, PodSpec, ResourceList, Volume } from '../types.ts';
 
 /** Amounts by resource: millicores for `cpu`, base units for others. */
@@ -35,10 +35,15 @@ export function sizeLimitBytes({ emptyDir }: Volume): number {
   return typeof limit === 'string' || typeof limit === 'number' ? resourceBaseUnits('ephemeral-storage', limit) : 0;
 }
 
-/** Formats amounts as quantities. */
-export function amountTexts(amounts: Amounts): Readonly<Record<string, string>> {
+/** The effective requests or limits as quantities. As in Go, a sum has the format of its first term: `1G` or `1Gi`. */
+export function podQuantities(spec: PodSpec, which: 'requests' | 'limits'): Readonly<Record<string, string>> {
+  const lists = [spec, ...spec.containers, ...(spec.initContainers ?? [])].map(({ resources }) => resources?.[which]);
   const texts: Record<string, string> = {};
-  for (const name in amounts) texts[name] = (name === 'cpu' ? formatMilli : formatBytes)(amounts[name] ?? 0);
+  for (const [name, amount] of Object.entries(podAmounts(spec, which))) {
+    const first = [...lists, spec.overhead].map((list) => positive(list, name)).find((one) => one !== undefined);
+    const nanos = BigInt(amount) * (name === 'cpu' ? 1_000_000n : 1_000_000_000n);
+    texts[name] = formatQuantity({ nanos, format: mustParseQuantity(first ?? 0).format });
+  }
   return texts;
 }
 

@@ -2,68 +2,120 @@
  * The usage of an object that ResourceQuotas count.
  * @source pkg/quota/v1/evaluator/core, staging/src/k8s.io/apiserver/pkg/quota/v1/generic
  */
+import { record, text } from '../../../lib/fields.ts';
+import { parseTime } from '../../../lib/time/time.ts';
 import type { Kind } from '../kind.ts';
-import { canonicalQuantity } from '../quantity.ts';
-import type { KubeObject, PersistentVolumeClaim, Pod, ResourceQuota, Service } from '../types.ts';
-import { amountTexts, podLimits, podRequests } from './pod-resources.ts';
+import { classNameOf } from '../kinds/storage/persistentvolumeclaims.ts';
+import { compareQuantities, formatQuantity, mustParseQuantity, quantityValue } from '../quantity.ts';
+import type {
+  Container,
+  ContainerStatus,
+  KubeObject,
+  PersistentVolumeClaim,
+  Pod,
+  ResourceQuota,
+  Service,
+} from '../types.ts';
+import { podQosClass, podQuantities } from './pod-resources.ts';
 
-/** Usage by the quota's resource names: `pods`, `requests.cpu`, `count/deployments.apps`, … */
-export function usageOf(kind: Kind, object: KubeObject): Readonly<Record<string, string>> {
-  const usage: Record<string, string> = {};
-  const count = kind.group === '' ? `count/${kind.plural}` : `count/${kind.plural}.${kind.group}`;
-  usage[count] = '1';
-  if (kind.group !== '') return usage;
-  if (COUNTED.has(kind.plural)) usage[kind.plural] = '1';
+/** Quantities by the quota's resource names: `pods`, `requests.cpu`, `count/deployments.apps`, … */
+type Usage = Readonly<Record<string, string>>;
+
+/** The names that limit a kind of the core group, besides `count/KIND`. */
+const NAMES: Readonly<Record<string, RegExp>> = {
+  pods: /^(pods|((requests|limits)\.)?(cpu|memory|ephemeral-storage)|(requests\.)?hugepages-.*|requests\..*\/.*)$/,
+  services: /^services(\.nodeports|\.loadbalancers)?$/,
+  persistentvolumeclaims: /(^|\.storageclass\.storage\.k8s\.io\/)(persistentvolumeclaims|requests\.storage)$/,
+  secrets: /^secrets$/,
+  configmaps: /^configmaps$/,
+  replicationcontrollers: /^replicationcontrollers$/,
+  resourcequotas: /^resourcequotas$/,
+};
+
+const countName = ({ group, plural }: Kind): string => (group === '' ? `count/${plural}` : `count/${plural}.${group}`);
+
+/** Whether a resource name of a quota limits objects of the kind. Events are never counted. */
+export function limitsKind(name: string, kind: Kind): boolean {
+  if (kind.custom !== undefined) return kind.namespaced && name === countName(kind);
+  if (!kind.namespaced || kind.plural === 'events' || !kind.verbs.includes('list')) return false;
+  if (kind.plural === 'resourceclaims' && name.endsWith('.deviceclass.resource.k8s.io/devices')) return true;
+  return name === countName(kind) || NAMES[kind.plural]?.test(name) === true;
+}
+
+/** It may have names that no quota can use: choose those of `limitsKind`. */
+export function usageOf(kind: Kind, object: KubeObject, nowMs: number): Usage {
+  const count = { [countName(kind)]: '1' };
+  if (kind.group !== '') return count;
   switch (kind.plural) {
     case 'pods':
-      return podUsage(object as Pod, usage);
-    case 'services': {
-      const { type, ports = [] } = (object as Service).spec;
-      if (type === 'LoadBalancer') usage['services.loadbalancers'] = '1';
-      const nodePorts = type === 'NodePort' || type === 'LoadBalancer' ? ports.length : 0;
-      usage['services.nodeports'] = String(nodePorts);
-      return usage;
-    }
-    case 'persistentvolumeclaims': {
-      const { resources, storageClassName } = (object as PersistentVolumeClaim).spec;
-      const storage = String(resources?.requests?.['storage'] ?? '0');
-      usage['requests.storage'] = canonicalQuantity(storage);
-      if (storageClassName !== undefined && storageClassName !== null) {
-        usage[`${storageClassName}.storageclass.storage.k8s.io/requests.storage`] = canonicalQuantity(storage);
-        usage[`${storageClassName}.storageclass.storage.k8s.io/persistentvolumeclaims`] = '1';
-      }
-      return usage;
-    }
+      return holdsResources(object as Pod, nowMs) ? { ...count, ...podUsage(object as Pod) } : count;
+    case 'services':
+      return { ...count, ...serviceUsage(object as Service) };
+    case 'persistentvolumeclaims':
+      return { ...count, ...claimUsage(object as PersistentVolumeClaim) };
     default:
-      return usage;
+      return { ...count, [kind.plural]: '1' };
   }
 }
 
-const COUNTED: ReadonlySet<string> = new Set([
-  'pods',
-  'services',
-  'secrets',
-  'configmaps',
-  'persistentvolumeclaims',
-  'replicationcontrollers',
-  'resourcequotas',
-]);
+/** A pod that is still there a whole grace period after it should have gone, as on a lost node, no longer counts. */
+export function holdsResources({ metadata, status }: Pod, nowMs: number): boolean {
+  if (status?.phase === 'Succeeded' || status?.phase === 'Failed') return false;
+  return (
+    nowMs <= (parseTime(metadata.deletionTimestamp) ?? Infinity) + (metadata.deletionGracePeriodSeconds ?? 0) * 1_000
+  );
+}
 
-function podUsage(pod: Pod, usage: Record<string, string>): Readonly<Record<string, string>> {
-  const phase = pod.status?.phase;
-  if (phase === 'Succeeded' || phase === 'Failed') return { 'count/pods': '1' };
-  for (const [prefix, amounts] of [
-    ['requests', amountTexts(podRequests(pod.spec))],
-    ['limits', amountTexts(podLimits(pod.spec))],
-  ] as const) {
-    for (const name in amounts) {
-      const text = amounts[name] ?? '';
-      usage[`${prefix}.${name}`] = text;
-      if (prefix === 'requests' && (name === 'cpu' || name === 'memory' || name === 'ephemeral-storage'))
-        usage[name] = text;
+function podUsage({ spec, status }: Pod): Usage {
+  const containers = spec.containers.map((one) => withLargest(one, status?.containerStatuses));
+  const initContainers = spec.initContainers?.map((one) => withLargest(one, status?.initContainerStatuses));
+  const usage: Record<string, string> = { pods: '1' };
+  for (const part of ['requests', 'limits'] as const) {
+    for (const [name, quantity] of Object.entries(podQuantities({ ...spec, containers, initContainers }, part))) {
+      usage[`${part}.${name}`] = quantity;
+      if (part === 'requests') usage[name] = quantity;
     }
   }
   return usage;
+}
+
+/** During a resize, a container counts with the larger of what it wants and what it has. */
+function withLargest(container: Container, statuses: readonly ContainerStatus[] | undefined): Container {
+  const status = statuses?.find(({ name }) => name === container.name);
+  const largest = (part: 'requests' | 'limits') => {
+    const quantities = { ...container.resources?.[part] };
+    for (const [name, held] of Object.entries(record(status, 'resources', part)))
+      if (compareQuantities(String(held), quantities[name] ?? 0) > 0) quantities[name] = String(held);
+    return quantities;
+  };
+  return { ...container, resources: { requests: largest('requests'), limits: largest('limits') } };
+}
+
+function serviceUsage({ spec }: Service): Usage {
+  const { type, ports = [] } = spec;
+  const isBalanced = type === 'LoadBalancer';
+  const hasAll = type === 'NodePort' || (isBalanced && spec['allocateLoadBalancerNodePorts'] !== false);
+  const nodePorts = ports.filter(({ nodePort }) => hasAll || (isBalanced && nodePort));
+  return {
+    services: '1',
+    'services.loadbalancers': isBalanced ? '1' : '0',
+    'services.nodeports': String(nodePorts.length),
+  };
+}
+
+/** After a failed expansion a claim may ask for less than it was given; the larger size counts, in whole bytes. */
+function claimUsage(claim: PersistentVolumeClaim): Usage {
+  const wanted = claim.spec.resources?.requests?.['storage'] ?? 0;
+  const allocated = text(claim.status, 'allocatedResources', 'storage') || 0;
+  const size = compareQuantities(allocated, wanted) > 0 ? allocated : wanted;
+  const storage = formatQuantity({ ...mustParseQuantity(size), nanos: BigInt(quantityValue(size)) * 1_000_000_000n });
+  const ofClass = `${classNameOf(claim)}.storageclass.storage.k8s.io`;
+  return {
+    persistentvolumeclaims: '1',
+    'requests.storage': storage,
+    [`${ofClass}/persistentvolumeclaims`]: '1',
+    [`${ofClass}/requests.storage`]: storage,
+  };
 }
 
 /** Whether a quota counts the object: all its `scopes` and the expressions of its `scopeSelector` must match. */
@@ -72,37 +124,40 @@ export function inScope(spec: ResourceQuota['spec'], kind: Kind, object: KubeObj
     ...(spec?.scopes ?? []).map((scopeName) => ({ scopeName, operator: 'Exists', values: [] })),
     ...(spec?.scopeSelector?.matchExpressions ?? []),
   ];
-  return wanted.every(({ scopeName, operator, values }) => {
-    const value = scopeValue(scopeName, kind, object);
-    if (value === undefined) return false;
-    const isMatched = operator.endsWith('In') ? (values ?? []).includes(value) : value !== '';
-    return isMatched === (operator === 'In' || operator === 'Exists');
-  });
+  return wanted.every(({ scopeName, operator, values }) =>
+    scopeValues(scopeName, kind, object).some((value) => {
+      const isMatched = operator.endsWith('In') ? (values ?? []).includes(value) : value !== '';
+      return isMatched === (operator === 'In' || operator === 'Exists');
+    }),
+  );
 }
 
-/** The name of the object's class, or for other scopes any text if it is in that scope. '': it has none; undefined: the scope is for another kind. */
-function scopeValue(scope: string, kind: Kind, object: KubeObject): string | undefined {
-  if (kind.group !== '') return undefined;
-  if (scope === 'VolumeAttributesClass')
-    return kind.plural === 'persistentvolumeclaims'
-      ? String((object as PersistentVolumeClaim).spec['volumeAttributesClassName'] ?? '')
-      : undefined;
-  if (kind.plural !== 'pods') return undefined;
-  const { spec } = object as Pod;
-  if (scope === 'PriorityClass') return spec.priorityClassName ?? '';
-  const bestEffort = [...spec.containers, ...(spec.initContainers ?? [])].every(
-    ({ resources }) =>
-      Object.keys(resources?.requests ?? {}).length + Object.keys(resources?.limits ?? {}).length === 0,
-  );
-  const terminating = spec.activeDeadlineSeconds !== undefined;
+/** The VolumeAttributesClasses that a claim wants, has, and is changing to. */
+export function attributeClassesOf(claim: KubeObject): string[] {
+  return [
+    text(claim, 'spec', 'volumeAttributesClassName'),
+    text(claim, 'status', 'currentVolumeAttributesClassName'),
+    text(claim, 'status', 'modifyVolumeStatus', 'targetVolumeAttributesClassName'),
+  ].filter((name) => name !== '');
+}
+
+/** The names of the object's classes, or for other scopes any text if it is in that scope; else ''. None if the scope is for another kind. */
+function scopeValues(scope: string, kind: Kind, object: KubeObject): readonly string[] {
+  const isOfClaims = scope === 'VolumeAttributesClass';
+  if (kind.group !== '' || kind.plural !== (isOfClaims ? 'persistentvolumeclaims' : 'pods')) return [];
+  if (isOfClaims) return attributeClassesOf(object).length > 0 ? attributeClassesOf(object) : [''];
+  const pod = object as Pod;
+  if (scope === 'PriorityClass') return [pod.spec.priorityClassName ?? ''];
+  const bestEffort = podQosClass(pod) === 'BestEffort';
+  const terminating = pod.spec.activeDeadlineSeconds !== undefined;
   const holds: Readonly<Record<string, boolean>> = {
     BestEffort: bestEffort,
     NotBestEffort: !bestEffort,
     Terminating: terminating,
     NotTerminating: !terminating,
-    CrossNamespacePodAffinity: looksAcrossNamespaces(spec),
+    CrossNamespacePodAffinity: looksAcrossNamespaces(pod.spec),
   };
-  return holds[scope] === true ? scope : '';
+  return [holds[scope] === true ? scope : ''];
 }
 
 function looksAcrossNamespaces({ affinity }: Pod['spec']): boolean {

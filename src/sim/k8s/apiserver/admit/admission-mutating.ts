@@ -3,15 +3,16 @@
  * @source plugin/pkg/admission
  */
 
+import { text } from '../../../lib/fields.ts';
 import { parseTime } from '../../../lib/time/time.ts';
-import { semanticEqual } from '../../api/equal.ts';
-import type { RuntimeClass } from '../../api/kinds/cluster/runtimeclasses.ts';
 import { notFound } from '../../api/status.ts';
-import type { KubeObject, Node, Pod, Toleration } from '../../api/types.ts';
+import type { Container, KubeObject, Node, Pod, Status, Toleration } from '../../api/types.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
 import { type Admission, type AdmissionResult, forbid, isNewPod, type MutatingPlugin } from './admission-plugin.ts';
 import { limitDefaults } from './limit-ranger.ts';
 import { mutatingPolicies } from './mutating-policies.ts';
+import { nodeRestriction } from './nodes/node-restriction.ts';
+import { runtimeClassDefaults } from './runtime-class.ts';
 import { serviceAccountDefaults } from './service-account-admission.ts';
 
 /** By plugin name; flags decide which run and in which order. */
@@ -19,13 +20,14 @@ export const mutatingPlugins: ReadonlyMap<string, MutatingPlugin> = new Map<stri
   ['NamespaceLifecycle', namespaceLifecycle],
   ['LimitRanger', limitDefaults],
   ['ServiceAccount', serviceAccountDefaults],
+  ['NodeRestriction', restrictNode],
   ['TaintNodesByCondition', taintNewNode],
   ['AlwaysPullImages', alwaysPull],
   ['Priority', priority],
   ['DefaultTolerationSeconds', defaultTolerations],
   ['DefaultStorageClass', defaultStorageClass],
   ['StorageObjectInUseProtection', protectInUse],
-  ['RuntimeClass', runtimeClass],
+  ['RuntimeClass', runtimeClassDefaults],
   ['DefaultIngressClass', defaultIngressClass],
   ['PodTopologyLabels', topologyLabels],
   ['MutatingAdmissionPolicy', mutatingPolicies],
@@ -37,8 +39,13 @@ function namespaceLifecycle(admission: Admission, object: KubeObject): Admission
   if (operation !== 'CREATE' || !kind.namespaced || subresource !== '') return object;
   const found = cached(admission.server.me, '/registry/namespaces', namespace);
   if (found === undefined) return { refused: notFound({ group: '', resource: 'namespaces' }, namespace), retries: 1 };
-  const phase = (found['status'] as { readonly phase?: string } | undefined)?.phase;
-  if (phase !== 'Terminating') return object;
+  const refused = refuseInTerminating(admission);
+  return refused === undefined ? object : { refused };
+}
+
+export function refuseInTerminating(admission: Admission): Status | undefined {
+  const { server, namespace } = admission;
+  if (text(cached(server.me, '/registry/namespaces', namespace), 'status', 'phase') !== 'Terminating') return undefined;
   const status = forbid(
     admission,
     `unable to create new content in namespace ${namespace} because it is being terminated`,
@@ -48,7 +55,13 @@ function namespaceLifecycle(admission: Admission, object: KubeObject): Admission
     message: `namespace ${namespace} is being terminated`,
     field: 'metadata.namespace',
   };
-  return { refused: { ...status, details: { ...status.details, causes: [cause] } } };
+  return { ...status, details: { ...status.details, causes: [cause] } };
+}
+
+/** It changes nothing, but it sees the object as the kubelet has sent it. */
+function restrictNode(admission: Admission, object: KubeObject): AdmissionResult {
+  const refused = nodeRestriction(admission, object);
+  return refused === undefined ? object : { refused };
 }
 
 /** Taints new nodes as not ready, so that no pods are scheduled before the kubelet reports Ready. */
@@ -60,11 +73,24 @@ function taintNewNode(admission: Admission, object: KubeObject): AdmissionResult
   return { ...object, spec: { ...(object as Node).spec, taints: [...taints, taint] } };
 }
 
+/** An update without a new image stays as it is, because the pull policy of a container cannot change. */
 function alwaysPull(admission: Admission, object: KubeObject): AdmissionResult {
-  if (!isNewPod(admission)) return object;
+  if (!isNewPod(admission) && !isPodUpdate(admission)) return object;
   const pod = object as Pod;
-  const containers = pod.spec.containers.map((container) => ({ ...container, imagePullPolicy: 'Always' }));
-  return { ...pod, spec: { ...pod.spec, containers } } satisfies Pod;
+  const old = admission.old as Pod | undefined;
+  if (old !== undefined && imagesOf(pod).every((image) => imagesOf(old).includes(image))) return object;
+  const pulled = (containers: readonly Container[]) => containers.map((one) => ({ ...one, imagePullPolicy: 'Always' }));
+  const { initContainers, containers } = pod.spec;
+  const spec = {
+    ...pod.spec,
+    ...(initContainers && { initContainers: pulled(initContainers) }),
+    containers: pulled(containers),
+  };
+  return { ...pod, spec } satisfies Pod;
+}
+
+function imagesOf({ spec }: Pod): (string | undefined)[] {
+  return [...(spec.initContainers ?? []), ...spec.containers].map(({ image }) => image);
 }
 
 interface PriorityClass extends KubeObject {
@@ -93,13 +119,13 @@ function priority(admission: Admission, object: KubeObject): AdmissionResult {
   const value = found?.value ?? 0;
   const given = pod.spec.priority;
   if (given !== undefined && given !== value) {
-    const text = `the integer value of priority (${given}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`;
-    return { refused: forbid(admission, text) };
+    const detail = `the integer value of priority (${given}) must not be provided in pod spec; priority admission controller computed ${value} from the given PriorityClass name`;
+    return { refused: forbid(admission, detail) };
   }
   const policy = found?.preemptionPolicy ?? 'PreemptLowerPriority';
   if (pod.spec.preemptionPolicy !== undefined && pod.spec.preemptionPolicy !== policy) {
-    const text = `the string value of PreemptionPolicy (${pod.spec.preemptionPolicy}) must not be provided in pod spec; priority admission controller computed ${policy} from the given PriorityClass name`;
-    return { refused: forbid(admission, text) };
+    const detail = `the string value of PreemptionPolicy (${pod.spec.preemptionPolicy}) must not be provided in pod spec; priority admission controller computed ${policy} from the given PriorityClass name`;
+    return { refused: forbid(admission, detail) };
   }
   const spec = {
     ...pod.spec,
@@ -148,7 +174,10 @@ function defaultStorageClass(admission: Admission, object: KubeObject): Admissio
   const spec = object['spec'] as { readonly storageClassName?: string | null } | undefined;
   const old = object.metadata.annotations?.['volume.beta.kubernetes.io/storage-class'];
   if (old !== undefined || (spec?.storageClassName !== undefined && spec.storageClassName !== null)) return object;
-  const name = newestDefault(admission, '/registry/storageclasses', 'storageclass.kubernetes.io/is-default-class');
+  const name = newestDefault(admission, '/registry/storageclasses', [
+    'storageclass.kubernetes.io/is-default-class',
+    'storageclass.beta.kubernetes.io/is-default-class',
+  ]);
   return name === undefined ? object : { ...object, spec: { ...spec, storageClassName: name } };
 }
 
@@ -157,15 +186,15 @@ function defaultIngressClass(admission: Admission, object: KubeObject): Admissio
   const spec = object['spec'] as { readonly ingressClassName?: string } | undefined;
   if (spec?.ingressClassName !== undefined) return object;
   if (object.metadata.annotations?.['kubernetes.io/ingress.class'] !== undefined) return object;
-  const name = newestDefault(admission, '/registry/ingressclasses', 'ingressclass.kubernetes.io/is-default-class');
+  const name = newestDefault(admission, '/registry/ingressclasses', ['ingressclass.kubernetes.io/is-default-class']);
   return name === undefined ? object : { ...object, spec: { ...spec, ingressClassName: name } };
 }
 
 /** The newest class annotated as default; if several are equally new, the first by name. */
-function newestDefault(admission: Admission, prefix: string, annotation: string): string | undefined {
+function newestDefault(admission: Admission, prefix: string, annotations: readonly string[]): string | undefined {
   let best: KubeObject | undefined;
   for (const candidate of cachedIn(admission.server.me, prefix, '')) {
-    if (candidate.metadata.annotations?.[annotation] !== 'true') continue;
+    if (!annotations.some((key) => candidate.metadata.annotations?.[key] === 'true')) continue;
     if (best === undefined || createdMs(candidate) > createdMs(best)) best = candidate;
   }
   return best?.metadata.name;
@@ -191,34 +220,9 @@ const PROTECTION: Readonly<Record<string, string>> = {
   persistentvolumeclaims: 'kubernetes.io/pvc-protection',
 };
 
-function runtimeClass(admission: Admission, object: KubeObject): AdmissionResult {
-  if (!isNewPod(admission)) return object;
-  const pod = object as Pod;
-  const name = pod.spec.runtimeClassName;
-  if (name === undefined) return object;
-  const found: RuntimeClass | undefined = cached(admission.server.me, '/registry/runtimeclasses', name);
-  if (found === undefined) return { refused: forbid(admission, `pod rejected: RuntimeClass "${name}" not found`) };
-  const { overhead, scheduling } = found;
-  const own = pod.spec.overhead ?? {};
-  if (overhead && Object.keys(own).length > 0 && !semanticEqual(own, overhead.podFixed)) {
-    return { refused: forbid(admission, "pod rejected: Pod's Overhead doesn't match RuntimeClass's defined Overhead") };
-  }
-  const spec = {
-    ...pod.spec,
-    ...(overhead?.podFixed !== undefined && { overhead: overhead.podFixed }),
-    ...(scheduling?.nodeSelector !== undefined && {
-      nodeSelector: { ...pod.spec.nodeSelector, ...scheduling.nodeSelector },
-    }),
-    ...(scheduling?.tolerations !== undefined && {
-      tolerations: [...(pod.spec.tolerations ?? []), ...scheduling.tolerations],
-    }),
-  };
-  return { ...pod, spec } satisfies Pod;
-}
-
-/** Copies the node's zone and region labels to the pod when it is bound. */
+/** Copies the node's zone and region labels to the pod when it is bound, or created with a `nodeName`. */
 function topologyLabels(admission: Admission, object: KubeObject): AdmissionResult {
-  if (admission.kind.plural !== 'pods' || admission.subresource !== 'binding') return object;
+  if (!isNewPod(admission) && admission.subresource !== 'binding') return object;
   const node = cached(admission.server.me, '/registry/minions', (object as Pod).spec.nodeName ?? '');
   let { labels } = object.metadata;
   for (const key of ['topology.kubernetes.io/zone', 'topology.kubernetes.io/region']) {

@@ -49,3 +49,7 @@ export function annotate({ request: { audit } }: Admission, key: string, text: s
 export function isNewPod({ kind, operation, subresource }: Admission): boolean {
   return kind.plural === 'pods' && kind.group === '' && operation === 'CREATE' && subresource === '';
 }
+
+export function isResize({ kind, subresource }: Admission): boolean {
+  return kind.plural === 'pods' && subresource === 'resize';
+}

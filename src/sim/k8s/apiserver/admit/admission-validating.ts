@@ -3,44 +3,54 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/namespace/lifecycle/admission.go, plugin/pkg/admission
  */
 
+import { text } from '../../../lib/fields.ts';
+import { requestedSubject } from '../../api/certificates/requested-subject.ts';
 import { semanticEqual } from '../../api/equal.ts';
-import type { RuntimeClass } from '../../api/kinds/cluster/runtimeclasses.ts';
 import { classNameOf } from '../../api/kinds/storage/persistentvolumeclaims.ts';
 import { compareQuantities } from '../../api/quantity.ts';
 import { forbidden } from '../../api/status.ts';
-import type { KubeObject, PersistentVolumeClaim, Pod, Status } from '../../api/types.ts';
+import type { KubeObject, PersistentVolumeClaim, Status } from '../../api/types.ts';
 import { authorize } from '../authorize/authorization.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import { type Admission, forbid, isNewPod, type ValidatingPlugin } from './admission-plugin.ts';
+import { refuseInTerminating } from './admission-mutating.ts';
+import { type Admission, forbid, type ValidatingPlugin } from './admission-plugin.ts';
 import { limitBounds } from './limit-ranger.ts';
-import { nodeRestriction } from './node-restriction.ts';
+import { nodeRestriction } from './nodes/node-restriction.ts';
 import { resizeWithinNode } from './pod-resize-validator.ts';
 import { podSecurity } from './pod-security.ts';
+import { validateOverhead } from './runtime-class.ts';
+import { mountableSecrets } from './service-account-admission.ts';
 import { validatingPolicies } from './validating-policies.ts';
 
 /** By plugin name; flags decide which run and in which order. */
 export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<string, ValidatingPlugin>([
-  ['NamespaceLifecycle', protectSystemNamespaces],
+  ['NamespaceLifecycle', protectNamespaces],
   ['LimitRanger', limitBounds],
-  ['NodeRestriction', nodeRestriction],
+  ['ServiceAccount', mountableSecrets],
+  // A deletion does not pass the mutating plugins.
+  [
+    'NodeRestriction',
+    (admission) => (admission.operation === 'DELETE' ? nodeRestriction(admission, undefined) : undefined),
+  ],
   ['PodSecurity', podSecurity],
   ['Priority', oneDefaultPriority],
   ['PersistentVolumeClaimResize', validateExpansion],
-  ['PodResizeValidator', resizeWithinNode],
   ['RuntimeClass', validateOverhead],
   ['CertificateApproval', checkApprovalPermission],
   ['CertificateSigning', checkSigningPermission],
   ['CertificateSubjectRestriction', noMastersCertificate],
   ['DenyServiceExternalIPs', noExternalIps],
+  ['PodResizeValidator', resizeWithinNode],
   ['ValidatingAdmissionPolicy', validatingPolicies],
   ['AlwaysDeny', (admission) => forbid(admission, 'admission control is denying all modifications')],
 ]);
 
 const IMMORTAL: ReadonlySet<string> = new Set(['default', 'kube-system', 'kube-public']);
 
-/** Refuses to delete the system namespaces. */
-function protectSystemNamespaces(admission: Admission): Status | undefined {
-  const { kind, operation, name } = admission;
+/** Refuses to delete the system namespaces, and to create a Binding or an Eviction in one that is terminating. */
+function protectNamespaces(admission: Admission): Status | undefined {
+  const { kind, operation, name, request } = admission;
+  if (kind.plural === 'pods' && request.attributes.verb === 'create') return refuseInTerminating(admission);
   if (operation === 'DELETE' && kind.plural === 'namespaces' && IMMORTAL.has(name)) {
     return forbid(admission, 'this namespace may not be deleted');
   }
@@ -50,7 +60,7 @@ function protectSystemNamespaces(admission: Admission): Status | undefined {
 function oneDefaultPriority(admission: Admission, object: KubeObject | undefined): Status | undefined {
   if (admission.kind.plural !== 'priorityclasses' || object?.['globalDefault'] !== true) return undefined;
   for (const other of cachedIn(admission.server.me, '/registry/priorityclasses', '')) {
-    if (other['globalDefault'] !== true || other.metadata.name === object.metadata.name) continue;
+    if (other['globalDefault'] !== true || other.metadata.name === admission.old?.metadata.name) continue;
     return forbid(
       admission,
       `PriorityClass ${other.metadata.name} is already marked as default. Only one default can exist`,
@@ -71,16 +81,6 @@ function validateExpansion(admission: Admission, object: KubeObject | undefined)
   if (storageClass?.['allowVolumeExpansion'] === true) return undefined;
   const why = 'the storageclass that provisions the pvc must support resize';
   return forbid(admission, `only dynamically provisioned pvc can be resized and ${why}`);
-}
-
-/** A pod may set `overhead` only if its RuntimeClass defines one. */
-function validateOverhead(admission: Admission, object: KubeObject | undefined): Status | undefined {
-  if (!isNewPod(admission)) return undefined;
-  const { overhead, runtimeClassName = '' } = (object as Pod).spec;
-  if (overhead === undefined) return undefined;
-  const found: RuntimeClass | undefined = cached(admission.server.me, '/registry/runtimeclasses', runtimeClassName);
-  if (found?.overhead) return undefined;
-  return forbid(admission, 'pod rejected: Pod Overhead set without corresponding RuntimeClass defined Overhead');
 }
 
 /** Approving a CertificateSigningRequest requires the verb `approve` on its signer. */
@@ -119,12 +119,8 @@ function checkSigner(admission: Admission, object: KubeObject | undefined, verb:
 /** Refuses client certificates for the group `system:masters`, which bypasses authorization. */
 function noMastersCertificate(admission: Admission, object: KubeObject | undefined): Status | undefined {
   if (admission.kind.plural !== 'certificatesigningrequests' || admission.operation !== 'CREATE') return undefined;
-  const spec = object?.['spec'] as { readonly signerName?: string; readonly request?: string } | undefined;
-  if (
-    spec?.signerName !== 'kubernetes.io/kube-apiserver-client' ||
-    spec.request?.includes('c3lzdGVtOm1hc3RlcnM') !== true
-  )
-    return undefined;
+  if (text(object, 'spec', 'signerName') !== 'kubernetes.io/kube-apiserver-client') return undefined;
+  if (requestedSubject(object)?.o?.includes('system:masters') !== true) return undefined;
   return forbid(
     admission,
     'use of kubernetes.io/kube-apiserver-client signer with system:masters group is not allowed',

@@ -13,6 +13,19 @@ import { mutatingPlugins } from './admission-mutating.ts';
 import { type Admission, type AdmissionResult, isRefusal, type Refusal } from './admission-plugin.ts';
 import { validatingPlugins } from './admission-validating.ts';
 
+/** The other plugins know built-in kinds by their plural, which a custom resource may have too: `nodes.longhorn.io`. */
+const FOR_ALL_KINDS: ReadonlySet<string> = new Set([
+  'NamespaceLifecycle',
+  'MutatingAdmissionPolicy',
+  'ValidatingAdmissionPolicy',
+  'AlwaysDeny',
+]);
+
+function enabledPlugins({ server, kind }: Admission): readonly string[] {
+  const names = server.me.options.admissionPlugins;
+  return kind.custom === undefined ? names : names.filter((name) => FOR_ALL_KINDS.has(name));
+}
+
 export function runMutatingPlugins(admission: Admission, object: KubeObject): AdmissionResult {
   // The real server generates a name only after these plugins, so their errors have its prefix.
   const { generateName } = object.metadata;
@@ -20,7 +33,7 @@ export function runMutatingPlugins(admission: Admission, object: KubeObject): Ad
   const isUnnamed = admission.operation === 'CREATE' && isRecord(body) && text(body, 'metadata', 'name') === '';
   const named = isUnnamed && generateName ? { ...admission, name: generateName } : admission;
   let admitted = object;
-  for (const name of admission.server.me.options.admissionPlugins) {
+  for (const name of enabledPlugins(admission)) {
     const plugin = mutatingPlugins.get(name);
     if (plugin === undefined) continue;
     const result = plugin(named, admitted);
@@ -31,7 +44,7 @@ export function runMutatingPlugins(admission: Admission, object: KubeObject): Ad
 }
 
 export function runValidatingPlugins(admission: Admission, object: KubeObject | undefined): Refusal | undefined {
-  for (const name of admission.server.me.options.admissionPlugins) {
+  for (const name of enabledPlugins(admission)) {
     const refused = validatingPlugins.get(name)?.(admission, object);
     if (refused !== undefined) return 'refused' in refused ? refused : { refused };
   }

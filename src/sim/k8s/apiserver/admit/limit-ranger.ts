@@ -2,11 +2,12 @@
  * LimitRanger: applies the defaults of the namespace's LimitRanges to containers, and enforces their bounds.
  * @source plugin/pkg/admission/limitranger/admission.go
  */
-import { amountTexts, podLimits, podRequests } from '../../api/pods/pod-resources.ts';
+import { aggregateText } from '../../api/field-error.ts';
+import { podQuantities } from '../../api/pods/pod-resources.ts';
 import { compareQuantities, quantityMilliValue } from '../../api/quantity.ts';
 import type { Container, KubeObject, PersistentVolumeClaim, Pod, ResourceList, Status } from '../../api/types.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
-import { type Admission, type AdmissionResult, forbid, isNewPod } from './admission-plugin.ts';
+import { type Admission, type AdmissionResult, forbid, isNewPod, isResize } from './admission-plugin.ts';
 
 interface LimitItem {
   readonly type: string;
@@ -20,14 +21,14 @@ interface LimitItem {
 const NONE: ResourceList = {};
 
 export function limitDefaults(admission: Admission, object: KubeObject): AdmissionResult {
-  if (!isNewPod(admission)) return object;
+  if (!isNewPod(admission) && !isResize(admission)) return object;
   let pod = object as Pod;
-  for (const item of limitsOf(admission)) {
+  for (const item of rangesOf(admission).flat()) {
     if (item.type !== 'Container') continue;
     const set: string[] = [];
     const merge = (what: string) => (container: Container) => withDefaults(container, item, what, set);
-    const initContainers = pod.spec.initContainers?.map(merge('init container'));
     const containers = pod.spec.containers.map(merge('container'));
+    const initContainers = pod.spec.initContainers?.map(merge('init container'));
     if (set.length === 0) continue;
     pod = {
       ...pod,
@@ -47,20 +48,22 @@ export function limitDefaults(admission: Admission, object: KubeObject): Admissi
 export function limitBounds(admission: Admission, object: KubeObject | undefined): Status | undefined {
   if (object === undefined || admission.operation === 'DELETE') return undefined;
   const claim = admission.kind.plural === 'persistentvolumeclaims' && admission.subresource === '';
-  if (!claim && !isNewPod(admission)) return undefined;
-  const errors: string[] = [];
-  for (const item of limitsOf(admission)) {
-    if (claim) {
-      if (item.type === 'PersistentVolumeClaim') checkClaim(errors, item, object as PersistentVolumeClaim);
-    } else checkPod(errors, item, object as Pod);
+  if (!claim && !isNewPod(admission) && !isResize(admission)) return undefined;
+  for (const range of rangesOf(admission)) {
+    const errors: string[] = [];
+    for (const item of range) {
+      if (!claim) checkPod(errors, item, object as Pod);
+      else if (item.type === 'PersistentVolumeClaim') checkClaim(errors, item, object as PersistentVolumeClaim);
+    }
+    if (errors.length > 0) return forbid(admission, aggregateText(errors));
   }
-  const unique = [...new Set(errors)];
-  if (unique.length === 0) return undefined;
-  return forbid(admission, unique.length === 1 ? unique[0]! : `[${unique.join(', ')}]`);
+  return undefined;
 }
 
-function limitsOf({ server, namespace }: Admission): readonly LimitItem[] {
-  return cachedIn(server.me, '/registry/limitranges', namespace).flatMap(
+/** The items of each LimitRange. None applies to an object that is being deleted, so that its finalizers can be removed. */
+function rangesOf({ server, namespace, old }: Admission): readonly (readonly LimitItem[])[] {
+  if (old?.metadata.deletionTimestamp !== undefined) return [];
+  return cachedIn(server.me, '/registry/limitranges', namespace).map(
     (range) => (range['spec'] as { readonly limits?: readonly LimitItem[] } | undefined)?.limits ?? [],
   );
 }
@@ -98,7 +101,8 @@ function checkPod(errors: string[], item: LimitItem, pod: Pod): undefined {
   if (item.type === 'Container') {
     for (const { resources } of all) check(errors, item, resources?.requests ?? NONE, resources?.limits ?? NONE);
   } else if (item.type === 'Pod') {
-    check(errors, item, amountTexts(podRequests(pod.spec)), amountTexts(podLimits(pod.spec)));
+    const spec = { ...pod.spec, overhead: undefined };
+    check(errors, item, podQuantities(spec, 'requests'), podQuantities(spec, 'limits'));
   }
 }
 
@@ -146,9 +150,9 @@ function checkClaim(errors: string[], item: LimitItem, claim: PersistentVolumeCl
   for (const name of sorted(item.max)) {
     const max = item.max?.[name] ?? '0';
     const request = requests[name];
-    if (request !== undefined && compareQuantities(request, max) > 0) {
-      errors.push(`maximum ${name} usage per ${item.type} is ${max}, but request is ${request}`);
-    }
+    const head = `maximum ${name} usage per ${item.type} is ${max}`;
+    if (request === undefined) errors.push(`${head}.  No request is specified`);
+    else if (compareQuantities(request, max) > 0) errors.push(`${head}, but request is ${request}`);
   }
 }
 

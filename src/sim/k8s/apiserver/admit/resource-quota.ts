@@ -1,15 +1,16 @@
 /**
- * ResourceQuota: adds a new object's usage to every quota of its namespace before storing it, and refuses it if one would be exceeded.
+ * ResourceQuota: adds what a write uses to every quota of its namespace, and refuses the write if one would be exceeded. Only the controller lowers usage.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/resourcequota/controller.go, pkg/quota/v1/evaluator/core
  */
 
+import { has } from '../../../lib/fields.ts';
 import type { Kind } from '../../api/kind.ts';
-import { inScope, usageOf } from '../../api/pods/quota-usage.ts';
+import { inScope, limitsKind, usageOf } from '../../api/pods/quota-usage.ts';
 import type { EtcdKeyValue, TxnRequest, TxnResponse } from '../../api/protocols/etcd.ts';
 import { addQuantities, compareQuantities, subtractQuantities } from '../../api/quantity.ts';
-import { conflict, forbidden } from '../../api/status.ts';
-import type { KubeObject, Pod, ResourceList, ResourceQuota } from '../../api/types.ts';
-import type { ApiRequest, Server } from '../memory.ts';
+import { conflict, forbidden, isFailure, notSimulated } from '../../api/status.ts';
+import type { KubeObject, Pod, ResourceList, ResourceQuota, Status } from '../../api/types.ts';
+import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOfChange, refuse } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { withoutRevision } from '../store/storing.ts';
@@ -21,45 +22,20 @@ const MAX_TRIES = 5;
 /** Updates the quotas' usage in etcd (the request waits for the transaction), or refuses the request when one would be exceeded. */
 export function chargeQuotas(server: Server, request: ApiRequest, quotas?: readonly ResourceQuota[]): undefined {
   const { change } = request;
-  if (change === undefined || change.remove || change.operation === 'DELETE' || change.subresource !== '') return;
+  if (change === undefined || change.remove || change.operation === 'DELETE') return;
   if (!server.me.options.admissionPlugins.includes('ResourceQuota')) return;
   const kind = kindOfChange(server, request, change);
   const namespace = change.object.metadata.namespace ?? '';
   const known = quotas ?? (cachedIn(server.me, QUOTAS, namespace) as readonly ResourceQuota[]);
-  if (!kind.namespaced || known.length === 0) return;
-  const usage = usageOf(kind, change.object);
-  const before = change.old === undefined ? {} : usageOf(kind, change.old);
+  if (!kind.namespaced || known.length === 0 || !isCharged(kind, change)) return;
   const charges: { quota: ResourceQuota; used: ResourceList }[] = [];
   for (const quota of known) {
-    const hard = quota.status?.hard ?? quota.spec?.hard ?? {};
-    if (!inScope(quota.spec, kind, change.object)) continue;
-    const names = Object.keys(hard).filter((name) => usage[name] !== undefined);
-    const refused = (detail: string) => {
-      const status = forbidden({ group: kind.group, resource: kind.plural }, change.object.metadata.name, detail);
-      server.io.note(`denied by admission: ${status.message}`);
-      return refuse(request, status);
-    };
-    const missing = change.operation === 'CREATE' ? mustSpecify(kind, change.object, Object.keys(hard)) : '';
-    if (missing !== '') return refused(`failed quota: ${quota.metadata.name}: must specify ${missing}`);
-    const delta = Object.fromEntries(
-      names.map((name) => [name, subtractQuantities(usage[name] ?? '0', before[name] ?? '0')]),
-    );
-    const positive = names.filter((name) => compareQuantities(delta[name] ?? '0', '0') > 0);
-    const used = (name: string) => quota.status?.used?.[name] ?? '0';
-    const over = positive
-      .filter((name) => compareQuantities(addQuantities(used(name), delta[name] ?? '0'), hard[name] ?? '0') > 0)
-      .sort();
-    if (over.length > 0) {
-      const show = (value: (name: string) => unknown) => over.map((name) => `${name}=${value(name)}`).join(',');
-      return refused(
-        `exceeded quota: ${quota.metadata.name}, requested: ${show((name) => delta[name])}, used: ${show(used)}, limited: ${show((name) => hard[name])}`,
-      );
+    const used = usedAfter(quota, kind, change, server.io.wallMs());
+    if (isFailure(used)) {
+      server.io.note(`denied by admission: ${used.message}`);
+      return refuse(request, used);
     }
-    const changed = names.filter((name) => compareQuantities(delta[name] ?? '0', '0') !== 0);
-    if (changed.length === 0) continue;
-    const next: Record<string, string | number> = { ...quota.status?.used };
-    for (const name of changed) next[name] = addQuantities(used(name), delta[name] ?? '0');
-    charges.push({ quota, used: next });
+    if (used !== undefined) charges.push({ quota, used });
   }
   if (charges.length === 0 || isDryRun(request)) return;
   const compare = charges.map(
@@ -72,17 +48,63 @@ export function chargeQuotas(server: Server, request: ApiRequest, quotas?: reado
       }) as const,
   );
   const success = charges.map(({ quota, used }) => {
-    const hard = quota.status?.hard ?? quota.spec?.hard;
-    return {
-      method: 'Put',
-      key: keyOf(quota),
-      value: withoutRevision({ ...quota, status: { ...quota.status, hard, used } }),
-    } as const;
+    const value = withoutRevision({ ...quota, status: { ...quota.status, used } });
+    return { method: 'Put', key: keyOf(quota), value } as const;
   });
   const failure = known.map((quota) => ({ method: 'Range', key: keyOf(quota) }) as const);
   const txn: TxnRequest = { method: 'Txn', compare, success, failure };
   request.wait = { state: 'chargingQuotas' };
   askEtcd(server, txn, { kind: 'request', request: request.call, call: txn, tries: 0 });
+}
+
+/** Whether the write can add usage. A deadline moves a pod to the scope `Terminating`. */
+function isCharged({ group, plural }: Kind, { operation, subresource, object, old }: Change): boolean {
+  if (operation === 'CREATE') return subresource === '';
+  if (group !== '') return false;
+  if (plural === 'pods')
+    return (
+      subresource === 'resize' ||
+      has(object, 'spec', 'activeDeadlineSeconds') !== has(old, 'spec', 'activeDeadlineSeconds')
+    );
+  return plural === 'persistentvolumeclaims' || (plural === 'services' && subresource === '');
+}
+
+/** The controller has no cache of these kinds, so it could not release what they use. */
+const UNCOUNTED: ReadonlySet<string> = new Set(['resourceclaims', 'resourceclaimtemplates', 'csistoragecapacities']);
+
+/** The quota's usage after the write, or the refusal; undefined if nothing is added. A quota applies only once the controller has written its status. */
+function usedAfter(
+  quota: ResourceQuota,
+  kind: Kind,
+  { object, old, subresource }: Change,
+  nowMs: number,
+): ResourceList | Status | undefined {
+  const { hard = {}, used = {} } = quota.status ?? {};
+  const names = Object.keys(hard)
+    .filter((name) => limitsKind(name, kind))
+    .sort();
+  if (names.length === 0 || !inScope(quota.spec, kind, object)) return undefined;
+  if (kind.custom === undefined && UNCOUNTED.has(kind.plural)) return notSimulated(`a quota for ${kind.plural}`);
+  const forbid = (detail: string) =>
+    forbidden({ group: kind.group, resource: kind.plural }, object.metadata.name, detail);
+  const missing = mustSpecify(kind, object, names);
+  if (missing !== '') return forbid(`failed quota: ${quota.metadata.name}: must specify ${missing}`);
+  if (names.some((name) => used[name] === undefined))
+    return forbid(`status unknown for quota: ${quota.metadata.name}, resources: ${names.join(',')}`);
+  const usage = usageOf(kind, object, nowMs);
+  const before = old !== undefined && inScope(quota.spec, kind, old) ? usageOf(kind, old, nowMs) : {};
+  const added = (name: string) => subtractQuantities(usage[name] ?? 0, before[name] ?? 0);
+  const total = (name: string) => addQuantities(used[name] ?? 0, added(name));
+  const grown = names.filter((name) => compareQuantities(added(name), 0) > 0);
+  const over = grown.filter((name) => compareQuantities(total(name), hard[name] ?? 0) > 0);
+  // A status only reports what has happened.
+  if (over.length > 0 && subresource !== 'status') {
+    const show = (value: (name: string) => unknown) => over.map((name) => `${name}=${value(name)}`).join(',');
+    return forbid(
+      `exceeded quota: ${quota.metadata.name}, requested: ${show(added)}, used: ${show((name) => used[name])}, limited: ${show((name) => hard[name])}`,
+    );
+  }
+  return grown.length === 0 ? undefined : { ...used, ...Object.fromEntries(grown.map((name) => [name, total(name)])) };
 }
 
 /** The transaction succeeded; or a quota was changed first by someone else, and usage is computed again from the current quotas. */
@@ -110,19 +132,26 @@ export function quotaAnswered(server: Server, request: ApiRequest, reply: EtcdAn
   );
 }
 
-/** Containers that lack a request or limit which a quota constrains: `limits.memory for: p; requests.cpu for: p`. */
+/** Containers that lack a request or limit which a quota constrains: `limits.memory for: p; requests.cpu for: p`. The pod's own resources replace them. */
 function mustSpecify(kind: Kind, object: KubeObject, constrained: readonly string[]): string {
   if (kind.plural !== 'pods' || kind.group !== '') return '';
   const { spec } = object as Pod;
+  if (Object.keys({ ...spec.resources?.requests, ...spec.resources?.limits }).length > 0) return '';
   const missing: string[] = [];
-  for (const name of [...constrained].sort()) {
-    const match = /^(?:(requests|limits)\.)?(cpu|memory|ephemeral-storage)$/.exec(name);
-    if (match === null || match[2] === 'ephemeral-storage') continue;
+  for (const name of constrained) {
+    const match = /^(?:(requests|limits)\.)?(cpu|memory)$/.exec(name);
+    if (match === null) continue;
     const list = match[1] === 'limits' ? 'limits' : 'requests';
     const without = [...spec.containers, ...(spec.initContainers ?? [])].filter(
       ({ resources }) => resources?.[list]?.[match[2]!] === undefined,
     );
-    if (without.length > 0) missing.push(`${name} for: ${without.map((container) => container.name).join(',')}`);
+    if (without.length > 0)
+      missing.push(
+        `${name} for: ${without
+          .map((container) => container.name)
+          .sort()
+          .join(',')}`,
+      );
   }
   return missing.join('; ');
 }

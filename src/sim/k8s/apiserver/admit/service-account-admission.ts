@@ -3,7 +3,9 @@
  * @source plugin/pkg/admission/serviceaccount/admission.go
  */
 import { randomLetters } from '../../api/names.ts';
-import type { Container, KubeObject, Pod, PodSpec, Volume } from '../../api/types.ts';
+import { unknownError } from '../../api/status.ts';
+import type { Container, KubeObject, Pod, PodSpec, Status, Volume } from '../../api/types.ts';
+import { referencedNames } from '../authorize/node-authorizer.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { type Admission, type AdmissionResult, forbid, isNewPod } from './admission-plugin.ts';
 
@@ -30,10 +32,7 @@ export function serviceAccountDefaults(admission: Admission, object: KubeObject)
     `${namespace}/${name}`,
   );
   if (account === undefined) {
-    const refused = forbid(
-      admission,
-      `error looking up service account ${namespace}/${name}: serviceaccount "${name}" not found`,
-    );
+    const refused = missingAccount(admission, name);
     // The controller manager creates the `default` account shortly after the namespace, so retry.
     return name === 'default' ? { refused, retries: 10 } : { refused };
   }
@@ -46,12 +45,64 @@ export function serviceAccountDefaults(admission: Admission, object: KubeObject)
   return pod;
 }
 
+function missingAccount(admission: Admission, name: string): Status {
+  return forbid(
+    admission,
+    `error looking up service account ${admission.namespace}/${name}: serviceaccount "${name}" not found`,
+  );
+}
+
+/** An account with the annotation `enforce-mountable-secrets` limits its pods to the secrets that it lists. */
+export function mountableSecrets(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  const isDebugged = admission.subresource === 'ephemeralcontainers';
+  if (!isNewPod(admission) && !isDebugged) return undefined;
+  const { spec } = object as Pod;
+  const { server, namespace } = admission;
+  const name = spec.serviceAccountName ?? '';
+  const account: ServiceAccount | undefined = cached(server.me, '/registry/serviceaccounts', `${namespace}/${name}`);
+  if (isDebugged && account === undefined) return missingAccount(admission, name);
+  const enforced = account?.metadata.annotations?.['kubernetes.io/enforce-mountable-secrets'] ?? '';
+  if (!/^(1|t|T|true|True|TRUE)$/.test(enforced)) return undefined;
+  const uses = isDebugged
+    ? secretVariables('ephemeral container', spec.ephemeralContainers)
+    : [
+        ...(spec.volumes ?? []).map(({ secret }) => ({ by: 'volume with', secret: secret?.secretName })),
+        ...secretVariables('init container', spec.initContainers),
+        ...secretVariables('container', spec.containers),
+      ];
+  const because = `is not allowed because service account ${name} does not reference that`;
+  const wrong = uses.find(
+    ({ secret }) => secret !== undefined && !account?.secrets?.some((one) => one.name === secret),
+  );
+  if (wrong !== undefined) {
+    const detail = `${wrong.by} secret.secretName="${wrong.secret}" ${because} secret`;
+    // For an ephemeral container, the real plugin returns a plain error.
+    return isDebugged ? unknownError(detail) : forbid(admission, detail);
+  }
+  const pullSecrets = isDebugged ? [] : (spec.imagePullSecrets ?? []);
+  const at = pullSecrets.findIndex((secret) => !account?.imagePullSecrets?.some((one) => one.name === secret.name));
+  return at < 0
+    ? undefined
+    : forbid(admission, `imagePullSecrets[${at}].name="${pullSecrets[at]?.name}" ${because} imagePullSecret`);
+}
+
+function secretVariables(what: string, containers: readonly Container[] = []) {
+  return containers.flatMap(({ name, env = [], envFrom = [] }) => [
+    ...env.map((one) => ({
+      by: `${what} ${name} with envVar ${one.name} referencing`,
+      secret: one.valueFrom?.secretKeyRef?.name,
+    })),
+    ...envFrom.map((one) => ({ by: `${what} ${name} with envFrom referencing`, secret: one.secretRef?.name })),
+  ]);
+}
+
 function mirror(admission: Admission, pod: Pod): AdmissionResult {
   if ((pod.spec.serviceAccountName ?? '') !== '') {
     return { refused: forbid(admission, 'a mirror pod may not reference service accounts') };
   }
+  if (referencedNames(pod, 'secret').size > 0)
+    return { refused: forbid(admission, 'a mirror pod may not reference secrets') };
   for (const volume of pod.spec.volumes ?? []) {
-    if (volume.secret !== undefined) return { refused: forbid(admission, 'a mirror pod may not reference secrets') };
     if (volume.projected?.sources?.some((source) => source['serviceAccountToken'] !== undefined) === true) {
       return { refused: forbid(admission, 'a mirror pod may not use ServiceAccountToken volume projections') };
     }

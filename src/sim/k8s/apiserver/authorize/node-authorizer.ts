@@ -178,12 +178,12 @@ function refersTo(me: ApiServer, pod: Pod, resource: string, name: string): bool
     case 'volumeattachments':
       return true;
     default:
-      return names(pod, resource === 'secrets' ? 'secret' : 'configMap').has(name);
+      return referencedNames(pod, resource === 'secrets' ? 'secret' : 'configMap').has(name);
   }
 }
 
 /** Names of the secrets or config maps that the pod refers to. */
-function names({ spec }: Pod, type: 'secret' | 'configMap'): ReadonlySet<string> {
+export function referencedNames({ spec }: Pod, type: 'secret' | 'configMap'): ReadonlySet<string> {
   const found = new Set<string>();
   const add = (name: string | undefined) => {
     if (name !== undefined) found.add(name);

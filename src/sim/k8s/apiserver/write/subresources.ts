@@ -32,7 +32,7 @@ import {
 } from '../../api/status.ts';
 import type { Binding, CertificateSigningRequest, Condition, KubeObject, Pod } from '../../api/types.ts';
 import { validateSigningStatus } from '../../api/validation/certificate-validation.ts';
-import { resizePod } from '../../api/validation/pods/pod-resize.ts';
+import { prepareResize } from '../../api/validation/pods/pod-resize.ts';
 import { validatePod } from '../../api/validation/pods/pod-validation.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
@@ -269,6 +269,10 @@ function ephemeral(server: Server, request: ApiRequest, kind: Kind): undefined {
     metadata: { ...old.metadata, generation },
     spec: { ...old.spec, ephemeralContainers: containers },
   };
+  if (old.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
+    const error = forbiddenField('[]', 'static pods do not support ephemeral containers');
+    return refuse(request, invalidObject(kind, old.metadata.name, [error]));
+  }
   const errors = validatePod(object);
   for (const before of old.spec.ephemeralContainers ?? []) {
     if (!containers.some(({ name }) => name === before.name)) {
@@ -286,12 +290,7 @@ function resize(server: Server, request: ApiRequest, kind: Kind): undefined {
   if (old === undefined) return;
   const wanted = wantedObject(server, request, kind, old);
   if (wanted === undefined) return;
-  const result = resizePod(old, kind.defaults(wanted.object) as Pod);
-  if (!result.ok) return refuse(request, invalidObject(kind, old.metadata.name, result.errors));
-  const generation = (old.metadata.generation ?? 0) + 1;
-  const object: Pod = { ...result.pod, metadata: { ...old.metadata, generation } };
-  const errors = validatePod(object);
-  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
+  const object = prepareResize(kind.defaults(wanted.object) as Pod, old);
   request.change = written(server, request, kind, old, object, wanted);
 }
 

@@ -9,6 +9,7 @@ import { signToken, type TokenClaims } from '../../api/certificates/service-acco
 import { invalid } from '../../api/field-error.ts';
 import { badRequest, conflict, invalidObject, notFound } from '../../api/status.ts';
 import type { Pod } from '../../api/types.ts';
+import { refuseNodeToken } from '../admit/nodes/node-tokens.ts';
 import { serviceAccountUser } from '../authenticate/authentication.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, newUid, refuse } from '../request.ts';
@@ -38,6 +39,8 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   const { namespace, name } = request.attributes;
   const decoded = decodeBody(request, TOKEN_REQUEST, request.http.body, 'authentication.TokenRequest');
   if (!decoded.ok) return refuse(request, decoded.status);
+  const restricted = refuseNodeToken(me, request.attributes, decoded.object);
+  if (restricted !== undefined) return refuse(request, restricted);
   const spec = (decoded.object['spec'] ?? {}) as TokenRequestSpec;
   const asked = decoded.object.metadata.name;
   if (asked && asked !== name) {

@@ -8,7 +8,8 @@ import { MILLISECOND } from '../../../lib/units.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
 import { invalidObject, methodNotAllowed, resourceNotFound } from '../../api/status.ts';
-import type { KubeObject } from '../../api/types.ts';
+import type { KubeObject, Pod } from '../../api/types.ts';
+import { prepareResize, validateResize } from '../../api/validation/pods/pod-resize.ts';
 import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/admission.ts';
 import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
 import { privilegedContainers } from '../admit/privileged-containers.ts';
@@ -162,7 +163,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
         : status
           ? kind.prepareStatusUpdate(object, old, formatTime(server.io.wallMs()))
           : object;
-    object = prepared;
+    object = subresource === 'resize' ? prepareResize(prepared as Pod, old as Pod) : prepared;
     if (subresource === '') {
       const allocated = allocateService(server, kind, object, old, isDryRun(request));
       if (allocated.refused !== undefined) {
@@ -177,7 +178,9 @@ export function validate(server: Server, request: ApiRequest): undefined {
       ? kind.validateStatusUpdate(object, old, warn)
       : subresource === '' || subresource === 'scale'
         ? rules.validateUpdate(object, old, warn)
-        : [];
+        : subresource === 'resize'
+          ? validateResize(object as Pod, old as Pod)
+          : [];
     if (errors.length > 0) {
       refuse(request, invalidObject(kind, old.metadata.name, errors));
       retryFresh(server, request);

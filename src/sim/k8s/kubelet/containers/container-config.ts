@@ -9,7 +9,7 @@ import type { ContainerConfig, ContainerLimits, CriMount, SandboxConfig } from '
 import { cpuMillicores, memoryBytes } from '../../api/quantity.ts';
 import type { Container, Pod } from '../../api/types.ts';
 import type { KubeletConfig } from '../config/config.ts';
-import type { ContainerWorker, PodWorker } from '../pods/worker.ts';
+import { type ContainerWorker, type PodWorker, podInForce } from '../pods/worker.ts';
 import { leavesVolume, mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { oomScoreAdjust } from './oom-score.ts';
@@ -129,7 +129,7 @@ export function containerConfig(
       },
       annotations: { 'io.kubernetes.container.restartCount': String(container.attempt) },
       logPath: `${spec.name}/${container.attempt}.log`,
-      ...limitsOf(pod, worker.granted?.get(spec.name) ?? spec.resources),
+      ...limitsOf(podInForce(worker), worker.granted?.get(spec.name) ?? spec.resources),
       oomScoreAdjust: oomScoreAdjust(pod, spec, view.nodeMemoryBytes),
       stdin: spec.stdin === true,
       ...pidsOf(worker, spec),

@@ -8,11 +8,11 @@ import { matchesRequiredNodeAffinity } from '../../api/pods/node-selector.ts';
 import { type Amounts, podRequests } from '../../api/pods/pod-resources.ts';
 import { isTolerated } from '../../api/pods/tolerations.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
-import type { Container, ContainerPort, PodSpec } from '../../api/types.ts';
+import type { ContainerPort, PodSpec } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { nodeCapacity, podCapacity } from '../node-status.ts';
 import { forbiddenSysctl } from './sysctls.ts';
-import type { PodWorker } from './worker.ts';
+import { type PodWorker, podInForce } from './worker.ts';
 
 export interface Rejection {
   readonly reason: string;
@@ -23,7 +23,7 @@ export function admit(me: KubeletMemory, worker: PodWorker): Rejection | undefin
   const others = othersThan(me, worker);
   return (
     operatingSystem(worker) ??
-    resources(me, worker, others) ??
+    resources(me, worker, podInForce(worker).spec, others) ??
     affinity(me, worker) ??
     ports(worker, others) ??
     pressure(me, worker) ??
@@ -48,20 +48,25 @@ function sysctls({ config, copy }: KubeletMemory, { pod }: PodWorker): Rejection
 
 /** Why the pod's current requests do not fit on the node; undefined if they fit. */
 export function lackingResources(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
-  return resources(me, worker, othersThan(me, worker));
+  return resources(me, worker, worker.pod.spec, othersThan(me, worker));
 }
 
 function othersThan(me: KubeletMemory, worker: PodWorker): PodWorker[] {
   return [...me.pods.values()].filter((other) => other !== worker && !other.finished && other.verdict === undefined);
 }
 
-function resources(me: KubeletMemory, worker: PodWorker, others: readonly PodWorker[]): Rejection | undefined {
+function resources(
+  me: KubeletMemory,
+  worker: PodWorker,
+  spec: PodSpec,
+  others: readonly PodWorker[],
+): Rejection | undefined {
   const { allocatable } = nodeCapacity(me);
   const maxPods = podCapacity(me);
   if (others.length + 1 > maxPods) return lacking('pods', 1, others.length, maxPods);
-  const wanted = podRequests(worker.pod.spec);
+  const wanted = podRequests(spec);
   const used: Record<string, number> = {};
-  for (const other of others) add(used, podRequests(specInForce(other)));
+  for (const other of others) add(used, podRequests(podInForce(other).spec));
   for (const resource of Object.keys(wanted)) {
     const amount = wanted[resource] ?? 0;
     const quantity = allocatable[resource];
@@ -74,12 +79,6 @@ function resources(me: KubeletMemory, worker: PodWorker, others: readonly PodWor
     }
   }
   return undefined;
-}
-
-function specInForce({ pod: { spec }, granted }: PodWorker): PodSpec {
-  if (granted === undefined) return spec;
-  const inForce = (container: Container) => ({ ...container, resources: granted.get(container.name) });
-  return { ...spec, containers: spec.containers.map(inForce), initContainers: spec.initContainers?.map(inForce) };
 }
 
 function lacking(resource: string, requested: number, used: number, capacity: number): Rejection {

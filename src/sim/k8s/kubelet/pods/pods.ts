@@ -23,7 +23,7 @@ import { makeClaimDirectories, withStandIns } from './copied-pods.ts';
 import { forgetPod } from './forget-pod.ts';
 import { mirrorChanged, mirrorGone, reconcileMirror, removeMirror } from './mirrors.ts';
 import { armRelist, checkSandbox, progress } from './pod-actions.ts';
-import { resourcesChanged } from './resize.ts';
+import { resourcesChanged, resumeResize } from './resize.ts';
 import { expectReturn } from './returning-pods.ts';
 import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
 import { observedByApi } from './status-manager.ts';
@@ -66,6 +66,7 @@ function continueCounts({ savedContainers }: KubeletMemory, { uid, pod, containe
 export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): void {
   const worker = newPodWorker(pod, isStatic, io.wallMs());
   continueCounts(me, worker);
+  resumeResize(me, worker);
   me.pods.set(worker.uid, worker);
   const named = me.byName.get(worker.key);
   if (named === undefined) me.byName.set(worker.key, [worker.uid]);

@@ -153,7 +153,7 @@ export interface PodWorker {
   stopped: boolean;
   /** Nothing of the pod is left on the node, so its API object can be deleted. */
   cleaned: boolean;
-  /** Resources in force, by container, while a resize is deferred. */
+  /** Resources in force while a resize waits, by container; the pod's own are under `POD_LEVEL`. */
   granted: ReadonlyMap<string, Container['resources']> | undefined;
   /** Conditions set by the kubelet itself, such as DisruptionTarget. */
   extraConditions: Condition[];
@@ -347,4 +347,19 @@ export function runtimeState(container: CriContainer, time: (ms: number) => stri
     default:
       return { waiting: {} };
   }
+}
+
+/** No container has this name. */
+export const POD_LEVEL = '';
+
+/** The pod with the resources that it has now, which differ from those in its spec while a resize waits. */
+export function podInForce({ pod, granted }: PodWorker): Pod {
+  if (granted === undefined) return pod;
+  const inForce = (container: Container) => ({ ...container, resources: granted.get(container.name) });
+  const { containers, initContainers } = pod.spec;
+  const resources = granted.has(POD_LEVEL) ? granted.get(POD_LEVEL) : pod.spec.resources;
+  return {
+    ...pod,
+    spec: { ...pod.spec, resources, containers: containers.map(inForce), initContainers: initContainers?.map(inForce) },
+  };
 }
