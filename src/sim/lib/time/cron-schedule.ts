@@ -141,6 +141,7 @@ const FIVE_YEARS = 5;
 /**
  * The first scheduled time after `afterMs`; undefined when there is none within five years.
  * An hour that daylight saving time skips is skipped; one that comes twice counts twice.
+ * It takes the library's steps, because they also decide what happens where the clocks change at midnight or by half an hour.
  */
 export function nextCronTime(schedule: CronSchedule, afterMs: number): number | undefined {
   if ('everyMs' in schedule) return Math.floor(afterMs / 1000) * 1000 + schedule.everyMs;
@@ -149,22 +150,50 @@ export function nextCronTime(schedule: CronSchedule, afterMs: number): number | 
   if (minutes.values.size === 0 || hours.values.size === 0) return undefined;
   const offsetAt = (ms: number) => zoneOffsetMs(zone, ms) ?? 0;
   const clockAt = (ms: number) => civilTime(ms + offsetAt(ms));
-  const midnight = (year: number, month: number, day: number) => {
-    const shownMs = epochMsOf(year, month, day);
-    const ms = shownMs - offsetAt(shownMs - offsetAt(shownMs));
-    // Where the clocks skip midnight, this is 23:00 of the day before.
-    return ms + offsetAt(ms) < shownMs ? ms + HOUR_MS : ms;
+  /** Go's time.Date. */
+  const instantOf = ({ year, month, day, hour, minute }: CivilTime) => {
+    const shownMs = month > 12 ? epochMsOf(year + 1, 1, day, hour, minute) : epochMsOf(year, month, day, hour, minute);
+    return shownMs - offsetAt(shownMs - offsetAt(shownMs));
   };
-  let atMs = (Math.floor(afterMs / MINUTE_MS) + 1) * MINUTE_MS;
-  const lastYear = clockAt(afterMs + 1000).year + FIVE_YEARS;
-  for (let clock = clockAt(atMs); clock.year <= lastYear; clock = clockAt(atMs)) {
-    const { year, month, day, hour, minute } = clock;
-    if (!months.values.has(month)) atMs = month === 12 ? midnight(year + 1, 1, 1) : midnight(year, month + 1, 1);
-    else if (!dayMatches(schedule, clock)) atMs = midnight(year, month, day + 1);
-    else if (!hours.values.has(hour)) atMs += HOUR_MS - minute * MINUTE_MS;
-    else if (!minutes.values.has(minute)) atMs += MINUTE_MS;
-    else return atMs;
-  }
+  let atMs = Math.floor(afterMs / 1000) * 1000 + 1000;
+  let clock = clockAt(atMs);
+  const lastYear = clock.year + FIVE_YEARS;
+  let hasMoved = false;
+  const moveTo = (ms: number) => {
+    [atMs, clock, hasMoved] = [ms, clockAt(ms), true];
+  };
+  /** Only the first step clears the smaller fields. */
+  const clear = (fields: Partial<CivilTime>) => {
+    if (!hasMoved) moveTo(instantOf({ ...clock, minute: 0, ...fields }));
+  };
+  const nextMinute = () => moveTo((Math.floor(atMs / MINUTE_MS) + 1) * MINUTE_MS);
+  /** Moves on until each field matches. @returns false if one wrapped around, so that the larger ones must be checked again */
+  const settle = (): boolean => {
+    while (!months.values.has(clock.month)) {
+      clear({ day: 1, hour: 0 });
+      moveTo(instantOf({ ...clock, month: clock.month + 1 }));
+      if (clock.month === 1) return false;
+    }
+    while (!dayMatches(schedule, clock)) {
+      clear({ hour: 0 });
+      moveTo(instantOf({ ...clock, day: clock.day + 1 }));
+      if (clock.hour !== 0) moveTo(atMs + ((clock.hour > 12 ? 24 : 0) - clock.hour) * HOUR_MS);
+      if (clock.day === 1) return false;
+    }
+    while (!hours.values.has(clock.hour)) {
+      clear({});
+      moveTo(atMs + HOUR_MS);
+      if (clock.hour === 0) return false;
+    }
+    while (!minutes.values.has(clock.minute)) {
+      nextMinute();
+      if (clock.minute === 0) return false;
+    }
+    if (atMs % MINUTE_MS === 0) return true;
+    nextMinute();
+    return false;
+  };
+  while (clock.year <= lastYear) if (settle()) return atMs;
   return undefined;
 }
 
