@@ -3,11 +3,12 @@
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{strategy,validator}.go
  */
 
+import { goText } from '../../../lib/go-template/format.ts';
 import { ageOf, parseTime } from '../../../lib/time/time.ts';
 import { type DecodeResult, decodeObject } from '../encoding/decode.ts';
 import { deepEqual } from '../equal.ts';
 import { parseJsonPath } from '../json-path/json-path.ts';
-import { findResults, printResult, sprint } from '../json-path/json-path-eval.ts';
+import { findResults, printResult } from '../json-path/json-path-eval.ts';
 import { defineKind, type Kind } from '../kind.ts';
 import type { CustomResourceDefinition, PrinterColumn } from '../kinds/cluster/customresourcedefinitions.ts';
 import { LEDGER, ledgerOf } from '../managed-fields/ledger.ts';
@@ -173,7 +174,7 @@ function valueAt(object: KubeObject, path: string): unknown {
 
 function textAt(object: KubeObject, path: string): string {
   const value = valueAt(object, path);
-  return value === undefined || value === null ? '' : sprint(value);
+  return value === undefined || value === null ? '' : goText(value);
 }
 
 /** The column of a definition without additionalPrinterColumns. */

@@ -2,8 +2,8 @@
  * The scale subresource of a custom resource, whose definition says where the numbers and the selector are.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */
+import { goText } from '../../../lib/go-template/format.ts';
 import { type FieldError, invalid } from '../field-error.ts';
-import { sprint } from '../json-path/json-path-eval.ts';
 import type { ScaleAccess } from '../kind.ts';
 import type { KubeObject } from '../types.ts';
 import { isFields } from './structural-schema.ts';
@@ -59,7 +59,7 @@ function validateReplicas(object: KubeObject, path: string): readonly FieldError
 /** Why the value at the path is not of this Go type; undefined if it is, or is absent. */
 function accessorError(object: KubeObject, path: string, expected: string): string | undefined {
   const wrong = (value: unknown, type: string) =>
-    `${path} accessor error: ${sprint(value)} is of the type ${goType(value)}, expected ${type}`;
+    `${path} accessor error: ${goText(value)} is of the type ${goType(value)}, expected ${type}`;
   let value: unknown = object;
   for (const step of steps(path)) {
     if (value === undefined || value === null) return undefined;

@@ -4,8 +4,7 @@
  */
 import { bytesOf } from '../../../lib/bytes.ts';
 import { compareText } from '../../../lib/fields.ts';
-import { goQuote } from '../../../lib/go-quote.ts';
-import { sprint as sprintValues } from '../../../lib/go-template/format.ts';
+import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { compactJson } from '../../../lib/json-text.ts';
 import { Float, JsonPathError, type PathNode, parseJsonPath } from './json-path.ts';
@@ -19,18 +18,7 @@ export function findResults(template: string, data: unknown, allowMissingKeys: b
 /** The text of one value that was found: lists and maps as JSON. */
 export function printResult(value: unknown): string {
   if (value === undefined) return '<no value>';
-  return typeof value === 'object' ? compactJson(value) : sprint(value);
-}
-
-/** Formats a value like Go's fmt.Sprint: maps as `map[a:1]`, lists as `[1 2]`, null as `<nil>`. */
-export function sprint(value: unknown): string {
-  if (value === null || value === undefined) return '<nil>';
-  if (Array.isArray(value)) return `[${value.map(sprint).join(' ')}]`;
-  if (isRecord(value))
-    return `map[${keysOf(value)
-      .map((key) => `${key}:${sprint(value[key])}`)
-      .join(' ')}]`;
-  return goType(value) === 'float64' ? sprintValues([value]) : String(value);
+  return typeof value === 'object' ? compactJson(value) : goText(value);
 }
 
 /** `range` and `end` only count; the loop over the template's parts acts on the counts. */
@@ -165,7 +153,7 @@ function slices(input: readonly unknown[], node: Extract<PathNode, { kind: 'slic
 
 function filter(value: unknown, node: Extract<PathNode, { kind: 'filter' }>, run: Run): unknown[] {
   if (!Array.isArray(value)) {
-    const shown = value === undefined ? '<invalid reflect.Value>' : sprint(withoutFloat(value));
+    const shown = value === undefined ? '<invalid reflect.Value>' : goText(withoutFloat(value));
     throw new ErrorWithInput(`${shown} is not array or slice and cannot be filtered`);
   }
   const operand = (item: unknown, side: PathNode): unknown[] => {
@@ -222,15 +210,4 @@ export function goType(value: unknown): string {
   if (isRecord(value)) return 'map[string]interface {}';
   if (typeof value === 'number') return Number.isInteger(value) && Math.abs(value) <= 2 ** 63 ? 'int64' : 'float64';
   return typeof value === 'boolean' ? 'bool' : 'string';
-}
-
-/** Formats a value like Go's `%#v`, for the error message of a failed template. */
-export function goSyntax(value: unknown): string {
-  if (value === null || value === undefined) return 'interface {}(nil)';
-  if (Array.isArray(value)) return `${goType(value)}{${value.map(goSyntax).join(', ')}}`;
-  if (isRecord(value))
-    return `${goType(value)}{${keysOf(value)
-      .map((key) => `${goQuote(key)}:${goSyntax(value[key])}`)
-      .join(', ')}}`;
-  return typeof value === 'string' ? goQuote(value) : sprint(value);
 }

@@ -4,8 +4,8 @@
  */
 
 import { sortedEntries } from '../../../lib/fields.ts';
+import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
-import { sprint } from '../../api/json-path/json-path-eval.ts';
 import { type DescribeTarget, heading } from './source.ts';
 import type { DescribeWriter } from './writer.ts';
 
@@ -35,7 +35,7 @@ function content(w: DescribeWriter, level: number, object: JsonObject, prefix: s
       w.write(level, `${labelFor(field)}:\n`);
       for (const item of value) {
         if (isRecord(item)) content(w, level + 1, item, path);
-        else w.write(level + 1, `${sprint(item)}\n`);
+        else w.write(level + 1, `${goText(item)}\n`);
       }
     } else w.field(labelFor(field), value === null ? '<nil>' : value, level);
   }

@@ -1,8 +1,8 @@
 /** Volumes of pods and of PersistentVolumes inside descriptions. */
 
 import { at, has, integer, objects, record, sortedEntries, text } from '../../../lib/fields.ts';
+import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
-import { sprint } from '../../api/json-path/json-path-eval.ts';
 import type { DescribeWriter } from './writer.ts';
 
 export function describeVolumes(w: DescribeWriter, volumes: readonly JsonObject[], space: string): void {
@@ -86,7 +86,7 @@ export function describeSource(w: DescribeWriter, holder: JsonObject): void {
 function fieldText(label: string, value: unknown): string {
   if (value === undefined) return absent[label] ?? '';
   if (label === 'TargetWWNs') return String(value).replaceAll(',', ', ');
-  if (label !== 'SecretRef') return sprint(value);
+  if (label !== 'SecretRef') return goText(value);
   const namespace = text(value, 'namespace');
   const name = `Name:${text(value, 'name')},`;
   return namespace === '' ? `&LocalObjectReference{${name}}` : `&SecretReference{${name}Namespace:${namespace},}`;

@@ -5,11 +5,12 @@
 
 import { at, nameOf, objects, text, withField } from '../../../lib/fields.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
+import { goSyntax, goText } from '../../../lib/go-template/format.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { compactJson, goEscape, toJson } from '../../../lib/json-text.ts';
 import { alignTabs, terminalSafe } from '../../../lib/tabwriter.ts';
 import { JsonPathError, parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
-import { findResults, goSyntax, printResult, sprint } from '../../api/json-path/json-path-eval.ts';
+import { findResults, printResult } from '../../api/json-path/json-path-eval.ts';
 import { kindName, type Resource } from '../discovery.ts';
 import { KubectlError } from '../errors.ts';
 import { resolvePath } from '../paths.ts';
@@ -165,7 +166,7 @@ function goTemplatePrinter(session: Session, template: string, missingKeys: bool
     session.out(
       `${filled}Error executing template: ${error.message}. Printing more information for debugging the template:\n` +
         `\ttemplate was:\n\t\t${template}\n\traw data was:\n\t\t${compactJson(object)}\n` +
-        `\tobject given to template engine was:\n\t\t${sprint(object)}\n\n`,
+        `\tobject given to template engine was:\n\t\t${goText(object)}\n\n`,
     );
     throw new KubectlError(`error executing template ${JSON.stringify(template)}: ${error.message}`);
   };
@@ -193,7 +194,7 @@ function customColumns(session: Session, spec: string, format: string): Printer 
 
 function columnText(item: JsonObject, path: string): string {
   const found = findResults(path, item, true).flat();
-  return found.length === 0 ? '<none>' : found.map((value) => terminalSafe(sprint(value))).join(',');
+  return found.length === 0 ? '<none>' : found.map((value) => terminalSafe(goText(value))).join(',');
 }
 
 function columnsOfSpec(spec: string): [string, string][] {

@@ -4,9 +4,10 @@
  */
 
 import { at, integer, objects, text } from '../../../lib/fields.ts';
+import { goText } from '../../../lib/go-template/format.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { parseJsonPath, relaxedPath } from '../../api/json-path/json-path.ts';
-import { findResults, sprint } from '../../api/json-path/json-path-eval.ts';
+import { findResults } from '../../api/json-path/json-path-eval.ts';
 import { resultPrinter } from '../change/changes.ts';
 import { KubectlError, StatusError, throwAll } from '../errors.ts';
 import { withPathErrors } from '../output/printers.ts';
@@ -135,7 +136,7 @@ function pathHolds(object: JsonObject, path: string, wanted: string | undefined)
   if (isRecord(only) || Array.isArray(only)) {
     throw new KubectlError('jsonpath leads to a nested object or list which is not supported');
   }
-  return sprint(only).trim() === wanted.trim();
+  return goText(only).trim() === wanted.trim();
 }
 
 /** `a==b=c` → `a==b`, `c`. */
