@@ -3,15 +3,27 @@
  * @source k8s.io/kube-openapi/pkg/validation/{validate,errors}, apiextensions-apiserver/pkg/apiserver/validation/validation.go
  */
 
-import { compileGoRegex } from '../../../lib/regex/go-regex.ts';
-import { deepEqual } from '../equal.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import type { Failure, Part } from '../../../lib/json-schema/failure.ts';
+import { floatText } from '../../../lib/json-schema/numbers.ts';
+import { validate } from '../../../lib/json-schema/validate.ts';
+import { LimitError } from '../../../lib/limit.ts';
 import { type FieldError, goJson, invalid, notSupported, required, tooLong, tooMany } from '../field-error.ts';
 import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
-import { hasFormat } from './string-formats.ts';
-import { type Fields, fieldSchema, isFields, type Schema } from './structural-schema.ts';
+import { checkCount, goTypeOf, isInteger, KUBERNETES } from './schema-dialect.ts';
+import { isKnownFormat } from './string-formats.ts';
+import { fieldSchema, type Schema } from './structural-schema.ts';
 
 /** The field of errors that are about no single field. */
 export const NO_FIELD = '<nil>';
+
+/** A value, and what is known about it. */
+interface Subject {
+  readonly schema: Schema;
+  readonly value: unknown;
+  readonly path: string;
+  readonly old: unknown;
+}
 
 /**
  * All schema violations of a value, except those in parts that an update leaves unchanged.
@@ -19,43 +31,82 @@ export const NO_FIELD = '<nil>';
  * @param old   the value before the update
  */
 export function validateValue(schema: Schema, value: unknown, path: string, old?: unknown): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  check(errors, schema, value, path, old);
-  return errors.length > 0 && old !== undefined && isUnchanged(schema, value, old) ? [] : errors;
-}
-
-function check(errors: FieldError[], schema: Schema, value: unknown, path: string, old: unknown): void {
-  const wrongType = typeMismatch(schema, value, path);
-  if (wrongType !== undefined) {
-    errors.push(wrongType);
-    return;
+  try {
+    return errorsOf(validate(schema, value, KUBERNETES).causes, { schema, value, path, old });
+  } catch (error) {
+    if (error instanceof LimitError) return [typeError(NO_FIELD, '', error.message)];
+    throw error;
   }
-  if (value === null || value === undefined) return;
-  checkParts(errors, schema, value, path);
-  if (typeof value === 'string') checkText(errors, schema, value, path);
-  else if (typeof value === 'number') checkNumber(errors, schema, value, path);
-  else if (Array.isArray(value)) checkList(errors, schema, value, path, old);
-  const { enum: choices } = schema;
-  if (choices !== undefined && !choices.some((choice) => deepEqual(choice, value))) {
-    const values = choices.map((choice) => (typeof choice === 'string' ? choice : goJson(choice)));
-    errors.push(notSupported(path, value, values));
+}
+
+/** The order of Kubernetes' checks. */
+const ORDER =
+  `type anyOf oneOf allOf not maxLength minLength pattern format range multipleOf minimum exclusiveMinimum maximum
+  exclusiveMaximum item minItems maxItems enum minProperties maxProperties additionalProperties field required`.split(
+    /\s+/,
+  );
+const TEXT_CHECKS = ['maxLength', 'minLength', 'pattern'];
+
+function checkOf(failure: Failure): string {
+  if (failure.kind === 'part') return typeof failure.key === 'number' ? 'item' : 'field';
+  return failure.kind === 'bound' ? failure.keyword : failure.kind;
+}
+
+function errorsOf(failures: readonly Failure[], subject: Subject): readonly FieldError[] {
+  const { schema, value, old } = subject;
+  if (failures.length === 0 || (old !== undefined && isUnchanged(schema, value, old))) return [];
+  const nameOf = (failure: Failure) => (failure.kind === 'part' && typeof failure.key === 'string' ? failure.key : '');
+  const sorted = failures.toSorted(
+    (a, b) =>
+      ORDER.indexOf(checkOf(a)) - ORDER.indexOf(checkOf(b)) ||
+      Number(nameOf(a) > nameOf(b)) - Number(nameOf(a) < nameOf(b)),
+  );
+  // A text gets only the first of its errors.
+  const [, ...hidden] = sorted.filter((failure) => TEXT_CHECKS.includes(checkOf(failure)));
+  return sorted.flatMap((failure) => (hidden.includes(failure) ? [] : worded(failure, subject)));
+}
+
+const below = (path: string, name: string) => (path === '' ? name : `${path}.${name}`);
+
+function worded(failure: Failure, subject: Subject): readonly FieldError[] {
+  const { schema, value, path } = subject;
+  switch (failure.kind) {
+    case 'part':
+      return errorsOf(failure.causes, partOf(subject, failure));
+    case 'type':
+      return [wrongType(subject, failure.types)];
+    case 'format':
+      return [notOfType(path, failure.format, String(value))];
+    case 'range':
+      return [invalid(NO_FIELD, '', `${failure.reason} in ${path}`)];
+    case 'enum': {
+      const choices = failure.choices.map((choice) => (typeof choice === 'string' ? choice : goJson(choice)));
+      return [notSupported(path, value, choices)];
+    }
+    case 'pattern':
+      return [invalid(path, value, `${path} in body should match '${failure.pattern}'`)];
+    case 'bound':
+      return [beyondBound(failure, subject)];
+    case 'required':
+      return failure.names.map((name) => required(below(path, name)));
+    case 'additionalProperties':
+      return failure.names.map((name) => invalid(path, name, `${path}.${name} in body is a forbidden property`));
+    case 'not':
+      return [must(path, 'not validate the schema (not)')];
+    case 'allOf':
+    case 'anyOf':
+    case 'oneOf':
+      return combinationErrors(failure, schema[failure.kind] ?? [], subject);
+    default:
+      // The other failures come from keywords that a definition cannot have.
+      return [];
   }
-  if (isFields(value)) checkFields(errors, schema, value, path, old);
 }
 
-function typesOf(schema: Schema): readonly string[] {
-  if (schema['x-kubernetes-int-or-string'] === true) return ['integer', 'string'];
-  return schema.type === undefined || schema.type === '' ? [] : [schema.type];
-}
-
-/** `spec.size in body must be of type integer: "string"` */
-function typeMismatch(schema: Schema, value: unknown, path: string): FieldError | undefined {
-  const types = typesOf(schema);
-  const actual = jsonType(value);
-  if (types.length === 0 || types.includes(actual)) return undefined;
-  if (actual === 'integer' && types.includes('number')) return undefined;
-  if (actual === 'null' && schema.nullable === true) return undefined;
-  return typeError(path, actual, `${path} in body must be of type ${types.join(',')}: "${actual}"`);
+function partOf({ schema, path, old }: Subject, { key = '', value }: Part): Subject {
+  return typeof key === 'number'
+    ? { schema: schema.items ?? {}, value, path: `${path}[${key}]`, old: oldItem(schema, value, old) }
+    : { schema: fieldSchema(schema, key) ?? {}, value, path: below(path, key), old: oldField(old, key) };
 }
 
 /** A type error, which also makes the CEL rules be skipped. */
@@ -63,111 +114,72 @@ function typeError(field: string, value: unknown, detail: string): FieldError {
   return { ...invalid(field, value, detail), type: 'FieldValueTypeInvalid' };
 }
 
-function jsonType(value: unknown): string {
-  if (value === null || value === undefined) return 'null';
-  if (Array.isArray(value)) return 'array';
-  if (typeof value === 'number') return Number.isInteger(value) ? 'integer' : 'number';
-  return typeof value;
+function notOfType(path: string, type: string, actual: string): FieldError {
+  return typeError(path, actual, `${path} in body must be of type ${type}: ${goQuote(actual)}`);
 }
 
-/** These checks get no old value, so they apply to unchanged fields of a changed value too. */
-function checkParts(errors: FieldError[], schema: Schema, value: unknown, path: string): void {
-  const { allOf, anyOf, oneOf, not } = schema;
-  const errorsOf = (part: Schema) => validateValue(part, value, path);
-  const complain = (words: string, reasons: readonly FieldError[] = []): void =>
-    void errors.push(invalid(NO_FIELD, '', `"${path}" must ${words}`), ...reasons);
-  /** How many parts accept the value, and the errors of the part that fits best. */
-  const tryAll = (parts: readonly Schema[]) => {
-    const results = parts.map(errorsOf).sort((a, b) => a.length - b.length);
-    return { passed: results.filter(({ length }) => length === 0).length, best: results[0], all: results.flat() };
-  };
-  if (anyOf?.length) {
-    const { passed, best } = tryAll(anyOf);
-    if (passed === 0) complain('validate at least one schema (anyOf)', best);
-  }
-  if (oneOf?.length) {
-    const { passed, best } = tryAll(oneOf);
-    const found = passed === 0 ? 'none valid' : `${passed} valid alternatives`;
-    if (passed !== 1) complain(`validate one and only one schema (oneOf). Found ${found}`, best);
-  }
-  if (allOf?.length) {
-    const { passed, all } = tryAll(allOf);
-    errors.push(...all);
-    if (all.length > 0) complain(`validate all the schemas (allOf)${passed === 0 ? '. None validated' : ''}`);
-  }
-  if (not !== undefined && errorsOf(not).length === 0) complain('not validate the schema (not)');
+/** With a format, the message compares formats instead of types. */
+function wrongType({ schema: { format = '', type }, value, path }: Subject, types: readonly string[]): FieldError {
+  const namesFormat =
+    isKnownFormat(format, type) && value !== null && typeof value !== 'string' && !Array.isArray(value);
+  if (!namesFormat) return notOfType(path, types.join(','), goTypeOf(value));
+  return notOfType(path, format, typeof value !== 'number' ? '' : isInteger(value) ? 'int64' : 'float64');
 }
 
-function checkText(errors: FieldError[], schema: Schema, value: string, path: string): void {
-  const { maxLength, minLength, pattern, format } = schema;
-  const length = [...value].length;
-  if (maxLength !== undefined && length > maxLength) errors.push(tooLong(path, maxLength));
-  else if (minLength !== undefined && length < minLength) {
-    errors.push(invalid(path, value, `${path} in body should be at least ${minLength} chars long`));
-  } else if (pattern !== undefined && pattern !== '' && !matches(pattern, value)) {
-    errors.push(invalid(path, value, `${path} in body should match '${pattern}'`));
-  }
-  if (format !== undefined && !hasFormat(format, value)) {
-    errors.push(typeError(path, value, `${path} in body must be of type ${format}: ${JSON.stringify(value)}`));
-  }
-}
+const COMPARISONS = {
+  minimum: 'greater than or equal to',
+  maximum: 'less than or equal to',
+  exclusiveMinimum: 'greater than',
+  exclusiveMaximum: 'less than',
+  multipleOf: 'a multiple of',
+};
 
-/** A definition with an invalid pattern is refused. If one is stored all the same, its pattern accepts everything. */
-function matches(pattern: string, value: string): boolean {
-  const regex = compileGoRegex(pattern);
-  return typeof regex === 'string' || regex.test(value);
-}
-
-function checkNumber(errors: FieldError[], schema: Schema, value: number, path: string): void {
-  const { maximum, minimum, exclusiveMaximum, exclusiveMinimum, multipleOf } = schema;
-  const complain = (words: string): void =>
-    void errors.push(invalid(path, value, `${path} in body should be ${words}`));
-  if (multipleOf !== undefined && !isMultiple(value, multipleOf)) complain(`a multiple of ${multipleOf}`);
-  if (maximum !== undefined && (exclusiveMaximum === true ? value >= maximum : value > maximum)) {
-    complain(`less than ${exclusiveMaximum === true ? '' : 'or equal to '}${maximum}`);
-  }
-  if (minimum !== undefined && (exclusiveMinimum === true ? value <= minimum : value < minimum)) {
-    complain(`greater than ${exclusiveMinimum === true ? '' : 'or equal to '}${minimum}`);
+function beyondBound(
+  { keyword, actual, limit }: Extract<Failure, { kind: 'bound' }>,
+  { value, path }: Subject,
+): FieldError {
+  const should = (shown: unknown, words: string) => invalid(path, shown, `${path} in body should ${words}`);
+  switch (keyword) {
+    case 'maxLength':
+      return tooLong(path, limit);
+    case 'minLength':
+      return should(value, `be at least ${limit} chars long`);
+    case 'maxItems':
+    case 'maxProperties':
+      return tooMany(path, actual, limit);
+    case 'minItems':
+    case 'minProperties':
+      return should(actual, `have at least ${limit} ${keyword.slice(3).toLowerCase()}`);
+    default: {
+      const printed = (number: number) => (isInteger(actual) && isInteger(number) ? String(number) : floatText(number));
+      const isBadFactor = keyword === 'multipleOf' && limit <= 0;
+      const detail = isBadFactor
+        ? `factor MultipleOf declared for ${path} must be positive: ${printed(limit)}`
+        : `${path} in body should be ${COMPARISONS[keyword]} ${printed(limit)}`;
+      return { ...invalid(path, '', ''), body: `Invalid value: ${printed(isBadFactor ? limit : actual)}: ${detail}` };
+    }
   }
 }
 
-/** Tolerates rounding errors: 0.3 is a multiple of 0.1. */
-function isMultiple(value: number, factor: number): boolean {
-  const times = value / factor;
-  return Number.isInteger(factor)
-    ? Number.isInteger(times)
-    : Math.abs(times - Math.round(times)) <= Math.abs(times) * 1e-9;
+function must(path: string, words: string): FieldError {
+  return invalid(NO_FIELD, '', `${goQuote(path)} must ${words}`);
 }
 
-function checkList(errors: FieldError[], schema: Schema, value: readonly unknown[], path: string, old: unknown): void {
-  const { items, maxItems, minItems, uniqueItems } = schema;
-  if (items !== undefined) {
-    value.forEach((item, i) => {
-      errors.push(...validateValue(items, item, `${path}[${i}]`, oldItem(schema, item, old)));
-    });
+/** The alternatives get no old value, so they apply to unchanged fields of a changed value too. */
+function combinationErrors(
+  { kind, matched, parts }: Extract<Failure, { kind: 'allOf' | 'anyOf' | 'oneOf' }>,
+  alternatives: readonly Schema[],
+  { value, path }: Subject,
+): readonly FieldError[] {
+  const errorsOfPart = ({ schema, causes }: Part) =>
+    errorsOf(causes, { schema: alternatives.find((each) => each === schema) ?? {}, value, path, old: undefined });
+  if (kind === 'allOf') {
+    const summary = must(path, `validate all the schemas (allOf)${matched.length === 0 ? '. None validated' : ''}`);
+    return [...parts.flatMap(errorsOfPart), summary];
   }
-  if (minItems !== undefined && value.length < minItems) {
-    errors.push(invalid(path, value.length, `${path} in body should have at least ${minItems} items`));
-  }
-  if (maxItems !== undefined && value.length > maxItems) errors.push(tooMany(path, value.length, maxItems));
-  if (uniqueItems === true && value.some((item, i) => value.slice(0, i).some((other) => deepEqual(item, other)))) {
-    errors.push(invalid(path, '', `${path} in body shouldn't contain duplicates`));
-  }
-}
-
-function checkFields(errors: FieldError[], schema: Schema, value: Fields, path: string, old: unknown): void {
-  const { maxProperties, minProperties } = schema;
-  const count = Object.keys(value).length;
-  if (minProperties !== undefined && count < minProperties) {
-    errors.push(invalid(path, count, `${path} in body should have at least ${minProperties} properties`));
-  }
-  if (maxProperties !== undefined && count > maxProperties) errors.push(tooMany(path, count, maxProperties));
-  for (const name of Object.keys(value).sort()) {
-    const inner = fieldSchema(schema, name);
-    const at = path === '' ? name : `${path}.${name}`;
-    if (inner !== undefined) errors.push(...validateValue(inner, value[name], at, oldField(old, name)));
-  }
-  for (const name of schema.required ?? []) {
-    if (!Object.hasOwn(value, name)) errors.push(required(path === '' ? name : `${path}.${name}`));
-  }
+  const found = matched.length === 0 ? 'none valid' : `${matched.length} valid alternatives`;
+  const summary = kind === 'anyOf' ? 'at least one schema (anyOf)' : `one and only one schema (oneOf). Found ${found}`;
+  const ranked = matched.length > 0 ? [] : parts.map((part) => ({ part, count: checkCount(part.schema, value) }));
+  const [best] = ranked.sort((a, b) => b.count - a.count);
+  return [must(path, `validate ${summary}`), ...(best === undefined ? [] : errorsOfPart(best.part))];
 }

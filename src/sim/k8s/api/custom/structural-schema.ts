@@ -92,7 +92,7 @@ export function prune(schema: Schema, value: unknown, isObject: boolean, path: s
     if (isObject && name === 'metadata' && path !== '') setKey(kept, name, pruneMetadata(value[name], at, unknown));
     else if (isObject && OF_OBJECTS.has(name)) setKey(kept, name, value[name]);
     else if (inner !== undefined) setKey(kept, name, prune(inner, value[name], isEmbedded(inner), at, unknown));
-    else if (preserves || schema.additionalProperties === true) setKey(kept, name, value[name]);
+    else if (preserves || schema.additionalProperties !== undefined) setKey(kept, name, value[name]);
     else unknown.push(at);
   }
   return kept;

@@ -4,7 +4,7 @@
  */
 
 import { goRegexProblem } from '../../../lib/regex/go-regex.ts';
-import { validateValue } from '../custom/schema-validation.ts';
+import { NO_FIELD, validateValue } from '../custom/schema-validation.ts';
 import { isKnownFormat } from '../custom/string-formats.ts';
 import type { Schema } from '../custom/structural-schema.ts';
 import { type FieldError, fieldErrorText, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
@@ -29,9 +29,14 @@ export function validateSchema(
   }
   if (root.nullable === true) errors.push(forbiddenField(`${field}.nullable`, 'nullable cannot be true at the root'));
   const structural: FieldError[] = [];
-  validateStructure(structural, root, field, 'root');
+  const all = everySchema(root);
+  // The structure is not checked while a keyword is unsupported.
+  if (!all.some((schema) => Array.isArray(schema.items) || [...UNSUPPORTED, '$schema'].some((name) => name in schema)))
+    validateStructure(structural, root, field, 'root');
   errors.push(...structural.sort((a, b) => (fieldErrorText(a) < fieldErrorText(b) ? -1 : 1)));
   validateOpenApi(errors, root, field);
+  if (errors.length === before && all.some((schema) => '$schema' in schema))
+    errors.push(invalid(field, '', "OpenAPIV3Schema 'schema' is not supported"));
   if (errors.length === before && !isStored) compileRules(errors, root, field);
 }
 
@@ -49,21 +54,16 @@ function validateStructure(errors: FieldError[], schema: Schema, field: string, 
     validateStructure(errors, additionalProperties, `${field}.additionalProperties`, 'field');
   const integerOrString = schema['x-kubernetes-int-or-string'] === true;
   const embedded = schema['x-kubernetes-embedded-resource'] === true;
-  for (const list of ['allOf', 'anyOf', 'oneOf'] as const)
-    if (!integerOrString || list !== 'anyOf')
-      (schema[list] ?? []).forEach((each, i) => {
-        validateCondition(errors, each, `${field}.${list}[${i}]`, schema, field);
-      });
-  if (schema.not) validateCondition(errors, schema.not, `${field}.not`, schema, field);
+  for (const [step, condition] of conditionsOf(schema)) {
+    // An integer-or-string may name its two types, in `anyOf` or in the `anyOf` of the first `allOf`.
+    if (integerOrString && step.startsWith('anyOf')) continue;
+    const checked = integerOrString && step === 'allOf[0]' ? { ...condition, anyOf: [] } : condition;
+    validateCondition(errors, checked, `${field}.${step}`, level === 'root' ? schema : undefined, field);
+  }
   if (embedded && type !== 'object') {
     const detail = 'must be object if x-kubernetes-embedded-resource is true';
     errors.push(type ? invalid(`${field}.type`, type, detail) : required(`${field}.type`, detail));
-  } else if (
-    !type &&
-    !integerOrString &&
-    !('$ref' in schema) &&
-    schema['x-kubernetes-preserve-unknown-fields'] !== true
-  )
+  } else if (!type && !integerOrString && schema['x-kubernetes-preserve-unknown-fields'] !== true)
     errors.push(required(`${field}.type`, `must not be empty ${EMPTY_TYPE[level]}`));
   if (level === 'root' && type && type !== 'object')
     errors.push(invalid(`${field}.type`, type, 'must be object at the root'));
@@ -107,23 +107,53 @@ const OUTSIDE_ONLY: readonly (readonly [string, string])[] = [
   ['x-kubernetes-int-or-string', 'false'],
 ];
 
-/** Schemas in `allOf`, `anyOf`, `oneOf` and `not` may only restrict fields that are declared outside of them. */
-function validateCondition(errors: FieldError[], part: Schema, field: string, whole: Schema, at: string): void {
+/**
+ * Schemas in `allOf`, `anyOf`, `oneOf` and `not` may only restrict values.
+ * @param whole  must declare the fields that they restrict; Kubernetes checks that only for the conditions of the root
+ */
+function validateCondition(
+  errors: FieldError[],
+  part: Schema,
+  field: string,
+  whole: Schema | undefined,
+  at: string,
+): void {
   for (const [name, wanted] of OUTSIDE_ONLY)
     if ((part as Readonly<Record<string, unknown>>)[name])
       errors.push(forbiddenField(`${field}.${name}`, `must be ${wanted} to be structural`));
   for (const [name, property] of Object.entries(part.properties ?? {})) {
-    const known = whole.properties?.[name];
+    const known = whole?.properties?.[name];
     const [inner, outer] = [`${field}.properties[${name}]`, `${at}.properties[${name}]`];
-    if (known === undefined) errors.push(required(outer, `because it is defined in ${inner}`));
-    validateCondition(errors, property, inner, known ?? {}, outer);
+    if (whole !== undefined && known === undefined) errors.push(required(outer, `because it is defined in ${inner}`));
+    validateCondition(errors, property, inner, known, outer);
   }
-  if (part.items) validateCondition(errors, part.items, `${field}.items`, whole.items ?? {}, `${at}.items`);
+  if (part.items) validateCondition(errors, part.items, `${field}.items`, whole && (whole.items ?? {}), `${at}.items`);
+  for (const [step, condition] of conditionsOf(part))
+    validateCondition(errors, condition, `${field}.${step}`, whole, at);
+}
+
+/** The schemas in `allOf`, `anyOf`, `oneOf` and `not`, each with its place: `anyOf[0]`. */
+function conditionsOf(schema: Schema): (readonly [step: string, condition: Schema])[] {
+  const listed = (['allOf', 'anyOf', 'oneOf'] as const).flatMap((list) =>
+    (schema[list] ?? []).map((each, i) => [`${list}[${i}]`, each] as const),
+  );
+  return schema.not ? [...listed, ['not', schema.not]] : listed;
+}
+
+function everySchema(schema: Schema): readonly Schema[] {
+  const { items, properties = {}, additionalProperties } = schema;
+  const conditions = conditionsOf(schema).map(([, condition]) => condition);
+  const parts = [items, ...conditions, ...Object.values(properties), additionalProperties];
+  return [schema, ...parts.flatMap((part) => (typeof part === 'object' && part !== null ? everySchema(part) : []))];
 }
 
 function validateOpenApi(errors: FieldError[], schema: Schema, field: string): void {
   const { type = '', properties = {}, items, additionalProperties } = schema;
   if (type !== '' && !TYPES.includes(type)) errors.push(notSupported(`${field}.type`, type, TYPES));
+  if (type === 'null')
+    errors.push(forbiddenField(`${field}.type`, 'type cannot be set to null, use nullable as an alternative'));
+  if (Array.isArray(items))
+    errors.push(forbiddenField(`${field}.items`, 'items must be a schema object and not an array'));
   for (const name of UNSUPPORTED)
     if (name in schema) errors.push(forbiddenField(`${field}.${name}`, `${name} is not supported`));
   if (schema.uniqueItems === true) {
@@ -138,10 +168,14 @@ function validateOpenApi(errors: FieldError[], schema: Schema, field: string): v
     validateOpenApi(errors, additionalProperties, `${field}.additionalProperties`);
   for (const name of Object.keys(properties).sort())
     validateOpenApi(errors, properties[name] ?? {}, `${field}.properties[${name}]`);
+  for (const [step, condition] of conditionsOf(schema)) validateOpenApi(errors, condition, `${field}.${step}`);
   if (items) validateOpenApi(errors, items, `${field}.items`);
   if (schema.pattern !== undefined) validatePattern(errors, schema.pattern, `${field}.pattern`);
   if (schema.default !== undefined) {
-    for (const error of validateValue(schema, schema.default, '')) errors.push({ ...error, field: `${field}.default` });
+    for (const error of validateValue(schema, schema.default, '')) {
+      const inner = error.field === '' || error.field === NO_FIELD ? '' : `.${error.field}`;
+      errors.push({ ...error, field: `${field}.default${inner}` });
+    }
   }
   const mapType = schema['x-kubernetes-map-type'];
   if (mapType !== undefined && type !== 'object')
@@ -222,18 +256,5 @@ function validatePattern(errors: FieldError[], pattern: string, field: string): 
 
 /** The formats in a schema that no validator knows, and that are therefore ignored. */
 export function unknownFormats(schema: Schema): readonly string[] {
-  const {
-    format,
-    type,
-    properties = {},
-    items,
-    additionalProperties,
-    allOf = [],
-    anyOf = [],
-    oneOf = [],
-    not,
-  } = schema;
-  const parts = [items, ...allOf, ...anyOf, ...oneOf, not, ...Object.values(properties), additionalProperties];
-  const inner = parts.flatMap((part) => (typeof part === 'object' ? unknownFormats(part) : []));
-  return !format || isKnownFormat(format, type) ? inner : [format, ...inner];
+  return everySchema(schema).flatMap(({ format, type }) => (!format || isKnownFormat(format, type) ? [] : [format]));
 }

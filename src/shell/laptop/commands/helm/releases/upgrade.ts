@@ -6,7 +6,7 @@
 import { errorMessage } from '../../../../../sim/lib/engine/error-message.ts';
 import { goQuote } from '../../../../../sim/lib/go-quote.ts';
 import type { Chart } from '../chart.ts';
-import { HelmError } from '../errors.ts';
+import { HelmError, NotSimulated } from '../errors.ts';
 import type { Values } from '../merge-maps.ts';
 import { dryRunOf, hidingProblem, nameProblem, reachable, renderRelease } from '../prepare.ts';
 import { givenValues, installableChart } from '../repositories/chart-source.ts';
@@ -37,6 +37,7 @@ export async function upgrade(run: HelmRun): Promise<{ readonly release: Release
   try {
     return { release: await upgradeTo(run, name, chart, values), isNew: false };
   } catch (error) {
+    if (error instanceof NotSimulated) throw error;
     throw new HelmError(`UPGRADE FAILED: ${errorMessage(error)}`);
   }
 }
