@@ -39,7 +39,7 @@ function machineOf({ world: { kernel } }: Gateway, name: string): CgroupMachine 
 }
 
 function scopeOfProcess(machine: CgroupMachine, pid: number): string | undefined {
-  const { config } = machine.processes().find((process) => process.pid === pid) ?? {};
+  const { config } = machine.processes().find((each) => each.pid === pid) ?? {};
   const container = machine.containerd?.containers.get(containerConfigOf(config)?.container ?? '');
   return container && scopeOf(machine, container);
 }

@@ -2,7 +2,6 @@
  * The cgroups that the kubelet creates in a node's kernel, named as the systemd driver names them. The runtime puts its containers below them.
  * @source pkg/kubelet/cm/cgroup_manager_linux.go ToSystemd, pod_container_manager_linux.go
  */
-import type { Io } from '../../../kernel/io.ts';
 import type { QosClass } from '../pods/pod-resources.ts';
 import type { ContainerLimits } from './cri.ts';
 
@@ -27,7 +26,7 @@ export interface PodCgroups {
 export const POD_CGROUPS = 'pod-cgroups';
 export const KUBEPODS = '/kubepods.slice';
 
-export function podCgroups(io: Pick<Io, 'linux'>): PodCgroups {
+export function podCgroups(io: { linux<T>(name: string, fresh: () => T): T }): PodCgroups {
   return io.linux<PodCgroups>(POD_CGROUPS, () => ({
     allocatable: undefined,
     pods: new Map(),
