@@ -6,7 +6,7 @@ export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'body'> {
   readonly user?: string;
   /** Part of the answer, which shows that the step tests what it should. Absent: the request only has to succeed. */
   readonly says?: string;
-  /** Why the real server, which is older, answers otherwise. Then the request is only sent to ours. */
+  /** Why the real server answers otherwise. Then the request is only sent to ours. */
   readonly differs?: string;
 }
 

@@ -336,7 +336,7 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     patch('quota:persistentvolumeclaims/a/status', { status: { allocatedResources: { storage: '3Gi' } } }),
     says('requests.storage":"3Gi"', get('quota:resourcequotas/objects')),
     create('quota:resourcequotas', 'new', { spec: { hard: { secrets: '0' } } }),
-    create('quota:secrets', 'a'),
+    differs('here a new quota applies at once', says('exceeded quota', create('quota:secrets', 'x'))),
     patch('quota:resourcequotas/new/status', { status: { hard: { secrets: '0' } } }),
     says('status unknown', create('quota:secrets', 'x')),
     ...quota('quota', 'devices', { 'count/resourceclaims.resource.k8s.io': '1' }),

@@ -48,7 +48,7 @@ export function chargeQuotas(server: Server, request: ApiRequest, quotas?: reado
       }) as const,
   );
   const success = charges.map(({ quota, used }) => {
-    const value = withoutRevision({ ...quota, status: { ...quota.status, used } });
+    const value = withoutRevision({ ...quota, status: { ...statusOf(quota), used } });
     return { method: 'Put', key: keyOf(quota), value } as const;
   });
   const failure = known.map((quota) => ({ method: 'Range', key: keyOf(quota) }) as const);
@@ -69,17 +69,27 @@ function isCharged({ group, plural }: Kind, { operation, subresource, object, ol
   return plural === 'persistentvolumeclaims' || (plural === 'services' && subresource === '');
 }
 
+/**
+ * The real plugin ignores a quota until the controller has written its status, which takes less time than starting kubectl. Our kubectl
+ * starts at once, so here a new quota applies at once.
+ */
+function statusOf({ spec, status }: ResourceQuota): { hard: ResourceList; used: ResourceList } {
+  if (status?.hard !== undefined) return { hard: status.hard, used: status.used ?? {} };
+  const hard = spec?.hard ?? {};
+  return { hard, used: Object.fromEntries(Object.keys(hard).map((name) => [name, '0'])) };
+}
+
 /** The controller has no cache of these kinds, so it could not release what they use. */
 const UNCOUNTED: ReadonlySet<string> = new Set(['resourceclaims', 'resourceclaimtemplates', 'csistoragecapacities']);
 
-/** The quota's usage after the write, or the refusal; undefined if nothing is added. A quota applies only once the controller has written its status. */
+/** The quota's usage after the write, or the refusal; undefined if nothing is added. */
 function usedAfter(
   quota: ResourceQuota,
   kind: Kind,
   { object, old, subresource }: Change,
   nowMs: number,
 ): ResourceList | Status | undefined {
-  const { hard = {}, used = {} } = quota.status ?? {};
+  const { hard, used } = statusOf(quota);
   const names = Object.keys(hard)
     .filter((name) => limitsKind(name, kind))
     .sort();
