@@ -5,7 +5,8 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { ContainerEvent, CriContainer, CriResult, Sandbox } from '../api/protocols/cri.ts';
-import { terminationLog } from './containers/container-config.ts';
+import { logDirectory, terminationLog } from './containers/container-config.ts';
+import { refusalIn } from './containers/refusals.ts';
 import { RESTARTING_ALL } from './containers/restart-policy.ts';
 import type { Adopted, KubeletMemory } from './memory.ts';
 import { armRelist, continueStop, retireSandbox } from './pods/pod-actions.ts';
@@ -88,7 +89,7 @@ export function adoptInto(me: KubeletMemory, io: Io, pod: PodWorker, adopted: Ad
     const [current, previous] = instancesOf(adopted.containers, worker.name);
     if (current === undefined) continue;
     worker.current = withMessage(io, pod, worker, current);
-    worker.previous = previous;
+    worker.previous = previous && withMessage(io, pod, worker, previous);
   }
   for (const { id } of byAge) if (id !== ready?.id) retireSandbox(io, pod, id);
   if (ready !== undefined) {
@@ -123,8 +124,9 @@ function observe(
     return;
   }
   worker.current = withMessage(io, pod, worker, newest);
+  const known = [before, worker.previous].find((one) => one?.id === previous?.id && one?.state === 'CONTAINER_EXITED');
   worker.previous =
-    previous === undefined ? removedWithAll(worker, before) : before?.id === previous.id ? before : previous;
+    previous === undefined ? removedWithAll(worker, before) : (known ?? withMessage(io, pod, worker, previous));
   me.dirty.add(pod.uid);
   if (newest.state === 'CONTAINER_RUNNING') sendToContainer(me, io, pod, worker, { type: 'RUNNING' });
   else if (newest.state === 'CONTAINER_EXITED') sendToContainer(me, io, pod, worker, { type: 'EXITED' });
@@ -154,13 +156,16 @@ function withMessage(io: Io, pod: PodWorker, worker: ContainerWorker, container:
   if (container.state !== 'CONTAINER_EXITED' || container.message !== '') return container;
   const spec = containerSpec(pod.pod, worker.name);
   let message = io.readFile(terminationLog(pod.uid, worker.name, container.config.attempt)) ?? '';
-  if (message === '' && spec?.terminationMessagePolicy === 'FallbackToLogsOnError' && container.exitCode !== 0) {
-    const { namespace, name } = pod.pod.metadata;
-    const lines = io.readLog(`/var/log/pods/${namespace}_${name}_${pod.uid}/${container.config.logPath}`).slice(-80);
-    message = lines
+  const lastLines = (count: number) =>
+    io
+      .readLog(`${logDirectory(pod.pod)}/${container.config.logPath}`)
+      .slice(-count)
       .map(({ text, isPartial }) => (isPartial ? text : `${text}\n`))
-      .join('')
-      .slice(-2_048);
+      .join('');
+  if (message === '' && container.exitCode !== 0) {
+    if (spec?.terminationMessagePolicy === 'FallbackToLogsOnError') message = lastLines(80).slice(-2_048);
+    // A failure that a real cluster would not have must say so. A higher status means that a signal ended the container.
+    else if (container.exitCode < 128) message = refusalIn(lastLines(5)) ?? '';
   }
   // The end of the file counts, and all containers of a pod share 12 KiB.
   const share = Math.floor(12_288 / pod.containers.length);

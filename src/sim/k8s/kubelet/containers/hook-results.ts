@@ -7,6 +7,7 @@ import { recordContainerEvent } from '../record.ts';
 import { logSyncError } from './container-actions.ts';
 import type { ContainerContext } from './container-context.ts';
 import type { HookId } from './hooks.ts';
+import { withRefusal } from './refusals.ts';
 import { stopInTurn } from './termination.ts';
 
 /** @param error  why the hook failed; undefined if it succeeded */
@@ -17,13 +18,18 @@ export function hookDone(me: KubeletMemory, io: Io, { uid, container: name, deta
   const context = { me, io, pod, container };
   const [kind, argument] = detail.split('/');
   if (kind === 'preStop') {
-    if (error !== undefined)
-      recordContainerEvent(me, io, pod, container, 'Warning', 'FailedPreStopHook', 'PreStopHook failed');
+    if (error !== undefined) recordFailure(context, 'PreStopHook', error);
     // The hook may have outlived its container.
     if (Number(argument) === container.termination?.deadline) stopInTurn(context);
   } else if (container.state !== 'PostStartHook' || argument !== container.createdId) return;
   else if (error === undefined) sendToContainer(me, io, pod, container, { type: 'HOOK_DONE' });
   else postStartFailed(context, error);
+}
+
+/** The real event leaves out the hook's output, which may contain secrets. */
+function recordFailure({ me, io, pod, container }: ContainerContext, hook: string, error: string): void {
+  const [output = ''] = error.split(', message: ');
+  recordContainerEvent(me, io, pod, container, 'Warning', `Failed${hook}`, withRefusal(`${hook} failed`, output));
 }
 
 function postStartFailed(context: ContainerContext, error: string): void {
@@ -38,7 +44,7 @@ function postStartFailed(context: ContainerContext, error: string): void {
   const { name, namespace } = pod.pod.metadata;
   const message = `${title} lifecycle hook (${what}) for Container "${container.name}" in Pod "${name}_${namespace}(${pod.uid})" failed - error: ${error}`;
   container.waiting = { reason: POST_START_ERROR, message };
-  recordContainerEvent(me, io, pod, container, 'Warning', 'FailedPostStartHook', 'PostStartHook failed');
+  recordFailure(context, 'PostStartHook', error);
   logSyncError(io, pod, container, POST_START_ERROR, message);
   const graceSeconds = pod.pod.spec.terminationGracePeriodSeconds ?? 30;
   sendToContainer(me, io, pod, container, { type: 'KILL', message: 'FailedPostStartHook', graceSeconds });

@@ -32,6 +32,7 @@ import {
   type PodResponse,
 } from './http-get.ts';
 import { arm, armOthers, endProbes, isStillProbed, probeOf, timerOf } from './probe-timers.ts';
+import { withRefusal } from './refusals.ts';
 
 export interface ProbeTag {
   readonly for: 'probe';
@@ -260,7 +261,12 @@ function problemOf(event: ProbeReply, ip: string, spec: Container, probe: Probe)
   if (error === undefined) {
     const status = response?.status;
     if (typeof status === 'number')
-      return status >= 200 && status < 400 ? undefined : `HTTP probe failed with statuscode: ${status}`;
+      return status >= 200 && status < 400
+        ? undefined
+        : withRefusal(
+            `HTTP probe failed with statuscode: ${status}`,
+            typeof response?.body === 'string' ? response.body : '',
+          );
   }
   const { host, port, path, scheme = 'HTTP' } = probe.httpGet;
   const where = `${scheme.toLowerCase()}://${host || ip}:${containerPort(spec, port)}${absolutePath(path)}`;
