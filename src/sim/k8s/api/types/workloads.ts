@@ -124,6 +124,8 @@ export interface PodDisruptionBudget extends Typed<'PodDisruptionBudget'> {
     readonly unhealthyPodEvictionPolicy?: Opt<string>;
   };
   readonly status?: Opt<{
+    readonly observedGeneration?: Opt<number>;
+    readonly conditions?: Opt<readonly Condition[]>;
     readonly disruptionsAllowed?: Opt<number>;
     readonly disruptedPods?: Opt<Readonly<Record<string, Time>>>;
     readonly [field: string]: unknown;

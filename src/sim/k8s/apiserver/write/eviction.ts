@@ -4,6 +4,7 @@
  */
 
 import { formatTime } from '../../../lib/time/time.ts';
+import { allowedCondition, withAllowedCondition } from '../../api/kinds/workloads/disruption-condition.ts';
 import {
   prefixRangeEnd,
   type RangeRequest,
@@ -13,7 +14,7 @@ import {
   updateTxn,
 } from '../../api/protocols/etcd.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import { internalError, tooManyRequests } from '../../api/status.ts';
+import { forbidden, internalError, tooManyRequests } from '../../api/status.ts';
 import type { Pod, PodDisruptionBudget, Status } from '../../api/types.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { isDryRun, refuse } from '../request.ts';
@@ -22,6 +23,8 @@ import { withoutRevision } from '../store/storing.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
 
 const BUDGETS = '/registry/poddisruptionbudgets';
+/** Evictions that the disruption controller has not confirmed yet. */
+const MAX_DISRUPTED_PODS = 2_000;
 const VIOLATION = "Cannot evict pod as it would violate the pod's disruption budget.";
 
 /** True when the pod may be evicted now; false when the request was refused or waits for etcd. */
@@ -40,7 +43,8 @@ export function chargeBudget(server: Server, request: ApiRequest, pod: Pod): boo
   if (budgets.length === 0) return true;
   if (budgets.length > 1) {
     const text = 'This pod has more than one PodDisruptionBudget, which the eviction subresource does not support.';
-    refuse(request, internalError(text));
+    const { reason: _reason, details: _details, ...failure } = internalError(text);
+    refuse(request, { ...failure, message: text });
     return false;
   }
   const budget = budgets[0]!;
@@ -52,15 +56,13 @@ export function chargeBudget(server: Server, request: ApiRequest, pod: Pod): boo
     return false;
   }
   if (isDryRun(request)) return true;
-  const status = budget.status ?? {};
-  const charged: PodDisruptionBudget = {
-    ...budget,
-    status: {
-      ...status,
-      disruptionsAllowed: (status.disruptionsAllowed ?? 0) - 1,
-      disruptedPods: { ...status.disruptedPods, [pod.metadata.name]: formatTime(server.io.wallMs()) },
-    },
+  const nowMs = server.io.wallMs();
+  const status = {
+    ...budget.status,
+    disruptionsAllowed: (budget.status?.disruptionsAllowed ?? 0) - 1,
+    disruptedPods: { ...budget.status?.disruptedPods, [pod.metadata.name]: formatTime(nowMs) },
   };
+  const charged = { ...budget, status: status.disruptionsAllowed === 0 ? withAllowedCondition(status, nowMs) : status };
   const key = `${BUDGETS}/${namespace}/${budget.metadata.name}`;
   request.wait = { state: 'chargingBudget' };
   ask(server, request, updateTxn(key, Number(budget.metadata.resourceVersion), withoutRevision(charged)));
@@ -101,13 +103,25 @@ function mayEvictUnready({ spec, status }: PodDisruptionBudget): boolean {
 
 function refusal(budget: PodDisruptionBudget): Status | undefined {
   const { name, generation = 0 } = budget.metadata;
-  const observed = Number(budget.status?.['observedGeneration'] ?? 0);
-  if (observed < generation)
+  const { observedGeneration = 0, disruptionsAllowed = 0, disruptedPods = {} } = budget.status ?? {};
+  if (observedGeneration < generation)
     return violation(`The disruption budget ${name} is still being processed by the server.`, 10);
-  if ((budget.status?.disruptionsAllowed ?? 0) > 0) return undefined;
-  const desired = Number(budget.status?.['desiredHealthy'] ?? 0);
-  const healthy = Number(budget.status?.['currentHealthy'] ?? 0);
-  return violation(`The disruption budget ${name} needs ${desired} healthy pods and has ${healthy} currently`, 0);
+  if (Object.keys(disruptedPods).length > MAX_DISRUPTED_PODS) {
+    const detail = 'DisruptedPods map too big - too many evictions not confirmed by PDB controller';
+    return forbidden({ group: 'policy', resource: 'poddisruptionbudget' }, name, detail);
+  }
+  return disruptionsAllowed > 0 ? undefined : violation(`The disruption budget ${name} ${whyExhausted(budget)}`, 0);
+}
+
+function whyExhausted({ status }: PodDisruptionBudget): string {
+  const refuses = 'does not allow evicting pods currently';
+  const condition = allowedCondition(status);
+  const { reason, message = '' } = condition?.status === 'False' ? condition : {};
+  if (reason === 'SyncFailed' && message !== '') return `${refuses} because it failed sync: ${message}`;
+  const desired = Number(status?.['desiredHealthy'] ?? 0);
+  const healthy = Number(status?.['currentHealthy'] ?? 0);
+  if (healthy <= desired) return `needs ${desired} healthy pods and has ${healthy} currently`;
+  return message === '' ? refuses : `${refuses} (${reason}): ${message}`;
 }
 
 function violation(message: string, retryAfterSeconds: number): Status {

@@ -203,6 +203,11 @@ function evict(server: Server, request: ApiRequest): undefined {
   if (asked !== name) return refuse(request, badRequest('name in URL does not match name in Eviction object'));
   const body = request.http.body as { readonly deleteOptions?: DeleteOptions | null } | undefined;
   const options = body?.deleteOptions ?? {};
+  if (options.ignoreStoreReadErrorWithClusterBreakingPotential === true) {
+    const path = 'deleteOptions.ignoreStoreReadErrorWithClusterBreakingPotential';
+    const error = invalid(path, true, 'can not be set for pod eviction, try after removing the option');
+    return refuse(request, invalidObject({ group: 'policy', kind: 'Eviction' }, name, [error]));
+  }
   const wrong = wrongOptions(options);
   if (wrong !== undefined) return refuse(request, wrong);
   const pod = existingOf(server, request, pods, key) as Pod | undefined;
@@ -223,7 +228,7 @@ function evict(server: Server, request: ApiRequest): undefined {
   const reply = success(201);
   request.change =
     change === undefined
-      ? { ...update(pods, request, pod, pod), status: 201, reply }
+      ? { ...update(pods, request, pod, marked), status: 201, reply }
       : { ...change, old: pod, status: 201, reply };
 }
 

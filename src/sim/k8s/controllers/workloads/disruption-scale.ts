@@ -2,8 +2,13 @@
  * Expected pods of a PodDisruptionBudget: the replicas of the controllers that own its pods. Models pkg/controller/disruption
  * (getExpectedPodCount, finders).
  */
-import type { OwnerReference, Pod, PodDisruptionBudget, StringMap } from '../../api/types.ts';
+import { kindsOfDefinition } from '../../api/custom/custom-kind.ts';
+import type { Kind } from '../../api/kind.ts';
+import { kindOf } from '../../api/kinds.ts';
+import type { KubeObject, OwnerReference, Pod, PodDisruptionBudget, StringMap } from '../../api/types.ts';
 import type { View } from '../controller.ts';
+import { cacheOf } from '../custom-resources.ts';
+import { type ResourceName, resourceOfKind } from '../resources.ts';
 import { share } from './deployment-status.ts';
 import { controllerOf } from './pods.ts';
 
@@ -44,34 +49,44 @@ interface Scale {
   readonly replicas: number;
 }
 
-const SCALABLE = {
-  ReplicationController: 'replicationcontrollers',
-  ReplicaSet: 'replicasets',
-  StatefulSet: 'statefulsets',
-  Deployment: 'deployments',
-} as const;
-
 /** The scale of the pod's controller (the Deployment's rather than its ReplicaSet's), or the error message. */
 function scaleOf(owner: OwnerReference, pod: Pod, view: View): Scale | string {
   const { namespace, name } = pod.metadata;
-  const scale = find(owner, namespace, view);
-  if (scale === undefined) {
-    if (Object.hasOwn(SCALABLE, owner.kind)) return `found no controllers for pod ${JSON.stringify(name)}`;
-    const [group] = owner.apiVersion.split('/');
-    return `${owner.kind.toLowerCase()}s.${owner.apiVersion.includes('/') ? group : ''} does not implement the scale subresource`;
-  }
-  if (owner.kind !== 'ReplicaSet') return scale;
-  const set = view.get('replicasets', `${namespace}/${owner.name}`);
-  const above = set === undefined ? undefined : controllerOf(set);
-  return (above?.kind === 'Deployment' ? find(above, namespace, view) : undefined) ?? scale;
+  const { apiVersion, kind: kindName } = owner;
+  const found = kindWithCache(owner, view);
+  if (found === undefined) return `no matches for kind "${kindName}" in version "${apiVersion}"`;
+  const { kind, cache } = found;
+  if (kind.scale === undefined || cache === undefined)
+    return `${kind.plural}${kind.group === '' ? '' : `.${kind.group}`} does not implement the scale subresource`;
+  const object = view.get(cache, `${namespace}/${owner.name}`);
+  if (object === undefined || object.metadata.uid !== owner.uid)
+    return `found no controllers for pod ${JSON.stringify(name)}`;
+  const above = cache === 'replicasets' ? deploymentScale(object, view) : undefined;
+  return above ?? { uid: owner.uid, replicas: kind.scale.replicas(object) };
 }
 
-function find(owner: OwnerReference, namespace: string | undefined, view: View): Scale | undefined {
-  const resource = Object.hasOwn(SCALABLE, owner.kind) ? SCALABLE[owner.kind as keyof typeof SCALABLE] : undefined;
-  const object = resource === undefined ? undefined : view.get(resource, `${namespace}/${owner.name}`);
-  if (object === undefined || object.metadata.uid !== owner.uid) return undefined;
-  const { replicas = 1 } = (object['spec'] ?? {}) as { readonly replicas?: number };
-  return { uid: owner.uid, replicas };
+/** The built-in or custom kind of an owner. Custom resources are cached in their storage version. */
+function kindWithCache(
+  { apiVersion, kind: name }: OwnerReference,
+  view: View,
+): { kind: Kind; cache: ResourceName | undefined } | undefined {
+  const builtIn = kindOf(apiVersion, name);
+  if (builtIn !== undefined) return { kind: builtIn, cache: resourceOfKind(name) };
+  for (const definition of view.list('customresourcedefinitions')) {
+    const versions = kindsOfDefinition(definition);
+    const kind = versions.find((version) => version.apiVersion === apiVersion && version.kind === name);
+    if (kind !== undefined) return { kind, cache: cacheOf(versions[0] ?? kind) };
+  }
+  return undefined;
+}
+
+function deploymentScale(set: KubeObject, view: View): Scale | undefined {
+  const owner = controllerOf(set);
+  if (owner?.kind !== 'Deployment') return undefined;
+  const deployment = view.get('deployments', `${set.metadata.namespace}/${owner.name}`);
+  return deployment?.metadata.uid === owner.uid
+    ? { uid: owner.uid, replicas: deployment.spec.replicas ?? 1 }
+    : undefined;
 }
 
 /** Formats a selector as Go prints it. */

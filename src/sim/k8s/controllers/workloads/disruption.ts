@@ -1,18 +1,21 @@
 /** Disruption controller: computes how many pods of a PodDisruptionBudget may be evicted now. Models pkg/controller/disruption. */
 
-import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { parseTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
-import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { Condition, Pod, PodDisruptionBudget } from '../../api/types.ts';
+import { withAllowedCondition, withSyncFailure } from '../../api/kinds/workloads/disruption-condition.ts';
+import type { Pod, PodDisruptionBudget } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import { keyOf } from '../../client/informer.ts';
+import { type Delta, keyOf } from '../../client/informer.ts';
 import { defineController, type EventSpec, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
+import { budgetsOf, covers, pendingDisruption, reconcilePod } from './disruption-pods.ts';
 import { expectedOf, selectorText } from './disruption-scale.ts';
 import { isReady } from './pods.ts';
 
 /** An evicted pod that is not deleted within this time counts as available again. */
 const DELETION_TIMEOUT_MS = 120_000;
+/** Prefix of the keys of pods. */
+const POD = '(pod)';
 
 export const disruptionController = defineController({
   name: 'disruption-controller',
@@ -27,19 +30,26 @@ export const disruptionController = defineController({
     const expected = Number(budget?.status?.['expectedPods'] ?? 0);
     return expected < 20 ? 0 : Math.min(1_000, expected);
   },
-  keysOf({ resource, key, type, object, old }, view) {
-    if (resource === 'poddisruptionbudgets') return [key];
-    const budgets = view.byIndex('poddisruptionbudgets', 'byNamespace', object.metadata.namespace ?? '');
-    if (budgets.length === 0) return [];
-    if (resource !== 'pods') return sizeOf(object) === sizeOf(old) ? [] : budgets.map(keyOf);
-    const before = type === 'updated' ? old : undefined;
-    if (before !== undefined && !matters(before, object)) return [];
-    const covered = (budget: PodDisruptionBudget) =>
-      covers(budget, object) || (before !== undefined && covers(budget, before));
-    return budgets.filter((budget) => covered(budget)).map(keyOf);
+  keysOf(change, view) {
+    if (change.resource === 'poddisruptionbudgets') return [change.key];
+    if (change.resource === 'pods') return keysOfPod(change, view);
+    if (sizeOf(change.object) === sizeOf(change.old)) return [];
+    return view.byIndex('poddisruptionbudgets', 'byNamespace', change.object.metadata.namespace ?? '').map(keyOf);
   },
-  reconcile,
+  reconcile(key, view) {
+    if (!key.startsWith(POD)) return reconcileBudget(key, view);
+    const pod = view.get('pods', key.slice(POD.length));
+    return pod === undefined ? NOTHING_TO_DO : reconcilePod(pod, view);
+  },
 });
+
+function keysOfPod({ key, type, object: pod, old }: Delta<Pod>, view: View): string[] {
+  const budgets = budgetsOf(pod, view);
+  const keys = budgets.length > 1 || pendingDisruption(pod) !== undefined ? [POD + key] : [];
+  const before = type === 'updated' ? old : undefined;
+  if (before !== undefined && !matters(before, pod)) return keys;
+  return [...keys, ...[...budgets, ...(before === undefined ? [] : budgetsOf(before, view))].map(keyOf)];
+}
 
 function sizeOf(object: { readonly [field: string]: unknown } | undefined): unknown {
   return (object?.['spec'] as { readonly replicas?: number } | undefined)?.replicas;
@@ -54,11 +64,7 @@ function matters(old: Pod, pod: Pod): boolean {
   );
 }
 
-function covers(budget: PodDisruptionBudget, pod: Pod): boolean {
-  return budget.spec.selector !== undefined && matchesSelector(selectorOf(budget.spec.selector), pod.metadata.labels);
-}
-
-function reconcile(key: string, view: View): ReconcileResult {
+function reconcileBudget(key: string, view: View): ReconcileResult {
   const budget = view.get('poddisruptionbudgets', key);
   if (budget === undefined) return NOTHING_TO_DO;
   const all = view.byIndex('pods', 'byNamespace', budget.metadata.namespace ?? '');
@@ -70,12 +76,7 @@ function reconcile(key: string, view: View): ReconcileResult {
   if (!expected.ok) {
     const message = `Failed to calculate the number of expected pods: ${expected.error}`;
     events.push({ about, type: 'Warning', reason: 'CalculateExpectedPodCountFailed', message });
-    const status = {
-      ...budget.status,
-      disruptionsAllowed: 0,
-      ...conditionsWith(budget, 'False', 'SyncFailed', expected.error, view),
-    };
-    return write(budget, status, events);
+    return write(budget, withSyncFailure(budget.status, expected.error, view.nowMs), events);
   }
   if (expected.unmanaged) {
     const message =
@@ -86,25 +87,27 @@ function reconcile(key: string, view: View): ReconcileResult {
   }
   const { disruptedPods, recheckMs, late } = disrupted(budget, pods, view);
   for (const pod of late) {
-    const message = `Pod was expected by PDB ${key} to be deleted but it wasn't`;
+    // The real message has the namespace in place of the budget's name.
+    const { namespace } = budget.metadata;
+    const message = `Pod was expected by PDB ${namespace}/${namespace} to be deleted but it wasn't`;
     events.push({ about: referenceTo(pod), type: 'Warning', reason: 'NotDeleted', message });
   }
   const { expectedPods, desiredHealthy } = expected;
   const currentHealthy = pods.filter(
-    (pod) => pod.metadata.deletionTimestamp === undefined && !(pod.metadata.name in disruptedPods) && isReady(pod),
+    (pod) =>
+      pod.metadata.deletionTimestamp === undefined && !Object.hasOwn(disruptedPods, pod.metadata.name) && isReady(pod),
   ).length;
   const disruptionsAllowed = expectedPods > 0 ? Math.max(0, currentHealthy - desiredHealthy) : 0;
-  const [is, reason] =
-    disruptionsAllowed > 0 ? (['True', 'SufficientPods'] as const) : (['False', 'InsufficientPods'] as const);
-  const status = {
+  const counts = {
     ...(Object.keys(disruptedPods).length === 0 ? {} : { disruptedPods }),
     observedGeneration: budget.metadata.generation ?? 0,
     disruptionsAllowed,
     currentHealthy,
     desiredHealthy,
     expectedPods,
-    ...conditionsWith(budget, is, reason, '', view),
+    conditions: budget.status?.conditions,
   };
+  const status = withAllowedCondition(counts, view.nowMs);
   return { ...write(budget, status, events), requeueAfterMs: recheckMs };
 }
 
@@ -127,27 +130,11 @@ function disrupted(
     const since = budget.status?.disruptedPods?.[pod.metadata.name];
     if (since === undefined || pod.metadata.deletionTimestamp !== undefined) continue;
     const leftMs = (parseTime(since) ?? 0) + DELETION_TIMEOUT_MS - view.nowMs;
-    if (leftMs < 0) late.push(pod);
+    if (leftMs <= 0) late.push(pod);
     else {
       disruptedPods[pod.metadata.name] = since;
       recheckMs = Math.min(recheckMs ?? leftMs, leftMs);
     }
   }
   return { disruptedPods, recheckMs, late };
-}
-
-function conditionsWith(
-  budget: PodDisruptionBudget,
-  status: Condition['status'],
-  reason: string,
-  message: string,
-  view: View,
-): { conditions: Condition[] } {
-  const type = 'DisruptionAllowed';
-  const known = (budget.status?.['conditions'] as readonly Condition[] | undefined) ?? [];
-  const before = known.find((condition) => condition.type === type);
-  const observedGeneration = budget.metadata.generation ?? 0;
-  const lastTransitionTime = before?.status === status ? before.lastTransitionTime : formatTime(view.nowMs);
-  const condition: Condition = { type, status, observedGeneration, lastTransitionTime, reason, message };
-  return { conditions: [...known.filter((other) => other.type !== type), condition] };
 }
