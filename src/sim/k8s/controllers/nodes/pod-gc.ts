@@ -34,7 +34,7 @@ function collect(view: View<Own>): ReconcileResult {
   const finished: Pod[] = [];
   const missing = new Set<string>();
   for (const pod of view.list('pods')) {
-    if (hasEnded(pod) && pod.metadata.deletionTimestamp === undefined) finished.push(pod);
+    if (hasEnded(pod)) finished.push(pod);
     const { nodeName = '' } = pod.spec;
     if (nodeName === '' || view.get('nodes', nodeName) !== undefined) {
       if (forceDeleteReason(pod, view) !== undefined) toDelete.push(pod);
@@ -48,7 +48,12 @@ function collect(view: View<Own>): ReconcileResult {
   for (const node of [...own.keys()]) if (!missing.has(node)) own.delete(node);
   const threshold = Number(view.flag('terminated-pod-gc-threshold'));
   if (threshold > 0 && finished.length > threshold) {
-    finished.sort((a, b) => Number(isEvicted(b)) - Number(isEvicted(a)) || createdMs(a) - createdMs(b));
+    finished.sort(
+      (a, b) =>
+        Number(isEvicted(b)) - Number(isEvicted(a)) ||
+        createdMs(a) - createdMs(b) ||
+        (a.metadata.name < b.metadata.name ? -1 : 1),
+    );
     const surplus = finished.slice(0, finished.length - threshold);
     return { writes: surplus.map((pod) => forceDelete(pod)), alsoKeys: toDelete.map(keyOf) };
   }
@@ -89,7 +94,11 @@ function markFailed(pod: Pod, reason: 'orphaned' | 'unscheduled' | 'outOfService
     message: 'PodGC: node no longer exists',
     lastTransitionTime: formatTime(view.nowMs),
   };
-  const status = { phase: 'Failed', ...(reason === 'orphaned' ? { conditions: [condition] } : {}) };
+  const status = {
+    phase: 'Failed',
+    observedGeneration: pod.metadata.generation,
+    ...(reason === 'orphaned' ? { conditions: [condition] } : {}),
+  };
   const contentType = 'application/strategic-merge-patch+json';
   const body = { metadata: { uid: pod.metadata.uid }, status };
   const request = { method: 'PATCH', path: `${objectPath('pods', pod)}/status`, body, contentType } as const;

@@ -57,7 +57,10 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     own.set(key, { uid: pod.metadata.uid ?? '', dueMs });
     return { writes: [], requeueAfterMs: dueMs - view.monotonicMs };
   }
-  return evict(key, pod, view);
+  const eviction = evict(key, pod, view);
+  if (toleratedMs > 0 || !own.delete(key)) return eviction;
+  // A taint that is not tolerated at all replaces the planned deletion.
+  return { ...eviction, events: [say(pod, `Cancelling deletion of Pod ${key}`), ...(eviction.events ?? [])] };
 }
 
 function evict(key: string, pod: Pod, view: View): ReconcileResult {
@@ -67,7 +70,7 @@ function evict(key: string, pod: Pod, view: View): ReconcileResult {
     observedGeneration: pod.metadata.generation,
     reason: 'DeletionByTaintManager',
     message: 'Taint manager: deleting due to NoExecute taint',
-    lastTransitionTime: formatTime(view.monotonicMs),
+    lastTransitionTime: formatTime(view.nowMs),
   };
   const path = objectPath('pods', pod);
   const { uid } = pod.metadata;

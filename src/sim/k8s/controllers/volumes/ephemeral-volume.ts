@@ -8,7 +8,7 @@ import type { ObjectMeta, Pod, Volume } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { defineController, type EventSpec, NOTHING_TO_DO, type Write } from '../controller.ts';
 import { collectionPath } from '../resources.ts';
-import { controllerOf, isTerminating, ownerReference } from '../workloads/pods.ts';
+import { controllerOf, ownerReference } from '../workloads/pods.ts';
 
 interface EphemeralSource {
   readonly volumeClaimTemplate?: { readonly metadata?: Partial<ObjectMeta>; readonly spec: object };
@@ -32,7 +32,7 @@ export const ephemeralVolumeController = defineController({
   },
   reconcile(key, view) {
     const pod = view.get('pods', key);
-    if (pod === undefined || isTerminating(pod)) return NOTHING_TO_DO;
+    if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return NOTHING_TO_DO;
     const { namespace, uid } = pod.metadata;
     const writes: Write[] = [];
     for (const volume of ephemeralVolumes(pod)) {

@@ -1,13 +1,13 @@
 /**
- * PVC and PV protection: a claim being deleted stays while a pod uses it, a volume while it is bound. Admission adds the finalizer; this
- * removes it.
+ * PVC and PV protection: a claim being deleted stays while a pod uses it, a volume while it is bound. Admission adds the finalizer; these
+ * controllers restore it if it is missing, and remove it in the end.
  * Models pkg/controller/volume/pvcprotection and pvprotection.
  */
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import type { KubeObject, Pod } from '../../api/types.ts';
-import { keyOf } from '../../client/informer.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath, type ResourceName } from '../resources.ts';
+import { controllerOf } from '../workloads/pods.ts';
 
 const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 const VOLUME_FINALIZER = 'kubernetes.io/pv-protection';
@@ -18,19 +18,17 @@ export const claimProtectionController = defineController({
   watches: ['persistentvolumeclaims', 'pods'],
   workers: 1,
   keysOf(change, view) {
-    if (change.resource === 'persistentvolumeclaims') return isHeld(change.object, CLAIM_FINALIZER) ? [change.key] : [];
+    if (change.resource === 'persistentvolumeclaims') return isDue(change.object, CLAIM_FINALIZER) ? [change.key] : [];
     const pod = change.object;
-    if (change.type !== 'deleted' && !hasEnded(pod)) return [];
-    const { namespace } = pod.metadata;
-    const claims = claimsOf(pod).map((name) => view.get('persistentvolumeclaims', `${namespace}/${name}`));
-    return claims
-      .filter((claim) => claim !== undefined && isHeld(claim, CLAIM_FINALIZER))
-      .map((claim) => keyOf(claim!));
+    if (change.type !== 'deleted' && !isShutDown(pod)) return [];
+    return claimsOf(pod)
+      .map((name) => `${pod.metadata.namespace}/${name}`)
+      .filter((key) => isDue(view.get('persistentvolumeclaims', key), CLAIM_FINALIZER));
   },
   reconcile(key, view) {
     const claim = view.get('persistentvolumeclaims', key);
-    if (claim === undefined || !isHeld(claim, CLAIM_FINALIZER)) return NOTHING_TO_DO;
-    return isUsed(claim, view) ? NOTHING_TO_DO : release('persistentvolumeclaims', claim, CLAIM_FINALIZER);
+    if (claim === undefined) return NOTHING_TO_DO;
+    return protect('persistentvolumeclaims', claim, CLAIM_FINALIZER, isUsed(claim, view));
   },
 });
 
@@ -39,25 +37,36 @@ export const volumeProtectionController = defineController({
   account: 'pv-protection-controller',
   watches: ['persistentvolumes'],
   workers: 1,
-  keysOf: (change) => (isHeld(change.object, VOLUME_FINALIZER) ? [change.key] : []),
+  keysOf: (change) => (isDue(change.object, VOLUME_FINALIZER) ? [change.key] : []),
   reconcile(key, view) {
     const volume = view.get('persistentvolumes', key);
-    if (volume === undefined || !isHeld(volume, VOLUME_FINALIZER)) return NOTHING_TO_DO;
-    const phase = volume.status?.phase;
-    return phase === 'Bound' ? NOTHING_TO_DO : release('persistentvolumes', volume, VOLUME_FINALIZER);
+    if (volume === undefined) return NOTHING_TO_DO;
+    return protect('persistentvolumes', volume, VOLUME_FINALIZER, volume.status?.phase === 'Bound');
   },
 });
 
-function isHeld({ metadata }: KubeObject, finalizer: string): boolean {
-  return metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(finalizer) === true;
+/** True if the finalizer holds up a deletion, or is missing before one. */
+function isDue(object: KubeObject | undefined, finalizer: string): boolean {
+  if (object === undefined) return false;
+  const { deletionTimestamp, finalizers = [] } = object.metadata;
+  return (deletionTimestamp !== undefined) === finalizers.includes(finalizer);
 }
 
-/** True if a scheduled, unfinished pod mounts the claim. */
+/** True if a scheduled pod has the claim as a volume. A finished pod counts too, until it is deleted. */
 function isUsed(claim: KubeObject, view: View): boolean {
-  for (const pod of view.byIndex('pods', 'byNamespace', claim.metadata.namespace ?? '')) {
-    if (!hasEnded(pod) && (pod.spec.nodeName ?? '') !== '' && claimsOf(pod).includes(claim.metadata.name)) return true;
-  }
-  return false;
+  const { name, namespace = '' } = claim.metadata;
+  return view.byIndex('pods', 'byNamespace', namespace).some((pod) => {
+    if ((pod.spec.nodeName ?? '') === '') return false;
+    const holdsEphemeral = controllerOf(claim)?.uid === pod.metadata.uid && !isShutDown(pod);
+    return pod.spec.volumes?.some(
+      (volume) => claimNameOf(pod, volume) === name && (volume['ephemeral'] === undefined || holdsEphemeral),
+    );
+  });
+}
+
+/** Only finalizers keep the pod. It may be waiting for its ephemeral claims to be deleted, so it must not hold them. */
+function isShutDown({ metadata }: Pod): boolean {
+  return metadata.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0;
 }
 
 export function hasEnded({ status }: Pod): boolean {
@@ -68,8 +77,11 @@ export function claimsOf(pod: Pod): string[] {
   return (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
 }
 
-function release(resource: ResourceName, object: KubeObject, finalizer: string): ReconcileResult {
-  const finalizers = (object.metadata.finalizers ?? []).filter((name) => name !== finalizer);
+function protect(resource: ResourceName, object: KubeObject, finalizer: string, isInUse: boolean): ReconcileResult {
+  const leaving = object.metadata.deletionTimestamp !== undefined;
+  if (!isDue(object, finalizer) || (leaving && isInUse)) return NOTHING_TO_DO;
+  const others = (object.metadata.finalizers ?? []).filter((name) => name !== finalizer);
+  const finalizers = leaving ? others : [...others, finalizer];
   const body = { ...object, metadata: { ...object.metadata, finalizers } };
   return { writes: [{ request: { method: 'PUT', path: objectPath(resource, object), body }, tolerate: [404] }] };
 }
