@@ -85,6 +85,7 @@ export const SLOW_FILES = [
   'test/sim/cluster/rewind.test.ts',
   'test/sim/cluster/saved-state.test.ts',
   'test/sim/cluster/wrong-texts.test.ts',
+  'test/sim/k8s/controllers/workload-edges.test.ts',
   'test/sim/k8s/etcd/etcd-faults.test.ts',
   'test/sim/k8s/etcd/raft.test.ts',
   'test/sim/k8s/kubelet/containers.test.ts',

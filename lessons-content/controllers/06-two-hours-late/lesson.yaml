@@ -39,6 +39,7 @@ hints:
   - { say: name }
 solutions:
   - ["kubectl patch cronjob bread -p '{\"spec\":{\"timeZone\":\"Asia/Beirut\"}}'"]
+  - ["sleep 120", "kubectl patch cronjob bread -p '{\"spec\":{\"timeZone\":\"Asia/Beirut\"}}'", "kubectl label cronjob bread late=yes"]
 weak:
   - say: until-march
     keepsOpen: tonight

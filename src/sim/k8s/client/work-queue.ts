@@ -16,8 +16,12 @@ export interface WorkQueue {
   retries: number;
 }
 
-const FIRST_BACKOFF_MS = 5;
-const MAX_BACKOFF_MS = 1_000_000;
+export interface BackoffLimits {
+  readonly firstMs: number;
+  readonly maxMs: number;
+}
+
+export const DEFAULT_BACKOFF: BackoffLimits = { firstMs: 5, maxMs: 1_000_000 };
 export const WORK_DUE = 'WORK_DUE';
 
 /** The delay of a key is over: the owner passes it to `add`. */
@@ -55,11 +59,11 @@ export function addAfter(queue: WorkQueue, io: Io, key: string, delayUs: number)
   else io.setTimer(`${queue.name}:${key}`, delayUs, { type: WORK_DUE, queue: queue.name, key } satisfies WorkDueEvent);
 }
 
-export function addRateLimited(queue: WorkQueue, io: Io, key: string): void {
+export function addRateLimited(queue: WorkQueue, io: Io, key: string, { firstMs, maxMs } = DEFAULT_BACKOFF): void {
   const failures = queue.failures.get(key) ?? 0;
   queue.failures.set(key, failures + 1);
   queue.retries++;
-  addAfter(queue, io, key, Math.min(MAX_BACKOFF_MS, FIRST_BACKOFF_MS * 2 ** Math.min(failures, 30)) * MILLISECOND);
+  addAfter(queue, io, key, Math.min(maxMs, firstMs * 2 ** Math.min(failures, 30)) * MILLISECOND);
 }
 
 export function forget(queue: WorkQueue, key: string): void {

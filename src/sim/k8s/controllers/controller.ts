@@ -9,6 +9,7 @@ import type { HttpRequest } from '../api/http.ts';
 import type { ObjectReference } from '../api/types.ts';
 import type { ApiReply } from '../client/api-client.ts';
 import type { Delta } from '../client/informer.ts';
+import type { BackoffLimits } from '../client/work-queue.ts';
 import type { ObjectOf, ResourceName } from './resources.ts';
 
 /**
@@ -35,6 +36,8 @@ export interface Controller<Watched extends ResourceName = ResourceName, Own = u
   /** Keys reconciled in parallel; `workersFlag` names the flag that overrides it. */
   readonly workers: number;
   readonly workersFlag?: string | undefined;
+  /** The first and the longest delay before a failed key is retried; default 5 ms and 1000 s. */
+  readonly backoff?: BackoffLimits | undefined;
   /** Not included in `--controllers=*`: must be named. */
   readonly onlyWhenNamed?: boolean | undefined;
   /** Why the controller cannot be built with these flags, which ends the controller manager. */
@@ -108,7 +111,7 @@ export interface ReconcileResult {
    * status is updated even if that write fails again.
    */
   readonly statusWrites?: readonly Write[] | undefined;
-  /** Reconcile the key again after this time. */
+  /** Reconcile the key again after this time, even if a write fails and the back-off is longer. */
   readonly requeueAfterMs?: number | undefined;
   /** Send creates in batches of 1, 2, 4, 8 … instead of one by one. */
   readonly slowStart?: boolean | undefined;

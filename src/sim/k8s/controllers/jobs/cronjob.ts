@@ -1,6 +1,8 @@
 /** CronJob controller: creates a Job at each scheduled time. Models pkg/controller/cronjob/cronjob_controllerv2.go. */
 import { parseCron } from '../../../lib/time/cron-schedule.ts';
-import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { offsetText } from '../../../lib/time/local-time.ts';
+import { formatTime, parseTime, rfc1123 } from '../../../lib/time/time.ts';
+import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
 import { dueTime, untilNextMs } from '../../api/cronjob-schedule.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { CronJob, Job, ObjectReference } from '../../api/types.ts';
@@ -20,37 +22,62 @@ import { finishedCondition } from './job-status.ts';
 
 const SCHEDULED = 'batch.kubernetes.io/cronjob-scheduled-timestamp';
 
+/**
+ * Key → the CronJob before its schedule changed. The next start then waits for the next time of the old or the new schedule, or for another
+ * change. @source updateCronJob
+ */
+type Own = Map<string, CronJob>;
+
 export const cronJobController = defineController({
   name: 'cronjob-controller',
   account: 'cronjob-controller',
   watches: ['cronjobs', 'jobs'],
   workers: 5,
   workersFlag: 'concurrent-cron-job-syncs',
-  keysOf: (change) => (change.resource === 'cronjobs' ? [change.key] : controllerKeys(change, 'CronJob')),
+  createOwn: (): Own => new Map(),
+  keysOf(change, view) {
+    if (change.resource === 'jobs') return controllerKeys(change, 'CronJob');
+    const { old, object } = change;
+    if (old !== undefined && (old.spec.schedule !== object.spec.schedule || old.spec.timeZone !== object.spec.timeZone))
+      view.own.set(change.key, old);
+    return [change.key];
+  },
   reconcile,
 });
 
 type Status = NonNullable<CronJob['status']>;
 
-function reconcile(key: string, view: View): ReconcileResult {
+interface Start extends ReconcileResult {
+  /** Active Jobs to delete first. */
+  readonly replaced?: readonly Job[];
+}
+
+function reconcile(key: string, view: View<Own>): ReconcileResult {
+  const before = view.own.get(key);
+  view.own.delete(key);
   const cronJob = view.get('cronjobs', key);
   if (cronJob === undefined) return NOTHING_TO_DO;
   const jobs = view
     .byIndex('jobs', 'byOwner', cronJob.metadata.uid ?? '')
     .filter((job) => controllerOf(job)?.uid === cronJob.metadata.uid);
-  const { status, events } = bookkeeping(cronJob, jobs);
-  const known = { ...cronJob, status };
-  const plan = cronJob.metadata.deletionTimestamp === undefined ? start(known, jobs, view) : NOTHING_TO_DO;
-  const writes = [...plan.writes, ...cleanUp(cronJob, jobs)];
+  const { status: seen, events } = bookkeeping(cronJob, jobs, view);
+  const leaving = cronJob.metadata.deletionTimestamp !== undefined;
+  const known = { ...cronJob, status: seen };
+  let plan: Start = NOTHING_TO_DO;
+  if (!leaving) plan = before === undefined ? start(known, jobs, view) : waitForEither([before, known], view.nowMs);
+  const { replaced = [] } = plan;
+  const writes = [...cleanUp(cronJob, jobs), ...replaced.map((job) => remove(cronJob, job))];
+  const status = replaced.length === 0 ? seen : { ...seen, active: [] };
   if (!semanticEqual(status, cronJob.status)) {
     const path = `${objectPath('cronjobs', cronJob)}/status`;
-    writes.unshift({ request: { method: 'PUT', path, body: known }, tolerate: [404] });
+    writes.push({ request: { method: 'PUT', path, body: { ...cronJob, status } }, tolerate: [404] });
   }
+  writes.push(...plan.writes);
   return { writes, events: [...events, ...(plan.events ?? [])], requeueAfterMs: plan.requeueAfterMs };
 }
 
 /** The status: active Jobs, and when the last one was scheduled and last succeeded. */
-function bookkeeping(cronJob: CronJob, jobs: readonly Job[]): { status: Status; events: EventSpec[] } {
+function bookkeeping(cronJob: CronJob, jobs: readonly Job[], view: View): { status: Status; events: EventSpec[] } {
   const about = referenceTo(cronJob);
   const events: EventSpec[] = [];
   const say = (type: EventSpec['type'], reason: string, message: string) =>
@@ -79,7 +106,7 @@ function bookkeeping(cronJob: CronJob, jobs: readonly Job[]): { status: Status; 
     if (ended !== undefined && ended > (lastSuccessfulTime ?? '')) lastSuccessfulTime = ended;
   }
   for (const reference of [...active]) {
-    if (jobs.some(({ metadata }) => metadata.uid === reference.uid)) continue;
+    if (activeJob(reference, view) !== undefined) continue;
     say('Normal', 'MissingJob', `Active job went missing: ${reference.name}`);
     active.splice(active.indexOf(reference), 1);
   }
@@ -91,13 +118,26 @@ function bookkeeping(cronJob: CronJob, jobs: readonly Job[]): { status: Status; 
   return { status, events };
 }
 
+/** A Job stays active as long as it exists, even if it has lost its owner. */
+function activeJob({ namespace, name }: ObjectReference, view: View): Job | undefined {
+  return view.get('jobs', `${namespace}/${name}`);
+}
+
 function jobReference({ apiVersion, kind, metadata }: Job): ObjectReference {
   const { name, namespace, uid, resourceVersion } = metadata;
   return { kind, namespace, name, uid, apiVersion, resourceVersion };
 }
 
+function waitForEither(versions: readonly CronJob[], nowMs: number): ReconcileResult {
+  const waits = versions.flatMap((cronJob) => {
+    const parsed = parseCron(cronJob.spec.schedule, cronJob.spec.timeZone);
+    return (parsed.ok ? untilNextMs(cronJob, parsed.schedule, nowMs) : undefined) ?? [];
+  });
+  return { writes: [], requeueAfterMs: waits.length === 0 ? undefined : Math.min(...waits) };
+}
+
 /** @source syncCronJob */
-function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileResult {
+function start(cronJob: CronJob, jobs: readonly Job[], view: View): Start {
   const about = referenceTo(cronJob);
   const { spec } = cronJob;
   const warn = (reason: string, message: string): ReconcileResult => ({
@@ -114,21 +154,21 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileRes
     const problem = 'time difference between two schedules is less than 1 second';
     return warn('InvalidSchedule', `invalid schedule: ${spec.schedule} : ${problem}`);
   }
-  const later = (event?: Omit<EventSpec, 'about'>): ReconcileResult => ({
-    writes: [],
-    events: event === undefined ? [] : [{ about, ...event }],
-    requeueAfterMs,
-  });
   const { atMs, missedMany } = dueTime(cronJob, schedule, view.nowMs);
   const events: EventSpec[] = [];
   if (missedMany) {
     const message = 'too many missed start times. Set or decrease .spec.startingDeadlineSeconds or check clock skew';
     events.push({ about, type: 'Warning', reason: 'TooManyMissedTimes', message });
   }
-  if (atMs === undefined) return { ...later(), events };
+  const later = (event?: Omit<EventSpec, 'about'>): ReconcileResult => ({
+    writes: [],
+    events: event === undefined ? events : [...events, { about, ...event }],
+    requeueAfterMs,
+  });
+  if (atMs === undefined) return later();
   const deadline = spec.startingDeadlineSeconds;
   if (deadline !== undefined && atMs + deadline * 1_000 < view.nowMs) {
-    const message = `Missed scheduled time to start a job: ${formatTime(atMs)}`;
+    const message = `Missed scheduled time to start a job: ${rfc1123(atMs)}`;
     return later({ type: 'Warning', reason: 'MissSchedule', message });
   }
   const name = jobName(cronJob, atMs);
@@ -140,11 +180,8 @@ function start(cronJob: CronJob, jobs: readonly Job[], view: View): ReconcileRes
     const message = 'Not starting job because prior execution is running and concurrency policy is Forbid';
     return later({ type: 'Normal', reason: 'JobAlreadyActive', message });
   }
-  const replaced =
-    spec.concurrencyPolicy === 'Replace'
-      ? jobs.filter(({ metadata }) => active.some(({ uid }) => uid === metadata.uid)).map((job) => remove(cronJob, job))
-      : [];
-  return { writes: [...replaced, create(cronJob, name, atMs)], events, requeueAfterMs };
+  const replaced = spec.concurrencyPolicy === 'Replace' ? active.flatMap((job) => activeJob(job, view) ?? []) : [];
+  return { writes: [create(cronJob, name, atMs)], replaced, events, requeueAfterMs };
 }
 
 /** The name contains the scheduled minute, so that no start is made twice. */
@@ -163,11 +200,17 @@ export function jobOf(cronJob: CronJob, atMs: number, name = jobName(cronJob, at
       name,
       namespace,
       ...(metadata?.labels === undefined ? {} : { labels: metadata.labels }),
-      annotations: { ...metadata?.annotations, [SCHEDULED]: formatTime(atMs) },
+      annotations: { ...metadata?.annotations, [SCHEDULED]: formatInZone(atMs, cronJob.spec.timeZone) },
       ownerReferences: [ownerReference(cronJob)],
     },
     spec,
   };
+}
+
+/** RFC 3339 with the zone's offset, such as `2026-01-01T09:00:00+09:00`. */
+function formatInZone(atMs: number, zone: string | undefined): string {
+  const offsetMs = zoneOffsetMs(zone, atMs) ?? 0;
+  return offsetMs === 0 ? formatTime(atMs) : formatTime(atMs + offsetMs).replace('Z', offsetText(offsetMs, ':'));
 }
 
 function create(cronJob: CronJob, name: string, atMs: number): Write {
@@ -199,9 +242,16 @@ function cleanUp(cronJob: CronJob, jobs: readonly Job[]): Write[] {
   const surplus = (type: string, limit: number | undefined): Job[] => {
     if (limit === undefined) return [];
     const finished = jobs.filter((job) => finishedCondition(job)?.type === type);
-    finished.sort((a, b) => ((a.status?.startTime ?? '') < (b.status?.startTime ?? '') ? -1 : 1));
+    finished.sort((a, b) => startMs(a) - startMs(b) || (a.metadata.name < b.metadata.name ? -1 : 1));
     return finished.slice(0, Math.max(0, finished.length - limit));
   };
   const old = [...surplus('Complete', successfulJobsHistoryLimit), ...surplus('Failed', failedJobsHistoryLimit)];
-  return old.filter(({ metadata }) => metadata.deletionTimestamp === undefined).map((job) => remove(cronJob, job));
+  return old
+    .filter(({ metadata }) => metadata.deletionTimestamp === undefined)
+    .map((job) => ({ ...remove(cronJob, job), continueOnError: true }));
+}
+
+/** A Job that never started sorts last. */
+function startMs({ status }: Job): number {
+  return parseTime(status?.startTime) ?? Number.MAX_SAFE_INTEGER;
 }

@@ -1,6 +1,7 @@
 /** Back-off before a failed pod of a Job is replaced: 10 s, doubling, up to 10 min. Models pkg/controller/job/backoff_utils.go. */
 import { parseTime } from '../../../lib/time/time.ts';
 import type { Pod } from '../../api/types.ts';
+import { sidecarStatuses } from '../workloads/pods.ts';
 
 const FIRST_MS = 10_000;
 const MAX_MS = 600_000;
@@ -41,9 +42,10 @@ export function remainingMs(failures: number, lastFailureMs: number, nowMs: numb
   return Math.max(0, delayMs - (nowMs - lastFailureMs));
 }
 
-/** When a pod finished, epoch ms: from its containers, else its Ready condition, its deletion or its creation. */
+/** When a pod finished, epoch ms: from its containers and sidecars, else its Ready condition, its deletion or its creation. */
 export function finishedMs(pod: Pod): number {
-  const ends = (pod.status?.containerStatuses ?? []).map((status) => parseTime(status.state?.terminated?.finishedAt));
+  const statuses = [...(pod.status?.containerStatuses ?? []), ...sidecarStatuses(pod)];
+  const ends = statuses.map((status) => parseTime(status.state?.terminated?.finishedAt));
   const known = ends.filter((end) => end !== undefined);
   if (ends.length > 0 && known.length === ends.length) return Math.max(...known);
   const unready = pod.status?.conditions?.find(({ type, status }) => type === 'Ready' && status === 'False');

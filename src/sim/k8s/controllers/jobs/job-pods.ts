@@ -3,10 +3,14 @@ import type { Container, Job, Pod, PodSpec } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import type { Write } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
+import { patchMetadata } from '../workloads/claim.ts';
 import { podFromTemplate } from '../workloads/pods.ts';
 import { countOf, INDEX, INDEX_FAILURES, INDEX_IGNORED } from './job-indexes.ts';
 import { judgeFailure } from './job-policy.ts';
 import { isTracked, limitPerIndex, TRACKING } from './job-tally.ts';
+
+/** The API server cuts `generateName` to this length. */
+const MAX_PREFIX = 58;
 
 /** `index` and `replaced` (the failed pod it replaces) are set only for Indexed Jobs. */
 export function createPod(job: Job, index?: number, replaced?: Pod): Write {
@@ -25,7 +29,8 @@ export function createPod(job: Job, index?: number, replaced?: Pod): Write {
           },
           spec: withIndexVariable(spec, `${job.metadata.name}-${index}`),
         };
-  const prefix = index === undefined ? `${job.metadata.name}-` : `${job.metadata.name}-${index}-`;
+  const suffix = `-${index}-`;
+  const prefix = index === undefined ? undefined : job.metadata.name.slice(0, MAX_PREFIX - suffix.length) + suffix;
   return {
     request: {
       method: 'POST',
@@ -81,8 +86,5 @@ export function discardPod(job: Job, pod: Pod): Write[] {
 
 /** Removes the tracking finalizer. */
 export function untrack(pod: Pod): Write {
-  const finalizers = (pod.metadata.finalizers ?? []).filter((finalizer) => finalizer !== TRACKING);
-  const body = { metadata: { uid: pod.metadata.uid, finalizers: finalizers.length === 0 ? null : finalizers } };
-  const contentType = 'application/merge-patch+json';
-  return { request: { method: 'PATCH', path: objectPath('pods', pod), body, contentType }, tolerate: [404, 409] };
+  return patchMetadata('pods', pod, { '$deleteFromPrimitiveList/finalizers': [TRACKING] });
 }

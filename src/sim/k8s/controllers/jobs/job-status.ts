@@ -83,7 +83,6 @@ function pastLimitOnFailure(job: Job, pods: readonly Pod[]): boolean {
 
 /**
  * The next status. Complete or Failed is set only once every pod is counted and none is terminating.
- * @returns `settled`: the status is final
  */
 export function statusOf(
   tally: Tally,
@@ -91,7 +90,7 @@ export function statusOf(
   counts: Counts,
   leaving: boolean,
   nowMs: number,
-): { write: Write | undefined; events: EventSpec[]; settled: boolean } {
+): { write: Write | undefined; events: EventSpec[] } {
   const { job } = tally;
   const events: EventSpec[] = [];
   const about = referenceTo(job);
@@ -143,10 +142,10 @@ export function statusOf(
     },
     ready: counts.ready,
   };
-  if (semanticEqual(status, job.status)) return { write: undefined, events: [], settled };
+  if (semanticEqual(status, job.status)) return { write: undefined, events: [] };
   const request = { method: 'PUT', path: `${objectPath('jobs', job)}/status`, body: { ...job, status } } as const;
   const [event, ...others] = events;
-  return { write: { request, tolerate: [404], ...(event === undefined ? {} : { event }) }, events: others, settled };
+  return { write: { request, tolerate: [404], ...(event === undefined ? {} : { event }) }, events: others };
 }
 
 const COMPLETED: JobEnd = Object.freeze({
@@ -171,7 +170,11 @@ function listUncounted(
   if (!isIndexed(job)) succeeded.push(...newSucceeded.map(uid));
   failed.push(...newFailed.filter((pod) => judgeFailure(job, pod).counts).map(uid));
   if (end?.type === 'FailureTarget')
-    failed.push(...tally.active.filter((pod) => isTracked(pod) && !failed.includes(uid(pod))).map(uid));
+    failed.push(
+      ...tally.active
+        .filter((pod) => isTracked(pod) && !failed.includes(uid(pod)) && judgeFailure(job, pod).counts)
+        .map(uid),
+    );
   return { succeeded, failed, isNew: newSucceeded.length + newFailed.length > 0 };
 }
 

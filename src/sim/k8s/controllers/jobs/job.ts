@@ -1,10 +1,10 @@
 /** Job controller: runs pods until enough have succeeded or too many have failed. Models pkg/controller/job/job_controller.go. */
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { Job, Pod } from '../../api/types.ts';
+import type { Pod } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
 import { claim, controllerKeys } from '../workloads/claim.ts';
-import { byDeletionOrder, controllerOf, isReady } from '../workloads/pods.ts';
+import { byLeastProgress, controllerOf, isReady } from '../workloads/pods.ts';
 import { type Backoff, countEnded, createBackoff, finishedMs, remainingMs } from './job-backoff.ts';
 import { failuresBefore, indexOf, pendingIndexes } from './job-indexes.ts';
 import { createPod, deletePod, discardPod, untrack } from './job-pods.ts';
@@ -16,6 +16,7 @@ import {
   limitPerIndex,
   replacesOnlyFailed,
   type Tally,
+  TRACKING,
   tallyOf,
 } from './job-tally.ts';
 
@@ -33,6 +34,7 @@ export const jobController = defineController({
   watches: ['jobs', 'pods'],
   workers: 5,
   workersFlag: 'concurrent-job-syncs',
+  backoff: { firstMs: 1_000, maxMs: 60_000 },
   createOwn: (): Own => new Map(),
   delayMs: (resource) => (resource === 'pods' ? POD_BATCH_MS : 0),
   keysOf(change, view) {
@@ -48,24 +50,26 @@ function keysOfPod(delta: Delta<Pod>, view: View): string[] {
   const keys = controllerKeys(delta, 'Job');
   const pod = delta.object;
   if (delta.type === 'deleted') return keys;
-  if (isTracked(pod) && jobOf(pod, view) === undefined) keys.push(ORPHAN + delta.key);
+  if (isAbandoned(pod, view)) keys.push(ORPHAN + delta.key);
   if (controllerOf(pod) !== undefined || pod.metadata.deletionTimestamp !== undefined) return keys;
   for (const job of view.byIndex('jobs', 'byNamespace', pod.metadata.namespace ?? ''))
     if (matchesSelector(selectorOf(job.spec.selector), pod.metadata.labels)) keys.push(keyOf(job));
   return keys;
 }
 
-function jobOf(pod: Pod, view: View): Job | undefined {
+/** True if the pod has the tracking finalizer but no Job. A pod with another kind of controller is left to that. */
+function isAbandoned(pod: Pod, view: View): boolean {
+  if (!isTracked(pod)) return false;
   const owner = controllerOf(pod);
-  if (owner?.kind !== 'Job') return undefined;
-  const job = view.get('jobs', `${pod.metadata.namespace}/${owner.name}`);
-  return job?.metadata.uid === owner.uid ? job : undefined;
+  if (owner === undefined) return true;
+  if (owner.kind !== 'Job' || owner.apiVersion !== 'batch/v1') return false;
+  return view.get('jobs', `${pod.metadata.namespace}/${owner.name}`)?.metadata.uid !== owner.uid;
 }
 
 /** Removes the tracking finalizer of a pod whose Job is gone; otherwise the pod could never be deleted. */
 function release(key: string, view: View): ReconcileResult {
   const pod = view.get('pods', key);
-  if (pod === undefined || !isTracked(pod) || jobOf(pod, view) !== undefined) return NOTHING_TO_DO;
+  if (pod === undefined || !isAbandoned(pod, view)) return NOTHING_TO_DO;
   return { writes: [untrack(pod)] };
 }
 
@@ -83,7 +87,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     own.delete(key);
     return { writes: tracked(view.byIndex('pods', 'byOwner', job.metadata.uid ?? '')).map(untrack) };
   }
-  const claimed = claim(job, 'pods', selectorOf(job.spec.selector), view);
+  const claimed = claim(job, 'pods', selectorOf(job.spec.selector), view, undefined, TRACKING);
   if (claimed.writes.length > 0) return { writes: claimed.writes };
   const tally = tallyOf(job, claimed.objects);
   const backoff = own.get(key) ?? createBackoff();
@@ -117,16 +121,19 @@ function conclude(tally: Tally, end: JobEnd | undefined, plan: Plan, view: View)
     ready: tally.active.filter((pod) => isReady(pod) && !plan.removed.includes(pod)).length,
     terminating: tally.terminating.length + plan.removed.length,
   };
-  const { write, events, settled } = statusOf(tally, end, counts, leaving, view.nowMs);
-  const statusWrites = write === undefined ? [] : [write];
   const free = tracked(tally.pods).filter((pod) => {
     if (end !== undefined || leaving || pod.status?.phase === 'Succeeded') return true;
     return hasFailed(job, pod) && !awaitsReplacement(tally, pod);
   });
+  // A pod that keeps its finalizer is not listed in the status yet.
+  const freed = new Set(free);
+  const newFailed = tally.newFailed.filter((pod) => freed.has(pod));
+  const { write, events } = statusOf({ ...tally, newFailed }, end, counts, leaving, view.nowMs);
+  const statusWrites = write === undefined ? [] : [write];
   for (const pod of free) if (!plan.removed.includes(pod) || end !== undefined) statusWrites.push(untrack(pod));
   const deadline = deadlineMs(job);
   let { requeueAfterMs } = plan;
-  if (!settled && deadline !== undefined)
+  if (end === undefined && deadline !== undefined)
     requeueAfterMs = Math.min(requeueAfterMs ?? Infinity, Math.max(0, deadline - view.nowMs));
   return { writes: plan.writes, statusWrites, events, requeueAfterMs };
 }
@@ -174,7 +181,7 @@ function manage(tally: Tally, backoff: Backoff, nowMs: number): Plan {
 /** Surplus pods and, for an Indexed Job, pods with a duplicate index. */
 function surplusOf(tally: Tally, atLeast: number): Pod[] {
   const surplus: Pod[] = [];
-  let left = byDeletionOrder(tally.active, [], 0);
+  let left = byLeastProgress(tally.active);
   if (isIndexed(tally.job)) {
     const kept = new Set<number>();
     const unique: Pod[] = [];

@@ -13,7 +13,7 @@ import type { KubeList, KubeObject } from '../../api/types.ts';
 import { type ApiReply, apiRequest, readReply } from '../../client/api-client.ts';
 import { recordEvent } from '../../client/event-recorder.ts';
 import { klog } from '../../client/klog.ts';
-import { add, addAfter, addRateLimited, done, forget } from '../../client/work-queue.ts';
+import { add, addAfter, addRateLimited, DEFAULT_BACKOFF, done, forget } from '../../client/work-queue.ts';
 import { type EventSpec, NOTHING_TO_DO, type Write } from '../controller.ts';
 import { controllerNamed } from '../controllers.ts';
 import { EXPECTATION_TIMEOUT_US, expectWrite, hasExpectations, shareExpectations } from './expectations.ts';
@@ -193,11 +193,14 @@ function releaseKey({ context: { me, running, run } }: ReconcileArgs): void {
   }
 }
 
-function retryWithBackOff({ context: { me, io, running, run } }: ReconcileArgs): void {
+function retryWithBackOff({ context: { me, io, controller, running, run } }: ReconcileArgs): void {
   if (run.failure === undefined) return;
   me.failures.set(run.id, run.failure);
   klog(io, 'E', `${run.controller}.go:1`, `"Unhandled Error" err="syncing ${run.key}: ${run.failure.message}"`);
-  addRateLimited(running.queue, io, run.key);
+  const { firstMs, maxMs } = controller.backoff ?? DEFAULT_BACKOFF;
+  // A deadline of the object must not wait for the back-off.
+  const dueMs = Math.max(firstMs, run.result.requeueAfterMs ?? maxMs);
+  addRateLimited(running.queue, io, run.key, { firstMs, maxMs: Math.min(maxMs, dueMs) });
 }
 
 function forgetFailures({ context: { me, io, running, run } }: ReconcileArgs): void {

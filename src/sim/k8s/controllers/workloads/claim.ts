@@ -19,6 +19,7 @@ export interface Claimed<T> {
 /**
  * An owner that is being deleted adopts and releases nothing.
  * @param mayAdopt filters the orphans that may be adopted
+ * @param finalizer is added on adoption and removed on release
  */
 export function claim<Name extends ResourceName>(
   owner: KubeObject,
@@ -26,21 +27,24 @@ export function claim<Name extends ResourceName>(
   selector: Selector,
   view: View,
   mayAdopt: (object: ObjectOf<Name>) => boolean = () => true,
+  finalizer?: string,
 ): Claimed<ObjectOf<Name>> {
   const objects: ObjectOf<Name>[] = [];
   const writes: Write[] = [];
   const leaving = owner.metadata.deletionTimestamp !== undefined;
   const { uid = '' } = owner.metadata;
+  const finalizers = finalizer === undefined ? undefined : [finalizer];
+  const release = { ownerReferences: [{ $patch: 'delete', uid }], '$deleteFromPrimitiveList/finalizers': finalizers };
   for (const object of view.byIndex(resource, 'byOwner', uid)) {
     if (controllerOf(object)?.uid !== uid) continue;
     if (matchesSelector(selector, object.metadata.labels)) objects.push(object);
-    else if (!leaving) writes.push(patchOwners(resource, object, [{ $patch: 'delete', uid }]));
+    else if (!leaving) writes.push(patchMetadata(resource, object, release));
   }
   if (leaving) return { objects, writes };
   for (const object of view.byIndex(resource, 'orphans', owner.metadata.namespace ?? '')) {
     if (object.metadata.deletionTimestamp !== undefined || !mayAdopt(object)) continue;
     if (!matchesSelector(selector, object.metadata.labels)) continue;
-    writes.push(patchOwners(resource, object, [ownerReference(owner)]));
+    writes.push(patchMetadata(resource, object, { ownerReferences: [ownerReference(owner)], finalizers }));
   }
   return { objects, writes };
 }
@@ -56,8 +60,10 @@ export function controllerKeys(delta: Delta, kind: string): string[] {
   return keys;
 }
 
-function patchOwners(resource: ResourceName, object: KubeObject, ownerReferences: readonly unknown[]): Write {
-  const body = { metadata: { uid: object.metadata.uid, ownerReferences } };
+/** A strategic merge patch of the metadata; undefined values are left out. */
+export function patchMetadata(resource: ResourceName, object: KubeObject, fields: object): Write {
+  const given = Object.entries(fields).filter(([, value]) => value !== undefined);
+  const body = { metadata: { uid: object.metadata.uid, ...Object.fromEntries(given) } };
   const contentType = 'application/strategic-merge-patch+json';
   const request = { method: 'PATCH', path: objectPath(resource, object), body, contentType } as const;
   return { request, tolerate: [404, 409, 422] };

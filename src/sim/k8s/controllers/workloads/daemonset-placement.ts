@@ -24,12 +24,15 @@ export function placementOn(set: DaemonSet, node: Node, tolerations = daemonTole
   };
 }
 
-/** Tolerations that every daemon pod gets, without a time limit. @source pkg/controller/daemon/util/daemonset_util.go */
+/** Tolerations that every daemon pod gets, which replace those with a time limit. @source pkg/controller/daemon/util/daemonset_util.go */
 export function daemonTolerations(set: DaemonSet): Toleration[] {
   const tolerations = [...(set.spec.template.spec.tolerations ?? [])];
   const always = (name: string, effect: string) => {
     const added: Toleration = { key: `node.kubernetes.io/${name}`, operator: 'Exists', effect };
-    if (!tolerations.some((other) => semanticEqual(other, added))) tolerations.push(added);
+    const at = tolerations.findIndex(
+      (other) => other.key === added.key && other.operator === 'Exists' && other.effect === effect,
+    );
+    tolerations[at < 0 ? tolerations.length : at] = added;
   };
   always('not-ready', 'NoExecute');
   always('unreachable', 'NoExecute');

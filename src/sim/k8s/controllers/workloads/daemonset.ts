@@ -30,7 +30,7 @@ import {
   rollOut,
   TEMPLATE_GENERATION,
 } from './daemonset-update.ts';
-import { controllerOf, isAvailable, isReady, podFromTemplate } from './pods.ts';
+import { controllerOf, isAvailable, isReady, nextAvailableMs, podFromTemplate } from './pods.ts';
 import { historyOf, truncate } from './revisions.ts';
 
 const BURST = 250;
@@ -94,14 +94,15 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   const cleaned = truncate(history.old, set.spec.revisionHistoryLimit ?? 10, (revision) =>
     hashes.has(revision.metadata.labels?.[CONTROLLER_HASH]),
   );
-  const { write, requeueAfterMs = plan.requeueAfterMs } = statusWrite(daemons, view);
+  const availableMs = nextAvailableMs(claimed.objects, set.spec.minReadySeconds ?? 0, view.nowMs);
+  const requeueAfterMs =
+    availableMs === undefined ? plan.requeueAfterMs : Math.min(availableMs, plan.requeueAfterMs ?? availableMs);
   const writes = [
     ...creates.slice(0, BURST).map((node) => create(daemons, node)),
     ...deletes.slice(0, BURST).map((pod) => remove(set, pod)),
     ...cleaned,
   ];
-  const statusWrites = write === undefined ? [] : [write];
-  return { writes, statusWrites, events: plan.events, requeueAfterMs, slowStart: true };
+  return { writes, statusWrites: updateStatus(daemons, view), events: plan.events, requeueAfterMs, slowStart: true };
 }
 
 function daemonsOf(set: DaemonSet, hash: string, pods: readonly Pod[], view: View): Daemons {
@@ -111,6 +112,7 @@ function daemonsOf(set: DaemonSet, hash: string, pods: readonly Pod[], view: Vie
     const ended = phase === 'Succeeded' || phase === 'Failed';
     if (ended && pod.metadata.deletionTimestamp !== undefined) continue;
     const node = targetNode(pod);
+    if (node === '') continue;
     const here = byNode.get(node);
     if (here === undefined) byNode.set(node, [pod]);
     else here.push(pod);
@@ -240,10 +242,7 @@ function remove(set: DaemonSet, pod: Pod): Write {
   };
 }
 
-function statusWrite(
-  { set, hash, nodes }: Daemons,
-  view: View,
-): { write: Write | undefined; requeueAfterMs?: number | undefined } {
+function updateStatus({ set, hash, nodes }: Daemons, view: View): Write[] {
   const minReady = set.spec.minReadySeconds ?? 0;
   let [desired, current, misscheduled, ready, updated, available] = [0, 0, 0, 0, 0, 0];
   for (const { pods, shouldRun } of nodes) {
@@ -270,9 +269,9 @@ function statusWrite(
     ...(available === 0 ? {} : { numberAvailable: available }),
     ...(unavailable === 0 ? {} : { numberUnavailable: unavailable }),
     ...(set.status?.collisionCount === undefined ? {} : { collisionCount: set.status.collisionCount }),
+    ...(set.status?.conditions === undefined ? {} : { conditions: set.status.conditions }),
   };
-  const requeueAfterMs = minReady > 0 && ready !== available ? minReady * 1_000 : undefined;
-  return { write: semanticEqual(status, set.status) ? undefined : statusPut(set, status), requeueAfterMs };
+  return semanticEqual(status, set.status) ? [] : [statusPut(set, status)];
 }
 
 function statusPut(set: DaemonSet, status: object): Write {

@@ -141,7 +141,10 @@ export function createNewSet(rollout: Rollout, view: View): ReconcileResult {
   const failure = view.failure?.method === 'POST' && view.failure.path === path ? view.failure : undefined;
   if (failure?.reason === 'AlreadyExists') {
     const other = view.get('replicasets', `${metadata.namespace}/${name}`);
-    if (other !== undefined && controllerOf(other)?.uid !== metadata.uid) {
+    // The name is also taken if someone has edited the template of our own ReplicaSet.
+    const isWanted = (set: ReplicaSet) =>
+      controllerOf(set)?.uid === metadata.uid && sameTemplate(set.spec.template, deployment.spec.template);
+    if (other !== undefined && !isWanted(other)) {
       const collisionCount = (status?.collisionCount ?? 0) + 1;
       return { writes: [statusWith(deployment, { ...status, collisionCount })] };
     }

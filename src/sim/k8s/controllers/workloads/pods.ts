@@ -2,7 +2,7 @@
 
 import { floorLog2 } from '../../../lib/engine/math.ts';
 import { parseTime } from '../../../lib/time/time.ts';
-import type { KubeObject, OwnerReference, Pod } from '../../api/types.ts';
+import type { ContainerStatus, KubeObject, OwnerReference, Pod } from '../../api/types.ts';
 
 /** Neither finished nor terminating. @source pkg/controller/controller_utils.go IsPodActive */
 export function isActive(pod: Pod): boolean {
@@ -23,7 +23,7 @@ export function isReady(pod: Pod): boolean {
 }
 
 /** When the pod became ready, epoch ms; undefined when it is not. */
-export function readySince(pod: Pod): number | undefined {
+function readySince(pod: Pod): number | undefined {
   const ready = pod.status?.conditions?.find((condition) => condition.type === 'Ready' && condition.status === 'True');
   return parseTime(ready?.lastTransitionTime);
 }
@@ -35,6 +35,24 @@ export function isAvailable(pod: Pod, minReadySeconds: number, nowMs: number): b
   if (minReadySeconds === 0) return true;
   const since = parseTime(ready.lastTransitionTime);
   return since !== undefined && since + minReadySeconds * 1_000 <= nowMs;
+}
+
+/** Time until the next ready pod reaches minReadySeconds; undefined if none is waiting. */
+export function nextAvailableMs(pods: readonly Pod[], minReadySeconds: number, nowMs: number): number | undefined {
+  if (minReadySeconds === 0) return undefined;
+  let next: number | undefined;
+  for (const pod of pods) {
+    const waitMs = (readySince(pod) ?? Number.NEGATIVE_INFINITY) + minReadySeconds * 1_000 - nowMs;
+    if (waitMs > 0) next = Math.min(next ?? waitMs, waitMs);
+  }
+  return next;
+}
+
+/** Statuses of the init containers that keep running beside the others. */
+export function sidecarStatuses({ spec, status }: Pod): readonly ContainerStatus[] {
+  return (status?.initContainerStatuses ?? []).filter(({ name }) =>
+    spec.initContainers?.some((container) => container.name === name && container.restartPolicy === 'Always'),
+  );
 }
 
 export function controllerOf(object: KubeObject): OwnerReference | undefined {
@@ -62,6 +80,18 @@ export function byDeletionOrder(pods: readonly Pod[], siblings: readonly Pod[], 
   return rows.map((row) => row.pod);
 }
 
+/**
+ * The same order for a Job: it ignores the deletion cost and the nodes, and compares ages exactly.
+ * @source pkg/controller/controller_utils.go ActivePods
+ */
+export function byLeastProgress(pods: readonly Pod[]): Pod[] {
+  const rows = pods.map((pod) => rankOf(pod, new Map(), 0));
+  rows.sort(
+    (a, b) => compareStates(a, b) || b.readySince - a.readySince || compareRestarts(a, b) || b.created - a.created,
+  );
+  return rows.map((row) => row.pod);
+}
+
 const PHASE_ORDER: Readonly<Record<string, number>> = { Pending: 0, Unknown: 1, Running: 2 };
 
 interface Rank {
@@ -73,6 +103,7 @@ interface Rank {
   readonly siblings: number;
   readonly readySince: number;
   readonly restarts: number;
+  readonly sidecarRestarts: number;
   readonly created: number;
   readonly nowMs: number;
 }
@@ -88,23 +119,34 @@ function rankOf(pod: Pod, onNode: ReadonlyMap<string, number>, nowMs: number): R
     cost: Number.isInteger(cost) ? cost : 0,
     siblings: onNode.get(pod.spec.nodeName ?? '') ?? 0,
     readySince: since ?? 0,
-    restarts: (pod.status?.containerStatuses ?? []).reduce((most, status) => Math.max(most, status.restartCount), 0),
+    restarts: mostRestarts(pod.status?.containerStatuses ?? []),
+    sidecarRestarts: mostRestarts(sidecarStatuses(pod)),
     created: parseTime(pod.metadata.creationTimestamp) ?? 0,
     nowMs,
   };
 }
 
+function mostRestarts(statuses: readonly ContainerStatus[]): number {
+  return statuses.reduce((most, status) => Math.max(most, status.restartCount), 0);
+}
+
 function compareRanks(a: Rank, b: Rank): number {
   return (
-    a.assigned - b.assigned ||
-    a.phase - b.phase ||
-    a.ready - b.ready ||
+    compareStates(a, b) ||
     a.cost - b.cost ||
     b.siblings - a.siblings ||
     compareAges(a, b, a.readySince, b.readySince) ||
-    b.restarts - a.restarts ||
+    compareRestarts(a, b) ||
     compareAges(a, b, a.created, b.created)
   );
+}
+
+function compareStates(a: Rank, b: Rank): number {
+  return a.assigned - b.assigned || a.phase - b.phase || a.ready - b.ready;
+}
+
+function compareRestarts(a: Rank, b: Rank): number {
+  return b.restarts - a.restarts || b.sidecarRestarts - a.sidecarRestarts;
 }
 
 /** Younger pods first, comparing ages by order of magnitude only; ties are broken by UID, which is random. */
@@ -130,7 +172,8 @@ export function podFromTemplate(
     apiVersion: 'v1',
     kind: 'Pod',
     metadata: {
-      ...(name === undefined ? { generateName: prefix } : { name }),
+      ...(name === undefined ? {} : { name }),
+      generateName: prefix,
       namespace: owner.metadata.namespace,
       ...(template.metadata?.labels === undefined ? {} : { labels: template.metadata.labels }),
       ...(template.metadata?.annotations === undefined ? {} : { annotations: template.metadata.annotations }),

@@ -27,8 +27,8 @@ import {
   isAvailable,
   isReady,
   isTerminating,
+  nextAvailableMs,
   podFromTemplate,
-  readySince,
 } from './pods.ts';
 
 const BURST = 500;
@@ -110,20 +110,20 @@ function reconcile(setKind: SetKind, key: string, view: View): ReconcileResult {
   const missing = set.metadata.deletionTimestamp === undefined ? wanted - active.length : 0;
   const next = statusOf(set, pods, active, missing, view);
   const statusWrites = next === undefined ? [] : [statusWrite(setKind, object, next)];
-  const requeueAfterMs = nextAvailableMs(set, active, view);
+  const requeueAfterMs = nextAvailableMs(active, set.spec.minReadySeconds ?? 0, view.nowMs);
   let writes: Write[] = [];
   if (missing > 0) writes = Array.from({ length: Math.min(missing, BURST) }, () => create(set));
   if (missing < 0) {
-    const order = byDeletionOrder(active, siblings(set, active, view), view.nowMs);
+    const order = byDeletionOrder(active, siblings(set, view), view.nowMs);
     writes = order.slice(0, Math.min(-missing, BURST)).map((pod) => remove(set, pod));
   }
   return { writes, statusWrites, requeueAfterMs, slowStart: true };
 }
 
 /** Active pods of all ReplicaSets of the same Deployment: pods on nodes with many of them are deleted first. */
-function siblings(set: Replicated, active: readonly Pod[], view: View): readonly Pod[] {
+function siblings(set: Replicated, view: View): readonly Pod[] {
   const owner = controllerOf(set);
-  if (owner === undefined) return active;
+  if (owner === undefined) return [];
   return view
     .byIndex('replicasets', 'byOwner', owner.uid)
     .flatMap((other) => view.byIndex('pods', 'byOwner', other.metadata.uid ?? ''))
@@ -151,15 +151,6 @@ function remove(set: Replicated, pod: Pod): Write {
     event: { about, type: 'Normal', reason: 'SuccessfulDelete', message: `Deleted pod: ${pod.metadata.name}` },
     failureEvent: { about, type: 'Warning', reason: 'FailedDelete', message: 'Error deleting: {error}' },
   };
-}
-
-/** Time until the next ready pod reaches minReadySeconds. */
-function nextAvailableMs(set: Replicated, active: readonly Pod[], view: View): number | undefined {
-  const minReadyMs = (set.spec.minReadySeconds ?? 0) * 1_000;
-  if (minReadyMs === 0) return undefined;
-  const waits = active.filter(isReady).map((pod) => (readySince(pod) ?? view.nowMs) + minReadyMs - view.nowMs);
-  const next = Math.min(...waits.filter((wait) => wait > 0));
-  return Number.isFinite(next) ? next : undefined;
 }
 
 function statusWrite({ resource }: SetKind, object: KubeObject, status: object): Write {
@@ -190,7 +181,7 @@ function statusOf(
     ...count('fullyLabeledReplicas', labelled),
     ...count('readyReplicas', ready),
     ...count('availableReplicas', available),
-    terminatingReplicas: pods.filter(isTerminating).length,
+    ...(set.kind === 'ReplicaSet' ? { terminatingReplicas: pods.filter(isTerminating).length } : {}),
     observedGeneration: set.metadata.generation ?? 0,
     ...(conditions.length === 0 ? {} : { conditions }),
   };

@@ -6,7 +6,7 @@ import { semanticEqual } from '../../api/equal.ts';
 import type { ControllerRevision, KubeObject, PodTemplateSpec, StringMap } from '../../api/types.ts';
 import type { View, Write } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
-import { controllerOf, ownerReference } from './pods.ts';
+import { ownerReference } from './pods.ts';
 
 export interface History {
   /** Revision of the current template; undefined while it is being written. */
@@ -46,10 +46,11 @@ export function historyOf(
   const { namespace, annotations } = owner.metadata;
   const name = `${owner.metadata.name}-${hash}`;
   const path = collectionPath('controllerrevisions', namespace);
-  if (view.failure?.reason === 'AlreadyExists' && view.failure.path === path) {
-    const other = view.get('controllerrevisions', `${namespace}/${name}`);
-    if (other !== undefined && controllerOf(other)?.uid !== owner.metadata.uid)
-      return { current, old, writes: [], collision: true };
+  // An earlier owner with the same name may have left its revision, which the garbage collector has yet to delete.
+  const other = view.get('controllerrevisions', `${namespace}/${name}`);
+  if (other !== undefined) {
+    const collision = !semanticEqual(other.data, data);
+    return { current: collision ? undefined : other, old, writes: [], collision };
   }
   const labels: StringMap = { ...owner.spec.template.metadata?.labels, [hashLabel]: hash };
   const body: ControllerRevision = {
@@ -62,14 +63,14 @@ export function historyOf(
   return { current, old, writes: [{ request: { method: 'POST', path, body } }], collision: false };
 }
 
-/** Deletes the oldest unused revisions beyond the limit. */
+/** Deletes the oldest unused revisions beyond the limit; a negative limit keeps all. */
 export function truncate(
   old: readonly ControllerRevision[],
   limit: number,
-  isUsed: (revision: ControllerRevision) => boolean,
+  isUsed: (revision: ControllerRevision) => boolean = () => false,
 ): Write[] {
   const surplus = old.length - limit;
-  if (surplus <= 0) return [];
+  if (limit < 0 || surplus <= 0) return [];
   return old
     .filter((revision) => !isUsed(revision))
     .slice(0, surplus)

@@ -1,21 +1,13 @@
 /**
- * Identity of a StatefulSet's pods: ordinal, name, hostname, claims. Models pkg/controller/statefulset (stateful_set_utils.go,
+ * Identity of a StatefulSet's pods: ordinal, name, hostname, volumes. Models pkg/controller/statefulset (stateful_set_utils.go,
  * stateful_pod_control.go).
  */
-import { semanticEqual } from '../../api/equal.ts';
-import type {
-  ControllerRevision,
-  OwnerReference,
-  PersistentVolumeClaim,
-  Pod,
-  PodTemplateSpec,
-  StatefulSet,
-  Volume,
-} from '../../api/types.ts';
+import type { ControllerRevision, Pod, PodSpec, PodTemplateSpec, StatefulSet, Volume } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
-import type { View, Write } from '../controller.ts';
+import type { EventSpec, View, Write } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
-import { controllerOf, ownerReference, podFromTemplate } from './pods.ts';
+import { podFromTemplate } from './pods.ts';
+import { claimName, createClaims, podName, retainClaims } from './statefulset-claims.ts';
 
 export const REVISION_LABEL = 'controller-revision-hash';
 const POD_NAME = 'statefulset.kubernetes.io/pod-name';
@@ -27,10 +19,6 @@ export function ordinalOf(set: StatefulSet, pod: Pod): number | undefined {
   const dash = name.lastIndexOf('-');
   const ordinal = name.slice(dash + 1);
   return name.slice(0, dash) === set.metadata.name && /^\d+$/.test(ordinal) ? Number(ordinal) : undefined;
-}
-
-export function podName(set: StatefulSet, ordinal: number): string {
-  return `${set.metadata.name}-${ordinal}`;
 }
 
 /** The pod template stored in a revision. */
@@ -51,145 +39,77 @@ export function podOf(set: StatefulSet, template: PodTemplateSpec, revision: str
     [POD_NAME]: name,
     [POD_INDEX]: String(ordinal),
   };
-  const templates = set.spec.volumeClaimTemplates ?? [];
-  const claimed = templates.map(
-    (claim): Volume => ({
-      name: claim.metadata.name,
-      persistentVolumeClaim: { claimName: claimName(set, claim, ordinal) },
-    }),
-  );
-  const others = (template.spec.volumes ?? []).filter(
-    (volume) => !templates.some((claim) => claim.metadata.name === volume.name),
-  );
-  const spec = {
-    ...template.spec,
-    hostname: name,
-    subdomain: set.spec.serviceName,
-    ...(claimed.length + others.length === 0 ? {} : { volumes: [...claimed, ...others] }),
-  };
+  const spec = { ...withClaims(set, template.spec, ordinal), hostname: name, subdomain: set.spec.serviceName };
   return podFromTemplate({ metadata: { ...template.metadata, labels }, spec }, set, name);
+}
+
+function withClaims(set: StatefulSet, spec: PodSpec, ordinal: number): PodSpec {
+  const claimed = claimVolumes(set, ordinal);
+  if (claimed.length === 0) return spec;
+  const others = (spec.volumes ?? []).filter((volume) => !claimed.some(({ name }) => name === volume.name));
+  return { ...spec, volumes: [...claimed, ...others] };
+}
+
+function claimVolumes(set: StatefulSet, ordinal: number): Volume[] {
+  return (set.spec.volumeClaimTemplates ?? []).map((claim) => ({
+    name: claim.metadata.name,
+    persistentVolumeClaim: { claimName: claimName(set, claim, ordinal) },
+  }));
+}
+
+/** The events of an action on a pod; `{error}` stands for the reason of a failure. */
+export function eventsOf(
+  set: StatefulSet,
+  verb: 'Create' | 'Update' | 'Delete',
+  pod: string,
+  error = '{error}',
+): { event: EventSpec; failureEvent: EventSpec } {
+  const about = referenceTo(set);
+  const action = `${verb} Pod ${pod} in StatefulSet ${set.metadata.name}`;
+  return {
+    event: { about, type: 'Normal', reason: `Successful${verb}`, message: `${action} successful` },
+    failureEvent: { about, type: 'Warning', reason: `Failed${verb}`, message: `${action} failed error: ${error}` },
+  };
 }
 
 /** Creates the pod's missing claims, then the pod. */
 export function createPod(set: StatefulSet, revision: ControllerRevision, ordinal: number, view: View): Write[] {
-  const name = podName(set, ordinal);
-  const about = referenceTo(set);
-  const action = `Create Pod ${name} in StatefulSet ${set.metadata.name}`;
-  return [
-    ...createClaims(set, ordinal, view),
-    {
-      request: {
-        method: 'POST',
-        path: collectionPath('pods', set.metadata.namespace),
-        body: podOf(set, templateOf(revision), revision.metadata.name, ordinal),
-      },
-      event: { about, type: 'Normal', reason: 'SuccessfulCreate', message: `${action} successful` },
-      failureEvent: { about, type: 'Warning', reason: 'FailedCreate', message: `${action} failed error: {error}` },
-    },
-  ];
-}
-
-export function claimOf(set: StatefulSet, template: PersistentVolumeClaim, ordinal: number) {
-  return {
-    apiVersion: 'v1',
-    kind: 'PersistentVolumeClaim',
-    metadata: {
-      name: claimName(set, template, ordinal),
-      namespace: set.metadata.namespace,
-      labels: { ...template.metadata.labels, ...set.spec.selector.matchLabels },
-      ...(template.metadata.annotations === undefined ? {} : { annotations: template.metadata.annotations }),
-      ...(retention(set, 'whenDeleted') === 'Delete' ? { ownerReferences: [ownerReference(set)] } : {}),
-    },
-    spec: template.spec,
-  };
-}
-
-/** Creates the missing claims of a pod. */
-export function createClaims(set: StatefulSet, ordinal: number, view: View): Write[] {
-  const { namespace } = set.metadata;
-  return (set.spec.volumeClaimTemplates ?? []).flatMap((template): Write[] => {
-    const name = claimName(set, template, ordinal);
-    if (view.get('persistentvolumeclaims', `${namespace}/${name}`) !== undefined) return [];
-    const body = claimOf(set, template, ordinal);
-    const about = referenceTo(set);
-    const [pod, parent] = [podName(set, ordinal), set.metadata.name];
-    return [
-      {
-        request: { method: 'POST', path: collectionPath('persistentvolumeclaims', namespace), body },
-        tolerate: [409],
-        event: {
-          about,
-          type: 'Normal',
-          reason: 'SuccessfulCreate',
-          message: `Create Claim ${name} Pod ${pod} in StatefulSet ${parent} success`,
-        },
-        failureEvent: {
-          about,
-          type: 'Warning',
-          reason: 'FailedCreate',
-          message: `Create Claim ${name} for Pod ${pod} in StatefulSet ${parent} failed error: {error}`,
-        },
-      },
-    ];
-  });
-}
-
-/** A terminating claim must be gone before the pod can be recreated. */
-export function hasStaleClaim(set: StatefulSet, ordinal: number, view: View): boolean {
-  return claimsOf(set, ordinal, view).some(({ metadata }) => metadata.deletionTimestamp !== undefined);
-}
-
-/** Sets the owners of claims by persistentVolumeClaimRetentionPolicy: the StatefulSet (whenDeleted), a condemned pod (whenScaled), or none. */
-export function retainClaims(set: StatefulSet, ordinal: number, condemned: Pod | undefined, view: View): Write[] {
-  return claimsOf(set, ordinal, view).flatMap((claim): Write[] => {
-    const ours = (owner: OwnerReference) =>
-      owner.uid === set.metadata.uid || (owner.kind === 'Pod' && owner.name === podName(set, ordinal));
-    const foreign = (claim.metadata.ownerReferences ?? []).filter((owner) => !ours(owner));
-    const controller = controllerOf(claim);
-    // Another controller manages the claim: ignore the policy.
-    if (controller !== undefined && !ours(controller)) return [];
-    const owners = [...foreign];
-    if (condemned !== undefined && retention(set, 'whenScaled') === 'Delete') owners.push(ownerReference(condemned));
-    else if (retention(set, 'whenDeleted') === 'Delete') owners.push(ownerReference(set));
-    if (semanticEqual(owners, claim.metadata.ownerReferences)) return [];
-    const body = { ...claim, metadata: { ...claim.metadata, ownerReferences: owners } };
-    return [{ request: { method: 'PUT', path: objectPath('persistentvolumeclaims', claim), body }, tolerate: [404] }];
-  });
+  const body = podOf(set, templateOf(revision), revision.metadata.name, ordinal);
+  const request = { method: 'POST', path: collectionPath('pods', set.metadata.namespace), body } as const;
+  const events = eventsOf(set, 'Create', podName(set, ordinal));
+  // A pod that has the name but is not ours blocks the set without an Event.
+  const isTaken = view.get('pods', `${set.metadata.namespace}/${podName(set, ordinal)}`) !== undefined;
+  return [...createClaims(set, ordinal, view), isTaken ? { request, event: events.event } : { request, ...events }];
 }
 
 export function deletePod(set: StatefulSet, pod: Pod): Write {
-  const about = referenceTo(set);
-  const action = `Delete Pod ${pod.metadata.name} in StatefulSet ${set.metadata.name}`;
   return {
     request: { method: 'DELETE', path: objectPath('pods', pod), body: { preconditions: { uid: pod.metadata.uid } } },
     tolerate: [404, 409],
-    event: { about, type: 'Normal', reason: 'SuccessfulDelete', message: `${action} successful` },
-    failureEvent: { about, type: 'Warning', reason: 'FailedDelete', message: `${action} failed error: {error}` },
+    ...eventsOf(set, 'Delete', pod.metadata.name),
   };
 }
 
-/** Restores the pod's identity labels (name and index). */
-export function restoreIdentity(set: StatefulSet, pod: Pod): Write[] {
+/**
+ * Restores the pod's identity labels, its volumes and the owners of its claims. The API server refuses to change volumes, so an adopted pod
+ * without them blocks the set until it is deleted.
+ */
+export function updatePod(set: StatefulSet, pod: Pod, ordinal: number, view: View): Write[] {
   const { labels, name } = pod.metadata;
-  const wanted = { [POD_NAME]: name, [POD_INDEX]: String(ordinalOf(set, pod)) };
-  if (Object.entries(wanted).every(([key, value]) => labels?.[key] === value)) return [];
-  const contentType = 'application/merge-patch+json';
-  const body = { metadata: { uid: pod.metadata.uid, labels: wanted } };
-  return [{ request: { method: 'PATCH', path: objectPath('pods', pod), body, contentType }, tolerate: [404, 409] }];
-}
-
-function claimsOf(set: StatefulSet, ordinal: number, view: View): PersistentVolumeClaim[] {
-  return (set.spec.volumeClaimTemplates ?? []).flatMap((template) => {
-    const key = `${set.metadata.namespace}/${claimName(set, template, ordinal)}`;
-    const claim = view.get('persistentvolumeclaims', key);
-    return claim === undefined ? [] : [claim];
-  });
-}
-
-function claimName(set: StatefulSet, template: PersistentVolumeClaim, ordinal: number): string {
-  return `${template.metadata.name}-${podName(set, ordinal)}`;
-}
-
-function retention({ spec }: StatefulSet, when: 'whenDeleted' | 'whenScaled'): string {
-  return spec.persistentVolumeClaimRetentionPolicy?.[when] ?? 'Retain';
+  const hasVolumes = claimVolumes(set, ordinal).every((wanted) =>
+    pod.spec.volumes?.some(
+      (volume) =>
+        volume.name === wanted.name &&
+        volume.persistentVolumeClaim?.claimName === wanted.persistentVolumeClaim?.claimName,
+    ),
+  );
+  const writes = hasVolumes ? [] : createClaims(set, ordinal, view);
+  writes.push(...retainClaims(set, pod, ordinal, view));
+  const hasIdentity = labels?.[POD_NAME] === name;
+  if (hasIdentity && hasVolumes && writes.length === 0) return [];
+  const identity = hasIdentity ? {} : { [POD_NAME]: name, [POD_INDEX]: String(ordinal) };
+  const metadata = { ...pod.metadata, labels: { ...labels, ...identity } };
+  const body = { ...pod, metadata, spec: hasVolumes ? pod.spec : withClaims(set, pod.spec, ordinal) };
+  const request = { method: 'PUT', path: objectPath('pods', pod), body } as const;
+  return [...writes, { request, tolerate: [404, 409], ...eventsOf(set, 'Update', name) }];
 }

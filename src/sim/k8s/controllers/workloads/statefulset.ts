@@ -7,21 +7,28 @@ import { templateHash } from '../../api/hash.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { ControllerRevision, Pod, StatefulSet } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { claim, controllerKeys } from './claim.ts';
-import { controllerOf, isAvailable, isReady } from './pods.ts';
+import { controllerOf, isAvailable, isReady, nextAvailableMs } from './pods.ts';
 import { historyOf, truncate } from './revisions.ts';
 import {
+  conflictsOf,
   createClaims,
-  createPod,
-  deletePod,
   hasStaleClaim,
-  ordinalOf,
-  REVISION_LABEL,
-  restoreIdentity,
+  isClaimName,
+  podName,
   retainClaims,
-} from './statefulset-pods.ts';
+  terminatingClaims,
+} from './statefulset-claims.ts';
+import { createPod, deletePod, eventsOf, ordinalOf, REVISION_LABEL, updatePod } from './statefulset-pods.ts';
 
 const HASH = 'controller.kubernetes.io/hash';
 
@@ -36,11 +43,20 @@ export const statefulSetController = defineController({
   workersFlag: 'concurrent-statefulset-syncs',
   keysOf(change, view) {
     if (change.resource === 'statefulsets') return [change.key];
-    if (change.resource === 'persistentvolumeclaims') return [];
+    if (change.resource === 'persistentvolumeclaims') return change.type === 'deleted' ? claimants(change, view) : [];
     return [...controllerKeys(change, 'StatefulSet'), ...adopters(change, view)];
   },
   reconcile,
 });
+
+/** The sets that may be waiting for this claim to be deleted, or must create it again. */
+function claimants({ object }: Delta, view: View): string[] {
+  const { namespace = '', name } = object.metadata;
+  return view
+    .byIndex('statefulsets', 'byNamespace', namespace)
+    .filter((set) => isClaimName(set, name))
+    .map(keyOf);
+}
 
 function adopters({ object, type }: Delta, view: View): string[] {
   const { namespace = '', labels, deletionTimestamp } = object.metadata;
@@ -85,20 +101,16 @@ function reconcile(key: string, view: View): ReconcileResult {
   const update = history.current;
   const current = history.old.find(({ metadata }) => metadata.name === set.status?.currentRevision) ?? update;
   const sync = syncStateOf(set, current, update, claimed.objects, view);
-  const writes = set.metadata.deletionTimestamp === undefined ? nextSteps(sync) : [];
+  const events: EventSpec[] = [];
+  const writes = set.metadata.deletionTimestamp === undefined ? nextSteps(sync, events) : [];
   const status = statusOf(sync);
-  const statusWrites = semanticEqual(status, set.status) ? [] : [statusPut(set, status)];
+  // Conditions come from other clients, and alone are no reason for an update.
+  const statusWrites = semanticEqual(status, { ...set.status, conditions: undefined }) ? [] : [statusPut(set, status)];
   const used = new Set(claimed.objects.map((pod) => pod.metadata.labels?.[REVISION_LABEL]));
-  statusWrites.push(
-    ...truncate(
-      history.old,
-      set.spec.revisionHistoryLimit ?? 10,
-      ({ metadata }) => used.has(metadata.name) || metadata.name === current.metadata.name,
-    ),
-  );
-  const minReady = set.spec.minReadySeconds ?? 0;
-  const waits = minReady > 0 && status.availableReplicas !== (set.spec.replicas ?? 1);
-  return { writes, statusWrites, requeueAfterMs: waits ? minReady * 1_000 : undefined };
+  const unused = history.old.filter((revision) => revision !== current && !used.has(revision.metadata.name));
+  statusWrites.push(...truncate(unused, set.spec.revisionHistoryLimit ?? 10));
+  const requeueAfterMs = nextAvailableMs(claimed.objects, set.spec.minReadySeconds ?? 0, view.nowMs);
+  return { writes, statusWrites, events, requeueAfterMs };
 }
 
 function syncStateOf(
@@ -125,15 +137,14 @@ function syncStateOf(
 }
 
 /** Creates missing pods first, then deletes condemned ones, then updates outdated ones. @source updateStatefulSet */
-function nextSteps(sync: SyncState): Write[] {
+function nextSteps(sync: SyncState, events: EventSpec[]): Write[] {
   const { set, replicas, start, condemned, view } = sync;
   const inOrder = set.spec.podManagementPolicy !== 'Parallel';
   const writes: Write[] = [];
   for (const [i, pod] of replicas.entries()) {
     const ordinal = start + i;
     if (pod === undefined) {
-      if (hasStaleClaim(set, ordinal, view)) return writes;
-      writes.push(...createPod(set, revisionFor(sync, ordinal), ordinal, view));
+      writes.push(...createReplica(sync, ordinal, events));
       if (inOrder) return writes;
       continue;
     }
@@ -143,12 +154,15 @@ function nextSteps(sync: SyncState): Write[] {
       if (inOrder) return writes;
       continue;
     }
-    if (pod.status?.phase === 'Pending') writes.push(...createClaims(set, ordinal, view));
-    if (inOrder && (pod.metadata.deletionTimestamp !== undefined || !isHealthy(sync, pod))) return writes;
-    writes.push(...restoreIdentity(set, pod), ...retainClaims(set, ordinal, undefined, view));
+    const isPending = pod.status?.phase === 'Pending';
+    if (isPending) writes.push(...createClaims(set, ordinal, view), ...retainClaims(set, pod, ordinal, view));
+    if (inOrder && !isHealthy(sync, pod)) return writes;
+    const updates = isPending ? [] : updatePod(set, pod, ordinal, view);
+    if (updates.length > 0) events.push(...conflictsOf(set, ordinal, view));
+    writes.push(...updates);
   }
   if (replicas.some((pod) => pod === undefined)) return writes;
-  for (const pod of condemned) writes.push(...retainClaims(set, ordinalOf(set, pod) ?? 0, pod, view));
+  for (const pod of condemned) writes.push(...retainClaims(set, pod, ordinalOf(set, pod) ?? 0, view));
   const firstUnhealthy = [...replicas, ...[...condemned].reverse()].find(
     (pod) => pod !== undefined && !isHealthy(sync, pod),
   );
@@ -163,6 +177,19 @@ function nextSteps(sync: SyncState): Write[] {
   }
   if (condemned.some(({ metadata }) => metadata.deletionTimestamp === undefined)) return writes;
   return [...writes, ...rollOut(sync)];
+}
+
+/** Creates a pod, unless its old claims have yet to be deleted. */
+function createReplica(sync: SyncState, ordinal: number, events: EventSpec[]): Write[] {
+  const { set, view } = sync;
+  if (hasStaleClaim(set, ordinal, view)) return [];
+  const error = terminatingClaims(set, ordinal, view);
+  if (error !== undefined) {
+    events.push(eventsOf(set, 'Create', podName(set, ordinal), error).failureEvent);
+    return [];
+  }
+  events.push(...conflictsOf(set, ordinal, view));
+  return createPod(set, revisionFor(sync, ordinal), ordinal, view);
 }
 
 /** Rolling update from the last ordinal down to the partition; each replacement must be available before the next pod is deleted. */
