@@ -33,11 +33,18 @@ export interface CpuShare {
   readonly weight: number;
   /** Id of the process whose cgroup it joins. */
   readonly joins?: string;
+  /** The cgroup above its own, whose limit and weight it shares with the other processes there. */
+  readonly slice?: CpuSlice | undefined;
+}
+
+interface CpuSlice extends Pick<CpuShare, 'limitMillis' | 'weight'> {
+  readonly name: string;
 }
 
 export interface ProcessCpu extends CpuNeed, Pick<CpuShare, 'joins'> {
   limitMillis: number;
   weight: number;
+  slice?: CpuSlice | undefined;
   /** Processes that have joined its cgroup. */
   readonly joined: string[];
   /** Microseconds of one core, without the use at rate `gets` since `since`. */
@@ -167,11 +174,12 @@ function spin(state: KernelState, process: Process, cores: number): void {
   distributeCores(state, process.host);
 }
 
-function limitCpu(state: KernelState, process: Process, { limitMillis, weight }: CpuShare): void {
+function limitCpu(state: KernelState, process: Process, { limitMillis, weight, slice }: CpuShare): void {
   for (const each of cgroupOf(state, process)) {
     settle(state, each);
     each.cpu.limitMillis = limitMillis;
     each.cpu.weight = weight;
+    each.cpu.slice = slice;
   }
   distributeCores(state, process.host);
 }
@@ -235,9 +243,9 @@ export function cpuEnded(state: KernelState, process: Process): void {
   if (process.cpu.wants > 0) distributeCores(state, process.host);
 }
 
-/** Divides the cores by weight. A process that needs less than its share gets what it needs; the others divide the rest. */
+/** Divides the cores among slices and the processes that have none, and then the part of each slice among its processes. */
 function distributeCores(state: KernelState, host: string): void {
-  let open: ProcessCpu[] = [];
+  const open: ProcessCpu[] = [];
   for (const process of state.processes.values()) {
     const { cpu } = process;
     if (process.host !== host || (cpu.wants === 0 && cpu.gets === 0)) continue;
@@ -249,19 +257,42 @@ function distributeCores(state: KernelState, host: string): void {
   // A task that its cgroup throttles does not wait for a core.
   const tasks = open.reduce((sum, cpu) => sum + withinLimit(cpu, cpu.wants), 0);
   if (machine !== undefined) setBusyTasks(machine, state.now, tasks);
-  let left = coresOf(machine);
+  const claimOf = (cpu: ProcessCpu): Claim => ({
+    cores: withinLimit(cpu, cpu.wants),
+    weight: cpu.weight,
+    give: (cores) => {
+      cpu.gets = cores;
+    },
+  });
+  const claims = open.filter(({ slice }) => slice === undefined).map(claimOf);
+  for (const slice of new Map(open.flatMap(({ slice }) => (slice ? [[slice.name, slice]] : []))).values()) {
+    const inside = open.filter((cpu) => cpu.slice?.name === slice.name).map(claimOf);
+    const wanted = inside.reduce((sum, { cores }) => sum + cores, 0);
+    claims.push({ cores: withinLimit(slice, wanted), weight: slice.weight, give: (cores) => divide(cores, inside) });
+  }
+  divide(coresOf(machine), claims);
+}
+
+interface Claim {
+  readonly cores: number;
+  readonly weight: number;
+  give(cores: number): void;
+}
+
+/** Divides by weight. Whoever needs less than its share gets what it needs; the others divide the rest. */
+function divide(cores: number, claims: readonly Claim[]): void {
+  let [left, open] = [cores, claims];
   while (open.length > 0) {
     const weights = open.reduce((sum, { weight }) => sum + weight, 0);
-    const content = open.filter((cpu) => withinLimit(cpu, cpu.wants) <= (left * cpu.weight) / weights);
-    for (const cpu of content.length > 0 ? content : open) {
-      cpu.gets = content.length > 0 ? withinLimit(cpu, cpu.wants) : (left * cpu.weight) / weights;
-    }
-    left -= content.reduce((sum, { gets }) => sum + gets, 0);
-    open = content.length > 0 ? open.filter((cpu) => !content.includes(cpu)) : [];
+    const content = open.filter((claim) => claim.cores <= (left * claim.weight) / weights);
+    for (const claim of content.length > 0 ? content : open)
+      claim.give(content.length > 0 ? claim.cores : (left * claim.weight) / weights);
+    left -= content.reduce((sum, claim) => sum + claim.cores, 0);
+    open = content.length > 0 ? open.filter((claim) => !content.includes(claim)) : [];
   }
 }
 
-function withinLimit({ limitMillis }: ProcessCpu, cores: number): number {
+function withinLimit({ limitMillis }: Pick<CpuShare, 'limitMillis'>, cores: number): number {
   return limitMillis > 0 ? Math.min(cores, limitMillis / 1_000) : cores;
 }
 

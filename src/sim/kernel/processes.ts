@@ -211,8 +211,8 @@ export function createProcesses(kernel: Kernel): Processes {
 }
 
 /** The CPU settings of a process that joins its parent's cgroup. */
-function parentShare({ id, cpu: { limitMillis, weight, joins = id } }: Process): CpuShare {
-  return { limitMillis, weight, joins };
+function parentShare({ id, cpu: { limitMillis, weight, slice, joins = id } }: Process): CpuShare {
+  return { limitMillis, weight, joins, ...(slice && { slice }) };
 }
 
 /** Whether an event is a stream item, or the reply of a call whose items are still in the inbox. */

@@ -13,7 +13,7 @@ import { memoryMeasured } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
 import { handleRuntimeDown, runtimeStatus } from './node-runtime.ts';
 import { armRelist, checkSandbox, sandboxReady } from './pods/pod-actions.ts';
-import { usageMeasured } from './pods/resize.ts';
+import { containerResized, usageMeasured } from './pods/resize-cgroups.ts';
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, isEnding, type PodWorker, type ProbeKind } from './pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from './record.ts';
@@ -176,6 +176,9 @@ function handleContainerReply(
       } else criRequest<'ListContainers'>(io, { method: 'ListContainers', podUid: pod.uid }, { uid: pod.uid });
       return;
     }
+    case 'UpdateContainerResources':
+      containerResized(me, io, pod, container, tag, criResult<'UpdateContainerResources'>(event));
+      return;
     case 'ExecSync':
       execDone(me, io, pod, container, tag, event);
   }

@@ -113,7 +113,8 @@ function requestsWith(pod: Pod, missing: Amounts | undefined): Amounts {
   const requests = containerRequests(pod, missing);
   const podLevel = pod.spec.resources?.requests;
   if (podLevel !== undefined && hasPodLevelRequests(pod)) {
-    for (const [name, amount] of amounts(podLevel)) if (isPodLevelResource(name)) requests.set(name, amount);
+    const held = duringResize(pod, podLevel, pod.status);
+    for (const name in podLevel) if (isPodLevelResource(name)) requests.set(name, held.get(name) ?? 0);
   }
   add(requests, amounts(pod.spec.overhead));
   return requests;
@@ -148,21 +149,28 @@ function containerRequests(pod: Pod, missing: Amounts | undefined): Amounts {
   return total;
 }
 
-/** Request of a container; during an in-place resize, the maximum of the desired, allocated and actual one. */
 function oneContainer(pod: Pod, container: Container, missing: Amounts | undefined): Amounts {
-  let own = amounts(container.resources?.requests);
   const statuses =
     container.restartPolicy === 'Always' ? pod.status?.initContainerStatuses : pod.status?.containerStatuses;
   const status = statuses?.find((each) => each.name === container.name);
-  const actuated = status?.['resources'];
-  if (status !== undefined && isRequirements(actuated)) {
-    const pending = pod.status?.conditions?.find((each) => each.type === 'PodResizePending');
-    if (pending?.reason === 'Infeasible') own = new Map();
-    raise(own, amounts(actuated.requests));
-    const allocated = status['allocatedResources'];
-    if (isResourceList(allocated)) raise(own, amounts(allocated));
-  }
+  const own = duringResize(pod, container.resources?.requests, status);
   if (missing !== undefined) for (const [name, amount] of missing) if (!own.has(name)) own.set(name, amount);
+  return own;
+}
+
+/** Requests of a pod or container: the maximum of the desired, allocated and actual ones. */
+function duringResize(
+  pod: Pod,
+  desired: ResourceList | undefined,
+  status: Readonly<Record<string, unknown>> | undefined,
+): Amounts {
+  const actuated = status?.['resources'];
+  if (!isRequirements(actuated)) return amounts(desired);
+  const pending = pod.status?.conditions?.find((each) => each.type === 'PodResizePending');
+  const own = amounts(pending?.reason === 'Infeasible' ? undefined : desired);
+  raise(own, amounts(actuated.requests));
+  const allocated = status?.['allocatedResources'];
+  if (isResourceList(allocated)) raise(own, amounts(allocated));
   return own;
 }
 

@@ -1,5 +1,6 @@
 /** The files of cgroup v2 below /sys/fs/cgroup. @source kernel:Documentation/admin-guide/cgroup-v2.rst */
 
+import { cpuShares, sliceWeight, wholePages } from '../../k8s/api/protocols/pod-cgroups.ts';
 import { CPU_PERIOD_US } from '../../kernel/throttling.ts';
 import { log2, pow } from '../../lib/engine/more-math.ts';
 import { CGROUP_ROOT, isKernelPath } from '../../lib/linux/absent-files.ts';
@@ -62,7 +63,6 @@ export function cpuList({ readFile }: Pick<CgroupMachine, 'readFile'>): string {
 const SYSTEMD = ['init.scope', 'system.slice', 'user.slice'];
 const CONTROLLERS = 'cpuset cpu io memory hugetlb pids rdma misc';
 const MIN_QUOTA_US = 1_000;
-const PAGE_BYTES = 4_096;
 
 function fileNames({ kind }: Cgroup): readonly string[] {
   if (kind === 'root') return ['cgroup.controllers', 'cgroup.subtree_control', 'cpu.stat', 'cpuset.cpus.effective'];
@@ -89,12 +89,12 @@ const FILES: Readonly<Record<string, (cgroup: Cgroup, view: CgroupView) => strin
   'memory.events': ({ oomKills: n }) => `low 0\nhigh 0\nmax ${n}\noom ${n}\noom_kill ${n}\noom_group_kill ${n}`,
   'memory.high': () => 'max',
   'memory.low': () => 0,
-  'memory.max': ({ limits }) => pages(limits.memoryLimitBytes) || 'max',
+  'memory.max': ({ limits }) => wholePages(limits.memoryLimitBytes) || 'max',
   'memory.min': () => 0,
   'memory.oom.group': ({ kind }) => (kind === 'container' ? 1 : 0),
-  'memory.peak': (cgroup) => Math.max(usedBytes(cgroup), pages(cgroup.containers[0]?.peakMemoryBytes ?? 0)),
+  'memory.peak': (cgroup) => Math.max(usedBytes(cgroup), wholePages(cgroup.containers[0]?.peakMemoryBytes ?? 0)),
   'memory.stat': (cgroup) => {
-    const shared = sum(cgroup.containers.map(({ tmpfsBytes = 0 }) => pages(tmpfsBytes)));
+    const shared = sum(cgroup.containers.map(({ tmpfsBytes = 0 }) => wholePages(tmpfsBytes)));
     return `anon ${usedBytes(cgroup) - shared}\nfile ${shared}\nkernel 0\nshmem ${shared}`;
   },
   'memory.swap.current': () => 0,
@@ -132,22 +132,18 @@ burst_usec 0`;
 
 /**
  * The kubelet converts the CPU shares of its slices linearly; runc converts those of containers so that the defaults of cgroup v1 and v2 match.
- * @source pkg/kubelet/cm/cgroup_manager_linux.go getCPUWeight, github.com/opencontainers/cgroups utils.go ConvertCPUSharesToCgroupV2Value
+ * @source github.com/opencontainers/cgroups utils.go ConvertCPUSharesToCgroupV2Value
  */
 function cpuWeight({ kind, limits }: Cgroup): number {
-  const shares = Math.min(262_144, Math.max(2, Math.floor((limits.cpuRequestMillis * 1_024) / 1_000)));
-  if (kind === 'slice') return 1 + Math.floor(((shares - 2) * 9_999) / 262_142);
+  if (kind === 'slice') return sliceWeight(limits.cpuRequestMillis);
+  const shares = cpuShares(limits.cpuRequestMillis);
   if (shares === 2) return 1;
   const power = log2(shares);
   return Math.ceil(pow(10, (power * power + 125 * power) / 612 - 7 / 34));
 }
 
 function usedBytes({ containers }: Cgroup): number {
-  return sum(containers.map(({ memoryBytes }) => pages(memoryBytes)));
-}
-
-function pages(bytes: number): number {
-  return Math.floor(bytes / PAGE_BYTES) * PAGE_BYTES;
+  return sum(containers.map(({ memoryBytes }) => wholePages(memoryBytes)));
 }
 
 function sum(numbers: readonly number[]): number {

@@ -14,7 +14,7 @@ import { imageRegistry } from './images.ts';
 import { mountProblem } from './mount-problem.ts';
 import { stopSandboxIfEmpty } from './sandbox-end.ts';
 import type { ShimEvent } from './shim.machine.ts';
-import { containerUser, cpuOf, taskSpec } from './task-spec.ts';
+import { containerUser, taskLimits, taskSpec } from './task-spec.ts';
 
 const RUNC =
   'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init';
@@ -248,8 +248,7 @@ export function updateContainer(io: Io, call: CallId, request: CriRequestOf<'Upd
   io.send(shim, {
     type: 'UPDATE_TASK',
     container: id,
-    memoryLimitBytes: limits.memoryLimitBytes,
-    cpu: cpuOf(limits),
+    limits: taskLimits(limits, container.sandboxId),
   } satisfies ShimEvent);
   ok(io, call, {});
 }

@@ -21,8 +21,15 @@ import { takesScript } from '../container/takes-script.ts';
 import { closeTerminal, openTerminal, terminalOf } from '../container/terminal.ts';
 import type { ContainerdEvent } from './containerd.machine.ts';
 
+export interface TaskLimits {
+  readonly memoryLimitBytes: number;
+  /** For all tasks of the pod together. */
+  readonly podMemoryLimitBytes?: number;
+  readonly cpu: CpuShare;
+}
+
 /** A container's main process, as containerd asks the shim to start it. */
-export interface TaskSpec {
+export interface TaskSpec extends TaskLimits {
   readonly container: string;
   /** Tag of the image. */
   readonly tag: string;
@@ -33,14 +40,12 @@ export interface TaskSpec {
   readonly env: Readonly<Record<string, string>>;
   readonly mounts: readonly Mount[];
   readonly log: string;
-  readonly memoryLimitBytes: number;
   readonly memoryBytes: number;
   readonly stdin: boolean;
   readonly tty?: true;
   readonly user?: ContainerUser;
   readonly confinement?: Confinement;
   readonly expected?: Expected;
-  readonly cpu: CpuShare;
   /** Name of a PID namespace that it shares; by default, it has its own. */
   readonly pidNamespace?: string;
 }
@@ -114,7 +119,7 @@ export type ShimEvent =
   | { type: 'CONNECT' }
   | { type: 'START_TASK'; spec: TaskSpec }
   | { type: 'KILL_TASK'; container: string; signal: 'SIGTERM' | 'SIGKILL' }
-  | { type: 'UPDATE_TASK'; container: string; memoryLimitBytes: number; cpu: CpuShare }
+  | { type: 'UPDATE_TASK'; container: string; limits: TaskLimits }
   | { type: 'DELETE_TASK'; container: string }
   | { type: 'TYPED'; container: string; exec?: number; input: StreamInput }
   | { type: 'HANG_UP'; container: string; exec: number }
@@ -358,9 +363,8 @@ function screenOf(container: string): string {
 function updateTask({ context: { me, io }, event }: Args<'UPDATE_TASK'>): void {
   const task = me.tasks.get(event.container);
   if (task === undefined || !task.running) return;
-  const { memoryLimitBytes, cpu } = event;
-  task.spec = Object.freeze({ ...task.spec, memoryLimitBytes, cpu });
-  io.limitCpu(task.process, cpu);
+  task.spec = Object.freeze({ ...task.spec, ...event.limits });
+  io.limitCpu(task.process, event.limits.cpu);
   checkMemory(me, io, task);
 }
 
@@ -472,11 +476,19 @@ function chargeFiles(me: ShimMemory, io: Io, path: string): void {
   }
 }
 
-/** OOM killer: kills a container whose memory exceeds the limit of its cgroup. */
-function checkMemory(_me: ShimMemory, io: Io, task: Task): void {
-  const limit = task.spec.memoryLimitBytes;
-  const bytes = task.memoryBytes + task.fileBytes;
-  if (limit !== 0 && bytes > limit) killForMemory(io, task, `uses ${bytes} bytes of ${limit}`);
+/** OOM killer: kills a container that exceeds its memory limit, and the largest one of a pod that exceeds its own. */
+function checkMemory(me: ShimMemory, io: Io, task: Task): void {
+  const bytesOf = ({ memoryBytes, fileBytes }: Task) => memoryBytes + fileBytes;
+  const { memoryLimitBytes: limit, podMemoryLimitBytes: podLimit = 0 } = task.spec;
+  if (limit !== 0 && bytesOf(task) > limit) killForMemory(io, task, `uses ${bytesOf(task)} bytes of ${limit}`);
+  if (podLimit === 0) return;
+  const alive = [...me.tasks.values()].filter(({ running, oomKilled }) => running && !oomKilled);
+  let total = alive.reduce((sum, each) => sum + bytesOf(each), 0);
+  for (const largest of alive.sort((a, b) => bytesOf(b) - bytesOf(a))) {
+    if (total <= podLimit) return;
+    killForMemory(io, largest, `is in a pod that uses ${total} bytes of ${podLimit}`);
+    total -= bytesOf(largest);
+  }
 }
 
 function killForMemory(io: Io, task: Task, reason: string): void {

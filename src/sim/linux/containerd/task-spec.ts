@@ -16,7 +16,7 @@ import {
   type StoredSandbox,
 } from './containerd-state.ts';
 import { type ImageConfig, type ImageRegistry, imageFiles } from './images.ts';
-import { type TaskSpec, TERMINAL } from './shim.machine.ts';
+import { type TaskLimits, type TaskSpec, TERMINAL } from './shim.machine.ts';
 
 /** The user that the pod asks for, or else the one of the image with this name. */
 export function containerUser(image = '', asked: ContainerConfig['user'], registry: ImageRegistry): ContainerUser {
@@ -71,14 +71,13 @@ export function taskSpec(
     env: environmentOf(config, image, sandbox.config.hostname),
     mounts,
     log: `${sandbox.config.logDirectory}/${config.logPath}`,
-    memoryLimitBytes: config.memoryLimitBytes,
     memoryBytes: memoryOf(command.program, config, image),
     stdin: config.stdin,
     ...(config.tty && { tty: true }),
     ...(!isPlainRoot(container.user) && { user: container.user }),
     ...(confinement && { confinement }),
     ...(config.expected && { expected: config.expected }),
-    cpu: cpuOf(config),
+    ...taskLimits(config, sandbox.id),
     ...pidNamespaceOf(disk, container),
   });
 }
@@ -115,7 +114,14 @@ function environmentOf(
   return env;
 }
 
-export function cpuOf({ cpuLimitMillis, cpuRequestMillis }: ContainerLimits): CpuShare {
+export function taskLimits(limits: ContainerLimits, sandboxId: string): TaskLimits {
+  const { memoryLimitBytes, pod } = limits;
+  if (pod === undefined) return { memoryLimitBytes, cpu: cpuOf(limits) };
+  const cpu = { ...cpuOf(limits), slice: { name: sandboxId, ...cpuOf(pod) } };
+  return { memoryLimitBytes, podMemoryLimitBytes: pod.memoryLimitBytes, cpu };
+}
+
+function cpuOf({ cpuLimitMillis, cpuRequestMillis }: ContainerLimits): CpuShare {
   return { limitMillis: cpuLimitMillis, weight: Math.max(2, cpuRequestMillis) };
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { mapSame, mapValuesSame, withFields } from '../../../lib/map-same.ts';
-import { addQuantities, canonicalResource, compareQuantities } from '../quantity.ts';
+import { canonicalResource } from '../quantity.ts';
 import type {
   Container,
   ContainerPort,
@@ -20,6 +20,7 @@ import type {
   Volume,
 } from '../types.ts';
 import { parseImageReference } from './image-reference.ts';
+import { containersTotal, podLimits } from './pod-resources.ts';
 
 type Mutable<T> = { -readonly [K in keyof T]: T[K] };
 
@@ -41,6 +42,7 @@ export function defaultPod(pod: Pod): Pod {
     next.enableServiceLinks ??= true;
     spec = next;
   }
+  if (spec.resources?.limits ?? spec.resources?.requests) spec = defaultHugePages(spec);
   if (spec.resources?.limits !== undefined) spec = defaultPodRequests(spec, spec.resources, spec.resources.limits);
   if (spec.hostNetwork === true) spec = defaultHostPorts(spec);
   return spec === pod.spec ? pod : { ...pod, spec };
@@ -198,7 +200,7 @@ function defaultPodRequests(spec: PodSpec, resources: ResourceRequirements, limi
   const requests: Record<string, Quantity> = { ...resources.requests };
   for (const resource of ['cpu', 'memory']) {
     if (requests[resource] !== undefined) continue;
-    const together = aggregateRequests(spec, resource);
+    const together = containersTotal(spec, 'requests', resource);
     if (together !== undefined) requests[resource] = together;
   }
   for (const resource in limits) {
@@ -209,30 +211,13 @@ function defaultPodRequests(spec: PodSpec, resources: ResourceRequirements, limi
   return same ? spec : { ...spec, resources: { ...resources, requests } };
 }
 
-/** The highest total request of a pod's containers: of containers and sidecars, or of one init container and the sidecars started before it. */
-function aggregateRequests(spec: PodSpec, resource: string): Quantity | undefined {
-  let running: Quantity | undefined;
-  const add = (sum: Quantity | undefined, more: Quantity | undefined): Quantity | undefined =>
-    more === undefined ? sum : sum === undefined ? more : addQuantities(sum, more);
-  for (const container of spec.containers) running = add(running, container.resources?.requests?.[resource]);
-  let sidecars: Quantity | undefined;
-  let initializing: Quantity | undefined;
-  for (const container of spec.initContainers ?? []) {
-    const request = container.resources?.requests?.[resource];
-    let atOnce: Quantity | undefined;
-    if (container.restartPolicy === 'Always') {
-      sidecars = add(sidecars, request);
-      running = add(running, request);
-      atOnce = sidecars;
-    } else {
-      atOnce = add(sidecars, request);
-    }
-    if (atOnce !== undefined && (initializing === undefined || compareQuantities(atOnce, initializing) > 0)) {
-      initializing = atOnce;
-    }
-  }
-  if (initializing === undefined) return running;
-  return running === undefined || compareQuantities(initializing, running) > 0 ? initializing : running;
+/** A pod with resources of its own gets the limits of huge pages that its containers have. */
+function defaultHugePages(spec: PodSpec): PodSpec {
+  const own = { ...spec.resources?.requests, ...spec.resources?.limits };
+  const missing = Object.keys(podLimits(spec)).filter((name) => name.startsWith('hugepages-') && !(name in own));
+  if (missing.length === 0) return spec;
+  const added = Object.fromEntries(missing.map((name) => [name, containersTotal(spec, 'limits', name) ?? '0']));
+  return { ...spec, resources: { ...spec.resources, limits: { ...spec.resources?.limits, ...added } } };
 }
 
 function defaultHostPorts(spec: PodSpec): PodSpec {

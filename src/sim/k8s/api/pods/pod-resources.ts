@@ -2,8 +2,8 @@
  * The total requests and limits of a pod, and its QoS class.
  * @source staging/src/k8s.io/component-helpers/resource/helpers.go, pkg/apis/core/v1/helper/qos/qos.go
  */
-import { compareQuantities, formatQuantity, mustParseQuantity, resourceBaseUnits } from '../quantity.ts';
-import type { Container, Pod, PodSpec, ResourceList, Volume } from '../types.ts';
+import { addQuantities, compareQuantities, formatQuantity, mustParseQuantity, resourceBaseUnits } from '../quantity.ts';
+import type { Container, Pod, PodSpec, Quantity, ResourceList, Volume } from '../types.ts';
 
 /** Amounts by resource: millicores for `cpu`, base units for others. */
 export type Amounts = Readonly<Record<string, number>>;
@@ -45,6 +45,32 @@ export function podQuantities(spec: PodSpec, which: 'requests' | 'limits'): Read
     texts[name] = formatQuantity({ nanos, format: mustParseQuantity(first ?? 0).format });
   }
   return texts;
+}
+
+/** The highest total request or limit of a pod's containers: of containers and sidecars, or of one init container and the sidecars started before it. */
+export function containersTotal(spec: PodSpec, which: 'requests' | 'limits', resource: string): Quantity | undefined {
+  let running: Quantity | undefined;
+  const add = (sum: Quantity | undefined, more: Quantity | undefined): Quantity | undefined =>
+    more === undefined ? sum : sum === undefined ? more : addQuantities(sum, more);
+  for (const container of spec.containers ?? []) running = add(running, container.resources?.[which]?.[resource]);
+  let sidecars: Quantity | undefined;
+  let initializing: Quantity | undefined;
+  for (const container of spec.initContainers ?? []) {
+    const amount = container.resources?.[which]?.[resource];
+    let atOnce: Quantity | undefined;
+    if (container.restartPolicy === 'Always') {
+      sidecars = add(sidecars, amount);
+      running = add(running, amount);
+      atOnce = sidecars;
+    } else {
+      atOnce = add(sidecars, amount);
+    }
+    if (atOnce !== undefined && (initializing === undefined || compareQuantities(atOnce, initializing) > 0)) {
+      initializing = atOnce;
+    }
+  }
+  if (initializing === undefined) return running;
+  return running === undefined || compareQuantities(initializing, running) > 0 ? initializing : running;
 }
 
 function podAmounts(spec: PodSpec, which: 'requests' | 'limits'): Amounts {

@@ -59,10 +59,17 @@ export type StreamInput =
   | { readonly rows: number; readonly columns: number };
 
 /** 0 = no limit. */
-export interface ContainerLimits {
+export interface CgroupLimits {
   readonly memoryLimitBytes: number;
   readonly cpuLimitMillis: number;
   readonly cpuRequestMillis: number;
+}
+
+export interface ContainerLimits extends CgroupLimits {
+  /** No cgroup has it. It is kept here so that a kubelet that starts again can tell what a resize has changed. */
+  readonly memoryRequestBytes?: number;
+  /** Of a pod with resources of its own, which its containers share. */
+  readonly pod?: CgroupLimits;
 }
 
 export interface ContainerConfig extends ContainerLimits {

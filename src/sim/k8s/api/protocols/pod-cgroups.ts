@@ -3,19 +3,17 @@
  * @source pkg/kubelet/cm/cgroup_manager_linux.go ToSystemd, pod_container_manager_linux.go
  */
 import type { QosClass } from '../pods/pod-resources.ts';
-import type { ContainerLimits } from './cri.ts';
+import type { CgroupLimits } from './cri.ts';
 
 export interface PodCgroup {
   readonly qosClass: QosClass;
-  /** Generation of the pod that the limits are from. */
-  generation: number;
-  limits: ContainerLimits;
+  limits: CgroupLimits;
   oomKills: number;
 }
 
 export interface PodCgroups {
   /** What all pods together may use: the machine without what is reserved. Undefined until a kubelet has started. */
-  allocatable: ContainerLimits | undefined;
+  allocatable: CgroupLimits | undefined;
   /** By the pod's UID. */
   readonly pods: Map<string, PodCgroup>;
   /** Includes the pods that are gone. */
@@ -48,4 +46,19 @@ export function podSlice(uid: string, qosClass: QosClass): string {
 /** @param id  of a container or a sandbox */
 export function containerScope(uid: string, qosClass: QosClass, id: string): string {
   return `${podSlice(uid, qosClass)}/cri-containerd-${id}.scope`;
+}
+
+/** The weight of a CPU request in cgroup v1, from which those of v2 are computed. */
+export function cpuShares(requestMillis: number): number {
+  return Math.min(262_144, Math.max(2, Math.floor((requestMillis * 1_024) / 1_000)));
+}
+
+/** cpu.weight of a slice. @source pkg/kubelet/cm/cgroup_manager_linux.go getCPUWeight */
+export function sliceWeight(requestMillis: number): number {
+  return 1 + Math.floor(((cpuShares(requestMillis) - 2) * 9_999) / 262_142);
+}
+
+/** The kernel counts memory in pages. */
+export function wholePages(bytes: number): number {
+  return bytes - (bytes % 4_096);
 }

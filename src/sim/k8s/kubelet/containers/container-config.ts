@@ -5,11 +5,11 @@
 
 import type { Io } from '../../../kernel/io.ts';
 import { hostPortsOf } from '../../api/pods/host-ports.ts';
-import type { ContainerConfig, ContainerLimits, CriMount, SandboxConfig } from '../../api/protocols/cri.ts';
-import { cpuMillicores, memoryBytes } from '../../api/quantity.ts';
+import type { ContainerConfig, CriMount, SandboxConfig } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.ts';
 import type { KubeletConfig } from '../config/config.ts';
-import { type ContainerWorker, type PodWorker, podInForce } from '../pods/worker.ts';
+import { containerLimits, currentPodLimits } from '../pods/pod-cgroup.ts';
+import { type ContainerWorker, containerSpec, type PodWorker, podInForce } from '../pods/worker.ts';
 import { leavesVolume, mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { oomScoreAdjust } from './oom-score.ts';
@@ -52,10 +52,11 @@ export function containerConfig(
   io: Io,
   worker: PodWorker,
   container: ContainerWorker,
-  spec: Container,
+  desired: Container,
   view: EnvironmentView,
 ): ContainerConfigResult {
-  const { pod } = worker;
+  const pod = podInForce(worker);
+  const spec = containerSpec(pod, desired.name) ?? desired;
   const environment = environmentOf(pod, spec, view, (volume, path) => readVolume(io, worker, volume, path));
   if (!environment.ok) return environment;
   const problem = rootProblem(
@@ -129,7 +130,7 @@ export function containerConfig(
       },
       annotations: { 'io.kubernetes.container.restartCount': String(container.attempt) },
       logPath: `${spec.name}/${container.attempt}.log`,
-      ...limitsOf(podInForce(worker), worker.granted?.get(spec.name) ?? spec.resources),
+      ...containerLimits(pod, spec.resources, currentPodLimits(io, worker)),
       oomScoreAdjust: oomScoreAdjust(pod, spec, view.nodeMemoryBytes),
       stdin: spec.stdin === true,
       ...pidsOf(worker, spec),
@@ -173,16 +174,6 @@ function readVolume(io: Io, worker: PodWorker, volume: string, file: string): Re
   if (source === undefined) return undefined;
   const path = `${source.hostPath}/${file}`;
   return { path, text: io.readFile(path) };
-}
-
-/** A container without a limit has that of its pod. */
-export function limitsOf({ spec }: Pod, resources: Container['resources']): ContainerLimits {
-  const limits = { ...spec.resources?.limits, ...resources?.limits };
-  return {
-    memoryLimitBytes: memoryBytes(limits['memory']),
-    cpuLimitMillis: cpuMillicores(limits['cpu']),
-    cpuRequestMillis: cpuMillicores(resources?.requests?.['cpu']),
-  };
 }
 
 /** @source pkg/kubelet/util/util.go PidNamespaceForPod, kuberuntime_container.go: an ephemeral container joins its target */

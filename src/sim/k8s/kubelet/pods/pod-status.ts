@@ -4,23 +4,18 @@
  */
 
 import { formatTime } from '../../../lib/time/time.ts';
-import { podQosClass, podQuantities } from '../../api/pods/pod-resources.ts';
-import type { CriContainer, CriImage } from '../../api/protocols/cri.ts';
+import { podQosClass } from '../../api/pods/pod-resources.ts';
+import type { CgroupLimits, CriContainer, CriImage } from '../../api/protocols/cri.ts';
 import type { Condition, Container, ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/types.ts';
 import { canRestartAll, RESTARTING_ALL, restartAction, restarts } from '../containers/restart-policy.ts';
 import { podPhase } from './pod-phase.ts';
-import {
-  type ContainerWorker,
-  containerSpec,
-  isBlockedByPostStart,
-  type PodWorker,
-  podInForce,
-  runtimeState,
-} from './worker.ts';
+import { containerResources, podResources } from './resource-status.ts';
+import { type ContainerWorker, containerSpec, isBlockedByPostStart, type PodWorker, runtimeState } from './worker.ts';
 
 export interface StatusView {
   readonly hostIps: readonly string[];
   readonly nowMs: number;
+  readonly cgroup: CgroupLimits;
   readonly images: readonly CriImage[];
 }
 
@@ -111,16 +106,8 @@ function observedStatus(worker: PodWorker, view: StatusView): PodStatus {
     containerStatuses,
     ...(ephemeral.length === 0 ? {} : { ephemeralContainerStatuses: ephemeral }),
     qosClass: pod.status?.qosClass ?? podQosClass(pod),
-    ...ownResources(worker),
+    ...podResources(worker, phase, old, view.cgroup),
   };
-}
-
-/** What a pod with resources of its own has now. */
-function ownResources(worker: PodWorker): PodStatus {
-  const { spec } = podInForce(worker);
-  if (spec.resources === undefined) return {};
-  const [requests, limits] = [podQuantities(spec, 'requests'), spec.resources.limits];
-  return { allocatedResources: requests, resources: { ...(limits && { limits }), requests } };
 }
 
 /** The pod never started, so its status consists of the reason for the rejection. @source pkg/kubelet/kubelet.go rejectPod */
@@ -235,10 +222,8 @@ function named({ reason, message }: { readonly reason: string; readonly message:
 
 function resourcesOf(resources: Container['resources'], current: CriContainer | undefined): object {
   if (current === undefined) return {};
-  const requests = resources?.requests;
   return {
-    ...(requests === undefined ? {} : { allocatedResources: requests }),
-    resources: resources ?? {},
+    ...containerResources(resources, current),
     ...(current.startedAtMs === 0 ? {} : { user: { linux: linuxUser(current) } }),
   };
 }

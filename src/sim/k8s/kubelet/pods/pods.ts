@@ -5,7 +5,6 @@
 
 import type { Io } from '../../../kernel/io.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
-import { semanticEqual } from '../../api/equal.ts';
 import { podCgroups } from '../../api/protocols/pod-cgroups.ts';
 import type { Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
@@ -197,7 +196,7 @@ function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {
 }
 
 /**
- * New resources or a new image end a container's back-off. A running container or sidecar is killed and started with the new image.
+ * A new image ends a container's back-off. A running container or sidecar is killed and started with the new image.
  * @source pkg/kubelet/kuberuntime/helpers.go GetBackoffKey
  */
 function containersChanged(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod): void {
@@ -205,12 +204,11 @@ function containersChanged(me: KubeletMemory, io: Io, worker: PodWorker, before:
   for (const container of worker.containers) {
     const { name, kind, current } = container;
     const [old, spec] = [containerSpec(before, name), containerSpec(worker.pod, name)];
-    const hasNewImage = old?.image !== spec?.image;
-    if (!hasNewImage && semanticEqual(old?.resources, spec?.resources)) continue;
+    if (old?.image === spec?.image) continue;
     container.backOffMs = 0;
-    if (hasNewImage) container.pullBackOffMs = 0;
+    container.pullBackOffMs = 0;
     sendToContainer(me, io, worker, container, { type: 'SPEC_CHANGED' });
-    if (!hasNewImage || kind === 'init') continue;
+    if (kind === 'init') continue;
     container.replaced = current?.state === 'CONTAINER_RUNNING';
     const what = `${name} definition changed`;
     const message = kind === 'sidecar' ? `Init container ${what}` : `Container ${what}, will be restarted`;

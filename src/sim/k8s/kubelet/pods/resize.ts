@@ -1,52 +1,67 @@
 /**
- * In-place resize of a running pod: granted if the node has enough resources, otherwise deferred until it has.
- * @source pkg/kubelet/allocation/allocation_manager.go, pkg/kubelet/events/resize.go
+ * The first half of an in-place resize: the new resources are allocated if the node has room, and otherwise deferred until it has.
+ * resize-cgroups.ts then gives them to the containers. @source pkg/kubelet/allocation/allocation_manager.go
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import { at, objects } from '../../../lib/fields.ts';
-import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { record } from '../../../lib/fields.ts';
+import { parseTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import { podQosClass, podRequests } from '../../api/pods/pod-resources.ts';
-import type { ContainerStats, CriResult } from '../../api/protocols/cri.ts';
-import type { Container, Pod, ResourceRequirements } from '../../api/types.ts';
-import { limitsOf } from '../containers/container-config.ts';
+import type { Container, Pod, ResourceList } from '../../api/types.ts';
 import type { KubeletMemory } from '../memory.ts';
+import { environmentView } from '../objects.ts';
 import { recordPodEvent } from '../record.ts';
-import { criRequest } from '../runtime.ts';
-import { lackingResources } from './admission.ts';
+import { setUpVolumes, showsResources } from '../volumes/volumes.ts';
+import { lackingResources, type Rejection } from './admission.ts';
+import { resizeCgroups } from './resize-cgroups.ts';
+import {
+  clearCondition,
+  conditionOf,
+  generationOf,
+  IN_PROGRESS,
+  PENDING,
+  resizeMessage,
+  setCondition,
+} from './resize-report.ts';
 import { sendToContainer } from './run-pod-chart.ts';
-import { type ContainerWorker, containerSpec, POD_LEVEL, type PodWorker, podInForce } from './worker.ts';
-
-const PENDING = 'PodResizePending';
-const RESIZABLE = ['cpu', 'memory'];
-const IN_PROGRESS = 'PodResizeInProgress';
+import { containerSpec, isEnding, POD_LEVEL, type PodWorker, podInForce } from './worker.ts';
 
 /** Handles a change of the resources in the pod's spec. */
 export function resourcesChanged(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod): void {
   if (hasSameResources(before, worker.pod)) return;
   worker.granted ??= resourcesOf(before);
   me.pendingResizes.add(worker.uid);
-  retryResizes(me, io);
+  allocateResizes(me, io);
 }
 
-/** A kubelet that has started again continues a resize that was waiting. The real one keeps a file; the pod's status has the same. */
+/** A kubelet that starts continues a resize, also one that was requested while it was down. The real one keeps a file; this one reads the pod's status. */
 export function resumeResize(me: KubeletMemory, worker: PodWorker): void {
-  const { pod } = worker;
-  const waiting = pod.status?.conditions?.filter(({ type }) => type === PENDING || type === IN_PROGRESS) ?? [];
-  if (waiting.length === 0) return;
-  const granted = resourcesOf(pod);
-  const statuses = [...(pod.status?.initContainerStatuses ?? []), ...(pod.status?.containerStatuses ?? [])];
-  for (const status of [{ ...pod.status, name: POD_LEVEL }, ...statuses]) {
-    const resources = at(status, 'resources');
-    if (isRequirements(resources)) granted.set(status.name, resources);
+  const { metadata, spec, status } = worker.pod;
+  const conditions = status?.conditions?.filter(({ type }) => type === PENDING || type === IN_PROGRESS) ?? [];
+  const isUnseen = (status?.observedGeneration ?? Infinity) < (metadata.generation ?? 0);
+  if (conditions.length === 0 && !isUnseen) return;
+  worker.extraConditions.push(...conditions);
+  me.pendingResizes.add(worker.uid);
+  if (!isUnseen && conditionOf(worker, PENDING) === undefined) return;
+  const granted = resourcesOf(worker.pod);
+  const statuses = [...(status?.initContainerStatuses ?? []), ...(status?.containerStatuses ?? [])];
+  for (const one of [...(spec.resources ? [{ ...status, name: POD_LEVEL }] : []), ...statuses]) {
+    const wanted = granted.get(one.name);
+    if (!('resources' in one) || wanted === undefined) continue;
+    granted.set(one.name, {
+      ...wanted,
+      ...(wanted.limits && { limits: reported(wanted.limits, record(one, 'resources', 'limits')) }),
+      ...(wanted.requests && { requests: reported(wanted.requests, record(one, 'allocatedResources')) }),
+    });
   }
   worker.granted = granted;
-  worker.extraConditions = [...otherConditions(worker), ...waiting];
-  me.pendingResizes.add(worker.uid);
 }
 
-const isRequirements = (value: unknown): value is ResourceRequirements => typeof value === 'object' && value !== null;
+/** A status also has amounts that the spec does not name, such as the limits of the pod. */
+function reported(wanted: ResourceList, held: Readonly<Record<string, unknown>>): ResourceList {
+  return Object.fromEntries(Object.keys(wanted).flatMap((name) => (name in held ? [[name, String(held[name])]] : [])));
+}
 
 function resourcesOf({ spec }: Pod): Map<string, Container['resources']> {
   const all = [{ name: POD_LEVEL, resources: spec.resources }, ...spec.containers, ...(spec.initContainers ?? [])];
@@ -57,22 +72,35 @@ function hasSameResources(a: Pod, b: Pod): boolean {
   return a.spec === b.spec || semanticEqual([...resourcesOf(a).values()], [...resourcesOf(b).values()]);
 }
 
-/** Tries the waiting resizes, because other pods may have freed resources. */
+/** Runs periodically: tries the resizes that are deferred, and those that have failed. */
 export function retryResizes(me: KubeletMemory, io: Io): void {
-  const waiting: PodWorker[] = [];
-  for (const uid of me.pendingResizes) {
-    const worker = me.pods.get(uid);
-    if (worker === undefined || worker.finished) me.pendingResizes.delete(uid);
-    else waiting.push(worker);
+  allocateResizes(me, io);
+  for (const worker of resizing(me)) resizeCgroups(me, io, worker, true);
+}
+
+/** Tries the deferred resizes. One that is granted may free resources for another. */
+export function allocateResizes(me: KubeletMemory, io: Io): void {
+  for (let isGranted = true; isGranted; ) {
+    const waiting = resizing(me).filter(({ granted }) => granted !== undefined);
+    isGranted = waiting.sort(byUrgency).filter((worker) => allocate(me, io, worker)).length > 0;
   }
-  for (const worker of waiting.sort(byUrgency)) resize(me, io, worker);
+}
+
+function resizing({ pendingResizes, pods }: KubeletMemory): PodWorker[] {
+  return [...pendingResizes].flatMap((uid) => {
+    const worker = pods.get(uid);
+    const isOver = worker?.granted === undefined && (worker === undefined || !conditionOf(worker, IN_PROGRESS));
+    if (worker !== undefined && !isOver && !worker.finished && !isEnding(worker)) return [worker];
+    pendingResizes.delete(uid);
+    return [];
+  });
 }
 
 /** First those that request no more than before; then by priority, Guaranteed before the others, and the longest wait. */
 function byUrgency(a: PodWorker, b: PodWorker): number {
   const isGuaranteed = ({ pod }: PodWorker) => Number(podQosClass(pod) === 'Guaranteed');
-  const sinceMs = ({ extraConditions }: PodWorker) =>
-    parseTime(extraConditions.find(({ type }) => type === PENDING)?.lastTransitionTime) ?? Number.MAX_SAFE_INTEGER;
+  const sinceMs = (worker: PodWorker) =>
+    parseTime(conditionOf(worker, PENDING)?.lastTransitionTime) ?? Number.MAX_SAFE_INTEGER;
   return (
     Number(requestsMore(a)) - Number(requestsMore(b)) ||
     (b.pod.spec.priority ?? 0) - (a.pod.spec.priority ?? 0) ||
@@ -83,143 +111,47 @@ function byUrgency(a: PodWorker, b: PodWorker): number {
 
 function requestsMore(worker: PodWorker): boolean {
   const [wanted, held] = [podRequests(worker.pod.spec), podRequests(podInForce(worker).spec)];
-  return RESIZABLE.some((name) => (wanted[name] ?? 0) > (held[name] ?? 0));
+  return ['cpu', 'memory'].some((name) => (wanted[name] ?? 0) > (held[name] ?? 0));
 }
 
-/** Continues a resize that lowers a memory limit, once the runtime has said how much is in use. */
-export function usageMeasured(me: KubeletMemory, io: Io, uid: string, result: CriResult<'ListContainerStats'>): void {
-  const worker = me.pods.get(uid);
-  if (worker !== undefined && result.ok) resize(me, io, worker, result.stats);
-}
-
-/** Running containers whose memory limit is lowered in place, each with its new limit. */
-function loweredLimits({ pod, containers }: PodWorker, before: Pod): { id: string; name: string; bytes: number }[] {
-  return containers.flatMap(({ name, current }) => {
-    if (current?.state !== 'CONTAINER_RUNNING' || needsRestart(name, pod, before)) return [];
-    const bytesIn = (one: Pod) => limitsOf(one, containerSpec(one, name)?.resources).memoryLimitBytes || Infinity;
-    return bytesIn(pod) < bytesIn(before) ? { id: current.id, name, bytes: bytesIn(pod) } : [];
-  });
-}
-
-/** Why the lower limits cannot be set yet. */
-function memoryProblem(worker: PodWorker, before: Pod, stats: readonly ContainerStats[]): string | undefined {
-  const total = stats.reduce((sum, { memoryBytes }) => sum + memoryBytes, 0);
-  const own = ownMemoryLimit(worker.pod);
-  if (own < ownMemoryLimit(before) && total >= own)
-    return `attempting to set pod memory limit (${own}) below current usage (${total})`;
-  for (const { id, name, bytes } of loweredLimits(worker, before)) {
-    const used = stats.find((one) => one.id === id)?.memoryBytes ?? 0;
-    if (used >= bytes)
-      return `attempting to set container "${name}" memory limit (${bytes}) below current usage (${used})`;
-  }
-  return undefined;
-}
-
-const ownMemoryLimit = (pod: Pod): number => limitsOf(pod, undefined).memoryLimitBytes || Infinity;
-
-function updateLimits(
-  io: Io,
-  { pod }: PodWorker,
-  { current }: ContainerWorker,
-  resources: Container['resources'],
-): void {
-  if (current?.state !== 'CONTAINER_RUNNING') return;
-  const request = { method: 'UpdateContainerResources', id: current.id, ...limitsOf(pod, resources) } as const;
-  criRequest<'UpdateContainerResources'>(io, request, { detail: 'resize' });
-}
-
-/** @source pkg/kubelet/kuberuntime/kuberuntime_manager.go validateMemoryResizeAction */
-function resize(me: KubeletMemory, io: Io, worker: PodWorker, stats?: readonly ContainerStats[]): void {
-  if (worker.granted === undefined) return;
+/** @returns whether the pod has got other resources */
+function allocate(me: KubeletMemory, io: Io, worker: PodWorker): boolean {
+  const { pod } = worker;
   const before = podInForce(worker);
-  const lacking = lackingResources(me, worker);
+  const isTakenBack = hasSameResources(before, pod);
+  const lacking = isTakenBack ? undefined : lackingResources(me, worker);
   if (lacking !== undefined) {
-    postpone(me, io, worker, PENDING, lacking.reason, lacking.message);
-    return;
-  }
-  const isLowered = loweredLimits(worker, before).length > 0 || ownMemoryLimit(worker.pod) < ownMemoryLimit(before);
-  if (isLowered && stats === undefined) {
-    me.pendingResizes.add(worker.uid);
-    const request = { method: 'ListContainerStats', podUid: worker.uid } as const;
-    criRequest<'ListContainerStats'>(io, request, { uid: worker.uid, detail: 'resize' }, 10_000);
-    return;
-  }
-  const why = stats && memoryProblem(worker, before, stats);
-  if (why !== undefined) {
-    postpone(me, io, worker, IN_PROGRESS, 'error', `cannot decrease memory limits: ${why}`);
-    return;
+    defer(me, io, worker, lacking);
+    return false;
   }
   worker.granted = undefined;
-  me.pendingResizes.delete(worker.uid);
-  worker.extraConditions = otherConditions(worker);
-  me.dirty.add(worker.uid);
-  // The resize was taken back before it was granted.
-  if (hasSameResources(before, worker.pod)) return;
-  recordPodEvent(me, io, worker, 'Normal', 'ResizeStarted', `Pod resize started: ${summary(worker.pod)}`);
+  clearCondition(me, worker, PENDING);
+  if (isTakenBack) return false;
+  const { generation = 0 } = pod.metadata;
+  clearCondition(me, worker, IN_PROGRESS);
+  setCondition(me, io, worker, IN_PROGRESS, generation);
+  recordPodEvent(me, io, worker, 'Normal', 'ResizeStarted', resizeMessage('started', pod, generation));
+  if (worker.mounted && showsResources(pod)) setUpVolumes(io, worker, environmentView(me, worker));
+  endBackOffs(me, io, worker, before);
+  return true;
+}
+
+/** @source pkg/kubelet/kuberuntime/helpers.go GetBackoffKey, which includes the container's resources */
+function endBackOffs(me: KubeletMemory, io: Io, worker: PodWorker, before: Pod): void {
   for (const container of worker.containers) {
-    const spec = containerSpec(worker.pod, container.name);
-    if (spec === undefined || container.current?.state !== 'CONTAINER_RUNNING') continue;
-    if (!RESIZABLE.some((resource) => hasChanged(spec.name, resource, worker.pod, before))) continue;
-    if (needsRestart(spec.name, worker.pod, before)) {
-      container.replaced = true;
-      const message = `Container ${container.name} resize requires restart`;
-      const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
-      sendToContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
-    } else updateLimits(io, worker, container, spec.resources);
+    const [old, spec] = [containerSpec(before, container.name), containerSpec(worker.pod, container.name)];
+    if (semanticEqual(old?.resources, spec?.resources)) continue;
+    container.backOffMs = 0;
+    sendToContainer(me, io, worker, container, { type: 'SPEC_CHANGED' });
   }
-  recordPodEvent(me, io, worker, 'Normal', 'ResizeCompleted', `Pod resize completed: ${summary(worker.pod)}`);
 }
 
-function otherConditions({ extraConditions }: PodWorker): PodWorker['extraConditions'] {
-  return extraConditions.filter(({ type }) => type !== PENDING && type !== IN_PROGRESS);
-}
-
-/** @param type  the condition that says why: the node lacks room, or a container uses more than its new limit */
-function postpone(me: KubeletMemory, io: Io, worker: PodWorker, type: string, reason: string, message: string): void {
-  const before = worker.extraConditions.find((condition) => condition.type === type);
-  const state = type === PENDING ? 'Deferred' : 'Error';
+function defer(me: KubeletMemory, io: Io, worker: PodWorker, { reason, message }: Rejection): void {
+  const before = conditionOf(worker, PENDING);
   const { generation = 0 } = worker.pod.metadata;
-  me.pendingResizes.add(worker.uid);
-  if (before?.['observedGeneration'] === generation) return;
-  const now = formatTime(io.wallMs());
-  const pending = {
-    type,
-    observedGeneration: generation,
-    status: 'True' as const,
-    lastProbeTime: now,
-    lastTransitionTime: before?.lastTransitionTime ?? now,
-    reason: state,
-    message,
-  };
-  worker.extraConditions = [...otherConditions(worker), pending];
-  me.dirty.add(worker.uid);
-  recordPodEvent(me, io, worker, 'Warning', `Resize${state}`, `Pod resize ${reason}: ${summary(worker.pod, message)}`);
-}
-
-function needsRestart(name: string, pod: Pod, before: Pod): boolean {
-  return objects(containerSpec(pod, name), 'resizePolicy').some(
-    (policy) =>
-      policy['restartPolicy'] === 'RestartContainer' && hasChanged(name, String(policy['resourceName']), pod, before),
-  );
-}
-
-/** A container without a limit has that of the pod. */
-function hasChanged(name: string, resource: string, pod: Pod, before: Pod): boolean {
-  const amountsIn = (one: Pod) => {
-    const { requests, limits } = containerSpec(one, name)?.resources ?? {};
-    return [requests?.[resource], limits?.[resource] ?? one.spec.resources?.limits?.[resource]];
-  };
-  return !semanticEqual(amountsIn(pod), amountsIn(before));
-}
-
-function summary({ metadata, spec }: Pod, error?: string): string {
-  const listed = (containers: readonly Container[]) =>
-    containers.map(({ name, resources = {} }) => ({ name, resources }));
-  const { initContainers = [], containers } = spec;
-  return JSON.stringify({
-    ...(initContainers.length === 0 ? {} : { initContainers: listed(initContainers) }),
-    containers: listed(containers),
-    generation: metadata.generation,
-    ...(error === undefined ? {} : { error }),
-  });
+  const isNew = generationOf(before) !== generation;
+  if (isNew || before?.message !== message)
+    setCondition(me, io, worker, PENDING, generation, { reason: 'Deferred', message });
+  if (isNew)
+    recordPodEvent(me, io, worker, 'Warning', 'ResizeDeferred', resizeMessage(reason, worker.pod, generation, message));
 }

@@ -6,6 +6,7 @@
 
 import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
+import { record } from '../../../lib/fields.ts';
 import { SECOND } from '../../../lib/units.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { Condition, Pod, PodStatus } from '../../api/types.ts';
@@ -14,8 +15,10 @@ import { klog } from '../../client/klog.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { setTimer } from '../timers.ts';
 import { forgetPod } from './forget-pod.ts';
-import { syncPodCgroup } from './pod-cgroup.ts';
+import { currentPodLimits, syncPodCgroup } from './pod-cgroup.ts';
 import { OWN_CONDITIONS, podStatus } from './pod-status.ts';
+import { allocateResizes } from './resize.ts';
+import { resizeCgroups } from './resize-cgroups.ts';
 import { isStillReturning } from './returning-pods.ts';
 import { containerSpec, type PodWorker } from './worker.ts';
 
@@ -35,12 +38,20 @@ export interface DeletionTag {
 /** Runs once per step, for every pod whose status may have changed. */
 export function flushStatuses(me: KubeletMemory, io: Io): void {
   if (me.dirty.size === 0) return;
+  if (me.pendingResizes.size > 0) continueResizes(me, io);
   const uids = [...me.dirty];
   me.dirty.clear();
   for (const uid of uids) {
     const pod = me.pods.get(uid);
     if (pod !== undefined) update(me, io, pod);
   }
+}
+
+/** A pod that has ended makes room for deferred resizes, and a changed container may complete one. */
+function continueResizes(me: KubeletMemory, io: Io): void {
+  const changed = () => [...me.dirty].flatMap((uid) => me.pods.get(uid) ?? []);
+  if (changed().some(({ finished }) => finished)) allocateResizes(me, io);
+  for (const pod of changed()) resizeCgroups(me, io, pod, false);
 }
 
 export function handleDeletionReply(me: KubeletMemory, io: Io, { uid }: DeletionTag, event: ReplyEvent): void {
@@ -52,7 +63,7 @@ export function handleDeletionReply(me: KubeletMemory, io: Io, { uid }: Deletion
 }
 
 function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
-  syncPodCgroup(io, pod, me.pendingResizes.has(pod.uid));
+  syncPodCgroup(io, pod);
   if (me.removing.has(pod.uid) && pod.state === 'Terminated') {
     me.removing.delete(pod.uid);
     forgetPod(me, io, pod);
@@ -61,7 +72,12 @@ function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
   if (pod.stopped && pod.state === 'Terminating') return;
   if (!pod.settled && !isReplacingContainer(pod)) {
     const hostIps = me.config?.nodeIps ?? [me.ip];
-    const status = podStatus(pod, { hostIps, nowMs: io.wallMs(), images: me.images });
+    const status = podStatus(pod, {
+      hostIps,
+      nowMs: io.wallMs(),
+      images: me.images,
+      cgroup: currentPodLimits(io, pod),
+    });
     if (isStillReturning(io, pod, status)) return;
     if (pod.status === undefined || !semanticEqual(pod.status, status)) pod.status = Object.freeze(status);
   }
@@ -177,7 +193,10 @@ function patchOf(old: PodStatus | undefined, status: PodStatus): object {
   for (const key of Object.keys(old ?? {})) if (!(key in status) && !KEPT_BY_OTHERS.has(key)) patch[key] = null;
   for (const key of Object.keys(status)) {
     if (key === 'conditions') patch[key] = changedConditions(old?.conditions ?? [], status.conditions ?? []);
-    else if (old === undefined || !semanticEqual(old[key], status[key])) patch[key] = status[key];
+    else if (old !== undefined && semanticEqual(old[key], status[key])) continue;
+    else if (key === 'resources' && old?.[key] !== undefined)
+      patch[key] = { $patch: 'replace', ...record(status, key) };
+    else patch[key] = status[key];
   }
   return patch;
 }

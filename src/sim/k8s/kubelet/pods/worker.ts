@@ -153,8 +153,10 @@ export interface PodWorker {
   stopped: boolean;
   /** Nothing of the pod is left on the node, so its API object can be deleted. */
   cleaned: boolean;
-  /** Resources in force while a resize waits, by container; the pod's own are under `POD_LEVEL`. */
+  /** Allocated resources while a resize is deferred, by container; the pod's own are under `POD_LEVEL`. */
   granted: ReadonlyMap<string, Container['resources']> | undefined;
+  /** Calls to the runtime that a resize waits for. */
+  resizeCalls: number;
   /** Conditions set by the kubelet itself, such as DisruptionTarget. */
   extraConditions: Condition[];
   /** All containers have exited and will not restart. */
@@ -275,6 +277,7 @@ export function newPodWorker(pod: Pod, isStatic: boolean, nowMs: number): PodWor
     stopped: false,
     cleaned: false,
     granted: undefined,
+    resizeCalls: 0,
     extraConditions: [],
     finished: false,
     isCleanedUp: false,
@@ -352,7 +355,7 @@ export function runtimeState(container: CriContainer, time: (ms: number) => stri
 /** No container has this name. */
 export const POD_LEVEL = '';
 
-/** The pod with the resources that it has now, which differ from those in its spec while a resize waits. */
+/** The pod with the resources that are allocated to it, which differ from those in its spec while a resize is deferred. */
 export function podInForce({ pod, granted }: PodWorker): Pod {
   if (granted === undefined) return pod;
   const inForce = (container: Container) => ({ ...container, resources: granted.get(container.name) });

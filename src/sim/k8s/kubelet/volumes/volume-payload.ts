@@ -5,7 +5,7 @@
 import { isRecord } from '../../../lib/is-record.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
 import { dataText, type EnvironmentView, fieldValue, resourceValue } from '../containers/environment.ts';
-import type { PodWorker } from '../pods/worker.ts';
+import { type PodWorker, podInForce } from '../pods/worker.ts';
 import type { FileProjection, Payload } from './atomic-writer.ts';
 import { fsGroupOf, fsUserOf } from './volume-ownership.ts';
 
@@ -59,7 +59,7 @@ function filesOf(
   if (configMap !== undefined) return keyed(worker, 'configmap', fieldsOf(configMap), defaultMode);
   if (secret !== undefined) return keyed(worker, 'secret', fieldsOf(secret), defaultMode);
   if (source['downwardAPI'] !== undefined)
-    return downward(worker.pod, fieldsOf(source['downwardAPI'])['items'], defaultMode, view);
+    return downward(podInForce(worker), fieldsOf(source['downwardAPI'])['items'], defaultMode, view);
   if (source['serviceAccountToken'] === undefined) {
     const [kind] = Object.keys(source);
     return kind === undefined ? [] : `not simulated: ${kind} in projected volumes`;

@@ -6,11 +6,12 @@
 import type { Io } from '../../../kernel/io.ts';
 import { isWithin, normalPath, parentOf } from '../../../lib/paths.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
-import { podLimits, sizeLimitBytes } from '../../api/pods/pod-resources.ts';
+import { sizeLimitBytes } from '../../api/pods/pod-resources.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
 import { copyTree } from '../../client/copy-tree.ts';
 import type { EnvironmentView } from '../containers/environment.ts';
-import type { PodWorker } from '../pods/worker.ts';
+import { podCgroupLimits } from '../pods/pod-cgroup.ts';
+import { type PodWorker, podInForce } from '../pods/worker.ts';
 import { DATA, writeAtomically } from './atomic-writer.ts';
 import { hostFileKind, makeDirectory, setUpHostPath, withoutEndSlash } from './host-path.ts';
 import { belongsToGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
@@ -152,7 +153,8 @@ function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView)
   if (typeof payload === 'string') return payload;
   const isNew = io.readNode(directory) === undefined;
   if (isNew) makeDirectory(io, directory, isInMemory(volume) ? 0o1777 : 0o777);
-  if (volume.emptyDir?.['medium'] === 'Memory') io.mountTmpfs(directory, tmpfsRoom(pod, volume, view));
+  if (volume.emptyDir?.['medium'] === 'Memory' && io.tmpfsBytes(directory) === undefined)
+    io.mountTmpfs(directory, tmpfsRoom(podInForce(worker), volume, view));
   if (payload === undefined) {
     if (isNew && group !== undefined) giveToGroup(io, directory, group, false);
     return undefined;
@@ -166,9 +168,8 @@ function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView)
  * Capacity of a volume in memory: the smallest of its size limit, the pod's memory limit and the node's memory. @source pkg/volume/emptydir/empty_dir.go
  * calculateEmptyDirMemorySize
  */
-function tmpfsRoom({ spec }: Pod, volume: Volume, { nodeMemoryBytes }: EnvironmentView): number {
-  const isLimited = spec.containers.every(({ resources }) => resources?.limits?.['memory'] !== undefined);
-  const limits = [nodeMemoryBytes, isLimited ? (podLimits(spec)['memory'] ?? 0) : 0, sizeLimitBytes(volume)];
+function tmpfsRoom(pod: Pod, volume: Volume, { nodeMemoryBytes }: EnvironmentView): number {
+  const limits = [nodeMemoryBytes, podCgroupLimits(pod).memoryLimitBytes, sizeLimitBytes(volume)];
   return Math.min(...limits.filter((bytes) => bytes > 0));
 }
 
@@ -197,10 +198,18 @@ export function volumeDirectory(pod: Pod, volume: Volume): string {
 const PLUGINS: Readonly<Record<string, string>> = { emptyDir: 'empty-dir', downwardAPI: 'downward-api' };
 
 /** Whether a volume contains the pod's labels or annotations, which may change while it runs. */
-export function showsMetadata({ spec }: Pod): boolean {
+export function showsMetadata(pod: Pod): boolean {
+  return showsField(pod, /"metadata\.(labels|annotations)/);
+}
+
+export function showsResources(pod: Pod): boolean {
+  return showsField(pod, /"resourceFieldRef"/);
+}
+
+function showsField({ spec }: Pod, field: RegExp): boolean {
   return (spec.volumes ?? []).some((volume) =>
     (projectedSources(volume) ?? []).some(({ downwardAPI }) =>
-      /"metadata\.(labels|annotations)/.test(downwardAPI === undefined ? '' : JSON.stringify(downwardAPI)),
+      field.test(downwardAPI === undefined ? '' : JSON.stringify(downwardAPI)),
     ),
   );
 }

@@ -4,13 +4,8 @@
  */
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../../field-error.ts';
 import { isQualifiedName } from '../../names.ts';
-import {
-  addQuantities,
-  canonicalQuantity,
-  compareQuantities,
-  mustParseQuantity,
-  parseQuantity,
-} from '../../quantity.ts';
+import { containersTotal } from '../../pods/pod-resources.ts';
+import { canonicalQuantity, compareQuantities, mustParseQuantity, parseQuantity } from '../../quantity.ts';
 import type { PodSpec, Quantity, ResourceList, ResourceRequirements } from '../../types.ts';
 
 const CONTAINER_RESOURCES = new Set(['cpu', 'memory', 'ephemeral-storage']);
@@ -64,20 +59,16 @@ export function validatePodLevelResources(errors: FieldError[], resources: Resou
   });
 }
 
-/** The total requests of containers and sidecars may not exceed the pod-level requests; other init containers are not counted. */
+/** The containers together may not request more than the pod, nor have more huge pages; no container may have a higher limit. */
 export function validateContainersFitPod(errors: FieldError[], spec: PodSpec, field: string): void {
-  const { requests, limits } = spec.resources ?? {};
-  const sidecars = (spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
-  for (const name in requests) {
-    let sum: Quantity = 0;
-    for (const { resources } of [...(spec.containers ?? []), ...sidecars]) {
-      sum = addQuantities(sum, resources?.requests?.[name] ?? 0);
+  const { limits } = spec.resources ?? {};
+  for (const which of ['requests', 'limits'] as const)
+    for (const [name, own = 0] of Object.entries(spec.resources?.[which] ?? {})) {
+      const total = canonicalQuantity(containersTotal(spec, which, name) ?? 0);
+      if (compareQuantities(total, own) <= 0 || (which === 'limits' && !isHugePages(name))) continue;
+      const detail = `must be greater than or equal to aggregate container ${which} of ${total}`;
+      errors.push(invalid(`${field}.${which}[${name}]`, canonicalQuantity(own), detail));
     }
-    const [own, asked] = [requests[name] ?? 0, canonicalQuantity(sum)];
-    if (compareQuantities(asked, own) <= 0) continue;
-    const detail = `must be greater than or equal to aggregate container requests of ${asked}`;
-    errors.push(invalid(`${field}.requests[${name}]`, canonicalQuantity(own), detail));
-  }
   spec.containers?.forEach(({ resources }, i) => {
     for (const name in resources?.limits) {
       const [limit, own] = [resources?.limits?.[name] ?? 0, limits?.[name]];
