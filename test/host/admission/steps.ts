@@ -340,10 +340,8 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     patch('quota:resourcequotas/new/status', { status: { hard: { secrets: '0' } } }),
     says('status unknown', create('quota:secrets', 'x')),
     ...quota('quota', 'devices', { 'count/resourceclaims.resource.k8s.io': '1' }),
-    differs(
-      'the controller does not count them',
-      says('not simulated', create('quota:resourceclaims', 'x', { spec: {} })),
-    ),
+    create('quota:resourceclaims', 'x', { spec: {} }),
+    says('exceeded quota', create('quota:resourceclaims', 'y', { spec: {} })),
   ],
   'ResourceQuota with scopes': [
     ...namespace('scopes'),

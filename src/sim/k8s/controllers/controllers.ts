@@ -19,6 +19,7 @@ import { nodeLifecycleController } from './nodes/node-lifecycle.ts';
 import { podGcController } from './nodes/pod-gc.ts';
 import { taintEvictionController } from './nodes/taint-eviction.ts';
 import { ttlController } from './nodes/ttl.ts';
+import { resourceClaimController } from './resource-claims.ts';
 import { resourceQuotaController } from './resource-quota.ts';
 import { attachDetachController } from './volumes/attach-detach.ts';
 import { ephemeralVolumeController } from './volumes/ephemeral-volume.ts';
@@ -61,6 +62,7 @@ export const controllers: readonly Controller[] = [
   attachDetachController,
   volumeExpanderController,
   ephemeralVolumeController,
+  resourceClaimController,
   claimProtectionController,
   volumeProtectionController,
   csrSigningController,

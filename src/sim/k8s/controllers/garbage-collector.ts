@@ -13,6 +13,7 @@ import {
   isResource,
   objectPath,
   ownedResources,
+  RARE_RESOURCES,
   type ResourceName,
   resourceNames,
   resourceOfKind,
@@ -148,7 +149,7 @@ function dependentsOf(owner: KubeObject, view: View): Found[] {
   const found: Found[] = [];
   const { uid } = owner.metadata;
   if (uid === undefined) return found;
-  for (const resource of [...ownedResources, ...customKinds(view).map(cacheOf)])
+  for (const resource of [...ownedResources, ...RARE_RESOURCES, ...customKinds(view).map(cacheOf)])
     for (const object of view.byIndex(resource, 'byOwner', uid)) found.push({ resource, object });
   return found;
 }

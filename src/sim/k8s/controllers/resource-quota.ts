@@ -9,11 +9,11 @@ import type { Kind } from '../api/kind.ts';
 import { allKinds } from '../api/kinds.ts';
 import { attributeClassesOf, holdsResources, inScope, limitsKind, usageOf } from '../api/pods/quota-usage.ts';
 import { addQuantities } from '../api/quantity.ts';
-import type { KubeObject, Pod } from '../api/types.ts';
+import type { KubeObject, Pod, ResourceQuota } from '../api/types.ts';
 import { keyOf } from '../client/informer.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type ResourceChange, type View } from './controller.ts';
 import { cacheOf, customKinds } from './custom-resources.ts';
-import { objectPath, resourceNames, resourceOfKind } from './resources.ts';
+import { type CustomName, objectPath, RARE_RESOURCES, resourceNames, resourceOfKind } from './resources.ts';
 
 const RESYNC_MS = 300_000;
 
@@ -34,9 +34,7 @@ export const resourceQuotaController = defineController({
       (one) => one.kind === change.object.kind && one.apiVersion === change.object.apiVersion,
     );
     return quotas
-      .filter(({ status }) =>
-        Object.keys(status?.hard ?? {}).some((name) => kind === undefined || limitsKind(name, kind)),
-      )
+      .filter(({ spec }) => Object.keys(spec?.hard ?? {}).some((name) => kind === undefined || limitsKind(name, kind)))
       .map(keyOf);
   },
   every: {
@@ -47,10 +45,19 @@ export const resourceQuotaController = defineController({
   reconcile,
 });
 
+const rareKinds = allKinds.filter((kind) => RARE_RESOURCES.includes(cacheOf(kind)));
+
+/** The caches that must start for a quota to be counted. */
+export function rareResourcesOf({ spec }: ResourceQuota): CustomName[] {
+  return rareKinds.filter((kind) => Object.keys(spec?.hard ?? {}).some((name) => limitsKind(name, kind))).map(cacheOf);
+}
+
 const kindsOf = (view: View): readonly Kind[] => [...allKinds, ...customKinds(view)];
 
 /** @source pkg/quota/v1/install/update_filter.go */
 function mayRelease(change: ResourceChange, nowMs: number): boolean {
+  // The cache of a rare kind may start only with the quota, and so bring its objects after the first count.
+  if (change.type === 'added') return RARE_RESOURCES.some((resource) => resource === change.resource);
   if (change.type !== 'updated' || change.old === undefined) return change.type === 'deleted';
   const { object, old } = change;
   const differs = (read: (one: KubeObject) => unknown) => !semanticEqual(read(object), read(old));
@@ -88,8 +95,8 @@ function reconcile(key: string, view: View): ReconcileResult {
     const names = Object.keys(hard).filter((name) => limitsKind(name, kind));
     if (names.length === 0) continue;
     for (const name of names) used[name] = '0';
-    const cache = kind.custom === undefined ? resourceOfKind(kind.kind) : cacheOf(kind);
-    for (const object of cache ? view.byIndex(cache, 'byNamespace', quota.metadata.namespace ?? '') : []) {
+    const cache = (kind.custom === undefined && resourceOfKind(kind.kind)) || cacheOf(kind);
+    for (const object of view.byIndex(cache, 'byNamespace', quota.metadata.namespace ?? '')) {
       const usage = inScope(quota.spec, kind, object) ? usageOf(kind, object, view.nowMs) : {};
       for (const name of names) used[name] = addQuantities(used[name] ?? 0, usage[name] ?? 0);
     }

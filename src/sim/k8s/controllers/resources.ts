@@ -6,6 +6,7 @@ import type { CSIDriver } from '../api/kinds/storage/csidrivers.ts';
 import type { VolumeAttachment } from '../api/kinds/storage/volumeattachments.ts';
 import { allKinds } from '../api/kinds.ts';
 import type * as api from '../api/types.ts';
+import type { ResourceClaim, ResourceClaimTemplate } from '../api/validation/device-claim.ts';
 import { defineInformers, type InformerDefinition } from '../client/informer.ts';
 import { logWatchFailure } from '../client/watch-failure.ts';
 
@@ -50,6 +51,15 @@ type BuiltInTypes = {
 
 export const VOLUME_ATTACHMENTS = '/apis/storage.k8s.io/v1/volumeattachments';
 export const CSI_DRIVERS = '/apis/storage.k8s.io/v1/csidrivers';
+export const RESOURCE_CLAIMS = '/apis/resource.k8s.io/v1/resourceclaims';
+export const CLAIM_TEMPLATES = '/apis/resource.k8s.io/v1/resourceclaimtemplates';
+
+/** Namespaced kinds that few clusters use. Their caches start when a quota or a controller needs them. */
+export const RARE_RESOURCES: readonly CustomName[] = [
+  RESOURCE_CLAIMS,
+  CLAIM_TEMPLATES,
+  '/apis/storage.k8s.io/v1/csistoragecapacities',
+];
 
 type BuiltIn = keyof BuiltInTypes;
 /** Caches that start at run time, such as those of custom resources, are named by their collection path. */
@@ -59,6 +69,8 @@ export type ResourceName = BuiltIn | CustomName;
 export type ResourceTypes = BuiltInTypes & {
   [VOLUME_ATTACHMENTS]: VolumeAttachment;
   [CSI_DRIVERS]: CSIDriver;
+  [RESOURCE_CLAIMS]: ResourceClaim;
+  [CLAIM_TEMPLATES]: ResourceClaimTemplate;
   [path: CustomName]: api.KubeObject;
 };
 export type ObjectOf<Name extends ResourceName> = ResourceTypes[Name];

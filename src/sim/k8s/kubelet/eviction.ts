@@ -5,7 +5,6 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
-import { formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND, type Us } from '../../lib/units.ts';
 import { podRequests } from '../api/pods/pod-resources.ts';
 import { type CriResult, SYSTEM_BYTES } from '../api/protocols/cri.ts';
@@ -16,7 +15,7 @@ import type { Threshold } from './config/thresholds.ts';
 import type { KubeletMemory } from './memory.ts';
 import { amountOf } from './node-status.ts';
 import { isCritical } from './pods/admission.ts';
-import { failPod } from './pods/pods.ts';
+import { failPod, markDisrupted } from './pods/pods.ts';
 import { isEnding, type PodWorker } from './pods/worker.ts';
 import { recordNodeEvent, recordPodEvent } from './record.ts';
 import { criRequest } from './runtime.ts';
@@ -131,16 +130,7 @@ function reclaim(me: KubeletMemory, io: Io, met: readonly Shortage[], usageOf: (
   const { pod, use } = victim;
   const message = `${shortageText(shortage)}${largestConsumers(pod, resource, use)}`;
   recordPodEvent(me, io, pod, 'Warning', 'Evicted', message);
-  pod.extraConditions = [
-    {
-      type: 'DisruptionTarget',
-      status: 'True',
-      lastProbeTime: null,
-      lastTransitionTime: formatTime(io.wallMs()),
-      reason: 'TerminationByKubelet',
-      message,
-    },
-  ];
+  markDisrupted(pod, io, message);
   const softSeconds = Math.min(
     me.config?.softEvictionGraceSeconds ?? 0,
     pod.pod.spec.terminationGracePeriodSeconds ?? 30,

@@ -7,6 +7,7 @@ import { cpuMillisOf } from '../../kernel/cpu.ts';
 import type { Io } from '../../kernel/io.ts';
 import { installedVersion } from '../../lib/linux/packages.ts';
 import { formatGoDuration, formatTime } from '../../lib/time/time.ts';
+import { featuresOfKubelet } from '../api/pods/declared-features.ts';
 import type { ContainerLimits } from '../api/protocols/cri.ts';
 import { quantityMilliValue, quantityValue } from '../api/quantity.ts';
 import type { Condition, Node, NodeStatus, ResourceList, Taint } from '../api/types.ts';
@@ -155,6 +156,7 @@ export function nodeConditions(me: KubeletMemory, io: Io, diskPressure: boolean)
 export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]): NodeStatus {
   const { machine, config } = me;
   const hasVolumes = me.volumesInUse.size > 0 || (me.node?.status?.volumesInUse ?? []).length > 0;
+  const declaredFeatures = featuresOfKubelet(machine?.kubeletVersion ?? VERSION);
   return {
     ...nodeCapacity(me),
     conditions,
@@ -172,6 +174,8 @@ export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]):
       operatingSystem: 'linux',
       architecture: 'amd64',
     },
+    features: { supplementalGroupsPolicy: true },
+    ...(declaredFeatures.length > 0 && { declaredFeatures }),
     ...(hasVolumes && { volumesInUse: [...me.volumesInUse] }),
     images: [...me.images]
       .sort((a, b) => b.sizeBytes - a.sizeBytes)

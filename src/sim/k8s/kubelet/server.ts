@@ -254,7 +254,10 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
       return;
     case 'pods':
     case 'runningpods': {
-      const items = [...me.pods.values()].map(({ pod, status }) => (status === undefined ? pod : { ...pod, status }));
+      const pods = [...me.pods.values()].filter(
+        ({ sandboxId, finished }) => verb === 'pods' || (sandboxId !== '' && !finished),
+      );
+      const items = pods.map(({ pod, status }) => (status === undefined ? pod : { ...pod, status }));
       answer({ status: 200, body: { apiVersion: 'v1', kind: 'PodList', metadata: {}, items } });
       return;
     }

@@ -20,7 +20,7 @@ export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerSt
   const time = formatTime(io.wallMs());
   const usage = (cpuSeconds: number, memoryBytes: number) => ({
     cpu: { time, usageCoreNanoSeconds: Math.round(cpuSeconds * NANO) },
-    memory: { time, usageBytes: memoryBytes, workingSetBytes: memoryBytes },
+    memory: { time, usageBytes: memoryBytes, workingSetBytes: memoryBytes, rssBytes: memoryBytes },
   });
   const pods = [...me.pods.values()].flatMap(({ pod, uid }) => {
     const own = stats.filter(({ labels }) => labels['io.kubernetes.pod.uid'] === uid);

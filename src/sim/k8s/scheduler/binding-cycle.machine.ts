@@ -45,7 +45,7 @@ type Args = { readonly context: BindingContext };
 export type BindTimeoutEvent = { readonly type: 'BIND_TIMEOUT'; readonly key: string };
 
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
-const VOLUMES_FAILED = 'running PreBind plugin "VolumeBinding": binding volumes';
+export const VOLUMES_FAILED = 'running PreBind plugin "VolumeBinding": binding volumes';
 
 export const bindingCycleMachine = setup({
   types: {} as { context: BindingContext; events: BindingEvent },

@@ -2,12 +2,14 @@
  * All scheduler plugins: their names, the predicates and priorities they replaced, and their extension points.
  * @source pkg/scheduler/framework/plugins/registry.go, pkg/scheduler/apis/config/v1/default_plugins.go
  */
+
 import type { Plugin } from './framework.ts';
 import { defaultPreemption } from './plugins/default-preemption.ts';
 import { dynamicResources } from './plugins/dynamic-resources.ts';
 import { imageLocality } from './plugins/image-locality.ts';
 import { interPodAffinity } from './plugins/inter-pod-affinity.ts';
 import { nodeAffinity } from './plugins/node-affinity.ts';
+import { nodeDeclaredFeatures } from './plugins/node-declared-features.ts';
 import { nodeName } from './plugins/node-name.ts';
 import { nodePorts } from './plugins/node-ports.ts';
 import { nodeResourcesBalancedAllocation } from './plugins/node-resources-balanced-allocation.ts';
@@ -161,6 +163,7 @@ const entries: readonly PluginEntry[] = [
     create: () => imageLocality,
   },
   { name: 'DefaultBinder', points: ['bind'], create: () => ({ name: 'DefaultBinder' }) },
+  { name: 'NodeDeclaredFeatures', points: ['preFilter', 'filter'], create: () => nodeDeclaredFeatures },
 ];
 
 /** By name, in the order of the default profile. */

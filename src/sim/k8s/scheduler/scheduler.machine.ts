@@ -25,6 +25,7 @@ import {
   handleBindingReply,
   sendToBinding,
   startBinding,
+  VOLUMES_FAILED,
 } from './binding-cycle.machine.ts';
 import { informers } from './cache/caches.ts';
 import { newClusterCache } from './cache/cluster-cache.ts';
@@ -82,9 +83,7 @@ export const schedulerMachine = setup({
       if (current !== undefined) startBinding(me, io, current.pod, current.decision);
       setTimers(me, io);
     },
-    preemptVictims: ({ context: { me, io } }) => {
-      if (me.current !== undefined) preempt(me, io, me.current.pod.info, me.current.decision);
-    },
+    preemptVictims,
     reportAndRequeue,
     handleEvent,
     terminate: ({ context: { me, io } }) => {
@@ -227,6 +226,27 @@ function scheduleNextPod({ context: { me, io } }: Args): void {
   if (nodeCount > 0) me.startIndex = (me.startIndex + decision.processed) % nodeCount;
   recordDecision(me.decisions, io.now, pod, decision);
   me.current = { pod, decision, events: [] };
+}
+
+/** A victim that still waits for its volumes is not deleted: it returns to the queue. */
+function preemptVictims({ context: { me, io } }: Args): void {
+  const node = me.current?.decision.nominatedNode;
+  if (me.current === undefined || !node) return;
+  const { pod, decision } = me.current;
+  const waiting = decision.victims.filter(({ key }) => me.bindings.get(key)?.state === 'PreBind');
+  preempt(
+    me,
+    io,
+    pod.info,
+    node,
+    decision.victims.filter((victim) => !waiting.includes(victim)),
+  );
+  for (const victim of waiting) {
+    const note = `Preempted by pod ${pod.key} on node ${node} (in kube-scheduler memory).`;
+    const event = { type: 'Normal', reason: 'Preempted', action: 'Preempting', note } as const;
+    recordSchedulerEvent(me, io, pod.info.pod.spec.schedulerName, referenceTo(victim.pod), event);
+    sendToBinding(me, io, victim.key, { type: 'FAILED', error: `${VOLUMES_FAILED}: context canceled` });
+  }
 }
 
 function reportAndRequeue({ context: { me, io } }: Args): void {

@@ -23,7 +23,6 @@ import {
 import { lowerNominated } from './plugins/default-preemption.ts';
 import type { ClusterEvent } from './queue/cluster-events.ts';
 import { activate, addUnschedulable, findQueued, type QueuedPod } from './queue/scheduling-queue.ts';
-import type { Decision } from './scheduling-cycle.machine.ts';
 
 export interface SchedulingFailure {
   readonly message: string;
@@ -74,7 +73,10 @@ export function patchPodStatus(
 ): boolean {
   const status: Record<string, unknown> = {};
   const known = pod.status?.conditions?.find(({ type }) => type === condition?.type);
-  if (condition !== undefined && !isSameCondition(known, condition)) {
+  if (
+    condition !== undefined &&
+    !(isSameCondition(known, condition) && known?.observedGeneration === pod.metadata.generation)
+  ) {
     const isNewStatus = known?.status !== condition.status;
     const lastTransitionTime = isNewStatus ? formatTime(io.wallMs()) : known?.lastTransitionTime;
     const { generation } = pod.metadata;
@@ -96,14 +98,12 @@ export function patchPodStatus(
  * Preempts the victims: sets the condition DisruptionTarget on each, then deletes it. The pod is not retried before the API server has
  * accepted all deletions.
  */
-export function preempt(me: Scheduler, io: Io, pod: PodInfo, decision: Decision): void {
-  const node = decision.nominatedNode;
-  if (!node) return;
+export function preempt(me: Scheduler, io: Io, pod: PodInfo, node: string, chosen: readonly PodInfo[]): void {
   for (const rival of lowerNominated(me.cluster, node, pod.priority)) {
     unnominate(me.cluster, rival.key);
     patchPodStatus(me, io, rival.pod, undefined, '');
   }
-  const victims = decision.victims.filter((victim) => !victim.pod.metadata.deletionTimestamp);
+  const victims = chosen.filter((victim) => !victim.pod.metadata.deletionTimestamp);
   if (victims.length === 0) return;
   const schedulerName = pod.pod.spec.schedulerName ?? DEFAULT_SCHEDULER_NAME;
   const references = new Map(victims.map((victim) => [victim.key, referenceTo(victim.pod)]));

@@ -17,6 +17,7 @@ const filters: ByPlugin = {
   VolumeZone: 'not in the zone of the pod’s volume',
   PodTopologySpread: 'would break the rule to spread the pods',
   InterPodAffinity: 'the wrong neighbours for this pod',
+  NodeDeclaredFeatures: 'its kubelet lacks a feature',
 };
 
 const scorers: ByPlugin = {

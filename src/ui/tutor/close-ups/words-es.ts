@@ -82,6 +82,7 @@ export const closeUpsSpanish: CloseUpWords = {
       VolumeZone: 'fuera de la zona del volumen del pod',
       PodTopologySpread: 'rompería la regla de repartir los pods',
       InterPodAffinity: 'vecinos que no convienen a este pod',
+      NodeDeclaredFeatures: 'a su kubelet le falta una función',
     },
     scorers: {
       TaintToleration: 'pocos taints',

@@ -362,18 +362,6 @@ describe('the kubelet', () => {
 describe('the scheduler', () => {
   const cluster = testCluster();
 
-  it('reports that no node can satisfy a resource claim', () => {
-    const resourceClaims = [{ name: 'gpu', resourceClaimName: 'gpu' }];
-    cluster.create(simplePod('claims', {}, { resourceClaims }));
-    cluster.run(3);
-    expect(cluster.events('claims')).toContainEqual(
-      expect.stringMatching(/^FailedScheduling: 0\/\d nodes are available: .*cannot allocate all claims/),
-    );
-    expect(cluster.pod('claims')?.status?.conditions).toMatchObject([
-      { type: 'PodScheduled', reason: 'Unschedulable' },
-    ]);
-  });
-
   it("uses its pod's name as leader identity if it runs in the pod network", () => {
     const args = ['--kubeconfig=/etc/kubernetes/scheduler.conf', '--leader-elect-resource-name=second'];
     const container = {

@@ -83,6 +83,43 @@ describe('kube-scheduler', () => {
     expect(plane.events('FailedScheduling')).toEqual(['0/1 nodes are available: 1 Insufficient cpu.']);
   });
 
+  it('puts a victim that waits for its volume back into the queue, without deleting it', () => {
+    const plane = new ControlPlane();
+    const volumes = [{ name: 'data', persistentVolumeClaim: { claimName: 'data' } }];
+    plane.create(
+      node('node-1', '2'),
+      {
+        apiVersion: 'storage.k8s.io/v1',
+        kind: 'StorageClass',
+        metadata: { name: 'slow' },
+        provisioner: 'disks.test',
+        volumeBindingMode: 'WaitForFirstConsumer',
+      },
+      {
+        apiVersion: 'v1',
+        kind: 'PersistentVolumeClaim',
+        metadata: { name: 'data', namespace: 'default' },
+        spec: { storageClassName: 'slow' },
+      },
+      pod('small', '2', { priority: 1, volumes }),
+    );
+    plane.advance(2);
+    plane.create(pod('important', '2', { priority: 1000 }));
+    plane.advance(10);
+    expect(plane.pod('small').spec.nodeName).toBeUndefined();
+    expect(plane.pod('important').spec.nodeName).toBe('node-1');
+    expect(plane.events('Preempted')).toEqual([expect.stringContaining('(in kube-scheduler memory)')]);
+  });
+
+  it("counts what a pod still holds while the pod's own request is lowered", () => {
+    const plane = new ControlPlane();
+    const requests = (cpu: string) => ({ resources: { requests: { cpu } } });
+    const shrinking = pod('shrinking', '1', { nodeName: 'node-1', ...requests('1') });
+    plane.create(node('node-1', '4'), { ...shrinking, status: requests('3') }, pod('next', '2'));
+    plane.advance(2);
+    expect(plane.events('FailedScheduling')).toEqual([expect.stringContaining('1 Insufficient cpu')]);
+  });
+
   it('backs off 1, 2, 4, 8, 10 seconds when the API server rejects the binding', () => {
     const plane = new ControlPlane();
     plane.advance(1);

@@ -2,6 +2,7 @@
  * The usage of an object that ResourceQuotas count.
  * @source pkg/quota/v1/evaluator/core, staging/src/k8s.io/apiserver/pkg/quota/v1/generic
  */
+
 import { record, text } from '../../../lib/fields.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import type { Kind } from '../kind.ts';
@@ -16,6 +17,7 @@ import type {
   ResourceQuota,
   Service,
 } from '../types.ts';
+import type { ResourceClaim } from '../validation/device-claim.ts';
 import { podQosClass, podQuantities } from './pod-resources.ts';
 
 /** Quantities by the quota's resource names: `pods`, `requests.cpu`, `count/deployments.apps`, … */
@@ -32,19 +34,24 @@ const NAMES: Readonly<Record<string, RegExp>> = {
   resourcequotas: /^resourcequotas$/,
 };
 
+const DEVICES = '.deviceclass.resource.k8s.io/devices';
+/** A claim can get no more, so a request for all devices counts as this many. */
+const MAX_DEVICES = 32;
+
 const countName = ({ group, plural }: Kind): string => (group === '' ? `count/${plural}` : `count/${plural}.${group}`);
 
 /** Whether a resource name of a quota limits objects of the kind. Events are never counted. */
 export function limitsKind(name: string, kind: Kind): boolean {
   if (kind.custom !== undefined) return kind.namespaced && name === countName(kind);
   if (!kind.namespaced || kind.plural === 'events' || !kind.verbs.includes('list')) return false;
-  if (kind.plural === 'resourceclaims' && name.endsWith('.deviceclass.resource.k8s.io/devices')) return true;
+  if (kind.plural === 'resourceclaims' && name.endsWith(DEVICES)) return true;
   return name === countName(kind) || NAMES[kind.plural]?.test(name) === true;
 }
 
 /** It may have names that no quota can use: choose those of `limitsKind`. */
 export function usageOf(kind: Kind, object: KubeObject, nowMs: number): Usage {
   const count = { [countName(kind)]: '1' };
+  if (kind.group === 'resource.k8s.io' && kind.plural === 'resourceclaims') return { ...count, ...deviceUsage(object) };
   if (kind.group !== '') return count;
   switch (kind.plural) {
     case 'pods':
@@ -89,6 +96,21 @@ function withLargest(container: Container, statuses: readonly ContainerStatus[] 
     return quantities;
   };
   return { ...container, resources: { requests: largest('requests'), limits: largest('limits') } };
+}
+
+/** Of a request's alternatives, the largest of each class counts. */
+function deviceUsage({ spec }: ResourceClaim): Usage {
+  const total = new Map<string, number>();
+  for (const { exactly, firstAvailable = [] } of spec?.devices?.requests ?? []) {
+    const most = new Map<string, number>();
+    for (const { deviceClassName = '', allocationMode, count = 0 } of exactly ? [exactly] : firstAvailable)
+      most.set(
+        deviceClassName,
+        Math.max(most.get(deviceClassName) ?? 0, allocationMode === 'All' ? MAX_DEVICES : count),
+      );
+    for (const [name, count] of most) total.set(name, (total.get(name) ?? 0) + count);
+  }
+  return Object.fromEntries([...total].map(([name, count]) => [`${name}${DEVICES}`, String(count)]));
 }
 
 function serviceUsage({ spec }: Service): Usage {

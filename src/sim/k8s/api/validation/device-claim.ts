@@ -15,6 +15,7 @@ interface ExactRequest {
   readonly selectors?: readonly DeviceSelector[];
   readonly allocationMode?: string;
   readonly count?: number;
+  readonly adminAccess?: boolean;
   readonly tolerations?: readonly { readonly operator?: string }[];
 }
 
@@ -43,7 +44,14 @@ export interface ResourceClaimSpec {
 
 export interface ResourceClaim extends KubeObject {
   readonly spec?: ResourceClaimSpec;
-  readonly status?: { readonly allocation?: object; readonly reservedFor?: readonly unknown[] };
+  readonly status?: { readonly allocation?: object; readonly reservedFor?: readonly ClaimConsumer[] };
+}
+
+interface ClaimConsumer {
+  readonly apiGroup?: string;
+  readonly resource?: string;
+  readonly name?: string;
+  readonly uid?: string;
 }
 
 export interface ResourceClaimTemplate extends KubeObject {

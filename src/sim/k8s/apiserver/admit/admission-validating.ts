@@ -16,7 +16,7 @@ import { refuseInTerminating } from './admission-mutating.ts';
 import { type Admission, forbid, type ValidatingPlugin } from './admission-plugin.ts';
 import { limitBounds } from './limit-ranger.ts';
 import { nodeRestriction } from './nodes/node-restriction.ts';
-import { resizeWithinNode } from './pod-resize-validator.ts';
+import { resizeWithDeclaredFeatures, resizeWithinNode } from './pod-resize-validator.ts';
 import { podSecurity } from './pod-security.ts';
 import { validateOverhead } from './runtime-class.ts';
 import { mountableSecrets } from './service-account-admission.ts';
@@ -40,6 +40,7 @@ export const validatingPlugins: ReadonlyMap<string, ValidatingPlugin> = new Map<
   ['CertificateSigning', checkSigningPermission],
   ['CertificateSubjectRestriction', noMastersCertificate],
   ['DenyServiceExternalIPs', noExternalIps],
+  ['NodeDeclaredFeatureValidator', resizeWithDeclaredFeatures],
   ['PodResizeValidator', resizeWithinNode],
   ['ValidatingAdmissionPolicy', validatingPolicies],
   ['AlwaysDeny', (admission) => forbid(admission, 'admission control is denying all modifications')],

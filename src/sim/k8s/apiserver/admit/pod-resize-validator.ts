@@ -1,9 +1,28 @@
-/** A resized pod may not request more than its node's capacity. @source plugin/pkg/admission/podresize/admission.go */
+/**
+ * A resize must suit the pod's node: its kubelet must declare the features, and the requests must not exceed its capacity.
+ * @source plugin/pkg/admission/{nodedeclaredfeatures,podresize}/admission.go
+ */
+import { featuresToUpdate, missingFeatures } from '../../api/pods/declared-features.ts';
 import { podRequests } from '../../api/pods/pod-resources.ts';
 import { resourceBaseUnits } from '../../api/quantity.ts';
 import type { KubeObject, Node, Pod, Status } from '../../api/types.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { type Admission, forbid, isResize } from './admission-plugin.ts';
+
+export function resizeWithDeclaredFeatures(admission: Admission, object: KubeObject | undefined): Status | undefined {
+  if (!isResize(admission)) return undefined;
+  const [{ spec }, { spec: old }] = [object, admission.old] as [Pod, Pod];
+  const needed = featuresToUpdate(spec, old);
+  if (needed.length === 0 || !spec.nodeName) return undefined;
+  const node = cached(admission.server.me, '/registry/minions', spec.nodeName);
+  if (node === undefined) return forbid(admission, `node "${spec.nodeName}" not found`);
+  const missing = missingFeatures(needed, node).join(', ');
+  if (missing === '') return undefined;
+  return forbid(
+    admission,
+    `pod update requires features ${missing} which are not available on node "${spec.nodeName}"`,
+  );
+}
 
 export function resizeWithinNode(admission: Admission, object: KubeObject | undefined): Status | undefined {
   const { server, old } = admission;

@@ -8,7 +8,7 @@ import type { Kind } from '../../api/kind.ts';
 import { inScope, limitsKind, usageOf } from '../../api/pods/quota-usage.ts';
 import type { EtcdKeyValue, TxnRequest, TxnResponse } from '../../api/protocols/etcd.ts';
 import { addQuantities, compareQuantities, subtractQuantities } from '../../api/quantity.ts';
-import { conflict, forbidden, isFailure, notSimulated } from '../../api/status.ts';
+import { conflict, forbidden, isFailure } from '../../api/status.ts';
 import type { KubeObject, Pod, ResourceList, ResourceQuota, Status } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOfChange, refuse } from '../request.ts';
@@ -79,9 +79,6 @@ function statusOf({ spec, status }: ResourceQuota): { hard: ResourceList; used: 
   return { hard, used: Object.fromEntries(Object.keys(hard).map((name) => [name, '0'])) };
 }
 
-/** The controller has no cache of these kinds, so it could not release what they use. */
-const UNCOUNTED: ReadonlySet<string> = new Set(['resourceclaims', 'resourceclaimtemplates', 'csistoragecapacities']);
-
 /** The quota's usage after the write, or the refusal; undefined if nothing is added. */
 function usedAfter(
   quota: ResourceQuota,
@@ -94,7 +91,6 @@ function usedAfter(
     .filter((name) => limitsKind(name, kind))
     .sort();
   if (names.length === 0 || !inScope(quota.spec, kind, object)) return undefined;
-  if (kind.custom === undefined && UNCOUNTED.has(kind.plural)) return notSimulated(`a quota for ${kind.plural}`);
   const forbid = (detail: string) =>
     forbidden({ group: kind.group, resource: kind.plural }, object.metadata.name, detail);
   const missing = mustSpecify(kind, object, names);

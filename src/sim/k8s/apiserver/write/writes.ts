@@ -23,6 +23,7 @@ import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warn
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
 import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
+import { deviceWarnings } from './device-warnings.ts';
 import { existingOf, proposeCreate, proposeUpdate } from './proposal.ts';
 import { allocateService } from './service-allocation.ts';
 import { proposeSubresource } from './subresources.ts';
@@ -189,6 +190,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
   }
   if (change.operation !== 'DELETE' && (subresource === '' || subresource === 'scale')) {
     for (const warning of kind.warnings(object, old, change.object)) warn(warning);
+    if (old === undefined) for (const warning of deviceWarnings(server.me, object)) warn(warning);
   }
   const escalated =
     change.remove || change.operation === 'DELETE'

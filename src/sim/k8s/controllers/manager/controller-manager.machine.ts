@@ -21,7 +21,8 @@ import { add, WORK_DUE, type WorkDueEvent } from '../../client/work-queue.ts';
 import type { Controller, ResourceChange } from '../controller.ts';
 import { controllerNamed, controllers } from '../controllers.ts';
 import { cacheOf, definedKind } from '../custom-resources.ts';
-import { type ResourceName, type ResourceTypes, resources } from '../resources.ts';
+import { rareResourcesOf } from '../resource-quota.ts';
+import { RARE_RESOURCES, type ResourceName, type ResourceTypes, resources } from '../resources.ts';
 import { controllerMachine, pollControllers, sendToController } from './controller.machine.ts';
 import { releaseWaitingKeys } from './expectations.ts';
 import { controllerManagerHelp } from './help.ts';
@@ -46,7 +47,7 @@ type ManagerArgs = ActionArgs<ControllerManager, ManagerEvent>;
 const watchers = new Map<ResourceName, readonly Controller[]>(
   controllers
     .flatMap(({ watches }) => watches)
-    .map((resource) => [resource, controllers.filter(({ watches }) => watches.includes(resource))]),
+    .map((resource) => [resource, controllers.filter((controller) => isWatching(controller, resource))]),
 );
 const watchersOfCustom = controllers.filter(({ watchesCustom }) => watchesCustom === true);
 const onDemand = controllers.filter(({ startsOn }) => startsOn !== undefined);
@@ -173,10 +174,16 @@ function continueWork(me: ControllerManager, io: Io, event: ManagerEvent): void 
   else for (const { recorder } of me.controllers.values()) eventRecorderEvent(recorder, event);
 }
 
+function isWatching({ watches, watchesCustom }: Controller, resource: ResourceName): boolean {
+  return watches.includes(resource) || (watchesCustom === true && RARE_RESOURCES.some((rare) => rare === resource));
+}
+
 /** Queues the keys that a change in a cache concerns. */
 function handleChange(me: ControllerManager, client: ApiClient, io: Io, change: ResourceChange): void {
   releaseWaitingKeys(me, change);
   if (change.resource === 'customresourcedefinitions') followDefinition(me, client, io, change);
+  if (change.resource === 'resourcequotas')
+    for (const resource of rareResourcesOf(change.object)) resources.follow(me.caches, resource, client, io);
   if (change.type !== 'deleted') wakeControllers(me, io, change);
   for (const controller of watchers.get(change.resource) ?? watchersOfCustom) {
     const running = me.controllers.get(controller.name);

@@ -8,19 +8,21 @@ import { SECOND } from '../../../lib/units.ts';
 import type { KubeObject } from '../../api/types.ts';
 import { keyOf } from '../../client/informer.ts';
 import type { ResourceChange, Write } from '../controller.ts';
-import { collectionPath, type ResourceName, resourceNames } from '../resources.ts';
+import { collectionPath, RARE_RESOURCES, type ResourceName, resourceNames } from '../resources.ts';
 import type { ControllerManager } from './memory.ts';
 
 /** Maximum wait for the cache to show a write, in case the watch is lost. */
 export const EXPECTATION_TIMEOUT_US = 300 * SECOND;
 
-const resourceOfPath = new Map<string, ResourceName>(resourceNames.map((name) => [collectionPath(name), name]));
+const resourceOfPath = new Map<string, ResourceName>(
+  [...resourceNames, ...RARE_RESOURCES].map((name) => [collectionPath(name), name]),
+);
 
 /** The key is reconciled again only after the cache shows this revision of the object. */
 export function expectWrite(me: ControllerManager, io: Io, id: string, write: Write, object: KubeObject): void {
   if (object.metadata.resourceVersion === undefined) return;
   const resource = resourceOf(write.request.path, write.request.method);
-  if (resource === undefined) return;
+  if (resource === undefined || me.caches[resource] === undefined) return;
   const key = keyOf(object);
   const revision = Number(object.metadata.resourceVersion);
   // The watch event may have arrived before the reply.

@@ -2,15 +2,17 @@
  * Pod admission on the node. The scheduler may have used outdated data, or have been bypassed with `spec.nodeName`.
  * @source pkg/kubelet/lifecycle/predicate.go
  */
-import { isRecord } from '../../../lib/is-record.ts';
+
 import { hostPortsOf } from '../../api/pods/host-ports.ts';
 import { matchesRequiredNodeAffinity } from '../../api/pods/node-selector.ts';
 import { type Amounts, podRequests } from '../../api/pods/pod-resources.ts';
 import { isTolerated } from '../../api/pods/tolerations.ts';
-import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
+import { resourceBaseUnits } from '../../api/quantity.ts';
 import type { ContainerPort, PodSpec } from '../../api/types.ts';
+import { isExtendedResource } from '../../api/validation/pods/resource-validation.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { nodeCapacity, podCapacity } from '../node-status.ts';
+import { initialNode, nodeCapacity } from '../node-status.ts';
+import { chooseVictims } from './preemption.ts';
 import { forbiddenSysctl } from './sysctls.ts';
 import { type PodWorker, podInForce } from './worker.ts';
 
@@ -19,16 +21,35 @@ export interface Rejection {
   readonly message: string;
 }
 
-export function admit(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
+/** @returns the rejection, or the pods that must make room for a critical pod */
+export function admit(me: KubeletMemory, worker: PodWorker): Rejection | { readonly victims: readonly PodWorker[] } {
   const others = othersThan(me, worker);
-  return (
+  const lacking = shortages(me, podInForce(worker).spec, others);
+  const rejection =
+    pressure(me, worker) ??
+    sysctls(me, worker) ??
     operatingSystem(worker) ??
-    resources(me, worker, podInForce(worker).spec, others) ??
+    (isCritical(worker) ? undefined : outOf(lacking)) ??
     affinity(me, worker) ??
     ports(worker, others) ??
-    pressure(me, worker) ??
-    sysctls(me, worker)
+    taints(me, worker);
+  if (rejection !== undefined) return rejection;
+  if (lacking.length === 0) return { victims: [] };
+  const needed = new Map(
+    lacking.map(({ resource, requested, used, capacity }) => [resource, requested + used - capacity]),
   );
+  const victims = chooseVictims(
+    others.filter((other) => mayPreempt(worker, other)),
+    needed,
+  );
+  if (typeof victims !== 'string') return { victims };
+  const failure = `preemption: error finding a set of pods to preempt: ${victims}`;
+  const message = `Unexpected error while attempting to recover from admission failure: ${failure}`;
+  return { reason: 'UnexpectedAdmissionError', message };
+}
+
+function mayPreempt(critical: PodWorker, other: PodWorker): boolean {
+  return !isCritical(other) || (critical.pod.spec.priority ?? -Infinity) > (other.pod.spec.priority ?? Infinity);
 }
 
 function operatingSystem({ pod: { metadata, spec } }: PodWorker): Rejection | undefined {
@@ -36,7 +57,7 @@ function operatingSystem({ pod: { metadata, spec } }: PodWorker): Rejection | un
     const message = "Failed to admit pod as the `kubernetes.io/os` label doesn't match node label";
     return { reason: 'PodOSSelectorNodeLabelDoesNotMatch', message };
   }
-  if (!isRecord(spec['os']) || spec['os']['name'] === 'linux') return undefined;
+  if ((spec.os?.name ?? 'linux') === 'linux') return undefined;
   return { reason: 'PodOSNotSupported', message: "Failed to admit pod as the OS field doesn't match node OS" };
 }
 
@@ -48,63 +69,73 @@ function sysctls({ config, copy }: KubeletMemory, { pod }: PodWorker): Rejection
 
 /** Why the pod's current requests do not fit on the node; undefined if they fit. */
 export function lackingResources(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
-  return resources(me, worker, worker.pod.spec, othersThan(me, worker));
+  return outOf(shortages(me, worker.pod.spec, othersThan(me, worker)));
 }
 
+/** A terminating pod keeps its resources and ports, unless it is gone from the API or from the manifests. */
 function othersThan(me: KubeletMemory, worker: PodWorker): PodWorker[] {
-  return [...me.pods.values()].filter((other) => other !== worker && !other.finished && other.verdict === undefined);
+  return [...me.pods.values()].filter(
+    (other) =>
+      other !== worker &&
+      !other.finished &&
+      other.verdict === undefined &&
+      !other.removed &&
+      !me.removing.has(other.uid),
+  );
 }
 
-function resources(
-  me: KubeletMemory,
-  worker: PodWorker,
-  spec: PodSpec,
-  others: readonly PodWorker[],
-): Rejection | undefined {
+interface Shortage {
+  readonly resource: string;
+  readonly requested: number;
+  readonly used: number;
+  readonly capacity: number;
+}
+
+/** Extended resources that the node does not know are not checked. */
+function shortages(me: KubeletMemory, spec: PodSpec, others: readonly PodWorker[]): Shortage[] {
   const { allocatable } = nodeCapacity(me);
-  const maxPods = podCapacity(me);
-  if (others.length + 1 > maxPods) return lacking('pods', 1, others.length, maxPods);
-  const wanted = podRequests(spec);
-  const used: Record<string, number> = {};
-  for (const other of others) add(used, podRequests(podInForce(other).spec));
-  for (const resource of Object.keys(wanted)) {
-    const amount = wanted[resource] ?? 0;
-    const quantity = allocatable[resource];
-    if (quantity === undefined && resource !== 'cpu' && resource !== 'memory') continue;
-    const capacity = resource === 'cpu' ? quantityMilliValue(quantity ?? 0) : quantityValue(quantity ?? 0);
-    if (amount > 0 && amount + (used[resource] ?? 0) > capacity) {
-      // Critical pods are admitted even if their resources do not fit.
-      if (isCritical(worker)) continue;
-      return lacking(resource, amount, used[resource] ?? 0, capacity);
-    }
-  }
-  return undefined;
+  const wanted: Amounts = { pods: 1, cpu: 0, memory: 0, 'ephemeral-storage': 0, ...podRequests(spec) };
+  const inUse: Record<string, number> = { pods: others.length };
+  for (const other of others) add(inUse, podRequests(podInForce(other).spec));
+  return Object.entries(wanted).flatMap(([resource, requested]) => {
+    if (allocatable[resource] === undefined && isExtendedResource(resource)) return [];
+    const [used, capacity] = [inUse[resource] ?? 0, resourceBaseUnits(resource, allocatable[resource] ?? 0)];
+    return requested > 0 && requested + used > capacity ? { resource, requested, used, capacity } : [];
+  });
 }
 
-function lacking(resource: string, requested: number, used: number, capacity: number): Rejection {
+function outOf([first]: readonly Shortage[]): Rejection | undefined {
+  if (first === undefined) return undefined;
+  const { resource, requested, used, capacity } = first;
   const message = `Node didn't have enough resource: ${resource}, requested: ${requested}, used: ${used}, capacity: ${capacity}`;
   return { reason: `OutOf${resource}`, message };
 }
 
+/** Static pods may start before the kubelet has read its Node. */
 function affinity(me: KubeletMemory, { pod, isStatic }: PodWorker): Rejection | undefined {
-  const { node } = me;
-  return isStatic || node?.metadata.labels === undefined || matchesRequiredNodeAffinity(pod.spec, node)
-    ? undefined
-    : {
-        reason: 'NodeAffinity',
-        message: "Predicate NodeAffinity failed: node(s) didn't match Pod's node affinity/selector",
-      };
+  const node = me.node ?? (isStatic ? initialNode(me, {}) : undefined);
+  if (node === undefined || matchesRequiredNodeAffinity(pod.spec, node)) return undefined;
+  return predicateFailure('NodeAffinity', "node(s) didn't match Pod's node affinity/selector");
+}
+
+function taints({ node }: KubeletMemory, { pod, isStatic }: PodWorker): Rejection | undefined {
+  const isRepelled = node?.spec?.taints?.some(
+    (taint) => taint.effect === 'NoExecute' && !isTolerated(taint, pod.spec.tolerations, false),
+  );
+  if (isStatic || !isRepelled) return undefined;
+  return predicateFailure('TaintToleration', "node(s) had taints that the pod didn't tolerate");
+}
+
+function predicateFailure(reason: string, detail: string): Rejection {
+  return { reason, message: `Predicate ${reason} failed: ${detail}` };
 }
 
 function ports(worker: PodWorker, others: readonly PodWorker[]): Rejection | undefined {
   const wanted = hostPortsOf(worker.pod);
   if (wanted.length === 0) return undefined;
-  const used = others
-    .filter(({ state }) => state !== 'Terminating' && state !== 'Terminated')
-    .flatMap(({ pod }) => hostPortsOf(pod));
+  const used = others.flatMap(({ pod }) => hostPortsOf(pod));
   if (!wanted.some((port) => used.some((other) => collide(port, other)))) return undefined;
-  const message = "Predicate NodePorts failed: node(s) didn't have free ports for the requested pod ports";
-  return { reason: 'NodePorts', message };
+  return predicateFailure('NodePorts', "node(s) didn't have free ports for the requested pod ports");
 }
 
 /** Two addresses of a node each have their own ports. */

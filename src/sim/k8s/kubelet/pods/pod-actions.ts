@@ -1,6 +1,7 @@
 /** Actions of the pod statechart: set up volumes, create the sandbox, start the containers in order, and stop them. */
 
 import type { Io } from '../../../kernel/io.ts';
+import { hasDeviceClaims, NO_ALLOCATION } from '../../api/pods/devices.ts';
 import { klog } from '../../client/klog.ts';
 import { hostnameProblem, runtimeClassOf, sandboxConfig, writePodFiles } from '../containers/container-config.ts';
 import { runContainer } from '../containers/run-container-chart.ts';
@@ -54,6 +55,13 @@ export function runSandbox(context: PodContext): void {
   }
   const config = me.config;
   if (config === undefined) return;
+  // A copied pod got its devices on the original node.
+  if (hasDeviceClaims(pod.pod.spec) && me.copy?.pods.includes(pod.uid) !== true) {
+    const message = `Failed to prepare dynamic resources: ${NO_ALLOCATION}`;
+    recordPodEvent(me, io, pod, 'Warning', 'FailedPrepareDynamicResources', message);
+    pod.next.push({ type: 'SANDBOX_FAILED' });
+    return;
+  }
   const problem = hostnameProblem(pod.pod, config);
   if (problem !== undefined) {
     recordPodEvent(me, io, pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);

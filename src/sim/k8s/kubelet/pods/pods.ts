@@ -82,7 +82,8 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
   const isAdmitted = adopted !== undefined || me.copy?.pods.includes(worker.uid) === true;
   if (!isOver && !isAdmitted && pod.metadata.deletionTimestamp === undefined) {
     const verdict = admit(me, worker);
-    if (verdict !== undefined) {
+    if ('victims' in verdict) for (const victim of verdict.victims) preempt(me, io, victim);
+    else {
       worker.verdict = { phase: 'Failed', reason: verdict.reason, message: `Pod was rejected: ${verdict.message}` };
       worker.rejected = true;
       recordPodEvent(me, io, worker, 'Warning', verdict.reason, verdict.message);
@@ -112,6 +113,19 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
   if (pod.spec.activeDeadlineSeconds !== undefined) armDeadline(me, io, worker, pod.spec.activeDeadlineSeconds);
   if (pod.metadata.deletionTimestamp !== undefined) deleted(me, io, worker);
   if (isStatic) reconcileMirror(me, io, worker);
+}
+
+function preempt(me: KubeletMemory, io: Io, victim: PodWorker): void {
+  const message = 'Preempted in order to admit critical pod';
+  recordPodEvent(me, io, victim, 'Warning', 'Preempting', message);
+  markDisrupted(victim, io, 'Pod was preempted by Kubelet to accommodate a critical pod.');
+  failPod(me, io, victim, 'Preempting', message, victim.pod.spec.terminationGracePeriodSeconds ?? 30);
+}
+
+/** Sets the condition DisruptionTarget, by which a Job can tell that the pod did not fail by itself. */
+export function markDisrupted(worker: PodWorker, io: Io, message: string): void {
+  const condition = { type: 'DisruptionTarget', status: 'True', reason: 'TerminationByKubelet', message } as const;
+  worker.extraConditions = [{ ...condition, lastProbeTime: null, lastTransitionTime: formatTime(io.wallMs()) }];
 }
 
 /** Ends a pod by the kubelet's own decision. Its API object stays and shows the reason. */

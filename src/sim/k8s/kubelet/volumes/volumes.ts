@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { objects, text } from '../../../lib/fields.ts';
 import { isWithin, normalPath, parentOf } from '../../../lib/paths.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import { sizeLimitBytes } from '../../api/pods/pod-resources.ts';
@@ -126,6 +127,10 @@ export function claimed(worker: PodWorker, volume: Volume): Volume | string {
   if (problem !== '') return `error processing PVC ${worker.pod.metadata.namespace}/${name}: ${problem}`;
   const { hostPath, local, csi, nfs, volumeMode } = fieldsOf(fieldsOf(found)['spec']);
   if (volumeMode === 'Block') return 'not simulated: volumes of mode Block';
+  const { containers, initContainers = [] } = worker.pod.spec;
+  const devices = [...containers, ...initContainers].flatMap((container) => objects(container, 'volumeDevices'));
+  if (devices.some((device) => device['name'] === volume.name))
+    return `volume ${volume.name} has volumeMode Filesystem, but is specified in volumeDevices`;
   if (hostPath !== undefined) return { name: volume.name, hostPath: hostPath as NonNullable<Volume['hostPath']> };
   if (local !== undefined) return { name: volume.name, local };
   const persistentVolume = bound?.replace(/^.*\//, '');
@@ -149,6 +154,9 @@ function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView)
   const sources = projectedSources(volume);
   if (sources === undefined && volume.emptyDir === undefined && Object.keys(volume).length > 1)
     return `not simulated: volumes of type ${Object.keys(volume).find((key) => key !== 'name')}`;
+  const medium = text(volume, 'emptyDir', 'medium');
+  if (medium.startsWith('HugePages')) return 'not simulated: huge pages';
+  if (medium !== '' && medium !== 'Memory') return `unknown storage medium "${medium}"`;
   const payload = sources && payloadOf(worker, volume, sources, view);
   if (typeof payload === 'string') return payload;
   const isNew = io.readNode(directory) === undefined;

@@ -36,9 +36,12 @@ for (const [plural, definition] of Object.entries(definitions)) {
 
 export const informers = defineInformers<string>(served);
 
+/** Only pods with extended resources need this cache, so it starts with the first of them. */
+export const DEVICE_CLASSES = '/apis/resource.k8s.io/v1/deviceclasses';
+
 /** The kind an informer watches. */
 export function kindOf(informer: string): Watched['kind'] {
-  const kind = served[informer]?.kind;
+  const kind = informer === DEVICE_CLASSES ? 'DeviceClass' : served[informer]?.kind;
   if (kind === undefined) throw new Error(`no such informer: ${informer}`);
   return kind;
 }

@@ -30,6 +30,7 @@ export interface ObjectCache {
   readonly CSIStorageCapacity: Map<string, CsiStorageCapacity>;
   readonly VolumeAttachment: Map<string, VolumeAttachment>;
   readonly PodDisruptionBudget: Map<string, PodDisruptionBudget>;
+  readonly DeviceClass: Map<string, KubeObject>;
   /** Namespace → name → Service, to find a pod's Services without reading all. */
   readonly servicesByNamespace: Map<string, Map<string, Service>>;
   /** Node name → names of VolumeAttachments. */
@@ -52,6 +53,7 @@ export const CACHED_KINDS: readonly CachedKind[] = [
   'CSIStorageCapacity',
   'VolumeAttachment',
   'PodDisruptionBudget',
+  'DeviceClass',
 ];
 
 export function isCachedKind(kind: string): kind is CachedKind {
@@ -73,6 +75,7 @@ export function newObjectCache(): ObjectCache {
     CSIStorageCapacity: new Map(),
     VolumeAttachment: new Map(),
     PodDisruptionBudget: new Map(),
+    DeviceClass: new Map(),
     servicesByNamespace: new Map(),
     attachmentsByNode: new Map(),
   };

@@ -2,11 +2,12 @@
  * NodeResourcesFit: rejects nodes without enough free resources for the pod's requests; scores nodes by utilization.
  * @source pkg/scheduler/framework/plugins/noderesources/fit.go
  */
-import type { Node, Pod } from '../../api/types.ts';
+import { backsResource, NO_ALLOCATION } from '../../api/pods/devices.ts';
+import type { KubeObject, Node, Pod } from '../../api/types.ts';
 import { type NodeInfo, newNodeInfo, type PodInfo, podKey } from '../cache/node-info.ts';
 import type { Plugin } from '../framework.ts';
 import { isExtendedResourceName, podRequests, type Resource } from '../resources.ts';
-import type { Status } from '../status.ts';
+import { type Status, unresolvable } from '../status.ts';
 import {
   DEFAULT_RESOURCES,
   leastAllocated,
@@ -44,8 +45,9 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Resource, r
     preFilter(_cycle, pod) {
       return { kind: 'go', state: pod.request };
     },
-    filter(_cycle, _pod, node, wanted) {
-      return lacking(wanted, node, args);
+    filter({ cluster }, _pod, node, wanted) {
+      const status = lacking(wanted, node, args);
+      return status && (needsDevices(wanted, node, cluster.objects.DeviceClass) ?? status);
     },
     preScore(_cycle, pod) {
       return { kind: 'go', state: podRequestList(pod, resources, 'as default') };
@@ -54,6 +56,7 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Resource, r
       return meanScore(node, resources, wanted, worth, isDrawn);
     },
     events: [
+      { kind: 'DeviceClass', actions: ['Add', 'Update', 'Delete'] },
       {
         kind: 'Pod',
         actions: ['Delete', 'UpdatePodScaleDown'],
@@ -77,6 +80,16 @@ export function nodeResourcesFit(args: NodeResourcesFitArgs): Plugin<Resource, r
       },
     ],
   };
+}
+
+/** The real scheduler would allocate devices for an extended resource that the node does not offer but a DeviceClass backs. */
+function needsDevices(wanted: Resource, node: NodeInfo, classes: ReadonlyMap<string, KubeObject>): Status | undefined {
+  for (const [name, want] of wanted.scalars) {
+    if (want === 0 || node.allocatable.scalars.get(name)) continue;
+    if ([...classes.values()].some((one) => backsResource(one, name)))
+      return unresolvable(`${NO_ALLOCATION} for ${name}`);
+  }
+  return undefined;
 }
 
 /** Every insufficient resource of the node, each as its own reason. */

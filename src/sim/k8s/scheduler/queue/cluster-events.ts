@@ -15,7 +15,8 @@ export type NodeAction =
   | 'UpdateNodeLabel'
   | 'UpdateNodeTaint'
   | 'UpdateNodeCondition'
-  | 'UpdateNodeAnnotation';
+  | 'UpdateNodeAnnotation'
+  | 'UpdateNodeDeclaredFeature';
 
 export type PodAction =
   | 'Add'
@@ -49,7 +50,7 @@ export type ClusterEvent =
       readonly after?: Pod | undefined;
     }
   | {
-      readonly kind: StorageKind;
+      readonly kind: StorageKind | 'DeviceClass';
       readonly action: 'Add' | 'Update' | 'Delete';
       readonly before?: KubeObject | undefined;
       readonly after?: KubeObject | undefined;
@@ -70,6 +71,8 @@ export function nodeChanges(before: Node, after: Node): ClusterEvent[] {
   }
   if (!sameConditions(before, after)) push('UpdateNodeCondition');
   if (!sameData(before.metadata.annotations, after.metadata.annotations)) push('UpdateNodeAnnotation');
+  if (!sameData(before.status?.['declaredFeatures'], after.status?.['declaredFeatures']))
+    push('UpdateNodeDeclaredFeature');
   return events;
 }
 
@@ -109,12 +112,6 @@ function sameConditions(before: Node, after: Node): boolean {
 }
 
 function hasShrunk(before: Pod, after: Pod): boolean {
-  if (
-    before.spec.containers === after.spec.containers &&
-    before.status?.containerStatuses === after.status?.containerStatuses
-  ) {
-    return false;
-  }
   const now = podRequests(after);
   for (const [name, amount] of podRequests(before)) if (amount > (now.get(name) ?? 0)) return true;
   return false;

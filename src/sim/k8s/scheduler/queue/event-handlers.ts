@@ -6,7 +6,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import type { KubeObject, Node, Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
-import { kindOf } from '../cache/caches.ts';
+import { DEVICE_CLASSES, informers, kindOf } from '../cache/caches.ts';
 import { nominate, putNode, putPod, removeNode, removePod, unnominate } from '../cache/cluster-cache.ts';
 import { type PodInfo, podInfoOf, podKey } from '../cache/node-info.ts';
 import { type CachedKind, objectKey, putObject, removeObject } from '../cache/object-cache.ts';
@@ -69,6 +69,8 @@ function podAdded(me: Scheduler, io: Io, pod: Pod): void {
   } else if (isOurs(me, pod)) {
     const info = podInfoOf(pod);
     if (pod.status?.nominatedNodeName) nominate(me.cluster, info, pod.status.nominatedNodeName);
+    if (info.request.scalars.size > 0 && me.freeClient !== undefined)
+      informers.follow(me.caches, DEVICE_CLASSES, me.freeClient, io);
     addPod(me.queue, queueContext(me, io), info);
   }
 }
@@ -157,7 +159,7 @@ function handleObject(me: Scheduler, io: Io, kind: CachedKind, delta: Delta): vo
   const isGone = delta.type === 'deleted';
   const { objects } = me.cluster;
   const before = isGone ? removeObject(objects, kind, objectKey(delta.object)) : putObject(objects, kind, delta.object);
-  if (!isStorageKind(kind)) return;
+  if (kind !== 'DeviceClass' && !isStorageKind(kind)) return;
   const after = isGone ? undefined : delta.object;
   const action = isGone ? 'Delete' : delta.old === undefined ? 'Add' : 'Update';
   publishEvent(me, io, { kind, action, before: before ?? delta.old, after });

@@ -5,6 +5,7 @@ import {
   type DeviceClass,
   defaultClaim,
   type ResourceClaim,
+  type ResourceClaimSpec,
   type ResourceClaimTemplate,
   type ResourceSlice,
   validateClaim,
@@ -44,6 +45,7 @@ export const resourceclaims = defineKind<ResourceClaim>({
   defaults: (claim) => (claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
   validate: ({ spec }) => validateClaim(spec, 'spec'),
   validateUpdate: immutableSpec('ResourceClaimSpec'),
+  warnings: ({ spec }, old) => (old === undefined ? adminWarnings(spec) : []),
   revalidateOnUpdate: false,
   columns: columns('Name,State,Age'),
   row: (claim, nowMs) => [claim.metadata.name, stateOf(claim), age(claim, nowMs)],
@@ -63,6 +65,7 @@ export const resourceclaimtemplates = defineKind<ResourceClaimTemplate>({
   },
   validate: ({ spec }) => validateClaim(spec?.spec, 'spec.spec'),
   validateUpdate: immutableSpec('ResourceClaimTemplateSpec'),
+  warnings: ({ spec }, old) => (old === undefined ? adminWarnings(spec?.spec) : []),
   revalidateOnUpdate: false,
   columns: columns('Name,Age'),
   row: (template, nowMs) => [template.metadata.name, age(template, nowMs)],
@@ -88,6 +91,12 @@ export const resourceslices = defineKind<ResourceSlice>({
   fieldLabels: ['spec.nodeName', 'spec.driver'],
   selectableFields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),
 });
+
+function adminWarnings(spec: ResourceClaimSpec | undefined): readonly string[] {
+  return spec?.devices?.requests?.some(({ exactly }) => exactly?.adminAccess === true)
+    ? ['adminAccess: not simulated: the check that the namespace has the label resource.kubernetes.io/admin-access']
+    : [];
+}
 
 /** `pending`, `allocated,reserved`, `deleted,allocated` */
 function stateOf({ metadata, status }: ResourceClaim): string {

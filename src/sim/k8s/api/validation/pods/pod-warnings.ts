@@ -6,6 +6,7 @@
 import { goQuote } from '../../../../lib/go-quote.ts';
 import { isDnsLabel, isLabelValue } from '../../names.ts';
 import { APP_ARMOR } from '../../pods/app-armor-annotation.ts';
+import { hasDeviceClaims, NO_ALLOCATION } from '../../pods/devices.ts';
 import type { Container, KubeObject, NodeSelectorTerm, PodSpec, PodTemplateSpec, StringMap } from '../../types.ts';
 import { resourceWarnings } from './resource-validation.ts';
 
@@ -103,9 +104,12 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
     warnOfProfiles(warnings, container, annotations, prefix, spec);
     warnings.push(...resourceWarnings(container.resources, `${path}.resources`));
     warnOfHiddenVariables(warnings, container, path);
+    if (container.securityContext?.['procMount'] === 'Unmasked')
+      warnings.push(`${path}.securityContext.procMount: not simulated: an unmasked /proc`);
   }
   warnOfPorts(warnings, containers);
   warnOfMissingSelectors(warnings, spec, field);
+  if (hasDeviceClaims(spec)) warnings.push(`${field}.resourceClaims: ${NO_ALLOCATION}; the pod will not start`);
   return warnings;
 }
 
