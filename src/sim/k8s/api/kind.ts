@@ -2,11 +2,12 @@
  * The definition of an API kind: its names, and how objects are stored, defaulted, validated, updated, printed and selected.
  * Each kind is a file under `kinds/` that calls `defineKind`; `kinds.ts` lists them all.
  */
+import { withFields } from '../../lib/map-same.ts';
 import type { Schema } from './custom/structural-schema.ts';
 import { semanticEqual } from './equal.ts';
 import type { FieldError } from './field-error.ts';
 import { validateKubeFinalizers, validateMetadata, validateMetadataUpdate } from './metadata.ts';
-import { nameIsDnsSubdomain } from './names.ts';
+import { nameIsDnsSubdomain, nameIsPathSegment } from './names.ts';
 import { type Cell, type Column, createdAtColumns, createdAtRow } from './table.ts';
 import type { KubeObject } from './types.ts';
 import type { Webhook } from './validation/webhook-validation.ts';
@@ -186,11 +187,22 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     ...(namespaced && { 'metadata.namespace': object.metadata.namespace ?? '' }),
   });
   const isGeneric = GENERIC_GROUPS.test(group) || (group.includes('.') && !group.endsWith('.k8s.io'));
+  const isValidatedAsNew = VALIDATED_AS_NEW.test(plural);
   const finalizerErrors = ({ metadata: { finalizers } }: T): readonly FieldError[] => {
     if (isGeneric || finalizers === undefined) return NO_ERRORS;
     const errors: FieldError[] = [];
     validateKubeFinalizers(errors, finalizers, (i) => `metadata.finalizers[${i}]`);
     return errors;
+  };
+  /** The real server validates the metadata of an update several times, and reports each error as often. */
+  const updatedMetadataErrors = (object: T, old: T, isValidatedAsNew: boolean): readonly FieldError[] => {
+    const { metadata } = object;
+    const errors = joined(validateMetadataUpdate(metadata, old.metadata), finalizerErrors(object));
+    const isSame =
+      metadata.generateName === old.metadata.generateName && metadata.finalizers === old.metadata.finalizers;
+    if (errors.length === 0 && isSame) return errors;
+    const anew = isValidatedAsNew ? validateMetadata(metadata, namespaced, validateName) : [];
+    return [...errors, ...errors, ...validateMetadata(metadata, namespaced, nameIsPathSegment), ...anew];
   };
   return {
     group,
@@ -236,17 +248,12 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
       return joined(joined(metadata, finalizerErrors(object)), validateSpec(object));
     },
     validateUpdate(object, old) {
-      let metadata = joined(validateMetadataUpdate(object.metadata, old.metadata), finalizerErrors(object));
-      if (metadata.length > 0) {
-        // The real server validates metadata several times and reports each error as often.
-        const anew = validateMetadata(object.metadata, namespaced, validateName);
-        metadata = [...metadata, ...metadata, ...anew, ...(VALIDATED_AS_NEW.test(plural) ? anew : [])];
-      }
+      const metadata = updatedMetadataErrors(object, old, isValidatedAsNew);
       const spec = definition.revalidateOnUpdate === false ? NO_ERRORS : validateSpec(object);
       return joined(joined(metadata, spec), definition.validateUpdate?.(object, old) ?? NO_ERRORS);
     },
     validateStatusUpdate(object, old) {
-      const metadata = validateMetadataUpdate(object.metadata, old.metadata);
+      const metadata = updatedMetadataErrors(object, old, false);
       return joined(metadata, definition.validateStatusUpdate?.(object, old) ?? NO_ERRORS);
     },
     warnings: definition.warnings ?? noErrors,
@@ -278,10 +285,18 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
 }
 
 /** Kinds whose update strategy also runs the validation of new objects. */
-const VALIDATED_AS_NEW = /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage)/;
+const VALIDATED_AS_NEW =
+  /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|apiserv)/;
 
 /** Groups whose metadata is validated like that of custom resources: finalizers need no domain. */
 const GENERIC_GROUPS = /^(admissionregistration|apiextensions|apiregistration|coordination)\.k8s\.io$/;
+
+/** A `prepareStatusUpdate` for kinds whose status subresource cannot change the metadata. */
+export function withOldMetadata<T extends KubeObject>(object: T, old: T): T {
+  const { labels, annotations, finalizers, ownerReferences, deletionTimestamp } = old.metadata;
+  const kept = { labels, annotations, finalizers, ownerReferences, deletionTimestamp };
+  return { ...object, metadata: withFields(object.metadata, kept) };
+}
 
 /** The usual `raisesGeneration`. */
 export function specChanged(object: KubeObject, old: KubeObject): boolean {

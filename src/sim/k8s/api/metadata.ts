@@ -7,7 +7,7 @@ import { goQuote } from '../../lib/go-quote.ts';
 import { semanticEqual } from './equal.ts';
 import { type FieldError, forbiddenField, invalid, required, tooLong } from './field-error.ts';
 import { isDnsLabel, isLabelValue, isQualifiedName } from './names.ts';
-import type { LabelSelector, ObjectMeta, OwnerReference, StringMap } from './types.ts';
+import type { LabelSelector, LabelSelectorRequirement, ObjectMeta, OwnerReference, StringMap } from './types.ts';
 
 const ANNOTATIONS_LIMIT_BYTES = 256 * 1024;
 export const FIELD_IMMUTABLE = 'field is immutable';
@@ -102,7 +102,8 @@ function validateOwners(errors: FieldError[], owners: readonly OwnerReference[])
   const field = 'metadata.ownerReferences';
   let controller = '';
   for (const owner of owners) {
-    if (owner.apiVersion === '') errors.push(invalid(`${field}.apiVersion`, '', 'version must not be empty'));
+    if (!/^([^/]*\/)?[^/]+$/.test(owner.apiVersion))
+      errors.push(invalid(`${field}.apiVersion`, owner.apiVersion, 'version must not be empty'));
     for (const name of ['kind', 'name', 'uid'] as const) {
       if ((owner[name] ?? '') === '') errors.push(invalid(`${field}.${name}`, '', 'must not be empty'));
     }
@@ -152,24 +153,31 @@ export function validateLabelSelector(
 ): void {
   if (selector === null || selector === undefined) return;
   if (selector.matchLabels !== undefined) validateLabels(errors, selector.matchLabels, `${field}.matchLabels`);
-  selector.matchExpressions?.forEach(({ key, operator, values = [] }, i) => {
-    const path = `${field}.matchExpressions[${i}]`;
-    if (operator === 'In' || operator === 'NotIn') {
-      if (values.length === 0) {
-        errors.push(required(`${path}.values`, "must be specified when `operator` is 'In' or 'NotIn'"));
-      }
-    } else if (operator === 'Exists' || operator === 'DoesNotExist') {
-      if (values.length > 0) {
-        const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
-        errors.push(forbiddenField(`${path}.values`, detail));
-      }
-    } else {
-      errors.push(invalid(`${path}.operator`, operator ?? '', 'not a valid selector operator'));
+  selector.matchExpressions?.forEach((requirement, i) => {
+    validateRequirement(errors, requirement, `${field}.matchExpressions[${i}]`);
+  });
+}
+
+export function validateRequirement(
+  errors: FieldError[],
+  { key, operator, values = [] }: LabelSelectorRequirement,
+  path: string,
+): void {
+  if (operator === 'In' || operator === 'NotIn') {
+    if (values.length === 0) {
+      errors.push(required(`${path}.values`, "must be specified when `operator` is 'In' or 'NotIn'"));
     }
-    pushComplaints(errors, `${path}.key`, key ?? '', isQualifiedName(key ?? ''));
-    values.forEach((value, j) => {
-      pushComplaints(errors, `${path}.values[${j}]`, value, isLabelValue(value));
-    });
+  } else if (operator === 'Exists' || operator === 'DoesNotExist') {
+    if (values.length > 0) {
+      const detail = "may not be specified when `operator` is 'Exists' or 'DoesNotExist'";
+      errors.push(forbiddenField(`${path}.values`, detail));
+    }
+  } else {
+    errors.push(invalid(`${path}.operator`, operator ?? '', 'not a valid selector operator'));
+  }
+  pushComplaints(errors, `${path}.key`, key ?? '', isQualifiedName(key ?? ''));
+  values.forEach((value, j) => {
+    pushComplaints(errors, `${path}.values[${j}]`, value, isLabelValue(value));
   });
 }
 

@@ -169,6 +169,38 @@ export function isHttpHeaderName(value: string): Complaints {
   ];
 }
 
+/** The path of a URL. */
+export function isHttpPath(value: string): Complaints {
+  if (/^[A-Za-z0-9/\-._~%!$&'()*+,;=:]+$/.test(value)) return FINE;
+  return [`Invalid path (regex used for validation is '[A-Za-z0-9/\\-._~%!$&'()*+,;=:]+')`];
+}
+
+/** The reason of a standard condition. */
+export function isConditionReason(value: string): Complaints {
+  if (/^[A-Za-z][\w,:]*$/.test(value) && !/[,:]$/.test(value)) return FINE;
+  const text =
+    "a condition reason must start with alphabetic character, optionally followed by a string of alphanumeric characters or '_,:', and must end with an alphanumeric character or '_'";
+  return [
+    regexComplaint(
+      text,
+      '[A-Za-z]([A-Za-z0-9_,:]*[A-Za-z0-9_])?',
+      'my_name',
+      'MY_NAME',
+      'MyName',
+      'ReasonA,ReasonB',
+      'ReasonA:ReasonB',
+    ),
+  ];
+}
+
+/** The name of a device's attribute. */
+export function isCIdentifier(value: string): Complaints {
+  if (/^[A-Za-z_]\w*$/.test(value)) return FINE;
+  const text =
+    "a valid C identifier must start with alphabetic character or '_', followed by a string of alphanumeric characters or '_'";
+  return [regexComplaint(text, '[A-Za-z_][A-Za-z0-9_]*', 'my_name', 'MY_NAME', 'MyName')];
+}
+
 /** A segment of a REST path; for names such as those of RBAC objects, which allow nearly any character. */
 export function isPathSegmentName(value: string): Complaints {
   if (value === '.' || value === '..') return [`may not be '${value}'`];

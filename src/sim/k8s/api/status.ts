@@ -6,6 +6,7 @@
 
 import { goQuote } from '../../lib/go-quote.ts';
 import { aggregateText, type FieldError, fieldErrorText } from './field-error.ts';
+import { isPathSegmentName } from './names.ts';
 import type { Status, StatusCause, StatusDetails } from './types.ts';
 
 export interface GroupResource {
@@ -212,4 +213,11 @@ function detailsOf(resource: GroupResource, name: string): StatusDetails {
 function failure(code: number, reason: string, message: string, details: StatusDetails | undefined): Status {
   const head = { apiVersion: 'v1', kind: 'Status', metadata: {}, status: 'Failure', message, reason } as const;
   return details === undefined ? { ...head, code } : { ...head, details, code };
+}
+
+/** The refusal of a name that cannot be part of a storage key. */
+export function badNameParameter(name: string): Status | undefined {
+  if (name === '') return badRequest('Name parameter required.');
+  const complaints = isPathSegmentName(name);
+  return complaints.length > 0 ? badRequest(`Name parameter invalid: "${name}": ${complaints.join(';')}`) : undefined;
 }

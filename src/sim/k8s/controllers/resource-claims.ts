@@ -5,7 +5,7 @@
 import { objects, text } from '../../lib/fields.ts';
 import { hasDeviceClaims } from '../api/pods/devices.ts';
 import type { Pod } from '../api/types.ts';
-import type { ResourceClaim } from '../api/validation/device-claim.ts';
+import type { ResourceClaim } from '../api/validation/devices/device-claim.ts';
 import { referenceTo } from '../client/event-recorder.ts';
 import { keyOf } from '../client/informer.ts';
 import {

@@ -6,7 +6,7 @@ import type { CSIDriver } from '../api/kinds/storage/csidrivers.ts';
 import type { VolumeAttachment } from '../api/kinds/storage/volumeattachments.ts';
 import { allKinds } from '../api/kinds.ts';
 import type * as api from '../api/types.ts';
-import type { ResourceClaim, ResourceClaimTemplate } from '../api/validation/device-claim.ts';
+import type { ResourceClaim, ResourceClaimTemplate } from '../api/validation/devices/device-claim.ts';
 import { defineInformers, type InformerDefinition } from '../client/informer.ts';
 import { logWatchFailure } from '../client/watch-failure.ts';
 

@@ -5,7 +5,7 @@
  */
 
 import { badGoDuration, parseGoDuration, parseMicroTime } from '../../../lib/time/time.ts';
-import { parseQuantity } from '../quantity.ts';
+import { canonicalQuantity, parseQuantity } from '../quantity.ts';
 import {
   type FieldSchema,
   isNull,
@@ -219,7 +219,7 @@ function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, gi
     case 'Quantity': {
       if (typeof given !== 'string' && typeof given !== 'number') return fail(decoding, unparsable(given));
       const parsed = parseQuantity(given);
-      return parsed.ok ? String(given) : fail(decoding, parsed.error);
+      return parsed.ok ? canonicalQuantity(given) : fail(decoding, parsed.error);
     }
     case 'IntOrString':
       return typeof given === 'string' ? given : decodeScalar(decoding, 'int32', 'int32', given);

@@ -5,6 +5,12 @@ import { kindOf } from '../kinds.ts';
 import { badRequest, invalidObject } from '../status.ts';
 import type { KubeObject, Status } from '../types.ts';
 
+/** Where the servers that are built into kube-apiserver declare their own schemes. */
+const SCHEMES: Readonly<Record<string, string>> = {
+  CustomResourceDefinition: 'pkg/apiserver/apiserver.go:55',
+  APIService: 'pkg/apiserver/scheme/scheme.go:28',
+};
+
 /**
  * Go's error when an object of the given apiVersion and name cannot be converted to the kind; undefined when it can.
  * @source staging/src/k8s.io/apimachinery/pkg/runtime/error.go, pkg/conversion/converter.go
@@ -16,7 +22,7 @@ export function wrongType(
 ): string | undefined {
   if (name === kind.kind && apiVersion === kind.apiVersion) return undefined;
   if (kindOf(apiVersion, name) === undefined)
-    return `no kind "${name}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
+    return `no kind "${name}" is registered for version "${apiVersion}" in scheme "${SCHEMES[kind.kind] ?? 'pkg/api/legacyscheme/scheme.go:30'}"`;
   if (name === kind.kind && groupOf(apiVersion) === groupOf(kind.apiVersion)) return undefined;
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
   return `converting (${version}.${name}) to (${packageOf(kind.apiVersion)}.${kind.kind}): unknown conversion`;

@@ -108,7 +108,7 @@ function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
     ...annotations
   } = metadata.annotations ?? {};
   const { targetCPUUtilizationPercentage: target, ...spec } = rest['spec'] as Readonly<Record<string, unknown>>;
-  const { currentCPUUtilizationPercentage: _used, ...status } = (rest['status'] ?? {}) as Readonly<
+  const { currentCPUUtilizationPercentage: used, ...status } = (rest['status'] ?? {}) as Readonly<
     Record<string, unknown>
   >;
   const processor = {
@@ -128,7 +128,11 @@ function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
     },
     status: {
       ...status,
-      currentMetrics: parsed(current) ?? null,
+      currentMetrics:
+        parsed(current) ??
+        (used === undefined
+          ? null
+          : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: used } } }]),
       conditions: parsed<readonly Condition[]>(conditions),
     },
   };

@@ -43,6 +43,7 @@ export function parseImageReference(image: string): ReferenceResult {
   if (!REGISTRY.test(registry) && !COMPONENT.test(registry)) return wrong();
   if (!repository.split('/').every((component) => COMPONENT.test(component))) return wrong();
   if (tagged && !TAG.test(tag)) return wrong();
+  if (repository.length > 255) return wrong('repository name must not be more than 255 characters');
   return { ok: true, reference: { registry, repository, tag: tag === '' && digest === '' ? 'latest' : tag, digest } };
 }
 

@@ -45,6 +45,7 @@ export function defaultPod(pod: Pod): Pod {
   if (spec.resources?.limits ?? spec.resources?.requests) spec = defaultHugePages(spec);
   if (spec.resources?.limits !== undefined) spec = defaultPodRequests(spec, spec.resources, spec.resources.limits);
   if (spec.hostNetwork === true) spec = defaultHostPorts(spec);
+  if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec = { ...spec, terminationGracePeriodSeconds: 1 };
   return spec === pod.spec ? pod : { ...pod, spec };
 }
 
@@ -74,7 +75,7 @@ export function defaultPodSpec(spec: PodSpec): PodSpec {
     spec.dnsPolicy !== undefined &&
     spec.restartPolicy !== undefined &&
     spec.securityContext !== undefined &&
-    (spec.terminationGracePeriodSeconds ?? -1) >= 0 &&
+    spec.terminationGracePeriodSeconds !== undefined &&
     spec.schedulerName !== undefined &&
     spec.serviceAccountName === spec.serviceAccount
   ) {
@@ -91,7 +92,7 @@ export function defaultPodSpec(spec: PodSpec): PodSpec {
   next.restartPolicy ??= 'Always';
   next.securityContext ??= EMPTY;
   next.terminationGracePeriodSeconds ??= 30;
-  if (next.terminationGracePeriodSeconds < 0) next.terminationGracePeriodSeconds = 1;
+
   next.schedulerName ??= 'default-scheduler';
   const account = spec.serviceAccountName ?? spec.serviceAccount;
   if (account !== undefined) {
@@ -234,9 +235,14 @@ function defaultHostPorts(spec: PodSpec): PodSpec {
 }
 
 function defaultEnv(variable: EnvVar): EnvVar {
-  const fieldRef = variable.valueFrom?.fieldRef;
-  if (fieldRef === undefined || fieldRef.apiVersion !== undefined) return variable;
-  return { ...variable, valueFrom: { ...variable.valueFrom, fieldRef: { ...fieldRef, apiVersion: 'v1' } } };
+  const { valueFrom } = variable;
+  if (valueFrom === undefined) return variable;
+  const { fieldRef, fileKeyRef } = valueFrom;
+  const complete = withFields(valueFrom, {
+    fieldRef: fieldRef && withFields(fieldRef, { apiVersion: fieldRef.apiVersion ?? 'v1' }),
+    fileKeyRef: fileKeyRef && withFields(fileKeyRef, { optional: fileKeyRef.optional ?? false }),
+  });
+  return withFields(variable, { valueFrom: complete });
 }
 
 function defaultProbe(probe: Probe): Probe {

@@ -17,7 +17,7 @@ import type {
   ResourceQuota,
   Service,
 } from '../types.ts';
-import type { ResourceClaim } from '../validation/device-claim.ts';
+import type { ResourceClaim } from '../validation/devices/device-claim.ts';
 import { podQosClass, podQuantities } from './pod-resources.ts';
 
 /** Quantities by the quota's resource names: `pods`, `requests.cpu`, `count/deployments.apps`, … */

@@ -45,28 +45,10 @@ PodSchedulingGate Name:s
 PodResourceClaim Name:s ResourceClaimName:*s ResourceClaimTemplateName:*s
 PodSchedulingGroup PodGroupName:*s
 ResourceClaim Name:s Request:s
-VolumeAttachmentSpec Attacher:s Source:VolumeAttachmentSource NodeName:s
-VolumeAttachmentSource PersistentVolumeName:*s InlineVolumeSpec:*e
-ResourceClaimTemplateSpec Spec:ResourceClaimSpec
-ResourceClaimSpec Devices:DeviceClaim
-DeviceClaim Requests:[]DeviceRequest Constraints:[]DeviceConstraint Config:[]e
-DeviceRequest Name:s Exactly:*ExactDeviceRequest FirstAvailable:[]DeviceSubRequest
-ExactDeviceRequest DeviceClassName:s Selectors:[]DeviceSelector AllocationMode:s Count:i AdminAccess:*b
-  Tolerations:[]Toleration Capacity:*CapacityRequirements
-DeviceSubRequest Name:s DeviceClassName:s Selectors:[]DeviceSelector AllocationMode:s Count:i
-  Tolerations:[]Toleration Capacity:*CapacityRequirements
-DeviceSelector CEL=cel:*CELDeviceSelector
-CELDeviceSelector Expression:s
-CapacityRequirements Requests:{}
-DeviceConstraint Requests:[]s MatchAttribute:*s DistinctAttribute:*s
 Capabilities Add:[]s Drop:[]s
 SELinuxOptions User:s Role:s Type:s Level:s
 WindowsSecurityContextOptions GMSACredentialSpecName=gmsaCredentialSpecName:*s
   GMSACredentialSpec=gmsaCredentialSpec:*s RunAsUserName:*s HostProcess:*b
-SuccessPolicy Rules:[]SuccessPolicyRule
-SuccessPolicyRule SucceededIndexes:*s SucceededCount:*i
-ScopeSelector MatchExpressions:[]ScopedResourceSelectorRequirement
-ScopedResourceSelectorRequirement ScopeName:s Operator:s Values:[]s
 SeccompProfile Type:s LocalhostProfile:*s
 AppArmorProfile Type:s LocalhostProfile:*s
 VolumeSource HostPath:*HostPathVolumeSource EmptyDir:*EmptyDirVolumeSource
@@ -88,7 +70,11 @@ PersistentVolumeSource GCEPersistentDisk=gcePersistentDisk:*GCEPersistentDiskVol
   CephFS=cephfs:*CephFSVolumeSource FC=fc:*FCVolumeSource Flocker:*FlockerVolumeSource AzureFile:*AzureFileVolumeSource
   VsphereVolume:*VsphereVirtualDiskVolumeSource AzureDisk:*AzureDiskVolumeSource
   PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource PortworxVolume:*PortworxVolumeSource ScaleIO:*ScaleIOVolumeSource
-  Local:*LocalVolumeSource StorageOS=storageos:*StorageOSVolumeSource CSI=csi:*CSIVolumeSource
+  Local:*LocalVolumeSource StorageOS=storageos:*StorageOSVolumeSource CSI=csi:*CSIPersistentVolumeSource
+CSIPersistentVolumeSource Driver:s VolumeHandle:s ReadOnly:b FSType=fsType:s VolumeAttributes:{}
+  ControllerPublishSecretRef:*SecretReference NodeStageSecretRef:*SecretReference NodePublishSecretRef:*SecretReference
+  ControllerExpandSecretRef:*SecretReference NodeExpandSecretRef:*SecretReference
+SecretReference Name:s Namespace:s
 LocalVolumeSource Path:s FSType=fsType:*s
 ContainerPort Name:s HostPort:i ContainerPort:i Protocol:s HostIP:s
 EnvFromSource Prefix:s ConfigMapRef:*ConfigMapEnvSource SecretRef:*SecretEnvSource

@@ -24,6 +24,8 @@ export interface Node extends Typed<'Node'> {
     readonly podCIDR?: Opt<string>;
     readonly podCIDRs?: Opt<readonly string[]>;
     readonly providerID?: Opt<string>;
+    readonly externalID?: Opt<string>;
+    readonly configSource?: unknown;
     readonly taints?: Opt<readonly Taint[]>;
     readonly unschedulable?: Opt<boolean>;
   }>;

@@ -31,6 +31,8 @@ export interface ManagedFieldsEntry {
 export interface ObjectMeta {
   readonly name: string;
   readonly generateName?: Opt<string>;
+  /** No longer stored. */
+  readonly selfLink?: Opt<string>;
   readonly namespace?: Opt<string>;
   readonly uid?: Opt<string>;
   readonly resourceVersion?: Opt<string>;

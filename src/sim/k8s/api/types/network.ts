@@ -45,6 +45,7 @@ export interface Service extends Typed<'Service'> {
 }
 
 export interface Endpoint {
+  readonly deprecatedTopology?: unknown;
   readonly addresses: readonly string[];
   readonly conditions?: Opt<{
     readonly ready?: Opt<boolean>;

@@ -18,15 +18,18 @@ import {
 } from '../field-error.ts';
 import { pushComplaints, validateLabelSelector } from '../metadata.ts';
 import { isDns1035Label, isDnsSubdomain, isPathSegmentName, isQualifiedName } from '../names.ts';
-import { parseApiVersion } from '../path.ts';
 import type { KubeObject, LabelSelector } from '../types.ts';
 import { type AdmissionRule, validateAdmissionRule } from './admission-rule.ts';
+import { validateStandardConditions, validateUnique } from './common-validation.ts';
+import { fieldsIn, itemsIn } from './fields.ts';
+
+type NamedRule = AdmissionRule & { readonly resourceNames?: readonly string[] };
 
 export interface MatchResources {
   readonly namespaceSelector?: LabelSelector;
   readonly objectSelector?: LabelSelector;
-  readonly resourceRules?: readonly (AdmissionRule & { readonly resourceNames?: readonly string[] })[];
-  readonly excludeResourceRules?: readonly AdmissionRule[];
+  readonly resourceRules?: readonly NamedRule[] | undefined;
+  readonly excludeResourceRules?: readonly NamedRule[] | undefined;
   readonly matchPolicy?: string;
 }
 
@@ -102,10 +105,10 @@ export function defaultBinding(binding: AdmissionPolicyBinding): AdmissionPolicy
 
 function defaultMatch(match: MatchResources): MatchResources {
   const { matchPolicy = 'Equivalent', namespaceSelector = EVERYTHING, objectSelector = EVERYTHING } = match;
-  const rules = match.resourceRules && {
-    resourceRules: mapSame(match.resourceRules, (rule) => withFields(rule, { scope: rule.scope ?? '*' })),
-  };
-  return withFields(match, { matchPolicy, namespaceSelector, objectSelector, ...rules });
+  const scoped = (rules: readonly NamedRule[] | undefined) =>
+    rules && mapSame(rules, (rule) => withFields(rule, { scope: rule.scope ?? '*' }));
+  const [resourceRules, excludeResourceRules] = [scoped(match.resourceRules), scoped(match.excludeResourceRules)];
+  return withFields(match, { matchPolicy, namespaceSelector, objectSelector, resourceRules, excludeResourceRules });
 }
 
 export function validateValidatingPolicy({ metadata, spec = {} }: AdmissionPolicy): readonly FieldError[] {
@@ -136,6 +139,7 @@ export function validateValidatingPolicy({ metadata, spec = {} }: AdmissionPolic
     const name = `${metadata.name}/${key}`;
     pushComplaints(errors, `${field}.key`, name, isQualifiedName(name));
     const place = `${field}.valueExpression`;
+    if (auditAnnotations.findIndex((other) => other.key === key) < i) errors.push(duplicate(`${field}.key`, key));
     validateExpression(errors, valueExpression, place, known, ['string', 'null'], 'valueExpression is not specified');
   });
   return errors;
@@ -150,6 +154,7 @@ function validateVariables(errors: FieldError[], variables: Spec['variables'], g
       errors.push(invalid(`spec.variables[${i}].name`, name, 'must be a valid CEL identifier'));
     }
     validateExpression(errors, expression, `spec.variables[${i}].expression`, known);
+    if (expression.trim() === '') return;
     const compiled = compileCel(expression, known);
     known = withVariable(known, name, typeof compiled === 'string' ? DYN : compiled.type);
   });
@@ -210,14 +215,7 @@ function validateCommon(spec: Spec): FieldError[] {
     errors.push(notSupported('spec.failurePolicy', failurePolicy, ['Fail', 'Ignore']));
   if (paramKind !== undefined) {
     const { apiVersion = '', kind = '' } = paramKind;
-    if (apiVersion === '') errors.push(required('spec.paramKind.apiVersion'));
-    else
-      pushComplaints(
-        errors,
-        'spec.paramKind.apiVersion',
-        apiVersion,
-        isDns1035Label(parseApiVersion(apiVersion).version),
-      );
+    validateApiVersion(errors, apiVersion, 'spec.paramKind.apiVersion');
     const wrong = isDns1035Label(kind.toLowerCase());
     if (kind === '') errors.push(required('spec.paramKind.kind'));
     else if (wrong.length > 0) {
@@ -232,6 +230,32 @@ function validateCommon(spec: Spec): FieldError[] {
       errors.push(required('spec.matchConstraints.resourceRules'));
   }
   validateMatchConditions(errors, spec.matchConditions ?? [], 'spec.matchConditions', paramKind !== undefined);
+  return errors;
+}
+
+function validateApiVersion(errors: FieldError[], apiVersion: string, field: string): void {
+  const [version = '', group = '', ...more] = apiVersion.split('/').reverse();
+  const check = (part: string, complaints: readonly string[]) => {
+    if (complaints.length > 0) errors.push(invalid(field, part, complaints.join(',')));
+  };
+  if (apiVersion === '') errors.push(required(field));
+  else if (more.length > 0) errors.push(invalid(field, apiVersion, `unexpected GroupVersion string: ${apiVersion}`));
+  else {
+    if (group !== '') check(group, isDnsSubdomain(group));
+    if (version === '') errors.push(invalid(field, apiVersion, 'version must be specified'));
+    else check(version, isDns1035Label(version));
+  }
+}
+
+/** The syntax of a warning's `fieldRef` is not checked. */
+export function validatePolicyStatus({ status }: AdmissionPolicy): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  const { typeChecking, conditions } = fieldsIn(status);
+  itemsIn(fieldsIn(typeChecking)['expressionWarnings']).forEach((warning, i) => {
+    for (const name of ['warning', 'fieldRef'])
+      if (!warning[name]) errors.push(required(`status.typeChecking.expressionWarnings[${i}].${name}`));
+  });
+  validateStandardConditions(errors, conditions);
   return errors;
 }
 
@@ -310,6 +334,10 @@ function validateMatch(errors: FieldError[], match: MatchResources, field: strin
   validateLabelSelector(errors, objectSelector, `${field}.objectSelector`);
   for (const list of ['resourceRules', 'excludeResourceRules'] as const) {
     match[list]?.forEach((rule, i) => {
+      const at = (j: number) => `${field}.${list}[${i}].resourceNames[${j}]`;
+      for (const [j, name] of (rule.resourceNames ?? []).entries())
+        pushComplaints(errors, at(j), name, isPathSegmentName(name));
+      validateUnique(errors, rule.resourceNames ?? [], at);
       validateAdmissionRule(errors, rule, `${field}.${list}[${i}]`);
     });
   }

@@ -2,20 +2,23 @@
  * Validation of HorizontalPodAutoscalers.
  * @source pkg/apis/autoscaling/validation/validation.go
  */
+
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isDnsLabel, isPathSegmentName } from '../names.ts';
 import { mustParseQuantity } from '../quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget, ScalingRules } from '../types.ts';
+import { validateContainerResourceName, validateResourceQuantity } from './pods/resource-validation.ts';
 
 const METRIC_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
 const SELECT_POLICIES = ['Disabled', 'Max', 'Min'];
+/** In the order in which the server looks for the one to validate. */
 const SOURCES: Readonly<Record<string, 'object' | 'pods' | 'resource' | 'containerResource' | 'external'>> = {
   Object: 'object',
+  External: 'external',
   Pods: 'pods',
   Resource: 'resource',
   ContainerResource: 'containerResource',
-  External: 'external',
 };
 const MAX_WINDOW_SECONDS = 3600;
 const MAX_PERIOD_SECONDS = 1800;
@@ -41,7 +44,7 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
   if (apiVersion.split('/').length > 2) {
     const detail = `unexpected GroupVersion string: ${apiVersion}`;
     errors.push(invalid('spec.scaleTargetRef.apiVersion', apiVersion, detail));
-  } else if (!apiVersion.includes('/') && !coreKind) {
+  } else if (apiVersion.indexOf('/') < 1 && !coreKind) {
     errors.push(invalid('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'));
   }
   spec.metrics?.forEach((metric, i) => {
@@ -57,21 +60,23 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
 }
 
 function validateMetric(errors: FieldError[], metric: MetricSpec, field: string): void {
-  const source = SOURCES[metric.type];
+  const wanted = SOURCES[metric.type];
+  const unknown = wanted === undefined ? [notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES)] : [];
   if (!metric.type) errors.push(required(`${field}.type`, 'must specify a metric source type'));
-  if (source === undefined) {
-    // The real server reports this error twice.
-    const error = notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES);
-    errors.push(error, error);
-    return;
+  errors.push(...unknown);
+  const present = Object.values(SOURCES).filter((source) => metric[source] !== undefined);
+  const [first] = present;
+  if (first !== undefined) {
+    validateMetricSource(errors, metric[first] ?? {}, first, `${field}.${first}`);
+    validateTarget(errors, metric[first]?.target, first, `${field}.${first}`);
   }
-  const given = metric[source];
-  if (given === undefined) {
-    errors.push(required(`${field}.${source}`, 'must populate information for the given metric source'));
-    return;
-  }
-  validateMetricSource(errors, given, source, `${field}.${source}`);
-  validateTarget(errors, given.target, source, `${field}.${source}`);
+  if (wanted !== undefined && !present.includes(wanted))
+    errors.push(required(`${field}.${wanted}`, 'must populate information for the given metric source'));
+  // The real server reports this error twice.
+  errors.push(...unknown);
+  for (const source of present.length > 1 ? present : [])
+    if (source !== wanted)
+      errors.push(forbiddenField(`${field}.${source}`, 'must populate the given metric source only'));
 }
 
 /** Validates the measured metric: a resource of pods or containers, or a named metric. */
@@ -85,11 +90,12 @@ function validateMetricSource(errors: FieldError[], given: object, source: strin
     readonly name?: string;
     readonly container?: string;
     readonly metric?: { readonly name?: string };
-    readonly describedObject?: { readonly kind?: string; readonly name?: string };
+    readonly describedObject?: { readonly apiVersion?: string; readonly kind?: string; readonly name?: string };
   };
   if (source === 'resource' || source === 'containerResource') {
     if (name === '') errors.push(required(`${field}.name`, 'must specify a resource name'));
     if (source === 'resource') return;
+    if (name !== '') validateContainerResourceName(errors, name, `${field}.name`);
     if (container === '') errors.push(required(`${field}.container`, 'must specify a container'));
     else pushComplaints(errors, `${field}.container`, container, isDnsLabel(container));
     return;
@@ -101,6 +107,11 @@ function validateMetricSource(errors: FieldError[], given: object, source: strin
       else pushComplaints(errors, `${field}.describedObject.${part}`, value, isPathSegmentName(value));
     }
   }
+  const { apiVersion = '' } = describedObject ?? {};
+  if (apiVersion.split('/').length > 2)
+    errors.push(
+      invalid(`${field}.describedObject.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`),
+    );
   const called = metric?.name ?? '';
   if (called === '') errors.push(required(`${field}.metric.name`, 'must specify a metric name'));
   else pushComplaints(errors, `${field}.metric.name`, called, isPathSegmentName(called));
@@ -158,6 +169,7 @@ function validateRules(errors: FieldError[], rules: ScalingRules | undefined, fi
   if (selectPolicy !== undefined && !SELECT_POLICIES.includes(selectPolicy)) {
     errors.push(notSupported(`${field}.selectPolicy`, selectPolicy, SELECT_POLICIES));
   }
+  if (rules.tolerance !== undefined) validateResourceQuantity(errors, '', rules.tolerance, `${field}.tolerance`);
   if (policies.length === 0) errors.push(required(`${field}.policies`, 'must specify at least one Policy'));
   policies.forEach(({ type, value, periodSeconds }, i) => {
     const path = `${field}.policies[${i}]`;

@@ -4,10 +4,12 @@
  */
 
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { deepEqual } from '../equal.ts';
 import { duplicate, type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
-import { isDnsSubdomain } from '../names.ts';
+import { pushComplaints } from '../metadata.ts';
+import { isDnsLabel, isDnsSubdomain } from '../names.ts';
 import type { CertificateSigningRequest, Condition } from '../types.ts';
 
 const USAGES = [
@@ -72,18 +74,27 @@ function validateSignerName(errors: FieldError[], name: string): void {
     errors.push(invalid(field, name, 'the legacy signerName is not allowed via this API version'));
     return;
   }
-  const [domain = '', path = '', ...more] = name.split('/');
-  if (path === '' || more.length > 0) {
+  const [domain = '', path, ...more] = name.split('/');
+  if (path === undefined || more.length > 0) {
     const detail = "must be a fully qualified domain and path of the form 'example.com/signer-name'";
     errors.push(invalid(field, name, detail));
     return;
   }
-  for (const complaint of isDnsSubdomain(domain)) {
-    errors.push(invalid(field, domain, `validating label "${domain}": ${complaint}`));
-  }
+  const checkLabels = (text: string, check: typeof isDnsLabel) => {
+    const label = text.split('.').find((each) => check(each).length > 0);
+    if (label !== undefined)
+      pushComplaints(
+        errors,
+        field,
+        text,
+        check(label).map((complaint) => `validating label ${goQuote(label)}: ${complaint}`),
+      );
+  };
+  checkLabels(domain, isDnsLabel);
   if (!domain.includes('.')) {
     errors.push(invalid(field, domain, 'should be a domain with at least two segments separated by dots'));
   }
+  checkLabels(path, isDnsSubdomain);
 }
 
 const CONDITIONS = 'status.conditions';
@@ -104,10 +115,11 @@ export function validateSigningStatus(
   const problem = isNew && certificate !== '' ? pemProblem(decodeBase64(certificate) ?? '') : undefined;
   if (problem !== undefined) errors.push(invalid('status.certificate', '<certificate data>', problem));
   for (const type of FINAL) {
-    const [now, before] = [conditions, old?.conditions ?? []].map((all) => all.find((each) => each.type === type));
+    const [now = [], before = []] = [conditions, old?.conditions ?? []].map((all) =>
+      all.filter((each) => each.type === type),
+    );
     const isFixed = !mayDecide && DECISIONS.includes(type) && !deepEqual(now, before);
-    const verb =
-      before !== undefined && now === undefined ? 'remove' : isFixed && (before === undefined ? 'add' : 'modify');
+    const verb = now.length < before.length ? 'remove' : isFixed && (now.length > before.length ? 'add' : 'modify');
     if (verb) errors.push(forbiddenField(CONDITIONS, `updates may not ${verb} a condition of type "${type}"`));
   }
   if (isNew && old?.certificate)

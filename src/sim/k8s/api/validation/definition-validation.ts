@@ -35,7 +35,7 @@ const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32',
 export function validateCustomResourceDefinition(definition: CustomResourceDefinition): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { group = '', names } = definition.spec;
-  if (definition.metadata.name !== `${names?.plural ?? ''}.${group}`) {
+  if (definition.metadata.name && definition.metadata.name !== `${names?.plural ?? ''}.${group}`) {
     const detail = 'must be spec.names.plural+"."+spec.group';
     errors.push(invalid('metadata.name', definition.metadata.name, detail));
   }
@@ -101,9 +101,11 @@ function validateSpec(
     errors.push(invalid('spec.versions', shown, 'must contain unique version names'));
   if (versions.filter(({ storage }) => storage).length !== 1)
     errors.push(invalid('spec.versions', shown, 'must have exactly one version marked as storage version'));
+  // The internal form repeats the name of the first version.
+  if (versions[0]?.name) pushComplaints(errors, 'spec.version', versions[0].name, isDns1035Label(versions[0].name));
   for (const name of ['plural', 'singular', 'kind', 'listKind'] as const)
     if (!names?.[name]) errors.push(required(`spec.names.${name}`));
-  validateNames(errors, names);
+  validateNames(errors, names, 'spec.names');
   const [first] = versions;
   for (const [field, place, validate] of parts)
     if (first !== undefined && alike(field)) validate(errors, first, `spec.${place}`, stored);
@@ -122,23 +124,27 @@ const UNSET = {
   SelectableFields: null,
 };
 
-function validateNames(errors: FieldError[], names: CustomResourceDefinition['spec']['names'] | undefined): void {
+export function validateNames(
+  errors: FieldError[],
+  names: CustomResourceDefinition['spec']['names'] | undefined,
+  field: string,
+): void {
   for (const name of ['plural', 'singular'] as const)
-    if (names?.[name]) pushComplaints(errors, `spec.names.${name}`, names[name], isDns1035Label(names[name]));
+    if (names?.[name]) pushComplaints(errors, `${field}.${name}`, names[name], isDns1035Label(names[name]));
   for (const name of ['kind', 'listKind'] as const) {
     const value = names?.[name] ?? '';
     const wrong = value === '' ? [] : isDns1035Label(value.toLowerCase());
     if (wrong.length === 0) continue;
     const detail = `may have mixed case, but should otherwise match: ${wrong.join(',')}`;
-    errors.push(invalid(`spec.names.${name}`, value, detail));
+    errors.push(invalid(`${field}.${name}`, value, detail));
   }
   const each = (list: 'categories' | 'shortNames') =>
     (names?.[list] ?? []).forEach((name, i) => {
-      pushComplaints(errors, `spec.names.${list}[${i}]`, name, isDns1035Label(name));
+      pushComplaints(errors, `${field}.${list}[${i}]`, name, isDns1035Label(name));
     });
   each('shortNames');
   if (names?.kind && names.kind === names.listKind)
-    errors.push(invalid('spec.names.listKind', names.listKind, 'kind and listKind may not be the same'));
+    errors.push(invalid(`${field}.listKind`, names.listKind, 'kind and listKind may not be the same'));
   each('categories');
 }
 
@@ -166,6 +172,10 @@ function validateSelectableFields(
   { schema, selectableFields }: DefinedVersion,
   field: string,
 ): void {
+  if (selectableFields?.length && !schema?.openAPIV3Schema) {
+    errors.push(invalid(field, '', 'may only be set when `version.schema.openAPIV3Schema` is not included'));
+    return;
+  }
   const paths = new Set<string>();
   for (const [i, { jsonPath = '' }] of (selectableFields ?? []).entries()) {
     const at = `${field}[${i}].jsonPath`;
@@ -240,8 +250,9 @@ function validateStoredVersions(errors: FieldError[], { spec, status }: CustomRe
     errors.push(invalid(field, null, 'must have at least one stored version'));
     return;
   }
-  for (const { name, storage } of versions)
-    if (storage && !stored.includes(name)) errors.push(invalid(field, stored, `must have the storage version ${name}`));
+  for (const [i, { name, storage }] of versions.entries())
+    if (storage && (!stored.includes(name) || versions.findIndex((other) => other.name === name) < i))
+      errors.push(invalid(field, stored, `must have the storage version ${name}`));
   stored.forEach((name, i) => {
     if (versions.some((version) => version.name === name)) return;
     const detail = `missing from spec.versions; ${name} was previously a storage version, and must remain in spec.versions until a storage migration ensures no data remains persisted in ${name} and removes ${name} from status.storedVersions`;

@@ -2,10 +2,12 @@
  * Validation of Events, in their stored form. The core group checks little; events.k8s.io is strict.
  * @source pkg/apis/core/validation/events.go
  */
+
 import { type FieldError, invalid, required } from '../field-error.ts';
-import { validateImmutable } from '../metadata.ts';
+import { FIELD_IMMUTABLE, validateImmutable } from '../metadata.ts';
 import { isDnsSubdomain, isQualifiedName } from '../names.ts';
 import type { KubeEvent } from '../types.ts';
+import { validateSameObject } from './internal-form.ts';
 
 const MAX_WORD = 128;
 const MAX_NOTE = 1_024;
@@ -24,6 +26,12 @@ const IMMUTABLE = [
   'reportingComponent',
   'reportingInstance',
 ] as const;
+
+const QUOTED_TYPES: Readonly<Record<string, string>> = {
+  involvedObject: 'core.ObjectReference',
+  related: 'core.ObjectReference',
+  source: 'core.EventSource',
+};
 
 /** @param controllerField  the name of `reportingComponent` in the request's version */
 export function validateEvent(event: KubeEvent, controllerField = 'reportingComponent'): FieldError[] {
@@ -70,7 +78,11 @@ export function validateEventUpdate(event: KubeEvent, old: KubeEvent): readonly 
   if (event.series !== old.series) validateSeries(errors, event);
   for (const field of IMMUTABLE) {
     const name = field === 'reportingComponent' ? 'reportingController' : field;
-    validateImmutable(errors, event[field] || undefined, old[field] || undefined, name);
+    const type = QUOTED_TYPES[field];
+    if (type !== undefined) validateSameObject(errors, type, event[field], old[field], name);
+    else if (field.includes('Time')) validateImmutable(errors, event[field], old[field], name);
+    else if ((event[field] || '') !== (old[field] || ''))
+      errors.push(invalid(name, event[field] ?? (field === 'count' ? 0 : ''), FIELD_IMMUTABLE));
   }
   return errors;
 }

@@ -2,14 +2,18 @@
  * Formats objects like the API server's internal Go types: every field, capitalized, in Go's order. Some error messages quote
  * values in this form (`spec.template: Invalid value: {"labels":…,"Spec":{"Volumes":null,…}}: field is immutable`).
  */
+
+import { isRecord } from '../../../lib/is-record.ts';
+import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, goJson, invalid } from '../field-error.ts';
 import { FIELD_IMMUTABLE } from '../metadata.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import { internalTable } from '../schema/internal-tables.ts';
-import type { PodSpec, PodTemplateSpec } from '../types.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
+import { mustTypeSchema, objectTypeOf, type TypeRef } from '../schema.ts';
+import type { KubeObject, PodSpec, PodTemplateSpec } from '../types.ts';
+import type { Fields } from './fields.ts';
+import { fieldsIn } from './fields.ts';
 
 interface InternalField {
   readonly goName: string;
@@ -26,7 +30,7 @@ export function internalText(typeName: string, value: Fields): string {
 
 /** JSON of a pod template in internal form. */
 export function internalTemplateText(template: PodTemplateSpec): string {
-  return goJson({ ...template.metadata, Spec: internalPodSpec(template.spec) });
+  return goJson({ ...inGoOrder('meta.ObjectMeta', template.metadata), Spec: internalPodSpec(template.spec) });
 }
 
 /** A pod spec in internal form, where the host namespace fields are part of the security context. */
@@ -50,12 +54,75 @@ export function internalStruct(typeName: string, value: Fields): Fields {
   return form;
 }
 
-/** Creates an update validation that refuses changes of the spec, and quotes it in internal form. */
+/** Like `internalStruct`, for a type of `schema.ts` whose internal form has the same fields: `batch.SuccessPolicy`. */
+export function internalObject(typeName: string, value: unknown): Fields | null {
+  if (!isRecord(value)) return null;
+  const form: Record<string, unknown> = {};
+  for (const { name, type, pointer } of mustTypeSchema(typeName).fields) {
+    const given = value[name];
+    // Go embeds the metadata.
+    if (name === 'metadata') Object.assign(form, inGoOrder('meta.ObjectMeta', given));
+    else form[goNameOf(name)] = pointer && given === undefined ? null : internalField(type, given);
+  }
+  return form;
+}
+
+/** Like `validateImmutable`, but quotes the value with `internalObject`. */
+export function validateSameObject(
+  errors: FieldError[],
+  typeName: string,
+  value: unknown,
+  old: unknown,
+  field: string,
+): void {
+  if (!semanticEqual(value, old)) errors.push(invalid(field, internalObject(typeName, value), FIELD_IMMUTABLE));
+}
+
+/** Creates an update validation that refuses changes of the spec. */
 export function immutableSpec(typeName: string) {
-  return (object: { readonly spec?: unknown }, old: { readonly spec?: unknown }): readonly FieldError[] =>
-    semanticEqual(object.spec, old.spec)
-      ? []
-      : [invalid('spec', internalStruct(typeName, (object.spec ?? {}) as Fields), FIELD_IMMUTABLE)];
+  return (object: KubeObject, old: KubeObject): readonly FieldError[] => {
+    const errors: FieldError[] = [];
+    validateSameObject(errors, typeName, object['spec'], old['spec'], 'spec');
+    return errors;
+  };
+}
+
+/** The lines that differ between two values in internal form. */
+export function internalDiff(old: Fields, value: Fields): string {
+  const text = (form: Fields) => `${JSON.stringify(JSON.parse(goJson(form)), undefined, 1)}\n`;
+  return unifiedDiff(text(old), text(value));
+}
+
+/** The fields of a type that keeps its JSON names, in Go's order. */
+function inGoOrder(typeName: string, value: unknown): Fields {
+  const ordered = mustTypeSchema(typeName).fields.map(({ name, type }) => {
+    const [given, itemType] = [fieldsIn(value)[name], objectTypeOf(type)];
+    return [name, itemType && Array.isArray(given) ? given.map((item: unknown) => inGoOrder(itemType, item)) : given];
+  });
+  return Object.fromEntries(ordered);
+}
+
+function goNameOf(name: string): string {
+  const capitalized = name.replace(/^(api|uid|cel|ip|fs)(?![a-z])/, (word) => word.toUpperCase());
+  return capitalized.charAt(0).toUpperCase() + capitalized.slice(1);
+}
+
+const ZERO: Readonly<Record<string, unknown>> = {
+  string: '',
+  bool: false,
+  int32: 0,
+  int64: 0,
+  IntOrString: 0,
+  Quantity: '0',
+};
+
+function internalField(type: TypeRef, value: unknown): unknown {
+  if (value === null) return null;
+  if (type.kind === 'scalar') return value ?? ZERO[type.scalar] ?? null;
+  if (type.kind === 'list')
+    return Array.isArray(value) ? value.map((item: unknown) => internalField(type.of, item)) : null;
+  if (type.kind === 'map') return isRecord(value) ? sorted(value) : null;
+  return type.typeName.startsWith('meta.') ? value : internalObject(type.typeName, value ?? {});
 }
 
 function internalValue(type: string, value: unknown): unknown {
@@ -74,12 +141,12 @@ function internalValue(type: string, value: unknown): unknown {
     case 'q':
       return typeof value === 'string' || typeof value === 'number' ? canonicalQuantity(value) : '0';
     case '{}':
-      return isFields(value) ? sorted(value) : null;
+      return isRecord(value) ? sorted(value) : null;
     case 't':
     case 'e':
       return value ?? null;
     default:
-      return internalStruct(type, isFields(value) ? value : {});
+      return internalStruct(type, isRecord(value) ? value : {});
   }
 }
 
@@ -109,8 +176,4 @@ function sorted(map: Fields): Fields {
   const result: Record<string, unknown> = {};
   for (const key of Object.keys(map).sort()) result[key] = map[key];
   return result;
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

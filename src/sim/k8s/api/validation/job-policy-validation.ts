@@ -2,6 +2,7 @@
  * Validation of a Job's podFailurePolicy and successPolicy.
  * @source pkg/apis/batch/validation/validation.go validatePodFailurePolicy, validateSuccessPolicy
  */
+import { goQuote } from '../../../lib/go-quote.ts';
 import { duplicate, type FieldError, invalid, notSupported, required, tooMany } from '../field-error.ts';
 import { pushComplaints, validateNonNegative } from '../metadata.ts';
 import { isQualifiedName } from '../names.ts';
@@ -90,13 +91,14 @@ export function validateSuccessPolicy(errors: FieldError[], spec: JobSpec, field
   if (rules.length === 0) {
     errors.push(required(`${field}.rules`, 'at least one rules must be specified when the successPolicy is specified'));
   }
+  if (rules.length > MAX_RULES) errors.push(tooMany(`${field}.rules`, rules.length, MAX_RULES));
   const completions = spec.completions ?? 0;
   rules.forEach(({ succeededCount: count, succeededIndexes }, i) => {
     const path = `${field}.rules[${i}]`;
     if (count === undefined && succeededIndexes === undefined) {
       errors.push(required(path, 'at least one of succeededCount or succeededIndexes must be specified'));
     }
-    const indexes = countIndexes(succeededIndexes ?? '', completions);
+    const indexes = parseIndexes(succeededIndexes ?? '', completions);
     if (typeof indexes === 'string') {
       const detail = `error parsing succeededIndexes: ${indexes}`;
       errors.push(invalid(`${path}.succeededIndexes`, succeededIndexes, detail));
@@ -107,30 +109,32 @@ export function validateSuccessPolicy(errors: FieldError[], spec: JobSpec, field
       const detail = `must be less than or equal to ${completions} (the number of specified completions)`;
       errors.push(invalid(`${path}.succeededCount`, count, detail));
     }
-    const listed = typeof indexes === 'string' ? 0 : indexes;
+    const listed = typeof indexes === 'string' ? 0 : indexes.reduce((sum, [from, to]) => sum + to - from + 1, 0);
     if (succeededIndexes === undefined || count <= listed) return;
     const detail = `must be less than or equal to ${listed} (the number of indexes in the specified succeededIndexes field)`;
     errors.push(invalid(`${path}.succeededCount`, count, detail));
   });
 }
 
-/** The number of indexes in a text such as `1,3-5`, or the error. */
-function countIndexes(text: string, completions: number): number | string {
-  if (text === '') return 0;
-  let [count, last] = [0, -1];
-  for (const range of text.split(',')) {
+/** The ranges of a text such as `1,3-5`, or the error. */
+export function parseIndexes(
+  text: string,
+  completions: number,
+): readonly (readonly [from: number, to: number])[] | string {
+  const ranges: [number, number][] = [];
+  for (const range of text === '' ? [] : text.split(',')) {
     const limits = range.split('-');
     if (limits.length > 2)
-      return `the fragment "${range}" violates the requirement that an index interval can have at most two parts separated by '-'`;
-    const wrong = limits.find((limit) => !/^[+-]?\d+$/.test(limit));
-    if (wrong !== undefined) return `cannot convert string to integer for index: "${wrong}"`;
+      return `the fragment ${goQuote(range)} violates the requirement that an index interval can have at most two parts separated by '-'`;
+    for (const limit of limits) {
+      if (!/^\+?\d+$/.test(limit)) return `cannot convert string to integer for index: ${goQuote(limit)}`;
+      if (Number(limit) >= completions) return `too large index: "${limit}"`;
+    }
     const [from = 0, to = from] = limits.map(Number);
-    const beyond = [from, to].find((index) => index >= completions);
-    if (beyond !== undefined) return `too large index: "${beyond}"`;
-    if (from <= last) return `non-increasing order, previous: ${last}, current: ${from}`;
     if (limits.length > 1 && from >= to) return `non-increasing order, previous: ${from}, current: ${to}`;
-    count += to - from + 1;
-    last = to;
+    const last = ranges.at(-1)?.[1] ?? -1;
+    if (from <= last) return `non-increasing order, previous: ${last}, current: ${from}`;
+    ranges.push([from, to]);
   }
-  return count;
+  return ranges;
 }

@@ -2,29 +2,44 @@
  * Validation of Jobs and CronJobs.
  * @source pkg/apis/batch/validation/validation.go
  */
+
 import { parseCron } from '../../../lib/time/cron-schedule.ts';
 import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
 import { semanticEqual } from '../equal.ts';
-import { type FieldError, goJson, invalid, notSupported, required, sortedMap, validateChoice } from '../field-error.ts';
+import {
+  type FieldError,
+  goJson,
+  invalid,
+  notSupported,
+  required,
+  sortedMap,
+  tooLong,
+  validateChoice,
+} from '../field-error.ts';
 import { FIELD_IMMUTABLE, validateImmutable, validateLabelSelector, validateNonNegative } from '../metadata.ts';
-import { isDnsLabel, isDnsSubdomain } from '../names.ts';
+import { isDnsLabel } from '../names.ts';
 import { matchesSelector, selectorOf } from '../selector.ts';
-import type { CronJob, Job } from '../types.ts';
-import { internalPodSpec, internalStruct, internalTemplateText } from './internal-form.ts';
+import { isConditionTrue } from '../table.ts';
+import type { Container, CronJob, Job, LabelSelector, PodSpec, StringMap } from '../types.ts';
+import { validateDomainPath } from './common-validation.ts';
+import type { Fields } from './fields.ts';
+import { numberIn } from './fields.ts';
+import { internalObject, internalPodSpec, internalTemplateText, validateSameObject } from './internal-form.ts';
 import { validateFailurePolicy, validateSuccessPolicy } from './job-policy-validation.ts';
 import { validateTemplate } from './pods/pod-validation.ts';
 
 type JobSpec = Job['spec'];
 
-export function validateJob(job: Job): readonly FieldError[] {
+/** @param old  the stored Job, for an update */
+export function validateJob(job: Job, old?: Job): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { spec } = job;
-  if (spec.manualSelector !== true) validateGeneratedSelector(errors, job);
+  if (spec.manualSelector !== true && spec.selector !== undefined) validateGeneratedSelector(errors, job, old);
   validateJobSpec(errors, spec, 'spec');
   if (spec.selector === undefined) errors.push(required('spec.selector'));
   else validateLabelSelector(errors, spec.selector, 'spec.selector');
   const labels = spec.template.metadata?.labels;
-  if (!matchesSelector(selectorOf(spec.selector), labels)) {
+  if (rejects(spec.selector, labels)) {
     const shown = labels === undefined ? null : sortedMap(labels);
     errors.push(invalid('spec.template.metadata.labels', shown, '`selector` does not match template `labels`'));
   }
@@ -38,22 +53,33 @@ export function validateJob(job: Job): readonly FieldError[] {
   return errors;
 }
 
+/** False for an invalid selector, which has its own errors. */
+function rejects(selector: LabelSelector | undefined, labels: StringMap | undefined): boolean {
+  const errors: FieldError[] = [];
+  validateLabelSelector(errors, selector, '');
+  return errors.length === 0 && !matchesSelector(selectorOf(selector), labels);
+}
+
 /** The generated selector and labels must have the server's values. */
-function validateGeneratedSelector(errors: FieldError[], { metadata, spec }: Job): void {
+function validateGeneratedSelector(errors: FieldError[], { metadata, spec }: Job, old: Job | undefined): void {
   const labels = spec.template.metadata?.labels ?? {};
   const expected: Record<string, string> = {};
-  for (const prefix of ['', 'batch.kubernetes.io/']) {
+  const hasPrefix =
+    old === undefined || old.spec.template.metadata?.labels?.['batch.kubernetes.io/job-name'] !== undefined;
+  for (const prefix of hasPrefix ? ['', 'batch.kubernetes.io/'] : ['']) {
     expected[`${prefix}controller-uid`] = metadata.uid ?? '';
     expected[`${prefix}job-name`] = metadata.name;
   }
   for (const [label, value] of Object.entries(expected)) {
     if (labels[label] === value) continue;
-    errors.push(invalid(`spec.template.metadata.labels[${label}]`, sortedMap(labels), `must be '${value}'`));
+    const [field, detail] = [`spec.template.metadata.labels[${label}]`, `must be '${value}'`];
+    errors.push(label in labels ? invalid(field, sortedMap(labels), detail) : required(field, detail));
   }
-  if (spec.selector !== undefined && !matchesSelector(selectorOf(spec.selector), expected))
+  if (rejects(spec.selector, expected))
     errors.push(invalid('spec.selector', spec.selector, '`selector` not auto-generated'));
 }
 
+const MAX_MANAGER = 63;
 const COUNTS = [
   'parallelism',
   'completions',
@@ -70,15 +96,16 @@ function validateJobSpec(errors: FieldError[], spec: JobSpec, field: string): vo
     if (typeof value === 'number') validateNonNegative(errors, value, `${field}.${name}`);
   }
   const manager = spec['managedBy'];
-  if (typeof manager === 'string' && !/^[^/]+\/./.test(manager)) {
-    errors.push(invalid(`${field}.managedBy`, manager, 'must be a domain-prefixed path (such as "acme.io/foo")'));
+  if (typeof manager === 'string') {
+    validateDomainPath(errors, manager, `${field}.managedBy`);
+    if (manager.length > MAX_MANAGER) errors.push(tooLong(`${field}.managedBy`, MAX_MANAGER));
   }
   validateCompletionMode(errors, spec, field);
   if (spec['podFailurePolicy'] !== undefined) validateFailurePolicy(errors, spec, `${field}.podFailurePolicy`);
   if (spec['successPolicy'] !== undefined) {
     if (spec.completionMode === 'Indexed') validateSuccessPolicy(errors, spec, `${field}.successPolicy`);
     else {
-      const shown = internalStruct('SuccessPolicy', spec['successPolicy'] as Readonly<Record<string, unknown>>);
+      const shown = internalObject('batch.SuccessPolicy', spec['successPolicy']);
       errors.push(invalid(`${field}.successPolicy`, shown, 'requires indexed completion mode'));
     }
   }
@@ -116,11 +143,34 @@ function validateCompletionMode(errors: FieldError[], spec: JobSpec, field: stri
     if (typeof maxFailed === 'number' && completions !== undefined && maxFailed > completions) {
       errors.push(invalid(`${field}.maxFailedIndexes`, maxFailed, 'must be less than or equal to completions'));
     }
+    validateIndexLimits(errors, spec, field);
   } else if (completionMode === undefined || completionMode === 'NonIndexed') {
     const detail = 'requires indexed completion mode';
     if (perIndex !== undefined) errors.push(invalid(`${field}.backoffLimitPerIndex`, perIndex, detail));
     if (maxFailed !== undefined) errors.push(invalid(`${field}.maxFailedIndexes`, maxFailed, detail));
   }
+}
+
+const MAX_INDEXES = 100_000;
+/** For Jobs with more completions than `MAX_INDEXES`. */
+const MAX_TRACKED_INDEXES = 10_000;
+
+/** The lists of indexes in the status must stay small enough to be stored. */
+function validateIndexLimits(errors: FieldError[], spec: JobSpec, field: string): void {
+  const limit = (name: string, most: number, when = '') => {
+    if (numberIn(spec[name]) > most)
+      errors.push(invalid(`${field}.${name}`, spec[name], `must be less than or equal to ${most}${when}`));
+  };
+  limit('maxFailedIndexes', MAX_INDEXES);
+  if ((spec.completions ?? 0) <= MAX_INDEXES || spec['backoffLimitPerIndex'] === undefined) return;
+  if (spec['maxFailedIndexes'] === undefined)
+    errors.push(required(`${field}.maxFailedIndexes`, `must be specified when completions is above ${MAX_INDEXES}`));
+  for (const name of ['parallelism', 'maxFailedIndexes'])
+    limit(
+      name,
+      MAX_TRACKED_INDEXES,
+      ` when completions are above ${MAX_INDEXES} and used with backoff limit per index`,
+    );
 }
 
 function validateReplacement(errors: FieldError[], spec: JobSpec, field: string): void {
@@ -132,53 +182,59 @@ function validateReplacement(errors: FieldError[], spec: JobSpec, field: string)
 
 /** Validates an update. The template may only change while the Job is suspended, and only its scheduling and resource fields. */
 export function validateJobUpdate(job: Job, old: Job): readonly FieldError[] {
-  const errors: FieldError[] = [];
+  const errors = [...validateJob(job, old)];
   const { spec } = job;
-  if (!completionsMayChange(spec, old.spec)) {
-    validateImmutable(errors, spec.completions, old.spec.completions, 'spec.completions');
-  }
+  const { completions } = spec;
+  if (spec.completionMode !== 'Indexed')
+    validateImmutable(errors, completions, old.spec.completions, 'spec.completions');
+  else if (completions !== undefined && completions !== old.spec.completions && completions !== spec.parallelism)
+    errors.push(invalid('spec.completions', completions, 'can only be modified in tandem with spec.parallelism'));
   validateImmutable(errors, spec.selector, old.spec.selector, 'spec.selector');
-  if (!semanticEqual(templateKept(job, old), old.spec.template)) {
-    const [field, shown] =
-      old.spec.suspend === true
-        ? ['spec.template.spec', goJson(internalPodSpec(spec.template.spec))]
-        : ['spec.template', internalTemplateText(spec.template)];
+  const refuse = (field: string, shown: string) =>
     errors.push({ ...invalid(field, null, ''), body: `Invalid value: ${shown}: ${FIELD_IMMUTABLE}` });
-  }
-  for (const name of ['completionMode', 'podFailurePolicy', 'backoffLimitPerIndex', 'managedBy', 'successPolicy']) {
+  if (!isWaiting(old)) {
+    if (!semanticEqual(spec.template, old.spec.template)) refuse('spec.template', internalTemplateText(spec.template));
+  } else if (!semanticEqual(fixedPart(spec.template.spec), fixedPart(old.spec.template.spec)))
+    refuse('spec.template.spec', goJson(internalPodSpec(spec.template.spec)));
+  for (const name of ['completionMode', 'backoffLimitPerIndex', 'managedBy'])
     validateImmutable(errors, spec[name], old.spec[name], `spec.${name}`);
-  }
+  validateSameObject(
+    errors,
+    'batch.PodFailurePolicy',
+    spec['podFailurePolicy'],
+    old.spec['podFailurePolicy'],
+    'spec.podFailurePolicy',
+  );
+  validateSameObject(
+    errors,
+    'batch.SuccessPolicy',
+    spec['successPolicy'],
+    old.spec['successPolicy'],
+    'spec.successPolicy',
+  );
   return errors;
 }
 
-/** `completions` of an Indexed Job may change together with `parallelism`. */
-function completionsMayChange(spec: JobSpec, old: JobSpec): boolean {
-  return (
-    old.completionMode === 'Indexed' &&
-    spec.completions !== undefined &&
-    old.completions !== undefined &&
-    spec.completions === spec.parallelism
-  );
+/** Whether the Job is suspended and has no pods. */
+function isWaiting({ spec, status = {} }: Job): boolean {
+  const isStopped = status.startTime === undefined || isConditionTrue(status.conditions, 'Suspended');
+  return spec.suspend === true && isStopped && !status.active;
 }
 
-function templateKept(job: Job, old: Job): JobSpec['template'] {
-  const suspended = old.spec.suspend === true && old.status?.startTime === undefined;
-  if (!suspended) return job.spec.template;
-  const [template, before] = [job.spec.template, old.spec.template];
+/** What may not change even while the Job waits. */
+function fixedPart({
+  nodeSelector: _nodes,
+  tolerations: _tolerations,
+  schedulingGates: _gates,
+  ...spec
+}: PodSpec): Fields {
+  const { nodeAffinity: _nodeAffinity, ...affinity } = spec.affinity ?? {};
+  const withoutResources = ({ resources: _resources, ...container }: Container) => container;
   return {
-    ...template,
-    metadata: { ...template.metadata, labels: before.metadata?.labels, annotations: before.metadata?.annotations },
-    spec: {
-      ...template.spec,
-      containers: template.spec.containers.map((container, i) => ({
-        ...container,
-        resources: before.spec.containers[i]?.resources,
-      })),
-      affinity: before.spec.affinity,
-      nodeSelector: before.spec.nodeSelector,
-      tolerations: before.spec.tolerations,
-      schedulingGates: before.spec.schedulingGates,
-    },
+    ...spec,
+    affinity,
+    containers: spec.containers.map(withoutResources),
+    initContainers: spec.initContainers?.map(withoutResources),
   };
 }
 
@@ -210,11 +266,7 @@ export function validateCronJob(cronJob: CronJob): readonly FieldError[] {
   if (spec.jobTemplate.spec.manualSelector === true) {
     errors.push(notSupported('spec.jobTemplate.spec.manualSelector', true, ['nil', 'false']));
   }
-  if (
-    metadata.name !== undefined &&
-    metadata.name.length > MAX_CRON_NAME &&
-    isDnsSubdomain(metadata.name).length === 0
-  ) {
+  if (metadata.name.length > MAX_CRON_NAME) {
     errors.push(invalid('metadata.name', metadata.name, `must be no more than ${MAX_CRON_NAME} characters`));
   }
   return errors;

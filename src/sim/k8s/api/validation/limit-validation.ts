@@ -2,14 +2,16 @@
  * Validation of ResourceQuotas and LimitRanges.
  * @source pkg/apis/core/validation/validation.go ValidateResourceQuotaSpec, ValidateLimitRange
  */
+
 import { duplicate, type FieldError, forbiddenField, invalid, required } from '../field-error.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isQualifiedName } from '../names.ts';
 import { canonicalQuantity, compareQuantities, quantityMilliValue } from '../quantity.ts';
 import type { LimitRange, LimitRangeItem, Quantity, ResourceList, ResourceQuota } from '../types.ts';
-import { internalStruct } from './internal-form.ts';
+import { internalObject } from './internal-form.ts';
 import {
   isStandardResource,
+  mayOvercommit,
   validateContainerResourceName,
   validateResourceName,
   validateResourceQuantity,
@@ -68,7 +70,7 @@ function refuseConflicts(errors: FieldError[], { spec }: ResourceQuota, named: r
 
 /** Whether a scope applies to a standard resource; true for other resources and unknown scopes, which are not checked. */
 function counts(scope: string, resource: string): boolean {
-  if (!SCOPES.includes(scope) || resource.includes('/') || !isStandardResource(resource)) return true;
+  if (!SCOPES.includes(scope) || resource === 'storage' || !isStandardResource(resource)) return true;
   if (scope === 'VolumeAttributesClass') return /^(persistentvolumeclaims|requests\.storage)$/.test(resource);
   return resource === 'pods' || (scope !== 'BestEffort' && /^((requests|limits)\.)?(cpu|memory)$/.test(resource));
 }
@@ -83,7 +85,7 @@ function validateScope(
   if (!SCOPES.includes(scopeName)) errors.push(invalid(`${field}.scopeName`, scopeName, 'unsupported scope'));
   for (const name in spec?.hard) {
     if (counts(scopeName, name)) continue;
-    const shown = internalStruct('ScopeSelector', { ...spec?.scopeSelector });
+    const shown = internalObject('core.ScopeSelector', spec?.scopeSelector);
     errors.push(invalid(field, shown, 'unsupported scope applied to resource'));
   }
   const byValue = scopeName === 'PriorityClass' || scopeName === 'VolumeAttributesClass' || !SCOPES.includes(scopeName);
@@ -180,6 +182,12 @@ function validateBounds(errors: FieldError[], item: LimitRangeItem, name: string
   }
   if (greater(min, limit)) say('default', min, `min value ${text(min)} is greater than default value ${text(limit)}`);
   if (greater(limit, max)) say('default', max, `default value ${text(limit)} is greater than max value ${text(max)}`);
+  if (!mayOvercommit(name) && (greater(limit, request) || greater(request, limit)))
+    say(
+      'defaultRequest',
+      request,
+      `default value ${text(limit)} must equal to defaultRequest value ${text(request)} in ${name}`,
+    );
   const ratio = item.maxLimitRequestRatio?.[name];
   if (ratio === undefined) return;
   if (compareQuantities(ratio, '1') < 0) say('maxLimitRequestRatio', ratio, `ratio ${text(ratio)} is less than 1`);

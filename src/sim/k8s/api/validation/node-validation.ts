@@ -46,5 +46,7 @@ export function validateNodeUpdate(node: Node, old: Node): readonly FieldError[]
     const detail = 'node updates may not change providerID except from "" to valid';
     errors.push(forbiddenField('spec.providerID', detail));
   }
+  if (node.spec?.externalID !== old.spec?.externalID)
+    errors.push(forbiddenField('spec.externalID', 'may not be updated'));
   return errors;
 }

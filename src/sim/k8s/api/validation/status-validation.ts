@@ -3,13 +3,16 @@
  * @source pkg/apis/{apps,batch,core,networking,policy}/validation/validation.go Validate…StatusUpdate
  */
 
+import { parseIp } from '../../../lib/address.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints, validateImmutable, validateNonNegative } from '../metadata.ts';
-import { isDnsSubdomain, isQualifiedName } from '../names.ts';
-import type { Job, KubeObject, Pod } from '../types.ts';
+import { pushComplaints, validateNonNegative } from '../metadata.ts';
+import { isDnsSubdomain } from '../names.ts';
+import type { KubeObject } from '../types.ts';
+import { validateUnique } from './common-validation.ts';
+import { fieldsIn, itemsIn, textIn } from './fields.ts';
 import { validateIp } from './network/address-validation.ts';
 
-type StatusCheck<T> = (object: T) => readonly FieldError[];
+type StatusCheck<T> = (object: T, old: T) => readonly FieldError[];
 
 /**
  * Creates a check that no count is negative and no part is greater than the number of replicas.
@@ -17,7 +20,7 @@ type StatusCheck<T> = (object: T) => readonly FieldError[];
  */
 export function validateCounts(counts: string, parts = '', ready = 'readyReplicas'): StatusCheck<KubeObject> {
   const [names, limited] = [counts.split(' '), parts === '' ? [] : parts.split(' ')];
-  return (object) => {
+  return (object, old) => {
     const status = (object['status'] ?? {}) as Readonly<Record<string, number | undefined>>;
     const errors: FieldError[] = [];
     for (const name of names) validateNonNegative(errors, status[name], `status.${name}`);
@@ -28,6 +31,9 @@ export function validateCounts(counts: string, parts = '', ready = 'readyReplica
     };
     for (const name of limited) limit(name, 'replicas', 'status.replicas');
     if (limited.length > 0) limit('availableReplicas', 'readyReplicas', ready);
+    const [collisions, before] = [status['collisionCount'], fieldsIn(old['status'])['collisionCount']];
+    if (typeof before === 'number' && (collisions === undefined || collisions < before))
+      errors.push(invalid('status.collisionCount', collisions ?? 0, 'cannot be decremented'));
     return errors;
   };
 }
@@ -54,79 +60,16 @@ export function validateLoadBalancerIngress(
     }
     if (!hostname) return;
     pushComplaints(errors, `${field}.hostname`, hostname, isDnsSubdomain(hostname));
-    if (/^(\d+\.){3}\d+$|:/.test(hostname)) {
+    if (parseIp(hostname) !== undefined) {
       errors.push(invalid(`${field}.hostname`, hostname, 'must be a DNS name, not an IP address'));
     }
   });
 }
 
-export function validatePodStatus({ status = {} }: Pod, { status: old }: Pod): readonly FieldError[] {
+/** The conditions of FlowSchemas and priority levels need only a unique type. */
+export function validateConditionTypes({ status }: KubeObject): readonly FieldError[] {
   const errors: FieldError[] = [];
-  status.conditions?.forEach(({ type = '' }, i) => {
-    if (!old?.conditions?.some((known) => known.type === type))
-      pushComplaints(errors, `status.conditions[${i}].Type`, type, isQualifiedName(type));
-  });
-  const { nominatedNodeName: node, observedGeneration = 0 } = status;
-  if (node) pushComplaints(errors, 'status.nominatedNodeName', node, isDnsSubdomain(node));
-  if (observedGeneration < 0)
-    errors.push(invalid('status.observedGeneration', observedGeneration, 'must be a non-negative integer'));
-  if (old?.qosClass) validateImmutable(errors, status.qosClass, old.qosClass, 'status.qosClass');
-  if (status.podIP !== old?.podIP && status.podIP) validateIp(errors, status.podIP, 'status.podIPs[0]');
-  for (const list of ['podIPs', 'hostIPs'] as const) {
-    if (status[list] === old?.[list]) continue;
-    for (const [i, { ip = '' }] of (status[list] ?? []).entries())
-      if (list === 'hostIPs' || ip !== status.podIP) validateIp(errors, ip, `status.${list}[${i}]`);
-  }
-  return errors;
-}
-
-const jobCounts = validateCounts('active succeeded failed ready terminating');
-
-/** A Job's conditions must be consistent with its other status fields. */
-export function validateJobStatus(job: Job, old: Job): readonly FieldError[] {
-  const errors = [...jobCounts(job)];
-  const { completionTime, startTime, active = 0 } = job.status ?? {};
-  const { completedIndexes, failedIndexes, ready = 0 } = job.status ?? {};
-  if (completedIndexes && job.spec.completionMode !== 'Indexed') {
-    const detail = 'cannot set non-empty completedIndexes when non-indexed completion mode';
-    errors.push(invalid('status.completedIndexes', completedIndexes, detail));
-  }
-  if (failedIndexes !== undefined && job.spec.backoffLimitPerIndex === undefined) {
-    const detail = 'cannot set non-null failedIndexes when backoffLimitPerIndex is null';
-    errors.push(invalid('status.failedIndexes', failedIndexes, detail));
-  }
-  if (ready > active) errors.push(invalid('status.ready', ready, 'cannot set more ready pods than active'));
-  const has = ({ status }: Job, type: string): boolean =>
-    status?.conditions?.some((condition) => condition.type === type && condition.status === 'True') ?? false;
-  const [complete, failed] = [has(job, 'Complete'), has(job, 'Failed')];
-  if (
-    complete === has(old, 'Complete') &&
-    failed === has(old, 'Failed') &&
-    completionTime === old.status?.completionTime
-  ) {
-    return errors;
-  }
-  const contradiction = (detail: string): void => {
-    errors.push({ type: 'FieldValueInvalid', field: 'status.conditions', body: `Invalid value: ${detail}` });
-  };
-  if (complete && failed) contradiction('cannot set Complete=True and Failed=true conditions');
-  if (complete && has(job, 'FailureTarget'))
-    contradiction('cannot set Complete=True and FailureTarget=true conditions');
-  if (completionTime && !complete) {
-    const detail = 'cannot set completionTime when there is no Complete=True condition';
-    errors.push(invalid('status.completionTime', completionTime, detail));
-  }
-  if (complete && !completionTime) {
-    errors.push(required('status.completionTime', 'completionTime is required for Complete jobs'));
-  }
-  if (failed && !has(job, 'FailureTarget')) {
-    contradiction('cannot set Failed=True condition without the FailureTarget=true condition');
-  }
-  if (complete && !has(job, 'SuccessCriteriaMet')) {
-    contradiction('cannot set Complete=True condition without the SuccessCriteriaMet=true condition');
-  }
-  if (!complete && !failed) return errors;
-  if (active > 0) errors.push(invalid('status.active', active, 'active>0 is invalid for finished job'));
-  if (!startTime) errors.push(required('status.startTime', 'startTime is required for finished job'));
-  return errors;
+  const types = itemsIn(fieldsIn(status)['conditions']).map(({ type }) => textIn(type));
+  validateUnique(errors, types, (i) => `status.conditions[${i}].type`);
+  return [...errors, ...types.flatMap((type, i) => (type === '' ? required(`status.conditions[${i}].type`) : []))];
 }

@@ -3,36 +3,31 @@
  * @source pkg/apis/core/validation/validation.go ValidatePersistentVolumeSpec, ValidatePersistentVolumeClaimSpec
  */
 
-import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required, sortedMap } from '../field-error.ts';
 import { FIELD_IMMUTABLE, pushComplaints, validateImmutable, validateLabelSelector } from '../metadata.ts';
-import { isDnsSubdomain, isQualifiedName } from '../names.ts';
-import { canonicalQuantity, compareQuantities, mustParseQuantity } from '../quantity.ts';
+import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../names.ts';
+import { canonicalQuantity, compareQuantities, mustParseQuantity, quantityValue } from '../quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Quantity, ResourceList } from '../types.ts';
-import { internalStruct } from './internal-form.ts';
+import { fieldsIn, textIn } from './fields.ts';
+import { internalDiff, internalStruct } from './internal-form.ts';
 import { validateHostPath } from './pods/path-validation.ts';
 import { validateNodeSelector } from './pods/placement-validation.ts';
-import { validateResourceQuantity } from './pods/resource-validation.ts';
-import { validateRequiredFields } from './pods/volume-source-validation.ts';
+import { isNativeResource, validateResourceQuantity } from './pods/resource-validation.ts';
+import { LONG_ISCSI_NAME, validateSourceFields } from './pods/volume-source-validation.ts';
 
 const ACCESS_MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
 const RECLAIM_POLICIES = ['Delete', 'Recycle', 'Retain'];
+const ATTRIBUTES_CLASS = 'spec.volumeAttributesClassName';
+const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
+/** In the order in which the server checks them. */
+const SOURCES =
+  'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'.split(
+    ' ',
+  );
 const VOLUME_MODES = ['Block', 'Filesystem'];
-/** Fields of a PersistentVolume's spec that are not volume sources. */
-const PLAIN_FIELDS = new Set([
-  'capacity',
-  'accessModes',
-  'claimRef',
-  'persistentVolumeReclaimPolicy',
-  'storageClassName',
-  'mountOptions',
-  'volumeMode',
-  'nodeAffinity',
-  'volumeAttributesClassName',
-]);
 
-export function validatePersistentVolume({ spec }: PersistentVolume): readonly FieldError[] {
+export function validatePersistentVolume({ metadata, spec }: PersistentVolume): readonly FieldError[] {
   const errors: FieldError[] = [];
   if ((spec.accessModes?.length ?? 0) === 0) errors.push(required('spec.accessModes'));
   validateAccessModes(errors, spec.accessModes, 'spec.accessModes');
@@ -42,7 +37,10 @@ export function validatePersistentVolume({ spec }: PersistentVolume): readonly F
   if (capacity['storage'] === undefined || names.length > 1) {
     errors.push(notSupported('spec.capacity', spec.capacity ? sortedMap(spec.capacity) : null, ['storage']));
   }
-  for (const name of names) validatePositive(errors, capacity[name] ?? 0, `spec.capacity[${name}]`);
+  for (const [name, size] of Object.entries(capacity)) {
+    validateSize(errors, size, `spec.capacity[${name}]`);
+    validatePositive(errors, size, `spec.capacity[${name}]`);
+  }
   const policy = spec.persistentVolumeReclaimPolicy;
   if (policy && !RECLAIM_POLICIES.includes(policy)) {
     errors.push(notSupported('spec.persistentVolumeReclaimPolicy', policy, RECLAIM_POLICIES));
@@ -54,7 +52,10 @@ export function validatePersistentVolume({ spec }: PersistentVolume): readonly F
     validateNodeSelector(errors, affinity.nodeSelectorTerms, 'spec.nodeAffinity.required');
   }
   validateSources(errors, spec);
-  if (policy === 'Recycle' && /^[/.]+$/.test(String((spec['hostPath'] as { path?: string } | undefined)?.path ?? ''))) {
+  const { initiatorName, targetPortal } = fieldsIn(spec['iscsi']);
+  if (initiatorName !== undefined && `${metadata.name}:${targetPortal}`.length > 64)
+    errors.push(invalid('spec.iscsi.targetportal', targetPortal, LONG_ISCSI_NAME));
+  if (policy === 'Recycle' && /^\/[/.]*$/.test(textIn(fieldsIn(spec['hostPath'])['path']))) {
     const detail = "may not be 'recycle' for a hostPath mount of '/'";
     errors.push(forbiddenField('spec.persistentVolumeReclaimPolicy', detail));
   }
@@ -64,22 +65,27 @@ export function validatePersistentVolume({ spec }: PersistentVolume): readonly F
   if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
     errors.push(notSupported('spec.volumeMode', spec.volumeMode, VOLUME_MODES));
   }
+  const attributes = spec['volumeAttributesClassName'];
+  if (typeof attributes !== 'string') return errors;
+  if (attributes === '') errors.push(required(ATTRIBUTES_CLASS, 'an empty string is disallowed'));
+  else pushComplaints(errors, ATTRIBUTES_CLASS, attributes, isDnsSubdomain(attributes));
+  if (spec['csi'] === undefined)
+    errors.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
   return errors;
 }
 
 function validateSources(errors: FieldError[], spec: PersistentVolume['spec']): void {
-  const order = Object.keys(internalStruct('PersistentVolumeSource', {})).map((name) => name.toLowerCase());
-  const sources = Object.keys(spec)
-    .filter((key) => !PLAIN_FIELDS.has(key) && spec[key] !== undefined)
-    .sort((a, b) => order.indexOf(a.toLowerCase()) - order.indexOf(b.toLowerCase()));
+  const sources = SOURCES.filter((source) => spec[source] !== undefined);
   if (sources.length === 0) errors.push(required('spec', 'must specify a volume type'));
   sources.forEach((source, i) => {
-    const given = spec[source] as Readonly<Record<string, unknown>>;
+    const given = fieldsIn(spec[source]);
     const field = `spec.${source}`;
-    if (i > 0) errors.push(forbiddenField(field, 'may not specify more than 1 volume type'));
+    // The real server forgets to refuse a flexVolume beside another source.
+    if (i > 0 && source !== 'flexVolume')
+      errors.push(forbiddenField(field.replace('cephfs', 'cephFS'), 'may not specify more than 1 volume type'));
     else if (source === 'hostPath') validateHostPath(errors, given, field);
     else {
-      validateRequiredFields(errors, source, given, 'spec');
+      validateSourceFields(errors, source, given, 'spec', true);
       if (source === 'local' && spec.nodeAffinity === undefined) {
         errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
       }
@@ -90,11 +96,15 @@ function validateSources(errors: FieldError[], spec: PersistentVolume['spec']): 
 export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: PersistentVolume): readonly FieldError[] {
   const errors: FieldError[] = [];
   const [after, before] = [sourceOf(volume.spec), sourceOf(old.spec)];
+  // The Secret for expansion may be added later.
+  if (after['csi'] && before['csi'] && !fieldsIn(before['csi'])['controllerExpandSecretRef'])
+    after['csi'] = { ...fieldsIn(after['csi']), controllerExpandSecretRef: undefined };
   if (!semanticEqual(after, before)) {
-    const [oldText, newText] = [before, after].map((source) =>
-      JSON.stringify(internalStruct('PersistentVolumeSource', source), undefined, 1),
+    const diff = internalDiff(
+      internalStruct('PersistentVolumeSource', before),
+      internalStruct('PersistentVolumeSource', after),
     );
-    const detail = `spec.persistentvolumesource is immutable after creation\n${unifiedDiff(oldText ?? '', newText ?? '')}`;
+    const detail = `spec.persistentvolumesource is immutable after creation\n${diff}`;
     errors.push(forbiddenField('spec.persistentvolumesource', detail));
   }
   validateImmutable(errors, volume.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
@@ -103,15 +113,13 @@ export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: Pe
     const shown = affinity ? internalStruct('VolumeNodeAffinity', affinity as Readonly<Record<string, unknown>>) : null;
     errors.push(invalid('nodeAffinity', shown, `${FIELD_IMMUTABLE}, except for updating from beta label to GA`));
   }
+  if (old.spec['volumeAttributesClassName'] !== undefined && volume.spec['volumeAttributesClassName'] === undefined)
+    errors.push(forbiddenField(ATTRIBUTES_CLASS, 'update from non-nil value to nil is forbidden'));
   return errors;
 }
 
-function sourceOf(spec: PersistentVolume['spec']): Readonly<Record<string, unknown>> {
-  return Object.fromEntries(
-    Object.keys(spec)
-      .filter((key) => !PLAIN_FIELDS.has(key))
-      .map((key) => [key, spec[key]]),
-  );
+function sourceOf(spec: PersistentVolume['spec']): Record<string, unknown> {
+  return Object.fromEntries(SOURCES.map((source) => [source, spec[source]]));
 }
 
 export function validateClaim({ spec }: PersistentVolumeClaim): readonly FieldError[] {
@@ -142,7 +150,16 @@ export function validateClaimSpec(errors: FieldError[], spec: PersistentVolumeCl
     if (given !== undefined) validateDataSource(errors, given as DataSource, `${field}.${source}`);
   }
   const { dataSource, dataSourceRef } = spec;
-  if (dataSource !== undefined && dataSourceRef !== undefined && !semanticEqual(dataSource, dataSourceRef)) {
+  const namespace = textIn(fieldsIn(dataSourceRef)['namespace']);
+  if (namespace !== '') {
+    pushComplaints(errors, `${field}.dataSourceRef.namespace`, namespace, isDnsLabel(namespace));
+    if (dataSource !== undefined)
+      errors.push(invalid(field, {}, 'may not be specified when dataSourceRef.namespace is specified'));
+  } else if (
+    dataSource !== undefined &&
+    dataSourceRef !== undefined &&
+    !semanticEqual(dataSource, { ...dataSourceRef, namespace: undefined })
+  ) {
     errors.push(invalid(field, {}, 'must match dataSourceRef'));
   }
   const attributes = spec['volumeAttributesClassName'];
@@ -172,18 +189,26 @@ export function validateClaimUpdate(claim: PersistentVolumeClaim, old: Persisten
   const size = claim.spec.resources?.requests?.['storage'] ?? 0;
   const oldSize = old.spec.resources?.requests?.['storage'] ?? 0;
   const before = old.spec.volumeName ? old.spec : { ...old.spec, volumeName: claim.spec.volumeName };
-  const named = old.spec.storageClassName === undefined ? { storageClassName: undefined } : {};
+  const [annotation, oldAnnotation] = [claim, old].map(({ metadata }) => metadata.annotations?.[CLASS_ANNOTATION]);
+  // A claim without a class may get one, which must be that of its older annotation.
+  const getsClass =
+    old.spec.storageClassName === undefined &&
+    (oldAnnotation === undefined || oldAnnotation === claim.spec.storageClassName);
+  if ((annotation ?? '') !== (oldAnnotation ?? '') && !(getsClass && annotation === undefined))
+    errors.push(invalid(`metadata.annotations.${CLASS_ANNOTATION}`, annotation ?? '', FIELD_IMMUTABLE));
+  const named = getsClass ? { storageClassName: undefined } : {};
   const after = {
     ...claim.spec,
     ...named,
     ...(bound && { resources: withStorage(claim.spec.resources, oldSize) }),
     ...(bound && { volumeAttributesClassName: old.spec['volumeAttributesClassName'] }),
   };
-  if (!semanticEqual(after, before)) {
-    const [oldText, newText] = [before, after].map((spec) =>
-      JSON.stringify(internalStruct('PersistentVolumeClaimSpec', spec), undefined, 1),
+  if (!semanticEqual(after, before) || !after.selector !== !before.selector) {
+    const diff = internalDiff(
+      internalStruct('PersistentVolumeClaimSpec', before),
+      internalStruct('PersistentVolumeClaimSpec', after),
     );
-    const detail = `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${unifiedDiff(oldText ?? '', newText ?? '')}`;
+    const detail = `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${diff}`;
     errors.push(forbiddenField('spec', detail));
   }
   const capacity = old.status?.['capacity'] as ResourceList | undefined;
@@ -191,6 +216,15 @@ export function validateClaimUpdate(claim: PersistentVolumeClaim, old: Persisten
     errors.push(forbiddenField('spec.resources.requests.storage', 'field can not be less than status.capacity'));
   }
   validateImmutable(errors, claim.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
+  const attributes = claim.spec['volumeAttributesClassName'];
+  if (
+    !attributes &&
+    attributes !== old.spec['volumeAttributesClassName'] &&
+    old.status?.['currentVolumeAttributesClassName'] !== undefined
+  ) {
+    const detail = `update to ${attributes === '' ? 'empty string' : 'nil'} is forbidden when status.currentVolumeAttributesClassName is not nil`;
+    errors.push(forbiddenField(ATTRIBUTES_CLASS, detail));
+  }
   return errors;
 }
 
@@ -198,7 +232,42 @@ function withStorage(
   resources: PersistentVolumeClaim['spec']['resources'],
   storage: Quantity,
 ): PersistentVolumeClaim['spec']['resources'] {
-  return resources && { ...resources, requests: { ...resources.requests, storage } };
+  return resources?.requests ? { ...resources, requests: { ...resources.requests, storage } } : resources;
+}
+
+const RESIZE_STATUSES = [
+  'ControllerResizeInProgress',
+  'ControllerResizeInfeasible',
+  'NodeResizeInProgress',
+  'NodeResizeInfeasible',
+  'NodeResizePending',
+];
+
+export function validateClaimStatus({ status = {} }: PersistentVolumeClaim): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  const entries = (name: string) =>
+    Object.entries(fieldsIn(status[name])).map(([key, value]) => [key, textIn(value)] as const);
+  const isResource = (name: string, field: string) => {
+    const before = errors.length;
+    pushComplaints(errors, field, name, isQualifiedName(name));
+    if (errors.length === before && isNativeResource(name) && name !== 'storage')
+      errors.push(notSupported(field, name, ['storage']));
+    return errors.length === before;
+  };
+  for (const [name, size] of entries('capacity')) validateSize(errors, size, `status.capacity[${name}]`);
+  for (const [name, state] of entries('allocatedResourceStatuses')) {
+    isResource(name, 'status.allocatedResourceStatuses');
+    if (!RESIZE_STATUSES.includes(state))
+      errors.push(notSupported('status.allocatedResourceStatuses', name, RESIZE_STATUSES));
+  }
+  for (const [name, size] of entries('allocatedResources'))
+    if (isResource(name, 'status.allocatedResources')) validateSize(errors, size, `status.allocatedResources[${name}]`);
+  return errors;
+}
+
+function validateSize(errors: FieldError[], size: Quantity, field: string): void {
+  if (mustParseQuantity(size).nanos < 0n)
+    errors.push(invalid(field, quantityValue(size), 'must be a valid resource quantity'));
 }
 
 function validateAccessModes(errors: FieldError[], modes: readonly string[] | undefined, field: string): void {

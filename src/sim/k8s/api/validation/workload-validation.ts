@@ -51,7 +51,7 @@ function validateDeploymentStrategy(errors: FieldError[], strategy: NonNullable<
     return;
   }
   if (type !== 'RollingUpdate') {
-    const shown = { Type: type, RollingUpdate: rollingUpdate ?? null };
+    const shown = internalStrategy(strategy);
     errors.push(notSupported(field, shown, ['Recreate', 'RollingUpdate']));
     return;
   }
@@ -63,6 +63,11 @@ function validateDeploymentStrategy(errors: FieldError[], strategy: NonNullable<
     errors.push(invalid(`${path}.maxUnavailable`, maxUnavailable, 'may not be 0 when `maxSurge` is 0'));
   }
   validatePercentAtMost100(errors, maxUnavailable, `${path}.maxUnavailable`);
+}
+
+function internalStrategy({ type, rollingUpdate }: NonNullable<Deployment['spec']['strategy']>): object {
+  const { maxUnavailable = 0, maxSurge = 0 } = rollingUpdate ?? {};
+  return { Type: type, RollingUpdate: rollingUpdate ? { MaxUnavailable: maxUnavailable, MaxSurge: maxSurge } : null };
 }
 
 export function validateReplicaSet({ spec }: ReplicaSet): readonly FieldError[] {
@@ -135,7 +140,8 @@ function validateSelector(
   return !isWrong;
 }
 
-export function validateStatefulSet(set: StatefulSet): readonly FieldError[] {
+/** @param isNew  false for an update, which does not check the immutable service name and claim templates again */
+export function validateStatefulSet(set: StatefulSet, isNew = true): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { spec } = set;
   const { podManagementPolicy = '', updateStrategy } = spec;
@@ -151,17 +157,23 @@ export function validateStatefulSet(set: StatefulSet): readonly FieldError[] {
     }
   }
   spec.volumeClaimTemplates?.forEach((claim, i) => {
-    validateClaimSpec(errors, claim.spec, `spec.volumeClaimTemplates[${i}].spec`);
+    if (isNew) validateClaimSpec(errors, claim.spec, `spec.volumeClaimTemplates[${i}].spec`);
   });
   validateNonNegative(errors, spec.replicas, 'spec.replicas');
   validateNonNegative(errors, spec.minReadySeconds, 'spec.minReadySeconds');
   validateNonNegative(errors, spec.ordinals?.start, 'spec.ordinals.start');
-  if (spec.serviceName) pushComplaints(errors, 'spec.serviceName', spec.serviceName, isDnsLabel(spec.serviceName));
+  if (isNew && spec.serviceName)
+    pushComplaints(errors, 'spec.serviceName', spec.serviceName, isDnsLabel(spec.serviceName));
   if (validateSelector(errors, spec.selector, 'statefulset', '')) {
     const labels = spec.template.metadata?.labels;
     if (!matchesSelector(selectorOf(spec.selector), labels))
       errors.push(noMatch('spec.template.metadata.labels', labels));
-    validateTemplate(errors, withClaimVolumes(spec), 'spec.template');
+    // The controller replaces the host name and the subdomain.
+    const {
+      metadata,
+      spec: { hostname: _hostname, subdomain: _subdomain, ...podSpec },
+    } = withClaimVolumes(spec);
+    validateTemplate(errors, { metadata, spec: podSpec }, 'spec.template');
   }
   validateAlwaysRestarts(errors, spec.template, 'StatefulSet');
   return errors;
@@ -190,7 +202,10 @@ function validateStatefulStrategy(
   } else if (type === 'RollingUpdate') {
     validateNonNegative(errors, rollingUpdate?.partition, `${field}.rollingUpdate.partition`);
   } else {
-    const shown = { Type: type, RollingUpdate: rollingUpdate ?? null };
+    const shown = {
+      Type: type,
+      RollingUpdate: rollingUpdate ? { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null } : null,
+    };
     errors.push(invalid(field, shown, "must be 'RollingUpdate' or 'OnDelete'"));
   }
 }
@@ -209,7 +224,10 @@ export function validateStatefulSetUpdate(set: StatefulSet, old: StatefulSet): r
     revisionHistoryLimit: old.spec.revisionHistoryLimit,
     persistentVolumeClaimRetentionPolicy: old.spec.persistentVolumeClaimRetentionPolicy,
   };
-  return semanticEqual(fixed, old.spec) ? [] : [forbiddenField('spec', STATEFUL_CHANGES)];
+  return [
+    ...validateStatefulSet(set, false),
+    ...(semanticEqual(fixed, old.spec) ? [] : [forbiddenField('spec', STATEFUL_CHANGES)]),
+  ];
 }
 
 export function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
@@ -238,7 +256,7 @@ function validateDaemonStrategy(
   const field = 'spec.updateStrategy';
   if (strategy.type === 'OnDelete') return;
   if (strategy.type !== 'RollingUpdate') {
-    const shown = { Type: strategy.type, RollingUpdate: strategy.rollingUpdate ?? null };
+    const shown = internalStrategy(strategy);
     errors.push(notSupported(field, shown, ['RollingUpdate', 'OnDelete']));
     return;
   }

@@ -2,7 +2,7 @@
  * ServiceAccount: sets the pod's service account and mounts a projected volume with its token, the cluster CA and the namespace.
  * @source plugin/pkg/admission/serviceaccount/admission.go
  */
-import { randomLetters } from '../../api/names.ts';
+import { isPathSegmentName, randomLetters } from '../../api/names.ts';
 import { unknownError } from '../../api/status.ts';
 import type { Container, KubeObject, Pod, PodSpec, Status, Volume } from '../../api/types.ts';
 import { referencedNames } from '../authorize/node-authorizer.ts';
@@ -46,10 +46,12 @@ export function serviceAccountDefaults(admission: Admission, object: KubeObject)
 }
 
 function missingAccount(admission: Admission, name: string): Status {
-  return forbid(
-    admission,
-    `error looking up service account ${admission.namespace}/${name}: serviceaccount "${name}" not found`,
-  );
+  const complaints = isPathSegmentName(name);
+  const why =
+    complaints.length > 0
+      ? `invalid resource name "${name}": [${complaints.join(' ')}]`
+      : `serviceaccount "${name}" not found`;
+  return forbid(admission, `error looking up service account ${admission.namespace}/${name}: ${why}`);
 }
 
 /** An account with the annotation `enforce-mountable-secrets` limits its pods to the secrets that it lists. */

@@ -4,16 +4,16 @@
  */
 
 import { formatTime } from '../../../lib/time/time.ts';
-import { type FieldError, invalid } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { LEDGER, managedFieldsOf } from '../../api/managed-fields/ledger.ts';
 import { badRequest, invalidObject } from '../../api/status.ts';
 import type { PolicyRule } from '../../api/types.ts';
+import { validateAccessReview } from '../../api/validation/review-validation.ts';
 import { readToken } from '../authenticate/authentication.ts';
 import type { ApiRequest, Attributes, Server, User } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
 import { ledgerAfterWrite } from '../write/managed-fields.ts';
-import { decodeBody } from '../write/proposal.ts';
+import { decodeBody, decodeInNamespace } from '../write/proposal.ts';
 import { authorize } from './authorization.ts';
 import { rulesFor } from './rbac.ts';
 
@@ -43,7 +43,9 @@ interface AccessSpec {
 }
 
 export function answerReview(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const decoded = decodeBody(request, kind, request.http.body, kind.schema);
+  const decoded = kind.namespaced
+    ? decodeInNamespace(request, kind)
+    : decodeBody(request, kind, request.http.body, kind.schema);
   if (!decoded.ok) return refuse(request, decoded.status);
   const spec = (decoded.object['spec'] ?? {}) as AccessSpec;
   const { user, namespace } = request.attributes;
@@ -53,7 +55,8 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
       ...asked,
       [LEDGER]: ledgerAfterWrite(server, request, kind, undefined, asked),
     });
-    return answer(request, 201, { ...asked, metadata: managedFields === undefined ? {} : { managedFields }, status });
+    const metadata = { ...(kind.namespaced && { namespace }), ...(managedFields !== undefined && { managedFields }) };
+    return answer(request, 201, { ...asked, metadata, status });
   };
   switch (kind.kind) {
     case 'SelfSubjectReview': {
@@ -67,17 +70,13 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
         status: { userInfo: info },
       });
     }
-    case 'SelfSubjectAccessReview': {
-      const errors = wrongAttributes(spec);
-      if (errors.length > 0) return refuse(request, invalidObject({ group: kind.group, kind: '' }, '', errors));
-      return review(spec, decision(server, user, spec));
-    }
+    case 'SelfSubjectAccessReview':
     case 'SubjectAccessReview':
     case 'LocalSubjectAccessReview': {
       const subject: User = { name: spec.user ?? '', uid: spec.uid ?? '', groups: spec.groups ?? [], extra: {} };
-      const errors = [...wrongAccessSpec(spec), ...(kind.namespaced ? notLocal(spec, namespace) : [])];
+      const errors = validateAccessReview(decoded.object, namespace);
       if (errors.length > 0) return refuse(request, invalidObject({ group: kind.group, kind: '' }, '', errors));
-      return review(spec, decision(server, subject, spec));
+      return review(spec, decision(server, kind.kind.startsWith('Self') ? user : subject, spec));
     }
     case 'SelfSubjectRulesReview':
       if ((spec.namespace ?? '') === '') return refuse(request, badRequest('no namespace on request'));
@@ -87,38 +86,6 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
         return refuse(request, badRequest('token is required for TokenReview in authentication'));
       return review(spec, tokenStatus(server, spec));
   }
-}
-
-function wrongAccessSpec(spec: AccessSpec): readonly FieldError[] {
-  const errors = [...wrongAttributes(spec)];
-  if ((spec.user ?? '') === '' && (spec.groups?.length ?? 0) === 0) {
-    errors.push(invalid('spec.user', '', 'at least one of user or group must be specified'));
-  }
-  return errors;
-}
-
-/** A local review may ask only about its own namespace. */
-function notLocal({ resourceAttributes, nonResourceAttributes }: AccessSpec, namespace: string): readonly FieldError[] {
-  if (nonResourceAttributes)
-    return [invalid('spec.nonResourceAttributes', nonResourceAttributes, 'disallowed on this kind of request')];
-  const asked = resourceAttributes ? (resourceAttributes.namespace ?? '') : namespace;
-  return asked === namespace
-    ? []
-    : [invalid('spec.resourceAttributes.namespace', asked, 'must match metadata.namespace')];
-}
-
-function wrongAttributes({ resourceAttributes, nonResourceAttributes }: AccessSpec): readonly FieldError[] {
-  const given = [resourceAttributes, nonResourceAttributes].filter((one) => one !== undefined && one !== null);
-  if (given.length === 1) return [];
-  const text = 'exactly one of nonResourceAttributes or resourceAttributes must be specified';
-  if (given.length === 0) return [invalid('spec.resourceAttributes', null, text)];
-  return [
-    invalid(
-      'spec.nonResourceAttributes',
-      nonResourceAttributes,
-      'cannot be specified in combination with resourceAttributes',
-    ),
-  ];
 }
 
 function decision(server: Server, user: User, spec: AccessSpec): { allowed: boolean; reason?: string } {

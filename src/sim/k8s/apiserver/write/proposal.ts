@@ -19,7 +19,7 @@ import { badRequest, conflict, invalidObject, notFound, unknownError, unsupporte
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { shown } from '../convert/served-version.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { newUid, refuse, storageKey } from '../request.ts';
+import { isDryRun, newUid, refuse, storageKey } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { asWarnings, fieldComplaints } from './field-complaints.ts';
 import { type Application, applied, ledgerAfterWrite } from './managed-fields.ts';
@@ -38,7 +38,7 @@ export function proposeCreate(server: Server, request: ApiRequest, kind: Kind): 
   const given = decoded.object.metadata;
   if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== namespace)
     return refuse(request, wrongNamespace());
-  if ((given.resourceVersion ?? '') !== '' && given.resourceVersion !== '0') {
+  if (/^0*[1-9]\d*$/.test(given.resourceVersion ?? '')) {
     return refuse(request, unknownError('resourceVersion should not be set on objects to be created'));
   }
   const metadata = newMetadata(server, kind, namespace, given);
@@ -90,11 +90,8 @@ export function proposeUpdate(server: Server, request: ApiRequest, kind: Kind): 
   if (!unset && version !== old.metadata.resourceVersion) {
     return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
   }
-  // In a PUT, the uid is a precondition; in a patch, it is an attempt to change an immutable field.
-  if (!patching && (given.uid ?? '') !== '' && given.uid !== old.metadata.uid) {
-    const detail = `StorageError: invalid object, Code: 4, Key: ${kind.storagePrefix}/${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${given.uid}, UID in object meta: ${old.metadata.uid}`;
-    return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name, detail));
-  }
+  const other = wrongUid(request, kind, given, old);
+  if (other !== undefined) return refuse(request, other);
   const object = kind.defaults({ ...wanted.object, metadata: keptMetadata(given, old.metadata) });
   request.change = {
     operation: 'UPDATE',
@@ -150,7 +147,12 @@ export function decodeBody(
   const given = body as Readonly<Record<string, unknown>>;
   const other = wrongCustomType(kind, given);
   if (other !== undefined) return { ok: false, status: other };
-  const apiVersion = String(given['apiVersion'] || kind.apiVersion);
+  const apiVersion = String(given['apiVersion'] || '').replace(/^\//, '') || kind.apiVersion;
+  if (apiVersion.split('/').length > 2) {
+    const start = JSON.stringify(given).replace(/(?<=^.{30}).+/, ' ...');
+    const text = `the object provided is unrecognized (must be of type ${kind.kind}): unexpected GroupVersion string: ${apiVersion} (${start})`;
+    return { ok: false, status: badRequest(text) };
+  }
   const name = String(given['kind'] || kind.kind);
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
   const refused = (error: string): Status => badRequest(cannotBeHandled(name, version, error, kind.kind));
@@ -260,6 +262,7 @@ function newMetadata(server: Server, kind: Kind, namespace: string, given: Objec
     deletionTimestamp: _at,
     deletionGracePeriodSeconds: _grace,
     managedFields: _managed,
+    selfLink: _link,
     ...rest
   } = given ?? {};
   let name = rest.name ?? '';
@@ -278,8 +281,8 @@ function newMetadata(server: Server, kind: Kind, namespace: string, given: Objec
 /** Metadata of an updated object: immutable fields keep their values. */
 export function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
   if (given === old) return old;
-  if (given.managedFields !== undefined) {
-    const { managedFields: _managed, ...rest } = given;
+  if (given.managedFields !== undefined || given.selfLink !== undefined) {
+    const { managedFields: _managed, selfLink: _link, ...rest } = given;
     return keptMetadata(rest, old);
   }
   const kept: { -readonly [Field in keyof ObjectMeta]: ObjectMeta[Field] } = {
@@ -290,13 +293,35 @@ export function keptMetadata(given: ObjectMeta, old: ObjectMeta): ObjectMeta {
     creationTimestamp: old.creationTimestamp,
   };
   if (old.namespace !== undefined) kept.namespace = old.namespace;
-  if (old.generateName !== undefined) kept.generateName = old.generateName;
-  if (old.generation !== undefined) kept.generation = old.generation;
+  else if (kept.namespace !== undefined) delete kept.namespace;
+  if (old.generation !== given.generation) kept.generation = old.generation;
   if (old.deletionTimestamp !== undefined) kept.deletionTimestamp = old.deletionTimestamp;
   if (old.deletionGracePeriodSeconds !== undefined) kept.deletionGracePeriodSeconds = old.deletionGracePeriodSeconds;
   return kept;
 }
 
-function wrongNamespace(): Status {
+/** Decodes the body of a request to a subresource, which may name no other namespace than the path. */
+export function decodeInNamespace(request: ApiRequest, type: Type): Decoded {
+  const decoded = decodeBody(request, type, request.http.body, type.schema);
+  const given = decoded.ok ? decoded.object.metadata.namespace : undefined;
+  return given && given !== request.attributes.namespace ? { ok: false, status: wrongNamespace() } : decoded;
+}
+
+export function wrongNamespace(): Status {
   return badRequest('the namespace of the provided object does not match the namespace sent on the request');
+}
+
+/** In a PUT, the uid is a precondition; in a patch, it is an attempt to change an immutable field. */
+export function wrongUid(
+  request: ApiRequest,
+  kind: Kind,
+  { uid }: ObjectMeta,
+  { metadata }: KubeObject,
+): Status | undefined {
+  if (request.http.method === 'PATCH' || !uid || uid === metadata.uid) return undefined;
+  // A dry run does not reach the storage, which adds the prefix.
+  const prefix = isDryRun(request) ? kind.storagePrefix.replace('/registry', '') : kind.storagePrefix;
+  const key = storageKey(kind, metadata.namespace ?? '', metadata.name);
+  const detail = `StorageError: invalid object, Code: 4, Key: ${prefix}/${key}, ResourceVersion: 0, AdditionalErrorMsg: Precondition failed: UID in precondition: ${uid}, UID in object meta: ${metadata.uid}`;
+  return conflict({ group: kind.group, resource: kind.plural }, metadata.name, detail);
 }

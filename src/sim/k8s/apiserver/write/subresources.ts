@@ -4,24 +4,33 @@
  * @source pkg/registry/core/pod/storage/{storage,eviction}.go, pkg/registry/core/serviceaccount/storage/token.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import {
   aggregateText,
   type FieldError,
   fieldErrorText,
-  forbiddenField,
   invalid,
   notSupported,
   required,
 } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withConditions } from '../../api/kinds/access/certificatesigningrequests.ts';
+import { bindings } from '../../api/kinds/cluster/bindings.ts';
 import { LEDGER, type Ledger, ledgerWith, managersOf } from '../../api/managed-fields/ledger.ts';
 import { writtenOf } from '../../api/managed-fields/reset-fields.ts';
 import { managersAfterScale, managersOfScale } from '../../api/managed-fields/scale.ts';
-import { validateMetadataUpdate } from '../../api/metadata.ts';
 import {
+  pushComplaints,
+  validateKubeFinalizers,
+  validateMetadata,
+  validateMetadataUpdate,
+  validateNonNegative,
+} from '../../api/metadata.ts';
+import { isQualifiedName, nameIsDnsSubdomain } from '../../api/names.ts';
+import {
+  badNameParameter,
   badRequest,
   conflict,
   invalidObject,
@@ -30,10 +39,12 @@ import {
   success,
   unknownError,
 } from '../../api/status.ts';
-import type { Binding, CertificateSigningRequest, Condition, KubeObject, Pod } from '../../api/types.ts';
+import type { Binding, CertificateSigningRequest, Condition, KubeObject, Pod, Status } from '../../api/types.ts';
 import { validateSigningStatus } from '../../api/validation/certificate-validation.ts';
+import { fieldsIn, textsIn } from '../../api/validation/fields.ts';
 import { prepareResize } from '../../api/validation/pods/pod-resize.ts';
-import { validatePod } from '../../api/validation/pods/pod-validation.ts';
+import { validateEphemeralUpdate } from '../../api/validation/pods/pod-update.ts';
+
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
 import { refuse, storageKey } from '../request.ts';
@@ -42,7 +53,17 @@ import { type DeleteOptions, deletionOf, preconditionConflict, wrongOptions } fr
 import { chargeBudget } from './eviction.ts';
 import { applied, applyTo, ledgerAfterWrite, managersBefore } from './managed-fields.ts';
 import { patchObject } from './patching.ts';
-import { type Decoded, decodeBody, existingOf, keptMetadata, patchedObject, refuseWrongName } from './proposal.ts';
+import {
+  type Decoded,
+  decodeBody,
+  decodeInNamespace,
+  existingOf,
+  keptMetadata,
+  patchedObject,
+  refuseWrongName,
+  wrongNamespace,
+  wrongUid,
+} from './proposal.ts';
 import { answerTokenRequest } from './token-request.ts';
 import { isApply } from './write-options.ts';
 
@@ -92,19 +113,27 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
   } else if (http.method === 'PATCH') {
     const managers = ledgerWith(SCALE, managersOfScale(managersOf(old), kind));
     decoded = patchedObject(request, SCALE, { ...before, [LEDGER]: managers });
-  } else decoded = decodeBody(request, SCALE, http.body, SCALE.schema);
+  } else decoded = decodeInNamespace(request, SCALE);
   if (!decoded.ok) return refuse(request, decoded.status);
   if (refuseWrongName(request, decoded.object.metadata.name)) return;
   const version = decoded.object.metadata.resourceVersion ?? '';
   if (version !== '' && version !== old.metadata.resourceVersion) {
     return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
   }
+  const other = wrongUid(request, kind, decoded.object.metadata, old);
+  if (other !== undefined) return refuse(request, other);
   const replicas = (decoded.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 0;
   // For a custom resource, the validation of the whole object reports this.
-  if (replicas < 0 && kind.custom === undefined) {
-    const error = invalid('spec.replicas', replicas, 'must be greater than or equal to 0');
-    return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, [error]));
-  }
+  const errors = [
+    ...validateMetadata(
+      { ...decoded.object.metadata, namespace: old.metadata.namespace },
+      kind.namespaced,
+      nameIsDnsSubdomain,
+    ),
+  ];
+  validateNonNegative(errors, replicas, 'spec.replicas');
+  if (errors.length > 0 && kind.custom === undefined)
+    return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, errors));
   const object = kind.scale.withReplicas(old, replicas);
   ledger ??= ledgerAfterWrite(server, request, kind, old, object);
   request.change = { ...update(kind, request, old, object), ledger };
@@ -122,6 +151,8 @@ const SCALE = {
 /** POST of a Binding: assigns the pod to a node; this cannot be changed later. */
 function bind(server: Server, request: ApiRequest): undefined {
   const pods = mustKind(server.me, PODS);
+  const decoded = decodeInNamespace(request, bindings);
+  if (!decoded.ok) return refuse(request, decoded.status);
   const body = request.http.body as Binding | undefined;
   const name = request.attributes.name === '' ? (body?.metadata?.name ?? '') : request.attributes.name;
   const { namespace } = request.attributes;
@@ -134,10 +165,18 @@ function bind(server: Server, request: ApiRequest): undefined {
   if (kind !== '' && kind !== 'Node') wrong.push(notSupported('target.kind', kind, ['Node', '<empty>']));
   if (target === '') wrong.push(required('target.name'));
   if (wrong.length > 0) return refuse(request, unknownError(aggregateText(wrong.map(fieldErrorText))));
+  const unusable = badNameParameter(name);
+  if (unusable !== undefined) return refuse(request, unusable);
   const pod = existingOf(server, request, pods, storageKey(pods, namespace, name)) as Pod | undefined;
   if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
+  // The older path `bindings` does not name the pod, so a refusal cannot read it again.
+  if (request.attributes.name === '') request.existing = { object: pod, fresh: true };
   const resource = { group: '', resource: 'pods/binding' };
-  if ((body?.metadata?.uid ?? '') !== '' && body?.metadata?.uid !== pod.metadata.uid) {
+  if (
+    request.attributes.name !== '' &&
+    (body?.metadata?.uid ?? '') !== '' &&
+    body?.metadata?.uid !== pod.metadata.uid
+  ) {
     const detail = `Precondition failed: UID in precondition: ${body?.metadata?.uid}, UID in object meta: ${pod.metadata.uid}`;
     return refuse(request, conflict({ group: '', resource: 'pods/binding' }, name, detail));
   }
@@ -194,21 +233,36 @@ export function withCondition(
   return others.map((one, i) => (i === at ? next : one));
 }
 
+const EVICTION = { kind: 'Eviction', version: 'v1', apiVersion: 'policy/v1', schema: 'policy.Eviction' };
+
+function wrongEviction({ attributes, http }: ApiRequest, options: DeleteOptions): Status | undefined {
+  const unsafe = 'ignoreStoreReadErrorWithClusterBreakingPotential';
+  if (options[unsafe] === true) {
+    const error = invalid(
+      `deleteOptions.${unsafe}`,
+      true,
+      'can not be set for pod eviction, try after removing the option',
+    );
+    return invalidObject({ group: 'policy', kind: 'Eviction' }, attributes.name, [error]);
+  }
+  const [inQuery, inBody] = [http.query?.['dryRun'], options.dryRun ?? []];
+  if (inQuery === undefined || inBody.length === 0 || inBody.join(' ') === inQuery) return undefined;
+  return unknownError(`Non-matching dry-run options in request and content: [${inQuery}] and [${inBody.join(' ')}]`);
+}
+
 /** The eviction API: a deletion that a PodDisruptionBudget can refuse. */
 function evict(server: Server, request: ApiRequest): undefined {
   const pods = mustKind(server.me, PODS);
   const { namespace, name } = request.attributes;
   const key = storageKey(pods, namespace, name);
-  const asked = (request.http.body as Partial<KubeObject> | undefined)?.metadata?.name;
-  if (asked !== name) return refuse(request, badRequest('name in URL does not match name in Eviction object'));
+  const isBeta = fieldsIn(request.http.body)['apiVersion'] === 'policy/v1beta1';
+  const decoded = decodeInNamespace(request, isBeta ? { ...EVICTION, apiVersion: 'policy/v1beta1' } : EVICTION);
+  if (!decoded.ok) return refuse(request, decoded.status);
+  if (decoded.object.metadata.name !== name)
+    return refuse(request, badRequest('name in URL does not match name in Eviction object'));
   const body = request.http.body as { readonly deleteOptions?: DeleteOptions | null } | undefined;
   const options = body?.deleteOptions ?? {};
-  if (options.ignoreStoreReadErrorWithClusterBreakingPotential === true) {
-    const path = 'deleteOptions.ignoreStoreReadErrorWithClusterBreakingPotential';
-    const error = invalid(path, true, 'can not be set for pod eviction, try after removing the option');
-    return refuse(request, invalidObject({ group: 'policy', kind: 'Eviction' }, name, [error]));
-  }
-  const wrong = wrongOptions(options);
+  const wrong = wrongEviction(request, options) ?? wrongOptions(options);
   if (wrong !== undefined) return refuse(request, wrong);
   const pod = existingOf(server, request, pods, key) as Pod | undefined;
   if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
@@ -239,6 +293,12 @@ function finalize(server: Server, request: ApiRequest, kind: Kind): undefined {
   if (old === undefined || wanted === undefined) return;
   const metadata = keptMetadata(wanted.object.metadata, old.metadata);
   const object = kind.defaults({ ...old, metadata, spec: wanted.object['spec'] });
+  const errors = [...validateMetadataUpdate(object.metadata, old.metadata)];
+  const finalizers = textsIn(fieldsIn(object['spec'])['finalizers']);
+  for (const [i, name] of finalizers.entries())
+    pushComplaints(errors, `spec.finalizers[${i}]`, name, isQualifiedName(name));
+  validateKubeFinalizers(errors, finalizers, (i) => `spec.finalizers[${i}]`);
+  if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
   request.change = written(server, request, kind, old, object, wanted);
 }
 
@@ -274,18 +334,7 @@ function ephemeral(server: Server, request: ApiRequest, kind: Kind): undefined {
     metadata: { ...old.metadata, generation },
     spec: { ...old.spec, ephemeralContainers: containers },
   };
-  if (old.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) {
-    const error = forbiddenField('[]', 'static pods do not support ephemeral containers');
-    return refuse(request, invalidObject(kind, old.metadata.name, [error]));
-  }
-  const errors = validatePod(object);
-  for (const before of old.spec.ephemeralContainers ?? []) {
-    if (!containers.some(({ name }) => name === before.name)) {
-      errors.push(
-        forbiddenField('spec.ephemeralContainers', `existing ephemeral containers "${before.name}" may not be removed`),
-      );
-    }
-  }
+  const errors = validateEphemeralUpdate(object, old);
   if (errors.length > 0) return refuse(request, invalidObject(kind, old.metadata.name, errors));
   request.change = written(server, request, kind, old, object, wanted);
 }
@@ -338,11 +387,17 @@ function wantedObject(server: Server, request: ApiRequest, kind: Kind, old: Kube
     return undefined;
   }
   const version = decoded.object.metadata.resourceVersion ?? '';
+  if (!/^\d*$/.test(version))
+    return refuse(request, unknownError(`strconv.ParseUint: parsing ${goQuote(version)}: invalid syntax`));
   if (version !== '' && version !== old.metadata.resourceVersion) {
     refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name));
     return undefined;
   }
-  if (refuseWrongName(request, decoded.object.metadata.name)) return undefined;
+  const { metadata } = decoded.object;
+  if (refuseWrongName(request, metadata.name)) return undefined;
+  const isElsewhere = kind.namespaced && metadata.namespace && metadata.namespace !== attributes.namespace;
+  const wrong = isElsewhere ? wrongNamespace() : wrongUid(request, kind, metadata, old);
+  if (wrong !== undefined) return refuse(request, wrong);
   return { object: decoded.object, application };
 }
 

@@ -7,14 +7,14 @@ import { signingKeyOf } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { signToken, type TokenClaims } from '../../api/certificates/service-account-token.ts';
 import { invalid } from '../../api/field-error.ts';
-import { badRequest, conflict, invalidObject, notFound } from '../../api/status.ts';
+import { badNameParameter, badRequest, conflict, invalidObject, notFound } from '../../api/status.ts';
 import type { Pod } from '../../api/types.ts';
 import { refuseNodeToken } from '../admit/nodes/node-tokens.ts';
 import { serviceAccountUser } from '../authenticate/authentication.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, newUid, refuse } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
-import { decodeBody } from './proposal.ts';
+import { decodeInNamespace } from './proposal.ts';
 
 interface TokenRequestSpec {
   readonly audiences?: readonly string[] | null;
@@ -29,7 +29,12 @@ interface TokenRequestSpec {
 
 const RESOURCES: Readonly<Record<string, string>> = { Pod: 'pods', Secret: 'secrets', Node: 'nodes' };
 
-const TOKEN_REQUEST = { kind: 'TokenRequest', version: 'v1', apiVersion: 'authentication.k8s.io/v1' };
+const TOKEN_REQUEST = {
+  kind: 'TokenRequest',
+  version: 'v1',
+  apiVersion: 'authentication.k8s.io/v1',
+  schema: 'authentication.TokenRequest',
+};
 /** Tokens requested with 3607 s (projected volumes) are valid for a year, so that old clients that never reload them keep working. */
 const WARN_ONLY_BOUND_SECONDS = 3_607;
 const EXTENDED_SECONDS = 365 * 24 * 3_600;
@@ -37,7 +42,7 @@ const EXTENDED_SECONDS = 365 * 24 * 3_600;
 export function answerTokenRequest(server: Server, request: ApiRequest): undefined {
   const { me, io } = server;
   const { namespace, name } = request.attributes;
-  const decoded = decodeBody(request, TOKEN_REQUEST, request.http.body, 'authentication.TokenRequest');
+  const decoded = decodeInNamespace(request, TOKEN_REQUEST);
   if (!decoded.ok) return refuse(request, decoded.status);
   const restricted = refuseNodeToken(me, request.attributes, decoded.object);
   if (restricted !== undefined) return refuse(request, restricted);
@@ -49,6 +54,11 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   }
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${name}`);
   if (account === undefined) return refuse(request, notFound({ group: '', resource: 'serviceaccounts' }, name));
+  const { uid: expected } = decoded.object.metadata;
+  if (expected && expected !== account.metadata.uid) {
+    const detail = `the UID in the token request (${expected}) does not match the UID of the service account (${account.metadata.uid})`;
+    return refuse(request, conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail));
+  }
   const wantedSeconds = spec.expirationSeconds ?? 3_600;
   if (wantedSeconds < 600 || wantedSeconds > 2 ** 32) {
     const bound = wantedSeconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
@@ -56,12 +66,15 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     return refuse(request, invalidObject({ group: 'authentication.k8s.io', kind: 'TokenRequest' }, '', [error]));
   }
   const bound = spec.boundObjectRef;
-  const resource = RESOURCES[bound?.kind ?? ''];
+  const [version = '', group = '', ...more] = (bound?.apiVersion ?? '').split('/').reverse();
+  const resource = group === '' || more.length > 0 ? RESOURCES[bound?.kind ?? ''] : undefined;
   const { name: boundName = '' } = bound ?? {};
   const stored = resource === 'nodes' ? ['minions', boundName] : [resource, `${namespace}/${boundName}`];
   const object = resource && cached(me, `/registry/${stored[0]}`, stored[1] ?? '');
   const pod = resource === 'pods' ? (object as Pod | undefined) : undefined;
   if (resource !== undefined) {
+    const unusable = badNameParameter(boundName);
+    if (unusable !== undefined) return refuse(request, unusable);
     if (!object) return refuse(request, notFound({ group: '', resource }, boundName));
     if (pod !== undefined && pod.spec.serviceAccountName !== name) {
       return refuse(
@@ -71,13 +84,13 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     }
     if (bound?.uid && bound.uid !== object.metadata.uid) {
       const detail = `the UID in the bound object reference (${bound.uid}) does not match the UID in record. The object might have been deleted and then recreated`;
-      return refuse(request, conflict({ group: '', resource }, boundName, detail));
+      return refuse(request, conflict({ group: '', resource: bound.kind ?? '' }, boundName, detail));
     }
-  } else if (bound?.kind !== undefined) {
+  } else if (bound) {
     return refuse(
       request,
       badRequest(
-        `cannot bind token to object of type ${bound.apiVersion?.includes('/') ? '' : '/'}${bound.apiVersion ?? ''}, Kind=${bound.kind}`,
+        `cannot bind token to object of type ${more.length > 0 ? '/' : `${group}/${version}`}, Kind=${bound.kind ?? ''}`,
       ),
     );
   }
@@ -117,8 +130,8 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   answer(request, 201, {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
-    metadata: { name, namespace, creationTimestamp: formatTime(io.wallMs()) },
-    spec: { audiences, expirationSeconds, boundObjectRef: bound ? { ...bound, uid } : null },
+    metadata: { name, namespace, uid: account.metadata.uid, creationTimestamp: formatTime(io.wallMs()) },
+    spec: { audiences, expirationSeconds, boundObjectRef: bound ?? null },
     status: {
       // The server does not start without this key.
       token: signToken(claims, signingKeyOf(me.credentials.signingKey)!),

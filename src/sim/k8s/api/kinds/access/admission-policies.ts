@@ -1,4 +1,4 @@
-import { defineKind, specChanged } from '../../kind.ts';
+import { defineKind, specChanged, withOldMetadata } from '../../kind.ts';
 import { formatLabelSelector } from '../../selector.ts';
 import { age, type Cell, columns } from '../../table.ts';
 import {
@@ -8,6 +8,7 @@ import {
   defaultPolicy,
   validateBinding,
   validateMutatingPolicy,
+  validatePolicyStatus,
   validateValidatingPolicy,
 } from '../../validation/admission-policy.ts';
 
@@ -15,6 +16,7 @@ const common = {
   group: 'admissionregistration.k8s.io',
   categories: ['api-extensions'],
   namespaced: false,
+  unconditionalUpdate: false,
   raisesGeneration: specChanged,
 } as const;
 
@@ -28,6 +30,8 @@ export const validatingadmissionpolicies = defineKind<AdmissionPolicy>({
   initialStatus: {},
   defaults: defaultPolicy,
   validate: validateValidatingPolicy,
+  prepareStatusUpdate: withOldMetadata,
+  validateStatusUpdate: validatePolicyStatus,
   columns: columns('Name,#Validations,ParamKind,Age'),
   row: (policy, nowMs) => policyCells(policy, policy.spec?.validations?.length ?? 0, nowMs),
 });

@@ -16,9 +16,13 @@ export const certificatesigningrequests = defineKind<CertificateSigningRequest>(
   initialStatus: {},
   prepareUpdate: (request, old) => ({ ...request, spec: old.spec }),
   prepareStatusUpdate(request, old, now) {
-    // Changes to an approval or a denial are dropped.
-    const kept = (condition: Condition) =>
-      old.status?.conditions?.find(({ type }) => type === condition.type && DECISIONS.includes(type)) ?? condition;
+    // Changes to an approval or a denial are dropped, unless there are several of them.
+    const all = request.status?.conditions ?? [];
+    const kept = (condition: Condition) => {
+      const isSame = ({ type }: Condition) => type === condition.type;
+      const isOnlyDecision = DECISIONS.includes(condition.type) && all.filter(isSame).length === 1;
+      return (isOnlyDecision && old.status?.conditions?.find(isSame)) || condition;
+    };
     return withConditions(request, request.status?.conditions?.map(kept), now);
   },
   validate: validateSigningRequest,

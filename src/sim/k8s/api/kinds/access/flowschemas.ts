@@ -2,6 +2,7 @@ import { withFields } from '../../../../lib/map-same.ts';
 import { type FlowSchema, validateFlowSchema } from '../../flow-control.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { age, columns, findCondition } from '../../table.ts';
+import { validateConditionTypes } from '../../validation/status-validation.ts';
 
 /** @source pkg/registry/flowcontrol/flowschema/strategy.go, pkg/apis/flowcontrol/v1/defaults.go */
 export const flowschemas = defineKind<FlowSchema>({
@@ -19,6 +20,8 @@ export const flowschemas = defineKind<FlowSchema>({
           spec: withFields(schema.spec, { matchingPrecedence: schema.spec.matchingPrecedence || 1000 }),
         }),
   raisesGeneration: specChanged,
+  prepareStatusUpdate: (object, { metadata }) => ({ ...object, metadata }),
+  validateStatusUpdate: validateConditionTypes,
   validate: validateFlowSchema,
   columns: columns('Name,PriorityLevel,MatchingPrecedence,DistinguisherMethod,Age,MissingPL'),
   row: (schema, nowMs) => [

@@ -11,6 +11,7 @@ export const mutatingwebhookconfigurations = defineKind<WebhookConfiguration>({
   plural: 'mutatingwebhookconfigurations',
   categories: ['api-extensions'],
   namespaced: false,
+  unconditionalUpdate: false,
   schema: 'admissionregistration.MutatingWebhookConfiguration',
   defaults: (configuration) => withFields(configuration, { webhooks: defaultWebhooks(configuration.webhooks, true) }),
   raisesGeneration: (configuration, old) => !semanticEqual(configuration.webhooks, old.webhooks),

@@ -2,6 +2,7 @@ import { withFields } from '../../../../lib/map-same.ts';
 import { type PriorityLevelConfiguration, validatePriorityLevel } from '../../flow-control.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { age, columns } from '../../table.ts';
+import { validateConditionTypes } from '../../validation/status-validation.ts';
 
 /** @source pkg/registry/flowcontrol/prioritylevelconfiguration/strategy.go, pkg/apis/flowcontrol/v1/defaults.go */
 export const prioritylevelconfigurations = defineKind<PriorityLevelConfiguration>({
@@ -46,6 +47,8 @@ export const prioritylevelconfigurations = defineKind<PriorityLevelConfiguration
     });
   },
   raisesGeneration: specChanged,
+  prepareStatusUpdate: (object, { metadata }) => ({ ...object, metadata }),
+  validateStatusUpdate: validateConditionTypes,
   validate: validatePriorityLevel,
   columns: columns('Name,Type,NominalConcurrencyShares,Queues,HandSize,QueueLengthLimit,Age'),
   row(level, nowMs) {

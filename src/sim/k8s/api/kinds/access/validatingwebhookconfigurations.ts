@@ -11,6 +11,7 @@ export const validatingwebhookconfigurations = defineKind<WebhookConfiguration>(
   plural: 'validatingwebhookconfigurations',
   categories: ['api-extensions'],
   namespaced: false,
+  unconditionalUpdate: false,
   schema: 'admissionregistration.ValidatingWebhookConfiguration',
   defaults: (configuration) => withFields(configuration, { webhooks: defaultWebhooks(configuration.webhooks, false) }),
   raisesGeneration: (configuration, old) => !semanticEqual(configuration.webhooks, old.webhooks),

@@ -1,7 +1,7 @@
 import { decodeBase64 } from '../../../../lib/base64.ts';
 import { withFields } from '../../../../lib/map-same.ts';
-import { type FieldError, invalid, required } from '../../field-error.ts';
-import { defineKind } from '../../kind.ts';
+import { type FieldError, invalid, notSupported, required } from '../../field-error.ts';
+import { defineKind, withOldMetadata } from '../../kind.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDns1035Label, isDnsSubdomain, isPortNumber } from '../../names.ts';
 import { age, columns, findCondition } from '../../table.ts';
@@ -19,6 +19,8 @@ export interface APIService extends KubeObject {
   };
   readonly status?: { readonly conditions?: readonly Condition[] };
 }
+
+const STATUSES = ['True', 'False', 'Unknown'];
 
 /** @source staging/src/k8s.io/kube-aggregator/pkg/registry/apiservice */
 export const apiservices = defineKind<APIService>({
@@ -64,6 +66,13 @@ export const apiservices = defineKind<APIService>({
     validateTarget(errors, spec);
     return errors;
   },
+  prepareStatusUpdate: withOldMetadata,
+  validateStatusUpdate: ({ status }) =>
+    (status?.conditions ?? []).flatMap((condition, i) =>
+      STATUSES.includes(condition.status)
+        ? []
+        : notSupported(`status.conditions[${i}].status`, condition.status, STATUSES),
+    ),
   columns: columns('Name,Service,Available,Age'),
   row(service, nowMs) {
     const { service: target } = service.spec ?? {};

@@ -1,11 +1,13 @@
 import { withFields } from '../../../../lib/map-same.ts';
 import type { Schema } from '../../custom/structural-schema.ts';
+import type { FieldError } from '../../field-error.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import type { Condition, KubeObject } from '../../types.ts';
 import {
   definitionWarnings,
   validateCustomResourceDefinition,
   validateDefinitionUpdate,
+  validateNames,
 } from '../../validation/definition-validation.ts';
 import { defaultClient, type Webhook } from '../../validation/webhook-validation.ts';
 
@@ -61,7 +63,11 @@ export interface CustomResourceDefinition extends KubeObject {
     readonly conversion?: DefinedConversion;
     readonly [field: string]: unknown;
   };
-  readonly status?: { readonly conditions?: readonly Condition[] | null; readonly storedVersions?: readonly string[] };
+  readonly status?: {
+    readonly conditions?: readonly Condition[] | null;
+    readonly storedVersions?: readonly string[];
+    readonly acceptedNames?: CustomResourceDefinition['spec']['names'];
+  };
 }
 
 /** API servers serve the defined kind as soon as the definition is established. */
@@ -101,6 +107,13 @@ export const customresourcedefinitions = defineKind<CustomResourceDefinition>({
     },
   }),
   prepareUpdate: withStoredVersion,
+  prepareStatusUpdate: (definition) =>
+    definition.status?.storedVersions?.length ? definition : withStoredVersion(definition),
+  validateStatusUpdate({ status }) {
+    const errors: FieldError[] = [];
+    validateNames(errors, status?.acceptedNames, 'status.acceptedNames');
+    return errors;
+  },
   cleanupFinalizer: 'customresourcecleanup.apiextensions.k8s.io',
   raisesGeneration: specChanged,
   validate: validateCustomResourceDefinition,
@@ -120,6 +133,11 @@ function withStoredVersion(definition: CustomResourceDefinition): CustomResource
 
 function defaultConversion(conversion: DefinedConversion | undefined): DefinedConversion {
   const { webhook } = conversion ?? {};
+  // The internal form has no place for an empty webhook.
+  if (conversion && webhook && !webhook.clientConfig && !webhook.conversionReviewVersions?.length) {
+    const { webhook: _empty, ...rest } = conversion;
+    return rest;
+  }
   if (!conversion || !webhook?.clientConfig) return conversion ?? NO_CONVERSION;
   const clientConfig = defaultClient(webhook.clientConfig);
   return withFields(conversion, { webhook: withFields(webhook, { clientConfig }) });

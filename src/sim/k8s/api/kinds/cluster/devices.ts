@@ -1,19 +1,25 @@
 import { withFields } from '../../../../lib/map-same.ts';
-import { defineKind, specChanged } from '../../kind.ts';
+import type { FieldError } from '../../field-error.ts';
+import { invalid } from '../../field-error.ts';
+import { defineKind, specChanged, withOldMetadata } from '../../kind.ts';
+import { immutableFields } from '../../metadata.ts';
 import { age, columns } from '../../table.ts';
+import { validateTemplateMetadata } from '../../validation/common-validation.ts';
 import {
   type DeviceClass,
   defaultClaim,
   type ResourceClaim,
   type ResourceClaimSpec,
   type ResourceClaimTemplate,
-  type ResourceSlice,
+  validateAllocation,
   validateClaim,
   validateConfigurations,
-  validateSlice,
-} from '../../validation/device-claim.ts';
-import { validateSelectors } from '../../validation/device-selector.ts';
+} from '../../validation/devices/device-claim.ts';
+import { validateSelectors } from '../../validation/devices/device-selector.ts';
+import type { ResourceSlice } from '../../validation/devices/device-slice.ts';
+import { validateSlice } from '../../validation/devices/device-slice.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
+import { isExtendedResource } from '../../validation/pods/resource-validation.ts';
 
 const group = 'resource.k8s.io';
 
@@ -28,6 +34,9 @@ export const deviceclasses = defineKind<DeviceClass>({
   validate: ({ spec }) => [
     ...validateSelectors(spec?.selectors, 'spec.selectors'),
     ...validateConfigurations(spec?.config, 'spec.config'),
+    ...(spec?.extendedResourceName === undefined || isExtendedResource(spec.extendedResourceName)
+      ? []
+      : [invalid('spec.extendedResourceName', spec.extendedResourceName, 'must be a valid extended resource name')]),
   ],
   columns: columns('Name,Age'),
   row: (deviceClass, nowMs) => [deviceClass.metadata.name, age(deviceClass, nowMs)],
@@ -44,9 +53,11 @@ export const resourceclaims = defineKind<ResourceClaim>({
   initialStatus: {},
   defaults: (claim) => (claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
   validate: ({ spec }) => validateClaim(spec, 'spec'),
-  validateUpdate: immutableSpec('ResourceClaimSpec'),
+  validateUpdate: immutableSpec('resource.ResourceClaimSpec'),
   warnings: ({ spec }, old) => (old === undefined ? adminWarnings(spec) : []),
   revalidateOnUpdate: false,
+  prepareStatusUpdate: withOldMetadata,
+  validateStatusUpdate: validateAllocation,
   columns: columns('Name,State,Age'),
   row: (claim, nowMs) => [claim.metadata.name, stateOf(claim), age(claim, nowMs)],
 });
@@ -63,10 +74,13 @@ export const resourceclaimtemplates = defineKind<ResourceClaimTemplate>({
     if (spec?.spec === undefined) return template;
     return withFields(template, { spec: withFields(spec, { spec: defaultClaim(spec.spec) }) });
   },
-  validate: ({ spec }) => validateClaim(spec?.spec, 'spec.spec'),
-  validateUpdate: immutableSpec('ResourceClaimTemplateSpec'),
+  validate({ spec }) {
+    const errors: FieldError[] = [];
+    validateTemplateMetadata(errors, spec?.metadata, 'spec.metadata');
+    return [...errors, ...validateClaim(spec?.spec, 'spec.spec')];
+  },
+  validateUpdate: immutableSpec('resource.ResourceClaimTemplateSpec'),
   warnings: ({ spec }, old) => (old === undefined ? adminWarnings(spec?.spec) : []),
-  revalidateOnUpdate: false,
   columns: columns('Name,Age'),
   row: (template, nowMs) => [template.metadata.name, age(template, nowMs)],
 });
@@ -80,6 +94,7 @@ export const resourceslices = defineKind<ResourceSlice>({
   schema: 'resource.ResourceSlice',
   raisesGeneration: specChanged,
   validate: validateSlice,
+  validateUpdate: immutableFields('spec.pool.name', 'spec.driver', 'spec.nodeName'),
   columns: columns('Name,Node,Driver,Pool,Age'),
   row: (slice, nowMs) => [
     slice.metadata.name,

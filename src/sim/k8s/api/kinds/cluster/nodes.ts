@@ -17,8 +17,12 @@ export const nodes = defineKind<Node>({
   storagePrefix: '/registry/minions',
   schema: 'core.Node',
   defaults: defaultNode,
-  prepareUpdate: (node, old) => withFields(node, { status: old.status }),
+  prepareCreate: (node) => withoutConfigStatus(withoutConfigSource(node)),
+  prepareUpdate: (node, old) => withFields(withoutConfigSource(node), { status: old.status }),
+  prepareStatusUpdate: withoutConfigStatus,
   validate: validateNode,
+  warnings: ({ spec }) =>
+    spec?.externalID ? ['spec.externalID: this field is deprecated, and is unused by Kubernetes'] : [],
   validateUpdate: validateNodeUpdate,
   validateStatusUpdate: (node, old) => [...validateNode(node), ...validateNodeUpdate(node, old)],
   columns: columns('Name,Status,Roles,Age,Version|Internal-IP,External-IP,OS-Image,Kernel-Version,Container-Runtime'),
@@ -28,8 +32,10 @@ export const nodes = defineKind<Node>({
 });
 
 function defaultNode(given: Node): Node {
-  const { podCIDR, podCIDRs = podCIDR ? [podCIDR] : undefined } = given.spec ?? {};
-  const node = podCIDRs === undefined ? given : withFields(given, { spec: withFields(given.spec ?? {}, { podCIDRs }) });
+  // `podCIDR` is the first of `podCIDRs`, and wins if they differ.
+  const { podCIDR, podCIDRs } = given.spec ?? {};
+  const ranges = podCIDR ? { podCIDRs: [podCIDR] } : { podCIDR: podCIDRs?.[0] || undefined };
+  const node = podCIDR === podCIDRs?.[0] ? given : { ...given, spec: { ...given.spec, ...ranges } };
   const { status } = node;
   if (status === undefined) return node;
   let next = status;
@@ -37,6 +43,19 @@ function defaultNode(given: Node): Node {
   if (next.allocatable === undefined && next.capacity !== undefined) next = { ...next, allocatable: next.capacity };
   if (next.allocatable !== undefined) next = withFields(next, { allocatable: defaultResourceList(next.allocatable) });
   return withFields(node, { status: next });
+}
+
+/** Dynamic kubelet configuration no longer exists. */
+function withoutConfigSource(node: Node): Node {
+  if (node.spec?.configSource === undefined) return node;
+  const { configSource: _source, ...spec } = node.spec;
+  return { ...node, spec };
+}
+
+function withoutConfigStatus(node: Node): Node {
+  if (node.status?.['config'] === undefined) return node;
+  const { config: _config, ...status } = node.status;
+  return { ...node, status };
 }
 
 function nodeCells(node: Node, nowMs: number): readonly Cell[] {

@@ -1,10 +1,12 @@
 import { withFields } from '../../../../lib/map-same.ts';
+import { semanticEqual } from '../../equal.ts';
+import { invalid } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields } from '../../metadata.ts';
+import { FIELD_IMMUTABLE } from '../../metadata.ts';
 import { defaultResourceList } from '../../pods/pod-defaults.ts';
 import { canonicalQuantity } from '../../quantity.ts';
 import { age, columns } from '../../table.ts';
-import type { ResourceQuota } from '../../types.ts';
+import type { ResourceList, ResourceQuota } from '../../types.ts';
 import { validateQuotaStatus, validateResourceQuota } from '../../validation/limit-validation.ts';
 
 /** @source pkg/registry/core/resourcequota/strategy.go */
@@ -15,16 +17,22 @@ export const resourcequotas = defineKind<ResourceQuota>({
   namespaced: true,
   subresources: ['status'],
   schema: 'core.ResourceQuota',
-  createOnUpdate: true,
+
   initialStatus: {},
   defaults(quota) {
-    const { spec } = quota;
-    if (spec?.hard === undefined) return quota;
-    return withFields(quota, { spec: withFields(spec, { hard: defaultResourceList(spec.hard) }) });
+    const { spec, status } = quota;
+    const rounded = (list: ResourceList | undefined) => list && defaultResourceList(list);
+    return withFields(quota, {
+      spec: spec && withFields(spec, { hard: rounded(spec.hard) }),
+      status: status && withFields(status, { hard: rounded(status.hard), used: rounded(status.used) }),
+    });
   },
   validate: validateResourceQuota,
   validateStatusUpdate: validateQuotaStatus,
-  validateUpdate: immutableFields('spec.scopes'),
+  validateUpdate({ spec }, old) {
+    const [scopes, before] = [spec?.scopes, old.spec?.scopes].map((list) => [...new Set(list)].sort());
+    return semanticEqual(scopes, before) ? [] : [invalid('spec.scopes', spec?.scopes, FIELD_IMMUTABLE)];
+  },
   columns: columns('Name,Request,Limit,Age'),
   row(quota, nowMs) {
     const hard = quota.status?.hard ?? {};

@@ -22,6 +22,8 @@ export const runtimeclasses = defineKind<RuntimeClass>({
   plural: 'runtimeclasses',
   namespaced: false,
   schema: 'node.RuntimeClass',
+  createOnUpdate: true,
+  unconditionalUpdate: false,
   validate(runtimeClass) {
     const errors: FieldError[] = [];
     const { handler = '' } = runtimeClass;
@@ -37,7 +39,12 @@ export const runtimeclasses = defineKind<RuntimeClass>({
     const tolerations = scheduling?.tolerations ?? [];
     validateTolerations(errors, tolerations, 'scheduling.tolerations');
     tolerations.forEach((toleration, i) => {
-      if (tolerations.findIndex((other) => semanticEqual(other, toleration)) === i) return;
+      if (
+        tolerations.findIndex((other) =>
+          semanticEqual({ ...other, tolerationSeconds: 0 }, { ...toleration, tolerationSeconds: 0 }),
+        ) === i
+      )
+        return;
       errors.push(duplicate(`scheduling.tolerations[${i}]`, internalStruct('Toleration', { ...toleration })));
     });
     return errors;

@@ -20,6 +20,8 @@ export const endpointslices = defineKind<EndpointSlice>({
     );
     return withFields(slice, { ports });
   },
+  prepareCreate: withoutTopology,
+  prepareUpdate: withoutTopology,
   raisesGeneration: (slice, old) =>
     !semanticEqual(slice.endpoints, old.endpoints) ||
     !semanticEqual(slice.ports, old.ports) ||
@@ -44,3 +46,9 @@ export const endpointslices = defineKind<EndpointSlice>({
     age(slice, nowMs),
   ],
 });
+
+/** Only the removed version v1beta1 could write `deprecatedTopology`. */
+function withoutTopology(slice: EndpointSlice): EndpointSlice {
+  if (!slice.endpoints?.some((endpoint) => endpoint.deprecatedTopology !== undefined)) return slice;
+  return { ...slice, endpoints: slice.endpoints.map(({ deprecatedTopology: _topology, ...endpoint }) => endpoint) };
+}

@@ -1,10 +1,11 @@
 import { withFields } from '../../../../lib/map-same.ts';
-import { type FieldError, forbiddenField, invalid, notSupported, required } from '../../field-error.ts';
+import { type FieldError, forbiddenField, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { defineKind, specChanged } from '../../kind.ts';
-import { immutableFields, pushComplaints } from '../../metadata.ts';
-import { isDnsSubdomain, isPathSegmentName } from '../../names.ts';
+import { FIELD_IMMUTABLE, pushComplaints } from '../../metadata.ts';
+import { isDnsLabel } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject } from '../../types.ts';
+import { validateDomainPath, validateTypedReference } from '../../validation/common-validation.ts';
 
 interface IngressClass extends KubeObject {
   readonly spec?: {
@@ -38,16 +39,16 @@ export const ingressclasses = defineKind<IngressClass>({
   validate(ingressClass) {
     const errors: FieldError[] = [];
     const controller = ingressClass.spec?.controller ?? '';
-    const [host = '', path = ''] = controller.split('/', 2);
-    if (controller === '') errors.push(required('spec.controller'));
-    else if (host === '' || path === '') {
-      errors.push(invalid('spec.controller', controller, 'must be a domain-prefixed path (such as "acme.io/foo")'));
-    } else for (const complaint of isDnsSubdomain(host)) errors.push(invalid('spec.controller', host, complaint));
+    if (controller.length > 250) errors.push(tooLong('spec.controller', 250));
+    validateDomainPath(errors, controller, 'spec.controller');
     const { parameters } = ingressClass.spec ?? {};
     if (parameters !== undefined) validateParameters(errors, parameters);
     return errors;
   },
-  validateUpdate: immutableFields('spec.controller'),
+  validateUpdate: ({ spec }, old) =>
+    spec?.controller === old.spec?.controller
+      ? []
+      : [invalid('spec.controller', spec?.controller ?? '', FIELD_IMMUTABLE)],
   columns: columns('Name,Controller,Parameters,Age'),
   row(ingressClass, nowMs) {
     const { controller = '', parameters } = ingressClass.spec ?? {};
@@ -67,11 +68,7 @@ type Parameters = NonNullable<NonNullable<IngressClass['spec']>['parameters']>;
 /** Checks the reference to a cluster-scoped or namespaced object with more settings. */
 function validateParameters(errors: FieldError[], parameters: Parameters): void {
   const field = 'spec.parameters';
-  for (const name of ['kind', 'name'] as const) {
-    const value = parameters[name];
-    if (!value) errors.push(required(`${field}.${name}`));
-    else pushComplaints(errors, `${field}.${name}`, value, isPathSegmentName(value));
-  }
+  validateTypedReference(errors, parameters, field);
   const { scope, namespace } = parameters;
   if (scope !== 'Cluster' && scope !== 'Namespace') {
     errors.push(notSupported(`${field}.scope`, scope, ['Cluster', 'Namespace']));
@@ -79,5 +76,5 @@ function validateParameters(errors: FieldError[], parameters: Parameters): void 
     errors.push(required(`${field}.namespace`, "`parameters.scope` is set to 'Namespace'"));
   } else if (scope === 'Cluster' && namespace !== undefined) {
     errors.push(forbiddenField(`${field}.namespace`, "`parameters.scope` is set to 'Cluster'"));
-  }
+  } else if (namespace !== undefined) pushComplaints(errors, `${field}.namespace`, namespace, isDnsLabel(namespace));
 }

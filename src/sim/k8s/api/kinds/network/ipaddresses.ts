@@ -1,10 +1,11 @@
 import { canonicalIp } from '../../../../lib/address.ts';
 import { type FieldError, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields, pushComplaints } from '../../metadata.ts';
+import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isPathSegmentName } from '../../names.ts';
 import { columns } from '../../table.ts';
 import type { KubeObject } from '../../types.ts';
+import { validateSameObject } from '../../validation/internal-form.ts';
 import { IP_WRONG } from '../../validation/network/address-validation.ts';
 
 export interface IPAddress extends KubeObject {
@@ -43,8 +44,11 @@ export const ipaddresses = defineKind<IPAddress>({
     }
     return errors;
   },
-  revalidateOnUpdate: false,
-  validateUpdate: immutableFields('spec.parentRef'),
+  validateUpdate({ spec }, old) {
+    const errors: FieldError[] = [];
+    validateSameObject(errors, 'networking.ParentReference', spec?.parentRef, old.spec?.parentRef, 'spec.parentRef');
+    return errors;
+  },
   columns: columns('Name,ParentRef'),
   row: (address) => [address.metadata.name, parentText(address)],
 });

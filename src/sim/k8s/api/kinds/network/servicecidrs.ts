@@ -1,5 +1,5 @@
 import { type FieldError, invalid, required } from '../../field-error.ts';
-import { defineKind } from '../../kind.ts';
+import { defineKind, withOldMetadata } from '../../kind.ts';
 import { FIELD_IMMUTABLE } from '../../metadata.ts';
 import { nameIsDnsSubdomain } from '../../names.ts';
 import { age, columns } from '../../table.ts';
@@ -21,13 +21,15 @@ export const servicecidrs = defineKind<ServiceCIDR>({
   schema: 'networking.ServiceCIDR',
   validateName: nameIsDnsSubdomain,
   initialStatus: {},
+  prepareStatusUpdate: withOldMetadata,
   validate: (range) => cidrErrors(range.spec?.cidrs ?? []),
   revalidateOnUpdate: false,
   validateUpdate(range, old) {
     const cidrs = range.spec?.cidrs ?? [];
     const oldCidrs = old.spec?.cidrs ?? [];
     const becomesDualStack = oldCidrs.length === 1 && cidrs.length === 2;
-    if (cidrs.length !== oldCidrs.length && !becomesDualStack) return [invalid('spec.cidrs', cidrs, FIELD_IMMUTABLE)];
+    if (cidrs.length !== oldCidrs.length && !becomesDualStack)
+      return [invalid('spec.cidrs', range.spec?.cidrs, FIELD_IMMUTABLE)];
     const errors = oldCidrs.flatMap((cidr, i) =>
       cidr === cidrs[i] ? [] : [invalid(`spec.cidrs[${i}]`, cidrs[i], FIELD_IMMUTABLE)],
     );

@@ -78,6 +78,8 @@ function defaultService(service: Service): Service {
   if (type !== 'ExternalName' && next.internalTrafficPolicy === undefined) {
     if (type === 'ClusterIP' || external) next = { ...next, internalTrafficPolicy: 'Cluster' };
   }
+  if (type === 'ExternalName' && /^(Cluster|Local)$/.test(next.internalTrafficPolicy ?? ''))
+    next = { ...next, internalTrafficPolicy: undefined };
   if (type === 'LoadBalancer') {
     next = withFields(next, { allocateLoadBalancerNodePorts: next.allocateLoadBalancerNodePorts ?? true });
   }

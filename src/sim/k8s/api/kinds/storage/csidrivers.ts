@@ -14,6 +14,7 @@ export interface CSIDriver extends KubeObject {
     readonly requiresRepublish?: boolean;
     readonly fsGroupPolicy?: string;
     readonly seLinuxMount?: boolean;
+    readonly serviceAccountTokenInSecrets?: boolean;
     readonly tokenRequests?: readonly { readonly audience?: string; readonly expirationSeconds?: number }[];
     readonly volumeLifecycleModes?: readonly string[];
     readonly nodeAllocatableUpdatePeriodSeconds?: number;
@@ -27,6 +28,7 @@ export const csidrivers = defineKind<CSIDriver>({
   plural: 'csidrivers',
   namespaced: false,
   schema: 'storage.CSIDriver',
+  unconditionalUpdate: false,
   defaults(driver) {
     const spec = driver.spec ?? {};
     return withFields(driver, {
@@ -63,6 +65,15 @@ export const csidrivers = defineKind<CSIDriver>({
     for (const mode of volumeLifecycleModes) {
       if (!MODES.includes(mode)) errors.push(notSupported('spec.volumeLifecycleModes', mode, MODES));
     }
+    const { serviceAccountTokenInSecrets: inSecrets } = spec;
+    if (inSecrets !== undefined && tokenRequests.length === 0)
+      errors.push(
+        invalid(
+          'spec.serviceAccountTokenInSecrets',
+          inSecrets,
+          'serviceAccountTokenInSecrets is set but no tokenRequests are specified',
+        ),
+      );
     const { nodeAllocatableUpdatePeriodSeconds: period = 10 } = spec;
     if (period < 10) {
       const detail = 'must be greater than or equal to 10 seconds';

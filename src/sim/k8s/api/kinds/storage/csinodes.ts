@@ -25,15 +25,18 @@ export const csinodes = defineKind<CSINode>({
   plural: 'csinodes',
   namespaced: false,
   schema: 'storage.CSINode',
+  unconditionalUpdate: false,
   validate({ spec }) {
     const errors: FieldError[] = [];
     spec?.drivers?.forEach(({ name = '', nodeID, topologyKeys, allocatable }, i, drivers) => {
       const field = `spec.drivers[${i}]`;
       validateDriverName(errors, name, `${field}.name`);
       if (!nodeID) errors.push(required(`${field}.nodeID`));
+      else if (nodeID.length > 256) errors.push(invalid(`${field}.nodeID`, nodeID, 'must be 256 characters or less'));
       validateNonNegative(errors, allocatable?.count, `${field}.allocatable.count`);
       if (drivers.findIndex((other) => (other.name ?? '') === name) < i) errors.push(duplicate(`${field}.name`, name));
       topologyKeys?.forEach((key, j) => {
+        if (key === '') errors.push(required(field));
         if (topologyKeys.indexOf(key) < j) errors.push(duplicate(field, key));
         pushComplaints(errors, field, key, isQualifiedName(key));
       });

@@ -21,6 +21,7 @@ export const csistoragecapacities = defineKind<CSIStorageCapacity>({
   singular: 'csistoragecapacity',
   namespaced: true,
   schema: 'storage.CSIStorageCapacity',
+  unconditionalUpdate: false,
   validate(capacity) {
     const errors: FieldError[] = [];
     const { nodeTopology, storageClassName = '', capacity: free } = capacity;

@@ -4,7 +4,8 @@ import { defaultResources } from '../../pods/pod-defaults.ts';
 import { canonicalQuantity } from '../../quantity.ts';
 import { age, columns } from '../../table.ts';
 import type { PersistentVolumeClaim, ResourceList } from '../../types.ts';
-import { validateClaim, validateClaimUpdate } from '../../validation/volume-validation.ts';
+import { fieldsIn } from '../../validation/fields.ts';
+import { validateClaim, validateClaimStatus, validateClaimUpdate } from '../../validation/volume-validation.ts';
 import { claimWarnings } from '../../validation/warnings.ts';
 import { accessModesText, textOr } from './persistentvolumes.ts';
 
@@ -21,6 +22,8 @@ export const persistentvolumeclaims = defineKind<PersistentVolumeClaim>({
   initialStatus: { phase: 'Pending' },
   defaults: defaultClaim,
   prepareCreate: withSources,
+  prepareUpdate: (claim, old) => withSources(claim, old),
+  validateStatusUpdate: validateClaimStatus,
   validate: validateClaim,
   validateUpdate: validateClaimUpdate,
   warnings: claimWarnings,
@@ -51,13 +54,19 @@ export function classNameOf({ metadata, spec }: PersistentVolumeClaim): string {
 const OLD_SOURCES = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'];
 
 /** Copies `dataSource` to the newer `dataSourceRef` and back. `dataSource` only supports claims and volume snapshots; other sources are dropped. */
-function withSources(claim: PersistentVolumeClaim): PersistentVolumeClaim {
+function withSources(claim: PersistentVolumeClaim, old?: PersistentVolumeClaim): PersistentVolumeClaim {
   const { dataSource, dataSourceRef, ...spec } = claim.spec;
-  if ((dataSourceRef as { readonly namespace?: string } | undefined)?.namespace) return { ...claim, spec };
-  if ((dataSource === undefined) === (dataSourceRef === undefined)) return claim;
-  const { apiGroup, kind } = { ...(dataSource as { readonly apiGroup?: string; readonly kind?: string }) };
-  const source = dataSourceRef ?? (OLD_SOURCES.includes(`${apiGroup ?? ''}/${kind}`) ? dataSource : undefined);
-  return { ...claim, spec: source === undefined ? spec : { ...spec, dataSource: source, dataSourceRef: source } };
+  const hadSource = old?.spec['dataSourceRef'] !== undefined;
+  const isForeign = Boolean(fieldsIn(dataSourceRef)['namespace']);
+  // References to other namespaces are behind a feature gate.
+  const reference = isForeign && !hadSource ? undefined : dataSourceRef;
+  if (reference === dataSourceRef && (isForeign || (dataSource === undefined) === (reference === undefined)))
+    return claim;
+  const { apiGroup, kind } = fieldsIn(dataSource);
+  const source = reference ?? (hadSource || OLD_SOURCES.includes(`${apiGroup ?? ''}/${kind}`) ? dataSource : undefined);
+  if (source === undefined) return { ...claim, spec };
+  const { namespace: _namespace, ...local } = fieldsIn(source);
+  return { ...claim, spec: { ...spec, dataSource: local, dataSourceRef: source } };
 }
 
 /** Defaults for a claim or a volumeClaimTemplate. */

@@ -1,4 +1,5 @@
 import { withFields } from '../../../../lib/map-same.ts';
+import { deepEqual } from '../../equal.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
 import { immutableFields, pushComplaints } from '../../metadata.ts';
@@ -16,7 +17,7 @@ export const storageclasses = defineKind<StorageClass>({
   shortNames: ['sc'],
   namespaced: false,
   schema: 'storage.StorageClass',
-  createOnUpdate: true,
+
   defaults: (storageClass) =>
     withFields(storageClass, {
       reclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',
@@ -33,8 +34,12 @@ export const storageclasses = defineKind<StorageClass>({
     if (volumeBindingMode !== 'Immediate' && volumeBindingMode !== 'WaitForFirstConsumer') {
       errors.push(notSupported('volumeBindingMode', volumeBindingMode, ['Immediate', 'WaitForFirstConsumer']));
     }
+    const terms = storageClass.allowedTopologies?.map(({ matchLabelExpressions = [] }) =>
+      Object.fromEntries(matchLabelExpressions.map(({ key, values }) => [key, [...new Set(values)].sort()])),
+    );
     storageClass.allowedTopologies?.forEach(({ matchLabelExpressions = [] }, i) => {
-      if (matchLabelExpressions.length === 0) {
+      // The real server also takes an empty term for a duplicate.
+      if (matchLabelExpressions.length === 0 || terms?.slice(0, i).some((other) => deepEqual(other, terms[i]))) {
         errors.push(duplicate(`allowedTopologies[${i}].matchLabelExpressions`, ''));
       }
       matchLabelExpressions.forEach(({ key = '', ...expression }, j) => {

@@ -1,9 +1,10 @@
 import { type FieldError, forbiddenField, required } from '../../field-error.ts';
-import { defineKind } from '../../kind.ts';
+import { defineKind, withOldMetadata } from '../../kind.ts';
 import { pushComplaints } from '../../metadata.ts';
-import { isDnsSubdomain } from '../../names.ts';
+import { isDnsSubdomain, isInRange } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { KubeObject } from '../../types.ts';
+import { fieldsIn, numberIn } from '../../validation/fields.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
 import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
 
@@ -27,20 +28,33 @@ export const volumeattachments = defineKind<VolumeAttachment>({
   namespaced: false,
   subresources: ['status'],
   schema: 'storage.VolumeAttachment',
+  unconditionalUpdate: false,
   initialStatus: { attached: false },
+  prepareStatusUpdate: withOldMetadata,
   validate(attachment) {
     const errors: FieldError[] = [];
     const volume = attachment.spec.source?.persistentVolumeName;
     validateDriverName(errors, attachment.spec.attacher ?? '', 'spec.attacher');
     const isInline = attachment.spec.source?.inlineVolumeSpec !== undefined;
     const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
-    if (isInline === Boolean(volume)) errors.push((isInline ? forbiddenField : required)('spec.source', one));
+    if (isInline === (volume !== undefined)) errors.push((isInline ? forbiddenField : required)('spec.source', one));
+    else if (volume === '')
+      errors.push(required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName'));
     const { nodeName = '' } = attachment.spec;
     pushComplaints(errors, 'spec.nodeName', nodeName, isDnsSubdomain(nodeName));
-    if (volume) pushComplaints(errors, 'spec.source.persistentVolumeName', volume, isDnsSubdomain(volume));
+    if (volume !== undefined)
+      pushComplaints(errors, 'spec.source.persistentVolumeName', volume, isDnsSubdomain(volume));
     return errors;
   },
-  validateUpdate: immutableSpec('VolumeAttachmentSpec'),
+  validateUpdate: immutableSpec('storage.VolumeAttachmentSpec'),
+  validateStatusUpdate({ status }) {
+    const errors: FieldError[] = [];
+    for (const name of ['attachError', 'detachError']) {
+      const code = numberIn(fieldsIn(fieldsIn(status)[name])['errorCode']);
+      pushComplaints(errors, `status.${name}.errorCode`, code, isInRange(code, 0, 2_147_483_647));
+    }
+    return errors;
+  },
   columns: columns('Name,Attacher,PV,Node,?Attached,Age'),
   row: (attachment, nowMs) => [
     attachment.metadata.name,

@@ -18,7 +18,7 @@ export const volumeattributesclasses = defineKind<VolumeAttributesClass>({
   shortNames: ['vac'],
   namespaced: false,
   schema: 'storage.VolumeAttributesClass',
-  createOnUpdate: true,
+
   validate(volumeClass) {
     const errors: FieldError[] = [];
     validateProvisioner(errors, volumeClass.driverName ?? '', 'driverName');

@@ -1,6 +1,7 @@
-import { type FieldError, invalid, required } from '../../field-error.ts';
+import { isRecord } from '../../../../lib/is-record.ts';
+import { type FieldError, required } from '../../field-error.ts';
 import { defineKind } from '../../kind.ts';
-import { immutableFields } from '../../metadata.ts';
+import { validateImmutable, validateNonNegative } from '../../metadata.ts';
 import { parseApiVersion } from '../../path.ts';
 import { age, columns } from '../../table.ts';
 import type { ControllerRevision } from '../../types.ts';
@@ -12,14 +13,25 @@ export const controllerrevisions = defineKind<ControllerRevision>({
   plural: 'controllerrevisions',
   namespaced: true,
   schema: 'apps.ControllerRevision',
-  validate(revision) {
+  validate({ data, revision }) {
     const errors: FieldError[] = [];
-    if (revision.data === undefined || revision.data === null) errors.push(required('data', 'data is mandatory'));
-    if (revision.revision < 0)
-      errors.push(invalid('revision', revision.revision, 'must be greater than or equal to 0'));
+    validateNonNegative(errors, revision, 'revision');
+    if (!isRecord(data))
+      errors.push(
+        required(
+          'data',
+          data === undefined || data === null ? 'data is mandatory' : 'data must be a valid JSON object',
+        ),
+      );
     return errors;
   },
-  validateUpdate: immutableFields('data'),
+  revalidateOnUpdate: false,
+  validateUpdate({ data, revision }, old) {
+    const errors: FieldError[] = [];
+    validateNonNegative(errors, revision, 'revision');
+    validateImmutable(errors, data, old.data, 'data');
+    return errors;
+  },
   columns: columns('Name,Controller,Revision,Age'),
   row(revision, nowMs) {
     const owner = revision.metadata.ownerReferences?.find(({ controller }) => controller === true);

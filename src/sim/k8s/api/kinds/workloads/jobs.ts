@@ -5,9 +5,9 @@ import { defaultTemplate } from '../../pods/pod-defaults.ts';
 import { formatLabelSelector } from '../../selector.ts';
 import { age, columns, containerCells, isConditionTrue } from '../../table.ts';
 import type { Job } from '../../types.ts';
+import { validateJobStatus } from '../../validation/job-status-validation.ts';
 import { validateJob, validateJobUpdate } from '../../validation/job-validation.ts';
 import { templateWarnings } from '../../validation/pods/pod-warnings.ts';
-import { validateJobStatus } from '../../validation/status-validation.ts';
 
 /** @source pkg/registry/batch/job/strategy.go, pkg/apis/batch/v1/defaults.go */
 const jobKind = defineKind<Job>({
@@ -24,6 +24,7 @@ const jobKind = defineKind<Job>({
   prepareCreate: generateSelector,
   raisesGeneration: specChanged,
   validate: validateJob,
+  revalidateOnUpdate: false,
   validateUpdate: validateJobUpdate,
   warnings: templateWarnings(({ spec }) => spec.template),
   columns: columns('Name,Status,Completions,Duration,Age|Containers,Images,Selector'),
@@ -48,7 +49,10 @@ export const jobs: typeof jobKind = {
   ...jobKind,
   validate(job) {
     const { labels, ...metadata } = job.metadata;
-    const later = labels === job.spec.template.metadata?.labels && Object.keys(labels ?? {}).length <= GENERATED;
+    const later =
+      job.spec.manualSelector !== true &&
+      labels === job.spec.template.metadata?.labels &&
+      Object.keys(labels ?? {}).length <= GENERATED;
     return jobKind.validate(later ? { ...job, metadata } : job);
   },
 };
@@ -101,7 +105,7 @@ function generateSelector(job: Job): Job {
   };
   const metadata = job.spec.template.metadata ?? {};
   const template = { ...job.spec.template, metadata: { ...metadata, labels: { ...own, ...metadata.labels } } };
-  const matchLabels = { ...job.spec.selector?.matchLabels, 'batch.kubernetes.io/controller-uid': uid };
+  const matchLabels = { 'batch.kubernetes.io/controller-uid': uid, ...job.spec.selector?.matchLabels };
   const spec = { ...job.spec, template, selector: { ...job.spec.selector, matchLabels } };
   // Labels the Job took from its template also get the generated ones.
   const given = job.metadata.labels;

@@ -5,7 +5,10 @@ import { validateLabelSelector } from '../../metadata.ts';
 import { nameIsPathSegment } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { PodDisruptionBudget } from '../../types.ts';
+import { validateStandardConditions } from '../../validation/common-validation.ts';
 import { validateCounts } from '../../validation/status-validation.ts';
+
+const validateBudgetCounts = validateCounts('disruptionsAllowed currentHealthy desiredHealthy expectedPods');
 
 /** @source pkg/registry/policy/poddisruptionbudget/strategy.go, pkg/apis/policy/validation/validation.go */
 export const poddisruptionbudgets = defineKind<PodDisruptionBudget>({
@@ -18,7 +21,11 @@ export const poddisruptionbudgets = defineKind<PodDisruptionBudget>({
   schema: 'policy.PodDisruptionBudget',
   validateName: nameIsPathSegment,
   unconditionalUpdate: false,
-  validateStatusUpdate: validateCounts('disruptionsAllowed currentHealthy desiredHealthy expectedPods'),
+  validateStatusUpdate(budget, old) {
+    const errors: FieldError[] = [];
+    validateStandardConditions(errors, budget.status?.['conditions']);
+    return [...errors, ...validateBudgetCounts(budget, old)];
+  },
   initialStatus: { disruptionsAllowed: 0, currentHealthy: 0, desiredHealthy: 0, expectedPods: 0 },
   raisesGeneration: specChanged,
   validate(budget) {

@@ -10,12 +10,13 @@ import type {
   LabelSelectorRequirement,
   Pod,
   PodAffinityTerm,
+  PodStatus,
   TopologySpreadConstraint,
 } from '../../types.ts';
+import { validatePodStatus } from '../../validation/pods/pod-status-validation.ts';
 import { validatePodUpdate } from '../../validation/pods/pod-update.ts';
 import { validatePod, validatePodCreation } from '../../validation/pods/pod-validation.ts';
 import { nameWarnings, podWarnings } from '../../validation/pods/pod-warnings.ts';
-import { validatePodStatus } from '../../validation/status-validation.ts';
 
 /** @source pkg/registry/core/pod/strategy.go */
 export const pods = defineKind<Pod>({
@@ -44,7 +45,8 @@ export const pods = defineKind<Pod>({
       ...prepared,
       status: {
         phase: 'Pending',
-        qosClass: podQosClass(pod),
+        // Like the real server, believes a class that the client sends.
+        qosClass: pod.status?.qosClass || podQosClass(pod),
         ...((pod.spec.schedulingGates?.length ?? 0) > 0 && {
           conditions: [{ ...SCHEDULING_GATED, lastTransitionTime: pod.metadata.creationTimestamp }],
         }),
@@ -59,17 +61,12 @@ export const pods = defineKind<Pod>({
       ...(old.metadata.ownerReferences !== undefined && { ownerReferences: old.metadata.ownerReferences }),
       ...(old.metadata.deletionTimestamp !== undefined && { deletionTimestamp: old.metadata.deletionTimestamp }),
     };
-    const status = keepObservedGeneration(pod, old) ?? {};
-    return {
-      ...pod,
-      metadata: kept,
-      status: withFields(status, { qosClass: status.qosClass || old.status?.qosClass }),
-    };
+    return { ...pod, metadata: kept, status: withAlignedPodIps(keepObservedGeneration(pod, old)) };
   },
   validateStatusUpdate: validatePodStatus,
   validate(pod) {
     const errors = validatePod(pod);
-    validatePodCreation(errors, pod.spec);
+    validatePodCreation(errors, pod);
     return errors;
   },
   revalidateOnUpdate: false,
@@ -195,4 +192,11 @@ function keepObservedGeneration(pod: Pod, old: Pod): NonNullable<Pod['status']> 
     return generation === undefined ? condition : { ...condition, observedGeneration: generation };
   });
   return withFields(next, { conditions });
+}
+
+/** `podIP` is the first of `podIPs`, and wins if they differ. */
+function withAlignedPodIps(status: PodStatus): PodStatus {
+  const { podIP, podIPs } = status;
+  if (podIP === podIPs?.[0]?.ip) return status;
+  return podIP ? { ...status, podIPs: [{ ip: podIP }] } : withFields(status, { podIP: podIPs?.[0]?.ip || undefined });
 }

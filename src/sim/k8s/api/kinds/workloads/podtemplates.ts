@@ -18,7 +18,7 @@ export const podtemplates = defineKind<PodTemplate>({
   plural: 'podtemplates',
   namespaced: true,
   schema: 'core.PodTemplate',
-  createOnUpdate: true,
+
   defaults: (object) =>
     object.template === undefined ? object : withFields(object, { template: defaultTemplate(object.template) }),
   validate({ template }) {

@@ -35,6 +35,7 @@ export const statefulsets = defineKind<StatefulSet>({
   defaults: defaultStatefulSet,
   raisesGeneration: specChanged,
   validate: validateStatefulSet,
+  revalidateOnUpdate: false,
   validateUpdate: validateStatefulSetUpdate,
   warnings(set, old) {
     const claims = set.spec.volumeClaimTemplates ?? [];
@@ -83,11 +84,7 @@ function defaultStatefulSet(set: StatefulSet): StatefulSet {
   });
   if (next.volumeClaimTemplates !== undefined) {
     const claims = mapSame(next.volumeClaimTemplates, (claim) =>
-      defaultClaim(
-        claim.apiVersion === undefined || claim.kind === undefined
-          ? { ...claim, apiVersion: 'v1', kind: 'PersistentVolumeClaim' }
-          : claim,
-      ),
+      defaultClaim(withFields(claim, { apiVersion: 'v1', kind: 'PersistentVolumeClaim' })),
     );
     next = withFields(next, { volumeClaimTemplates: claims });
   }

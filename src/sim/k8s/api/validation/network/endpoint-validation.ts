@@ -13,14 +13,17 @@ import {
   validateChoice,
 } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
-import { isDnsLabel, isDnsSubdomain, isPortNumber, isQualifiedName } from '../../names.ts';
+import { isDnsLabel, isDnsSubdomain, isLabelValue, isPortNumber, isQualifiedName } from '../../names.ts';
 import type { Endpoint, EndpointSlice, Endpoints } from '../../types.ts';
+import { validateUnique } from '../common-validation.ts';
+import { fieldsIn, itemsIn, textIn } from '../fields.ts';
 import { PROTOCOLS } from '../pods/container-validation.ts';
 import { validateDomain, validateEndpointIp, validateIp } from './address-validation.ts';
 
 const ADDRESS_TYPES = ['FQDN', 'IPv4', 'IPv6'];
 const MAX_ENDPOINTS = 1000;
 const MAX_ADDRESSES = 100;
+const MAX_HINTS = 8;
 const MAX_PORTS = 20_000;
 
 export function validateEndpointSlice(slice: EndpointSlice): readonly FieldError[] {
@@ -51,16 +54,18 @@ export function validateEndpoints({ subsets }: Endpoints): readonly FieldError[]
         const path = `${field}.${list}[${j}]`;
         validateIp(errors, ip ?? '', `${path}.ip`);
         if (hostname) pushComplaints(errors, `${path}.hostname`, hostname, isDnsLabel(hostname));
-        if (nodeName) pushComplaints(errors, `${path}.nodeName`, nodeName, isDnsSubdomain(nodeName));
+        if (nodeName !== undefined) pushComplaints(errors, `${path}.nodeName`, nodeName, isDnsSubdomain(nodeName));
         validateEndpointIp(errors, ip ?? '', `${path}.ip`);
       });
     }
-    ports.forEach(({ name, port, protocol = '' }, j) => {
+    ports.forEach(({ name, port, protocol = '', appProtocol }, j) => {
       const path = `${field}.ports[${j}]`;
       if (name) pushComplaints(errors, `${path}.name`, name, isDnsLabel(name));
       else if (ports.length > 1) errors.push(required(`${path}.name`));
       pushComplaints(errors, `${path}.port`, port ?? 0, isPortNumber(port ?? 0));
       if (!PROTOCOLS.includes(protocol)) errors.push(notSupported(`${path}.protocol`, protocol, PROTOCOLS));
+      if (appProtocol !== undefined)
+        pushComplaints(errors, `${path}.appProtocol`, appProtocol, isQualifiedName(appProtocol));
     });
   });
   return errors;
@@ -77,7 +82,8 @@ function validatePorts(errors: FieldError[], ports: NonNullable<EndpointSlice['p
     if (names.has(name)) errors.push(duplicate(`ports[${i}].name`, name));
     names.add(name);
     if (!PROTOCOLS.includes(protocol)) errors.push(notSupported(`ports[${i}].protocol`, protocol, PROTOCOLS));
-    if (appProtocol) pushComplaints(errors, `ports[${i}].appProtocol`, appProtocol, isQualifiedName(appProtocol));
+    if (appProtocol !== undefined)
+      pushComplaints(errors, `ports[${i}].appProtocol`, appProtocol, isQualifiedName(appProtocol));
   });
 }
 
@@ -107,5 +113,15 @@ function validateEndpoint(errors: FieldError[], endpoint: Endpoint, addressType:
   }
   if (endpoint.hostname !== undefined) {
     pushComplaints(errors, `${field}.hostname`, endpoint.hostname, isDnsLabel(endpoint.hostname));
+  }
+  for (const [list, check] of [
+    ['forZones', isLabelValue],
+    ['forNodes', isDnsSubdomain],
+  ] as const) {
+    const names = itemsIn(fieldsIn(endpoint.hints)[list]).map(({ name }) => textIn(name));
+    const at = (i: number) => `${field}.hints.${list}[${i}].name`;
+    if (names.length > MAX_HINTS) errors.push(tooMany(`${field}.hints.${list}`, names.length, MAX_HINTS));
+    validateUnique(errors, names, at);
+    for (const [i, name] of names.entries()) pushComplaints(errors, at(i), name, check(name));
   }
 }

@@ -2,18 +2,13 @@
  * Validation of Ingresses and NetworkPolicies.
  * @source pkg/apis/networking/validation/validation.go
  */
+
 import { contains, parseIp } from '../../../../lib/address.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../../field-error.ts';
 import { pushComplaints, validateLabelSelector } from '../../metadata.ts';
-import {
-  isDnsLabel,
-  isDnsSubdomain,
-  isPathSegmentName,
-  isPortName,
-  isPortNumber,
-  isWildcardDnsSubdomain,
-} from '../../names.ts';
+import { isDnsLabel, isDnsSubdomain, isPortName, isPortNumber, isWildcardDnsSubdomain } from '../../names.ts';
 import type { Ingress, IngressBackend, NetworkPolicy, NetworkPolicyPeer, NetworkPolicyPort } from '../../types.ts';
+import { validateTypedReference } from '../common-validation.ts';
 import { PROTOCOLS } from '../pods/container-validation.ts';
 import { validateCidr } from './address-validation.ts';
 
@@ -91,10 +86,7 @@ function validateBackend(errors: FieldError[], backend: IngressBackend, field: s
   } else if (resource === undefined && service === undefined) {
     errors.push(invalid(field, '', 'resource or service backend is required'));
   } else if (resource !== undefined) {
-    for (const name of ['kind', 'name'] as const) {
-      if (!resource[name]) errors.push(required(`${field}.resource.${name}`));
-      else pushComplaints(errors, `${field}.resource.${name}`, resource[name], isPathSegmentName(resource[name]));
-    }
+    validateTypedReference(errors, resource, `${field}.resource`);
   } else if (service !== undefined) {
     if (!service.name) errors.push(required(`${field}.service.name`));
     else pushComplaints(errors, `${field}.service.name`, service.name, isDnsLabel(service.name));

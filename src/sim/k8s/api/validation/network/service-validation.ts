@@ -52,6 +52,8 @@ export function validateService({ metadata, spec }: Service): readonly FieldErro
   validateChoice(errors, type, TYPES, 'spec.type');
   validatePortCombinations(errors, ports, type);
   validateLoadBalancer(errors, spec);
+  if (!spec.loadBalancerSourceRanges?.length)
+    validateRangeAnnotation(errors, spec, metadata.annotations?.[SOURCE_RANGES]);
   validateTraffic(errors, spec);
   return errors;
 }
@@ -155,7 +157,7 @@ export function validateClusterIps(spec: ServiceSpec): readonly FieldError[] {
   }
   clusterIPs.forEach((address, i) => {
     const wanted = ipFamilies[i];
-    if (wanted === undefined || wanted === `IPv${families[i]}`) return;
+    if ((wanted !== 'IPv4' && wanted !== 'IPv6') || wanted === `IPv${families[i]}`) return;
     const detail = `expected an ${wanted} value as indicated by \`ipFamilies[${i}]\``;
     errors.push(invalid(`spec.clusterIPs[${i}]`, address, detail));
   });
@@ -169,6 +171,10 @@ function validatePortCombinations(errors: FieldError[], ports: readonly ServiceP
       errors.push(forbiddenField(`spec.ports[${i}].nodePort`, "may not be used when `type` is 'ClusterIP'"));
     });
   }
+  ports.forEach(({ protocol, nodePort }, i) => {
+    if (nodePort && ports.findIndex((other) => other.nodePort === nodePort && other.protocol === protocol) < i)
+      errors.push(duplicate(`spec.ports[${i}].nodePort`, nodePort));
+  });
   const taken = new Set<string>();
   ports.forEach(({ protocol, port }, i) => {
     const key = `${protocol}/${port}`;
@@ -193,6 +199,15 @@ function validateLoadBalancer(errors: FieldError[], spec: ServiceSpec): void {
   if (!balanced) errors.push(forbiddenField('spec.loadBalancerClass', only));
   else
     pushComplaints(errors, 'spec.loadBalancerClass', spec.loadBalancerClass, isQualifiedName(spec.loadBalancerClass));
+}
+
+const SOURCE_RANGES = 'service.beta.kubernetes.io/load-balancer-source-ranges';
+
+function validateRangeAnnotation(errors: FieldError[], { type }: ServiceSpec, ranges: string | undefined): void {
+  if (ranges === undefined) return;
+  const field = `metadata.annotations[${SOURCE_RANGES}]`;
+  if (type !== 'LoadBalancer') errors.push(forbiddenField(field, "may only be used when `type` is 'LoadBalancer'"));
+  if (ranges.trim() !== '') for (const range of ranges.split(',')) validateCidr(errors, range.trim(), field);
 }
 
 function validateTraffic(errors: FieldError[], spec: ServiceSpec): void {

@@ -3,6 +3,7 @@
  * @source pkg/apis/core/validation/validation.go validateContainerCommon and what it calls
  */
 
+import { semanticEqual } from '../../equal.ts';
 import {
   duplicate,
   type FieldError,
@@ -18,7 +19,8 @@ import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isPortName, isPortNumber } from '../../names.ts';
 import type { Container, ContainerPort, PodSpec, Volume } from '../../types.ts';
 import { validateUsedClaims } from '../claim-validation.ts';
-import { validateEnvironment } from './environment-validation.ts';
+import { itemsIn } from '../fields.ts';
+import { validateEnvironment, validateFileVolumes } from './environment-validation.ts';
 import { validateMounts } from './mount-validation.ts';
 import { validateHandler, validateProbe } from './probe-validation.ts';
 import { validateContainerResources } from './resource-validation.ts';
@@ -67,7 +69,7 @@ export function validateInitContainers(
   (spec.initContainers ?? []).forEach((container, i) => {
     const path = `${field}[${i}]`;
     validateContainer(errors, container, spec, volumes, path);
-    validateRestartPolicy(errors, container, path);
+    validateRestartPolicy(errors, container, path, container.restartPolicy !== undefined);
     if (names.has(container.name)) errors.push(duplicate(`${path}.name`, container.name));
     else if (container.name) names.add(container.name);
     validateHostPorts(errors, [container], field);
@@ -81,10 +83,18 @@ export function validateInitContainers(
         forbiddenField(`${path}.${forbidden}`, 'may not be set for init containers without restartPolicy=Always'),
       );
     }
+    itemsIn(container['resizePolicy']).forEach(({ restartPolicy }, j) => {
+      if (restartPolicy !== 'RestartContainer') return;
+      const detail = "must not be set to 'RestartContainer' for non-sidecar initContainers";
+      errors.push(invalid(`${path}.resizePolicy[${j}].restartPolicy`, restartPolicy, detail));
+    });
   });
 }
 
-const NOT_EPHEMERAL = ['ports', 'resources', 'livenessProbe', 'readinessProbe', 'startupProbe', 'lifecycle'];
+const NOT_EPHEMERAL =
+  'ports resources resizePolicy restartPolicy restartPolicyRules livenessProbe readinessProbe startupProbe lifecycle'.split(
+    ' ',
+  );
 
 /** Validates ephemeral containers: their names must be unique, and they may not have ports, probes or resources. */
 export function validateEphemeralContainers(
@@ -102,7 +112,9 @@ export function validateEphemeralContainers(
     if (names.has(container.name)) errors.push(duplicate(`${path}.name`, container.name));
     names.add(container.name);
     if (target && !others.has(String(target))) errors.push(notFoundField(`${path}.targetContainerName`, target));
-    const refused = NOT_EPHEMERAL.filter((name) => Object.keys(container[name] ?? {}).length > 0);
+    const refused = NOT_EPHEMERAL.filter((name) =>
+      name === 'resources' ? !semanticEqual(container.resources, {}) : container[name] !== undefined,
+    );
     container.volumeMounts?.forEach((mount, j) => {
       const fields: Fields = mount;
       for (const name of ['subPath', 'subPathExpr']) if (fields[name]) refused.push(`volumeMounts[${j}].${name}`);
@@ -126,6 +138,7 @@ function validateContainer(
   validateChoice(errors, messagePolicy, MESSAGE_POLICIES, `${path}.terminationMessagePolicy`);
   if (container.ports !== undefined) validatePorts(errors, container.ports, `${path}.ports`);
   validateEnvironment(errors, container, path);
+  validateFileVolumes(errors, container, spec, path);
   if (container.volumeMounts !== undefined || container['volumeDevices'] !== undefined) {
     validateMounts(errors, container, volumes, path);
   }
@@ -206,7 +219,7 @@ function validateLifecycle(errors: FieldError[], container: Container, spec: Pod
   if (startupProbe !== undefined) validateProbe(errors, startupProbe, `${path}.startupProbe`, 'startup');
 }
 
-function validateRestartPolicy(errors: FieldError[], container: Container, path: string): void {
+function validateRestartPolicy(errors: FieldError[], container: Container, path: string, checksRules = true): void {
   const { restartPolicy } = container;
   const rules = (container['restartPolicyRules'] ?? []) as readonly Fields[];
   const field = `${path}.restartPolicy`;
@@ -215,6 +228,7 @@ function validateRestartPolicy(errors: FieldError[], container: Container, path:
   } else if (!RESTART_POLICIES.includes(restartPolicy)) {
     errors.push(notSupported(field, restartPolicy, RESTART_POLICIES));
   }
+  if (!checksRules) return;
   if (rules.length > MAX_RESTART_RULES) errors.push(tooMany(`${field}Rules`, rules.length, MAX_RESTART_RULES));
   rules.forEach(({ action = '', exitCodes }, i) => {
     const rule = `${field}Rules[${i}]`;

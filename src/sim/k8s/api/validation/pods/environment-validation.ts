@@ -2,11 +2,21 @@
  * Validation of environment variables and their sources.
  * @source pkg/apis/core/validation/validation.go ValidateEnv, ValidateEnvFrom
  */
-import { type FieldError, invalid, notSupported, required } from '../../field-error.ts';
+
+import { type FieldError, invalid, notFoundField, notSupported, required } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
-import { isConfigMapKey, isDnsSubdomain, isEnvironmentName, isQualifiedName } from '../../names.ts';
+import {
+  isConfigMapKey,
+  isDnsLabel,
+  isDnsSubdomain,
+  isEnvironmentName,
+  isQualifiedName,
+  nameIsDnsSubdomain,
+} from '../../names.ts';
 import { canonicalQuantity } from '../../quantity.ts';
-import type { Container, EnvVar, Quantity } from '../../types.ts';
+import type { Container, EnvVar, PodSpec, Quantity } from '../../types.ts';
+import { validateRequired } from '../common-validation.ts';
+import { validateNoBacksteps } from './path-validation.ts';
 
 const ENVIRONMENT_FIELDS = [
   'metadata.name',
@@ -60,12 +70,30 @@ export function validateEnvironment(errors: FieldError[], container: Container, 
 
 function validateReference(errors: FieldError[], name: string | undefined, field: string): void {
   if (!name) errors.push(required(field));
-  else pushComplaints(errors, field, name, isDnsSubdomain(name));
+  else pushComplaints(errors, field, name, nameIsDnsSubdomain(name, true));
+}
+
+/** A variable can be read only from a file in an emptyDir. */
+export function validateFileVolumes(
+  errors: FieldError[],
+  { env }: Container,
+  { volumes }: PodSpec,
+  path: string,
+): void {
+  env?.forEach(({ valueFrom }, i) => {
+    if (valueFrom?.fileKeyRef === undefined) return;
+    const { volumeName } = valueFrom.fileKeyRef;
+    const field = `${path}.env[${i}].valueFrom.fileKeyRef.volumeName`;
+    const volume = volumes?.findLast(({ name }) => name === volumeName);
+    if (volume === undefined) errors.push(notFoundField(field, volumeName));
+    else if (volume.emptyDir === undefined)
+      errors.push(invalid(field, volumeName, 'referenced volume must be of type emptyDir'));
+  });
 }
 
 function validateValueFrom(errors: FieldError[], variable: EnvVar, field: string): void {
-  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, ...others } = variable.valueFrom ?? {};
-  let sources = Object.keys(others).length;
+  const { fieldRef, resourceFieldRef, configMapKeyRef, secretKeyRef, fileKeyRef } = variable.valueFrom ?? {};
+  let sources = 0;
   if (fieldRef !== undefined) {
     sources++;
     validateFieldRef(errors, fieldRef, ENVIRONMENT_FIELDS, `${field}.fieldRef`);
@@ -84,6 +112,13 @@ function validateValueFrom(errors: FieldError[], variable: EnvVar, field: string
     pushComplaints(errors, `${field}.${name}.name`, object, isDnsSubdomain(object));
     if (!reference.key) errors.push(required(`${field}.${name}.key`));
     else pushComplaints(errors, `${field}.${name}.key`, reference.key, isConfigMapKey(reference.key));
+  }
+  if (fileKeyRef !== undefined) {
+    sources++;
+    validateRequired(errors, fileKeyRef.key, `${field}.fileKeyRef.key`, isEnvironmentName);
+    validateRequired(errors, fileKeyRef.volumeName, `${field}.fileKeyRef.volumeName`, isDnsLabel);
+    if (!fileKeyRef.path) errors.push(required(`${field}.fileKeyRef.path`));
+    else validateNoBacksteps(errors, fileKeyRef.path, `${field}.fileKeyRef.path`);
   }
   if (sources === 0) {
     const names = '`fieldRef`, `resourceFieldRef`, `configMapKeyRef`, `secretKeyRef` or `fileKeyRef`';
@@ -146,12 +181,11 @@ export function validateResourceFieldRef(
     errors.push(notSupported(`${field}.resource`, resource, RESOURCE_FIELDS));
   }
   if (divisor === undefined || canonicalQuantity(divisor) === '0') return;
-  const text = canonicalQuantity(divisor);
-  const allowed = resource.endsWith('.cpu') ? ['1m', '1'] : BYTE_DIVISORS;
-  if (allowed.includes(text)) return;
-  const unit = resource.endsWith('.cpu') ? '1m and 1' : '1, 1k, 1M, 1G, 1T, 1P, 1E, 1Ki, 1Mi, 1Gi, 1Ti, 1Pi, 1Ei';
-  const kind = resource.endsWith('.cpu') ? 'cpu' : resource.endsWith('.memory') ? 'memory' : 'ephemeral-storage';
+  const [, kind] = /^(?:requests|limits)\.(cpu$|memory$|ephemeral-storage$|hugepages(?=-))/.exec(resource) ?? [];
+  if (kind === undefined || (kind === 'cpu' ? ['1m', '1'] : BYTE_DIVISORS).includes(canonicalQuantity(divisor))) return;
+  const values = kind === 'cpu' ? '1m and 1' : BYTE_DIVISORS.join(', ');
+  const called = kind === 'ephemeral-storage' ? 'local ephemeral storage' : kind;
   errors.push(
-    invalid(`${field}.divisor`, resource, `only divisor's values ${unit} are supported with the ${kind} resource`),
+    invalid(`${field}.divisor`, resource, `only divisor's values ${values} are supported with the ${called} resource`),
   );
 }

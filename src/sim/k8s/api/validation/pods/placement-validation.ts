@@ -2,6 +2,8 @@
  * Validation of scheduling constraints: affinity, tolerations, topology spread.
  * @source pkg/apis/core/validation/validation.go validateAffinity, ValidateTolerations, validateTopologySpreadConstraints
  */
+
+import { semanticEqual } from '../../equal.ts';
 import {
   duplicate,
   type FieldError,
@@ -23,6 +25,7 @@ import type {
   Toleration,
   TopologySpreadConstraint,
 } from '../../types.ts';
+import { internalObject } from '../internal-form.ts';
 
 export const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const HARD = 'requiredDuringSchedulingIgnoredDuringExecution';
@@ -132,6 +135,7 @@ function validatePodTerm(errors: FieldError[], term: PodAffinityTerm | undefined
   }
   validateLabelKeys(errors, term?.matchLabelKeys, term?.labelSelector, `${field}.matchLabelKeys`);
   validateLabelKeys(errors, term?.mismatchLabelKeys, term?.labelSelector, `${field}.mismatchLabelKeys`);
+  validateUnusedKeys(errors, term ?? {}, field);
   term?.matchLabelKeys?.forEach((key, i) => {
     if (!term.mismatchLabelKeys?.includes(key)) return;
     errors.push(invalid(`${field}.matchLabelKeys[${i}]`, key, 'exists in both matchLabelKeys and mismatchLabelKeys'));
@@ -148,10 +152,29 @@ function validateLabelKeys(
   field: string,
 ): void {
   if (keys === undefined || keys.length === 0) return;
-  if (selector === undefined) errors.push(forbiddenField(field, 'must not be specified when labelSelector is not set'));
+  if (selector === undefined) {
+    errors.push(forbiddenField(field, 'must not be specified when labelSelector is not set'));
+    return;
+  }
   keys.forEach((key, i) => {
     pushComplaints(errors, `${field}[${i}]`, key, isQualifiedName(key));
   });
+}
+
+/** The server adds each of `matchLabelKeys` to the selector, so a key that the selector has twice was there before. */
+function validateUnusedKeys(
+  errors: FieldError[],
+  { matchLabelKeys, labelSelector }: Partial<PodAffinityTerm>,
+  field: string,
+): void {
+  if (matchLabelKeys === undefined || labelSelector === undefined) return;
+  const used = new Set(Object.keys(labelSelector.matchLabels ?? {}));
+  for (const { key } of labelSelector.matchExpressions ?? []) {
+    const i = matchLabelKeys.lastIndexOf(key);
+    if (i >= 0 && used.has(key))
+      errors.push(invalid(`${field}[${i}]`, key, 'exists in both matchLabelKeys and labelSelector'));
+    used.add(key);
+  }
 }
 
 export function validateTolerations(errors: FieldError[], tolerations: readonly Toleration[], field: string): void {
@@ -239,6 +262,7 @@ export function validateSpreadConstraints(
       }
     }
     validateLabelKeys(errors, constraint.matchLabelKeys, labelSelector, `${path}.matchLabelKeys`);
+    validateUnusedKeys(errors, constraint, path);
     validateLabelSelector(errors, labelSelector, `${path}.labelSelector`);
   });
 }
@@ -258,4 +282,30 @@ export function validateOnlyAddedTolerations(
     return;
   }
   validateTolerations(errors, tolerations, field);
+}
+
+/** While a pod has scheduling gates, its required node affinity may only get narrower. */
+export function validateNarrowerAffinity(
+  errors: FieldError[],
+  affinity: Affinity | undefined,
+  old: Affinity | undefined,
+): void {
+  const [terms, before] = [affinity, old].map((each) => each?.nodeAffinity?.[HARD]?.nodeSelectorTerms);
+  if (!before?.length) return;
+  const field = `spec.affinity.nodeAffinity.${HARD}.nodeSelectorTerms`;
+  const shown = terms?.map((term) => internalObject('core.NodeSelectorTerm', term));
+  if (terms?.length !== before.length) {
+    errors.push(invalid(field, shown, 'no additions/deletions to non-empty NodeSelectorTerms list are allowed'));
+    return;
+  }
+  before.forEach((was, i) => {
+    const isKept = (list: keyof NodeSelectorTerm) =>
+      semanticEqual(terms[i]?.[list]?.slice(0, was[list]?.length ?? 0), was[list]);
+    // An empty term matches no node, so any addition widens it.
+    const isNarrower = semanticEqual(was, {})
+      ? semanticEqual(terms[i], {})
+      : isKept('matchExpressions') && isKept('matchFields');
+    if (!isNarrower)
+      errors.push(invalid(`${field}[${i}]`, shown?.[i], 'only additions are allowed (no mutations or deletions)'));
+  });
 }

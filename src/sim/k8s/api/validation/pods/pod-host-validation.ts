@@ -2,10 +2,12 @@
  * Validation of a pod's operating system, user namespace (hostUsers) and host name.
  * @source pkg/apis/core/validation/validation.go validateOS, validateLinux, validateWindows, validateHostUsers, validatePodHostName
  */
-import { type FieldError, forbiddenField, notSupported, required, tooLong } from '../../field-error.ts';
+
+import { type FieldError, forbiddenField, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain } from '../../names.ts';
 import type { Container, PodSpec } from '../../types.ts';
+import { fieldsIn } from '../fields.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -64,6 +66,35 @@ export function validateHostUsers(errors: FieldError[], spec: PodSpec, field: st
   });
 }
 
+/** Either all containers of a Windows pod run as processes of the host, or none. */
+export function validateHostProcess(errors: FieldError[], spec: PodSpec, field: string): void {
+  const hostProcessOf = (context: Fields | undefined) => fieldsIn(context?.['windowsOptions'])['hostProcess'];
+  const ofPod = hostProcessOf(spec.securityContext);
+  let [onHost, others] = [0, 0];
+  visitContainers(spec, field, ({ securityContext }, path) => {
+    const own = hostProcessOf(securityContext) ?? ofPod;
+    if (ofPod !== undefined && own !== ofPod) {
+      const detail = `pod hostProcess value must be identical if both are specified, was ${ofPod}`;
+      errors.push(invalid(`${path}.securityContext.windowsOptions.hostProcess`, own, detail));
+    }
+    if (own === true) onHost++;
+    else others++;
+  });
+  if (onHost === 0) return;
+  if (others > 0)
+    errors.push(
+      invalid(
+        field,
+        '',
+        'If pod contains any hostProcess containers then all containers must be HostProcess containers',
+      ),
+    );
+  if (spec.hostNetwork !== true)
+    errors.push(
+      invalid(`${field}.hostNetwork`, false, 'hostNetwork must be true if pod contains any hostProcess containers'),
+    );
+}
+
 const MAX_HOSTNAME = 64;
 
 export function validateHostnameOverride(errors: FieldError[], spec: PodSpec, field: string): void {
@@ -78,7 +109,11 @@ export function validateHostnameOverride(errors: FieldError[], spec: PodSpec, fi
   pushComplaints(errors, path, name, isDnsSubdomain(name));
 }
 
-function visitContainers(spec: PodSpec, field: string, visit: (container: Container, path: string) => void): void {
+export function visitContainers(
+  spec: PodSpec,
+  field: string,
+  visit: (container: Container, path: string) => void,
+): void {
   for (const list of ['initContainers', 'containers', 'ephemeralContainers'] as const) {
     const containers = (spec[list] ?? []) as readonly Container[];
     for (let i = 0; i < containers.length; i++) visit(containers[i]!, `${field}.${list}[${i}]`);

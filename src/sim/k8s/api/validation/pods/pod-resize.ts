@@ -96,7 +96,8 @@ function removedParts(now: ResourceRequirements | undefined, before: ResourceReq
 /** Whether more than cpu and memory has changed. */
 function changesMore(now: Container, before: Container): boolean {
   return !semanticEqual(
-    { ...now, resources: fixedPart(now.resources) },
+    // The real one forgets the new claims.
+    { ...now, resources: { ...fixedPart(now.resources), claims: [] } },
     { ...before, resources: fixedPart(before.resources) },
   );
 }

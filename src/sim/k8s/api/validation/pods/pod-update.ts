@@ -4,13 +4,13 @@
  */
 
 import { mapSame } from '../../../../lib/map-same.ts';
-import { unifiedDiff } from '../../../../lib/unified-diff.ts';
 import { semanticEqual } from '../../equal.ts';
 import { type FieldError, forbiddenField, invalid, required } from '../../field-error.ts';
-import type { Container, Pod, PodSpec } from '../../types.ts';
-import { internalPodSpec } from '../internal-form.ts';
-import { validateOnlyAddedTolerations } from './placement-validation.ts';
-import { validatePodSpec } from './pod-validation.ts';
+import type { Affinity, Container, Pod, PodSpec } from '../../types.ts';
+import { internalDiff, internalPodSpec, internalStruct } from '../internal-form.ts';
+import { validateNarrowerAffinity, validateOnlyAddedTolerations } from './placement-validation.ts';
+import { MIRROR_ANNOTATION, validateAnnotationUpdate } from './pod-annotations.ts';
+import { validatePod, validatePodSpec } from './pod-validation.ts';
 
 const CHANGEABLE = [
   '`spec.containers[*].image`',
@@ -23,8 +23,9 @@ const MAX_INT32 = 2_147_483_647;
 
 export function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   const errors: FieldError[] = [];
+  validateAnnotationUpdate(errors, pod, old);
   if (pod.spec === old.spec) return errors;
-  validatePodSpec(errors, pod.spec, 'spec', { annotations: pod.metadata.annotations, isPod: true });
+  validatePodSpec(errors, pod.spec, 'spec', { name: pod.metadata.name, isPod: true });
   for (const list of ['containers', 'initContainers'] as const) {
     if (!validateContainerChanges(errors, pod.spec[list] ?? [], old.spec[list] ?? [], `spec.${list}`)) return errors;
   }
@@ -39,11 +40,12 @@ export function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
     const detail = 'only additions to spec.nodeSelector are allowed (no mutations or deletions)';
     errors.push(invalid('spec.nodeSelector', pod.spec.nodeSelector ?? {}, detail));
   }
+  if (old.spec.schedulingGates?.length) validateNarrowerAffinity(errors, pod.spec.affinity, old.spec.affinity);
   const rest = withoutChangeable(pod.spec, old.spec);
-  if (!semanticEqual(rest, old.spec)) {
-    const was = JSON.stringify(internalPodSpec(old.spec), undefined, 1);
-    const after = JSON.stringify(internalPodSpec(rest), undefined, 1);
-    const detail = `pod updates may not change fields other than ${CHANGEABLE}\n${unifiedDiff(was, after)}`;
+  // Only the internal form tells an empty struct from an absent one, but it leaves out a claim template's metadata.
+  const [was, after] = [internalPodSpec(old.spec), internalPodSpec(rest)];
+  if (!semanticEqual(after, was) || !semanticEqual(rest.volumes, old.spec.volumes)) {
+    const detail = `pod updates may not change fields other than ${CHANGEABLE}\n${internalDiff(was, after)}`;
     errors.push(forbiddenField('spec', detail));
   }
   return errors;
@@ -111,6 +113,28 @@ function withoutChangeable(spec: PodSpec, old: PodSpec): PodSpec {
     ...(old.activeDeadlineSeconds !== undefined && { activeDeadlineSeconds: old.activeDeadlineSeconds }),
     ...(old.schedulingGates !== undefined && { schedulingGates: old.schedulingGates }),
     ...(old.tolerations !== undefined && { tolerations: old.tolerations }),
-    ...(gated && { nodeSelector: old.nodeSelector, affinity: old.affinity }),
+    ...(gated && { nodeSelector: old.nodeSelector, affinity: withOldNodeAffinity(spec.affinity, old.affinity) }),
   };
+}
+
+function withOldNodeAffinity(affinity: Affinity | undefined, old: Affinity | undefined): Affinity | undefined {
+  const kept = { ...affinity, nodeAffinity: old?.nodeAffinity };
+  return semanticEqual(kept, old ?? {}) ? old : kept;
+}
+
+/** Ephemeral containers can be added, but not changed or removed. */
+export function validateEphemeralUpdate(pod: Pod, old: Pod): readonly FieldError[] {
+  if (old.metadata.annotations?.[MIRROR_ANNOTATION] !== undefined)
+    return [forbiddenField('[]', 'static pods do not support ephemeral containers')];
+  const errors = validatePod(pod);
+  for (const before of old.spec.ephemeralContainers ?? []) {
+    const now = pod.spec.ephemeralContainers?.findLast(({ name }) => name === before.name);
+    if (semanticEqual(now, before)) continue;
+    const shown = (container: Container) => internalStruct('EphemeralContainer', container);
+    const how = now === undefined ? 'removed\n' : `changed\n${internalDiff(shown(before), shown(now))}`;
+    errors.push(
+      forbiddenField('spec.ephemeralContainers', `existing ephemeral containers "${before.name}" may not be ${how}`),
+    );
+  }
+  return errors;
 }

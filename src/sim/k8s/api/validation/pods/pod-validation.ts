@@ -3,17 +3,22 @@
  * @source pkg/apis/core/validation/validation.go ValidatePodSpec
  */
 
-import { goQuote } from '../../../../lib/go-quote.ts';
-import { type FieldError, forbiddenField, invalid, required, validateChoice } from '../../field-error.ts';
+import { duplicate, type FieldError, forbiddenField, invalid, required, validateChoice } from '../../field-error.ts';
 import { pushComplaints, validateAnnotations, validateLabels } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isQualifiedName, isSearchPath } from '../../names.ts';
-import type { Pod, PodSpec, PodTemplateSpec, StringMap } from '../../types.ts';
-import { validateResourceClaims } from '../claim-validation.ts';
+import type { Pod, PodSpec, PodTemplateSpec } from '../../types.ts';
+import { validateResourceClaims, validateUsedClaims } from '../claim-validation.ts';
 import { validateIp } from '../network/address-validation.ts';
 import { validateContainers, validateEphemeralContainers, validateInitContainers } from './container-validation.ts';
 import { validateAffinity, validateSpreadConstraints, validateTolerations } from './placement-validation.ts';
-import { validateHostnameOverride, validateHostUsers, validateSystem } from './pod-host-validation.ts';
-import { validateVolumes } from './pod-volume-validation.ts';
+import { validatePodAnnotations, validateProfilesAgree } from './pod-annotations.ts';
+import {
+  validateHostnameOverride,
+  validateHostProcess,
+  validateHostUsers,
+  validateSystem,
+} from './pod-host-validation.ts';
+import { validateEphemeralClaims, validateVolumes } from './pod-volume-validation.ts';
 import {
   validateContainerResources,
   validateContainersFitPod,
@@ -22,7 +27,8 @@ import {
 import { validatePodSecurity } from './security-validation.ts';
 
 export interface PodContext {
-  readonly annotations?: StringMap | undefined;
+  /** The name of the pod, from which the claims of its ephemeral volumes get theirs. */
+  readonly name?: string;
   /** True for a pod, false for a template. */
   readonly isPod: boolean;
 }
@@ -34,16 +40,20 @@ const MAX_INT32 = 2_147_483_647;
 export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: string, context: PodContext): void {
   if (spec.terminationGracePeriodSeconds === undefined) errors.push(required(`${field}.terminationGracePeriodSeconds`));
   const volumes = validateVolumes(errors, spec.volumes, `${field}.volumes`, context.isPod);
+  if (context.name) validateEphemeralClaims(errors, spec.volumes ?? [], context.name, `${field}.volumes`);
   if (spec.resourceClaims !== undefined) validateResourceClaims(errors, spec.resourceClaims, `${field}.resourceClaims`);
   validateContainers(errors, spec, volumes, `${field}.containers`);
   validateInitContainers(errors, spec, volumes, `${field}.initContainers`);
   if (spec.ephemeralContainers !== undefined) {
     validateEphemeralContainers(errors, spec, volumes, `${field}.ephemeralContainers`);
   }
-  if (spec.resources !== undefined) {
+  if (spec.resources !== undefined && spec.os?.name === 'windows') {
+    errors.push(forbiddenField(`${field}.resources`, 'may not be set for a windows pod'));
+  } else if (spec.resources !== undefined) {
     if (spec.resources.claims !== undefined)
       errors.push(forbiddenField(`${field}.resources.claims`, 'claims may not be set for Resources at pod-level'));
     validatePodLevelResources(errors, spec.resources, `${field}.resources`);
+    validateUsedClaims(errors, spec.resources.claims, spec, `${field}.resources.claims`);
     validateContainersFitPod(errors, spec, `${field}.resources`);
   }
   if (spec.hostNetwork === true) validateHostNetworkPorts(errors, spec, field, context.isPod);
@@ -61,6 +71,7 @@ export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: stri
   if (spec.topologySpreadConstraints !== undefined) {
     validateSpreadConstraints(errors, spec.topologySpreadConstraints, `${field}.topologySpreadConstraints`);
   }
+  validateHostProcess(errors, spec, field);
   validateHostUsers(errors, spec, field);
   validateHostnameOverride(errors, spec, field);
   validateNames(errors, spec, field);
@@ -87,6 +98,15 @@ export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: stri
 
 /** Checks that apply to pods but not to templates. */
 function validateOnlyForPod(errors: FieldError[], spec: PodSpec, field: string): void {
+  if (!spec.serviceAccountName) {
+    spec.volumes?.forEach(({ projected }, i) => {
+      projected?.sources?.forEach(({ serviceAccountToken }, j) => {
+        if (serviceAccountToken === undefined) return;
+        const path = `${field}.volumes[${i}].projected.sources[${j}].serviceAccountToken`;
+        errors.push(forbiddenField(path, 'must not be specified when serviceAccountName is not set'));
+      });
+    });
+  }
   for (const list of ['containers', 'initContainers', 'ephemeralContainers'] as const) {
     const containers = spec[list] ?? [];
     for (let i = 0; i < containers.length; i++) {
@@ -102,42 +122,14 @@ function validateOnlyForPod(errors: FieldError[], spec: PodSpec, field: string):
 export function validatePod(pod: Pod): FieldError[] {
   const errors: FieldError[] = [];
   const { annotations } = pod.metadata;
-  if (annotations !== undefined) validatePodAnnotations(errors, pod);
-  validatePodSpec(errors, pod.spec, 'spec', { annotations, isPod: true });
+  if (annotations !== undefined) validatePodAnnotations(errors, annotations, pod.spec, 'metadata.annotations');
+  validatePodSpec(errors, pod.spec, 'spec', { name: pod.metadata.name, isPod: true });
   return errors;
 }
 
-/** Validates annotations with a special meaning; only for pods. */
-function validatePodAnnotations(errors: FieldError[], { metadata, spec }: Pod): void {
-  const annotations = metadata.annotations ?? {};
-  const at = (key: string): string => `metadata.annotations[${key}]`;
-  for (const key in annotations) {
-    const value = annotations[key] ?? '';
-    if (key === 'kubernetes.io/config.mirror' && !spec.nodeName) {
-      errors.push(invalid(at(key), value, 'must set spec.nodeName if mirror pod annotation is set'));
-    } else if (key === 'controller.kubernetes.io/pod-deletion-cost') {
-      if (!/^(0|-?[1-9]\d*)$/.test(value) || Math.abs(Number(value)) > MAX_INT32) {
-        errors.push(invalid(at(key), value, 'must be a 32bit integer'));
-      }
-    } else if (/^(container\.)?seccomp\.security\.alpha\.kubernetes\.io\//.test(key)) {
-      if (!/^(runtime\/default|docker\/default|unconfined|localhost\/.*)$/.test(value)) {
-        errors.push(invalid(`metadata.annotations.${key}`, value, 'must be a valid seccomp profile'));
-      }
-    } else if (key.startsWith(APPARMOR)) {
-      const container = key.slice(APPARMOR.length);
-      const known = [...(spec.containers ?? []), ...(spec.initContainers ?? [])].some(({ name }) => name === container);
-      if (!known) errors.push(invalid(at(key), container, 'container not found'));
-      if (!/^(|runtime\/default|unconfined|localhost\/.*)$/.test(value)) {
-        errors.push(invalid(at(key), value, `invalid AppArmor profile name: ${goQuote(value)}`));
-      }
-    }
-  }
-}
-
-const APPARMOR = 'container.apparmor.security.beta.kubernetes.io/';
-
 /** Checks that only apply when a pod is created. */
-export function validatePodCreation(errors: FieldError[], spec: PodSpec): void {
+export function validatePodCreation(errors: FieldError[], { metadata, spec }: Pod): void {
+  if (metadata.annotations !== undefined) validateProfilesAgree(errors, metadata.annotations, spec, 'spec');
   if ((spec.ephemeralContainers?.length ?? 0) > 0) {
     errors.push(forbiddenField('spec.ephemeralContainers', 'cannot be set on create'));
   }
@@ -150,8 +142,12 @@ export function validatePodCreation(errors: FieldError[], spec: PodSpec): void {
 export function validateTemplate(errors: FieldError[], template: PodTemplateSpec, field: string): void {
   const { labels, annotations } = template.metadata ?? {};
   if (labels !== undefined) validateLabels(errors, labels, `${field}.labels`);
-  if (annotations !== undefined) validateAnnotations(errors, annotations, `${field}.annotations`);
-  validatePodSpec(errors, template.spec, `${field}.spec`, { annotations, isPod: false });
+  if (annotations !== undefined) {
+    validateAnnotations(errors, annotations, `${field}.annotations`);
+    validatePodAnnotations(errors, annotations, template.spec, `${field}.annotations`);
+    validateProfilesAgree(errors, annotations, template.spec, `${field}.spec`);
+  }
+  validatePodSpec(errors, template.spec, `${field}.spec`, { isPod: false });
   if ((template.spec.ephemeralContainers?.length ?? 0) > 0) {
     errors.push(
       forbiddenField(`${field}.spec.ephemeralContainers`, 'ephemeral containers not allowed in pod template'),
@@ -185,6 +181,7 @@ function validateNames(errors: FieldError[], spec: PodSpec, field: string): void
 
 const MAX_NAMESERVERS = 3;
 const MAX_SEARCHES = 32;
+const MAX_SEARCH_CHARACTERS = 2048;
 
 function validateDns(errors: FieldError[], { dnsConfig, dnsPolicy }: PodSpec, field: string): void {
   const nameservers = dnsConfig?.nameservers ?? [];
@@ -210,6 +207,10 @@ function validateDns(errors: FieldError[], { dnsConfig, dnsPolicy }: PodSpec, fi
   if (searches.length > MAX_SEARCHES) {
     errors.push(invalid(`${field}.searches`, searches, `must not have more than ${MAX_SEARCHES} search paths`));
   }
+  if (searches.join(' ').length > MAX_SEARCH_CHARACTERS) {
+    const detail = `must not have more than ${MAX_SEARCH_CHARACTERS} characters (including spaces) in the search list`;
+    errors.push(invalid(`${field}.searches`, searches, detail));
+  }
   searches.forEach((search, i) => {
     const name = search.replace(/\.$/, '');
     if (search !== '.') pushComplaints(errors, `${field}.searches[${i}]`, name, isSearchPath(name));
@@ -223,12 +224,7 @@ function validateSchedulingGates(errors: FieldError[], spec: PodSpec, field: str
   const seen = new Set<string>();
   spec.schedulingGates?.forEach(({ name }, i) => {
     pushComplaints(errors, `${field}[${i}]`, name, isQualifiedName(name));
-    if (seen.has(name))
-      errors.push({
-        ...invalid(`${field}[${i}]`, name, ''),
-        type: 'FieldValueDuplicate',
-        body: `Duplicate value: "${name}"`,
-      });
+    if (seen.has(name)) errors.push(duplicate(`${field}[${i}]`, name));
     seen.add(name);
   });
 }

@@ -3,16 +3,19 @@
  * @source pkg/apis/core/validation/validation.go ValidateVolumes, validateVolumeSource
  */
 
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { duplicate, type FieldError, forbiddenField, invalid, required } from '../../field-error.ts';
-import { pushComplaints, validateAnnotations, validateLabels } from '../../metadata.ts';
-import { isDnsLabel } from '../../names.ts';
+import { pushComplaints } from '../../metadata.ts';
+import { isDnsLabel, isDnsSubdomain } from '../../names.ts';
 import { mustParseQuantity } from '../../quantity.ts';
-import type { PersistentVolumeClaim, StringMap, Volume } from '../../types.ts';
+import type { PersistentVolumeClaim, Volume } from '../../types.ts';
+import { validateTemplateMetadata } from '../common-validation.ts';
+import { fieldsIn } from '../fields.ts';
 import { validateClaimSpec } from '../volume-validation.ts';
 import { validatePullPolicy } from './container-validation.ts';
 import { validateFieldRef, validateResourceFieldRef } from './environment-validation.ts';
 import { validateDescendingPath, validateHostPath } from './path-validation.ts';
-import { validateRequiredFields } from './volume-source-validation.ts';
+import { LONG_ISCSI_NAME, validateSourceFields } from './volume-source-validation.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -89,6 +92,9 @@ function validateVolumeSource(errors: FieldError[], volume: Volume, path: string
     return;
   }
   const sources = given.length === 1 ? given : SOURCES.filter((source) => given.includes(source));
+  const { initiatorName, targetPortal } = fieldsIn(volume['iscsi']);
+  if (initiatorName !== undefined && `${volume.name}:${targetPortal}`.length > 64)
+    errors.push(invalid(`${path}.name`, volume.name, LONG_ISCSI_NAME));
   sources.forEach((source, i) => {
     const called = MISSPELT[source] ?? source;
     if (i > 0) errors.push(forbiddenField(`${path}.${called}`, 'may not specify more than 1 volume type'));
@@ -133,7 +139,7 @@ function validateSource(errors: FieldError[], source: string, given: Fields, pat
       validateEphemeral(errors, given['volumeClaimTemplate'], `${field}.volumeClaimTemplate`);
       return;
     default:
-      validateRequiredFields(errors, source, given, path);
+      validateSourceFields(errors, source, given, path, false);
   }
 }
 
@@ -232,16 +238,28 @@ function validateEphemeral(errors: FieldError[], template: unknown, field: strin
     errors.push(required(field));
     return;
   }
-  const { metadata, spec } = template as { metadata?: Fields; spec?: PersistentVolumeClaim['spec'] };
-  if (metadata?.['annotations'] !== undefined) {
-    validateAnnotations(errors, metadata['annotations'] as StringMap, `${field}.metadata.annotations`);
-  }
-  if (metadata?.['labels'] !== undefined) {
-    validateLabels(errors, metadata['labels'] as StringMap, `${field}.metadata.labels`);
-  }
-  for (const key in metadata) {
-    if (key !== 'labels' && key !== 'annotations')
-      errors.push(forbiddenField(`${field}.metadata.${key}`, 'cannot be set'));
-  }
+  const { metadata, spec } = template as Partial<PersistentVolumeClaim>;
+  validateTemplateMetadata(errors, metadata, `${field}.metadata`);
   validateClaimSpec(errors, spec ?? {}, `${field}.spec`);
+}
+
+/** The claim of an ephemeral volume is named after the pod and the volume, and no other volume may use it. */
+export function validateEphemeralClaims(
+  errors: FieldError[],
+  volumes: readonly Volume[],
+  podName: string,
+  field: string,
+): void {
+  const created = volumes.flatMap(({ name, ephemeral }) => (ephemeral === undefined ? [] : `${podName}-${name}`));
+  if (created.length === 0) return;
+  volumes.forEach((volume, i) => {
+    const { name, persistentVolumeClaim } = volume;
+    const isEphemeral = SOURCES.find((source) => volume[source] !== undefined) === 'ephemeral';
+    const own = `${podName}-${name}`;
+    for (const complaint of isEphemeral && name !== '' ? isDnsSubdomain(own) : [])
+      errors.push(invalid(`${field}[${i}].name`, name, `PVC name ${goQuote(own)}: ${complaint}`));
+    if (persistentVolumeClaim === undefined || !created.includes(persistentVolumeClaim.claimName)) return;
+    const detail = 'must not reference a PVC that gets created for an ephemeral volume';
+    errors.push(invalid(`${field}[${i}].persistentVolumeClaim.claimName`, persistentVolumeClaim.claimName, detail));
+  });
 }

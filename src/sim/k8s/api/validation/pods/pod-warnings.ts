@@ -8,7 +8,8 @@ import { isDnsLabel, isLabelValue } from '../../names.ts';
 import { APP_ARMOR } from '../../pods/app-armor-annotation.ts';
 import { hasDeviceClaims, NO_ALLOCATION } from '../../pods/devices.ts';
 import type { Container, KubeObject, NodeSelectorTerm, PodSpec, PodTemplateSpec, StringMap } from '../../types.ts';
-import { resourceWarnings } from './resource-validation.ts';
+import { fileWarnings } from './file-warnings.ts';
+import { fractionWarnings, resourceWarnings } from './resource-validation.ts';
 
 type Warnings = string[];
 
@@ -82,12 +83,7 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
       const called = source === 'storageos' ? 'storageOS' : source;
       if (outdated !== undefined) warnings.push(`${field}.volumes[${i}].${called}: ${outdated}`);
     }
-    const projected = volume['projected'] as { readonly sources?: readonly object[] } | undefined;
-    for (const source of projected?.sources ?? []) {
-      if (Object.keys(source).length === 0) {
-        warnings.push(`volume ${goQuote(volume.name)} (Projected) has no sources provided`);
-      }
-    }
+    warnings.push(...fileWarnings(volume));
   });
   warnOfRepeated(warnings, spec.hostAliases?.map(({ ip }) => ip) ?? [], 'ip', `${field}.hostAliases`);
   const secrets = spec.imagePullSecrets?.map(({ name }) => name ?? '') ?? [];
@@ -108,6 +104,11 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
       warnings.push(`${path}.securityContext.procMount: not simulated: an unmasked /proc`);
   }
   warnOfPorts(warnings, containers);
+  warnings.push(...fractionWarnings(spec.overhead, `${field}.overhead`));
+  if ((spec.terminationGracePeriodSeconds ?? 0) < 0)
+    warnings.push(
+      `${field}.terminationGracePeriodSeconds: must be >= 0; negative values are invalid and will be treated as 1`,
+    );
   warnOfMissingSelectors(warnings, spec, field);
   if (hasDeviceClaims(spec)) warnings.push(`${field}.resourceClaims: ${NO_ALLOCATION}; the pod will not start`);
   return warnings;

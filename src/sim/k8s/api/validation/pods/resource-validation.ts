@@ -2,6 +2,7 @@
  * Validation of requests and limits: resource names, overcommitment, and quantities.
  * @source pkg/apis/core/validation/validation.go validateResourceRequirements, pkg/apis/core/helper/helpers.go
  */
+
 import { type FieldError, forbiddenField, invalid, notSupported, required } from '../../field-error.ts';
 import { isQualifiedName } from '../../names.ts';
 import { containersTotal } from '../../pods/pod-resources.ts';
@@ -64,7 +65,9 @@ export function validateContainersFitPod(errors: FieldError[], spec: PodSpec, fi
   const { limits } = spec.resources ?? {};
   for (const which of ['requests', 'limits'] as const)
     for (const [name, own = 0] of Object.entries(spec.resources?.[which] ?? {})) {
-      const total = canonicalQuantity(containersTotal(spec, which, name) ?? 0);
+      const sum = containersTotal(spec, which, name);
+      if (sum === undefined) continue;
+      const total = canonicalQuantity(sum);
       if (compareQuantities(total, own) <= 0 || (which === 'limits' && !isHugePages(name))) continue;
       const detail = `must be greater than or equal to aggregate container ${which} of ${total}`;
       errors.push(invalid(`${field}.${which}[${name}]`, canonicalQuantity(own), detail));
@@ -162,7 +165,7 @@ export function isHugePages(name: string): boolean {
   return name.startsWith('hugepages-');
 }
 
-function isNativeResource(name: string): boolean {
+export function isNativeResource(name: string): boolean {
   return !name.includes('/') || name.includes('kubernetes.io/');
 }
 
@@ -172,7 +175,7 @@ export function isExtendedResource(name: string): boolean {
   return isQualifiedName(`requests.${name}`).length === 0;
 }
 
-function mayOvercommit(name: string): boolean {
+export function mayOvercommit(name: string): boolean {
   return isNativeResource(name) && !isHugePages(name);
 }
 
@@ -187,14 +190,16 @@ function hasComputeResource(list: ResourceList | undefined): boolean {
 
 /** Warnings for memory and storage: `fractional byte value "100m" is invalid, must be an integer` */
 export function resourceWarnings(resources: ResourceRequirements | undefined, field: string): readonly string[] {
-  const warnings: string[] = [];
-  for (const which of ['limits', 'requests'] as const) {
-    for (const name of ['memory', 'ephemeral-storage']) {
-      const value = resources?.[which]?.[name];
-      if (value === undefined || mustParseQuantity(value).nanos % 1_000_000_000n === 0n) continue;
-      const text = `fractional byte value ${JSON.stringify(canonicalQuantity(value))} is invalid, must be an integer`;
-      warnings.push(`${field}.${which}[${name}]: ${text}`);
-    }
-  }
-  return warnings;
+  return [
+    ...fractionWarnings(resources?.limits, `${field}.limits`),
+    ...fractionWarnings(resources?.requests, `${field}.requests`),
+  ];
+}
+
+export function fractionWarnings(amounts: ResourceList | undefined, field: string): readonly string[] {
+  return ['memory', 'ephemeral-storage'].flatMap((name) => {
+    const value = amounts?.[name];
+    if (value === undefined || mustParseQuantity(value).nanos % 1_000_000_000n === 0n) return [];
+    return `${field}[${name}]: fractional byte value ${JSON.stringify(canonicalQuantity(value))} is invalid, must be an integer`;
+  });
 }

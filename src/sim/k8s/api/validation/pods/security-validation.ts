@@ -156,13 +156,17 @@ function validateAppArmor(errors: FieldError[], profile: unknown, field: string)
   }
 }
 
-/** Checks Windows user names, except the length of their parts. */
+const MAX_WINDOWS_USER = 104;
+
+/** The domain of a Windows user is not checked. */
 function validateWindowsOptions(errors: FieldError[], options: unknown, field: string): void {
   if (!isFields(options)) return;
   const { runAsUserName: name, gmsaCredentialSpecName: credentials } = options;
   if (typeof credentials === 'string') {
     pushComplaints(errors, `${field}.gmsaCredentialSpecName`, credentials, isDnsSubdomain(credentials));
   }
+  if (options['gmsaCredentialSpec'] === '')
+    errors.push(invalid(`${field}.gmsaCredentialSpec`, '', 'gmsaCredentialSpec cannot be an empty string'));
   if (typeof name !== 'string') return;
   const refuse = (detail: string): unknown => errors.push(invalid(`${field}.runAsUserName`, name, detail));
   const parts = name.split('\\');
@@ -171,6 +175,8 @@ function validateWindowsOptions(errors: FieldError[], options: unknown, field: s
   else if (parts.length > 2) refuse('runAsUserName cannot contain more than one backslash');
   else {
     if (user === '') refuse("runAsUserName's User cannot be empty");
+    if (user.length > MAX_WINDOWS_USER)
+      refuse(`runAsUserName's User length must not be longer than ${MAX_WINDOWS_USER} characters`);
     if (/^[. ]+$/.test(user)) refuse("runAsUserName's User cannot contain only periods or spaces");
     if (/["/\\:;|=,+*?<>@[\]]/.test(user)) {
       refuse(`runAsUserName's User cannot contain the following characters: "/\\:;|=,+*?<>@[]`);

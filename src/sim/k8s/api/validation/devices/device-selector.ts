@@ -2,10 +2,10 @@
  * Validates the CEL expressions that select devices.
  * @source pkg/apis/resource/validation/validation.go, staging/src/k8s.io/dynamic-resource-allocation/cel/compile.go
  */
-import { compileCel, estimateCost } from '../cel/cel.lazy.ts';
-import { BOOL, type CelType, celType, DYN, STRING, typeText } from '../cel/cel-types.ts';
-import { BIND } from '../cel/cel-words.ts';
-import { type FieldError, forbiddenField, invalid, required, tooLong } from '../field-error.ts';
+import { compileCel, estimateCost } from '../../cel/cel.lazy.ts';
+import { BOOL, type CelType, celType, DYN, STRING, typeText } from '../../cel/cel-types.ts';
+import { BIND } from '../../cel/cel-words.ts';
+import { type FieldError, forbiddenField, invalid, required, tooLong } from '../../field-error.ts';
 
 export interface DeviceSelector {
   readonly cel?: { readonly expression?: string };

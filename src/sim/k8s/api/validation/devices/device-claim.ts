@@ -3,12 +3,27 @@
  * @source pkg/apis/resource/v1/defaults.go, pkg/apis/resource/validation/validation.go
  */
 
-import { mapSame, withFields } from '../../../lib/map-same.ts';
-import { duplicate, type FieldError, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints } from '../metadata.ts';
-import { isDnsLabel, isDnsSubdomain } from '../names.ts';
-import type { KubeObject, ObjectMeta } from '../types.ts';
+import { isRecord } from '../../../../lib/is-record.ts';
+import { mapSame, withFields } from '../../../../lib/map-same.ts';
+import { semanticEqual } from '../../equal.ts';
+import {
+  duplicate,
+  type FieldError,
+  forbiddenField,
+  invalid,
+  notSupported,
+  required,
+  validateChoice,
+} from '../../field-error.ts';
+import { pushComplaints } from '../../metadata.ts';
+import { isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../../names.ts';
+import type { KubeObject, ObjectMeta, Toleration } from '../../types.ts';
+import { validateUnique } from '../common-validation.ts';
+import { fieldsIn, itemsIn, textIn } from '../fields.ts';
+import { validateSameObject } from '../internal-form.ts';
+import { validateDriverName } from '../pods/volume-source-validation.ts';
 import { type DeviceSelector, validateSelectors } from './device-selector.ts';
+import { DEVICE_EFFECTS, validateAttributeName, validatePoolName } from './device-slice.ts';
 
 interface ExactRequest {
   readonly deviceClassName?: string;
@@ -16,7 +31,7 @@ interface ExactRequest {
   readonly allocationMode?: string;
   readonly count?: number;
   readonly adminAccess?: boolean;
-  readonly tolerations?: readonly { readonly operator?: string }[];
+  readonly tolerations?: readonly Toleration[];
 }
 
 interface DeviceConfiguration {
@@ -59,18 +74,10 @@ export interface ResourceClaimTemplate extends KubeObject {
 }
 
 export interface DeviceClass extends KubeObject {
-  readonly spec?: { readonly selectors?: readonly DeviceSelector[]; readonly config?: readonly DeviceConfiguration[] };
-}
-
-export interface ResourceSlice extends KubeObject {
   readonly spec?: {
-    readonly driver?: string;
-    readonly pool?: { readonly name?: string; readonly resourceSliceCount?: number };
-    readonly nodeName?: string;
-    readonly nodeSelector?: object;
-    readonly allNodes?: boolean;
-    readonly perDeviceNodeSelection?: boolean;
-    readonly devices?: readonly { readonly name?: string }[];
+    readonly selectors?: readonly DeviceSelector[];
+    readonly config?: readonly DeviceConfiguration[];
+    readonly extendedResourceName?: string;
   };
 }
 
@@ -106,34 +113,40 @@ export function validateClaim(spec: ResourceClaimSpec | undefined, field: string
   requests.forEach((request, i) => {
     const at = `${field}.devices.requests[${i}]`;
     const { name = '', exactly, firstAvailable = [] } = request;
-    validateName(errors, name, `${at}.name`);
+    pushComplaints(errors, `${at}.name`, name, isDnsLabel(name));
     if (requests.findIndex((other) => other.name === name) < i) errors.push(duplicate(at, name));
     const one = 'exactly one of `exactly` or `firstAvailable` is required';
     if (exactly === undefined && firstAvailable.length === 0) errors.push(required(at, one));
     else if (exactly !== undefined && firstAvailable.length > 0)
       errors.push(invalid(at, null, `${one}, but multiple fields are set`));
     else if (exactly !== undefined) validateRequest(errors, exactly, `${at}.exactly`);
-    firstAvailable.forEach((choice, j) => {
-      validateName(errors, choice.name ?? '', `${at}.firstAvailable[${j}].name`);
-      validateRequest(errors, choice, `${at}.firstAvailable[${j}]`);
-    });
+    else {
+      const names = firstAvailable.map((choice) => choice.name ?? '');
+      firstAvailable.forEach((choice, j) => {
+        pushComplaints(errors, `${at}.firstAvailable[${j}].name`, names[j], isDnsLabel(choice.name ?? ''));
+        validateRequest(errors, choice, `${at}.firstAvailable[${j}]`);
+      });
+      validateUnique(errors, names, (j) => `${at}.firstAvailable[${j}]`);
+    }
   });
-  const names = requests.flatMap(({ name, firstAvailable = [] }) => [
-    name,
-    ...firstAvailable.map((choice) => `${name}/${choice.name}`),
-  ]);
   const validateReferences = (given: readonly string[] = [], at: string) => {
-    for (const [i, name] of given.entries())
-      if (!names.includes(name)) errors.push(invalid(`${at}.requests[${i}]`, name, NO_SUCH_REQUEST));
+    for (const [i, name] of given.entries()) validateRequestName(errors, name, spec, `${at}.requests[${i}]`);
+    validateUnique(errors, given, (i) => `${at}.requests[${i}]`);
   };
   const { constraints = [], config = [] } = spec?.devices ?? {};
   for (const [i, constraint] of constraints.entries()) {
     const at = `${field}.devices.constraints[${i}]`;
     validateReferences(constraint.requests, at);
-    const key = constraint.distinctAttribute === undefined ? 'matchAttribute' : 'distinctAttribute';
+    const key = constraint.matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
     const attribute = constraint[key];
-    if (attribute === undefined) errors.push(required(`${at}.${key}`));
-    else if (!attribute.includes('/'))
+    if (attribute === undefined) {
+      errors.push(
+        required(at, 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set'),
+      );
+      continue;
+    }
+    validateAttributeName(errors, attribute, `${at}.${key}`);
+    if (!attribute.includes('/'))
       errors.push(
         invalid(`${at}.${key}`, attribute, 'a fully qualified name must be a domain and a name separated by a slash'),
       );
@@ -145,6 +158,60 @@ export function validateClaim(spec: ResourceClaimSpec | undefined, field: string
 const NO_SUCH_REQUEST =
   "must be the name of a request in the claim or the name of a request and a subrequest separated by '/'";
 
+function validateRequestName(
+  errors: FieldError[],
+  name: string,
+  spec: ResourceClaimSpec | undefined,
+  field: string,
+): void {
+  const parts = name.split('/');
+  if (parts.length <= 2) for (const part of parts) pushComplaints(errors, field, part, isDnsLabel(part));
+  const isKnown = spec?.devices?.requests?.some(
+    (request) =>
+      request.name === name || request.firstAvailable?.some((choice) => `${request.name}/${choice.name}` === name),
+  );
+  if (!isKnown) errors.push(invalid(field, name, NO_SUCH_REQUEST));
+}
+
+/** What drivers report in `status.devices` is not checked. */
+export function validateAllocation(
+  { metadata, spec, status = {} }: ResourceClaim,
+  old: ResourceClaim,
+): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  const { allocation, reservedFor } = status;
+  const users = itemsIn(reservedFor);
+  users.forEach((user, i) => {
+    for (const name of ['resource', 'name', 'uid'])
+      if (!user[name]) errors.push(required(`status.reservedFor[${i}].${name}`));
+  });
+  validateUnique(
+    errors,
+    users.map(({ uid }) => uid),
+    (i) => `status.reservedFor[${i}]`,
+  );
+  const refuseUsers = (detail: string) => errors.push(forbiddenField('status.reservedFor', detail));
+  if (users.length > 0 && allocation === undefined) refuseUsers('may not be specified when `allocated` is not set');
+  else if (
+    metadata.deletionTimestamp &&
+    users.some((user) => !old.status?.reservedFor?.some((other) => semanticEqual(user, other)))
+  )
+    refuseUsers('new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set');
+  if (allocation === undefined) return errors;
+  if (old.status?.allocation !== undefined) {
+    validateSameObject(errors, 'resource.AllocationResult', allocation, old.status.allocation, 'status.allocation');
+    return errors;
+  }
+  itemsIn(fieldsIn(fieldsIn(allocation)['devices'])['results']).forEach(({ request, driver, pool, device }, i) => {
+    const at = `status.allocation.devices.results[${i}]`;
+    validateRequestName(errors, textIn(request), spec, `${at}.request`);
+    validateDriverName(errors, textIn(driver), `${at}.driver`);
+    validatePoolName(errors, textIn(pool), `${at}.pool`);
+    pushComplaints(errors, `${at}.device`, device, isDnsLabel(textIn(device)));
+  });
+  return errors;
+}
+
 export function validateConfigurations(
   all: readonly DeviceConfiguration[] | undefined,
   field: string,
@@ -154,17 +221,13 @@ export function validateConfigurations(
     const at = `${field}[${i}].opaque`;
     if (opaque === undefined) errors.push(required(at));
     else {
-      if (!opaque.driver) errors.push(required(`${at}.driver`));
-      else pushComplaints(errors, `${at}.driver`, opaque.driver, isDnsSubdomain(opaque.driver.toLowerCase()));
-      if (!opaque.parameters) errors.push(required(`${at}.parameters`));
+      validateDriverName(errors, opaque.driver ?? '', `${at}.driver`);
+      if (opaque.parameters === undefined || opaque.parameters === null) errors.push(required(`${at}.parameters`));
+      else if (!isRecord(opaque.parameters))
+        errors.push(invalid(`${at}.parameters`, '<value omitted>', 'must be a valid JSON object'));
     }
   }
   return errors;
-}
-
-function validateName(errors: FieldError[], name: string, field: string): void {
-  if (name === '') errors.push(required(field));
-  else pushComplaints(errors, field, name, isDnsLabel(name));
 }
 
 function validateRequest(errors: FieldError[], request: ExactRequest, field: string): void {
@@ -178,27 +241,13 @@ function validateRequest(errors: FieldError[], request: ExactRequest, field: str
   } else if (allocationMode !== 'ExactCount')
     errors.push(notSupported(`${field}.allocationMode`, allocationMode, ['All', 'ExactCount']));
   else if (count <= 0) errors.push(invalid(`${field}.count`, count, 'must be greater than zero'));
-}
-
-export function validateSlice({ spec = {} }: ResourceSlice): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  const { driver = '', pool, devices = [] } = spec;
-  if (driver === '') errors.push(required('spec.driver'));
-  else pushComplaints(errors, 'spec.driver', driver, isDnsSubdomain(driver));
-  if ((pool?.name ?? '') === '') errors.push(required('spec.pool.name'));
-  if ((pool?.resourceSliceCount ?? 0) <= 0)
-    errors.push(invalid('spec.pool.resourceSliceCount', pool?.resourceSliceCount ?? 0, 'must be greater than zero'));
-  const places = ['nodeName', 'nodeSelector', 'allNodes', 'perDeviceNodeSelection'] as const;
-  const set = places.filter((place) => spec[place] !== undefined);
-  const one = `exactly one of ${places.map((place) => `\`${place}\``).join(', ')} is required`;
-  if (set.length === 0) errors.push(required('spec', one));
-  else if (set.length > 1) {
-    const given = `{${set.map((place) => `\`${place}\``).join(', ')}}`;
-    errors.push(invalid('spec', given, `${one}, but multiple fields are set`));
-  }
-  devices.forEach(({ name = '' }, i) => {
-    validateName(errors, name, `spec.devices[${i}].name`);
-    if (devices.findIndex((other) => other.name === name) < i) errors.push(duplicate(`spec.devices[${i}]`, name));
+  request.tolerations?.forEach(({ key, operator = '', value = '', effect }, i) => {
+    const at = `${field}.tolerations[${i}]`;
+    if (key) pushComplaints(errors, `${at}.key`, key, isQualifiedName(key));
+    if (operator === 'Exists' && value !== '')
+      errors.push(invalid(`${at}.value`, value, 'must be empty for operator `Exists`'));
+    if (operator === 'Equal') pushComplaints(errors, `${at}.value`, value, isLabelValue(value));
+    validateChoice(errors, operator, ['Equal', 'Exists'], `${at}.operator`);
+    if (effect) validateChoice(errors, effect, DEVICE_EFFECTS, `${at}.effect`);
   });
-  return errors;
 }

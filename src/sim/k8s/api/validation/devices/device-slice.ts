@@ -1,0 +1,153 @@
+/**
+ * Validation of ResourceSlices, in which a driver lists its devices. Counters and the request policies of capacities are not checked.
+ * @source pkg/apis/resource/validation/validation.go
+ */
+
+import { isRecord } from '../../../../lib/is-record.ts';
+import type { FieldError } from '../../field-error.ts';
+import { forbiddenField, invalid, required, tooLong, validateChoice } from '../../field-error.ts';
+import { pushComplaints } from '../../metadata.ts';
+import { isCIdentifier, isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../../names.ts';
+import type { KubeObject, NodeSelectorTerm } from '../../types.ts';
+import { validateUnique } from '../common-validation.ts';
+import type { Fields } from '../fields.ts';
+import { fieldsIn, itemsIn, textIn } from '../fields.ts';
+import { internalObject } from '../internal-form.ts';
+import { validateNodeSelector } from '../pods/placement-validation.ts';
+import { validateDriverName } from '../pods/volume-source-validation.ts';
+
+export interface ResourceSlice extends KubeObject {
+  readonly spec?: {
+    readonly driver?: string;
+    readonly pool?: { readonly name?: string; readonly generation?: number; readonly resourceSliceCount?: number };
+    readonly nodeName?: string;
+    readonly perDeviceNodeSelection?: boolean;
+    readonly devices?: readonly Fields[];
+    readonly [field: string]: unknown;
+  };
+}
+
+export const DEVICE_EFFECTS = ['NoExecute', 'NoSchedule', 'None'];
+const PLACES = ['nodeName', 'nodeSelector', 'allNodes'];
+const MAX_VALUE = 64;
+const MAX_ID = 32;
+
+export function validateSlice({ spec = {} }: ResourceSlice): readonly FieldError[] {
+  const errors: FieldError[] = [];
+  const { driver = '', pool: { name = '', generation = 0, resourceSliceCount: count = 0 } = {}, devices = [] } = spec;
+  validateDriverName(errors, driver, 'spec.driver');
+  validatePoolName(errors, name, 'spec.pool.name');
+  if (count <= 0) errors.push(invalid('spec.pool.resourceSliceCount', count, 'must be greater than zero'));
+  if (generation < 0) errors.push(invalid('spec.pool.generation', generation, 'must be greater than or equal to zero'));
+  const places = [...PLACES, 'perDeviceNodeSelection'];
+  const one = `exactly one of ${quoted(places)} is required`;
+  const set = validatePlaces(errors, spec, places, 'spec');
+  if (set.length === 0) errors.push(required('spec', one));
+  else if (set.length > 1) errors.push(invalid('spec', `{${quoted(set)}}`, `${one}, but multiple fields are set`));
+  if (spec['sharedCounters'] && spec.devices)
+    errors.push(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'));
+  for (const [i, device] of devices.entries())
+    validateDevice(errors, device, spec.perDeviceNodeSelection === true, `spec.devices[${i}]`);
+  validateUnique(
+    errors,
+    devices.map((device) => device['name']),
+    (i) => `spec.devices[${i}]`,
+  );
+  return errors;
+}
+
+const quoted = (names: readonly string[]) => names.map((name) => `\`${name}\``).join(', ');
+
+/** Validates the fields that say on which nodes devices are. @returns those that are set */
+function validatePlaces(
+  errors: FieldError[],
+  given: Fields,
+  places: readonly string[],
+  field: string,
+): readonly string[] {
+  for (const place of places) {
+    const [value, at] = [given[place], `${field}.${place}`];
+    if (value === false) errors.push(invalid(at, value, 'must be either unset or set to true'));
+    else if (value === '')
+      errors.push(
+        invalid(
+          at,
+          value,
+          field === 'spec' ? 'must be either unset or set to a non-empty string' : 'must not be empty',
+        ),
+      );
+    else if (typeof value === 'string') pushComplaints(errors, at, value, isDnsSubdomain(value));
+    else if (isNodeSelector(value)) {
+      const terms = value.nodeSelectorTerms ?? undefined;
+      validateNodeSelector(errors, terms, at);
+      const shown = terms?.map((term) => internalObject('core.NodeSelectorTerm', term));
+      if (field === 'spec' && terms?.length !== 1)
+        errors.push(invalid(`${at}.nodeSelectorTerms`, shown, 'must have exactly one node selector term'));
+    }
+  }
+  return places.filter((place) => given[place]);
+}
+
+const isNodeSelector = (value: unknown): value is { readonly nodeSelectorTerms: readonly NodeSelectorTerm[] | null } =>
+  isRecord(value);
+
+function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boolean, field: string): void {
+  pushComplaints(errors, `${field}.name`, device['name'], isDnsLabel(textIn(device['name'])));
+  for (const [name, attribute] of Object.entries(fieldsIn(device['attributes']))) {
+    validateAttributeName(errors, name, `${field}.attributes`);
+    validateAttribute(errors, fieldsIn(attribute), `${field}.attributes[${name}]`);
+  }
+  for (const [name, capacity] of Object.entries(fieldsIn(device['capacity']))) {
+    validateAttributeName(errors, name, `${field}.capacity`);
+    if (fieldsIn(capacity)['requestPolicy'] && !device['allowMultipleAllocations'])
+      errors.push(forbiddenField(`${field}.capacity[${name}].requestPolicy`, 'allowMultipleAllocations must be true'));
+  }
+  itemsIn(device['taints']).forEach(({ key, value, effect }, i) => {
+    pushComplaints(errors, `${field}.taints[${i}].key`, key, isQualifiedName(textIn(key)));
+    pushComplaints(errors, `${field}.taints[${i}].value`, value, isLabelValue(textIn(value)));
+    validateChoice(errors, effect, DEVICE_EFFECTS, `${field}.taints[${i}].effect`);
+  });
+  const when = '`perDeviceNodeSelection` is set to true in the ResourceSlice spec';
+  if (hasOwnPlace) {
+    const set = validatePlaces(errors, device, PLACES, field);
+    const one = `exactly one of \`nodeName\`, \`nodeSelector\`, or \`allNodes\` is required when ${when}`;
+    if (set.length !== 1)
+      errors.push(set.length === 0 ? required(field, one) : invalid(field, `{${quoted(set)}}`, one));
+  } else if (PLACES.some((place) => place in device))
+    errors.push(invalid(field, null, `\`nodeName\`, \`nodeSelector\` and \`allNodes\` can only be set if ${when}`));
+}
+
+function validateAttribute(errors: FieldError[], attribute: Fields, field: string): void {
+  const { int = null, bool = null, string = null, version = null } = attribute;
+  if (textIn(string).length > MAX_VALUE) errors.push(tooLong(`${field}.string`, MAX_VALUE));
+  if (
+    typeof version === 'string' &&
+    !/^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(-[\dA-Za-z.-]+)?(\+[\dA-Za-z.-]+)?$/.test(version)
+  )
+    errors.push(invalid(`${field}.version`, version, 'must be a string compatible with semver.org spec 2.0.0'));
+  if (textIn(version).length > MAX_VALUE) errors.push(tooLong(`${field}.version`, MAX_VALUE));
+  const { length } = Object.keys(attribute);
+  const shown = { IntValue: int, BoolValue: bool, StringValue: string, VersionValue: version };
+  if (length !== 1) errors.push(invalid(field, length === 0 ? '' : shown, 'exactly one value must be specified'));
+}
+
+/** `model`, or with the driver's domain `example.com/model`. */
+export function validateAttributeName(errors: FieldError[], name: string, field: string): void {
+  const [id = '', domain, ...more] = name.split('/').reverse();
+  if (more.length > 0) return;
+  if (domain === '') errors.push(invalid(field, '', 'the domain must not be empty'));
+  else if (domain !== undefined) validateDriverName(errors, domain, field);
+  if (id.length > MAX_ID) errors.push(tooLong(field, MAX_ID));
+  pushComplaints(
+    errors,
+    field,
+    id,
+    id === '' && domain !== undefined ? ['the name must not be empty'] : isCIdentifier(id),
+  );
+}
+
+export function validatePoolName(errors: FieldError[], name: string, field: string): void {
+  if (name.length > 253) errors.push(tooLong(field, 253));
+  if (name === '') errors.push(required(field));
+  else for (const part of name.split('/')) pushComplaints(errors, field, part, isDnsSubdomain(part));
+}
