@@ -12,8 +12,9 @@ const DNS = service('kube-dns', '10.96.0.10', {
   ],
 });
 
-function dnsWorld(): ProxyWorld {
+function dnsWorld(corefile = COREFILE): ProxyWorld {
   const world = new ProxyWorld();
+  world.kernel.files.writeHost('node-2', '/etc/coredns/Corefile', corefile);
   world.put(
     namespace('default'),
     DNS,
@@ -126,6 +127,70 @@ describe('CoreDNS', () => {
     expect(dying.running('node-2/coredns')).toBe(true);
     dying.advance(4);
     expect(dying.running('node-2/coredns')).toBe(false);
+  });
+});
+
+describe('CoreDNS with its own Corefile', () => {
+  const world = dnsWorld(`.:53 {
+    log
+    rewrite name shop.test web.default.svc.cluster.local
+    rewrite name suffix .apps.test .default.svc.cluster.local answer auto
+    rewrite stop {
+      name regex (.*)-(.*)\\.flat\\.test {1}.{2}.svc.cluster.local
+    }
+    rewrite ttl web 5
+    hosts {
+      192.0.2.5 Example.com
+      2001:db8::5 example.com
+      fallthrough
+    }
+    kubernetes cluster.local in-addr.arpa {
+      pods verified
+      ignore empty_service
+    }
+    forward lan 10.244.2.5:5353 {
+      except secret.lan
+    }
+  }
+  lan:5353 {
+    hosts {
+      192.0.2.6 nas.lan secret.lan
+    }
+  }`);
+  world.put(service('idle', '10.96.0.51'));
+
+  it.each([
+    ['shop.test', 'A', 'NOERROR A 10.96.0.50'],
+    ['web.apps.test', 'A', 'NOERROR A 10.96.0.50'],
+    ['web-default.flat.test', 'A', 'NOERROR A 10.96.0.50'],
+    ['outside.default.svc.cluster.local', 'A', 'NOERROR A 192.0.2.5, CNAME example.com'],
+    ['example.com', 'AAAA', 'NOERROR AAAA 2001:db8::5'],
+    ['5.2.0.192.in-addr.arpa', 'PTR', 'NOERROR PTR example.com.'],
+    ['4.2.244.10.in-addr.arpa', 'PTR', 'NXDOMAIN'],
+    ['idle.default.svc.cluster.local', 'A', 'NXDOMAIN'],
+    ['nas.lan', 'A', 'NOERROR A 192.0.2.6'],
+    ['secret.lan', 'A', 'SERVFAIL'],
+  ] as const)('%s %s', (name, type, expected) => {
+    expect(ask(world, name, type)).toBe(expected);
+  });
+
+  it('answers an exact rewrite with the name of the question', () => {
+    const answer = world.call('node-2/caller', '10.244.2.5:53', { name: 'shop.test', type: 'A' }, true);
+    expect(answer).toMatchObject({ answers: [{ name: 'shop.test' }] });
+  });
+
+  it('names the settings that it ignores, and has no health port without the plugin', () => {
+    expect(world.log('node-2', 'coredns').filter((line) => line.startsWith('not simulated'))).toEqual([
+      'not simulated: CoreDNS setting rewrite ttl web 5',
+      'not simulated: CoreDNS setting kubernetes pods verified',
+    ]);
+    expect(world.call('node-2/caller', '10.244.2.5:8080', { method: 'GET', path: '/health' })).toContain('refused');
+  });
+
+  it('exits on an unknown option', () => {
+    expect(
+      dnsWorld('.:53 {\n  kubernetes cluster.local {\n\n    pod insecure\n  }\n}').log('node-2', 'coredns'),
+    ).toEqual(["plugin/kubernetes: /etc/coredns/Corefile:4 - Error during parsing: unknown property 'pod'"]);
   });
 });
 

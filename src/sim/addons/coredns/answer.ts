@@ -23,9 +23,18 @@ export interface KubernetesZone {
   readonly ttlSeconds: number;
   /** `pods insecure`: any IP written with dashes resolves as a pod. */
   readonly pods: 'disabled' | 'insecure';
+  /** The only namespaces that have names; undefined = all. */
+  readonly namespaces: readonly string[] | undefined;
+  /** `endpoint_pod_names`: an endpoint without a hostname has the name of its pod. */
+  readonly usesPodNames: boolean;
+  /** False with `noendpoints`. */
+  readonly hasEndpoints: boolean;
+  /** `ignore empty_service` */
+  readonly hidesEmptyServices: boolean;
 }
 
 export const NX_DOMAIN: DnsAnswer = Object.freeze({ code: 'NXDOMAIN', authoritative: true, answers: [] });
+export const SERVER_FAILURE: DnsAnswer = Object.freeze({ code: 'SERVFAIL', authoritative: false, answers: [] });
 const NO_DATA: DnsAnswer = Object.freeze({ code: 'NOERROR', authoritative: true, answers: [] });
 
 /** One target of a DNS name. */
@@ -46,7 +55,7 @@ export function answerKubernetes(
   zone: KubernetesZone,
   depth = 0,
 ): DnsAnswer {
-  const prefix = name === zone.zone ? '' : name.slice(0, -zone.zone.length - 1);
+  const prefix = name === zone.zone ? '' : name.slice(0, name.length - zone.zone.length).replace(/\.$/, '');
   if (prefix === '') return NO_DATA;
   if (prefix === 'dns-version') return type === 'TXT' ? found([record(name, 'TXT', '1.1.0', zone)]) : NO_DATA;
   const labels = prefix.split('.');
@@ -54,7 +63,7 @@ export function answerKubernetes(
   if (kind !== 'svc' && kind !== 'pod') return NX_DOMAIN;
   const namespace = labels.pop();
   if (namespace === undefined) return NO_DATA;
-  if (!view.namespaceExists(namespace)) return NX_DOMAIN;
+  if (!view.namespaceExists(namespace) || !isExposed(namespace, zone)) return NX_DOMAIN;
   const own = labels.pop();
   if (own === undefined) return NO_DATA;
   if (kind === 'pod') return labels.length > 0 ? NX_DOMAIN : answerPod(name, own, type, zone);
@@ -80,6 +89,7 @@ function answerService(
     if (labels.length > 0) return NX_DOMAIN;
     const target = (service.spec.externalName ?? '').replace(/\.$/, '');
     const alias = record(name, 'CNAME', target, zone);
+    if (type === 'SRV') return found([record(name, 'SRV', `0 100 0 ${target}.`, zone)]);
     if (type === 'CNAME' || !target.endsWith(`.${zone.zone}`)) return found([alias]);
     const { answers } = depth < MAX_ALIASES ? answerKubernetes(view, { name: target, type }, zone, depth + 1) : NO_DATA;
     return answers.length === 0 ? NO_DATA : found([alias, ...answers]);
@@ -88,12 +98,13 @@ function answerService(
     (port === undefined || port === (portName ?? '').toLowerCase()) &&
     (protocol === undefined || protocol === (portProtocol ?? 'TCP').toLowerCase());
   const targets: Target[] = [];
+  const slices = zone.hasEndpoints ? view.slices(`${service.metadata.namespace}/${service.metadata.name}`) : [];
+  if (zone.hidesEmptyServices && slices.every((slice) => readyEndpoints(slice).length === 0)) return NX_DOMAIN;
   if (service.spec.clusterIP === 'None' || endpoint !== undefined) {
-    const key = `${service.metadata.namespace}/${service.metadata.name}`;
-    for (const slice of view.slices(key))
-      for (const one of slice.endpoints ?? []) {
-        const host = endpointName(one);
-        if (one.conditions?.ready === false || (endpoint !== undefined && endpoint !== host)) continue;
+    for (const slice of slices)
+      for (const one of readyEndpoints(slice)) {
+        const host = endpointName(one, zone);
+        if (endpoint !== undefined && endpoint !== host) continue;
         for (const address of one.addresses)
           for (const { name: portName, protocol: portProtocol, port: number } of slice.ports?.length
             ? slice.ports
@@ -125,10 +136,11 @@ function recordsOf(
       return [...addresses].map((address) => record(name, type, address, zone));
     }
     case 'SRV': {
-      const weight = Math.floor(100 / targets.length);
-      return targets
+      const weight = Math.max(1, Math.floor(100 / targets.length));
+      const values = targets
         .filter(({ port }) => port > 0)
-        .map((target) => record(name, 'SRV', `0 ${weight} ${target.port} ${target.name}.`, zone));
+        .map((target) => `0 ${weight} ${target.port} ${target.name}.`);
+      return [...new Set(values)].map((data) => record(name, 'SRV', data, zone));
     }
     default:
       return [];
@@ -150,25 +162,33 @@ export function answerReverse(view: DnsView, { name, type }: DnsQuestion, zone: 
   const ip = addressOfReverseName(name);
   if (ip === undefined || type !== 'PTR') return undefined;
   const service = view.serviceWithIp(ip);
-  if (service !== undefined)
-    return found([
-      record(name, 'PTR', `${service.metadata.name}.${service.metadata.namespace}.svc.${zone.zone}.`, zone),
-    ]);
-  const names: DnsRecord[] = [];
-  for (const slice of view.slicesWithIp(ip)) {
-    const owner = slice.metadata.labels?.['kubernetes.io/service-name'];
-    for (const one of slice.endpoints ?? [])
-      if (one.addresses.includes(ip) && owner !== undefined)
-        names.push(
-          record(name, 'PTR', `${endpointName(one)}.${owner}.${slice.metadata.namespace}.svc.${zone.zone}.`, zone),
-        );
-  }
-  return names.length === 0 ? undefined : found(names);
+  const names = new Set<string>();
+  if (service !== undefined && isExposed(service.metadata.namespace, zone))
+    names.add(`${service.metadata.name}.${service.metadata.namespace}`);
+  else if (zone.hasEndpoints)
+    for (const slice of view.slicesWithIp(ip)) {
+      const { labels, namespace } = slice.metadata;
+      const owner = labels?.['kubernetes.io/service-name'];
+      if (owner === undefined || !isExposed(namespace, zone)) continue;
+      for (const one of readyEndpoints(slice))
+        if (one.addresses.includes(ip)) names.add(`${endpointName(one, zone)}.${owner}.${namespace}`);
+    }
+  const records = [...names].map((host) => record(name, 'PTR', `${host}.svc.${zone.zone}.`, zone));
+  return records.length === 0 ? undefined : found(records);
+}
+
+function isExposed(namespace: string | undefined, { namespaces }: KubernetesZone): boolean {
+  return namespaces?.includes(namespace ?? '') ?? true;
+}
+
+function readyEndpoints({ endpoints }: EndpointSlice): Endpoint[] {
+  return (endpoints ?? []).filter(({ conditions }) => conditions?.ready !== false);
 }
 
 /** Name of an endpoint: its hostname, or its IP with dashes. */
-function endpointName({ hostname, addresses }: Endpoint): string {
+function endpointName({ hostname, addresses, targetRef }: Endpoint, { usesPodNames }: KubernetesZone): string {
   if (hostname !== undefined && hostname !== '') return hostname;
+  if (usesPodNames && targetRef?.name) return targetRef.name;
   return (addresses[0] ?? '').replaceAll('.', '-').replaceAll(':', '-');
 }
 

@@ -9,31 +9,33 @@
 import type { EndpointSlice, KubeObject, Service } from '../../k8s/api/types.ts';
 import { type ApiClient, createApiClient, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { type Caches, defineInformers, indexed } from '../../k8s/client/informer.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { ReplyEvent, RequestEvent, SystemEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { splitHostPort } from '../../lib/address.ts';
 import { isRecord } from '../../lib/is-record.ts';
-import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsQuestion } from '../../lib/network/dns.ts';
+import { type DnsAnswer, type DnsQuestion, type DnsRecord, isDnsAnswer, isDnsQuestion } from '../../lib/network/dns.ts';
 import type { AppResponse } from '../../lib/network/http.ts';
-import { isIpv4 } from '../../lib/network/resolver.ts';
 import { SECOND } from '../../lib/units.ts';
 import { NOT_FOUND } from '../shared/http.ts';
 import { type ContextArgs, clientEvent, exitCleanly } from '../shared/program.ts';
-import { answerKubernetes, answerReverse, type DnsView, type KubernetesZone } from './answer.ts';
+import { type DnsView, SERVER_FAILURE } from './answer.ts';
 import {
   blockFor,
   type CorefileResult,
-  isInZone,
   notSimulated,
   type PluginConfig,
   parseCorefile,
+  plainName,
   type ServerBlock,
-  setupProblem,
   upstreamsOf,
 } from './corefile.ts';
 import { countAnswer, countQuestion, createDnsCounts, type DnsCounts, dnsMetrics } from './metrics.ts';
+import { ignoredSettings, setupProblem } from './plugin-setup.ts';
+import { completed, type Progress, resolve } from './resolve.ts';
 
 type Watched = { namespaces: KubeObject; services: Service; endpointslices: EndpointSlice };
 
@@ -58,13 +60,19 @@ export interface CoreDns {
   blocks: readonly ServerBlock[];
   client: ApiClient | undefined;
   readonly caches: Caches<Watched>;
-  /** Forwarded queries: tag of our call → the client's call, the question, and the upstreams left to try. */
-  readonly forwarded: Map<number, { readonly call: CallId; readonly question: DnsQuestion; readonly left: string[] }>;
+  /** Forwarded queries, by the tag of our call, with the upstreams left to try. */
+  readonly forwarded: Map<number, Query & { readonly left: string[] }>;
   nextForward: number;
   /** Name queried by the `loop` plugin to detect a forwarding loop. */
   probe: string;
   lameDuck: boolean;
   readonly counts: DnsCounts;
+}
+
+interface Query extends Progress {
+  readonly call: CallId;
+  /** What the client has sent, and to which port. Queries in sessions of older versions lack it. */
+  readonly origin?: { readonly question: DnsQuestion; readonly ip: string; readonly port: number } | undefined;
 }
 
 /** The key in `forwarded`; -1 for the query of the `loop` plugin. */
@@ -77,9 +85,8 @@ type CoreDnsEvent =
   | { readonly type: typeof TERMINATE };
 type Args = ContextArgs<CoreDns>;
 
-const HEALTH_PORT = 8080;
-const READY_PORT = 8181;
-const METRICS_PORT = 9153;
+/** The plugins that serve HTTP, with their default ports. */
+const HTTP_PORTS = { health: 8080, ready: 8181, prometheus: 9153 } as const;
 const VERSION = 'CoreDNS-1.14.2';
 const NOT_SIMULATED = 64;
 /** Maximum wait for the API server before it serves anyway. */
@@ -88,7 +95,6 @@ const UPSTREAM_TIMEOUT_MS = 2_000;
 const RELOAD = 'RELOAD';
 const RELOAD_US = 30 * SECOND;
 const TERMINATE = 'TERMINATE';
-const SERVER_FAILURE: DnsAnswer = Object.freeze({ code: 'SERVFAIL', authoritative: false, answers: [] });
 
 /** Event handlers of all states with a `*`. */
 const ALWAYS = {
@@ -186,9 +192,13 @@ function start({ context: { me, io } }: Args): void {
   }
   me.blocks = Object.freeze(parsed.blocks);
   io.watchFiles(me.conf);
-  io.listen(HEALTH_PORT);
-  io.listen(READY_PORT);
-  if (plugin(me, 'kubernetes') === undefined) return;
+  reportUnsimulated(io, 'coredns', ignoredSettings(me.blocks));
+  listenForHttp(me, io, ['health', 'ready']);
+  watchCluster(me, io);
+}
+
+function watchCluster(me: CoreDns, io: Io): void {
+  if (plugin(me, 'kubernetes') === undefined || me.client !== undefined) return;
   const config = inClusterConfig(io, me.env, 'coredns');
   if (!config.ok) {
     io.log(`plugin/kubernetes: ${config.error}`);
@@ -208,11 +218,8 @@ function readCorefile(io: Io, text: string, path: string): CorefileResult {
 }
 
 function serve({ context: { me, io } }: Args): void {
-  for (const { zones, port } of me.blocks) {
-    io.listen(port, { protocol: 'both' });
-    for (const zone of zones) io.log(`${zone}.:${port}`);
-  }
-  if (plugin(me, 'prometheus') !== undefined) io.listen(METRICS_PORT);
+  listenForQueries(me, io);
+  for (const { zones, port } of me.blocks) for (const zone of zones) io.log(`${zone}.:${port}`);
   io.log(VERSION);
   io.log('linux/amd64, go1.26.1, ');
   const upstream = plugin(me, 'loop') === undefined ? undefined : upstreamsOf(plugin(me, 'forward'), io.readFile)[0];
@@ -234,8 +241,34 @@ function reload({ context: { me, io } }: Args): void {
     io.log(`[ERROR] Restart failed: ${parsed.ok ? `not simulated: CoreDNS plugin ${unknown}` : parsed.error}`);
     return;
   }
+  const before = portsOf(me);
   me.blocks = Object.freeze(parsed.blocks);
+  reportUnsimulated(io, 'coredns', ignoredSettings(me.blocks));
+  for (const port of before) if (!portsOf(me).includes(port)) io.unlisten(port);
+  listenForHttp(me, io, ['health', 'ready']);
+  listenForQueries(me, io);
   io.log('[INFO] Reloading complete');
+  watchCluster(me, io);
+}
+
+function listenForQueries(me: CoreDns, io: Io): void {
+  for (const { port } of me.blocks) io.listen(port, { protocol: 'both' });
+  listenForHttp(me, io, ['prometheus']);
+}
+
+function listenForHttp(me: CoreDns, io: Io, names: readonly (keyof typeof HTTP_PORTS)[]): void {
+  for (const port of names.flatMap((name) => httpPort(me, name) ?? [])) io.listen(port);
+}
+
+/** Undefined if the Corefile lacks the plugin. */
+function httpPort(me: CoreDns, name: keyof typeof HTTP_PORTS): number | undefined {
+  const config = plugin(me, name);
+  return config && (splitHostPort(config.args[0] ?? '').port ?? HTTP_PORTS[name]);
+}
+
+function portsOf(me: CoreDns): number[] {
+  const http = [httpPort(me, 'health'), httpPort(me, 'ready'), httpPort(me, 'prometheus')];
+  return [...me.blocks.map(({ port }) => port), ...http.filter((port) => port !== undefined)];
 }
 
 function work({ context, event }: ActionArgs<CoreDns, CoreDnsEvent>): void {
@@ -247,17 +280,17 @@ function work({ context, event }: ActionArgs<CoreDns, CoreDnsEvent>): void {
 function onRequest(me: CoreDns, io: Io, event: RequestEvent): void {
   const { call } = event;
   switch (event.port) {
-    case HEALTH_PORT:
+    case httpPort(me, 'health'):
       io.reply(call, http(event.body, '/health', 'OK'));
       return;
-    case READY_PORT: {
+    case httpPort(me, 'ready'): {
       const ready = !me.lameDuck && (me.client === undefined || informers.synced(me.caches));
       if (!ready && !me.lameDuck) io.log('[INFO] plugin/ready: Plugins not ready: "kubernetes"');
       const answer = http(event.body, '/ready', ready ? 'OK' : 'kubernetes');
       io.reply(call, ready ? answer : { ...answer, status: 503 });
       return;
     }
-    case METRICS_PORT:
+    case httpPort(me, 'prometheus'):
       io.reply(call, http(event.body, '/metrics', dnsMetrics(me.counts)));
       return;
     default:
@@ -271,7 +304,7 @@ function onQuery(me: CoreDns, io: Io, event: RequestEvent): void {
     io.cancel(call, 'EOF');
     return;
   }
-  const question: DnsQuestion = { name: query.name.replace(/\.$/, '').toLowerCase(), type: query.type };
+  const question: DnsQuestion = { name: plainName(query.name), type: query.type };
   if (me.probe !== '' && question.name === me.probe) {
     const client = `${event.fromIp}:${32_768 + Math.floor(io.random() * 28_232)}`;
     io.log(
@@ -281,79 +314,17 @@ function onQuery(me: CoreDns, io: Io, event: RequestEvent): void {
     return;
   }
   countQuestion(me.counts, question.type);
-  const block = blockFor(me.blocks, question.name);
-  if (block === undefined) {
-    countAnswer(me.counts, 'REFUSED');
-    io.reply(call, { code: 'REFUSED', authoritative: false, answers: [] });
-    return;
+  const blocks = me.blocks.filter(({ port }) => port === event.port);
+  const sources = { blocks, view: viewOf(me), isSynced: informers.synced(me.caches), readFile: io.readFile };
+  const { answer, upstreams, ...progress } = resolve(sources, { question });
+  const pending = { ...progress, call, origin: { question, ip: event.fromIp, port: event.port } };
+  if (answer !== undefined) reply(me, io, pending, answer);
+  else if (upstreams.length === 0) fail(me, io, pending, 'no next plugin found');
+  else {
+    const id = me.nextForward++;
+    me.forwarded.set(id, { ...pending, left: [...upstreams] });
+    tryNextUpstream(me, io, id);
   }
-  const answer = ownAnswer(me, block, rewritten(block, question));
-  if (answer !== undefined) {
-    log(block, io, event, question, answer);
-    countAnswer(me.counts, answer.code);
-    io.reply(call, balanced(block, io, answer));
-    return;
-  }
-  forward(me, io, block, call, question);
-}
-
-/** Answer from the `hosts` or `kubernetes` plugin; undefined = forward the query. */
-function ownAnswer(me: CoreDns, block: ServerBlock, question: DnsQuestion): DnsAnswer | undefined {
-  const hosts = block.plugins.get('hosts');
-  const listed = hosts && hostsAnswer(hosts, question);
-  if (listed) return listed;
-  const kubernetes = block.plugins.get('kubernetes');
-  if (kubernetes === undefined) return undefined;
-  const zones = kubernetes.args.map((zone) => zone.replace(/\.$/, ''));
-  const zone = zones.find((candidate) => isInZone(question.name, candidate));
-  if (zone === undefined) return undefined;
-  const settings = zoneOf(kubernetes, zones.find((candidate) => !candidate.endsWith('.arpa')) ?? zone);
-  const answer = zone.endsWith('.arpa')
-    ? answerReverse(viewOf(me), question, settings)
-    : answerKubernetes(viewOf(me), question, settings);
-  // Before the caches are synced, the name may exist after all.
-  if (answer?.code === 'NXDOMAIN' && !informers.synced(me.caches)) return SERVER_FAILURE;
-  return answer;
-}
-
-/** Without `fallthrough`, the plugin fails for every other name of its zones, also for those of Services. */
-function hostsAnswer({ args, options }: PluginConfig, { name, type }: DnsQuestion): DnsAnswer | undefined {
-  const isAmong = (zones: readonly string[]) =>
-    zones.length === 0 || zones.some((zone) => zone === '.' || isInZone(name, zone.replace(/\.$/, '')));
-  if (!isAmong(args.slice(1)) || type === 'PTR') return undefined;
-  const addresses = options.filter(([ip = '', ...names]) => isIpv4(ip) && names.includes(name)).map(([ip = '']) => ip);
-  if (addresses.length === 0)
-    return options.some(([word, ...zones]) => word === 'fallthrough' && isAmong(zones)) ? undefined : SERVER_FAILURE;
-  const answers = type === 'A' ? addresses.map((data) => ({ name, type, ttlSeconds: 3600, data })) : [];
-  return { code: 'NOERROR', authoritative: true, answers };
-}
-
-function zoneOf({ options }: PluginConfig, zone: string): KubernetesZone {
-  const option = (name: string) => options.find(([first]) => first === name)?.[1];
-  return {
-    zone,
-    ttlSeconds: Number(option('ttl') ?? 5),
-    pods: option('pods') === 'insecure' ? 'insecure' : 'disabled',
-  };
-}
-
-/** `rewrite name FROM TO` */
-function rewritten(block: ServerBlock, question: DnsQuestion): DnsQuestion {
-  const words = (block.plugins.get('rewrite')?.args ?? []).filter((word) => word !== 'stop' && word !== 'exact');
-  if (words[0] !== 'name' || words[1]?.replace(/\.$/, '') !== question.name) return question;
-  return { ...question, name: (words[2] ?? question.name).replace(/\.$/, '') };
-}
-
-function forward(me: CoreDns, io: Io, block: ServerBlock, call: CallId, question: DnsQuestion): void {
-  const left = upstreamsOf(block.plugins.get('forward'), io.readFile);
-  if (left.length === 0) {
-    io.log(`[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: no next plugin found`);
-    io.reply(call, SERVER_FAILURE);
-    return;
-  }
-  const id = me.nextForward++;
-  me.forwarded.set(id, { call, question, left });
-  tryNextUpstream(me, io, id);
 }
 
 function tryNextUpstream(me: CoreDns, io: Io, id: number): void {
@@ -376,29 +347,44 @@ function onUpstreamReply(me: CoreDns, io: Io, event: ReplyEvent<Tag, DnsAnswer>)
     return;
   }
   me.forwarded.delete(id);
-  const { question, call } = waiting;
-  if (!event.ok) io.log(`[ERROR] plugin/errors: 2 ${question.name}. ${question.type}: ${event.error}`);
-  const answer = event.ok ? event.body : SERVER_FAILURE;
+  if (event.ok && isDnsAnswer(event.body)) reply(me, io, waiting, event.body);
+  else fail(me, io, waiting, event.ok ? 'dns: bad rdata' : event.error);
+}
+
+function fail(me: CoreDns, io: Io, query: Query, error: string): void {
+  const { name, type } = query.question;
+  if (hasPlugin(me, query, 'errors')) io.log(`[ERROR] plugin/errors: 2 ${name}. ${type}: ${error}`);
+  reply(me, io, query, SERVER_FAILURE);
+}
+
+function reply(me: CoreDns, io: Io, query: Query, last: DnsAnswer): void {
+  const answer = completed(query, last);
   countAnswer(me.counts, answer.code);
-  if (io.isOpen(call)) io.reply(call, answer);
+  if (hasPlugin(me, query, 'log')) io.log(logLine(query, answer));
+  if (io.isOpen(query.call)) io.reply(query.call, hasPlugin(me, query, 'loadbalance') ? shuffled(io, answer) : answer);
 }
 
-/** `loadbalance`: shuffles the addresses in every answer. */
-function balanced(block: ServerBlock, io: Io, answer: DnsAnswer): DnsAnswer {
-  if (answer.answers.length < 2 || !block.plugins.has('loadbalance')) return answer;
-  const answers: DnsRecord[] = [...answer.answers];
-  for (let i = answers.length - 1; i > 0; i--) {
+/** Whether the server block that has received the query has the plugin. */
+function hasPlugin({ blocks }: CoreDns, { origin, question }: Query, name: string): boolean {
+  const served = blocks.filter(({ port }) => port === (origin?.port ?? port));
+  return blockFor(served, (origin?.question ?? question).name)?.plugins.has(name) === true;
+}
+
+/** `loadbalance`: shuffles the addresses, which follow the aliases. */
+function shuffled(io: Io, answer: DnsAnswer): DnsAnswer {
+  const isAddress = ({ type }: DnsRecord) => type === 'A' || type === 'AAAA';
+  const addresses = answer.answers.filter(isAddress);
+  for (let i = addresses.length - 1; i > 0; i--) {
     const j = Math.floor(io.random() * (i + 1));
-    [answers[i], answers[j]] = [answers[j]!, answers[i]!];
+    [addresses[i], addresses[j]] = [addresses[j]!, addresses[i]!];
   }
-  return { ...answer, answers };
+  return { ...answer, answers: [...answer.answers.filter((record) => !isAddress(record)), ...addresses] };
 }
 
-function log(block: ServerBlock, io: Io, event: RequestEvent, { name, type }: DnsQuestion, { code }: DnsAnswer): void {
-  if (!block.plugins.has('log')) return;
-  io.log(
-    `[INFO] ${event.fromIp}:0 - 1 "${type} IN ${name}. udp ${name.length + 18} false 512" ${code} qr,aa,rd ${2 * name.length + 30} 0.000100000s`,
-  );
+function logLine({ origin, question }: Query, { code, authoritative }: DnsAnswer): string {
+  const { name, type } = origin?.question ?? question;
+  const flags = authoritative ? 'qr,aa,rd' : 'qr,rd,ra';
+  return `[INFO] ${origin?.ip ?? ''}:0 - 1 "${type} IN ${name}. udp ${name.length + 18} false 512" ${code} ${flags} ${2 * name.length + 30} 0.000100000s`;
 }
 
 function http(body: unknown, path: string, text: string): AppResponse {

@@ -13,6 +13,10 @@ export interface PluginConfig {
   /** The lines of its block, split into words. */
   readonly options: readonly (readonly string[])[];
   readonly line: number;
+  /** The line number of each option. */
+  readonly optionLines?: readonly number[] | undefined;
+  /** The same plugin on an earlier line of the block. */
+  readonly previous?: PluginConfig | undefined;
 }
 
 export type CorefileResult =
@@ -26,7 +30,7 @@ export const SIMULATED_PLUGINS: readonly string[] = [
 const OTHER_PLUGINS: readonly string[] = [
   'root', 'metadata', 'geoip', 'cancel', 'tls', 'quic', 'timeouts', 'multisocket', 'nsid', 'bind', 'trace', 'pprof', 'dnstap', 'local', 'dns64', 'any', 'chaos',
   'tsig', 'header', 'acl', 'dnssec', 'autopath', 'minimal', 'template', 'transfer', 'route53', 'azure', 'clouddns', 'k8s_external', 'file', 'auto', 'secondary',
-  'etcd', 'grpc', 'erratic', 'whoami', 'on', 'sign', 'view', 'nomad', 'grpc_server', 'https', 'https3',
+  'etcd', 'grpc', 'erratic', 'whoami', 'on', 'sign', 'view', 'nomad', 'grpc_server', 'https', 'https3', 'import',
 ]; // biome-ignore format: a list of names reads best as running text
 
 /** @param path  for error messages */
@@ -42,6 +46,14 @@ export function parseCorefile(text: string, path: string): CorefileResult {
     const { words, number } = lines[at]!;
     at++;
     if (words.length === 0) continue;
+    if (words[0] === 'import') {
+      blocks.push({
+        zones: [],
+        port: 53,
+        plugins: new Map([['import', { args: words.slice(1), options: [], line: number }]]),
+      });
+      continue;
+    }
     if (words.at(-1) !== '{') return wrong(number, `Unknown directive '${words[0]}'`);
     const plugins = new Map<string, PluginConfig>();
     let closed = false;
@@ -56,15 +68,19 @@ export function parseCorefile(text: string, path: string): CorefileResult {
       if (!SIMULATED_PLUGINS.includes(name) && !OTHER_PLUGINS.includes(name))
         return wrong(line.number, `Unknown directive '${name}'`);
       const options: (readonly string[])[] = [];
+      const optionLines: number[] = [];
       if (line.words.at(-1) === '{') {
         while (at < lines.length && lines[at]!.words[0] !== '}') {
-          if (lines[at]!.words.length > 0) options.push(lines[at]!.words);
-          at++;
+          const option = lines[at++]!;
+          if (option.words.length === 0) continue;
+          options.push(option.words);
+          optionLines.push(option.number);
         }
         if (at >= lines.length) return wrong(line.number, "Unexpected EOF - looking for '}'");
         at++;
       }
-      plugins.set(name, { args: line.words.slice(1).filter((word) => word !== '{'), options, line: line.number });
+      const args = line.words.slice(1).filter((word) => word !== '{');
+      plugins.set(name, { args, options, line: line.number, optionLines, previous: plugins.get(name) });
     }
     if (!closed) return wrong(lines.length, "Unexpected EOF - looking for '}'");
     blocks.push({ ...keysOf(words.slice(0, -1)), plugins });
@@ -79,31 +95,25 @@ export function notSimulated(blocks: readonly ServerBlock[]): string | undefined
   return undefined;
 }
 
-type ReadFile = (path: string) => string | undefined;
+export type ReadFile = (path: string) => string | undefined;
 
-/**
- * The setup error of a plugin, which makes CoreDNS exit at startup.
- * @source coredns:plugin/pkg/parse/host.go, coredns:plugin/kubernetes/setup.go
- */
-export function setupProblem(blocks: readonly ServerBlock[], path: string, readFile: ReadFile): string | undefined {
-  for (const { plugins } of blocks) {
-    for (const word of plugins.get('forward')?.args.slice(1) ?? []) {
-      const address = withoutScheme(word);
-      if (!isIpv4(address.replace(/:\d+$/, '')) && readFile(address) === undefined)
-        return `plugin/forward: not an IP address or file: ${JSON.stringify(address)}`;
-    }
-    const kubernetes = plugins.get('kubernetes');
-    const ttl = kubernetes?.options.find(([name]) => name === 'ttl')?.[1];
-    if (ttl === undefined || kubernetes === undefined) continue;
-    if (!/^[-+]?\d+$/.test(ttl))
-      return `plugin/kubernetes: strconv.Atoi: parsing ${JSON.stringify(ttl)}: invalid syntax`;
-    if (Number(ttl) < 0 || Number(ttl) > MAX_TTL_SECONDS)
-      return `plugin/kubernetes: ${path}:${kubernetes.line} - Error during parsing: ttl must be in range [0, ${MAX_TTL_SECONDS}]: ${Number(ttl)}`;
-  }
-  return undefined;
+/** Every line of the block that names the plugin, in order. */
+export function configsOf({ plugins }: ServerBlock, name: string): PluginConfig[] {
+  const configs: PluginConfig[] = [];
+  for (let config = plugins.get(name); config !== undefined; config = config.previous) configs.unshift(config);
+  return configs;
 }
 
-const MAX_TTL_SECONDS = 3_600;
+/** The arguments of an option in the plugin's block; undefined if it is not set. */
+export function optionOf({ options }: PluginConfig, name: string): readonly string[] | undefined {
+  return options.find(([first]) => first === name)?.slice(1);
+}
+
+/** Whether the plugin leaves this name to the next one if it does not know it. */
+export function fallsThrough(config: PluginConfig, name: string): boolean {
+  const zones = optionOf(config, 'fallthrough');
+  return zones !== undefined && (zones.length === 0 || isInAnyZone(name, zones));
+}
 
 /** Upstream servers of `forward . 10.1.2.3` or `forward . /etc/resolv.conf`. */
 export function upstreamsOf(config: PluginConfig | undefined, readFile: ReadFile): string[] {
@@ -115,7 +125,7 @@ export function upstreamsOf(config: PluginConfig | undefined, readFile: ReadFile
   });
 }
 
-function withoutScheme(upstream: string): string {
+export function withoutScheme(upstream: string): string {
   return upstream.replace(/^(dns|tls):\/\//, '');
 }
 
@@ -137,13 +147,23 @@ export function isInZone(name: string, zone: string): boolean {
   return zone === '' || name === zone || name.endsWith(`.${zone}`);
 }
 
+/** @param zones  as written in the Corefile */
+export function isInAnyZone(name: string, zones: readonly string[]): boolean {
+  return zones.some((zone) => isInZone(name, plainName(zone)));
+}
+
+/** In lower case and without the final dot. */
+export function plainName(name: string): string {
+  return name.replace(/\.$/, '').toLowerCase();
+}
+
 function keysOf(keys: readonly string[]): { zones: string[]; port: number } {
   let port = 53;
   const zones = keys.map((key) => {
     const plain = key.replace(/^dns:\/\//, '').replace(/,$/, '');
     const [, zone = plain, text] = /^(.*):(\d+)$/.exec(plain) ?? [];
     if (text !== undefined) port = Number(text);
-    return zone.replace(/\.$/, '').toLowerCase();
+    return plainName(zone);
   });
   return { zones, port };
 }
