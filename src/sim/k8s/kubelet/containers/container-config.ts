@@ -1,6 +1,6 @@
 /**
  * Builds the runtime's container configuration from the pod spec: command, environment, mounts, and the files that every pod gets.
- * @source pkg/kubelet/kuberuntime/kuberuntime_container.go, pkg/kubelet/network/dns/dns.go, pkg/kubelet/kubelet_pods.go
+ * @source pkg/kubelet/kuberuntime/kuberuntime_container.go, pkg/kubelet/kubelet_pods.go
  */
 
 import type { Io } from '../../../kernel/io.ts';
@@ -13,6 +13,7 @@ import { type ContainerWorker, containerSpec, type PodWorker, podInForce } from 
 import { leavesVolume, mountSource, podDirectory, volumeGroups } from '../volumes/volumes.ts';
 import { type EnvironmentView, environmentOf, expandReferences, type VolumeReader } from './environment.ts';
 import { oomScoreAdjust } from './oom-score.ts';
+import { type DnsProblem, resolvConf } from './resolv-conf.ts';
 import { rootProblem, securityFields } from './security-context.ts';
 import { expectedOf } from './stand-in-behaviour.ts';
 
@@ -184,14 +185,11 @@ function pidsOf({ pod, containers }: PodWorker, spec: Container): Pick<Container
   return target === undefined ? {} : { pids: { target } };
 }
 
-/** Reason and message of the event when the pod's DNS settings cannot be applied. */
-export type DnsProblem = readonly [reason: 'MissingClusterDNS' | 'DNSConfigForming', message: string];
-
 /** Writes the files that all containers of the pod share. */
 export function writePodFiles(io: Io, worker: PodWorker, config: KubeletConfig): readonly DnsProblem[] {
   const { pod } = worker;
   const directory = podDirectory(worker.uid);
-  const dns = resolvConf(io, pod, config);
+  const dns = resolvConf(config.resolvConf === '' ? undefined : (io.readFile(config.resolvConf) ?? ''), pod, config);
   io.writeFile(`${directory}/resolv.conf`, dns.text);
   if (pod.spec.hostNetwork !== true) io.writeFile(`${directory}/etc-hosts`, hostsFile(worker, config));
   return dns.problems;
@@ -245,67 +243,4 @@ fe00::0\tip6-mcastprefix
 fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
 ${lines}${aliasLines(pod)}`;
-}
-
-function resolvConf(io: Io, pod: Pod, config: KubeletConfig): { text: string; problems: readonly DnsProblem[] } {
-  const own = io.readFile(config.resolvConf) ?? '';
-  const policy = pod.spec.dnsPolicy ?? 'ClusterFirst';
-  const wantsCluster =
-    policy === 'ClusterFirstWithHostNet' || (policy === 'ClusterFirst' && pod.spec.hostNetwork !== true);
-  const extra = pod.spec.dnsConfig;
-  let nameservers = [...own.matchAll(/^nameserver\s+(\S+)/gm)].map((match) => match[1]!);
-  let search = (/^search\s+(.*)$/m.exec(own)?.[1] ?? '')
-    .split(/\s+/)
-    .filter((domain) => domain !== '' && domain !== '.');
-  let options = (/^options\s+(.*)$/m.exec(own)?.[1] ?? '').split(/\s+/).filter((option) => option !== '');
-  const problems: DnsProblem[] = [];
-  if (policy === 'None') {
-    nameservers = [];
-    search = [];
-    options = [];
-  } else if (wantsCluster && config.clusterDns.length === 0) {
-    const { name, namespace, uid } = pod.metadata;
-    const why = `kubelet does not have ClusterDNS IP configured and cannot create Pod using "${policy}" policy. Falling back to "Default" policy.`;
-    problems.push(['MissingClusterDNS', `pod: "${name}_${namespace}(${uid})". ${why}`]);
-  } else if (wantsCluster) {
-    nameservers = [...config.clusterDns];
-    const domain = config.clusterDomain;
-    if (domain !== '') search = [`${pod.metadata.namespace}.svc.${domain}`, `svc.${domain}`, domain, ...search];
-    options = ['ndots:5'];
-  }
-  nameservers = unique([...nameservers, ...(extra?.nameservers ?? [])]);
-  search = unique([...search, ...(extra?.searches ?? [])]);
-  options = mergedOptions(options, extra?.options ?? []);
-  if (nameservers.length > MAX_NAMESERVERS) {
-    nameservers = nameservers.slice(0, MAX_NAMESERVERS);
-    const line = nameservers.join(' ');
-    const what = 'Nameserver limits were exceeded, some nameservers have been omitted, the applied nameserver line is';
-    problems.push(['DNSConfigForming', `${what}: ${line}`]);
-  }
-  const lines = [
-    ...(search.length === 0 ? [] : [`search ${search.join(' ')}`]),
-    ...nameservers.map((ip) => `nameserver ${ip}`),
-    ...(options.length === 0 ? [] : [`options ${options.join(' ')}`]),
-  ];
-  return { text: `${lines.join('\n')}\n`, problems };
-}
-
-const MAX_NAMESERVERS = 3;
-
-function unique(texts: readonly string[]): string[] {
-  return [...new Set(texts)];
-}
-
-/** Default options such as `ndots:5`, merged with the pod's `dnsConfig.options`. */
-function mergedOptions(
-  options: readonly string[],
-  own: NonNullable<NonNullable<Pod['spec']['dnsConfig']>['options']>,
-): string[] {
-  const values = new Map<string, string>();
-  for (const option of options) {
-    const [name = '', value = ''] = option.split(/:(.*)/s, 2);
-    values.set(name, value);
-  }
-  for (const { name, value } of own) values.set(name ?? '', value ?? '');
-  return [...values].map(([name, value]) => (value === '' ? name : `${name}:${value}`));
 }

@@ -62,7 +62,10 @@ export function runSandbox(context: PodContext): void {
     pod.next.push({ type: 'SANDBOX_FAILED' });
     return;
   }
-  const problem = hostnameProblem(pod.pod, config);
+  const hasResolvConf = config.resolvConf === '' || io.readFile(config.resolvConf) !== undefined;
+  const problem = hasResolvConf
+    ? hostnameProblem(pod.pod, config)
+    : `open ${config.resolvConf}: no such file or directory`;
   if (problem !== undefined) {
     recordPodEvent(me, io, pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);
     pod.next.push({ type: 'SANDBOX_FAILED' });
