@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { EndpointSlice, Endpoints } from '../../../../src/sim/k8s/api/types.ts';
+import type { EndpointSlice, Endpoints, Service } from '../../../../src/sim/k8s/api/types.ts';
 import { createCluster, deployment, type TestCluster, template } from './cluster.ts';
 
 function service(spec: object = {}, name = 'web'): object {
@@ -155,5 +155,142 @@ describe('the endpoints of a Service', () => {
     expect(c.get('service/web')?.['status']).toEqual({ loadBalancer: {} });
     c.delete('service/web');
     c.until(() => slices(c).length === 0 && c.get('endpoints/web') === undefined);
+  });
+});
+
+const pod = (name: string, ports: object[] = [], nodeName?: string) => ({
+  apiVersion: 'v1',
+  kind: 'Pod',
+  metadata: { name, labels: { app: 'web' } },
+  spec: { nodeName, containers: [{ name: 'main', image: 'x:1', ports }] },
+});
+
+describe('an Endpoints object', () => {
+  it('lists a pod only under the named ports that it has, with their appProtocol', () => {
+    const c = createCluster();
+    const ports = [
+      { name: 'http', port: 80, targetPort: 'http', appProtocol: 'kubernetes.io/h2c' },
+      { name: 'admin', port: 81, targetPort: 'admin' },
+    ];
+    c.create(service({ ports }));
+    const http = { name: 'http', containerPort: 8080 };
+    c.create(pod('none'));
+    c.create(pod('one', [http]));
+    c.create(pod('both', [http, { name: 'admin', containerPort: 9090 }]));
+    c.until(() => ready(c).length === 3);
+    c.run(1);
+    const lines = endpoints(c).map(
+      ({ ports, addresses = [] }) =>
+        `${ports?.map((port) => `${port.port} ${port.appProtocol}`)}: ${addresses.map(({ targetRef }) => targetRef?.name).sort()}`,
+    );
+    expect(lines.sort()).toEqual(['8080 kubernetes.io/h2c: both,one', '9090 undefined: both']);
+  });
+
+  it('keeps an edit until the Service changes', () => {
+    const c = createCluster();
+    c.create(service());
+    c.run(1);
+    c.patch('endpoints/web', { subsets: [{ addresses: [{ ip: '192.0.2.7' }], ports: [{ port: 1 }] }] });
+    c.run(5);
+    expect(endpoints(c)).toHaveLength(1);
+    c.patch('service/web', { metadata: { labels: { tier: 'front' } } });
+    c.run(1);
+    expect(endpoints(c)).toEqual([]);
+  });
+
+  it('that is written by hand passes on its labels and annotations, and is deleted with its Service', () => {
+    const c = createCluster();
+    const labels = { 'service.kubernetes.io/headless': '' };
+    const subsets = ['192.0.2.7', '192.0.2.8'].map((ip) => ({ addresses: [{ ip }], ports: [{ port: 5432 }] }));
+    const metadata = { name: 'web', labels, annotations: { team: 'data' } };
+    c.create({ apiVersion: 'v1', kind: 'Endpoints', metadata, subsets });
+    c.run(2);
+    c.create(service({ selector: undefined }));
+    c.until(() => all(c).length === 2);
+    expect(slices(c)).toMatchObject([{ metadata: { labels, annotations: { team: 'data' } } }]);
+    expect(c.writesIn(10)).toEqual([]);
+    c.patch('endpoints/web', { subsets: null });
+    c.until(() => slices(c).length === 0);
+    c.delete('service/web');
+    c.until(() => c.get('endpoints/web') === undefined);
+  });
+});
+
+describe('an EndpointSlice', () => {
+  it('is replaced when another manager takes it over', () => {
+    const c = createCluster();
+    c.create(service());
+    c.run(2);
+    const labels = { 'endpointslice.kubernetes.io/managed-by': 'me' };
+    c.patch(`endpointslice/${slices(c)[0]?.metadata.name}`, { metadata: { labels } });
+    c.run(3);
+    expect(slices(c)).toHaveLength(2);
+  });
+
+  it('has hints with topology-mode Auto while every zone can get its share', () => {
+    const c = createCluster({ nodes: 2, zones: ['a', 'b'] });
+    const [first = '', second = ''] = c.list('nodes').map(({ metadata }) => metadata.name);
+    const hints = () =>
+      all(c)
+        .map(({ hints }) => JSON.stringify(hints?.['forZones']))
+        .sort();
+    c.create(service({ trafficDistribution: 'PreferSameNode' }));
+    c.patch('service/web', { metadata: { annotations: { 'service.kubernetes.io/topology-mode': 'Auto' } } });
+    c.create(pod('one', [], first));
+    c.until(() => ready(c).length === 1);
+    expect(all(c)[0]?.hints).toBeUndefined();
+    c.create(pod('two', [], first));
+    c.until(() => ready(c).length === 2);
+    expect(hints()).toEqual(['[{"name":"a"}]', '[{"name":"b"}]']);
+    c.patch(`node/${second}`, { metadata: { labels: { 'topology.kubernetes.io/zone': null } } });
+    c.run(2);
+    expect(hints()).toEqual([undefined, undefined]);
+    expect(c.events('service/web')).toEqual(
+      expect.arrayContaining([
+        expect.stringContaining('Disabled Insufficient number of endpoints (1 endpoints, 2 zones), addressType: IPv4'),
+        'Normal TopologyAwareHintsEnabled Topology Aware Hints has been enabled, addressType: IPv4',
+      ]),
+    );
+  });
+});
+
+describe('an update of a Service', () => {
+  const nodePorts = (c: TestCluster) => c.get<Service>('service/web')?.spec.ports?.map(({ nodePort }) => nodePort);
+
+  it('releases a node port that a load balancer no longer allocates', () => {
+    const c = createCluster();
+    c.create(service({ type: 'LoadBalancer', ports: [{ port: 80, nodePort: 30_080 }] }));
+    c.patch('service/web', { spec: { allocateLoadBalancerNodePorts: false, ports: [{ port: 80 }] } });
+    expect(nodePorts(c)).toEqual([undefined]);
+    c.create(service({ type: 'NodePort', ports: [{ port: 80, nodePort: 30_080 }] }, 'other'));
+  });
+
+  it('gives TCP and UDP their own node ports', () => {
+    const c = createCluster();
+    c.create(
+      service({ ports: ['TCP', 'UDP'].map((protocol) => ({ name: protocol.toLowerCase(), port: 53, protocol })) }),
+    );
+    c.patch('service/web', { spec: { type: 'NodePort' } });
+    expect(new Set(nodePorts(c)).size).toBe(2);
+  });
+
+  it('clears the addresses of its load balancer with the type', () => {
+    const c = createCluster();
+    c.create(service({ type: 'LoadBalancer' }));
+    c.patch('service/web', { status: { loadBalancer: { ingress: [{ ip: '192.0.2.9' }] } } }, 'status');
+    expect(c.patch('service/web', { spec: { type: 'ClusterIP' } })['status']).toEqual({ loadBalancer: {} });
+  });
+});
+
+describe('the IPAddress of a Service', () => {
+  it('is created again within three minutes after it was deleted', () => {
+    const c = createCluster();
+    c.create(service({ clusterIP: '10.96.0.77' }));
+    c.ask('DELETE', '/apis/networking.k8s.io/v1/ipaddresses/10.96.0.77');
+    c.run(181);
+    expect(c.ask('GET', '/apis/networking.k8s.io/v1/ipaddresses/10.96.0.77').status).toBe(200);
+    expect(c.events('service/web')).toEqual([
+      'Warning ClusterIPNotAllocated Cluster IP [IPv4]: 10.96.0.77 is not allocated; repairing',
+    ]);
   });
 });

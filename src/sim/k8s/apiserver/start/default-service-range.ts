@@ -4,15 +4,13 @@
  * @source pkg/controlplane/controller/defaultservicecidr/default_servicecidr_controller.go
  */
 
-import { formatTime } from '../../../lib/time/time.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { ServiceCIDR } from '../../api/kinds/network/servicecidrs.ts';
-import type { KubeEvent } from '../../api/types.ts';
-import { newEventName, referenceTo } from '../../client/event-recorder.ts';
 import { klog } from '../../client/klog.ts';
 import type { Server } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { RANGES_PATH, serviceRanges } from '../write/service-ranges.ts';
+import { recordWarning } from './own-event.ts';
 
 const CONTROLLER = 'kubernetes-service-cidr-controller';
 const NAME = 'kubernetes';
@@ -43,22 +41,6 @@ function reportOtherRange(server: Server, range: ServiceCIDR): undefined {
   const [stored = [], flag] = [range.spec?.cidrs, me.options.serviceClusterIpRanges];
   const values = `serviceCIDR="${NAME}" controllerCIDRs=${JSON.stringify(flag)} serviceCIDRs=${JSON.stringify(stored)}`;
   klog(io, 'I', 'default_servicecidr_controller.go:205', `"Inconsistent ServiceCIDR status" ${values}`);
-  const involvedObject = referenceTo(range);
-  const metadata = newEventName({ nextId: 0 }, io, involvedObject);
-  const now = formatTime(io.wallMs());
-  const body: KubeEvent = {
-    apiVersion: 'v1',
-    kind: 'Event',
-    metadata,
-    involvedObject,
-    reason: 'KubernetesDefaultServiceCIDRInconsistent',
-    message: `The default ServiceCIDR [${stored.join(' ')}] does not match the controller flag configurations [${flag.join(' ')}]`,
-    source: { component: CONTROLLER },
-    firstTimestamp: now,
-    lastTimestamp: now,
-    count: 1,
-    type: 'Warning',
-    reportingComponent: CONTROLLER,
-  };
-  requestSelf(server, { method: 'POST', path: `/api/v1/namespaces/${metadata.namespace}/events`, body }, SELF);
+  const message = `The default ServiceCIDR [${stored.join(' ')}] does not match the controller flag configurations [${flag.join(' ')}]`;
+  recordWarning(server, CONTROLLER, range, 'KubernetesDefaultServiceCIDRInconsistent', message);
 }

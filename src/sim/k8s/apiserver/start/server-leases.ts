@@ -17,17 +17,19 @@ import type { Server } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { askEtcd, readEtcd } from '../store/etcd-connection.ts';
 import { cached, MASTER_LEASES } from '../watch/watch-cache.ts';
+import { repairAddresses } from './address-repair.ts';
 import { kubernetesService } from './bootstrap.ts';
 import { reviewDefaultRange } from './default-service-range.ts';
 
 const PERIOD_US = 10 * SECOND;
+const REPAIR_PERIOD_US = 180 * SECOND;
 /** Deadline for etcd's answers, after which it counts as unreachable. */
 const HEALTH_TIMEOUT_MS = 5_000;
 const MASTER_TTL_SECONDS = 15;
 const IDENTITY_SECONDS = 3_600;
 const COMPACT_KEY = 'compact_rev_key';
 
-/** Every ten seconds: renew the entry in the list of servers and the identity Lease, and check the default ServiceCIDR. */
+/** Every ten seconds: renew the entry in the list of servers and the identity Lease, and check the default ServiceCIDR. Every three minutes: repair IPAddresses. */
 export function identityTick(server: Server): undefined {
   const { me, io } = server;
   io.setTimer('identity', PERIOD_US, { type: 'IDENTITY_TICK' });
@@ -48,6 +50,7 @@ export function identityTick(server: Server): undefined {
   }
   if (me.etcd.error === '') renewIdentity(server);
   reviewDefaultRange(server);
+  if (io.now % REPAIR_PERIOD_US < PERIOD_US) repairAddresses(server);
 }
 
 export function identityAnswered(server: Server, what: string, event: EtcdReply): undefined {

@@ -11,7 +11,7 @@ import type { Kind } from '../../api/kind.ts';
 import type { TxnCompare, TxnOp } from '../../api/protocols/etcd.ts';
 import { internalError, invalidObject } from '../../api/status.ts';
 import type { KubeObject, Service, ServicePort, Status } from '../../api/types.ts';
-import { needsHealthCheckPort } from '../../api/validation/network/service-update.ts';
+import { allocatesNodePorts, needsHealthCheckPort } from '../../api/validation/network/service-update.ts';
 import { klog } from '../../client/klog.ts';
 import type { Change, Server } from '../memory.ts';
 import { newUid } from '../request.ts';
@@ -134,8 +134,11 @@ function takeIp(
   };
   if (ip === undefined) return undefined;
   const text = formatIp(ip);
-  const range = rangesOf(server, familyOf(wanted)).find((each) => contains(each, ip));
-  if (range === undefined || formatIp(range) === text) {
+  const isUsable = (range: Cidr) =>
+    contains(range, ip) &&
+    text !== formatIp(range) &&
+    (ip.family === 6 || text !== addressAt(range, sizeOf(range) - 1));
+  if (!rangesOf(server, familyOf(wanted)).some(isUsable)) {
     const valid = server.me.options.serviceClusterIpRanges.find((each) => isIpv6(each) === isIpv6(wanted));
     return fail(
       dryRun
@@ -211,32 +214,32 @@ export function ipAddress(server: Server, owner: KubeObject['metadata'], ip: str
 
 function withNodePorts(pending: PendingAllocation, service: Service, old: Service | undefined): Service {
   const { spec } = service;
-  const allocates =
-    spec.type === 'NodePort' || (spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts !== false);
+  const allocates = allocatesNodePorts(spec);
   const before = old === undefined ? [] : portsOf(old);
   const taken: number[] = [];
   const kept: number[] = [];
   const take = (wanted: number, i: number, isShared = true) => {
     const again = isShared ? undefined : 'provided port is already allocated';
-    const why = before.includes(wanted) ? undefined : taken.includes(wanted) ? again : whyNoPort(pending, wanted);
+    const isKept = before.includes(wanted) && wanted !== old?.spec.healthCheckNodePort;
+    const why = isKept ? undefined : taken.includes(wanted) ? again : whyNoPort(pending, wanted);
     if (why !== undefined) pending.errors.push(invalid(`spec.ports[${i}].nodePort`, wanted, why));
-    else if (before.includes(wanted)) kept.push(wanted);
+    else if (isKept) kept.push(wanted);
     else if (!taken.includes(wanted)) taken.push(wanted);
   };
-  // Service ports with the same number, such as TCP and UDP of a DNS server, share a node port.
+  // In a new Service, ports with the same number, such as TCP and UDP of a DNS server, share a node port. An update gives each its own.
   const chosen = new Map<number, number>();
   const ports = spec.ports?.map((port, i): ServicePort => {
     if (pending.errors.length > 0 || pending.failure !== undefined) return port;
     const { nodePort = 0 } = port;
     if (nodePort > 0) {
       if (spec.type === 'NodePort' || spec.type === 'LoadBalancer')
-        take(nodePort, i, chosen.get(port.port) === nodePort);
+        take(nodePort, i, old !== undefined || chosen.get(port.port) === nodePort);
       chosen.set(port.port, nodePort);
       return port;
     }
     if (!allocates) return port;
-    let shared =
-      chosen.get(port.port) ?? spec.ports?.find((other) => other.port === port.port && other.nodePort)?.nodePort;
+    const requested = spec.ports?.find((other) => other.port === port.port && other.nodePort)?.nodePort;
+    let shared = old === undefined ? (chosen.get(port.port) ?? requested) : undefined;
     if (shared === undefined) {
       shared = freePort(pending, taken);
       if (shared === undefined) return port;
@@ -286,7 +289,7 @@ function freePort(pending: PendingAllocation, taken: readonly number[]): number 
   const { from, to } = server.me.options.nodePorts;
   const { used } = server.me.cache.nodePorts;
   const size = to - from + 1;
-  const reserved = Math.min(128, Math.max(0, Math.floor(size / 32)));
+  const reserved = size <= 16 ? 0 : Math.min(128, Math.max(16, Math.floor(size / 32)));
   const isFree = (port: number) => !used.has(port) && !taken.includes(port);
   for (let attempt = 0; attempt < 64; attempt++) {
     const port = from + reserved + Math.floor(server.io.random() * (size - reserved));

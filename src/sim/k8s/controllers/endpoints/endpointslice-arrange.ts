@@ -3,7 +3,7 @@
  * Models staging/src/k8s.io/endpointslice/reconciler.go (reconcileByPortMapping, finalize).
  */
 import { deepEqual, semanticEqual } from '../../api/equal.ts';
-import type { Endpoint, EndpointSlice, KubeObject, StringMap } from '../../api/types.ts';
+import type { Endpoint, EndpointSlice, Service, StringMap } from '../../api/types.ts';
 import type { Write } from '../controller.ts';
 import { collectionPath, objectPath } from '../resources.ts';
 import { ownerReference } from '../workloads/pods.ts';
@@ -18,17 +18,15 @@ export interface PortGroup {
 }
 
 export interface SliceOwner {
-  /** The Service, or the Endpoints object for mirrored slices. */
-  readonly object: KubeObject;
+  readonly object: Service;
   readonly labels: StringMap;
   readonly addressType: string;
   readonly maxEndpoints: number;
   /** Time of the change that triggered this update, from which clients compute programming latency; '' when unknown. */
-  readonly triggerTime?: string;
+  readonly triggerTime: string;
 }
 
 function annotationsOf({ triggerTime }: SliceOwner, before: StringMap | undefined): { annotations?: StringMap } {
-  if (triggerTime === undefined) return before === undefined ? {} : { annotations: before };
   const annotations = withTriggerTime(before, triggerTime);
   return Object.keys(annotations).length === 0 ? {} : { annotations };
 }

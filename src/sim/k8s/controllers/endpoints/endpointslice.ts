@@ -3,22 +3,32 @@
  * Models pkg/controller/endpointslice and staging/src/k8s.io/endpointslice.
  */
 import { isIpv6 } from '../../../lib/address.ts';
-import { fnv128a } from '../../../lib/fnv.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { Endpoint, EndpointSlice, Node, Pod, Service } from '../../api/types.ts';
+import { referenceTo } from '../../client/event-recorder.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
-import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
+import { defineController, type EventSpec, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { isReady } from '../workloads/pods.ts';
-import { arrangeSlices, endpointKey, type PortGroup, type SlicePorts } from './endpointslice-arrange.ts';
+import { arrangeSlices, endpointKey, type PortGroup } from './endpointslice-arrange.ts';
+import { type SubsetPort, slicePortsOf } from './subsets.ts';
+import {
+  assignZones,
+  type ByZone,
+  changesCpuShares,
+  countByZone,
+  cpuShares,
+  isOverloaded,
+  wantsAutoHints,
+  ZONE,
+} from './topology-hints.ts';
 import { firstChangeTime, type TriggerTimes } from './trigger-time.ts';
 
 export const SERVICE_NAME = 'kubernetes.io/service-name';
 export const MANAGED_BY = 'endpointslice.kubernetes.io/managed-by';
 export const HEADLESS = 'service.kubernetes.io/headless';
 const US = 'endpointslice-controller.k8s.io';
-const ZONE = 'topology.kubernetes.io/zone';
 /** Delay before the Service of a changed slice is synced. */
 const SLICE_DELAY_MS = 1_000;
 /** Retry delay for a pod whose node is not in the cache yet. */
@@ -29,6 +39,10 @@ interface Own {
   readonly triggerTimes: TriggerTimes;
   /** By Service: the slices of its last sync that the cache has not shown yet. */
   readonly written: Map<string, EndpointSlice[]>;
+  /** By Service and address family: how many endpoints `topology-mode: Auto` has given to each zone. */
+  readonly hinted: Map<string, Map<string, ByZone>>;
+  /** Undefined after a change of the nodes, until a Service needs it. */
+  cpuShares: ByZone | undefined;
 }
 const CLOSE: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode']);
 
@@ -36,14 +50,14 @@ export const endpointSliceController = defineController({
   name: 'endpointslice-controller',
   account: 'endpointslice-controller',
   eventSource: 'endpoint-slice-controller',
-  watches: ['services', 'pods', 'endpointslices'],
+  watches: ['services', 'pods', 'endpointslices', 'nodes'],
   workers: 5,
   workersFlag: 'concurrent-service-endpoint-syncs',
-  createOwn: (): Own => ({ triggerTimes: new Map(), written: new Map() }),
+  createOwn: (): Own => ({ triggerTimes: new Map(), written: new Map(), hinted: new Map(), cpuShares: undefined }),
   delayMs(resource, key, view) {
     const batchMs = durationMs(view.flag('endpointslice-updates-batch-period')) ?? 0;
     if (resource === 'endpointslices') return Math.max(SLICE_DELAY_MS, batchMs);
-    if (resource === 'services') return 0;
+    if (resource !== 'pods') return 0;
     const slices = view.byIndex('endpointslices', 'byService', key);
     const count = slices.reduce((sum, { endpoints }) => sum + (endpoints?.length ?? 0), 0);
     return Math.max(batchMs, syncTimeMs(count));
@@ -51,14 +65,33 @@ export const endpointSliceController = defineController({
   keysOf(change, view) {
     if (change.resource === 'services') return [change.key];
     if (change.resource === 'pods') return affectedServices(change, view);
-    const { labels, namespace } = change.object.metadata;
-    const name = labels?.[SERVICE_NAME];
-    if (labels?.[MANAGED_BY] !== US || name === undefined) return [];
-    const key = `${namespace}/${name}`;
-    return isOwnWrite(view.own.written.get(key) ?? [], change) ? [] : [key];
+    if (change.resource === 'nodes') return overloadedServices(change, view);
+    const keys = servicesOfSlice(change, US);
+    return keys.filter((key) => !isOwnWrite(view.own.written.get(key) ?? [], change));
   },
   reconcile,
 });
+
+/** The keys of the Services for which this controller manages the slice, or did before its labels changed. */
+export function servicesOfSlice({ object, old }: Delta<EndpointSlice>, controller: string): string[] {
+  const keys = [object, old ?? object].flatMap(({ metadata: { labels, namespace } }) =>
+    labels?.[MANAGED_BY] === controller && labels[SERVICE_NAME] ? [`${namespace}/${labels[SERVICE_NAME]}`] : [],
+  );
+  return [...new Set(keys)];
+}
+
+function overloadedServices(change: Delta<Node>, view: View<Own>): string[] {
+  if (!changesCpuShares(change)) return [];
+  view.own.cpuShares = undefined;
+  return [...view.own.hinted].flatMap(([key, families]) =>
+    [...families.values()].some((counts) => isOverloaded(counts, sharesOf(view))) ? [key] : [],
+  );
+}
+
+function sharesOf(view: View<Own>): ByZone {
+  view.own.cpuShares ??= cpuShares(view.list('nodes'));
+  return view.own.cpuShares;
+}
 
 /**
  * Whether the change is one of `written`, which is then removed. Only other clients' changes of a slice trigger a sync.
@@ -128,10 +161,11 @@ function selectedAmong(pods: readonly Pod[], service: Service): Pod[] {
 
 function reconcile(key: string, view: View<Own>): ReconcileResult {
   const service = view.get('services', key);
-  const { triggerTimes, written } = view.own;
+  const { triggerTimes, written, hinted } = view.own;
   written.delete(key);
   if (service === undefined) {
     triggerTimes.delete(key);
+    hinted.delete(key);
     return NOTHING_TO_DO;
   }
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return NOTHING_TO_DO;
@@ -144,12 +178,18 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   const cluster = {
     nodeOf: (name: string) => view.get('nodes', name),
     maxEndpoints: Number(view.flag('max-endpoints-per-slice')) || MAX_ENDPOINTS,
+    cpuShares: () => sharesOf(view),
+    hinted: hinted.get(key) ?? new Map<string, ByZone>(),
   };
+  const isWanted = ({ addressType, metadata }: EndpointSlice) =>
+    families.includes(addressType) && metadata.ownerReferences?.some(({ uid }) => uid === service.metadata.uid);
   const outcomes = families.map((family) => {
-    const known = ours.filter(({ addressType }) => addressType === family);
+    const known = ours.filter((slice) => slice.addressType === family && isWanted(slice));
     return reconcileFamily(family, service, pods, known, triggerTime, cluster);
   });
-  const unwanted = ours.filter(({ addressType }) => !families.includes(addressType));
+  if (cluster.hinted.size > 0) hinted.set(key, cluster.hinted);
+  else hinted.delete(key);
+  const unwanted = ours.filter((slice) => !isWanted(slice));
   const deletions = unwanted.map((slice) => ({
     request: { method: 'DELETE', path: objectPath('endpointslices', slice) } as const,
     tolerate: [404],
@@ -159,6 +199,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   if (slices.length > 0) written.set(key, slices);
   return {
     writes: [...writes, ...deletions],
+    events: outcomes.flatMap(({ events = [] }) => events),
     requeueAfterMs: outcomes.find(({ requeueAfterMs }) => requeueAfterMs !== undefined)?.requeueAfterMs,
   };
 }
@@ -166,7 +207,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
 /** The IPv4 slices that the controller would create for a Service that has none, still without names. @param pods  those of its namespace */
 export function firstSlices(service: Service, pods: readonly Pod[], nodeOf: Cluster['nodeOf']): EndpointSlice[] {
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return [];
-  const cluster = { nodeOf, maxEndpoints: MAX_ENDPOINTS };
+  const cluster = { nodeOf, maxEndpoints: MAX_ENDPOINTS, cpuShares: () => new Map(), hinted: new Map() };
   const { writes = [] } = reconcileFamily('IPv4', service, selectedAmong(pods, service), [], '', cluster);
   return writes.map(({ request }) => request.body as EndpointSlice);
 }
@@ -174,6 +215,9 @@ export function firstSlices(service: Service, pods: readonly Pod[], nodeOf: Clus
 interface Cluster {
   readonly nodeOf: (name: string) => Node | undefined;
   readonly maxEndpoints: number;
+  readonly cpuShares: () => ByZone;
+  /** This Service's entry of `Own.hinted`, which a sync updates. */
+  readonly hinted: Map<string, ByZone>;
 }
 
 /** A slice holds addresses of one family. */
@@ -183,8 +227,9 @@ function reconcileFamily(
   pods: readonly Pod[],
   slices: readonly EndpointSlice[],
   triggerTime: string,
-  { nodeOf, maxEndpoints }: Cluster,
+  cluster: Cluster,
 ): ReconcileResult {
+  const { nodeOf, maxEndpoints } = cluster;
   let requeueAfterMs: number | undefined;
   // Pods may resolve named ports to different numbers: one group of slices per set of ports.
   const groups = new Map<string, PortGroup>();
@@ -194,7 +239,7 @@ function reconcileFamily(
       requeueAfterMs = NODE_RETRY_MS;
       continue;
     }
-    const ports = portsOf(service, pod);
+    const ports = slicePortsOf(targetPorts(service, pod));
     const name = ports.map((port) => `${port.name}/${port.protocol}/${port.port}/${port.appProtocol ?? ''}`).join();
     let group = groups.get(name);
     if (group === undefined) {
@@ -206,8 +251,36 @@ function reconcileFamily(
     const endpoint = endpointOf(service, pod, node, address);
     group.endpoints.set(endpointKey(endpoint), endpoint);
   }
+  const events = addAutoHints(service, family, [...groups.values()], cluster);
   const owner = { object: service, labels: labelsFor(service), addressType: family, maxEndpoints, triggerTime };
-  return { writes: arrangeSlices(owner, slices, [...groups.values()]), requeueAfterMs };
+  return { writes: arrangeSlices(owner, slices, [...groups.values()]), requeueAfterMs, events };
+}
+
+/** Sets the hints of `topology-mode: Auto` in the groups. Returns the event that says that they are now on, or why they are off. */
+function addAutoHints(service: Service, family: string, groups: readonly PortGroup[], cluster: Cluster): EventSpec[] {
+  const event = (type: EventSpec['type'], state: string, text: string) => [
+    {
+      about: referenceTo(service),
+      type,
+      reason: `TopologyAwareHints${state}`,
+      message: `${text}, addressType: ${family}`,
+    },
+  ];
+  const hadHints = cluster.hinted.delete(family);
+  if (!wantsAutoHints(service))
+    return hadHints ? event('Warning', 'Disabled', 'Topology Aware Hints has been disabled') : [];
+  const zones = assignZones(
+    groups.flatMap(({ endpoints }) => [...endpoints.values()]),
+    cluster.cpuShares(),
+  );
+  if (typeof zones === 'string') return event('Warning', 'Disabled', zones);
+  for (const { endpoints } of groups)
+    for (const [key, endpoint] of endpoints) {
+      const name = zones.get(endpoint);
+      if (name !== undefined) endpoints.set(key, { ...endpoint, hints: { forZones: [{ name }] } });
+    }
+  cluster.hinted.set(family, countByZone(zones));
+  return hadHints ? [] : event('Normal', 'Enabled', 'Topology Aware Hints has been enabled');
 }
 
 /** The pod's address of this family. */
@@ -225,35 +298,17 @@ function labelsFor(service: Service): Record<string, string> {
   return labels;
 }
 
-function portsOf(service: Service, pod: Pod): SlicePorts {
-  const ports: { name: string; protocol: string; port: number; appProtocol?: string }[] = [];
-  for (const { name = '', protocol = 'TCP', port, targetPort = port, appProtocol } of service.spec.ports ?? []) {
+/** The ports of the Service with the pod's numbers, except for named ports that the pod lacks. */
+export function targetPorts(service: Service, pod: Pod): SubsetPort[] {
+  return (service.spec.ports ?? []).flatMap(({ name, protocol = 'TCP', port, targetPort = port, appProtocol }) => {
     const number = findPort(pod, targetPort, protocol);
-    if (number === undefined) continue;
-    ports.push({ name, protocol, port: number, ...(appProtocol === undefined ? {} : { appProtocol }) });
-  }
-  return ports.length < 2 ? ports : ports.sort((a, b) => (portOrder(a) < portOrder(b) ? -1 : 1));
-}
-
-const portOrders = new Map<string, bigint>();
-
-/**
- * Sorts ports by their hash, as the real controller does: 443 before 80. @source staging/src/k8s.io/endpointslice/util/controller_utils.go
- * portsInOrder
- */
-function portOrder({ name, protocol, port, appProtocol = '<nil>' }: SlicePorts[number]): bigint {
-  const printed = `(v1.EndpointPort){Name:(*string)${name} Protocol:(*v1.Protocol)${protocol} Port:(*int32)${port} AppProtocol:(*string)${appProtocol}}`;
-  let order = portOrders.get(printed);
-  if (order === undefined) {
-    order = fnv128a(printed);
-    if (portOrders.size > 1_000) portOrders.clear();
-    portOrders.set(printed, order);
-  }
-  return order;
+    if (number === undefined) return [];
+    return { ...(name ? { name } : {}), port: number, protocol, ...(appProtocol === undefined ? {} : { appProtocol }) };
+  });
 }
 
 /** Resolves a targetPort: a number, or the named container port, sidecars included. @source pkg/api/v1/pod FindPort */
-export function findPort(pod: Pod, target: number | string, protocol: string): number | undefined {
+function findPort(pod: Pod, target: number | string, protocol: string): number | undefined {
   if (typeof target === 'number') return target;
   const sidecars = (pod.spec.initContainers ?? []).filter(({ restartPolicy }) => restartPolicy === 'Always');
   for (const container of [...pod.spec.containers, ...sidecars])
@@ -271,8 +326,8 @@ function endpointOf(service: Service, pod: Pod, node: Node | undefined, address:
   const { nodeName, subdomain, hostname = '' } = pod.spec;
   const zone = node?.metadata.labels?.[ZONE];
   const hints: Record<string, unknown> = {};
-  if (ready && CLOSE.has(trafficDistribution)) {
-    if (zone !== undefined) hints['forZones'] = [{ name: zone }];
+  if (ready && CLOSE.has(trafficDistribution) && !wantsAutoHints(service)) {
+    if (zone) hints['forZones'] = [{ name: zone }];
     if (trafficDistribution === 'PreferSameNode') hints['forNodes'] = [{ name: nodeName }];
   }
   return {

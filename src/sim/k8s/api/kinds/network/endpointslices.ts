@@ -25,8 +25,7 @@ export const endpointslices = defineKind<EndpointSlice>({
   raisesGeneration: (slice, old) =>
     !semanticEqual(slice.endpoints, old.endpoints) ||
     !semanticEqual(slice.ports, old.ports) ||
-    !semanticEqual(slice.metadata.labels, old.metadata.labels) ||
-    !semanticEqual(slice.metadata.annotations, old.metadata.annotations),
+    !semanticEqual(slice.metadata.labels, old.metadata.labels),
   validate: validateEndpointSlice,
   validateUpdate: immutableFields('addressType'),
   warnings: ({ addressType }, old) =>

@@ -12,7 +12,8 @@ type ServiceSpec = Service['spec'];
 
 export function completeServiceUpdate(service: Service, old: Service): Service {
   const spec = withoutUnusedFields(withAlignedIps(withAllocated(service.spec, old.spec), old.spec), old.spec);
-  return withFields(service, { spec });
+  const losesAddresses = spec.type !== 'LoadBalancer' && service.status?.loadBalancer?.ingress !== undefined;
+  return withFields(service, losesAddresses ? { spec, status: { ...service.status, loadBalancer: {} } } : { spec });
 }
 
 /** Aligns `clusterIPs` with `clusterIP`, for clients that only know the older field. */
@@ -34,13 +35,18 @@ export function needsHealthCheckPort({ type, externalTrafficPolicy }: ServiceSpe
 const needsIp = ({ type }: ServiceSpec): boolean => type !== 'ExternalName';
 const needsPorts = ({ type }: ServiceSpec): boolean => type === 'NodePort' || type === 'LoadBalancer';
 
+/** Whether ports without a `nodePort` get one. */
+export function allocatesNodePorts(spec: ServiceSpec): boolean {
+  return spec.type === 'NodePort' || (spec.type === 'LoadBalancer' && spec.allocateLoadBalancerNodePorts !== false);
+}
+
 function withAllocated(spec: ServiceSpec, old: ServiceSpec): ServiceSpec {
   let next = spec;
   if (needsIp(spec) && needsIp(old)) {
     if (!next.clusterIP) next = withFields(next, { clusterIP: old.clusterIP });
     if ((next.clusterIPs?.length ?? 0) === 0) next = withFields(next, { clusterIPs: old.clusterIPs });
   }
-  if (needsPorts(spec) && needsPorts(old) && next.ports !== undefined) {
+  if (allocatesNodePorts(spec) && allocatesNodePorts(old) && next.ports !== undefined) {
     const before = new Map((old.ports ?? []).map(({ name = '', nodePort }) => [name, nodePort]));
     const used = new Set(next.ports.map(({ nodePort }) => nodePort));
     const ports = mapSame(next.ports, (port) => {
