@@ -185,7 +185,9 @@ export function createCalls(kernel: Kernel): Calls {
   function dialFor(call: Call, again?: Syn): Dialed {
     const record = recordOf(call);
     recorder.dialFor(record);
-    const dialed = dial(call.caller, again?.address ?? call.address, call.options.protocol, again);
+    const { protocol, sourcePort } = call.options;
+    const flow = again ?? (sourcePort === undefined ? undefined : { address: call.address, sourcePort });
+    const dialed = dial(call.caller, flow?.address ?? call.address, protocol, flow);
     recorder.dialFor(undefined);
     if (record !== undefined && dialed.error === undefined)
       record.server = { ...partyOf(dialed.server), port: dialed.port };

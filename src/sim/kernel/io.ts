@@ -45,6 +45,8 @@ export interface RequestOptions extends Timeouts {
   readonly handshakeMs?: number | undefined;
   /** Default tcp. */
   readonly protocol?: Protocol | undefined;
+  /** Of a datagram; default: a new one. Conntrack sends datagrams from the same port the same way. */
+  readonly sourcePort?: number | undefined;
   /** If the address is a loopback address on which no process listens, the user's own machine may answer (`outside-calls.ts`). */
   readonly mayLeave?: boolean | undefined;
   /** Sends no request: this is how `lookUp` and `connect` are made. */

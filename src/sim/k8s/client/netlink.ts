@@ -50,6 +50,8 @@ export interface HostLinks {
   readonly mtus: Map<string, number>;
   /** By interface. */
   readonly tunnels: Map<string, Tunnel>;
+  /** Packets by nfacct counter. */
+  readonly netfilter: { readonly accounted: ReadonlyMap<string, number> };
 }
 
 /** Key of the host's network in `Io.linux`. */

@@ -9,7 +9,11 @@ import { MILLISECOND } from '../../lib/units.ts';
 import { klog } from '../client/klog.ts';
 import { endpointsByPort } from './endpoints.ts';
 import { type KubeProxy, nodeOf } from './memory.ts';
+import { proxyMetrics } from './metrics.ts';
+import { nodePortAddresses } from './node-config.ts';
 import { servicePorts } from './service-port.ts';
+
+const JSON_HEADERS = { 'Content-Type': 'application/json', 'X-Content-Type-Options': 'nosniff' };
 
 export function listenForHealth({ configuration }: KubeProxy, io: Io): void {
   for (const address of [configuration?.healthzBindAddress ?? '', configuration?.metricsBindAddress ?? '']) {
@@ -39,16 +43,26 @@ export function listenForServiceHealth(me: KubeProxy, io: Io): void {
       me.healthPorts.delete(port);
     }
   for (const [port, name] of wanted) {
-    if (!me.healthPorts.has(port)) io.listen(port);
-    me.healthPorts.set(port, name);
+    if (me.healthPorts.has(port) || listenOnNodePort(me, io, port)) me.healthPorts.set(port, name);
+    else {
+      const error = `err="listen tcp4 0.0.0.0:${port}: bind: address already in use"`;
+      const text = `"Failed to start healthcheck" ${error} node="${me.nodeName}" service="${name}" port=${port}`;
+      klog(io, 'E', 'service_health.go:163', text);
+    }
   }
+}
+
+function listenOnNodePort({ rules }: KubeProxy, io: Io, port: number): boolean {
+  const addresses = rules === undefined ? 'all' : nodePortAddresses(rules.config);
+  return addresses === 'all' ? io.listen(port) : addresses.every((ip) => io.listen(port, { ip }));
 }
 
 export function answerHealth(me: KubeProxy, io: Io, { call, port, body }: RequestEvent): void {
   const path = pathOf(body);
   const service = me.healthPorts.get(port);
   if (service !== undefined) io.reply(call, serviceHealth(me, io, service));
-  else if (port === splitHostPort(me.configuration?.metricsBindAddress ?? '').port) io.reply(call, metrics(me, path));
+  else if (port === splitHostPort(me.configuration?.metricsBindAddress ?? '').port)
+    io.reply(call, metrics(me, io, path));
   else io.reply(call, ownHealth(me, io, path));
 }
 
@@ -77,7 +91,10 @@ function ownHealth(me: KubeProxy, io: Io, path: string): AppResponse {
       ? {}
       : { status: { IPv4: { lastUpdated: formatTime(me.lastUpdatedMs), healthy: proxyHealthy } } }),
   };
-  return { status: healthy ? 200 : 503, headers: { 'Content-Type': 'application/json' }, body: JSON.stringify(body) };
+  const status = healthy ? 200 : 503;
+  const { checks } = me.counts;
+  checks.set(`${path} ${status}`, (checks.get(`${path} ${status}`) ?? 0) + 1);
+  return { status, headers: JSON_HEADERS, body: JSON.stringify(body) };
 }
 
 function serviceHealth(me: KubeProxy, io: Io, name: string): AppResponse {
@@ -90,22 +107,23 @@ function serviceHealth(me: KubeProxy, io: Io, name: string): AppResponse {
   const body = { service: { namespace, name: service }, localEndpoints: local.size, serviceProxyHealthy: healthy };
   return {
     status: local.size > 0 && healthy ? 200 : 503,
-    headers: { 'Content-Type': 'application/json', 'X-Load-Balancing-Endpoint-Weight': String(local.size) },
+    headers: { ...JSON_HEADERS, 'X-Load-Balancing-Endpoint-Weight': String(local.size) },
     body: JSON.stringify(body, undefined, '\t'),
   };
 }
 
-function metrics(me: KubeProxy, path: string): AppResponse {
+function metrics(me: KubeProxy, io: Io, path: string): AppResponse {
   switch (path) {
     case '/healthz':
       return { status: 200, body: 'ok' };
     case '/proxyMode':
       return { status: 200, body: me.configuration?.mode || 'iptables' };
     case '/metrics':
-      return {
-        status: 200,
-        body: `# HELP kubeproxy_sync_proxy_rules_last_timestamp_seconds [ALPHA] The last time proxy rules were successfully synced\n# TYPE kubeproxy_sync_proxy_rules_last_timestamp_seconds gauge\nkubeproxy_sync_proxy_rules_last_timestamp_seconds{ip_family="IPv4"} ${me.lastUpdatedMs / 1_000}\n`,
-      };
+      return { status: 200, body: proxyMetrics(me, io) };
+    case '/configz':
+    case '/flagz':
+    case '/statusz':
+      return { status: 501, body: `not simulated: ${path} of kube-proxy\n` };
     default:
       return notFound();
   }

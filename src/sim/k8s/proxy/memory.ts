@@ -56,10 +56,19 @@ export interface KubeProxy {
   /** When the oldest unwritten change arrived; -1 = none. */
   queuedAtUs: number;
   lastUpdatedMs: number;
-  /** Endpoints of a UDP service have changed, so conntrack entries may be stale. */
+  /** A UDP service or its endpoints have changed, so conntrack entries may be stale. */
   udpChanged: boolean;
   /** Health check node port → `namespace/name`. */
   readonly healthPorts: Map<number, string>;
+  /** For its metrics. */
+  readonly counts: {
+    serviceChanges: number;
+    endpointChanges: number;
+    failures: number;
+    lastQueuedMs: number;
+    /** Answered health checks, by path and status: `/healthz 200`. */
+    readonly checks: Map<string, number>;
+  };
 }
 
 /** The rules of each address family. */

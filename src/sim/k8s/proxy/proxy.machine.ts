@@ -94,6 +94,7 @@ export const proxyMachine = setup({
     handleEvent,
     markDirty: ({ context: { me, io } }) => {
       me.dirty = true;
+      me.counts.lastQueuedMs = io.wallMs();
       if (me.queuedAtUs < 0) me.queuedAtUs = io.now;
     },
     /** @source pkg/proxy/runner/bounded_frequency_runner.go */
@@ -113,6 +114,7 @@ export const proxyMachine = setup({
     /** After an error the state of the node is unknown, so the next sync writes everything. */
     scheduleRetry: ({ context: { me, io } }) => {
       me.needFullSync = true;
+      me.counts.failures++;
       setTimer(io, 'SYNC', syncPeriodUs(me));
     },
     requestFullSync: ({ context: { me, io } }) => {
@@ -243,6 +245,7 @@ export const proxyProgram: Program = {
     lastUpdatedMs: 0,
     udpChanged: false,
     healthPorts: new Map(),
+    counts: { serviceChanges: 0, endpointChanges: 0, failures: 0, lastQueuedMs: 0, checks: new Map() },
   }),
 };
 
@@ -360,6 +363,8 @@ function updateRuleSet(me: KubeProxy, io: Io, ...[name, delta]: Change<Watched>)
       for (const rules of sets)
         if (delta.type === 'deleted') deleteService(rules, delta.object);
         else putService(rules, delta.object);
+      if ((delta.object.spec.ports ?? []).some(({ protocol }) => protocol === 'UDP')) me.udpChanged = true;
+      me.counts.serviceChanges++;
       return hasPendingRules(me);
     case 'endpointslices': {
       const slice = delta.object;
@@ -367,6 +372,7 @@ function updateRuleSet(me: KubeProxy, io: Io, ...[name, delta]: Change<Watched>)
         if (delta.type === 'deleted') deleteSlice(rules, slice);
         else putSlice(rules, slice);
       if ((slice.ports ?? []).some(({ protocol }) => protocol === 'UDP')) me.udpChanged = true;
+      me.counts.endpointChanges++;
       return hasPendingRules(me);
     }
     case 'nodes': {

@@ -27,7 +27,7 @@ export function sync(me: KubeProxy, io: Io): void {
   me.lastSyncUs = io.now;
   me.dirty = false;
   const change = me.nft !== undefined ? nftablesChange(me) : full ? fullChange(me, rules) : partialChange(me, rules);
-  const udpServices = me.udpChanged ? new Map(ruleSets(me).flatMap(udpEndpoints)) : undefined;
+  const udpServices = me.udpChanged || full ? new Map(ruleSets(me).flatMap(udpEndpoints)) : undefined;
   me.udpChanged = false;
   if (full) io.note('writes all of its rules');
   else if (names.length > 0)
@@ -138,9 +138,9 @@ function syncPeriodSeconds({ configuration }: KubeProxy): number {
   return (configuration?.syncPeriodMs ?? 0) / 1_000;
 }
 
-/** `ip:port` of UDP services → their serving endpoints, to remove stale conntrack entries. @source pkg/proxy/conntrack/cleanup.go */
+/** `ip:port` of UDP services, or `IPv4:port` for a node port on any address → their serving endpoints, to remove stale conntrack entries. @source pkg/proxy/conntrack/cleanup.go */
 function udpEndpoints(rules: RuleSet): [string, ReadonlySet<string>][] {
-  const { ipFamily, nodeIP } = rules.config;
+  const { ipFamily } = rules.config;
   const result: [string, ReadonlySet<string>][] = [];
   for (const [name, service] of rules.services) {
     if (!(service.spec.ports ?? []).some(({ protocol }) => protocol === 'UDP')) continue;
@@ -152,7 +152,7 @@ function udpEndpoints(rules: RuleSet): [string, ReadonlySet<string>][] {
       const names = new Set(serving.map((endpoint) => endpoint.name));
       for (const ip of [port.clusterIP, ...port.externalIPs, ...port.loadBalancerVIPs])
         result.push([`${ip}:${port.port}`, names]);
-      if (port.nodePort !== 0) result.push([`${nodeIP}:${port.nodePort}`, names]);
+      if (port.nodePort !== 0) result.push([`${ipFamily}:${port.nodePort}`, names]);
     }
   }
   return result;

@@ -1,5 +1,5 @@
 /** The conntrack table of a host: remembers the translation of each connection, so that later packets and replies are translated alike. */
-import { joinHostPort } from '../../lib/address.ts';
+import { isIpv6, joinHostPort } from '../../lib/address.ts';
 import type { Packet, Protocol } from '../network/packet.ts';
 
 export interface Tuple {
@@ -169,7 +169,7 @@ export function connections(conntrack: Conntrack): Connection[] {
 /**
  * Removes UDP connections whose endpoint no longer backs the service. UDP has no close, so a client that keeps its source port would
  * otherwise keep sending to a deleted pod.
- * @param serving  `ip:port` of a service → its endpoints as `ip:port`
+ * @param serving  `ip:port` of a service, or `IPv4:port` of a node port → its endpoints as `ip:port`
  * @source pkg/proxy/conntrack/cleanup.go
  */
 export function cleanStaleUdp(conntrack: Conntrack, serving: ReadonlyMap<string, ReadonlySet<string>>): number {
@@ -177,7 +177,8 @@ export function cleanStaleUdp(conntrack: Conntrack, serving: ReadonlyMap<string,
   for (const connection of connections(conntrack)) {
     if (connection.protocol !== 'udp') continue;
     const { original, reply } = connection;
-    const endpoints = serving.get(`${original.destination}:${original.destinationPort}`);
+    const { destination, destinationPort: port } = original;
+    const endpoints = serving.get(`${destination}:${port}`) ?? serving.get(`IPv${isIpv6(destination) ? 6 : 4}:${port}`);
     if (endpoints === undefined || endpoints.has(joinHostPort(reply.source, reply.sourcePort))) continue;
     forget(conntrack, connection);
     cleaned++;

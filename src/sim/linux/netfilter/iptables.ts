@@ -24,6 +24,8 @@ export interface Netfilter {
   readonly recent: Map<string, Map<string, number[]>>;
   /** `table chain` → packet count per rule; the last entry counts packets that reached the policy. */
   readonly counters: Map<string, number[]>;
+  /** Packets by nfacct counter. */
+  readonly accounted: Map<string, number>;
   /** The tables of `nft`; undefined until the first exists. */
   nftables: Ruleset | undefined;
   /** Whether the built-in chains only contain jumps to KUBE-* chains (see connection-routing.ts); undefined = must be computed again. */
@@ -46,7 +48,14 @@ const ACCEPTING: Chain = Object.freeze({ rules: Object.freeze([]), policy: 'ACCE
 
 /** The state after boot: no rules. Tables are created on first use. */
 export function newNetfilter(): Netfilter {
-  return { tables: new Map(), recent: new Map(), counters: new Map(), nftables: undefined, isPlain: true };
+  return {
+    tables: new Map(),
+    recent: new Map(),
+    counters: new Map(),
+    accounted: new Map(),
+    nftables: undefined,
+    isPlain: true,
+  };
 }
 
 export function isTableName(name: string): name is TableName {

@@ -148,8 +148,9 @@ export function translateSource(journey: Journey, host: HostNetwork, packet: Pac
     return true;
   }
   const interfaces = interfacesLike(host, packet.source);
-  const ip =
-    verdict.verdict === 'SNAT' ? verdict.ip : (interfaces.get(packet.outInterface) ?? interfaces.get(UPLINK) ?? '');
+  // MASQUERADE takes an address of global scope, which the loopback interface does not have.
+  const own = packet.outInterface === 'lo' ? undefined : interfaces.get(packet.outInterface);
+  const ip = verdict.verdict === 'SNAT' ? verdict.ip : (own ?? interfaces.get(UPLINK) ?? '');
   let reply = { ...connection.reply, destination: ip, destinationPort: packet.sourcePort };
   while (isTaken(host.conntrack, packet.protocol, reply)) reply = { ...reply, destinationPort: freshPort(host) };
   connection.reply = reply;

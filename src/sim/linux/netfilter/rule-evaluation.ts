@@ -207,8 +207,12 @@ function isInterface(match: NameMatch, name: string): boolean {
 function matchesOne(context: EvaluationContext, match: Match, packet: Packet): boolean {
   switch (match.match) {
     case 'comment':
-    case 'nfacct':
       return true;
+    case 'nfacct': {
+      const { accounted } = context.netfilter;
+      accounted.set(match.name, (accounted.get(match.name) ?? 0) + 1);
+      return true;
+    }
     case 'tcp':
     case 'udp':
     case 'sctp':

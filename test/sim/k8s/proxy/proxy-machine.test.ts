@@ -137,6 +137,19 @@ describe('kube-proxy', () => {
     );
   });
 
+  it('counts health checks, node port packets on localhost and ports without local endpoints', () => {
+    const world = webWorld();
+    const ports = [{ name: 'http', port: 80, protocol: 'TCP', nodePort: 30_080 }];
+    world.put(service('web', '10.96.0.50', { type: 'NodePort', internalTrafficPolicy: 'Local', ports }));
+    world.put(slice('web', ['10.244.2.2']));
+    world.advance(3);
+    world.call('node-1/caller', '127.0.0.1:30080');
+    world.call('node-1/caller', '127.0.0.1:10256', { method: 'GET', path: '/livez' });
+    const metrics = world.call('node-1/caller', '127.0.0.1:10249', { method: 'GET', path: '/metrics' });
+    for (const line of ['accepted_packets_total 1', 'livez_total{code="200"} 1', 'traffic_policy="internal"} 1'])
+      expect(metrics).toMatchObject({ body: expect.stringContaining(`${line}\n`) });
+  });
+
   it('writes its rules again after the KUBE-SERVICES chain was flushed', () => {
     const world = webWorld();
     const { netfilter } = networkOf(world.kernel.state, 'node-1');

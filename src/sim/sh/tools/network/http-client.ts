@@ -27,6 +27,8 @@ export interface Fetch {
   readonly request: AppRequest | RawText;
   /** nc: sends nothing, but opens the connection for this tool. */
   readonly opensFor?: 'nc' | 'telnet';
+  /** Of `nc -u -p`. */
+  readonly sourcePort?: number | undefined;
   /** For the connection, and again for the answer; 0 for none. */
   readonly timeoutMs: number;
   /** For a tool that has several timeouts; they replace `timeoutMs`. */
@@ -240,7 +242,7 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
     io.connect(address, { tag, timeoutMs, serverName: fetch.tls.serverName ?? fetch.host });
   else if (tool === 'ping') fetch.call = io.request(address, undefined, { tag, timeoutMs, protocol: 'icmp' });
   else if (isRawText(request) && request.isDatagram === true)
-    fetch.call = io.request(address, request, { tag, timeoutMs, protocol: 'udp' });
+    fetch.call = io.request(address, request, { tag, timeoutMs, protocol: 'udp', sourcePort: fetch.sourcePort });
   else if (io.web !== undefined && isWeb(fetch) && 'method' in request)
     fetch.call = io.web.send(ip, fetch.port, request, { tag, tls, timeouts });
   else fetch.call = io.request(address, request, { tag, ...withAnswerLimit(timeouts), ...(tls && { tls }) });

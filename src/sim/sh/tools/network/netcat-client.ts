@@ -10,7 +10,7 @@ import { read, write } from '../../streams.ts';
 import type { ShellRun, Wait } from '../../task.ts';
 import { INPUT, type Tool } from '../../tool.ts';
 import { hasCoreutils } from '../coreutils.ts';
-import { notSimulated, readOptions, usage } from '../options.ts';
+import { notSimulated, readOptions, reportIgnored, usage } from '../options.ts';
 import { beginFetch, millisecondsOf, outcomeOf } from './fetching.ts';
 import type { Fetch, FetchOutcome } from './http-client.ts';
 
@@ -43,6 +43,7 @@ interface Datagrams extends Target {
   readonly lingerMs: number | undefined;
   /** Only tests whether the port is refused. */
   readonly isScan: boolean;
+  readonly sourcePort?: number | undefined;
   fetch: Fetch | undefined;
   endsAt: number | undefined;
 }
@@ -67,6 +68,10 @@ function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversatio
       if (/^\d+-\d+$/.test(port ?? '') && !isBusybox) return notSimulated(run, 'nc with a range of ports');
       if (host === undefined || port === undefined || !isPort(port))
         return usage(run, 'nc', port === undefined ? '' : `bad port '${port}'`);
+      const [source, sourcePort] = [options.get('s'), options.get('p')];
+      if (source !== undefined && source !== run.io.ip) return notSimulated(run, `nc -s ${source}`);
+      if (sourcePort !== undefined && !isPort(sourcePort)) return usage(run, 'nc', `bad port '${sourcePort}'`);
+      if (sourcePort !== undefined && !options.has('u')) reportIgnored(run, 'nc', ['-p']);
       const target = {
         host,
         port: Number(port),
@@ -77,7 +82,15 @@ function netcat(dialectOf: (run: ShellRun) => Dialect): Tool<Probe | Conversatio
         const quitMs = Number(options.get('q')) * 1_000;
         const lingerMs = quitMs >= 0 ? quitMs : timeoutMs || undefined;
         const isScan = options.has('z');
-        return { ...target, timeoutMs: timeoutMs || ANSWER_MS, lingerMs, isScan, fetch: undefined, endsAt: undefined };
+        return {
+          ...target,
+          timeoutMs: timeoutMs || ANSWER_MS,
+          lingerMs,
+          isScan,
+          sourcePort: Number(sourcePort) || undefined,
+          fetch: undefined,
+          endsAt: undefined,
+        };
       }
       const [input] = run.task.files;
       if (input !== undefined && input.k !== 'device' && !options.has('z') && !options.has('d'))
@@ -176,7 +189,11 @@ function exchangeDatagrams(run: ShellRun, state: Datagrams, dialect: Dialect): n
   const text = isScan ? 'X' : read(run);
   if (text === null) return INPUT;
   if (text !== undefined) {
-    state.fetch = beginFetch(run, 'nc', state, { timeoutMs, request: { text, isDatagram: true } });
+    state.fetch = beginFetch(run, 'nc', state, {
+      timeoutMs,
+      sourcePort: state.sourcePort,
+      request: { text, isDatagram: true },
+    });
     return exchangeDatagrams(run, state, dialect);
   }
   if (lingerMs === undefined) return { k: 'forever' };
