@@ -19,6 +19,7 @@ function agnhost(): ImageData {
       agnhost: 'agnhost',
       'agnhost-2': 'agnhost',
       bash: 'busybox',
+      coredns: 'coredns',
       curl: 'busybox',
       host: 'busybox',
       ss: 'busybox',

@@ -171,7 +171,9 @@ export const kubernetes = (): Images => ({
     tags: '*',
     megabytes: 15,
     memoryMegabytes: 1,
-    base: 'distroless',
+    // In spite of its name, it has Debian's shell and some of its tools.
+    base: 'debian',
+    standIn: { tools: 'conntrack ipset nft' },
   },
   'registry.k8s.io/cluster-api/cluster-api-controller': {
     tags: '*',
