@@ -80,6 +80,21 @@ it.each([
   expect(cluster.events('p')).toContainEqual(expect.stringContaining(error));
 });
 
+it('reports a recursive read-only mount, and takes no file system as a device', () => {
+  const cluster = testCluster();
+  const volumeMounts = [{ name: 'v', mountPath: '/v', readOnly: true, recursiveReadOnly: 'IfPossible' }];
+  outcome(cluster, 'mounts', { volumeMounts }, { volumes: [{ name: 'v', emptyDir: {} }] });
+  expect(JSON.stringify(cluster.pod('mounts')?.status)).toContain('"recursiveReadOnly":"Enabled"');
+  const [size, common] = [{ storage: '1Gi' }, { accessModes: ['ReadWriteOnce'], storageClassName: '' }];
+  const volume = { ...common, capacity: size, hostPath: { path: '/srv' } };
+  cluster.ask('POST', '/api/v1/persistentvolumes', { metadata: { name: 'v' }, spec: volume });
+  const spec = { ...common, resources: { requests: size } };
+  cluster.create({ apiVersion: 'v1', kind: 'PersistentVolumeClaim', metadata: { name: 'v' }, spec });
+  const volumes = [{ name: 'v', persistentVolumeClaim: { claimName: 'v' } }];
+  outcome(cluster, 'device', { volumeDevices: [{ name: 'v', devicePath: '/dev/v' }] }, { volumes });
+  expect(cluster.events('device').join()).toContain('has volumeMode Filesystem, but is specified in volumeDevices');
+});
+
 it('schedules and resizes a pod only where the kubelet declares the feature', () => {
   const cluster = testCluster();
   const declare = (declaredFeatures: unknown) =>

@@ -79,6 +79,14 @@ describe('a ResourceClaim', () => {
     ]);
   });
 
+  it('warns that admin access is not checked', () => {
+    const spec = {
+      devices: { requests: [{ name: 'eye', exactly: { deviceClassName: 'camera', adminAccess: true } }] },
+    };
+    const { warnings } = testCluster().ask('POST', CLAIMS, { metadata: { name: 'eye' }, spec });
+    expect(warnings).toEqual([expect.stringContaining('adminAccess: not simulated')]);
+  });
+
   it('counts against quotas, as an object and by its devices', () => {
     const cluster = testCluster();
     const [count, devices] = ['count/resourceclaims.resource.k8s.io', 'camera.deviceclass.resource.k8s.io/devices'];

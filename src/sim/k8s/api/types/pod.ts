@@ -129,6 +129,7 @@ export interface Container {
       readonly name: string;
       readonly mountPath: string;
       readonly readOnly?: Opt<boolean>;
+      readonly recursiveReadOnly?: Opt<string>;
       readonly subPath?: Opt<string>;
       readonly subPathExpr?: Opt<string>;
     }[]

@@ -236,10 +236,12 @@ function linuxUser({ user }: CriContainer): object {
 function mountsOf(spec: Container | undefined): object {
   if (spec?.volumeMounts === undefined || spec.volumeMounts.length === 0) return {};
   return {
-    volumeMounts: spec.volumeMounts.map(({ name, mountPath, readOnly }) => ({
+    volumeMounts: spec.volumeMounts.map(({ name, mountPath, readOnly, recursiveReadOnly = 'Disabled' }) => ({
       name,
       mountPath,
-      ...(readOnly === true ? { readOnly: true, recursiveReadOnly: 'Disabled' } : {}),
+      ...(readOnly === true
+        ? { readOnly: true, recursiveReadOnly: recursiveReadOnly === 'Disabled' ? 'Disabled' : 'Enabled' }
+        : {}),
     })),
   };
 }
