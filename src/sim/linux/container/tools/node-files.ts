@@ -1,6 +1,7 @@
 /** What a container sees through a hostPath volume besides the node's stored files: its logs, the files that it does not store and its empty directories. */
 
 import { ON_NODES } from '../../../kernel/files/base-directories.ts';
+import { sharedMemoryAt } from '../../../kernel/files/disks.ts';
 import { SWAPS, SWAPS_HEADER } from '../../../kernel/files/swap.ts';
 import type { Io } from '../../../kernel/io.ts';
 import { isMachinePath } from '../../../lib/linux/absent-files.ts';
@@ -48,6 +49,7 @@ function isInContainer({ me }: ContainerContext): boolean {
 /** @throws ShellError if the path leads to a file or directory that only a real node has */
 export function refuseAbsentNodeFile(run: ContainerContext, path: string): void {
   const source = run.io.sourceOf(path);
+  if (sharedMemoryAt(source) !== undefined) return;
   const isAbsent = SPECIAL_FILES.has(source) || isMachinePath(source.replace(/^\/lib\//, '/usr/lib/'));
   if (isInContainer(run) && (isAbsent || /^\/proc\/(\d+|self|sys\/.*)$/.test(source)))
     throw new ShellError(`not simulated: ${source} of the node`, 64);
