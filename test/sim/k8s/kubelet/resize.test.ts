@@ -57,7 +57,9 @@ describe("a pod's own resources", () => {
     const resources = { requests: { memory: '2Gi' }, limits: { cpu: '1' } };
     const reader = script('cat /sys/fs/cgroup/cpu.weight /proc/1/oom_score_adj; sleep 1000');
     cluster.create(simplePod('p', {}, { ...onNode, ...both(reader), resources }));
+    cluster.create(simplePod('plain', {}, onNode));
     cluster.run(6);
+    expect(statusOf(cluster, 'plain')?.['resources']).toEqual({});
     const capacity = memoryBytes(cluster.node('node-1').status?.capacity?.['memory']);
     expect(logOf(cluster, 'p/log?container=a')).toBe(`100\n${1_000 - Math.floor((1_000 * 2 ** 30) / capacity)}\n`);
   });

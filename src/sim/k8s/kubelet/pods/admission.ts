@@ -67,9 +67,9 @@ function sysctls({ config, copy }: KubeletMemory, { pod }: PodWorker): Rejection
   return message === undefined ? undefined : { reason: 'SysctlForbidden', message };
 }
 
-/** Why the pod's current requests do not fit on the node; undefined if they fit. */
+/** Why the node cannot grant a resize: it is under pressure, or the requests do not fit. */
 export function lackingResources(me: KubeletMemory, worker: PodWorker): Rejection | undefined {
-  return outOf(shortages(me, worker.pod.spec, othersThan(me, worker)));
+  return pressure(me, worker) ?? outOf(shortages(me, worker.pod.spec, othersThan(me, worker)));
 }
 
 /** A terminating pod keeps its resources and ports, unless it is gone from the API or from the manifests. */

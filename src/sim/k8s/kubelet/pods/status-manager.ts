@@ -193,10 +193,10 @@ function patchOf(old: PodStatus | undefined, status: PodStatus): object {
   for (const key of Object.keys(old ?? {})) if (!(key in status) && !KEPT_BY_OTHERS.has(key)) patch[key] = null;
   for (const key of Object.keys(status)) {
     if (key === 'conditions') patch[key] = changedConditions(old?.conditions ?? [], status.conditions ?? []);
-    else if (old !== undefined && semanticEqual(old[key], status[key])) continue;
-    else if (key === 'resources' && old?.[key] !== undefined)
-      patch[key] = { $patch: 'replace', ...record(status, key) };
-    else patch[key] = status[key];
+    // An empty `resources` is shown too.
+    else if (key === 'resources' && old?.[key] === undefined) patch[key] = status[key];
+    else if (old === undefined || !semanticEqual(old[key], status[key]))
+      patch[key] = key === 'resources' ? { $patch: 'replace', ...record(status, key) } : status[key];
   }
   return patch;
 }
