@@ -99,6 +99,8 @@ export interface Mount {
   readonly source?: string | undefined;
   readonly files?: Readonly<Record<string, string>> | undefined;
   readonly readOnly?: boolean | undefined;
+  /** On the root: /proc/mounts shows /proc without its masks, or also a writable /sys. */
+  readonly kernelFiles?: 'unmasked' | 'writable' | undefined;
 }
 
 /** A process as others on its host see it. */

@@ -128,6 +128,8 @@ interface Processes extends Pick<Io, 'kill'> {
   otherProcesses(run: TaskContext): readonly ProcessRow[];
   /** @returns an error message if the process cannot get the signal */
   signalOther(run: TaskContext, process: ProcessRow, signal: string): string | undefined;
+  /** In bytes; 0 or absent: no limit. */
+  memoryLimit?(run: TaskContext): number;
   /** A task has exceeded the memory limit. @returns the error that ends its script, unless the host kills it */
   outOfMemory(run: ShellRun): ShellError | undefined;
   /** A task cannot start another one. It has to abort its command line. */

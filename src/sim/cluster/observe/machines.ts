@@ -23,7 +23,7 @@ export function fileOfPod(state: KernelState, { metadata, spec }: Pod, path: str
   const directory = podDirectory(metadata.uid ?? '');
   const host = spec.nodeName ?? '';
   if (path === '/etc/resolv.conf') return fileOn(state, host, `${directory}/resolv.conf`);
-  return fileOn(state, host, path === '/etc/hosts' && spec.hostNetwork !== true ? `${directory}/etc-hosts` : path);
+  return fileOn(state, host, path === '/etc/hosts' ? `${directory}/etc-hosts` : path);
 }
 
 /** The server and credentials in a kubeconfig, or why it cannot be used. */

@@ -83,6 +83,8 @@ export interface KubeletMemory {
   /** Containers that were already running when the kubelet started, by pod UID; undefined until the runtime has listed them. */
   adopted: Map<string, Adopted> | undefined;
   runtimeConditions: readonly RuntimeCondition[];
+  /** Names of the runtime's handlers; the empty one is the default. */
+  runtimeHandlers: readonly string[];
   /** Time of the runtime's last reply, by the monotonic clock. */
   lastRuntimeUs: number;
   eventStream: CallId;
@@ -92,6 +94,8 @@ export interface KubeletMemory {
   /** Incremented with each new list of images. */
   imagesVersion: number;
   node: Node | undefined;
+  /** Whether the node was cordoned in the last round. */
+  wasUnschedulable?: boolean;
   /** Set in the copy of a real cluster. */
   copy?: CopiedNode;
   registered: boolean;
@@ -190,6 +194,7 @@ export function newKubelet(args: readonly string[], host: string, ip: string): K
     runtimeUp: false,
     adopted: undefined,
     runtimeConditions: [],
+    runtimeHandlers: [],
     lastRuntimeUs: 0,
     eventStream: 0,
     pulls: [],

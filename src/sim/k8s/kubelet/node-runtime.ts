@@ -23,6 +23,7 @@ export function runtimeStatus(me: KubeletMemory, io: Io, result: CriResult<'Stat
     me.runtimeUp = true;
     me.lastRuntimeUs = io.now;
     me.runtimeConditions = result.conditions;
+    me.runtimeHandlers = result.runtimeHandlers;
     if (wasDown) handleRuntimeUp(me, io);
   } else {
     if (me.runtimeUp)

@@ -176,6 +176,10 @@ export function nodeStatus(me: KubeletMemory, conditions: readonly Condition[]):
     },
     features: { supplementalGroupsPolicy: true },
     ...(declaredFeatures.length > 0 && { declaredFeatures }),
+    runtimeHandlers: me.runtimeHandlers.map((name) => ({
+      name,
+      features: { recursiveReadOnlyMounts: true, userNamespaces: true },
+    })),
     ...(hasVolumes && { volumesInUse: [...me.volumesInUse] }),
     images: [...me.images]
       .sort((a, b) => b.sizeBytes - a.sizeBytes)
@@ -201,6 +205,9 @@ export const UNINITIALIZED: Taint = {
   effect: 'NoSchedule',
 };
 
+/** The kubelet restores them if they are changed or removed. */
+export const PLATFORM_LABELS = { 'kubernetes.io/arch': 'amd64', 'kubernetes.io/os': 'linux' };
+
 /** The Node object that the kubelet registers. */
 export function initialNode(me: KubeletMemory, status: NodeStatus): Node {
   const { config } = me;
@@ -216,9 +223,8 @@ export function initialNode(me: KubeletMemory, status: NodeStatus): Node {
       labels: {
         'beta.kubernetes.io/arch': 'amd64',
         'beta.kubernetes.io/os': 'linux',
-        'kubernetes.io/arch': 'amd64',
+        ...PLATFORM_LABELS,
         'kubernetes.io/hostname': config?.hostname ?? name,
-        'kubernetes.io/os': 'linux',
         ...config?.nodeLabels,
       },
       annotations: {

@@ -7,12 +7,20 @@ import type { ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import { formatMicroTime, formatTime } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
+import { quantityValue } from '../api/quantity.ts';
 import type { Condition, KubeObject, Node } from '../api/types.ts';
 import { apiRequest, readReply } from '../client/api-client.ts';
 import { klog } from '../client/klog.ts';
 import { hasDiskPressure } from './eviction.ts';
 import type { KubeletMemory } from './memory.ts';
-import { extendedResources, initialNode, nodeConditions, nodeStatus } from './node-status.ts';
+import {
+  extendedResources,
+  initialNode,
+  nodeCapacity,
+  nodeConditions,
+  nodeStatus,
+  PLATFORM_LABELS,
+} from './node-status.ts';
 import { recordNodeEvent } from './record.ts';
 import { setTimer } from './timers.ts';
 
@@ -43,9 +51,10 @@ export function syncNodeStatus(me: KubeletMemory, io: Io): void {
     registerNode(me, io);
     return;
   }
-  // The only parts of a node's status that change: conditions, images and extended resources.
+  recordCordon(me, io);
+  // The only parts of a node's status that change: conditions, images, runtime handlers and extended resources.
   const extended = extendedResources(me);
-  let text = `${me.imagesVersion} ${JSON.stringify(extended)}`;
+  let text = `${me.imagesVersion} ${me.runtimeHandlers.join()} ${JSON.stringify(extended)}`;
   for (const { status, reason, message } of conditions) text += `|${status} ${reason} ${message}`;
   for (const volume of me.volumesInUse) text += `|${volume}`;
   const isOld = io.wallMs() - me.sentNodeStatusMs >= (me.config?.statusReportMs ?? 300_000);
@@ -57,7 +66,7 @@ export function syncNodeStatus(me: KubeletMemory, io: Io): void {
     io.wallMs() - me.sentNodeStatusMs < updateMs
   )
     return;
-  const isKnown = text === me.sentNodeStatus && isSeen(me, conditions);
+  const isKnown = text === me.sentNodeStatus && isSeen(me, conditions) && !isOverwritten(me);
   if ((isKnown && !isOld) || me.client === undefined || me.writingStatus) return;
   const gone = Object.keys(extendedResources(me, 'allocatable')).filter((name) => extended[name] === undefined);
   const known = nodeStatus(me, conditions);
@@ -66,13 +75,14 @@ export function syncNodeStatus(me: KubeletMemory, io: Io): void {
   const isDualStack = (me.config?.nodeIps.length ?? 0) > 1;
   const addresses = isDualStack ? [...(known.addresses ?? []), { $patch: 'replace' }] : known.addresses;
   const status = { ...known, addresses, allocatable };
+  const body = { ...(lacksLabels(me) && { metadata: { labels: PLATFORM_LABELS } }), status };
   me.writingStatus = true;
   me.pendingNodeStatus = text;
   const path = `/api/v1/nodes/${me.config?.nodeName}/status`;
   apiRequest(
     me.client,
     io,
-    { method: 'PATCH', path, body: { status }, contentType: 'application/strategic-merge-patch+json' },
+    { method: 'PATCH', path, body, contentType: 'application/strategic-merge-patch+json' },
     tagOf('status'),
     10_000,
   );
@@ -83,6 +93,33 @@ function isSeen(me: KubeletMemory, conditions: readonly Condition[]): boolean {
   const seen = me.node?.status?.conditions;
   if (seen === undefined) return true;
   return conditions.every(({ type, status }) => seen.some((other) => other.type === type && other.status === status));
+}
+
+/** Whether another client has changed the labels or resources that the kubelet owns. */
+function isOverwritten(me: KubeletMemory): boolean {
+  const status = me.node?.status;
+  if (status === undefined) return false;
+  const own = nodeCapacity(me);
+  const differs = (['capacity', 'allocatable'] as const).some((list) =>
+    Object.entries(own[list]).some(
+      ([name, amount]) => quantityValue(status[list]?.[name] ?? 0) !== quantityValue(amount ?? 0),
+    ),
+  );
+  return differs || lacksLabels(me);
+}
+
+function lacksLabels({ node }: KubeletMemory): boolean {
+  return (
+    node !== undefined && Object.entries(PLATFORM_LABELS).some(([key, value]) => node.metadata.labels?.[key] !== value)
+  );
+}
+
+function recordCordon(me: KubeletMemory, io: Io): void {
+  const isUnschedulable = me.node?.spec?.unschedulable === true;
+  if (me.node === undefined || isUnschedulable === (me.wasUnschedulable ?? false)) return;
+  me.wasUnschedulable = isUnschedulable;
+  const reason = isUnschedulable ? 'NodeNotSchedulable' : 'NodeSchedulable';
+  recordNodeEvent(me, io, 'Normal', reason, `Node ${me.config?.nodeName} status is now: ${reason}`);
 }
 
 export function renewLease(me: KubeletMemory, io: Io): void {

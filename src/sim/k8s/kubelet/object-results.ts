@@ -14,8 +14,11 @@ import { growingClaims, growVolumes } from './volumes/remote-growth.ts';
 import { mountRemoteVolumes } from './volumes/remote-mount.ts';
 import { boundVolume, setUpVolumes, tokenSource } from './volumes/volumes.ts';
 
-/** A token is renewed after this share of its lifetime. */
+/** A token is renewed after this share of its lifetime, or after a day. */
 const TOKEN_SHARE = 0.8;
+const MAX_TOKEN_AGE_US = 86_400 * SECOND;
+/** A failed renewal is repeated at the next periodic sync of the pod. */
+const TOKEN_RETRY_US = 60 * SECOND;
 
 /** Stores an object or its error. After the last reply, the volumes or the container continue. */
 export function handleObjectReply(
@@ -26,11 +29,12 @@ export function handleObjectReply(
 ): void {
   const pod = me.pods.get(uid);
   if (pod === undefined) return;
-  store(pod, object, readReply<KubeObject>(event));
+  const reply = readReply<KubeObject>(event);
+  store(pod, object, reply);
   const found = pod.objects.get(object);
   if (object === ROOT_CA && typeof found === 'object')
     me.rootCas.set(pod.pod.metadata.namespace ?? '', { object: found, atMs: io.wallMs() });
-  if (object.startsWith('token/')) armTokenRefresh(io, pod, object);
+  if (object.startsWith('token/') && (reply.ok || purpose === REFRESH)) armTokenRefresh(io, pod, object, reply.ok);
   const bound = boundVolume(found);
   if (object.startsWith('persistentvolumeclaim/') && bound !== undefined) fetchObjects(me, io, pod, [bound], purpose);
   pod.wanted.delete(`${purpose}|${object}`);
@@ -61,9 +65,9 @@ function store(pod: PodWorker, object: string, reply: ApiReply<KubeObject>): voi
   else pod.objects.set(object, reply.error);
 }
 
-function armTokenRefresh(io: Io, pod: PodWorker, object: string): void {
-  if (typeof pod.objects.get(object) !== 'object') return;
+function armTokenRefresh(io: Io, pod: PodWorker, object: string, isNew: boolean): void {
   const lifeUs = tokenSource(pod.pod, object).expirationSeconds * SECOND;
-  const delayUs = lifeUs * TOKEN_SHARE + io.random() * 10 * SECOND;
+  const delayUs =
+    (isNew ? Math.min(lifeUs * TOKEN_SHARE, MAX_TOKEN_AGE_US) : TOKEN_RETRY_US) + io.random() * 10 * SECOND;
   setTimer(io, `pod/${pod.uid}/${object}`, delayUs, { type: 'REFRESH_TOKEN', uid: pod.uid, object });
 }

@@ -56,7 +56,8 @@ export function fetchObjects(
       hasRequested = true;
       continue;
     }
-    const known = name === ROOT_CA ? me.rootCas.get(pod.pod.metadata.namespace ?? '') : undefined;
+    const known =
+      name === ROOT_CA && container === VOLUMES ? me.rootCas.get(pod.pod.metadata.namespace ?? '') : undefined;
     if (known !== undefined && io.wallMs() - known.atMs < ROOT_CA_MS) {
       pod.objects.set(name, known.object);
       continue;

@@ -3,7 +3,7 @@ import type { ConnectedEvent, ReplyEvent, StreamEvent } from '../../kernel/event
 import type { Io } from '../../kernel/io.ts';
 import { type BootstrapTag, certificateRequested } from './config/bootstrap.ts';
 import { handleRenewalReply, type RenewalTag } from './config/certificate-renewal.ts';
-import { hookDone } from './containers/hook-results.ts';
+import { handleHookReply } from './containers/hook-results.ts';
 import type { HookTag } from './containers/hooks.ts';
 import type { PodResponse } from './containers/http-get.ts';
 import { handleProbeReply, type ProbeTag } from './containers/probes.ts';
@@ -68,7 +68,7 @@ function handleReply(me: KubeletMemory, io: Io, event: Reply): void {
   else if (tag?.for === 'token') handleTokenReply(me, io, tag, event);
   else if (tag?.for === 'forward') handleForwardReply(me, io, tag, event);
   else if (tag?.for === 'manifest') handleManifestReply(me, io, event);
-  else if (tag?.for === 'hook') hookDone(me, io, tag.hook, event.error);
+  else if (tag?.for === 'hook') handleHookReply(me, io, tag, event);
   else if (tag?.for === 'renewal') handleRenewalReply(me, io, tag, event);
   else if (tag?.for === 'bootstrap' && me.bootstrap !== undefined) certificateRequested(me.bootstrap, io, event);
 }

@@ -62,11 +62,23 @@ sysfs /sys sysfs ro,nosuid,nodev,noexec,relatime 0 0
 cgroup /sys/fs/cgroup cgroup2 ro,nosuid,nodev,noexec,relatime 0 0
 `;
 
+/** Mounts with which the runtime protects and hides files of the kernel. @source pkg/securitycontext/util.go */
+const MASKS = [
+  ...['bus', 'fs', 'irq', 'sys', 'sysrq-trigger'].map(
+    (name) => `proc /proc/${name} proc ro,nosuid,nodev,noexec,relatime`,
+  ),
+  ...['interrupts', 'kcore', 'keys', 'timer_list'].map((name) => `tmpfs /proc/${name} tmpfs rw,nosuid,mode=755`),
+  ...['/proc/acpi', '/sys/firmware'].map((path) => `tmpfs ${path} tmpfs ro,relatime`),
+];
+
 /** The kubelet keeps these volumes in memory. */
 const SECRET_VOLUME = /\/volumes\/kubernetes\.io~(secret|projected|downward-api)\//;
 
 /** /proc/mounts of a container. */
 function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string {
+  const access = mounts.find(({ path }) => path === '/')?.kernelFiles;
+  const kernelMounts = access === 'writable' ? KERNEL_MOUNTS.replaceAll(' ro,', ' rw,') : KERNEL_MOUNTS;
+  const masks = access === undefined ? MASKS.map((row) => `${row} 0 0\n`) : [];
   const rows = mounts.map(({ path, source = '', files, readOnly }) => {
     // The root directory of another process is not a mount of this one.
     if (/^\/proc\/\d+\/root/.test(path)) return '';
@@ -84,9 +96,9 @@ function mountTable(host: Host, mounts: NonNullable<Process['mounts']>): string 
     const isReadOnly = readOnly === true || files !== undefined || mounted?.readOnly === true;
     const options = [isReadOnly ? 'ro' : 'rw', 'relatime'];
     if (room !== undefined) options.push(`size=${Math.ceil(room / 1_024)}k`);
-    return `${device} ${path} ${type} ${options.join()} 0 0\n${path === '/' ? KERNEL_MOUNTS : ''}`;
+    return `${device} ${path} ${type} ${options.join()} 0 0\n${path === '/' ? kernelMounts : ''}`;
   });
-  return rows.join('');
+  return [...rows, ...masks].join('');
 }
 
 export function createFiles(kernel: Kernel): Files {

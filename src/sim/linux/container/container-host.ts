@@ -26,6 +26,7 @@ import { cgroupChangeProblem } from './tools/container-cgroups.ts';
 import { containerOf, imageOf } from './tools/container-image.ts';
 import { imageFile, imageNames, isImageDirectory } from './tools/image-files.ts';
 import { isNodeFile } from './tools/node-files.ts';
+import { sysctlFileProblem } from './tools/sysctl-values.ts';
 
 /** A pause of this length restores the full number of steps. */
 const PAUSE_US = 1_000;
@@ -62,7 +63,8 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles' | 'isDirector
     isBaseDirectory: isImageDirectory,
     callProblem: (run: ContainerContext, call) => callProblem(run, call),
     fileProblem: (run: ContainerContext, path, access, operation) =>
-      (access === 'w' ? cgroupChangeProblem(run, path) : undefined) ?? fileProblem(run, path, access, operation),
+      (access === 'w' ? (cgroupChangeProblem(run, path) ?? sysctlFileProblem(run, path)) : undefined) ??
+      fileProblem(run, path, access, operation),
     isGnu: (run) => /^ID(_LIKE)?="?(debian|ubuntu|rhel|fedora)/m.test(readText(run, '/etc/os-release') ?? ''),
     findProgram,
     whereIs,
@@ -76,6 +78,7 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles' | 'isDirector
     hasIpv6: () => ipv6OfPod(io) !== undefined,
     otherProcesses: ({ me }: ContainerContext) => otherProcesses(io, me),
     signalOther: ({ me }: ContainerContext, process, signal) => signalOther(io, process, signal, me),
+    memoryLimit: (run: ContainerContext) => containerOf(run)?.config.memoryLimitBytes ?? 0,
     outOfMemory({ me, task }: ContainerRun) {
       runOutOfMemory(io, me.config);
       task.wait = { k: 'forever' };

@@ -8,7 +8,7 @@ import { CONTAINERD_DISK, type ContainerdDisk } from '../containerd/containerd-s
 import type { ContainerContext } from './container-run.ts';
 import { containerOf } from './tools/container-image.ts';
 import { CONTAINER_PACKAGES } from './tools/package-managers.ts';
-import { sysctlValue, USUAL_SYSCTLS } from './tools/sysctl-values.ts';
+import { setSysctlValue, sysctlValue, USUAL_SYSCTLS } from './tools/sysctl-values.ts';
 
 export function containerSystem(io: Io): System {
   const disk = () => io.machineDisk<ContainerdDisk>(CONTAINERD_DISK);
@@ -27,11 +27,7 @@ export function containerSystem(io: Io): System {
     },
     sysctlNames: () => [...USUAL_SYSCTLS.keys()].sort(),
     sysctl: sysctlValue,
-    // There is no real kernel, so a new value is accepted without effect.
-    setSysctl(run: ContainerContext) {
-      if (containerOf(run)?.config.security?.privileged !== true) return 'Read-only file system';
-      return (run.me.config?.user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
-    },
+    setSysctl: setSysctlValue,
     listeningPorts: () => listeningPorts(io),
     packages: CONTAINER_PACKAGES,
   };

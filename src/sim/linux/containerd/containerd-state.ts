@@ -25,6 +25,8 @@ export interface StoredImage {
 }
 
 export interface StoredSandbox {
+  /** Kernel parameters that its containers have set. */
+  sysctls?: Readonly<Record<string, string>>;
   readonly id: string;
   readonly config: SandboxConfig;
   ready: boolean;
@@ -56,6 +58,7 @@ export interface StoredContainer {
   tmpfsBytes?: number;
   readonly user?: ContainerUser;
   notSimulated?: string;
+  hasRealTls?: true;
   /** Set when a program of its image is deleted. Until then, its shells need not look for the files of their commands. */
   hasLostProgram?: true;
 }

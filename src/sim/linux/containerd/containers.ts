@@ -6,6 +6,7 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { appArmorProblem } from '../container/confinement.ts';
 import { profileProblem, readFilter, verdictOn } from '../container/seccomp.ts';
+import { hasRealTls } from './command.ts';
 import type { ContainerdEvent, ContainerdMemory, ShimTask } from './containerd.machine.ts';
 import { containerdDisk, findImage, newId, rootfs, type StoredContainer } from './containerd-state.ts';
 import { failed, notify, ok } from './cri-responses.ts';
@@ -16,8 +17,9 @@ import { stopSandboxIfEmpty } from './sandbox-end.ts';
 import type { ShimEvent } from './shim.machine.ts';
 import { containerUser, taskLimits, taskSpec } from './task-spec.ts';
 
-const RUNC =
-  'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed: unable to start container process: error during container init';
+const RUNC_CREATE =
+  'failed to create containerd task: failed to create shim task: OCI runtime create failed: runc create failed';
+const RUNC = `${RUNC_CREATE}: unable to start container process: error during container init`;
 
 export function createContainer(io: Io, call: CallId, sandboxId: string, config: ContainerConfig): void {
   const disk = containerdDisk(io);
@@ -96,14 +98,19 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
     failed(io, call, 'Unknown', `sandbox container "${sandbox.id}" is not running`);
     return;
   }
+  if (/^[^/]/.test(container.config.workingDir)) {
+    startFailed(me, io, container, call, `${RUNC_CREATE}: Cwd must be an absolute path: unknown`);
+    return;
+  }
   const image = imageRegistry(io).lookUp(findImage(disk, container.config.imageRef)?.name ?? '');
   const problem = image.ok ? mountProblem(io, container, image.image) : undefined;
   const spec = problem ?? taskSpec(io, disk, container, sandbox, imageRegistry(io));
-  if (typeof spec !== 'string') container.memoryBytes = spec.memoryBytes;
   if (typeof spec === 'string') {
     startFailed(me, io, container, call, `${RUNC}: ${spec}: unknown`);
     return;
   }
+  container.memoryBytes = spec.memoryBytes;
+  if (image.ok && image.image.own === undefined && hasRealTls(spec.program)) container.hasRealTls = true;
   const { seccompProfile } = container.config;
   // runc applies the profile before it starts the container's program.
   if (seccompProfile !== undefined && verdictOn(readFilter(io, seccompProfile), 'execve') === 'refuses') {

@@ -31,7 +31,7 @@ export function answerCri(me: ContainerdMemory, io: Io, call: CallId, request: C
       ok(io, call, { runtimeName: 'containerd', runtimeVersion: 'v2.2.1' });
       return;
     case 'Status':
-      ok(io, call, { conditions: conditions(me) });
+      ok(io, call, { conditions: conditions(me), runtimeHandlers: [...new Set(['', 'runc', ...me.runtimes])].sort() });
       return;
     case 'RunPodSandbox':
       runSandbox(me, io, call, request.config);

@@ -51,7 +51,15 @@ export function taskSpec(
   if (!command.ok) return command.error;
   const confinement = confinementOf(files, config);
   if (!mayStart(confinement, line[0] ?? '')) return `exec: "${line[0]}": permission denied`;
-  const mounts: Mount[] = [{ path: '/', source: rootfs(container.id), ...(config.readOnlyRoot && { readOnly: true }) }];
+  const kernelFiles = config.security?.privileged ? 'writable' : config.security?.isProcUnmasked && 'unmasked';
+  const mounts: Mount[] = [
+    {
+      path: '/',
+      source: rootfs(container.id),
+      ...(config.readOnlyRoot && { readOnly: true }),
+      ...(kernelFiles && { kernelFiles }),
+    },
+  ];
   if (!config.mounts.some(({ containerPath }) => containerPath === '/dev/shm' || containerPath === '/dev'))
     mounts.push({ path: '/dev/shm', source: sharedMemoryOf(sandbox.id) });
   if (config.readOnlyRoot === true)

@@ -113,6 +113,8 @@ export interface ContainerConfig extends ContainerLimits {
 /** Capabilities have no prefix `CAP_`. */
 export interface SecurityConfig {
   readonly privileged?: true;
+  /** No paths below /proc are hidden or read-only. */
+  readonly isProcUnmasked?: true;
   readonly addCapabilities?: readonly string[];
   readonly dropCapabilities?: readonly string[];
   /** Programs cannot gain rights, for example by setuid. */
@@ -173,6 +175,8 @@ export interface CriContainer {
   readonly user?: ContainerUser;
   /** The part of its program that is not simulated; something else runs in its place. */
   readonly notSimulated?: string;
+  /** Its program speaks TLS wherever the real one does. Stand-ins and some components of Kubernetes answer HTTPS without TLS. */
+  readonly hasRealTls?: true;
 }
 
 export interface CriImage {
@@ -223,7 +227,10 @@ export interface ContainerEvent {
 
 export interface CriMethods {
   Version: { request: object; response: { readonly runtimeName: string; readonly runtimeVersion: string } };
-  Status: { request: object; response: { readonly conditions: readonly RuntimeCondition[] } };
+  Status: {
+    request: object;
+    response: { readonly conditions: readonly RuntimeCondition[]; readonly runtimeHandlers: readonly string[] };
+  };
   RunPodSandbox: { request: { readonly config: SandboxConfig }; response: { readonly sandbox: Sandbox } };
   StopPodSandbox: { request: { readonly id: string }; response: object };
   RemovePodSandbox: { request: { readonly id: string }; response: object };

@@ -7,7 +7,7 @@ import { environmentView, fetchObjects } from '../objects.ts';
 import { type ContainerEvent, type ContainerWorker, POST_START_ERROR, type PodWorker, specOf } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
-import { containerConfig } from './container-config.ts';
+import { containerConfig, writeHostsFile } from './container-config.ts';
 import type { ContainerContext } from './container-context.ts';
 import { environmentObjects } from './environment.ts';
 import { ensureImages } from './images.ts';
@@ -51,7 +51,7 @@ export function createContainer(context: ContainerContext): void {
   container.attempt =
     container.current === undefined ? Math.max(0, container.attempt) : container.current.config.attempt + 1;
   if (!pod.isStatic && me.client !== undefined && !me.informers.services.synced) {
-    const message = 'services have not yet been read at least once, cannot construct envs';
+    const message = 'services have not yet been read at least once, cannot construct envvars';
     container.next.push({ type: 'CREATE_FAILED', reason: 'CreateContainerConfigError', message });
     return;
   }
@@ -60,6 +60,7 @@ export function createContainer(context: ContainerContext): void {
     container.next.push({ type: 'CREATE_FAILED', reason: 'CreateContainerConfigError', message: result.error });
     return;
   }
+  if (me.config !== undefined) writeHostsFile(io, pod, me.config);
   const request = { method: 'CreateContainer', sandboxId: pod.sandboxId, config: result.config } as const;
   criRequest<'CreateContainer'>(io, request, { uid: pod.uid, container: container.name });
 }

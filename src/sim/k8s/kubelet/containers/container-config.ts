@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { normalPath } from '../../../lib/paths.ts';
 import { hostPortsOf } from '../../api/pods/host-ports.ts';
 import type { ContainerConfig, CriMount, SandboxConfig } from '../../api/protocols/cri.ts';
 import type { Container, Pod } from '../../api/types.ts';
@@ -59,6 +60,9 @@ export function containerConfig(
   const pod = podInForce(worker);
   const spec = containerSpec(pod, desired.name) ?? desired;
   const environment = environmentOf(pod, spec, view, (volume, path) => readVolume(io, worker, volume, path));
+  const target = worker.containers.find(({ name }) => name === spec['targetContainerName']);
+  if (target !== undefined && target.current === undefined)
+    return { ok: false, error: `unable to find target container ${target.name}` };
   if (!environment.ok) return environment;
   const problem = rootProblem(
     pod,
@@ -72,9 +76,9 @@ export function containerConfig(
   for (const [index, mount] of (spec.volumeMounts ?? []).entries()) {
     const { subPath, error } = subPathOf(mount, values);
     if (error !== undefined) return { ok: false, error };
+    const containerPath = normalPath(`/${mount.mountPath}`);
     const image = container.volumeImages.get(mount.name);
     if (image !== undefined) {
-      const containerPath = mount.mountPath.replace(/(.)\/+$/, '$1');
       mounts.push({ containerPath, hostPath: '', readOnly: true, image: { id: image, subPath } });
       continue;
     }
@@ -87,21 +91,15 @@ export function containerConfig(
     if (source === undefined)
       return { ok: false, error: `cannot find volume "${mount.name}" to mount into container "${spec.name}"` };
     mounts.push({
-      containerPath: mount.mountPath.replace(/(.)\/+$/, '$1'),
+      containerPath,
       hostPath: source.hostPath,
       readOnly: mount.readOnly === true || source.isReadOnly,
     });
   }
   const directory = podDirectory(worker.uid);
-  const sharesHosts = pod.spec.hostNetwork === true && aliasLines(pod) === '';
-  const ownHosts = sharesHosts ? '/etc/hosts' : `${directory}/etc-hosts`;
-  if (pod.spec.hostNetwork === true && !sharesHosts)
-    io.writeFile(
-      ownHosts,
-      `# Kubernetes-managed hosts file (host network).\n${io.readFile('/etc/hosts') ?? ''}${aliasLines(pod)}`,
-    );
   const covered = (path: string) => mounts.some(({ containerPath }) => containerPath === path);
-  if (!covered('/etc/hosts')) mounts.push({ containerPath: '/etc/hosts', hostPath: ownHosts, readOnly: false });
+  if (!covered('/etc/hosts'))
+    mounts.push({ containerPath: '/etc/hosts', hostPath: `${directory}/etc-hosts`, readOnly: false });
   if (!covered('/etc/resolv.conf'))
     mounts.push({ containerPath: '/etc/resolv.conf', hostPath: `${directory}/resolv.conf`, readOnly: false });
   if (pod.spec['hostIPC'] === true && !covered('/dev/shm'))
@@ -109,7 +107,8 @@ export function containerConfig(
   const log = terminationLog(worker.uid, spec.name, container.attempt);
   io.writeFile(log, '');
   io.writeNode(log, { kind: 'file', mode: 0o666, uid: 0, gid: 0, target: '', modifiedMs: io.wallMs() });
-  mounts.push({ containerPath: spec.terminationMessagePath ?? '/dev/termination-log', hostPath: log, readOnly: false });
+  const logPath = normalPath(`/${spec.terminationMessagePath ?? 'dev/termination-log'}`);
+  mounts.push({ containerPath: logPath, hostPath: log, readOnly: false });
   const { name, namespace = 'default' } = pod.metadata;
   return {
     ok: true,
@@ -164,6 +163,12 @@ export function runtimeClassOf({ spec }: Pod): string[] {
   return spec.runtimeClassName ? [`runtimeclass/${spec.runtimeClassName}`] : [];
 }
 
+/** The RuntimeClass may have been deleted since the API server admitted the pod. */
+export function runtimeClassProblem({ pod, objects }: PodWorker): string | undefined {
+  const isMissing = runtimeClassOf(pod).some((name) => typeof objects.get(name) !== 'object');
+  return isMissing ? `RuntimeClass "${pod.spec.runtimeClassName}" not found` : undefined;
+}
+
 function runtimeOf({ pod, objects }: PodWorker): Pick<SandboxConfig, 'runtimeHandler'> {
   const found = runtimeClassOf(pod).map((name) => objects.get(name))[0];
   return typeof found === 'object' ? { runtimeHandler: String(found['handler']) } : {};
@@ -174,7 +179,7 @@ function readVolume(io: Io, worker: PodWorker, volume: string, file: string): Re
   const source = mountSource(io, worker, volume, '', '');
   if (source === undefined) return undefined;
   const path = `${source.hostPath}/${file}`;
-  return { path, text: io.readFile(path) };
+  return { path, text: leavesVolume(io, worker, volume, file) ? undefined : io.readFile(path) };
 }
 
 /** @source pkg/kubelet/util/util.go PidNamespaceForPod, kuberuntime_container.go: an ephemeral container joins its target */
@@ -185,14 +190,22 @@ function pidsOf({ pod, containers }: PodWorker, spec: Container): Pick<Container
   return target === undefined ? {} : { pids: { target } };
 }
 
-/** Writes the files that all containers of the pod share. */
-export function writePodFiles(io: Io, worker: PodWorker, config: KubeletConfig): readonly DnsProblem[] {
+/** All containers of the pod share the file. */
+export function writeResolvConf(io: Io, worker: PodWorker, config: KubeletConfig): readonly DnsProblem[] {
   const { pod } = worker;
   const directory = podDirectory(worker.uid);
   const dns = resolvConf(config.resolvConf === '' ? undefined : (io.readFile(config.resolvConf) ?? ''), pod, config);
   io.writeFile(`${directory}/resolv.conf`, dns.text);
-  if (pod.spec.hostNetwork !== true) io.writeFile(`${directory}/etc-hosts`, hostsFile(worker, config));
   return dns.problems;
+}
+
+/** Runs for each new container, so changes that a container made to /etc/hosts do not survive a restart. */
+export function writeHostsFile(io: Io, worker: PodWorker, config: KubeletConfig): void {
+  const entries =
+    worker.pod.spec.hostNetwork === true
+      ? `# Kubernetes-managed hosts file (host network).\n${io.readFile('/etc/hosts') ?? ''}`
+      : hostsFile(worker, config);
+  io.writeFile(`${podDirectory(worker.uid)}/etc-hosts`, entries + aliasLines(worker.pod));
 }
 
 export function terminationLog(uid: string, container: string, attempt: number): string {
@@ -242,5 +255,5 @@ fe00::0\tip6-localnet
 fe00::0\tip6-mcastprefix
 fe00::1\tip6-allnodes
 fe00::2\tip6-allrouters
-${lines}${aliasLines(pod)}`;
+${lines}`;
 }

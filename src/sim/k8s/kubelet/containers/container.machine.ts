@@ -136,10 +136,12 @@ export const containerMachine = setup({
     },
     ErrImageNeverPull: {
       description: 'The image is not on the node, and the pull policy is Never.',
+      on: { SPEC_CHANGED: 'Pulling' },
       after: { resync: 'Pulling' },
     },
     InvalidImageName: {
       description: 'The name of the image cannot be parsed.',
+      on: { SPEC_CHANGED: 'Pulling' },
       after: { resync: 'Pulling' },
     },
     Creating: {
@@ -156,6 +158,7 @@ export const containerMachine = setup({
     },
     CreateContainerConfigError: {
       description: 'The configuration cannot be built, for example because a ConfigMap, a Secret or a key is missing.',
+      on: { SPEC_CHANGED: 'Pulling' },
       after: { resync: 'Pulling' },
     },
     CreateContainerError: {

@@ -2,8 +2,10 @@
  * Environment variables and arguments of a container, with `$(NAME)` references, ConfigMaps, Secrets, fields and service addresses. Pure.
  * @source pkg/kubelet/kubelet_pods.go makeEnvironmentVariables, pkg/kubelet/envvars, pkg/fieldpath
  */
+import { joinHostPort } from '../../../lib/address.ts';
 import { base64ToBytes } from '../../../lib/base64.ts';
 import { textOf } from '../../../lib/bytes.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import type { CriImage } from '../../api/protocols/cri.ts';
 import { quantityMilliValue, quantityValue } from '../../api/quantity.ts';
 import type { Container, EnvVar, FileKeySelector, KubeObject, Pod, ResourceList, Service } from '../../api/types.ts';
@@ -79,9 +81,9 @@ export function environmentOf(
   return { ok: true, env: [...env.values()] };
 }
 
-/** Expands `$(NAME)`. Escaped (`$$(NAME)`) and unknown references stay as they are. */
+/** Expands `$(NAME)`. Escaped (`$$(NAME)`) and unknown references stay as they are. A name ends at the first `)`, so references do not nest. */
 export function expandReferences(text: string, lookUp: (name: string) => string | undefined): string {
-  return text.replace(/\$\$|\$\(([^()]*)\)/g, (all, name: string | undefined) => {
+  return text.replace(/\$\$|\$\(([^)]*)\)/g, (all, name: string | undefined) => {
     if (name === undefined) return '$';
     return lookUp(name) ?? all;
   });
@@ -164,15 +166,12 @@ function variableValue(
   const from = variable.valueFrom;
   if (from === undefined) return expandReferences(variable.value ?? '', lookUp);
   if (from.fieldRef !== undefined) return fieldValue(pod, from.fieldRef.fieldPath, view) ?? '';
-  if (from.resourceFieldRef !== undefined)
-    return resourceValue(
-      pod,
-      container,
-      from.resourceFieldRef.resource,
-      from.resourceFieldRef.containerName,
-      from.resourceFieldRef.divisor,
-      view,
-    );
+  if (from.resourceFieldRef !== undefined) {
+    const { resource, containerName, divisor } = from.resourceFieldRef;
+    const target = containerName ? namedContainer(pod, containerName) : container;
+    if (typeof target === 'string') throw new Missing(target);
+    return resourceValue(target, resource, divisor, { ...view.allocatable, ...pod.spec.resources?.limits });
+  }
   if (from.fileKeyRef !== undefined) return valueInFile(from.fileKeyRef, readVolume);
   const reference = from.configMapKeyRef ?? from.secretKeyRef;
   if (reference === undefined) return '';
@@ -181,7 +180,7 @@ function variableValue(
   const name = reference.name ?? '';
   const data = dataOf(kind, name, optional, view);
   if (data === undefined) return undefined;
-  const value = data[reference.key];
+  const value = Object.hasOwn(data, reference.key) ? data[reference.key] : undefined;
   if (value !== undefined || optional) return value;
   const title = kind === 'configmap' ? 'ConfigMap' : 'Secret';
   throw new Missing(`couldn't find key ${reference.key} in ${title} ${pod.metadata.namespace}/${name}`);
@@ -206,39 +205,49 @@ function dataOf(
 ): Record<string, string> | undefined {
   const object = view.objects.get(`${kind}/${name}`);
   if (typeof object === 'object') return dataText(kind, object);
-  if (optional) return undefined;
+  if (optional && isNotFound(object)) return undefined;
   throw new Missing(object ?? `${kind} "${name}" not found`);
 }
 
-/** A resource limit or request of a container for the downward API; a limit that is not set defaults to the pod's, then to what the node can allocate. */
+/** `optional` excuses only an object that does not exist, not one that could not be read. */
+export function isNotFound(error: string | undefined): boolean {
+  return error === undefined || error.endsWith('" not found');
+}
+
+/** @returns the container, or an error message */
+export function namedContainer({ spec }: Pod, name: string): Container | string {
+  const containers = [...spec.containers, ...(spec.initContainers ?? [])];
+  return containers.find((container) => container.name === name) ?? `container ${name} not found`;
+}
+
+/** A resource limit or request of a container for the downward API; a limit that is not set comes from `defaultLimits`. */
 export function resourceValue(
-  pod: Pod,
-  container: Container,
+  { resources }: Container,
   resource: string,
-  containerName: string | undefined,
   divisor: string | number | undefined,
-  view: EnvironmentView,
+  defaultLimits: ResourceList,
 ): string {
-  const target =
-    containerName === undefined || containerName === ''
-      ? container
-      : ([...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find(({ name }) => name === containerName) ??
-        container);
   const [list, name = ''] = resource.split('.') as ['limits' | 'requests', string];
   const isCpu = name === 'cpu';
-  const fallback = list === 'requests' ? 0 : (pod.spec.resources?.limits?.[name] ?? view.allocatable[name] ?? 0);
-  const quantity = target.resources?.[list]?.[name] ?? fallback;
+  const own = resources?.[list]?.[name] ?? 0;
+  const quantity = list === 'limits' && quantityMilliValue(own) === 0 ? (defaultLimits[name] ?? 0) : own;
   const by = divisor === undefined || String(divisor) === '0' ? '1' : divisor;
   const amount = isCpu ? quantityMilliValue(quantity) : quantityValue(quantity);
   return String(Math.ceil(amount / (isCpu ? quantityMilliValue(by) : quantityValue(by))));
 }
 
+/** A Service named `kubernetes` in the pod's namespace hides that of the API server. */
 function linkedServices({ metadata, spec }: Pod, view: EnvironmentView): Service[] {
-  return view.services.filter(
+  const linked = view.services.filter(
     ({ metadata: { name, namespace } }) =>
       (namespace === 'default' && name === 'kubernetes') ||
       (spec.enableServiceLinks !== false && namespace === metadata.namespace),
   );
+  const isHidden = linked.some(
+    (own) =>
+      own.metadata.name === 'kubernetes' && own.metadata.namespace !== 'default' && serviceVariables(own).length > 0,
+  );
+  return isHidden ? linked.filter((service) => service.metadata.namespace !== 'default') : linked;
 }
 
 /** Every container of a namespace gets the variables of all its Services, so they share them. */
@@ -265,13 +274,9 @@ function dockerLinks({ metadata, spec: { clusterIP: ip, ports = [] } }: Service)
   for (const [index, { port, protocol = 'TCP' }] of ports.entries()) {
     const lower = protocol.toLowerCase();
     const long = `${prefix}_PORT_${port}_${protocol}`;
-    if (index === 0) variables.push([`${prefix}_PORT`, `${lower}://${ip}:${port}`]);
-    variables.push(
-      [long, `${lower}://${ip}:${port}`],
-      [`${long}_PROTO`, lower],
-      [`${long}_PORT`, String(port)],
-      [`${long}_ADDR`, ip],
-    );
+    const url = `${lower}://${joinHostPort(ip, port)}`;
+    if (index === 0) variables.push([`${prefix}_PORT`, url]);
+    variables.push([long, url], [`${long}_PROTO`, lower], [`${long}_PORT`, String(port)], [`${long}_ADDR`, ip]);
   }
   return variables;
 }
@@ -279,6 +284,6 @@ function dockerLinks({ metadata, spec: { clusterIP: ip, ports = [] } }: Service)
 function formatMap(map: Readonly<Record<string, string>> | undefined): string {
   return Object.keys(map ?? {})
     .sort()
-    .map((key) => `${key}=${JSON.stringify(map?.[key] ?? '')}`)
+    .map((key) => `${key}=${goQuote(map?.[key] ?? '')}`)
     .join('\n');
 }

@@ -1,14 +1,44 @@
 /** Handles the result of a lifecycle hook: the container continues, is stopped, or is killed because the hook failed. */
+import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { POST_START_ERROR, specOf } from '../pods/worker.ts';
-import { recordContainerEvent } from '../record.ts';
+import { recordContainerEvent, recordPodEvent } from '../record.ts';
 import { logSyncError } from './container-actions.ts';
 import type { ContainerContext } from './container-context.ts';
-import type { HookId } from './hooks.ts';
+import { type HookId, type HookTag, requestHook } from './hooks.ts';
+import { absolutePath, httpError, localRedirect, MAX_REQUESTS, PLAIN_RESPONSE, type PodResponse } from './http-get.ts';
 import { withRefusal } from './refusals.ts';
 import { stopInTurn } from './termination.ts';
+
+/** Any response is a success, whatever its status. @source pkg/kubelet/lifecycle/handlers.go runHTTPHandler */
+export function handleHookReply(
+  me: KubeletMemory,
+  io: Io,
+  tag: HookTag,
+  event: ReplyEvent<unknown, PodResponse>,
+): void {
+  const { hook, request, redirects } = tag;
+  const pod = me.pods.get(hook.uid);
+  const container = pod?.containers.find(({ name }) => name === hook.container);
+  if (pod === undefined || container === undefined) return;
+  const context = { me, io, pod, container };
+  const { scheme = 'HTTP', host = '', port, path } = request;
+  const error = event.error && httpError(event.error);
+  const to = event.body && localRedirect(event.body, request, host);
+  if (error === PLAIN_RESPONSE) {
+    const httpHeaders = request.httpHeaders?.filter(({ name }) => name.toLowerCase() !== 'authorization');
+    requestHook(context, { ...tag, request: { ...request, scheme: 'HTTP', httpHeaders }, isFallback: true });
+  } else if (error)
+    hookDone(me, io, hook, `Get "${scheme.toLowerCase()}://${host}:${port}${absolutePath(path)}": ${error}`);
+  else if (!to) {
+    const message = `request to HTTPS lifecycle hook ${host}:${port} got HTTP response, retry with HTTP succeeded`;
+    if (tag.isFallback) recordPodEvent(me, io, pod, 'Warning', 'LifecycleHTTPFallback', message);
+    hookDone(me, io, hook);
+  } else if (redirects + 1 < MAX_REQUESTS) requestHook(context, { ...tag, request: to, redirects: redirects + 1 });
+  else hookDone(me, io, hook, `Get "${to.path}": stopped after ${MAX_REQUESTS} redirects`);
+}
 
 /** @param error  why the hook failed; undefined if it succeeded */
 export function hookDone(me: KubeletMemory, io: Io, { uid, container: name, detail }: HookId, error?: string): void {

@@ -9,7 +9,7 @@ import { instanceId, specOf } from '../pods/worker.ts';
 import { criRequest, description } from '../runtime.ts';
 import { setTimer } from '../timers.ts';
 import type { ContainerContext } from './container-context.ts';
-import { containerPort, httpGetRequest, httpGetTls } from './http-get.ts';
+import { containerPort, type HttpGetAction, httpGetRequest, httpGetTls } from './http-get.ts';
 
 type Hook = NonNullable<NonNullable<Container['lifecycle']>['postStart']>;
 
@@ -25,6 +25,12 @@ export interface HookId {
 export interface HookTag {
   readonly for: 'hook';
   readonly hook: HookId;
+  /** With its host and the number of its port. */
+  readonly request: HttpGetAction;
+  readonly timeoutMs: number;
+  readonly redirects: number;
+  /** It repeats an HTTPS request without TLS. */
+  readonly isFallback?: true;
 }
 
 /** The kubelet reports the container as running only after the hook has succeeded. */
@@ -53,12 +59,17 @@ function run(context: ContainerContext, hook: Hook, detail: string, timeoutMs: n
   } else if (hook.httpGet !== undefined) {
     const port = containerPort(specOf(context), hook.httpGet.port);
     const ip = pod.pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : pod.ip;
-    const address = `${hook.httpGet.host || ip}:${port}`;
-    const tag: HookTag = { for: 'hook', hook: id };
-    const options = { tag, timeoutMs, tls: httpGetTls(hook.httpGet) };
+    const request = { ...hook.httpGet, host: hook.httpGet.host || ip, port };
     if (typeof port === 'string') end(0, port);
-    else io.request(address, httpGetRequest(hook.httpGet, address, 'lifecycle'), options);
+    else requestHook(context, { for: 'hook', hook: id, request, timeoutMs, redirects: 0 });
   } else end(0, 'invalid handler');
+}
+
+export function requestHook({ io, container }: ContainerContext, tag: HookTag): void {
+  const { request, timeoutMs } = tag;
+  const address = `${request.host}:${request.port}`;
+  const options = { tag, timeoutMs, tls: httpGetTls(request, container) };
+  io.request(address, httpGetRequest(request, address, 'lifecycle'), options);
 }
 
 /** Error of a hook from its command's result; undefined if it succeeded. */

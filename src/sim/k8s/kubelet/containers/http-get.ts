@@ -3,6 +3,7 @@
 import type { ClientTls } from '../../../kernel/io.ts';
 import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
 import type { Container, ProbeHandler } from '../../api/types.ts';
+import type { ContainerWorker } from '../pods/worker.ts';
 
 /** The response to an HTTP request. A program that does not speak HTTP may leave out any field. */
 export type PodResponse = Partial<AppResponse> | undefined;
@@ -52,11 +53,23 @@ export function localRedirect(
 }
 
 /** The certificates of containers are not verified. */
-export function httpGetTls({ scheme }: HttpGetAction): ClientTls | undefined {
-  return scheme === 'HTTPS' ? UNVERIFIED : undefined;
+export function httpGetTls({ scheme }: HttpGetAction, { current }: ContainerWorker): ClientTls | undefined {
+  if (scheme !== 'HTTPS') return undefined;
+  return current?.hasRealTls === true && current.notSimulated === undefined ? STRICT : UNVERIFIED;
 }
 
 const UNVERIFIED = Object.freeze({ insecureSkipVerify: true });
+const STRICT = Object.freeze({ ...UNVERIFIED, isStrict: true });
+
+/** With redirects, a probe or hook sends at most this many requests. */
+export const MAX_REQUESTS = 10;
+
+export const PLAIN_RESPONSE = 'http: server gave HTTP response to HTTPS client';
+
+/** The error as Go's HTTP client words it. */
+export function httpError(error: string): string {
+  return error.includes('does not look like a TLS handshake') ? PLAIN_RESPONSE : error;
+}
 
 /** @returns the port number, resolving a named port; or an error message */
 export function containerPort(spec: Container, port: number | string): number | string {

@@ -9,6 +9,7 @@ import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { type ContainerWorker, containerSpec, type PodWorker } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import {
+  ensureImages,
   imagePresent,
   imageReady,
   MAX_BACK_OFF_MS,
@@ -69,7 +70,11 @@ export function handlePullReply(me: KubeletMemory, io: Io, image: string, result
     const spec = pod && containerSpec(pod.pod, name);
     if (pod === undefined || container?.state !== 'Pulling' || spec === undefined) continue;
     const wanted = wantedImage(pod, container, spec);
-    if (result.ok) {
+    if (wanted.image !== image) {
+      // The pod got another image during the pull.
+      ensureImages({ me, io, pod, container }, spec);
+      processQueuedEvents(me, io, pod, container);
+    } else if (result.ok) {
       container.pullBackOffMs = 0;
       const took = duration(io.now - job.startedAtUs);
       const waited = duration(io.now - requestedAtUs);

@@ -164,5 +164,20 @@ function invalidName(image: string): string | undefined {
   if (!/^[a-z0-9]+([._-]+[a-z0-9]+)*(\/[a-z0-9]+([._-]+[a-z0-9]+)*)*$/.test(path)) return 'invalid reference format';
   if (/:[^/]*$/.test(image) && !image.includes('@') && !/:[A-Za-z0-9_][A-Za-z0-9_.-]{0,127}$/.test(image))
     return 'invalid reference format';
-  return undefined;
+  return image.includes('@') ? invalidDigest(image.slice(image.indexOf('@') + 1)) : undefined;
+}
+
+const DIGEST_LENGTHS = new Map([
+  ['sha256', 64],
+  ['sha384', 96],
+  ['sha512', 128],
+]);
+
+/** @source github.com/distribution/reference, github.com/opencontainers/go-digest */
+function invalidDigest(digest: string): string | undefined {
+  const [, algorithm = '', hex] = /^([A-Za-z][\w+.-]*):([\dA-Fa-f]{32,})$/.exec(digest) ?? [];
+  if (hex === undefined) return 'invalid reference format';
+  if (!DIGEST_LENGTHS.has(algorithm)) return 'unsupported digest algorithm';
+  if (hex.length !== DIGEST_LENGTHS.get(algorithm)) return 'invalid checksum digest length';
+  return hex === hex.toLowerCase() ? undefined : 'invalid checksum digest format';
 }

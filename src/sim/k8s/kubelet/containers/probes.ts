@@ -26,9 +26,11 @@ import {
   absolutePath,
   containerPort,
   type HttpGetAction,
+  httpError,
   httpGetRequest,
   httpGetTls,
   localRedirect,
+  MAX_REQUESTS,
   type PodResponse,
 } from './http-get.ts';
 import { arm, armOthers, endProbes, isStillProbed, probeOf, timerOf } from './probe-timers.ts';
@@ -98,23 +100,33 @@ export function handleProbeReply(me: KubeletMemory, io: Io, tag: ProbeTag, event
     } else if (count + 1 < MAX_REQUESTS) {
       state.busy = true;
       const redirected = { to, count: count + 1 };
-      requestPage(io, `${host}:${containerPort(spec, to.port)}`, to, { ...tag, redirected }, probe);
+      requestPage(io, container, `${host}:${containerPort(spec, to.port)}`, to, { ...tag, redirected }, probe);
       return;
     } else problem = `Get "${to.path}": stopped after ${MAX_REQUESTS} redirects`;
   }
   recordResult(me, io, pod, container, tag.probe, probe, state, problem);
 }
 
-const MAX_REQUESTS = 10;
 const MAX_OUTPUT = 10_240;
 
 function podAddress(me: KubeletMemory, { pod, ip }: PodWorker): string {
   return pod.spec.hostNetwork === true ? (me.config?.nodeIp ?? me.ip) : ip;
 }
 
-function requestPage(io: Io, address: string, httpGet: HttpGetAction, tag: ProbeTag, probe: Probe): void {
+function requestPage(
+  io: Io,
+  container: ContainerWorker,
+  address: string,
+  httpGet: HttpGetAction,
+  tag: ProbeTag,
+  probe: Probe,
+): void {
   const timeoutMs = (probe.timeoutSeconds ?? 1) * 1_000;
-  io.request(address, httpGetRequest(httpGet, address, 'probe'), { tag, timeoutMs, tls: httpGetTls(httpGet) });
+  io.request(address, httpGetRequest(httpGet, address, 'probe'), {
+    tag,
+    timeoutMs,
+    tls: httpGetTls(httpGet, container),
+  });
 }
 
 /** Handles the result of an exec probe. */
@@ -236,7 +248,7 @@ function runProbe(
     if (state === undefined) return;
     state.busy = false;
     recordResult(me, io, pod, container, kind, probe, state, { errored: port });
-  } else if (httpGet !== undefined) requestPage(io, `${httpGet.host || ip}:${port}`, httpGet, tag, probe);
+  } else if (httpGet !== undefined) requestPage(io, container, `${httpGet.host || ip}:${port}`, httpGet, tag, probe);
   else if (tcpSocket !== undefined) io.connect(`${tcpSocket.host || ip}:${port}`, { tag, timeoutMs });
   else if (grpc !== undefined) io.request(`${ip}:${port}`, healthRequest(grpc.service ?? ''), { tag, timeoutMs });
   else {
@@ -275,6 +287,6 @@ function problemOf(event: ProbeReply, ip: string, spec: Container, probe: Probe)
       ? 'malformed HTTP response'
       : error.includes('deadline') || error.includes('timeout')
         ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-        : error;
+        : httpError(error);
   return `Get "${where}": ${why}`;
 }

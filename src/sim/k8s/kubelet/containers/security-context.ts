@@ -32,7 +32,8 @@ function userOf(
     ...spec.securityContext,
     ...own,
   };
-  if ((runAsUser ?? runAsGroup ?? fsGroup ?? supplementalGroups ?? volumeGroups[0]) === undefined) return {};
+  const given = runAsUser ?? runAsGroup ?? fsGroup ?? supplementalGroups ?? supplementalGroupsPolicy ?? volumeGroups[0];
+  if (given === undefined) return {};
   const groups = [
     ...((supplementalGroups as number[] | undefined) ?? []),
     ...(fsGroup === undefined ? [] : [Number(fsGroup)]),
@@ -98,6 +99,7 @@ function securityOf(
   const appArmor = type === 'Unconfined' ? 'unconfined' : type === 'Localhost' ? localhostProfile : undefined;
   const security: SecurityConfig = {
     ...(isPrivileged && { privileged: true }),
+    ...(own?.['procMount'] === 'Unmasked' && { isProcUnmasked: true }),
     ...(add.length > 0 && { addCapabilities: add }),
     ...(drop.length > 0 && { dropCapabilities: drop }),
     ...(own?.['allowPrivilegeEscalation'] === false && { noNewPrivs: true }),

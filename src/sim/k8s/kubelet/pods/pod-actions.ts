@@ -3,11 +3,17 @@
 import type { Io } from '../../../kernel/io.ts';
 import { hasDeviceClaims, NO_ALLOCATION } from '../../api/pods/devices.ts';
 import { klog } from '../../client/klog.ts';
-import { hostnameProblem, runtimeClassOf, sandboxConfig, writePodFiles } from '../containers/container-config.ts';
+import {
+  hostnameProblem,
+  runtimeClassOf,
+  runtimeClassProblem,
+  sandboxConfig,
+  writeResolvConf,
+} from '../containers/container-config.ts';
 import { runContainer } from '../containers/run-container-chart.ts';
 import { isNeeded, stopInTurn } from '../containers/termination.ts';
 import type { KubeletMemory } from '../memory.ts';
-import { armRefresh, environmentView, fetchObjects, volumesRead } from '../objects.ts';
+import { armRefresh, environmentView, fetchObjects, REFRESH, volumesRead } from '../objects.ts';
 import { recordPodEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
 import { setTimer } from '../timers.ts';
@@ -64,9 +70,10 @@ export function runSandbox(context: PodContext): void {
   }
   const hasResolvConf = config.resolvConf === '' || io.readFile(config.resolvConf) !== undefined;
   const problem = hasResolvConf
-    ? hostnameProblem(pod.pod, config)
+    ? (hostnameProblem(pod.pod, config) ?? (me.copy === undefined ? runtimeClassProblem(pod) : undefined))
     : `open ${config.resolvConf}: no such file or directory`;
   if (problem !== undefined) {
+    fetchObjects(me, io, pod, runtimeClassOf(pod.pod), REFRESH);
     recordPodEvent(me, io, pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);
     pod.next.push({ type: 'SANDBOX_FAILED' });
     return;
@@ -84,10 +91,9 @@ function reportPullSecrets({ me, io, pod }: PodContext): void {
   recordPodEvent(me, io, pod, 'Warning', 'FailedToRetrieveImagePullSecret', message);
 }
 
-/** Writes the files that depend on the pod's address. */
 export function sandboxReady(me: KubeletMemory, io: Io, pod: PodWorker): void {
   if (me.config === undefined) return;
-  for (const [reason, message] of writePodFiles(io, pod, me.config))
+  for (const [reason, message] of writeResolvConf(io, pod, me.config))
     recordPodEvent(me, io, pod, 'Warning', reason, message);
 }
 
@@ -154,7 +160,7 @@ export function progress({ me, io, pod }: PodContext): void {
     // A pod that is stuck in its init containers can be debugged.
     for (const container of pod.containers)
       if (container.kind === 'ephemeral' && mayStart(container))
-        runContainer({ me, io, pod, container }, { type: 'START' });
+        runContainer({ me, io, pod, container }, firstEvent(pod, container));
     const newest = pod.containers.findLastIndex((container) => container.kind !== 'ephemeral' && !mayStart(container));
     for (const [index, container] of pod.containers.entries()) {
       if (container.kind !== 'init' && container.kind !== 'sidecar') continue;
@@ -175,7 +181,7 @@ export function progress({ me, io, pod }: PodContext): void {
     if (container.kind === 'init' || container.kind === 'sidecar') continue;
     if (isBeingStarted(container)) return;
     if (!mayStart(container)) continue;
-    sendToOwnContainer({ me, io, pod }, container, { type: 'START' });
+    sendToOwnContainer({ me, io, pod }, container, firstEvent(pod, container));
     return;
   }
   const mains = pod.containers.filter(({ kind }) => kind === 'main');
@@ -318,6 +324,14 @@ function logProblem(io: Io, { pod, uid }: PodWorker, { volume, operation, error 
 
 function isInitialized({ kind, state, started }: ContainerWorker): boolean {
   return kind === 'sidecar' ? started && state === 'Running' : state === 'Completed';
+}
+
+/** In a new sandbox, containers start again, except those that run only once. @source pkg/kubelet/kuberuntime/kuberuntime_manager.go computePodActions */
+function firstEvent({ pod }: PodWorker, { name, kind, current }: ContainerWorker): ContainerEvent {
+  if (current === undefined || current.state === 'CONTAINER_CREATED') return { type: 'START' };
+  const hasSucceeded = current.state === 'CONTAINER_EXITED' && current.exitCode === 0;
+  const isDone = kind === 'ephemeral' || (hasSucceeded && !restartsAfter(pod, containerSpec(pod, name), kind, 0));
+  return { type: isDone ? 'ADOPT' : 'START' };
 }
 
 function mayStart({ state }: ContainerWorker): boolean {

@@ -43,7 +43,6 @@ function initialization(pod: Pod, byName: ReadonlyMap<string, ContainerStatus>) 
     const ended = terminated ?? (waiting === undefined ? undefined : last);
     if (ended === undefined) pending = true;
     else if (ended.exitCode !== 0 && !startsAgain(pod, container, ended)) failedForGood = true;
-    else if (ended.exitCode !== 0) pending = true;
   }
   const hasInitialized = pod.spec.containers.some(({ name }) => {
     const status = byName.get(name);

@@ -7,7 +7,7 @@ import { formatTime } from '../../../lib/time/time.ts';
 import { podQosClass } from '../../api/pods/pod-resources.ts';
 import type { CgroupLimits, CriContainer, CriImage } from '../../api/protocols/cri.ts';
 import type { Condition, Container, ContainerState, ContainerStatus, Pod, PodStatus } from '../../api/types.ts';
-import { canRestartAll, RESTARTING_ALL, restartAction, restarts } from '../containers/restart-policy.ts';
+import { canRestartAll, RESTARTING_ALL, restarts } from '../containers/restart-policy.ts';
 import { podPhase } from './pod-phase.ts';
 import { containerResources, podResources } from './resource-status.ts';
 import { type ContainerWorker, containerSpec, isBlockedByPostStart, type PodWorker, runtimeState } from './worker.ts';
@@ -31,8 +31,8 @@ export function shouldRestart(pod: Pod, container: Container | undefined, { kind
 /** Whether the restart policy demands a restart after this exit code. */
 export function restartsAfter(pod: Pod, container: Container | undefined, kind: string, exitCode: number): boolean {
   if (kind === 'sidecar') return true;
-  // A successful init container never restarts under its restart policy; only a restart rule can demand it.
-  if (kind === 'init' && exitCode === 0) return restartAction(container, exitCode) !== undefined;
+  // A successful init container never restarts by itself, even if a restart rule matches.
+  if (kind === 'init' && exitCode === 0) return false;
   return restarts(pod, container, exitCode);
 }
 
@@ -131,8 +131,7 @@ function statusesOf(worker: PodWorker, view: StatusView, wanted: (kind: string) 
         statusBefore(worker, container) ?? lastStatus(worker, container) ?? containerStatus(worker, container, view),
     );
   // Init containers keep their order; the others are sorted by name.
-  if (worker.containers.some(({ kind }) => kind === 'main' && wanted('main')))
-    statuses.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
+  if (!wanted('init')) statuses.sort((a, b) => (a.name < b.name ? -1 : a.name > b.name ? 1 : 0));
   return statuses;
 }
 
@@ -174,7 +173,7 @@ function containerStatus(
   let state: ContainerState;
   let lastState: ContainerState = {};
   if (current === undefined) {
-    const hasInit = worker.kind !== 'ephemeral' && containers.some(({ kind }) => kind === 'init' || kind === 'sidecar');
+    const hasInit = containers.some(({ kind }) => kind === 'init' || kind === 'sidecar');
     state = {
       waiting: waiting === undefined ? { reason: hasInit ? 'PodInitializing' : 'ContainerCreating' } : named(waiting),
     };
@@ -189,7 +188,9 @@ function containerStatus(
       state = { waiting: named(waiting) };
     }
   }
-  const isRunning = state.running !== undefined;
+  // The prober skips ephemeral containers, so they are never started or ready.
+  const isProbed = worker.kind !== 'ephemeral';
+  const isRunning = isProbed && state.running !== undefined;
   const isDone = worker.kind === 'init' && state.terminated?.exitCode === 0;
   const image = current === undefined ? undefined : images.find(({ id }) => id === current.config.imageRef);
   return {
@@ -198,11 +199,11 @@ function containerStatus(
     lastState,
     // An init container is ready once it has succeeded, a sidecar while it runs.
     ready: worker.kind === 'init' ? isDone : isRunning && worker.ready,
-    restartCount: Math.max(0, current?.config.attempt ?? worker.attempt),
+    restartCount: Math.max(0, current?.config.attempt ?? worker.attempt) + (current?.reason === RESTARTING_ALL ? 1 : 0),
     image: image?.repoTags[0] ?? spec?.image ?? '',
     imageID: current === undefined ? '' : (image?.repoDigests[0] ?? current.config.imageRef),
     ...(current === undefined ? {} : { containerID: `containerd://${current.id}` }),
-    started: isRunning && worker.started,
+    ...(isProbed && { started: isRunning && worker.started }),
     ...resourcesOf(granted?.get(worker.name) ?? spec?.resources, current),
     ...mountsOf(spec),
   };
@@ -269,8 +270,12 @@ function conditionsOf(
   generation: number | undefined,
 ): Condition[] {
   const { pod } = worker;
+  // A disruption is reported together with the final phase.
+  const extra = worker.extraConditions.filter(
+    ({ type }) => type !== 'DisruptionTarget' || worker.state === 'Terminated',
+  );
   const foreign = (pod.status?.conditions ?? []).filter(
-    ({ type }) => !OWN_CONDITIONS.has(type) && !worker.extraConditions.some((extra) => extra.type === type),
+    ({ type }) => !OWN_CONDITIONS.has(type) && !extra.some((own) => own.type === type),
   );
   const containersReady = containersReadyCondition(worker, statuses, phase);
   const own: ConditionWithoutTimes[] = [
@@ -278,7 +283,7 @@ function conditionsOf(
       type: 'PodReadyToStartContainers',
       status: worker.sandboxId === '' || worker.state === 'Terminated' ? 'False' : 'True',
     },
-    initializedCondition(worker, statuses, phase),
+    initializedCondition(worker, statuses, phase, old),
     readyCondition(pod, containersReady, foreign),
     containersReady,
     { type: 'PodScheduled', status: 'True' },
@@ -286,7 +291,7 @@ function conditionsOf(
   ];
   return [
     ...foreign,
-    ...worker.extraConditions,
+    ...extra,
     ...own.map((condition) => {
       const before = old.find(({ type }) => type === condition.type);
       const isSame = before?.status === condition.status && before.lastTransitionTime !== undefined;
@@ -356,6 +361,7 @@ function initializedCondition(
   worker: PodWorker,
   statuses: readonly ContainerStatus[],
   phase: string,
+  old: readonly Condition[],
 ): ConditionWithoutTimes {
   const type = 'Initialized';
   if (phase === 'Succeeded') return { type, status: 'True', reason: 'PodCompleted' };
@@ -370,7 +376,9 @@ function initializedCondition(
       return kind === 'sidecar' ? status?.started !== true : status?.ready !== true;
     })
     .map(({ name }) => name);
-  if (incomplete.length === 0) return { type, status: 'True' };
+  // A pod stays initialized while its init containers run again.
+  if (incomplete.length === 0 || old.some((each) => each.type === type && each.status === 'True'))
+    return { type, status: 'True' };
   return {
     type,
     status: 'False',

@@ -3,8 +3,16 @@
  * @source pkg/volume/{configmap,secret,downwardapi,projected}
  */
 import { isRecord } from '../../../lib/is-record.ts';
+import { aggregateText } from '../../api/field-error.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
-import { dataText, type EnvironmentView, fieldValue, resourceValue } from '../containers/environment.ts';
+import {
+  dataText,
+  type EnvironmentView,
+  fieldValue,
+  isNotFound,
+  namedContainer,
+  resourceValue,
+} from '../containers/environment.ts';
 import { type PodWorker, podInForce } from '../pods/worker.ts';
 import type { FileProjection, Payload } from './atomic-writer.ts';
 import { fsGroupOf, fsUserOf } from './volume-ownership.ts';
@@ -37,12 +45,13 @@ export function payloadOf(
   const given = fieldsOf(volume.projected ?? volume.configMap ?? volume.secret ?? volume['downwardAPI']);
   const defaultMode = typeof given['defaultMode'] === 'number' ? given['defaultMode'] : DEFAULT_MODE;
   const payload = new Map<string, FileProjection>();
+  const errors: string[] = [];
   for (const [index, source] of sources.entries()) {
     const files = filesOf(worker, volume, index, source, defaultMode, view);
-    if (typeof files === 'string') return files;
-    for (const [path, file] of files) payload.set(path, file);
+    if (typeof files === 'string') errors.push(files);
+    else for (const [path, file] of files) payload.set(path, file);
   }
-  return payload;
+  return errors.length === 0 ? payload : aggregateText(errors);
 }
 
 type Files = readonly (readonly [path: string, file: FileProjection])[];
@@ -77,14 +86,15 @@ function keyed(worker: PodWorker, kind: 'configmap' | 'secret', source: Source, 
   const name = String(source['name'] ?? '');
   const isOptional = source['optional'] === true;
   const object: KubeObject | string | undefined = worker.objects.get(`${kind}/${name}`);
-  if (typeof object !== 'object') return isOptional ? [] : (object ?? `${kind} "${name}" not found`);
+  if (typeof object !== 'object')
+    return isOptional && isNotFound(object) ? [] : (object ?? `${kind} "${name}" not found`);
   const data = { ...dataText(kind, object), ...dataText(kind, object, 'binaryData') };
   const items = source['items'] as readonly Item[] | undefined;
   if (items === undefined || items.length === 0)
     return Object.entries(data).map(([key, content]) => [key, { content, mode: defaultMode }]);
   const files: (readonly [string, FileProjection])[] = [];
   for (const { key, path, mode = defaultMode } of items) {
-    const content = data[key];
+    const content = Object.hasOwn(data, key) ? data[key] : undefined;
     if (content !== undefined) files.push([path, { content, mode }]);
     else if (!isOptional)
       return kind === 'configmap'
@@ -94,27 +104,21 @@ function keyed(worker: PodWorker, kind: 'configmap' | 'secret', source: Source, 
   return files;
 }
 
-function downward(pod: Pod, items: unknown, defaultMode: number, view: EnvironmentView): Files {
-  if (!Array.isArray(items)) return [];
-  return items.map((item) => {
+/** Unlike a variable, a file shows the node's resources for a missing limit even if the pod has limits of its own. */
+function downward(pod: Pod, items: unknown, defaultMode: number, view: EnvironmentView): Files | string {
+  const files: (readonly [string, FileProjection])[] = [];
+  for (const item of Array.isArray(items) ? items : []) {
     const { path, mode, fieldRef, resourceFieldRef } = fieldsOf(item);
-    const resource = fieldsOf(resourceFieldRef);
-    const container = [...pod.spec.containers, ...(pod.spec.initContainers ?? [])].find(
-      ({ name }) => name === resource['containerName'],
-    );
+    const { containerName, resource, divisor = 1 } = fieldsOf(resourceFieldRef);
+    const container = resourceFieldRef === undefined ? undefined : namedContainer(pod, String(containerName));
+    if (typeof container === 'string') return container;
     const content =
       container === undefined
-        ? fieldValue(pod, String(fieldsOf(fieldRef)['fieldPath'] ?? ''), view)
-        : resourceValue(
-            pod,
-            container,
-            String(resource['resource']),
-            container.name,
-            resource['divisor'] as string | undefined,
-            view,
-          );
-    return [String(path ?? ''), { content: content ?? '', mode: typeof mode === 'number' ? mode : defaultMode }];
-  });
+        ? (fieldValue(pod, String(fieldsOf(fieldRef)['fieldPath'] ?? ''), view) ?? '')
+        : resourceValue(container, String(resource), String(divisor), view.allocatable);
+    files.push([String(path ?? ''), { content, mode: typeof mode === 'number' ? mode : defaultMode }]);
+  }
+  return files;
 }
 
 export function fieldsOf(value: unknown): Source {

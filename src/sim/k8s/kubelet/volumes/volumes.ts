@@ -8,6 +8,7 @@ import { objects, text } from '../../../lib/fields.ts';
 import { isWithin, normalPath, parentOf } from '../../../lib/paths.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import { sizeLimitBytes } from '../../api/pods/pod-resources.ts';
+import { memoryBytes } from '../../api/quantity.ts';
 import type { KubeObject, Pod, Volume } from '../../api/types.ts';
 import { copyTree } from '../../client/copy-tree.ts';
 import type { EnvironmentView } from '../containers/environment.ts';
@@ -48,7 +49,7 @@ export function volumeObjects(pod: Pod): string[] {
 
 /** The pod's image pull secrets, as `secret/x`. */
 export function pullSecrets({ spec }: Pod): string[] {
-  return (spec.imagePullSecrets ?? []).map(({ name }) => `secret/${name}`);
+  return (spec.imagePullSecrets ?? []).flatMap(({ name }) => (name ? `secret/${name}` : []));
 }
 
 /** Objects whose changes must reach the files of a running pod. */
@@ -173,11 +174,11 @@ function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView)
 }
 
 /**
- * Capacity of a volume in memory: the smallest of its size limit, the pod's memory limit and the node's memory. @source pkg/volume/emptydir/empty_dir.go
+ * Capacity of a volume in memory: the smallest of its size limit, the pod's memory limit and the node's allocatable memory. @source pkg/volume/emptydir/empty_dir.go
  * calculateEmptyDirMemorySize
  */
-function tmpfsRoom(pod: Pod, volume: Volume, { nodeMemoryBytes }: EnvironmentView): number {
-  const limits = [nodeMemoryBytes, podCgroupLimits(pod).memoryLimitBytes, sizeLimitBytes(volume)];
+function tmpfsRoom(pod: Pod, volume: Volume, { allocatable }: EnvironmentView): number {
+  const limits = [memoryBytes(allocatable['memory']), podCgroupLimits(pod).memoryLimitBytes, sizeLimitBytes(volume)];
   return Math.min(...limits.filter((bytes) => bytes > 0));
 }
 
@@ -251,7 +252,7 @@ const MAX_LINKS = 40;
 
 export interface MountSource {
   readonly hostPath: string;
-  /** True for volumes with data from the API, whatever the mount says. */
+  /** True for volumes with data from the API and for read-only claims, whatever the mount says. */
   readonly isReadOnly: boolean;
 }
 
@@ -270,7 +271,7 @@ export function mountSource(
   const volume = given && claimed(worker, given);
   if (typeof volume !== 'object') return undefined;
   const directory = volumeDirectory(worker.pod, volume);
-  const isReadOnly = projectedSources(volume) !== undefined;
+  const isReadOnly = projectedSources(volume) !== undefined || given?.persistentVolumeClaim?.readOnly === true;
   if (subPath === '') return { hostPath: directory, isReadOnly };
   // Resolve the `..data` symlink now, so that a subPath mount keeps the files from the container's creation.
   const data = io.readNode(`${directory}/${DATA}`)?.target;

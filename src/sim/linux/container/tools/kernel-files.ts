@@ -110,7 +110,7 @@ const machineFiles: Readonly<Record<string, (run: ContainerContext) => string>> 
     return `${(upUs / SECOND).toFixed(2)} ${(idleUs / SECOND).toFixed(2)}\n`;
   },
   version: () => 'Linux version 6.12.48+deb13-amd64 (debian-kernel@lists.debian.org) #1 SMP\n',
-  'sys/kernel/hostname': ({ task, io }) => `${task.vars.get('HOSTNAME') ?? io.host}\n`,
+  'sys/kernel/hostname': ({ io }) => `${io.hostname}\n`,
   'sys/kernel/osrelease': () => '6.12.48+deb13-amd64\n',
 };
 

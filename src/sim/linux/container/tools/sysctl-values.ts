@@ -1,5 +1,7 @@
 /** The kernel parameters that a container sees. */
-import { USUAL_PARAMETERS } from '../../../lib/linux/kernel-parameters.ts';
+import { SYSCTL, USUAL_PARAMETERS } from '../../../lib/linux/kernel-parameters.ts';
+import { ShellError } from '../../../sh/task.ts';
+import { CONTAINERD_DISK, type ContainerdDisk } from '../../containerd/containerd-state.ts';
 import type { ContainerContext } from '../container-run.ts';
 import { containerOf } from './container-image.ts';
 
@@ -15,6 +17,31 @@ export const USUAL_SYSCTLS: ReadonlyMap<string, string> = new Map([
 /** The pod's own value, or the usual one. */
 export function sysctlValue(run: ContainerContext, name: string): string | undefined {
   if (name === 'kernel.hostname') return run.io.hostname;
-  const own = containerOf(run)?.config.security?.sysctls ?? {};
+  const own = { ...containerOf(run)?.config.security?.sysctls, ...sandboxOf(run)?.sysctls };
   return Object.hasOwn(own, name) ? own[name] : USUAL_SYSCTLS.get(name);
+}
+
+function sandboxOf(run: ContainerContext) {
+  return run.io.machineDisk<ContainerdDisk>(CONTAINERD_DISK)?.sandboxes.get(containerOf(run)?.sandboxId ?? '');
+}
+
+function changeProblem(run: ContainerContext): string | undefined {
+  if (containerOf(run)?.config.security?.privileged !== true) return 'Read-only file system';
+  return (run.me.config?.user?.uid ?? 0) === 0 ? undefined : 'Permission denied';
+}
+
+/** All containers of the pod read the new value; it has no other effect. @returns an error message */
+export function setSysctlValue(run: ContainerContext, name: string, value: string): string | undefined {
+  const [problem, sandbox] = [changeProblem(run), sandboxOf(run)];
+  if (problem === undefined && sandbox !== undefined) sandbox.sysctls = { ...sandbox.sysctls, [name]: value };
+  return problem;
+}
+
+/** Why a file below /proc/sys cannot be written; undefined for other paths. */
+export function sysctlFileProblem(run: ContainerContext, path: string): string | undefined {
+  if (!path.startsWith(SYSCTL)) return undefined;
+  const problem = changeProblem(run);
+  if (problem === undefined)
+    throw new ShellError(`not simulated: writing to ${path} in a container; use sysctl -w`, 64);
+  return problem;
 }

@@ -100,8 +100,6 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
     warnOfProfiles(warnings, container, annotations, prefix, spec);
     warnings.push(...resourceWarnings(container.resources, `${path}.resources`));
     warnOfHiddenVariables(warnings, container, path);
-    if (container.securityContext?.['procMount'] === 'Unmasked')
-      warnings.push(`${path}.securityContext.procMount: not simulated: an unmasked /proc`);
   }
   warnOfPorts(warnings, containers);
   warnings.push(...fractionWarnings(spec.overhead, `${field}.overhead`));
