@@ -1,7 +1,7 @@
 /** Sends a real client's request into the simulation and writes the response, whole or as a stream. */
 
 import type { ParsedRequest } from '../../shell/laptop/http/convert-request.ts';
-import { eventLine, LOG_HEADERS, STREAM_HEADERS, wireOf } from '../../shell/laptop/http/reply.ts';
+import { eventLine, LOG_HEADERS, watchHeaders, wireOf } from '../../shell/laptop/http/reply.ts';
 import type { AnswerEvent } from '../../sim/cluster/world.ts';
 import type { HttpRequest, HttpResponse } from '../../sim/k8s/api/http.ts';
 import type { ClientRequest, LiveWorld } from './live-world.ts';
@@ -26,7 +26,7 @@ export function answerCall(
   let readAtMs = performance.now();
   const begin = () => {
     if (response.headersSent) return;
-    response.writeHead(200, streams === 'events' ? STREAM_HEADERS : LOG_HEADERS);
+    response.writeHead(200, streams === 'events' ? watchHeaders(form) : LOG_HEADERS);
     // Send the headers now, so that the client knows its request was accepted.
     response.flushHeaders?.();
   };

@@ -3,7 +3,7 @@ import type { HttpRequest, HttpResponse } from '../../../sim/k8s/api/http.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../../sim/k8s/api/status.ts';
 import { BODY_LIMIT, readBody } from './body.ts';
 import { type ParsedRequest, parseRequest } from './convert-request.ts';
-import { eventLine, PLAIN_FORM, STREAM_HEADERS, wireOf } from './reply.ts';
+import { eventLine, PLAIN_FORM, watchHeaders, wireOf } from './reply.ts';
 
 export interface ComponentCall {
   /** Undefined if no component supports the method; the response is then already known. */
@@ -39,7 +39,7 @@ export function componentCall(
       const { status, headers: given, content } = wireOf(reply as HttpResponse, form, isForPeople);
       const text = content.toString();
       if (parsed?.streams !== undefined && status === 200 && text === '')
-        return { status, headers: STREAM_HEADERS, body: '' };
+        return { status, headers: watchHeaders(form), body: '' };
       const inOrder = Object.fromEntries(Object.entries(given).sort(([a], [b]) => (a < b ? -1 : 1)));
       return { status, headers: { ...inOrder, 'content-length': String(content.length) }, body: text };
     },

@@ -1,9 +1,11 @@
 /** Converts a real HTTP request to a request of the simulated laptop. */
-import { type HttpRequest, isOn, isProxyPath } from '../../../sim/k8s/api/http.ts';
+import { type HttpRequest, isOn, isProxyPath, readQuery } from '../../../sim/k8s/api/http.ts';
+import { builtInKind } from '../../../sim/k8s/api/kinds.ts';
+import { parseApiPath } from '../../../sim/k8s/api/path.ts';
 import { withoutOwnHeaders } from '../../../sim/k8s/api/protocols/proxied-headers.ts';
 import { isAboutUser, wantedUser } from '../../../sim/k8s/api/protocols/wanted-user.ts';
-import { badRequest, notAcceptable } from '../../../sim/k8s/api/status.ts';
-import { type AcceptedForm, acceptedForm } from './media-types.ts';
+import { badRequest, notAcceptable, notSimulated } from '../../../sim/k8s/api/status.ts';
+import { type AcceptedForm, acceptedForm, type Endpoint } from './media-types.ts';
 import { PLAIN_FORM } from './reply.ts';
 
 /** Names in lower case. */
@@ -66,9 +68,9 @@ function read(method: string, url: string, headers: RequestHeaders): ParsedReque
   if (!isMethod(verb)) return undefined;
   const mark = url.indexOf('?');
   const path = mark < 0 ? url : url.slice(0, mark);
-  const query = mark < 0 ? undefined : Object.fromEntries(new URLSearchParams(url.slice(mark + 1)));
-  const found = acceptedForm(headers.accept, !WITHOUT_TABLE.test(path));
-  const isResource = path.startsWith('/api/v1/') || /^\/apis\/[^/]+\/[^/]+\/./.test(path);
+  const query = mark < 0 ? undefined : readQuery(url.slice(mark + 1));
+  const endpoint = endpointOf(path);
+  const found = acceptedForm(headers.accept, endpoint);
   const knownTag = headers['if-none-match'];
   const form = { ...(typeof found === 'string' ? PLAIN_FORM : found), ...(knownTag !== undefined && { knownTag }) };
   const streams = streamsOf({ method: verb, path, query });
@@ -79,13 +81,15 @@ function read(method: string, url: string, headers: RequestHeaders): ParsedReque
     headers.upgrade === undefined &&
     /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(attach|exec|portforward)$/.test(path);
   const problem =
-    typeof found === 'string' && isResource
-      ? unacceptable(found)
-      : plain
-        ? badRequest('Upgrade request required')
-        : streams === 'events' && form.writing === 'yaml'
-          ? notAcceptable(`only the following media types are accepted: ${WATCH_TYPES}`)
-          : undefined;
+    typeof found === 'string' && endpoint !== 'other'
+      ? unacceptable(found, endpoint, verb === 'GET' && isCollection(path))
+      : typeof found === 'string' && path.startsWith('/openapi/v3/') && headers.accept?.includes('+protobuf')
+        ? notSimulated('OpenAPI v3 as protobuf')
+        : plain
+          ? badRequest('Upgrade request required')
+          : streams === 'events' && form.writing === 'yaml'
+            ? notAcceptable(`only the following media types are accepted: ${WATCH_TYPES}`)
+            : undefined;
   const request: HttpRequest = {
     method: verb,
     path,
@@ -109,9 +113,25 @@ function isMethod(method: string): method is HttpRequest['method'] {
   return METHODS.has(method);
 }
 
-function unacceptable(why: 'not acceptable' | 'unknown form') {
-  if (why === 'unknown form') return notAcceptable(`only the following media types are accepted: ${TYPES}`);
-  return { ...notAcceptable(`406: Not Acceptable\n\nAvailable representations: ${TYPES}`), details: {} };
+function endpointOf(path: string): Endpoint {
+  const place = parseApiPath(path);
+  if (place.type === 'nonResource')
+    return /^\/apis?\/?$/.test(path) ? 'groups' : /^\/apis?\//.test(path) ? 'group' : 'other';
+  if (WITHOUT_TABLE.test(path)) return 'review';
+  return builtInKind(place.group, place.version, place.resource) === undefined ? 'custom' : 'builtIn';
+}
+
+function isCollection(path: string): boolean {
+  const place = parseApiPath(path);
+  return place.type === 'resource' && place.name === '';
+}
+
+/** The router refuses unknown media types, and the handler unknown forms. Custom resources and the lists of groups have no router. */
+function unacceptable(why: 'not acceptable' | 'unknown form', endpoint: Endpoint, isWatchable: boolean) {
+  if (why === 'unknown form' || endpoint === 'custom' || endpoint === 'groups')
+    return notAcceptable(`only the following media types are accepted: ${TYPES}`);
+  const available = isWatchable ? `${TYPES}, ${WATCH_TYPES}` : TYPES;
+  return { ...notAcceptable(`406: Not Acceptable\n\nAvailable representations: ${available}`), details: {} };
 }
 
 function streamsOf({ method, path, query }: HttpRequest): ParsedRequest['streams'] {

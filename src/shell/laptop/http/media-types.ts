@@ -9,47 +9,68 @@ export interface AcceptedForm {
   readonly isBeta?: boolean;
   /** The client's If-None-Match. */
   readonly knownTag?: string;
-  readonly writing: 'json' | 'openapi' | 'yaml';
+  readonly writing: 'json' | 'openapi' | 'protobuf' | 'yaml';
 }
 
+/** What a path serves. `groups` are `/api` and `/apis`, `group` is the discovery below them, and a `review` has no table. */
+export type Endpoint = 'builtIn' | 'custom' | 'review' | 'groups' | 'group' | 'other';
+
+export const PROTOBUF_TYPE = 'application/vnd.kubernetes.protobuf';
+
+const WRITINGS: ReadonlyMap<string, AcceptedForm['writing']> = new Map([
+  ['application/json', 'json'],
+  ['application/*', 'json'],
+  ['*/*', 'json'],
+  ['application/yaml', 'yaml'],
+  [PROTOBUF_TYPE, 'protobuf'],
+]);
 /** Supported by OpenAPI v2 only. */
 const OPENAPI_TYPE = 'application/com.github.proto-openapi.spec.v2@v1.0+protobuf';
-const JSON_FORM: AcceptedForm = { accept: 'json', writing: 'json' };
-const known = new Map<string, AcceptedForm | 'not acceptable' | 'unknown form'>();
 
-/** The first supported format in an Accept header. Clients that prefer protobuf also accept JSON. */
-export function acceptedForm(
-  header: string | undefined,
-  hasTable = true,
-): AcceptedForm | 'not acceptable' | 'unknown form' {
-  if (header === undefined || header === '') return JSON_FORM;
-  if (!hasTable) return negotiate(header, false);
-  let form = known.get(header);
-  if (form === undefined) {
-    form = negotiate(header, true);
-    if (known.size > 500) known.clear();
-    known.set(header, form);
-  }
-  return form;
+interface MediaRange {
+  readonly type: string;
+  readonly parameters: ReadonlyMap<string, string>;
 }
 
-function negotiate(header: string, hasTable: boolean): AcceptedForm | 'not acceptable' | 'unknown form' {
-  let isKnownType = false;
-  for (const range of header.split(',')) {
-    const [type = '', ...parameters] = range.split(';').map((part) => part.trim().toLowerCase());
-    if (type === OPENAPI_TYPE) return { ...JSON_FORM, writing: 'openapi' };
-    const writing = type === 'application/yaml' ? 'yaml' : 'json';
-    if (!['application/json', 'application/yaml', '*/*', 'application/*'].includes(type)) continue;
-    isKnownType = true;
-    const as = parameters.find((parameter) => parameter.startsWith('as='))?.slice(3);
-    const version = parameters.find((parameter) => parameter.startsWith('v='))?.slice(2);
-    if (as === undefined) return { ...JSON_FORM, writing };
-    if (as === 'apigroupdiscoverylist' && version === 'v2') return { accept: 'discovery', writing };
-    if (version !== 'v1' && version !== 'v1beta1') continue;
-    const meta = { writing, isBeta: version === 'v1beta1' } as const;
-    if (as === 'table' && hasTable) return { ...meta, accept: 'table' };
-    if (as === 'partialobjectmetadata') return { ...meta, accept: 'json', partial: 'object' };
-    if (as === 'partialobjectmetadatalist') return { ...meta, accept: 'json', partial: 'list' };
+/** The best supported format in an Accept header. Whole objects are sent as protobuf only if the client accepts nothing else, because their JSON is cached. */
+export function acceptedForm(
+  header: string | undefined,
+  endpoint: Endpoint,
+): AcceptedForm | 'not acceptable' | 'unknown form' {
+  const ranges = mediaRanges(header || '*/*');
+  const forms = ranges.flatMap((range) => formOf(range, endpoint) ?? []);
+  const best = forms.find(({ writing, partial }) => writing !== 'protobuf' || partial !== undefined) ?? forms[0];
+  return best ?? (ranges.some(({ type }) => WRITINGS.has(type)) ? 'unknown form' : 'not acceptable');
+}
+
+/** By quality; among equals, wildcards come last. */
+function mediaRanges(header: string): readonly MediaRange[] {
+  const ranges = header.split(',').map((range): MediaRange => {
+    const [type = '', ...parameters] = range.split(';').map((part) => part.trim());
+    const pairs = parameters.map((parameter) => parameter.split('='));
+    return { type: type.toLowerCase(), parameters: new Map(pairs.map(([name = '', value = '']) => [name, value])) };
+  });
+  const quality = ({ parameters }: MediaRange) => Number(parameters.get('q') ?? 1) || 0;
+  const wildcards = ({ type }: MediaRange) => type.split('*').length;
+  return ranges.sort((a, b) => quality(b) - quality(a) || wildcards(a) - wildcards(b));
+}
+
+function formOf({ type, parameters }: MediaRange, endpoint: Endpoint): AcceptedForm | undefined {
+  if (type === OPENAPI_TYPE && endpoint === 'other') return { accept: 'json', writing: 'openapi' };
+  const writing = WRITINGS.get(type);
+  if (writing === undefined) return undefined;
+  const isProtobuf = writing === 'protobuf';
+  const [as, group, version] = ['as', 'g', 'v'].map((name) => parameters.get(name));
+  if ((as ?? group ?? version) === undefined)
+    return isProtobuf && (endpoint === 'custom' || endpoint === 'other') ? undefined : { accept: 'json', writing };
+  if (endpoint === 'groups') {
+    const isAggregated = as === 'APIGroupDiscoveryList' && group === 'apidiscovery.k8s.io' && version === 'v2';
+    return isAggregated ? { accept: 'discovery', writing } : undefined;
   }
-  return isKnownType ? 'unknown form' : 'not acceptable';
+  if (endpoint === 'group' || endpoint === 'other') return undefined;
+  if (group !== 'meta.k8s.io' || (version !== 'v1' && version !== 'v1beta1')) return undefined;
+  const meta = { writing, isBeta: version === 'v1beta1' };
+  if (as === 'Table') return endpoint === 'review' || isProtobuf ? undefined : { ...meta, accept: 'table' };
+  if (as === 'PartialObjectMetadata') return { ...meta, accept: 'json', partial: 'object' };
+  return as === 'PartialObjectMetadataList' ? { ...meta, accept: 'json', partial: 'list' } : undefined;
 }

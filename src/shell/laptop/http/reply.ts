@@ -1,11 +1,13 @@
 /** Encodes responses of the API server with Go's formatting. */
 import { sha512 } from '@noble/hashes/sha2.js';
-import { escaped, inGoOrder } from '../../../sim/k8s/api/encoding/encode.ts';
+import { builtInType, escaped, inGoOrder, listedType } from '../../../sim/k8s/api/encoding/encode.ts';
 import type { HttpResponse } from '../../../sim/k8s/api/http.ts';
-import { isFailure, notAcceptable } from '../../../sim/k8s/api/status.ts';
+import { isFailure, notAcceptable, notSimulated } from '../../../sim/k8s/api/status.ts';
 import { toYaml } from '../../../sim/k8s/kubectl/output/yaml.ts';
+import { isRecord } from '../../../sim/lib/is-record.ts';
 import { jsonBytes } from './json-bytes.ts';
-import type { AcceptedForm } from './media-types.ts';
+import { type AcceptedForm, PROTOBUF_TYPE } from './media-types.ts';
+import { eventFrame, objectProtobuf } from './object-protobuf.ts';
 import { openApiProtobuf } from './openapi-protobuf.ts';
 
 export interface Wire {
@@ -27,12 +29,17 @@ export function wireOf(
   const headers: Record<string, string | string[]> = { ...COMMON, ...headersOf(body), ...given };
   if (warnings.length > 0) headers['warning'] = withinLimit(warnings).map(warningHeader);
   if (typeof body === 'string' || body === undefined) return { status, headers, content: Buffer.from(body ?? '') };
-  const mismatch = status < 400 ? partialMismatch(body, form) : undefined;
+  const mismatch = status < 400 && isRecord(body) ? partialMismatch(body, form) : undefined;
   if (mismatch !== undefined) return wireOf({ status: 406, body: notAcceptable(mismatch) }, form, true);
   const shown = inForm(body, form);
   if (form.writing === 'yaml') {
     headers['content-type'] = 'application/yaml';
     return { status, headers, content: Buffer.from(toYaml(JSON.parse(jsonBytes(shown).toString()))) };
+  }
+  if (form.writing === 'protobuf') {
+    const content = objectProtobuf(shown);
+    if (content !== undefined) return { status, headers: { ...headers, 'content-type': PROTOBUF_TYPE }, content };
+    return wireOf({ status: 501, body: notSimulated('this document as protobuf') }, PLAIN_FORM, true);
   }
   if (form.writing === 'openapi' && hasField(shown, 'definitions')) {
     headers['content-type'] = 'application/com.github.proto-openapi.spec.v2.v1.0+protobuf';
@@ -82,16 +89,20 @@ function hasField<N extends string>(body: unknown, name: N): body is Readonly<Re
   return typeof body === 'object' && body !== null && name in body;
 }
 
-/** One event of a watch, as a line. */
+/** One event of a watch, as a line or a frame. */
 export function eventLine(event: { readonly type: string; readonly object: unknown }, form: AcceptedForm): Buffer {
+  if (form.writing === 'protobuf') return eventFrame(event.type, inForm(event.object, form));
   const object = jsonBytes(inForm(event.object, form));
   return Buffer.concat([Buffer.from(`{"type":"${event.type}","object":`), object, Buffer.from('}\n')]);
 }
 
 /** The body of Go's answer to plain HTTP on a TLS port. */
 export const NOT_HTTPS = 'Client sent an HTTP request to an HTTPS server.\n';
-export const STREAM_HEADERS = { ...COMMON, 'content-type': 'application/json' } as const;
 export const LOG_HEADERS = { ...COMMON, 'content-type': 'text/plain' } as const;
+
+export function watchHeaders({ writing }: AcceptedForm): Readonly<Record<string, string>> {
+  return { ...COMMON, 'content-type': writing === 'protobuf' ? `${PROTOBUF_TYPE};stream=watch` : 'application/json' };
+}
 
 function headersOf(body: unknown): Record<string, string> {
   if (typeof body === 'string')
@@ -126,9 +137,10 @@ function isList(body: unknown): body is { readonly items: readonly unknown[] } {
   return hasField(body, 'items') && Array.isArray(body.items);
 }
 
-function partialMismatch(body: unknown, { partial }: AcceptedForm): string | undefined {
+function partialMismatch(body: object, { partial }: AcceptedForm): string | undefined {
   if (partial === undefined || isKind(body, 'Status') || isList(body) === (partial === 'list')) return undefined;
-  const kind = hasField(body, 'kind') ? body.kind : '';
+  const item = listedType(body) ?? builtInType(body) ?? 'unstructured.Unstructured';
+  const kind = `*${item}${isList(body) ? 'List' : ''}`;
   return partial === 'list'
     ? `you requested PartialObjectMetadataList, but the requested object is not a list (${kind})`
     : `you requested PartialObjectMetadata, but the requested object is a list (${kind})`;
@@ -151,6 +163,6 @@ function inForm(body: unknown, form: AcceptedForm): unknown {
     kind: 'PartialObjectMetadataList',
     apiVersion,
     metadata,
-    items: body.items.map((item) => inForm(item, form)),
+    items: body.items.length === 0 ? null : body.items.map((item) => inForm(item, form)),
   };
 }

@@ -75,13 +75,17 @@ export function queryText(query: HttpRequest['query'] = {}): string {
   return pairs.length === 0 ? '' : `?${pairs.join('&')}`;
 }
 
-/** Parses a query such as `a=1&b=2`. Parameters with an invalid escape are left out, as by Go's `url.Values`. */
+/**
+ * Parses a query such as `a=1&b=2`. Parameters with an invalid escape are left out, as by Go's `url.Values`.
+ * The values of a repeated `exclude`, which the health checks take, are joined by newlines.
+ */
 export function readQuery(text: string): Readonly<Record<string, string>> {
   const query: Record<string, string> = {};
   for (const pair of text.split('&').filter((each) => each !== '')) {
     const [name = '', text = ''] = pair.split(/=(.*)/s, 2);
     const [key, value] = [unescapedQuery(name), unescapedQuery(text)];
-    if (key !== undefined && value !== undefined) query[key] = value;
+    if (key === undefined || value === undefined) continue;
+    query[key] = key === 'exclude' && key in query ? `${query[key]}\n${value}` : value;
   }
   return query;
 }

@@ -15,6 +15,7 @@ import { checkAggregatedApis, reviewApiServices } from './aggregate/api-service-
 import { reviewDefinitions } from './convert/custom-resource-definitions.ts';
 import { isBackendReply, isCheckReply, type ServerReply, type ServerStream } from './events.ts';
 import { assignFreeSeats } from './fairness/flow-control.ts';
+import { reviewFlowSchemas } from './fairness/flow-review.ts';
 import type { ApiServer, Server } from './memory.ts';
 import {
   askProgress,
@@ -24,6 +25,7 @@ import {
   deleteChildren,
   etcdReplied,
   eventLeaseGranted,
+  expireRequest,
   retryRequest,
   seatRequest,
   takeRequest,
@@ -74,6 +76,7 @@ type ServerEvent =
         | 'API_SERVICES'
         | 'SERVICE_RANGES'
         | 'POLICIES'
+        | 'FLOW_SCHEMAS'
         | 'ASK_PROGRESS'
         | 'CONFIGURED';
     }
@@ -81,7 +84,7 @@ type ServerEvent =
   | { type: 'SEATS'; level: string }
   | { type: 'SEAT'; request: number; isLate: boolean }
   | { type: 'WATCH_TIMEOUT'; call: CallId }
-  | { type: 'RETRY_REQUEST' | 'CHILDREN'; request: number };
+  | { type: 'RETRY_REQUEST' | 'CHILDREN' | 'DEADLINE'; request: number };
 
 export const apiserverMachine = setup({
   types: {} as { context: Context<ApiServer, Io>; events: ServerEvent },
@@ -154,6 +157,8 @@ export const apiserverMachine = setup({
     DEFINITIONS: { actions: ({ context }) => reviewDefinitions(context) },
     SERVICE_RANGES: { actions: ({ context }) => reviewServiceRanges(context) },
     POLICIES: { actions: ({ context }) => typeCheckPolicies(context) },
+    FLOW_SCHEMAS: { actions: ({ context }) => reviewFlowSchemas(context) },
+    DEADLINE: { actions: ({ context, event }) => expireRequest(context, event.request) },
     ASK_PROGRESS: { actions: ({ context }) => askProgress(context) },
     WATCH_TIMEOUT: { actions: ({ context, event }) => timeoutWatch(context, event.call) },
     RETRY_REQUEST: { actions: ({ context, event }) => retryRequest(context, event.request) },

@@ -1,6 +1,8 @@
 /** Refusals that depend only on the method and the query of a request. */
 
+import { goQuote } from '../../lib/go-quote.ts';
 import { badGoDuration, parseGoDuration } from '../../lib/time/time.ts';
+import type { Us } from '../../lib/units.ts';
 import { allKinds, builtInKind } from '../api/kinds.ts';
 import { badRequest, methodNotAllowed } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
@@ -16,6 +18,20 @@ export function wrongTimeout({ http, attributes }: ApiRequest): Status | undefin
   if (!timeout || attributes.verb === 'watch' || isProxied(attributes) || parseGoDuration(timeout) !== undefined)
     return undefined;
   return badRequest(`invalid timeout specified in the request URL - ${badGoDuration(timeout)}`);
+}
+
+/** The time that the client gives the server with `?timeout=`; undefined if it gives none, or the request is long-running. */
+export function deadlineUs({ http, attributes }: ApiRequest): Us | undefined {
+  const timeout = http.query?.['timeout'];
+  if (!timeout || attributes.verb === 'watch' || isProxied(attributes)) return undefined;
+  const us = parseGoDuration(timeout) ?? 0;
+  return us > 0 ? us : undefined;
+}
+
+/** Names become parts of keys in etcd. @source staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go NoNamespaceKeyFunc */
+export function wrongName({ attributes: { name, verb } }: ApiRequest): Status | undefined {
+  if (!name.includes('%') || (verb !== 'get' && verb !== 'delete')) return undefined;
+  return badRequest(`Name parameter invalid: ${goQuote(name)}: may not contain '%'`);
 }
 
 /** Built-in APIs have no route for HEAD. Custom resources, proxies, health checks and the like serve it as GET. */

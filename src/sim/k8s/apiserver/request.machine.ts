@@ -29,7 +29,7 @@ import { type ComponentTag, componentAnswered } from './read/component-status.ts
 import { listRead, objectRead, read, readConverted, readFresh, revisionRead } from './read/reads.ts';
 import { wrongTableOptions } from './read/tables.ts';
 import { isProxied, isRead, kindOf, refuse } from './request.ts';
-import { wrongHead, wrongTimeout } from './request-checks.ts';
+import { wrongHead, wrongName, wrongTimeout } from './request-checks.ts';
 import { isServed } from './resources.ts';
 import { type EtcdAnswer, etcdFailure } from './store/etcd-connection.ts';
 import { answerConverted, store, stored } from './store/storing.ts';
@@ -341,7 +341,7 @@ function authorizeRequest(server: Server, request: ApiRequest): undefined {
   const decision = authorize(server.me, request.attributes);
   auditDecision(request, decision.allowed, decision.reason);
   if (decision.allowed) {
-    const problem = wrongHead(request) ?? request.http.problem ?? wrongTableOptions(request.http);
+    const problem = wrongHead(request) ?? request.http.problem ?? wrongName(request) ?? wrongTableOptions(request.http);
     if (problem !== undefined) refuse(request, problem);
     return;
   }

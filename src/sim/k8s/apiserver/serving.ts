@@ -7,6 +7,7 @@ import { MILLISECOND } from '../../lib/units.ts';
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { withManagedFields } from '../api/managed-fields/ledger.ts';
 import { formatApiPath } from '../api/path.ts';
+import { timeout } from '../api/status.ts';
 import type { KubeObject } from '../api/types.ts';
 import { auditCompleted } from './audit/audit.ts';
 import { answerAs } from './convert/served-version.ts';
@@ -18,7 +19,8 @@ import { readPlainRequest } from './plain-request.ts';
 import { FRESH_TIMEOUT_US } from './read/reads.ts';
 import { writtenAsTable } from './read/tables.ts';
 import { type RequestContext, type RequestStepEvent, requestMachine } from './request.machine.ts';
-import { createRequest, kindOf } from './request.ts';
+import { createRequest, kindOf, refuse } from './request.ts';
+import { deadlineUs } from './request-checks.ts';
 import { askEtcd, type EtcdTag, readEtcd, retryAtNextEndpoint } from './store/etcd-connection.ts';
 import { eventLeaseAnswered } from './store/event-leases.ts';
 import { readable } from './store/unreadable.ts';
@@ -42,7 +44,20 @@ export function takeRequest(server: Server, event: RequestEvent<HttpRequest>): u
     return;
   }
   const http = readPlainRequest(event.body);
-  run(server, createRequest(event.call, io.now, http, event.fromIp, event.clientCertificate));
+  const request = createRequest(event.call, io.now, http, event.fromIp, event.clientCertificate);
+  run(server, request);
+  const deadline = me.requests.has(request.call) ? deadlineUs(request) : undefined;
+  if (deadline !== undefined)
+    io.setTimer(`deadline/${request.call}`, deadline, { type: 'DEADLINE', request: request.call });
+}
+
+/** The client's `?timeout=` has passed. A write that is already on its way to etcd may still succeed. */
+export function expireRequest(server: Server, id: number): undefined {
+  const request = server.me.requests.get(id);
+  if (request === undefined) return;
+  refuse(request, timeout('request did not complete within the allotted timeout'));
+  respond(server, request);
+  clientDisconnected(server, id);
 }
 
 /** Runs a request of the server itself as `user`. */
@@ -177,6 +192,7 @@ function sendToRequest(server: Server, request: ApiRequest, event: RequestStepEv
 function settled(server: Server, request: ApiRequest): undefined {
   if (request.state !== 'responding' && request.state !== 'streaming') return;
   server.me.requests.delete(request.call);
+  if (deadlineUs(request) !== undefined) server.io.clearTimer(`deadline/${request.call}`);
   leaveSeat(server, request);
 }
 

@@ -21,8 +21,8 @@ export function componentMetrics(election: Election | undefined, io: Io): Metric
 }
 
 /** `/metrics/slis`: the results of health checks. A component that answers passes `ping`. */
-export function healthcheckMetrics(): string {
-  const samples = [{ labels: { name: 'ping', type: 'healthz' }, value: 1 }];
+export function healthcheckMetrics(checks = [{ name: 'ping', type: 'healthz', ok: true }]): string {
+  const samples = checks.map(({ name, type, ok }) => ({ labels: { name, type }, value: ok ? 1 : 0 }));
   const help = '[STABLE] This metric records the result of a single healthcheck.';
   return metricsText([gauge('kubernetes_healthcheck', help, samples)]);
 }

@@ -3,12 +3,22 @@
  * API server whether the owner is really gone. Models pkg/controller/garbagecollector.
  */
 import type { Kind } from '../api/kind.ts';
+import { kindOf } from '../api/kinds.ts';
 import { parseApiVersion } from '../api/path.ts';
 import type { KubeObject, OwnerReference } from '../api/types.ts';
+import { referenceTo } from '../client/event-recorder.ts';
 import type { Delta } from '../client/informer.ts';
-import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from './controller.ts';
+import {
+  defineController,
+  type EventSpec,
+  NOTHING_TO_DO,
+  type ReconcileResult,
+  type View,
+  type Write,
+} from './controller.ts';
 import { cacheOf, customKinds } from './custom-resources.ts';
 import {
+  builtInOwnerCache,
   collectionPath,
   isResource,
   objectPath,
@@ -16,7 +26,6 @@ import {
   RARE_RESOURCES,
   type ResourceName,
   resourceNames,
-  resourceOfKind,
 } from './resources.ts';
 
 const FOREGROUND = 'foregroundDeletion';
@@ -98,7 +107,12 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     if (finalizers.includes(FOREGROUND)) return foreground(resource, object, view);
     return NOTHING_TO_DO;
   }
-  return collect(resource, object, view);
+  const owners = object.metadata.ownerReferences ?? [];
+  const events = owners.flatMap((owner) => (isMissing(object, owner, view) ? misplacedOwner(object, owner, view) : []));
+  // An owner of a kind that is not served, or a namespaced owner of a cluster-scoped object, cannot be looked up, so the object stays.
+  const isUnknowable = (owner: OwnerReference) =>
+    resourceOf(owner, view) === undefined || (object.metadata.namespace === undefined && isNamespaced(owner, view));
+  return { ...(owners.some(isUnknowable) ? NOTHING_TO_DO : collect(resource, object, view)), events };
 }
 
 /** Deletes the object if it has no owner left; otherwise removes only the references to missing owners. @source attemptToDeleteItem */
@@ -166,10 +180,10 @@ function isDeletingDependents({ metadata }: KubeObject): boolean {
   return metadata.deletionTimestamp !== undefined && metadata.finalizers?.includes(FOREGROUND) === true;
 }
 
-/** The cache of the owner's kind; undefined if the kind is not watched here. */
+/** The cache of the owner's kind; undefined if the API server does not serve its kind in that version. */
 function resourceOf(owner: OwnerReference, view: View): ResourceName | undefined {
-  const { group } = parseApiVersion(owner.apiVersion);
-  if (!group.includes('.') || group.endsWith('.k8s.io')) return resourceOfKind(owner.kind);
+  const builtIn = builtInOwnerCache(owner);
+  if (builtIn !== undefined) return builtIn;
   const kind = definedAs(owner, view);
   return kind === undefined ? undefined : cacheOf(kind);
 }
@@ -177,6 +191,23 @@ function resourceOf(owner: OwnerReference, view: View): ResourceName | undefined
 function definedAs(owner: OwnerReference, view: View): Kind | undefined {
   const { group } = parseApiVersion(owner.apiVersion);
   return customKinds(view).find((kind) => kind.group === group && kind.kind === owner.kind);
+}
+
+function isNamespaced(owner: OwnerReference, view: View): boolean {
+  return (kindOf(owner.apiVersion, owner.kind) ?? definedAs(owner, view))?.namespaced === true;
+}
+
+/** Warns if the owner exists, but in another namespace than the object. @source graph_builder.go reportInvalidNamespaceOwnerRef */
+function misplacedOwner(object: KubeObject, owner: OwnerReference, view: View<Own>): EventSpec[] {
+  const resource = resourceOf(owner, view);
+  if (resource === undefined || view.own.has(owner.uid)) return [];
+  const isIn = ({ metadata }: KubeObject) =>
+    view.get(resource, `${metadata.name}/${owner.name}`)?.metadata.uid === owner.uid;
+  if (![...view.list('namespaces')].some(isIn)) return [];
+  const { namespace = '' } = object.metadata;
+  const reference = `[${owner.apiVersion}/${owner.kind}, namespace: ${namespace}, name: ${owner.name}, uid: ${owner.uid}]`;
+  const message = `ownerRef ${reference} does not exist in namespace "${namespace}"`;
+  return [{ about: referenceTo(object), type: 'Warning', reason: 'OwnerRefInvalidNamespace', message }];
 }
 
 function isCached(name: string): name is ResourceName {
@@ -190,7 +221,7 @@ function find(object: KubeObject, owner: OwnerReference, view: View): Found | un
   return found?.metadata.uid === owner.uid ? { resource, object: found } : undefined;
 }
 
-/** An owner whose kind is not watched counts as present. */
+/** An owner whose kind is not served counts as present. */
 function isMissing(object: KubeObject, owner: OwnerReference, view: View): boolean {
   return resourceOf(owner, view) !== undefined && find(object, owner, view) === undefined;
 }
@@ -211,21 +242,10 @@ function waitingOwners(object: KubeObject, view: View): string[] {
 function checkOwner(object: KubeObject, owner: OwnerReference, view: View): Write[] {
   const resource = resourceOf(owner, view);
   if (resource === undefined) return [];
-  const clusterWide = CLUSTER_WIDE.has(resource) || definedAs(owner, view)?.namespaced === false;
-  const namespaced = clusterWide ? undefined : object.metadata.namespace;
-  const path = `${collectionPath(resource, namespaced)}/${owner.name}`;
+  const namespace = isNamespaced(owner, view) ? object.metadata.namespace : undefined;
+  const path = `${collectionPath(resource, namespace)}/${owner.name}`;
   return [{ request: { method: 'GET', path }, continueIf: { gone: owner.uid } }];
 }
-
-const CLUSTER_WIDE: ReadonlySet<ResourceName> = new Set([
-  'nodes',
-  'namespaces',
-  'persistentvolumes',
-  'storageclasses',
-  'clusterroles',
-  'clusterrolebindings',
-  'certificatesigningrequests',
-]);
 
 function remove(resource: ResourceName, object: KubeObject, propagationPolicy: string): Write {
   const body = { propagationPolicy, preconditions: { uid: object.metadata.uid } };
@@ -244,8 +264,9 @@ function removeOwners(resource: ResourceName, object: KubeObject, owners: readon
 }
 
 function unblock(resource: ResourceName, object: KubeObject): Write {
-  const ownerReferences = object.metadata.ownerReferences?.map(({ uid }) => ({ uid, blockOwnerDeletion: false }));
-  return patch(resource, object, { ownerReferences }, 'application/strategic-merge-patch+json');
+  const ownerReferences = object.metadata.ownerReferences?.map((owner) => ({ ...owner, blockOwnerDeletion: false }));
+  const { resourceVersion } = object.metadata;
+  return patch(resource, object, { resourceVersion, ownerReferences }, 'application/merge-patch+json');
 }
 
 function dropFinalizer(resource: ResourceName, object: KubeObject, finalizer: string): Write {

@@ -84,7 +84,7 @@ function waitForPods(namespace: Namespace, pods: readonly Pod[], view: View): Re
   const writes: Write[] = [];
   if (pods.some(({ metadata }) => metadata.deletionTimestamp === undefined)) {
     const path = `/api/v1/namespaces/${name}/pods`;
-    writes.push({ request: { method: 'DELETE', path }, tolerate: [404] });
+    writes.push({ request: { method: 'DELETE', path }, tolerate: [404], continueOnError: true });
   }
   const live = pods.filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
   const longest = Math.max(0, ...live.map(({ spec }) => spec.terminationGracePeriodSeconds ?? 30));
@@ -99,7 +99,11 @@ function retryMs(seconds: number): number {
 function deletions(name: string, view: View): Write[] {
   return namespacedCollections(view)
     .filter(({ plural, group }) => plural !== 'pods' || group !== '')
-    .map(({ pathIn }) => ({ request: { method: 'DELETE', path: pathIn(name) }, tolerate: [404, 405] }));
+    .map(({ pathIn }) => ({
+      request: { method: 'DELETE', path: pathIn(name) },
+      tolerate: [404, 405],
+      continueOnError: true,
+    }));
 }
 
 interface Remaining extends KubeObject {
@@ -154,12 +158,19 @@ function updateConditions(namespace: Namespace, remaining: readonly Remaining[],
       'ParsedGroupVersions',
       'All legacy kube types successfully parsed',
     ],
-    [
-      'NamespaceDeletionContentFailure',
-      false,
-      'ContentDeleted',
-      'All content successfully deleted, may be waiting on finalization',
-    ],
+    view.failure?.method === 'DELETE'
+      ? [
+          'NamespaceDeletionContentFailure',
+          true,
+          'ContentDeletionFailed',
+          `Failed to delete all resource types, 1 remaining: ${view.failure.message}`,
+        ]
+      : [
+          'NamespaceDeletionContentFailure',
+          false,
+          'ContentDeleted',
+          'All content successfully deleted, may be waiting on finalization',
+        ],
     byResource.size > 0
       ? ['NamespaceContentRemaining', true, 'SomeResourcesRemain', content]
       : ['NamespaceContentRemaining', false, 'ContentRemoved', 'All content successfully removed'],

@@ -4,7 +4,7 @@ import type { APIService } from '../api/kinds/cluster/apiservices.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
 import type { CSIDriver } from '../api/kinds/storage/csidrivers.ts';
 import type { VolumeAttachment } from '../api/kinds/storage/volumeattachments.ts';
-import { allKinds } from '../api/kinds.ts';
+import { allKinds, kindOf } from '../api/kinds.ts';
 import type * as api from '../api/types.ts';
 import type { ResourceClaim, ResourceClaimTemplate } from '../api/validation/devices/device-claim.ts';
 import { defineInformers, type InformerDefinition } from '../client/informer.ts';
@@ -142,7 +142,7 @@ const definitions: { readonly [Name in BuiltIn]: InformerDefinition<BuiltInTypes
     },
   },
   persistentvolumes: { path: '/api/v1/persistentvolumes', indexes: clusterOwned },
-  storageclasses: { path: '/apis/storage.k8s.io/v1/storageclasses' },
+  storageclasses: { path: '/apis/storage.k8s.io/v1/storageclasses', indexes: clusterOwned },
   ingresses: { path: '/apis/networking.k8s.io/v1/ingresses', indexes: owned },
   networkpolicies: { path: '/apis/networking.k8s.io/v1/networkpolicies', indexes: owned },
   roles: { path: '/apis/rbac.authorization.k8s.io/v1/roles', indexes: owned },
@@ -154,7 +154,7 @@ const definitions: { readonly [Name in BuiltIn]: InformerDefinition<BuiltInTypes
     indexes: clusterOwned,
   },
   customresourcedefinitions: { path: '/apis/apiextensions.k8s.io/v1/customresourcedefinitions', indexes: clusterOwned },
-  apiservices: { path: '/apis/apiregistration.k8s.io/v1/apiservices' },
+  apiservices: { path: '/apis/apiregistration.k8s.io/v1/apiservices', indexes: clusterOwned },
   leases: { path: '/apis/coordination.k8s.io/v1/leases', indexes: owned },
 };
 
@@ -192,6 +192,13 @@ const KINDS: ReadonlyMap<string, BuiltIn> = new Map(
 
 export function resourceOfKind(kind: string): BuiltIn | undefined {
   return KINDS.get(kind);
+}
+
+/** The cache in which an owner of a built-in kind is found. Those of rare kinds start when an object first names such an owner. */
+export function builtInOwnerCache({ apiVersion, kind }: api.OwnerReference): ResourceName | undefined {
+  const found = kindOf(apiVersion, kind);
+  if (found?.stored !== true || found.plural === 'events') return undefined;
+  return KINDS.get(kind) ?? `/apis/${found.apiVersion}/${found.plural}`;
 }
 
 export function isResource(name: string): name is BuiltIn {

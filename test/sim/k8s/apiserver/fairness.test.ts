@@ -46,8 +46,8 @@ describe('priority and fairness', () => {
     expect(metrics).toContain(
       'apiserver_flowcontrol_rejected_requests_total{flow_schema="jane",priority_level="janes",reason="queue-full"} 14\n',
     );
-    expect(String(world.get('/debug/api_priority_and_fairness/dump_priority_levels').body)).toContain(
-      'janes, 0, true, false, 0, 0, 6, 14, 0, 0\n',
+    expect(String(world.get('/debug/api_priority_and_fairness/dump_priority_levels').body)).toMatch(
+      /^janes, +0, +true, +false, +0, +0, +6, +14, +0, +0$/m,
     );
   });
 

@@ -47,6 +47,18 @@ describe('custom resources', () => {
     expect(c.writesIn(60)).toEqual([]);
   });
 
+  it('are deleted in the foreground even if they own each other', () => {
+    const c = defined();
+    const blockedBy = (owner: KubeObject) => ({
+      ownerReferences: ownedBy(owner).ownerReferences.map((reference) => ({ ...reference, blockOwnerDeletion: true })),
+    });
+    const second = widget(c, 'second', blockedBy(widget(c, 'first')));
+    c.ask('PATCH', `${WIDGETS}/first`, { metadata: blockedBy(second) }, 'application/merge-patch+json');
+    c.ask('DELETE', `${WIDGETS}/first`, { propagationPolicy: 'Foreground' });
+    c.run(5);
+    expect(widgets(c)).toEqual([]);
+  });
+
   it('are deleted with their namespace', () => {
     const c = defined();
     c.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'shop' } });

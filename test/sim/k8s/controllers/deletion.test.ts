@@ -22,6 +22,35 @@ function withDeployment(): TestCluster {
 }
 
 describe('the garbage collector', () => {
+  it('follows an owner of a kind that nothing else watches', () => {
+    const c = createCluster();
+    c.create({ apiVersion: 'scheduling.k8s.io/v1', kind: 'PriorityClass', metadata: { name: 'high' }, value: 1 });
+    c.create(configMap('owned', { ownerReferences: [owner(c, 'priorityclass/high')] }));
+    c.run(2);
+    expect(c.get('configmap/owned')).toBeDefined();
+    c.delete('priorityclass/high');
+    c.run(2);
+    expect(c.get('configmap/owned')).toBeUndefined();
+  });
+
+  it('keeps an object whose owner it cannot look up, and warns of an owner in another namespace', () => {
+    const c = createCluster();
+    c.create(configMap('owner'));
+    const ownerReferences = [owner(c, 'configmap/owner')];
+    c.create({
+      apiVersion: 'rbac.authorization.k8s.io/v1',
+      kind: 'ClusterRole',
+      metadata: { name: 'wide', ownerReferences },
+    });
+    c.create(
+      configMap('old', { ownerReferences: [{ apiVersion: 'apps/v7', kind: 'Deployment', name: 'a', uid: '1' }] }),
+    );
+    c.run(2);
+    expect(c.get('clusterrole/wide')).toBeDefined();
+    expect(c.get('configmap/old')).toBeDefined();
+    expect(c.events('clusterrole/wide').join()).toContain('Warning OwnerRefInvalidNamespace');
+  });
+
   it('background deletion removes the owner first, then its dependents', () => {
     const c = withDeployment();
     c.delete('deployment/web');

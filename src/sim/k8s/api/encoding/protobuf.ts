@@ -53,7 +53,7 @@ export function decodeProtobuf(bytes: Uint8Array, expected?: ProtobufKind): Prot
     if (kind === '') return { ok: false, error: `Object 'Kind' is missing in '${goTypeMeta(envelope)}'` };
     if (apiVersion === '') return { ok: false, error: `Object 'apiVersion' is missing in '${goTypeMeta(envelope)}'` };
     named = { apiVersion, kind };
-    const typeName = typeOf(named);
+    const typeName = protobufTypeOf(named);
     if (typeName === undefined) {
       const error = `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/api/legacyscheme/scheme.go:30"`;
       return { ok: false, error };
@@ -74,7 +74,8 @@ function versionOf(apiVersion: string): string {
   return parseApiVersion(apiVersion).version;
 }
 
-function typeOf({ apiVersion, kind }: ProtobufKind): string | undefined {
+/** The schema type of a kind that can be sent as protobuf. */
+export function protobufTypeOf({ apiVersion, kind }: ProtobufKind): string | undefined {
   // All groups have their own DeleteOptions, but they are identical.
   if (kind === 'DeleteOptions') return 'meta.DeleteOptions';
   return kindOf(apiVersion, kind)?.schema ?? SUBRESOURCE_TYPES[`${apiVersion} ${kind}`];

@@ -105,6 +105,7 @@ const OUTSIDE_ONLY: readonly (readonly [string, string])[] = [
   ['nullable', 'false'],
   ['x-kubernetes-preserve-unknown-fields', 'false'],
   ['x-kubernetes-int-or-string', 'false'],
+  ['x-kubernetes-validations', 'empty'],
 ];
 
 /**

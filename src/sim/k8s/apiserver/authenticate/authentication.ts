@@ -4,7 +4,7 @@
  */
 import { encodeBase64 } from '../../../lib/base64.ts';
 import { certificateFingerprint, parseCertificates, verify } from '../../../lib/certificates/certificate.ts';
-import { formatTime } from '../../../lib/time/time.ts';
+import { parseTime } from '../../../lib/time/time.ts';
 import {
   isSavedToken,
   isSignedBy,
@@ -13,7 +13,7 @@ import {
   SECRET_ISSUER,
   type TokenClaims,
 } from '../../api/certificates/service-account-token.ts';
-import type { Secret } from '../../api/types.ts';
+import type { KubeObject, Secret } from '../../api/types.ts';
 import { klog } from '../../client/klog.ts';
 import type { ApiServer, Server, User } from '../memory.ts';
 import { cached } from '../watch/watch-cache.ts';
@@ -21,7 +21,7 @@ import { isAnonymousAllowed } from './anonymous-access.ts';
 import { userOfBootstrapToken } from './bootstrap-token.ts';
 
 export type AuthenticationResult =
-  | { readonly ok: true; readonly user: User }
+  | { readonly ok: true; readonly user: User; readonly audiences?: readonly string[] }
   | { readonly ok: false; readonly errors: readonly string[] };
 
 export const ANONYMOUS: User = Object.freeze({
@@ -104,7 +104,7 @@ export function readToken(
   const error =
     claims.iss === SECRET_ISSUER ? wrongSecretToken(me, claims, text) : wrongClaims(me, claims, io.wallMs(), audiences);
   if (error !== undefined) return { ok: false, errors: ['invalid bearer token', error] };
-  return { ok: true, user: userOfClaims(claims) };
+  return { ok: true, user: userOfClaims(claims), ...(claims.iss !== SECRET_ISSUER && { audiences: claims.aud }) };
 }
 
 /** The signature is only checked if the token names one of this server's issuers. */
@@ -116,17 +116,25 @@ function signatureErrors({ options, credentials }: ApiServer, text: string): str
     : ['go-jose/go-jose: error in cryptographic primitive'];
 }
 
+const INVALID_SINCE = 'kubernetes.io/legacy-token-invalid-since';
+/** Allows for clocks that differ, in the times of a token and in the deletion of what it is bound to. */
+const LEEWAY_MS = 60_000;
+
 /** A token from a Secret is valid while the Secret exists; expiry and audience are not checked. */
 function wrongSecretToken(me: ApiServer, claims: TokenClaims, text: string): string | undefined {
   const { namespace, serviceaccount, secret } = claims['kubernetes.io'];
+  if (!me.options.serviceAccountLookup) return undefined;
   const kept = cached(me, '/registry/secrets', `${namespace}/${secret?.name}`) as Secret | undefined;
   if (kept === undefined || kept.metadata.deletionTimestamp !== undefined) return 'Token has been invalidated';
   if (kept.data?.['token'] !== encodeBase64(text)) return "Token does not match server's copy";
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${serviceaccount.name}`);
   if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;
-  return account.metadata.uid === serviceaccount.uid
-    ? undefined
-    : `ServiceAccount UID (${account.metadata.uid}) does not match claim (${serviceaccount.uid})`;
+  const accountName = `${namespace}/${serviceaccount.name}`;
+  if (account.metadata.deletionTimestamp !== undefined) return `ServiceAccount ${accountName} has been deleted`;
+  if (account.metadata.uid !== serviceaccount.uid)
+    return `ServiceAccount UID (${account.metadata.uid}) does not match claim (${serviceaccount.uid})`;
+  if (!kept.metadata.labels?.[INVALID_SINCE]) return undefined;
+  return `the token in secret ${namespace}/${kept.metadata.name} for service account ${accountName} has been marked invalid. Use tokens from the TokenRequest API or manually created secret-based tokens, or remove the '${INVALID_SINCE}' label from the secret to temporarily allow use of this token`;
 }
 
 function wrongClaims(
@@ -136,43 +144,33 @@ function wrongClaims(
   audiences: readonly string[],
 ): string | undefined {
   if (!me.options.serviceAccountIssuers.includes(claims.iss)) return 'invalid issuer';
-  const now = Math.floor(nowMs / 1_000);
-  if (now > claims.exp) {
-    const stamp = formatTime(nowMs).replace('T', ' ').replace('Z', ' +0000 UTC');
-    return `service account token has expired, current time: ${stamp}`;
-  }
-  if (now < claims.nbf) return 'service account token is not valid yet';
   if (!claims.aud.some((audience) => audiences.includes(audience))) {
-    return `token audiences ${JSON.stringify(claims.aud)} is invalid for the target audiences ${JSON.stringify(audiences)}`;
+    const quoted = (list: readonly string[]) => `[${list.map((audience) => JSON.stringify(audience)).join(' ')}]`;
+    return `token audiences ${quoted(claims.aud)} is invalid for the target audiences ${quoted(audiences)}`;
   }
-  if (!me.options.serviceAccountLookup) return undefined;
+  if (nowMs - LEEWAY_MS > claims.exp * 1_000) return 'service account token has expired';
+  if (nowMs + LEEWAY_MS < claims.nbf * 1_000) return 'service account token is not valid yet';
   const { namespace, serviceaccount, pod, secret, node } = claims['kubernetes.io'];
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${serviceaccount.name}`);
   if (account === undefined) return `serviceaccounts "${serviceaccount.name}" not found`;
   if (account.metadata.uid !== serviceaccount.uid) {
     return `service account UID (${account.metadata.uid}) does not match claim (${serviceaccount.uid})`;
   }
-  if (
-    secret !== undefined &&
-    cached(me, '/registry/secrets', `${namespace}/${secret.name}`)?.metadata.uid !== secret.uid
-  ) {
-    return 'service account token has been invalidated';
-  }
-  if (pod !== undefined) {
-    const bound = cached(me, '/registry/pods', `${namespace}/${pod.name}`);
-    if (bound === undefined) return 'service account token has been invalidated';
-    if (bound.metadata.uid !== pod.uid) {
-      return `pod UID (${bound.metadata.uid}) does not match service account pod ref claim (${pod.uid})`;
-    }
-  }
-  if (
-    node !== undefined &&
-    pod === undefined &&
-    cached(me, '/registry/minions', node.name)?.metadata.uid !== node.uid
-  ) {
-    return 'service account token has been invalidated';
-  }
-  return undefined;
+  if (isLongDeleted(account, nowMs)) return `service account ${namespace}/${serviceaccount.name} has been deleted`;
+  // The node in a token that is bound to a pod is only information.
+  const [what, reference] = secret ? ['secret', secret] : pod ? ['pod', pod] : ['node', node];
+  if (reference === undefined) return undefined;
+  const bound =
+    what === 'node'
+      ? cached(me, '/registry/minions', reference.name)
+      : cached(me, what === 'pod' ? '/registry/pods' : '/registry/secrets', `${namespace}/${reference.name}`);
+  if (bound !== undefined && bound.metadata.uid !== reference.uid)
+    return `${what} UID (${bound.metadata.uid}) does not match service account ${what} ref claim (${reference.uid})`;
+  return bound === undefined || isLongDeleted(bound, nowMs) ? 'service account token has been invalidated' : undefined;
+}
+
+function isLongDeleted({ metadata }: KubeObject, nowMs: number): boolean {
+  return (parseTime(metadata.deletionTimestamp) ?? nowMs) < nowMs - LEEWAY_MS;
 }
 
 const usersByToken = new WeakMap<TokenClaims, User>();
@@ -194,10 +192,8 @@ function describeBearer(claims: TokenClaims): User {
     groups: ['system:serviceaccounts', `system:serviceaccounts:${namespace}`, 'system:authenticated'],
     extra: {
       ...(claims.jti !== '' && { 'authentication.kubernetes.io/credential-id': [`JTI=${claims.jti}`] }),
-      ...(node !== undefined && {
-        'authentication.kubernetes.io/node-name': [node.name],
-        'authentication.kubernetes.io/node-uid': [node.uid],
-      }),
+      ...(node !== undefined && { 'authentication.kubernetes.io/node-name': [node.name] }),
+      ...(node?.uid && { 'authentication.kubernetes.io/node-uid': [node.uid] }),
       ...(pod !== undefined && {
         'authentication.kubernetes.io/pod-name': [pod.name],
         'authentication.kubernetes.io/pod-uid': [pod.uid],

@@ -4,15 +4,19 @@
  * @source plugin/pkg/auth/authorizer/node/node_authorizer.go
  */
 
+import { list, text } from '../../../lib/fields.ts';
 import { exactFieldValue } from '../../api/field-selector.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
-import type { Pod } from '../../api/types.ts';
+import type { Pod, PolicyRule } from '../../api/types.ts';
 import type { ApiServer, Attributes, User } from '../memory.ts';
+import rbac from '../start/rbac-bootstrap.json' with { type: 'json' };
 import { cached, nodeOf } from '../watch/watch-cache.ts';
-import { type Decision, ruleAllows, rulesIn } from './rbac.ts';
-import { CLUSTER_ROLES } from './rbac-index.ts';
+import { type Decision, ruleAllows } from './rbac.ts';
 
 const ALLOWED: Decision = { allowed: true, reason: '' };
+/** Built in: a change to the ClusterRole of that name has no effect here. */
+const NODE_RULES: readonly PolicyRule[] =
+  rbac.clusterRoles.find(({ metadata }) => metadata.name === 'system:node')?.rules ?? [];
 
 /** The node's name; '' for a kubelet without one; undefined for other users. */
 export function nodeIdentity(user: User): string | undefined {
@@ -36,6 +40,8 @@ export function authorizeNode(me: ApiServer, attributes: Attributes): Decision {
       case 'resource.k8s.io/resourceclaims':
       case 'storage.k8s.io/volumeattachments':
         return getRelated(me, node, attributes);
+      case 'resource.k8s.io/resourceslices':
+        return resourceSlice(me, node, attributes);
       case '/serviceaccounts':
         return serviceAccount(me, node, attributes);
       case 'coordination.k8s.io/leases':
@@ -48,9 +54,7 @@ export function authorizeNode(me: ApiServer, attributes: Attributes): Decision {
         return pods(me, node, attributes);
     }
   }
-  const role = cached(me, CLUSTER_ROLES, 'system:node');
-  const allowed = role !== undefined && rulesIn(role).some((rule) => ruleAllows(rule, attributes));
-  return allowed ? ALLOWED : deny('');
+  return NODE_RULES.some((rule) => ruleAllows(rule, attributes)) ? ALLOWED : deny('');
 }
 
 function ownNode(node: string, { verb, name, subresource, fields }: Attributes): Decision {
@@ -66,7 +70,7 @@ function ownNode(node: string, { verb, name, subresource, fields }: Attributes):
       case 'watch':
         if (name === node || exactFieldValue(fields, 'metadata.name') === node) return ALLOWED;
         return deny(
-          verb === 'get'
+          name !== ''
             ? `node '${node}' cannot read '${name}', only its own Node object`
             : `node '${node}' cannot read all nodes, only its own Node object`,
         );
@@ -78,7 +82,8 @@ function ownNode(node: string, { verb, name, subresource, fields }: Attributes):
   return verb === 'update' || verb === 'patch' ? ALLOWED : deny('');
 }
 
-function pods(me: ApiServer, node: string, { verb, name, namespace, subresource, fields }: Attributes): Decision {
+function pods(me: ApiServer, node: string, attributes: Attributes): Decision {
+  const { verb, name, subresource, fields } = attributes;
   if (subresource === 'status' || subresource === 'eviction') {
     return (subresource === 'status' ? verb === 'update' || verb === 'patch' : verb === 'create') ? ALLOWED : deny('');
   }
@@ -87,13 +92,12 @@ function pods(me: ApiServer, node: string, { verb, name, namespace, subresource,
     case 'create':
     case 'delete':
       return ALLOWED;
-    case 'get': {
-      const pod = cached(me, '/registry/pods', `${namespace}/${name}`);
-      return pod === undefined || nodeOf(pod) === node ? ALLOWED : unrelated(node);
-    }
+    case 'get':
+      return related(me, node, attributes);
     case 'list':
     case 'watch':
       if (exactFieldValue(fields, 'spec.nodeName') === node) return ALLOWED;
+      if (name !== '') return related(me, node, attributes);
       return deny('can only list/watch pods with spec.nodeName field selector');
     default:
       return deny('');
@@ -146,37 +150,69 @@ function csiNode(node: string, { verb, name, subresource }: Attributes): Decisio
   return ALLOWED;
 }
 
-/** Whether a pod on the node refers to the object. */
+function resourceSlice(me: ApiServer, node: string, attributes: Attributes): Decision {
+  const { verb, subresource, fields } = attributes;
+  if (subresource !== '') return deny('cannot authorize ResourceSlice subresources');
+  if (verb === 'create') return ALLOWED;
+  if (OWN_OBJECT_VERBS.includes(verb)) return related(me, node, attributes);
+  if (exactFieldValue(fields, 'spec.nodeName') === node) return ALLOWED;
+  return deny('can only list/watch/deletecollection resourceslices with nodeName field selector');
+}
+
+const WITH_NODE_NAME: ReadonlySet<string> = new Set(['pods', 'resourceslices', 'volumeattachments']);
+
+/** Whether the object names the node, or a pod on the node refers to it. */
 function related(me: ApiServer, node: string, attributes: Attributes): Decision {
   const { resource, namespace } = attributes;
   const name = attributes.name === '' ? (exactFieldValue(attributes.fields, 'metadata.name') ?? '') : attributes.name;
   if (name === '') return deny('No Object name found');
+  if (WITH_NODE_NAME.has(resource)) {
+    const object = cached(me, `/registry/${resource}`, namespace === '' ? name : `${namespace}/${name}`);
+    return nodeOf(object) === node ? ALLOWED : unrelated(node);
+  }
   const pods = me.cache.resources.get('/registry/pods');
   for (const key of pods?.byNode.get(node) ?? []) {
     if (namespace !== '' && !key.startsWith(`${namespace}/`)) continue;
     if (refersTo(me, pods?.objects.get(key) as Pod, resource, name)) return ALLOWED;
   }
-  return unrelated(node);
+  const keys = resource === 'secrets' ? [...(pods?.byNode.get(node) ?? [])] : [];
+  const volumes = keys.flatMap((key) => volumeNames(me, pods?.objects.get(key) as Pod));
+  return volumes.some((volume) => needsSecret(me, volume, namespace, name)) ? ALLOWED : unrelated(node);
+}
+
+/** Whether the kubelet passes the secret to the CSI driver of a PersistentVolume. */
+function needsSecret(me: ApiServer, volumeName: string, namespace: string, name: string): boolean {
+  const volume = cached(me, '/registry/persistentvolumes', volumeName);
+  return ['nodePublishSecretRef', 'nodeStageSecretRef', 'nodeExpandSecretRef'].some(
+    (field) =>
+      text(volume, 'spec', 'csi', field, 'namespace') === namespace &&
+      text(volume, 'spec', 'csi', field, 'name') === name,
+  );
+}
+
+/** The PersistentVolumes that the pod's claims are bound to. */
+function volumeNames(me: ApiServer, pod: Pod): string[] {
+  return (pod.spec.volumes ?? []).map((volume) => {
+    const key = `${pod.metadata.namespace}/${claimNameOf(pod, volume)}`;
+    return text(cached(me, '/registry/persistentvolumeclaims', key), 'spec', 'volumeName');
+  });
 }
 
 function refersTo(me: ApiServer, pod: Pod, resource: string, name: string): boolean {
   const { spec } = pod;
+  // A kubelet creates mirror pods itself, so they grant it nothing.
+  if (pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined) return false;
   switch (resource) {
     case 'serviceaccounts':
       return spec.serviceAccountName === name;
     case 'persistentvolumeclaims':
       return (spec.volumes ?? []).some((volume) => claimNameOf(pod, volume) === name);
     case 'persistentvolumes':
-      return (spec.volumes ?? []).some((volume) => {
-        const claim = cached(
-          me,
-          '/registry/persistentvolumeclaims',
-          `${pod.metadata.namespace}/${claimNameOf(pod, volume)}`,
-        );
-        return (claim?.['spec'] as { volumeName?: string } | undefined)?.volumeName === name;
-      });
-    case 'volumeattachments':
-      return true;
+      return volumeNames(me, pod).includes(name);
+    case 'resourceclaims':
+      return [...list(spec, 'resourceClaims'), ...list(pod, 'status', 'resourceClaimStatuses')].some(
+        (claim) => text(claim, 'resourceClaimName') === name,
+      );
     default:
       return referencedNames(pod, resource === 'secrets' ? 'secret' : 'configMap').has(name);
   }
@@ -190,6 +226,7 @@ export function referencedNames({ spec }: Pod, type: 'secret' | 'configMap'): Re
   };
   for (const volume of spec.volumes ?? []) {
     add(type === 'secret' ? volume.secret?.secretName : volume.configMap?.name);
+    if (type === 'secret') add(text(volume, 'csi', 'nodePublishSecretRef', 'name') || undefined);
     for (const source of volume.projected?.sources ?? []) {
       add((source[type] as { name?: string } | undefined)?.name);
     }

@@ -15,7 +15,9 @@ import { answer, refuse } from '../request.ts';
 import { ledgerAfterWrite } from '../write/managed-fields.ts';
 import { decodeBody, decodeInNamespace } from '../write/proposal.ts';
 import { authorize } from './authorization.ts';
+import { nodeIdentity } from './node-authorizer.ts';
 import { rulesFor } from './rbac.ts';
+import { reviewedFields } from './review-selectors.ts';
 
 export function isReview(kind: Kind): boolean {
   return !kind.stored && kind.kind.endsWith('Review');
@@ -80,7 +82,10 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
     }
     case 'SelfSubjectRulesReview':
       if ((spec.namespace ?? '') === '') return refuse(request, badRequest('no namespace on request'));
-      return review({}, rulesStatus(rulesFor(server.me, user, spec.namespace ?? '')));
+      return review(
+        {},
+        { ...rulesStatus(rulesFor(server.me, user, spec.namespace ?? '')), ...nodeRulesStatus(server, user) },
+      );
     default:
       if ((spec.token ?? '') === '')
         return refuse(request, badRequest('token is required for TokenReview in authentication'));
@@ -88,8 +93,9 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
   }
 }
 
-function decision(server: Server, user: User, spec: AccessSpec): { allowed: boolean; reason?: string } {
+function decision(server: Server, user: User, spec: AccessSpec) {
   const resource = spec.resourceAttributes;
+  const { fields, problems } = reviewedFields(resource);
   const attributes: Attributes = {
     user,
     verb: resource?.verb ?? spec.nonResourceAttributes?.verb ?? '',
@@ -100,10 +106,14 @@ function decision(server: Server, user: User, spec: AccessSpec): { allowed: bool
     namespace: resource?.namespace ?? '',
     name: resource?.name ?? '',
     path: resource === undefined || resource === null ? (spec.nonResourceAttributes?.path ?? '/') : '',
-    fields: [],
+    fields,
   };
   const decided = authorize(server.me, attributes);
-  return { allowed: decided.allowed, ...(decided.reason !== '' && { reason: decided.reason }) };
+  return {
+    allowed: decided.allowed,
+    ...(decided.reason !== '' && { reason: decided.reason }),
+    ...(problems.length > 0 && { evaluationError: problems.join('; ') }),
+  };
 }
 
 function rulesStatus(rules: readonly PolicyRule[]) {
@@ -121,6 +131,11 @@ function rulesStatus(rules: readonly PolicyRule[]) {
   return { resourceRules, nonResourceRules, incomplete: false };
 }
 
+function nodeRulesStatus({ me }: Server, user: User) {
+  if (nodeIdentity(user) === undefined || !me.options.authorizationModes.includes('Node')) return {};
+  return { incomplete: true, evaluationError: 'node authorizer does not support user rule resolution' };
+}
+
 function tokenStatus(server: Server, spec: AccessSpec) {
   const audiences =
     spec.audiences !== undefined && spec.audiences !== null && spec.audiences.length > 0 ? spec.audiences : undefined;
@@ -132,6 +147,8 @@ function tokenStatus(server: Server, spec: AccessSpec) {
   return {
     authenticated: true,
     user: { username: name, uid, groups, extra },
-    audiences: audiences ?? server.me.options.apiAudiences,
+    audiences: (audiences ?? server.me.options.apiAudiences).filter(
+      (audience) => read.audiences?.includes(audience) ?? true,
+    ),
   };
 }

@@ -3,13 +3,13 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/discovery
  */
 
-import { healthcheckMetrics } from '../../client/component-metrics.ts';
+import { methodNotAllowed } from '../../api/status.ts';
 import { answerUnserved } from '../aggregate/aggregation-proxy.ts';
 import { ISSUER_PATHS, issuerDocument } from '../authenticate/token-issuer.ts';
 import { DUMP_PATH, dumpLevels } from '../fairness/flow-metrics.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { serverMetrics } from '../monitor/metrics.ts';
-import { answer } from '../request.ts';
+import { answer, refuse } from '../request.ts';
 import {
   aggregatedDiscovery,
   apiGroup,
@@ -18,7 +18,7 @@ import {
   servedGroups,
   versionsOf,
 } from './discovery-resources.ts';
-import { answerHealth, healthPaths } from './health.ts';
+import { answerHealth, healthMetrics, healthPaths } from './health.ts';
 import { openApiDocument, openApiIndex, openApiV2Document } from './openapi.ts';
 
 const BUILD = {
@@ -46,6 +46,8 @@ function versionInfo(gitVersion: string): object {
 }
 
 const NOT_SIMULATED = ['/flagz', '/statusz'];
+const DEBUG_PATHS = /^\/debug\/(pprof|flags|api_priority_and_fairness)(\/|$)/;
+const METRICS_HEADERS = { 'content-type': 'text/plain; version=0.0.4; charset=utf-8; escaping=underscores' };
 
 /** Non-resource paths besides discovery and health. */
 const OTHER_PATHS = [
@@ -62,6 +64,7 @@ const OTHER_PATHS = [
 export function answerNonResource(server: Server, request: ApiRequest): undefined {
   const path = request.attributes.path.length > 1 ? request.attributes.path.replace(/\/$/, '') : '/';
   const aggregated = request.http.accept === 'discovery';
+  if (request.http.method !== 'GET' && isReadOnly(server, path)) return refuse(request, methodNotAllowed());
   switch (path) {
     case '/version':
       return answer(request, 200, versionInfo(server.me.version));
@@ -87,14 +90,19 @@ export function answerNonResource(server: Server, request: ApiRequest): undefine
     case '/openapi/v2':
       return answer(request, 200, openApiV2Document(server, server.me.version));
     case '/metrics':
-      return answer(request, 200, serverMetrics(server, server.me.version));
+      if (request.http.method === 'DELETE') return answer(request, 501, 'not simulated: resetting the metrics\n');
+      return answerWith(request, serverMetrics(server, server.me.version), METRICS_HEADERS);
     case '/metrics/slis':
-      return answer(request, 200, healthcheckMetrics());
+      return answerWith(request, healthMetrics(server), METRICS_HEADERS);
     case DUMP_PATH:
       return answer(request, 200, dumpLevels(server.me));
   }
-  if (NOT_SIMULATED.includes(path)) return answer(request, 501, `not simulated: ${path}\n`);
-  if (ISSUER_PATHS.includes(path)) return answer(request, 200, issuerDocument(server, path));
+  if (NOT_SIMULATED.includes(path) || DEBUG_PATHS.test(path)) return answer(request, 501, `not simulated: ${path}\n`);
+  if (ISSUER_PATHS.includes(path)) {
+    const type = path.endsWith('/jwks') ? 'application/jwk-set+json' : 'application/json';
+    const headers = { 'cache-control': 'public, max-age=3600', 'content-type': type };
+    return answerWith(request, issuerDocument(server, path), headers);
+  }
   if (answerHealth(server, request, path)) return;
   const found = path.startsWith('/openapi/v3/')
     ? openApiDocument(server, path.slice('/openapi/v3/'.length))
@@ -102,6 +110,16 @@ export function answerNonResource(server: Server, request: ApiRequest): undefine
   if (found !== undefined) return answer(request, 200, found);
   const [, root, group = '', version = ''] = path.split('/');
   answerUnserved(server, request, root === 'apis' ? group : '', version);
+}
+
+function answerWith(request: ApiRequest, body: unknown, headers: Readonly<Record<string, string>>): undefined {
+  request.answer = { status: 200, body, headers };
+}
+
+function isReadOnly(server: Server, path: string): boolean {
+  return (
+    path === '/version' || path === '/api' || ISSUER_PATHS.includes(path) || discoveryOf(server, path) !== undefined
+  );
 }
 
 /** The discovery document of `/api/v1`, `/apis/apps` or `/apis/apps/v1`. */

@@ -3,6 +3,8 @@
  * @source staging/src/k8s.io/apiserver/pkg/server/healthz/healthz.go
  */
 
+import { goQuote } from '../../../lib/go-quote.ts';
+import { healthcheckMetrics } from '../../client/component-metrics.ts';
 import type { ApiRequest, ApiServer, Server } from '../memory.ts';
 import { answer } from '../request.ts';
 import { hasUnsyncedInformer } from '../store/unreadable.ts';
@@ -85,6 +87,11 @@ export function healthPaths(server: Server): readonly string[] {
   return ENDPOINTS.flatMap((which) => [`/${which}`, ...checks(server, which).map(({ name }) => `/${which}/${name}`)]);
 }
 
+/** `/metrics/slis` */
+export function healthMetrics(server: Server): string {
+  return healthcheckMetrics(ENDPOINTS.flatMap((type) => checks(server, type).map((check) => ({ ...check, type }))));
+}
+
 /** Answers a health request. False when the path is none. */
 export function answerHealth(server: Server, request: ApiRequest, path: string): boolean {
   const [, which = '', ...rest] = path.split('/');
@@ -120,15 +127,16 @@ function all(server: Server, request: ApiRequest, which: string): undefined {
   // Fast path: probes come every second and only need `ok`.
   if (!isVerbose && isHealthy(server)) return answer(request, 200, 'ok');
   const list = checks(server, which);
-  const excluded = request.http.query?.['exclude'];
-  const isFailed = list.some(({ name, ok }) => !ok && name !== excluded);
+  const excluded = new Set(request.http.query?.['exclude']?.split('\n'));
+  const isFailed = list.some(({ name, ok }) => !ok && !excluded.has(name));
   if (!isFailed && !isVerbose) return answer(request, 200, 'ok');
   const lines = list.map(({ name, ok }) => {
-    if (name === excluded) return `[+]${name} excluded: ok\n`;
+    if (excluded.has(name)) return `[+]${name} excluded: ok\n`;
     return ok ? `[+]${name} ok\n` : `[-]${name} failed: reason withheld\n`;
   });
-  if (excluded !== undefined && !list.some(({ name }) => name === excluded))
-    lines.push(`warn: some health checks cannot be excluded: no matches for "${excluded}"\n`);
+  const unknown = [...excluded].filter((wanted) => !list.some(({ name }) => name === wanted)).sort();
+  if (unknown.length > 0)
+    lines.push(`warn: some health checks cannot be excluded: no matches for ${unknown.map(goQuote).join(',')}\n`);
   if (isFailed) return answer(request, 500, `${lines.join('')}${which} check failed\n`);
   answer(request, 200, `${lines.join('')}${which} check passed\n`);
 }

@@ -98,13 +98,6 @@ export function flowObjects(now: string): readonly KubeObject[] {
   });
   const exempt = level('exempt', { type: 'Exempt', exempt: { nominalConcurrencyShares: 0, lendablePercent: 0 } });
   const schemas = SCHEMAS.map(([name, levelName, matchingPrecedence, type, rule]) => {
-    const found = {
-      type: 'Dangling',
-      status: 'False',
-      lastTransitionTime: now,
-      reason: 'Found',
-      message: `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(levelName)} and it exists`,
-    };
     return {
       apiVersion: API_VERSION,
       kind: 'FlowSchema',
@@ -115,10 +108,22 @@ export function flowObjects(now: string): readonly KubeObject[] {
         ...(type !== '' && { distinguisherMethod: { type } }),
         rules: [rule],
       },
-      status: { conditions: [found] },
+      status: { conditions: [danglingCondition(levelName, true, now)] },
     };
   });
   return [exempt, ...levels, ...schemas];
+}
+
+/** The condition of a FlowSchema that says whether its priority level exists. */
+export function danglingCondition(levelName: string, exists: boolean, now: string) {
+  const finding = exists ? 'and it exists' : 'but there is no such object';
+  return {
+    type: 'Dangling',
+    status: exists ? 'False' : 'True',
+    lastTransitionTime: now,
+    reason: exists ? 'Found' : 'NotFound',
+    message: `This FlowSchema references the PriorityLevelConfiguration object named ${JSON.stringify(levelName)} ${finding}`,
+  };
 }
 
 function level(name: string, spec: object): KubeObject {

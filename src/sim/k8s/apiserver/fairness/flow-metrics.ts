@@ -89,16 +89,19 @@ export function dumpLevels({ flow }: ApiServer): string {
   const sum = (level: string, value: (one: FlowCounts) => number) =>
     [...flow.counts.values()].filter((one) => one.level === level).reduce((total, one) => total + value(one), 0);
   const rows = names.map((name) => {
-    const { queues, waiting, executing, isExempt } = flow.levels.get(name)!;
-    const state = isExempt ? ['<none>', '<none>', '<none>', '<none>', '<none>'] : undefined;
+    const { queues, waiting, executing } = flow.levels.get(name)!;
     const live = [queues.size, waiting === 0 && executing === 0, false, waiting, executing];
     const dispatched = sum(name, (one) => one.dispatched);
     const rejected = sum(name, (one) => one.queueFull + one.concurrencyLimit);
-    return [name, ...(state ?? live), dispatched, rejected, sum(name, (one) => one.timeOut), 0];
+    return [name, ...live, dispatched, rejected, sum(name, (one) => one.timeOut), 0];
   });
-  return [HEADINGS, ...rows].map((row) => `${row.join(', ')}\n`).join('');
+  const lines = [HEADINGS, ...rows].map((row) => row.map((cell, i) => (i < row.length - 1 ? `${cell},` : `${cell}`)));
+  const widths = HEADINGS.map((_, i) => Math.max(MIN_COLUMN_WIDTH, ...lines.map((line) => (line[i]?.length ?? 0) + 1)));
+  const padded = lines.map((line) => line.map((cell, i) => cell.padEnd(widths[i] ?? 0)).join(''));
+  return padded.map((line) => `${line.trimEnd()}\n`).join('');
 }
 
+const MIN_COLUMN_WIDTH = 8;
 const HEADINGS = [
   'PriorityLevelName',
   'ActiveQueues',

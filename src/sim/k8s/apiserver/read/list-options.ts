@@ -1,6 +1,7 @@
 /** The options of list and watch requests, parsed from the query and validated like in the real server. */
 import { base64ToBytes, decodeBase64, encodeBase64Url } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
+import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { type FieldError, forbiddenField, notSupported } from '../../api/field-error.ts';
 import { type FieldSelector, parseFieldSelector } from '../../api/field-selector.ts';
 import type { Kind } from '../../api/kind.ts';
@@ -111,7 +112,7 @@ export function parseRevision(request: ApiRequest, text: string): number | undef
   if (/^\d+$/.test(text)) return Number(text);
   const problem = `strconv.ParseUint: parsing "${text}": invalid syntax`;
   const invalidVersion = `resourceVersion: Invalid value: "${text}": ${problem}`;
-  const listing = request.attributes.verb === 'list';
+  const listing = request.attributes.verb === 'list' || request.attributes.verb === 'deletecollection';
   refuse(request, listing ? badRequest(`invalid resource version: ${invalidVersion}`) : unknownError(invalidVersion));
   return undefined;
 }
@@ -121,22 +122,32 @@ export function formatContinue(revision: number, start: string): string {
   return encodeBase64Url(`{"v":"meta.k8s.io/v1","rv":${revision},"start":${JSON.stringify(start)}}`);
 }
 
-/** Go's error message for a malformed `continue` token. */
-export function continueProblem(text: string): string {
+/** Go's error message for a malformed `continue` token; undefined if it is valid. */
+export function continueProblem(text: string): string | undefined {
   const wrong = text.search(/[^A-Za-z0-9_-]/);
   if (wrong !== -1 || text.length % 4 === 1)
     return `illegal base64 data at input byte ${wrong === -1 ? text.length - 1 : wrong}`;
-  const [first] = base64ToBytes(text) ?? [];
-  return first === undefined
-    ? 'unexpected end of JSON input'
-    : `invalid character ${goQuote(String.fromCharCode(first)).replace(/^"(.*)"$/, "'$1'")} looking for beginning of value`;
+  const token = tokenIn(text);
+  if (token === undefined) {
+    const [first] = base64ToBytes(text) ?? [];
+    return first === undefined
+      ? 'unexpected end of JSON input'
+      : `invalid character ${goQuote(String.fromCharCode(first)).replace(/^"(.*)"$/, "'$1'")} looking for beginning of value`;
+  }
+  if (token['v'] !== 'meta.k8s.io/v1') return `server does not recognize this encoded version ${token['v'] ?? ''}`;
+  if (!token['rv']) return 'incorrect encoded start resourceVersion (version meta.k8s.io/v1)';
+  return token['start'] ? undefined : 'encoded start key empty (version meta.k8s.io/v1)';
 }
 
 export function parseContinue(text: string): { revision: number; start: string } | undefined {
+  const token = continueProblem(text) === undefined ? tokenIn(text) : undefined;
+  return token && { revision: Number(token['rv']), start: String(token['start']).replace(/^\//, '') };
+}
+
+function tokenIn(text: string): JsonObject | undefined {
   try {
     const token: unknown = JSON.parse(decodeBase64(text) ?? '');
-    if (typeof token !== 'object' || token === null || !('rv' in token) || !('start' in token)) return undefined;
-    return { revision: Number(token.rv), start: String(token.start).replace(/^\//, '') };
+    return isRecord(token) ? token : undefined;
   } catch {
     return undefined;
   }

@@ -3,6 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/get.go, pkg/storage/cacher, pkg/storage/etcd3/store.go
  */
 
+import { exactFieldValue } from '../../api/field-selector.ts';
 import { isOn } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
 import { scales } from '../../api/kinds/workloads/scales.ts';
@@ -47,7 +48,7 @@ export function read(server: Server, request: ApiRequest): undefined {
   const { attributes } = request;
   const { namespace, verb } = attributes;
   const misplaced = kind?.namespaced ? verb === 'get' && namespace === '' : namespace !== '';
-  if (kind === undefined || (misplaced && kind.plural !== 'namespaces')) {
+  if (kind === undefined || (misplaced && (kind.plural !== 'namespaces' || attributes.name === ''))) {
     refuse(request, resourceNotFound());
     return;
   }
@@ -81,6 +82,8 @@ export function listRead(server: Server, request: ApiRequest, reply: EtcdAnswer)
   const kind = kindOf(server, request);
   if (kind === undefined || wait?.state !== 'readingList') return;
   if (reply.ok) showRange(server, request, kind, reply.body as RangeResponse);
+  else if (reply.message === etcdErrors.futureRevision.message)
+    refuse(request, tooLargeResourceVersion(Number(request.http.query?.['resourceVersion']), server.me.cache.revision));
   else if (reply.message !== etcdErrors.compacted.message) request.answer = etcdFailure(reply);
   else if (wait.start !== undefined) refusePage(request, wait.start);
   else refuse(request, expired('The resourceVersion for the provided list is too old.'));
@@ -102,7 +105,10 @@ export function readFresh(server: Server, request: ApiRequest, revision: number)
   const kind = kindOf(server, request);
   if (kind === undefined) return;
   if (server.me.cache.revision < revision) {
-    refuse(request, tooLargeResourceVersion(revision, server.me.cache.revision));
+    const status = tooLargeResourceVersion(revision, server.me.cache.revision);
+    if (request.attributes.verb !== 'watch') return refuse(request, status);
+    server.io.push(request.call, [{ type: 'ERROR', object: status }]);
+    answer(request, 200, '');
   } else if (request.attributes.verb === 'watch') watchNow(server, request, kind);
   else if (request.attributes.verb === 'get') getCached(server, request, kind);
   else listCached(server, request, kind);
@@ -188,7 +194,9 @@ function list(server: Server, request: ApiRequest, kind: Kind): undefined {
     nextPage(server, request, kind, options);
     return;
   }
-  if (match === 'Exact') {
+  // A first page at a given revision is exact too, for clients that are older than resourceVersionMatch.
+  const isExact = match === 'Exact' || (match === '' && options.limit > 0 && Number(resourceVersion) > 0);
+  if (isExact) {
     request.wait = { state: 'readingList', start: undefined };
     askRange(server, request, kind.storagePrefix, '', Number(resourceVersion));
   } else if (resourceVersion === '') {
@@ -290,6 +298,9 @@ function showList(
 function watch(server: Server, request: ApiRequest, kind: Kind): undefined {
   const options = listOptions(request, kind);
   if (options === undefined) return;
+  const { name } = request.attributes;
+  if (name !== '' && options.fields.length > 0 && exactFieldValue(options.fields, 'metadata.name') !== name)
+    return refuse(request, badRequest("fieldSelector metadata.name doesn't match requested name"));
   // Only a watch that wants initial events waits for a lagging cache; a plain watch opens at once and stays silent until something newer comes.
   if (!isOn(request.http.query, 'sendInitialEvents')) watchNow(server, request, kind);
   else if (options.resourceVersion === '') {

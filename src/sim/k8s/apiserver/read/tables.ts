@@ -32,10 +32,11 @@ export function wrongTableOptions(http: HttpRequest): Status | undefined {
 export function writtenAsTable(server: Server, request: ApiRequest, answer: HttpResponse): HttpResponse {
   const { http } = request;
   const kind = http.accept === 'table' && http.method !== 'GET' ? kindOf(server, request) : undefined;
-  if (kind?.stored !== true || !isRecord(answer.body) || answer.body['kind'] !== kind.kind) return answer;
+  if (kind?.stored !== true || !isRecord(answer.body)) return answer;
   const object = answer.body as KubeObject;
-  const { resourceVersion } = object.metadata;
-  return { ...answer, body: tableOf(kind, [object], { resourceVersion }, server.io.wallMs(), includedBy(http)) };
+  if (object.kind !== kind.kind && object.kind !== kind.listKind) return answer;
+  const objects = Array.isArray(object['items']) ? object['items'] : [object];
+  return { ...answer, body: tableOf(kind, objects, object.metadata, server.io.wallMs(), includedBy(http)) };
 }
 
 /**
@@ -65,6 +66,16 @@ export function tableOf(
     columnDefinitions: withColumns ? describedColumns(kind) : null,
     rows: rowsOf(kind, inOrder, nowMs, included),
   };
+}
+
+/** A bookmark in a watch of tables: one row with empty cells. Its object marks the end of the initial events, so that one is never left out. */
+export function bookmarkTable(kind: Kind, bookmark: KubeObject, included: Included, withColumns: boolean): KubeObject {
+  const { metadata } = bookmark;
+  const partial = { kind: 'PartialObjectMetadata', apiVersion: 'meta.k8s.io/v1', metadata };
+  const isLeftOut = included === 'None' && metadata.annotations === undefined;
+  const object = included === 'Object' ? bookmark : isLeftOut ? null : partial;
+  const cells = kind.columns.map(({ type }) => (type === 'string' ? '' : 0));
+  return { ...tableOf(kind, [], metadata, 0, included, withColumns), rows: [{ cells, object }] };
 }
 
 interface Row {

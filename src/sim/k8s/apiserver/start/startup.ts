@@ -333,7 +333,10 @@ export function applyWatchResponse(server: Server, response: WatchResponse): und
     logUnreadable(server);
   }
   const changed = (prefix: string): boolean => changes.some(({ resource }) => resource.prefix === prefix);
-  if (changed(FLOW_SCHEMAS) || changed(PRIORITY_LEVELS)) me.flow.schemas = undefined;
+  if (changed(FLOW_SCHEMAS) || changed(PRIORITY_LEVELS)) {
+    me.flow.schemas = undefined;
+    io.raise({ type: 'FLOW_SCHEMAS' });
+  }
   if (changed(DEFINITIONS)) io.raise({ type: 'DEFINITIONS' });
   if (changed(VALIDATING_POLICIES)) io.raise({ type: 'POLICIES' });
   if (concernsRanges(server, changed)) io.raise({ type: 'SERVICE_RANGES' });

@@ -17,7 +17,7 @@ import { type ConversionTag, callConverter, findConverted, receiveConversion } f
 import { shown } from '../convert/served-version.ts';
 import type { ApiServer, CacheEvent, ResourceCache, Server, ShownAs, Watcher } from '../memory.ts';
 import { countWatch } from '../monitor/request-counts.ts';
-import { type Included, tableOf } from '../read/tables.ts';
+import { bookmarkTable, type Included, tableOf } from '../read/tables.ts';
 import { kindByPrefix, kindOfResource } from '../resources.ts';
 import { cachedIn, cachedOnNode, firstEventAfter, nodeOf, resourceCache, withRevision } from './watch-cache.ts';
 import { addTo, indexKeyOf, removeFrom } from './watcher-index.ts';
@@ -170,7 +170,7 @@ export function closeWatch(server: Server, call: CallId, reply: boolean): undefi
 /** The watch has reached its timeout. A short one first gets a bookmark, if the client wants bookmarks. */
 export function timeoutWatch(server: Server, call: CallId): undefined {
   const watcher = server.me.watchers.get(call);
-  if (watcher?.isShort === true && watcher.bookmarks && !watcher.table) {
+  if (watcher?.isShort === true && watcher.bookmarks) {
     watcher.pending.push(bookmark(server.me, watcher, server.me.cache.revision, undefined));
     flush(server, watcher);
   }
@@ -361,8 +361,12 @@ function converted(kind: Kind, batch: readonly WatchEvent[]): WatchEvent[] {
 }
 
 function asTable(kind: Kind | undefined, watcher: Watcher, event: WatchEvent, nowMs: number): WatchEvent {
-  if (kind === undefined || event.type === 'ERROR' || event.type === 'BOOKMARK') return event;
-  const table = tableOf(kind, [event.object], event.object.metadata, nowMs, watcher.included, !watcher.sentColumns);
+  if (kind === undefined || event.type === 'ERROR') return event;
+  const { included, sentColumns } = watcher;
+  const table =
+    event.type === 'BOOKMARK'
+      ? bookmarkTable(kind, event.object, included, !sentColumns)
+      : tableOf(kind, [event.object], event.object.metadata, nowMs, included, !sentColumns);
   watcher.sentColumns = true;
   return { type: event.type, object: table };
 }

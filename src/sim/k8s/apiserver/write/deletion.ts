@@ -7,19 +7,28 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
 import { decodeObject } from '../../api/encoding/decode.ts';
 import { type FieldError, invalid, notSupported } from '../../api/field-error.ts';
-import { parseFieldSelector } from '../../api/field-selector.ts';
 import { isOn } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
-import { EVERYTHING, parseSelector } from '../../api/selector.ts';
-import { badRequest, conflict, forbidden, invalidObject, isFailure, notFound, success } from '../../api/status.ts';
+import {
+  badRequest,
+  conflict,
+  forbidden,
+  invalidObject,
+  isFailure,
+  notFound,
+  notSimulated,
+  success,
+} from '../../api/status.ts';
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
+import { listOptions } from '../read/list-options.ts';
 import { answer, kindOf, refuse, storageKey } from '../request.ts';
 import { listFailure } from '../store/unreadable.ts';
 import { selectObjects } from '../watch/watchers.ts';
 import { existingOf } from './proposal.ts';
+import { isUncollected } from './uncollected.ts';
 
 export interface DeleteOptions {
   readonly gracePeriodSeconds?: number | undefined;
@@ -49,6 +58,11 @@ export const ANSWER_OBJECT: ReadonlySet<string> = new Set([
   'VolumeAttachment',
 ]);
 
+/** Kinds that keep their pods unless the client names a policy, as they did before there was a garbage collector. */
+const ORPHANING: ReadonlySet<string> = new Set(['/registry/jobs', '/registry/controllers']);
+const PODS_ARE_KEPT =
+  'child pods are preserved by default when jobs are deleted; set propagationPolicy=Background to remove them or set propagationPolicy=Orphan to suppress this warning';
+
 export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): undefined {
   const { attributes } = request;
   const options = deleteOptions(request);
@@ -64,8 +78,16 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
   }
   const broken = preconditionConflict(kind, old, options);
   if (broken !== undefined) return refuse(request, broken);
-  request.change = deletionOf(kind, key, old, options, server.io.wallMs());
-  if (request.change === undefined) answer(request, 200, old);
+  const policy = policyIn(options);
+  if ((policy === 'Orphan' || policy === 'Foreground') && isUncollected(kind))
+    return refuse(request, notSimulated(`propagationPolicy ${policy} for ${kind.plural}`));
+  const isKeepingPods = kind.kind === 'Job' && kind.custom === undefined && policy === undefined;
+  if (isKeepingPods && !request.warnings.includes(PODS_ARE_KEPT)) request.warnings.push(PODS_ARE_KEPT);
+  const change = deletionOf(kind, key, old, options, server.io.wallMs());
+  // Only the deprecated option gets 202 Accepted for an object that stays.
+  const status = change?.remove !== true && options.orphanDependents === false ? 202 : 200;
+  if (change === undefined) answer(request, status, old);
+  else request.change = { ...change, status };
 }
 
 /** The conflict when the object does not match the client's preconditions (uid, resourceVersion). */
@@ -95,7 +117,7 @@ export function deletionOf(
   const grace = graceOf(kind, old, options);
   const marked = old.metadata.deletionTimestamp !== undefined;
   const { cleanupFinalizer: cleanup } = kind;
-  const kept = finalizersAfter(old.metadata, options);
+  const kept = finalizersAfter(kind, old.metadata, options);
   const finalizers = cleanup === undefined || marked || kept.includes(cleanup) ? kept : [...kept, cleanup];
   const held = finalizers.length > 0 || namespaceHeld(old);
   if (!held && grace === 0) {
@@ -122,21 +144,23 @@ export function deletionOf(
 
 /** DELETE of a collection: the server sends itself one deletion for each selected object. */
 export function proposeDeleteCollection(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const query = request.http.query ?? {};
-  const labels = parseSelector(query['labelSelector'] ?? '');
-  const fields = parseFieldSelector(query['fieldSelector'] ?? '');
-  if (!labels.ok) return refuse(request, badRequest(labels.error));
-  if (!fields.ok) return refuse(request, badRequest(fields.error));
+  const options = listOptions(request, kind);
+  if (options === undefined) return;
+  const { labels, fields, limit } = options;
+  const wrong = unreadableOptions(request) ?? wrongOptions(deleteOptions(request));
+  if (wrong !== undefined) return refuse(request, wrong);
+  if (limit > 0 || options.continue !== '' || options.match === 'Exact')
+    return refuse(request, notSimulated('deleting one page or an earlier state of a collection'));
   const { namespace } = request.attributes;
   const failure = listFailure(server.me, kind, namespace);
   if (failure !== undefined) return refuse(request, failure);
   const candidates = selectObjects(server, {
     prefix: kind.storagePrefix,
     namespace,
-    labels: labels.selector.requirements.length === 0 ? EVERYTHING : labels.selector,
-    fields: splitFields(kind, fields.selector).fields,
+    labels,
+    fields: splitFields(kind, fields).fields,
   });
-  const selected = selectConverted(server, request, kind, candidates, fields.selector);
+  const selected = selectConverted(server, request, kind, candidates, fields);
   const objects = selected && convertTo(server, request, kind, selected);
   if (objects === undefined) {
     request.wait = { state: 'convertingExisting' };
@@ -220,15 +244,21 @@ function graceOf(kind: Kind, old: KubeObject, options: DeleteOptions): number {
 }
 
 /** Orphan and foreground deletion add a finalizer, which the garbage collector removes when it is done. */
-function finalizersAfter(metadata: ObjectMeta, options: DeleteOptions): readonly string[] {
+function finalizersAfter(kind: Kind, metadata: ObjectMeta, options: DeleteOptions): readonly string[] {
   const finalizers = metadata.finalizers ?? [];
-  const orphan = options.propagationPolicy === 'Orphan' || options.orphanDependents === true;
-  const foreground = options.propagationPolicy === 'Foreground';
-  const background = options.propagationPolicy === 'Background' || options.orphanDependents === false;
-  if (!orphan && !foreground && !background) return finalizers;
   const kept = finalizers.filter((name) => name !== 'orphan' && name !== 'foregroundDeletion');
-  if (orphan) return [...kept, 'orphan'];
-  return foreground ? [...kept, 'foregroundDeletion'] : kept;
+  // The garbage collector does not watch Events.
+  if (kind.storagePrefix === '/registry/events') return finalizers;
+  const isNew = kept.length === finalizers.length && metadata.deletionTimestamp === undefined;
+  const policy = policyIn(options) ?? (isNew && ORPHANING.has(kind.storagePrefix) ? 'Orphan' : undefined);
+  if (policy === undefined) return finalizers;
+  if (policy === 'Orphan') return [...kept, 'orphan'];
+  return policy === 'Foreground' ? [...kept, 'foregroundDeletion'] : kept;
+}
+
+function policyIn({ propagationPolicy, orphanDependents }: DeleteOptions): string | undefined {
+  if (typeof orphanDependents === 'boolean') return orphanDependents ? 'Orphan' : 'Background';
+  return propagationPolicy ?? undefined;
 }
 
 function terminating(

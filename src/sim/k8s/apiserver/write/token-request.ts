@@ -118,7 +118,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     jti: newUid(server),
     'kubernetes.io': {
       namespace,
-      ...(node !== undefined && { node: { name: node.metadata.name, uid: node.metadata.uid ?? '' } }),
+      ...(nodeName && { node: { name: nodeName, uid: node?.metadata.uid ?? '' } }),
       ...(pod !== undefined && { pod: { name: pod.metadata.name, uid: pod.metadata.uid ?? '' } }),
       ...(bound?.kind === 'Secret' && { secret: { name: boundName, uid: uid ?? '' } }),
       serviceaccount: { name, uid: account.metadata.uid ?? '' },

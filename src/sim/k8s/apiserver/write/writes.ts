@@ -27,6 +27,7 @@ import { deviceWarnings } from './device-warnings.ts';
 import { existingOf, proposeCreate, proposeUpdate } from './proposal.ts';
 import { allocateService } from './service-allocation.ts';
 import { proposeSubresource } from './subresources.ts';
+import { ownersWarning } from './uncollected.ts';
 import { wrongWriteOptions } from './write-options.ts';
 
 /** Entry of `admitting`: builds the change and runs the mutating plugins and webhooks. */
@@ -191,6 +192,8 @@ export function validate(server: Server, request: ApiRequest): undefined {
   if (change.operation !== 'DELETE' && (subresource === '' || subresource === 'scale')) {
     for (const warning of kind.warnings(object, old, change.object)) warn(warning);
     if (old === undefined) for (const warning of deviceWarnings(server.me, object)) warn(warning);
+    const unowned = request.http.trimmed === true || isDryRun(request) ? undefined : ownersWarning(kind, object);
+    if (unowned !== undefined) warn(unowned);
   }
   const escalated =
     change.remove || change.operation === 'DELETE'

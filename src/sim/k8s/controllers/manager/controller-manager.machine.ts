@@ -22,7 +22,7 @@ import type { Controller, ResourceChange } from '../controller.ts';
 import { controllerNamed, controllers } from '../controllers.ts';
 import { cacheOf, definedKind } from '../custom-resources.ts';
 import { rareResourcesOf } from '../resource-quota.ts';
-import { RARE_RESOURCES, type ResourceName, type ResourceTypes, resources } from '../resources.ts';
+import { builtInOwnerCache, isResource, type ResourceName, type ResourceTypes, resources } from '../resources.ts';
 import { controllerMachine, pollControllers, sendToController } from './controller.machine.ts';
 import { releaseWaitingKeys } from './expectations.ts';
 import { controllerManagerHelp } from './help.ts';
@@ -175,7 +175,7 @@ function continueWork(me: ControllerManager, io: Io, event: ManagerEvent): void 
 }
 
 function isWatching({ watches, watchesCustom }: Controller, resource: ResourceName): boolean {
-  return watches.includes(resource) || (watchesCustom === true && RARE_RESOURCES.some((rare) => rare === resource));
+  return watches.includes(resource) || (watchesCustom === true && !isResource(resource));
 }
 
 /** Queues the keys that a change in a cache concerns. */
@@ -184,7 +184,10 @@ function handleChange(me: ControllerManager, client: ApiClient, io: Io, change: 
   if (change.resource === 'customresourcedefinitions') followDefinition(me, client, io, change);
   if (change.resource === 'resourcequotas')
     for (const resource of rareResourcesOf(change.object)) resources.follow(me.caches, resource, client, io);
-  if (change.type !== 'deleted') wakeControllers(me, io, change);
+  if (change.type !== 'deleted') {
+    wakeControllers(me, io, change);
+    followOwners(me, client, io, change);
+  }
   for (const controller of watchers.get(change.resource) ?? watchersOfCustom) {
     const running = me.controllers.get(controller.name);
     if (running === undefined || running.state === 'dormant') continue;
@@ -208,6 +211,16 @@ function followDefinition(
   if (kind === undefined) return;
   if (type === 'deleted') resources.forget(me.caches, cacheOf(kind), io);
   else resources.follow(me.caches, cacheOf(kind), client, io);
+}
+
+/** The garbage collector needs a cache of every kind that owns something. */
+function followOwners(me: ControllerManager, client: ApiClient, io: Io, { object, old }: ResourceChange): void {
+  const owners = object.metadata.ownerReferences;
+  if (owners === old?.metadata.ownerReferences) return;
+  for (const owner of owners ?? []) {
+    const cache = builtInOwnerCache(owner);
+    if (cache !== undefined) resources.follow(me.caches, cache, client, io);
+  }
 }
 
 function wakeControllers(me: ControllerManager, io: Io, change: ResourceChange): void {
