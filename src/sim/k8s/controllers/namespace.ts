@@ -18,6 +18,9 @@ const SETTLE_MS = 100;
 /** Estimated time for other finalizers to finish. */
 const FINALIZERS_SECONDS = 15;
 
+/** Without a policy, Jobs and ReplicationControllers would wait for the garbage collector. */
+const BACKGROUND = { propagationPolicy: 'Background' };
+
 /** Uids of namespaces whose content has been requested to be deleted. */
 type Own = Set<string>;
 
@@ -100,7 +103,7 @@ function deletions(name: string, view: View): Write[] {
   return namespacedCollections(view)
     .filter(({ plural, group }) => plural !== 'pods' || group !== '')
     .map(({ pathIn }) => ({
-      request: { method: 'DELETE', path: pathIn(name) },
+      request: { method: 'DELETE', path: pathIn(name), body: BACKGROUND },
       tolerate: [404, 405],
       continueOnError: true,
     }));

@@ -104,14 +104,16 @@ export function handleRequest(
     clientCertificate === undefined
       ? 'none'
       : verify(clientCertificate, { roots: roots ?? '', nowMs: io.wallMs(), usage: 'client auth' });
-  if (config === undefined || (problem !== undefined && !config.anonymousAuth)) {
+  // Without a client CA, certificates are ignored. With one, a wrong certificate is refused even if anonymous requests are allowed.
+  const isAnonymous = clientCertificate === undefined || roots === undefined;
+  if (config === undefined || (isAnonymous ? !config.anonymousAuth : problem !== undefined)) {
     io.reply(call, UNAUTHORIZED);
     return;
   }
   const id = me.nextServed++;
   const waiting: ServedCall = { call, request: body, log: '', sent: 0 };
   me.served.set(id, waiting);
-  const subject = clientCertificate === undefined ? undefined : parseCertificates(clientCertificate)[0]?.subject;
+  const subject = isAnonymous ? undefined : parseCertificates(clientCertificate)[0]?.subject;
   const user = subject?.cn ?? 'system:anonymous';
   const groups = subject === undefined ? ['system:unauthenticated'] : [...subject.o, 'system:authenticated'];
   if (config.authorizationMode === 'AlwaysAllow') serve(me, io, id, waiting);

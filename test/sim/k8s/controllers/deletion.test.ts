@@ -147,6 +147,23 @@ describe('a namespace that is deleted', () => {
     expect(c.managerLog().filter((line) => line.includes('web'))).toEqual([]);
   });
 
+  it('reports a deletion that admission refuses', () => {
+    const c = createCluster();
+    const policy = { apiVersion: 'admissionregistration.k8s.io/v1', metadata: { name: 'keep' } };
+    const rule = { apiGroups: [''], apiVersions: ['v1'], operations: ['DELETE'], resources: ['secrets'] };
+    const spec = { matchConstraints: { resourceRules: [rule] }, validations: [{ expression: 'false' }] };
+    c.create({ ...policy, kind: 'ValidatingAdmissionPolicy', spec });
+    const binding = { policyName: 'keep', validationActions: ['Deny'] };
+    c.create({ ...policy, kind: 'ValidatingAdmissionPolicyBinding', spec: binding });
+    c.create({ apiVersion: 'v1', kind: 'Namespace', metadata: { name: 'kept' } });
+    c.create({ apiVersion: 'v1', kind: 'Secret', metadata: { name: 's', namespace: 'kept' } });
+    c.delete('namespace/kept');
+    c.run(8);
+    expect(c.get<Namespace>('namespace/kept')?.status?.conditions).toContainEqual(
+      expect.objectContaining({ reason: 'ContentDeletionFailed', message: expect.stringContaining('denied request') }),
+    );
+  });
+
   it('reports what blocks its deletion', () => {
     const c = create();
     c.create(configMap('held', { namespace: 'team', finalizers: ['example.com/hold'] }));
