@@ -185,9 +185,9 @@ export function createCalls(kernel: Kernel): Calls {
   function dialFor(call: Call, again?: Syn): Dialed {
     const record = recordOf(call);
     recorder.dialFor(record);
-    const { protocol, sourcePort } = call.options;
+    const { protocol, sourcePort, entersPod } = call.options;
     const flow = again ?? (sourcePort === undefined ? undefined : { address: call.address, sourcePort });
-    const dialed = dial(call.caller, flow?.address ?? call.address, protocol, flow);
+    const dialed = dial(call.caller, flow?.address ?? call.address, protocol, flow, entersPod);
     recorder.dialFor(undefined);
     if (record !== undefined && dialed.error === undefined)
       record.server = { ...partyOf(dialed.server), port: dialed.port };

@@ -49,6 +49,8 @@ export interface RequestOptions extends Timeouts {
   readonly sourcePort?: number | undefined;
   /** If the address is a loopback address on which no process listens, the user's own machine may answer (`outside-calls.ts`). */
   readonly mayLeave?: boolean | undefined;
+  /** The address is that of a pod on this host, and the connection is made inside the pod, to its loopback, as after `setns`. */
+  readonly entersPod?: boolean | undefined;
   /** Sends no request: this is how `lookUp` and `connect` are made. */
   readonly stopsAfter?: 'lookup' | 'connect' | undefined;
 }
@@ -148,8 +150,8 @@ export interface Io {
   wallMs(): number;
   /** A random number in [0, 1) from this process's own generator. */
   random(): number;
-  /** Writes a line to the process's log. @param isPartial  no newline follows */
-  log(line: string, isPartial?: true): void;
+  /** Writes a line to the process's log. */
+  log(line: string, marks?: Pick<LogLine, 'isPartial' | 'isError'>): void;
   /** Writes to the log of the machine's kernel, which `dmesg` prints. */
   kernelLog(text: string): void;
   /** Adds a sentence about this step to the event trace that people read: "Scheduled default/web to node-1". */

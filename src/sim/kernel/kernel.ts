@@ -356,7 +356,7 @@ export function createKernel(
     },
     wallMs: () => wallMs(state, running().host),
     random: () => nextFloat(running().random),
-    log: (line, isPartial) => kernel.files.log(running().host, running().log, line, isPartial),
+    log: (line, marks) => kernel.files.log(running().host, running().log, line, marks),
     kernelLog: (text) => kernel.files.log(running().host, 'dmesg', text),
     note: (text) => {
       if (notes === undefined) notes = [text];

@@ -114,6 +114,8 @@ export interface LogLine {
   readonly text: string;
   /** No newline follows: the output of its process ended here. */
   readonly isPartial?: true;
+  /** It was written to standard error. */
+  readonly isError?: true;
 }
 
 export interface Process {

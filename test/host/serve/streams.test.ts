@@ -3,6 +3,7 @@ import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { get } from 'node:http';
+import { connect } from 'node:net';
 import { join } from 'node:path';
 import { spawn as spawnTerminal } from '@lydell/node-pty';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
@@ -40,6 +41,13 @@ describe.each(Object.entries(carriers))('over %s', (_name, env) => {
     expect((await run('sh', 'echo $((20 + 3))\n')).stdout).toContain('23\n');
   });
 
+  it('detaches at the end of the input if the container keeps its own open', async () => {
+    const name = `open-${Object.keys(env).length}`;
+    const line = `run ${name} -iq --leave-stdin-open --image=busybox:1.36 -- sh -c 'read a; echo $a; echo bad >&2; cat; echo closed'`;
+    expect(await cluster.kubectl(line, 'hola\n', env)).toEqual({ stdout: 'hola\n', stderr: 'bad\n', exitCode: 0 });
+    expect((await cluster.kubectl(`logs ${name}`)).stdout).toBe('hola\nbad\n');
+  });
+
   it('sends output as soon as it is written, and stderr separately', async () => {
     const args = ['exec', 'box', '--', 'sh', '-c', 'echo one; echo wrong >&2; sleep 2; echo two'];
     const child = spawn(unpacked('kubectl'), args, { env: { ...environmentFor(cluster.kubeconfig), ...env } });
@@ -64,6 +72,37 @@ describe.each(Object.entries(carriers))('over %s', (_name, env) => {
     await expect.poll(() => forwarding.errors()).toMatch(/error forwarding port 81 to pod .*connection refused/);
     forwarding.end();
   });
+});
+
+it('answers a half-closed connection from inside the pod, and does not reach a new pod of the same name', async () => {
+  const run = async () => {
+    await cluster.kubectl('run inner --image=python:3.12 -- python -m http.server 8000 --bind 127.0.0.1');
+    await cluster.kubectl('wait --for=condition=Ready pod/inner --timeout=60s');
+  };
+  await run();
+  const forwarding = forward('port-forward pod/inner :8000', {});
+  const [port = 0] = await forwarding.ports(1);
+  const halfClosed = async () => (await connect(port, '127.0.0.1').end('GET / HTTP/1.0\r\n\r\n').toArray()).join('');
+  expect(await halfClosed()).toContain('200 OK');
+  expect((await cluster.kubectl('logs inner')).stdout).toContain('127.0.0.1 - - ');
+  await cluster.kubectl('delete pod inner --now');
+  await run();
+  expect(await halfClosed()).toBe('');
+  await expect.poll(() => forwarding.errors()).toContain('failed to find sandbox');
+  forwarding.end();
+});
+
+it('checks the query of a websocket, and closes it when its forwarded ports have failed', async () => {
+  const pod = `${cluster.endpoints[0]?.server.replace('https', 'wss')}/api/v1/namespaces/default/pods/web`;
+  const options = { headers: await administrator(), rejectUnauthorized: false };
+  const open = (path: string) => new WebSocket(`${pod}/${path}`, ['v4.channel.k8s.io'], options);
+  for (const path of ['portforward', 'portforward?ports=0', 'portforward?ports=web', 'exec?command=ls'])
+    expect(String(await once(open(path), 'error'))).toContain('response: 400');
+  const socket = open('portforward?ports=81');
+  const frames: string[] = [];
+  socket.on('message', (data: Buffer) => frames.push(`${data[0]} ${data.subarray(1)}`));
+  await once(socket, 'close');
+  expect(frames).toEqual(['0 Q\0', '1 Q\0', expect.stringMatching(/^1 error forwarding port 81 .*refused$/)]);
 });
 
 it('sends watch events over a websocket, one message per event', async () => {

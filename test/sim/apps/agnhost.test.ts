@@ -242,3 +242,21 @@ describe('the images of the end-to-end tests', () => {
     expect(JSON.parse(body)).toEqual({ image: 'nautilus.jpg' });
   });
 });
+
+describe('the flags of agnhost', () => {
+  it.each([
+    [['netexec', '--udp-listen-addresses=127.0.0.1'], 'Started UDP server on port 127.0.0.1 8081'],
+    [['netexec', '--udp-listen-addresses=here'], 'parseAddress: invalid address here'],
+    [['netexec', '--udp-listen-addresses=192.0.2.1'], 'bind: cannot assign requested address'],
+    [['netexec', '--help'], 'not simulated: agnhost netexec --help'],
+    [['dns-suffix', '--all'], 'Error: unknown flag: --all'],
+  ])('%j prints %s', (args, line) => {
+    const node = booted();
+    expect(node.log(agnhost(node, 'web', args).log).at(-1)).toContain(line);
+  });
+
+  it('asks the client to close the connection', () => {
+    const web = agnhost(booted(), 'web', ['serve-hostname', '--close']);
+    expect(web.ask('/', 9376).headers?.['Connection']).toBe('close');
+  });
+});

@@ -27,16 +27,14 @@ interface Output {
 export function runExec(options: ExecOptions, channels: Channels): void {
   const { live, from, request, command, container, hasInput, isTerminal } = options;
   const body = { container, command, isOpen: true, ...(hasInput && { keepsStdin: true }) };
-  const call = live.ask<HttpResponse, Output | string>(
+  const call = live.ask<HttpResponse, Output>(
     { type: 'request', ...from, body: { ...request, body }, timeoutMs: 0 },
     (event) => {
       if (event.type !== 'STREAM') {
         channels.end(endOf(event));
         return;
       }
-      const item = event.item;
-      // Attaching to a container without a terminal returns its log as text.
-      const { stdout = '', stderr = '' } = typeof item === 'string' ? { stdout: item } : item;
+      const { stdout = '', stderr = '' } = event.item;
       // A terminal needs \r\n to start a new line at the left edge.
       const shown = (text: string) => bytesOf(isTerminal ? text.replace(/\r?\n/g, '\r\n') : text);
       if (stdout !== '') channels.out(shown(stdout));

@@ -5,7 +5,8 @@
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
 import type { HttpRequest } from '../../../sim/k8s/api/http.ts';
-import type { AppResponse } from '../../../sim/lib/network/http.ts';
+import { bytesOf, textOf } from '../../../sim/lib/bytes.ts';
+import type { AppRequest, AppResponse } from '../../../sim/lib/network/http.ts';
 import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { takeBody } from '../take-body.ts';
 
@@ -14,14 +15,26 @@ export interface ForwardOptions {
   readonly from: Pick<ClientRequest, 'host' | 'address' | 'tls'>;
   /** The request, whose path ends in `/portforward`. */
   readonly request: HttpRequest;
+  /** The sandbox that the pod had when the tunnel was opened. */
+  readonly sandbox: string;
   readonly port: number;
   /** Tells the client why a connection failed. */
   readonly complain: (problem: string) => void;
 }
 
+/** A client that has sent nothing by then learns whether the port is open at all. */
+const SILENCE_MS = 200;
+
 /** Serves one connection to a port of a pod. */
 export function forwardConnection(connection: Duplex, options: ForwardOptions): void {
-  const server = createServer((request, response) => void pass(options, connection, request, response));
+  const check = setTimeout(() => askPod(options, connection, undefined, () => undefined), SILENCE_MS);
+  connection.on('close', () => clearTimeout(check));
+  const server = createServer((request, response) => {
+    clearTimeout(check);
+    void pass(options, connection, request, response);
+  });
+  // A client that has closed only its own direction still gets its answer.
+  Object.assign(server, { httpAllowHalfOpen: true });
   server.on('clientError', () => {
     options.complain(`not simulated: anything but HTTP through port ${options.port}`);
     connection.destroy();
@@ -30,7 +43,7 @@ export function forwardConnection(connection: Duplex, options: ForwardOptions): 
 }
 
 async function pass(
-  { live, from, request: opened, port, complain }: ForwardOptions,
+  options: ForwardOptions,
   connection: Duplex,
   request: IncomingMessage,
   response: ServerResponse,
@@ -41,23 +54,34 @@ async function pass(
     return;
   }
   const { method = 'GET', url = '/' } = request;
-  const asked = {
-    method,
-    path: url,
-    headers: headersOf(request),
-    ...(bytes.length > 0 && { body: bytes.toString('utf8') }),
-  };
-  const whole = { ...opened, body: { port, request: asked, isOpen: true } };
+  const asked = { method, path: url, headers: headersOf(request), ...(bytes.length > 0 && { body: textOf(bytes) }) };
+  askPod(options, connection, asked, (answer) => {
+    const { status, headers, body } = answer as AppResponse;
+    const content = bytesOf(body);
+    response.writeHead(status, {
+      ...headers,
+      ...(method !== 'HEAD' || body !== '' ? { 'Content-Length': content.length } : {}),
+    });
+    response.end(content);
+  });
+}
+
+/** A failure ends the connection. @param request  undefined: only connects */
+function askPod(
+  { live, from, request: opened, sandbox, port, complain }: ForwardOptions,
+  connection: Duplex,
+  request: AppRequest | undefined,
+  take: (answer: unknown) => void,
+): void {
+  const whole = { ...opened, body: { port, request, sandbox, isOpen: true } };
   const call = live.ask({ type: 'request', ...from, body: whole, timeoutMs: 0 }, (event) => {
     const answer = event.type === 'REPLY' ? event.body : undefined;
-    if (answer?.status !== 200) {
-      complain(event.type === 'REPLY' && !event.ok ? event.error : textOf(answer?.body));
-      connection.destroy();
+    if (answer?.status === 200) {
+      take(answer.body);
       return;
     }
-    const { status, headers, body } = answer.body as AppResponse;
-    response.writeHead(status, { ...headers, 'Content-Length': Buffer.byteLength(body) });
-    response.end(method === 'HEAD' ? '' : body);
+    complain(event.type === 'REPLY' && !event.ok ? event.error : messageOf(answer?.body));
+    connection.destroy();
   });
   if (typeof call === 'string') connection.destroy();
 }
@@ -69,7 +93,7 @@ function headersOf({ rawHeaders }: IncomingMessage): Record<string, string> {
   return headers;
 }
 
-function textOf(body: unknown): string {
+function messageOf(body: unknown): string {
   if (typeof body === 'string') return body;
   return typeof body === 'object' && body !== null && 'message' in body ? String(body.message) : '';
 }

@@ -13,7 +13,7 @@ import { badRequest, serviceUnavailable } from '../../../sim/k8s/api/status.ts';
 import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { framesOf, spdyChannels, websocketChannels } from './channels.ts';
 import { runExec } from './exec.ts';
-import { forwardSpdyStreams, forwardWebsocket } from './port-forward-streams.ts';
+import { forwardSpdyStreams, forwardWebsocket, portsProblem } from './port-forward-streams.ts';
 import { eventMessages, LOG_PROTOCOLS, logMessages, serveRead } from './read-socket.ts';
 import { type SpdyStream, serveSpdy } from './spdy.ts';
 
@@ -84,6 +84,17 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
     return;
   }
   const query = new URLSearchParams(url.slice(url.indexOf('?') + 1 || url.length));
+  const values = Object.fromEntries(query);
+  const isAsked = (name: string) => isOn(values, name);
+  const ports = query.getAll('ports').flatMap((list) => list.split(','));
+  const problem =
+    kind === 'exec'
+      ? ['stdin', 'stdout', 'stderr'].some(isAsked)
+        ? undefined
+        : 'you must specify at least 1 of stdin, stdout, stderr'
+      : isWebsocket && protocol !== TUNNEL
+        ? portsProblem(ports)
+        : undefined;
   const container = query.get('container') ?? undefined;
   const opening: HttpRequest = { ...asked, method: 'POST', body: { opens: true, container } };
   const clientRequest: ClientRequest = { type: 'request', ...options.from, body: opening, timeoutMs: 0 };
@@ -92,13 +103,14 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
     const answer = event.body;
     if (answer === undefined) socket.destroy();
     else if (answer.status !== 101) refuse(socket, answer);
-    else upgrade();
+    else if (problem !== undefined) refuse(socket, { status: 400, body: problem });
+    else upgrade(String(answer.body));
   });
   if (typeof call === 'string') socket.destroy();
 
-  function upgrade(): void {
-    const values = Object.fromEntries(query);
-    const isAsked = (name: string) => isOn(values, name);
+  /** @param sandbox  of the pod whose ports are forwarded */
+  function upgrade(sandbox: string): void {
+    const forwarding = { ...options, request: opening, sandbox };
     const exec = {
       ...options,
       // Streams that the client did not request are not sent.
@@ -116,7 +128,7 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
         `HTTP/1.1 101 Switching Protocols\r\nUpgrade: SPDY/3.1\r\nConnection: Upgrade\r\nX-Stream-Protocol-Version: ${protocol}\r\n\r\n`,
       );
       if (head.length > 0) socket.unshift(head);
-      if (kind === 'portforward') serveSpdy(socket, forwardSpdyStreams({ ...options, request: opening }));
+      if (kind === 'portforward') serveSpdy(socket, forwardSpdyStreams(forwarding));
       else {
         const wanted =
           1 +
@@ -132,14 +144,8 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
     openWebsocket(protocol, request, socket, head, (websocket) => {
       if (kind === 'exec')
         runExec(exec, websocketChannels(framesOf(websocket, protocol), protocol ?? '', exec.request.query));
-      else if (protocol === TUNNEL)
-        serveSpdy(createWebSocketStream(websocket), forwardSpdyStreams({ ...options, request: opening }));
-      else
-        forwardWebsocket(
-          framesOf(websocket, protocol),
-          query.getAll('ports').flatMap((list) => list.split(',').map(Number)),
-          { ...options, request: opening },
-        );
+      else if (protocol === TUNNEL) serveSpdy(createWebSocketStream(websocket), forwardSpdyStreams(forwarding));
+      else forwardWebsocket(framesOf(websocket, protocol), ports.map(Number), forwarding);
     });
   }
 }

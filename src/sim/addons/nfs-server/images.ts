@@ -10,7 +10,7 @@ export const nfsServerImages = (): Images => ({
     programs: { 'nfsd.sh': 'nfs-server' },
   },
   'registry.k8s.io/e2e-test-images/volume/nfs': {
-    tags: '1.2..5',
+    tags: '1.2..6',
     megabytes: 100,
     memoryMegabytes: 10,
     base: 'redhat',

@@ -31,7 +31,8 @@ const COMMANDS: Readonly<Record<string, Server>> = {
 /** Subcommands that exist, but are not simulated. */
 const NOT_SIMULATED = [
   'audit-proxy',
-  'external-metrics-server',
+  'completion',
+  'external-metrics',
   'fake-registry-server',
   'mtlsclient',
   'mtlsserver',
@@ -60,6 +61,7 @@ function withoutRootFlags(args: readonly string[]): string[] {
 function explain(run: ServerRun): void {
   const [command = '--help'] = run.me.args;
   if (NOT_SIMULATED.includes(command)) endNotSimulated(run, `agnhost ${command}`);
+  else if (command === 'help' && run.me.args.length > 1) endNotSimulated(run, `agnhost ${run.me.args.join(' ')}`);
   else if (command === '--version') end(run, 0, `app version ${run.me.config?.tag ?? ''}`, 'stdout');
   else if (command === '--help' || command === '-h' || command === 'help') {
     const names = [...Object.keys(COMMANDS), ...NOT_SIMULATED].sort();

@@ -6,6 +6,7 @@
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, ServerTls } from '../../kernel/io.ts';
 import { drainPipe } from '../../kernel/pipe.ts';
+import { parseIp } from '../../lib/address.ts';
 import { checkKeyPair } from '../../lib/certificates/certificate.ts';
 import { type FlagTable, flagInt, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import type { AppRequest, AppResponse } from '../../lib/network/http.ts';
@@ -129,14 +130,29 @@ function start(run: ServerRun<Netexec>): void {
     goFatal(run, `listen tcp :${state.httpPort}: bind: address already in use`);
     return;
   }
-  if (state.udpPort === -1) return;
-  if (state.udpPort === state.httpPort || io.listen(state.udpPort, { protocol: 'udp' }))
-    goLog(run, `Started UDP server on port  ${state.udpPort}`);
-  else
+  if (state.udpPort !== -1) listenUdp(run, flagText(flags, 'udp-listen-addresses'));
+}
+
+/** @param list  addresses, separated by commas; empty: all */
+function listenUdp(run: ServerRun<Netexec>, list: string): void {
+  const { io, state } = run;
+  const { udpPort: port, httpPort } = state;
+  const addresses = [...new Set(list.split(','))].sort();
+  const invalid = addresses.find((address) => list !== '' && parseIp(address) === undefined);
+  // An IPv6 address of a pod or node reaches the same listener as its IPv4 address.
+  const ipv4 = addresses.filter((address) => !address.includes(':'));
+  const [only] = ipv4.length === 1 && list !== '' ? ipv4 : [];
+  const foreign = ipv4.find((address) => !['', '0.0.0.0', '127.0.0.1', io.ip].includes(address));
+  const fail = (address: string, why: string) =>
     goFatal(
       run,
-      `Error occurred: failed to create listener for UDP address :${state.udpPort}:listen udp :${state.udpPort}: bind: address already in use`,
+      `Error occurred: failed to create listener for UDP address ${address}:${port}:listen udp ${address}:${port}: bind: ${why}`,
     );
+  if (invalid !== undefined) goFatal(run, `parseAddress: invalid address ${invalid}`);
+  else if (foreign !== undefined) fail(foreign, 'cannot assign requested address');
+  else if (port !== httpPort && !io.listen(port, { protocol: 'udp', ip: only }))
+    fail(only ?? '', 'address already in use');
+  else for (const address of addresses) goLog(run, `Started UDP server on port ${address} ${port}`);
 }
 
 /** @returns the certificate and key, an error message if the files are invalid, or undefined without these flags */
@@ -173,13 +189,15 @@ function datagram(run: ServerRun<Netexec>, { call, fromIp }: IncomingRequest, te
   const { io, state } = run;
   const command = text.trim().toLowerCase();
   const from = `${fromIp}:${clientPort(call)}`;
-  const answers: Readonly<Record<string, string>> = {
-    hostname: io.hostname,
-    clientip: from,
-    serverport: String(state.udpPort),
+  const answer = (text: string, logged: string) => {
+    goLog(run, logged);
+    io.reply(call, { text });
   };
-  const answer = command.startsWith('echo ') ? command.slice(5) : answers[command];
-  if (answer !== undefined) io.reply(call, { text: answer });
+  if (command === 'hostname') answer(io.hostname, 'Sending udp hostName response');
+  else if (command.startsWith('echo ')) answer(command.slice(5), `Echoing ${command.slice(5)} to UDP client ${from}`);
+  else if (command === 'clientip') answer(from, `Sending clientip back to UDP client ${from}`);
+  else if (command === 'serverport')
+    answer(String(state.udpPort), `Sending server port to UDP client ${state.udpPort}`);
   else if (command !== '') goLog(run, `Unknown UDP command received from ${from}: ${command}`);
 }
 

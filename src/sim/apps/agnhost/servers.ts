@@ -59,12 +59,13 @@ const HOSTNAME_FLAGS: FlagTable = {
   port: { type: 'int', default: '9376' },
 };
 
-const serveHostname: Server<{ speaksHttp: boolean }> = {
+const serveHostname: Server<{ speaksHttp: boolean; closes?: boolean }> = {
   init: () => ({ speaksHttp: true }),
   start(run) {
     const flags = cobraFlags(run, HOSTNAME_FLAGS);
     if (flags === undefined) return;
     run.state.speaksHttp = flagBool(flags, 'http');
+    run.state.closes = flagBool(flags, 'close');
     const port = flagInt(flags, 'port');
     const [isTcp, isUdp] = [flagBool(flags, 'tcp'), flagBool(flags, 'udp')];
     const protocol = isUdp ? (isTcp ? 'both' : 'udp') : 'tcp';
@@ -81,7 +82,13 @@ const serveHostname: Server<{ speaksHttp: boolean }> = {
       if (request === undefined) return;
       if (!isProbe(request)) goLog(run, `HTTP request from ${fromIp}:${clientPort(call)}`);
       // Only serve_hostname has the tag `latest`: an early build, which ends the line.
-      io.reply(call, responseOf(io, { body: io.hostname + (run.me.config?.tag === 'latest' ? '\n' : '') }));
+      io.reply(
+        call,
+        responseOf(io, {
+          headers: state.closes === true ? { Connection: 'close' } : {},
+          body: io.hostname + (run.me.config?.tag === 'latest' ? '\n' : ''),
+        }),
+      );
     } else {
       goLog(run, `${isRawText(body) && body.isDatagram ? 'UDP' : 'TCP'} request from ${fromIp}:${clientPort(call)}`);
       if (isRawText(body)) io.reply(call, { text: io.hostname, closes: true });

@@ -17,6 +17,12 @@ export function command(work: (run: ServerRun) => void): Server {
   return { init: () => ({}), start: work };
 }
 
+function withoutFlags(work: (run: ServerRun) => void): Server {
+  return command((run) => {
+    if (cobraFlags(run, {}) !== undefined) work(run);
+  });
+}
+
 const pause: Server = {
   init: () => ({}),
   start(run) {
@@ -179,13 +185,13 @@ export const setuidProgram = command((run) => {
 
 export const AGNHOST_TOOLS: Readonly<Record<string, Server>> = {
   connect,
-  'dns-server-list': command((run) => resolverLine(run, 'nameserver')),
-  'dns-suffix': command((run) => resolverLine(run, 'search')),
+  'dns-server-list': withoutFlags((run) => resolverLine(run, 'nameserver')),
+  'dns-suffix': withoutFlags((run) => resolverLine(run, 'search')),
   'entrypoint-tester': command((run) => end(run, 0, `[${commandLine(run).join(' ')}]`, 'stdout')),
-  'etc-hosts': command((run) => end(run, 0, containerFiles(run).read('/etc/hosts') ?? '', 'stdout')),
+  'etc-hosts': withoutFlags((run) => end(run, 0, containerFiles(run).read('/etc/hosts') ?? '', 'stdout')),
   inclusterclient: inClusterClient,
   'logs-generator': logsGenerator,
   mounttest,
-  nonewprivs: command((run) => end(run, 0, `Effective uid: ${run.me.config?.user?.uid ?? 0}`, 'stdout')),
+  nonewprivs: withoutFlags((run) => end(run, 0, `Effective uid: ${run.me.config?.user?.uid ?? 0}`, 'stdout')),
   pause,
 };

@@ -71,7 +71,7 @@ export interface StandIn {
   readonly checks?: Readonly<Record<string, string>>;
   /** Fixed output of commands with this prefix: `{ 'node --version': 'v{version}' }`. */
   readonly answers?: Readonly<Record<string, string>>;
-  /** Programs that finish, separated by spaces. Without arguments they exit at once, like an interpreter without input. */
+  /** Programs that finish, separated by spaces. Without arguments, the image's own command exits at once, like an interpreter without input. */
   readonly tools?: string;
   /** Secrets that it creates and other pods need, by a word of its command line: `{ controller: { name: 'memberlist', key: 'secretkey' } }`. */
   readonly secrets?: Readonly<Record<string, { readonly name: string; readonly key: string }>>;

@@ -1,13 +1,14 @@
 /** Parses arguments like programs built with cobra. */
 import { type FlagTable, type ParsedFlags, parseFlags } from '../../lib/flags/flag-table.ts';
 import { scanFlags } from '../../lib/flags/scan.ts';
-import { end, type ServerRun } from './server.ts';
+import { end, endNotSimulated, type ServerRun } from './server.ts';
 
 /** @returns undefined after printing an error and exiting */
 export function cobraFlags(run: ServerRun, table: FlagTable, args = run.me.args): ParsedFlags | undefined {
   const result = parseFlags(table, args);
   if (result.ok) return result.flags;
-  end(run, 1, `Error: ${result.error}`);
+  if (args.includes('--help') || args.includes('-h')) endNotSimulated(run, `${run.me.server} --help`);
+  else end(run, 1, `Error: ${result.error}`);
   return undefined;
 }
 

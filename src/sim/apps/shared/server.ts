@@ -74,7 +74,9 @@ export function memoryOf(server: string, program: Server, start: ProcessStart): 
 /** Writes to the container's log, or to the client of `kubectl exec`. */
 export function print({ me, io }: ServerRun, text: string, stream: 'stdout' | 'stderr' = 'stdout'): void {
   if (me.config?.output !== undefined) writePipe(io, me.config.output, { stream, text });
-  else if (text !== '') for (const line of text.replace(/\n$/, '').split('\n')) io.log(line);
+  else if (text !== '')
+    for (const line of text.replace(/\n$/, '').split('\n'))
+      io.log(line, stream === 'stderr' ? { isError: true } : undefined);
 }
 
 /** Prints a last line and exits. */

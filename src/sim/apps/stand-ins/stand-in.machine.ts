@@ -129,7 +129,10 @@ function behaviourOf(me: StandInMemory, io: Io): Behaviour {
     if (secretOf(me, io) !== undefined) return { kind: 'makes a secret' };
     if (me.command.length > 1 && isInitializing(me, io)) return { kind: 'does nothing' };
     if (me.command.length > 1) return notSimulated;
-    return me.config?.keepsStdin === true ? { kind: 'reads input' } : { kind: 'ends', status: 0, text: '' };
+    if (me.config?.keepsStdin === true) return { kind: 'reads input' };
+    // The image's own command is an interpreter without input. Another tool, such as `lscpu`, would print something.
+    const isOwn = [...image.entrypoint, ...image.cmd].some((word) => word.split('/').at(-1) === line);
+    return isOwn && !isExec(io) ? { kind: 'ends', status: 0, text: '' } : notSimulated;
   }
   // A second server in the container would find its ports and files in use.
   if (isExec(io)) return notSimulated;

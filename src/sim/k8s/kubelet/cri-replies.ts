@@ -20,7 +20,13 @@ import { recordContainerEvent, recordPodEvent } from './record.ts';
 import { containersListed, runtimeEvent } from './relist.ts';
 import { handleStatsReply } from './resource-metrics.ts';
 import { type CriTag, criRequest, criResult, description, isUnavailable } from './runtime.ts';
-import { endFollowers, handleExecReply, handleRunReply, streamExecOutput } from './server-streams.ts';
+import {
+  endFollowers,
+  handleAttachReply,
+  handleExecReply,
+  handleRunReply,
+  streamExecOutput,
+} from './server-streams.ts';
 import { storageMeasured } from './volumes/storage-limits.ts';
 
 /** Handles a reply of the runtime, or one item of a streamed reply. */
@@ -56,6 +62,7 @@ function handleNodeWideReply(me: KubeletMemory, io: Io, tag: CriTag, event: Kern
   } else if (purpose === 'serve' && isOwnEvent<StreamEvent<CriTag, ExecOutput>>(event, 'STREAM'))
     streamExecOutput(me, io, Number(id), event.item);
   else if (purpose === 'serve') handleExecReply(me, io, Number(id), criResult<'Exec'>(event));
+  else if (purpose === 'attach') handleAttachReply(me, io, Number(id), criResult<'Attach'>(event));
   else if (purpose === 'run') handleRunReply(me, io, Number(id), criResult<'ExecSync'>(event));
   else return false;
   return true;

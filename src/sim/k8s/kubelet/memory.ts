@@ -165,6 +165,8 @@ export interface ServedCall {
   /** Path of the followed log, and the number of lines already sent. */
   log: string;
   sent: number;
+  /** What `limitBytes` still allows. */
+  bytesLeft?: number;
   /** Call to the runtime that is cancelled when the client disconnects. */
   runtimeCall?: CallId;
 }

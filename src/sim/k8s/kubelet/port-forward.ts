@@ -3,16 +3,20 @@
  * @source pkg/kubelet/server/server.go getPortForward; containerd internal/cri/server/sandbox_portforward_linux.go
  */
 
-import type { ReplyEvent } from '../../kernel/events.ts';
+import type { ConnectedEvent, ReplyEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { AppRequest } from '../../lib/network/http.ts';
+import type { HttpResponse } from '../api/http.ts';
 import type { KubeletMemory, ServedCall } from './memory.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { finish } from './server-streams.ts';
 
-export interface Forwarded {
+interface Forwarded {
   readonly port: number;
-  readonly request: AppRequest;
+  /** Absent: the client has only connected. */
+  readonly request?: AppRequest;
+  /** The sandbox that the pod had when the tunnel was opened. A new pod of the same name is not reached through it. */
+  readonly sandbox?: string;
 }
 
 export interface ForwardTag {
@@ -26,21 +30,41 @@ export interface ForwardTag {
 /** The client's own TLS passes through the tunnel, and is not checked. */
 const THROUGH = Object.freeze({ insecureSkipVerify: true });
 
-export function forward(io: Io, id: number, pod: PodWorker, { port, request }: Forwarded): void {
-  const tag: ForwardTag = { for: 'forward', served: id, port, sandbox: pod.sandboxId };
-  const ip = pod.pod.spec.hostNetwork === true ? io.ip : (pod.status?.podIP ?? io.ip);
-  io.request(`${ip}:${port}`, request, { tag, tls: THROUGH, timeoutMs: 0 });
+export function forward(me: KubeletMemory, io: Io, id: number, served: ServedCall, pod: PodWorker): void {
+  const { port, request, sandbox = pod.sandboxId } = served.request.body as Forwarded;
+  const tag: ForwardTag = { for: 'forward', served: id, port, sandbox };
+  if (sandbox !== pod.sandboxId) {
+    finish(me, io, served, failure(tag, `failed to find sandbox "${sandbox}" in store: not found`));
+    return;
+  }
+  const isOnHost = pod.pod.spec.hostNetwork === true;
+  io.request(`${isOnHost ? '127.0.0.1' : pod.ip}:${port}`, request, {
+    tag,
+    tls: THROUGH,
+    timeoutMs: 0,
+    entersPod: !isOnHost,
+    stopsAfter: request === undefined ? 'connect' : undefined,
+  });
 }
 
 /** Handles the reply of the program in the pod. */
-export function handleForwardReply(me: KubeletMemory, io: Io, tag: ForwardTag, event: ReplyEvent): void {
-  const served: ServedCall | undefined = me.served.get(tag.served);
+export function handleForwardReply(
+  me: KubeletMemory,
+  io: Io,
+  tag: ForwardTag,
+  event: ReplyEvent | ConnectedEvent,
+): void {
+  const served = me.served.get(tag.served);
   if (served === undefined) return;
-  if (event.ok) finish(me, io, served, { status: 200, body: event.body });
+  if (event.ok) finish(me, io, served, { status: 200, body: event.type === 'REPLY' ? event.body : '' });
   else {
-    const reason = event.error.replace(/^.*: connect: /, 'connect: ');
+    const reason = (event.error ?? '').replace(/^.*: connect: /, 'connect: ');
     const place = `localhost:${tag.port} inside namespace of sandbox "${tag.sandbox}"`;
-    const body = `error forwarding port ${tag.port} to pod ${tag.sandbox}, uid : failed to execute portforward in network namespace: failed to connect to ${place}, IPv4: dial tcp4 127.0.0.1:${tag.port}: ${reason}`;
-    finish(me, io, served, { status: 500, body });
+    const why = `failed to execute portforward in network namespace: failed to connect to ${place}, IPv4: dial tcp4 127.0.0.1:${tag.port}: ${reason}`;
+    finish(me, io, served, failure(tag, why));
   }
+}
+
+function failure({ port, sandbox }: ForwardTag, why: string): HttpResponse {
+  return { status: 500, body: `error forwarding port ${port} to pod ${sandbox}, uid : ${why}` };
 }

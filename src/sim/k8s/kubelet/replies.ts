@@ -51,6 +51,7 @@ export function routeReply(
   if (tag.for === 'runtime') handleCriReply(me, io, tag, event);
   else if (event.type === 'CONNECTED') {
     if (tag.for === 'probe') handleProbeReply(me, io, tag, event);
+    else if (tag.for === 'forward') handleForwardReply(me, io, tag, event);
   } else if (event.type === 'REPLY') handleReply(me, io, event);
   else handleReply(me, io, { type: 'REPLY', call: event.call, tag, ok: false, error: 'unexpected streamed response' });
   return true;

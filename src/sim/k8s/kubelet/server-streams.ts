@@ -2,7 +2,8 @@
 
 import type { Io } from '../../kernel/io.ts';
 import type { LogLine } from '../../kernel/state.ts';
-import { formatTime } from '../../lib/time/time.ts';
+import { byteLength, sliceBytes } from '../../lib/bytes.ts';
+import { formatTime, parseTime } from '../../lib/time/time.ts';
 import { type HttpRequest, type HttpResponse, isOn, readQuery } from '../api/http.ts';
 import type { CriResult, ExecOutput } from '../api/protocols/cri.ts';
 import { badRequest, internalError, success } from '../api/status.ts';
@@ -36,15 +37,25 @@ export function serveLog(
   const text = selected(lines, query, io.wallMs())
     .map((line) => lineText(line, query))
     .join('');
+  const limit = Number(query['limitBytes'] ?? 0);
   if (!isOn(query, 'follow') || instance.state !== 'CONTAINER_RUNNING') {
-    const limit = Number(query['limitBytes'] ?? 0);
-    finish(me, io, served, { status: 200, body: limit > 0 ? text.slice(0, limit) : text });
+    finish(me, io, served, { status: 200, body: limit > 0 ? sliceBytes(text, 0, limit) : text });
     return;
   }
-  if (text !== '') io.push(served.call, text);
   served.log = log;
   served.sent = lines.at(-1)?.at ?? -1;
+  if (limit > 0) served.bytesLeft = limit;
   io.watchFiles(log);
+  if (text !== '') sendLog(me, io, served, text);
+}
+
+/** Sends a part of a followed log, and ends the answer at `limitBytes`. */
+function sendLog(me: KubeletMemory, io: Io, served: ServedCall, text: string): void {
+  const { bytesLeft } = served;
+  io.push(served.call, bytesLeft === undefined ? text : sliceBytes(text, 0, bytesLeft));
+  if (bytesLeft === undefined) return;
+  served.bytesLeft = bytesLeft - byteLength(text);
+  if (served.bytesLeft <= 0) finish(me, io, served, { status: 200, body: '' });
 }
 
 /** Sends new lines of a log to the clients that follow it. */
@@ -55,8 +66,14 @@ export function streamNewLogLines(me: KubeletMemory, io: Io, path: string): void
     const fresh = newLines(io.readLog(path), served.sent);
     if (fresh.length === 0) continue;
     served.sent = fresh.at(-1)!.at;
-    io.push(served.call, fresh.map((line) => lineText(line, query)).join(''));
+    if (served.request.path.startsWith('/attach/')) for (const line of fresh) sendAttached(io, served, line);
+    else sendLog(me, io, served, fresh.map((line) => lineText(line, query)).join(''));
   }
+}
+
+function sendAttached(io: Io, served: ServedCall, line: LogLine): void {
+  const text = lineText(line, {});
+  sendOutput(io, served, line.isError ? { stderr: text } : { stdout: text });
 }
 
 /** Ends followed logs when their container has exited. */
@@ -71,9 +88,25 @@ export function endFollowers(me: KubeletMemory, io: Io, pod: PodWorker): void {
         current.state === 'CONTAINER_EXITED',
     );
     if (!ended) continue;
-    streamNewLogLines(me, io, served.log);
-    finish(me, io, served, { status: 200, body: '' });
+    endFollower(me, io, served);
   }
+}
+
+function endFollower(me: KubeletMemory, io: Io, served: ServedCall): void {
+  streamNewLogLines(me, io, served.log);
+  if (io.isOpen(served.call)) finish(me, io, served, { status: 200, body: '' });
+}
+
+/** The runtime has ended an attachment without a terminal. If the container has exited, its last state is awaited first. */
+export function handleAttachReply(me: KubeletMemory, io: Io, id: number, result: CriResult<'Attach'>): void {
+  const served = me.served.get(id);
+  if (served !== undefined && result.ok && result.isDetached === true) endFollower(me, io, served);
+}
+
+/** Why an exec or attach finds no container that runs. @source pkg/kubelet/kubelet_pods.go GetExec, GetAttach */
+export function missingContainer(verb: string, { pod }: PodWorker, { name }: ContainerWorker): string {
+  const fullName = `${pod.metadata.name}_${pod.metadata.namespace}`;
+  return verb === 'attach' ? `container ${name} not found in pod ${fullName}` : `container not found ("${name}")`;
 }
 
 /** Attaches to a container: streams its output from now on, and passes on input. */
@@ -88,6 +121,11 @@ export function serveAttach(
 ): void {
   const { current } = container;
   const isRunning = current?.state === 'CONTAINER_RUNNING';
+  // A container that has only just exited ends the attachment at once instead.
+  if (!isRunning && container.waiting !== undefined) {
+    finish(me, io, served, { status: 500, body: internalError(missingContainer('attach', pod, container)) });
+    return;
+  }
   const spec = containerSpec(pod.pod, container.name);
   // A terminal also shows an unfinished line.
   const hasTerminal = isRunning && spec?.['tty'] === true;
@@ -99,9 +137,9 @@ export function serveAttach(
     id: current.id,
     stdin: stdin ?? '',
     ...(keepsStdin && { keepsStdin }),
-    ends: spec?.['stdinOnce'] === true,
+    ends: spec?.['stdinOnce'] === true && !isOn(request.query, 'tty'),
   } as const;
-  served.runtimeCall = criRequest<'Attach'>(io, attach, { detail: hasTerminal ? `serve/${id}` : 'attach' }, 0);
+  served.runtimeCall = criRequest<'Attach'>(io, attach, { detail: `${hasTerminal ? 'serve' : 'attach'}/${id}` }, 0);
   io.takeInput(served.call, served.runtimeCall);
 }
 
@@ -173,10 +211,12 @@ export function handleRunReply(me: KubeletMemory, io: Io, id: number, result: Cr
 /** Streams output to the client, without the streams that it did not request. */
 export function streamExecOutput(me: KubeletMemory, io: Io, id: number, output: ExecOutput): void {
   const served = me.served.get(id);
-  const query = served?.request.query;
+  if (served !== undefined) sendOutput(io, served, output);
+}
+
+function sendOutput(io: Io, { call, request: { query } }: ServedCall, output: ExecOutput): void {
   const name = 'stdout' in output ? 'stdout' : 'stderr';
-  const isWanted = query?.[name] === undefined || isOn(query, name);
-  if (served !== undefined && isWanted) io.push(served.call, output);
+  if (query?.[name] === undefined || isOn(query, name)) io.push(call, output);
 }
 
 export function handleExecReply(me: KubeletMemory, io: Io, id: number, result: CriResult<'Exec'>): void {
@@ -234,8 +274,8 @@ function selected(
   let result = lines;
   const since = query['sinceSeconds'] !== undefined ? nowMs - Number(query['sinceSeconds']) * 1_000 : undefined;
   if (since !== undefined) result = result.filter(({ wallMs }) => wallMs >= since);
-  const time = query['sinceTime'];
-  if (time !== undefined) result = result.filter(({ wallMs }) => formatTime(wallMs) >= time);
+  const time = parseTime(query['sinceTime']);
+  if (time !== undefined) result = result.filter(({ wallMs }) => wallMs >= time);
   const tail = query['tailLines'];
   if (tail !== undefined) result = Number(tail) === 0 ? [] : result.slice(-Number(tail));
   return result;

@@ -7,18 +7,19 @@
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { checkKeyPair, NO_CERTIFICATE, parseCertificates, verify } from '../../lib/certificates/certificate.ts';
+import { isRecord } from '../../lib/is-record.ts';
 import { type HttpRequest, type HttpResponse, tokenOf } from '../api/http.ts';
-import { criLogLine } from '../api/protocols/cri.ts';
 import { apiRequest, readReply } from '../client/api-client.ts';
 import { healthcheckMetrics } from '../client/component-metrics.ts';
 import { klog } from '../client/klog.ts';
 import type { KubeletConfig } from './config/config.ts';
 import type { KubeletMemory, ServedCall } from './memory.ts';
+import { healthPage, nodeLog, PAGE_NOT_FOUND, podsPage, runningPodsPage } from './node-pages.ts';
 import type { PodWorker } from './pods/worker.ts';
-import { type Forwarded, forward } from './port-forward.ts';
+import { forward } from './port-forward.ts';
 import { criRequest } from './runtime.ts';
-import { finish, podNotFound, serveAttach, serveExec, serveLog, serveRun } from './server-streams.ts';
-import { kubeletMetrics } from './usage-report.ts';
+import { finish, missingContainer, podNotFound, serveAttach, serveExec, serveLog, serveRun } from './server-streams.ts';
+import { kubeletMetrics, probeMetrics } from './usage-report.ts';
 
 /** Tag of a SubjectAccessReview request. */
 export interface AccessTag {
@@ -125,7 +126,7 @@ function serveReadOnly(me: KubeletMemory, io: Io, waiting: ServedCall): void {
   const id = me.nextServed++;
   me.served.set(id, waiting);
   if (READ_ONLY_PATHS.test(waiting.request.path)) serve(me, io, id, waiting);
-  else finish(me, io, waiting, { status: 404, body: '404 page not found\n' });
+  else finish(me, io, waiting, PAGE_NOT_FOUND);
 }
 
 /** Authenticates a bearer token with a TokenReview. */
@@ -250,25 +251,31 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
     answer({ status: 405, body: 'Debug endpoints are disabled.\n' });
     return;
   }
+  if (METHODS.get(verb)?.includes(request.method) === false) {
+    answer({ status: 405, body: '405: Method Not Allowed' });
+    return;
+  }
+  // The API server's own requests for a stream have a body, which stands for the upgraded connection.
+  if (['exec', 'attach', 'portForward'].includes(verb) && !isRecord(request.body)) {
+    answer({ status: 501, body: `not simulated: kubelet /${verb} other than through the pod's subresource` });
+    return;
+  }
   switch (verb) {
     case 'healthz':
-      answer({ status: 200, body: 'ok' });
+      answer(healthPage(request));
       return;
     case 'pods':
-    case 'runningpods': {
-      const pods = [...me.pods.values()].filter(
-        ({ sandboxId, finished }) => verb === 'pods' || (sandboxId !== '' && !finished),
-      );
-      const items = pods.map(({ pod, status }) => (status === undefined ? pod : { ...pod, status }));
-      answer({ status: 200, body: { apiVersion: 'v1', kind: 'PodList', metadata: {}, items } });
+      answer(namespace === '' ? podsPage(me) : PAGE_NOT_FOUND);
       return;
-    }
+    case 'runningpods':
+      answer(namespace === '' ? runningPodsPage(me) : PAGE_NOT_FOUND);
+      return;
     case 'configz':
       answer({ status: 200, body: me.config?.report ?? {} });
       return;
     case 'logs':
       if (me.config?.hasSystemLogs === false) answer({ status: 405, body: 'logs endpoint is disabled.\n' });
-      else answer(nodeLog(io, request.path.slice('/logs'.length)));
+      else answer(nodeLog(me, io, request.path.slice('/logs'.length)));
       return;
     case 'metrics':
     case 'stats':
@@ -276,9 +283,8 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
         criRequest<'ListContainerStats'>(io, { method: 'ListContainerStats' }, { detail: String(id) }, 10_000);
       else if (request.path === '/metrics') answer({ status: 200, body: kubeletMetrics(me, io) });
       else if (request.path === '/metrics/slis') answer({ status: 200, body: healthcheckMetrics() });
-      // Results of probes are not counted.
-      else if (request.path === '/metrics/probes') answer({ status: 200, body: '' });
-      else answer({ status: 404, body: '404 page not found\n' });
+      else if (request.path === '/metrics/probes') answer({ status: 200, body: probeMetrics(me) });
+      else answer(PAGE_NOT_FOUND);
       return;
     case 'containerLogs':
     case 'exec':
@@ -288,10 +294,14 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
       const container = pod?.containers.find((candidate) => candidate.name === containerName);
       if (pod === undefined) answer(podNotFound(verb, name));
       else if (container === undefined)
-        answer({ status: 400, body: `container ${containerName} is not valid for pod ${name}` });
-      else if (isUpgradeRequest(request) && container.current?.state === 'CONTAINER_RUNNING')
-        answer(SWITCHING_PROTOCOLS);
+        answer({ status: 404, body: `container "${containerName}" not found in pod "${name}"` });
       else if (verb === 'containerLogs') serveLog(me, io, waiting, pod, container, request);
+      else if (isUpgradeRequest(request))
+        answer(
+          container.current?.state === 'CONTAINER_RUNNING'
+            ? SWITCHING_PROTOCOLS
+            : { status: 500, body: missingContainer(verb, pod, container) },
+        );
       else if (verb === 'attach') serveAttach(me, io, id, waiting, pod, container, request);
       else if (verb === 'run') serveRun(me, io, id, waiting, container, request);
       else serveExec(me, io, id, waiting, container, request);
@@ -300,32 +310,28 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
     case 'portForward': {
       const pod = findPod(me, namespace, name);
       if (pod === undefined) answer(podNotFound(verb, name));
-      else if (staysOpen(request)) io.push(waiting.call, SWITCHING_PROTOCOLS);
-      else if (isUpgradeRequest(request)) answer(SWITCHING_PROTOCOLS);
-      else forward(io, id, pod, request.body as Forwarded);
+      else if (staysOpen(request)) io.push(waiting.call, { ...SWITCHING_PROTOCOLS, body: pod.sandboxId });
+      else if (isUpgradeRequest(request)) answer({ ...SWITCHING_PROTOCOLS, body: pod.sandboxId });
+      else forward(me, io, id, waiting, pod);
       return;
     }
-    default:
+    case 'checkpoint':
+    case 'debug':
+    case 'flagz':
+    case 'statusz':
       answer({ status: 501, body: `not simulated: kubelet ${request.path}` });
+      return;
+    default:
+      answer(PAGE_NOT_FOUND);
   }
 }
 
-/** Serves the files in /var/log, as Go's http.FileServer does. */
-function nodeLog(io: Io, path: string): HttpResponse {
-  const place = `/var/log${path}`.replace(/\/+$/, '');
-  const lines = io.readLog(place);
-  const content = lines.length > 0 ? lines.map(criLogLine).join('') : io.readFile(place);
-  if (content !== undefined) return { status: 200, body: content };
-  const logs = io.logNames().filter((name) => name.startsWith(`${place}/`));
-  const directories = logs.flatMap((name) => /^([^/]+\/)/.exec(name.slice(place.length + 1))?.[1] ?? []);
-  const files = logs.map((name) => name.slice(place.length + 1)).filter((name) => !name.includes('/'));
-  const listed = io.listNames(place).map((name) => (io.isDirectory(`${place}/${name}`) ? `${name}/` : name));
-  const names = [...new Set([...listed, ...directories, ...files])].sort();
-  if (names.length === 0) return { status: 404, body: '404 page not found\n' };
-  const links = names.map((name) => `<a href="${name}">${name}</a>\n`);
-  const head = '<!doctype html>\n<meta name="viewport" content="width=device-width">\n';
-  return { status: 200, body: `${head}<pre>\n${links.join('')}</pre>\n` };
-}
+/** The methods of the paths that do not take all. */
+const METHODS = new Map<string, readonly string[]>([
+  ...['pods', 'runningpods', 'stats', 'logs', 'containerLogs'].map((path) => [path, ['GET']] as const),
+  ...['exec', 'attach', 'portForward'].map((path) => [path, ['GET', 'POST']] as const),
+  ['run', ['POST']],
+]);
 
 const UNAUTHORIZED: HttpResponse = { status: 401, body: 'Unauthorized' };
 const SWITCHING_PROTOCOLS: HttpResponse = { status: 101, body: '' };
@@ -347,7 +353,7 @@ function findPod(me: KubeletMemory, namespace: string, name: string): PodWorker 
 /** @source pkg/kubelet/server/auth.go */
 function subresourcesOf(path: string): readonly string[] {
   const first = path.split('/')[1] ?? '';
-  return SUBRESOURCES[first] ?? ['proxy'];
+  return (Object.hasOwn(SUBRESOURCES, first) && SUBRESOURCES[first]) || ['proxy'];
 }
 
 const SUBRESOURCES: Readonly<Record<string, readonly string[]>> = {

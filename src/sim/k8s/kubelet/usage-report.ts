@@ -10,11 +10,12 @@ import { SECOND } from '../../lib/units.ts';
 import { podQosClass } from '../api/pods/pod-resources.ts';
 import { type ContainerStats, SYSTEM_BYTES } from '../api/protocols/cri.ts';
 import { containerScope } from '../api/protocols/pod-cgroups.ts';
-import { type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
+import { counter, type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
 import { featureMetric } from '../client/settings/feature-metric.ts';
 import type { KubeletMemory } from './memory.ts';
 
 const NANO = 1e9;
+const OTHER_METRICS = '# not simulated: the other metrics of this endpoint\n';
 
 export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerStats[]): object {
   const time = formatTime(io.wallMs());
@@ -53,7 +54,12 @@ export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerSt
     memory: { ...own.memory, availableBytes },
     fs: { time, availableBytes: sizeBytes - usedBytes, capacityBytes: sizeBytes, usedBytes },
   };
-  return { node, pods };
+  return {
+    node,
+    pods,
+    notSimulated:
+      'usageNanoCores, page faults, rss, psi, network, swap, inodes, processes, systemContainers, runtime, and the disk usage of pods and volumes',
+  };
 }
 
 export function cadvisorMetrics(me: KubeletMemory, stats: readonly ContainerStats[], atMs: number): string {
@@ -80,32 +86,35 @@ export function cadvisorMetrics(me: KubeletMemory, stats: readonly ContainerStat
       value: value(one),
       atMs,
     }));
-  return metricsText([
-    {
-      name: 'container_cpu_usage_seconds_total',
-      type: 'counter',
-      help: 'Cumulative cpu time consumed in seconds.',
-      samples: samples(({ cpuSeconds }) => cpuSeconds, { cpu: 'total' }),
-    },
-    {
-      name: 'container_memory_usage_bytes',
-      type: 'gauge',
-      help: 'Current memory usage in bytes, including all memory regardless of when it was accessed',
-      samples: samples(({ memoryBytes }) => memoryBytes),
-    },
-    {
-      name: 'container_memory_working_set_bytes',
-      type: 'gauge',
-      help: 'Current working set in bytes.',
-      samples: samples(({ memoryBytes }) => memoryBytes),
-    },
-    {
-      name: 'container_start_time_seconds',
-      type: 'gauge',
-      help: 'Start time of the container since unix epoch in seconds.',
-      samples: samples(({ startedAtMs }) => startedAtMs / 1_000),
-    },
-  ]);
+  return (
+    OTHER_METRICS +
+    metricsText([
+      {
+        name: 'container_cpu_usage_seconds_total',
+        type: 'counter',
+        help: 'Cumulative cpu time consumed in seconds.',
+        samples: samples(({ cpuSeconds }) => cpuSeconds, { cpu: 'total' }),
+      },
+      {
+        name: 'container_memory_usage_bytes',
+        type: 'gauge',
+        help: 'Current memory usage in bytes, including all memory regardless of when it was accessed',
+        samples: samples(({ memoryBytes }) => memoryBytes),
+      },
+      {
+        name: 'container_memory_working_set_bytes',
+        type: 'gauge',
+        help: 'Current working set in bytes.',
+        samples: samples(({ memoryBytes }) => memoryBytes),
+      },
+      {
+        name: 'container_start_time_seconds',
+        type: 'gauge',
+        help: 'Start time of the container since unix epoch in seconds.',
+        samples: samples(({ startedAtMs }) => startedAtMs / 1_000),
+      },
+    ])
+  );
 }
 
 /** Metrics of the kubelet itself. */
@@ -125,32 +134,58 @@ export function kubeletMetrics(me: KubeletMemory, io: Io): string {
   );
   const node = { node: me.config?.nodeName ?? '' };
   const [certificate] = parseCertificates(me.client?.config.tls.certificate ?? '');
-  return metricsText([
-    ...(certificate === undefined
-      ? []
-      : [
-          gauge(
-            'kubelet_certificate_manager_client_ttl_seconds',
-            "[ALPHA] Gauge of the TTL (time-to-live) of the Kubelet's client certificate. The value is in seconds until certificate expiry (negative if already expired).",
-            Math.floor((certificate.notAfter - io.wallMs()) / 1_000),
-          ),
-        ]),
-    gauge('kubelet_node_name', "[ALPHA] The node's name. The count is always 1.", 1, node),
-    gauge('kubelet_running_containers', '[ALPHA] Number of containers currently running', running.length, {
-      container_state: 'running',
-    }),
-    gauge('kubelet_running_pods', '[ALPHA] Number of pods that have a running pod sandbox', runningPods.length),
-    gauge(
-      'kubernetes_build_info',
-      "[ALPHA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
-      1,
-      { git_version: 'v1.36.2', major: '1', minor: '36', platform: 'linux/amd64' },
+  return (
+    OTHER_METRICS +
+    metricsText([
+      ...(certificate === undefined
+        ? []
+        : [
+            gauge(
+              'kubelet_certificate_manager_client_ttl_seconds',
+              "[ALPHA] Gauge of the TTL (time-to-live) of the Kubelet's client certificate. The value is in seconds until certificate expiry (negative if already expired).",
+              Math.floor((certificate.notAfter - io.wallMs()) / 1_000),
+            ),
+          ]),
+      gauge('kubelet_node_name', "[ALPHA] The node's name. The count is always 1.", 1, node),
+      gauge('kubelet_running_containers', '[ALPHA] Number of containers currently running', running.length, {
+        container_state: 'running',
+      }),
+      gauge('kubelet_running_pods', '[ALPHA] Number of pods that have a running pod sandbox', runningPods.length),
+      gauge(
+        'kubernetes_build_info',
+        "[ALPHA] A metric with a constant '1' value labeled by major, minor, git version, git commit, git tree state, build date, Go version, and compiler from which Kubernetes was built, and platform on which it is running.",
+        1,
+        { git_version: 'v1.36.2', major: '1', minor: '36', platform: 'linux/amd64' },
+      ),
+      featureMetric(),
+      gauge(
+        'process_start_time_seconds',
+        '[ALPHA] Start time of the process since unix epoch in seconds.',
+        me.startedAtMs / 1_000,
+      ),
+    ])
+  );
+}
+
+/** @source pkg/kubelet/prober/prober_manager.go */
+export function probeMetrics(me: KubeletMemory): string {
+  const samples = [...me.pods.values()].flatMap(({ pod: { metadata }, uid, containers }) =>
+    containers.flatMap(({ name, probeCounts = {} }) =>
+      Object.entries(probeCounts).flatMap(([kind, counts]) =>
+        Object.entries(counts).map(([result, value]) => ({
+          labels: {
+            container: name,
+            namespace: metadata.namespace ?? '',
+            pod: metadata.name,
+            pod_uid: uid,
+            probe_type: kind,
+            result,
+          },
+          value,
+        })),
+      ),
     ),
-    featureMetric(),
-    gauge(
-      'process_start_time_seconds',
-      '[ALPHA] Start time of the process since unix epoch in seconds.',
-      me.startedAtMs / 1_000,
-    ),
-  ]);
+  );
+  const help = '[BETA] Cumulative number of a liveness, readiness or startup probe for a container by result.';
+  return OTHER_METRICS + metricsText([counter('prober_probe_total', help, samples)]);
 }

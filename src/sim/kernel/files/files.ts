@@ -46,7 +46,7 @@ export interface Files {
   squashesRoot(process: Process, path: string): boolean;
   /** Mounts a file system, or with undefined unmounts it. */
   mount(process: Process, directory: string, mount: HostMount | undefined): void;
-  log(host: string, name: string, line: string, isPartial?: true): void;
+  log(host: string, name: string, line: string, marks?: Pick<LogLine, 'isPartial' | 'isError'>): void;
   /** Writes by host path, for inputs from outside the simulation: an editor, a fault. */
   writeHost(host: string, path: string, content: string, size?: number): string | undefined;
   removeHost(host: string, path: string): void;
@@ -359,7 +359,7 @@ export function createFiles(kernel: Kernel): Files {
     mount(process, directory, mount) {
       setMount(state, hostOf(state, process.host), files.hostPath(process, directory), mount);
     },
-    log(hostName, name, text, isPartial) {
+    log(hostName, name, text, marks) {
       const host = hostOf(state, hostName);
       const { logs } = host;
       let lines = logs.get(name);
@@ -367,7 +367,7 @@ export function createFiles(kernel: Kernel): Files {
         lines = [];
         logs.set(name, lines);
       }
-      const line: LogLine = { at: state.now, wallMs: wallMs(state, hostName), text, ...(isPartial && { isPartial }) };
+      const line: LogLine = { at: state.now, wallMs: wallMs(state, hostName), text, ...marks };
       lines.push(line);
       if (lines.length > LOG_LINES * 1.25) lines.splice(0, lines.length - LOG_LINES);
       // `kubectl logs -f` and the like watch a log as a file; systemd unit logs are not files.

@@ -49,7 +49,7 @@ export interface Dialer {
   /** Finds the listener for an address, after routing and netfilter rules. */
   resolve(from: Process, address: Address, protocol: Protocol): Resolution;
   /** Opens a connection to a listener, or through a load balancer to one of its backends. @param again  the attempt before, which was dropped */
-  dial(from: Process, address: Address, protocol?: Protocol, again?: Syn): Dialed;
+  dial(from: Process, address: Address, protocol?: Protocol, again?: Syn, entersPod?: boolean): Dialed;
   /** Does the TLS handshake if the connection needs one; returns its error, or undefined. */
   secure(
     from: Process,
@@ -180,8 +180,14 @@ export function createDialer(kernel: Kernel): Dialer {
     }
   }
 
-  function dial(from: Process, address: Address, protocol: Protocol = 'tcp', again?: Syn): Dialed {
-    const target = resolve(from, address, protocol, again?.sourcePort);
+  function loopbackOfPod({ host }: Process, address: Address): Resolution {
+    const { name, port } = parse(address);
+    const listener = state.listeners.get(`${host}/${name}@127.0.0.1:${port}`);
+    return { host, listener, ip: '127.0.0.1', port, listenerPort: port, fromIp: '127.0.0.1' };
+  }
+
+  function dial(from: Process, address: Address, protocol: Protocol = 'tcp', again?: Syn, entersPod = false): Dialed {
+    const target = entersPod ? loopbackOfPod(from, address) : resolve(from, address, protocol, again?.sourcePort);
     if (target.error !== undefined) return target;
     if (isCut(network, from.host, target.host) || isCut(network, target.host, from.host))
       return dropped(target.ip, target.port, target.sourcePort);

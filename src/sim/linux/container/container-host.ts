@@ -94,7 +94,9 @@ function portOn(io: Io): Omit<Host, Exclude<keyof Io, 'watchFiles' | 'isDirector
 
 /** What a command of `kubectl exec` or a hook has started in the background outlives it, unless a signal has ended the command. */
 function endFirstTask(me: ContainerShell, io: Io, exitCode: number): void {
-  for (const text of [me.partial.stdout, me.partial.stderr]) if (text !== '') io.log(text, true);
+  const { stdout, stderr } = me.partial;
+  if (stdout !== '') io.log(stdout, { isPartial: true });
+  if (stderr !== '') io.log(stderr, { isPartial: true, isError: true });
   if (me.config !== undefined && me.tasks.size > 0 && exitCode <= 128 && /\/exec-\d+$/.test(io.self)) {
     me.isDetached = true;
     io.send(me.config.shim, { type: 'EXEC_DETACHED', process: io.self, exitCode });
@@ -174,9 +176,11 @@ function print(me: ContainerShell, io: Io, text: string, stream: 'stdout' | 'std
   if (me.config?.screen !== undefined) writePipe(io, me.config.screen, { stream, text });
   // Each line of the log is work for the simulator, so a process that floods it must rest.
   if (text.length > 1_024) me.burst += text.length >> 3;
+  // A terminal has only one stream.
+  const marks = stream === 'stderr' && me.config?.screen === undefined ? ({ isError: true } as const) : undefined;
   let from = 0;
   for (let end = text.indexOf('\n'); end >= 0; end = text.indexOf('\n', from)) {
-    io.log(me.partial[stream] + text.slice(from, end));
+    io.log(me.partial[stream] + text.slice(from, end), marks);
     me.partial[stream] = '';
     from = end + 1;
   }

@@ -32,11 +32,13 @@ export function resolveIn(
   const [path = '', ...args] = argv;
   const isGone = isRemoved(disk, container, baseName(path));
   const resolved = isGone ? missingProgram(path) : resolveCommand(image, argv);
+  const places = path.includes('/') ? [path] : PATHS.map((directory) => `${directory}/${path}`);
   if (!resolved.ok && path !== '') {
-    const places = path.includes('/') ? [path] : PATHS.map((directory) => `${directory}/${path}`);
     const installed = places.map((place) => installedName(disk.readFile(machinePath(container, place))));
     const name = installed.find((one) => one !== undefined);
     if (name !== undefined) return startInstalled(name, args);
+    const binary = places.find((place) => disk.readFile(machinePath(container, place))?.startsWith('\x7fELF'));
+    if (binary !== undefined) return { ok: false, error: `not simulated: the machine code in ${binary}` };
   }
   if ((resolved.ok && !isStandIn(resolved.program)) || !path.startsWith('/')) return resolved;
   const onMachine = machinePath(container, path);

@@ -26,7 +26,16 @@ import {
   taskStarted,
 } from './containers.ts';
 import { answerCri, forgetCall } from './cri-server.ts';
-import { type Attached, attachedOutput, type ExecCall, execDone, execOutput, hangUp, typeInto } from './exec.ts';
+import {
+  type Attached,
+  attachedOutput,
+  type ExecCall,
+  endAttachment,
+  execDone,
+  execOutput,
+  hangUp,
+  typeInto,
+} from './exec.ts';
 import { pulled } from './pulls.ts';
 import { sandboxStarted, shimDied } from './sandboxes.ts';
 import type { ShimEvent } from './shim.machine.ts';
@@ -79,6 +88,7 @@ export type ContainerdEvent =
   | { type: 'EXEC_OUTPUT'; id: number; pieces: readonly Piece[] }
   | { type: 'TERMINAL_OUTPUT'; container: string; pieces: readonly Piece[] }
   | { type: 'EXEC_DONE'; id: number; exitCode: number }
+  | { type: 'DETACH'; call: CallId }
   | { type: 'SANDBOX_NETWORK'; sandbox: string }
   | { type: 'PULLED'; image: string }
   | { type: 'STAND_IN'; container: string; message: string }
@@ -149,6 +159,7 @@ export const containerdMachine = setup({
           actions: ({ context, event }) => attachedOutput(context.me, context.io, event.container, event.pieces),
         },
         EXEC_DONE: { actions: ({ context, event }) => execDone(context.me, context.io, event.id, event.exitCode) },
+        DETACH: { actions: ({ context, event }) => endAttachment(context.me, context.io, event.call) },
         SANDBOX_NETWORK: { actions: ({ context, event }) => sandboxStarted(context.me, context.io, event.sandbox) },
         PULLED: { actions: ({ context, event }) => pulled(context.me, context.io, event.image) },
         STAND_IN: {

@@ -4,13 +4,17 @@ import type { CriRequestOf, ExecOutput, StreamInput } from '../../k8s/api/protoc
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Piece } from '../../kernel/pipe.ts';
 import type { KernelEvent } from '../../kernel/queue.ts';
+import { MILLISECOND } from '../../lib/units.ts';
 import { confinementOf, mayStart } from '../container/confinement.ts';
 import { resolveIn } from '../container/scripts.ts';
-import type { ContainerdMemory } from './containerd.machine.ts';
+import type { ContainerdEvent, ContainerdMemory } from './containerd.machine.ts';
 import { containerdDisk, findImage } from './containerd-state.ts';
 import { failed, ok } from './cri-responses.ts';
 import { imageRegistry } from './images.ts';
 import type { ShimEvent } from './shim.machine.ts';
+
+/** The real end of an attachment races with the output that its input causes. Here, what is printed at once arrives. */
+const DETACH_US = 100 * MILLISECOND;
 
 /** A pending Exec or ExecSync call. */
 export interface ExecCall {
@@ -86,7 +90,8 @@ export function attach(me: ContainerdMemory, io: Io, call: CallId, request: CriR
   me.attached.set(call, { container: id, ends });
   io.takeInput(call);
   typeInto(me, io, call, { stdin });
-  if (keepsStdin !== true) typeInto(me, io, call, { ends: true });
+  // A client without any input to give keeps reading.
+  if (keepsStdin !== true && (ends || stdin !== '')) typeInto(me, io, call, { ends: true });
 }
 
 /** Forwards input to a command or an attached container. */
@@ -94,10 +99,20 @@ export function typeInto(me: ContainerdMemory, io: Io, call: CallId, input: Stre
   const attached = me.attached.get(call);
   if (attached !== undefined) {
     if (!('ends' in input) || attached.ends) tellShim(io, attached.container, { type: 'TYPED', input });
+    else if (containerdDisk(io).containers.get(attached.container)?.config.stdin === true)
+      io.setTimer(`detach/${call}`, DETACH_US, { type: 'DETACH', call } satisfies ContainerdEvent);
     return;
   }
   for (const [exec, { call: candidate, container }] of me.execs)
     if (candidate === call) tellShim(io, container, { type: 'TYPED', input, exec });
+}
+
+/**
+ * The client's input has ended while the container's stays open, which ends the attachment.
+ * @source containerd internal/cri/io/container_io.go Attach
+ */
+export function endAttachment(me: ContainerdMemory, io: Io, call: CallId): void {
+  if (me.attached.delete(call)) ok(io, call, { exitCode: 0, isDetached: true });
 }
 
 /** The client disconnected: end its input, and send SIGHUP if the command has a terminal. */

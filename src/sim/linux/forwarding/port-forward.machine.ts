@@ -11,6 +11,7 @@ import type { Address, CallId, ClientTls, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
 import type { Context } from '../../kernel/run-machine.ts';
 import { type ActionArgs, givenByKernel, setup } from '../../kernel/statechart.ts';
+import { text } from '../../lib/fields.ts';
 import { exitIfInContainer, listenAnywhere, listenOn, say, type TerminalProgram } from './local-listener.ts';
 
 export interface ForwardedPort {
@@ -35,6 +36,8 @@ interface PortForward extends TerminalProgram {
   readonly open: Map<number, number>;
   /** The local client's call → our call to the pod. */
   readonly connections: Map<CallId, CallId>;
+  /** The kubelet's answer to the upgrade, which names the sandbox of the pod. */
+  upgrade?: unknown;
 }
 
 /** The request without a tag keeps the connection to the pod open. */
@@ -76,11 +79,15 @@ function listen({ me, io }: Ctx): void {
   me.problem = `unable to listen on any of the requested ports: [${wanted}]`;
 }
 
+function keepUpgrade({ context, event }: Args<'STREAM'>): void {
+  context.me.upgrade = event.item;
+}
+
 function forwardConnection({ context, event }: Args<'REQUEST'>): void {
   const { me, io } = context;
   const { port: local, call: connection } = event;
   say(me, io, `Handling connection for ${local}`);
-  const body = { port: me.open.get(local), request: event.body, isOpen: true };
+  const body = { port: me.open.get(local), request: event.body, sandbox: text(me.upgrade, 'body'), isOpen: true };
   me.connections.set(connection, requestPod(context, body, { connection, local }));
 }
 
@@ -140,7 +147,7 @@ export const portForwardMachine = setup({
       description: 'Asks the API server to upgrade the connection to the pod.',
       entry: 'open',
       always: { guard: 'hasFailed', target: 'over' },
-      on: { STREAM: 'forwarding', REPLY: { actions: relayReply } },
+      on: { STREAM: { target: 'forwarding', actions: keepUpgrade }, REPLY: { actions: relayReply } },
     },
     forwarding: {
       description: 'Listens on the local ports, and forwards each connection.',

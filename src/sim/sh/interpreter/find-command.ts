@@ -37,7 +37,9 @@ export function scriptAt(run: ShellRun, path: string): Tool {
         return 126;
       },
     };
-  const [program = run.task.isBash ? 'bash' : 'sh', ...options] = interpreterOf(readText(run, path) ?? '');
+  const content = readText(run, path) ?? '';
+  if (content.startsWith('\x7fELF')) return { start: (own) => notSimulated(own, `the machine code in ${path}`) };
+  const [program = run.task.isBash ? 'bash' : 'sh', ...options] = interpreterOf(content);
   const shell = run.commands.tools.get('sh')!;
   if (/^(sh|ash|bash|dash)$/.test(program))
     return { start: (own, args) => shell.start(own, [...options, path, ...args], program), go: shell.go! };

@@ -263,7 +263,7 @@ export interface CriMethods {
   };
   /**
    * Connects to the stdin of the container's first process and streams its terminal's output, if it has one. `ends`: end of input also closes the
-   * process's stdin.
+   * process's stdin; otherwise it ends the call.
    */
   Attach: {
     request: {
@@ -272,7 +272,8 @@ export interface CriMethods {
       readonly keepsStdin?: true;
       readonly ends: boolean;
     };
-    response: { readonly exitCode: number };
+    /** `isDetached`: the container goes on. */
+    response: { readonly exitCode: number; readonly isDetached?: true };
   };
   /** Answers when the command has finished. */
   ExecSync: {
@@ -308,7 +309,8 @@ export function criLogLine(line: {
   readonly wallMs: number;
   readonly text: string;
   readonly isPartial?: true;
+  readonly isError?: true;
 }): string {
   const time = formatMicroTime(Math.floor(line.wallMs) * 1_000).replace('Z', '000Z');
-  return `${time} stdout ${line.isPartial ? 'P' : 'F'} ${line.text}\n`;
+  return `${time} ${line.isError ? 'stderr' : 'stdout'} ${line.isPartial ? 'P' : 'F'} ${line.text}\n`;
 }

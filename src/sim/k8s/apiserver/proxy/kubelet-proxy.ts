@@ -8,6 +8,7 @@
  */
 
 import { goQuote } from '../../../lib/go-quote.ts';
+import { parseTime } from '../../../lib/time/time.ts';
 import { type FieldError, forbiddenField, invalid } from '../../api/field-error.ts';
 import { type HttpRequest, type HttpResponse, isOn, queryText } from '../../api/http.ts';
 import { parseApiPath } from '../../api/path.ts';
@@ -55,6 +56,14 @@ export function proxyRequest(server: Server, request: ApiRequest): undefined {
     const wrong = ['sinceSeconds', 'tailLines', 'limitBytes'].find((name) => !/^[+-]?\d+$/.test(query[name] ?? '0'));
     if (wrong !== undefined)
       return refuse(request, badRequest(`strconv.ParseInt: parsing ${goQuote(query[wrong] ?? '')}: invalid syntax`));
+    const { sinceTime = '' } = query;
+    if (sinceTime !== '' && parseTime(sinceTime) === undefined)
+      return refuse(
+        request,
+        badRequest(
+          `parsing time ${goQuote(sinceTime)} as "2006-01-02T15:04:05Z07:00": cannot parse ${goQuote(sinceTime)} as "2006"`,
+        ),
+      );
     const errors = wrongLogOptions(query);
     if (errors.length > 0) return refuse(request, invalidObject({ group: '', kind: 'PodLogOptions' }, name, errors));
   }

@@ -169,6 +169,7 @@ function recordResult(
   problem: Problem,
 ): void {
   const passing = problem === undefined;
+  countResult(container, kind, passing ? 'successful' : 'failed');
   // Fast path: the probe passes, as before.
   if (passing && state.passing === true && state.result === true) return;
   if (typeof problem === 'string')
@@ -192,6 +193,13 @@ function recordResult(
     }
   } else if (!passing) fail(me, io, pod, container, kind, probe);
   else if (kind === 'startup' && before !== true) started(me, io, pod, container);
+}
+
+function countResult(container: ContainerWorker, kind: ProbeKind, result: string): void {
+  container.probeCounts ??= {};
+  const counts = container.probeCounts[TITLES[kind]] ?? {};
+  counts[result] = (counts[result] ?? 0) + 1;
+  container.probeCounts[TITLES[kind]] = counts;
 }
 
 function started(me: KubeletMemory, io: Io, pod: PodWorker, container: ContainerWorker): void {

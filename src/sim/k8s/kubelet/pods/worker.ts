@@ -30,6 +30,8 @@ export interface ProbeState {
 
 export interface ContainerWorker {
   readonly name: string;
+  /** Type of probe → result → how often, for the kubelet's metrics. */
+  probeCounts?: Record<string, Record<string, number>>;
   readonly kind: ContainerKind;
   /** State of the container's statechart. */
   state: string;
