@@ -1,5 +1,7 @@
 import { expect, it } from 'vitest';
 import { bootedWorld } from '../../../src/shell/boot/booted-world.ts';
+import { createGateway } from '../../../src/shell/laptop/gateway.ts';
+import { createShell } from '../../../src/shell/laptop/shell.lazy.ts';
 import { objectsOf } from '../../../src/sim/cluster/observe/objects.ts';
 import { type ClusterSpec, parseClusterSpec } from '../../../src/sim/cluster/world.ts';
 import type { Node } from '../../../src/sim/k8s/api/types.ts';
@@ -80,6 +82,13 @@ it('nodes have the CPU and the pods that the file says, wherever it says it', as
     'node-1 1500m 20',
     'node-2 1500m 7',
   ]);
+});
+
+it('kube-proxy sizes the conntrack table of a node with a fraction of a CPU by its processors', async () => {
+  const world = await bootedWorld(read('{workers: 1, capacity: {worker: {cpu: 4500m}}}').spec, 1);
+  const shell = createShell(createGateway(world));
+  const { stdout } = await shell.runScript('sleep 5; ssh node-1 sysctl -n net.netfilter.nf_conntrack_max');
+  expect(stdout).toBe(`${5 * 32_768}\n`);
 });
 
 it('the spec in a session of an earlier release keeps its rounded machines', async () => {

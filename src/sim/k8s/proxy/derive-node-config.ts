@@ -2,6 +2,7 @@
 
 import type { Io } from '../../kernel/io.ts';
 import { isIpv6 } from '../../lib/address.ts';
+import { quantityValue } from '../api/quantity.ts';
 import { hostLinks } from '../client/netlink.ts';
 import { type KubeProxy, nodeOf } from './memory.ts';
 import type { LocalDetector, ProxyNodeConfig } from './node-config.ts';
@@ -41,7 +42,8 @@ export function sysctlsOf(me: KubeProxy): Record<string, number> {
   const { configuration } = me;
   const sysctls: Record<string, number> = {};
   if (configuration === undefined) return sysctls;
-  const cores = Math.max(1, Math.floor(Number(nodeOf(me)?.status?.capacity?.['cpu'] ?? 1)));
+  // A machine with 1500m has two processors.
+  const cores = Math.max(1, quantityValue(nodeOf(me)?.status?.capacity?.['cpu'] ?? 1));
   const max = Math.max(configuration.conntrackMaxPerCore * cores, configuration.conntrackMin);
   if (configuration.conntrackMaxPerCore > 0) sysctls['net.netfilter.nf_conntrack_max'] = max;
   if (configuration.conntrackTCPEstablishedSeconds > 0)
