@@ -24,6 +24,12 @@ it('the trace marks a request as admitted only if no admission plugin denies it'
   expect(rows).not.toContain('admitted: create pods default/web-');
 });
 
+it('a packet for which the laptop has no route is dropped there, without a loop', async () => {
+  const said = await say(stage().shell, 'trace packet 10.96.0.10 53 udp');
+  expect(said).toContain('dropped on laptop: no route leads to 10.96.0.10');
+  expect(said).not.toContain('eth0 to laptop');
+});
+
 it('the trace omits the commands of exec probes', async () => {
   const { shell } = stage();
   const probe = '"readinessProbe":{"exec":{"command":["cat","/none"]},"periodSeconds":1}';

@@ -165,6 +165,11 @@ function leave(journey: Journey, host: HostNetwork, way: Route, packet: Packet, 
     lose(journey, host, 'noRoute', `${nextHop} is outside of the simulated network`);
     return;
   }
+  // The laptop is the gateway of all machines, and its own too: nothing lies behind it.
+  if (next === host.name && way.via !== undefined) {
+    lose(journey, host, 'dropped', `no route leads to ${packet.destination}`);
+    return;
+  }
   const link = view.link?.(host.name, next) ?? 'up';
   if (link !== 'up') {
     lose(journey, host, link === 'off' ? 'noRoute' : 'dropped', `no answer from ${next}`);
