@@ -133,7 +133,8 @@ export const commands: readonly Command[] = [
   },
   {
     name: 'incident',
-    about: 'be on call for an outage that is drawn from a seed; without one, continue yours or get a new one',
+    about:
+      'be on call for an outage that is drawn from a seed; without --seed, continue your last incident or get a new one',
     operands: '',
     flags: [
       { name: 'seed', value: 'N', about: 'the same number gives the same incident on every machine' },

@@ -20,7 +20,7 @@ async function clusterWithPods(pods: number) {
 
 const save: Benchmark = {
   name: 'save-50-pods',
-  what: 'CPU time to save a session with its cluster image: cluster `small` with 50 pods; median of 15.',
+  what: 'CPU time to save a session with its saved state: cluster `small` with 50 pods; median of 15.',
   async run() {
     const world = await clusterWithPods(50);
     const folder = mkdtempSync(join(tmpdir(), 'k8s-descompuesto-bench-'));
