@@ -67,7 +67,7 @@ const en = {
 
 Saving writes the file at once, and saves the unfinished lesson or the sandbox with it. If the machine refuses the file, the title says why and the editor stays open.
 \`kubectl edit\` and \`systemctl edit\` apply their file when you leave; if the tutor ends before that, the file stays in the machine's \`/tmp\`.
-In the web page, the editor is a text box: Ctrl-S or ⌘S saves, and its button saves and closes.
+The web page has [another editor](WEB.md#the-editor), with other keys.
 
 \`vi\` and a set \`$EDITOR\` open your own editor on a copy, which the machine gets when that editor ends. After \`kill -9\` of the tutor, the copy stays in a folder \`edit-…\`
 beside the progress file.`,
@@ -101,7 +101,7 @@ const es: typeof en = {
 
 Al guardar, el archivo se escribe enseguida, y con él se guarda la lección sin terminar o el modo libre. Si la máquina rechaza el archivo, el título dice por qué y el editor sigue abierto.
 \`kubectl edit\` y \`systemctl edit\` aplican su archivo cuando sales; si el tutor termina antes, el archivo queda en el \`/tmp\` de la máquina.
-En la página web, el editor es un cuadro de texto: Ctrl-S o ⌘S guarda, y su botón guarda y cierra.
+La página web tiene [otro editor](WEB.md#the-editor), con otras teclas.
 
 Con \`vi\`, o si defines \`$EDITOR\`, tu propio editor abre una copia, que la máquina recibe cuando ese editor termina. Tras un \`kill -9\` del tutor, la copia queda en una carpeta \`edit-…\`
 junto al archivo de progreso.`,
@@ -127,17 +127,18 @@ export function keysPage(language: Language): string {
     text.wordsAbout[command],
     screens.map(page.placeName).join(', '),
   ]);
-  const keyTable = (isListed: (place: KeyContext) => boolean) =>
-    table(
+  const keyTable = (isListed: (place: KeyContext) => boolean) => {
+    // The keymap repeats a key whose rank in the footer differs by screen. The page has one row for it.
+    const placesByRow = new Map<string, readonly KeyContext[]>();
+    for (const { keys, label, places, shown } of keymap.filter(({ places }) => isListed(places[0]!))) {
+      const row = `${shown.includes('–') ? shown : keys.map((name) => `\`${name}\``).join(' ')} | ${text.keys[label]}`;
+      placesByRow.set(row, [...(placesByRow.get(row) ?? []), ...places]);
+    }
+    return table(
       [key, effect, where],
-      keymap
-        .filter(({ places }) => isListed(places[0]!))
-        .map(({ keys, label, places, shown }) => [
-          shown.includes('–') ? shown : keys.map((name) => `\`${name}\``).join(' '),
-          text.keys[label],
-          places.map(page.placeName).join(', '),
-        ]),
+      [...placesByRow].map(([row, places]) => [row, places.map(page.placeName).join(', ')]),
     );
+  };
   return [
     page.top,
     page.basics,
