@@ -163,7 +163,7 @@ export interface KindDefinition<T extends KubeObject> {
   /** Status of a new object; absent: the kind has no status. */
   readonly initialStatus?: Readonly<Record<string, unknown>>;
   /** Whether an update increments `metadata.generation`; absent: the kind has no generation. */
-  readonly raisesGeneration?: (object: T, old: T) => boolean;
+  readonly raisesGeneration?: (object: T, old: T, given: T) => boolean;
   readonly columns?: readonly Column[];
   readonly row?: (object: T, nowMs: number, wide: boolean) => readonly Cell[];
   readonly compareRows?: (left: T, right: T) => number;
@@ -235,7 +235,10 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
       if (hasStatus) prepared = withField(prepared, 'status', old['status']);
       if (definition.prepareUpdate !== undefined) prepared = definition.prepareUpdate(prepared, old);
       if (raisesGeneration === undefined) return prepared;
-      return withGeneration(prepared, (old.metadata.generation ?? 0) + (raisesGeneration(prepared, old) ? 1 : 0));
+      return withGeneration(
+        prepared,
+        (old.metadata.generation ?? 0) + (raisesGeneration(prepared, old, object) ? 1 : 0),
+      );
     },
     prepareStatusUpdate(object, old, now) {
       const prepared: T = withField({ ...old, metadata: object.metadata }, 'status', object['status']);

@@ -316,6 +316,25 @@
     nodeName: base
     pool: {name: base, generation: 1, resourceSliceCount: 1}
     devices: [{name: gpu-0, attributes: {model: {string: a100}, driver: {version: 1.0.0}}, capacity: {memory: {value: 40Gi}}}]
+- apiVersion: resource.k8s.io/v1
+  kind: ResourceSlice
+  metadata: {name: shared}
+  spec:
+    driver: gpu.example.com
+    allNodes: true
+    pool: {name: shared, resourceSliceCount: 1}
+    devices:
+      - name: gpu-0
+        allowMultipleAllocations: true
+        bindingConditions: [Attached]
+        bindingFailureConditions: [Failed]
+        capacity:
+          memory: {value: 8Gi, requestPolicy: {default: 2Gi, validRange: {min: 1Gi, max: 4Gi, step: 1Gi}}}
+          cores: {value: '8', requestPolicy: {default: '2', validValues: ['2', '4']}}
+- apiVersion: storage.k8s.io/v1
+  kind: VolumeAttachment
+  metadata: {name: inline}
+  spec: {attacher: disks.example.com, nodeName: base, source: {inlineVolumeSpec: {accessModes: [ReadWriteOnce], csi: {driver: disks.example.com, volumeHandle: '1'}}}}
 # These come last, because they restrict the objects of their namespace.
 - apiVersion: v1
   kind: LimitRange

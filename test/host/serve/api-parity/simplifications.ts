@@ -15,6 +15,7 @@ function netChange(line: string): string {
 }
 
 export const SIMPLIFICATIONS: readonly Explanation[] = [
+  { reason: 'we warn of what we do not simulate', ours: /^warning .*not simulated/ },
   {
     reason: 'an empty list or map is not told from an absent one',
     blur: (line) => line.replace(/(?<=": ?|value: )(\[\]|\{\})|(?<= = )\[\]/g, 'null'),
@@ -23,6 +24,13 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
     reason: 'an empty list counts as not set',
     body: /"(claims|resizePolicy|restartPolicyRules|ports|finalizers|ownerReferences)":\[\]/,
     real: /^FieldValueForbidden \S+\.(claims|resizePolicy|restartPolicyRules|ports|finalizers|ownerReferences): Forbidden: (claims may not|cannot) be set/,
+  },
+  {
+    reason: 'an empty list or certificate in place of an absent one is no change',
+    where: /^(NetworkPolicy|\w+WebhookConfiguration) PUT/,
+    body: /":\[\]|"caBundle":""/,
+    real: /^metadata\.generation = /,
+    ours: /^metadata\.generation = /,
   },
   {
     reason: "an empty capacity of a device's request counts as not set",
@@ -35,10 +43,6 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
     where: /^Service /,
     blur: (line) => line.replace(/(?<=[nN]odePort = )(?!30070)\d+/, 'PORT'),
     stops: /failed to allocate requested HealthCheck NodePort 30071/,
-  },
-  {
-    reason: 'the annotations of autoscaling/v1 hold metrics in the form of v2',
-    blur: (line) => line.replace(/(?<=autoscaling\.alpha\.kubernetes\.io\/current-metrics = ).*/, '…'),
   },
   {
     reason: 'a wrong path of a selectable field may get another reason',
@@ -61,20 +65,8 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
     body: /^(?!.*"completions":).*"succeeded(Indexes|Count)"/,
     stops: /^status 0$/,
   },
-  { reason: 'devices are not allocated', ours: /^warning .*spec\.resourceClaims: not simulated/ },
   { reason: 'a diff may pair other lines', blur: netChange },
-  {
-    reason: "a diff leaves out the metadata of a claim's template, and an empty namespace",
-    where: /^(Pod|PersistentVolume) PUT/,
-    body: /"volumeClaimTemplate"|"secretRef"/,
-    blur: (line) => line.replace(/\n-?\d+ "(namespace": .*|Namespace": "")/g, '').replace(/\n$/, ''),
-  },
-  { reason: 'an update never answers with a selfLink', where: / PUT /, real: /^metadata\.selfLink = / },
-  {
-    reason: "the quantities in a container's status are not rounded",
-    where: /^Pod PUT .*status$/,
-    blur: (line) => line.replace(/(?<=ontainerStatuses.* = )"100u"$/, '"1m"'),
-  },
+  { reason: 'the dry run of an update does not echo a selfLink', where: / PUT /, real: /^metadata\.selfLink = / },
   {
     reason: "a policy's variable without an expression is not declared",
     where: /^ValidatingAdmissionPolicy /,
@@ -94,32 +86,9 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
   },
   { reason: 'an address that cannot be parsed is reported once', real: /^InternalError .*dual stack/ },
   {
-    reason: 'no finalizer protects a VolumeAttributesClass',
+    reason: 'no finalizer protects a VolumeAttributesClass, as a warning says',
     where: /^VolumeAttributesClass POST/,
     real: /^metadata\.finalizers/,
     ours: /^metadata\.finalizers/,
-  },
-  {
-    reason: 'the selectors of an access review are not evaluated',
-    real: /^status\.evaluationError = .*ignored due to parse error/,
-  },
-  {
-    reason: 'the inline volume of a VolumeAttachment is not validated',
-    real: /^FieldValue\w+ spec\.source\.inlineVolumeSpec/,
-  },
-  { reason: "the field of a policy's warning is not validated", real: /fieldRef: .*invalid JSONPath/ },
-  {
-    reason: "a pod's status about devices is not validated",
-    real: /^FieldValue\w+ status\.(extendedResourceClaimStatus|\w+\[\d+\]\.allocatedResourcesStatus)/,
-  },
-  {
-    reason: "a node's swap status is not validated",
-    real: /^FieldValue\w+ metadata\.nodeSwapStatus/,
-  },
-  {
-    reason: 'these parts of devices are not validated',
-    where: /^Resource(Claim|Slice)/,
-    ours: /^warning .*adminAccess: not simulated/,
-    real: /^FieldValue\w+ (status\.devices|\S*(adminAccess|[cC]ounters|binding\w*Conditions|requestPolicy\.))/,
   },
 ];

@@ -26,6 +26,11 @@ const DEVICES = /^(DeviceClass|ResourceClaim|ResourceClaimTemplate|ResourceSlice
 /** Each reason says what 1.36 does, and names the function or the feature gate in its source. */
 export const VERSION_DIFFERENCES: readonly Explanation[] = [
   {
+    reason: 'the ID of a device is quoted with its values (UniqueString.MarshalJSON)',
+    where: DEVICES,
+    blur: (line) => line.replace(/(?<=status\.devices\[\d+\]: \w+ value: )\{"Driver":.*\}/, 'ID'),
+  },
+  {
     reason: 'the limits of label keys and values are in bytes (content.MaxLenError)',
     reword: [/(part must be no more than \d+|: must be no more than 63) characters/g, '$1 bytes'],
   },

@@ -96,3 +96,26 @@ describe('device claims', () => {
     ]);
   });
 });
+
+describe('shared devices', () => {
+  const slice = (rest: object) =>
+    complaints('resource.k8s.io/v1', 'ResourceSlice', {
+      driver: 'gpu.example.com',
+      allNodes: true,
+      pool: { name: 'all', resourceSliceCount: 1 },
+      ...rest,
+    });
+
+  it('need counters in each counter set', () => {
+    expect(slice({ sharedCounters: [{ name: 'card' }] })).toEqual(['spec.sharedCounters[0].counters: Required value']);
+    expect(slice({ sharedCounters: [{ name: 'card', counters: { memory: { value: '8Gi' } } }] })).toEqual([]);
+  });
+
+  it('need a default that is a whole number of steps above the minimum', () => {
+    const requestPolicy = { default: '4', validRange: { min: '1', step: '2' } };
+    const device = { name: 'gpu', allowMultipleAllocations: true, capacity: { cores: { value: '8', requestPolicy } } };
+    expect(slice({ devices: [device] })).toEqual([
+      'spec.devices[0].capacity[cores].requestPolicy.validRange.step: Invalid value: "4": value is not a multiple of a given step (2) from (1)',
+    ]);
+  });
+});

@@ -1,4 +1,5 @@
 /** Kinds served in a second version: the same stored objects in another form. */
+
 import type { Kind } from '../kind.ts';
 import { EVENT_FIELDS } from '../managed-fields/versions.ts';
 import { validateMetadata, validateMetadataUpdate } from '../metadata.ts';
@@ -6,6 +7,7 @@ import { nameIsPathSegment } from '../names.ts';
 import type { Condition, HorizontalPodAutoscaler, KubeEvent, KubeObject, MetricSpec, MetricStatus } from '../types.ts';
 import { validateEventUpdate, validateNewEvent } from '../validation/event-validation.ts';
 import { events } from './cluster/events.ts';
+import { flatMetrics, nestedMetrics } from './first-metrics.ts';
 import { horizontalpodautoscalers } from './workloads/horizontalpodautoscalers.ts';
 
 /** Events in the form of events.k8s.io. @source pkg/apis/events/v1/conversion.go */
@@ -76,10 +78,10 @@ function toFirst({ spec, status, metadata, ...rest }: HorizontalPodAutoscaler): 
   const used = current?.resource?.current.averageUtilization;
   const annotations = {
     ...metadata.annotations,
-    ...(others.length > 0 && { [METRICS]: JSON.stringify(others) }),
+    ...(others.length > 0 && { [METRICS]: flatMetrics(others, 'target') }),
     ...(behavior !== undefined && { [BEHAVIOR]: JSON.stringify(behavior) }),
     ...((conditions?.length ?? 0) > 0 && { [CONDITIONS]: JSON.stringify(conditions) }),
-    ...((currentMetrics?.length ?? 0) > 0 && { [CURRENT]: JSON.stringify(currentMetrics) }),
+    ...((currentMetrics?.length ?? 0) > 0 && { [CURRENT]: flatMetrics(currentMetrics, 'current') }),
   };
   return {
     ...rest,
@@ -115,7 +117,7 @@ function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
     type: 'Resource',
     resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: target } },
   };
-  const metrics = [...(parsed<readonly object[]>(others) ?? []), ...(target === undefined ? [] : [processor])];
+  const metrics = [...nestedMetrics(parsed(others), 'target'), ...(target === undefined ? [] : [processor])];
   const { annotations: _annotations, ...own } = metadata;
   return {
     ...rest,
@@ -129,7 +131,7 @@ function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
     status: {
       ...status,
       currentMetrics:
-        parsed(current) ??
+        (parsed(current) === undefined ? undefined : nestedMetrics(parsed(current), 'current')) ??
         (used === undefined
           ? null
           : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: used } } }]),

@@ -11,6 +11,7 @@ import type {
   EnvVar,
   Pod,
   PodSpec,
+  PodStatus,
   PodTemplateSpec,
   Probe,
   ProbeHandler,
@@ -47,6 +48,23 @@ export function defaultPod(pod: Pod): Pod {
   if (spec.hostNetwork === true) spec = defaultHostPorts(spec);
   if ((spec.terminationGracePeriodSeconds ?? 0) < 0) spec = { ...spec, terminationGracePeriodSeconds: 1 };
   return spec === pod.spec ? pod : { ...pod, spec };
+}
+
+/** Rounds the quantities that a status reports for its containers. */
+export function defaultPodStatus(status: PodStatus): PodStatus {
+  const round = (list: PodStatus['containerStatuses']) =>
+    list &&
+    mapSame(list, (each) =>
+      withFields(each, {
+        ...(each.resources && { resources: defaultResources(each.resources) }),
+        ...(each.allocatedResources && { allocatedResources: defaultResourceList(each.allocatedResources) }),
+      }),
+    );
+  return withFields(status, {
+    containerStatuses: round(status.containerStatuses),
+    initContainerStatuses: round(status.initContainerStatuses),
+    ephemeralContainerStatuses: round(status.ephemeralContainerStatuses),
+  });
 }
 
 /** Defaults of a pod template, without those that only pods get. */

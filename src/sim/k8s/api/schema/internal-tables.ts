@@ -65,12 +65,24 @@ VolumeSource HostPath:*HostPathVolumeSource EmptyDir:*EmptyDirVolumeSource
   CSI=csi:*CSIVolumeSource Ephemeral:*EphemeralVolumeSource Image:*ImageVolumeSource
 PersistentVolumeSource GCEPersistentDisk=gcePersistentDisk:*GCEPersistentDiskVolumeSource
   AWSElasticBlockStore=awsElasticBlockStore:*AWSElasticBlockStoreVolumeSource HostPath:*HostPathVolumeSource
-  Glusterfs:*GlusterfsVolumeSource NFS=nfs:*NFSVolumeSource RBD=rbd:*RBDVolumeSource Quobyte:*QuobyteVolumeSource
-  ISCSI=iscsi:*ISCSIVolumeSource FlexVolume:*FlexVolumeSource Cinder:*CinderVolumeSource
-  CephFS=cephfs:*CephFSVolumeSource FC=fc:*FCVolumeSource Flocker:*FlockerVolumeSource AzureFile:*AzureFileVolumeSource
+  Glusterfs:*GlusterfsPersistentVolumeSource NFS=nfs:*NFSVolumeSource RBD=rbd:*RBDPersistentVolumeSource
+  Quobyte:*QuobyteVolumeSource ISCSI=iscsi:*ISCSIPersistentVolumeSource FlexVolume:*FlexPersistentVolumeSource
+  Cinder:*CinderPersistentVolumeSource CephFS=cephfs:*CephFSPersistentVolumeSource FC=fc:*FCVolumeSource
+  Flocker:*FlockerVolumeSource AzureFile:*AzureFilePersistentVolumeSource
   VsphereVolume:*VsphereVirtualDiskVolumeSource AzureDisk:*AzureDiskVolumeSource
-  PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource PortworxVolume:*PortworxVolumeSource ScaleIO:*ScaleIOVolumeSource
-  Local:*LocalVolumeSource StorageOS=storageos:*StorageOSVolumeSource CSI=csi:*CSIPersistentVolumeSource
+  PhotonPersistentDisk:*PhotonPersistentDiskVolumeSource PortworxVolume:*PortworxVolumeSource
+  ScaleIO:*ScaleIOPersistentVolumeSource Local:*LocalVolumeSource StorageOS=storageos:*StorageOSPersistentVolumeSource
+  CSI=csi:*CSIPersistentVolumeSource
+GlusterfsPersistentVolumeSource ...GlusterfsVolumeSource EndpointsNamespace:*s
+AzureFilePersistentVolumeSource ...AzureFileVolumeSource SecretNamespace:*s
+RBDPersistentVolumeSource ...RBDVolumeSource SecretRef:*SecretReference
+ISCSIPersistentVolumeSource ...ISCSIVolumeSource SecretRef:*SecretReference
+FlexPersistentVolumeSource ...FlexVolumeSource SecretRef:*SecretReference
+CinderPersistentVolumeSource ...CinderVolumeSource SecretRef:*SecretReference
+CephFSPersistentVolumeSource ...CephFSVolumeSource SecretRef:*SecretReference
+ScaleIOPersistentVolumeSource ...ScaleIOVolumeSource SecretRef:*SecretReference
+StorageOSPersistentVolumeSource ...StorageOSVolumeSource SecretRef:*ObjectReference
+ObjectReference Kind:s Namespace:s Name:s UID=uid:s APIVersion=apiVersion:s ResourceVersion:s FieldPath:s
 CSIPersistentVolumeSource Driver:s VolumeHandle:s ReadOnly:b FSType=fsType:s VolumeAttributes:{}
   ControllerPublishSecretRef:*SecretReference NodeStageSecretRef:*SecretReference NodePublishSecretRef:*SecretReference
   ControllerExpandSecretRef:*SecretReference NodeExpandSecretRef:*SecretReference
@@ -153,7 +165,7 @@ DownwardAPIVolumeFile Path:s FieldRef:*ObjectFieldSelector ResourceFieldRef:*Res
 VolumeProjection Secret:*SecretProjection DownwardAPI:*DownwardAPIProjection ConfigMap:*ConfigMapProjection
   ServiceAccountToken:*ServiceAccountTokenProjection ClusterTrustBundle:*ClusterTrustBundleProjection
   PodCertificate:*PodCertificateProjection
-PersistentVolumeClaimTemplate ...e Spec:PersistentVolumeClaimSpec
+PersistentVolumeClaimTemplate Spec:PersistentVolumeClaimSpec
 ObjectFieldSelector APIVersion=apiVersion:s FieldPath:s
 ResourceFieldSelector ContainerName:s Resource:s Divisor:q
 ConfigMapKeySelector ...LocalObjectReference Key:s Optional:*b

@@ -279,6 +279,8 @@ export interface ContainerStatus {
   readonly imageID: string;
   readonly containerID?: Opt<string>;
   readonly started?: Opt<boolean>;
+  readonly resources?: Opt<ResourceRequirements>;
+  readonly allocatedResources?: Opt<ResourceList>;
   readonly [field: string]: unknown;
 }
 

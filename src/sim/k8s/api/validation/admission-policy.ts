@@ -16,12 +16,13 @@ import {
   required,
   validateChoice,
 } from '../field-error.ts';
+import { JsonPathError, parseJsonPath } from '../json-path/json-path.ts';
 import { pushComplaints, validateLabelSelector } from '../metadata.ts';
 import { isDns1035Label, isDnsSubdomain, isPathSegmentName, isQualifiedName } from '../names.ts';
 import type { KubeObject, LabelSelector } from '../types.ts';
 import { type AdmissionRule, validateAdmissionRule } from './admission-rule.ts';
-import { validateStandardConditions, validateUnique } from './common-validation.ts';
-import { fieldsIn, itemsIn } from './fields.ts';
+import { validateRequired, validateStandardConditions, validateUnique } from './common-validation.ts';
+import { fieldsIn, itemsIn, textIn } from './fields.ts';
 
 type NamedRule = AdmissionRule & { readonly resourceNames?: readonly string[] };
 
@@ -247,16 +248,26 @@ function validateApiVersion(errors: FieldError[], apiVersion: string, field: str
   }
 }
 
-/** The syntax of a warning's `fieldRef` is not checked. */
 export function validatePolicyStatus({ status }: AdmissionPolicy): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { typeChecking, conditions } = fieldsIn(status);
   itemsIn(fieldsIn(typeChecking)['expressionWarnings']).forEach((warning, i) => {
-    for (const name of ['warning', 'fieldRef'])
-      if (!warning[name]) errors.push(required(`status.typeChecking.expressionWarnings[${i}].${name}`));
+    const at = `status.typeChecking.expressionWarnings[${i}]`;
+    if (!warning['warning']) errors.push(required(`${at}.warning`));
+    validateRequired(errors, textIn(warning['fieldRef']).trim(), `${at}.fieldRef`, isJsonPath);
   });
   validateStandardConditions(errors, conditions);
   return errors;
+}
+
+function isJsonPath(path: string): readonly string[] {
+  try {
+    parseJsonPath(`{${path}}`);
+    return [];
+  } catch (error) {
+    if (error instanceof JsonPathError) return [`invalid JSONPath: ${error.message}`];
+    throw error;
+  }
 }
 
 function validateMutation(errors: FieldError[], mutation: Mutation, field: string, known: Declared): void {

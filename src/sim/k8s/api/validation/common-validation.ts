@@ -4,7 +4,7 @@
  */
 
 import type { FieldError } from '../field-error.ts';
-import { duplicate, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
+import { duplicate, forbiddenField, invalid, notSupported, required, tooMany } from '../field-error.ts';
 import { pushComplaints, validateAnnotations, validateLabels } from '../metadata.ts';
 import { isConditionReason, isDnsSubdomain, isHttpPath, isPathSegmentName, isQualifiedName } from '../names.ts';
 import type { ObjectMeta } from '../types.ts';
@@ -31,6 +31,12 @@ export function validateUnique(
   values.forEach((value, i) => {
     if (values.indexOf(value) < i) errors.push(duplicate(field(i), value));
   });
+}
+
+/** Refuses a list that is too long. @returns whether its items are to be validated */
+export function validateCount(errors: FieldError[], items: readonly unknown[], max: number, field: string): boolean {
+  if (items.length > max) errors.push(tooMany(field, items.length, max));
+  return items.length <= max;
 }
 
 /** `example.com/controller` */

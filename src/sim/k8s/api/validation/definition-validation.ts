@@ -172,8 +172,11 @@ function validateSelectableFields(
   { schema, selectableFields }: DefinedVersion,
   field: string,
 ): void {
-  if (selectableFields?.length && !schema?.openAPIV3Schema) {
-    errors.push(invalid(field, '', 'may only be set when `version.schema.openAPIV3Schema` is not included'));
+  // What all versions share is validated once, by other rules.
+  const isShared = field === 'spec.selectableFields';
+  if (selectableFields?.length && !(isShared ? schema : schema?.openAPIV3Schema)) {
+    const when = isShared ? 'validations.schema is included' : '`version.schema.openAPIV3Schema` is not included';
+    errors.push(invalid(field, '', `may only be set when ${when}`));
     return;
   }
   const paths = new Set<string>();

@@ -49,7 +49,10 @@ export function internalPodSpec(spec: PodSpec): Fields {
 
 /** The value in the form of an internal type, as plain data. */
 export function internalStruct(typeName: string, value: Fields): Fields {
-  const form: Record<string, unknown> = {};
+  // Go embeds the metadata.
+  const form: Record<string, unknown> =
+    typeName === 'PersistentVolumeClaimTemplate' ? { ...inGoOrder('meta.ObjectMeta', value['metadata']) } : {};
+  // A field that the table repeats keeps its place and takes the later type.
   for (const { goName, jsonName, type } of fieldsOf(typeName)) form[goName] = internalValue(type, value[jsonName]);
   return form;
 }

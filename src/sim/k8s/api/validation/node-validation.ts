@@ -6,6 +6,7 @@
 import { semanticEqual } from '../equal.ts';
 import { duplicate, type FieldError, forbiddenField, invalid } from '../field-error.ts';
 import type { Node } from '../types.ts';
+import { fieldsIn } from './fields.ts';
 import { validateCidr } from './network/address-validation.ts';
 import { validateTaints } from './pods/placement-validation.ts';
 import { validateResourceQuantity } from './pods/resource-validation.ts';
@@ -20,6 +21,9 @@ export function validateNode(node: Node): readonly FieldError[] {
   node.spec?.podCIDRs?.forEach((cidr, i) => {
     validateCidr(errors, cidr, `spec.podCIDRs[${i}]`);
   });
+  const swap = fieldsIn(fieldsIn(node.status?.nodeInfo)['swap'])['capacity'];
+  if (typeof swap === 'number' && swap <= 0)
+    errors.push(invalid('metadata.nodeSwapStatus.capacity', swap, 'must be greater than zero'));
   const cidrs = node.spec?.podCIDRs ?? [];
   if (cidrs.length > 2 || (cidrs.length === 2 && cidrs[0]?.includes(':') === cidrs[1]?.includes(':'))) {
     errors.push(invalid('spec.podCIDRs', cidrs, 'may specify no more than one CIDR for each IP family'));

@@ -9,7 +9,7 @@ import { FIELD_IMMUTABLE, pushComplaints, validateImmutable, validateLabelSelect
 import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../names.ts';
 import { canonicalQuantity, compareQuantities, mustParseQuantity, quantityValue } from '../quantity.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Quantity, ResourceList } from '../types.ts';
-import { fieldsIn, textIn } from './fields.ts';
+import { type Fields, fieldsIn, textIn } from './fields.ts';
 import { internalDiff, internalStruct } from './internal-form.ts';
 import { validateHostPath } from './pods/path-validation.ts';
 import { validateNodeSelector } from './pods/placement-validation.ts';
@@ -51,7 +51,7 @@ export function validatePersistentVolume({ metadata, spec }: PersistentVolume): 
   } else if (affinity !== undefined) {
     validateNodeSelector(errors, affinity.nodeSelectorTerms, 'spec.nodeAffinity.required');
   }
-  validateSources(errors, spec);
+  validateSources(errors, spec, 'spec');
   const { initiatorName, targetPortal } = fieldsIn(spec['iscsi']);
   if (initiatorName !== undefined && `${metadata.name}:${targetPortal}`.length > 64)
     errors.push(invalid('spec.iscsi.targetportal', targetPortal, LONG_ISCSI_NAME));
@@ -74,20 +74,36 @@ export function validatePersistentVolume({ metadata, spec }: PersistentVolume): 
   return errors;
 }
 
-function validateSources(errors: FieldError[], spec: PersistentVolume['spec']): void {
+/** Validates the volume that a VolumeAttachment describes itself. */
+export function validateInlineVolume(errors: FieldError[], spec: PersistentVolume['spec'], field: string): void {
+  const refuse = (name: string, rule: string) =>
+    errors.push(forbiddenField(`${field}.${name}`, `${rule} in the context of inline volumes`));
+  for (const name of ['claimRef', 'capacity', 'nodeAffinity', 'storageClassName'])
+    if (spec[name]) refuse(name, 'may not be specified');
+  if (!spec['csi']) errors.push(required(`${field}.csi`, 'has to be specified in the context of inline volumes'));
+  if ((spec.accessModes?.length ?? 0) === 0) errors.push(required(`${field}.accessModes`));
+  validateAccessModes(errors, spec.accessModes, `${field}.accessModes`);
+  if ((spec.persistentVolumeReclaimPolicy || 'Retain') !== 'Retain')
+    refuse('persistentVolumeReclaimPolicy', 'may only be Retain');
+  validateSources(errors, { ...spec, nodeAffinity: undefined }, field);
+  if ((spec.volumeMode ?? 'Filesystem') !== 'Filesystem')
+    refuse('volumeMode', 'may not specify volumeMode other than Filesystem');
+}
+
+function validateSources(errors: FieldError[], spec: Fields, path: string): void {
   const sources = SOURCES.filter((source) => spec[source] !== undefined);
-  if (sources.length === 0) errors.push(required('spec', 'must specify a volume type'));
+  if (sources.length === 0) errors.push(required(path, 'must specify a volume type'));
   sources.forEach((source, i) => {
     const given = fieldsIn(spec[source]);
-    const field = `spec.${source}`;
+    const field = `${path}.${source}`;
     // The real server forgets to refuse a flexVolume beside another source.
     if (i > 0 && source !== 'flexVolume')
       errors.push(forbiddenField(field.replace('cephfs', 'cephFS'), 'may not specify more than 1 volume type'));
     else if (source === 'hostPath') validateHostPath(errors, given, field);
     else {
-      validateSourceFields(errors, source, given, 'spec', true);
-      if (source === 'local' && spec.nodeAffinity === undefined) {
-        errors.push(required('spec.nodeAffinity', 'Local volume requires node affinity'));
+      validateSourceFields(errors, source, given, path, true);
+      if (source === 'local' && spec['nodeAffinity'] === undefined) {
+        errors.push(required(`${path}.nodeAffinity`, 'Local volume requires node affinity'));
       }
     }
   });
@@ -99,11 +115,11 @@ export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: Pe
   // The Secret for expansion may be added later.
   if (after['csi'] && before['csi'] && !fieldsIn(before['csi'])['controllerExpandSecretRef'])
     after['csi'] = { ...fieldsIn(after['csi']), controllerExpandSecretRef: undefined };
-  if (!semanticEqual(after, before)) {
-    const diff = internalDiff(
-      internalStruct('PersistentVolumeSource', before),
-      internalStruct('PersistentVolumeSource', after),
-    );
+  // Only the internal form tells an empty struct from an absent one.
+  const diff = SOURCES.every((source) => after[source] === before[source])
+    ? ''
+    : internalDiff(internalStruct('PersistentVolumeSource', before), internalStruct('PersistentVolumeSource', after));
+  if (diff !== '') {
     const detail = `spec.persistentvolumesource is immutable after creation\n${diff}`;
     errors.push(forbiddenField('spec.persistentvolumesource', detail));
   }

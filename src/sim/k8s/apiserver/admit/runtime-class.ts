@@ -2,8 +2,11 @@
  * RuntimeClass: adds the overhead, the node selector and the tolerations of a pod's class.
  * @source plugin/pkg/admission/runtimeclass/admission.go, pkg/util/tolerations/tolerations.go
  */
+import { goQuote } from '../../../lib/go-quote.ts';
 import { semanticEqual } from '../../api/equal.ts';
 import type { RuntimeClass } from '../../api/kinds/cluster/runtimeclasses.ts';
+import { isPathSegmentName } from '../../api/names.ts';
+import { unknownError } from '../../api/status.ts';
 import type { KubeObject, Pod, Status, Toleration } from '../../api/types.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { type Admission, type AdmissionResult, forbid, isNewPod } from './admission-plugin.ts';
@@ -15,6 +18,11 @@ export function runtimeClassDefaults(admission: Admission, object: KubeObject): 
   const pod = object as Pod;
   const { runtimeClassName: name, nodeSelector, tolerations = [] } = pod.spec;
   if (name === undefined) return object;
+  // The real plugin asks for an unknown class through a client, which refuses a name that cannot be in a path.
+  if (name === '') return { refused: unknownError('resource name may not be empty') };
+  const complaints = isPathSegmentName(name);
+  if (complaints.length > 0)
+    return { refused: unknownError(`invalid resource name ${goQuote(name)}: [${complaints.join(' ')}]`) };
   const found: RuntimeClass | undefined = cached(admission.server.me, '/registry/runtimeclasses', name);
   if (found === undefined) return { refused: forbid(admission, `pod rejected: RuntimeClass "${name}" not found`) };
   const { overhead, scheduling } = found;

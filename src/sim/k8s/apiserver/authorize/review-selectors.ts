@@ -18,7 +18,10 @@ export function reviewedFields(attributes: unknown): { readonly fields: FieldSel
   const problems: string[] = [];
   if (!raw.ok || terms.length < requirements.length)
     problems.push(`fieldSelector ${terms.length > 0 ? 'partially ' : ''}ignored`);
-  if (!parseSelector(text(attributes, 'labelSelector', 'rawSelector')).ok) problems.push('labelSelector ignored');
+  const labels = objects(attributes, 'labelSelector', 'requirements');
+  const known = labels.filter((label) => /^(In|NotIn|Exists|DoesNotExist)$/.test(text(label, 'operator')));
+  if (!parseSelector(text(attributes, 'labelSelector', 'rawSelector')).ok || known.length < labels.length)
+    problems.push(`labelSelector ${known.length > 0 ? 'partially ' : ''}ignored`);
   return {
     fields: raw.ok ? [...raw.selector, ...terms] : terms,
     problems: problems.map((problem) => `spec.resourceAttributes.${problem} due to parse error`),

@@ -57,7 +57,11 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
       ...asked,
       [LEDGER]: ledgerAfterWrite(server, request, kind, undefined, asked),
     });
-    const metadata = { ...(kind.namespaced && { namespace }), ...(managedFields !== undefined && { managedFields }) };
+    const metadata = {
+      ...(kind.kind === 'TokenReview' && decoded.object.metadata),
+      ...(kind.namespaced && { namespace }),
+      ...(managedFields !== undefined && { managedFields }),
+    };
     return answer(request, 201, { ...asked, metadata, status });
   };
   switch (kind.kind) {

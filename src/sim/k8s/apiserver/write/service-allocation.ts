@@ -9,7 +9,7 @@ import { formatTime } from '../../../lib/time/time.ts';
 import { type FieldError, invalid } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import type { TxnCompare, TxnOp } from '../../api/protocols/etcd.ts';
-import { internalError, invalidObject } from '../../api/status.ts';
+import { internalError, invalidObject, unknownError } from '../../api/status.ts';
 import type { KubeObject, Service, ServicePort, Status } from '../../api/types.ts';
 import { allocatesNodePorts, needsHealthCheckPort } from '../../api/validation/network/service-update.ts';
 import { klog } from '../../client/klog.ts';
@@ -234,6 +234,11 @@ function withNodePorts(pending: PendingAllocation, service: Service, old: Servic
     if (nodePort > 0) {
       if (spec.type === 'NodePort' || spec.type === 'LoadBalancer')
         take(nodePort, i, old !== undefined || chosen.get(port.port) === nodePort);
+      const isRepeated = spec.ports
+        ?.slice(0, i)
+        .some((each) => each.nodePort === nodePort && each.protocol === port.protocol);
+      if (old !== undefined && isRepeated && (spec.type === 'NodePort' || spec.type === 'LoadBalancer'))
+        pending.failure = unknownError(`duplicate nodePort: {${port.protocol} ${nodePort}}`);
       chosen.set(port.port, nodePort);
       return port;
     }

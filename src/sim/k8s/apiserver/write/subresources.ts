@@ -172,14 +172,9 @@ function bind(server: Server, request: ApiRequest): undefined {
   // The older path `bindings` does not name the pod, so a refusal cannot read it again.
   if (request.attributes.name === '') request.existing = { object: pod, fresh: true };
   const resource = { group: '', resource: 'pods/binding' };
-  if (
-    request.attributes.name !== '' &&
-    (body?.metadata?.uid ?? '') !== '' &&
-    body?.metadata?.uid !== pod.metadata.uid
-  ) {
-    const detail = `Precondition failed: UID in precondition: ${body?.metadata?.uid}, UID in object meta: ${pod.metadata.uid}`;
-    return refuse(request, conflict({ group: '', resource: 'pods/binding' }, name, detail));
-  }
+  const otherPod =
+    request.attributes.name !== '' && body?.metadata ? wrongUid(request, pods, body.metadata, pod) : undefined;
+  if (otherPod !== undefined) return refuse(request, otherPod);
   if (pod.metadata.deletionTimestamp !== undefined) {
     return refuse(request, conflict(resource, name, `pod ${name} is being deleted, cannot be assigned to a host`));
   }

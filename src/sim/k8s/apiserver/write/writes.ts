@@ -22,6 +22,7 @@ import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
+import { validateAdminAccess } from './admin-access.ts';
 import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
 import { deviceWarnings } from './device-warnings.ts';
 import { existingOf, proposeCreate, proposeUpdate } from './proposal.ts';
@@ -153,6 +154,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
     object = allocated.object;
     request.change = { ...change, object, also: allocated.also };
     const errors = [
+      ...validateAdminAccess(server.me, object),
       ...rules.validate(object),
       ...(server.me.options.allowPrivileged ? [] : privilegedContainers(object)),
     ];
@@ -177,7 +179,7 @@ export function validate(server: Server, request: ApiRequest): undefined {
       request.change = { ...change, object, also: allocated.also };
     } else request.change = { ...change, object };
     const errors = status
-      ? kind.validateStatusUpdate(object, old, warn)
+      ? [...validateAdminAccess(server.me, object, old), ...kind.validateStatusUpdate(object, old, warn)]
       : subresource === '' || subresource === 'scale'
         ? rules.validateUpdate(object, old, warn)
         : subresource === 'resize'

@@ -7,9 +7,9 @@ import { age, columns } from '../../table.ts';
 import { validateTemplateMetadata } from '../../validation/common-validation.ts';
 import {
   type DeviceClass,
+  defaultAllocation,
   defaultClaim,
   type ResourceClaim,
-  type ResourceClaimSpec,
   type ResourceClaimTemplate,
   validateAllocation,
   validateClaim,
@@ -51,10 +51,10 @@ export const resourceclaims = defineKind<ResourceClaim>({
   subresources: ['status'],
   schema: 'resource.ResourceClaim',
   initialStatus: {},
-  defaults: (claim) => (claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
+  defaults: (claim) =>
+    defaultAllocation(claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
   validate: ({ spec }) => validateClaim(spec, 'spec'),
   validateUpdate: immutableSpec('resource.ResourceClaimSpec'),
-  warnings: ({ spec }, old) => (old === undefined ? adminWarnings(spec) : []),
   revalidateOnUpdate: false,
   prepareStatusUpdate: withOldMetadata,
   validateStatusUpdate: validateAllocation,
@@ -80,7 +80,6 @@ export const resourceclaimtemplates = defineKind<ResourceClaimTemplate>({
     return [...errors, ...validateClaim(spec?.spec, 'spec.spec')];
   },
   validateUpdate: immutableSpec('resource.ResourceClaimTemplateSpec'),
-  warnings: ({ spec }, old) => (old === undefined ? adminWarnings(spec?.spec) : []),
   columns: columns('Name,Age'),
   row: (template, nowMs) => [template.metadata.name, age(template, nowMs)],
 });
@@ -106,12 +105,6 @@ export const resourceslices = defineKind<ResourceSlice>({
   fieldLabels: ['spec.nodeName', 'spec.driver'],
   selectableFields: ({ spec }) => ({ 'spec.nodeName': spec?.nodeName ?? '', 'spec.driver': spec?.driver ?? '' }),
 });
-
-function adminWarnings(spec: ResourceClaimSpec | undefined): readonly string[] {
-  return spec?.devices?.requests?.some(({ exactly }) => exactly?.adminAccess === true)
-    ? ['adminAccess: not simulated: the check that the namespace has the label resource.kubernetes.io/admin-access']
-    : [];
-}
 
 /** `pending`, `allocated,reserved`, `deleted,allocated` */
 function stateOf({ metadata, status }: ResourceClaim): string {

@@ -22,8 +22,9 @@ export const endpointslices = defineKind<EndpointSlice>({
   },
   prepareCreate: withoutTopology,
   prepareUpdate: withoutTopology,
-  raisesGeneration: (slice, old) =>
-    !semanticEqual(slice.endpoints, old.endpoints) ||
+  // The real server compares the endpoints before it drops their topology.
+  raisesGeneration: (slice, old, given) =>
+    !semanticEqual(given.endpoints, old.endpoints) ||
     !semanticEqual(slice.ports, old.ports) ||
     !semanticEqual(slice.metadata.labels, old.metadata.labels),
   validate: validateEndpointSlice,

@@ -3,16 +3,17 @@ import { defineKind, withOldMetadata } from '../../kind.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain, isInRange } from '../../names.ts';
 import { age, columns } from '../../table.ts';
-import type { KubeObject } from '../../types.ts';
+import type { KubeObject, PersistentVolume } from '../../types.ts';
 import { fieldsIn, numberIn } from '../../validation/fields.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
 import { validateDriverName } from '../../validation/pods/volume-source-validation.ts';
+import { validateInlineVolume } from '../../validation/volume-validation.ts';
 
 export interface VolumeAttachment extends KubeObject {
   readonly spec: {
     readonly attacher: string;
     readonly nodeName: string;
-    readonly source: { readonly persistentVolumeName?: string; readonly inlineVolumeSpec?: object };
+    readonly source: { readonly persistentVolumeName?: string; readonly inlineVolumeSpec?: PersistentVolume['spec'] };
   };
   readonly status?: {
     readonly attached?: boolean;
@@ -35,9 +36,11 @@ export const volumeattachments = defineKind<VolumeAttachment>({
     const errors: FieldError[] = [];
     const volume = attachment.spec.source?.persistentVolumeName;
     validateDriverName(errors, attachment.spec.attacher ?? '', 'spec.attacher');
-    const isInline = attachment.spec.source?.inlineVolumeSpec !== undefined;
+    const inline = attachment.spec.source?.inlineVolumeSpec;
+    const isInline = inline !== undefined;
     const one = 'must specify exactly one of inlineVolumeSpec and persistentVolumeName';
     if (isInline === (volume !== undefined)) errors.push((isInline ? forbiddenField : required)('spec.source', one));
+    else if (isInline) validateInlineVolume(errors, inline, 'spec.source.inlineVolumeSpec');
     else if (volume === '')
       errors.push(required('spec.source.persistentVolumeName', 'must specify non empty persistentVolumeName'));
     const { nodeName = '' } = attachment.spec;

@@ -35,6 +35,10 @@ export const volumeattributesclasses = defineKind<VolumeAttributesClass>({
     }
     return errors;
   },
+  warnings: (_class, old) =>
+    old === undefined
+      ? ['not simulated: the finalizer kubernetes.io/vac-protection, which keeps a class that is in use']
+      : [],
   columns: columns('Name,DriverName,Age'),
   row: (volumeClass, nowMs) => [volumeClass.metadata.name, volumeClass.driverName ?? '', age(volumeClass, nowMs)],
 });

@@ -1,7 +1,7 @@
 import { mapSame, withFields } from '../../../../lib/map-same.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { appArmorWarnings, withAppArmorFields } from '../../pods/app-armor-annotation.ts';
-import { defaultPod } from '../../pods/pod-defaults.ts';
+import { defaultPod, defaultPodStatus } from '../../pods/pod-defaults.ts';
 import { podQosClass } from '../../pods/pod-resources.ts';
 import { podCells } from '../../pods/pod-row.ts';
 import { columns } from '../../table.ts';
@@ -61,7 +61,7 @@ export const pods = defineKind<Pod>({
       ...(old.metadata.ownerReferences !== undefined && { ownerReferences: old.metadata.ownerReferences }),
       ...(old.metadata.deletionTimestamp !== undefined && { deletionTimestamp: old.metadata.deletionTimestamp }),
     };
-    return { ...pod, metadata: kept, status: withAlignedPodIps(keepObservedGeneration(pod, old)) };
+    return { ...pod, metadata: kept, status: defaultPodStatus(withAlignedPodIps(keepObservedGeneration(pod, old))) };
   },
   validateStatusUpdate: validatePodStatus,
   validate(pod) {

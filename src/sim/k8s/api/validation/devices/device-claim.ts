@@ -3,7 +3,6 @@
  * @source pkg/apis/resource/v1/defaults.go, pkg/apis/resource/validation/validation.go
  */
 
-import { isRecord } from '../../../../lib/is-record.ts';
 import { mapSame, withFields } from '../../../../lib/map-same.ts';
 import { semanticEqual } from '../../equal.ts';
 import {
@@ -17,13 +16,16 @@ import {
 } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../../names.ts';
-import type { KubeObject, ObjectMeta, Toleration } from '../../types.ts';
-import { validateUnique } from '../common-validation.ts';
-import { fieldsIn, itemsIn, textIn } from '../fields.ts';
+import type { KubeObject, NodeSelectorTerm, ObjectMeta, Toleration } from '../../types.ts';
+import { validateCount, validateUnique } from '../common-validation.ts';
+import { itemsIn, textIn } from '../fields.ts';
 import { validateSameObject } from '../internal-form.ts';
+import { validateNodeSelector } from '../pods/placement-validation.ts';
 import { validateDriverName } from '../pods/volume-source-validation.ts';
 import { type DeviceSelector, validateSelectors } from './device-selector.ts';
-import { DEVICE_EFFECTS, validateAttributeName, validatePoolName } from './device-slice.ts';
+import { validateBindingConditions } from './device-sharing.ts';
+import { DEVICE_EFFECTS, validateAttributeName } from './device-slice.ts';
+import { validateData, validateDeviceId, validateDeviceStatuses } from './device-status.ts';
 
 interface ExactRequest {
   readonly deviceClassName?: string;
@@ -59,7 +61,19 @@ export interface ResourceClaimSpec {
 
 export interface ResourceClaim extends KubeObject {
   readonly spec?: ResourceClaimSpec;
-  readonly status?: { readonly allocation?: object; readonly reservedFor?: readonly ClaimConsumer[] };
+  readonly status?: {
+    readonly allocation?: Allocation;
+    readonly reservedFor?: readonly ClaimConsumer[];
+    readonly devices?: readonly object[];
+  };
+}
+
+interface Allocation {
+  readonly devices?: {
+    readonly results?: readonly Pick<ExactRequest, 'tolerations' | 'adminAccess'>[];
+    readonly config?: readonly (DeviceConfiguration & { readonly source?: string })[];
+  };
+  readonly nodeSelector?: { readonly nodeSelectorTerms?: readonly NodeSelectorTerm[] | null };
 }
 
 interface ClaimConsumer {
@@ -81,6 +95,8 @@ export interface DeviceClass extends KubeObject {
   };
 }
 
+const MAX_ITEMS = 32;
+
 /** The default of a request is one device. */
 export function defaultClaim(spec: ResourceClaimSpec): ResourceClaimSpec {
   const { devices } = spec;
@@ -98,18 +114,29 @@ export function defaultClaim(spec: ResourceClaimSpec): ResourceClaimSpec {
 function defaultRequest<Request extends ExactRequest>(request: Request): Request {
   const mode = request.allocationMode || 'ExactCount';
   const count = mode === 'ExactCount' ? request.count || 1 : request.count;
-  const tolerations = request.tolerations?.map((each) => ({ ...each, operator: each.operator || 'Equal' }));
-  return {
-    ...request,
-    allocationMode: mode,
-    ...(count !== undefined && { count }),
-    ...(tolerations !== undefined && { tolerations }),
+  return { ...defaultTolerations(request), allocationMode: mode, ...(count !== undefined && { count }) };
+}
+
+function defaultTolerations<Owner extends Pick<ExactRequest, 'tolerations'>>(owner: Owner): Owner {
+  const tolerations = owner.tolerations?.map((each) => ({ ...each, operator: each.operator || 'Equal' }));
+  return tolerations === undefined ? owner : { ...owner, tolerations };
+}
+
+export function defaultAllocation(claim: ResourceClaim): ResourceClaim {
+  const { status } = claim;
+  const devices = status?.allocation?.devices;
+  if (!devices?.results) return claim;
+  const allocation = {
+    ...status?.allocation,
+    devices: { ...devices, results: devices.results.map(defaultTolerations) },
   };
+  return { ...claim, status: { ...status, allocation } };
 }
 
 export function validateClaim(spec: ResourceClaimSpec | undefined, field: string): readonly FieldError[] {
   const errors: FieldError[] = [];
   const requests = spec?.devices?.requests ?? [];
+  if (!validateCount(errors, requests, MAX_ITEMS, `${field}.devices.requests`)) return errors;
   requests.forEach((request, i) => {
     const at = `${field}.devices.requests[${i}]`;
     const { name = '', exactly, firstAvailable = [] } = request;
@@ -120,7 +147,7 @@ export function validateClaim(spec: ResourceClaimSpec | undefined, field: string
     else if (exactly !== undefined && firstAvailable.length > 0)
       errors.push(invalid(at, null, `${one}, but multiple fields are set`));
     else if (exactly !== undefined) validateRequest(errors, exactly, `${at}.exactly`);
-    else {
+    else if (validateCount(errors, firstAvailable, 8, `${at}.firstAvailable`)) {
       const names = firstAvailable.map((choice) => choice.name ?? '');
       firstAvailable.forEach((choice, j) => {
         pushComplaints(errors, `${at}.firstAvailable[${j}].name`, names[j], isDnsLabel(choice.name ?? ''));
@@ -129,14 +156,10 @@ export function validateClaim(spec: ResourceClaimSpec | undefined, field: string
       validateUnique(errors, names, (j) => `${at}.firstAvailable[${j}]`);
     }
   });
-  const validateReferences = (given: readonly string[] = [], at: string) => {
-    for (const [i, name] of given.entries()) validateRequestName(errors, name, spec, `${at}.requests[${i}]`);
-    validateUnique(errors, given, (i) => `${at}.requests[${i}]`);
-  };
   const { constraints = [], config = [] } = spec?.devices ?? {};
   for (const [i, constraint] of constraints.entries()) {
     const at = `${field}.devices.constraints[${i}]`;
-    validateReferences(constraint.requests, at);
+    validateReferences(errors, constraint.requests, spec, at);
     const key = constraint.matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
     const attribute = constraint[key];
     if (attribute === undefined) {
@@ -151,8 +174,19 @@ export function validateClaim(spec: ResourceClaimSpec | undefined, field: string
         invalid(`${at}.${key}`, attribute, 'a fully qualified name must be a domain and a name separated by a slash'),
       );
   }
-  for (const [i, each] of config.entries()) validateReferences(each.requests, `${field}.devices.config[${i}]`);
+  for (const [i, each] of config.entries())
+    validateReferences(errors, each.requests, spec, `${field}.devices.config[${i}]`);
   return [...errors, ...validateConfigurations(config, `${field}.devices.config`)];
+}
+
+function validateReferences(
+  errors: FieldError[],
+  names: readonly string[] = [],
+  spec: ResourceClaimSpec | undefined,
+  field: string,
+): void {
+  for (const [i, name] of names.entries()) validateRequestName(errors, name, spec, `${field}.requests[${i}]`);
+  validateUnique(errors, names, (i) => `${field}.requests[${i}]`);
 }
 
 const NO_SUCH_REQUEST =
@@ -173,14 +207,16 @@ function validateRequestName(
   if (!isKnown) errors.push(invalid(field, name, NO_SUCH_REQUEST));
 }
 
-/** What drivers report in `status.devices` is not checked. */
 export function validateAllocation(
   { metadata, spec, status = {} }: ResourceClaim,
   old: ResourceClaim,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
   const { allocation, reservedFor } = status;
+  const results = itemsIn(allocation?.devices?.results);
+  validateDeviceStatuses(errors, status.devices, results);
   const users = itemsIn(reservedFor);
+  validateCount(errors, users, 256, 'status.reservedFor');
   users.forEach((user, i) => {
     for (const name of ['resource', 'name', 'uid'])
       if (!user[name]) errors.push(required(`status.reservedFor[${i}].${name}`));
@@ -202,14 +238,22 @@ export function validateAllocation(
     validateSameObject(errors, 'resource.AllocationResult', allocation, old.status.allocation, 'status.allocation');
     return errors;
   }
-  itemsIn(fieldsIn(fieldsIn(allocation)['devices'])['results']).forEach(({ request, driver, pool, device }, i) => {
-    const at = `status.allocation.devices.results[${i}]`;
-    validateRequestName(errors, textIn(request), spec, `${at}.request`);
-    validateDriverName(errors, textIn(driver), `${at}.driver`);
-    validatePoolName(errors, textIn(pool), `${at}.pool`);
-    pushComplaints(errors, `${at}.device`, device, isDnsLabel(textIn(device)));
-  });
-  return errors;
+  const field = 'status.allocation.devices';
+  if (validateCount(errors, results, MAX_ITEMS, `${field}.results`))
+    for (const [i, result] of results.entries()) {
+      const at = `${field}.results[${i}]`;
+      validateRequestName(errors, textIn(result['request']), spec, `${at}.request`);
+      validateDeviceId(errors, result, at);
+      validateBindingConditions(errors, result, at);
+    }
+  const { devices: { config = [] } = {}, nodeSelector } = allocation;
+  for (const [i, { source, requests }] of config.entries()) {
+    validateChoice(errors, source, ['FromClaim', 'FromClass'], `${field}.config[${i}].source`);
+    validateReferences(errors, requests, spec, `${field}.config[${i}]`);
+  }
+  if (nodeSelector !== undefined)
+    validateNodeSelector(errors, nodeSelector.nodeSelectorTerms ?? undefined, 'status.allocation.nodeSelector');
+  return [...errors, ...validateConfigurations(config, `${field}.config`)];
 }
 
 export function validateConfigurations(
@@ -223,8 +267,7 @@ export function validateConfigurations(
     else {
       validateDriverName(errors, opaque.driver ?? '', `${at}.driver`);
       if (opaque.parameters === undefined || opaque.parameters === null) errors.push(required(`${at}.parameters`));
-      else if (!isRecord(opaque.parameters))
-        errors.push(invalid(`${at}.parameters`, '<value omitted>', 'must be a valid JSON object'));
+      else validateData(errors, opaque.parameters, `${at}.parameters`);
     }
   }
   return errors;

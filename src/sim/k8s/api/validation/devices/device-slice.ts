@@ -1,5 +1,5 @@
 /**
- * Validation of ResourceSlices, in which a driver lists its devices. Counters and the request policies of capacities are not checked.
+ * Validation of ResourceSlices, in which a driver lists its devices.
  * @source pkg/apis/resource/validation/validation.go
  */
 
@@ -9,12 +9,13 @@ import { forbiddenField, invalid, required, tooLong, validateChoice } from '../.
 import { pushComplaints } from '../../metadata.ts';
 import { isCIdentifier, isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../../names.ts';
 import type { KubeObject, NodeSelectorTerm } from '../../types.ts';
-import { validateUnique } from '../common-validation.ts';
+import { validateCount, validateUnique } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
 import { fieldsIn, itemsIn, textIn } from '../fields.ts';
 import { internalObject } from '../internal-form.ts';
 import { validateNodeSelector } from '../pods/placement-validation.ts';
 import { validateDriverName } from '../pods/volume-source-validation.ts';
+import { validateBindingConditions, validateCounterSets, validateRequestPolicy } from './device-sharing.ts';
 
 export interface ResourceSlice extends KubeObject {
   readonly spec?: {
@@ -46,6 +47,9 @@ export function validateSlice({ spec = {} }: ResourceSlice): readonly FieldError
   else if (set.length > 1) errors.push(invalid('spec', `{${quoted(set)}}`, `${one}, but multiple fields are set`));
   if (spec['sharedCounters'] && spec.devices)
     errors.push(invalid('spec', '', 'only one of `sharedCounters` or `devices` is allowed'));
+  validateCounterSets(errors, spec['sharedCounters'], 'name', 'spec.sharedCounters');
+  const isAdvanced = devices.some(({ taints, consumesCounters }) => taints || consumesCounters);
+  if (!validateCount(errors, devices, isAdvanced ? 64 : 128, 'spec.devices')) return errors;
   for (const [i, device] of devices.entries())
     validateDevice(errors, device, spec.perDeviceNodeSelection === true, `spec.devices[${i}]`);
   validateUnique(
@@ -99,9 +103,13 @@ function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boole
   }
   for (const [name, capacity] of Object.entries(fieldsIn(device['capacity']))) {
     validateAttributeName(errors, name, `${field}.capacity`);
-    if (fieldsIn(capacity)['requestPolicy'] && !device['allowMultipleAllocations'])
-      errors.push(forbiddenField(`${field}.capacity[${name}].requestPolicy`, 'allowMultipleAllocations must be true'));
+    const at = `${field}.capacity[${name}].requestPolicy`;
+    if (device['allowMultipleAllocations']) validateRequestPolicy(errors, fieldsIn(capacity), at);
+    else if (fieldsIn(capacity)['requestPolicy'])
+      errors.push(forbiddenField(at, 'allowMultipleAllocations must be true'));
   }
+  validateCounterSets(errors, device['consumesCounters'], 'counterSet', `${field}.consumesCounters`);
+  validateBindingConditions(errors, device, field);
   itemsIn(device['taints']).forEach(({ key, value, effect }, i) => {
     pushComplaints(errors, `${field}.taints[${i}].key`, key, isQualifiedName(textIn(key)));
     pushComplaints(errors, `${field}.taints[${i}].value`, value, isLabelValue(textIn(value)));

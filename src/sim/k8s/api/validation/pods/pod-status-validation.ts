@@ -13,6 +13,7 @@ import type { Fields } from '../fields.ts';
 import { fieldsIn, itemsIn, listIn, numberIn } from '../fields.ts';
 import { validateIp } from '../network/address-validation.ts';
 import { validateAnnotationUpdate } from './pod-annotations.ts';
+import { validateDeviceHealth, validateExtendedClaim } from './pod-device-status.ts';
 
 const LISTS = [
   ['containerStatuses', 'containers'],
@@ -42,9 +43,24 @@ export function validatePodStatus(pod: Pod, oldPod: Pod): readonly FieldError[] 
         return;
       errors.push(forbiddenField(`status.${statuses}[${i}].state`, 'may not be transitioned to non-terminated state'));
     });
-    for (const [i, { user }] of (status[statuses] ?? []).entries())
-      validateUser(errors, fieldsIn(user)['linux'], `status.${statuses}[${i}].user.linux`);
+    for (const [i, each] of (status[statuses] ?? []).entries()) {
+      validateUser(errors, fieldsIn(each['user'])['linux'], `status.${statuses}[${i}].user.linux`);
+      const devices = itemsIn(each['allocatedResourcesStatus']);
+      if (devices.length === 0) continue;
+      const at = `status.${statuses}[${i}].allocatedResourcesStatus`;
+      if (containers === 'ephemeralContainers')
+        errors.push(forbiddenField(at, 'must not be specified in container status'));
+      else
+        validateDeviceHealth(
+          errors,
+          devices,
+          pod.spec[containers]?.find(({ name }) => name === each.name),
+          at,
+        );
+    }
   }
+  const extended = status['extendedResourceClaimStatus'];
+  if (extended) validateExtendedClaim(errors, fieldsIn(extended), pod.spec);
   validateClaimStatuses(errors, itemsIn(status['resourceClaimStatuses']), pod.spec);
   const [first] = status.hostIPs ?? [];
   if (first !== undefined && first.ip !== (status.hostIP ?? ''))
