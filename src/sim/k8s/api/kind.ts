@@ -292,7 +292,7 @@ const VALIDATED_AS_NEW =
   /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|apiserv)/;
 
 /** Groups whose metadata is validated like that of custom resources: finalizers need no domain. */
-const GENERIC_GROUPS = /^(admissionregistration|apiextensions|apiregistration|coordination)\.k8s\.io$/;
+const GENERIC_GROUPS = /^(admissionregistration|apiextensions|apiregistration|coordination)\.k8s\.io$|^policy$/;
 
 /** A `prepareStatusUpdate` for kinds whose status subresource cannot change the metadata. */
 export function withOldMetadata<T extends KubeObject>(object: T, old: T): T {

@@ -171,7 +171,7 @@ export const VERSION_DIFFERENCES: readonly Explanation[] = [
     reason: 'a wrong key is reported for the map (resource/validation validateMap)',
     where: DEVICES,
     reword: [
-      /(\.(?:attributes|capacity))\[[^\]]*\](: (Invalid value: "[^"]*": a valid C identifier|Too long))/,
+      /(\.(?:attributes|capacity|counters))\[[^\]]*\](: (Invalid value: "[^"]*": (a valid C identifier|a lowercase|must )|Too long))/,
       '$1$2',
     ],
   },

@@ -144,7 +144,9 @@ function qosOf(containers: readonly Container[]): QosClass {
       const request = positive(resources?.requests, resource);
       const limit = positive(resources?.limits, resource);
       if (request !== undefined || limit !== undefined) anything = true;
-      if (limit === undefined || (request !== undefined && compareQuantities(request, limit) !== 0)) guaranteed = false;
+      // Only an absent request defaults to the limit; a request of 0 does not.
+      const given = resources?.requests?.[resource];
+      if (limit === undefined || (given !== undefined && compareQuantities(given, limit) !== 0)) guaranteed = false;
     }
   }
   if (!anything) return 'BestEffort';

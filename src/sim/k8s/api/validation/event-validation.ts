@@ -60,7 +60,7 @@ export function validateEvent(event: KubeEvent, controllerField = 'reportingComp
 export function validateNewEvent(event: KubeEvent): readonly FieldError[] {
   const errors = validateEvent(event, 'reportingController');
   const { name } = event.metadata;
-  for (const text of isDnsSubdomain(name)) errors.push(invalid('metadata.name', name, text));
+  for (const text of name === '' ? [] : isDnsSubdomain(name)) errors.push(invalid('metadata.name', name, text));
   validateSeries(errors, event);
   if (!event.eventTime) errors.push(required('eventTime'));
   if (event.type !== 'Normal' && event.type !== 'Warning')

@@ -13,7 +13,7 @@ import { readToken } from '../authenticate/authentication.ts';
 import type { ApiRequest, Attributes, Server, User } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
 import { ledgerAfterWrite } from '../write/managed-fields.ts';
-import { decodeBody, decodeInNamespace } from '../write/proposal.ts';
+import { clientMetadata, decodeBody, decodeInNamespace } from '../write/proposal.ts';
 import { authorize } from './authorization.ts';
 import { nodeIdentity } from './node-authorizer.ts';
 import { rulesFor } from './rbac.ts';
@@ -58,7 +58,7 @@ export function answerReview(server: Server, request: ApiRequest, kind: Kind): u
       [LEDGER]: ledgerAfterWrite(server, request, kind, undefined, asked),
     });
     const metadata = {
-      ...(kind.kind === 'TokenReview' && decoded.object.metadata),
+      ...(kind.kind === 'TokenReview' && clientMetadata(decoded.object.metadata)),
       ...(kind.namespaced && { namespace }),
       ...(managedFields !== undefined && { managedFields }),
     };

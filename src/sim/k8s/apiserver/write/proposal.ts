@@ -255,16 +255,23 @@ export function patchedObject(request: ApiRequest, kind: Type, old: KubeObject, 
   return accepted(request, kind, problem === undefined ? decoded : { ok: false, error: problem }, refused);
 }
 
-/** Metadata of a new object: the server sets namespace, name, uid and creation time. */
-function newMetadata(server: Server, kind: Kind, namespace: string, given: ObjectMeta): ObjectMeta {
+/** The metadata of a request to create, without the fields that only the server sets. */
+export function clientMetadata(given: ObjectMeta): ObjectMeta {
   const {
-    resourceVersion: _version,
+    uid: _uid,
+    creationTimestamp: _created,
     deletionTimestamp: _at,
     deletionGracePeriodSeconds: _grace,
     managedFields: _managed,
     selfLink: _link,
     ...rest
   } = given ?? {};
+  return rest;
+}
+
+/** Metadata of a new object: the server sets namespace, name, uid and creation time. */
+function newMetadata(server: Server, kind: Kind, namespace: string, given: ObjectMeta): ObjectMeta {
+  const { resourceVersion: _version, ...rest } = clientMetadata(given);
   let name = rest.name ?? '';
   const prefix = rest.generateName ?? '';
   if (name === '' && prefix !== '') name = generateName(prefix, (n) => Math.floor(server.io.random() * n));

@@ -14,7 +14,7 @@ import { serviceAccountUser } from '../authenticate/authentication.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, newUid, refuse } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
-import { decodeInNamespace } from './proposal.ts';
+import { clientMetadata, decodeInNamespace } from './proposal.ts';
 
 interface TokenRequestSpec {
   readonly audiences?: readonly string[] | null;
@@ -130,7 +130,13 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   answer(request, 201, {
     kind: 'TokenRequest',
     apiVersion: 'authentication.k8s.io/v1',
-    metadata: { name, namespace, uid: account.metadata.uid, creationTimestamp: formatTime(io.wallMs()) },
+    metadata: {
+      ...clientMetadata(decoded.object.metadata),
+      name,
+      namespace,
+      uid: account.metadata.uid,
+      creationTimestamp: formatTime(io.wallMs()),
+    },
     spec: { audiences, expirationSeconds, boundObjectRef: bound ?? null },
     status: {
       // The server does not start without this key.
