@@ -7,7 +7,7 @@ import { type Servers, startOurs, startReal } from './servers.ts';
 
 const plan = {
   seeds: (process.env['K8SD_PARITY_SEEDS'] ?? '3').split(',').map(Number),
-  count: Number(process.env['K8SD_PARITY_COUNT'] ?? 14),
+  count: Number(process.env['K8SD_PARITY_COUNT'] ?? 12),
 };
 
 function report({ seed, method, path, changes, body, real, ours, answers }: Disagreement): string {

@@ -26,6 +26,13 @@ const DEVICES = /^(DeviceClass|ResourceClaim|ResourceClaimTemplate|ResourceSlice
 /** Each reason says what 1.36 does, and names the function or the feature gate in its source. */
 export const VERSION_DIFFERENCES: readonly Explanation[] = [
   {
+    reason:
+      'a device consumes the counters of another slice, so only their name is checked (validateDeviceCounterConsumption)',
+    where: DEVICES,
+    real: /must reference a counter(Set)? defined in the ResourceSlice sharedCounters/,
+    ours: /consumesCounters\[\d+\]\.counterSet: Invalid value/,
+  },
+  {
     reason: 'the ID of a device is quoted with its values (UniqueString.MarshalJSON)',
     where: DEVICES,
     blur: (line) => line.replace(/(?<=status\.devices\[\d+\]: \w+ value: )\{"Driver":.*\}/, 'ID'),

@@ -22,6 +22,13 @@ function complaints(old: Pod, wanted: Pod): readonly string[] {
 }
 
 describe('resizing a pod', () => {
+  test('may not lower a request of a Guaranteed pod to 0', () => {
+    const limits = { cpu: '1', memory: '1Gi' };
+    expect(complaints(podWith({ limits }), podWith({ limits, requests: { cpu: '0' } }))).toEqual([
+      'spec: Invalid value: "Guaranteed": Pod QOS Class may not change as a result of resizing',
+    ]);
+  });
+
   test('may only change cpu and memory', () => {
     const old = podWith({ requests: { cpu: '1' }, limits: { cpu: '2' } });
     expect(complaints(old, podWith({ requests: { cpu: '1500m' }, limits: { cpu: '2', memory: '1Gi' } }))).toEqual([]);

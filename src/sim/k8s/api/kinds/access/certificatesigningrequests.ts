@@ -1,5 +1,6 @@
 import { humanDuration } from '../../../../lib/time/time.ts';
 import { defineKind } from '../../kind.ts';
+import { nameIsPathSegment } from '../../names.ts';
 import { age, columns } from '../../table.ts';
 import type { CertificateSigningRequest, Condition } from '../../types.ts';
 import { DECISIONS, validateSigningRequest, validateSigningStatus } from '../../validation/certificate-validation.ts';
@@ -11,6 +12,7 @@ export const certificatesigningrequests = defineKind<CertificateSigningRequest>(
   plural: 'certificatesigningrequests',
   shortNames: ['csr'],
   namespaced: false,
+  validateName: nameIsPathSegment,
   subresources: ['approval', 'status'],
   schema: 'certificates.CertificateSigningRequest',
   initialStatus: {},

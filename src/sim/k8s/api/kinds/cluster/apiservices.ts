@@ -32,6 +32,7 @@ export const apiservices = defineKind<APIService>({
   subresources: ['status'],
   storagePrefix: '/registry/apiregistration.k8s.io/apiservices',
   schema: 'apiregistration.APIService',
+  unconditionalUpdate: false,
   initialStatus: {},
   defaults(service) {
     const { spec } = service;

@@ -4,6 +4,7 @@
  */
 
 import { formatIp, parseCidr, parseIp } from '../../../../lib/address.ts';
+import { byteLength } from '../../../../lib/bytes.ts';
 import { isRecord } from '../../../../lib/is-record.ts';
 import { duplicate, type FieldError, invalid, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
@@ -58,7 +59,7 @@ function isUuid(text: string): readonly string[] {
     return [
       'uid must be in RFC 4122 normalized form, `xxxxxxxx-xxxx-xxxx-xxxx-xxxxxxxxxxxx` with lowercase hexadecimal characters',
     ];
-  const why = [32, 36, 38, 45].includes(text.length) ? 'format' : `length: ${text.length}`;
+  const why = [32, 36, 38, 45].includes(byteLength(text)) ? 'format' : `length: ${byteLength(text)}`;
   return [`error validating uid: invalid UUID ${why}`];
 }
 
