@@ -79,12 +79,16 @@ describe('a ResourceClaim', () => {
     ]);
   });
 
-  it('warns that admin access is not checked', () => {
+  it('may ask for admin access only in a namespace with the label', () => {
     const spec = {
       devices: { requests: [{ name: 'eye', exactly: { deviceClassName: 'camera', adminAccess: true } }] },
     };
-    const { warnings } = testCluster().ask('POST', CLAIMS, { metadata: { name: 'eye' }, spec });
-    expect(warnings).toEqual([expect.stringContaining('adminAccess: not simulated')]);
+    const cluster = testCluster();
+    const create = () => cluster.ask('POST', CLAIMS, { metadata: { name: 'eye' }, spec }).body;
+    expect(text(create(), 'message')).toContain('spec.devices.requests[0].adminAccess: Forbidden: admin access');
+    const labels = { 'resource.kubernetes.io/admin-access': 'true' };
+    cluster.ask('PATCH', '/api/v1/namespaces/default', { metadata: { labels } }, MERGE);
+    expect(text(create(), 'kind')).toBe('ResourceClaim');
   });
 
   it('counts against quotas, as an object and by its devices', () => {
