@@ -7,7 +7,6 @@ import { formatMicroTime } from '../../../lib/time/time.ts';
 import type { StringMap } from '../types.ts';
 
 export const CRI_PORT = 10_010;
-export const CRI_SOCKET = 'unix:///run/containerd/containerd.sock';
 
 export interface SandboxConfig {
   readonly name: string;
