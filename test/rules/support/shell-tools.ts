@@ -31,6 +31,7 @@ const HARMLESS: Readonly<Record<string, string>> = {
   'packages have no dependencies, downloads or settings': 'apt -f -m -o -u -V',
   'a listener answers each connection at once, and in silence': 'nc-listener -q -v -w',
   'a file has one time': 'ls -u --time',
+  'a pod can enter only the PID namespace that it is in': 'nsenter -F --no-fork',
 };
 
 function harmlessOf(tool: string): Record<string, string> {
