@@ -123,6 +123,13 @@ describe('a new image', () => {
     expect(statusOf('swap')?.initContainerStatuses?.[0]).toMatchObject({ restartCount: 1, state: { running: {} } });
   });
 
+  it('replaces a container that is never restarted otherwise, and reports no exit in between', () => {
+    start('once', { ...POLITE, readinessProbe: probe('true') }, { restartPolicy: 'Never' });
+    cluster.ask('PATCH', pathOf('once'), { spec: { containers: [{ name: 'main', image: 'alpine:3.21' }] } }, PATCH);
+    cluster.run(10);
+    expect(mainOf('once')).toMatchObject({ ready: true, restartCount: 1, state: { running: {} } });
+  });
+
   it('ends the back-off', () => {
     start('crash', shell('test -e /etc/alpine-release && sleep 999'), {}, 60);
     expect(mainOf('crash')?.state?.waiting?.message).toContain('back-off 40s');

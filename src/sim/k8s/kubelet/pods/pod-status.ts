@@ -137,14 +137,22 @@ function statusesOf(worker: PodWorker, view: StatusView, wanted: (kind: string) 
 
 /** The previous status of a container whose change is not reported yet; undefined if the current one is reported. */
 function statusBefore(worker: PodWorker, container: ContainerWorker): ContainerStatus | undefined {
+  const isReplaced = isBetweenInstances(worker, container);
   const isKept =
     worker.state === 'Terminating' ? endsBeforeOthers(worker, container) : worker.containers.some(isBlockedByPostStart);
-  if (!isKept) return undefined;
+  if (!isKept && !isReplaced) return undefined;
   const { initContainerStatuses = [], containerStatuses = [] } = worker.status ?? {};
   const before = [...initContainerStatuses, ...containerStatuses].find(({ name }) => name === container.name);
+  // The exit is not reported: unless the restart policy restarts the container, the API server would refuse every later status.
+  if (isReplaced) return before && { ...before, ready: false };
   // A postStart hook delays only the report that containers run.
   if (worker.state !== 'Terminating') return before?.state?.running === undefined ? before : undefined;
   return before && container.probes.get('readiness')?.result === false ? { ...before, ready: false } : before;
+}
+
+/** The container was killed to be replaced, and its next instance has neither started nor failed to. */
+export function isBetweenInstances({ state }: PodWorker, { replaced, current, waiting }: ContainerWorker): boolean {
+  return state === 'Running' && replaced && current?.state !== 'CONTAINER_RUNNING' && waiting === undefined;
 }
 
 /** What the API knows about an exited container that the runtime has removed. @source pkg/kubelet/kubelet_pods.go convertToAPIContainerStatuses */

@@ -16,7 +16,7 @@ import type { KubeletMemory } from '../memory.ts';
 import { setTimer } from '../timers.ts';
 import { forgetPod } from './forget-pod.ts';
 import { currentPodLimits, syncPodCgroup } from './pod-cgroup.ts';
-import { OWN_CONDITIONS, podStatus } from './pod-status.ts';
+import { isBetweenInstances, OWN_CONDITIONS, podStatus } from './pod-status.ts';
 import { allocateResizes } from './resize.ts';
 import { resizeCgroups } from './resize-cgroups.ts';
 import { isStillReturning } from './returning-pods.ts';
@@ -88,14 +88,10 @@ function update(me: KubeletMemory, io: Io, pod: PodWorker): void {
  * The real kubelet stops a changed or unhealthy container and starts the new one in one sync, and computes no status in between. Only a readiness probe
  * would notice the gap. @source pkg/kubelet/kubelet.go SyncPod
  */
-function isReplacingContainer({ containers, pod, state, status }: PodWorker): boolean {
-  if (status === undefined || state !== 'Running') return false;
-  return containers.some(
-    ({ name, replaced, current, waiting }) =>
-      replaced &&
-      current?.state !== 'CONTAINER_RUNNING' &&
-      waiting === undefined &&
-      containerSpec(pod, name)?.readinessProbe === undefined,
+function isReplacingContainer(worker: PodWorker): boolean {
+  if (worker.status === undefined) return false;
+  return worker.containers.some(
+    (each) => isBetweenInstances(worker, each) && containerSpec(worker.pod, each.name)?.readinessProbe === undefined,
   );
 }
 
