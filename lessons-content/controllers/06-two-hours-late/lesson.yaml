@@ -6,7 +6,7 @@ prerequisites: [first-look]
 concepts: [CronJob, Job, schedule, time zones]
 skills: [jobs]
 teaches: { commands: [ssh] }
-needs: { commands: [kubectl get, kubectl -o, kubectl edit], terms: [CronJob, Job, kubectl, controller] }
+needs: { commands: [kubectl get, kubectl -o, kubectl edit, kubectl label], terms: [CronJob, Job, kubectl, controller, label] }
 certs: [CKAD/workload-types, KCNA/core-concepts]
 mode: fix
 sources: ["digitalocean/DOKS#12", "kubernetes/kubernetes#47202"]
