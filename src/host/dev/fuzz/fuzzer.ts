@@ -36,6 +36,7 @@ import { IPAM_DISK } from '../../../sim/linux/cni/host-local.ts';
 import { endlessCalls } from './callers.ts';
 import { type CommittedWrite, findCommittedWrite } from './kill-after-commit.ts';
 import { POLICY_KINDS, wronglyRouted } from './network-policies.ts';
+import { POD_CHANGE_KINDS } from './pod-changes.ts';
 import { FAULT_KINDS, randomFault } from './random-fault.ts';
 import { ask, randomRequest, WORK_KINDS, type WorkKind } from './random-requests.ts';
 import { checkSaving } from './saving-invariant.ts';
@@ -187,6 +188,7 @@ function begin(seed: number, { log, only }: FuzzOptions): FuzzRun {
       ...some(random, WORK_KINDS),
       ...(enforcesPolicies(spec) ? POLICY_KINDS : []),
       ...(seed % CALLERS_EVERY === CALLERS_EVERY - 1 ? CALLER_KINDS : []),
+      ...(seed % POD_CHANGES_EVERY === POD_CHANGES_EVERY - 1 ? [...POD_CHANGE_KINDS, ...POD_CHANGE_KINDS] : []),
     ],
     pauseUs: only === undefined ? nextInt(random, 1, 9) * SECOND : SECOND,
     log: (line) => {
@@ -200,6 +202,8 @@ function begin(seed: number, { log, only }: FuzzOptions): FuzzRun {
 /** Only some seeds get callers, so that the others keep the faults for which `.ci/seeds` lists them. */
 const CALLERS_EVERY = 5;
 const CALLER_KINDS = ['create caller', 'create service'] as const;
+/** Likewise for changes to running pods. They are listed twice, because each needs a pod that runs. */
+const POD_CHANGES_EVERY = 10;
 
 function randomSpec(random: RandomStream, seed: number): ClusterSpec {
   const controlPlanes = [1, 1, 3, 3, 3][nextInt(random, 0, 5)]!;

@@ -8,6 +8,7 @@ import type { CallId, ClientTls } from '../../../sim/kernel/io.ts';
 import { nextInt, type RandomStream } from '../../../sim/kernel/random.ts';
 import { callerRequest } from './callers.ts';
 import { type PolicyKind, policyRequest } from './network-policies.ts';
+import { type PodChangeKind, podChangeRequest } from './pod-changes.ts';
 import { UNUSUAL_KINDS, unusualRequest } from './unusual-requests.ts';
 
 export const WORK_KINDS = [
@@ -34,7 +35,7 @@ export const WORK_KINDS = [
   'namespace',
   ...UNUSUAL_KINDS,
 ] as const;
-export type WorkKind = (typeof WORK_KINDS)[number] | PolicyKind | 'create caller';
+export type WorkKind = (typeof WORK_KINDS)[number] | PolicyKind | PodChangeKind | 'create caller';
 
 const NAMES = ['web', 'api', 'db'] as const;
 const NAMESPACES = ['default', 'default', 'default', 'other'] as const;
@@ -151,6 +152,10 @@ function requestFor(
     }
     case 'create caller':
       return callerRequest(random, name, namespace);
+    case 'create pod':
+    case 'resize':
+    case 'change image':
+      return podChangeRequest(world, random, kind, name);
     case 'create policy':
     case 'delete policy':
       return policyRequest(random, kind, name, namespace, world.spec.cidrs.pods);

@@ -10,6 +10,7 @@ import { matchesSelector, selectorOfMap } from '../../k8s/api/selector.ts';
 import type { EndpointSlice, Node, Pod, Service } from '../../k8s/api/types.ts';
 import type { Kernel } from '../../kernel/kernel.ts';
 import type { KernelState } from '../../kernel/state.ts';
+import { text } from '../../lib/fields.ts';
 import { isRecord } from '../../lib/is-record.ts';
 import { CONTAINERD_DISK, type ContainerdDisk } from '../../linux/containerd/containerd-state.ts';
 import { isOver, isTrue, objectsOf } from '../observe/objects.ts';
@@ -24,6 +25,7 @@ export function checkQuiet({ state }: Kernel): Violation[] {
   return [
     ...checkNodes(nodes),
     ...checkPods(pods, nodes),
+    ...nodes.flatMap((node) => checkAllocated(node, pods)),
     ...checkStaticPods(state, pods),
     ...checkSandboxes(state, pods),
     ...checkLeaders(state),
@@ -85,6 +87,25 @@ function fits(pod: Pod, { metadata, spec, status }: Node, pods: readonly Pod[]):
   return Object.entries(podRequests(pod.spec)).every(([resource, amount]) => {
     const used = there.reduce((sum, other) => sum + (podRequests(other.spec)[resource] ?? 0), 0);
     return used + amount <= resourceBaseUnits(resource, status?.allocatable?.[resource] ?? '0');
+  });
+}
+
+/** K21: what a kubelet has allocated to containers fits its node. Only when idle, because it reports its pods one by one. */
+function checkAllocated({ metadata: { name }, status }: Node, pods: readonly Pod[]): Violation[] {
+  const containers = pods
+    .filter((pod) => pod.spec.nodeName === name && !isOver(pod))
+    .filter(({ metadata }) => metadata.annotations?.['kubernetes.io/config.mirror'] === undefined)
+    .flatMap((pod) => pod.status?.containerStatuses ?? []);
+  return ['cpu', 'memory'].flatMap((resource) => {
+    const amounts = containers.map((each) =>
+      resourceBaseUnits(resource, text(each, 'allocatedResources', resource) || 0),
+    );
+    const sum = amounts.reduce((total, amount) => total + amount, 0);
+    const allocatable = status?.allocatable?.[resource] ?? 0;
+    if (sum <= resourceBaseUnits(resource, allocatable)) return [];
+    return [
+      { invariant: 'K21', detail: `${name} has allocated ${sum} ${resource}, but only ${allocatable} is allocatable` },
+    ];
   });
 }
 

@@ -89,7 +89,7 @@ function checkReceived(tracked: InvariantState, state: KernelState, process: Pro
   if (store === undefined) return [];
   if (event.type === 'REQUEST') {
     if (process.program !== 'kube-apiserver') return [];
-    const request = recordRequest(tracked.requests, event, store);
+    const request = recordRequest(tracked.requests, event, from, store);
     if (request === undefined || !from.includes('kube-controller-manager')) return [];
     const wrong = checkDecision(tracked.informers, store, from, request);
     return wrong === undefined ? [] : [wrong];
@@ -230,13 +230,13 @@ function isLeftOver({ processes }: KernelState, { config, process }: RunningPod)
   return kubelet === undefined || process.startedAt < kubelet.startedAt;
 }
 
-/** K5: the requests of a node's pods fit into its allocatable resources. Static pods are exempt, because they skip the scheduler. */
+/** K5: the requests of a node's pods fit into its allocatable resources. Static and resized pods are exempt, because they skip the scheduler. */
 function checkCapacity(state: KernelState): Violation[] {
   const used = new Map<string, Record<string, number>>();
   for (const pod of objectsOf(state, 'pods') as Pod[]) {
     const { nodeName } = pod.spec;
     const isMirror = pod.metadata.annotations?.['kubernetes.io/config.mirror'] !== undefined;
-    if (nodeName === undefined || isMirror || isOver(pod)) continue;
+    if (nodeName === undefined || isMirror || isOver(pod) || mayBeResized(pod)) continue;
     const amounts = used.get(nodeName) ?? { pods: 0 };
     used.set(nodeName, amounts);
     amounts['pods'] = (amounts['pods'] ?? 0) + 1;
@@ -256,6 +256,11 @@ function checkCapacity(state: KernelState): Violation[] {
           ];
     }),
   );
+}
+
+/** Each change of a pod's spec raises its generation, and so does its deletion. */
+function mayBeResized({ metadata: { generation = 1, deletionTimestamp } }: Pod): boolean {
+  return generation > (deletionTimestamp === undefined ? 1 : 2);
 }
 
 /** Directories of the CNI networks that have given out addresses on a node. */

@@ -4,12 +4,14 @@
  * K2: an update based on an old version is rejected (optimistic locking).
  * K11: evictions respect PodDisruptionBudgets.
  * K16: only authorized clients write.
+ * K20: the statuses that Kubernetes' own components write are valid.
  */
 
 import type { HttpRequest, HttpResponse } from '../../k8s/api/http.ts';
 import type { Kind } from '../../k8s/api/kind.ts';
 import { kindOfResource, storageKey } from '../../k8s/api/kinds.ts';
 import { parseApiPath, type ResourcePath } from '../../k8s/api/path.ts';
+import { isFailure } from '../../k8s/api/status.ts';
 import type { KubeList, KubeObject } from '../../k8s/api/types.ts';
 import { parseContinue } from '../../k8s/apiserver/read/list-options.ts';
 import { type Mvcc, type StoredKeyValue, valueAt } from '../../k8s/etcd/store/mvcc.ts';
@@ -25,6 +27,8 @@ export interface OpenRequest {
   readonly path: ResourcePath;
   readonly kind: Kind;
   readonly certificate: string | undefined;
+  /** The process that sent it. */
+  readonly from: string;
   /** etcd's current and compacted revisions when the request arrived. */
   readonly revision: number;
   readonly compactRevision: number;
@@ -39,13 +43,14 @@ const MAX_OPEN = 5_000;
 export function recordRequest(
   open: OpenRequests,
   { call, body: http, clientCertificate: certificate }: RequestEvent<HttpRequest>,
+  from: string,
   { revision, compactRevision }: Mvcc,
 ): OpenRequest | undefined {
   const path = parseApiPath(http.path);
   if (path.type !== 'resource' || http.query?.['watch'] !== undefined) return undefined;
   const kind = kindOfResource(path.group, path.resource);
   if (kind === undefined || !kind.stored || path.version !== kind.version) return undefined;
-  const request = { http, path, kind, certificate, revision, compactRevision };
+  const request = { http, path, kind, certificate, from, revision, compactRevision };
   open.set(call, request);
   if (open.size > MAX_OPEN) open.delete(open.keys().next().value!);
   return request;
@@ -75,6 +80,7 @@ export function checkAnswer(
       find('K1', wrongVersion(store, request, body as KubeObject));
     return violations;
   }
+  if (status === 422) find('K20', invalidStatus(request, body));
   if (status >= 300 || isDryRun(http)) return violations;
   find('K16', wrongWriter(rights, store, request) ?? notAdmitted(request, body));
   if (path.subresource === 'eviction') find('K11', wrongEviction(store, request));
@@ -93,6 +99,16 @@ function isDryRun({ query, body }: HttpRequest): boolean {
     | { readonly dryRun?: unknown; readonly deleteOptions?: { readonly dryRun?: unknown } }
     | undefined;
   return [query?.['dryRun'], options?.dryRun, options?.deleteOptions?.dryRun].some((value) => value !== undefined);
+}
+
+const STATUS_WRITERS = /kubelet$|kube-controller-manager|kube-scheduler/;
+
+/** K20: a component repeats an invalid status forever, so the object silently keeps its old one. */
+function invalidStatus({ path, from }: OpenRequest, body: unknown): string | undefined {
+  if (path.subresource !== 'status' || !STATUS_WRITERS.test(from) || !isFailure(body)) return undefined;
+  // A patch names the uid, so that it fails for a new object of the same name.
+  if (body.details?.causes?.some(({ field }) => field === 'metadata.uid') === true) return undefined;
+  return `${from} wrote an invalid status: ${body.message}`;
 }
 
 /** K1: an object's resourceVersion is the revision of its last change. */

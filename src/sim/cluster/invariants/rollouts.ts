@@ -2,10 +2,11 @@
  * Checks controllers' decisions against every state their caches may have shown: from a while ago until now.
  * K8: a StatefulSet creates a pod only when all pods before it are Ready.
  * K12: a Deployment's rollout respects maxSurge and maxUnavailable.
+ * K22: a terminating pod's endpoint is serving exactly if the pod is Ready.
  */
 
 import { scaledValue } from '../../k8s/api/int-or-percent.ts';
-import type { Deployment, KubeObject, Pod, ReplicaSet, StatefulSet } from '../../k8s/api/types.ts';
+import type { Deployment, EndpointSlice, KubeObject, Pod, ReplicaSet, StatefulSet } from '../../k8s/api/types.ts';
 import { DESIRED } from '../../k8s/controllers/workloads/deployment-annotations.ts';
 import { currentValue, type Mvcc, visitKeys } from '../../k8s/etcd/store/mvcc.ts';
 import { endOfPrefix } from '../observe/etcd.ts';
@@ -26,6 +27,10 @@ export function checkDecision(
   if (http.method === 'POST' && path.resource === 'pods' && path.subresource === '') {
     const detail = unreadyPredecessor(store, oldestSeenRevision(seen, controllers, 'pods'), http.body as Pod);
     return detail === undefined ? undefined : { invariant: 'K8', detail };
+  }
+  if (WRITES.has(http.method) && path.resource === 'endpointslices') {
+    const detail = wronglyServing(store, oldestSeenRevision(seen, controllers, 'pods'), http.body as EndpointSlice);
+    return detail === undefined ? undefined : { invariant: 'K22', detail };
   }
   if (!WRITES.has(http.method) || path.resource !== 'replicasets' || path.subresource !== '') return undefined;
   const since = Math.min(
@@ -48,6 +53,20 @@ function unreadyPredecessor(store: Mvcc, since: number, { metadata }: Pod): stri
     const name = `${owner.name}-${i}`;
     const pods = statesSince<Pod>(store, `/registry/pods/${metadata.namespace}/${name}`, since);
     if (!pods.some((pod) => isTrue(pod, 'Ready'))) return `${metadata.name} was created before ${name} was Ready`;
+  }
+  return undefined;
+}
+
+/** K22: the terminating endpoint whose pod never had that readiness. */
+function wronglyServing(store: Mvcc, since: number, { endpoints }: EndpointSlice): string | undefined {
+  if (since === 0 || since < store.compactRevision) return undefined;
+  for (const { conditions, targetRef } of endpoints ?? []) {
+    if (conditions?.terminating !== true) continue;
+    const name = `${targetRef?.namespace}/${targetRef?.name}`;
+    const fits = (pod: Pod) =>
+      pod.metadata.deletionTimestamp !== undefined && isTrue(pod, 'Ready') === conditions.serving;
+    if (!statesSince<Pod>(store, `/registry/pods/${name}`, since).some(fits))
+      return `the endpoint of ${name} has serving: ${conditions.serving}, unlike the readiness of the terminating pod`;
   }
   return undefined;
 }

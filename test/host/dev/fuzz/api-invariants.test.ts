@@ -13,7 +13,7 @@ import {
   replacesAllAtOnce,
   treatsEveryUserAsAdmin,
 } from './planted-api-bugs.ts';
-import { type Bug, hidesDeletions } from './planted-bugs.ts';
+import { type Bug, hidesDeletions, reportsBadAddress, stopsServingAtOnce } from './planted-bugs.ts';
 
 const APPS = '/apis/apps/v1/namespaces/default';
 const MERGE = 'application/merge-patch+json';
@@ -145,6 +145,28 @@ const stories: readonly [string, Bug, RegExp, (cluster: TestCluster) => void][] 
       const change = { spec: { template: { metadata: { annotations: { round: '2' } } } } };
       cluster.ask('PATCH', `${APPS}/deployments/web`, change, MERGE);
       cluster.run(15);
+    },
+  ],
+  [
+    'a status that the API server refuses',
+    reportsBadAddress,
+    /^K20: PATCH .*status: .*kubelet wrote an invalid status: .*status\.podIP/,
+    (cluster) => {
+      deploy(cluster, 1);
+      cluster.run(10);
+    },
+  ],
+  [
+    'a terminating pod that is Ready but not serving',
+    stopsServingAtOnce,
+    /^K22: the endpoint of default\/web-.* has serving: false/,
+    (cluster) => {
+      const spec = { selector: selector.matchLabels, ports: [{ port: 80 }] };
+      cluster.create({ apiVersion: 'v1', kind: 'Service', metadata: { name: 'web' }, spec });
+      deploy(cluster, 1);
+      cluster.run(10);
+      cluster.ask('DELETE', `${APPS}/deployments/web`);
+      cluster.run(5);
     },
   ],
   [

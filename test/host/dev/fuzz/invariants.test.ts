@@ -3,7 +3,7 @@ import { checkQuiet } from '../../../../src/sim/cluster/invariants/idle.ts';
 import { checkMoment } from '../../../../src/sim/cluster/invariants/invariants.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import { testCluster } from '../../../sim/k8s/kubelet/cluster.ts';
-import { type Bug, neverUnmounts } from './planted-bugs.ts';
+import { allocatesTooMuch, type Bug, neverUnmounts } from './planted-bugs.ts';
 
 it('K7 detects two running pods of one StatefulSet ordinal after a forced deletion on a disconnected node', () => {
   const cluster = testCluster({ ...NAMED_CLUSTERS.single, workers: 2 });
@@ -87,6 +87,21 @@ function moveVolume(bug?: Bug) {
 it('K18 detects a volume that is mounted on two nodes', () => {
   expect(moveVolume()).toEqual({ violated: [], phase: 'Running' });
   expect(moveVolume(neverUnmounts).violated).toEqual(['K18']);
+});
+
+it('K21 detects a kubelet that allocates more than its node has', () => {
+  const cluster = testCluster({ ...NAMED_CLUSTERS.single, workers: 1 });
+  const violated = () => checkQuiet(cluster.world.kernel).map(({ invariant }) => invariant);
+  const run = (name: string) => {
+    const containers = [{ name: 'main', image: 'nginx:1.27', resources: { requests: { cpu: '500m' } } }];
+    cluster.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name }, spec: { containers } });
+    cluster.run(10);
+  };
+  run('first');
+  expect(violated()).not.toContain('K21');
+  allocatesTooMuch(cluster.world);
+  run('second');
+  expect(violated()).toContain('K21');
 });
 
 it("L4 counts Calico's bird as part of the container that started it", () => {

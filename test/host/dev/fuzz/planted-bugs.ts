@@ -48,6 +48,19 @@ export const forgetsEndpoint: Bug = inRequestsOf('kube-controller-manager', (bod
   return { ...request, body: { ...slice, endpoints: slice.endpoints?.slice(0, -1) } };
 });
 
+/** Takes every terminating endpoint for one that no longer serves. */
+export const stopsServingAtOnce: Bug = inTextOf(
+  'kube-controller-manager',
+  '"serving":true,"terminating":true',
+  '"serving":false,"terminating":true',
+);
+
+/** Reports a pod's address in a form that the API server refuses. */
+export const reportsBadAddress: Bug = inTextOf('kubelet', '"10.244.', '"10.244.0.');
+
+/** Reports a hundred times the CPU that it has allocated. */
+export const allocatesTooMuch: Bug = inTextOf('kubelet', '"cpu":"500m"', '"cpu":"50"');
+
 /** Sends all watch events except deletions. */
 export const hidesDeletions: Bug = ({ kernel: { io, state } }) => {
   const { push } = io;
@@ -104,6 +117,13 @@ export function inRequestsOf(program: string, change: (body: unknown) => unknown
     io.request = (address, body, options) =>
       request(address, state.processes.get(io.self)?.program === program ? change(body) : body, options);
   };
+}
+
+function inTextOf(program: string, right: string, wrong: string): Bug {
+  return inRequestsOf(program, (body) => {
+    const json = JSON.stringify(body) ?? '';
+    return json.includes(right) && json.includes('"path":"/api') ? JSON.parse(json.replaceAll(right, wrong)) : body;
+  });
 }
 
 function isRunningPod({ key, value }: PutRequest): boolean {
