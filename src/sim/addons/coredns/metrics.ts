@@ -1,5 +1,5 @@
 /** Metrics of CoreDNS's plugin `prometheus`. @source plugin/metrics/vars/vars.go of coredns/coredns */
-import { counter, gauge, metricsText } from '../../k8s/api/protocols/prometheus.ts';
+import { counter, gauge, metricsText, OTHER_METRICS } from '../../k8s/api/protocols/prometheus.ts';
 
 export interface DnsCounts {
   /** By type: `A`. */
@@ -23,24 +23,27 @@ export function countAnswer({ answers }: DnsCounts, code: string): void {
 export function dnsMetrics({ questions, answers }: DnsCounts): string {
   const server = 'dns://:53';
   const zone = { view: '', zone: '.' };
-  return metricsText([
-    gauge(
-      'coredns_build_info',
-      "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was built.",
-      [{ labels: { goversion: 'go1.26.1', version: '1.14.2' }, value: 1 }],
-    ),
-    counter(
-      'coredns_dns_requests_total',
-      'Counter of DNS requests made per zone, protocol and family.',
-      [...questions].map(([type, value]) => ({
-        labels: { family: '1', proto: 'udp', server, type, ...zone },
-        value,
-      })),
-    ),
-    counter(
-      'coredns_dns_responses_total',
-      'Counter of response status codes.',
-      [...answers].map(([rcode, value]) => ({ labels: { rcode, server, ...zone }, value })),
-    ),
-  ]);
+  return (
+    OTHER_METRICS +
+    metricsText([
+      gauge(
+        'coredns_build_info',
+        "A metric with a constant '1' value labeled by version, revision, and goversion from which CoreDNS was built.",
+        [{ labels: { goversion: 'go1.26.1', version: '1.14.2' }, value: 1 }],
+      ),
+      counter(
+        'coredns_dns_requests_total',
+        'Counter of DNS requests made per zone, protocol and family.',
+        [...questions].map(([type, value]) => ({
+          labels: { family: '1', proto: 'udp', server, type, ...zone },
+          value,
+        })),
+      ),
+      counter(
+        'coredns_dns_responses_total',
+        'Counter of response status codes.',
+        [...answers].map(([rcode, value]) => ({ labels: { rcode, server, ...zone }, value })),
+      ),
+    ])
+  );
 }

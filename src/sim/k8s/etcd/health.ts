@@ -2,6 +2,7 @@
 
 import type { HttpRequest, HttpResponse } from '../api/http.ts';
 import { healthResponse } from '../api/protocols/grpc-health.ts';
+import { OTHER_METRICS } from '../api/protocols/prometheus.ts';
 import { NONE } from './raft/message.ts';
 import { FSYNC_BUCKETS, type Server } from './server-memory.ts';
 import { fileSizeInUseBytes } from './store/mvcc.ts';
@@ -164,7 +165,7 @@ function metrics({ raft, disk, counts, config, pending }: Server): string {
   const plain = rows.map(
     ([name, type, help, value]) => `# HELP ${name} ${help}\n# TYPE ${name} ${type}\n${name} ${value}\n`,
   );
-  return [fsyncHistogram(counts), ...plain].join('');
+  return [OTHER_METRICS, fsyncHistogram(counts), ...plain].join('');
 }
 
 function fsyncHistogram({ fsyncs, fsyncUs }: Server['counts']): string {

@@ -10,12 +10,11 @@ import { SECOND } from '../../lib/units.ts';
 import { podQosClass } from '../api/pods/pod-resources.ts';
 import { type ContainerStats, SYSTEM_BYTES } from '../api/protocols/cri.ts';
 import { containerScope } from '../api/protocols/pod-cgroups.ts';
-import { counter, type MetricFamily, metricsText, type Sample } from '../api/protocols/prometheus.ts';
+import { counter, type MetricFamily, metricsText, OTHER_METRICS, type Sample } from '../api/protocols/prometheus.ts';
 import { featureMetric } from '../client/settings/feature-metric.ts';
 import type { KubeletMemory } from './memory.ts';
 
 const NANO = 1e9;
-const OTHER_METRICS = '# not simulated: the other metrics of this endpoint\n';
 
 export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerStats[]): object {
   const time = formatTime(io.wallMs());

@@ -1,6 +1,6 @@
 /** The counters and gauges of kube-proxy. @source pkg/proxy/metrics/metrics.go */
 import type { Io } from '../../kernel/io.ts';
-import { counter, gauge, type MetricFamily, metricsText, plain } from '../api/protocols/prometheus.ts';
+import { counter, gauge, type MetricFamily, metricsText, OTHER_METRICS, plain } from '../api/protocols/prometheus.ts';
 import { hostLinks } from '../client/netlink.ts';
 import { categorizeEndpoints, endpointsByPort } from './endpoints.ts';
 import { type KubeProxy, ruleSets } from './memory.ts';
@@ -59,7 +59,7 @@ export function proxyMetrics(me: KubeProxy, io: Io): string {
     ),
     counter(`${SYNC}_service_changes_total`, 'Cumulative proxy rules Service changes', plain(counts.serviceChanges)),
   ];
-  return metricsText(families.map((family) => ({ ...family, help: `[ALPHA] ${family.help}` })));
+  return OTHER_METRICS + metricsText(families.map((family) => ({ ...family, help: `[ALPHA] ${family.help}` })));
 }
 
 /** Service ports whose traffic this node drops, because all their endpoints are on other nodes. */

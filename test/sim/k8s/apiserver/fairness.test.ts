@@ -42,6 +42,7 @@ describe('priority and fairness', () => {
     expect([count(statuses, 200), count(statuses, 429)]).toEqual([seats + 3, 20 - seats - 3]);
     expect(count(storm(world, 20, 'joe'), 200)).toBe(20);
     const metrics = String(world.get('/metrics').body);
+    expect(metrics).toMatch(/^# not simulated: the other metrics/);
     expect(metrics).toContain('apiserver_flowcontrol_nominal_limit_seats{priority_level="janes"} 3\n');
     expect(metrics).toContain(
       'apiserver_flowcontrol_rejected_requests_total{flow_schema="jane",priority_level="janes",reason="queue-full"} 14\n',

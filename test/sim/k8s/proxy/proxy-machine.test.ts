@@ -146,6 +146,7 @@ describe('kube-proxy', () => {
     world.call('node-1/caller', '127.0.0.1:30080');
     world.call('node-1/caller', '127.0.0.1:10256', { method: 'GET', path: '/livez' });
     const metrics = world.call('node-1/caller', '127.0.0.1:10249', { method: 'GET', path: '/metrics' });
+    expect(JSON.stringify(metrics)).toContain('"# not simulated: the other metrics');
     for (const line of ['accepted_packets_total 1', 'livez_total{code="200"} 1', 'traffic_policy="internal"} 1'])
       expect(metrics).toMatchObject({ body: expect.stringContaining(`${line}\n`) });
   });

@@ -31,6 +31,9 @@ export interface Sample {
   readonly atMs?: number | undefined;
 }
 
+/** The first line of a page that has fewer families than the real one. */
+export const OTHER_METRICS = '# not simulated: the other metrics of this endpoint\n';
+
 export function metricsText(families: readonly MetricFamily[]): string {
   return families
     .filter(({ samples }) => samples.length > 0)

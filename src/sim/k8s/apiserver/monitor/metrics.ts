@@ -4,7 +4,15 @@
  */
 
 import { SECOND } from '../../../lib/units.ts';
-import { counter, gauge, histogramSamples, metricsText, plain, type Sample } from '../../api/protocols/prometheus.ts';
+import {
+  counter,
+  gauge,
+  histogramSamples,
+  metricsText,
+  OTHER_METRICS,
+  plain,
+  type Sample,
+} from '../../api/protocols/prometheus.ts';
 import { featureMetric } from '../../client/settings/feature-metric.ts';
 import { flowMetrics } from '../fairness/flow-metrics.ts';
 import type { ApiServer, Server } from '../memory.ts';
@@ -79,7 +87,7 @@ export function serverMetrics({ me, io }: Server, version: string): string {
       plain(startedMs / 1_000),
     ),
   ]);
-  return `${flowMetrics(me)}${own}`;
+  return `${OTHER_METRICS}${flowMetrics(me)}${own}`;
 }
 
 function inFlight({ requests }: ApiServer): readonly Sample[] {

@@ -1,7 +1,7 @@
 /** `/metrics` of the controller manager: its work queues. @source staging/src/k8s.io/component-base/metrics/prometheus/workqueue/metrics.go */
 
 import type { Io } from '../../../kernel/io.ts';
-import { counter, gauge, metricsText } from '../../api/protocols/prometheus.ts';
+import { counter, gauge, metricsText, OTHER_METRICS } from '../../api/protocols/prometheus.ts';
 import { componentMetrics } from '../../client/component-metrics.ts';
 import type { WorkQueue } from '../../client/work-queue.ts';
 import type { ControllerManager } from './memory.ts';
@@ -12,24 +12,27 @@ export function controllerMetrics({ controllers, election }: ControllerManager, 
       const name = QUEUES[queue.name];
       return name === undefined ? [] : [{ labels: { name }, value: value(queue) }];
     });
-  return metricsText([
-    ...componentMetrics(election, io),
-    counter(
-      'workqueue_adds_total',
-      '[BETA] Total number of adds handled by workqueue',
-      each(({ adds }) => adds),
-    ),
-    gauge(
-      'workqueue_depth',
-      '[BETA] Current depth of workqueue',
-      each(({ ready }) => ready.length),
-    ),
-    counter(
-      'workqueue_retries_total',
-      '[BETA] Total number of retries handled by workqueue',
-      each(({ retries }) => retries),
-    ),
-  ]);
+  return (
+    OTHER_METRICS +
+    metricsText([
+      ...componentMetrics(election, io),
+      counter(
+        'workqueue_adds_total',
+        '[BETA] Total number of adds handled by workqueue',
+        each(({ adds }) => adds),
+      ),
+      gauge(
+        'workqueue_depth',
+        '[BETA] Current depth of workqueue',
+        each(({ ready }) => ready.length),
+      ),
+      counter(
+        'workqueue_retries_total',
+        '[BETA] Total number of retries handled by workqueue',
+        each(({ retries }) => retries),
+      ),
+    ])
+  );
 }
 
 /** The names of the queues by controller. The other controllers have no such queue in Kubernetes. */
