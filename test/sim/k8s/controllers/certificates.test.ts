@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
+import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import type { CertificateSigningRequest, ConfigMap, RoleObject } from '../../../../src/sim/k8s/api/types.ts';
 import { decodeBase64, encodeBase64 } from '../../../../src/sim/lib/base64.ts';
 import { parseCertificates, signingRequestPem, verify } from '../../../../src/sim/lib/certificates/certificate.ts';
+import { testCluster } from '../kubelet/cluster.ts';
 import { createCluster, type TestCluster } from './cluster.ts';
 
 function request(name: string, cn: string, o: readonly string[], spec: object, sans: readonly string[] = []): object {
@@ -76,6 +78,31 @@ describe('a certificate signing request', () => {
     c.create(request('other', 'jane', ['dev'], spec));
     c.run(5);
     expect(conditions(c, 'other')).toEqual([]);
+  });
+
+  it('from a node for itself is approved with the right to renew, or else with the right to ask for any node', () => {
+    const { world, ask, run } = testCluster({ ...NAMED_CLUSTERS.single, workers: 1 });
+    const pem = world.kernel.state.hosts.get('node-1')?.files.get('/var/lib/kubelet/pki/kubelet-client-current.pem');
+    const tls = { insecureSkipVerify: true, certificate: pem?.content, key: pem?.content };
+    const renew = (name: string) => {
+      const spec = { signerName: 'kubernetes.io/kube-apiserver-client-kubelet' };
+      const path = '/apis/certificates.k8s.io/v1/certificatesigningrequests';
+      const body = { method: 'POST', path, body: request(name, 'system:node:node-1', ['system:nodes'], spec) };
+      world.inject({ type: 'request', host: 'node-1', address: '192.168.56.11:6443', body, tls });
+      run(2);
+      return JSON.stringify(ask('GET', `${path}/${name}`).body).match(/Auto approving (.*?) client/)?.[1];
+    };
+    const bindings = '/apis/rbac.authorization.k8s.io/v1/clusterrolebindings/kubeadm:node-autoapprove';
+    expect(renew('first')).toBe('self kubelet');
+    ask('DELETE', `${bindings}-certificate-rotation`);
+    expect(renew('second')).toBeUndefined();
+    ask(
+      'PATCH',
+      `${bindings}-bootstrap`,
+      { subjects: [{ kind: 'Group', name: 'system:nodes' }] },
+      'application/merge-patch+json',
+    );
+    expect(renew('third')).toBe('kubelet');
   });
 });
 

@@ -10,6 +10,7 @@ import {
   parseSigningRequest,
   type SigningRequest,
 } from '../../../lib/certificates/certificate.ts';
+import { record } from '../../../lib/fields.ts';
 import { durationMs, formatTime, parseTime } from '../../../lib/time/time.ts';
 import type { CertificateSigningRequest, Condition } from '../../api/types.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
@@ -85,33 +86,45 @@ function approve(name: string, view: View): ReconcileResult {
   const request = requestNamed(name, view);
   if (request === undefined || isIssued(request) || has(request, 'Approved') || has(request, 'Denied'))
     return NOTHING_TO_DO;
-  const { signerName, username, uid, groups, extra, usages = [] } = request.spec;
+  const { signerName, username, usages = [] } = request.spec;
   const asked = parseSigningRequest(decodeBase64(request.spec.request) ?? '');
   if (signerName !== KUBELET_CLIENT || asked === undefined || !isKubeletClient(asked, usages)) return NOTHING_TO_DO;
-  const self = username === asked.subject.cn;
-  const review = {
+  // A node that renews its own certificate needs either of the two rights.
+  if (username === asked.subject.cn) {
+    const reply = view.readReply;
+    if (reply === undefined) return { read: accessReview(request, 'selfnodeclient'), writes: [] };
+    if (!reply.ok) return { writes: [], requeueAfterMs: RETRY_MS };
+    if (record(reply.body, 'status')['allowed'] === true)
+      return { writes: [approval(request, 'self kubelet', view)], requeueAfterMs: RETRY_MS };
+  }
+  const check: Write = { request: accessReview(request, 'nodeclient'), continueIf: 'allowed' };
+  return { writes: [check, approval(request, 'kubelet', view)], requeueAfterMs: RETRY_MS };
+}
+
+function accessReview({ spec }: CertificateSigningRequest, subresource: string): Write['request'] {
+  const { username: user, uid, groups, extra } = spec;
+  const resourceAttributes = {
+    group: 'certificates.k8s.io',
+    resource: 'certificatesigningrequests',
+    subresource,
+    verb: 'create',
+    version: '*',
+  };
+  const body = {
     apiVersion: 'authorization.k8s.io/v1',
     kind: 'SubjectAccessReview',
-    spec: {
-      user: username,
-      uid,
-      groups,
-      extra,
-      resourceAttributes: {
-        group: 'certificates.k8s.io',
-        resource: 'certificatesigningrequests',
-        subresource: self ? 'selfnodeclient' : 'nodeclient',
-        verb: 'create',
-        version: '*',
-      },
-    },
+    spec: { user, uid, groups, extra, resourceAttributes },
   };
+  return { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body };
+}
+
+function approval(request: CertificateSigningRequest, owner: string, view: View): Write {
   const now = formatTime(view.nowMs);
   const condition: Condition = {
     type: 'Approved',
     status: 'True',
     reason: 'AutoApproved',
-    message: `Auto approving ${self ? 'self ' : ''}kubelet client certificate after SubjectAccessReview.`,
+    message: `Auto approving ${owner} client certificate after SubjectAccessReview.`,
     lastUpdateTime: now,
     lastTransitionTime: now,
   };
@@ -119,17 +132,8 @@ function approve(name: string, view: View): ReconcileResult {
     ...request,
     status: { ...request.status, conditions: [...(request.status?.conditions ?? []), condition] },
   };
-  const writes: Write[] = [
-    {
-      request: { method: 'POST', path: '/apis/authorization.k8s.io/v1/subjectaccessreviews', body: review },
-      continueIf: 'allowed',
-    },
-    {
-      request: { method: 'PUT', path: `${objectPath('certificatesigningrequests', request)}/approval`, body },
-      tolerate: [404, 409],
-    },
-  ];
-  return { writes, requeueAfterMs: RETRY_MS };
+  const path = `${objectPath('certificatesigningrequests', request)}/approval`;
+  return { request: { method: 'PUT', path, body }, tolerate: [404, 409] };
 }
 
 function sign(name: string, view: View): ReconcileResult {
