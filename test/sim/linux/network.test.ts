@@ -73,6 +73,7 @@ class Cluster {
   readonly kernelLog: string[] = [];
   cut = '';
   hairpin = true;
+  nowUs = 1_000_000;
   closed = new Set<string>();
   private draws = 0;
 
@@ -108,7 +109,7 @@ class Cluster {
     return {
       host: (name) => this.hosts.get(name),
       hostByIp: this.hostByIp,
-      nowUs: 1_000_000,
+      nowUs: this.nowUs,
       random: () => {
         this.draws = (this.draws * 48271 + 11) % 2147483647;
         return (this.draws % 997) / 997;
@@ -268,6 +269,31 @@ describe('a service', () => {
     cluster = new Cluster();
     cluster.proxyEverywhere(service({ sessionAffinity: 'ClientIP' }), everywhere);
     expect(targets({ host: 'node-1', podIp: podIp('node-1', 4), destination: WEB })).toHaveLength(1);
+  });
+
+  it('keeps a sticky client of a node port until it has been silent for the timeout', () => {
+    const sessionAffinityConfig = { clientIP: { timeoutSeconds: 10 } };
+    cluster.proxyEverywhere(service({ sessionAffinity: 'ClientIP', sessionAffinityConfig }), everywhere);
+    const reachedEvery = (seconds: number) =>
+      new Set(
+        Array.from({ length: 20 }, () => {
+          cluster.nowUs += seconds * 1_000_000;
+          return targets({ host: 'laptop', destination: { ip: nodeIp('node-1'), port: 30080 } }, 1)[0];
+        }),
+      );
+    expect(reachedEvery(9).size).toBe(1);
+    expect(reachedEvery(11).size).toBeGreaterThan(1);
+  });
+
+  it('forgets the sticky clients when session affinity is turned off', () => {
+    const client = { host: 'node-1', podIp: podIp('node-1', 4), destination: WEB };
+    const reached = Array.from({ length: 10 }, () => {
+      cluster.proxyEverywhere(service(), everywhere);
+      cluster.proxyEverywhere(service({ sessionAffinity: 'ClientIP' }), everywhere);
+      return targets(client, 3);
+    });
+    expect(reached.flat()).toHaveLength(10);
+    expect(new Set(reached.flat()).size).toBeGreaterThan(1);
   });
 
   it('drops new connections when the conntrack table is full, with a kernel log message', () => {

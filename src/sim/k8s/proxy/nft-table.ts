@@ -109,7 +109,7 @@ function changes(old: NftContent, now: NftContent, { table, address }: NftFamily
   const changed = [...now.chains].filter(([chain, rules]) => !isSame(old.chains.get(chain), rules));
   for (const [chain] of changed) commands.push(`add chain ${table} ${chain}`, `flush chain ${table} ${chain}`);
   for (const [name, seconds] of now.affinitySets)
-    if (!old.affinitySets.has(name))
+    if (old.affinitySets.get(name) !== seconds)
       commands.push(`add set ${table} ${name} { type ${address} ; flags dynamic,timeout ; timeout ${seconds}s ; }`);
   for (const [chain, rules] of changed) for (const rule of rules) commands.push(`add rule ${table} ${chain} ${rule}`);
   for (const [key, element] of old.elements) {

@@ -239,6 +239,12 @@ export function restoreChains(netfilter: Netfilter, name: TableName, texts: Chai
       const target = chainOf(rule);
       if (target !== undefined && !exists(target)) return `Chain '${target}' does not exist`;
     }
+  if (netfilter.recent.size > 0) {
+    // The kernel frees a list with its rules, so an endpoint that returns does not get its old clients back.
+    const kept = new Set(changed.flatMap(([, chain]) => listsFilledBy(chain)));
+    for (const key of [...changed.map(([each]) => each), ...(texts.deleted ?? [])])
+      for (const list of listsFilledBy(table.chains.get(key))) if (!kept.has(list)) netfilter.recent.delete(list);
+  }
   for (const [key, chain] of changed) {
     if (table.chains.get(key)?.policy !== undefined) netfilter.isPlain = undefined;
     table.chains.set(key, chain);
@@ -249,6 +255,11 @@ export function restoreChains(netfilter: Netfilter, name: TableName, texts: Chai
     netfilter.counters.delete(`${name} ${key}`);
   }
   return undefined;
+}
+
+function listsFilledBy(chain: Chain | undefined): string[] {
+  const matches = chain?.rules.flatMap((rule) => rule.matches) ?? [];
+  return matches.flatMap((match) => (match.match === 'recent' && match.action === 'set' ? match.name : []));
 }
 
 function setRules(netfilter: Netfilter, table: TableName, name: string, rules: readonly Rule[]): void {

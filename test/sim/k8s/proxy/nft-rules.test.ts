@@ -130,6 +130,16 @@ describe('the table of kube-proxy', () => {
     expect(text).toBe(readFileSync(new URL('../../linux/kube-proxy.nft', import.meta.url), 'utf8'));
   });
 
+  it('gets a new timeout of session affinity in a partial transaction', () => {
+    const changed = services();
+    const old = contentOf(changed);
+    const sessionAffinityConfig = { clientIP: { timeoutSeconds: 10 } };
+    putService(changed, service('sticky', '10.96.0.52', { sessionAffinity: 'ClientIP', sessionAffinityConfig }));
+    const ruleset = applied(partialTransaction(old, contentOf(changed), 'IPv4'), applied(text));
+    const { stdout } = nft({ ruleset, iptables: new Map(), nowUs: 0 }, ['list', 'ruleset'], '');
+    expect(stdout.match(/timeout \d\w+/g)).toEqual(['timeout 10s', 'timeout 10s']);
+  });
+
   it('is the same after partial transactions as after a full one', () => {
     const changed = services();
     let ruleset = applied(text);
