@@ -50,6 +50,8 @@ export interface Kind<T extends KubeObject = KubeObject> {
   readonly createOnUpdate: boolean;
   /** An update may omit resourceVersion. */
   readonly unconditionalUpdate: boolean;
+  /** Why an object that fits the schema still cannot be decoded; undefined if it can. */
+  readonly undecodable?: ((object: KubeObject) => string | undefined) | undefined;
   /** Fills in defaults. Idempotent; returns the same object when nothing was missing. */
   defaults(object: T): T;
   /** Drops fields a client may not set on creation (status), and sets generation 1. */
@@ -145,6 +147,7 @@ export interface KindDefinition<T extends KubeObject> {
   readonly unconditionalUpdate?: boolean;
   /** Validates a name, or with `isPrefix` a generateName. */
   readonly validateName?: (name: string, isPrefix: boolean) => readonly string[];
+  readonly undecodable?: (object: KubeObject) => string | undefined;
   readonly defaults?: (object: T) => T;
   readonly prepareCreate?: (object: T) => T;
   readonly prepareUpdate?: (object: T, old: T) => T;
@@ -223,6 +226,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     schema: definition.schema,
     createOnUpdate: definition.createOnUpdate ?? false,
     unconditionalUpdate: definition.unconditionalUpdate ?? true,
+    undecodable: definition.undecodable,
     defaults: definition.defaults ?? same,
     prepareCreate(object) {
       let prepared: T = object;

@@ -65,6 +65,12 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
     body: /^(?!.*"completions":).*"succeeded(Indexes|Count)"/,
     stops: /^status 0$/,
   },
+  {
+    reason: 'the real server numbers the volumes of claim templates in the random order of a map',
+    where: /^StatefulSet /,
+    body: /"volumeClaimTemplates":\[/,
+    blur: (line) => line.replace(/(?<=spec\.template\.spec\.volumes\[)\d+/g, 'N'),
+  },
   { reason: 'a diff may pair other lines', blur: netChange },
   { reason: 'the dry run of an update does not echo a selfLink', where: / PUT /, real: /^metadata\.selfLink = / },
   {

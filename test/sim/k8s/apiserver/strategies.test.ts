@@ -4,6 +4,7 @@ import { parseToken } from '../../../../src/sim/k8s/api/certificates/service-acc
 import type { KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
 import { encodeBase64 } from '../../../../src/sim/lib/base64.ts';
 import { signingRequestPem } from '../../../../src/sim/lib/certificates/certificate.ts';
+import { record } from '../../../../src/sim/lib/fields.ts';
 import { createWorld, FLAGS, message } from './world.ts';
 
 const world = createWorld();
@@ -122,6 +123,76 @@ it('a pod keeps its QoS class, and its status needs valid addresses', () => {
   expect(message(world.patch(`${path}/status`, { status: { podIP: 'here' } }))).toContain(
     'status.podIPs[0]: Invalid value: "here"',
   );
+});
+
+it('empty pod-level resources make a pod BestEffort', () => {
+  const spec = { resources: {}, containers: [{ name: 'c', image: 'nginx', resources: { requests: { cpu: '1' } } }] };
+  const { body } = world.post(`${CORE}/pods`, { metadata: { name: 'empty' }, spec });
+  expect(body).toHaveProperty('status.qosClass', 'BestEffort');
+});
+
+describe('workloads', () => {
+  const APPS = '/apis/apps/v1/namespaces/default';
+  const labels = { app: 'web' };
+  const template = { metadata: { labels }, spec: { containers: [{ name: 'c', image: 'nginx' }] } };
+  const spec = { selector: { matchLabels: labels }, template };
+
+  it("a new DaemonSet keeps its template's generation, which must be a number", () => {
+    const key = 'deprecated.daemonset.template.generation';
+    const create = (value: string) =>
+      world.post(`${APPS}/daemonsets`, { metadata: { name: 'web', annotations: { [key]: value } }, spec });
+    expect(message(create('x'))).toBe(
+      'DaemonSet in version "v1" cannot be handled as a DaemonSet: strconv.ParseInt: parsing "x": invalid syntax',
+    );
+    expect(create('7').body).toMatchObject({ metadata: { annotations: { [key]: '7' } } });
+  });
+
+  it('the finalizers of a Scale need a domain', () => {
+    world.post(`${APPS}/deployments`, { metadata: { name: 'web' }, spec });
+    const scale = { metadata: { name: 'web', finalizers: ['hold'] }, spec: { replicas: 2 } };
+    expect(message(world.put(`${APPS}/deployments/web/scale`, scale))).toContain('neither a standard finalizer name');
+  });
+
+  it('only a dry run creates an object with a resourceVersion', () => {
+    const request = {
+      method: 'POST',
+      path: `${APPS}/deployments`,
+      body: { metadata: { name: 'old', resourceVersion: '1' }, spec },
+    } as const;
+    expect(world.ask(request).status).toBe(500);
+    expect(world.ask({ ...request, query: { dryRun: 'All' } }).status).toBe(201);
+  });
+});
+
+it("a volume's node affinity may change only from a beta label to its successor", () => {
+  const affinity = (key: string) => ({
+    nodeAffinity: {
+      required: { nodeSelectorTerms: [{ matchExpressions: [{ key, operator: 'In', values: ['linux'] }] }] },
+    },
+  });
+  const volume = { capacity: { storage: '1Gi' }, accessModes: ['ReadWriteOnce'], local: { path: '/disk' } };
+  const spec = { ...volume, ...affinity('beta.kubernetes.io/os') };
+  world.post('/api/v1/persistentvolumes', { metadata: { name: 'local' }, spec });
+  const change = (key: string) => world.patch('/api/v1/persistentvolumes/local', { spec: affinity(key) }).status;
+  expect(['kubernetes.io/arch', 'kubernetes.io/os', 'beta.kubernetes.io/os'].map(change)).toEqual([422, 200, 422]);
+});
+
+it('a new Ingress without a class gets the default one, of two equally new ones the first by name', () => {
+  const NETWORKING = '/apis/networking.k8s.io/v1';
+  const annotations = { 'ingressclass.kubernetes.io/is-default-class': 'true' };
+  const classOf = (metadata: object) => {
+    const spec = { defaultBackend: { service: { name: 'web', port: { number: 80 } } } };
+    return record(world.post(`${NETWORKING}/namespaces/default/ingresses`, { metadata, spec }).body, 'spec');
+  };
+  for (const name of ['b', 'a'])
+    world.post(`${NETWORKING}/ingressclasses`, {
+      metadata: { name, annotations },
+      spec: { controller: 'example.com/web' },
+    });
+  expect(classOf({ name: 'plain' })['ingressClassName']).toBe('a');
+  expect(Object.keys(classOf({ name: 'old', annotations: { 'kubernetes.io/ingress.class': 'b' } }))).toEqual([
+    'defaultBackend',
+  ]);
 });
 
 it('a review is decoded like other objects, and a local one stays in its namespace', () => {

@@ -128,9 +128,8 @@ export type QosClass = 'Guaranteed' | 'Burstable' | 'BestEffort';
 /** QoS class. Guaranteed: all containers have cpu and memory limits equal to their requests. BestEffort: no requests or limits. Otherwise Burstable. */
 export function podQosClass(pod: Pod): QosClass {
   const { spec } = pod;
-  if (spec.resources?.requests !== undefined || spec.resources?.limits !== undefined) {
-    return qosOf([{ name: '', resources: spec.resources }]);
-  }
+  // Even empty pod-level resources hide those of the containers, as in the real server.
+  if (spec.resources) return qosOf([{ name: '', resources: spec.resources }]);
   return qosOf(
     spec.initContainers === undefined ? (spec.containers ?? []) : [...(spec.containers ?? []), ...spec.initContainers],
   );

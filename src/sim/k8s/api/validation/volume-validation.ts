@@ -125,13 +125,35 @@ export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: Pe
   }
   validateImmutable(errors, volume.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
   const [affinity, had] = [volume.spec['nodeAffinity'], old.spec['nodeAffinity']];
-  if (had && !semanticEqual(affinity, had)) {
+  if (had && !semanticEqual(affinity, had) && !onlyRenamesLabels(volume.spec, old.spec)) {
     const shown = affinity ? internalStruct('VolumeNodeAffinity', affinity as Readonly<Record<string, unknown>>) : null;
     errors.push(invalid('nodeAffinity', shown, `${FIELD_IMMUTABLE}, except for updating from beta label to GA`));
   }
   if (old.spec['volumeAttributesClassName'] !== undefined && volume.spec['volumeAttributesClassName'] === undefined)
     errors.push(forbiddenField(ATTRIBUTES_CLASS, 'update from non-nil value to nil is forbidden'));
   return errors;
+}
+
+const GA_LABELS: ReadonlyMap<string, string> = new Map([
+  ['failure-domain.beta.kubernetes.io/zone', 'topology.kubernetes.io/zone'],
+  ['failure-domain.beta.kubernetes.io/region', 'topology.kubernetes.io/region'],
+  ['beta.kubernetes.io/os', 'kubernetes.io/os'],
+  ['beta.kubernetes.io/arch', 'kubernetes.io/arch'],
+  ['beta.kubernetes.io/instance-type', 'node.kubernetes.io/instance-type'],
+]);
+
+/** Whether the node affinity only replaces beta labels by their successors. For the real server, the successor of any other label is the empty key. */
+function onlyRenamesLabels(spec: PersistentVolume['spec'], old: PersistentVolume['spec']): boolean {
+  const terms = spec.nodeAffinity?.required?.nodeSelectorTerms ?? [];
+  const renamed = old.nodeAffinity?.required?.nodeSelectorTerms?.map((term, i) => {
+    const rename = (list: 'matchExpressions' | 'matchFields') =>
+      term[list]?.map((requirement, j) => {
+        const key = GA_LABELS.get(requirement.key) ?? '';
+        return key === terms[i]?.[list]?.[j]?.key ? { ...requirement, key } : requirement;
+      });
+    return { matchExpressions: rename('matchExpressions'), matchFields: rename('matchFields') };
+  });
+  return semanticEqual(terms, renamed);
 }
 
 function sourceOf(spec: PersistentVolume['spec']): Record<string, unknown> {

@@ -38,7 +38,8 @@ export function proposeCreate(server: Server, request: ApiRequest, kind: Kind): 
   const given = decoded.object.metadata;
   if (kind.namespaced && (given.namespace ?? '') !== '' && given.namespace !== namespace)
     return refuse(request, wrongNamespace());
-  if (/^0*[1-9]\d*$/.test(given.resourceVersion ?? '')) {
+  // The real server's storage refuses this, and a dry run does not reach it.
+  if (/^0*[1-9]\d*$/.test(given.resourceVersion ?? '') && !isDryRun(request)) {
     return refuse(request, unknownError('resourceVersion should not be set on objects to be created'));
   }
   const metadata = newMetadata(server, kind, namespace, given);
@@ -130,7 +131,7 @@ export function existingOf(server: Server, request: ApiRequest, kind: Kind, key:
 /** Decodes a body as an object of a schema; `fieldValidation` decides whether unknown fields are refused, warned about or ignored. */
 export function decodeBody(
   request: ApiRequest,
-  kind: Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'custom' | 'conversion'>,
+  kind: Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'custom' | 'conversion' | 'undecodable'>,
   body: unknown,
   schema: string,
 ): Decoded {
@@ -168,12 +169,14 @@ export function decodeBody(
 /** The decoded object, or its refusal. Unknown and duplicate fields: Strict refuses, Warn (default) warns, Ignore ignores them. */
 function accepted(
   request: ApiRequest,
-  kind: Pick<Kind, 'apiVersion' | 'conversion' | 'kind'>,
+  kind: Pick<Kind, 'apiVersion' | 'conversion' | 'kind' | 'undecodable'>,
   decoded: DecodeResult,
   refused: (error: string) => Status,
 ): Decoded {
   if (!decoded.ok) return { ok: false, status: refused(decoded.error) };
   const { unknownFields, value } = decoded;
+  const problem = kind.undecodable?.(value);
+  if (problem !== undefined) return { ok: false, status: refused(problem) };
   const mode = request.http.query?.['fieldValidation'] ?? 'Warn';
   if (mode !== 'Ignore' && (unknownFields.length > 0 || request.http.complaints !== undefined)) {
     const complaints = fieldComplaints(request.http, unknownFields);
@@ -230,7 +233,7 @@ function createByUpdate(server: Server, request: ApiRequest, kind: Kind, key: st
   };
 }
 
-type Type = Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'schema' | 'custom' | 'conversion'>;
+type Type = Pick<Kind, 'kind' | 'version' | 'apiVersion' | 'schema' | 'custom' | 'conversion' | 'undecodable'>;
 
 /** The object after the request's patch. */
 export function patchedObject(request: ApiRequest, kind: Type, old: KubeObject, application?: Application): Decoded {

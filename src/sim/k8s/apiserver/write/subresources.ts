@@ -131,6 +131,7 @@ function scale(server: Server, request: ApiRequest, kind: Kind): undefined {
       nameIsDnsSubdomain,
     ),
   ];
+  validateKubeFinalizers(errors, decoded.object.metadata.finalizers, (i) => `metadata.finalizers[${i}]`);
   validateNonNegative(errors, replicas, 'spec.replicas');
   if (errors.length > 0 && kind.custom === undefined)
     return refuse(request, invalidObject({ group: 'autoscaling', kind: 'Scale' }, attributes.name, errors));

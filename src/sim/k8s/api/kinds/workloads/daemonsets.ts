@@ -1,3 +1,4 @@
+import { goQuote } from '../../../../lib/go-quote.ts';
 import { withFields } from '../../../../lib/map-same.ts';
 import { semanticEqual } from '../../equal.ts';
 import { defineKind, specChanged } from '../../kind.ts';
@@ -26,14 +27,19 @@ export const daemonsets = defineKind<DaemonSet>({
     'currentNumberScheduled numberMisscheduled desiredNumberScheduled numberReady observedGeneration updatedNumberScheduled numberAvailable numberUnavailable collisionCount',
   ),
   initialStatus: { currentNumberScheduled: 0, numberMisscheduled: 0, desiredNumberScheduled: 0, numberReady: 0 },
-  defaults: (set) =>
-    defaultDaemonSet(withTemplateGeneration(set, Number(set.metadata.annotations?.[TEMPLATE_GENERATION] ?? 0))),
-  prepareCreate: (set) => withTemplateGeneration(set, 1),
+  undecodable({ metadata }) {
+    const text = metadata?.annotations?.[TEMPLATE_GENERATION] ?? '0';
+    if (!/^[-+]?\d+$/.test(text)) return `strconv.ParseInt: parsing ${goQuote(text)}: invalid syntax`;
+    return Number.isSafeInteger(Number(text))
+      ? undefined
+      : `not simulated: integers above 2^53, as in ${TEMPLATE_GENERATION}`;
+  },
+  defaults: (set) => defaultDaemonSet(withTemplateGeneration(set, templateGeneration(set))),
+  prepareCreate: (set) => withTemplateGeneration(set, Math.max(1, templateGeneration(set))),
   raisesGeneration: specChanged,
   prepareUpdate(set, old) {
-    const before = Number(old.metadata.annotations?.[TEMPLATE_GENERATION] ?? 0);
     const changed = !semanticEqual(set.spec.template, old.spec.template);
-    return withTemplateGeneration(set, before + (changed ? 1 : 0));
+    return withTemplateGeneration(set, templateGeneration(old) + (changed ? 1 : 0));
   },
   validate: validateDaemonSet,
   revalidateOnUpdate: false,
@@ -70,6 +76,10 @@ function defaultDaemonSet(set: DaemonSet): DaemonSet {
       template: defaultTemplate(spec.template),
     }),
   });
+}
+
+function templateGeneration({ metadata }: DaemonSet): number {
+  return Number(metadata.annotations?.[TEMPLATE_GENERATION] ?? 0);
 }
 
 function withTemplateGeneration(set: DaemonSet, generation: number): DaemonSet {
