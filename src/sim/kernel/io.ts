@@ -61,6 +61,8 @@ export interface ListenOptions {
   /** Default tcp. One process has a port for both protocols. */
   readonly protocol?: 'tcp' | 'udp' | 'both' | undefined;
   readonly tls?: ServerTls | undefined;
+  /** The protocol is not HTTP, and a real client may wait for the server's greeting. */
+  readonly maySpeakFirst?: boolean | undefined;
   /** Makes this a TCP load balancer: connections are forwarded to these addresses round-robin. */
   readonly forward?: readonly Address[] | undefined;
   /** When a backend refuses the connection, try the next one and send this process REFUSED {address, error}. */

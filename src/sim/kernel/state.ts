@@ -185,6 +185,8 @@ export interface Listener {
   /** Absent: it accepts both protocols. */
   readonly only?: 'tcp' | 'udp' | undefined;
   readonly tls: ServerTls | undefined;
+  /** See `ListenOptions`. */
+  readonly maySpeakFirst?: true | undefined;
   /** Set for a TCP load balancer: connections are forwarded instead of served. */
   readonly forward: Forward | undefined;
 }

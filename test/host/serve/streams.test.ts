@@ -92,6 +92,16 @@ it('answers a half-closed connection from inside the pod, and does not reach a n
   forwarding.end();
 });
 
+it('ends a forwarded connection whose client waits for the greeting of a server that is not HTTP', async () => {
+  await cluster.kubectl('run queue --image=nats:2.10');
+  await cluster.kubectl('wait --for=condition=Ready pod/queue --timeout=60s');
+  const forwarding = forward('port-forward pod/queue :4222', {});
+  const [port = 0] = await forwarding.ports(1);
+  await connect(port, '127.0.0.1').toArray();
+  await expect.poll(() => forwarding.errors()).toContain('not simulated: anything but HTTP through port 4222');
+  forwarding.end();
+});
+
 it('checks the query of a websocket, and closes it when its forwarded ports have failed', async () => {
   const pod = `${cluster.endpoints[0]?.server.replace('https', 'wss')}/api/v1/namespaces/default/pods/web`;
   const options = { headers: await administrator(), rejectUnauthorized: false };

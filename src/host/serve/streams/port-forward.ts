@@ -4,8 +4,11 @@
  */
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import type { Duplex } from 'node:stream';
+import { objectNamed } from '../../../sim/cluster/observe/objects.ts';
 import type { HttpRequest } from '../../../sim/k8s/api/http.ts';
+import { parseApiPath } from '../../../sim/k8s/api/path.ts';
 import { bytesOf, textOf } from '../../../sim/lib/bytes.ts';
+import { text } from '../../../sim/lib/fields.ts';
 import type { AppRequest, AppResponse } from '../../../sim/lib/network/http.ts';
 import type { ClientRequest, LiveWorld } from '../live-world.ts';
 import { takeBody } from '../take-body.ts';
@@ -27,7 +30,13 @@ const SILENCE_MS = 200;
 
 /** Serves one connection to a port of a pod. */
 export function forwardConnection(connection: Duplex, options: ForwardOptions): void {
-  const check = setTimeout(() => askPod(options, connection, undefined, () => undefined), SILENCE_MS);
+  const refuse = () => {
+    options.complain(`not simulated: anything but HTTP through port ${options.port}`);
+    connection.destroy();
+  };
+  // A browser may keep a silent connection to a web server, but the client of another server would wait forever.
+  const connected = () => maySpeakFirst(options) && refuse();
+  const check = setTimeout(() => askPod(options, connection, undefined, connected), SILENCE_MS);
   connection.on('close', () => clearTimeout(check));
   const server = createServer((request, response) => {
     clearTimeout(check);
@@ -35,11 +44,18 @@ export function forwardConnection(connection: Duplex, options: ForwardOptions): 
   });
   // A client that has closed only its own direction still gets its answer.
   Object.assign(server, { httpAllowHalfOpen: true });
-  server.on('clientError', () => {
-    options.complain(`not simulated: anything but HTTP through port ${options.port}`);
-    connection.destroy();
-  });
+  server.on('clientError', refuse);
   server.emit('connection', connection);
+}
+
+function maySpeakFirst({ live, request, port }: ForwardOptions): boolean {
+  const { state } = live.world.kernel;
+  const path = parseApiPath(request.path);
+  const pod = path.type === 'resource' ? objectNamed(state, `pod/${path.namespace}/${path.name}`) : undefined;
+  const address = `${text(pod, 'status', 'podIP')}:${port}`;
+  // The first key is that of a pod with its own network.
+  const listener = state.listeners.get(`${text(pod, 'spec', 'nodeName')}/${address}`) ?? state.listeners.get(address);
+  return listener?.maySpeakFirst === true;
 }
 
 async function pass(

@@ -410,7 +410,7 @@ function serve(run: MysqlRun): void {
     io.exit(1);
     return;
   }
-  if (!io.listen(port(run))) {
+  if (!io.listen(port(run), { maySpeakFirst: true })) {
     serverLog(run, `Can't start server: Bind on TCP/IP port: Address already in use`, 'MY-010262', 'ERROR');
     serverLog(run, `Do you already have another mysqld server running on port: ${port(run)} ?`, 'MY-010257', 'ERROR');
     serverLog(run, 'Aborting', 'MY-010119', 'ERROR');

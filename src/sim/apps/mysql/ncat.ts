@@ -61,7 +61,8 @@ export const ncat: ContainerTool<Listening | Sending> = {
       };
     }
     const port = Number(optionOf(options, 'port') ?? options.rest.at(-1) ?? 31_337);
-    if (!run.io.listen(port)) return fail(run, `Ncat: bind to 0.0.0.0:${port}: Address already in use. QUITTING.`, 2);
+    if (!run.io.listen(port, { maySpeakFirst: true }))
+      return fail(run, `Ncat: bind to 0.0.0.0:${port}: Address already in use. QUITTING.`, 2);
     const output = { k: 'capture', text: '' } as const;
     return {
       port,

@@ -206,7 +206,7 @@ function makeSecret(me: StandInMemory, io: Io): void {
 
 function listen(me: StandInMemory, io: Io): void {
   const image = imageOf(me, io);
-  const { all } = portsOf(me, image);
+  const { all, tcp } = portsOf(me, image);
   const { isLocalUnless: local } = image?.standIn ?? {};
   const given = me.command[me.command.indexOf('-c') + 1] ?? '';
   const file = local !== undefined && given.startsWith('/') ? given : local?.file;
@@ -215,7 +215,12 @@ function listen(me: StandInMemory, io: Io): void {
   const tlsOf = (port: number): ServerTls | undefined =>
     port === image?.standIn.alsoHttps ? { ...localhostPair(), clientAuth: 'none', acceptsPlain: true } : undefined;
   const open = all.filter((port) =>
-    io.listen(port, { ip: isLocal ? '127.0.0.1' : undefined, protocol: 'both', tls: tlsOf(port) }),
+    io.listen(port, {
+      ip: isLocal ? '127.0.0.1' : undefined,
+      protocol: 'both',
+      tls: tlsOf(port),
+      maySpeakFirst: tcp.includes(port),
+    }),
   );
   if (all.length > 0 && open.length === 0 && image?.standIn.isUnlisted !== true) {
     end(me, io, 1, `listen tcp 0.0.0.0:${all[0]}: bind: address already in use`);

@@ -92,8 +92,8 @@ function checkpointOf(state: KernelState, process: Process, own: ProcessResource
       [...process.ports].flatMap((key) => {
         const listener = state.listeners.get(key);
         if (listener?.process !== process) return [];
-        const { only, tls, forward } = listener;
-        return [[key, { only, tls, forward }] as const];
+        const { only, tls, forward, maySpeakFirst } = listener;
+        return [[key, { only, tls, forward, ...(maySpeakFirst && { maySpeakFirst }) }] as const];
       }),
     ),
     arp: [...state.network.arp].flatMap(([ip, speakers]) => (speakers.includes(process) ? [ip] : [])),

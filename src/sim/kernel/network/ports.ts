@@ -35,7 +35,14 @@ export function createPorts(kernel: PortKernel): Ports {
       const { protocol = 'tcp' } = options;
       const only = protocol === 'both' ? undefined : protocol;
       for (const key of keys) {
-        state.listeners.set(key, { process, isOpen: true, only, tls: options.tls, forward });
+        state.listeners.set(key, {
+          process,
+          isOpen: true,
+          only,
+          tls: options.tls,
+          forward,
+          ...(options.maySpeakFirst === true && { maySpeakFirst: true }),
+        });
         process.ports.add(key);
       }
       return true;
