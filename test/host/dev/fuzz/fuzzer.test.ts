@@ -75,6 +75,12 @@ describe('the fuzzer', { timeout: 90_000 }, () => {
     expect(fuzzSeed(920_166).violations).toEqual([]);
   });
 
+  it("sees the kubelet replace a pod's address in its status, instead of adding the new one", () => {
+    const creates = ['create pod', 'create deployment', 'create service', 'create job'] as const;
+    const works = [...creates, 'resize', 'resize', 'resize', 'change image', 'change image', 'delete pod'] as const;
+    expect(fuzzSeed(106, { only: { works, faults: ['kill'] }, stormSeconds: 100 }).violations).toEqual([]);
+  });
+
   it('allows a rollout to count pods that a ReplicaSet has not deleted yet', () => {
     expect(fuzzSeed(920_396, { patienceSeconds: 20 }).violations).toEqual([]);
   });

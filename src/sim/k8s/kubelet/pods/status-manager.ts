@@ -191,10 +191,16 @@ function patchOf(old: PodStatus | undefined, status: PodStatus): object {
     if (key === 'conditions') patch[key] = changedConditions(old?.conditions ?? [], status.conditions ?? []);
     // An empty `resources` is shown too.
     else if (key === 'resources' && old?.[key] === undefined) patch[key] = status[key];
-    else if (old === undefined || !semanticEqual(old[key], status[key]))
-      patch[key] = key === 'resources' ? { $patch: 'replace', ...record(status, key) } : status[key];
+    else if (old === undefined || !semanticEqual(old[key], status[key])) patch[key] = replacing(status, key);
   }
   return patch;
+}
+
+/** A patch would merge these fields with their old values, and the API server refuses two addresses of one family. */
+function replacing(status: PodStatus, key: string): unknown {
+  const value = status[key];
+  if (key === 'resources') return { $patch: 'replace', ...record(status, key) };
+  return (key === 'podIPs' || key === 'hostIPs') && Array.isArray(value) ? [...value, { $patch: 'replace' }] : value;
 }
 
 function changedConditions(old: readonly Condition[], conditions: readonly Condition[]): object[] {
