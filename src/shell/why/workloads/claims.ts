@@ -4,6 +4,7 @@ import { objectNamed, objectsOf } from '../../../sim/cluster/observe/objects.ts'
 import { compareQuantities } from '../../../sim/k8s/api/quantity.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod } from '../../../sim/k8s/api/types.ts';
 import { mismatch } from '../../../sim/k8s/api/volume-match.ts';
+import { text } from '../../../sim/lib/fields.ts';
 import { whyRefusedByCloud } from '../control-plane/cloud.ts';
 import { type Finding, finding, type Investigation, nameOf, remark } from '../finding.ts';
 import { lastChangeToObject } from '../past-inputs.ts';
@@ -25,10 +26,13 @@ export function whyClaim(
   const message = isOutdated || warning === '' ? newest : warning;
   const name = `persistentvolumeclaim/${claim.metadata.name}`;
   const deleted = missing && lastChangeToObject(context, { resource: 'storageclasses', namespace: '', name: missing });
+  const storageClass = objectNamed(context.state, `storageclass/${text(claim, 'spec', 'storageClassName')}`);
   return finding(
     (words) => words.unbound(name, message),
     ...unfitVolumes(context, claim as PersistentVolumeClaim),
-    ...retiredNamedIn(message).map((retired) => remark((words) => storyOf(retired, words))),
+    ...retiredNamedIn(`${message} ${text(storageClass, 'provisioner')}`).map((retired) =>
+      remark((words) => storyOf(retired, words)),
+    ),
     whyNoTopology(context, claim, message) ??
       whyRefusedByCloud(context, message) ??
       (message.includes('by the external provisioner') ? whyNoProvisioner(context) : undefined) ??

@@ -64,7 +64,7 @@ const hostPathDriver: Handlers = {
   *NodePublishVolume({ volumeId, targetPath, readOnly }, { io }) {
     yield* atOnce(() => {
       const path = io.sourceOf(`${DATA}/${volumeId}`);
-      makeDirectory(io, `${DATA}/${volumeId}`);
+      if (io.readNode(`${DATA}/${volumeId}`) === undefined) makeDirectory(io, `${DATA}/${volumeId}`);
       io.mount(targetPath, { host: io.host, path, device: '/dev/vda1', type: 'ext4', ...(readOnly && { readOnly }) });
     });
     return { result: {} };

@@ -2,6 +2,8 @@
  * What external provisioners have in common: they create a PersistentVolume for each claim of their storage classes, and delete it when it is released.
  * @source sig-storage-lib-external-provisioner:controller/controller.go
  */
+
+import { csiSourceOf } from '../../k8s/api/protocols/csi.ts';
 import type { PersistentVolume, PersistentVolumeClaim, StorageClass, StringMap } from '../../k8s/api/types.ts';
 import { referenceTo } from '../../k8s/client/event-recorder.ts';
 import { defineInformers, keyOf } from '../../k8s/client/informer.ts';
@@ -106,7 +108,9 @@ function isOurs({ metadata, spec }: PersistentVolumeClaim, driver: string): bool
 /** Deletes the volume behind a released PersistentVolume, then the object. */
 function* remove(name: string, storage: Storage, work: Provisioner): Steps<void> {
   const volume = yield* work.get<PersistentVolume>('volumes', name);
-  if (volume?.metadata.annotations?.[PROVISIONED_BY] !== work.driver) return;
+  // A volume that was created by hand belongs to the driver that it names.
+  const owner = volume?.metadata.annotations?.[PROVISIONED_BY] ?? csiSourceOf(volume)?.driver;
+  if (volume === undefined || owner !== work.driver) return;
   const isReleased = volume.status?.phase === 'Released' && volume.spec.persistentVolumeReclaimPolicy === 'Delete';
   const isDeleted = volume.metadata.deletionTimestamp !== undefined;
   const path = `/api/v1/persistentvolumes/${name}`;
@@ -127,7 +131,8 @@ function* release(path: string): Steps<void> {
   if (!now.ok) return;
   const volume = now.body;
   const finalizers = (volume.metadata.finalizers ?? []).filter((name) => name !== FINALIZER);
-  const body = { ...volume, metadata: { ...volume.metadata, finalizers } };
-  const saved = yield* api({ method: 'PUT', path, body });
+  // The provisioner's published role allows patch, but not update.
+  const body = { metadata: { finalizers, resourceVersion: volume.metadata.resourceVersion } };
+  const saved = yield* api({ method: 'PATCH', path, body, contentType: 'application/merge-patch+json' });
   if (!saved.ok && saved.status !== 404) throw new StepsFailed(saved.error);
 }

@@ -12,6 +12,7 @@ import type {
   StorageClass,
   StringMap,
 } from '../../k8s/api/types.ts';
+import { attributesClassOf } from '../../k8s/api/volume-match.ts';
 import { type Answered, api, csi, type Steps } from '../../k8s/client/steps.ts';
 import {
   FINALIZER,
@@ -47,6 +48,8 @@ function* create(
   name: string,
   work: Provisioner,
 ): Steps<Answered<NewVolume>> {
+  if (attributesClassOf(claim) !== '')
+    return { ok: false, error: 'not simulated: volumes with a VolumeAttributesClass' };
   const topology = yield* topologyOf(claim.metadata.annotations?.[SELECTED_NODE], work);
   const source = yield* snapshotSource(claim, storageClass);
   if (typeof topology === 'string') return { ok: false, error: topology };

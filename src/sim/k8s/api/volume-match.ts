@@ -1,4 +1,5 @@
 /** Finds the best PersistentVolume for a claim. @source staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go FindMatchingVolume */
+import { text } from '../../lib/fields.ts';
 import { quantityValue } from './quantity.ts';
 import { matchesSelector, selectorOf } from './selector.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from './types.ts';
@@ -7,6 +8,11 @@ const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 
 export function classOfClaim({ metadata, spec }: PersistentVolumeClaim): string {
   return metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName ?? '';
+}
+
+/** An empty name counts: it asks for no class, so the claim does not get the default one. */
+export function namesClass({ metadata, spec }: PersistentVolumeClaim): boolean {
+  return typeof (metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName) === 'string';
 }
 
 export function classOfVolume({ metadata, spec }: PersistentVolume): string {
@@ -24,13 +30,19 @@ export function isBoundTo({ spec }: PersistentVolume, claim: PersistentVolumeCla
 
 /** Why the volume a claim requests by name cannot be bound; undefined = it can. */
 export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): string | undefined {
+  if (volume.metadata.deletionTimestamp !== undefined)
+    return `the volume is marked for deletion "${volume.metadata.name}"`;
   if (capacityOf(volume) < requestOf(claim)) return 'requested PV is too small';
   if (classOfVolume(volume) !== classOfClaim(claim)) return 'storageClassName does not match';
+  if (attributesClassOf(volume) !== attributesClassOf(claim)) return 'volumeAttributesClassName does not match';
   if (modeOf(volume.spec) !== modeOf(claim.spec)) return 'incompatible volumeMode';
   return hasModes(volume, claim) ? undefined : 'incompatible accessMode';
 }
 
-/** The smallest suitable free volume; one reserved for the claim comes first. With WaitForFirstConsumer (`delayed`) only reserved ones. */
+/**
+ * Of the suitable volumes with the fewest access modes, the one reserved for the claim, or else the smallest. With WaitForFirstConsumer (`delayed`) only reserved ones.
+ * @source pkg/controller/volume/persistentvolume/index.go findByClaim
+ */
 export function bestMatch(
   volumes: Iterable<PersistentVolume>,
   claim: PersistentVolumeClaim,
@@ -40,17 +52,28 @@ export function bestMatch(
   let best: PersistentVolume | undefined;
   for (const volume of volumes) {
     if (volume.metadata.deletionTimestamp !== undefined || modeOf(volume.spec) !== modeOf(claim.spec)) continue;
-    if (isBoundTo(volume, claim)) {
-      if (capacityOf(volume) >= requestOf(claim)) return volume;
-      continue;
+    if (capacityOf(volume) < requestOf(claim) || !hasModes(volume, claim)) continue;
+    if (attributesClassOf(volume) !== attributesClassOf(claim)) continue;
+    // The binder writes the claim's UID into a volume first, so this binding has begun.
+    if (isBoundTo(volume, claim) && volume.spec.claimRef?.uid === claim.metadata.uid) return volume;
+    if (!isBoundTo(volume, claim)) {
+      if (delayed || volume.spec.claimRef !== undefined || volume.status?.phase !== 'Available') continue;
+      if (selector !== undefined && !matchesSelector(selector, volume.metadata.labels)) continue;
+      if (classOfVolume(volume) !== classOfClaim(claim)) continue;
     }
-    if (delayed || volume.spec.claimRef !== undefined || volume.status?.phase !== 'Available') continue;
-    if (selector !== undefined && !matchesSelector(selector, volume.metadata.labels)) continue;
-    if (classOfVolume(volume) !== classOfClaim(claim) || !hasModes(volume, claim)) continue;
-    if (capacityOf(volume) < requestOf(claim)) continue;
-    if (best === undefined || capacityOf(volume) < capacityOf(best)) best = volume;
+    if (best === undefined || compareVolumes(volume, best) < 0) best = volume;
   }
   return best;
+}
+
+function compareVolumes(a: PersistentVolume, b: PersistentVolume): number {
+  const modes = ({ spec }: PersistentVolume) => new Set(spec.accessModes).size;
+  const isFree = ({ spec }: PersistentVolume) => Number(spec.claimRef === undefined);
+  return modes(a) - modes(b) || isFree(a) - isFree(b) || capacityOf(a) - capacityOf(b);
+}
+
+export function attributesClassOf(object: PersistentVolume | PersistentVolumeClaim): string {
+  return text(object, 'spec', 'volumeAttributesClassName');
 }
 
 function capacityOf({ spec }: PersistentVolume): number {

@@ -10,9 +10,10 @@ import { environmentView, fetchObjects, type ObjectTag, REFRESH, ROOT_CA, VOLUME
 import { sendToContainer, sendToPod } from './pods/run-pod-chart.ts';
 import type { PodWorker } from './pods/worker.ts';
 import { setTimer } from './timers.ts';
+import { boundVolume } from './volumes/mount-checks.ts';
 import { growingClaims, growVolumes } from './volumes/remote-growth.ts';
 import { mountRemoteVolumes } from './volumes/remote-mount.ts';
-import { boundVolume, setUpVolumes, tokenSource } from './volumes/volumes.ts';
+import { setUpVolumes, tokenSource } from './volumes/volumes.ts';
 
 /** A token is renewed after this share of its lifetime, or after a day. */
 const TOKEN_SHARE = 0.8;
@@ -43,7 +44,7 @@ export function handleObjectReply(
     const result = mountRemoteVolumes(me, io, pod);
     if (result !== undefined) sendToPod(me, io, pod, result);
   } else if (purpose === REFRESH) {
-    setUpVolumes(io, pod, environmentView(me, pod));
+    setUpVolumes(me, io, pod, environmentView(me, pod));
     if (growingClaims(pod).length > 0) growVolumes(me, io, pod);
   } else {
     const container = pod.containers.find(({ name }) => name === purpose);

@@ -19,6 +19,7 @@ function storageClass(name: string, more: object): object {
     ...more,
   };
 }
+const CSI = { driver: 'disk.example.com', volumeHandle: 'one' };
 const claimed = (c: TestCluster, name: string) => c.get<PersistentVolumeClaim>(`persistentvolumeclaim/${name}`);
 const volumed = (c: TestCluster, name: string) => c.get<PersistentVolume>(`persistentvolume/${name}`);
 
@@ -108,5 +109,102 @@ describe('a claim', () => {
     c.until(() => claimed(c, 'data')?.status?.phase === 'Bound', 30);
     c.until(() => c.pods()[0]?.status?.phase === 'Running', 30);
     expect(c.pods()[0]?.spec.nodeName).toBe('node-2');
+  });
+});
+
+describe('the binder', () => {
+  const MANY = { accessModes: ['ReadWriteOnce', 'ReadWriteMany'] };
+  const RESERVED = { claimRef: { namespace: 'default', name: 'data' } };
+
+  it.each([
+    ['fewer access modes to a smaller size', MANY, {}],
+    ['a free volume to a reserved one without the access mode', { ...RESERVED, accessModes: ['ReadOnlyMany'] }, {}],
+    ['a reserved volume to a smaller one', {}, RESERVED],
+    ['a volume without an attributes class', { hostPath: undefined, csi: CSI, volumeAttributesClassName: 'gold' }, {}],
+  ])('prefers %s', (_what, small, large) => {
+    const c = createCluster();
+    c.create(volume('small', '1Gi', small));
+    c.create(volume('large', '9Gi', large));
+    c.run(1);
+    c.create(claim('data', '1Gi'));
+    c.run(2);
+    expect(claimed(c, 'data')?.spec.volumeName).toBe('large');
+  });
+
+  it('reports the attributes class of a bound claim, and one that does not match', () => {
+    const c = createCluster();
+    const gold = { volumeAttributesClassName: 'gold' };
+    c.create(volume('disk', '1Gi', { hostPath: undefined, csi: CSI, ...gold }));
+    c.create(claim('plain', '1Gi', { volumeName: 'disk' }));
+    c.run(1);
+    c.create(claim('data', '1Gi', gold));
+    c.run(2);
+    expect(c.events('persistentvolumeclaim/plain').join()).toContain('volumeAttributesClassName does not match');
+    expect(claimed(c, 'data')?.status).toMatchObject({ currentVolumeAttributesClassName: 'gold' });
+  });
+
+  it('gives a waiting claim a class that becomes the default by the beta annotation', () => {
+    const c = createCluster();
+    c.create(claim('data', '1Gi'));
+    const annotations = { 'storageclass.beta.kubernetes.io/is-default-class': 'true' };
+    c.create(storageClass('late', { metadata: { name: 'late', annotations } }));
+    c.run(2);
+    expect(claimed(c, 'data')?.spec.storageClassName).toBe('late');
+  });
+
+  it.each([
+    ['kubernetes.io/aws-ebs', "by the external provisioner 'ebs.csi.aws.com'"],
+    ['kubernetes.io/glusterfs', 'ProvisioningFailed no volume plugin matched name: kubernetes.io/glusterfs'],
+    ['kubernetes.io/nfs', 'ProvisioningFailed no provisionable volume plugin matched'],
+  ])('knows the built-in provisioner %s', (provisioner, message) => {
+    const c = createCluster();
+    c.create(storageClass('old', { provisioner }));
+    c.create(claim('data', '1Gi', { storageClassName: 'old' }));
+    c.run(2);
+    expect(c.events('persistentvolumeclaim/data').join()).toContain(message);
+  });
+
+  it.each([
+    ['Delete', { hostPath: { path: '/tmp/disk' } }, undefined],
+    ['Delete', {}, 'Failed host_path deleter only supports /tmp/.+ but received provided /data/disk'],
+    ['Delete', { hostPath: undefined, csi: CSI }, 'Released '],
+    ['Recycle', {}, 'Failed not simulated: the reclaim policy Recycle'],
+    ['Recycle', { hostPath: undefined, csi: CSI }, 'Failed No recycler plugin found for the volume!'],
+  ])('applies the policy %s to %j', (persistentVolumeReclaimPolicy, source, outcome) => {
+    const c = createCluster();
+    c.create(volume('disk', '1Gi', { persistentVolumeReclaimPolicy, ...source }));
+    c.create(claim('data', '1Gi'));
+    c.until(() => claimed(c, 'data')?.status?.phase === 'Bound');
+    c.delete('persistentvolumeclaim/data');
+    c.run(3);
+    const status = volumed(c, 'disk')?.status;
+    expect(status && `${status.phase} ${status['message'] ?? ''}`).toBe(outcome);
+  });
+
+  it('names the pod that the claim of an ephemeral volume waits for', () => {
+    const c = createCluster();
+    c.create(storageClass('late', { volumeBindingMode: 'WaitForFirstConsumer' }));
+    const spec = {
+      storageClassName: 'late',
+      accessModes: ['ReadWriteOnce'],
+      resources: { requests: { storage: '1Gi' } },
+    };
+    const volumes = [{ name: 'v', ephemeral: { volumeClaimTemplate: { spec } } }];
+    const pod = { schedulerName: 'absent', volumes, containers: [{ name: 'main', image: 'db:1' }] };
+    c.create({ apiVersion: 'v1', kind: 'Pod', metadata: { name: 'db' }, spec: pod });
+    c.run(2);
+    expect(c.events('persistentvolumeclaim/db-v').join()).toContain('waiting for pod db to be scheduled');
+  });
+
+  it('releases a provisioned volume whose claim got another one', () => {
+    const c = createCluster();
+    c.create(volume('first', '1Gi'));
+    c.create(claim('data', '1Gi'));
+    c.until(() => claimed(c, 'data')?.status?.phase === 'Bound');
+    const spec = { claimRef: volumed(c, 'first')?.spec.claimRef, persistentVolumeReclaimPolicy: 'Delete' };
+    const annotations = { 'pv.kubernetes.io/provisioned-by': 'example.com/disk' };
+    c.create({ ...volume('second', '1Gi', spec), metadata: { name: 'second', annotations } });
+    c.run(2);
+    expect(volumed(c, 'second')?.status?.phase).toBe('Released');
   });
 });

@@ -76,7 +76,8 @@ it.each([
   ['Tape', 'unknown storage medium "Tape"'],
 ])('mounts no emptyDir of the medium %s', (medium, error) => {
   const cluster = testCluster();
-  expect(outcome(cluster, 'p', {}, { volumes: [{ name: 'v', emptyDir: { medium } }] })).toBe('Pending');
+  const volumeMounts = [{ name: 'v', mountPath: '/v' }];
+  expect(outcome(cluster, 'p', { volumeMounts }, { volumes: [{ name: 'v', emptyDir: { medium } }] })).toBe('Pending');
   expect(cluster.events('p')).toContainEqual(expect.stringContaining(error));
 });
 

@@ -54,7 +54,78 @@ describe('the environment', () => {
   });
 });
 
+describe('persistent volumes', () => {
+  const volumeMounts = [{ name: 'v', mountPath: '/v' }];
+  const onNode = (node: string) => {
+    const matchExpressions = [{ key: 'kubernetes.io/hostname', operator: 'In', values: [node] }];
+    return { local: { path: '/mnt' }, nodeAffinity: { required: { nodeSelectorTerms: [{ matchExpressions }] } } };
+  };
+  /** Binds a new claim to a volume. @returns the `volumes` of a pod that uses it */
+  function bound(name: string, source: object, mode = 'ReadWriteOnce', readOnly = false): object[] {
+    const [spec, size] = [{ accessModes: [mode], storageClassName: '' }, { storage: '1Gi' }];
+    cluster.ask('POST', '/api/v1/persistentvolumes', {
+      metadata: { name },
+      spec: { ...spec, capacity: size, ...source },
+    });
+    create('PersistentVolumeClaim', name, { spec: { ...spec, volumeName: name, resources: { requests: size } } });
+    cluster.run(1);
+    return [{ name: 'v', persistentVolumeClaim: { claimName: name, readOnly } }];
+  }
+
+  it.each([
+    ['far', onNode('node-9'), 'MountVolume.NodeAffinity check failed for volume "far" : no matching NodeSelectorTerms'],
+    [
+      'hard',
+      { hostPath: { path: '/mnt' }, mountOptions: ['hard'] },
+      'mount options are not supported for this volume type',
+    ],
+    ['noexec', { ...onNode('node-1'), mountOptions: ['noexec'] }, 'not simulated: the mount option noexec'],
+  ])('does not mount the volume %s', (name, source, message) => {
+    start(name, { ...IDLE, volumeMounts }, { volumes: bound(name, source) }, 2);
+    expect(eventsOf(name)).toContain(message);
+  });
+
+  it('mounts read-only with the option ro', () => {
+    const volumes = bound('ro', { ...onNode('node-1'), mountOptions: ['ro'] });
+    expect(output('touch /v/x', { volumeMounts }, { volumes })).toContain('Read-only file system');
+  });
+
+  it('does not apply fsGroup to a read-only claim', () => {
+    const volumes = bound('kept', onNode('node-1'), 'ReadWriteOnce', true);
+    expect(output('stat -c %g /v', { volumeMounts }, { volumes, securityContext: { fsGroup: 7 } })).toBe('0\n');
+  });
+
+  it('gives a ReadWriteOncePod volume to one pod at a time', () => {
+    const volumes = bound('once', onNode('node-1'), 'ReadWriteOncePod');
+    for (const name of ['once-1', 'once-2']) start(name, { ...IDLE, volumeMounts }, { volumes }, 4);
+    expect(eventsOf('once-2')).toContain('uses the ReadWriteOncePod access mode and is already in use by another pod');
+    cluster.ask('DELETE', `${pathOf('once-1')}?gracePeriodSeconds=1`);
+    cluster.run(20);
+    expect(statusOf('once-2')?.phase).toBe('Running');
+  });
+
+  it('warns that a claim cannot change its attributes class', () => {
+    bound('tuned', onNode('node-1'));
+    const patch = { spec: { volumeAttributesClassName: 'gold' } };
+    const answer = cluster.ask('PATCH', '/api/v1/namespaces/default/persistentvolumeclaims/tuned', patch, PATCH);
+    expect(JSON.stringify(answer)).toContain('not simulated: changing a volume');
+  });
+});
+
+it('starts no pod with a sysctl whose value is not numeric', () => {
+  const range = (value: string) => ({
+    securityContext: { sysctls: [{ name: 'net.ipv4.ip_local_port_range', value }] },
+  });
+  start('dashed', IDLE, range('2000-3000'), 2);
+  expect(eventsOf('dashed')).toContain("not simulated: the runtime's error for net.ipv4.ip_local_port_range=2000-3000");
+  expect(output('echo up', {}, range('2000 3000'))).toBe('up\n');
+});
+
 describe('volumes', () => {
+  it('does not wait for a volume that no container uses', () => {
+    expect(output('echo up', {}, { volumes: [{ name: 'v', configMap: { name: 'absent' } }] })).toBe('up\n');
+  });
+
   it('mounts a claim with readOnly so, whatever the mount says', () => {
     const spec = { accessModes: ['ReadWriteOnce'], storageClassName: '' };
     const hostPath = { path: '/srv/archive', type: 'DirectoryOrCreate' };

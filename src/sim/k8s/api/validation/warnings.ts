@@ -15,6 +15,7 @@ import type {
   StorageClass,
   StringMap,
 } from '../types.ts';
+import { attributesClassOf } from '../volume-match.ts';
 import { DEPRECATED_VOLUMES, OUTDATED_LABELS, termWarnings } from './pods/pod-warnings.ts';
 
 export function serviceWarnings({ metadata, spec }: Service): readonly string[] {
@@ -79,13 +80,16 @@ export function classWarnings({ allowedTopologies }: StorageClass): readonly str
   );
 }
 
-export function claimWarnings({ metadata, spec }: PersistentVolumeClaim): readonly string[] {
+export function claimWarnings(claim: PersistentVolumeClaim, old?: PersistentVolumeClaim): readonly string[] {
+  const { metadata, spec } = claim;
+  const isModified = old !== undefined && attributesClassOf(old) !== attributesClassOf(claim);
   const outdated = metadata.annotations?.[BETA_CLASS] !== undefined;
   return [
     ...(outdated
       ? [`metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`]
       : []),
     ...claimSpecWarnings(spec, 'spec'),
+    ...(isModified ? ['not simulated: changing a volume to another VolumeAttributesClass'] : []),
   ];
 }
 

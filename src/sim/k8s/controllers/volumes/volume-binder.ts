@@ -3,10 +3,10 @@
  * provisioner. Models pkg/controller/volume/persistentvolume/pv_controller.go.
  */
 
-import { formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
+import { csiDriverOf, isInTreePlugin } from '../../api/in-tree-volumes.ts';
 import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.ts';
-import { bestMatch, classOfClaim, isBoundTo, mismatch } from '../../api/volume-match.ts';
+import { attributesClassOf, bestMatch, classOfClaim, isBoundTo, mismatch, namesClass } from '../../api/volume-match.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { keyOf } from '../../client/informer.ts';
 import {
@@ -18,14 +18,20 @@ import {
   type Write,
 } from '../controller.ts';
 import { objectPath } from '../resources.ts';
+import { claimsOf, hasEnded } from './protection.ts';
+import { isProvisioned, reclaim, volumePhase } from './reclaim.ts';
 
 const BOUND_BY_US = 'pv.kubernetes.io/bound-by-controller';
 const COMPLETED = 'pv.kubernetes.io/bind-completed';
 const SELECTED_NODE = 'volume.kubernetes.io/selected-node';
 const PROVISIONERS = ['volume.beta.kubernetes.io/storage-provisioner', 'volume.kubernetes.io/storage-provisioner'];
-const DEFAULT_CLASS = 'storageclass.kubernetes.io/is-default-class';
+const DEFAULT_CLASS = [
+  'storageclass.kubernetes.io/is-default-class',
+  'storageclass.beta.kubernetes.io/is-default-class',
+];
 const CLAIM = '(claim)';
-const NO_PROVISIONER = 'kubernetes.io/no-provisioner';
+/** Volume plugins of the controller manager; none of them provisions. */
+const OWN_PLUGINS = /^kubernetes\.io\/(csi|fc|host-path|iscsi|nfs)$/;
 
 export const volumeBinderController = defineController({
   name: 'persistentvolume-binder-controller',
@@ -131,8 +137,10 @@ function provision(claim: PersistentVolumeClaim, storageClass: StorageClass | un
     events: [say(claim, 'Warning', 'ProvisioningFailed', message)],
   });
   if (storageClass === undefined) return failed(`storageclass.storage.k8s.io "${classOfClaim(claim)}" not found`);
-  const { provisioner } = storageClass;
-  if (provisioner === NO_PROVISIONER) return failed(`no volume plugin matched name: ${NO_PROVISIONER}`);
+  const { provisioner: named } = storageClass;
+  const provisioner = isInTreePlugin(named) ? csiDriverOf(named) : named;
+  if (OWN_PLUGINS.test(provisioner)) return failed('no provisionable volume plugin matched');
+  if (provisioner.startsWith('kubernetes.io/')) return failed(`no volume plugin matched name: ${provisioner}`);
   const message =
     `Waiting for a volume to be created either by the external provisioner '${provisioner}' or manually by the system administrator. ` +
     'If volume creation is delayed, please verify that the provisioner is running and correctly registered.';
@@ -147,13 +155,15 @@ function provision(claim: PersistentVolumeClaim, storageClass: StorageClass | un
 
 /** Sets the default StorageClass on a claim without one, even if the class was created later. */
 function withDefaultClass(claim: PersistentVolumeClaim, view: View): Write | undefined {
-  if (claim.spec.storageClassName !== undefined && claim.spec.storageClassName !== null) return undefined;
-  if (classOfClaim(claim) !== '') return undefined;
-  const defaults = [...view.list('storageclasses')].filter(
-    ({ metadata }) => metadata.annotations?.[DEFAULT_CLASS] === 'true',
+  if (namesClass(claim)) return undefined;
+  const defaults = [...view.list('storageclasses')].filter(({ metadata }) =>
+    DEFAULT_CLASS.some((key) => metadata.annotations?.[key] === 'true'),
   );
-  // With several default classes, the newest is used.
-  defaults.sort((a, b) => ((a.metadata.creationTimestamp ?? '') < (b.metadata.creationTimestamp ?? '') ? 1 : -1));
+  // With several default classes, the newest is used; of equally new ones, the first by name.
+  defaults.sort(({ metadata: a }, { metadata: b }) => {
+    const [first, second] = [a.creationTimestamp ?? '', b.creationTimestamp ?? ''];
+    return (first === second ? a.name < b.name : first > second) ? -1 : 1;
+  });
   const [chosen] = defaults;
   if (chosen === undefined) return undefined;
   const body = { ...claim, spec: { ...claim.spec, storageClassName: chosen.metadata.name } };
@@ -163,8 +173,7 @@ function withDefaultClass(claim: PersistentVolumeClaim, view: View): Write | und
 /** Unscheduled pods that use the claim. */
 function consumers(claim: PersistentVolumeClaim, view: View): string[] {
   const pods = view.byIndex('pods', 'byNamespace', claim.metadata.namespace ?? '');
-  const uses = ({ spec }: Pod) =>
-    spec.volumes?.some((volume) => volume.persistentVolumeClaim?.claimName === claim.metadata.name) === true;
+  const uses = (pod: Pod) => !hasEnded(pod) && claimsOf(pod).includes(claim.metadata.name);
   return pods.filter((pod) => (pod.spec.nodeName ?? '') === '' && uses(pod)).map(({ metadata }) => metadata.name);
 }
 
@@ -193,7 +202,9 @@ function bind(volume: PersistentVolume, claim: PersistentVolumeClaim): Write[] {
   const { accessModes } = volume.spec;
   // The capacity of a bound claim is that of its file system, which grows after the volume.
   const capacity = claim.status?.phase === 'Bound' ? claim.status['capacity'] : volume.spec.capacity;
-  return [...writes, ...phase(claim, 'Bound', { accessModes, capacity })];
+  const current = claim.status?.phase === 'Pending' ? attributesClassOf(volume) : '';
+  const attributes = current === '' ? {} : { currentVolumeAttributesClassName: current };
+  return [...writes, ...phase(claim, 'Bound', { accessModes, capacity, ...attributes })];
 }
 
 function phase(claim: PersistentVolumeClaim, wanted: string, more: object = {}): Write[] {
@@ -202,13 +213,6 @@ function phase(claim: PersistentVolumeClaim, wanted: string, more: object = {}):
   if (semanticEqual(status, claim.status)) return [];
   const path = `${objectPath('persistentvolumeclaims', claim)}/status`;
   return [{ request: { method: 'PUT', path, body: { ...claim, status } }, tolerate: [404] }];
-}
-
-function volumePhase(volume: PersistentVolume, wanted: string, message?: string): Write {
-  const status = { phase: wanted, ...(message === undefined ? {} : { message }) };
-  const body = { ...volume, status };
-  const path = `${objectPath('persistentvolumes', volume)}/status`;
-  return { request: { method: 'PUT', path, body }, tolerate: [404] };
 }
 
 function syncVolume(name: string, view: View): ReconcileResult {
@@ -225,6 +229,7 @@ function syncVolume(name: string, view: View): ReconcileResult {
   if ((claim.spec.volumeName ?? '') === '') return { writes: [], alsoKeys: [CLAIM + keyOf(claim)] };
   if (claim.spec.volumeName === name) return be('Bound');
   // The claim is bound to another volume.
+  if (isProvisioned(volume) && volume.spec.persistentVolumeReclaimPolicy === 'Delete') return reclaim(volume, view);
   const { claimRef: _lost, ...spec } = volume.spec;
   const annotations = { ...volume.metadata.annotations };
   const ours = annotations[BOUND_BY_US] !== undefined;
@@ -233,21 +238,4 @@ function syncVolume(name: string, view: View): ReconcileResult {
   const left = ours ? spec : { ...spec, claimRef: { ...reference, namespace, name: claimName, uid: undefined } };
   const body = { ...volume, metadata: { ...volume.metadata, annotations }, spec: left };
   return { writes: [{ request: { method: 'PUT', path: objectPath('persistentvolumes', volume), body } }] };
-}
-
-/** The claim is gone: the volume becomes Released, and Failed under policy Delete, because no plugin here can delete storage. */
-function reclaim(volume: PersistentVolume, view: View): ReconcileResult {
-  const known = volume.status?.phase;
-  if (known !== 'Released' && known !== 'Failed') return { writes: [volumePhase(volume, 'Released')] };
-  const dynamic = volume.metadata.annotations?.['pv.kubernetes.io/provisioned-by'] !== undefined;
-  if (volume.spec.persistentVolumeReclaimPolicy !== 'Delete' || dynamic || known === 'Failed') return NOTHING_TO_DO;
-  const { hostPath } = volume.spec as { readonly hostPath?: { readonly path: string } };
-  const message =
-    hostPath === undefined
-      ? `error getting deleter volume plugin for volume "${volume.metadata.name}": no deletable volume plugin matched`
-      : `host_path deleter only supports /tmp/.+ but received provided ${hostPath.path}`;
-  const about = referenceTo(volume);
-  view.log(`"Deletion of volume failed" volumeName="${volume.metadata.name}" at="${formatTime(view.nowMs)}"`);
-  const event: EventSpec = { about, type: 'Warning', reason: 'VolumeFailedDelete', message };
-  return { writes: [volumePhase(volume, 'Failed', message)], events: [event] };
 }

@@ -21,6 +21,7 @@ import { unmountsRemotely } from '../volumes/remote-unmount.ts';
 import { pullSecrets, setUpVolumes, type VolumeProblem, volumeObjects } from '../volumes/volumes.ts';
 import type { PodContext } from './pod.machine.ts';
 import { restartsAfter } from './pod-status.ts';
+import { sysctlValueProblem } from './sysctls.ts';
 import {
   type ContainerEvent,
   type ContainerWorker,
@@ -70,7 +71,8 @@ export function runSandbox(context: PodContext): void {
   }
   const hasResolvConf = config.resolvConf === '' || io.readFile(config.resolvConf) !== undefined;
   const problem = hasResolvConf
-    ? (hostnameProblem(pod.pod, config) ?? (me.copy === undefined ? runtimeClassProblem(pod) : undefined))
+    ? (hostnameProblem(pod.pod, config) ??
+      (me.copy === undefined ? (runtimeClassProblem(pod) ?? sysctlValueProblem(pod.pod)) : undefined))
     : `open ${config.resolvConf}: no such file or directory`;
   if (problem !== undefined) {
     fetchObjects(me, io, pod, runtimeClassOf(pod.pod), REFRESH);
@@ -289,7 +291,7 @@ function needsNoSandbox({ pod, containers }: PodWorker): boolean {
 }
 
 function mount({ me, io, pod }: PodContext): boolean {
-  const problems = setUpVolumes(io, pod, environmentView(me, pod));
+  const problems = setUpVolumes(me, io, pod, environmentView(me, pod));
   for (const { volume, operation, error } of problems)
     recordPodEvent(me, io, pod, 'Warning', 'FailedMount', `${operation} failed for volume "${volume}" : ${error}`);
   if (problems.length > 0) {

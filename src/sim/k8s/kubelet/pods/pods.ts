@@ -187,7 +187,7 @@ function changed(me: KubeletMemory, io: Io, worker: PodWorker, pod: Pod): void {
   }
   const { labels, annotations } = pod.metadata;
   const isRelabelled = before.metadata.labels !== labels || before.metadata.annotations !== annotations;
-  if (worker.mounted && isRelabelled && showsMetadata(pod)) setUpVolumes(io, worker, environmentView(me, worker));
+  if (worker.mounted && isRelabelled && showsMetadata(pod)) setUpVolumes(me, io, worker, environmentView(me, worker));
   if (before.metadata.generation === pod.metadata.generation) {
     if (before.status?.conditions !== pod.status?.conditions && pod.spec.readinessGates !== undefined)
       me.dirty.add(worker.uid);

@@ -131,7 +131,7 @@ function allocate(me: KubeletMemory, io: Io, worker: PodWorker): boolean {
   clearCondition(me, worker, IN_PROGRESS);
   setCondition(me, io, worker, IN_PROGRESS, generation);
   recordPodEvent(me, io, worker, 'Normal', 'ResizeStarted', resizeMessage('started', pod, generation));
-  if (worker.mounted && showsResources(pod)) setUpVolumes(io, worker, environmentView(me, worker));
+  if (worker.mounted && showsResources(pod)) setUpVolumes(me, io, worker, environmentView(me, worker));
   endBackOffs(me, io, worker, before);
   return true;
 }

@@ -1,4 +1,5 @@
 /** Which kernel parameters a pod may set. @source pkg/kubelet/sysctl */
+import { USUAL_PARAMETERS } from '../../../lib/linux/kernel-parameters.ts';
 import type { Pod } from '../../api/types.ts';
 
 /** They cannot affect other pods or the node. */
@@ -16,6 +17,18 @@ export function sysctlsOf({ spec }: Pod): Readonly<Record<string, string>> {
     readonly value: string;
   }[];
   return Object.fromEntries(given.map(({ name, value }) => [name.replaceAll('/', '.'), value]));
+}
+
+const NUMBERS = /^\s*(-?\d+(\s+|$))*$/;
+
+/** A real pod gets no sandbox if a parameter that takes numbers is given something else. */
+export function sysctlValueProblem(pod: Pod): string | undefined {
+  const takesNumbers = (name: string) =>
+    name === 'net.ipv4.ping_group_range' || /^\d/.test(USUAL_PARAMETERS.get(name) ?? '');
+  const wrong = Object.entries(sysctlsOf(pod)).find(([name, value]) => takesNumbers(name) && !NUMBERS.test(value));
+  return (
+    wrong && `not simulated: the runtime's error for ${wrong.join('=')}; this sysctl takes numbers, separated by spaces`
+  );
 }
 
 /** @param allowedUnsafe  names, or prefixes that end in `*` @returns undefined if all are allowed */

@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { text } from '../../../lib/fields.ts';
 import { parentOf } from '../../../lib/paths.ts';
 import type { CsiSource } from '../../api/protocols/csi.ts';
 import { klog } from '../../client/klog.ts';
@@ -13,9 +14,11 @@ import type { KubeletMemory } from '../memory.ts';
 import type { PodEvent, PodWorker } from '../pods/worker.ts';
 import { recordPodEvent } from '../record.ts';
 import { setTimer } from '../timers.ts';
+import { mountCheck } from './mount-checks.ts';
 import { grow } from './remote-growth.ts';
 import { type RemoteVolume, remoteVolumes, stagingOf, uniqueName, writeNote } from './remote-volumes.ts';
-import { fsGroupOf, giveToGroup } from './volume-ownership.ts';
+import { applyFsGroup } from './volume-ownership.ts';
+import { isClaimedReadOnly } from './volumes.ts';
 
 /** @source pkg/kubelet/volumemanager/volume_manager.go podAttachAndMountTimeout */
 const PATIENCE_MS = 123_000;
@@ -43,7 +46,12 @@ export function mountRemoteVolumes(me: KubeletMemory, io: Io, worker: PodWorker)
 
 /** @returns the message of the Event about the first volume that failed */
 function* mountAll(me: KubeletMemory, io: Io, worker: PodWorker): Steps<string | undefined> {
-  const volumes = yield* atOnce(() => remoteVolumes(worker).filter(({ directory }) => !io.mounts().has(directory)));
+  // `setUpVolumes` reports the volumes that fail the check.
+  const volumes = yield* atOnce(() =>
+    remoteVolumes(worker).filter(
+      ({ directory, volume }) => !io.mounts().has(directory) && mountCheck(me, worker, volume) === undefined,
+    ),
+  );
   for (const volume of volumes) {
     const error = yield* volume.csi === undefined ? mountNfs(io, volume) : mountCsi(me, io, worker, volume, volume.csi);
     if (error !== undefined) return error;
@@ -60,7 +68,9 @@ function* mountNfs(io: Io, volume: RemoteVolume): Steps<string | undefined> {
   if (nfs === undefined) return undefined;
   const found = yield* findShare(nfs.server, nfs.path, directory);
   if (!found.ok) return setUpFailed(volume, mountFailed(found.error, `${nfs.server}:${nfs.path}`, directory));
-  yield* atOnce(() => io.mount(directory, { ...found.body, ...(nfs.readOnly === true && { readOnly: true }) }));
+  // The kubelet ignores `nfs.readOnly` of a PersistentVolume: only the pod's use of the claim counts.
+  const isReadOnly = nfs.readOnly === true && volume.volume === undefined;
+  yield* atOnce(() => io.mount(directory, { ...found.body, ...(isReadOnly && { readOnly: true }) }));
   return undefined;
 }
 
@@ -74,7 +84,8 @@ function* mountCsi(
   const { pod } = worker;
   const isPersistent = volume.volume !== undefined;
   const { driver, volumeHandle: volumeId, readOnly = false, volumeAttributes: attributes = {} } = source;
-  if (isPersistent && (yield* needsAttachment(driver)) && !(yield* waitForAttachment(me, io, source)))
+  const described = yield* driverSpec(driver);
+  if (isPersistent && described?.attachRequired !== false && !(yield* waitForAttachment(me, io, source)))
     return `Unable to attach or mount volumes: unmounted volumes=[${volume.name}], unattached volumes=[${volume.name}], failed to process volumes=[]: context deadline exceeded`;
   const socket = yield* atOnce(() => me.csiDrivers.get(driver)?.endpoint);
   const device = (error: string) => `MountVolume.MountDevice failed for volume "${volume.label}" : ${error}`;
@@ -92,6 +103,12 @@ function* mountCsi(
     const staged = yield* csi(socket, 'NodeStageVolume', { volumeId, stagingPath, attributes });
     if (!staged.ok) return device(staged.error);
   }
+  const unsupported = lifecycleProblem(driver, described, isPersistent ? 'Persistent' : 'Ephemeral');
+  if (unsupported !== undefined)
+    return setUpFailed(
+      volume,
+      `kubernetes.io/csi: mounter.SetupAt failed to check volume lifecycle mode: ${unsupported}`,
+    );
   const { directory: targetPath } = volume;
   yield* atOnce(() => writeNote(io, parentOf(targetPath), source, volume.label));
   const given = isPersistent ? attributes : { ...attributes, 'csi.storage.k8s.io/ephemeral': 'true' };
@@ -103,18 +120,40 @@ function* mountCsi(
     attributes: { ...given, 'csi.storage.k8s.io/pod.namespace': pod.metadata.namespace ?? '' },
   });
   if (!published.ok) return setUpFailed(volume, published.error);
-  const group = fsGroupOf(pod);
-  if (group !== undefined && !readOnly) yield* atOnce(() => giveToGroup(io, targetPath, group, false));
+  if (!readOnly && !isClaimedReadOnly(pod, volume.name) && supportsFsGroup(described, volume))
+    yield* atOnce(() => applyFsGroup(io, pod, targetPath));
   if (able.body.expands) yield* grow(me, io, worker, volume, socket);
   return undefined;
 }
 
-function* needsAttachment(driver: string): Steps<boolean> {
-  const found = yield* api<{ spec?: { attachRequired?: boolean } }>({
+interface DriverSpec {
+  readonly attachRequired?: boolean;
+  readonly fsGroupPolicy?: string;
+  readonly volumeLifecycleModes?: readonly string[];
+}
+
+/** @returns undefined for a driver without a CSIDriver object */
+function* driverSpec(driver: string): Steps<DriverSpec | undefined> {
+  const found = yield* api<{ spec?: DriverSpec }>({
     method: 'GET',
     path: `/apis/storage.k8s.io/v1/csidrivers/${driver}`,
   });
-  return !found.ok || found.body.spec?.attachRequired !== false;
+  return found.ok ? found.body.spec : undefined;
+}
+
+function lifecycleProblem(driver: string, spec: DriverSpec | undefined, mode: string): string | undefined {
+  const modes = spec?.volumeLifecycleModes ?? ['Persistent'];
+  if (modes.includes(mode)) return undefined;
+  const why = spec === undefined ? 'no CSIDriver object' : `only supports ["${modes.join('" "')}"]`;
+  return `volume mode "${mode}" not supported by driver ${driver} (${why})`;
+}
+
+/** By default, only volumes that name their file system and belong to one node get the pod's `fsGroup`. */
+function supportsFsGroup(spec: DriverSpec | undefined, { csi: source, volume }: RemoteVolume): boolean {
+  const policy = spec?.fsGroupPolicy;
+  if (policy === 'File' || policy === 'None') return policy === 'File';
+  const modes = volume?.spec.accessModes ?? ['ReadWriteOnce'];
+  return text(source, 'fsType') !== '' && modes.some((mode) => mode.startsWith('ReadWriteOnce'));
 }
 
 /** The controller manager reports attached volumes in the node's status, after the kubelet has reported that they are in use. */

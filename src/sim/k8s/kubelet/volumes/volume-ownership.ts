@@ -46,9 +46,17 @@ function groupMode(isReadOnly: boolean, isDirectory: boolean): number {
   return (isReadOnly ? 0o440 : 0o660) | (isDirectory ? SET_GROUP_ID | 0o110 : 0);
 }
 
+/** For persistent volumes, to which `fsGroupChangePolicy` applies. */
+export function applyFsGroup(io: Io, pod: Pod, path: string): void {
+  const group = fsGroupOf(pod);
+  if (group === undefined) return;
+  const mayStay = pod.spec.securityContext?.['fsGroupChangePolicy'] === 'OnRootMismatch';
+  if (!mayStay || !belongsToGroup(io, path, group)) giveToGroup(io, path, group, false);
+}
+
 /** Whether the volume's root directory already has the group and its permissions. If so, `OnRootMismatch` changes nothing. */
-export function belongsToGroup(io: Io, path: string, group: number, isReadOnly: boolean): boolean {
+function belongsToGroup(io: Io, path: string, group: number): boolean {
   const node = io.readNode(path);
-  const wanted = groupMode(isReadOnly, true);
+  const wanted = groupMode(false, true);
   return node?.kind === 'directory' && node.gid === group && (node.mode & wanted) === wanted;
 }

@@ -9,22 +9,21 @@ import { isWithin, normalPath, parentOf } from '../../../lib/paths.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import { sizeLimitBytes } from '../../api/pods/pod-resources.ts';
 import { memoryBytes } from '../../api/quantity.ts';
-import type { KubeObject, Pod, Volume } from '../../api/types.ts';
+import type { Pod, Volume } from '../../api/types.ts';
 import { copyTree } from '../../client/copy-tree.ts';
 import type { EnvironmentView } from '../containers/environment.ts';
+import type { KubeletMemory } from '../memory.ts';
 import { podCgroupLimits } from '../pods/pod-cgroup.ts';
 import { type PodWorker, podInForce } from '../pods/worker.ts';
 import { DATA, writeAtomically } from './atomic-writer.ts';
 import { hostFileKind, makeDirectory, setUpHostPath, withoutEndSlash } from './host-path.ts';
-import { belongsToGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
+import { boundVolume, type MountProblem, mountCheck, mountOptionsOf, persistentVolumeOf } from './mount-checks.ts';
+import { applyFsGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
 import { fieldsOf, payloadOf, projectedSources } from './volume-payload.ts';
 
-export interface VolumeProblem {
+export interface VolumeProblem extends MountProblem {
   /** Name of the volume; for a claim, the name of its PersistentVolume. */
   readonly volume: string;
-  /** The step that failed. */
-  readonly operation: 'MountVolume.NewMounter initialization' | 'MountVolume.SetUp';
-  readonly error: string;
 }
 
 export function podDirectory(uid: string): string {
@@ -73,23 +72,29 @@ export function tokenSource(
   };
 }
 
-/** Key of the PersistentVolume that is bound to a claim. */
-export function boundVolume(claim: KubeObject | string | undefined): string | undefined {
-  if (typeof claim !== 'object' || fieldsOf(claim['status'])['phase'] !== 'Bound') return undefined;
-  return `persistentvolume/${String(fieldsOf(claim['spec'])['volumeName'])}`;
+/** Sets up or updates all volumes. @returns the volumes that failed; one that no container uses does not hold up the pod */
+export function setUpVolumes(me: KubeletMemory, io: Io, worker: PodWorker, view: EnvironmentView): VolumeProblem[] {
+  return (worker.pod.spec.volumes ?? []).flatMap((given) => {
+    const problem = mountCheck(me, worker, persistentVolumeOf(worker, given)) ?? setUpGiven(io, worker, given, view);
+    if (problem === undefined || !isUsed(worker.pod, given)) return [];
+    return { volume: boundName(worker, given) ?? given.name, ...problem };
+  });
 }
 
-/** Sets up or updates all volumes. @returns the volumes that failed */
-export function setUpVolumes(io: Io, worker: PodWorker, view: EnvironmentView): VolumeProblem[] {
-  const problems: VolumeProblem[] = [];
-  for (const { name, ...given } of worker.pod.spec.volumes ?? []) {
-    const volume = claimed(worker, { name, ...given });
-    const missing = typeof volume === 'string' ? undefined : localPathProblem(io, volume);
-    const operation = missing === undefined ? 'MountVolume.SetUp' : 'MountVolume.NewMounter initialization';
-    const error = typeof volume === 'string' ? volume : (missing ?? setUp(io, worker, volume, view));
-    if (error !== undefined) problems.push({ volume: boundName(worker, { name, ...given }) ?? name, operation, error });
-  }
-  return problems;
+function setUpGiven(io: Io, worker: PodWorker, given: Volume, view: EnvironmentView): MountProblem | undefined {
+  const volume = claimed(worker, given);
+  if (typeof volume === 'string') return { operation: 'MountVolume.SetUp', error: volume };
+  const missing = localPathProblem(io, volume);
+  if (missing !== undefined) return { operation: 'MountVolume.NewMounter initialization', error: missing };
+  const error = setUp(io, worker, volume, view);
+  return error === undefined ? undefined : { operation: 'MountVolume.SetUp', error };
+}
+
+/** @source pkg/volume/util/util.go GetPodVolumeNames */
+function isUsed({ spec }: Pod, { name }: Volume): boolean {
+  return [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])].some((container) =>
+    ['volumeMounts', 'volumeDevices'].some((field) => objects(container, field).some((use) => use['name'] === name)),
+  );
 }
 
 /** The PersistentVolume behind a claim. */
@@ -149,7 +154,7 @@ function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView)
   const group = fsGroupOf(pod);
   if (volume['local'] !== undefined) {
     if (!io.isDirectory(directory)) makeDirectory(io, directory, 0o755);
-    if (group !== undefined && mayChangeOwner(io, pod, directory, group)) giveToGroup(io, directory, group, false);
+    if (!worker.mounted && !isClaimedReadOnly(pod, volume.name)) applyFsGroup(io, pod, directory);
     return undefined;
   }
   const sources = projectedSources(volume);
@@ -182,10 +187,8 @@ function tmpfsRoom(pod: Pod, volume: Volume, { allocatable }: EnvironmentView): 
   return Math.min(...limits.filter((bytes) => bytes > 0));
 }
 
-function mayChangeOwner(io: Io, { spec }: Pod, directory: string, group: number): boolean {
-  return (
-    spec.securityContext?.['fsGroupChangePolicy'] !== 'OnRootMismatch' || !belongsToGroup(io, directory, group, false)
-  );
+export function isClaimedReadOnly({ spec }: Pod, name: string): boolean {
+  return spec.volumes?.find((volume) => volume.name === name)?.persistentVolumeClaim?.readOnly === true;
 }
 
 /** Secrets, tokens and fields of the pod are never written to disk. */
@@ -252,7 +255,7 @@ const MAX_LINKS = 40;
 
 export interface MountSource {
   readonly hostPath: string;
-  /** True for volumes with data from the API and for read-only claims, whatever the mount says. */
+  /** True for volumes with data from the API, read-only claims and the mount option `ro`, whatever the mount says. */
   readonly isReadOnly: boolean;
 }
 
@@ -269,9 +272,12 @@ export function mountSource(
 ): MountSource | undefined {
   const given = worker.pod.spec.volumes?.find((volume) => volume.name === name);
   const volume = given && claimed(worker, given);
-  if (typeof volume !== 'object') return undefined;
+  if (given === undefined || typeof volume !== 'object') return undefined;
   const directory = volumeDirectory(worker.pod, volume);
-  const isReadOnly = projectedSources(volume) !== undefined || given?.persistentVolumeClaim?.readOnly === true;
+  const isReadOnly =
+    projectedSources(volume) !== undefined ||
+    isClaimedReadOnly(worker.pod, name) ||
+    mountOptionsOf(persistentVolumeOf(worker, given)).includes('ro');
   if (subPath === '') return { hostPath: directory, isReadOnly };
   // Resolve the `..data` symlink now, so that a subPath mount keeps the files from the container's creation.
   const data = io.readNode(`${directory}/${DATA}`)?.target;

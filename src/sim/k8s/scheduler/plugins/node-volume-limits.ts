@@ -2,10 +2,11 @@
  * NodeVolumeLimits: limits the volumes a CSI driver attaches to a node (CSINode `spec.drivers[].allocatable.count`).
  * @source pkg/scheduler/framework/plugins/nodevolumelimits/csi.go
  */
+
+import { csiDriverOf, inTreeVolume, isInTreePlugin, isMigrationOn, zoneLabelOf } from '../../api/in-tree-volumes.ts';
 import type { PersistentVolumeClaim, Pod } from '../../api/types.ts';
 import { claimOf, classOfClaim, foreignClaim, usesClaim } from '../cache/claims.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
-import { csiDriverOf, inTreeVolume, isInTreePlugin, isMigrationOn, zoneLabelOf } from '../cache/in-tree-volumes.ts';
 import type { CsiNode } from '../cache/storage-types.ts';
 import type { Plugin } from '../framework.ts';
 import { failure, type Status, unresolvable, unschedulable } from '../status.ts';

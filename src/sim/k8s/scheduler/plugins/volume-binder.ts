@@ -3,13 +3,13 @@
  * @source pkg/scheduler/framework/plugins/volumebinding/binder.go, staging/src/k8s.io/component-helpers/storage/volume/pv_helpers.go
  */
 
+import { volumeAffinity } from '../../api/in-tree-volumes.ts';
 import { matchesTermsByLabels } from '../../api/pods/node-selector.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
 import { classOfClaim, classOfVolume } from '../cache/claims.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
-import { volumeAffinity } from '../cache/in-tree-volumes.ts';
 import type { CsiStorageCapacity, StorageClass } from '../cache/storage-types.ts';
 
 export interface PodClaims {

@@ -2,8 +2,7 @@
  * In-tree cloud volumes that have migrated to CSI drivers: their CSI names, and how to identify a volume of the old type.
  * @source staging/src/k8s.io/csi-translation-lib
  */
-import type { NodeSelectorTerm, PersistentVolume } from '../../api/types.ts';
-import type { CsiNode } from './storage-types.ts';
+import type { KubeObject, NodeSelectorTerm, PersistentVolume } from './types.ts';
 
 export interface InTreeVolume {
   /** `kubernetes.io/aws-ebs` */
@@ -87,8 +86,8 @@ export function csiDriverOf(plugin: string): string {
   return PLUGINS.find((each) => each.plugin === plugin)?.driver ?? '';
 }
 
-export function isMigrationOn(node: CsiNode | undefined, plugin: string): boolean {
-  return node !== undefined && MIGRATED.has(plugin);
+export function isMigrationOn(csiNode: KubeObject | undefined, plugin: string): boolean {
+  return csiNode !== undefined && MIGRATED.has(plugin);
 }
 
 /** The zone label of a PersistentVolume, deprecated or current. */
@@ -105,13 +104,13 @@ const ZONE_KEYS = ['topology.kubernetes.io/zone', 'failure-domain.beta.kubernete
  */
 export function volumeAffinity(
   volume: PersistentVolume,
-  node: CsiNode | undefined,
+  csiNode: KubeObject | undefined,
 ): readonly NodeSelectorTerm[] | undefined {
   const terms = volume.spec.nodeAffinity?.required?.nodeSelectorTerms;
   const own = PLUGINS.find(({ field }) => volume.spec[field] !== undefined && volume.spec[field] !== null);
   const topologyKey = own?.topologyKey;
   if (own === undefined || topologyKey === undefined || !MIGRATED.has(own.plugin)) return terms;
-  const migrated = node?.metadata.annotations?.['storage.alpha.kubernetes.io/migrated-plugins'] ?? '';
+  const migrated = csiNode?.metadata.annotations?.['storage.alpha.kubernetes.io/migrated-plugins'] ?? '';
   if (!migrated.split(',').includes(own.plugin)) return terms;
   const zoneKey = ZONE_KEYS.find((key) =>
     terms?.some((term) => term.matchExpressions?.some((each) => each.key === key)),
