@@ -132,9 +132,9 @@ function callsItself(context: Investigation, way: Way): Finding {
 
 function whyPodRefuses(context: Investigation, way: Way): Finding | undefined {
   const { pod, port } = destinationOf(context, way);
-  if (pod === undefined || way.packet?.outcome !== 'refused') return pod && context.examine(context, pod);
+  if (pod === undefined || !isRefused(way)) return pod && context.examine(context, pod);
   const ports = portsOf(context, pod).join(', ');
-  const setting = way.packet.translation === undefined ? addressSetting(context, way, 'port') : undefined;
+  const setting = way.packet?.translation === undefined ? addressSetting(context, way, 'port') : undefined;
   const change = changeBehind(context, [way.from], lastChangeToOwner(context, pod));
   if (listensOnLoopback(context, pod, port))
     return finding((words) => words.onlyLoopback(nameOf(pod), port), lastChangeToOwner(context, pod));
@@ -143,6 +143,11 @@ function whyPodRefuses(context: Investigation, way: Way): Finding | undefined {
     change,
   );
   return (ports === '' ? context.examine(context, pod) : undefined) ?? shownBy(setting?.command, found);
+}
+
+/** `kubectl port-forward` connects inside the pod, so its call has no packet. */
+function isRefused({ packet, answer }: Way): boolean {
+  return packet === undefined ? answer?.error?.endsWith('connection refused') === true : packet.outcome === 'refused';
 }
 
 function whyMachineRefuses(context: Investigation, way: Way, host: string): Finding | undefined {
