@@ -108,10 +108,10 @@ function isOverwritten(me: KubeletMemory): boolean {
   return differs || lacksLabels(me);
 }
 
-function lacksLabels({ node }: KubeletMemory): boolean {
-  return (
-    node !== undefined && Object.entries(PLATFORM_LABELS).some(([key, value]) => node.metadata.labels?.[key] !== value)
-  );
+/** A copied node keeps the platform of the real one, which its pods may select. */
+function lacksLabels({ copy, node }: KubeletMemory): boolean {
+  if (node === undefined || copy !== undefined) return false;
+  return Object.entries(PLATFORM_LABELS).some(([key, value]) => node.metadata.labels?.[key] !== value);
 }
 
 function recordCordon(me: KubeletMemory, io: Io): void {
