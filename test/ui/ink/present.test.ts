@@ -1,4 +1,4 @@
-import { describe, expect, onTestFinished, test } from 'vitest';
+import { describe, expect, onTestFinished, test, vi } from 'vitest';
 import { nodeFiles } from '../../../src/host/nodejs/files.ts';
 import { loadLibrary } from '../../../src/lessons/library.ts';
 import { composeMarkdown } from '../../../src/ui/ink/parts/markdown.ts';
@@ -184,6 +184,26 @@ describe('a talk', () => {
     const names = talk.session.shell?.terminal.lastOutput?.match(/^\S+/gm) ?? [];
     expect(names.length).toBeGreaterThan(8);
     expect(names.filter((name) => !talk.screen().includes(name))).toEqual([]);
+  });
+
+  test('a line that is typed while a command of the script runs follows that command', async () => {
+    const talk = await give('en');
+    await talk.goTo(() => talk.layout() === 'command');
+    const terminal = talk.session.shell?.terminal;
+    const { submit } = talk.session.shell!;
+    await new Promise<void>((resolve) => {
+      vi.spyOn(talk.session.shell!, 'submit').mockImplementationOnce((line) => {
+        submit(line);
+        queueMicrotask(resolve);
+      });
+    });
+    expect(terminal?.isBusy).toBe(true);
+    talk.press('i', ...'echo typed-$((1 + 1))', 'enter');
+    await talk.sees(/UP-TO-DATE[\s\S]*typed-2/);
+    talk.press('f9');
+    await expect.poll(() => talk.session.presenter?.activity(), { timeout: 60_000 }).toBe('resting');
+    expect(talk.screen()).toContain('UP-TO-DATE');
+    expect(talk.screen()).not.toContain('typed-2');
   });
 
   test('the list of parts marks one, and the last row says when the requests have stopped', async () => {

@@ -24,8 +24,8 @@ export interface PlayerEvents {
 export interface Player {
   readonly beat: number;
   readonly activity: Activity;
-  /** A command of the script is running. */
-  readonly isBusy: boolean;
+  /** Commands of the script run unseen, so the speaker cannot take over. */
+  readonly isOffstage: boolean;
   /** Plays a beat from its beginning. */
   play(beat: number): void;
   /** Shows a beat as it ended. */
@@ -33,7 +33,7 @@ export interface Player {
   hurry(): void;
   /** Lets the stream of requests go on, after a key that only turned a page. */
   stream(): void;
-  /** Stops, so that the speaker can change the cluster. */
+  /** Stops, so that the speaker can change the cluster. A command in the shell goes on, and typed keys wait for its end. */
   leave(): void;
   tick(): void;
 }
@@ -189,8 +189,8 @@ export function createPlayer(
     get activity() {
       return activity;
     },
-    get isBusy() {
-      return activity === 'travelling' || activity === 'unseen' || shell.terminal.isBusy;
+    get isOffstage() {
+      return activity === 'travelling' || activity === 'unseen';
     },
     play(index) {
       const [next, last] = [beats[index], bookmarks.after(beat)];

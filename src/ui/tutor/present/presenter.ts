@@ -47,7 +47,7 @@ export interface Presenter {
   vote(option: number): void;
   /** On the last slide, starts what it offers. */
   encore(): void;
-  /** Call before the presenter types or injects a fault by hand. @returns false while a scripted command is running */
+  /** Call before the presenter types or injects a fault by hand. @returns false while scripted commands run unseen */
   interrupt(): boolean;
   /** Tells the speaker something in the notes. */
   remark(sentence: string): void;
@@ -250,7 +250,7 @@ export function createPresenter(session: Session, options: PresenterOptions): Pr
     interrupt() {
       const play = playNow();
       if (!play || play.player.activity === 'away') return true;
-      if (play.player.isBusy) {
+      if (play.player.isOffstage) {
         session.say(words().busy);
         return false;
       }
