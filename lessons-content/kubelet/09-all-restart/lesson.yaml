@@ -13,7 +13,7 @@ sources: ["mozmeao/infra#660"]
 world:
   cluster: small
   clock: "13:30"
-  settle: 45s
+  settle: 90s
   manifests: [orders.yaml, cafe.yaml]
   timeline:
     - { at: 15s, clock: "14:00", run: "kubectl scale deployment orders --replicas=0" }
