@@ -457,12 +457,7 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     says('do not support ephemeral containers', debug('node:pods/mirror', {})),
   ],
   'the subresource resize': [
-    pod('plain', 'r', {
-      ...cpu('1'),
-      initContainers: [
-        { ...sized({ cpu: '1' }, {}, 'i'), resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] },
-      ],
-    }),
+    pod('plain', 'r', { ...cpu('1'), initContainers: [sized({ cpu: '1' }, {}, 'i')] }),
     pod('plain', 'own', own('200m')),
     says('"generation":1', resize('plain:pods/r', { activeDeadlineSeconds: 5 })),
     says('"generation":2', resize('plain:pods/r', cpu('2'))),
@@ -481,12 +476,16 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     says('static pods', resize('node:pods/mirror', cpu('1'))),
     differs(
       NEWER_RESIZE,
+      says('"generation":3', resize('plain:pods/r', { initContainers: [sized({ cpu: '2' }, {}, 'i')] })),
+    ),
+    differs(
+      NEWER_RESIZE,
       says(
-        'non-sidecar init containers',
-        resize('plain:pods/r', {
+        'for non-sidecar initContainers',
+        pod('plain', 'x', {
           initContainers: [
             {
-              ...sized({ cpu: '2' }, {}, 'i'),
+              ...sized({ cpu: '1' }, {}, 'i'),
               resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }],
             },
           ],
