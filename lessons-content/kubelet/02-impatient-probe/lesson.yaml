@@ -13,7 +13,7 @@ sources: ["kubernetes/kubeadm#413"]
 world:
   cluster: small
   clock: "06:00"
-  settle: 45s
+  settle: 20s
   manifests: [shop.yaml]
 changeLog:
   - { en: "02:00 shop: catalogue imported, now six parts instead of two", es: "02:00 shop: catálogo importado, ahora son seis partes y no dos" }
