@@ -47,6 +47,9 @@ const PRETENDED = [
   /^( *)"containerStatuses": \[\n[\s\S]*?^\1\],?\n/gm,
   /^( *)containerStatuses:\n(\1[- ] .*\n)+/gm,
   /"containerStatuses":\[.*?\](?=,"qosClass")/g,
+  // It did not report the resources of the pod as a whole.
+  /(?<="qosClass": "BestEffort"),\n *"resources": \{\}|(?<=qosClass: BestEffort\n) *resources: \{\}\n/g,
+  /^ *"?f:resources"?: \{\},?\n(?= *"?f:startTime)/gm,
   /^ *(Container|Image) ID: .*\n/gm,
   /"observedGeneration": ?\d+,(?=\s*"(phase|status)")/g,
   // curl reports this only sometimes, depending on when the reader closes the pipe.
