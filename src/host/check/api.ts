@@ -22,7 +22,8 @@ export interface Api {
   /** Creates the object, or applies it to the one that exists. */
   apply(object: JsonObject): Promise<Applied>;
   create(object: JsonObject, options?: CreateOptions): Promise<Applied>;
-  replace(object: JsonObject): Promise<Applied>;
+  /** Sends the object as a merge patch, which needs no resourceVersion and replaces whole lists. */
+  patch(object: JsonObject): Promise<Applied>;
   /** Lets time pass, so that caches and controllers catch up. */
   wait(seconds: number): void;
 }
@@ -91,7 +92,8 @@ export async function connect(world: World): Promise<Api> {
       const headers = user === undefined ? {} : { 'Impersonate-User': user };
       return send(object, (path) => ({ method: 'POST', path, query, headers, body: withoutResourceVersion(object) }));
     },
-    replace: (object) => send(object, (_, path) => ({ method: 'PUT', path, body: object })),
+    patch: (object) =>
+      send(object, (_, path) => ({ method: 'PATCH', path, body: object, contentType: 'application/merge-patch+json' })),
     wait: (seconds) => world.advance(seconds * 1_000_000),
   };
   return api;

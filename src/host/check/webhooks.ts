@@ -99,7 +99,7 @@ export async function replaceAbsentWebhooks(api: Api): Promise<string[]> {
     const { kind, metadata, webhooks = [] } = configuration;
     const absent = webhooks.filter((hook) => !hasProgram(api.world, hook));
     if (absent.length > 0)
-      await api.replace({ ...configuration, webhooks: webhooks.filter((hook) => !absent.includes(hook)) });
+      await api.patch({ ...configuration, webhooks: webhooks.filter((hook) => !absent.includes(hook)) });
     for (const hook of absent) {
       const effect = kind.startsWith('Mutating') ? 'change or refuse' : 'refuse';
       const warning = `not simulated: the webhook ${hook.name} has no program here; it could ${effect} this object`;
