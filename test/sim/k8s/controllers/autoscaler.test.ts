@@ -67,7 +67,7 @@ describe('other controllers', () => {
     c.run(3);
     c.until(() => status()?.readyReplicas === 2 && c.pods().length === 2);
     expect(c.writesIn(30)).toEqual([]);
-    c.delete('replicationcontroller/old');
+    c.delete('replicationcontroller/old', { propagationPolicy: 'Background' });
     c.until(() => c.pods().length === 0);
   });
 
