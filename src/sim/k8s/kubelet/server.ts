@@ -255,7 +255,7 @@ function serve(me: KubeletMemory, io: Io, id: number, waiting: ServedCall): void
     answer({ status: 405, body: '405: Method Not Allowed' });
     return;
   }
-  // The API server's own requests for a stream have a body, which stands for the upgraded connection.
+  // The simulated API server sends a body instead of upgrading the connection, so a request without one is direct.
   if (['exec', 'attach', 'portForward'].includes(verb) && !isRecord(request.body)) {
     answer({ status: 501, body: `not simulated: kubelet /${verb} other than through the pod's subresource` });
     return;

@@ -1,5 +1,5 @@
 /**
- * Keeps the IPAddresses in step with the Services after somebody has deleted or created one by hand.
+ * Creates the IPAddresses that Services lack, and deletes those that no Service uses.
  * @source pkg/registry/core/service/ipallocator/controller/repairip.go
  */
 import { contains, parseCidr, parseIp } from '../../../lib/address.ts';
