@@ -14,7 +14,16 @@ export const SLOWEST_FILES = [
 ];
 
 /** Their tests start programs or run whole clusters. */
-const SLOW_FOLDERS = ['e2e', 'recipes', 'released', 'host/admission', 'host/serve', 'host/dev', 'shell/why'];
+const SLOW_FOLDERS = [
+  'e2e',
+  'recipes',
+  'released',
+  'host/admission',
+  'host/refusals',
+  'host/serve',
+  'host/dev',
+  'shell/why',
+];
 
 /** The files that `npm test` leaves to `npm run test:slow`, because each takes more than about three seconds. */
 export const SLOW_FILES = [

@@ -1,38 +1,43 @@
-/** Builds the requests that parity.test.ts sends to both servers. */
+/** Builds the requests that both-servers.ts sends to both servers. */
 import type { HttpRequest } from '../../../src/sim/k8s/api/http.ts';
+import { allKinds } from '../../../src/sim/k8s/api/kinds.ts';
+import { at, record } from '../../../src/sim/lib/fields.ts';
 
-export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'body'> {
+export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'query' | 'body' | 'contentType'> {
   /** `name/group`; absent: the administrator. */
   readonly user?: string;
   /** Part of the answer, which shows that the step tests what it should. Absent: the request only has to succeed. */
   readonly says?: string;
   /** Why the real server answers otherwise. Then the request is only sent to ours. */
   readonly differs?: string;
+  /** Words of the real answer, and what 1.36 says instead. */
+  readonly reword?: readonly [real: string, ours: string];
+  /** The body is the stored object with these changes. */
+  readonly changes?: Changes;
 }
 
-const ROOTS: Readonly<Record<string, string>> = {
-  leases: 'coordination.k8s.io',
-  csinodes: 'storage.k8s.io',
-  storageclasses: 'storage.k8s.io',
-  priorityclasses: 'scheduling.k8s.io',
-  runtimeclasses: 'node.k8s.io',
-  ingresses: 'networking.k8s.io',
-  ingressclasses: 'networking.k8s.io',
-  deployments: 'apps',
-  resourceslices: 'resource.k8s.io',
-  resourceclaims: 'resource.k8s.io',
-  certificatesigningrequests: 'certificates.k8s.io',
-  clusterroles: 'rbac.authorization.k8s.io',
-  clusterrolebindings: 'rbac.authorization.k8s.io',
-  customresourcedefinitions: 'apiextensions.k8s.io',
-};
+/** Steps by their subject. */
+export type Table = Readonly<Record<string, readonly Step[]>>;
+/** New values by their path, such as `spec.ports.0.name`; undefined removes a field. */
+export type Changes = Readonly<Record<string, unknown>>;
+
+export function changed(whole: unknown, changes: Changes): unknown {
+  return Object.entries(changes).reduce((result, [path, value]) => withValue(result, path.split('.'), value), whole);
+}
+
+function withValue(whole: unknown, [step, ...rest]: readonly string[], value: unknown): unknown {
+  if (step === undefined) return value;
+  if (!/^\d+$/.test(step)) return { ...record(whole), [step]: withValue(at(whole, step), rest, value) };
+  const items: readonly unknown[] = Array.isArray(whole) ? whole : [];
+  return items.toSpliced(Number(step), 1, withValue(items[Number(step)], rest, value));
+}
 
 /** The path of `nodes/n/status`, or of `team:pods/a` in the namespace `team`. */
 function pathOf(short: string): string {
   if (short.startsWith('/')) return short;
   const [rest = '', namespace] = short.split(':').reverse();
-  const group = ROOTS[rest.split('/')[0] ?? ''];
-  return `${group ? `/apis/${group}` : '/api'}/v1/${namespace ? `namespaces/${namespace}/` : ''}${rest}`;
+  const { group = '', version = 'v1' } = allKinds.find(({ plural }) => plural === rest.split('/')[0]) ?? {};
+  return `${group ? `/apis/${group}` : '/api'}/${version}/${namespace ? `namespaces/${namespace}/` : ''}${rest}`;
 }
 
 export const get = (path: string): Step => ({ method: 'GET', path: pathOf(path) });
@@ -44,8 +49,14 @@ export function create(path: string, name: string, fields: object = {}, metadata
   return { method: 'POST', path: pathOf(path), body: { metadata: { name, ...metadata }, ...fields } };
 }
 
+/** Reads the object or its subresource, changes it, and writes it back. */
+export const update = (path: string, changes: Changes): Step => ({ method: 'PUT', path: pathOf(path), changes });
+/** The same request with another body. */
+export const vary = (base: Step, changes: Changes): Step => ({ ...base, body: changed(base.body, changes) });
+
 export const says = (text: string, step: Step): Step => ({ ...step, says: text });
 export const differs = (reason: string, step: Step): Step => ({ ...step, differs: reason });
+export const reworded = (real: string, ours: string, step: Step): Step => ({ ...step, reword: [real, ours] });
 export const by = (user: string, steps: readonly Step[]): Step[] => steps.map((step) => ({ ...step, user }));
 /** Stands for the UID that the object has in each server. */
 export const uidOf = (path: string): string => `UID(${pathOf(path)})`;

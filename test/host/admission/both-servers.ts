@@ -1,0 +1,133 @@
+/** Sends the same requests to our API server and to the real one, and compares the answers. No controller runs. */
+import { setTimeout as wait } from 'node:timers/promises';
+import { afterAll, describe, expect, it } from 'vitest';
+import { findProgram, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { at, sortedEntries, text } from '../../../src/sim/lib/fields.ts';
+import { isRecord } from '../../../src/sim/lib/is-record.ts';
+import { createWorld, FLAGS, type World } from '../../sim/k8s/apiserver/world.ts';
+import { inOrder } from '../../support/in-order.ts';
+import { ask } from '../serve/https-client.ts';
+import { changed, type Step, type Table } from './requests.ts';
+
+interface Answer {
+  readonly status: number;
+  readonly body: unknown;
+  readonly warnings?: readonly string[] | undefined;
+}
+
+interface Options {
+  /** Admission plugins for both servers. */
+  readonly plugins: string;
+  /** Feature gates that the real server needs to behave as 1.36. */
+  readonly gates: readonly string[];
+}
+
+/** Declares a test for each step. The steps of one table run in order, so a step may rely on earlier ones. */
+export async function compareServers(tables: readonly Table[], { plugins, gates }: Options): Promise<void> {
+  const world = createWorld([...FLAGS, `--enable-admission-plugins=${plugins}`]);
+  const real =
+    findProgram('kube-apiserver') &&
+    (await startRealApiServer({
+      'allow-privileged': 'true',
+      'enable-admission-plugins': plugins,
+      'feature-gates': gates.map((gate) => `${gate}=true`).join(','),
+    }));
+  if (typeof real === 'string' && real !== '') throw new Error(real);
+  if (real) afterAll(real.end);
+
+  for (const table of tables) {
+    const answersTo = inOrder(Object.values(table).flat(), async (step) => {
+      const ours = shown(step, await askOurs(world, step));
+      return { ours, theirs: real && step.differs === undefined ? await realAnswer(real, step, ours) : ours };
+    });
+    describe.each(Object.entries(table))('%s', (_subject, steps) => {
+      it.each(steps.map((step) => [step.method, step.path, step.says ?? 'succeeded', step] as const))(
+        '%s %s: %s',
+        async (_method, _path, expected, step) => {
+          const { ours, theirs } = await answersTo(step);
+          expect(ours).toBe(theirs);
+          expect(ours).toContain(expected);
+        },
+      );
+    });
+  }
+}
+
+/** The real server is older than this warning. */
+const NEWER_WARNING = 'spec.externalIPs is deprecated';
+const contentTypeOf = ({ method, contentType }: Step) =>
+  contentType ?? (method === 'PATCH' ? 'application/merge-patch+json' : 'application/json');
+
+async function askOurs(world: World, step: Step): Promise<Answer> {
+  const { method, path, query, user } = step;
+  const body = await bodyOf(step, (read) => askOurs(world, read));
+  const answer = world.ask({ method, path, query, body, contentType: contentTypeOf(step) }, user);
+  world.run(0.1);
+  return answer;
+}
+
+async function askReal(server: RealServer, step: Step): Promise<Answer> {
+  const [user, group] = step.user?.split('/') ?? [];
+  const headers = {
+    'content-type': contentTypeOf(step),
+    ...(user && { 'impersonate-user': user }),
+    ...(group && { 'impersonate-group': group }),
+  };
+  const body = JSON.stringify(await bodyOf(step, (read) => askReal(server, read)));
+  const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) };
+  const query = new URLSearchParams(step.query).toString();
+  const answer = await ask(server.url, query === '' ? step.path : `${step.path}?${query}`, {
+    method: step.method,
+    headers: { ...headers, ...length },
+    body,
+    client: server.tls,
+  });
+  const warnings = [...(answer.headers.warning ?? '').matchAll(/299 - ("(?:[^"\\]|\\.)*")/g)].map(([, quoted = '']) =>
+    String(JSON.parse(quoted)),
+  );
+  return { status: answer.status, body: answer.text.startsWith('{') ? JSON.parse(answer.text) : answer.text, warnings };
+}
+
+/** The body for one server: with its UIDs, or made from its stored object. */
+async function bodyOf({ body, changes, path: own }: Step, send: (step: Step) => Promise<Answer>): Promise<unknown> {
+  if (changes !== undefined) return changed((await send({ method: 'GET', path: own })).body, changes);
+  const json = JSON.stringify(body ?? null);
+  const [placeholder, path] = /UID\((.*?)\)/.exec(json) ?? [];
+  if (placeholder === undefined || path === undefined) return body;
+  return JSON.parse(json.replace(placeholder, text((await send({ method: 'GET', path })).body, 'metadata', 'uid')));
+}
+
+/** The answer without what differs between two servers. Of a step that only prepares others, just the status counts. */
+function shown({ says }: Step, { status, body, warnings = [] }: Answer): string {
+  if (status < 300 && says === undefined) return 'succeeded';
+  const metadata = ['labels', 'annotations', 'finalizers', 'generation'].map((field) => [
+    field,
+    at(body, 'metadata', field),
+  ]);
+  const fields =
+    status < 300
+      ? { ...Object.fromEntries(metadata), spec: at(body, 'spec'), used: at(body, 'status', 'used') }
+      : at(body, 'details');
+  const json = JSON.stringify(fields, (_key, value: unknown) =>
+    isRecord(value) ? Object.fromEntries(sortedEntries(value)) : value,
+  );
+  return [status, text(body, 'message'), ...warnings.filter((warning) => !warning.startsWith(NEWER_WARNING)), json]
+    .join('\n')
+    .replace(/\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b/g, 'UID')
+    .replace(/kube-api-access-\w{5}/g, 'kube-api-access');
+}
+
+/** The real plugins read caches, which lag behind the last write. So dry runs wait, for a while, until they give our answer. */
+async function realAnswer(server: RealServer, step: Step, ours: string): Promise<string> {
+  const answerTo = async (sent: Step) => {
+    const answer = shown(step, await askReal(server, sent));
+    return step.reword === undefined ? answer : answer.replaceAll(...step.reword);
+  };
+  const isInvalid = (answer: string) => answer.startsWith('422');
+  for (let tries = 0; tries < 30; tries++) {
+    const answer = await answerTo({ ...step, query: { dryRun: 'All', ...step.query } });
+    if (answer === ours || (isInvalid(answer) && isInvalid(ours))) break;
+    await wait(100);
+  }
+  return answerTo(step);
+}
