@@ -35,8 +35,8 @@ export function mismatch(volume: PersistentVolume, claim: PersistentVolumeClaim)
   if (capacityOf(volume) < requestOf(claim)) return 'requested PV is too small';
   if (classOfVolume(volume) !== classOfClaim(claim)) return 'storageClassName does not match';
   if (attributesClassOf(volume) !== attributesClassOf(claim)) return 'volumeAttributesClassName does not match';
-  if (modeOf(volume.spec) !== modeOf(claim.spec)) return 'incompatible volumeMode';
-  return hasModes(volume, claim) ? undefined : 'incompatible accessMode';
+  if (!hasSameMode(volume, claim)) return 'incompatible volumeMode';
+  return hasAccessModes(volume, claim) ? undefined : 'incompatible accessMode';
 }
 
 /**
@@ -51,9 +51,7 @@ export function bestMatch(
   const selector = claim.spec.selector === undefined ? undefined : selectorOf(claim.spec.selector);
   let best: PersistentVolume | undefined;
   for (const volume of volumes) {
-    if (volume.metadata.deletionTimestamp !== undefined || modeOf(volume.spec) !== modeOf(claim.spec)) continue;
-    if (capacityOf(volume) < requestOf(claim) || !hasModes(volume, claim)) continue;
-    if (attributesClassOf(volume) !== attributesClassOf(claim)) continue;
+    if (!canHold(volume, claim) || !hasAccessModes(volume, claim)) continue;
     // The binder writes the claim's UID into a volume first, so this binding has begun.
     if (isBoundTo(volume, claim) && volume.spec.claimRef?.uid === claim.metadata.uid) return volume;
     if (!isBoundTo(volume, claim)) {
@@ -66,6 +64,16 @@ export function bestMatch(
   return best;
 }
 
+/** What a volume must have even if it is reserved for the claim. */
+export function canHold(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+  return (
+    volume.metadata.deletionTimestamp === undefined &&
+    capacityOf(volume) >= requestOf(claim) &&
+    hasSameMode(volume, claim) &&
+    attributesClassOf(volume) === attributesClassOf(claim)
+  );
+}
+
 function compareVolumes(a: PersistentVolume, b: PersistentVolume): number {
   const modes = ({ spec }: PersistentVolume) => new Set(spec.accessModes).size;
   const isFree = ({ spec }: PersistentVolume) => Number(spec.claimRef === undefined);
@@ -76,18 +84,18 @@ export function attributesClassOf(object: PersistentVolume | PersistentVolumeCla
   return text(object, 'spec', 'volumeAttributesClassName');
 }
 
-function capacityOf({ spec }: PersistentVolume): number {
+export function capacityOf({ spec }: PersistentVolume): number {
   return quantityValue(spec.capacity?.['storage'] ?? 0);
 }
 
-function requestOf({ spec }: PersistentVolumeClaim): number {
+export function requestOf({ spec }: PersistentVolumeClaim): number {
   return quantityValue(spec.resources?.requests?.['storage'] ?? 0);
 }
 
-function modeOf(spec: { readonly volumeMode?: string | undefined }): string {
-  return spec.volumeMode ?? 'Filesystem';
+export function hasSameMode(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+  return (volume.spec.volumeMode ?? 'Filesystem') === (claim.spec.volumeMode ?? 'Filesystem');
 }
 
-function hasModes(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
+export function hasAccessModes(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
   return (claim.spec.accessModes ?? []).every((mode) => volume.spec.accessModes?.includes(mode) === true);
 }

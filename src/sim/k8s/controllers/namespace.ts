@@ -4,6 +4,7 @@
  */
 
 import { formatTime } from '../../lib/time/time.ts';
+import { hasEnded } from '../api/pods/pod-phase.ts';
 import { isConditionTrue } from '../api/table.ts';
 import type { Condition, KubeObject, Namespace, Pod } from '../api/types.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from './controller.ts';
@@ -89,7 +90,7 @@ function waitForPods(namespace: Namespace, pods: readonly Pod[], view: View): Re
     const path = `/api/v1/namespaces/${name}/pods`;
     writes.push({ request: { method: 'DELETE', path }, tolerate: [404], continueOnError: true });
   }
-  const live = pods.filter(({ status }) => status?.phase !== 'Succeeded' && status?.phase !== 'Failed');
+  const live = pods.filter((pod) => !hasEnded(pod));
   const longest = Math.max(0, ...live.map(({ spec }) => spec.terminationGracePeriodSeconds ?? 30));
   const seconds = longest > 0 ? longest : FINALIZERS_SECONDS;
   return { writes: [...writes, ...updateConditions(namespace, [], view)], requeueAfterMs: retryMs(seconds) };

@@ -2,8 +2,10 @@
  * Creates a ResourceClaim for each template that a pod names, and releases the claims of pods that have ended.
  * Models pkg/controller/resourceclaim.
  */
+
 import { objects, text } from '../../lib/fields.ts';
 import { hasDeviceClaims } from '../api/pods/devices.ts';
+import { hasEnded } from '../api/pods/pod-phase.ts';
 import type { Pod } from '../api/types.ts';
 import type { ResourceClaim } from '../api/validation/devices/device-claim.ts';
 import { referenceTo } from '../client/event-recorder.ts';
@@ -17,6 +19,7 @@ import {
   type Write,
 } from './controller.ts';
 import { CLAIM_TEMPLATES, collectionPath, objectPath, RESOURCE_CLAIMS } from './resources.ts';
+import { controllerKeys, patchMetadata } from './workloads/claim.ts';
 import { controllerOf, isTerminating } from './workloads/pods.ts';
 
 const POD_CLAIM_NAME = 'resource.kubernetes.io/pod-claim-name';
@@ -34,14 +37,17 @@ export const resourceClaimController = defineController({
   keysOf(change, view) {
     const { namespace = '' } = change.object.metadata;
     if (change.resource === RESOURCE_CLAIMS)
-      return [`claim|${change.key}`, `pod|${namespace}/${controllerOf(change.object)?.name}`];
+      return [`claim|${change.key}`, ...controllerKeys(change, 'Pod').map((key) => `pod|${key}`)];
     if (change.resource === CLAIM_TEMPLATES) {
       const pods = view.byIndex('pods', 'byNamespace', namespace).filter(({ spec }) => hasDeviceClaims(spec));
       return pods.map((pod) => `pod|${keyOf(pod)}`);
     }
     if (!hasDeviceClaims(change.object.spec)) return [];
     if (change.type !== 'deleted' && !isDone(change.object)) return [`pod|${change.key}`];
-    return view.byIndex(RESOURCE_CLAIMS, 'byNamespace', namespace).map((claim) => `claim|${keyOf(claim)}`);
+    const pod = change.object;
+    const named = (pod.spec.resourceClaims ?? []).map((entry) => `${namespace}/${text(entry, 'resourceClaimName')}`);
+    const owned = view.byIndex(RESOURCE_CLAIMS, 'byOwner', pod.metadata.uid ?? '').map(keyOf);
+    return [...named, ...owned].map((key) => `claim|${key}`);
   },
   reconcile(key, view) {
     const [kind, name = ''] = key.split('|');
@@ -53,9 +59,7 @@ export const resourceClaimController = defineController({
 });
 
 function isDone(pod: Pod): boolean {
-  return (
-    pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed' || (isTerminating(pod) && !pod.spec.nodeName)
-  );
+  return hasEnded(pod) || (isTerminating(pod) && !pod.spec.nodeName);
 }
 
 /** The API server chooses the name of a claim, so the pod's status gets it in the next round. */
@@ -110,7 +114,7 @@ function namePrefix(pod: string, claim: string): string {
   return whole.length > MAX_PREFIX_LENGTH ? `${shorten(pod)}-${shorten(claim)}` : whole;
 }
 
-/** One step at a time: the reservations of ended pods, the allocation, the finalizer, and last a claim that was made for an ended pod. */
+/** Removes the reservations of ended pods, and with the last one the allocation and the finalizer. A claim that was made for such a pod is deleted. */
 function release(claim: ResourceClaim, view: View): Write[] {
   const { metadata, status = {} } = claim;
   const path = objectPath(RESOURCE_CLAIMS, claim);
@@ -118,20 +122,17 @@ function release(claim: ResourceClaim, view: View): Write[] {
     const pod = view.get('pods', `${metadata.namespace}/${name}`);
     return pod?.metadata.uid === uid ? pod : undefined;
   };
-  const { reservedFor: before = [], allocation } = status;
+  const { reservedFor: before = [] } = status;
   const reservedFor = before.filter((consumer) => {
     const pod = podOf(consumer);
     return Boolean(consumer.apiGroup) || consumer.resource !== 'pods' || (pod !== undefined && !isDone(pod));
   });
-  const isProtected = metadata.finalizers?.includes(PROTECTION) === true;
-  const isFree = isProtected && reservedFor.length === 0;
-  if (reservedFor.length < before.length || (isFree && allocation && metadata.deletionTimestamp)) {
+  const isFree = metadata.finalizers?.includes(PROTECTION) === true && reservedFor.length === 0;
+  if (reservedFor.length < before.length || (isFree && metadata.deletionTimestamp !== undefined)) {
     const body = { ...claim, status: isFree ? {} : { ...status, reservedFor } };
-    return [{ request: { method: 'PUT', path: `${path}/status`, body } }];
-  }
-  if (isFree && allocation === undefined) {
-    const finalizers = metadata.finalizers?.filter((finalizer) => finalizer !== PROTECTION);
-    return [{ request: { method: 'PUT', path, body: { ...claim, metadata: { ...metadata, finalizers } } } }];
+    const update: Write = { request: { method: 'PUT', path: `${path}/status`, body } };
+    const unprotect = patchMetadata(RESOURCE_CLAIMS, claim, { '$deleteFromPrimitiveList/finalizers': [PROTECTION] });
+    return isFree ? [update, unprotect] : [update];
   }
   const owner = controllerOf(claim);
   const pod = owner?.kind === 'Pod' ? podOf(owner) : undefined;

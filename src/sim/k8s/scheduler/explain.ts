@@ -2,6 +2,7 @@
  * Explains a scheduling decision: every filter result and score of every node, as `schedule -o json` prints them.
  * A pure function from a snapshot of objects to a table. Objects are neither validated nor defaulted.
  */
+import { hasEnded } from '../api/pods/pod-phase.ts';
 import type { KubeObject, Node, Pod } from '../api/types.ts';
 import { type ClusterCache, newClusterCache, nominate, putNode, putPod } from './cache/cluster-cache.ts';
 import { type PodInfo, podInfoOf } from './cache/node-info.ts';
@@ -39,7 +40,7 @@ export function snapshotOf(objects: readonly KubeObject[]): ClusterCache {
   for (const object of objects) {
     if (isPod(object)) {
       const info = podInfoOf(object);
-      if (object.spec.nodeName && !isFinished(object)) putPod(cache, info, object.spec.nodeName);
+      if (object.spec.nodeName && !hasEnded(object)) putPod(cache, info, object.spec.nodeName);
       else if (object.status?.nominatedNodeName) nominate(cache, info, object.status.nominatedNodeName);
     } else if (isCachedKind(object.kind)) {
       putObject(cache.objects, object.kind, object);
@@ -139,8 +140,4 @@ function isNode(object: KubeObject): object is Node {
 
 function isPod(object: KubeObject): object is Pod {
   return object.kind === 'Pod';
-}
-
-function isFinished(pod: Pod): boolean {
-  return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 }

@@ -218,5 +218,5 @@ function emitEvent(
 }
 
 function fill(event: EventSpec, placeholder: string, text: string): EventSpec {
-  return { ...event, message: event.message.replace(placeholder, text) };
+  return { ...event, message: event.message.replace(placeholder, () => text) };
 }

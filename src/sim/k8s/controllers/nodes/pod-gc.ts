@@ -2,7 +2,9 @@
  * Pod garbage collector: deletes pods whose node is gone, terminating pods that no kubelet will finish, and finished pods above the limit.
  * Models pkg/controller/podgc.
  */
+
 import { formatTime, parseTime } from '../../../lib/time/time.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
 import type { Pod } from '../../api/types.ts';
 import { keyOf } from '../../client/informer.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View, type Write } from '../controller.ts';
@@ -108,10 +110,6 @@ function markFailed(pod: Pod, reason: 'orphaned' | 'unscheduled' | 'outOfService
 function forceDelete(pod: Pod): Write {
   const body = { gracePeriodSeconds: 0, preconditions: { uid: pod.metadata.uid } };
   return { request: { method: 'DELETE', path: objectPath('pods', pod), body }, tolerate: [404, 409] };
-}
-
-function hasEnded({ status }: Pod): boolean {
-  return status?.phase === 'Succeeded' || status?.phase === 'Failed';
 }
 
 function isEvicted({ status }: Pod): boolean {

@@ -6,6 +6,8 @@
 
 import { sha256Hex } from '../../../lib/certificates/certificate.ts';
 import type { VolumeAttachment } from '../../api/kinds/storage/volumeattachments.ts';
+import { claimNamesOf, mayMount } from '../../api/pods/pod-claims.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
 import { allowsManyNodes, type CsiSource, csiSourceOf } from '../../api/protocols/csi.ts';
 import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
@@ -18,7 +20,6 @@ import {
   type Write,
 } from '../controller.ts';
 import { CSI_DRIVERS, objectPath, VOLUME_ATTACHMENTS } from '../resources.ts';
-import { claimsOf, hasEnded } from './protection.ts';
 
 /** Plain data, by `VOLUME/NODE`. */
 interface Own {
@@ -61,12 +62,12 @@ export const attachDetachController = defineController({
 });
 
 function boundTo({ spec }: PersistentVolumeClaim): string[] {
-  return (spec.volumeName ?? '') === '' ? [] : [spec.volumeName!];
+  return spec.volumeName ? [spec.volumeName] : [];
 }
 
 function volumesOf(pod: Pod, view: View): string[] {
   if ((pod.spec.nodeName ?? '') === '') return [];
-  return claimsOf(pod).flatMap((name) => {
+  return claimNamesOf(pod).flatMap((name) => {
     const claim = view.get('persistentvolumeclaims', `${pod.metadata.namespace}/${name}`);
     return claim === undefined ? [] : boundTo(claim);
   });
@@ -102,9 +103,11 @@ function converge(volume: PersistentVolume, source: CsiSource, view: View<Own>):
 function usersByNode({ spec }: PersistentVolume, view: View): Map<string, Pod[]> {
   const { namespace = '', name = '' } = spec.claimRef ?? {};
   const found = new Map<string, Pod[]>();
+  const claim = view.get('persistentvolumeclaims', `${namespace}/${name}`);
+  const uses = (pod: Pod) => (claim === undefined ? claimNamesOf(pod).includes(name) : mayMount(pod, claim));
   for (const pod of view.byIndex('pods', 'byNamespace', namespace)) {
     const node = pod.spec.nodeName ?? '';
-    if (node === '' || hasEnded(pod) || !claimsOf(pod).includes(name)) continue;
+    if (node === '' || hasEnded(pod) || !uses(pod)) continue;
     found.set(node, [...(found.get(node) ?? []), pod]);
   }
   return found;
@@ -155,9 +158,7 @@ function isReady(node: Node | undefined): boolean {
 function reportAttached(node: Node, view: View, but?: VolumeAttachment): Write {
   const here = attachments(view).filter((other) => other !== but && other.spec.nodeName === node.metadata.name);
   const volumesAttached = here.flatMap(({ status, metadata, spec }) => {
-    const volume = view.get('persistentvolumes', spec.source.persistentVolumeName ?? '') as
-      | PersistentVolume
-      | undefined;
+    const volume = view.get('persistentvolumes', spec.source.persistentVolumeName ?? '');
     const source = csiSourceOf(volume);
     if (status?.attached !== true || metadata.deletionTimestamp !== undefined || source === undefined) return [];
     return [{ name: uniqueName(source), devicePath: '' }];

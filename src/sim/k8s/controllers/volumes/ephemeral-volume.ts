@@ -3,7 +3,7 @@
  * Models pkg/controller/volume/ephemeral.
  */
 
-import { claimNameOf } from '../../api/pods/pod-claims.ts';
+import { claimNameOf, foreignClaim } from '../../api/pods/pod-claims.ts';
 import type { ObjectMeta, Pod, Volume } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { defineController, type EventSpec, NOTHING_TO_DO, type Write } from '../controller.ts';
@@ -33,7 +33,7 @@ export const ephemeralVolumeController = defineController({
   reconcile(key, view) {
     const pod = view.get('pods', key);
     if (pod === undefined || pod.metadata.deletionTimestamp !== undefined) return NOTHING_TO_DO;
-    const { namespace, uid } = pod.metadata;
+    const { namespace } = pod.metadata;
     const writes: Write[] = [];
     for (const volume of ephemeralVolumes(pod)) {
       const name = claimNameOf(pod, volume);
@@ -44,10 +44,10 @@ export const ephemeralVolumeController = defineController({
         message: `ephemeral volume ${volume.name}: ${error}`,
       });
       const existing = view.get('persistentvolumeclaims', `${namespace}/${name}`);
-      if (existing !== undefined && controllerOf(existing)?.uid === uid) continue;
       if (existing !== undefined) {
-        const event = failure(`PVC ${namespace}/${name} was not created for pod ${key} (pod is not owner)`);
-        return { writes, events: [event], requeueAfterMs: RETRY_MS };
+        const error = foreignClaim(pod, existing);
+        if (error === undefined) continue;
+        return { writes, events: [failure(error)], requeueAfterMs: RETRY_MS };
       }
       const { metadata: { labels, annotations } = {}, spec } =
         (volume['ephemeral'] as EphemeralSource).volumeClaimTemplate ?? {};

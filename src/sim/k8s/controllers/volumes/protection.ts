@@ -3,11 +3,10 @@
  * controllers restore it if it is missing, and remove it in the end.
  * Models pkg/controller/volume/pvcprotection and pvprotection.
  */
-import { claimNameOf } from '../../api/pods/pod-claims.ts';
+import { claimNameOf, claimNamesOf, foreignClaim } from '../../api/pods/pod-claims.ts';
 import type { KubeObject, Pod } from '../../api/types.ts';
 import { defineController, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath, type ResourceName } from '../resources.ts';
-import { controllerOf } from '../workloads/pods.ts';
 
 const CLAIM_FINALIZER = 'kubernetes.io/pvc-protection';
 const VOLUME_FINALIZER = 'kubernetes.io/pv-protection';
@@ -21,7 +20,7 @@ export const claimProtectionController = defineController({
     if (change.resource === 'persistentvolumeclaims') return isDue(change.object, CLAIM_FINALIZER) ? [change.key] : [];
     const pod = change.object;
     if (change.type !== 'deleted' && !isShutDown(pod)) return [];
-    return claimsOf(pod)
+    return claimNamesOf(pod)
       .map((name) => `${pod.metadata.namespace}/${name}`)
       .filter((key) => isDue(view.get('persistentvolumeclaims', key), CLAIM_FINALIZER));
   },
@@ -57,7 +56,7 @@ function isUsed(claim: KubeObject, view: View): boolean {
   const { name, namespace = '' } = claim.metadata;
   return view.byIndex('pods', 'byNamespace', namespace).some((pod) => {
     if ((pod.spec.nodeName ?? '') === '') return false;
-    const holdsEphemeral = controllerOf(claim)?.uid === pod.metadata.uid && !isShutDown(pod);
+    const holdsEphemeral = foreignClaim(pod, claim) === undefined && !isShutDown(pod);
     return pod.spec.volumes?.some(
       (volume) => claimNameOf(pod, volume) === name && (volume['ephemeral'] === undefined || holdsEphemeral),
     );
@@ -67,14 +66,6 @@ function isUsed(claim: KubeObject, view: View): boolean {
 /** Only finalizers keep the pod. It may be waiting for its ephemeral claims to be deleted, so it must not hold them. */
 function isShutDown({ metadata }: Pod): boolean {
   return metadata.deletionTimestamp !== undefined && metadata.deletionGracePeriodSeconds === 0;
-}
-
-export function hasEnded({ status }: Pod): boolean {
-  return status?.phase === 'Succeeded' || status?.phase === 'Failed';
-}
-
-export function claimsOf(pod: Pod): string[] {
-  return (pod.spec.volumes ?? []).flatMap((volume) => claimNameOf(pod, volume) ?? []);
 }
 
 function protect(resource: ResourceName, object: KubeObject, finalizer: string, isInUse: boolean): ReconcileResult {

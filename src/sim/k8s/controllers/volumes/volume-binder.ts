@@ -5,8 +5,18 @@
 
 import { semanticEqual } from '../../api/equal.ts';
 import { csiDriverOf, isInTreePlugin } from '../../api/in-tree-volumes.ts';
-import type { PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.ts';
-import { attributesClassOf, bestMatch, classOfClaim, isBoundTo, mismatch, namesClass } from '../../api/volume-match.ts';
+import { claimNamesOf } from '../../api/pods/pod-claims.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
+import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod, StorageClass } from '../../api/types.ts';
+import {
+  attributesClassOf,
+  bestMatch,
+  classOfClaim,
+  hasSameMode,
+  isBoundTo,
+  mismatch,
+  namesClass,
+} from '../../api/volume-match.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { keyOf } from '../../client/informer.ts';
 import {
@@ -18,7 +28,6 @@ import {
   type Write,
 } from '../controller.ts';
 import { objectPath } from '../resources.ts';
-import { claimsOf, hasEnded } from './protection.ts';
 import { isProvisioned, reclaim, volumePhase } from './reclaim.ts';
 
 const BOUND_BY_US = 'pv.kubernetes.io/bound-by-controller';
@@ -69,8 +78,8 @@ function syncClaim(key: string, view: View): ReconcileResult {
   return claim.metadata.annotations?.[COMPLETED] === undefined ? syncUnbound(claim, view) : syncBound(claim, view);
 }
 
-function say(claim: PersistentVolumeClaim, type: EventSpec['type'], reason: string, message: string): EventSpec {
-  return { about: referenceTo(claim), type, reason, message };
+function say(object: KubeObject, type: EventSpec['type'], reason: string, message: string): EventSpec {
+  return { about: referenceTo(object), type, reason, message };
 }
 
 function syncUnbound(claim: PersistentVolumeClaim, view: View): ReconcileResult {
@@ -173,7 +182,7 @@ function withDefaultClass(claim: PersistentVolumeClaim, view: View): Write | und
 /** Unscheduled pods that use the claim. */
 function consumers(claim: PersistentVolumeClaim, view: View): string[] {
   const pods = view.byIndex('pods', 'byNamespace', claim.metadata.namespace ?? '');
-  const uses = (pod: Pod) => !hasEnded(pod) && claimsOf(pod).includes(claim.metadata.name);
+  const uses = (pod: Pod) => !hasEnded(pod) && claimNamesOf(pod).includes(claim.metadata.name);
   return pods.filter((pod) => (pod.spec.nodeName ?? '') === '' && uses(pod)).map(({ metadata }) => metadata.name);
 }
 
@@ -222,11 +231,12 @@ function syncVolume(name: string, view: View): ReconcileResult {
     volume.status?.phase === wanted ? NOTHING_TO_DO : { writes: [volumePhase(volume, wanted)] };
   const reference = volume.spec.claimRef;
   if (reference === undefined || (reference.uid ?? '') === '') return be('Available');
-  const claim = view.get('persistentvolumeclaims', `${reference.namespace}/${reference.name}`) as
-    | PersistentVolumeClaim
-    | undefined;
+  const claim = view.get('persistentvolumeclaims', `${reference.namespace}/${reference.name}`);
   if (claim === undefined || claim.metadata.uid !== reference.uid) return reclaim(volume, view);
-  if ((claim.spec.volumeName ?? '') === '') return { writes: [], alsoKeys: [CLAIM + keyOf(claim)] };
+  if ((claim.spec.volumeName ?? '') === '')
+    return hasSameMode(volume, claim)
+      ? { writes: [], alsoKeys: [CLAIM + keyOf(claim)] }
+      : { writes: [], events: modeMismatch(volume, claim) };
   if (claim.spec.volumeName === name) return be('Bound');
   // The claim is bound to another volume.
   if (isProvisioned(volume) && volume.spec.persistentVolumeReclaimPolicy === 'Delete') return reclaim(volume, view);
@@ -234,8 +244,16 @@ function syncVolume(name: string, view: View): ReconcileResult {
   const annotations = { ...volume.metadata.annotations };
   const ours = annotations[BOUND_BY_US] !== undefined;
   delete annotations[BOUND_BY_US];
-  const { namespace, name: claimName } = reference;
-  const left = ours ? spec : { ...spec, claimRef: { ...reference, namespace, name: claimName, uid: undefined } };
+  const left = ours ? spec : { ...spec, claimRef: { ...reference, uid: undefined } };
   const body = { ...volume, metadata: { ...volume.metadata, annotations }, spec: left };
   return { writes: [{ request: { method: 'PUT', path: objectPath('persistentvolumes', volume), body } }] };
+}
+
+function modeMismatch(volume: PersistentVolume, claim: PersistentVolumeClaim): EventSpec[] {
+  const warn = (object: KubeObject, binding: string) =>
+    say(object, 'Warning', 'VolumeMismatch', `Cannot bind ${binding} due to incompatible volumeMode.`);
+  return [
+    warn(volume, `PersistentVolume to requested PersistentVolumeClaim "${claim.metadata.name}"`),
+    warn(claim, `PersistentVolume "${volume.metadata.name}" to requested PersistentVolumeClaim`),
+  ];
 }

@@ -5,6 +5,7 @@
 
 import { quantityValue } from '../../api/quantity.ts';
 import type { PersistentVolumeClaim, ResourceList } from '../../api/types.ts';
+import { requestOf } from '../../api/volume-match.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
 import { defineController, NOTHING_TO_DO } from '../controller.ts';
 
@@ -29,10 +30,6 @@ export const volumeExpanderController = defineController({
     };
   },
 });
-
-function requestOf(claim: PersistentVolumeClaim): number {
-  return quantityValue(claim.spec.resources?.requests?.['storage'] ?? 0);
-}
 
 function wantsMore(claim: PersistentVolumeClaim): boolean {
   const { status } = claim;

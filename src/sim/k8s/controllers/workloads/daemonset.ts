@@ -2,8 +2,10 @@
  * DaemonSet controller: runs one pod on every eligible node; daemonset-update.ts does rolling updates.
  * Models pkg/controller/daemon/daemon_controller.go.
  */
+
 import { semanticEqual } from '../../api/equal.ts';
 import { templateHash } from '../../api/hash.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { DaemonSet, Pod } from '../../api/types.ts';
 import { referenceTo } from '../../client/event-recorder.ts';
@@ -108,9 +110,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
 function daemonsOf(set: DaemonSet, hash: string, pods: readonly Pod[], view: View): Daemons {
   const byNode = new Map<string, Pod[]>();
   for (const pod of pods) {
-    const { phase } = pod.status ?? {};
-    const ended = phase === 'Succeeded' || phase === 'Failed';
-    if (ended && pod.metadata.deletionTimestamp !== undefined) continue;
+    if (hasEnded(pod) && pod.metadata.deletionTimestamp !== undefined) continue;
     const node = targetNode(pod);
     if (node === '') continue;
     const here = byNode.get(node);

@@ -2,18 +2,16 @@
 
 import { floorLog2 } from '../../../lib/engine/math.ts';
 import { parseTime } from '../../../lib/time/time.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
 import type { ContainerStatus, KubeObject, OwnerReference, Pod } from '../../api/types.ts';
 
 /** Neither finished nor terminating. @source pkg/controller/controller_utils.go IsPodActive */
 export function isActive(pod: Pod): boolean {
-  const phase = pod.status?.phase;
-  return phase !== 'Succeeded' && phase !== 'Failed' && pod.metadata.deletionTimestamp === undefined;
+  return !hasEnded(pod) && pod.metadata.deletionTimestamp === undefined;
 }
 
 export function isTerminating(pod: Pod): boolean {
-  return (
-    pod.metadata.deletionTimestamp !== undefined && pod.status?.phase !== 'Succeeded' && pod.status?.phase !== 'Failed'
-  );
+  return pod.metadata.deletionTimestamp !== undefined && !hasEnded(pod);
 }
 
 export function isReady(pod: Pod): boolean {

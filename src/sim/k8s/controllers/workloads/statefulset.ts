@@ -2,8 +2,10 @@
  * StatefulSet controller: pods with stable names, created one by one (OrderedReady) or all at once (Parallel), and updated from the last
  * ordinal to the first. It creates the claims; the volume binder binds them. Models pkg/controller/statefulset/stateful_set_control.go.
  */
+
 import { semanticEqual } from '../../api/equal.ts';
 import { templateHash } from '../../api/hash.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
 import type { ControllerRevision, Pod, StatefulSet } from '../../api/types.ts';
 import { type Delta, keyOf } from '../../client/informer.ts';
@@ -212,10 +214,6 @@ function revisionFor({ set, current, update, start }: SyncState, ordinal: number
   const { type, rollingUpdate } = set.spec.updateStrategy ?? {};
   const partition = rollingUpdate?.partition ?? (rollingUpdate === undefined ? (set.status?.currentReplicas ?? 0) : 0);
   return type !== 'OnDelete' && ordinal < start + partition ? current : update;
-}
-
-function hasEnded({ status }: Pod): boolean {
-  return status?.phase === 'Failed' || status?.phase === 'Succeeded';
 }
 
 function isHealthy({ set, view }: SyncState, pod: Pod): boolean {

@@ -3,9 +3,7 @@
  * @source staging/src/k8s.io/component-helpers/storage/{volume,ephemeral}
  */
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
-import type { PersistentVolume, PersistentVolumeClaim, Pod, Volume } from '../../api/types.ts';
-
-const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
+import type { Pod, Volume } from '../../api/types.ts';
 
 export interface ClaimedVolume {
   readonly claimName: string;
@@ -17,23 +15,6 @@ export interface ClaimedVolume {
 export function claimOf(pod: Pod, volume: Volume): ClaimedVolume | undefined {
   const claimName = claimNameOf(pod, volume);
   return claimName === undefined ? undefined : { claimName, isEphemeral: !volume.persistentVolumeClaim };
-}
-
-/** Why the claim of an ephemeral volume does not belong to the pod; undefined when it does. */
-export function foreignClaim(pod: Pod, claim: PersistentVolumeClaim): string | undefined {
-  const owner = claim.metadata.ownerReferences?.find((each) => each.controller === true);
-  const isSameNamespace = (claim.metadata.namespace ?? '') === (pod.metadata.namespace ?? '');
-  if (isSameNamespace && owner !== undefined && owner.uid === pod.metadata.uid) return undefined;
-  const claimName = `${claim.metadata.namespace ?? ''}/${claim.metadata.name}`;
-  return `PVC ${claimName} was not created for pod ${pod.metadata.namespace ?? ''}/${pod.metadata.name} (pod is not owner)`;
-}
-
-export function classOfClaim(claim: PersistentVolumeClaim): string {
-  return claim.metadata.annotations?.[BETA_CLASS] ?? claim.spec.storageClassName ?? '';
-}
-
-export function classOfVolume(volume: PersistentVolume): string {
-  return volume.metadata.annotations?.[BETA_CLASS] ?? volume.spec.storageClassName ?? '';
 }
 
 /** True if the pod uses the claim. */

@@ -4,8 +4,10 @@
  */
 
 import { csiDriverOf, inTreeVolume, isInTreePlugin, isMigrationOn, zoneLabelOf } from '../../api/in-tree-volumes.ts';
+import { foreignClaim } from '../../api/pods/pod-claims.ts';
 import type { PersistentVolumeClaim, Pod } from '../../api/types.ts';
-import { claimOf, classOfClaim, foreignClaim, usesClaim } from '../cache/claims.ts';
+import { classOfClaim } from '../../api/volume-match.ts';
+import { claimOf, usesClaim } from '../cache/claims.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { CsiNode } from '../cache/storage-types.ts';
 import type { Plugin } from '../framework.ts';

@@ -7,8 +7,16 @@ import { volumeAffinity } from '../../api/in-tree-volumes.ts';
 import { matchesTermsByLabels } from '../../api/pods/node-selector.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import { matchesSelector, selectorOf } from '../../api/selector.ts';
-import type { Node, PersistentVolume, PersistentVolumeClaim, Pod } from '../../api/types.ts';
-import { classOfClaim, classOfVolume } from '../cache/claims.ts';
+import type { Node, PersistentVolume, PersistentVolumeClaim } from '../../api/types.ts';
+import {
+  canHold,
+  capacityOf,
+  classOfClaim,
+  classOfVolume,
+  hasAccessModes,
+  isBoundTo,
+  requestOf,
+} from '../../api/volume-match.ts';
 import type { ClusterCache } from '../cache/cluster-cache.ts';
 import type { CsiStorageCapacity, StorageClass } from '../cache/storage-types.ts';
 
@@ -36,7 +44,7 @@ const BIND_CONFLICT = "node(s) didn't find available persistent volumes to bind"
 const NOT_ENOUGH_SPACE = 'node(s) did not have enough free storage';
 const NO_SUCH_VOLUME = 'node(s) unavailable due to one or more pvc(s) bound to non-existent pv(s)';
 
-export function findPodVolumes(cluster: ClusterCache, claims: PodClaims, node: Node, _pod: Pod): VolumeSearchResult {
+export function findPodVolumes(cluster: ClusterCache, claims: PodClaims, node: Node): VolumeSearchResult {
   const reasons: string[] = [];
   let volumeIsMissing = false;
   for (const claim of claims.bound) {
@@ -105,36 +113,20 @@ function findMatchingVolume(
 ): PersistentVolume | undefined {
   const className = classOfClaim(claim);
   const selector = claim.spec.selector ? selectorOf(claim.spec.selector) : undefined;
-  const wanted = requestOf(claim);
   let smallest: PersistentVolume | undefined;
-  let smallestBytes = 0;
   for (const volume of cluster.objects.PersistentVolume.values()) {
     if (classOfVolume(volume) !== className || chosen.has(volume.metadata.name)) continue;
     const isOurs = isBoundTo(volume, claim);
     if (volume.spec.claimRef && !isOurs) continue;
-    const bytes = quantityValue(volume.spec.capacity?.['storage'] ?? 0);
-    if (bytes < wanted || (claim.spec.volumeMode ?? 'Filesystem') !== (volume.spec.volumeMode ?? 'Filesystem'))
-      continue;
-    if ((claim.spec['volumeAttributesClassName'] ?? '') !== (volume.spec['volumeAttributesClassName'] ?? '')) continue;
-    if (volume.metadata.deletionTimestamp) continue;
+    if (!canHold(volume, claim)) continue;
     const reachable = isReachable(cluster, volume, node);
     if (isOurs) return reachable ? volume : undefined;
     if (volume.status?.phase !== 'Available' || !reachable) continue;
     if (selector !== undefined && !matchesSelector(selector, volume.metadata.labels)) continue;
-    if (!(claim.spec.accessModes ?? []).every((mode) => volume.spec.accessModes?.includes(mode))) continue;
-    if (smallest === undefined || bytes < smallestBytes) {
-      smallest = volume;
-      smallestBytes = bytes;
-    }
+    if (!hasAccessModes(volume, claim)) continue;
+    if (smallest === undefined || capacityOf(volume) < capacityOf(smallest)) smallest = volume;
   }
   return smallest;
-}
-
-function isBoundTo(volume: PersistentVolume, claim: PersistentVolumeClaim): boolean {
-  const reference = volume.spec.claimRef;
-  if (!reference || reference.name !== claim.metadata.name) return false;
-  if ((reference.namespace ?? '') !== (claim.metadata.namespace ?? '')) return false;
-  return !reference.uid || reference.uid === claim.metadata.uid;
 }
 
 function isReachable(cluster: ClusterCache, volume: PersistentVolume, node: Node): boolean {
@@ -175,8 +167,4 @@ function findCapacity(
 export function volumeLimit(capacity: CsiStorageCapacity): number | undefined {
   const limit = capacity.maximumVolumeSize ?? capacity.capacity;
   return limit === undefined ? undefined : quantityValue(limit);
-}
-
-function requestOf(claim: PersistentVolumeClaim): number {
-  return quantityValue(claim.spec.resources?.requests?.['storage'] ?? 0);
 }

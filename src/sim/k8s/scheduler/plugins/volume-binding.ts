@@ -3,10 +3,13 @@
  * provisioned.
  * @source pkg/scheduler/framework/plugins/volumebinding/volume_binding.go
  */
+
 import { semanticEqual } from '../../api/equal.ts';
+import { foreignClaim } from '../../api/pods/pod-claims.ts';
 import { quantityValue } from '../../api/quantity.ts';
 import type { PersistentVolumeClaim } from '../../api/types.ts';
-import { claimOf, classOfClaim, foreignClaim, usesClaim } from '../cache/claims.ts';
+import { capacityOf, classOfClaim, requestOf } from '../../api/volume-match.ts';
+import { claimOf, usesClaim } from '../cache/claims.ts';
 import type { PodInfo } from '../cache/node-info.ts';
 import type { CsiDriver, CsiStorageCapacity, StorageClass } from '../cache/storage-types.ts';
 import type { Cycle, Plugin } from '../framework.ts';
@@ -51,8 +54,8 @@ export function volumeBinding(args: VolumeBindingArgs): Plugin<VolumePlan, Volum
       if (claims.length === 0) return { kind: 'skip' };
       return sortClaims(cycle, claims);
     },
-    filter(cycle, pod, node, plan) {
-      const found = findPodVolumes(cycle.cluster, plan.claims, node.node, pod.pod);
+    filter(cycle, _pod, node, plan) {
+      const found = findPodVolumes(cycle.cluster, plan.claims, node.node);
       if (found.kind === 'error') return failure(found.message);
       if (found.kind === 'rejected') return unresolvable(...found.reasons);
       plan.byNode.set(node.name, found.volumes);
@@ -175,15 +178,15 @@ function capacityScore(volumes: PodVolumes, shape: readonly UtilizationPoint[]):
   if (volumes.bindings.length > 0) {
     for (const { claim, volume } of volumes.bindings) {
       const sums = ofClass(volume.spec.storageClassName ?? '');
-      sums.requested += storageOf(claim);
-      sums.capacity += quantityValue(volume.spec.capacity?.['storage'] ?? 0);
+      sums.requested += requestOf(claim);
+      sums.capacity += capacityOf(volume);
     }
   } else {
     for (const { claim, capacity } of volumes.provisions) {
       if (capacity === undefined) continue;
       const sums = ofClass(claim.spec.storageClassName ?? '');
       sums.capacity = quantityValue(capacity.capacity ?? 0);
-      sums.requested += storageOf(claim);
+      sums.requested += requestOf(claim);
     }
   }
   if (classes.size === 0) return 0;
@@ -191,10 +194,6 @@ function capacityScore(volumes: PodVolumes, shape: readonly UtilizationPoint[]):
   for (const { requested, capacity } of classes.values())
     score += interpolateScore(shape, utilization(requested, capacity));
   return Math.round(score / classes.size);
-}
-
-function storageOf(claim: PersistentVolumeClaim): number {
-  return quantityValue(claim.spec.resources?.requests?.['storage'] ?? 0);
 }
 
 function driverOf(value: unknown): string | undefined {

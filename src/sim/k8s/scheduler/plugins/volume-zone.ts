@@ -2,9 +2,11 @@
  * VolumeZone: rejects nodes outside the zone or region in a volume's labels.
  * @source pkg/scheduler/framework/plugins/volumezone/volume_zone.go
  */
+
 import { semanticEqual } from '../../api/equal.ts';
 import type { KubeObject } from '../../api/types.ts';
-import { classOfClaim, usesClaim } from '../cache/claims.ts';
+import { classOfClaim } from '../../api/volume-match.ts';
+import { usesClaim } from '../cache/claims.ts';
 import type { StorageClass } from '../cache/storage-types.ts';
 import type { Plugin, PreFilterResult } from '../framework.ts';
 import { unresolvable } from '../status.ts';

@@ -4,6 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
+import { hasEnded } from '../../api/pods/pod-phase.ts';
 import type { KubeObject, Node, Pod } from '../../api/types.ts';
 import type { Delta } from '../../client/informer.ts';
 import { DEVICE_CLASSES, informers, kindOf } from '../cache/caches.ts';
@@ -50,9 +51,9 @@ function hasListeners(me: Scheduler): boolean {
 function handlePod(me: Scheduler, io: Io, delta: Delta): void {
   const pod = asPod(delta.object);
   const before = delta.old === undefined ? undefined : asPod(delta.old);
-  if (delta.type === 'deleted' || isFinished(pod)) {
+  if (delta.type === 'deleted' || hasEnded(pod)) {
     podDeleted(me, io, before ?? pod);
-  } else if (before === undefined || isFinished(before)) {
+  } else if (before === undefined || hasEnded(before)) {
     podAdded(me, io, pod);
   } else if (podKey(before) !== podKey(pod)) {
     podDeleted(me, io, before);
@@ -168,10 +169,6 @@ function handleObject(me: Scheduler, io: Io, kind: CachedKind, delta: Delta): vo
 function isOurs(me: Scheduler, pod: Pod): boolean {
   const name = pod.spec.schedulerName ?? 'default-scheduler';
   return me.settings?.configuration.profiles.some(({ schedulerName }) => schedulerName === name) ?? false;
-}
-
-function isFinished(pod: Pod): boolean {
-  return pod.status?.phase === 'Succeeded' || pod.status?.phase === 'Failed';
 }
 
 function isStorageKind(kind: string): kind is StorageKind {
