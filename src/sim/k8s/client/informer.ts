@@ -10,7 +10,7 @@ import { MILLISECOND } from '../../lib/units.ts';
 import type { WatchBatch } from '../api/http.ts';
 import type { KubeList, KubeObject } from '../api/types.ts';
 import { type ApiClient, apiRequest, readReply } from './api-client.ts';
-import { goTypeOf, type LogWatchFailure, logWatchFailure } from './watch-failure.ts';
+import { type LogWatchFailure, logWatchFailure, watchedGoType } from './watch-failure.ts';
 
 export interface InformerDefinition<T extends KubeObject = KubeObject> {
   /** Path of the collection in all namespaces: `/api/v1/pods`. */
@@ -148,7 +148,7 @@ export function defineInformers<Name extends string>(
   }
 
   function retry(informer: Informer, name: Name, io: Io, error: string): void {
-    const type = goTypeOf(informer.path);
+    const type = watchedGoType(informer.path);
     logFailure(io, informer.state === 'listing' ? `failed to list ${type}: ${error}` : error, type);
     informer.state = 'waiting';
     informer.lastError = error;

@@ -16,7 +16,7 @@ export const logWatchFailure: LogWatchFailure = (io, error, type) => {
 };
 
 /** `/apis/discovery.k8s.io/v1/endpointslices` → `*v1.EndpointSlice` */
-export function goTypeOf(path: string): string {
+export function watchedGoType(path: string): string {
   const parts = path.split('/');
   const resource = parts.at(-1) ?? '';
   const kind = kindOfResource(parts[1] === 'apis' ? (parts[2] ?? '') : '', resource);

@@ -49,6 +49,9 @@ export const goText = (data: unknown): string => operand(integersIn(data), PLAIN
 /** `%#v` of JSON data: `[]interface {}{1, "x"}`. */
 export const goSyntax = (data: unknown): string => formatted(integersIn(data), { ...PLAIN, style: '#' });
 
+/** `%T` of JSON data: `int64`, `[]interface {}`. */
+export const goType = (data: unknown): string => typeOf(typeof data === 'number' ? integersIn(data) : data);
+
 /** Go's fmt.Sprint: a space between two operands if neither is a string. */
 export function sprint(values: readonly unknown[]): string {
   return values.reduce<string>((text, value, i) => {

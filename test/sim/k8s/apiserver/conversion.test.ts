@@ -150,7 +150,7 @@ describe('a conversion webhook', () => {
       `${head} object at index 0: invalid groupVersion (expected ex.com/v1, received ex.com/v2)`,
     );
     expect(post('odd-label')).toBe(
-      `${head} metadata: metadata.labels[a] must be a string, but is float64 in converted object`,
+      `${head} metadata: metadata.labels[a] must be a string, but is int64 in converted object`,
     );
   });
 });

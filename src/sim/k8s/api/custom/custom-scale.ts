@@ -2,7 +2,7 @@
  * The scale subresource of a custom resource, whose definition says where the numbers and the selector are.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/registry/customresource/{etcd,validator}.go
  */
-import { goText } from '../../../lib/go-template/format.ts';
+import { goText, goType } from '../../../lib/go-template/format.ts';
 import { type FieldError, invalid } from '../field-error.ts';
 import type { ScaleAccess } from '../kind.ts';
 import type { KubeObject } from '../types.ts';
@@ -67,12 +67,6 @@ function accessorError(object: KubeObject, path: string, expected: string): stri
     value = value[step];
   }
   return value === undefined || goType(value) === expected ? undefined : wrong(value, expected);
-}
-
-function goType(value: unknown): string {
-  if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
-  if (typeof value !== 'object') return typeof value === 'boolean' ? 'bool' : 'string';
-  return value === null ? '<nil>' : Array.isArray(value) ? '[]interface {}' : 'map[string]interface {}';
 }
 
 function steps(path: string): readonly string[] {

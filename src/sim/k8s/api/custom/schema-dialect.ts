@@ -34,7 +34,7 @@ export const KUBERNETES: Dialect = {
   hasType(types, value, { format }) {
     const isNumeric = types.includes('integer') || types.includes('number');
     if (format !== undefined && !isNumeric && (typeof value === 'string' || Array.isArray(value))) return true;
-    return types.includes(goTypeOf(value)) || (typeof value === 'number' && types.includes('number'));
+    return types.includes(schemaTypeOf(value)) || (typeof value === 'number' && types.includes('number'));
   },
   // Go converts the value to the type of the choice, which drops a fraction.
   isChoice: (choice, value) =>
@@ -56,7 +56,7 @@ export function isInteger(value: unknown): boolean {
   return Number.isInteger(value) && Math.abs(Number(value)) <= MAX_INT64;
 }
 
-export function goTypeOf(value: unknown): string {
+export function schemaTypeOf(value: unknown): string {
   return isInteger(value) ? 'integer' : typeOf(value);
 }
 

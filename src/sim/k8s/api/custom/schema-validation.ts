@@ -10,7 +10,7 @@ import { validate } from '../../../lib/json-schema/validate.ts';
 import { LimitError } from '../../../lib/limit.ts';
 import { type FieldError, goJson, invalid, notSupported, required, tooLong, tooMany } from '../field-error.ts';
 import { isUnchanged, oldField, oldItem } from './ratcheting.ts';
-import { checkCount, goTypeOf, isInteger, KUBERNETES } from './schema-dialect.ts';
+import { checkCount, isInteger, KUBERNETES, schemaTypeOf } from './schema-dialect.ts';
 import { isKnownFormat } from './string-formats.ts';
 import { fieldSchema, type Schema } from './structural-schema.ts';
 
@@ -122,7 +122,7 @@ function notOfType(path: string, type: string, actual: string): FieldError {
 function wrongType({ schema: { format = '', type }, value, path }: Subject, types: readonly string[]): FieldError {
   const namesFormat =
     isKnownFormat(format, type) && value !== null && typeof value !== 'string' && !Array.isArray(value);
-  if (!namesFormat) return notOfType(path, types.join(','), goTypeOf(value));
+  if (!namesFormat) return notOfType(path, types.join(','), schemaTypeOf(value));
   return notOfType(path, format, typeof value !== 'number' ? '' : isInteger(value) ? 'int64' : 'float64');
 }
 

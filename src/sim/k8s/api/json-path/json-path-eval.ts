@@ -4,7 +4,7 @@
  */
 import { bytesOf } from '../../../lib/bytes.ts';
 import { compareText } from '../../../lib/fields.ts';
-import { goText } from '../../../lib/go-template/format.ts';
+import { goText, goType } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { compactJson } from '../../../lib/json-text.ts';
 import { Float, JsonPathError, type PathNode, parseJsonPath } from './json-path.ts';
@@ -131,7 +131,7 @@ function slices(input: readonly unknown[], node: Extract<PathNode, { kind: 'slic
   const found: unknown[] = [];
   for (const value of input) {
     if (value === null || value === undefined) continue;
-    if (!Array.isArray(value)) throw new ErrorWithInput(`${goType(value)} is not array or slice`);
+    if (!Array.isArray(value)) throw new ErrorWithInput(`${operandType(value)} is not array or slice`);
     const { length } = value;
     let start = node.start ?? 0;
     if (start < 0) start += length;
@@ -194,20 +194,15 @@ function compare(left: unknown, right: unknown, operator: string): boolean {
   const [a, b] = [withoutFloat(left), withoutFloat(right)];
   const isScalar = (value: unknown) => value !== undefined && typeof value !== 'object';
   if (!isScalar(a) || !isScalar(b)) throw new JsonPathError('invalid type for comparison');
-  if (goType(left) !== goType(right)) throw new JsonPathError('incompatible types for comparison');
+  if (operandType(left) !== operandType(right)) throw new JsonPathError('incompatible types for comparison');
   if (typeof a === 'boolean' && /[<>]/.test(operator)) throw new JsonPathError('invalid type for comparison');
   return holds(typeof a === 'string' && typeof b === 'string' ? compareText(a, b) : Number(a) - Number(b));
 }
 
-function withoutFloat(value: unknown): unknown {
-  return value instanceof Float ? value.value : value;
+function operandType(value: unknown): string {
+  return value instanceof Float ? 'float64' : goType(value);
 }
 
-/** Go's type of a value that was decoded from JSON. */
-export function goType(value: unknown): string {
-  if (value instanceof Float) return 'float64';
-  if (Array.isArray(value)) return '[]interface {}';
-  if (isRecord(value)) return 'map[string]interface {}';
-  if (typeof value === 'number') return Number.isInteger(value) && Math.abs(value) <= 2 ** 63 ? 'int64' : 'float64';
-  return typeof value === 'boolean' ? 'bool' : 'string';
+function withoutFloat(value: unknown): unknown {
+  return value instanceof Float ? value.value : value;
 }

@@ -2,7 +2,7 @@
  * Checks an apply configuration against its schema, with the messages of server-side apply.
  * @source sigs.k8s.io/structured-merge-diff/v6/typed/{validate,helpers}.go
  */
-import { goSyntax, goText } from '../../../lib/go-template/format.ts';
+import { goSyntax, goText, goType } from '../../../lib/go-template/format.ts';
 import { elementText } from './field-set.ts';
 import { elementOf, isFields } from './list-items.ts';
 import { type Shape, shapeInside } from './shape.ts';
@@ -59,10 +59,4 @@ function wrongScalar(wanted: string, value: unknown): string | undefined {
     return type === 'string' ? undefined : `expected string, got &value.valueUnstructured{Value:${goSyntax(value)}}`;
   if (wanted === 'boolean') return type === 'boolean' ? undefined : `expected boolean, got &{${goText(value)}}`;
   return type === 'object' ? `expected any scalar, got &{${goText(value)}}` : undefined;
-}
-
-function goType(value: unknown): string {
-  if (Array.isArray(value)) return '[]interface {}';
-  if (typeof value === 'object') return 'map[string]interface {}';
-  return typeof value === 'boolean' ? 'bool' : typeof value;
 }

@@ -3,7 +3,7 @@
  * Directives: `$patch: replace|delete`, `$retainKeys`, `$deleteFromPrimitiveList/x`, `$setElementOrder/x`.
  * @source staging/src/k8s.io/apimachinery/pkg/util/strategicpatch/patch.go
  */
-import { goText } from '../../../lib/go-template/format.ts';
+import { goText, goType } from '../../../lib/go-template/format.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { type FieldSchema, objectTypeOf, typeSchema } from '../schema.ts';
 
@@ -233,6 +233,5 @@ function withoutDirectives(value: unknown): unknown {
 
 function asList(value: unknown): readonly unknown[] {
   if (Array.isArray(value)) return value;
-  const actual = isRecord(value) ? 'map[string]interface {}' : typeof value === 'string' ? 'string' : typeof value;
-  throw new BadPatch(`expected a []interface {}, but received a ${actual}`);
+  throw new BadPatch(`expected a []interface {}, but received a ${goType(value)}`);
 }

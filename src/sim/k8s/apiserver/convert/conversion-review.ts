@@ -5,6 +5,7 @@
 
 import { at, has } from '../../../lib/fields.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
+import { goType } from '../../../lib/go-template/format.ts';
 import { ANY, map, pointer, STRING, slice, struct, unmarshalValue } from '../../../lib/go-unmarshal.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
@@ -75,13 +76,6 @@ export function readConversion(
   return converted;
 }
 
-const GO_TYPES: Readonly<Record<string, string>> = { number: 'float64', boolean: 'bool', string: 'string' };
-
-function goTypeOf(value: unknown): string {
-  if (value === null) return '<nil>';
-  return Array.isArray(value) ? '[]interface {}' : (GO_TYPES[typeof value] ?? 'map[string]interface {}');
-}
-
 /** Like the getters of Go's Unstructured, it is empty for a value of another type. */
 function stringAt(object: JsonObject, ...path: readonly string[]): string {
   const value = at(object, ...path);
@@ -104,10 +98,10 @@ function mismatch(original: KubeObject, object: JsonObject, wanted: string, inde
   for (const field of ['labels', 'annotations'] as const) {
     const given = at(object, 'metadata', field) ?? {};
     if (!isRecord(given))
-      return `returned invalid metadata: invalid metadata.${field} of type ${goTypeOf(given)} in converted object`;
+      return `returned invalid metadata: invalid metadata.${field} of type ${goType(given)} in converted object`;
     const entry = Object.entries(given).find(([, value]) => typeof value !== 'string');
     if (entry !== undefined)
-      return `returned invalid metadata: metadata.${field}[${entry[0]}] must be a string, but is ${goTypeOf(entry[1])} in converted object`;
+      return `returned invalid metadata: metadata.${field}[${entry[0]}] must be a string, but is ${goType(entry[1])} in converted object`;
   }
   return has(object, 'metadata') ? undefined : 'returned invalid metadata: missing metadata in converted object';
 }

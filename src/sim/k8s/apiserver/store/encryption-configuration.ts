@@ -132,7 +132,7 @@ function shapeProblems(value: unknown, shape: Shape, path: string, struct: strin
   const wanted = shape === 'string' ? shape : 'name' in shape ? 'object' : 'array';
   if (found !== wanted) {
     const field = `${struct}.${path.replace(/\[\d+\]/g, '')}`;
-    return [`json: cannot unmarshal ${found} into Go struct field ${field} of type ${goType(shape)}`];
+    return [`json: cannot unmarshal ${found} into Go struct field ${field} of type ${shapeGoType(shape)}`];
   }
   if (shape === 'string' || typeof value !== 'object') return [];
   return Object.entries(value).flatMap(([key, item]) => {
@@ -144,8 +144,8 @@ function shapeProblems(value: unknown, shape: Shape, path: string, struct: strin
   });
 }
 
-function goType(shape: Shape): string {
-  return shape === 'string' ? shape : 'name' in shape ? `v1.${shape.name}` : `[]${goType(shape[0])}`;
+function shapeGoType(shape: Shape): string {
+  return shape === 'string' ? shape : 'name' in shape ? `v1.${shape.name}` : `[]${shapeGoType(shape[0])}`;
 }
 
 function atLeastOne(path: string, what = path): FieldError {

@@ -86,7 +86,7 @@ export function podSpecPath(object: JsonObject): readonly string[] {
       return ['spec', 'jobTemplate', 'spec', 'template', 'spec'];
     default:
       if (at(object, 'spec', 'template', 'spec') !== undefined) return ['spec', 'template', 'spec'];
-      throw new KubectlError(`the object is not a pod or does not have a pod template: ${goType(object)}`);
+      throw new KubectlError(`the object is not a pod or does not have a pod template: ${objectGoType(object)}`);
   }
 }
 
@@ -102,7 +102,7 @@ export function withContainers(object: JsonObject, change: (container: JsonObjec
 }
 
 /** Go type of an object: `*v1.Service`. */
-export function goType(object: JsonObject): string {
+export function objectGoType(object: JsonObject): string {
   return `*${text(object, 'apiVersion').replace(/^.*\//, '')}.${text(object, 'kind')}`;
 }
 

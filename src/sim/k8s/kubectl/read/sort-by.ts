@@ -2,10 +2,12 @@
  * `--sort-by`: numbers and quantities by their value, other texts by their bytes.
  * @source staging/src/k8s.io/kubectl/pkg/cmd/get/sorter.go
  */
+
 import { compareText } from '../../../lib/fields.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
+import { goType } from '../../../lib/go-template/format.ts';
 import { relaxedPath } from '../../api/json-path/json-path.ts';
-import { findResults, goType } from '../../api/json-path/json-path-eval.ts';
+import { findResults } from '../../api/json-path/json-path-eval.ts';
 import { compareQuantities, parseQuantity } from '../../api/quantity.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import { withPathErrors } from '../output/printers.ts';

@@ -5,7 +5,7 @@
 
 import { compareText, nameOf, objects, record, text } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
-import { goType } from '../change/set.ts';
+import { objectGoType } from '../change/set.ts';
 import { selectorText } from '../describe/writer.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, throwAll } from '../errors.ts';
@@ -24,7 +24,7 @@ export function* oneObject(session: Session, query: ResourceQuery): Task<Resourc
 
 /** The pod selector of a workload or Service. @param failure  error message for kinds without pods */
 export function podSelector(info: ResourceInfo, failure: string): string {
-  const type = goType(info.object);
+  const type = objectGoType(info.object);
   const spec = record(info.object, 'spec');
   switch (info.resource.kind) {
     case 'Deployment':

@@ -8,7 +8,14 @@ import { recordContainerEvent, recordPodEvent } from '../record.ts';
 import { logSyncError } from './container-actions.ts';
 import type { ContainerContext } from './container-context.ts';
 import { type HookId, type HookTag, requestHook } from './hooks.ts';
-import { absolutePath, httpError, localRedirect, MAX_REQUESTS, PLAIN_RESPONSE, type PodResponse } from './http-get.ts';
+import {
+  absolutePath,
+  clientErrorText,
+  localRedirect,
+  MAX_REQUESTS,
+  PLAIN_RESPONSE,
+  type PodResponse,
+} from './http-get.ts';
 import { withRefusal } from './refusals.ts';
 import { stopInTurn } from './termination.ts';
 
@@ -25,7 +32,7 @@ export function handleHookReply(
   if (pod === undefined || container === undefined) return;
   const context = { me, io, pod, container };
   const { scheme = 'HTTP', host = '', port, path } = request;
-  const error = event.error && httpError(event.error);
+  const error = event.error && clientErrorText(event.error);
   const to = event.body && localRedirect(event.body, request, host);
   if (error === PLAIN_RESPONSE) {
     const httpHeaders = request.httpHeaders?.filter(({ name }) => name.toLowerCase() !== 'authorization');

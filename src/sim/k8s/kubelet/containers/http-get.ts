@@ -67,7 +67,7 @@ export const MAX_REQUESTS = 10;
 export const PLAIN_RESPONSE = 'http: server gave HTTP response to HTTPS client';
 
 /** The error as Go's HTTP client words it. */
-export function httpError(error: string): string {
+export function clientErrorText(error: string): string {
   return error.includes('does not look like a TLS handshake') ? PLAIN_RESPONSE : error;
 }
 

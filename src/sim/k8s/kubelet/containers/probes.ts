@@ -24,9 +24,9 @@ import { criRequest } from '../runtime.ts';
 import { expandReferences } from './environment.ts';
 import {
   absolutePath,
+  clientErrorText,
   containerPort,
   type HttpGetAction,
-  httpError,
   httpGetRequest,
   httpGetTls,
   localRedirect,
@@ -295,6 +295,6 @@ function problemOf(event: ProbeReply, ip: string, spec: Container, probe: Probe)
       ? 'malformed HTTP response'
       : error.includes('deadline') || error.includes('timeout')
         ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-        : httpError(error);
+        : clientErrorText(error);
   return `Get "${where}": ${why}`;
 }
