@@ -111,7 +111,7 @@ function contextOf(me: Kubectl, live: LiveTask): CommandContext {
   const write = (isError: boolean) => (text: string) => {
     if (!live.task.isCatchingUp) print(me, live.io, text, isError);
   };
-  const cwd = env['PWD'] ?? files().absolute('.');
+  const cwd = files().absolute('.');
   const resolve = (path: string) => resolvePath({ cwd, env }, path);
   return {
     fs: {

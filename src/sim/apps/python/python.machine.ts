@@ -3,9 +3,8 @@
 import type { SystemEvent } from '../../kernel/events.ts';
 import type { Io } from '../../kernel/io.ts';
 import type { ProcessStart, Program } from '../../kernel/kernel.ts';
-import { type ActionArgs, plainServer } from '../../kernel/statechart.ts';
+import { plainServer } from '../../kernel/statechart.ts';
 import { isFirstProcess } from '../../lib/linux/process-config.ts';
-import { formatDate } from '../../lib/time/strftime.ts';
 import { SECOND } from '../../lib/units.ts';
 import {
   type ContainerProcessConfig,
@@ -14,7 +13,7 @@ import {
 } from '../../linux/container/container-process.ts';
 import { containerFiles } from '../shared/container-files.ts';
 import { end, print } from '../shared/script-output.ts';
-import { isHttpRequest, isProbe } from '../shared/server.ts';
+import { answerRequest, startHttpServer } from './http-server.ts';
 import { parsePython } from './parse.ts';
 import { runPython, type Script } from './run.ts';
 
@@ -37,7 +36,7 @@ const pythonMachine = plainServer<PythonMemory, PythonEvent>({
   start: ({ context: { me, io } }) => begin(me, io),
   on: {
     GO_ON: ({ context: { me, io } }) => run(me, io),
-    REQUEST: serve,
+    REQUEST: ({ context: { me, io }, event }) => answerRequest(me, io, event),
     STDIN_EOF: ({ context: { io } }) => io.exit(0),
     // Python does not handle SIGTERM, and Linux ignores it for process 1.
     SIGTERM: ({ context: { me, io } }) => {
@@ -71,10 +70,10 @@ function begin(me: PythonMemory, io: Io): void {
   const [first = '', ...rest] = args.filter((arg) => !/^-[uBEsSOI]+$/.test(arg));
   if (first === '--version' || first === '-V') end(me, io, 0, `Python ${me.version}\n`, false);
   else if (first === '-c') start(me, io, rest[0] ?? '');
-  else if (first === '-m' && rest[0] === 'http.server') listen(me, io, rest.slice(1));
+  else if (first === '-m' && rest[0] === 'http.server') startHttpServer(me, io, rest.slice(1));
   else if (first === '-m') end(me, io, 64, `not simulated: python -m ${rest[0]}\n`);
   else if (first !== '' && first !== '-') {
-    const text = io.readFile(first);
+    const text = containerFiles({ me: { config, env: me.script.env }, io }).read(first);
     if (text !== undefined) start(me, io, text);
     else end(me, io, 2, `python: can't open file '${first}': [Errno 2] No such file or directory\n`);
   } else if (config?.stdin !== undefined) start(me, io, config.stdin);
@@ -121,64 +120,3 @@ function run(me: PythonMemory, io: Io): void {
       end(me, io, 64, missing(outcome));
   }
 }
-
-/** Parses `http.server 8000 --directory /srv --bind 127.0.0.1`. */
-function listen(me: PythonMemory, io: Io, args: readonly string[]): void {
-  const at = args.findIndex((arg) => arg === '-d' || arg === '--directory');
-  if (at >= 0) me.root = args[at + 1] ?? '/';
-  const port = Number(args.find((arg, i) => /^\d+$/.test(arg) && (at < 0 || i !== at + 1)) ?? 8000);
-  const bind = args.findIndex((arg) => arg === '-b' || arg === '--bind');
-  const isLocal = bind >= 0 && /^(127\.0\.0\.1|localhost)$/.test(args[bind + 1] ?? '');
-  const ip = isLocal ? '127.0.0.1' : '0.0.0.0';
-  if (!io.listen(port, isLocal ? { ip } : {})) end(me, io, 1, 'OSError: [Errno 98] Address already in use\n');
-  else io.log(`Serving HTTP on ${ip} port ${port} (http://${ip}:${port}/) ...`);
-}
-
-function serve({
-  context: { me, io },
-  event: { call, fromIp, body },
-}: ActionArgs<PythonMemory, PythonEvent, 'REQUEST'>): void {
-  if (!isHttpRequest(body)) {
-    io.cancel(call, 'malformed HTTP response');
-    return;
-  }
-  const path = body.path.split('?')[0]!;
-  const directory = `${me.root.replace(/\/$/, '')}${path}`;
-  const file = path.endsWith('/') ? `${directory}index.html` : directory;
-  const isForbidden = containerFiles({ me: { config: me.config, env: {} }, io }).isForbidden(file);
-  const content = isForbidden ? undefined : io.readFile(file);
-  const names = path.endsWith('/') && content === undefined && !isForbidden ? io.listFiles(directory) : [];
-  const isFound = !isForbidden && (content !== undefined || names.length > 0 || path === '/');
-  const status = isFound ? 200 : 404;
-  io.reply(call, {
-    status,
-    headers: { 'Content-Type': 'text/html' },
-    body: content ?? (isFound ? listing(path, directory, names) : NOT_FOUND),
-  });
-  if (!isProbe(body))
-    io.log(
-      `${fromIp} - - [${formatDate(io.wallMs(), '%d/%b/%Y %T')}] "${body.method} ${body.path} HTTP/1.1" ${status} -`,
-    );
-}
-
-function listing(path: string, directory: string, files: readonly string[]): string {
-  const names = new Set(files.map((file) => file.slice(directory.length).replace(/\/.*$/, '/')));
-  const lines = [...names].map((name) => `<li><a href="${name}">${name}</a></li>\n`).join('');
-  const title = `Directory listing for ${path}`;
-  return `<!DOCTYPE HTML>\n<html lang="en">\n<head>\n<meta charset="utf-8">\n<title>${title}</title>\n</head>\n<body>\n<h1>${title}</h1>\n<hr>\n<ul>\n${lines}</ul>\n<hr>\n</body>\n</html>\n`;
-}
-
-const NOT_FOUND = `<!DOCTYPE HTML>
-<html lang="en">
-    <head>
-        <meta charset="utf-8">
-        <title>Error response</title>
-    </head>
-    <body>
-        <h1>Error response</h1>
-        <p>Error code: 404</p>
-        <p>Message: File not found.</p>
-        <p>Error code explanation: 404 - Nothing matches the given URI.</p>
-    </body>
-</html>
-`;

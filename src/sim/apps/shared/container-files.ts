@@ -23,7 +23,7 @@ export interface ContainerFiles {
   stat(path: string): FileInfo | undefined;
   /** Names in a directory, sorted. */
   names(directory: string): string[];
-  /** Resolves a path relative to the container's working directory. */
+  /** Resolves a path relative to the process's working directory. */
   absolute(path: string): string;
 }
 
@@ -75,6 +75,7 @@ function shellRun({ me: { config, env }, io }: Parameters<typeof containerFiles>
   const task = newTask(1, 0, 0, { files: [], cwd: '/', vars, exported: new Set(vars.keys()), umask: 0o022 });
   const me = newShellMemory(config, task);
   const run = { me, io: containerHost(io), task };
-  task.cwd = workingDirectory(run);
+  // A shell that has changed its directory tells its programs.
+  task.cwd = env['PWD']?.startsWith('/') ? env['PWD'] : workingDirectory(run);
   return run;
 }

@@ -17,7 +17,7 @@ export function print(me: OutputState, io: Io, text: string, isError: boolean): 
   }
   const lines = (me.partial + text).split('\n');
   me.partial = lines.pop()!;
-  for (const line of lines) io.log(line);
+  for (const line of lines) io.log(line, isError ? { isError } : undefined);
 }
 
 /** Prints a last message and exits. */
