@@ -117,25 +117,34 @@ export function why(world: World, name: string, words: WhyWords): readonly WhyLi
 
 /**
  * Follows a request in a copy of the world.
- * @param client  a machine, a pod, or a workload whose pod sends it
+ * @param client  a machine, a pod, or a workload whose pod sends it; a machine ignores the namespace, as with kubectl
  * @returns undefined if there is no such client, or it does not run
  */
 export function whyRequest(
   world: World,
-  client: string,
+  { client, namespace }: { readonly client: string; readonly namespace: string | undefined },
   request: Omit<TestRequest, 'from'>,
   words: WhyWords,
 ): readonly WhyLine[] | undefined {
   const context = investigationOf(world, whyObject);
-  const machine = client.replace(/^nodes?[ /]/, '');
+  const machine = machineOfNode(context, client.replace(/^nodes?[ /]/, ''));
+  const query = inNamespace(client, namespace);
   // A name without a kind may also be that of a Service.
-  const names = context.state.hosts.has(machine) ? [] : [client, `pod/${client}`];
+  const names = context.state.hosts.has(machine) ? [] : [query, `pod/${query}`];
   const pods = names.flatMap((each) => objectCalled(context, each) ?? []).flatMap((object) => podsOf(context, object));
-  const { name, namespace = '' } = (pods.find((pod) => pod.status?.phase === 'Running') ?? pods[0])?.metadata ?? {};
-  const asked = askAbout(context, { ...request, from: name === undefined ? machine : { namespace, name } });
+  const pod = (pods.find(({ status }) => status?.phase === 'Running') ?? pods[0])?.metadata;
+  const from = pod === undefined ? machine : { namespace: pod.namespace ?? '', name: pod.name };
+  const asked = askAbout(context, { ...request, from });
   if (asked === undefined) return undefined;
   const problems = isUnexplained(asked) ? problemsIn(world, context).filter(({ isRemark }) => isRemark !== true) : [];
   return [...answerTo(world, context, asked, words), ...problems.flatMap((each) => linesOf(each, words, 0))];
+}
+
+/** `pod/web` in the namespace `shop` is `pod shop/web`. */
+export function inNamespace(name: string, namespace: string | undefined): string {
+  if (namespace === undefined) return name;
+  const parts = name.split(/[ /]/);
+  return [...parts.slice(0, -1), `${namespace}/${parts.at(-1)}`].join(' ');
 }
 
 function answerTo(

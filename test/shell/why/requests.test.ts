@@ -69,6 +69,12 @@ describe('why URL', () => {
     );
   });
 
+  test('sends from a machine, whatever the namespace', async () => {
+    const { run } = await inShop();
+    for (const node of ['node/node-1', 'node-1'])
+      expect(await run(`why --from ${node} -n default http://api`)).toContain("node-1 does not ask the cluster's DNS");
+  });
+
   test.each([
     ['why ftp://web', 'is no URL'],
     ['why http://web:99999', 'is no URL'],

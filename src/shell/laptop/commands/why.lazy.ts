@@ -3,7 +3,7 @@ import { objectsOf } from '../../../sim/cluster/observe/objects.ts';
 import { SECOND } from '../../../sim/lib/units.ts';
 import type { WhyLine } from '../../why/lines.ts';
 import { looksLikeUrl, requestOfUrl } from '../../why/requests/url.ts';
-import { why, whyAnything, whyRequest } from '../../why/why.ts';
+import { inNamespace, why, whyAnything, whyRequest } from '../../why/why.ts';
 import { type WhyWords, whyEnglish } from '../../why/words-en.ts';
 import { whySpanish } from '../../why/words-es.ts';
 import type { CommandIo } from '../command.ts';
@@ -63,13 +63,10 @@ function answer(
   const { words: given, namespace } = splitNamespace(rest);
   const url = given.join(' ');
   if (from === undefined && Object.keys(headers).length === 0 && !(given.length === 1 && looksLikeUrl(url)))
-    return given.length === 0 ? whyAnything(world, words) : why(world, nameOf(given, namespace), words);
+    return given.length === 0 ? whyAnything(world, words) : why(world, inNamespace(given.join(' '), namespace), words);
   const request = requestOfUrl(url, headers);
   if (request === undefined) return url === '' ? words.needsUrl : words.badUrl(url);
-  return (
-    whyRequest(world, from === undefined ? host : nameOf([from], namespace), request, words) ??
-    words.noClient(from ?? host)
-  );
+  return whyRequest(world, { client: from ?? host, namespace }, request, words) ?? words.noClient(from ?? host);
 }
 
 function asText({ depth, text, atUs, isRoot, hop, command }: WhyLine, words: WhyWords): string {
@@ -91,11 +88,4 @@ export function completeWhy(words: readonly string[], io: CommandIo): readonly s
   return ['node', 'deployment', 'service', 'pod']
     .flatMap((kind) => objectsOf(state, kind).map(({ metadata }) => `${kind}/${metadata.name}`))
     .filter((name) => name.startsWith(typed));
-}
-
-/** `pod/web -n shop` is `pod shop/web`. */
-function nameOf(words: readonly string[], namespace: string | undefined): string {
-  if (namespace === undefined) return words.join(' ');
-  const parts = words.flatMap((word) => word.split('/'));
-  return [...parts.slice(0, -1), `${namespace}/${parts.at(-1)}`].join(' ');
 }
