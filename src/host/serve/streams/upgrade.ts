@@ -87,14 +87,9 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
   const values = Object.fromEntries(query);
   const isAsked = (name: string) => isOn(values, name);
   const ports = query.getAll('ports').flatMap((list) => list.split(','));
-  const problem =
-    kind === 'exec'
-      ? ['stdin', 'stdout', 'stderr'].some(isAsked)
-        ? undefined
-        : 'you must specify at least 1 of stdin, stdout, stderr'
-      : isWebsocket && protocol !== TUNNEL
-        ? portsProblem(ports)
-        : undefined;
+  // With SPDY, each stream names its port.
+  const hasPorts = kind === 'portforward' && isWebsocket && protocol !== TUNNEL;
+  const problem = kind === 'exec' ? streamsProblem(isAsked) : hasPorts ? portsProblem(ports) : undefined;
   const container = query.get('container') ?? undefined;
   const opening: HttpRequest = { ...asked, method: 'POST', body: { opens: true, container } };
   const clientRequest: ClientRequest = { type: 'request', ...options.from, body: opening, timeoutMs: 0 };
@@ -148,6 +143,12 @@ export function serveUpgrade(options: UpgradeOptions, request: IncomingMessage, 
       else forwardWebsocket(framesOf(websocket, protocol), ports.map(Number), forwarding);
     });
   }
+}
+
+function streamsProblem(isAsked: (name: string) => boolean): string | undefined {
+  return ['stdin', 'stdout', 'stderr'].some(isAsked)
+    ? undefined
+    : 'you must specify at least 1 of stdin, stdout, stderr';
 }
 
 function openWebsocket(

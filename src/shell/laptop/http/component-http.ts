@@ -1,6 +1,7 @@
 /** Converts between the bytes of real HTTP clients and the simulation's plain data, for components of the control plane and nodes. */
 import type { HttpRequest, HttpResponse } from '../../../sim/k8s/api/http.ts';
 import { methodNotAllowed, requestEntityTooLarge } from '../../../sim/k8s/api/status.ts';
+import { textOf } from '../../../sim/lib/bytes.ts';
 import { BODY_LIMIT, readBody } from './body.ts';
 import { type ParsedRequest, parseRequest } from './convert-request.ts';
 import { eventLine, PLAIN_FORM, watchHeaders, wireOf } from './reply.ts';
@@ -37,13 +38,14 @@ export function componentCall(
     answerOf(reply) {
       const isForPeople = isPretty || parsed?.request.path === '/version';
       const { status, headers: given, content } = wireOf(reply as HttpResponse, form, isForPeople);
-      const text = content.toString();
+      const text = textOf(content);
       if (parsed?.streams !== undefined && status === 200 && text === '')
         return { status, headers: watchHeaders(form), body: '' };
       const inOrder = Object.fromEntries(Object.entries(given).sort(([a], [b]) => (a < b ? -1 : 1)));
       return { status, headers: { ...inOrder, 'content-length': String(content.length) }, body: text };
     },
-    pieceOf: (item) => (Array.isArray(item) ? item.map((event) => eventLine(event, form)).join('') : String(item)),
+    pieceOf: (item) =>
+      Array.isArray(item) ? item.map((event) => textOf(eventLine(event, form))).join('') : String(item),
   };
 }
 

@@ -76,20 +76,10 @@ function read(method: string, url: string, headers: RequestHeaders): ParsedReque
   const streams = streamsOf({ method: verb, path, query });
   const token = /^Bearer\s+(.+)$/i.exec(headers.authorization ?? '')?.[1];
   const impersonate = wantedUser(headers);
-  // exec, attach and port-forward need a protocol upgrade (WebSocket or SPDY).
-  const plain =
-    headers.upgrade === undefined &&
-    /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(attach|exec|portforward)$/.test(path);
   const problem =
     typeof found === 'string' && endpoint !== 'other'
       ? unacceptable(found, endpoint, verb === 'GET' && isCollection(path))
-      : typeof found === 'string' && path.startsWith('/openapi/v3/') && headers.accept?.includes('+protobuf')
-        ? notSimulated('OpenAPI v3 as protobuf')
-        : plain
-          ? badRequest('Upgrade request required')
-          : streams === 'events' && form.writing === 'yaml'
-            ? notAcceptable(`only the following media types are accepted: ${WATCH_TYPES}`)
-            : undefined;
+      : otherProblem(path, headers, found, streams);
   const request: HttpRequest = {
     method: verb,
     path,
@@ -107,6 +97,22 @@ function read(method: string, url: string, headers: RequestHeaders): ParsedReque
     isPretty: wantsPrettyJson(headers['user-agent'], query?.['pretty']),
     streams,
   };
+}
+
+function otherProblem(
+  path: string,
+  { accept, upgrade }: RequestHeaders,
+  form: AcceptedForm | string,
+  streams: ParsedRequest['streams'],
+) {
+  if (typeof form === 'string' && path.startsWith('/openapi/v3/') && accept?.includes('+protobuf'))
+    return notSimulated('OpenAPI v3 as protobuf');
+  // exec, attach and port-forward need a protocol upgrade (WebSocket or SPDY).
+  if (upgrade === undefined && /^\/api\/v1\/namespaces\/[^/]+\/pods\/[^/]+\/(attach|exec|portforward)$/.test(path))
+    return badRequest('Upgrade request required');
+  if (streams === 'events' && typeof form !== 'string' && form.writing === 'yaml')
+    return notAcceptable(`only the following media types are accepted: ${WATCH_TYPES}`);
+  return undefined;
 }
 
 function isMethod(method: string): method is HttpRequest['method'] {

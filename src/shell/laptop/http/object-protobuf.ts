@@ -39,11 +39,10 @@ function listBytes(apiVersion: string, listKind: string, list: JsonObject): Buff
   const kind = listKind.slice(0, -'List'.length);
   if (itemBytes(apiVersion, kind, {}) === undefined) return undefined;
   const items = listOf(list['items']).filter(isRecord);
-  const metadata = delimited(1, named('meta.ListMeta', list['metadata']));
   // In this one list, the items come first.
-  const isSwapped = apiVersion === 'meta.k8s.io/v1beta1';
-  const members = items.map((item) => delimited(isSwapped ? 1 : 2, itemBytes(apiVersion, kind, item) ?? ''));
-  return Buffer.concat([isSwapped ? delimited(2, named('meta.ListMeta', list['metadata'])) : metadata, ...members]);
+  const [ofMetadata, ofItems] = apiVersion === 'meta.k8s.io/v1beta1' ? [2, 1] : [1, 2];
+  const members = items.map((item) => delimited(ofItems, itemBytes(apiVersion, kind, item) ?? ''));
+  return Buffer.concat([delimited(ofMetadata, named('meta.ListMeta', list['metadata'])), ...members]);
 }
 
 function named(typeName: string, value: unknown): Buffer {

@@ -11,11 +11,11 @@ import type { Gateway } from '../gateway.ts';
 import { containerdOf } from './directories.ts';
 
 export function withCgroups<Files extends BaseFiles>(files: Files, gateway: Gateway, host: string): Files {
-  const view = () => nodeCgroups(machineOf(gateway, host));
+  const view = () => nodeCgroups(cgroupMachine(gateway, host));
   const overrides: BaseFiles = {
     baseFile(run, path) {
       const pid = /^\/proc\/(\d+)\/cgroup$/.exec(path)?.[1];
-      const scope = pid && scopeOfProcess(machineOf(gateway, host), Number(pid));
+      const scope = pid && scopeOfProcess(cgroupMachine(gateway, host), Number(pid));
       if (scope) return { text: `0::${scope}\n`, mode: 0o444 };
       if (!isCgroupPath(path)) return files.baseFile(run, path);
       const text = cgroupFile(view(), path);
@@ -27,7 +27,7 @@ export function withCgroups<Files extends BaseFiles>(files: Files, gateway: Gate
   return { ...files, ...overrides };
 }
 
-function machineOf({ world: { kernel } }: Gateway, name: string): CgroupMachine {
+function cgroupMachine({ world: { kernel } }: Gateway, name: string): CgroupMachine {
   const host = hostOf(kernel.state, name);
   return {
     ...cpuReadings(kernel.state, () => name),

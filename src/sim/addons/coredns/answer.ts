@@ -46,7 +46,7 @@ interface Target {
 }
 
 /** Maximum length of a CNAME chain. */
-const MAX_ALIASES = 8;
+export const MAX_ALIASES = 8;
 
 /** @param question  a lower-case name in the zone. @param depth  how many aliases have led to it */
 export function answerKubernetes(

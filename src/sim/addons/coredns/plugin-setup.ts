@@ -72,8 +72,10 @@ function valueProblem(name: string, config: PluginConfig, path: string, readFile
   }
   if (name === 'rewrite') {
     const rule = rewriteRuleOf(config);
-    const isWrong = rule?.match === 'regex' && goRegexProblem(rule.from) !== undefined;
-    return isWrong ? `invalid regex matching pattern: ${rule.from}` : undefined;
+    const wrong = [rule, rule?.answer === 'auto' ? undefined : rule?.answer].find(
+      (each) => each?.match === 'regex' && goRegexProblem(each.from) !== undefined,
+    );
+    return wrong && `invalid regex matching pattern: ${wrong.from}`;
   }
   if (name !== 'kubernetes') return undefined;
   const [pods = 'disabled'] = optionOf(config, 'pods') ?? [];

@@ -5,6 +5,7 @@ import {
   answerReverse,
   type DnsView,
   type KubernetesZone,
+  MAX_ALIASES,
   NX_DOMAIN,
   SERVER_FAILURE,
 } from './answer.ts';
@@ -46,7 +47,6 @@ export interface Resolution extends Progress {
   readonly upstreams: readonly string[];
 }
 
-const MAX_ALIASES = 8;
 const REFUSED: DnsAnswer = Object.freeze({ code: 'REFUSED', authoritative: false, answers: [] });
 
 export function resolve(sources: Sources, { question: asked, aliases = [], reverts = [] }: Progress): Resolution {

@@ -26,7 +26,7 @@ import { search } from './repositories/search.ts';
 import { type HelmContext, HelmRun } from './run.ts';
 import { lint, show } from './show.ts';
 import { template } from './template.ts';
-import { BUILD, HELM_VERSION } from './templates/template-data.ts';
+import { BUILD_INFO, HELM_VERSION } from './templates/template-data.ts';
 
 type Handler = (run: HelmRun) => Promise<void>;
 
@@ -190,12 +190,9 @@ function takesNext(word: string, path: string): boolean {
 }
 
 async function version(run: HelmRun): Promise<void> {
-  const commit = BUILD.GitCommit;
-  run.out(
-    run.flags.is('short')
-      ? `${HELM_VERSION}+g${commit.slice(0, 7)}\n`
-      : `version.BuildInfo{Version:"${HELM_VERSION}", GitCommit:"${commit}", GitTreeState:"clean", GoVersion:"go1.25.9", KubeClientVersion:"v1.35"}\n`,
-  );
+  const fields = Object.entries(BUILD_INFO).map(([name, value]) => `${name}:"${value}"`);
+  const short = `${HELM_VERSION}+g${BUILD_INFO.GitCommit.slice(0, 7)}`;
+  run.out(`${run.flags.is('short') ? short : `version.BuildInfo{${fields.join(', ')}}`}\n`);
 }
 
 async function environment(run: HelmRun): Promise<void> {

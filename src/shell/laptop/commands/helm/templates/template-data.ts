@@ -67,7 +67,7 @@ export function defaultCapabilities(given: string, more: readonly string[] = [])
 
 export const HELM_VERSION = 'v4.1.4';
 
-export const BUILD = {
+export const BUILD_INFO = {
   Version: HELM_VERSION,
   GitCommit: '05fa37973dc9e42b76e1d2883494c87174b6074f',
   GitTreeState: 'clean',
@@ -78,14 +78,17 @@ export const BUILD = {
 export function capabilitiesStruct({ version, plainVersion = version, apiVersions }: Capabilities): GoStruct {
   const [major = '', minor = ''] = plainVersion.slice(1).split('.');
   const methods = () => functionsOf({ Has: ['s', (wanted: string) => apiVersions.includes(wanted)] });
-  const build = Object.entries(BUILD).map(([name, value]) => [name.replace(/\B[A-Z]/g, '_$&').toLowerCase(), value]);
+  const build = Object.entries(BUILD_INFO).map(([name, value]) => [
+    name.replace(/\B[A-Z]/g, '_$&').toLowerCase(),
+    value,
+  ]);
   const json = { Version: version, Major: major, Minor: minor };
   const fields = { Version: version, normalizedVersion: plainVersion, Major: major, Minor: minor };
   const ofVersion = functionsOf({ GitVersion: ['', () => version], String: ['', () => plainVersion] });
   return new GoStruct('*common.Capabilities', {
     KubeVersion: new GoStruct('common.KubeVersion', { ...fields, ...ofVersion }, { json }),
     APIVersions: typed([...apiVersions], { name: 'common.VersionSet', item: 'string', methods }),
-    HelmVersion: new GoStruct('version.BuildInfo', BUILD, { json: Object.fromEntries(build) }),
+    HelmVersion: new GoStruct('version.BuildInfo', BUILD_INFO, { json: Object.fromEntries(build) }),
     ...refused('Copy', 'the method'),
   });
 }
