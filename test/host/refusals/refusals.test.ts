@@ -1,6 +1,10 @@
 /** Compares the refusals and warnings of our API server with the real one's. The tables share both servers, so each uses names of its own. */
+
 import { compareServers } from '../admission/both-servers.ts';
 import { LATER_GATES } from '../serve/api-parity/version-differences.ts';
+import { ACCESS } from './access.ts';
+import { DEFINITIONS } from './definitions.ts';
+import { OBJECTS } from './objects.ts';
 import { PODS } from './pods.ts';
 
-await compareServers([PODS], { plugins: 'NodeRestriction', gates: LATER_GATES });
+await compareServers([ACCESS, DEFINITIONS, OBJECTS, PODS], { plugins: 'NodeRestriction', gates: LATER_GATES });

@@ -297,9 +297,6 @@ function validateQueuing(errors: FieldError[], queuing: QueuingConfiguration, fi
 function handComplaint(queues: number, handSize: number): string | undefined {
   if (handSize <= 0) return 'must be positive';
   if (handSize > queues) return `should not be greater than queues (${queues})`;
-  const most = 2n ** BigInt(HASH_BITS);
-  let hands = 1n;
-  for (let dealt = 0; dealt < handSize && hands <= most; dealt++) hands *= BigInt(queues - dealt);
-  if (hands <= most) return undefined;
+  if (Math.log2(queues) * handSize <= HASH_BITS) return undefined;
   return `required entropy bits of deckSize ${queues} and handSize ${handSize} should not be greater than ${HASH_BITS}`;
 }

@@ -77,7 +77,7 @@ export function queryText(query: HttpRequest['query'] = {}): string {
 
 /**
  * Parses a query such as `a=1&b=2`. Parameters with an invalid escape are left out, as by Go's `url.Values`.
- * The values of a repeated `exclude`, which the health checks take, are joined by newlines.
+ * Of a repeated parameter the first value counts; only those of `exclude`, which the health checks take, are joined by newlines.
  */
 export function readQuery(text: string): Readonly<Record<string, string>> {
   const query: Record<string, string> = {};
@@ -85,7 +85,8 @@ export function readQuery(text: string): Readonly<Record<string, string>> {
     const [name = '', text = ''] = pair.split(/=(.*)/s, 2);
     const [key, value] = [unescapedQuery(name), unescapedQuery(text)];
     if (key === undefined || value === undefined) continue;
-    query[key] = key === 'exclude' && key in query ? `${query[key]}\n${value}` : value;
+    if (!Object.hasOwn(query, key)) query[key] = value;
+    else if (key === 'exclude') query[key] += `\n${value}`;
   }
   return query;
 }

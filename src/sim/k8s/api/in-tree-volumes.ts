@@ -2,6 +2,7 @@
  * In-tree cloud volumes that have migrated to CSI drivers: their CSI names, and how to identify a volume of the old type.
  * @source staging/src/k8s.io/csi-translation-lib
  */
+import { has, text } from '../../lib/fields.ts';
 import type { KubeObject, NodeSelectorTerm, PersistentVolume } from './types.ts';
 
 export interface InTreeVolume {
@@ -70,10 +71,7 @@ const MIGRATED = new Set([
  */
 export function inTreeVolume(source: Readonly<Record<string, unknown>>, zone = ''): InTreeVolume | undefined {
   for (const { field, plugin, driver, id } of PLUGINS) {
-    const value = source[field];
-    if (typeof value !== 'object' || value === null) continue;
-    const name = String((value as Readonly<Record<string, unknown>>)[id] ?? '');
-    return { plugin, driver, handle: handleOf(field, name, zone) };
+    if (has(source, field)) return { plugin, driver, handle: handleOf(field, text(source, field, id), zone) };
   }
   return undefined;
 }

@@ -190,7 +190,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     ...(namespaced && { 'metadata.namespace': object.metadata.namespace ?? '' }),
   });
   const isGeneric = GENERIC_GROUPS.test(group) || (group.includes('.') && !group.endsWith('.k8s.io'));
-  const isValidatedAsNew = VALIDATED_AS_NEW.test(plural);
+  const isValidatedAsNew = definition.schema !== '' && VALIDATED_AS_NEW.test(plural);
   const finalizerErrors = ({ metadata: { finalizers } }: T): readonly FieldError[] => {
     if (isGeneric || finalizers === undefined) return NO_ERRORS;
     const errors: FieldError[] = [];
@@ -198,13 +198,13 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
     return errors;
   };
   /** The real server validates the metadata of an update several times, and reports each error as often. */
-  const updatedMetadataErrors = (object: T, old: T, isValidatedAsNew: boolean): readonly FieldError[] => {
+  const updatedMetadataErrors = (object: T, old: T, asNew: boolean): readonly FieldError[] => {
     const { metadata } = object;
     const errors = joined(validateMetadataUpdate(metadata, old.metadata), finalizerErrors(object));
     const isSame =
       metadata.generateName === old.metadata.generateName && metadata.finalizers === old.metadata.finalizers;
     if (errors.length === 0 && isSame) return errors;
-    const anew = isValidatedAsNew ? validateMetadata(metadata, namespaced, validateName) : [];
+    const anew = asNew ? validateMetadata(metadata, namespaced, validateName) : [];
     return [...errors, ...errors, ...validateMetadata(metadata, namespaced, nameIsPathSegment), ...anew];
   };
   return {
@@ -291,7 +291,7 @@ export function defineKind<T extends KubeObject>(definition: KindDefinition<T>):
   };
 }
 
-/** Kinds whose update strategy also runs the validation of new objects. */
+/** Built-in kinds whose update strategy also runs the validation of new objects. */
 const VALIDATED_AS_NEW =
   /role|^(config|ingress|jobs|namespa|persist|pods|runtime|secret|servicea|storage|nodes|endpoint|csinodes|volume|limit|controller|ipadd|device|resourceclaims|validating|mutating|leases|flow|prioritylevel|certif|apiserv)/;
 

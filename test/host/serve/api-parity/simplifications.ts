@@ -45,10 +45,6 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
     stops: /failed to allocate requested HealthCheck NodePort 30071/,
   },
   {
-    reason: 'a wrong path of a selectable field may get another reason',
-    blur: (line) => line.replace(/(?<=is an invalid path).*/, ''),
-  },
-  {
     reason: 'the API server writes this status in its own time',
     where: /^(APIService|FlowSchema|ServiceCIDR) PUT (?!.*\/status$)/,
     real: /^status(\.| = )/,
@@ -73,13 +69,6 @@ export const SIMPLIFICATIONS: readonly Explanation[] = [
   },
   { reason: 'a diff may pair other lines', blur: netChange },
   { reason: 'the dry run of an update does not echo a selfLink', where: / PUT /, real: /^metadata\.selfLink = / },
-  {
-    reason: "a policy's variable without an expression is not declared",
-    where: /^ValidatingAdmissionPolicy /,
-    ifInvalid: true,
-    blur: (line) =>
-      line.replace(/1:\d+: (undefined field 'size'|undeclared reference to 'variables').*/s, 'no variable'),
-  },
   {
     reason: 'syntax errors of CEL have other words',
     blur: (line) => line.replace(/ERROR: <input>:\d+:\d+: Syntax error.*/s, 'syntax error'),

@@ -7,7 +7,7 @@ import { DYN } from '../../../../src/sim/k8s/api/cel/cel-types.ts';
 import { typeOfSchema } from '../../../../src/sim/k8s/api/custom/rule-variables.ts';
 import { validateRules } from '../../../../src/sim/k8s/api/custom/validation-rules.ts';
 import type { FieldError } from '../../../../src/sim/k8s/api/field-error.ts';
-import { compileRules } from '../../../../src/sim/k8s/api/validation/rule-validation.ts';
+import { compileRules } from '../../../../src/sim/k8s/api/validation/definitions/rule-validation.ts';
 import { EXAMPLE_SCHEMA, EXAMPLE_VALUE } from './rule-example.ts';
 
 /** The answer in the short form of the recording. */

@@ -3,7 +3,7 @@ import { validateValue } from '../../../../src/sim/k8s/api/custom/schema-validat
 import { complete, prune, type Schema } from '../../../../src/sim/k8s/api/custom/structural-schema.ts';
 import { decodeObject } from '../../../../src/sim/k8s/api/encoding/decode.ts';
 import { type FieldError, fieldErrorText } from '../../../../src/sim/k8s/api/field-error.ts';
-import { validateSchema } from '../../../../src/sim/k8s/api/validation/schema-validation.ts';
+import { validateSchema } from '../../../../src/sim/k8s/api/validation/definitions/schema-keywords.ts';
 import { offlineHelm } from '../../../shell/laptop/helm/offline-helm.ts';
 import { type Case, chartOf, helmAnswer, readCases, rootSchemaOf, serverAnswer } from './cases.ts';
 

@@ -62,7 +62,11 @@ export function withPatchTypes(declared: Declared): Declared {
 /** Declares one more field of `variables`. */
 export function withVariable(declared: Declared, name: string, type: CelType): Declared {
   const known = Object.fromEntries(declared.get('variables')?.object?.fields ?? []);
-  return new Map(declared).set('variables', objectType('variables', { ...known, [name]: simplified(type) }));
+  return withVariables(declared, { ...known, [name]: simplified(type) });
+}
+
+export function withVariables(declared: Declared, fields: Readonly<Record<string, CelType>>): Declared {
+  return new Map(declared).set('variables', objectType('variables', fields));
 }
 
 const SIMPLE: ReadonlySet<string> = new Set(

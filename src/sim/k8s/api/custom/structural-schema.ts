@@ -141,7 +141,7 @@ export function complete(schema: Schema, value: unknown, keepsNulls = false): un
  */
 export function schemaAt(root: Schema, path: string, allowsBrackets = true): Schema | string {
   let schema = root;
-  for (const [step, plain, quoted] of path.matchAll(/\.([^.[\]]+)|\['((?:[^'\\]|\\.)*)'\]|[^.[\]]+|./gs)) {
+  for (const [step, plain, quoted] of path.matchAll(/\.([^.[\]]+|.)|\['((?:[^'\\]|\\.)*)'\]|[^.[\]]+|./gs)) {
     if (step.startsWith('[') && !allowsBrackets) return 'array notation is not allowed';
     const name = plain ?? quoted?.replace(/\\(.)/g, '$1');
     if (name === undefined) return step === '.' ? 'unexpected end of JSON path' : `expected [ or . but got: ${step}`;

@@ -4,6 +4,7 @@
  * @source staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json/json.go, encoding/json
  */
 
+import { isRecord } from '../../../lib/is-record.ts';
 import { badGoDuration, parseGoDuration, parseMicroTime } from '../../../lib/time/time.ts';
 import { canonicalQuantity, parseQuantity } from '../quantity.ts';
 import {
@@ -33,7 +34,7 @@ type Fields = Readonly<Record<string, unknown>>;
 export function decodeObject(typeName: string, value: unknown): DecodeResult {
   const decoding: Decoding = { unknown: [], error: undefined, path: [], fields: [], holder: '' };
   const schema = mustTypeSchema(typeName);
-  if (!isFields(value)) {
+  if (!isRecord(value)) {
     return { ok: false, error: `json: cannot unmarshal ${jsonKind(value)} into Go value of type v1.${schema.goName}` };
   }
   const decoded = decodeStruct(decoding, schema, value);
@@ -147,14 +148,14 @@ function decodeValue(decoding: Decoding, type: TypeRef, given: unknown): unknown
     case 'scalar':
       return decodeScalar(decoding, type.scalar, type.goName, given);
     case 'object':
-      if (!isFields(given)) return mismatch(decoding, given, type.goName);
+      if (!isRecord(given)) return mismatch(decoding, given, type.goName);
       return decodeStruct(decoding, mustTypeSchema(type.typeName), given);
     case 'list':
       return Array.isArray(given)
         ? decodeList(decoding, type.of, given as readonly unknown[])
         : mismatch(decoding, given, type.goName);
     case 'map':
-      return isFields(given) ? decodeMap(decoding, type.of, given) : mismatch(decoding, given, type.goName);
+      return isRecord(given) ? decodeMap(decoding, type.of, given) : mismatch(decoding, given, type.goName);
   }
 }
 
@@ -163,7 +164,7 @@ function decodeList(decoding: Decoding, type: TypeRef, given: readonly unknown[]
   for (let i = 0; i < given.length; i++) {
     const item = given[i];
     let kept: unknown;
-    if (item === null) kept = type.kind === 'object' ? {} : zeroOf(type);
+    if (item === null) kept = zeroOf(type);
     else {
       decoding.path.push(i);
       kept = decodeValue(decoding, type, item);
@@ -246,7 +247,7 @@ function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, gi
 function decodeNestedSchema(decoding: Decoding, goName: string, given: unknown): unknown {
   const unknownBefore = decoding.unknown.length;
   const schema = mustTypeSchema('apiextensions.JSONSchemaProps');
-  const decode = (value: unknown): unknown => (isFields(value) ? decodeStruct(decoding, schema, value) : value);
+  const decode = (value: unknown): unknown => (isRecord(value) ? decodeStruct(decoding, schema, value) : value);
   const decoded = goName === 'JSONSchemaPropsOrArray' && Array.isArray(given) ? given.map(decode) : decode(given);
   decoding.unknown.length = unknownBefore;
   return decoded;
@@ -357,11 +358,8 @@ function isZero(value: unknown): boolean {
   return true;
 }
 
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
-function jsonKind(value: unknown): string {
+/** What Go calls a JSON value that has the wrong type. */
+export function jsonKind(value: unknown): string {
   if (value === null) return 'null';
   if (Array.isArray(value)) return 'array';
   if (typeof value === 'boolean') return 'bool';

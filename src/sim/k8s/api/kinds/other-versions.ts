@@ -1,11 +1,14 @@
 /** Kinds served in a second version: the same stored objects in another form. */
 
+import { list, record } from '../../../lib/fields.ts';
+import { decodeObject } from '../encoding/decode.ts';
 import type { Kind } from '../kind.ts';
 import { EVENT_FIELDS } from '../managed-fields/versions.ts';
 import { validateMetadata, validateMetadataUpdate } from '../metadata.ts';
 import { nameIsPathSegment } from '../names.ts';
-import type { Condition, HorizontalPodAutoscaler, KubeEvent, KubeObject, MetricSpec, MetricStatus } from '../types.ts';
+import type { HorizontalPodAutoscaler, KubeEvent, KubeObject, MetricSpec, MetricStatus } from '../types.ts';
 import { validateEventUpdate, validateNewEvent } from '../validation/event-validation.ts';
+import { internalObject } from '../validation/internal-form.ts';
 import { events } from './cluster/events.ts';
 import { flatMetrics, nestedMetrics } from './first-metrics.ts';
 import { horizontalpodautoscalers } from './workloads/horizontalpodautoscalers.ts';
@@ -54,6 +57,7 @@ function renamed(event: KubeObject, apiVersion: string, from: 0 | 1, to: 0 | 1):
 const METRICS = 'autoscaling.alpha.kubernetes.io/metrics';
 const CONDITIONS = 'autoscaling.alpha.kubernetes.io/conditions';
 const CURRENT = 'autoscaling.alpha.kubernetes.io/current-metrics';
+const BEHAVIOR_TYPE = 'autoscaling.HorizontalPodAutoscalerBehavior';
 const BEHAVIOR = 'autoscaling.alpha.kubernetes.io/behavior';
 
 /** autoscaling/v1 only has a target for CPU; everything else is kept in annotations. @source pkg/apis/autoscaling/v1/conversion.go */
@@ -79,7 +83,7 @@ function toFirst({ spec, status, metadata, ...rest }: HorizontalPodAutoscaler): 
   const annotations = {
     ...metadata.annotations,
     ...(others.length > 0 && { [METRICS]: flatMetrics(others, 'target') }),
-    ...(behavior !== undefined && { [BEHAVIOR]: JSON.stringify(behavior) }),
+    ...(behavior !== undefined && { [BEHAVIOR]: JSON.stringify(internalObject(BEHAVIOR_TYPE, behavior)) }),
     ...((conditions?.length ?? 0) > 0 && { [CONDITIONS]: JSON.stringify(conditions) }),
     ...((currentMetrics?.length ?? 0) > 0 && { [CURRENT]: flatMetrics(currentMetrics, 'current') }),
   };
@@ -109,15 +113,18 @@ function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
     [BEHAVIOR]: behavior,
     ...annotations
   } = metadata.annotations ?? {};
-  const { targetCPUUtilizationPercentage: target, ...spec } = rest['spec'] as Readonly<Record<string, unknown>>;
-  const { currentCPUUtilizationPercentage: used, ...status } = (rest['status'] ?? {}) as Readonly<
-    Record<string, unknown>
-  >;
-  const processor = {
-    type: 'Resource',
-    resource: { name: 'cpu', target: { type: 'Utilization', averageUtilization: target } },
-  };
-  const metrics = [...nestedMetrics(parsed(others), 'target'), ...(target === undefined ? [] : [processor])];
+  const { targetCPUUtilizationPercentage: target, ...spec } = record(rest, 'spec');
+  const { currentCPUUtilizationPercentage: used, ...status } = record(rest, 'status');
+  const ofProcessor = (values: object) => ({ type: 'Resource', resource: { name: 'cpu', ...values } });
+  const metrics = [
+    ...(decodedList('MetricSpec', nestedMetrics(parsed(others), 'target')) ?? []),
+    ...(target === undefined ? [] : [ofProcessor({ target: { type: 'Utilization', averageUtilization: target } })]),
+  ];
+  // The names in this annotation are capitalized, and Go reads both forms.
+  const scaling = decodeObject(
+    BEHAVIOR_TYPE,
+    parsed(behavior?.replace(/"[A-Z](?=\w*"\s*:)/g, (start) => start.toLowerCase())),
+  );
   const { annotations: _annotations, ...own } = metadata;
   return {
     ...rest,
@@ -126,25 +133,29 @@ function toSecond({ metadata, ...rest }: KubeObject): KubeObject {
     spec: {
       ...spec,
       ...(metrics.length > 0 && { metrics }),
-      ...(behavior !== undefined && { behavior: parsed(behavior) }),
+      ...(scaling.ok && Object.keys(scaling.value).length > 0 && { behavior: scaling.value }),
     },
     status: {
       ...status,
       currentMetrics:
-        (parsed(current) === undefined ? undefined : nestedMetrics(parsed(current), 'current')) ??
-        (used === undefined
-          ? null
-          : [{ type: 'Resource', resource: { name: 'cpu', current: { averageUtilization: used } } }]),
-      conditions: parsed<readonly Condition[]>(conditions),
+        decodedList('MetricStatus', nestedMetrics(parsed(current), 'current')) ??
+        (used === undefined ? null : [ofProcessor({ current: { averageUtilization: used } })]),
+      conditions: decodedList('HorizontalPodAutoscalerCondition', list(parsed(conditions))),
     },
   };
 }
 
+/** Undefined for an empty list, and for one with an item of the wrong type: Kubernetes ignores such an annotation. */
+function decodedList(type: string, items: readonly unknown[]): readonly object[] | undefined {
+  const decoded = items.map((item) => decodeObject(`autoscaling.${type}`, item));
+  const values = decoded.flatMap((each) => (each.ok ? [each.value] : []));
+  return values.length > 0 && values.length === items.length ? values : undefined;
+}
+
 /** Parses an annotation; undefined when it is not valid JSON. */
-function parsed<T>(json: string | undefined): T | undefined {
-  if (json === undefined) return undefined;
+function parsed(json = ''): unknown {
   try {
-    return JSON.parse(json) as T;
+    return JSON.parse(json);
   } catch {
     return undefined;
   }

@@ -110,7 +110,6 @@ export function defaultPodSpec(spec: PodSpec): PodSpec {
   next.restartPolicy ??= 'Always';
   next.securityContext ??= EMPTY;
   next.terminationGracePeriodSeconds ??= 30;
-
   next.schedulerName ??= 'default-scheduler';
   const account = spec.serviceAccountName ?? spec.serviceAccount;
   if (account !== undefined) {

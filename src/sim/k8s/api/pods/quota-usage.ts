@@ -3,21 +3,24 @@
  * @source pkg/quota/v1/evaluator/core, staging/src/k8s.io/apiserver/pkg/quota/v1/generic
  */
 
-import { record, text } from '../../../lib/fields.ts';
+import { text } from '../../../lib/fields.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import type { Kind } from '../kind.ts';
-import { classNameOf } from '../kinds/storage/persistentvolumeclaims.ts';
 import { compareQuantities, formatQuantity, mustParseQuantity, quantityValue } from '../quantity.ts';
+import { findCondition } from '../table.ts';
 import type {
   Container,
   ContainerStatus,
   KubeObject,
   PersistentVolumeClaim,
   Pod,
+  Quantity,
+  ResourceList,
   ResourceQuota,
   Service,
 } from '../types.ts';
 import type { ResourceClaim } from '../validation/devices/device-claim.ts';
+import { classOfClaim } from '../volume-match.ts';
 import { podQosClass, podQuantities } from './pod-resources.ts';
 
 /** Quantities by the quota's resource names: `pods`, `requests.cpu`, `count/deployments.apps`, … */
@@ -74,8 +77,11 @@ export function holdsResources({ metadata, status }: Pod, nowMs: number): boolea
 }
 
 function podUsage({ spec, status }: Pod): Usage {
-  const containers = spec.containers.map((one) => withLargest(one, status?.containerStatuses));
-  const initContainers = spec.initContainers?.map((one) => withLargest(one, status?.initContainerStatuses));
+  const isInfeasible = findCondition(status?.conditions, 'PodResizePending')?.reason === 'Infeasible';
+  const containers = spec.containers.map((one) => withLargest(one, status?.containerStatuses, isInfeasible));
+  const initContainers = spec.initContainers?.map((one) =>
+    withLargest(one, status?.initContainerStatuses, isInfeasible),
+  );
   const usage: Record<string, string> = { pods: '1' };
   for (const part of ['requests', 'limits'] as const) {
     for (const [name, quantity] of Object.entries(podQuantities({ ...spec, containers, initContainers }, part))) {
@@ -86,16 +92,24 @@ function podUsage({ spec, status }: Pod): Usage {
   return usage;
 }
 
-/** During a resize, a container counts with the larger of what it wants and what it has. */
-function withLargest(container: Container, statuses: readonly ContainerStatus[] | undefined): Container {
-  const status = statuses?.find(({ name }) => name === container.name);
-  const largest = (part: 'requests' | 'limits') => {
-    const quantities = { ...container.resources?.[part] };
-    for (const [name, held] of Object.entries(record(status, 'resources', part)))
-      if (compareQuantities(String(held), quantities[name] ?? 0) > 0) quantities[name] = String(held);
-    return quantities;
-  };
-  return { ...container, resources: { requests: largest('requests'), limits: largest('limits') } };
+/** During a resize, a container counts with the largest of what it wants, what it was granted and what it has. An infeasible wish does not count. */
+function withLargest(
+  container: Container,
+  statuses: readonly ContainerStatus[] | undefined,
+  isInfeasible: boolean,
+): Container {
+  const { resources: actual, allocatedResources } = statuses?.find(({ name }) => name === container.name) ?? {};
+  if (actual === undefined) return container;
+  const wanted = isInfeasible ? undefined : container.resources;
+  const requests = largest([wanted?.requests, actual.requests, allocatedResources]);
+  return { ...container, resources: { requests, limits: largest([wanted?.limits, actual.limits]) } };
+}
+
+function largest(lists: readonly (ResourceList | undefined)[]): ResourceList {
+  const most: Record<string, Quantity> = {};
+  for (const [name, quantity] of lists.flatMap((list) => Object.entries(list ?? {})))
+    if (compareQuantities(quantity, most[name] ?? -1) > 0) most[name] = quantity;
+  return most;
 }
 
 /** Of a request's alternatives, the largest of each class counts. */
@@ -131,7 +145,7 @@ function claimUsage(claim: PersistentVolumeClaim): Usage {
   const allocated = text(claim.status, 'allocatedResources', 'storage') || 0;
   const size = compareQuantities(allocated, wanted) > 0 ? allocated : wanted;
   const storage = formatQuantity({ ...mustParseQuantity(size), nanos: BigInt(quantityValue(size)) * 1_000_000_000n });
-  const ofClass = `${classNameOf(claim)}.storageclass.storage.k8s.io`;
+  const ofClass = `${classOfClaim(claim)}.storageclass.storage.k8s.io`;
   return {
     persistentvolumeclaims: '1',
     'requests.storage': storage,

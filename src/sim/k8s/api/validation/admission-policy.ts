@@ -5,8 +5,14 @@
 
 import { mapSame, withFields } from '../../../lib/map-same.ts';
 import { celError, compileCel } from '../cel/cel.lazy.ts';
-import { admissionVariables, type Declared, withPatchTypes, withVariable } from '../cel/cel-admission.ts';
-import { DYN } from '../cel/cel-types.ts';
+import {
+  admissionVariables,
+  type Declared,
+  withPatchTypes,
+  withVariable,
+  withVariables,
+} from '../cel/cel-admission.ts';
+import { DYN, isDynamic, typeText } from '../cel/cel-types.ts';
 import {
   duplicate,
   type FieldError,
@@ -21,8 +27,9 @@ import { pushComplaints, validateLabelSelector } from '../metadata.ts';
 import { isDns1035Label, isDnsSubdomain, isPathSegmentName, isQualifiedName } from '../names.ts';
 import type { KubeObject, LabelSelector } from '../types.ts';
 import { type AdmissionRule, validateAdmissionRule } from './admission-rule.ts';
-import { validateRequired, validateStandardConditions, validateUnique } from './common-validation.ts';
+import { validateCount, validateRequired, validateStandardConditions, validateUnique } from './common-validation.ts';
 import { fieldsIn, itemsIn, textIn } from './fields.ts';
+import { internalObject } from './internal-form.ts';
 
 type NamedRule = AdmissionRule & { readonly resourceNames?: readonly string[] };
 
@@ -86,9 +93,14 @@ interface ParamRef {
 }
 
 const EVERYTHING: LabelSelector = Object.freeze({});
-const MUTABLE_OPERATIONS = ['*', 'CREATE', 'UPDATE'];
+const MUTABLE_OPERATIONS = ['*', 'CONNECT', 'CREATE', 'UPDATE'];
 const REASONS = ['Forbidden', 'Invalid', 'RequestEntityTooLarge'];
 const ACTIONS = ['Audit', 'Deny', 'Warn'];
+const RESERVED =
+  /^(true|false|null|in|as|break|const|continue|else|for|function|if|import|let|loop|package|namespace|return|var|void|while)$/;
+const MAX_CONDITIONS = 64;
+const MAX_AUDIT_ANNOTATIONS = 20;
+const MAX_AUDIT_EXPRESSION_BYTES = 5 * 1_024;
 
 export function defaultPolicy(policy: AdmissionPolicy): AdmissionPolicy {
   const { spec } = policy;
@@ -124,34 +136,54 @@ export function validateValidatingPolicy({ metadata, spec = {} }: AdmissionPolic
   validations.forEach(({ expression = '', message = '', messageExpression = '', reason }, i) => {
     const field = `spec.validations[${i}]`;
     validateExpression(errors, expression, `${field}.expression`, known, ['bool']);
-    if (messageExpression !== '') {
+    if (messageExpression !== '' && messageExpression.trim() === '')
+      errors.push(invalid(`${field}.messageExpression`, messageExpression, 'must be non-empty if specified'));
+    else if (messageExpression !== '') {
       validateExpression(errors, messageExpression, `${field}.messageExpression`, forMessages, ['string']);
     }
     if (message !== '' && message.trim() === '')
       errors.push(invalid(`${field}.message`, message, 'must be non-empty if specified'));
-    else if (message.trim().includes('\n'))
+    else if (/[\r\n]/.test(message.trim()))
       errors.push(invalid(`${field}.message`, message, 'must not contain line breaks'));
     if (reason !== undefined && !REASONS.includes(reason)) {
       errors.push(notSupported(`${field}.reason`, reason, REASONS));
     }
   });
+  validateAuditAnnotations(errors, auditAnnotations, metadata.name, known);
+  return errors;
+}
+
+function validateAuditAnnotations(
+  errors: FieldError[],
+  auditAnnotations: NonNullable<Spec['auditAnnotations']>,
+  policy: string,
+  known: Declared,
+): void {
+  if (auditAnnotations.length > MAX_AUDIT_ANNOTATIONS) {
+    const shown = auditAnnotations.map((each) => internalObject('admissionregistration.AuditAnnotation', each));
+    errors.push(
+      invalid('spec.auditAnnotations', shown, `must not have more than ${MAX_AUDIT_ANNOTATIONS} auditAnnotations`),
+    );
+  }
   auditAnnotations.forEach(({ key = '', valueExpression = '' }, i) => {
     const field = `spec.auditAnnotations[${i}]`;
-    const name = `${metadata.name}/${key}`;
+    const name = `${policy}/${key}`;
     pushComplaints(errors, `${field}.key`, name, isQualifiedName(name));
     const place = `${field}.valueExpression`;
     if (auditAnnotations.findIndex((other) => other.key === key) < i) errors.push(duplicate(`${field}.key`, key));
-    validateExpression(errors, valueExpression, place, known, ['string', 'null'], 'valueExpression is not specified');
+    if (valueExpression.trim().length > MAX_AUDIT_EXPRESSION_BYTES)
+      errors.push(required(place, `must not exceed ${MAX_AUDIT_EXPRESSION_BYTES} bytes in length`));
+    else
+      validateExpression(errors, valueExpression, place, known, ['string', 'null'], 'valueExpression is not specified');
   });
-  return errors;
 }
 
 /** @returns what the policy's other expressions can use */
 function validateVariables(errors: FieldError[], variables: Spec['variables'], given: Declared): Declared {
-  let known = given;
+  let known = variables === undefined ? given : withVariables(given, {});
   variables?.forEach(({ name = '', expression = '' }, i) => {
     if (name.trim() === '') errors.push(required(`spec.variables[${i}].name`, 'name is not specified'));
-    else if (!/^[_a-zA-Z]\w*$/.test(name)) {
+    else if (!/^[_a-zA-Z]\w*$/.test(name) || RESERVED.test(name)) {
       errors.push(invalid(`spec.variables[${i}].name`, name, 'must be a valid CEL identifier'));
     }
     validateExpression(errors, expression, `spec.variables[${i}].expression`, known);
@@ -183,6 +215,7 @@ export function validateMatchConditions(
   hasParams = false,
 ): void {
   const known = admissionVariables(hasParams);
+  validateCount(errors, conditions, MAX_CONDITIONS, field);
   conditions.forEach(({ name = '', expression = '' }, i) => {
     validateExpression(errors, expression.trim(), `${field}[${i}].expression`, known, ['bool'], '');
     if (name === '') errors.push(required(`${field}[${i}].name`));
@@ -205,7 +238,7 @@ export function validateMutatingPolicy({ spec = {} }: AdmissionPolicy): readonly
   spec.mutations?.forEach((mutation, i) => {
     validateMutation(errors, mutation, `spec.mutations[${i}]`, known);
   });
-  if ((spec.reinvocationPolicy ?? '') === '') errors.push(required('spec.reinvocationPolicy'));
+  validateChoice(errors, spec.reinvocationPolicy, ['IfNeeded', 'Never'], 'spec.reinvocationPolicy');
   return errors;
 }
 
@@ -283,17 +316,35 @@ function validateMutation(errors: FieldError[], mutation: Mutation, field: strin
     if (mutation[wanted] === undefined)
       errors.push(required(`${field}.${wanted}`, `must be specified when patchType is ${patchType}`));
     else
-      validateExpression(
+      validatePatch(
         errors,
         mutation[wanted].expression?.trim() ?? '',
         `${field}.${wanted}.expression`,
         known,
-        [],
-        '',
+        patchType,
       );
     if (mutation[other] !== undefined)
       errors.push(invalid(`${field}.${other}`, `{${other}}`, `must not be specified when patchType is ${patchType}`));
   }
+}
+
+/** The type checker takes `Object{…}` and `JSONPatch{…}` for `dyn`, so it refuses only what is surely something else. */
+function validatePatch(
+  errors: FieldError[],
+  expression: string,
+  field: string,
+  known: Declared,
+  patchType: string,
+): void {
+  validateExpression(errors, expression, field, known, [], '');
+  const compiled = compileCel(expression, known);
+  if (typeof compiled === 'string') return;
+  const { type } = compiled;
+  const isList = patchType === 'JSONPatch';
+  if (isDynamic(type) || (isList && type.name === 'list' && type.params.every(isDynamic))) return;
+  errors.push(
+    invalid(field, expression, `must evaluate to ${isList ? 'list(JSONPatch)' : 'Object'} but got ${typeText(type)}`),
+  );
 }
 
 /** @param validating  for a ValidatingAdmissionPolicyBinding, which also has validationActions */

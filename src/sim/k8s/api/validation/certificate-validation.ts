@@ -7,7 +7,15 @@ import { decodeBase64 } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
 import { deepEqual } from '../equal.ts';
-import { duplicate, type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
+import {
+  duplicate,
+  type FieldError,
+  forbiddenField,
+  invalid,
+  notSupported,
+  required,
+  tooLong,
+} from '../field-error.ts';
 import { pushComplaints } from '../metadata.ts';
 import { isDnsLabel, isDnsSubdomain } from '../names.ts';
 import type { CertificateSigningRequest, Condition } from '../types.ts';
@@ -38,6 +46,8 @@ const USAGES = [
   'timestamping',
 ];
 const MIN_EXPIRATION_SECONDS = 600;
+const MAX_DOMAIN = 253;
+const MAX_SIGNER_NAME = 571;
 
 const REQUEST_PEM = steadyRegex(
   /-----BEGIN (NEW )?CERTIFICATE REQUEST-----[\s\S]+-----END (NEW )?CERTIFICATE REQUEST-----/,
@@ -52,9 +62,7 @@ export function validateSigningRequest({ spec }: CertificateSigningRequest): rea
   if ((spec.usages?.length ?? 0) === 0) errors.push(required('spec.usages'));
   spec.usages?.forEach((usage, i) => {
     if (!USAGES.includes(usage)) errors.push(notSupported(`spec.usages[${i}]`, usage, USAGES));
-    if (spec.usages?.indexOf(usage) !== i) {
-      errors.push({ type: 'FieldValueDuplicate', field: `spec.usages[${i}]`, body: `Duplicate value: "${usage}"` });
-    }
+    if (spec.usages?.indexOf(usage) !== i) errors.push(duplicate(`spec.usages[${i}]`, usage));
   });
   validateSignerName(errors, spec.signerName ?? '');
   if (spec.expirationSeconds !== undefined && spec.expirationSeconds < MIN_EXPIRATION_SECONDS) {
@@ -90,11 +98,13 @@ function validateSignerName(errors: FieldError[], name: string): void {
         check(label).map((complaint) => `validating label ${goQuote(label)}: ${complaint}`),
       );
   };
+  if (domain.length > MAX_DOMAIN) errors.push(tooLong(field, MAX_DOMAIN));
   checkLabels(domain, isDnsLabel);
   if (!domain.includes('.')) {
     errors.push(invalid(field, domain, 'should be a domain with at least two segments separated by dots'));
   }
   checkLabels(path, isDnsSubdomain);
+  if (name.length > MAX_SIGNER_NAME) errors.push(tooLong(field, MAX_SIGNER_NAME));
 }
 
 const CONDITIONS = 'status.conditions';

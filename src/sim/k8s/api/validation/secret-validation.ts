@@ -2,7 +2,11 @@
  * Validation of Secrets: keys, size, required data of each type, and immutability.
  * @source pkg/apis/core/validation/validation.go ValidateSecret
  */
+
 import { decodeBase64 } from '../../../lib/base64.ts';
+import { jsonSyntaxError } from '../../../lib/go-json.ts';
+import { isRecord } from '../../../lib/is-record.ts';
+import { jsonKind } from '../encoding/decode.ts';
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, forbiddenField, invalid, required, tooLong } from '../field-error.ts';
 import { pushComplaints, validateImmutable } from '../metadata.ts';
@@ -17,7 +21,7 @@ export function validateSecret(secret: Secret): readonly FieldError[] {
   let size = 0;
   for (const key of Object.keys(data)) {
     pushComplaints(errors, `data[${key}]`, key, isConfigMapKey(key));
-    size += Math.floor(((data[key] ?? '').length * 3) / 4);
+    size += Math.floor(((data[key] ?? '').replace(/==?$/, '').length * 3) / 4);
   }
   if (size > MAX_SIZE_BYTES) errors.push(tooLong('data', MAX_SIZE_BYTES));
   const demand = (key: string): void => {
@@ -59,22 +63,13 @@ function validateDockerConfig(errors: FieldError[], encoded: string | undefined,
     return;
   }
   const text = decodeBase64(encoded) ?? '';
-  if (isJsonObject(text)) return;
-  const first = text.trim().charAt(0);
-  const reason =
-    first === ''
-      ? 'unexpected end of JSON input'
-      : `invalid character ${first === "'" ? `'\\''` : `'${first}'`} looking for beginning of value`;
-  errors.push(invalid(field, '<secret contents redacted>', reason));
+  const reason = jsonSyntaxError(text, true)?.message ?? notAnObject(JSON.parse(text));
+  if (reason !== undefined) errors.push(invalid(field, '<secret contents redacted>', reason));
 }
 
-function isJsonObject(text: string): boolean {
-  try {
-    const value: unknown = JSON.parse(text);
-    return typeof value === 'object' && value !== null && !Array.isArray(value);
-  } catch {
-    return false;
-  }
+function notAnObject(value: unknown): string | undefined {
+  if (value === null || isRecord(value)) return undefined;
+  return `json: cannot unmarshal ${jsonKind(value)} into Go value of type map[string]interface {}`;
 }
 
 export function validateSecretUpdate(secret: Secret, old: Secret): readonly FieldError[] {

@@ -5,31 +5,17 @@
 
 import { mapSame, withFields } from '../../../lib/map-same.ts';
 import { duplicate, type FieldError, invalid, notSupported, required } from '../field-error.ts';
-import { pushComplaints, validateLabelSelector } from '../metadata.ts';
-import { isDns1035Label, isDnsSubdomain, isPortNumber } from '../names.ts';
+import { validateLabelSelector } from '../metadata.ts';
+import { isDnsSubdomain } from '../names.ts';
 import type { KubeObject, LabelSelector } from '../types.ts';
 import { validateMatchConditions } from './admission-policy.ts';
-import { validateAdmissionRule } from './admission-rule.ts';
+import { type AdmissionRule, validateAdmissionRule } from './admission-rule.ts';
+import { defaultClient, validateClient, validateReviewVersions, type WebhookClient } from './webhook-client.ts';
 
 export interface Webhook {
   readonly name: string;
-  readonly clientConfig: {
-    readonly url?: string;
-    readonly service?: {
-      readonly namespace: string;
-      readonly name: string;
-      readonly path?: string;
-      readonly port?: number;
-    };
-    readonly caBundle?: string;
-  };
-  readonly rules?: readonly {
-    readonly apiGroups?: readonly string[];
-    readonly apiVersions?: readonly string[];
-    readonly resources?: readonly string[];
-    readonly operations?: readonly string[];
-    readonly scope?: string;
-  }[];
+  readonly clientConfig: WebhookClient;
+  readonly rules?: readonly AdmissionRule[];
   readonly failurePolicy?: string;
   readonly matchPolicy?: string;
   readonly namespaceSelector?: LabelSelector;
@@ -68,13 +54,6 @@ export function defaultWebhooks(
       }),
     )
   );
-}
-
-export function defaultClient(client: Webhook['clientConfig']): Webhook['clientConfig'] {
-  const service = client?.service;
-  return service === undefined || service === null
-    ? client
-    : withFields(client, { service: withFields(service, { port: service.port ?? 443 }) });
 }
 
 export function validateWebhooks(configuration: WebhookConfiguration): readonly FieldError[] {
@@ -116,66 +95,16 @@ function validateWebhook(errors: FieldError[], webhook: Webhook, field: string):
   validateLabelSelector(errors, webhook.namespaceSelector, `${field}.namespaceSelector`);
   validateLabelSelector(errors, webhook.objectSelector, `${field}.objectSelector`);
   validateOneOf(errors, webhook.reinvocationPolicy, ['IfNeeded', 'Never'], `${field}.reinvocationPolicy`);
-  if ((clientConfig?.url === undefined) === (clientConfig?.service === undefined)) {
-    errors.push(required(`${field}.clientConfig`, 'exactly one of url or service is required'));
-  } else if (clientConfig.url !== undefined) validateUrl(errors, clientConfig.url, `${field}.clientConfig.url`);
-  else if (clientConfig.service !== undefined) {
-    const { namespace, name, port = 0 } = clientConfig.service;
-    const path = `${field}.clientConfig.service`;
-    // The real server swaps these two fields.
-    if (!namespace) errors.push(required(`${path}.name`));
-    if (!name) errors.push(required(`${path}.namespace`));
-    const wrong = isPortNumber(port);
-    if (wrong.length > 0) errors.push(invalid(`${path}.port`, port, `port is not valid: ${wrong.join(', ')}`));
-    if (clientConfig.service.path !== undefined) validateUrlPath(errors, clientConfig.service.path, `${path}.path`);
-  }
+  validateClient(errors, clientConfig, `${field}.clientConfig`);
   validateMatchConditions(errors, webhook.matchConditions ?? [], `${field}.matchConditions`);
-  validateReviewVersions(errors, webhook.admissionReviewVersions ?? [], `${field}.admissionReviewVersions`);
+  validateReviewVersions(
+    errors,
+    webhook.admissionReviewVersions ?? [],
+    `${field}.admissionReviewVersions`,
+    'must specify one of v1, v1beta1',
+  );
 }
 
 function validateOneOf(errors: FieldError[], value: string | undefined, known: readonly string[], field: string): void {
   if (value !== undefined && !known.includes(value)) errors.push(notSupported(field, value, known));
-}
-
-const URL_FORM = '; desired format: https://host[/path]';
-
-function validateUrl(errors: FieldError[], url: string, field: string): void {
-  const [, scheme = '', host = '', query = '', fragment = ''] =
-    /^(?:([a-z][a-z0-9+.-]*):)?(?:\/\/([^/?#]*))?[^?#]*(?:\?([^#]*))?(?:#(.*))?$/i.exec(url) ?? [];
-  if (scheme !== 'https') errors.push(invalid(field, scheme, `'https' is the only allowed URL scheme${URL_FORM}`));
-  if (host === '') errors.push(invalid(field, host, `host must be specified${URL_FORM}`));
-  if (host.includes('@')) {
-    errors.push(invalid(field, host.replace(/@.*/, ''), 'user information is not permitted in the URL'));
-  }
-  if (fragment !== '') errors.push(invalid(field, fragment, 'fragments are not permitted in the URL'));
-  if (query !== '') errors.push(invalid(field, query, 'query parameters are not permitted in the URL'));
-}
-
-function validateUrlPath(errors: FieldError[], path: string, field: string): void {
-  if (path === '' || path === '/') return;
-  if (path === '//') {
-    errors.push(invalid(field, path, 'segment[0] may not be empty'));
-    return;
-  }
-  if (!path.startsWith('/')) errors.push(invalid(field, path, "must start with a '/'"));
-  const steps = path.slice(1).replace(/\/$/, '').split('/');
-  steps.forEach((step, i) => {
-    if (step === '') errors.push(invalid(field, path, `segment[${i}] may not be empty`));
-    else for (const wrong of isDnsSubdomain(step)) errors.push(invalid(field, path, `segment[${i}]: ${wrong}`));
-  });
-}
-
-function validateReviewVersions(errors: FieldError[], versions: readonly string[], field: string): void {
-  const known = ['v1', 'v1beta1'];
-  if (versions.length === 0) {
-    errors.push(required(field, 'must specify one of v1, v1beta1'));
-    return;
-  }
-  versions.forEach((version, i) => {
-    if (versions.indexOf(version) < i) errors.push(invalid(`${field}[${i}]`, version, 'duplicate version'));
-    else pushComplaints(errors, `${field}[${i}]`, version, isDns1035Label(version));
-  });
-  if (!versions.some((version) => known.includes(version))) {
-    errors.push(invalid(field, versions, 'must include at least one of v1, v1beta1'));
-  }
 }

@@ -6,10 +6,10 @@
 import { text } from '../../../lib/fields.ts';
 import { requestedSubject } from '../../api/certificates/requested-subject.ts';
 import { semanticEqual } from '../../api/equal.ts';
-import { classNameOf } from '../../api/kinds/storage/persistentvolumeclaims.ts';
 import { compareQuantities } from '../../api/quantity.ts';
 import { forbidden } from '../../api/status.ts';
 import type { KubeObject, PersistentVolumeClaim, Status } from '../../api/types.ts';
+import { classOfClaim } from '../../api/volume-match.ts';
 import { authorize } from '../authorize/authorization.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
 import { refuseInTerminating } from './admission-mutating.ts';
@@ -78,7 +78,7 @@ function validateExpansion(admission: Admission, object: KubeObject | undefined)
   const sizeOf = ({ spec }: PersistentVolumeClaim) => spec.resources?.requests?.['storage'] ?? 0;
   if (compareQuantities(sizeOf(claim), sizeOf(before)) <= 0) return undefined;
   if (before.status?.phase !== 'Bound') return forbid(admission, 'Only bound persistent volume claims can be expanded');
-  const storageClass = cached(admission.server.me, '/registry/storageclasses', classNameOf(claim));
+  const storageClass = cached(admission.server.me, '/registry/storageclasses', classOfClaim(claim));
   if (storageClass?.['allowVolumeExpansion'] === true) return undefined;
   const why = 'the storageclass that provisions the pvc must support resize';
   return forbid(admission, `only dynamically provisioned pvc can be resized and ${why}`);

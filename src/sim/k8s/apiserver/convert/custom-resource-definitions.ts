@@ -15,7 +15,7 @@ import {
 } from '../../api/kinds/cluster/customresourcedefinitions.ts';
 import { findCondition, isConditionTrue } from '../../api/table.ts';
 import type { Condition } from '../../api/types.ts';
-import { approvalCondition } from '../../api/validation/definition-validation.ts';
+import { approvalCondition } from '../../api/validation/definitions/definition-validation.ts';
 import type { Server } from '../memory.ts';
 import { DEFINITIONS } from '../resources.ts';
 import { requestSelf, SELF } from '../serving.ts';

@@ -4,10 +4,10 @@
  */
 import { at, list, text } from '../../../lib/fields.ts';
 import { formatTime } from '../../../lib/time/time.ts';
+import { danglingCondition } from '../../api/kinds/access/flow-bootstrap.ts';
 import type { Server } from '../memory.ts';
 import { requestSelf, SELF } from '../serving.ts';
 import { cached, cachedIn } from '../watch/watch-cache.ts';
-import { danglingCondition } from './flow-bootstrap.ts';
 import { FLOW_SCHEMAS, PRIORITY_LEVELS } from './flow-control.ts';
 
 export function reviewFlowSchemas(server: Server): undefined {

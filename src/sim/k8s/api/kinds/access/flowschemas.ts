@@ -3,6 +3,7 @@ import { type FlowSchema, validateFlowSchema } from '../../flow-control.ts';
 import { defineKind, specChanged } from '../../kind.ts';
 import { age, columns, findCondition } from '../../table.ts';
 import { validateConditionTypes } from '../../validation/status-validation.ts';
+import { validateMandatory } from './flow-bootstrap.ts';
 
 /** @source pkg/registry/flowcontrol/flowschema/strategy.go, pkg/apis/flowcontrol/v1/defaults.go */
 export const flowschemas = defineKind<FlowSchema>({
@@ -22,7 +23,7 @@ export const flowschemas = defineKind<FlowSchema>({
   raisesGeneration: specChanged,
   prepareStatusUpdate: (object, { metadata }) => ({ ...object, metadata }),
   validateStatusUpdate: validateConditionTypes,
-  validate: validateFlowSchema,
+  validate: (schema) => [...validateFlowSchema(schema), ...validateMandatory(schema)],
   columns: columns('Name,PriorityLevel,MatchingPrecedence,DistinguisherMethod,Age,MissingPL'),
   row: (schema, nowMs) => [
     schema.metadata.name,

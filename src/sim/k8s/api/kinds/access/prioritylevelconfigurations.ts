@@ -3,6 +3,7 @@ import { type PriorityLevelConfiguration, validatePriorityLevel } from '../../fl
 import { defineKind, specChanged } from '../../kind.ts';
 import { age, columns } from '../../table.ts';
 import { validateConditionTypes } from '../../validation/status-validation.ts';
+import { validateMandatory } from './flow-bootstrap.ts';
 
 /** @source pkg/registry/flowcontrol/prioritylevelconfiguration/strategy.go, pkg/apis/flowcontrol/v1/defaults.go */
 export const prioritylevelconfigurations = defineKind<PriorityLevelConfiguration>({
@@ -49,7 +50,7 @@ export const prioritylevelconfigurations = defineKind<PriorityLevelConfiguration
   raisesGeneration: specChanged,
   prepareStatusUpdate: (object, { metadata }) => ({ ...object, metadata }),
   validateStatusUpdate: validateConditionTypes,
-  validate: validatePriorityLevel,
+  validate: (level) => [...validatePriorityLevel(level), ...validateMandatory(level)],
   columns: columns('Name,Type,NominalConcurrencyShares,Queues,HandSize,QueueLengthLimit,Age'),
   row(level, nowMs) {
     const { type = '', limited } = level.spec ?? {};

@@ -8,8 +8,8 @@ import {
   validateCustomResourceDefinition,
   validateDefinitionUpdate,
   validateNames,
-} from '../../validation/definition-validation.ts';
-import { defaultClient, type Webhook } from '../../validation/webhook-validation.ts';
+} from '../../validation/definitions/definition-validation.ts';
+import { defaultClient, type WebhookClient } from '../../validation/webhook-client.ts';
 
 export interface PrinterColumn {
   readonly name: string;
@@ -42,7 +42,7 @@ export interface DefinedVersion {
 export interface DefinedConversion {
   readonly strategy?: string;
   readonly webhook?: {
-    readonly clientConfig?: Webhook['clientConfig'];
+    readonly clientConfig?: WebhookClient;
     readonly conversionReviewVersions?: readonly string[];
   };
 }

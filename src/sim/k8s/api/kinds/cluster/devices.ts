@@ -1,6 +1,5 @@
 import { withFields } from '../../../../lib/map-same.ts';
-import type { FieldError } from '../../field-error.ts';
-import { invalid } from '../../field-error.ts';
+import { type FieldError, invalid } from '../../field-error.ts';
 import { defineKind, specChanged, withOldMetadata } from '../../kind.ts';
 import { immutableFields } from '../../metadata.ts';
 import { age, columns } from '../../table.ts';
@@ -16,8 +15,7 @@ import {
   validateConfigurations,
 } from '../../validation/devices/device-claim.ts';
 import { validateSelectors } from '../../validation/devices/device-selector.ts';
-import type { ResourceSlice } from '../../validation/devices/device-slice.ts';
-import { validateSlice } from '../../validation/devices/device-slice.ts';
+import { type ResourceSlice, validateSlice } from '../../validation/devices/device-slice.ts';
 import { immutableSpec } from '../../validation/internal-form.ts';
 import { isExtendedResource } from '../../validation/pods/resource-validation.ts';
 

@@ -17,7 +17,6 @@ export const resourcequotas = defineKind<ResourceQuota>({
   namespaced: true,
   subresources: ['status'],
   schema: 'core.ResourceQuota',
-
   initialStatus: {},
   defaults(quota) {
     const { spec, status } = quota;

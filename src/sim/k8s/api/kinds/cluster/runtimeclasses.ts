@@ -38,13 +38,9 @@ export const runtimeclasses = defineKind<RuntimeClass>({
     }
     const tolerations = scheduling?.tolerations ?? [];
     validateTolerations(errors, tolerations, 'scheduling.tolerations');
+    const compared = tolerations.map((toleration) => ({ ...toleration, tolerationSeconds: 0 }));
     tolerations.forEach((toleration, i) => {
-      if (
-        tolerations.findIndex((other) =>
-          semanticEqual({ ...other, tolerationSeconds: 0 }, { ...toleration, tolerationSeconds: 0 }),
-        ) === i
-      )
-        return;
+      if (!compared.slice(0, i).some((other) => semanticEqual(other, compared[i]))) return;
       errors.push(duplicate(`scheduling.tolerations[${i}]`, internalStruct('Toleration', { ...toleration })));
     });
     return errors;

@@ -7,9 +7,8 @@ import type { PersistentVolumeClaim, ResourceList } from '../../types.ts';
 import { fieldsIn } from '../../validation/fields.ts';
 import { validateClaim, validateClaimStatus, validateClaimUpdate } from '../../validation/volume-validation.ts';
 import { claimWarnings } from '../../validation/warnings.ts';
+import { classOfClaim } from '../../volume-match.ts';
 import { accessModesText, textOr } from './persistentvolumes.ts';
-
-const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
 
 /** @source pkg/registry/core/persistentvolumeclaim/strategy.go */
 export const persistentvolumeclaims = defineKind<PersistentVolumeClaim>({
@@ -22,7 +21,7 @@ export const persistentvolumeclaims = defineKind<PersistentVolumeClaim>({
   initialStatus: { phase: 'Pending' },
   defaults: defaultClaim,
   prepareCreate: withSources,
-  prepareUpdate: (claim, old) => withSources(claim, old),
+  prepareUpdate: withSources,
   validateStatusUpdate: validateClaimStatus,
   validate: validateClaim,
   validateUpdate: validateClaimUpdate,
@@ -38,18 +37,13 @@ export const persistentvolumeclaims = defineKind<PersistentVolumeClaim>({
       spec.volumeName ?? '',
       bound ? canonicalQuantity(capacity?.['storage'] ?? 0) : '',
       bound ? accessModesText(status?.['accessModes'] as readonly string[] | undefined) : '',
-      classNameOf(claim),
+      classOfClaim(claim),
       textOr(spec['volumeAttributesClassName'], '<unset>'),
       age(claim, nowMs),
       spec.volumeMode ?? '<unset>',
     ];
   },
 });
-
-/** The StorageClass of a claim. An older annotation takes precedence over the field. */
-export function classNameOf({ metadata, spec }: PersistentVolumeClaim): string {
-  return metadata.annotations?.[CLASS_ANNOTATION] ?? spec.storageClassName ?? '';
-}
 
 const OLD_SOURCES = ['/PersistentVolumeClaim', 'snapshot.storage.k8s.io/VolumeSnapshot'];
 

@@ -17,7 +17,6 @@ export const storageclasses = defineKind<StorageClass>({
   shortNames: ['sc'],
   namespaced: false,
   schema: 'storage.StorageClass',
-
   defaults: (storageClass) =>
     withFields(storageClass, {
       reclaimPolicy: storageClass.reclaimPolicy ?? 'Delete',

@@ -18,7 +18,6 @@ export const volumeattributesclasses = defineKind<VolumeAttributesClass>({
   shortNames: ['vac'],
   namespaced: false,
   schema: 'storage.VolumeAttributesClass',
-
   validate(volumeClass) {
     const errors: FieldError[] = [];
     validateProvisioner(errors, volumeClass.driverName ?? '', 'driverName');

@@ -16,13 +16,8 @@ export const controllerrevisions = defineKind<ControllerRevision>({
   validate({ data, revision }) {
     const errors: FieldError[] = [];
     validateNonNegative(errors, revision, 'revision');
-    if (!isRecord(data))
-      errors.push(
-        required(
-          'data',
-          data === undefined || data === null ? 'data is mandatory' : 'data must be a valid JSON object',
-        ),
-      );
+    if (data === undefined || data === null) errors.push(required('data', 'data is mandatory'));
+    else if (!isRecord(data)) errors.push(required('data', 'data must be a valid JSON object'));
     return errors;
   },
   revalidateOnUpdate: false,

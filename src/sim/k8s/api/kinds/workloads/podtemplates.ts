@@ -18,7 +18,6 @@ export const podtemplates = defineKind<PodTemplate>({
   plural: 'podtemplates',
   namespaced: true,
   schema: 'core.PodTemplate',
-
   defaults: (object) =>
     object.template === undefined ? object : withFields(object, { template: defaultTemplate(object.template) }),
   validate({ template }) {

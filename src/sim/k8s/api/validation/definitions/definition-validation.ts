@@ -1,33 +1,36 @@
 /**
- * Validation of CustomResourceDefinitions: names, versions, columns, subresources. Schemas are validated in `schema-validation.ts`.
+ * Validation of CustomResourceDefinitions: names, versions, columns, subresources. Schemas are validated in `schema-keywords.ts`.
  * The real server internally moves values shared by all versions to the top of the spec, and its error messages name those fields.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/validation.go
  */
 
-import { goQuote } from '../../../lib/go-quote.ts';
-import { schemaAt } from '../custom/structural-schema.ts';
-import { semanticEqual } from '../equal.ts';
+import { decodeBase64 } from '../../../../lib/base64.ts';
+import { byteLength } from '../../../../lib/bytes.ts';
+import { parseCertificates } from '../../../../lib/certificates/certificate.ts';
+import { goQuote, isPrintable } from '../../../../lib/go-quote.ts';
+import { schemaAt } from '../../custom/structural-schema.ts';
+import { semanticEqual } from '../../equal.ts';
 import {
   duplicate,
   type FieldError,
   forbiddenField,
   invalid,
-  notSupported,
   required,
   tooMany,
   validateChoice,
-} from '../field-error.ts';
+} from '../../field-error.ts';
 import type {
   CustomResourceDefinition,
   DefinedConversion,
   DefinedVersion,
   PrinterColumn,
-} from '../kinds/cluster/customresourcedefinitions.ts';
-import { immutableFields, pushComplaints } from '../metadata.ts';
-import { isDns1035Label, isDnsSubdomain } from '../names.ts';
-import { isConditionTrue } from '../table.ts';
-import type { Condition } from '../types.ts';
-import { unknownFormats, validateSchema } from './schema-validation.ts';
+} from '../../kinds/cluster/customresourcedefinitions.ts';
+import { immutableFields, pushComplaints } from '../../metadata.ts';
+import { isDns1035Label, isDnsSubdomain } from '../../names.ts';
+import { isConditionTrue } from '../../table.ts';
+import type { Condition } from '../../types.ts';
+import { validateClient, validateReviewVersions } from '../webhook-client.ts';
+import { unknownFormats, validateSchema } from './schema-keywords.ts';
 
 const COLUMN_TYPES = ['boolean', 'date', 'integer', 'number', 'string'];
 const COLUMN_FORMATS = ['byte', 'date', 'date-time', 'double', 'float', 'int32', 'int64', 'password'];
@@ -54,8 +57,22 @@ export function validateDefinitionUpdate(
   const isEstablished = isConditionTrue(old.status?.conditions ?? undefined, 'Established');
   const fixed = [...(isEstablished ? ['spec.scope', 'spec.names.kind'] : []), 'spec.group', 'spec.names.plural'];
   errors.push(...immutableFields(...fixed)(definition, old));
+  if (isEstablished && !hasBadBundle(old) && hasBadBundle(definition)) {
+    const detail = 'unable to load root certificates: unable to parse bytes as PEM block';
+    errors.push(invalid('spec.conversion.webhookClientConfig.caBundle', bundleOf(definition), detail));
+  }
   validateStoredVersions(errors, definition);
+  if (approvalCondition(definition)?.reason !== approvalCondition(old)?.reason) validateApproval(errors, definition);
   return errors;
+}
+
+function bundleOf({ spec: { conversion } }: CustomResourceDefinition): string {
+  return (conversion?.strategy === 'Webhook' && conversion.webhook?.clientConfig?.caBundle) || '';
+}
+
+function hasBadBundle(definition: CustomResourceDefinition): boolean {
+  const bundle = bundleOf(definition);
+  return bundle !== '' && parseCertificates(decodeBase64(bundle) ?? '').length === 0;
 }
 
 function validateSpec(
@@ -73,6 +90,9 @@ function validateSpec(
     const detail =
       'cannot set to true, set x-kubernetes-preserve-unknown-fields to true in spec.versions[*].schema instead';
     errors.push(invalid('spec.preserveUnknownFields', true, detail));
+    const { strategy = '' } = spec.conversion ?? {};
+    if (strategy !== 'None')
+      errors.push(invalid('spec.conversion.strategy', strategy, 'must be None if spec.preserveUnknownFields is true'));
   }
   versions.forEach(({ schema }, i) => {
     if (!schema?.openAPIV3Schema) errors.push(required(`spec.versions[${i}].schema.openAPIV3Schema`));
@@ -88,10 +108,7 @@ function validateSpec(
   versions.forEach((version, i) => {
     const at = `spec.versions[${i}]`;
     pushComplaints(errors, `${at}.name`, version.name ?? '', isDns1035Label(version.name ?? ''));
-    if (version.deprecationWarning !== undefined && version.deprecated !== true)
-      errors.push(
-        invalid(`${at}.deprecationWarning`, version.deprecationWarning, 'can only be set for deprecated versions'),
-      );
+    pushComplaints(errors, `${at}.deprecationWarning`, version.deprecationWarning, deprecationComplaints(version));
     for (const [field, , validate] of parts) if (!alike(field)) validate(errors, version, `${at}.${field}`, stored);
   });
   const shown = spec.versions
@@ -110,6 +127,20 @@ function validateSpec(
   for (const [field, place, validate] of parts)
     if (first !== undefined && alike(field)) validate(errors, first, `spec.${place}`, stored);
   validateConversion(errors, spec.conversion ?? {});
+}
+
+function deprecationComplaints({ deprecated, deprecationWarning: text }: DefinedVersion): readonly string[] {
+  if (text === undefined) return [];
+  if (deprecated !== true) return ['can only be set for deprecated versions'];
+  if (text === '') return ['must not be an empty string'];
+  const complaints = byteLength(text) > 256 ? ['must be <= 256 characters long'] : [];
+  const odd = [...text].find((character) => !isPrintable(character));
+  if (odd === undefined) return complaints;
+  const index = byteLength(text.slice(0, text.indexOf(odd)));
+  return [
+    ...complaints,
+    `must only contain printable UTF-8 characters; non-printable character found at index ${index}`,
+  ];
 }
 
 const UNSET = {
@@ -270,9 +301,7 @@ function validateConversion(errors: FieldError[], { strategy, webhook }: Defined
   const reviews = `${field}.conversionReviewVersions`;
   const clientConfig = webhook?.clientConfig ?? undefined;
   const versions = webhook?.conversionReviewVersions ?? [];
-  if (!strategy) errors.push(required(`${field}.strategy`));
-  else if (strategy !== 'None' && strategy !== 'Webhook')
-    errors.push(notSupported(`${field}.strategy`, strategy, ['None', 'Webhook']));
+  validateChoice(errors, strategy, ['None', 'Webhook'], `${field}.strategy`);
   if (strategy !== 'Webhook') {
     const detail = 'should not be set when strategy is not set to Webhook';
     if (clientConfig !== undefined) errors.push(forbiddenField(client, detail));
@@ -280,15 +309,8 @@ function validateConversion(errors: FieldError[], { strategy, webhook }: Defined
     return;
   }
   if (clientConfig === undefined) errors.push(required(client, 'required when strategy is set to Webhook'));
-  else if (!clientConfig.url === !clientConfig.service)
-    errors.push(required(client, 'exactly one of url or service is required'));
-  else if (clientConfig.url?.startsWith('https://') === false) {
-    const detail = "'https' is the only allowed URL scheme; desired format: https://host[/path]";
-    errors.push(invalid(`${client}.url`, /^(.*?):/.exec(clientConfig.url)?.[1] ?? '', detail));
-  }
-  if (versions.length === 0) errors.push(required(reviews));
-  else if (!versions.includes('v1') && !versions.includes('v1beta1'))
-    errors.push(invalid(reviews, versions, 'must include at least one of v1, v1beta1'));
+  else validateClient(errors, clientConfig, client);
+  validateReviewVersions(errors, versions, reviews);
 }
 
 const APPROVED = 'api-approved.kubernetes.io';

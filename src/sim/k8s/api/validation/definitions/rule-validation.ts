@@ -2,12 +2,12 @@
  * Validation of the CEL rules in a schema: their fields, their types, and their estimated cost.
  * @source staging/src/k8s.io/apiextensions-apiserver/pkg/apis/apiextensions/validation/{validation,cel_validation}.go
  */
-import { compileCel, estimateCost } from '../cel/cel.lazy.ts';
-import type { Compiled } from '../cel/cel-errors.ts';
-import { celType } from '../cel/cel-types.ts';
-import { REQUEST_BYTES, type SchemaType, typeOfSchema } from '../custom/rule-variables.ts';
-import { type Schema, schemaAt, type ValidationRule } from '../custom/structural-schema.ts';
-import { type FieldError, forbiddenField, invalid, notSupported, required } from '../field-error.ts';
+import { compileCel, estimateCost } from '../../cel/cel.lazy.ts';
+import type { Compiled } from '../../cel/cel-errors.ts';
+import { celType } from '../../cel/cel-types.ts';
+import { REQUEST_BYTES, type SchemaType, typeOfSchema } from '../../custom/rule-variables.ts';
+import { type Schema, schemaAt, type ValidationRule } from '../../custom/structural-schema.ts';
+import { type FieldError, forbiddenField, invalid, notSupported, required } from '../../field-error.ts';
 
 const REASONS = ['FieldValueDuplicate', 'FieldValueForbidden', 'FieldValueInvalid', 'FieldValueRequired'];
 const RULE_BUDGET = 10_000_000;
@@ -25,6 +25,9 @@ export function validateRuleFields(errors: FieldError[], schema: Schema, given: 
   if (messageExpression !== '' && messageExpression.trim() === '')
     errors.push(required(`${field}.messageExpression`, 'messageExpression must be non-empty if specified'));
   if (reason !== undefined && !REASONS.includes(reason)) errors.push(notSupported(`${field}.reason`, reason, REASONS));
+  if (fieldPath !== '' && fieldPath.trim() === '')
+    errors.push(invalid(`${field}.fieldPath`, fieldPath, 'must be non-empty if specified'));
+  if (/[\r\n]/.test(fieldPath)) errors.push(invalid(`${field}.fieldPath`, fieldPath, 'must not contain line breaks'));
   if (typeof schemaAt(schema, fieldPath) === 'string')
     errors.push(invalid(`${field}.fieldPath`, fieldPath, 'must be a valid path'));
 }

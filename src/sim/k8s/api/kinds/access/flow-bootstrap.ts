@@ -2,8 +2,12 @@
  * The FlowSchemas and PriorityLevelConfigurations that every cluster starts with.
  * @source staging/src/k8s.io/apiserver/pkg/apis/flowcontrol/bootstrap/default.go
  */
-import type { FlowRule, FlowSubject } from '../../api/flow-control.ts';
-import type { KubeObject } from '../../api/types.ts';
+import { semanticEqual } from '../../equal.ts';
+import { type FieldError, invalid } from '../../field-error.ts';
+import type { FlowRule, FlowSubject } from '../../flow-control.ts';
+import type { KubeObject } from '../../types.ts';
+import { fieldsIn } from '../../validation/fields.ts';
+import { internalObject } from '../../validation/internal-form.ts';
 
 const API_VERSION = 'flowcontrol.apiserver.k8s.io/v1';
 const EVERYTHING = ['*'];
@@ -112,6 +116,17 @@ export function flowObjects(now: string): readonly KubeObject[] {
     };
   });
   return [exempt, ...levels, ...schemas];
+}
+
+/** The objects named `exempt` and `catch-all` are mandatory: only the shares of the exempt level may change. */
+export function validateMandatory({ kind, metadata: { name }, spec }: KubeObject): readonly FieldError[] {
+  if (name !== 'exempt' && name !== 'catch-all') return [];
+  const fixed = flowObjects('').find((each) => each.kind === kind && each.metadata.name === name)?.['spec'];
+  const isExemptLevel = name === 'exempt' && kind !== 'FlowSchema';
+  const compared = (value: unknown) => (isExemptLevel ? { ...fieldsIn(value), exempt: undefined } : value);
+  if (semanticEqual(compared(spec), compared(fixed))) return [];
+  const detail = `spec of '${name}' ${isExemptLevel ? "except the 'spec.exempt' field " : ''}must equal the fixed value`;
+  return [invalid('spec', internalObject(`flowcontrol.${kind}Spec`, spec), detail)];
 }
 
 /** The condition of a FlowSchema that says whether its priority level exists. */
