@@ -54,6 +54,10 @@ export const update = (path: string, changes: Changes): Step => ({ method: 'PUT'
 /** The same request with another body. */
 export const vary = (base: Step, changes: Changes): Step => ({ ...base, body: changed(base.body, changes) });
 
+/** A list that is long enough to pass a limit. */
+export const many = <Item>(length: number, item: (i: number) => Item): Item[] =>
+  Array.from({ length }, (_, i) => item(i));
+
 export const says = (text: string, step: Step): Step => ({ ...step, says: text });
 export const differs = (reason: string, step: Step): Step => ({ ...step, differs: reason });
 export const reworded = (real: string, ours: string, step: Step): Step => ({ ...step, reword: [real, ours] });

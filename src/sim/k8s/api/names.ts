@@ -207,6 +207,13 @@ export function isPathSegmentName(value: string): Complaints {
   return ['/', '%'].filter((char) => value.includes(char)).map((char) => `may not contain '${char}'`);
 }
 
+export const MAX_INT32 = 2_147_483_647;
+
+/** The ID of a user or group. */
+export function isUnixId(id: number): Complaints {
+  return isInRange(id, 0, MAX_INT32);
+}
+
 /** 1…65535 */
 export function isPortNumber(port: number): Complaints {
   return isInRange(port, 1, 65535);

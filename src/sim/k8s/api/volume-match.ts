@@ -4,7 +4,7 @@ import { quantityValue } from './quantity.ts';
 import { matchesSelector, selectorOf } from './selector.ts';
 import type { PersistentVolume, PersistentVolumeClaim } from './types.ts';
 
-const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
+export const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
 
 export function classOfClaim({ metadata, spec }: PersistentVolumeClaim): string {
   return metadata.annotations?.[BETA_CLASS] ?? spec.storageClassName ?? '';

@@ -3,6 +3,7 @@ import type { Explanation } from './explanation.ts';
 
 /** Feature gates that 1.36 turns on by default, and 1.34 only on request. The real server gets them. */
 export const LATER_GATES = [
+  'ClearingNominatedNodeNameAfterBinding',
   'ContainerRestartRules',
   'DeploymentReplicaSetTerminatingReplicas',
   'DRAConsumableCapacity',

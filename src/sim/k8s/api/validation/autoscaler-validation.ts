@@ -8,6 +8,8 @@ import { pushComplaints } from '../metadata.ts';
 import { isDnsLabel, isPathSegmentName } from '../names.ts';
 import { mustParseQuantity } from '../quantity.ts';
 import type { HorizontalPodAutoscaler, MetricSpec, MetricTarget, ScalingRules } from '../types.ts';
+import { validateRequired } from './common-validation.ts';
+import { type Fields, fieldsIn, textIn } from './fields.ts';
 import { validateContainerResourceName, validateResourceQuantity } from './pods/resource-validation.ts';
 
 const METRIC_TYPES = ['ContainerResource', 'External', 'Object', 'Pods', 'Resource'];
@@ -34,19 +36,12 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
   if (minReplicas !== undefined && maxReplicas < minReplicas) {
     errors.push(invalid('spec.maxReplicas', maxReplicas, 'must be greater than or equal to `minReplicas`'));
   }
-  for (const name of ['kind', 'name'] as const) {
-    const value = scaleTargetRef?.[name] ?? '';
-    if (value === '') errors.push(required(`spec.scaleTargetRef.${name}`));
-    else pushComplaints(errors, `spec.scaleTargetRef.${name}`, value, isPathSegmentName(value));
-  }
-  const apiVersion = scaleTargetRef?.apiVersion ?? '';
-  const coreKind = scaleTargetRef?.kind === 'ReplicationController';
-  if (apiVersion.split('/').length > 2) {
-    const detail = `unexpected GroupVersion string: ${apiVersion}`;
-    errors.push(invalid('spec.scaleTargetRef.apiVersion', apiVersion, detail));
-  } else if (apiVersion.indexOf('/') < 1 && !coreKind) {
-    errors.push(invalid('spec.scaleTargetRef.apiVersion', apiVersion, 'apiVersion must specify API group'));
-  }
+  validateObjectReference(
+    errors,
+    fieldsIn(scaleTargetRef),
+    'spec.scaleTargetRef',
+    scaleTargetRef?.kind !== 'ReplicationController',
+  );
   spec.metrics?.forEach((metric, i) => {
     validateMetric(errors, metric, `spec.metrics[${i}]`);
   });
@@ -59,15 +54,23 @@ export function validateAutoscaler({ spec }: HorizontalPodAutoscaler): readonly 
   return errors;
 }
 
+function validateObjectReference(errors: FieldError[], reference: Fields, field: string, needsGroup: boolean): void {
+  for (const name of ['kind', 'name']) validateRequired(errors, reference[name], `${field}.${name}`, isPathSegmentName);
+  const apiVersion = textIn(reference['apiVersion']);
+  const refuse = (detail: string) => errors.push(invalid(`${field}.apiVersion`, apiVersion, detail));
+  if (apiVersion.split('/').length > 2) refuse(`unexpected GroupVersion string: ${apiVersion}`);
+  else if (needsGroup && apiVersion.indexOf('/') < 1) refuse('apiVersion must specify API group');
+}
+
 function validateMetric(errors: FieldError[], metric: MetricSpec, field: string): void {
-  const wanted = SOURCES[metric.type];
+  const wanted = Object.hasOwn(SOURCES, metric.type) ? SOURCES[metric.type] : undefined;
   const unknown = wanted === undefined ? [notSupported(`${field}.type`, metric.type ?? '', METRIC_TYPES)] : [];
   if (!metric.type) errors.push(required(`${field}.type`, 'must specify a metric source type'));
   errors.push(...unknown);
   const present = Object.values(SOURCES).filter((source) => metric[source] !== undefined);
   const [first] = present;
   if (first !== undefined) {
-    validateMetricSource(errors, metric[first] ?? {}, first, `${field}.${first}`);
+    validateMetricSource(errors, fieldsIn(metric[first]), first, `${field}.${first}`);
     validateTarget(errors, metric[first]?.target, first, `${field}.${first}`);
   }
   if (wanted !== undefined && !present.includes(wanted))
@@ -80,18 +83,8 @@ function validateMetric(errors: FieldError[], metric: MetricSpec, field: string)
 }
 
 /** Validates the measured metric: a resource of pods or containers, or a named metric. */
-function validateMetricSource(errors: FieldError[], given: object, source: string, field: string): void {
-  const {
-    name = '',
-    container = '',
-    metric,
-    describedObject,
-  } = given as {
-    readonly name?: string;
-    readonly container?: string;
-    readonly metric?: { readonly name?: string };
-    readonly describedObject?: { readonly apiVersion?: string; readonly kind?: string; readonly name?: string };
-  };
+function validateMetricSource(errors: FieldError[], given: Fields, source: string, field: string): void {
+  const [name, container] = [textIn(given['name']), textIn(given['container'])];
   if (source === 'resource' || source === 'containerResource') {
     if (name === '') errors.push(required(`${field}.name`, 'must specify a resource name'));
     if (source === 'resource') return;
@@ -100,19 +93,9 @@ function validateMetricSource(errors: FieldError[], given: object, source: strin
     else pushComplaints(errors, `${field}.container`, container, isDnsLabel(container));
     return;
   }
-  if (source === 'object') {
-    for (const part of ['kind', 'name'] as const) {
-      const value = describedObject?.[part] ?? '';
-      if (value === '') errors.push(required(`${field}.describedObject.${part}`));
-      else pushComplaints(errors, `${field}.describedObject.${part}`, value, isPathSegmentName(value));
-    }
-  }
-  const { apiVersion = '' } = describedObject ?? {};
-  if (apiVersion.split('/').length > 2)
-    errors.push(
-      invalid(`${field}.describedObject.apiVersion`, apiVersion, `unexpected GroupVersion string: ${apiVersion}`),
-    );
-  const called = metric?.name ?? '';
+  if (source === 'object')
+    validateObjectReference(errors, fieldsIn(given['describedObject']), `${field}.describedObject`, false);
+  const called = textIn(fieldsIn(given['metric'])['name']);
   if (called === '') errors.push(required(`${field}.metric.name`, 'must specify a metric name'));
   else pushComplaints(errors, `${field}.metric.name`, called, isPathSegmentName(called));
 }

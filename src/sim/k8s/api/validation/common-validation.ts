@@ -28,8 +28,10 @@ export function validateUnique(
   values: readonly unknown[],
   field: (index: number) => string,
 ): void {
+  const seen = new Set<unknown>();
   values.forEach((value, i) => {
-    if (values.indexOf(value) < i) errors.push(duplicate(field(i), value));
+    if (seen.has(value)) errors.push(duplicate(field(i), value));
+    seen.add(value);
   });
 }
 
@@ -51,7 +53,7 @@ export function validateDomainPath(errors: FieldError[], value: string, field: s
   }
 }
 
-const STATUSES = ['False', 'True', 'Unknown'];
+export const CONDITION_STATUSES = ['False', 'True', 'Unknown'];
 
 /** Validates conditions of the standard type, `metav1.Condition`. */
 export function validateStandardConditions(
@@ -65,7 +67,8 @@ export function validateStandardConditions(
   all.forEach(({ type, status, observedGeneration, lastTransitionTime, reason }, i) => {
     const at = `${field}[${i}]`;
     pushComplaints(errors, `${at}.type`, textIn(type), isQualifiedName(textIn(type)));
-    if (!STATUSES.includes(textIn(status))) errors.push(notSupported(`${at}.status`, textIn(status), STATUSES));
+    if (!CONDITION_STATUSES.includes(textIn(status)))
+      errors.push(notSupported(`${at}.status`, textIn(status), CONDITION_STATUSES));
     if (numberIn(observedGeneration) < 0)
       errors.push(invalid(`${at}.observedGeneration`, observedGeneration, 'must be greater than or equal to zero'));
     if (!lastTransitionTime) errors.push(required(`${at}.lastTransitionTime`));

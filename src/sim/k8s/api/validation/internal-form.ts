@@ -6,7 +6,7 @@
 import { isRecord } from '../../../lib/is-record.ts';
 import { unifiedDiff } from '../../../lib/unified-diff.ts';
 import { semanticEqual } from '../equal.ts';
-import { type FieldError, goJson, invalid } from '../field-error.ts';
+import { type FieldError, goJson, invalid, sortedMap } from '../field-error.ts';
 import { FIELD_IMMUTABLE } from '../metadata.ts';
 import { canonicalQuantity } from '../quantity.ts';
 import { internalTable } from '../schema/internal-tables.ts';
@@ -23,14 +23,9 @@ interface InternalField {
 
 const types = new Map<string, readonly InternalField[]>();
 
-/** JSON of a value of an internal type such as `SecurityContext`. */
-export function internalText(typeName: string, value: Fields): string {
-  return goJson(internalStruct(typeName, value));
-}
-
-/** JSON of a pod template in internal form. */
-export function internalTemplateText(template: PodTemplateSpec): string {
-  return goJson({ ...inGoOrder('meta.ObjectMeta', template.metadata), Spec: internalPodSpec(template.spec) });
+/** A pod template in internal form. */
+export function internalTemplate(template: PodTemplateSpec): Fields {
+  return { ...inGoOrder('meta.ObjectMeta', template.metadata), Spec: internalPodSpec(template.spec) };
 }
 
 /** A pod spec in internal form, where the host namespace fields are part of the security context. */
@@ -124,7 +119,7 @@ function internalField(type: TypeRef, value: unknown): unknown {
   if (type.kind === 'scalar') return value ?? ZERO[type.scalar] ?? null;
   if (type.kind === 'list')
     return Array.isArray(value) ? value.map((item: unknown) => internalField(type.of, item)) : null;
-  if (type.kind === 'map') return isRecord(value) ? sorted(value) : null;
+  if (type.kind === 'map') return isRecord(value) ? sortedMap(value) : null;
   return type.typeName.startsWith('meta.') ? value : internalObject(type.typeName, value ?? {});
 }
 
@@ -144,7 +139,7 @@ function internalValue(type: string, value: unknown): unknown {
     case 'q':
       return typeof value === 'string' || typeof value === 'number' ? canonicalQuantity(value) : '0';
     case '{}':
-      return isRecord(value) ? sorted(value) : null;
+      return isRecord(value) ? sortedMap(value) : null;
     case 't':
     case 'e':
       return value ?? null;
@@ -173,10 +168,4 @@ function readFields(lines: ReadonlyMap<string, string>, typeName: string): reado
     const [goName = '', jsonName = goName.charAt(0).toLowerCase() + goName.slice(1)] = left.split('=');
     return goName === '' ? [] : [{ goName, jsonName, type }];
   });
-}
-
-function sorted(map: Fields): Fields {
-  const result: Record<string, unknown> = {};
-  for (const key of Object.keys(map).sort()) result[key] = map[key];
-  return result;
 }

@@ -2,11 +2,13 @@
  * Validation of a Job's podFailurePolicy and successPolicy.
  * @source pkg/apis/batch/validation/validation.go validatePodFailurePolicy, validateSuccessPolicy
  */
+
 import { goQuote } from '../../../lib/go-quote.ts';
-import { duplicate, type FieldError, invalid, notSupported, required, tooMany } from '../field-error.ts';
+import { duplicate, type FieldError, invalid, notSupported, required, tooLong } from '../field-error.ts';
 import { pushComplaints, validateNonNegative } from '../metadata.ts';
 import { isQualifiedName } from '../names.ts';
 import type { Job } from '../types.ts';
+import { CONDITION_STATUSES, validateCount } from './common-validation.ts';
 
 type JobSpec = Job['spec'];
 
@@ -22,13 +24,15 @@ interface FailureRule {
 
 const ACTIONS = ['Count', 'FailIndex', 'FailJob', 'Ignore'];
 const OPERATORS = ['In', 'NotIn'];
-const STATUSES = ['False', 'True', 'Unknown'];
 const MAX_RULES = 20;
+const MAX_CONDITIONS = 20;
+const MAX_EXIT_CODES = 255;
+const MAX_INDEXES_LENGTH = 65_536;
 
 export function validateFailurePolicy(errors: FieldError[], spec: JobSpec, field: string): void {
   // The required list is null when it is missing.
   const rules = (spec['podFailurePolicy'] as { readonly rules: readonly FailureRule[] | null }).rules ?? [];
-  if (rules.length > MAX_RULES) errors.push(tooMany(`${field}.rules`, rules.length, MAX_RULES));
+  validateCount(errors, rules, MAX_RULES, `${field}.rules`);
   rules.forEach((rule, i) => {
     const { action = '', onExitCodes, onPodConditions = [] } = rule;
     const path = `${field}.rules[${i}]`;
@@ -38,10 +42,11 @@ export function validateFailurePolicy(errors: FieldError[], spec: JobSpec, field
       }
     } else validateOneOf(errors, action, ACTIONS, `${path}.action`);
     if (onExitCodes !== undefined) validateExitCodes(errors, onExitCodes, spec, `${path}.onExitCodes`);
+    validateCount(errors, onPodConditions, MAX_CONDITIONS, `${path}.onPodConditions`);
     onPodConditions.forEach(({ type = '', status = '' }, j) => {
       const at = `${path}.onPodConditions[${j}]`;
       pushComplaints(errors, `${at}.type`, type, isQualifiedName(type));
-      validateOneOf(errors, status, STATUSES, `${at}.status`);
+      validateOneOf(errors, status, CONDITION_STATUSES, `${at}.status`);
     });
     if ((onExitCodes !== undefined) !== onPodConditions.length > 0) return;
     const detail =
@@ -71,6 +76,7 @@ function validateExitCodes(
     errors.push(invalid(`${field}.containerName`, containerName, detail));
   }
   if (values.length === 0) errors.push(invalid(`${field}.values`, given ?? null, 'at least one value is required'));
+  validateCount(errors, values, MAX_EXIT_CODES, `${field}.values`);
   values.forEach((value, i) => {
     const at = `${field}.values[${i}]`;
     if (operator === 'In' && value === 0) errors.push(invalid(at, value, 'must not be 0 for the In operator'));
@@ -91,14 +97,16 @@ export function validateSuccessPolicy(errors: FieldError[], spec: JobSpec, field
   if (rules.length === 0) {
     errors.push(required(`${field}.rules`, 'at least one rules must be specified when the successPolicy is specified'));
   }
-  if (rules.length > MAX_RULES) errors.push(tooMany(`${field}.rules`, rules.length, MAX_RULES));
+  validateCount(errors, rules, MAX_RULES, `${field}.rules`);
   const completions = spec.completions ?? 0;
   rules.forEach(({ succeededCount: count, succeededIndexes }, i) => {
     const path = `${field}.rules[${i}]`;
     if (count === undefined && succeededIndexes === undefined) {
       errors.push(required(path, 'at least one of succeededCount or succeededIndexes must be specified'));
     }
-    const indexes = parseIndexes(succeededIndexes ?? '', completions);
+    if ((succeededIndexes?.length ?? 0) > MAX_INDEXES_LENGTH)
+      errors.push(tooLong(`${path}.succeededIndexes`, MAX_INDEXES_LENGTH));
+    const indexes = readIndexRanges(succeededIndexes ?? '', completions);
     if (typeof indexes === 'string') {
       const detail = `error parsing succeededIndexes: ${indexes}`;
       errors.push(invalid(`${path}.succeededIndexes`, succeededIndexes, detail));
@@ -117,7 +125,7 @@ export function validateSuccessPolicy(errors: FieldError[], spec: JobSpec, field
 }
 
 /** The ranges of a text such as `1,3-5`, or the error. */
-export function parseIndexes(
+export function readIndexRanges(
   text: string,
   completions: number,
 ): readonly (readonly [from: number, to: number])[] | string {

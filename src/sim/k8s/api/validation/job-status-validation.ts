@@ -12,7 +12,7 @@ import type { Job } from '../types.ts';
 import type { Fields } from './fields.ts';
 import { fieldsIn, numberIn, textIn, textsIn } from './fields.ts';
 import { internalObject } from './internal-form.ts';
-import { parseIndexes } from './job-policy-validation.ts';
+import { readIndexRanges } from './job-policy-validation.ts';
 import { validateCounts } from './status-validation.ts';
 
 type JobStatus = NonNullable<Job['status']>;
@@ -23,7 +23,7 @@ export function validateJobStatus(job: Job, old: Job): readonly FieldError[] {
   const errors = [...validateJobCounts(job, old)];
   const [status, before] = [job.status ?? {}, old.status ?? {}];
   validateUncounted(errors, fieldsIn(status['uncountedTerminatedPods']));
-  validateConditions(errors, status, before);
+  validateConditions(errors, job.spec, status, before);
   validateEnd(errors, job.spec, status, before);
   validateIndexes(errors, job.spec, status, before);
   const { ready, active = 0 } = status;
@@ -63,19 +63,24 @@ function validateUncounted(errors: FieldError[], pods: Fields): void {
 
 const SUCCESS = 'SuccessCriteriaMet';
 
-function validateConditions(errors: FieldError[], status: JobStatus, before: JobStatus): void {
+function validateConditions(errors: FieldError[], spec: Job['spec'], status: JobStatus, before: JobStatus): void {
   const refuse = (detail: string) =>
     errors.push({ type: 'FieldValueInvalid', field: 'status.conditions', body: `Invalid value: cannot ${detail}` });
   const isNew = (type: string) => has(status, type) && !has(before, type);
   const isGone = (type: string) => !has(status, type) && has(before, type);
-  for (const good of ['Complete', SUCCESS])
+  const refuseWithFailure = (good: string) => {
     for (const bad of ['Failed', 'FailureTarget'])
       if (has(status, good) && has(status, bad) && (isNew(good) || isNew(bad)))
         refuse(`set ${good}=True and ${bad}=true conditions`);
+  };
+  refuseWithFailure('Complete');
   if (isNew('Failed') && !has(status, 'FailureTarget'))
     refuse('set Failed=True condition without the FailureTarget=true condition');
-  if (has(status, 'Complete') && !has(status, SUCCESS) && (isNew('Complete') || isGone(SUCCESS)))
-    refuse(`set Complete=True condition without the ${SUCCESS}=true condition`);
+  const lacksSuccess = has(status, 'Complete') && !has(status, SUCCESS) && (isNew('Complete') || isGone(SUCCESS));
+  if (lacksSuccess) refuse(`set Complete=True condition without the ${SUCCESS}=true condition`);
+  refuseWithFailure(SUCCESS);
+  if (lacksSuccess && spec['successPolicy'] !== undefined)
+    refuse(`set Complete=True for Job with SuccessPolicy unless ${SUCCESS}=True`);
   for (const type of ['Failed', 'Complete', 'FailureTarget'])
     if (isGone(type)) refuse(`disable the terminal ${type}=True condition`);
   if (isGone(SUCCESS)) refuse(`disable the ${SUCCESS}=True condition`);
@@ -122,7 +127,7 @@ function validateIndexes(errors: FieldError[], spec: Job['spec'], status: JobSta
     if (status[name] !== before[name]) errors.push(invalid(`status.${name}`, status[name], detail));
   };
   const rangesOf = (name: string) => {
-    const ranges = spec.completions === undefined ? [] : parseIndexes(textIn(status[name]), spec.completions);
+    const ranges = spec.completions === undefined ? [] : readIndexRanges(textIn(status[name]), spec.completions);
     if (typeof ranges !== 'string') return ranges;
     if (name === 'completedIndexes' || spec['backoffLimitPerIndex'] !== undefined)
       refuse(name, `error parsing ${name}: ${ranges}`);

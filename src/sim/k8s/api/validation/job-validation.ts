@@ -8,7 +8,6 @@ import { zoneOffsetMs } from '../../../lib/time/time-zones.ts';
 import { semanticEqual } from '../equal.ts';
 import {
   type FieldError,
-  goJson,
   invalid,
   notSupported,
   required,
@@ -24,9 +23,10 @@ import type { Container, CronJob, Job, LabelSelector, PodSpec, StringMap } from 
 import { validateDomainPath } from './common-validation.ts';
 import type { Fields } from './fields.ts';
 import { numberIn } from './fields.ts';
-import { internalObject, internalPodSpec, internalTemplateText, validateSameObject } from './internal-form.ts';
+import { internalObject, internalPodSpec, internalTemplate, validateSameObject } from './internal-form.ts';
 import { validateFailurePolicy, validateSuccessPolicy } from './job-policy-validation.ts';
 import { validateTemplate } from './pods/pod-validation.ts';
+import { unselectedLabels } from './workload-validation.ts';
 
 type JobSpec = Job['spec'];
 
@@ -39,10 +39,7 @@ export function validateJob(job: Job, old?: Job): readonly FieldError[] {
   if (spec.selector === undefined) errors.push(required('spec.selector'));
   else validateLabelSelector(errors, spec.selector, 'spec.selector');
   const labels = spec.template.metadata?.labels;
-  if (rejects(spec.selector, labels)) {
-    const shown = labels === undefined ? null : sortedMap(labels);
-    errors.push(invalid('spec.template.metadata.labels', shown, '`selector` does not match template `labels`'));
-  }
+  if (rejects(spec.selector, labels)) errors.push(unselectedLabels(labels));
   if (spec.completionMode === 'Indexed' && (spec.completions ?? 0) > 0) {
     const hostname = `${job.metadata.name}-${(spec.completions ?? 0) - 1}`;
     if (isDnsLabel(hostname).length > 0) {
@@ -180,6 +177,14 @@ function validateReplacement(errors: FieldError[], spec: JobSpec, field: string)
   if (!supported.includes(policy)) errors.push(notSupported(`${field}.podReplacementPolicy`, policy, supported));
 }
 
+const IMMUTABLE_FIELDS: readonly (readonly [name: string, typeName?: string])[] = [
+  ['completionMode'],
+  ['podFailurePolicy', 'batch.PodFailurePolicy'],
+  ['backoffLimitPerIndex'],
+  ['managedBy'],
+  ['successPolicy', 'batch.SuccessPolicy'],
+];
+
 /** Validates an update. The template may only change while the Job is suspended, and only its scheduling and resource fields. */
 export function validateJobUpdate(job: Job, old: Job): readonly FieldError[] {
   const errors = [...validateJob(job, old)];
@@ -190,28 +195,15 @@ export function validateJobUpdate(job: Job, old: Job): readonly FieldError[] {
   else if (completions !== undefined && completions !== old.spec.completions && completions !== spec.parallelism)
     errors.push(invalid('spec.completions', completions, 'can only be modified in tandem with spec.parallelism'));
   validateImmutable(errors, spec.selector, old.spec.selector, 'spec.selector');
-  const refuse = (field: string, shown: string) =>
-    errors.push({ ...invalid(field, null, ''), body: `Invalid value: ${shown}: ${FIELD_IMMUTABLE}` });
   if (!isWaiting(old)) {
-    if (!semanticEqual(spec.template, old.spec.template)) refuse('spec.template', internalTemplateText(spec.template));
+    if (!semanticEqual(spec.template, old.spec.template))
+      errors.push(invalid('spec.template', internalTemplate(spec.template), FIELD_IMMUTABLE));
   } else if (!semanticEqual(fixedPart(spec.template.spec), fixedPart(old.spec.template.spec)))
-    refuse('spec.template.spec', goJson(internalPodSpec(spec.template.spec)));
-  for (const name of ['completionMode', 'backoffLimitPerIndex', 'managedBy'])
-    validateImmutable(errors, spec[name], old.spec[name], `spec.${name}`);
-  validateSameObject(
-    errors,
-    'batch.PodFailurePolicy',
-    spec['podFailurePolicy'],
-    old.spec['podFailurePolicy'],
-    'spec.podFailurePolicy',
-  );
-  validateSameObject(
-    errors,
-    'batch.SuccessPolicy',
-    spec['successPolicy'],
-    old.spec['successPolicy'],
-    'spec.successPolicy',
-  );
+    errors.push(invalid('spec.template.spec', internalPodSpec(spec.template.spec), FIELD_IMMUTABLE));
+  for (const [name, typeName] of IMMUTABLE_FIELDS) {
+    if (typeName === undefined) validateImmutable(errors, spec[name], old.spec[name], `spec.${name}`);
+    else validateSameObject(errors, typeName, spec[name], old.spec[name], `spec.${name}`);
+  }
   return errors;
 }
 
@@ -277,5 +269,6 @@ function validateTimeZone(errors: FieldError[], timeZone: string): void {
   if (timeZone === '') refuse('timeZone must be nil or non-empty string');
   if (timeZone.toLowerCase() === 'local')
     refuse('timeZone must be an explicit time zone as defined in https://www.iana.org/time-zones');
-  if (zoneOffsetMs(timeZone, 0) === undefined) refuse(`unknown time zone ${timeZone}`);
+  const isLoadable = timeZone === '' || timeZone === 'Local' || zoneOffsetMs(timeZone, 0) !== undefined;
+  if (!isLoadable) refuse(`unknown time zone ${timeZone}`);
 }

@@ -6,7 +6,7 @@
 import { semanticEqual } from '../equal.ts';
 import { duplicate, type FieldError, forbiddenField, invalid } from '../field-error.ts';
 import type { Node } from '../types.ts';
-import { fieldsIn } from './fields.ts';
+import { fieldsIn, textsIn } from './fields.ts';
 import { validateCidr } from './network/address-validation.ts';
 import { validateTaints } from './pods/placement-validation.ts';
 import { validateResourceQuantity } from './pods/resource-validation.ts';
@@ -24,11 +24,20 @@ export function validateNode(node: Node): readonly FieldError[] {
   const swap = fieldsIn(fieldsIn(node.status?.nodeInfo)['swap'])['capacity'];
   if (typeof swap === 'number' && swap <= 0)
     errors.push(invalid('metadata.nodeSwapStatus.capacity', swap, 'must be greater than zero'));
+  validateDeclaredFeatures(errors, textsIn(node.status?.['declaredFeatures']));
   const cidrs = node.spec?.podCIDRs ?? [];
   if (cidrs.length > 2 || (cidrs.length === 2 && cidrs[0]?.includes(':') === cidrs[1]?.includes(':'))) {
     errors.push(invalid('spec.podCIDRs', cidrs, 'may specify no more than one CIDR for each IP family'));
   }
   return errors;
+}
+
+function validateDeclaredFeatures(errors: FieldError[], features: readonly string[]): void {
+  features.forEach((feature, i) => {
+    const [field, previous = ''] = [`status.declaredFeatures[${i}]`, features[i - 1]];
+    if (i > 0 && feature === previous) errors.push(duplicate(field, feature));
+    else if (feature < previous) errors.push(invalid(field, feature, 'list must be sorted alphabetically'));
+  });
 }
 
 export function validateNodeUpdate(node: Node, old: Node): readonly FieldError[] {

@@ -1,31 +1,29 @@
 /**
- * Validation of PersistentVolumes and PersistentVolumeClaims.
- * @source pkg/apis/core/validation/validation.go ValidatePersistentVolumeSpec, ValidatePersistentVolumeClaimSpec
+ * Validation of PersistentVolumes.
+ * @source pkg/apis/core/validation/validation.go ValidatePersistentVolumeSpec
  */
 
 import { semanticEqual } from '../equal.ts';
 import { type FieldError, forbiddenField, invalid, notSupported, required, sortedMap } from '../field-error.ts';
-import { FIELD_IMMUTABLE, pushComplaints, validateImmutable, validateLabelSelector } from '../metadata.ts';
-import { isDnsLabel, isDnsSubdomain, isQualifiedName } from '../names.ts';
-import { canonicalQuantity, compareQuantities, mustParseQuantity, quantityValue } from '../quantity.ts';
-import type { PersistentVolume, PersistentVolumeClaim, Quantity, ResourceList } from '../types.ts';
+import { FIELD_IMMUTABLE, pushComplaints, validateImmutable } from '../metadata.ts';
+import { isDnsSubdomain, isQualifiedName } from '../names.ts';
+import { canonicalQuantity, mustParseQuantity, quantityValue } from '../quantity.ts';
+import type { PersistentVolume, Quantity } from '../types.ts';
 import { type Fields, fieldsIn, textIn } from './fields.ts';
 import { internalDiff, internalStruct } from './internal-form.ts';
 import { validateHostPath } from './pods/path-validation.ts';
 import { validateNodeSelector } from './pods/placement-validation.ts';
-import { isNativeResource, validateResourceQuantity } from './pods/resource-validation.ts';
 import { LONG_ISCSI_NAME, validateSourceFields } from './pods/volume-source-validation.ts';
 
 const ACCESS_MODES = ['ReadOnlyMany', 'ReadWriteMany', 'ReadWriteOnce', 'ReadWriteOncePod'];
 const RECLAIM_POLICIES = ['Delete', 'Recycle', 'Retain'];
-const ATTRIBUTES_CLASS = 'spec.volumeAttributesClassName';
-const CLASS_ANNOTATION = 'volume.beta.kubernetes.io/storage-class';
+export const ATTRIBUTES_CLASS = 'spec.volumeAttributesClassName';
 /** In the order in which the server checks them. */
 const SOURCES =
   'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'.split(
     ' ',
   );
-const VOLUME_MODES = ['Block', 'Filesystem'];
+export const VOLUME_MODES = ['Block', 'Filesystem'];
 
 export function validatePersistentVolume({ metadata, spec }: PersistentVolume): readonly FieldError[] {
   const errors: FieldError[] = [];
@@ -126,7 +124,7 @@ export function validatePersistentVolumeUpdate(volume: PersistentVolume, old: Pe
   validateImmutable(errors, volume.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
   const [affinity, had] = [volume.spec['nodeAffinity'], old.spec['nodeAffinity']];
   if (had && !semanticEqual(affinity, had) && !onlyRenamesLabels(volume.spec, old.spec)) {
-    const shown = affinity ? internalStruct('VolumeNodeAffinity', affinity as Readonly<Record<string, unknown>>) : null;
+    const shown = affinity ? internalStruct('VolumeNodeAffinity', fieldsIn(affinity)) : null;
     errors.push(invalid('nodeAffinity', shown, `${FIELD_IMMUTABLE}, except for updating from beta label to GA`));
   }
   if (old.spec['volumeAttributesClassName'] !== undefined && volume.spec['volumeAttributesClassName'] === undefined)
@@ -160,155 +158,12 @@ function sourceOf(spec: PersistentVolume['spec']): Record<string, unknown> {
   return Object.fromEntries(SOURCES.map((source) => [source, spec[source]]));
 }
 
-export function validateClaim({ spec }: PersistentVolumeClaim): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  validateClaimSpec(errors, spec, 'spec');
-  return errors;
-}
-
-/** Validates the spec of a claim or of a volumeClaimTemplate. */
-export function validateClaimSpec(errors: FieldError[], spec: PersistentVolumeClaim['spec'], field: string): void {
-  if ((spec.accessModes?.length ?? 0) === 0) {
-    errors.push(required(`${field}.accessModes`, 'at least 1 access mode is required'));
-  }
-  validateLabelSelector(errors, spec.selector, `${field}.selector`);
-  validateAccessModes(errors, spec.accessModes, `${field}.accessModes`);
-  const storage = spec.resources?.requests?.['storage'];
-  const path = `${field}.resources[storage]`;
-  if (storage === undefined) errors.push(required(path));
-  else if (!validatePositive(errors, storage, path)) validateResourceQuantity(errors, 'storage', storage, path);
-  if (spec.storageClassName) {
-    pushComplaints(errors, `${field}.storageClassName`, spec.storageClassName, isDnsSubdomain(spec.storageClassName));
-  }
-  if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
-    errors.push(notSupported(`${field}.volumeMode`, spec.volumeMode, VOLUME_MODES));
-  }
-  for (const source of ['dataSource', 'dataSourceRef'] as const) {
-    const given = spec[source];
-    if (given !== undefined) validateDataSource(errors, given as DataSource, `${field}.${source}`);
-  }
-  const { dataSource, dataSourceRef } = spec;
-  const namespace = textIn(fieldsIn(dataSourceRef)['namespace']);
-  if (namespace !== '') {
-    pushComplaints(errors, `${field}.dataSourceRef.namespace`, namespace, isDnsLabel(namespace));
-    if (dataSource !== undefined)
-      errors.push(invalid(field, {}, 'may not be specified when dataSourceRef.namespace is specified'));
-  } else if (
-    dataSource !== undefined &&
-    dataSourceRef !== undefined &&
-    !semanticEqual(dataSource, { ...dataSourceRef, namespace: undefined })
-  ) {
-    errors.push(invalid(field, {}, 'must match dataSourceRef'));
-  }
-  const attributes = spec['volumeAttributesClassName'];
-  if (typeof attributes === 'string' && attributes !== '') {
-    pushComplaints(errors, `${field}.volumeAttributesClassName`, attributes, isDnsSubdomain(attributes));
-  }
-}
-
-interface DataSource {
-  readonly apiGroup?: string | null;
-  readonly kind?: string;
-  readonly name?: string;
-}
-
-function validateDataSource(errors: FieldError[], { apiGroup, kind = '', name }: DataSource, field: string): void {
-  if (!name) errors.push(required(`${field}.name`));
-  if (kind === '') errors.push(required(`${field}.kind`));
-  if (apiGroup) pushComplaints(errors, `${field}.apiGroup`, apiGroup, isDnsSubdomain(apiGroup));
-  else if (kind !== 'PersistentVolumeClaim') {
-    errors.push(invalid(field, kind, "must be 'PersistentVolumeClaim' when referencing the default apiGroup"));
-  }
-}
-
-export function validateClaimUpdate(claim: PersistentVolumeClaim, old: PersistentVolumeClaim): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  const bound = claim.status?.phase === 'Bound';
-  const size = claim.spec.resources?.requests?.['storage'] ?? 0;
-  const oldSize = old.spec.resources?.requests?.['storage'] ?? 0;
-  const before = old.spec.volumeName ? old.spec : { ...old.spec, volumeName: claim.spec.volumeName };
-  const [annotation, oldAnnotation] = [claim, old].map(({ metadata }) => metadata.annotations?.[CLASS_ANNOTATION]);
-  // A claim without a class may get one, which must be that of its older annotation.
-  const getsClass =
-    old.spec.storageClassName === undefined &&
-    (oldAnnotation === undefined || oldAnnotation === claim.spec.storageClassName);
-  if ((annotation ?? '') !== (oldAnnotation ?? '') && !(getsClass && annotation === undefined))
-    errors.push(invalid(`metadata.annotations.${CLASS_ANNOTATION}`, annotation ?? '', FIELD_IMMUTABLE));
-  const named = getsClass ? { storageClassName: undefined } : {};
-  const after = {
-    ...claim.spec,
-    ...named,
-    ...(bound && { resources: withStorage(claim.spec.resources, oldSize) }),
-    ...(bound && { volumeAttributesClassName: old.spec['volumeAttributesClassName'] }),
-  };
-  if (!semanticEqual(after, before) || !after.selector !== !before.selector) {
-    const diff = internalDiff(
-      internalStruct('PersistentVolumeClaimSpec', before),
-      internalStruct('PersistentVolumeClaimSpec', after),
-    );
-    const detail = `spec is immutable after creation except resources.requests and volumeAttributesClassName for bound claims\n${diff}`;
-    errors.push(forbiddenField('spec', detail));
-  }
-  const capacity = old.status?.['capacity'] as ResourceList | undefined;
-  if (compareQuantities(size, oldSize) < 0 && compareQuantities(size, capacity?.['storage'] ?? 0) <= 0) {
-    errors.push(forbiddenField('spec.resources.requests.storage', 'field can not be less than status.capacity'));
-  }
-  validateImmutable(errors, claim.spec.volumeMode, old.spec.volumeMode, 'volumeMode');
-  const attributes = claim.spec['volumeAttributesClassName'];
-  if (
-    !attributes &&
-    attributes !== old.spec['volumeAttributesClassName'] &&
-    old.status?.['currentVolumeAttributesClassName'] !== undefined
-  ) {
-    const detail = `update to ${attributes === '' ? 'empty string' : 'nil'} is forbidden when status.currentVolumeAttributesClassName is not nil`;
-    errors.push(forbiddenField(ATTRIBUTES_CLASS, detail));
-  }
-  return errors;
-}
-
-function withStorage(
-  resources: PersistentVolumeClaim['spec']['resources'],
-  storage: Quantity,
-): PersistentVolumeClaim['spec']['resources'] {
-  return resources?.requests ? { ...resources, requests: { ...resources.requests, storage } } : resources;
-}
-
-const RESIZE_STATUSES = [
-  'ControllerResizeInProgress',
-  'ControllerResizeInfeasible',
-  'NodeResizeInProgress',
-  'NodeResizeInfeasible',
-  'NodeResizePending',
-];
-
-export function validateClaimStatus({ status = {} }: PersistentVolumeClaim): readonly FieldError[] {
-  const errors: FieldError[] = [];
-  const entries = (name: string) =>
-    Object.entries(fieldsIn(status[name])).map(([key, value]) => [key, textIn(value)] as const);
-  const isResource = (name: string, field: string) => {
-    const before = errors.length;
-    pushComplaints(errors, field, name, isQualifiedName(name));
-    if (errors.length === before && isNativeResource(name) && name !== 'storage')
-      errors.push(notSupported(field, name, ['storage']));
-    return errors.length === before;
-  };
-  for (const [name, size] of entries('capacity')) validateSize(errors, size, `status.capacity[${name}]`);
-  for (const [name, state] of entries('allocatedResourceStatuses')) {
-    isResource(name, 'status.allocatedResourceStatuses');
-    if (!RESIZE_STATUSES.includes(state))
-      errors.push(notSupported('status.allocatedResourceStatuses', name, RESIZE_STATUSES));
-  }
-  for (const [name, size] of entries('allocatedResources'))
-    if (isResource(name, 'status.allocatedResources')) validateSize(errors, size, `status.allocatedResources[${name}]`);
-  return errors;
-}
-
-function validateSize(errors: FieldError[], size: Quantity, field: string): void {
+export function validateSize(errors: FieldError[], size: Quantity, field: string): void {
   if (mustParseQuantity(size).nanos < 0n)
     errors.push(invalid(field, quantityValue(size), 'must be a valid resource quantity'));
 }
 
-function validateAccessModes(errors: FieldError[], modes: readonly string[] | undefined, field: string): void {
+export function validateAccessModes(errors: FieldError[], modes: readonly string[] | undefined, field: string): void {
   for (const mode of modes ?? [])
     if (!ACCESS_MODES.includes(mode)) errors.push(notSupported(field, mode, ACCESS_MODES));
   const others = (modes ?? []).some((mode) => mode !== 'ReadWriteOncePod' && ACCESS_MODES.includes(mode));
@@ -318,7 +173,7 @@ function validateAccessModes(errors: FieldError[], modes: readonly string[] | un
 }
 
 /** @returns whether it added an error */
-function validatePositive(errors: FieldError[], value: Quantity, field: string): boolean {
+export function validatePositive(errors: FieldError[], value: Quantity, field: string): boolean {
   if (mustParseQuantity(value).nanos > 0n) return false;
   errors.push(invalid(field, canonicalQuantity(value), 'must be greater than zero'));
   return true;

@@ -7,6 +7,7 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { canonicalQuantity, mustParseQuantity } from '../quantity.ts';
 import type {
   Ingress,
+  ObjectMeta,
   PersistentVolume,
   PersistentVolumeClaim,
   Secret,
@@ -15,7 +16,7 @@ import type {
   StorageClass,
   StringMap,
 } from '../types.ts';
-import { attributesClassOf } from '../volume-match.ts';
+import { attributesClassOf, BETA_CLASS } from '../volume-match.ts';
 import { DEPRECATED_VOLUMES, OUTDATED_LABELS, termWarnings } from './pods/pod-warnings.ts';
 
 export function serviceWarnings({ metadata, spec }: Service): readonly string[] {
@@ -44,15 +45,13 @@ export function serviceWarnings({ metadata, spec }: Service): readonly string[] 
   return warnings;
 }
 
-const BETA_CLASS = 'volume.beta.kubernetes.io/storage-class';
+function betaClassWarnings({ annotations }: ObjectMeta): string[] {
+  if (annotations?.[BETA_CLASS] === undefined) return [];
+  return [`metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`];
+}
 
 export function volumeWarnings({ metadata, spec }: PersistentVolume): readonly string[] {
-  const warnings: string[] = [];
-  if (metadata.annotations?.[BETA_CLASS] !== undefined) {
-    warnings.push(
-      `metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`,
-    );
-  }
+  const warnings = betaClassWarnings(metadata);
   const options = 'volume.beta.kubernetes.io/mount-options';
   if (metadata.annotations?.[options] !== undefined) {
     warnings.push(`metadata.annotations[${options}]: deprecated since v1.31; use "mountOptions" attribute instead`);
@@ -74,7 +73,7 @@ export function volumeWarnings({ metadata, spec }: PersistentVolume): readonly s
 export function classWarnings({ allowedTopologies }: StorageClass): readonly string[] {
   return (allowedTopologies ?? []).flatMap(({ matchLabelExpressions = [] }, i) =>
     matchLabelExpressions.flatMap(({ key = '' }, j) => {
-      const outdated = OUTDATED_LABELS[key];
+      const outdated = OUTDATED_LABELS.get(key);
       return outdated ? [`allowedTopologies[${i}].matchLabelExpressions[${j}].key: ${outdated}`] : [];
     }),
   );
@@ -83,11 +82,8 @@ export function classWarnings({ allowedTopologies }: StorageClass): readonly str
 export function claimWarnings(claim: PersistentVolumeClaim, old?: PersistentVolumeClaim): readonly string[] {
   const { metadata, spec } = claim;
   const isModified = old !== undefined && attributesClassOf(old) !== attributesClassOf(claim);
-  const outdated = metadata.annotations?.[BETA_CLASS] !== undefined;
   return [
-    ...(outdated
-      ? [`metadata.annotations[${BETA_CLASS}]: deprecated since v1.8; use "storageClassName" attribute instead`]
-      : []),
+    ...betaClassWarnings(metadata),
     ...claimSpecWarnings(spec, 'spec'),
     ...(isModified ? ['not simulated: changing a volume to another VolumeAttributesClass'] : []),
   ];

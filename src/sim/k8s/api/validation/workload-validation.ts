@@ -18,10 +18,8 @@ import type {
   StatefulSet,
   StringMap,
 } from '../types.ts';
+import { validateClaimSpec } from './claim-validation.ts';
 import { validateTemplate } from './pods/pod-validation.ts';
-import { validateClaimSpec } from './volume-validation.ts';
-
-const NO_MATCH = '`selector` does not match template `labels`';
 
 export function validateDeployment({ spec }: Deployment): readonly FieldError[] {
   const errors: FieldError[] = [];
@@ -98,7 +96,7 @@ function validateReplicatedTemplate(
   kind: string,
 ): void {
   const labels = template.metadata?.labels;
-  if (!matchesSelector(selector, labels)) errors.push(noMatch('spec.template.metadata.labels', labels));
+  if (!matchesSelector(selector, labels)) errors.push(unselectedLabels(labels));
   validateTemplate(errors, template, 'spec.template');
   validateAlwaysRestarts(errors, template, kind);
 }
@@ -114,9 +112,10 @@ function validateAlwaysRestarts(errors: FieldError[], template: PodTemplateSpec,
   }
 }
 
-function noMatch(field: string, labels: StringMap | undefined): FieldError {
+/** The error for a template whose pods the selector would miss. */
+export function unselectedLabels(labels: StringMap | undefined): FieldError {
   const shown = labels === undefined ? null : sortedMap(labels);
-  return invalid(field, shown, NO_MATCH);
+  return invalid('spec.template.metadata.labels', shown, '`selector` does not match template `labels`');
 }
 
 /** False when the selector is invalid, so that the template's labels cannot be compared with it. */
@@ -166,8 +165,7 @@ export function validateStatefulSet(set: StatefulSet, isNew = true): readonly Fi
     pushComplaints(errors, 'spec.serviceName', spec.serviceName, isDnsLabel(spec.serviceName));
   if (validateSelector(errors, spec.selector, 'statefulset', '')) {
     const labels = spec.template.metadata?.labels;
-    if (!matchesSelector(selectorOf(spec.selector), labels))
-      errors.push(noMatch('spec.template.metadata.labels', labels));
+    if (!matchesSelector(selectorOf(spec.selector), labels)) errors.push(unselectedLabels(labels));
     // The controller replaces the host name and the subdomain.
     const {
       metadata,
@@ -235,7 +233,7 @@ export function validateDaemonSet({ spec }: DaemonSet): readonly FieldError[] {
   validateLabelSelector(errors, spec.selector, 'spec.selector');
   const labels = spec.template.metadata?.labels;
   if (errors.length === 0 && !matchesSelector(selectorOf(spec.selector), labels)) {
-    errors.push(noMatch('spec.template.metadata.labels', labels));
+    errors.push(unselectedLabels(labels));
   }
   const { matchLabels = {}, matchExpressions = [] } = spec.selector ?? {};
   if (spec.selector !== undefined && Object.keys(matchLabels).length + matchExpressions.length === 0) {

@@ -196,11 +196,12 @@ function bind(server: Server, request: ApiRequest): undefined {
     annotations === undefined
       ? pod.metadata
       : { ...pod.metadata, annotations: { ...pod.metadata.annotations, ...annotations } };
+  const { nominatedNodeName: _nominated, ...status } = pod.status ?? {};
   const object: Pod = {
     ...pod,
     metadata,
     spec: { ...pod.spec, nodeName: target },
-    status: { ...pod.status, conditions: withCondition(pod.status?.conditions, scheduled) },
+    status: { ...status, conditions: withCondition(status.conditions, scheduled) },
   };
   const reply = success(201);
   request.change = {

@@ -10,9 +10,9 @@ import {
   defaultClaim,
   type ResourceClaim,
   type ResourceClaimTemplate,
-  validateAllocation,
-  validateClaim,
   validateConfigurations,
+  validateDeviceClaim,
+  validateDeviceClaimStatus,
 } from '../../validation/devices/device-claim.ts';
 import { validateSelectors } from '../../validation/devices/device-selector.ts';
 import { type ResourceSlice, validateSlice } from '../../validation/devices/device-slice.ts';
@@ -51,11 +51,11 @@ export const resourceclaims = defineKind<ResourceClaim>({
   initialStatus: {},
   defaults: (claim) =>
     defaultAllocation(claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
-  validate: ({ spec }) => validateClaim(spec, 'spec'),
+  validate: ({ spec }) => validateDeviceClaim(spec, 'spec'),
   validateUpdate: immutableSpec('resource.ResourceClaimSpec'),
   revalidateOnUpdate: false,
   prepareStatusUpdate: withOldMetadata,
-  validateStatusUpdate: validateAllocation,
+  validateStatusUpdate: validateDeviceClaimStatus,
   columns: columns('Name,State,Age'),
   row: (claim, nowMs) => [claim.metadata.name, stateOf(claim), age(claim, nowMs)],
 });
@@ -75,7 +75,7 @@ export const resourceclaimtemplates = defineKind<ResourceClaimTemplate>({
   validate({ spec }) {
     const errors: FieldError[] = [];
     validateTemplateMetadata(errors, spec?.metadata, 'spec.metadata');
-    return [...errors, ...validateClaim(spec?.spec, 'spec.spec')];
+    return [...errors, ...validateDeviceClaim(spec?.spec, 'spec.spec')];
   },
   validateUpdate: immutableSpec('resource.ResourceClaimTemplateSpec'),
   columns: columns('Name,Age'),

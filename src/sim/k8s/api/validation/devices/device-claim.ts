@@ -5,20 +5,12 @@
 
 import { mapSame, withFields } from '../../../../lib/map-same.ts';
 import { semanticEqual } from '../../equal.ts';
-import {
-  duplicate,
-  type FieldError,
-  forbiddenField,
-  invalid,
-  notSupported,
-  required,
-  validateChoice,
-} from '../../field-error.ts';
+import { type FieldError, forbiddenField, invalid, notSupported, required, validateChoice } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isLabelValue, isQualifiedName } from '../../names.ts';
 import type { KubeObject, NodeSelectorTerm, ObjectMeta, Toleration } from '../../types.ts';
 import { validateCount, validateUnique } from '../common-validation.ts';
-import { itemsIn, textIn } from '../fields.ts';
+import { type Fields, itemsIn, textIn } from '../fields.ts';
 import { validateSameObject } from '../internal-form.ts';
 import { validateNodeSelector } from '../pods/placement-validation.ts';
 import { validateDriverName } from '../pods/volume-source-validation.ts';
@@ -41,20 +33,22 @@ interface DeviceConfiguration {
   readonly opaque?: { readonly driver?: string; readonly parameters?: unknown };
 }
 
+interface DeviceRequest {
+  readonly name?: string;
+  readonly exactly?: ExactRequest;
+  readonly firstAvailable?: readonly (ExactRequest & { readonly name?: string })[];
+}
+
+interface DeviceConstraint {
+  readonly requests?: readonly string[];
+  readonly matchAttribute?: string;
+  readonly distinctAttribute?: string;
+}
+
 export interface ResourceClaimSpec {
   readonly devices?: {
-    readonly requests?:
-      | null
-      | readonly {
-          readonly name?: string;
-          readonly exactly?: ExactRequest;
-          readonly firstAvailable?: readonly (ExactRequest & { readonly name?: string })[];
-        }[];
-    readonly constraints?: readonly {
-      readonly requests?: readonly string[];
-      readonly matchAttribute?: string;
-      readonly distinctAttribute?: string;
-    }[];
+    readonly requests?: readonly DeviceRequest[] | null;
+    readonly constraints?: readonly DeviceConstraint[];
     readonly config?: readonly DeviceConfiguration[];
   };
 }
@@ -96,6 +90,8 @@ export interface DeviceClass extends KubeObject {
 }
 
 const MAX_ITEMS = 32;
+const MAX_ALTERNATIVES = 8;
+const MAX_USERS = 256;
 
 /** The default of a request is one device. */
 export function defaultClaim(spec: ResourceClaimSpec): ResourceClaimSpec {
@@ -133,50 +129,64 @@ export function defaultAllocation(claim: ResourceClaim): ResourceClaim {
   return { ...claim, status: { ...status, allocation } };
 }
 
-export function validateClaim(spec: ResourceClaimSpec | undefined, field: string): readonly FieldError[] {
+export function validateDeviceClaim(spec: ResourceClaimSpec | undefined, field: string): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const requests = spec?.devices?.requests ?? [];
-  if (!validateCount(errors, requests, MAX_ITEMS, `${field}.devices.requests`)) return errors;
-  requests.forEach((request, i) => {
-    const at = `${field}.devices.requests[${i}]`;
-    const { name = '', exactly, firstAvailable = [] } = request;
-    pushComplaints(errors, `${at}.name`, name, isDnsLabel(name));
-    if (requests.findIndex((other) => other.name === name) < i) errors.push(duplicate(at, name));
-    const one = 'exactly one of `exactly` or `firstAvailable` is required';
-    if (exactly === undefined && firstAvailable.length === 0) errors.push(required(at, one));
-    else if (exactly !== undefined && firstAvailable.length > 0)
-      errors.push(invalid(at, null, `${one}, but multiple fields are set`));
-    else if (exactly !== undefined) validateRequest(errors, exactly, `${at}.exactly`);
-    else if (validateCount(errors, firstAvailable, 8, `${at}.firstAvailable`)) {
-      const names = firstAvailable.map((choice) => choice.name ?? '');
-      firstAvailable.forEach((choice, j) => {
-        pushComplaints(errors, `${at}.firstAvailable[${j}].name`, names[j], isDnsLabel(choice.name ?? ''));
-        validateRequest(errors, choice, `${at}.firstAvailable[${j}]`);
-      });
-      validateUnique(errors, names, (j) => `${at}.firstAvailable[${j}]`);
-    }
-  });
   const { constraints = [], config = [] } = spec?.devices ?? {};
-  for (const [i, constraint] of constraints.entries()) {
-    const at = `${field}.devices.constraints[${i}]`;
-    validateReferences(errors, constraint.requests, spec, at);
-    const key = constraint.matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
-    const attribute = constraint[key];
-    if (attribute === undefined) {
-      errors.push(
-        required(at, 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set'),
-      );
-      continue;
-    }
-    validateAttributeName(errors, attribute, `${at}.${key}`);
-    if (!attribute.includes('/'))
-      errors.push(
-        invalid(`${at}.${key}`, attribute, 'a fully qualified name must be a domain and a name separated by a slash'),
-      );
+  const requests = spec?.devices?.requests ?? [];
+  if (validateCount(errors, requests, MAX_ITEMS, `${field}.devices.requests`)) {
+    const at = (i: number) => `${field}.devices.requests[${i}]`;
+    for (const [i, request] of requests.entries()) validateAlternatives(errors, request, at(i));
+    validateUnique(
+      errors,
+      requests.map(({ name = '' }) => name),
+      at,
+    );
   }
-  for (const [i, each] of config.entries())
-    validateReferences(errors, each.requests, spec, `${field}.devices.config[${i}]`);
-  return [...errors, ...validateConfigurations(config, `${field}.devices.config`)];
+  if (validateCount(errors, constraints, MAX_ITEMS, `${field}.devices.constraints`))
+    for (const [i, constraint] of constraints.entries())
+      validateConstraint(errors, constraint, spec, `${field}.devices.constraints[${i}]`);
+  return [...errors, ...validateConfigurations(config, `${field}.devices.config`, spec)];
+}
+
+function validateAlternatives(
+  errors: FieldError[],
+  { name = '', exactly, firstAvailable = [] }: DeviceRequest,
+  field: string,
+): void {
+  pushComplaints(errors, `${field}.name`, name, isDnsLabel(name));
+  const one = 'exactly one of `exactly` or `firstAvailable` is required';
+  if (exactly === undefined && firstAvailable.length === 0) errors.push(required(field, one));
+  else if (exactly !== undefined && firstAvailable.length > 0)
+    errors.push(invalid(field, null, `${one}, but multiple fields are set`));
+  else if (exactly !== undefined) validateRequest(errors, exactly, `${field}.exactly`);
+  else if (validateCount(errors, firstAvailable, MAX_ALTERNATIVES, `${field}.firstAvailable`)) {
+    const at = (i: number) => `${field}.firstAvailable[${i}]`;
+    const names = firstAvailable.map((choice) => choice.name ?? '');
+    firstAvailable.forEach((choice, i) => {
+      pushComplaints(errors, `${at(i)}.name`, names[i], isDnsLabel(choice.name ?? ''));
+      validateRequest(errors, choice, at(i));
+    });
+    validateUnique(errors, names, at);
+  }
+}
+
+function validateConstraint(
+  errors: FieldError[],
+  constraint: DeviceConstraint,
+  spec: ResourceClaimSpec | undefined,
+  field: string,
+): void {
+  validateReferences(errors, constraint.requests, spec, field);
+  const key = constraint.matchAttribute === undefined ? 'distinctAttribute' : 'matchAttribute';
+  const attribute = constraint[key];
+  if (attribute === undefined) {
+    const detail = 'exactly one of "matchAttribute" or "distinctAttribute" is required, but multiple fields are set';
+    errors.push(required(field, detail));
+    return;
+  }
+  validateAttributeName(errors, attribute, `${field}.${key}`);
+  const detail = 'a fully qualified name must be a domain and a name separated by a slash';
+  if (!attribute.includes('/')) errors.push(invalid(`${field}.${key}`, attribute, detail));
 }
 
 function validateReferences(
@@ -185,6 +195,7 @@ function validateReferences(
   spec: ResourceClaimSpec | undefined,
   field: string,
 ): void {
+  if (!validateCount(errors, names, MAX_ITEMS, `${field}.requests`)) return;
   for (const [i, name] of names.entries()) validateRequestName(errors, name, spec, `${field}.requests[${i}]`);
   validateUnique(errors, names, (i) => `${field}.requests[${i}]`);
 }
@@ -207,25 +218,15 @@ function validateRequestName(
   if (!isKnown) errors.push(invalid(field, name, NO_SUCH_REQUEST));
 }
 
-export function validateAllocation(
+export function validateDeviceClaimStatus(
   { metadata, spec, status = {} }: ResourceClaim,
   old: ResourceClaim,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  const { allocation, reservedFor } = status;
-  const results = itemsIn(allocation?.devices?.results);
-  validateDeviceStatuses(errors, status.devices, results);
-  const users = itemsIn(reservedFor);
-  validateCount(errors, users, 256, 'status.reservedFor');
-  users.forEach((user, i) => {
-    for (const name of ['resource', 'name', 'uid'])
-      if (!user[name]) errors.push(required(`status.reservedFor[${i}].${name}`));
-  });
-  validateUnique(
-    errors,
-    users.map(({ uid }) => uid),
-    (i) => `status.reservedFor[${i}]`,
-  );
+  const { allocation } = status;
+  const users = itemsIn(status.reservedFor);
+  validateUsers(errors, users);
+  validateDeviceStatuses(errors, status.devices, itemsIn(allocation?.devices?.results));
   const refuseUsers = (detail: string) => errors.push(forbiddenField('status.reservedFor', detail));
   if (users.length > 0 && allocation === undefined) refuseUsers('may not be specified when `allocated` is not set');
   else if (
@@ -234,11 +235,30 @@ export function validateAllocation(
   )
     refuseUsers('new entries may not be added while `deallocationRequested` or `deletionTimestamp` are set');
   if (allocation === undefined) return errors;
-  if (old.status?.allocation !== undefined) {
-    validateSameObject(errors, 'resource.AllocationResult', allocation, old.status.allocation, 'status.allocation');
-    return errors;
-  }
+  if (old.status?.allocation === undefined) validateAllocation(errors, allocation, spec);
+  else validateSameObject(errors, 'resource.AllocationResult', allocation, old.status.allocation, 'status.allocation');
+  return errors;
+}
+
+function validateUsers(errors: FieldError[], users: readonly Fields[]): void {
+  if (!validateCount(errors, users, MAX_USERS, 'status.reservedFor')) return;
+  const at = (i: number) => `status.reservedFor[${i}]`;
+  for (const [i, user] of users.entries())
+    for (const name of ['resource', 'name', 'uid']) if (!user[name]) errors.push(required(`${at(i)}.${name}`));
+  validateUnique(
+    errors,
+    users.map(({ uid }) => uid),
+    at,
+  );
+}
+
+function validateAllocation(
+  errors: FieldError[],
+  { devices, nodeSelector }: Allocation,
+  spec: ResourceClaimSpec | undefined,
+): void {
   const field = 'status.allocation.devices';
+  const [results, config = []] = [itemsIn(devices?.results), devices?.config];
   if (validateCount(errors, results, MAX_ITEMS, `${field}.results`))
     for (const [i, result] of results.entries()) {
       const at = `${field}.results[${i}]`;
@@ -246,31 +266,43 @@ export function validateAllocation(
       validateDeviceId(errors, result, at);
       validateBindingConditions(errors, result, at);
     }
-  const { devices: { config = [] } = {}, nodeSelector } = allocation;
-  for (const [i, { source, requests }] of config.entries()) {
-    validateChoice(errors, source, ['FromClaim', 'FromClass'], `${field}.config[${i}].source`);
-    validateReferences(errors, requests, spec, `${field}.config[${i}]`);
-  }
+  // The configurations come from the claim and from its classes.
+  if (validateCount(errors, config, 2 * MAX_ITEMS, `${field}.config`))
+    for (const [i, each] of config.entries()) {
+      validateChoice(errors, each.source, ['FromClaim', 'FromClass'], `${field}.config[${i}].source`);
+      validateConfiguration(errors, each, spec, `${field}.config[${i}]`);
+    }
   if (nodeSelector !== undefined)
     validateNodeSelector(errors, nodeSelector.nodeSelectorTerms ?? undefined, 'status.allocation.nodeSelector');
-  return [...errors, ...validateConfigurations(config, `${field}.config`)];
 }
 
+/** @param spec  absent for a class, whose configurations name no requests */
 export function validateConfigurations(
-  all: readonly DeviceConfiguration[] | undefined,
+  all: readonly DeviceConfiguration[] = [],
   field: string,
+  spec?: ResourceClaimSpec,
 ): readonly FieldError[] {
   const errors: FieldError[] = [];
-  for (const [i, { opaque }] of (all ?? []).entries()) {
-    const at = `${field}[${i}].opaque`;
-    if (opaque === undefined) errors.push(required(at));
-    else {
-      validateDriverName(errors, opaque.driver ?? '', `${at}.driver`);
-      if (opaque.parameters === undefined || opaque.parameters === null) errors.push(required(`${at}.parameters`));
-      else validateData(errors, opaque.parameters, `${at}.parameters`);
-    }
-  }
+  if (validateCount(errors, all, MAX_ITEMS, field))
+    for (const [i, each] of all.entries()) validateConfiguration(errors, each, spec, `${field}[${i}]`);
   return errors;
+}
+
+function validateConfiguration(
+  errors: FieldError[],
+  { requests, opaque }: DeviceConfiguration,
+  spec: ResourceClaimSpec | undefined,
+  field: string,
+): void {
+  validateReferences(errors, requests, spec, field);
+  const at = `${field}.opaque`;
+  if (opaque === undefined) {
+    errors.push(required(at));
+    return;
+  }
+  validateDriverName(errors, opaque.driver ?? '', `${at}.driver`);
+  if (opaque.parameters === undefined || opaque.parameters === null) errors.push(required(`${at}.parameters`));
+  else validateData(errors, opaque.parameters, `${at}.parameters`);
 }
 
 function validateRequest(errors: FieldError[], request: ExactRequest, field: string): void {

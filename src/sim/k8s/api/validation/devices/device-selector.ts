@@ -5,12 +5,13 @@
 import { compileCel, estimateCost } from '../../cel/cel.lazy.ts';
 import { BOOL, type CelType, celType, DYN, STRING, typeText } from '../../cel/cel-types.ts';
 import { BIND } from '../../cel/cel-words.ts';
-import { type FieldError, forbiddenField, invalid, required, tooLong } from '../../field-error.ts';
+import { type FieldError, forbiddenField, invalid, required, tooLong, tooMany } from '../../field-error.ts';
 
 export interface DeviceSelector {
   readonly cel?: { readonly expression?: string };
 }
 
+const MAX_SELECTORS = 32;
 const MAX_LENGTH = 10_240;
 const MAX_COST = 1_000_000;
 
@@ -31,6 +32,7 @@ const DEVICE = {
 const DECLARED = new Map(Object.entries({ device: DEVICE, [BIND]: DYN }));
 
 export function validateSelectors(selectors: readonly DeviceSelector[] = [], field: string): readonly FieldError[] {
+  if (selectors.length > MAX_SELECTORS) return [tooMany(field, selectors.length, MAX_SELECTORS)];
   return selectors.flatMap(({ cel }, i) =>
     cel === undefined
       ? [required(`${field}[${i}].cel`)]

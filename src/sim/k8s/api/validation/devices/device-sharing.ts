@@ -61,21 +61,21 @@ const exceeds = (left: string, right: string) => compareQuantities(left, right) 
 export function validateRequestPolicy(errors: FieldError[], { value, requestPolicy }: Fields, field: string): void {
   const { default: given, validValues, validRange } = fieldsIn(requestPolicy);
   const options = listIn(validValues).map((option) => amountIn(option) ?? '0');
-  const [capacity, usual] = [amountIn(value) ?? '0', amountIn(given)];
+  const [capacity, defaultValue] = [amountIn(value) ?? '0', amountIn(given)];
   if (options.length === 0 && !validRange) return;
   if (options.length > 0 && validRange) {
     const both = 'exactly one policy can be specified, cannot specify "validValues" and "validRange" at the same time';
     errors.push(forbiddenField(field, both));
-  } else if (usual === undefined)
+  } else if (defaultValue === undefined)
     errors.push(required(`${field}.default`, `required when ${validRange ? 'validRange' : 'validValues'} is defined`));
-  else if (validRange) validateRange(errors, fieldsIn(validRange), usual, capacity, `${field}.validRange`);
-  else validateOptions(errors, options, usual, capacity, `${field}.validValues`);
+  else if (validRange) validateRange(errors, fieldsIn(validRange), defaultValue, capacity, `${field}.validRange`);
+  else validateOptions(errors, options, defaultValue, capacity, `${field}.validValues`);
 }
 
 function validateOptions(
   errors: FieldError[],
   options: readonly string[],
-  usual: string,
+  defaultValue: string,
   capacity: string,
   field: string,
 ): void {
@@ -91,11 +91,17 @@ function validateOptions(
     checked.map((option) => `${quantityValue(option)}`),
     (i) => `${field}[${i}]`,
   );
-  if (!checked.some((option) => compareQuantities(option, usual) === 0))
-    errors.push(invalid(field, usual, 'default value is not valid according to the requestPolicy'));
+  if (!checked.some((option) => compareQuantities(option, defaultValue) === 0))
+    errors.push(invalid(field, defaultValue, 'default value is not valid according to the requestPolicy'));
 }
 
-function validateRange(errors: FieldError[], range: Fields, usual: string, capacity: string, field: string): void {
+function validateRange(
+  errors: FieldError[],
+  range: Fields,
+  defaultValue: string,
+  capacity: string,
+  field: string,
+): void {
   const [min, max, step] = [range['min'], range['max'], range['step']].map(amountIn);
   const refuse = (name: string, value: string, detail: string) =>
     errors.push(invalid(`${field}.${name}`, value, detail));
@@ -105,16 +111,16 @@ function validateRange(errors: FieldError[], range: Fields, usual: string, capac
   }
   const tooLarge = `is larger than capacity value: ${capacity}`;
   if (exceeds(min, capacity)) refuse('min', min, `min ${tooLarge}`);
-  if (exceeds(min, usual)) refuse('min', usual, `default is less than min: ${min}`);
+  if (exceeds(min, defaultValue)) refuse('min', defaultValue, `default is less than min: ${min}`);
   if (max !== undefined) {
     if (exceeds(min, max)) refuse('max', min, `min is larger than max: ${max}`);
     if (exceeds(max, capacity)) refuse('max', max, `max ${tooLarge}`);
-    if (exceeds(usual, max)) refuse('max', usual, `default is more than max: ${max}`);
+    if (exceeds(defaultValue, max)) refuse('max', defaultValue, `default is more than max: ${max}`);
   }
   if (step === undefined) return;
   const next = addQuantities(min, step);
   if (exceeds(next, capacity)) refuse('step', step, `one step ${next} ${tooLarge}`);
-  for (const value of [usual, max])
+  for (const value of [defaultValue, max])
     if (value !== undefined && (quantityValue(value) - quantityValue(min)) % quantityValue(step) !== 0)
       refuse('step', value, `value is not a multiple of a given step (${step}) from (${min})`);
 }

@@ -4,6 +4,7 @@
  */
 
 import { isRecord } from '../../../../lib/is-record.ts';
+import { isStrictVersion } from '../../../../lib/versions/semver.ts';
 import type { FieldError } from '../../field-error.ts';
 import { forbiddenField, invalid, required, tooLong, validateChoice } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
@@ -32,6 +33,8 @@ export const DEVICE_EFFECTS = ['NoExecute', 'NoSchedule', 'None'];
 const PLACES = ['nodeName', 'nodeSelector', 'allNodes'];
 const MAX_VALUE = 64;
 const MAX_ID = 32;
+const MAX_PROPERTIES = 32;
+const MAX_TAINTS = 16;
 
 export function validateSlice({ spec = {} }: ResourceSlice): readonly FieldError[] {
   const errors: FieldError[] = [];
@@ -97,24 +100,39 @@ const isNodeSelector = (value: unknown): value is { readonly nodeSelectorTerms: 
 
 function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boolean, field: string): void {
   pushComplaints(errors, `${field}.name`, device['name'], isDnsLabel(textIn(device['name'])));
-  for (const [name, attribute] of Object.entries(fieldsIn(device['attributes']))) {
+  const [attributes, capacities] = [fieldsIn(device['attributes']), fieldsIn(device['capacity'])];
+  const total = Object.keys(attributes).length + Object.keys(capacities).length;
+  if (total > MAX_PROPERTIES)
+    errors.push(
+      invalid(field, total, `the total number of attributes and capacities must not exceed ${MAX_PROPERTIES}`),
+    );
+  for (const [name, attribute] of Object.entries(attributes)) {
     validateAttributeName(errors, name, `${field}.attributes`);
     validateAttribute(errors, fieldsIn(attribute), `${field}.attributes[${name}]`);
   }
-  for (const [name, capacity] of Object.entries(fieldsIn(device['capacity']))) {
+  for (const [name, capacity] of Object.entries(capacities)) {
     validateAttributeName(errors, name, `${field}.capacity`);
     const at = `${field}.capacity[${name}].requestPolicy`;
     if (device['allowMultipleAllocations']) validateRequestPolicy(errors, fieldsIn(capacity), at);
     else if (fieldsIn(capacity)['requestPolicy'])
       errors.push(forbiddenField(at, 'allowMultipleAllocations must be true'));
   }
+  validateDeviceTaints(errors, itemsIn(device['taints']), `${field}.taints`);
   validateCounterSets(errors, device['consumesCounters'], 'counterSet', `${field}.consumesCounters`);
+  validateDevicePlace(errors, device, hasOwnPlace, field);
   validateBindingConditions(errors, device, field);
-  itemsIn(device['taints']).forEach(({ key, value, effect }, i) => {
-    pushComplaints(errors, `${field}.taints[${i}].key`, key, isQualifiedName(textIn(key)));
-    pushComplaints(errors, `${field}.taints[${i}].value`, value, isLabelValue(textIn(value)));
-    validateChoice(errors, effect, DEVICE_EFFECTS, `${field}.taints[${i}].effect`);
+}
+
+function validateDeviceTaints(errors: FieldError[], taints: readonly Fields[], field: string): void {
+  if (!validateCount(errors, taints, MAX_TAINTS, field)) return;
+  taints.forEach(({ key, value, effect }, i) => {
+    pushComplaints(errors, `${field}[${i}].key`, key, isQualifiedName(textIn(key)));
+    pushComplaints(errors, `${field}[${i}].value`, value, isLabelValue(textIn(value)));
+    validateChoice(errors, effect, DEVICE_EFFECTS, `${field}[${i}].effect`);
   });
+}
+
+function validateDevicePlace(errors: FieldError[], device: Fields, hasOwnPlace: boolean, field: string): void {
   const when = '`perDeviceNodeSelection` is set to true in the ResourceSlice spec';
   if (hasOwnPlace) {
     const set = validatePlaces(errors, device, PLACES, field);
@@ -128,10 +146,7 @@ function validateDevice(errors: FieldError[], device: Fields, hasOwnPlace: boole
 function validateAttribute(errors: FieldError[], attribute: Fields, field: string): void {
   const { int = null, bool = null, string = null, version = null } = attribute;
   if (textIn(string).length > MAX_VALUE) errors.push(tooLong(`${field}.string`, MAX_VALUE));
-  if (
-    typeof version === 'string' &&
-    !/^(0|[1-9]\d*)\.(0|[1-9]\d*)\.(0|[1-9]\d*)(-[\dA-Za-z.-]+)?(\+[\dA-Za-z.-]+)?$/.test(version)
-  )
+  if (typeof version === 'string' && !isStrictVersion(version))
     errors.push(invalid(`${field}.version`, version, 'must be a string compatible with semver.org spec 2.0.0'));
   if (textIn(version).length > MAX_VALUE) errors.push(tooLong(`${field}.version`, MAX_VALUE));
   const { length } = Object.keys(attribute);

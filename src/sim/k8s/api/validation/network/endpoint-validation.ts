@@ -3,19 +3,11 @@
  * @source pkg/apis/core/validation/validation.go ValidateEndpoints, pkg/apis/discovery/validation/validation.go
  */
 
-import {
-  duplicate,
-  type FieldError,
-  invalid,
-  notSupported,
-  required,
-  tooMany,
-  validateChoice,
-} from '../../field-error.ts';
+import { duplicate, type FieldError, invalid, notSupported, required, validateChoice } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain, isLabelValue, isPortNumber, isQualifiedName } from '../../names.ts';
 import type { Endpoint, EndpointSlice, Endpoints } from '../../types.ts';
-import { validateUnique } from '../common-validation.ts';
+import { validateCount, validateUnique } from '../common-validation.ts';
 import { fieldsIn, itemsIn, textIn } from '../fields.ts';
 import { PROTOCOLS } from '../pods/container-validation.ts';
 import { validateDomain, validateEndpointIp, validateIp } from './address-validation.ts';
@@ -32,12 +24,8 @@ export function validateEndpointSlice(slice: EndpointSlice): readonly FieldError
   validateChoice(errors, addressType, ADDRESS_TYPES, 'addressType');
   validatePorts(errors, ports ?? []);
   const list = endpoints ?? [];
-  if (list.length > MAX_ENDPOINTS) errors.push(tooMany('endpoints', list.length, MAX_ENDPOINTS));
-  else {
-    list.forEach((endpoint, i) => {
-      validateEndpoint(errors, endpoint, addressType, `endpoints[${i}]`);
-    });
-  }
+  if (validateCount(errors, list, MAX_ENDPOINTS, 'endpoints'))
+    for (const [i, endpoint] of list.entries()) validateEndpoint(errors, endpoint, addressType, `endpoints[${i}]`);
   return errors;
 }
 
@@ -72,10 +60,7 @@ export function validateEndpoints({ subsets }: Endpoints): readonly FieldError[]
 }
 
 function validatePorts(errors: FieldError[], ports: NonNullable<EndpointSlice['ports']>): void {
-  if (ports.length > MAX_PORTS) {
-    errors.push(tooMany('ports', ports.length, MAX_PORTS));
-    return;
-  }
+  if (!validateCount(errors, ports, MAX_PORTS, 'ports')) return;
   const names = new Set<string>();
   ports.forEach(({ name = '', protocol = '', appProtocol }, i) => {
     if (name !== '') pushComplaints(errors, `ports[${i}].name`, name, isDnsLabel(name));
@@ -90,9 +75,7 @@ function validatePorts(errors: FieldError[], ports: NonNullable<EndpointSlice['p
 function validateEndpoint(errors: FieldError[], endpoint: Endpoint, addressType: string, field: string): void {
   const addresses = endpoint.addresses ?? [];
   if (addresses.length === 0) errors.push(required(`${field}.addresses`, 'must contain at least 1 address'));
-  else if (addresses.length > MAX_ADDRESSES) {
-    errors.push(tooMany(`${field}.addresses`, addresses.length, MAX_ADDRESSES));
-  }
+  validateCount(errors, addresses, MAX_ADDRESSES, `${field}.addresses`);
   if (addressType === 'IPv4' || addressType === 'IPv6') {
     addresses.forEach((address, i) => {
       const ip = validateIp(errors, address, `${field}.addresses[${i}]`);
@@ -120,7 +103,7 @@ function validateEndpoint(errors: FieldError[], endpoint: Endpoint, addressType:
   ] as const) {
     const names = itemsIn(fieldsIn(endpoint.hints)[list]).map(({ name }) => textIn(name));
     const at = (i: number) => `${field}.hints.${list}[${i}].name`;
-    if (names.length > MAX_HINTS) errors.push(tooMany(`${field}.hints.${list}`, names.length, MAX_HINTS));
+    if (!validateCount(errors, names, MAX_HINTS, `${field}.hints.${list}`)) return;
     validateUnique(errors, names, at);
     for (const [i, name] of names.entries()) pushComplaints(errors, at(i), name, check(name));
   }

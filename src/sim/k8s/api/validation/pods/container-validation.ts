@@ -12,16 +12,17 @@ import {
   notFoundField,
   notSupported,
   required,
-  tooMany,
   validateChoice,
 } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isPortName, isPortNumber } from '../../names.ts';
 import type { Container, ContainerPort, PodSpec, Volume } from '../../types.ts';
-import { validateUsedClaims } from '../claim-validation.ts';
-import { itemsIn } from '../fields.ts';
+import { validateCount } from '../common-validation.ts';
+import type { Fields } from '../fields.ts';
+import { fieldsIn, itemsIn, listIn } from '../fields.ts';
 import { validateEnvironment, validateFileVolumes } from './environment-validation.ts';
 import { validateMounts } from './mount-validation.ts';
+import { validateUsedClaims } from './pod-device-claims.ts';
 import { validateHandler, validateProbe } from './probe-validation.ts';
 import { validateContainerResources } from './resource-validation.ts';
 import { validateContainerSecurity } from './security-validation.ts';
@@ -32,8 +33,7 @@ const MESSAGE_POLICIES = ['File', 'FallbackToLogsOnError'];
 const RESTART_POLICIES = ['Always', 'Never', 'OnFailure'];
 const RESTARTS = ['Restart', 'RestartAllContainers'];
 const MAX_RESTART_RULES = 20;
-
-type Fields = Readonly<Record<string, unknown>>;
+const MAX_EXIT_CODES = 255;
 
 /** Validates the containers of a pod; at least one is required. */
 export function validateContainers(
@@ -221,7 +221,7 @@ function validateLifecycle(errors: FieldError[], container: Container, spec: Pod
 
 function validateRestartPolicy(errors: FieldError[], container: Container, path: string, checksRules = true): void {
   const { restartPolicy } = container;
-  const rules = (container['restartPolicyRules'] ?? []) as readonly Fields[];
+  const rules = itemsIn(container['restartPolicyRules']);
   const field = `${path}.restartPolicy`;
   if (restartPolicy === undefined) {
     if (rules.length > 0) errors.push(required(field, 'must specify restartPolicy when restart rules are used'));
@@ -229,15 +229,16 @@ function validateRestartPolicy(errors: FieldError[], container: Container, path:
     errors.push(notSupported(field, restartPolicy, RESTART_POLICIES));
   }
   if (!checksRules) return;
-  if (rules.length > MAX_RESTART_RULES) errors.push(tooMany(`${field}Rules`, rules.length, MAX_RESTART_RULES));
+  validateCount(errors, rules, MAX_RESTART_RULES, `${field}Rules`);
   rules.forEach(({ action = '', exitCodes }, i) => {
     const rule = `${field}Rules[${i}]`;
     if (!RESTARTS.includes(String(action))) errors.push(notSupported(`${rule}.action`, action, RESTARTS));
-    const operator = (exitCodes as Fields | undefined)?.['operator'] ?? '';
+    const { operator = '', values } = fieldsIn(exitCodes);
     if (exitCodes === undefined) errors.push(required(`${rule}.exitCodes`, 'must be specified'));
     else if (operator !== 'In' && operator !== 'NotIn') {
       errors.push(notSupported(`${rule}.exitCodes.operator`, operator, ['In', 'NotIn']));
     }
+    validateCount(errors, listIn(values), MAX_EXIT_CODES, `${rule}.exitCodes.values`);
   });
 }
 

@@ -2,11 +2,12 @@
  * Validation of a container's volumeMounts and volumeDevices.
  * @source pkg/apis/core/validation/validation.go ValidateVolumeMounts, ValidateVolumeDevices
  */
+
 import { type FieldError, forbiddenField, invalid, notFoundField, notSupported, required } from '../../field-error.ts';
 import type { Container, Volume } from '../../types.ts';
+import type { Fields } from '../fields.ts';
 import { hasBacksteps, validateDescendingPath } from './path-validation.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
 type Volumes = ReadonlyMap<string, Volume>;
 
 const PROPAGATIONS = ['Bidirectional', 'HostToContainer', 'None'];

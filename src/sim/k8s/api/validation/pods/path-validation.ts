@@ -2,9 +2,9 @@
  * Validation of paths on a node or inside a volume.
  * @source pkg/apis/core/validation/validation.go validatePathNoBacksteps, validateHostPathVolumeSource
  */
-import { type FieldError, invalid, notSupported, required } from '../../field-error.ts';
 
-type Fields = Readonly<Record<string, unknown>>;
+import { type FieldError, invalid, notSupported, required } from '../../field-error.ts';
+import type { Fields } from '../fields.ts';
 
 const HOST_PATH_TYPES = [
   '',

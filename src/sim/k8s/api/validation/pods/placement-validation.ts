@@ -27,7 +27,7 @@ import type {
 } from '../../types.ts';
 import { internalObject } from '../internal-form.ts';
 
-export const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
+const TAINT_EFFECTS = ['NoSchedule', 'PreferNoSchedule', 'NoExecute'];
 const HARD = 'requiredDuringSchedulingIgnoredDuringExecution';
 const SOFT = 'preferredDuringSchedulingIgnoredDuringExecution';
 

@@ -6,15 +6,15 @@
 import { goQuote } from '../../../../lib/go-quote.ts';
 import type { FieldError } from '../../field-error.ts';
 import { forbiddenField, invalid } from '../../field-error.ts';
+import { MAX_INT32 } from '../../names.ts';
+import { APP_ARMOR } from '../../pods/app-armor-annotation.ts';
 import type { Pod, PodSpec, StringMap } from '../../types.ts';
 import { fieldsIn } from '../fields.ts';
 import { validateDescendingPath } from './path-validation.ts';
 import { visitContainers } from './pod-host-validation.ts';
 
 export const MIRROR_ANNOTATION = 'kubernetes.io/config.mirror';
-const APPARMOR = 'container.apparmor.security.beta.kubernetes.io/';
 const SECCOMP = 'seccomp.security.alpha.kubernetes.io/';
-const MAX_INT32 = 2_147_483_647;
 
 export function validatePodAnnotations(
   errors: FieldError[],
@@ -27,15 +27,15 @@ export function validatePodAnnotations(
     if (key === MIRROR_ANNOTATION && !spec.nodeName) {
       errors.push(invalid(at, value, 'must set spec.nodeName if mirror pod annotation is set'));
     } else if (key === 'controller.kubernetes.io/pod-deletion-cost') {
-      if (!/^(0|-?[1-9]\d*)$/.test(value) || Math.abs(Number(value)) > MAX_INT32)
+      if (!/^(0|-\d+|[1-9]\d*)$/.test(value) || Number(value) > MAX_INT32 || Number(value) < -MAX_INT32 - 1)
         errors.push(invalid(at, value, 'must be a 32bit integer'));
     } else if (key === `${SECCOMP}pod` || key.startsWith(`container.${SECCOMP}`)) {
       if (value.startsWith('localhost/'))
         validateDescendingPath(errors, value.slice('localhost/'.length), `${field}.${key}`);
       else if (!/^(runtime\/default|docker\/default|unconfined)$/.test(value))
         errors.push(invalid(`${field}.${key}`, value, 'must be a valid seccomp profile'));
-    } else if (key.startsWith(APPARMOR)) {
-      const container = key.slice(APPARMOR.length);
+    } else if (key.startsWith(APP_ARMOR)) {
+      const container = key.slice(APP_ARMOR.length);
       const all = [...spec.containers, ...(spec.initContainers ?? []), ...(spec.ephemeralContainers ?? [])];
       if (!all.some(({ name }) => name === container)) errors.push(invalid(at, container, 'container not found'));
       if (!/^(|runtime\/default|unconfined|localhost\/.*)$/.test(value))
@@ -48,7 +48,7 @@ export function validateAnnotationUpdate(errors: FieldError[], { metadata, spec 
   if (metadata.annotations === old.metadata.annotations) return;
   const [annotations, before] = [metadata.annotations ?? {}, old.metadata.annotations ?? {}];
   for (const key of Object.keys({ ...before, ...annotations })) {
-    if (annotations[key] === before[key] || (key !== MIRROR_ANNOTATION && !key.startsWith(APPARMOR))) continue;
+    if (annotations[key] === before[key] || (key !== MIRROR_ANNOTATION && !key.startsWith(APP_ARMOR))) continue;
     const what = key === MIRROR_ANNOTATION ? 'mirror pod annotation' : 'AppArmor annotations';
     errors.push(
       forbiddenField(`metadata.annotations[${key}]`, `may not ${key in before ? 'remove or update' : 'add'} ${what}`),
@@ -87,7 +87,7 @@ export function validateProfilesAgree(
       securityContext?.['seccompProfile'],
       `${path}.securityContext.seccompProfile`,
     );
-    compare('apparmor', `${APPARMOR}${name}`, appArmor, `${path}.securityContext.appArmorProfile`);
+    compare('apparmor', `${APP_ARMOR}${name}`, appArmor, `${path}.securityContext.appArmorProfile`);
   });
 }
 

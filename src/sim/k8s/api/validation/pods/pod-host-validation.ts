@@ -7,9 +7,8 @@ import { type FieldError, forbiddenField, invalid, notSupported, required, tooLo
 import { pushComplaints } from '../../metadata.ts';
 import { isDnsSubdomain } from '../../names.ts';
 import type { Container, PodSpec } from '../../types.ts';
+import type { Fields } from '../fields.ts';
 import { fieldsIn } from '../fields.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 const SYSTEMS = ['linux', 'windows'];
 /** Fields that Windows pods may not set, in the order of the server's errors; a leading dot means a field of the security context. */

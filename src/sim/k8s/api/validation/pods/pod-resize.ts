@@ -2,14 +2,15 @@
  * The subresource `resize` of a pod.
  * @source pkg/apis/core/validation/validation.go ValidatePodResize, pkg/registry/core/pod/strategy.go dropNonResizeUpdates
  */
-import { objects, text } from '../../../../lib/fields.ts';
+
+import { objects } from '../../../../lib/fields.ts';
 import { semanticEqual } from '../../equal.ts';
 import { type FieldError, forbiddenField, invalid } from '../../field-error.ts';
 import { podQosClass } from '../../pods/pod-resources.ts';
 import type { Container, Pod, ResourceRequirements } from '../../types.ts';
+import { MIRROR_ANNOTATION } from './pod-annotations.ts';
 import { validatePod } from './pod-validation.ts';
 
-const MIRROR = 'kubernetes.io/config.mirror';
 const LISTS = ['containers', 'initContainers'] as const;
 const PARTS = ['requests', 'limits'] as const;
 
@@ -35,8 +36,9 @@ export function prepareResize(wanted: Pod, old: Pod): Pod {
 }
 
 export function validateResize(pod: Pod, old: Pod): readonly FieldError[] {
-  if (old.metadata.annotations?.[MIRROR] !== undefined) return [forbiddenField('[]', 'static pods cannot be resized')];
-  if (text(old.spec, 'os', 'name') === 'windows') return [forbiddenField('[]', 'windows pods cannot be resized')];
+  if (old.metadata.annotations?.[MIRROR_ANNOTATION] !== undefined)
+    return [forbiddenField('[]', 'static pods cannot be resized')];
+  if (old.spec.os?.name === 'windows') return [forbiddenField('[]', 'windows pods cannot be resized')];
   const errors = [...validatePod(pod)];
   if (podQosClass(pod) !== podQosClass(old))
     errors.push(invalid('spec', podQosClass(old), 'Pod QOS Class may not change as a result of resizing'));
@@ -96,7 +98,7 @@ function removedParts(now: ResourceRequirements | undefined, before: ResourceReq
 /** Whether more than cpu and memory has changed. */
 function changesMore(now: Container, before: Container): boolean {
   return !semanticEqual(
-    // The real one forgets the new claims.
+    // The real server compares without the new claims, so a container with claims cannot be resized.
     { ...now, resources: { ...fixedPart(now.resources), claims: [] } },
     { ...before, resources: fixedPart(before.resources) },
   );

@@ -6,8 +6,8 @@
 import type { FieldError } from '../../field-error.ts';
 import { forbiddenField, invalid } from '../../field-error.ts';
 import { pushComplaints, validateImmutable } from '../../metadata.ts';
-import { isDnsSubdomain, isInRange, isQualifiedName } from '../../names.ts';
-import type { Container, Pod, PodSpec } from '../../types.ts';
+import { isDnsSubdomain, isQualifiedName, isUnixId } from '../../names.ts';
+import type { Container, ContainerStatus, Pod, PodSpec } from '../../types.ts';
 import { validateUnique } from '../common-validation.ts';
 import type { Fields } from '../fields.ts';
 import { fieldsIn, itemsIn, listIn, numberIn } from '../fields.ts';
@@ -20,7 +20,7 @@ const LISTS = [
   ['initContainerStatuses', 'initContainers'],
   ['ephemeralContainerStatuses', 'ephemeralContainers'],
 ] as const;
-const MAX_ID = 2_147_483_647;
+type ContainerList = (typeof LISTS)[number][1];
 
 export function validatePodStatus(pod: Pod, oldPod: Pod): readonly FieldError[] {
   const errors: FieldError[] = [];
@@ -32,32 +32,21 @@ export function validatePodStatus(pod: Pod, oldPod: Pod): readonly FieldError[] 
       pushComplaints(errors, `status.conditions[${i}].Type`, type, isQualifiedName(type));
   });
   const { nominatedNodeName: node } = status;
-  if (node) pushComplaints(errors, 'status.nominatedNodeName', node, isDnsSubdomain(node));
+  if (node && node !== old.nominatedNodeName) {
+    pushComplaints(errors, 'status.nominatedNodeName', node, isDnsSubdomain(node));
+    if (oldPod.spec.nodeName)
+      errors.push(
+        forbiddenField('status.nominatedNodeName', 'may not be set on pods that are already bound to a node'),
+      );
+  }
   validateGeneration(errors, status.observedGeneration, 'status');
   if (old.qosClass) validateImmutable(errors, status.qosClass, old.qosClass, 'status.qosClass');
   for (const [statuses, containers] of LISTS) {
-    if (status[statuses] === old[statuses]) continue;
-    old[statuses]?.forEach(({ name, state }, i) => {
-      const now = state?.terminated && status[statuses]?.find((each) => each.name === name);
-      if (!now || now.state?.terminated || mayRestart(pod.spec, containers, name, state?.terminated?.exitCode ?? 0))
-        return;
-      errors.push(forbiddenField(`status.${statuses}[${i}].state`, 'may not be transitioned to non-terminated state'));
-    });
-    for (const [i, each] of (status[statuses] ?? []).entries()) {
-      validateUser(errors, fieldsIn(each['user'])['linux'], `status.${statuses}[${i}].user.linux`);
-      const devices = itemsIn(each['allocatedResourcesStatus']);
-      if (devices.length === 0) continue;
-      const at = `status.${statuses}[${i}].allocatedResourcesStatus`;
-      if (containers === 'ephemeralContainers')
-        errors.push(forbiddenField(at, 'must not be specified in container status'));
-      else
-        validateDeviceHealth(
-          errors,
-          devices,
-          pod.spec[containers]?.find(({ name }) => name === each.name),
-          at,
-        );
-    }
+    const [now = [], before = []] = [status[statuses], old[statuses]];
+    if (now === before) continue;
+    validateRestarts(errors, now, before, pod.spec, containers, `status.${statuses}`);
+    for (const [i, each] of now.entries())
+      validateContainerStatus(errors, each, pod.spec, containers, `status.${statuses}[${i}]`);
   }
   const extended = status['extendedResourceClaimStatus'];
   if (extended) validateExtendedClaim(errors, fieldsIn(extended), pod.spec);
@@ -70,12 +59,45 @@ export function validatePodStatus(pod: Pod, oldPod: Pod): readonly FieldError[] 
   return errors;
 }
 
+/** A terminated container may run again only if a restart policy or rule allows it. */
+function validateRestarts(
+  errors: FieldError[],
+  statuses: readonly ContainerStatus[],
+  old: readonly ContainerStatus[],
+  spec: PodSpec,
+  list: ContainerList,
+  field: string,
+): void {
+  for (const [i, { name, state }] of old.entries()) {
+    if (!state?.terminated) continue;
+    const now = statuses.find((each) => each.name === name);
+    if (now && !now.state?.terminated && !mayRestart(spec, list, name, state.terminated.exitCode))
+      errors.push(forbiddenField(`${field}[${i}].state`, 'may not be transitioned to non-terminated state'));
+  }
+}
+
+function validateContainerStatus(
+  errors: FieldError[],
+  status: ContainerStatus,
+  spec: PodSpec,
+  list: ContainerList,
+  field: string,
+): void {
+  validateUser(errors, fieldsIn(status['user'])['linux'], `${field}.user.linux`);
+  const devices = itemsIn(status['allocatedResourcesStatus']);
+  if (devices.length === 0) return;
+  const at = `${field}.allocatedResourcesStatus`;
+  const container = spec[list]?.find(({ name }) => name === status.name);
+  if (list === 'ephemeralContainers') errors.push(forbiddenField(at, 'must not be specified in container status'));
+  else validateDeviceHealth(errors, devices, container, at);
+}
+
 function validateGeneration(errors: FieldError[], generation = 0, field: string): void {
   if (generation < 0) errors.push(invalid(`${field}.observedGeneration`, generation, 'must be a non-negative integer'));
 }
 
 /** @source pkg/api/v1/pod/util.go ContainerShouldRestart, AllContainersCouldRestart */
-function mayRestart(spec: PodSpec, list: (typeof LISTS)[number][1], name: string, exitCode: number): boolean {
+function mayRestart(spec: PodSpec, list: ContainerList, name: string, exitCode: number): boolean {
   if (list === 'ephemeralContainers') return false;
   const rulesOf = (container: Container | undefined) => itemsIn(container?.['restartPolicyRules']);
   const allRules = [...(spec.initContainers ?? []), ...spec.containers].flatMap(rulesOf);
@@ -90,8 +112,7 @@ function mayRestart(spec: PodSpec, list: (typeof LISTS)[number][1], name: string
 function validateUser(errors: FieldError[], user: unknown, field: string): void {
   if (user === undefined) return;
   const { uid, gid, supplementalGroups } = fieldsIn(user);
-  const check = (id: unknown, name: string) =>
-    pushComplaints(errors, `${field}.${name}`, id, isInRange(numberIn(id), 0, MAX_ID));
+  const check = (id: unknown, name: string) => pushComplaints(errors, `${field}.${name}`, id, isUnixId(numberIn(id)));
   check(uid, 'uid');
   check(gid, 'gid');
   for (const [i, group] of listIn(supplementalGroups).entries()) check(group, `supplementalGroups[${i}]`);

@@ -6,6 +6,7 @@
 import { mapSame } from '../../../../lib/map-same.ts';
 import { semanticEqual } from '../../equal.ts';
 import { type FieldError, forbiddenField, invalid, required } from '../../field-error.ts';
+import { MAX_INT32 } from '../../names.ts';
 import type { Affinity, Container, Pod, PodSpec } from '../../types.ts';
 import { internalDiff, internalPodSpec, internalStruct } from '../internal-form.ts';
 import { validateNarrowerAffinity, validateOnlyAddedTolerations } from './placement-validation.ts';
@@ -19,7 +20,6 @@ const CHANGEABLE = [
   '`spec.tolerations` (only additions to existing tolerations)',
   '`spec.terminationGracePeriodSeconds` (allow it to be set to 1 if it was previously negative)',
 ].join(',');
-const MAX_INT32 = 2_147_483_647;
 
 export function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   const errors: FieldError[] = [];
@@ -42,9 +42,9 @@ export function validatePodUpdate(pod: Pod, old: Pod): readonly FieldError[] {
   }
   if (old.spec.schedulingGates?.length) validateNarrowerAffinity(errors, pod.spec.affinity, old.spec.affinity);
   const rest = withoutChangeable(pod.spec, old.spec);
-  // Only the internal form tells an empty struct from an absent one, but it leaves out a claim template's metadata.
+  // Only the internal form tells an empty struct from an absent one.
   const [was, after] = [internalPodSpec(old.spec), internalPodSpec(rest)];
-  if (!semanticEqual(after, was) || !semanticEqual(rest.volumes, old.spec.volumes)) {
+  if (!semanticEqual(after, was)) {
     const detail = `pod updates may not change fields other than ${CHANGEABLE}\n${internalDiff(was, after)}`;
     errors.push(forbiddenField('spec', detail));
   }

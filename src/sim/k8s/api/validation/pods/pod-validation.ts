@@ -5,13 +5,13 @@
 
 import { duplicate, type FieldError, forbiddenField, invalid, required, validateChoice } from '../../field-error.ts';
 import { pushComplaints, validateAnnotations, validateLabels } from '../../metadata.ts';
-import { isDnsLabel, isDnsSubdomain, isQualifiedName, isSearchPath } from '../../names.ts';
+import { isDnsLabel, isDnsSubdomain, isQualifiedName, isSearchPath, MAX_INT32 } from '../../names.ts';
 import type { Pod, PodSpec, PodTemplateSpec } from '../../types.ts';
-import { validateResourceClaims, validateUsedClaims } from '../claim-validation.ts';
 import { validateIp } from '../network/address-validation.ts';
 import { validateContainers, validateEphemeralContainers, validateInitContainers } from './container-validation.ts';
 import { validateAffinity, validateSpreadConstraints, validateTolerations } from './placement-validation.ts';
-import { validatePodAnnotations, validateProfilesAgree } from './pod-annotations.ts';
+import { MIRROR_ANNOTATION, validatePodAnnotations, validateProfilesAgree } from './pod-annotations.ts';
+import { validateResourceClaims, validateUsedClaims } from './pod-device-claims.ts';
 import {
   validateHostnameOverride,
   validateHostProcess,
@@ -31,17 +31,20 @@ export interface PodContext {
   readonly name?: string;
   /** True for a pod, false for a template. */
   readonly isPod: boolean;
+  readonly isMirror?: boolean;
 }
 
 const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
-const MAX_INT32 = 2_147_483_647;
 
 export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: string, context: PodContext): void {
   if (spec.terminationGracePeriodSeconds === undefined) errors.push(required(`${field}.terminationGracePeriodSeconds`));
   const volumes = validateVolumes(errors, spec.volumes, `${field}.volumes`, context.isPod);
   if (context.name) validateEphemeralClaims(errors, spec.volumes ?? [], context.name, `${field}.volumes`);
-  if (spec.resourceClaims !== undefined) validateResourceClaims(errors, spec.resourceClaims, `${field}.resourceClaims`);
+  if (context.isMirror && spec.resourceClaims?.length)
+    errors.push(forbiddenField('[]', 'static pods do not support resource claims'));
+  else if (spec.resourceClaims !== undefined)
+    validateResourceClaims(errors, spec.resourceClaims, `${field}.resourceClaims`);
   validateContainers(errors, spec, volumes, `${field}.containers`);
   validateInitContainers(errors, spec, volumes, `${field}.initContainers`);
   if (spec.ephemeralContainers !== undefined) {
@@ -123,7 +126,11 @@ export function validatePod(pod: Pod): FieldError[] {
   const errors: FieldError[] = [];
   const { annotations } = pod.metadata;
   if (annotations !== undefined) validatePodAnnotations(errors, annotations, pod.spec, 'metadata.annotations');
-  validatePodSpec(errors, pod.spec, 'spec', { name: pod.metadata.name, isPod: true });
+  validatePodSpec(errors, pod.spec, 'spec', {
+    name: pod.metadata.name,
+    isPod: true,
+    isMirror: annotations?.[MIRROR_ANNOTATION] !== undefined,
+  });
   return errors;
 }
 

@@ -9,15 +9,14 @@ import { pushComplaints } from '../../metadata.ts';
 import { isDnsLabel, isDnsSubdomain } from '../../names.ts';
 import { mustParseQuantity } from '../../quantity.ts';
 import type { PersistentVolumeClaim, Volume } from '../../types.ts';
+import { validateClaimSpec } from '../claim-validation.ts';
 import { validateTemplateMetadata } from '../common-validation.ts';
+import type { Fields } from '../fields.ts';
 import { fieldsIn } from '../fields.ts';
-import { validateClaimSpec } from '../volume-validation.ts';
 import { validatePullPolicy } from './container-validation.ts';
 import { validateFieldRef, validateResourceFieldRef } from './environment-validation.ts';
 import { validateDescendingPath, validateHostPath } from './path-validation.ts';
 import { LONG_ISCSI_NAME, validateSourceFields } from './volume-source-validation.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
 
 /** In the order in which the server checks them: the first source is used, every other one is an error. */
 const SOURCES = [

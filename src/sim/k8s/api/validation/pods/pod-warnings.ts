@@ -13,16 +13,18 @@ import { fractionWarnings, resourceWarnings } from './resource-validation.ts';
 
 type Warnings = string[];
 
-export const OUTDATED_LABELS: Readonly<Record<string, string>> = {
-  'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
-  'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',
-  'failure-domain.beta.kubernetes.io/region': 'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
-  'failure-domain.beta.kubernetes.io/zone': 'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
-  'beta.kubernetes.io/instance-type': 'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
-  'app.kubernetes.io/created-by': 'deprecated since v1.9',
-  'scheduler.alpha.kubernetes.io/preferAvoidPods': 'deprecated since v1.22; use Taints and Tolerations instead',
-  'node-role.kubernetes.io/master': 'use "node-role.kubernetes.io/control-plane" instead',
-};
+export const OUTDATED_LABELS: ReadonlyMap<string, string> = new Map(
+  Object.entries({
+    'beta.kubernetes.io/arch': 'deprecated since v1.14; use "kubernetes.io/arch" instead',
+    'beta.kubernetes.io/os': 'deprecated since v1.14; use "kubernetes.io/os" instead',
+    'failure-domain.beta.kubernetes.io/region': 'deprecated since v1.17; use "topology.kubernetes.io/region" instead',
+    'failure-domain.beta.kubernetes.io/zone': 'deprecated since v1.17; use "topology.kubernetes.io/zone" instead',
+    'beta.kubernetes.io/instance-type': 'deprecated since v1.17; use "node.kubernetes.io/instance-type" instead',
+    'app.kubernetes.io/created-by': 'deprecated since v1.9',
+    'scheduler.alpha.kubernetes.io/preferAvoidPods': 'deprecated since v1.22; use Taints and Tolerations instead',
+    'node-role.kubernetes.io/master': 'use "node-role.kubernetes.io/control-plane" instead',
+  }),
+);
 const DEPRECATED_ANNOTATIONS: Readonly<Record<string, string>> = {
   'scheduler.alpha.kubernetes.io/critical-pod': 'non-functional in v1.16+; use the "priorityClassName" field instead',
   'security.alpha.kubernetes.io/sysctls': 'non-functional in v1.11+; use the "sysctls" field instead',
@@ -135,7 +137,7 @@ function warnOfAnnotation(warnings: Warnings, annotations: StringMap, prefix: st
 
 function warnOfPlacement(warnings: Warnings, spec: PodSpec, field: string): void {
   for (const key in spec.nodeSelector) {
-    if (OUTDATED_LABELS[key] !== undefined) warnings.push(`${field}.nodeSelector[${key}]: ${OUTDATED_LABELS[key]}`);
+    if (OUTDATED_LABELS.has(key)) warnings.push(`${field}.nodeSelector[${key}]: ${OUTDATED_LABELS.get(key)}`);
   }
   const affinity = spec.affinity?.nodeAffinity;
   const path = `${field}.affinity.nodeAffinity`;
@@ -149,7 +151,7 @@ function warnOfPlacement(warnings: Warnings, spec: PodSpec, field: string): void
   });
   spec.topologySpreadConstraints?.forEach(({ topologyKey, labelSelector }, i) => {
     const at = `${field}.topologySpreadConstraints[${i}]`;
-    const outdated = OUTDATED_LABELS[topologyKey];
+    const outdated = OUTDATED_LABELS.get(topologyKey);
     if (outdated !== undefined) warnings.push(`${at}.topologyKey: ${topologyKey} is ${outdated}`);
     if (labelSelector === undefined) warnings.push(`${at}.labelSelector: ${MATCHES_NONE}`);
   });
@@ -160,7 +162,7 @@ const MATCHES_NONE = 'a null labelSelector results in matching no pod';
 export function termWarnings(term: NodeSelectorTerm, checkValues: boolean, field: string): readonly string[] {
   return (term.matchExpressions ?? []).flatMap(({ key, values = [] }, i) => {
     const path = `${field}.matchExpressions[${i}]`;
-    const outdated = OUTDATED_LABELS[key];
+    const outdated = OUTDATED_LABELS.get(key);
     const wrong = values.flatMap((value, j) =>
       isLabelValue(value).map((complaint) => `${path}.values[${j}]: ${value} is invalid, ${complaint}`),
     );

@@ -3,17 +3,16 @@
  * @source pkg/apis/core/validation/validation.go ValidateSecurityContext, validatePodSpecSecurityContext
  */
 
+import { isRecord } from '../../../../lib/is-record.ts';
 import { steadyRegex } from '../../../../lib/regex/steady-regex.ts';
-import { duplicate, type FieldError, invalid, notSupported, required } from '../../field-error.ts';
+import { duplicate, type FieldError, invalid, notSupported, required, tooLong } from '../../field-error.ts';
 import { pushComplaints } from '../../metadata.ts';
-import { isDnsSubdomain, isInRange } from '../../names.ts';
+import { isDnsSubdomain, isUnixId } from '../../names.ts';
 import type { PodSpec } from '../../types.ts';
-import { internalStruct, internalText } from '../internal-form.ts';
+import type { Fields } from '../fields.ts';
+import { fieldsIn, itemsIn, listIn, numberIn, textIn } from '../fields.ts';
+import { internalStruct } from '../internal-form.ts';
 import { validateDescendingPath } from './path-validation.ts';
-
-type Fields = Readonly<Record<string, unknown>>;
-
-const MAX_ID = 2_147_483_647;
 
 export function validateContainerSecurity(
   errors: FieldError[],
@@ -32,48 +31,36 @@ export function validateContainerSecurity(
   }
   validateSeccomp(errors, context['seccompProfile'], `${field}.seccompProfile`);
   if (context['allowPrivilegeEscalation'] === false) {
-    if (context['privileged'] === true) {
-      const detail = 'cannot set `allowPrivilegeEscalation` to false and `privileged` to true';
-      errors.push({ ...invalid(field, null, detail), body: internalBody(context, detail) });
-    }
-    const added = isFields(context['capabilities']) ? context['capabilities']['add'] : undefined;
-    if (Array.isArray(added) && added.includes('CAP_SYS_ADMIN')) {
-      const detail = 'cannot set `allowPrivilegeEscalation` to false and `capabilities.Add` CAP_SYS_ADMIN';
-      errors.push({ ...invalid(field, null, detail), body: internalBody(context, detail) });
-    }
+    const refuse = (what: string) =>
+      errors.push(
+        invalid(
+          field,
+          internalStruct('SecurityContext', context),
+          `cannot set \`allowPrivilegeEscalation\` to false and ${what}`,
+        ),
+      );
+    if (context['privileged'] === true) refuse('`privileged` to true');
+    if (listIn(fieldsIn(context['capabilities'])['add']).includes('CAP_SYS_ADMIN'))
+      refuse('`capabilities.Add` CAP_SYS_ADMIN');
   }
   validateWindowsOptions(errors, context['windowsOptions'], `${field}.windowsOptions`);
   validateAppArmor(errors, context['appArmorProfile'], `${field}.appArmorProfile`);
 }
 
-function internalBody(context: Fields, detail: string): string {
-  return `Invalid value: ${internalText('SecurityContext', context)}: ${detail}`;
-}
-
 export function validatePodSecurity(errors: FieldError[], spec: PodSpec, field: string): void {
   const context = spec.securityContext;
   if (context === undefined) return;
-  for (const _some in context) {
-    validateId(errors, context, 'fsGroup', field);
-    validateId(errors, context, 'runAsUser', field);
-    validateId(errors, context, 'runAsGroup', field);
-    const groups = context['supplementalGroups'];
-    if (Array.isArray(groups)) {
-      groups.forEach((group: unknown, i) => {
-        pushComplaints(errors, `${field}.supplementalGroups[${i}]`, group, isInRange(Number(group), 0, MAX_ID));
-      });
-    }
-    validateProcessSharing(errors, spec, field);
-    validateSysctls(errors, context['sysctls'], spec, `${field}.sysctls`);
-    validateOneOf(errors, context, 'fsGroupChangePolicy', ['Always', 'OnRootMismatch'], field);
-    validateSeccomp(errors, context['seccompProfile'], `${field}.seccompProfile`);
-    validateWindowsOptions(errors, context['windowsOptions'], `${field}.windowsOptions`);
-    validateAppArmor(errors, context['appArmorProfile'], `${field}.appArmorProfile`);
-    validateOneOf(errors, context, 'supplementalGroupsPolicy', ['Merge', 'Strict'], field);
-    validateOneOf(errors, context, 'seLinuxChangePolicy', ['Recursive'], field);
-    return;
-  }
+  for (const name of ['fsGroup', 'runAsUser', 'runAsGroup']) validateId(errors, context, name, field);
+  for (const [i, group] of listIn(context['supplementalGroups']).entries())
+    pushComplaints(errors, `${field}.supplementalGroups[${i}]`, group, isUnixId(numberIn(group)));
   validateProcessSharing(errors, spec, field);
+  validateSysctls(errors, context['sysctls'], spec, `${field}.sysctls`);
+  validateOneOf(errors, context, 'fsGroupChangePolicy', ['Always', 'OnRootMismatch'], field);
+  validateSeccomp(errors, context['seccompProfile'], `${field}.seccompProfile`);
+  validateWindowsOptions(errors, context['windowsOptions'], `${field}.windowsOptions`);
+  validateAppArmor(errors, context['appArmorProfile'], `${field}.appArmorProfile`);
+  validateOneOf(errors, context, 'supplementalGroupsPolicy', ['Merge', 'Strict'], field);
+  validateOneOf(errors, context, 'seLinuxChangePolicy', ['Recursive'], field);
 }
 
 function validateProcessSharing(errors: FieldError[], spec: PodSpec, field: string): void {
@@ -96,38 +83,35 @@ function validateOneOf(
 
 function validateId(errors: FieldError[], context: Fields, name: string, field: string): void {
   const id = context[name];
-  if (typeof id === 'number') pushComplaints(errors, `${field}.${name}`, id, isInRange(id, 0, MAX_ID));
+  if (typeof id === 'number') pushComplaints(errors, `${field}.${name}`, id, isUnixId(id));
 }
 
+const SYSCTL_FORMAT = '^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$';
+/** The sysctls that belong to a namespace, by the field that shares this namespace with the host. */
+const NAMESPACED_SYSCTLS = {
+  hostNetwork: /^net[./]/,
+  hostIPC: /^(kernel[./](sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)$|fs[./]mqueue[./])/,
+};
+
 function validateSysctls(errors: FieldError[], sysctls: unknown, spec: PodSpec, field: string): void {
-  if (!Array.isArray(sysctls)) return;
-  const names = new Set<string>();
-  (sysctls as readonly { readonly name?: string }[]).forEach(({ name = '' }, i) => {
-    const format = '[a-z0-9]([-_a-z0-9]*[a-z0-9])?';
-    if (name === '') errors.push(required(`${field}[${i}].name`));
-    else if (name.length > 253 || !steadyRegex(`^(${format}[\\./])*${format}$`).test(name)) {
-      const rule = `^([a-z0-9]([-_a-z0-9]*[a-z0-9])?[\\./])*[a-z0-9]([-_a-z0-9]*[a-z0-9])?$`;
-      errors.push(invalid(`${field}[${i}].name`, name, `must have at most 253 characters and match regex ${rule}`));
-    } else if (names.has(name)) {
-      errors.push(duplicate(`${field}[${i}].name`, name));
-    }
-    if (spec.hostNetwork === true && name.startsWith('net.')) {
-      errors.push(invalid(`${field}[${i}].name`, name, "may not be specified when 'hostNetwork' is true"));
-    }
-    if (
-      spec['hostIPC'] === true &&
-      /^(kernel\.(sem|shm(all|max|mni|_rmid_forced)?|msg(max|mnb|mni)?)$|fs\.mqueue\.)/.test(name)
-    ) {
-      errors.push(invalid(`${field}[${i}].name`, name, "may not be specified when 'hostIPC' is true"));
-    }
-    names.add(name);
+  const names = itemsIn(sysctls).map(({ name }) => textIn(name));
+  names.forEach((name, i) => {
+    const at = `${field}[${i}].name`;
+    if (name === '') errors.push(required(at));
+    else if (name.length > 253 || !steadyRegex(SYSCTL_FORMAT).test(name))
+      errors.push(invalid(at, name, `must have at most 253 characters and match regex ${SYSCTL_FORMAT}`));
+    else if (names.indexOf(name) < i) errors.push(duplicate(at, name));
+    for (const [shared, pattern] of Object.entries(NAMESPACED_SYSCTLS))
+      if (spec[shared] === true && pattern.test(name))
+        errors.push(invalid(at, name, `may not be specified when '${shared}' is true`));
   });
 }
 
+const MAX_PROFILE_NAME = 4095;
 const PROFILE_TYPES = ['Localhost', 'RuntimeDefault', 'Unconfined'];
 
 function validateSeccomp(errors: FieldError[], profile: unknown, field: string): void {
-  if (!isFields(profile)) return;
+  if (!isRecord(profile)) return;
   const { type, localhostProfile } = profile;
   const path = `${field}.localhostProfile`;
   if (!type) errors.push(required(`${field}.type`, 'type is required when seccompProfile is set'));
@@ -143,7 +127,7 @@ function validateSeccomp(errors: FieldError[], profile: unknown, field: string):
 }
 
 function validateAppArmor(errors: FieldError[], profile: unknown, field: string): void {
-  if (!isFields(profile)) return;
+  if (!isRecord(profile)) return;
   const { type, localhostProfile: name } = profile;
   const path = `${field}.localhostProfile`;
   if (!type) errors.push(required(`${field}.type`, 'type is required when appArmorProfile is set'));
@@ -151,6 +135,7 @@ function validateAppArmor(errors: FieldError[], profile: unknown, field: string)
   else if (type === 'Localhost') {
     if (!name) errors.push(required(path, 'must be set when AppArmor type is Localhost'));
     else if (String(name).trim() !== name) errors.push(invalid(path, name, 'must not be padded with whitespace'));
+    if (textIn(name).length > MAX_PROFILE_NAME) errors.push(tooLong(path, MAX_PROFILE_NAME));
   } else if (name !== undefined) {
     errors.push(invalid(path, name, 'can only be set when AppArmor type is Localhost'));
   }
@@ -160,7 +145,7 @@ const MAX_WINDOWS_USER = 104;
 
 /** The domain of a Windows user is not checked. */
 function validateWindowsOptions(errors: FieldError[], options: unknown, field: string): void {
-  if (!isFields(options)) return;
+  if (!isRecord(options)) return;
   const { runAsUserName: name, gmsaCredentialSpecName: credentials } = options;
   if (typeof credentials === 'string') {
     pushComplaints(errors, `${field}.gmsaCredentialSpecName`, credentials, isDnsSubdomain(credentials));
@@ -182,8 +167,4 @@ function validateWindowsOptions(errors: FieldError[], options: unknown, field: s
       refuse(`runAsUserName's User cannot contain the following characters: "/\\:;|=,+*?<>@[]`);
     }
   }
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
