@@ -130,6 +130,7 @@ export interface Container {
       readonly mountPath: string;
       readonly readOnly?: Opt<boolean>;
       readonly recursiveReadOnly?: Opt<string>;
+      readonly mountPropagation?: Opt<string>;
       readonly subPath?: Opt<string>;
       readonly subPathExpr?: Opt<string>;
     }[]

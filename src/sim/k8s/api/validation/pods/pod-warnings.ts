@@ -102,6 +102,7 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
     warnOfProfiles(warnings, container, annotations, prefix, spec);
     warnings.push(...resourceWarnings(container.resources, `${path}.resources`));
     warnOfHiddenVariables(warnings, container, path);
+    warnOfPropagation(warnings, container, path);
   }
   warnOfPorts(warnings, containers);
   warnings.push(...fractionWarnings(spec.overhead, `${field}.overhead`));
@@ -112,6 +113,16 @@ export function podWarnings(spec: PodSpec, annotations: StringMap = {}, prefix =
   warnOfMissingSelectors(warnings, spec, field);
   if (hasDeviceClaims(spec)) warnings.push(`${field}.resourceClaims: ${NO_ALLOCATION}; the pod will not start`);
   return warnings;
+}
+
+/** Storage drivers share their mounts below /var/lib with the node, and the simulated ones do mount there. */
+function warnOfPropagation(warnings: Warnings, { volumeMounts = [] }: Container, path: string): void {
+  for (const [i, { mountPropagation = 'None', mountPath }] of volumeMounts.entries()) {
+    const isOfDriver = mountPropagation === 'Bidirectional' && mountPath.startsWith('/var/lib/');
+    if (mountPropagation === 'None' || isOfDriver) continue;
+    const text = "not simulated: mount propagation; every container sees the node's mounts, and makes none of its own";
+    warnings.push(`${path}.volumeMounts[${i}].mountPropagation: ${text}`);
+  }
 }
 
 /** Warns about annotations that no longer choose a security profile, unless the field that replaces them is set. */
