@@ -8,7 +8,7 @@ import { allKinds, findKind } from '../../../sim/k8s/api/kinds.ts';
 import { formatApiPath } from '../../../sim/k8s/api/path.ts';
 import type { KubeObject } from '../../../sim/k8s/api/types.ts';
 import { formatContinue } from '../../../sim/k8s/apiserver/read/list-options.ts';
-import { configFromKubeconfig } from '../../../sim/k8s/client/api-client.ts';
+import { loadKubeconfig } from '../../../sim/k8s/client/api-client.ts';
 import type { ClientTls } from '../../../sim/kernel/io.ts';
 import { nextInt, type RandomStream } from '../../../sim/kernel/random.ts';
 
@@ -77,7 +77,7 @@ const ETCD = '/etc/kubernetes/pki/etcd/';
 function intrusion(world: World, random: RandomStream): UnusualRequest | undefined {
   const { state } = world.kernel;
   const kubelets = [...state.hosts.values()].flatMap(({ files }) => {
-    const found = configFromKubeconfig(files.get('/etc/kubernetes/kubelet.conf')?.content, '', '');
+    const found = loadKubeconfig({ readFile: (path) => files.get(path)?.content }, '/etc/kubernetes/kubelet.conf', '');
     return found.ok ? [found.config.tls] : [];
   });
   const known = kubelets[nextInt(random, 0, kubelets.length + 1)];

@@ -1,7 +1,10 @@
 import { describe, expect, it } from 'vitest';
+import { send } from '../../../../src/host/dev/fuzz/random-requests.ts';
+import { unusualRequest } from '../../../../src/host/dev/fuzz/unusual-requests.ts';
 import { checkStep, createInvariantState } from '../../../../src/sim/cluster/invariants/invariants.ts';
 import { NAMED_CLUSTERS } from '../../../../src/sim/cluster/world.ts';
 import type { KubeList, KubeObject, Pod } from '../../../../src/sim/k8s/api/types.ts';
+import { randomStream } from '../../../../src/sim/kernel/random.ts';
 import { type TestCluster, testCluster } from '../../../sim/k8s/kubelet/cluster.ts';
 import {
   continuesAtNewRevision,
@@ -291,4 +294,20 @@ describe('the API invariants', { timeout: 60_000 }, () => {
     });
     expect(all).toBe('');
   });
+});
+
+it("the fuzzer intrudes both anonymously and with a kubelet's certificate", () => {
+  const answers = new Set<string>();
+  const violation = firstViolation(({ world, run }) => {
+    const random = randomStream(1, 'intrude');
+    for (let i = 0; i < 60; i++) {
+      const asked = unusualRequest(world, random, 'intrude');
+      const call = asked && send(world, asked.request, asked.tls);
+      if (call !== undefined)
+        world.onAnswer(call, (event) => answers.add(/User \\"([^\\]+)/.exec(JSON.stringify(event))?.[1] ?? ''));
+    }
+    run(1);
+  });
+  expect(violation).toBe('');
+  expect([...answers]).toEqual(expect.arrayContaining(['system:anonymous', 'system:node:cp-1', 'system:node:node-1']));
 });
