@@ -92,10 +92,14 @@ it('answers a half-closed connection from inside the pod, and does not reach a n
   forwarding.end();
 });
 
-it('ends a forwarded connection whose client waits for the greeting of a server that is not HTTP', async () => {
-  await cluster.kubectl('run queue --image=nats:2.10');
-  await cluster.kubectl('wait --for=condition=Ready pod/queue --timeout=60s');
-  const forwarding = forward('port-forward pod/queue :4222', {});
+it.each([
+  ['queue', 'nats:2.10'],
+  ['listener', 'busybox:1.36 -- nc -l -p 4222'],
+  ['named', 'registry.k8s.io/e2e-test-images/agnhost:2.53 -- serve-hostname --tcp --http=false --port=4222'],
+])('ends a forwarded connection whose client waits for the greeting of the %s server', async (name, image) => {
+  await cluster.kubectl(`run ${name} --image=${image}`);
+  await cluster.kubectl(`wait --for=condition=Ready pod/${name} --timeout=60s`);
+  const forwarding = forward(`port-forward pod/${name} :4222`, {});
   const [port = 0] = await forwarding.ports(1);
   await connect(port, '127.0.0.1').toArray();
   await expect.poll(() => forwarding.errors()).toContain('not simulated: anything but HTTP through port 4222');

@@ -71,7 +71,7 @@ const serveHostname: Server<{ speaksHttp: boolean; closes?: boolean }> = {
     const protocol = isUdp ? (isTcp ? 'both' : 'udp') : 'tcp';
     if (run.state.speaksHttp && (isTcp || isUdp))
       goFatal(run, "Can't server TCP/UDP mode and HTTP mode at the same time");
-    else if (!(run.state.speaksHttp || isTcp || isUdp) || goListen(run, port, '', protocol))
+    else if (!(run.state.speaksHttp || isTcp || isUdp) || goListen(run, port, '', { protocol, maySpeakFirst: isTcp }))
       goLog(run, `Serving on port ${port}.`);
   },
   onRequest(run, incoming) {
@@ -270,7 +270,8 @@ const tcpReset: Server = {
     const flags = cobraFlags(run, { port: { type: 'int', default: '8080' } });
     if (flags === undefined) return;
     const port = flagInt(flags, 'port');
-    if (goListen(run, port, 'Error from net.Listen(): ')) goLog(run, `Serving on port ${port}.`);
+    if (goListen(run, port, 'Error from net.Listen(): ', { maySpeakFirst: true }))
+      goLog(run, `Serving on port ${port}.`);
   },
   onRequest(run, { call, fromIp }: IncomingRequest) {
     run.io.cancel(call, 'connection reset by peer');

@@ -166,12 +166,12 @@ export function goFlags(run: ServerRun, table: FlagTable): ParsedFlags | undefin
 }
 
 /** @returns false after exiting because the port is in use */
-export function goListen(run: ServerRun, port: number, what = '', protocol?: ListenOptions['protocol']): boolean {
+export function goListen(run: ServerRun, port: number, what = '', options: ListenOptions = {}): boolean {
   if (!(port >= 0 && port < 65_536)) {
     goFatal(run, `${what}listen tcp: address ${port}: invalid port`);
     return false;
   }
-  if (run.io.listen(port, { protocol })) return true;
+  if (run.io.listen(port, options)) return true;
   goFatal(run, `${what}listen tcp :${port}: bind: address already in use`);
   return false;
 }

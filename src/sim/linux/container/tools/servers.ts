@@ -60,7 +60,7 @@ export const ncListener: ContainerTool<ListenerState> = {
     if (typeof options === 'number') return options;
     const port = Number(options.get('p') ?? options.rest.at(-1));
     if (!(port > 0 && port < 65_536)) return usage(run, 'nc');
-    if (!run.io.listen(port)) return fail(run, 'nc: bind: Address already in use');
+    if (!run.io.listen(port, { maySpeakFirst: true })) return fail(run, 'nc: bind: Address already in use');
     return { port, command, isLasting: options.has('k'), asked: undefined, output: undefined, pid: 0 };
   },
   go(run, state) {
