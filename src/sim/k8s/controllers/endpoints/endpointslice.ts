@@ -18,10 +18,10 @@ import {
   type ByZone,
   changesCpuShares,
   countByZone,
-  cpuShares,
   isOverloaded,
   wantsAutoHints,
   ZONE,
+  zoneShares,
 } from './topology-hints.ts';
 import { firstChangeTime, type TriggerTimes } from './trigger-time.ts';
 
@@ -42,7 +42,7 @@ interface Own {
   /** By Service and address family: how many endpoints `topology-mode: Auto` has given to each zone. */
   readonly hinted: Map<string, Map<string, ByZone>>;
   /** Undefined after a change of the nodes, until a Service needs it. */
-  cpuShares: ByZone | undefined;
+  zoneShares: ByZone | undefined;
 }
 const CLOSE: ReadonlySet<string> = new Set(['PreferClose', 'PreferSameZone', 'PreferSameNode']);
 
@@ -53,7 +53,7 @@ export const endpointSliceController = defineController({
   watches: ['services', 'pods', 'endpointslices', 'nodes'],
   workers: 5,
   workersFlag: 'concurrent-service-endpoint-syncs',
-  createOwn: (): Own => ({ triggerTimes: new Map(), written: new Map(), hinted: new Map(), cpuShares: undefined }),
+  createOwn: (): Own => ({ triggerTimes: new Map(), written: new Map(), hinted: new Map(), zoneShares: undefined }),
   delayMs(resource, key, view) {
     const batchMs = durationMs(view.flag('endpointslice-updates-batch-period')) ?? 0;
     if (resource === 'endpointslices') return Math.max(SLICE_DELAY_MS, batchMs);
@@ -82,15 +82,15 @@ export function servicesOfSlice({ object, old }: Delta<EndpointSlice>, controlle
 
 function overloadedServices(change: Delta<Node>, view: View<Own>): string[] {
   if (!changesCpuShares(change)) return [];
-  view.own.cpuShares = undefined;
+  view.own.zoneShares = undefined;
   return [...view.own.hinted].flatMap(([key, families]) =>
     [...families.values()].some((counts) => isOverloaded(counts, sharesOf(view))) ? [key] : [],
   );
 }
 
 function sharesOf(view: View<Own>): ByZone {
-  view.own.cpuShares ??= cpuShares(view.list('nodes'));
-  return view.own.cpuShares;
+  view.own.zoneShares ??= zoneShares(view.list('nodes'));
+  return view.own.zoneShares;
 }
 
 /**
@@ -178,7 +178,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
   const cluster = {
     nodeOf: (name: string) => view.get('nodes', name),
     maxEndpoints: Number(view.flag('max-endpoints-per-slice')) || MAX_ENDPOINTS,
-    cpuShares: () => sharesOf(view),
+    zoneShares: () => sharesOf(view),
     hinted: hinted.get(key) ?? new Map<string, ByZone>(),
   };
   const isWanted = ({ addressType, metadata }: EndpointSlice) =>
@@ -207,7 +207,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
 /** The IPv4 slices that the controller would create for a Service that has none, still without names. @param pods  those of its namespace */
 export function firstSlices(service: Service, pods: readonly Pod[], nodeOf: Cluster['nodeOf']): EndpointSlice[] {
   if (service.spec.selector === undefined || service.spec.type === 'ExternalName') return [];
-  const cluster = { nodeOf, maxEndpoints: MAX_ENDPOINTS, cpuShares: () => new Map(), hinted: new Map() };
+  const cluster = { nodeOf, maxEndpoints: MAX_ENDPOINTS, zoneShares: () => new Map(), hinted: new Map() };
   const { writes = [] } = reconcileFamily('IPv4', service, selectedAmong(pods, service), [], '', cluster);
   return writes.map(({ request }) => request.body as EndpointSlice);
 }
@@ -215,7 +215,7 @@ export function firstSlices(service: Service, pods: readonly Pod[], nodeOf: Clus
 interface Cluster {
   readonly nodeOf: (name: string) => Node | undefined;
   readonly maxEndpoints: number;
-  readonly cpuShares: () => ByZone;
+  readonly zoneShares: () => ByZone;
   /** This Service's entry of `Own.hinted`, which a sync updates. */
   readonly hinted: Map<string, ByZone>;
 }
@@ -271,7 +271,7 @@ function addAutoHints(service: Service, family: string, groups: readonly PortGro
     return hadHints ? event('Warning', 'Disabled', 'Topology Aware Hints has been disabled') : [];
   const zones = assignZones(
     groups.flatMap(({ endpoints }) => [...endpoints.values()]),
-    cluster.cpuShares(),
+    cluster.zoneShares(),
   );
   if (typeof zones === 'string') return event('Warning', 'Disabled', zones);
   for (const { endpoints } of groups)

@@ -27,7 +27,7 @@ export function changesCpuShares({ type, object, old }: Delta<Node>): boolean {
 }
 
 /** Each zone's share of the CPU of the ready workers; empty if one of them has no zone, or all have the same. */
-export function cpuShares(nodes: Iterable<Node>): ByZone {
+export function zoneShares(nodes: Iterable<Node>): ByZone {
   const cpu = new Map<string, number>();
   for (const node of nodes) {
     const { labels = {} } = node.metadata;
