@@ -301,9 +301,12 @@ export const CPU_QUOTA_FILE = '/sys/fs/cgroup/cpu.max';
 
 /** @param read  reads a file of the machine */
 export function cpuMillisOf(read: (path: string) => string | undefined): number {
-  const processors = read('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
   const [quotaUs = 0, periodUs = 0] = read(CPU_QUOTA_FILE)?.split(' ').map(Number) ?? [];
-  return Math.min(1_000 * processors, Math.ceil((1_000 * quotaUs) / periodUs) || Infinity);
+  return Math.min(1_000 * processorCount(read), Math.ceil((1_000 * quotaUs) / periodUs) || Infinity);
+}
+
+export function processorCount(read: (path: string) => string | undefined): number {
+  return read('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
 }
 
 function coresOf(host: Host | undefined): number {

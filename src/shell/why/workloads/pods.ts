@@ -259,7 +259,7 @@ function whyContainers(context: Investigation, pod: Pod, subject: string): Findi
   if (message.includes('failed to setup network'))
     return finding((words) => words.podWaits(subject, reason, shorten(message)), whyNoAddress(context, pod, message));
   const volumes = lastWarning(context, pod, (text) => /Multi-Attach|Attach(Volume)?\.|Mount(Volume|Device)/.test(text));
-  const missing = /(configmap|secret|persistentvolumeclaim) "([^"]+)" not found/.exec(message);
+  const missing = /(configmap|secret|persistentvolumeclaim)s? "([^"]+)" not found/.exec(message);
   return finding(
     (words) => words.podWaits(subject, reason, shorten(message)),
     whyNoProfile(context, pod, message) ??

@@ -16,7 +16,7 @@ import type { KubeletMemory } from './memory.ts';
 import { amountOf } from './node-status.ts';
 import { isCritical } from './pods/admission.ts';
 import { failPod, markDisrupted } from './pods/pods.ts';
-import { isEnding, type PodWorker } from './pods/worker.ts';
+import { isEnding, type PodWorker, specifiedGrace } from './pods/worker.ts';
 import { recordNodeEvent, recordPodEvent } from './record.ts';
 import { criRequest } from './runtime.ts';
 import { unmountsRemotely } from './volumes/remote-unmount.ts';
@@ -131,10 +131,7 @@ function reclaim(me: KubeletMemory, io: Io, met: readonly Shortage[], usageOf: (
   const message = `${shortageText(shortage)}${largestConsumers(pod, resource, use)}`;
   recordPodEvent(me, io, pod, 'Warning', 'Evicted', message);
   markDisrupted(pod, io, message);
-  const softSeconds = Math.min(
-    me.config?.softEvictionGraceSeconds ?? 0,
-    pod.pod.spec.terminationGracePeriodSeconds ?? 30,
-  );
+  const softSeconds = Math.min(me.config?.softEvictionGraceSeconds ?? 0, specifiedGrace(pod));
   failPod(me, io, pod, 'Evicted', message, graceMs === undefined ? 1 : Math.max(1, softSeconds));
 }
 

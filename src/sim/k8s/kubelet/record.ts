@@ -1,8 +1,10 @@
 /** Records events about pods, containers and the node. Events about a static pod refer to its mirror pod. */
 
 import type { Io } from '../../kernel/io.ts';
+import { goQuote } from '../../lib/go-quote.ts';
 import type { ObjectReference } from '../api/types.ts';
 import { recordEvent } from '../client/event-recorder.ts';
+import { klog } from '../client/klog.ts';
 import type { KubeletMemory } from './memory.ts';
 import { type ContainerWorker, containerReference, type PodWorker, podReference } from './pods/worker.ts';
 
@@ -52,4 +54,13 @@ export function record(
 ): void {
   if (me.client === undefined) io.note(message);
   else recordEvent(me.recorder, me.client, io, about, type, reason, message);
+}
+
+export function logSkippedPod(io: Io, { key, uid }: PodWorker, error: string): void {
+  klog(
+    io,
+    'E',
+    'pod_workers.go:1324',
+    `"Error syncing pod, skipping" err=${goQuote(error)} pod="${key}" podUID="${uid}"`,
+  );
 }

@@ -57,7 +57,7 @@ export function summaryOf(me: KubeletMemory, io: Io, stats: readonly ContainerSt
     node,
     pods,
     notSimulated:
-      'usageNanoCores, page faults, rss, psi, network, swap, inodes, processes, systemContainers, runtime, and the disk usage of pods and volumes',
+      'usageNanoCores, page faults, psi, network, swap, inodes, processes, systemContainers, runtime, and the disk usage of pods and volumes',
   };
 }
 

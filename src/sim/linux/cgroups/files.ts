@@ -1,6 +1,7 @@
 /** The files of cgroup v2 below /sys/fs/cgroup. @source kernel:Documentation/admin-guide/cgroup-v2.rst */
 
 import { cpuShares, sliceWeight, wholePages } from '../../k8s/api/protocols/pod-cgroups.ts';
+import { processorCount } from '../../kernel/cpu.ts';
 import { CPU_PERIOD_US } from '../../kernel/throttling.ts';
 import { log2, pow } from '../../lib/engine/more-math.ts';
 import { CGROUP_ROOT, isKernelPath } from '../../lib/linux/absent-files.ts';
@@ -56,7 +57,7 @@ export function refuseCgroupChange(path: string): never {
 }
 
 export function cpuList({ readFile }: Pick<CgroupMachine, 'readFile'>): string {
-  const cores = readFile('/proc/cpuinfo')?.match(/^processor/gm)?.length ?? 1;
+  const cores = processorCount(readFile);
   return cores > 1 ? `0-${cores - 1}` : '0';
 }
 

@@ -20,13 +20,13 @@ const SETUP_US = 120 * MILLISECOND;
 
 export function runSandbox(me: ContainerdMemory, io: Io, call: CallId, config: SandboxConfig): void {
   const { runtimeHandler } = config;
+  const id = newId(io);
   if (runtimeHandler !== undefined && runtimeHandler !== 'runc' && !me.runtimes.includes(runtimeHandler)) {
     const error = `no runtime for "${runtimeHandler}" is configured`;
-    failed(io, call, 'Unknown', `failed to get sandbox runtime: ${error}`);
+    failed(io, call, 'Unknown', `unable to get OCI runtime for sandbox "${id}": ${error}`);
     return;
   }
   const disk = containerdDisk(io);
-  const id = newId(io);
   let ips: readonly string[] = [];
   if (!config.hostNetwork) {
     if (io.readFile(COPIED_NODE_FILE) !== undefined) passReservation(io, config.uid, id);

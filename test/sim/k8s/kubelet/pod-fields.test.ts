@@ -85,6 +85,23 @@ describe('persistent volumes', () => {
     expect(eventsOf(name)).toContain(message);
   });
 
+  it.each([
+    [
+      'absent',
+      undefined,
+      'error processing PVC default/absent-v: failed to fetch PVC from API server: persistentvolumeclaims "absent-v" not found',
+    ],
+    ['foreign', {}, 'PVC default/foreign-v was not created for pod default/foreign (pod is not owner)'],
+  ])('does not use the %s claim of a pod that has bypassed the scheduler', (name, source, message) => {
+    const claimName = `${name}-v`;
+    if (source !== undefined) bound(claimName, onNode('node-1'));
+    const spec = { accessModes: ['ReadWriteOnce'], resources: { requests: { storage: '1Gi' } } };
+    const volume = source ? { ephemeral: { volumeClaimTemplate: { spec } } } : { persistentVolumeClaim: { claimName } };
+    start(name, { ...IDLE, volumeMounts }, { volumes: [{ name: 'v', ...volume }] }, 2);
+    const lists = 'unmounted volumes=[v], unattached volumes=[], failed to process volumes=[v]';
+    expect(cluster.events(name)).toContain(`FailedMount: Unable to attach or mount volumes: ${lists}: ${message}`);
+  });
+
   it('mounts read-only with the option ro', () => {
     const volumes = bound('ro', { ...onNode('node-1'), mountOptions: ['ro'] });
     expect(output('touch /v/x', { volumeMounts }, { volumes })).toContain('Read-only file system');
@@ -122,6 +139,21 @@ it('starts no pod with a sysctl whose value is not numeric', () => {
 });
 
 describe('volumes', () => {
+  it.each([
+    ['HostToContainer', '/host', true],
+    ['Bidirectional', '/host', true],
+    ['Bidirectional', '/var/lib/kubelet/pods', false],
+    ['None', '/host', false],
+  ])('warns of the mount propagation %s at %s: %s', (mountPropagation, mountPath, warns) => {
+    const container = {
+      securityContext: { privileged: true },
+      volumeMounts: [{ name: 'v', mountPath, mountPropagation }],
+    };
+    const pod = simplePod('shared', container, { volumes: [{ name: 'v', hostPath: { path: '/mnt' } }] });
+    const answer = cluster.ask('POST', '/api/v1/namespaces/default/pods?dryRun=All', pod);
+    expect([answer.status, JSON.stringify(answer).includes('not simulated: mount propagation')]).toEqual([201, warns]);
+  });
+
   it('does not wait for a volume that no container uses', () => {
     expect(output('echo up', {}, { volumes: [{ name: 'v', configMap: { name: 'absent' } }] })).toBe('up\n');
   });

@@ -166,6 +166,10 @@ describe('a resize', () => {
     resize(cluster, 'big', main(requests('100m')));
     expect([isDeferred(cluster, 'low'), isDeferred(cluster, 'high')]).toEqual([true, false]);
     expect(statusOf(cluster, 'low')).toMatchObject({ containerStatuses: [requests('100m')] });
+    const deadline = { spec: { activeDeadlineSeconds: 1 } };
+    cluster.ask('PATCH', `${DEFAULT}/pods/low`, deadline, 'application/merge-patch+json');
+    cluster.run(6);
+    expect([statusOf(cluster, 'low')?.phase, isDeferred(cluster, 'low')]).toEqual(['Failed', false]);
   });
 
   it('is charged to the quota, which gets back what the kubelet has taken away', () => {

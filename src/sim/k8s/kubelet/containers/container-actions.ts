@@ -1,11 +1,11 @@
 /** Actions of the container statechart: pull images, create, start and kill containers, count restarts. */
 
 import type { Io } from '../../../kernel/io.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
 import { formatGoDuration } from '../../../lib/time/time.ts';
-import { klog } from '../../client/klog.ts';
 import { environmentView, fetchObjects } from '../objects.ts';
 import { type ContainerEvent, type ContainerWorker, POST_START_ERROR, type PodWorker, specOf } from '../pods/worker.ts';
-import { recordContainerEvent } from '../record.ts';
+import { logSkippedPod, recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
 import { containerConfig, writeHostsFile } from './container-config.ts';
 import type { ContainerContext } from './container-context.ts';
@@ -32,10 +32,7 @@ export function setWaiting(context: ContainerContext, event: ContainerEvent): vo
 }
 
 export function logSyncError(io: Io, pod: PodWorker, { name }: ContainerWorker, reason: string, message: string): void {
-  const quoted = JSON.stringify(JSON.stringify(message)).slice(1, -1);
-  const error = `failed to \\"StartContainer\\" for \\"${name}\\" with ${reason}: ${quoted}`;
-  const what = `"Error syncing pod, skipping" err="${error}" pod="${pod.key}" podUID="${pod.uid}"`;
-  klog(io, 'E', 'pod_workers.go:1324', what);
+  logSkippedPod(io, pod, `failed to "StartContainer" for "${name}" with ${reason}: ${goQuote(message)}`);
 }
 
 /** Reads the ConfigMaps and Secrets of the environment again before each start. */

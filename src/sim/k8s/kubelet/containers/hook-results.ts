@@ -3,7 +3,7 @@ import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { sendToContainer } from '../pods/run-pod-chart.ts';
-import { POST_START_ERROR, specOf } from '../pods/worker.ts';
+import { POST_START_ERROR, specifiedGrace, specOf } from '../pods/worker.ts';
 import { recordContainerEvent, recordPodEvent } from '../record.ts';
 import { logSyncError } from './container-actions.ts';
 import type { ContainerContext } from './container-context.ts';
@@ -33,13 +33,17 @@ export function handleHookReply(
   const context = { me, io, pod, container };
   const { scheme = 'HTTP', host = '', port, path } = request;
   const error = event.error && clientErrorText(event.error);
-  const to = event.body && localRedirect(event.body, request, host);
   if (error === PLAIN_RESPONSE) {
     const httpHeaders = request.httpHeaders?.filter(({ name }) => name.toLowerCase() !== 'authorization');
     requestHook(context, { ...tag, request: { ...request, scheme: 'HTTP', httpHeaders }, isFallback: true });
-  } else if (error)
+    return;
+  }
+  if (error) {
     hookDone(me, io, hook, `Get "${scheme.toLowerCase()}://${host}:${port}${absolutePath(path)}": ${error}`);
-  else if (!to) {
+    return;
+  }
+  const to = event.body && localRedirect(event.body, request, host);
+  if (to === undefined) {
     const message = `request to HTTPS lifecycle hook ${host}:${port} got HTTP response, retry with HTTP succeeded`;
     if (tag.isFallback) recordPodEvent(me, io, pod, 'Warning', 'LifecycleHTTPFallback', message);
     hookDone(me, io, hook);
@@ -83,6 +87,6 @@ function postStartFailed(context: ContainerContext, error: string): void {
   container.waiting = { reason: POST_START_ERROR, message };
   recordFailure(context, 'PostStartHook', error);
   logSyncError(io, pod, container, POST_START_ERROR, message);
-  const graceSeconds = pod.pod.spec.terminationGracePeriodSeconds ?? 30;
+  const graceSeconds = specifiedGrace(pod);
   sendToContainer(me, io, pod, container, { type: 'KILL', message: 'FailedPostStartHook', graceSeconds });
 }

@@ -18,6 +18,7 @@ import {
   type PodWorker,
   type ProbeKind,
   type ProbeState,
+  specifiedGrace,
 } from '../pods/worker.ts';
 import { recordContainerEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
@@ -225,7 +226,7 @@ function fail(
   const policy = containerSpec(pod.pod, container.name)?.restartPolicy ?? pod.pod.spec.restartPolicy;
   const again = policy === 'Never' ? '' : ', will be restarted';
   container.replaced = policy !== 'Never';
-  const graceSeconds = probe.terminationGracePeriodSeconds ?? pod.pod.spec.terminationGracePeriodSeconds ?? 30;
+  const graceSeconds = probe.terminationGracePeriodSeconds ?? specifiedGrace(pod);
   const what = `${container.name} failed ${kind} probe`;
   const message = container.kind === 'sidecar' ? `Init container ${what}` : `Container ${what}${again}`;
   sendToContainer(me, io, pod, container, { type: 'KILL', message, graceSeconds });
@@ -278,23 +279,20 @@ function problemOf(event: ProbeReply, ip: string, spec: Container, probe: Probe)
   const response = event.type === 'REPLY' ? event.body : undefined;
   if (probe.grpc !== undefined) return healthProblem(response, `${ip}:${probe.grpc.port}`, probe.timeoutSeconds ?? 1);
   if (probe.httpGet === undefined) return error;
-  if (error === undefined) {
-    const status = response?.status;
-    if (typeof status === 'number')
-      return status >= 200 && status < 400
-        ? undefined
-        : withRefusal(
-            `HTTP probe failed with statuscode: ${status}`,
-            typeof response?.body === 'string' ? response.body : '',
-          );
-  }
+  if (error === undefined && typeof response?.status === 'number') return statusProblem(response.status, response.body);
   const { host, port, path, scheme = 'HTTP' } = probe.httpGet;
   const where = `${scheme.toLowerCase()}://${host || ip}:${containerPort(spec, port)}${absolutePath(path)}`;
-  const why =
-    error === undefined
-      ? 'malformed HTTP response'
-      : error.includes('deadline') || error.includes('timeout')
-        ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
-        : clientErrorText(error);
-  return `Get "${where}": ${why}`;
+  return `Get "${where}": ${requestError(error)}`;
+}
+
+function statusProblem(status: number, body: unknown): Problem {
+  if (status >= 200 && status < 400) return undefined;
+  return withRefusal(`HTTP probe failed with statuscode: ${status}`, typeof body === 'string' ? body : '');
+}
+
+/** @param error  undefined if the server answered with something other than HTTP */
+function requestError(error: string | undefined): string {
+  if (error === undefined) return 'malformed HTTP response';
+  const isTimeout = error.includes('deadline') || error.includes('timeout');
+  return isTimeout ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)' : clientErrorText(error);
 }

@@ -3,6 +3,7 @@
 import type { Io } from '../../../kernel/io.ts';
 import { hasDeviceClaims, NO_ALLOCATION } from '../../api/pods/devices.ts';
 import { klog } from '../../client/klog.ts';
+import type { KubeletConfig } from '../config/config.ts';
 import {
   hostnameProblem,
   runtimeClassOf,
@@ -14,9 +15,10 @@ import { runContainer } from '../containers/run-container-chart.ts';
 import { isNeeded, stopInTurn } from '../containers/termination.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { armRefresh, environmentView, fetchObjects, REFRESH, volumesRead } from '../objects.ts';
-import { recordPodEvent } from '../record.ts';
+import { logSkippedPod, recordPodEvent } from '../record.ts';
 import { criRequest } from '../runtime.ts';
 import { setTimer } from '../timers.ts';
+import { claimsProblem } from '../volumes/mount-checks.ts';
 import { unmountsRemotely } from '../volumes/remote-unmount.ts';
 import { pullSecrets, setUpVolumes, type VolumeProblem, volumeObjects } from '../volumes/volumes.ts';
 import type { PodContext } from './pod.machine.ts';
@@ -30,6 +32,7 @@ import {
   isAlive,
   isBlockedByPostStart,
   type PodWorker,
+  specifiedGrace,
   wantsAllRestarted,
 } from './worker.ts';
 
@@ -69,11 +72,7 @@ export function runSandbox(context: PodContext): void {
     pod.next.push({ type: 'SANDBOX_FAILED' });
     return;
   }
-  const hasResolvConf = config.resolvConf === '' || io.readFile(config.resolvConf) !== undefined;
-  const problem = hasResolvConf
-    ? (hostnameProblem(pod.pod, config) ??
-      (me.copy === undefined ? (runtimeClassProblem(pod) ?? sysctlValueProblem(pod.pod)) : undefined))
-    : `open ${config.resolvConf}: no such file or directory`;
+  const problem = sandboxProblem(context, config);
   if (problem !== undefined) {
     fetchObjects(me, io, pod, runtimeClassOf(pod.pod), REFRESH);
     recordPodEvent(me, io, pod, 'Warning', 'FailedCreatePodSandBox', `Failed to create pod sandbox: ${problem}`);
@@ -82,6 +81,15 @@ export function runSandbox(context: PodContext): void {
   }
   pod.sandboxAttempt++;
   criRequest<'RunPodSandbox'>(io, { method: 'RunPodSandbox', config: sandboxConfig(pod, config) }, { uid: pod.uid });
+}
+
+function sandboxProblem({ me, io, pod }: PodContext, config: KubeletConfig): string | undefined {
+  const { resolvConf } = config;
+  if (resolvConf !== '' && io.readFile(resolvConf) === undefined)
+    return `open ${resolvConf}: no such file or directory`;
+  // A dump may lack the RuntimeClass that its pods name.
+  const missingClass = me.copy === undefined ? runtimeClassProblem(pod) : undefined;
+  return hostnameProblem(pod.pod, config) ?? missingClass ?? sysctlValueProblem(pod.pod);
 }
 
 /** Missing pull secrets are only a warning, because the image may be public. */
@@ -148,37 +156,34 @@ export function sendToOwnContainer(
  * Decides what to start next. Init containers run one after the other; a sidecar lets the next one begin once it has started. Then the main containers start in
  * order, each after the one before it has started or failed to start.
  */
-export function progress({ me, io, pod }: PodContext): void {
-  if (pod.sandboxId === '') return;
-  const isStarted = pod.state === 'PodInitializing' || pod.state === 'Running';
-  if (
-    isStarted &&
-    pod.containers.some((container) => container.state === 'Error' && wantsAllRestarted(pod, container))
-  ) {
+export function progress(context: PodContext): void {
+  const { pod } = context;
+  if (pod.sandboxId === '' || (pod.state !== 'PodInitializing' && pod.state !== 'Running')) return;
+  if (pod.containers.some((container) => container.state === 'Error' && wantsAllRestarted(pod, container)))
     pod.next.push({ type: 'RESTART_ALL' });
-    return;
-  }
-  if (pod.state === 'PodInitializing') {
-    // A pod that is stuck in its init containers can be debugged.
-    for (const container of pod.containers)
-      if (container.kind === 'ephemeral' && mayStart(container))
-        runContainer({ me, io, pod, container }, firstEvent(pod, container));
-    const newest = pod.containers.findLastIndex((container) => container.kind !== 'ephemeral' && !mayStart(container));
-    for (const [index, container] of pod.containers.entries()) {
-      if (container.kind !== 'init' && container.kind !== 'sidecar') continue;
-      // A sidecar that has let the next container begin holds nothing up when it crashes later.
-      if (isInitialized(container) || (container.kind === 'sidecar' && index < newest && !mayStart(container)))
-        continue;
-      if (container.kind === 'init' && container.state === 'Error') {
-        pod.finished = true;
-        pod.next.push({ type: 'ALL_DONE' });
-      } else if (mayStart(container)) sendToOwnContainer({ me, io, pod }, container, { type: 'START' });
-      return;
-    }
-    pod.next.push({ type: 'INITIALIZED' });
-    return;
-  }
-  if (pod.state !== 'Running') return;
+  else if (pod.state === 'PodInitializing') continueInitialization(context);
+  else startNextContainer(context);
+}
+
+function continueInitialization({ me, io, pod }: PodContext): void {
+  // A pod that is stuck in its init containers can be debugged.
+  for (const container of pod.containers)
+    if (container.kind === 'ephemeral' && mayStart(container))
+      runContainer({ me, io, pod, container }, firstEvent(pod, container));
+  const newest = pod.containers.findLastIndex((container) => container.kind !== 'ephemeral' && !mayStart(container));
+  const next = pod.containers.find((container, index) => {
+    // A sidecar that has let the next container begin holds nothing up when it crashes later.
+    if (container.kind === 'sidecar') return !isInitialized(container) && (index >= newest || mayStart(container));
+    return container.kind === 'init' && !isInitialized(container);
+  });
+  if (next === undefined) pod.next.push({ type: 'INITIALIZED' });
+  else if (next.kind === 'init' && next.state === 'Error') {
+    pod.finished = true;
+    pod.next.push({ type: 'ALL_DONE' });
+  } else if (mayStart(next)) sendToOwnContainer({ me, io, pod }, next, { type: 'START' });
+}
+
+function startNextContainer({ me, io, pod }: PodContext): void {
   for (const container of pod.containers) {
     if (container.kind === 'init' || container.kind === 'sidecar') continue;
     if (isBeingStarted(container)) return;
@@ -223,9 +228,9 @@ export function continueStop({ me, io, pod }: PodContext): void {
 }
 
 /** At least a second, so that preStop hooks run even after a forced deletion. @source pkg/kubelet/pod_workers.go calculateEffectiveGracePeriod */
-function graceOf({ pod, verdict, graceSeconds }: PodWorker): number {
-  const isGiven = pod.metadata.deletionTimestamp !== undefined || verdict !== undefined;
-  return Math.max(1, isGiven ? graceSeconds : (pod.spec.terminationGracePeriodSeconds ?? 30));
+function graceOf(worker: PodWorker): number {
+  const isGiven = worker.pod.metadata.deletionTimestamp !== undefined || worker.verdict !== undefined;
+  return Math.max(1, isGiven ? worker.graceSeconds : specifiedGrace(worker));
 }
 
 export function stopSandbox({ io, pod }: PodContext): void {
@@ -290,12 +295,11 @@ function needsNoSandbox({ pod, containers }: PodWorker): boolean {
     );
 }
 
-function mount({ me, io, pod }: PodContext): boolean {
-  const problems = setUpVolumes(me, io, pod, environmentView(me, pod));
-  for (const { volume, operation, error } of problems)
-    recordPodEvent(me, io, pod, 'Warning', 'FailedMount', `${operation} failed for volume "${volume}" : ${error}`);
-  if (problems.length > 0) {
-    if (!isBeforeRootCa(pod, problems)) logProblem(io, pod, problems[0]!);
+function mount(context: PodContext): boolean {
+  const { me, io, pod } = context;
+  const failures = tryVolumes(context);
+  for (const message of failures) recordPodEvent(me, io, pod, 'Warning', 'FailedMount', message);
+  if (failures.length > 0) {
     pod.mountFailures++;
     pod.next.push({ type: 'VOLUMES_FAILED' });
     return false;
@@ -304,6 +308,18 @@ function mount({ me, io, pod }: PodContext): boolean {
   pod.mountFailures = 0;
   armRefresh(io, pod);
   return true;
+}
+
+/** Sets up the volumes, and logs the first failure. @returns the messages of the events */
+function tryVolumes({ me, io, pod }: PodContext): string[] {
+  const unusable = claimsProblem(pod);
+  if (unusable !== undefined) {
+    logSkippedPod(io, pod, unusable);
+    return [`Unable to attach or mount volumes: ${unusable}`];
+  }
+  const problems = setUpVolumes(me, io, pod, environmentView(me, pod));
+  if (problems[0] !== undefined && !isBeforeRootCa(pod, problems)) logProblem(io, pod, problems[0]);
+  return problems.map(({ volume, operation, error }) => `${operation} failed for volume "${volume}" : ${error}`);
 }
 
 /**

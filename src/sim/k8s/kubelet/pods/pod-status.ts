@@ -278,9 +278,9 @@ function conditionsOf(
   generation: number | undefined,
 ): Condition[] {
   const { pod } = worker;
-  // A disruption is reported together with the final phase.
+  // A disruption is reported together with the final phase, which ends the conditions of a resize.
   const extra = worker.extraConditions.filter(
-    ({ type }) => type !== 'DisruptionTarget' || worker.state === 'Terminated',
+    ({ type }) => (type === 'DisruptionTarget') === (worker.state === 'Terminated'),
   );
   const foreign = (pod.status?.conditions ?? []).filter(
     ({ type }) => !OWN_CONDITIONS.has(type) && !extra.some((own) => own.type === type),

@@ -26,7 +26,7 @@ import { resourcesChanged, resumeResize } from './resize.ts';
 import { expectReturn } from './returning-pods.ts';
 import { sendToContainer, sendToPod, settle } from './run-pod-chart.ts';
 import { observedByApi } from './status-manager.ts';
-import { containerSpec, isEnding, newContainerWorker, newPodWorker, type PodWorker } from './worker.ts';
+import { containerSpec, isEnding, newContainerWorker, newPodWorker, type PodWorker, specifiedGrace } from './worker.ts';
 
 const MIRROR = 'kubernetes.io/config.mirror';
 
@@ -107,7 +107,7 @@ export function addPod(me: KubeletMemory, io: Io, pod: Pod, isStatic: boolean): 
     // The pod had already failed or succeeded, but an earlier kubelet did not finish stopping it.
     const { phase, reason = '', message = '' } = pod.status ?? {};
     worker.verdict = { phase: phase === 'Failed' ? 'Failed' : 'Succeeded', reason, message };
-    worker.graceSeconds = pod.spec.terminationGracePeriodSeconds ?? 30;
+    worker.graceSeconds = specifiedGrace(worker);
     sendToPod(me, io, worker, { type: 'KILL' });
   } else if (olderOfName(me, worker) === undefined) sendToPod(me, io, worker, { type: 'BEGIN' });
   if (pod.spec.activeDeadlineSeconds !== undefined) armDeadline(me, io, worker, pod.spec.activeDeadlineSeconds);
@@ -119,13 +119,14 @@ function preempt(me: KubeletMemory, io: Io, victim: PodWorker): void {
   const message = 'Preempted in order to admit critical pod';
   recordPodEvent(me, io, victim, 'Warning', 'Preempting', message);
   markDisrupted(victim, io, 'Pod was preempted by Kubelet to accommodate a critical pod.');
-  failPod(me, io, victim, 'Preempting', message, victim.pod.spec.terminationGracePeriodSeconds ?? 30);
+  failPod(me, io, victim, 'Preempting', message, specifiedGrace(victim));
 }
 
 /** Sets the condition DisruptionTarget, by which a Job can tell that the pod did not fail by itself. */
 export function markDisrupted(worker: PodWorker, io: Io, message: string): void {
   const condition = { type: 'DisruptionTarget', status: 'True', reason: 'TerminationByKubelet', message } as const;
-  worker.extraConditions = [{ ...condition, lastProbeTime: null, lastTransitionTime: formatTime(io.wallMs()) }];
+  const times = { lastProbeTime: null, lastTransitionTime: formatTime(io.wallMs()) };
+  worker.extraConditions = [{ ...condition, observedGeneration: worker.pod.metadata.generation, ...times }];
 }
 
 /** Ends a pod by the kubelet's own decision. Its API object stays and shows the reason. */
@@ -148,14 +149,14 @@ export function deadlineExceeded(me: KubeletMemory, io: Io, worker: PodWorker): 
   if (worker.verdict !== undefined || worker.finished) return;
   const message = 'Pod was active on the node longer than the specified deadline';
   recordPodEvent(me, io, worker, 'Normal', 'DeadlineExceeded', message);
-  const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+  const graceSeconds = specifiedGrace(worker);
   failPod(me, io, worker, 'DeadlineExceeded', message, graceSeconds);
 }
 
 /** Removes a static pod whose manifest is gone. */
 export function removeStaticPod(me: KubeletMemory, io: Io, worker: PodWorker): void {
   klog(io, 'I', 'kubelet.go:2694', `"SyncLoop REMOVE" source="file" pods=["${worker.key}"]`);
-  worker.graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+  worker.graceSeconds = specifiedGrace(worker);
   worker.removed = true;
   removeMirror(me, io, worker.key);
   sendToPod(me, io, worker, { type: 'KILL' });
@@ -226,7 +227,7 @@ function containersChanged(me: KubeletMemory, io: Io, worker: PodWorker, before:
     container.replaced = current?.state === 'CONTAINER_RUNNING';
     const what = `${name} definition changed`;
     const message = kind === 'sidecar' ? `Init container ${what}` : `Container ${what}, will be restarted`;
-    const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+    const graceSeconds = specifiedGrace(worker);
     sendToContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
   }
 }

@@ -21,7 +21,7 @@ import {
   setCondition,
 } from './resize-report.ts';
 import { sendToContainer } from './run-pod-chart.ts';
-import { type ContainerWorker, containerSpec, isEnding, type PodWorker, podInForce } from './worker.ts';
+import { type ContainerWorker, containerSpec, isEnding, type PodWorker, podInForce, specifiedGrace } from './worker.ts';
 
 /** A running container that does not have its allocated resources. */
 interface Change {
@@ -101,7 +101,7 @@ function restart(me: KubeletMemory, io: Io, worker: PodWorker, container: Contai
   if (container.state !== 'Running') return;
   container.replaced = true;
   const message = `Container ${container.name} resize requires restart`;
-  const graceSeconds = worker.pod.spec.terminationGracePeriodSeconds ?? 30;
+  const graceSeconds = specifiedGrace(worker);
   sendToContainer(me, io, worker, container, { type: 'KILL', message, graceSeconds });
 }
 

@@ -30,8 +30,6 @@ export interface ProbeState {
 
 export interface ContainerWorker {
   readonly name: string;
-  /** Type of probe → result → how often, for the kubelet's metrics. */
-  probeCounts?: Record<string, Record<string, number>>;
   readonly kind: ContainerKind;
   /** State of the container's statechart. */
   state: string;
@@ -57,6 +55,8 @@ export interface ContainerWorker {
   started: boolean;
   ready: boolean;
   readonly probes: Map<ProbeKind, ProbeState>;
+  /** Type of probe → result → how often, for the kubelet's metrics. */
+  probeCounts?: Record<string, Record<string, number>>;
   /** Killed in order to start it again, whatever its exit code: its definition has changed, or a probe has failed. */
   replaced: boolean;
   /** While it is being stopped: when its grace period ends, and whether it runs its hook, waits for other containers or has been signalled. */
@@ -200,6 +200,11 @@ const STATES_OF_LIFE: ReadonlySet<string> = new Set(['Starting', 'PostStartHook'
 /** The container runs, or may turn out to run. */
 export function isAlive({ state, current }: ContainerWorker): boolean {
   return STATES_OF_LIFE.has(state) || current?.state === 'CONTAINER_RUNNING';
+}
+
+/** The grace period in the pod's spec, in seconds. */
+export function specifiedGrace({ pod }: PodWorker): number {
+  return pod.spec.terminationGracePeriodSeconds ?? 30;
 }
 
 export const POST_START_ERROR = 'PostStartHookError';

@@ -3,9 +3,9 @@
  * @source pkg/volume/util/operationexecutor/operation_generator.go GenerateMountVolumeFunc
  */
 
-import { text, texts } from '../../../lib/fields.ts';
+import { objects, text, texts } from '../../../lib/fields.ts';
 import { matchesTermsByLabels } from '../../api/pods/node-selector.ts';
-import { claimNameOf } from '../../api/pods/pod-claims.ts';
+import { claimNameOf, foreignClaim } from '../../api/pods/pod-claims.ts';
 import type { KubeObject, Node, PersistentVolume, Pod, Volume } from '../../api/types.ts';
 
 /** What the checks read of a pod worker. */
@@ -33,14 +33,65 @@ export function boundVolume(claim: KubeObject | string | undefined): string | un
   return `persistentvolume/${text(claim, 'spec', 'volumeName')}`;
 }
 
-export function persistentVolumeOf({ pod, objects }: VolumeUser, volume: Volume): PersistentVolume | undefined {
-  const key = boundVolume(objects.get(`persistentvolumeclaim/${claimNameOf(pod, volume)}`));
-  const found = key === undefined ? undefined : objects.get(key);
+export function persistentVolumeOf(worker: VolumeUser, volume: Volume): PersistentVolume | undefined {
+  const key = boundVolume(worker.objects.get(`persistentvolumeclaim/${claimNameOf(worker.pod, volume)}`));
+  const found = key === undefined ? undefined : worker.objects.get(key);
   return isPersistentVolume(found) ? found : undefined;
 }
 
 function isPersistentVolume(object: KubeObject | string | undefined): object is PersistentVolume {
   return typeof object === 'object' && object.kind === 'PersistentVolume';
+}
+
+/**
+ * Why the claim of a volume cannot be used; undefined also for volumes without a claim.
+ * @source pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go createVolumeSpec
+ */
+export function claimProblem(worker: VolumeUser, volume: Volume): string | undefined {
+  const { pod } = worker;
+  const name = claimNameOf(pod, volume);
+  if (name === undefined) return undefined;
+  const failed = (why: string) => `error processing PVC ${pod.metadata.namespace}/${name}: ${why}`;
+  const claim = worker.objects.get(`persistentvolumeclaim/${name}`);
+  if (typeof claim === 'string') return failed(`failed to fetch PVC from API server: ${claim}`);
+  const key = boundVolume(claim);
+  if (claim === undefined || key === undefined) return failed('PVC is not bound');
+  const bound = worker.objects.get(key);
+  if (typeof bound === 'string')
+    return failed(`failed to fetch PV ${text(claim, 'spec', 'volumeName')} from API server: ${bound}`);
+  if (worker.mounted) return undefined;
+  const { deletionTimestamp, finalizers = [] } = claim.metadata;
+  if (deletionTimestamp !== undefined && !finalizers.includes('kubernetes.io/pvc-protection'))
+    return failed('PVC is being deleted');
+  const foreign = volume['ephemeral'] === undefined ? undefined : foreignClaim(pod, claim);
+  if (foreign !== undefined) return foreign;
+  const mode = text(bound, 'spec', 'volumeMode') || 'Filesystem';
+  const wrongField = mode === 'Block' ? 'volumeMounts' : 'volumeDevices';
+  if (!isNamedIn(pod, wrongField, volume)) return undefined;
+  return `volume ${volume.name} has volumeMode ${mode}, but is specified in ${wrongField}`;
+}
+
+/** @source pkg/volume/util/util.go GetPodVolumeNames */
+export function isUsed(pod: Pod, volume: Volume): boolean {
+  return isNamedIn(pod, 'volumeMounts', volume) || isNamedIn(pod, 'volumeDevices', volume);
+}
+
+function isNamedIn({ spec }: Pod, field: 'volumeMounts' | 'volumeDevices', { name }: Volume): boolean {
+  const containers = [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])];
+  return containers.some((container) => objects(container, field).some((use) => use['name'] === name));
+}
+
+/** The error about all claims that cannot be used. @source pkg/kubelet/volumemanager/volume_manager.go WaitForAttachAndMount */
+export function claimsProblem(worker: VolumeUser): string | undefined {
+  const { pod } = worker;
+  const failing = (pod.spec.volumes ?? []).filter(
+    (volume) => claimProblem(worker, volume) !== undefined && isUsed(pod, volume),
+  );
+  if (failing.length === 0) return undefined;
+  const names = failing.map(({ name }) => name).sort();
+  const lists = `unmounted volumes=[${names.join(' ')}], unattached volumes=[], failed to process volumes=[${names.join(' ')}]`;
+  const errors = new Set(failing.map((volume) => claimProblem(worker, volume)));
+  return `${lists}: ${[...errors].sort().join('; ')}`;
 }
 
 export function mountOptionsOf(volume: PersistentVolume | undefined): readonly string[] {

@@ -12,7 +12,7 @@ import { findShare, mountFailed } from '../../client/nfs.ts';
 import { api, atOnce, csi, runTask, type Steps, sleep } from '../../client/steps.ts';
 import type { KubeletMemory } from '../memory.ts';
 import type { PodEvent, PodWorker } from '../pods/worker.ts';
-import { recordPodEvent } from '../record.ts';
+import { logSkippedPod, recordPodEvent } from '../record.ts';
 import { setTimer } from '../timers.ts';
 import { mountCheck } from './mount-checks.ts';
 import { grow } from './remote-growth.ts';
@@ -23,6 +23,7 @@ import { isClaimedReadOnly } from './volumes.ts';
 /** @source pkg/kubelet/volumemanager/volume_manager.go podAttachAndMountTimeout */
 const PATIENCE_MS = 123_000;
 const FIRST_RETRY_MS = 500;
+const TIMED_OUT = 'failed to process volumes=[]: context deadline exceeded';
 
 /** Mounts the pod's remote volumes. @returns the event for the pod's statechart; undefined while mounting is in progress */
 export function mountRemoteVolumes(me: KubeletMemory, io: Io, worker: PodWorker): PodEvent | undefined {
@@ -34,13 +35,17 @@ export function mountRemoteVolumes(me: KubeletMemory, io: Io, worker: PodWorker)
   const error = done.ok ? done.value : done.error;
   if (error === undefined) return { type: 'VOLUMES_READY' };
   worker.mountFailures++;
-  recordPodEvent(me, io, worker, 'Warning', 'FailedMount', error);
-  klog(
-    io,
-    'E',
-    'nestedpendingoperations.go:348',
-    `Operation for volume of pod "${worker.key}" failed. Error: ${error}`,
-  );
+  // A timeout gets no event, which would hide the one that tells its cause. @source pkg/kubelet/kubelet.go SyncPod
+  if (error.endsWith(TIMED_OUT)) logSkippedPod(io, worker, error);
+  else {
+    recordPodEvent(me, io, worker, 'Warning', 'FailedMount', error);
+    klog(
+      io,
+      'E',
+      'nestedpendingoperations.go:348',
+      `Operation for volume of pod "${worker.key}" failed. Error: ${error}`,
+    );
+  }
   return { type: 'VOLUMES_FAILED' };
 }
 
@@ -83,10 +88,12 @@ function* mountCsi(
 ): Steps<string | undefined> {
   const { pod } = worker;
   const isPersistent = volume.volume !== undefined;
-  const { driver, volumeHandle: volumeId, readOnly = false, volumeAttributes: attributes = {} } = source;
+  const { driver, volumeHandle: volumeId, volumeAttributes: attributes = {} } = source;
+  // The kubelet ignores `csi.readOnly` of a PersistentVolume too. @source pkg/volume/csi/csi_plugin.go NewMounter
+  const readOnly = isPersistent ? isClaimedReadOnly(pod, volume.name) : source.readOnly === true;
   const described = yield* driverSpec(driver);
   if (isPersistent && described?.attachRequired !== false && !(yield* waitForAttachment(me, io, source)))
-    return `Unable to attach or mount volumes: unmounted volumes=[${volume.name}], unattached volumes=[${volume.name}], failed to process volumes=[]: context deadline exceeded`;
+    return `unmounted volumes=[${volume.name}], unattached volumes=[${volume.name}], ${TIMED_OUT}`;
   const socket = yield* atOnce(() => me.csiDrivers.get(driver)?.endpoint);
   const device = (error: string) => `MountVolume.MountDevice failed for volume "${volume.label}" : ${error}`;
   if (socket === undefined) {
@@ -120,8 +127,7 @@ function* mountCsi(
     attributes: { ...given, 'csi.storage.k8s.io/pod.namespace': pod.metadata.namespace ?? '' },
   });
   if (!published.ok) return setUpFailed(volume, published.error);
-  if (!readOnly && !isClaimedReadOnly(pod, volume.name) && supportsFsGroup(described, volume))
-    yield* atOnce(() => applyFsGroup(io, pod, targetPath));
+  if (!readOnly && supportsFsGroup(described, volume)) yield* atOnce(() => applyFsGroup(io, pod, targetPath));
   if (able.body.expands) yield* grow(me, io, worker, volume, socket);
   return undefined;
 }

@@ -10,6 +10,7 @@ import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import type { CsiSource } from '../../api/protocols/csi.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Volume } from '../../api/types.ts';
 import type { PodWorker } from '../pods/worker.ts';
+import { isUsed } from './mount-checks.ts';
 import { claimed, volumeDirectory } from './volumes.ts';
 
 interface NfsSource {
@@ -35,7 +36,8 @@ export const NOTE = 'vol_data.json';
 export function remoteVolumes(worker: PodWorker): RemoteVolume[] {
   return (worker.pod.spec.volumes ?? []).flatMap((given) => {
     const volume = claimed(worker, given);
-    return typeof volume === 'string' ? [] : (remoteVolume(worker, given, volume) ?? []);
+    const remote = typeof volume === 'string' ? undefined : remoteVolume(worker, given, volume);
+    return remote !== undefined && isUsed(worker.pod, given) ? remote : [];
   });
 
   function remoteVolume({ pod, objects }: PodWorker, given: Volume, volume: Volume): RemoteVolume | undefined {

@@ -4,7 +4,7 @@
  */
 
 import type { Io } from '../../../kernel/io.ts';
-import { objects, text } from '../../../lib/fields.ts';
+import { text } from '../../../lib/fields.ts';
 import { isWithin, normalPath, parentOf } from '../../../lib/paths.ts';
 import { claimNameOf } from '../../api/pods/pod-claims.ts';
 import { sizeLimitBytes } from '../../api/pods/pod-resources.ts';
@@ -17,7 +17,15 @@ import { podCgroupLimits } from '../pods/pod-cgroup.ts';
 import { type PodWorker, podInForce } from '../pods/worker.ts';
 import { DATA, writeAtomically } from './atomic-writer.ts';
 import { hostFileKind, makeDirectory, setUpHostPath, withoutEndSlash } from './host-path.ts';
-import { boundVolume, type MountProblem, mountCheck, mountOptionsOf, persistentVolumeOf } from './mount-checks.ts';
+import {
+  boundVolume,
+  claimProblem,
+  isUsed,
+  type MountProblem,
+  mountCheck,
+  mountOptionsOf,
+  persistentVolumeOf,
+} from './mount-checks.ts';
 import { applyFsGroup, fsGroupOf, giveToGroup } from './volume-ownership.ts';
 import { fieldsOf, payloadOf, projectedSources } from './volume-payload.ts';
 
@@ -90,13 +98,6 @@ function setUpGiven(io: Io, worker: PodWorker, given: Volume, view: EnvironmentV
   return error === undefined ? undefined : { operation: 'MountVolume.SetUp', error };
 }
 
-/** @source pkg/volume/util/util.go GetPodVolumeNames */
-function isUsed({ spec }: Pod, { name }: Volume): boolean {
-  return [...(spec.initContainers ?? []), ...spec.containers, ...(spec.ephemeralContainers ?? [])].some((container) =>
-    ['volumeMounts', 'volumeDevices'].some((field) => objects(container, field).some((use) => use['name'] === name)),
-  );
-}
-
 /** The PersistentVolume behind a claim. */
 function boundName(worker: PodWorker, volume: Volume): string | undefined {
   const claim = worker.objects.get(`persistentvolumeclaim/${claimNameOf(worker.pod, volume)}`);
@@ -122,27 +123,19 @@ function localPathProblem(io: Io, volume: Volume): string | undefined {
   return kind === 'directory' ? undefined : 'only directory and block device are supported';
 }
 
-/** Replaces a claim by the volume bound to it. @source pkg/kubelet/volumemanager/populator/desired_state_of_world_populator.go */
+/** Replaces a claim by the volume bound to it. @returns the volume, or an error message */
 export function claimed(worker: PodWorker, volume: Volume): Volume | string {
-  const name = claimNameOf(worker.pod, volume);
-  if (name === undefined) return volume;
-  const claim = worker.objects.get(`persistentvolumeclaim/${name}`);
-  const bound = boundVolume(claim);
-  const found = bound === undefined ? claim : worker.objects.get(bound);
-  const problem = typeof found === 'string' ? found : bound === undefined ? 'PVC is not bound' : '';
-  if (problem !== '') return `error processing PVC ${worker.pod.metadata.namespace}/${name}: ${problem}`;
-  const { hostPath, local, csi, nfs, volumeMode } = fieldsOf(fieldsOf(found)['spec']);
+  if (claimNameOf(worker.pod, volume) === undefined) return volume;
+  const problem = claimProblem(worker, volume);
+  if (problem !== undefined) return problem;
+  const { hostPath, local, csi, nfs, volumeMode } = fieldsOf(persistentVolumeOf(worker, volume)?.spec);
   if (volumeMode === 'Block') return 'not simulated: volumes of mode Block';
-  const { containers, initContainers = [] } = worker.pod.spec;
-  const devices = [...containers, ...initContainers].flatMap((container) => objects(container, 'volumeDevices'));
-  if (devices.some((device) => device['name'] === volume.name))
-    return `volume ${volume.name} has volumeMode Filesystem, but is specified in volumeDevices`;
   if (hostPath !== undefined) return { name: volume.name, hostPath: hostPath as NonNullable<Volume['hostPath']> };
   if (local !== undefined) return { name: volume.name, local };
-  const persistentVolume = bound?.replace(/^.*\//, '');
+  const persistentVolume = boundName(worker, volume);
   if (csi !== undefined) return { name: volume.name, csi, persistentVolume };
   if (nfs !== undefined) return { name: volume.name, nfs, persistentVolume };
-  return 'not simulated: persistent volumes but csi, hostPath, local and nfs ones';
+  return 'not simulated: persistent volumes other than csi, hostPath, local and nfs';
 }
 
 function setUp(io: Io, worker: PodWorker, volume: Volume, view: EnvironmentView): string | undefined {
