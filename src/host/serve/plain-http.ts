@@ -3,7 +3,7 @@
  * @source go:net/http/server.go tlsRecordHeaderLooksLikeHTTP
  */
 import type { Server, Socket } from 'node:net';
-import { NOT_HTTPS } from '../../shell/laptop/http/reply.ts';
+import { NOT_HTTPS } from '../../sim/lib/network/http.ts';
 
 export const HANDSHAKE_TIMEOUT_MS = 10_000;
 const REFUSAL = `HTTP/1.0 400 Bad Request\r\n\r\n${NOT_HTTPS}`;

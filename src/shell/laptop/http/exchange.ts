@@ -4,6 +4,7 @@ import { inGoOrder } from '../../../sim/k8s/api/encoding/encode.ts';
 import type { ClientTls, Timeouts } from '../../../sim/kernel/io.ts';
 import { joinHostPort } from '../../../sim/lib/address.ts';
 import type { AppRequest } from '../../../sim/lib/network/http.ts';
+import { NOT_HTTPS } from '../../../sim/lib/network/http.ts';
 import { formatDate } from '../../../sim/lib/time/strftime.ts';
 import { withAnswerLimit } from '../../../sim/sh/tools/network/http-client.ts';
 import { answerOf, type HttpAnswer, headerOf } from '../../../sim/sh/tools/network/http-messages.ts';
@@ -12,7 +13,6 @@ import type { Gateway } from '../gateway.ts';
 import { type ListenerResult, listenerAt } from '../listener.ts';
 import { type ComponentCall, componentCall, UNKNOWN_VERB } from './component-http.ts';
 import { etcdGatewayCall } from './etcd-http.ts';
-import { NOT_HTTPS } from './reply.ts';
 
 export interface OutgoingRequest {
   readonly host: string;

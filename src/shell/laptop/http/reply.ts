@@ -96,8 +96,6 @@ export function eventLine(event: { readonly type: string; readonly object: unkno
   return Buffer.concat([Buffer.from(`{"type":"${event.type}","object":`), object, Buffer.from('}\n')]);
 }
 
-/** The body of Go's answer to plain HTTP on a TLS port. */
-export const NOT_HTTPS = 'Client sent an HTTP request to an HTTPS server.\n';
 export const LOG_HEADERS = { ...COMMON, 'content-type': 'text/plain' } as const;
 
 export function watchHeaders({ writing }: AcceptedForm): Readonly<Record<string, string>> {

@@ -228,6 +228,19 @@ function included(file: string, context: string, files: ConfigFiles, place: stri
   return readFile(file, context, { ...files, depth: depth + 1 });
 }
 
+/** The directives of all blocks, in the order of the text. */
+export function allDirectives(directives: readonly Directive[]): Directive[] {
+  return directives.flatMap((each) => [each, ...(DATA_BLOCKS.has(each.name) ? [] : allDirectives(each.block ?? []))]);
+}
+
+/** Directives that would change an answer, but are not simulated. */
+const WITHOUT_EFFECT =
+  /^(auth_basic|auth_request|client_max_body_size|expires|geo|hash|if|internal|ip_hash|js_content|limit_(conn|except|rate|req)|map|mirror|proxy_cache|(fastcgi|grpc|scgi|uwsgi)_pass|rewrite|split_clients|ssl_verify_client|stream)$/;
+
+export function unsimulatedDirectives(directives: readonly Directive[]): Directive[] {
+  return allDirectives(directives).filter(({ name, args }) => WITHOUT_EFFECT.test(name) && args[0] !== 'off');
+}
+
 const UNIT_MS: Readonly<Record<string, number>> = {
   ms: 1,
   s: 1_000,

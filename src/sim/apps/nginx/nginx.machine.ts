@@ -17,7 +17,7 @@ import { containerConfigOf } from '../../linux/container/container-process.ts';
 import { bitnamiLine, welcome } from '../bitnami/bitnami.ts';
 import { containerFiles, workerFiles, workerProblem } from '../shared/container-files.ts';
 import { isHttpRequest, refuseOtherProtocol } from '../shared/server.ts';
-import { type ConfigFiles, type Directive, readNginxConfig } from './config.ts';
+import { allDirectives, type ConfigFiles, type Directive, readNginxConfig, unsimulatedDirectives } from './config.ts';
 import { accessLogTime, DEFAULT_ERROR_LOG, errorLogTime, logError, notice, openLogs } from './logs.ts';
 import { type NginxMemory, runOf } from './memory.ts';
 import { onProxied, onResolved, type ProxiedRequest, pass, reply, type WaitingRequest } from './proxy.ts';
@@ -110,14 +110,18 @@ function begin(me: NginxMemory, io: Io): void {
 function test(me: NginxMemory, io: Io): void {
   const path = configPath(me);
   const result = readNginxConfig(path, filesOf(me, io));
-  if (result.ok)
-    end(
-      me,
-      io,
-      0,
-      `nginx: the configuration file ${path} syntax is ok\nnginx: configuration file ${path} test is successful`,
-    );
-  else end(me, io, 1, `nginx: [emerg] ${result.error}\nnginx: configuration file ${path} test failed`);
+  if (!result.ok) {
+    end(me, io, 1, `nginx: [emerg] ${result.error}\nnginx: configuration file ${path} test failed`);
+    return;
+  }
+  print(me, io, 'stderr', `nginx: the configuration file ${path} syntax is ok`);
+  print(me, io, 'stderr', `nginx: configuration file ${path} test is successful`);
+  if (me.args.includes('-T')) {
+    const included = allDirectives(result.directives).map(({ place }) => place.replace(/:\d+$/, ''));
+    for (const file of new Set([path, ...included]))
+      print(me, io, 'stdout', `# configuration file ${file}:\n${filesOf(me, io).read(file)}`);
+  }
+  io.exit(0);
 }
 
 /** `nginx -s reload`: signals the main process in the same container. */
@@ -131,8 +135,17 @@ function signal(me: NginxMemory, io: Io, name: string): void {
     end(me, io, 1, `nginx: [emerg] ${result.error}`);
     return;
   }
-  const main = io.self.replace(/\/exec-\d+$/, '');
-  if (name !== 'reopen') io.kill(main, name === 'reload' ? 'SIGHUP' : 'SIGTERM');
+  const main = io
+    .processes()
+    .find(
+      ({ program, id, config }) =>
+        program === 'nginx' && id !== io.self && containerConfigOf(config)?.container === me.config?.container,
+    );
+  if (main === undefined) {
+    end(me, io, 1, 'nginx: [error] open() "/run/nginx.pid" failed (2: No such file or directory)');
+    return;
+  }
+  if (name !== 'reopen') io.kill(main.id, name === 'reload' ? 'SIGHUP' : 'SIGTERM');
   end(me, io, 0, `${errorLogTime(io)} [notice] 1#1: signal process started`);
 }
 
@@ -178,8 +191,14 @@ function start(me: NginxMemory, io: Io): void {
     }
   }
   const keepsForeground = result.directives.some(({ name, args: [value] }) => name === 'daemon' && value === 'off');
+  reportUnsimulated(io, result.directives);
   me.isDaemon = me.home !== BITNAMI_HOME && !keepsForeground && !me.args.some((arg) => /\bdaemon\s+off\b/.test(arg));
   lookUpHosts(me, io, result.directives);
+}
+
+function reportUnsimulated(io: Io, directives: readonly Directive[]): void {
+  for (const { name, place } of unsimulatedDirectives(directives))
+    io.log(`not simulated: "${name}" in ${place} is accepted without any effect`);
 }
 
 /** nginx resolves the hosts of `proxy_pass` when it loads its configuration, and keeps their addresses until it loads it again. */
@@ -249,6 +268,7 @@ function reconfigure(me: NginxMemory, io: Io): void {
     logError(me, io, `[emerg] 1#1: ${problem}`);
     return;
   }
+  reportUnsimulated(io, result.directives);
   const before = portsOf(me);
   me.servers = serversOf(result.directives);
   me.workers = workersOf(io, result.directives);
@@ -392,8 +412,12 @@ function emergency(me: NginxMemory, io: Io, text: string): void {
 }
 
 /** nginx prints all messages to stderr. */
-function end({ config }: NginxMemory, io: Io, status: number, text: string): void {
-  if (config?.output !== undefined) writePipe(io, config.output, { stream: 'stderr', text: `${text}\n` });
+function print({ config }: NginxMemory, io: Io, stream: 'stdout' | 'stderr', text: string): void {
+  if (config?.output !== undefined) writePipe(io, config.output, { stream, text: `${text}\n` });
   else for (const line of text.split('\n')) io.log(line);
+}
+
+function end(me: NginxMemory, io: Io, status: number, text: string): void {
+  print(me, io, 'stderr', text);
   io.exit(status);
 }

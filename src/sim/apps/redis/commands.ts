@@ -69,11 +69,27 @@ export function redisSetting(name: string, value: string): string {
   return String(Number(match[1]) * pow(base, ' kmg'.indexOf(unit[0] === 'b' ? ' ' : (unit[0] ?? ' '))));
 }
 
+/** Real commands that are not simulated. Other names get the real error. */
+const ABSENT: ReadonlySet<string> = new Set(
+  `acl bgrewriteaof bitcount bitfield bitop bitpos blmove blmpop blpop brpop brpoplpush bzmpop bzpopmax bzpopmin client cluster command copy debug
+discard dump eval evalsha exec expireat expiretime failover fcall function geoadd geodist geohash geopos georadius geosearch getbit getdel getex getrange
+getset hello hexists hexpire hincrby hincrbyfloat hkeys hlen hmget hmset hrandfield hscan hsetnx hstrlen httl hvals incrbyfloat lastsave latency lcs lindex
+linsert lmove lmpop lolwut lpos lpushx lrem lset ltrim memory migrate module monitor move mset msetnx multi object persist pexpire pexpireat pfadd pfcount
+pfmerge psetex psubscribe pttl publish pubsub punsubscribe quit randomkey readonly readwrite rename renamenx reset restore rpoplpush rpushx scan scard script
+sdiff sdiffstore setbit setex setnx setrange shutdown sinter sintercard sinterstore sismember slowlog smismember smove sort spop srandmember srem sscan
+strlen subscribe substr sunion sunionstore swapdb sync time touch unlink unsubscribe unwatch wait watch xack xadd xautoclaim xclaim xdel xgroup xinfo xlen
+xpending xrange xread xreadgroup xrevrange xtrim zadd zcard zcount zdiff zincrby zinter zinterstore zlexcount zmpop zmscore zpopmax zpopmin zrandmember
+zrange zrangebylex zrangebyscore zrank zrem zremrangebyrank zremrangebyscore zrevrange zrevrangebyscore zrevrank zscan zscore zunion zunionstore`.split(
+    /\s+/,
+  ),
+);
+
 export function runRedis(store: RedisStore, argv: readonly string[], nowMs: number): RedisReply {
   const [name = '', ...args] = argv;
   const lower = name.toLowerCase();
   const command = Object.hasOwn(COMMANDS, lower) ? COMMANDS[lower] : undefined;
   if (command === undefined) {
+    if (ABSENT.has(lower)) return error(`ERR not simulated: the command ${lower}`);
     const known = args.map((arg) => `'${arg}' `).join('');
     return error(`ERR unknown command '${name.trimEnd()}', with args beginning with: ${known}`);
   }

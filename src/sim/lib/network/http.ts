@@ -18,6 +18,9 @@ export interface AppResponse {
   readonly written?: string | undefined;
 }
 
+/** The body of Go's answer to plain HTTP on a TLS port. */
+export const NOT_HTTPS = 'Client sent an HTTP request to an HTTPS server.\n';
+
 /** The reason phrases of HTTP status codes. */
 const STATUS_TEXTS: Readonly<Record<number, string>> = {
   200: 'OK',

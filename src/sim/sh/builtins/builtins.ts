@@ -9,6 +9,7 @@ import { ulimit, umask } from '../limits.ts';
 import { write } from '../streams.ts';
 import { ShellError } from '../task.ts';
 import type { SimpleTool, Tool } from '../tool.ts';
+import { notSimulated } from '../tools/options.ts';
 import { alias, unalias } from './builtin-aliases.ts';
 import { getopts, set, shopt } from './builtin-options.ts';
 import { help } from './builtin-usage.ts';
@@ -96,6 +97,7 @@ export const BUILTINS: Readonly<Record<string, Tool>> = {
 
 /** Builtins that only bash has. */
 export const BASH_BUILTINS: Readonly<Record<string, Tool>> = {
+  bg: simple((run) => notSimulated(run, 'bg')),
   builtin: simple(builtin),
   caller: simple(caller),
   compgen,

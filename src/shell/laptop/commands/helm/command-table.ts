@@ -17,7 +17,7 @@ export interface CommandSpec {
 }
 
 /** Commands that are not simulated. */
-const ABSENT = 'completion plugin push registry verify';
+const ABSENT = 'completion dep dependencies dependency plugin push registry verify';
 
 export const GLOBAL_FLAGS =
   "burst-limit=100 color='auto' colour='auto' content-cache='' debug=false h help=false kube-apiserver='' kube-as-group=[] " +

@@ -367,11 +367,16 @@ function compute(run: Evaluation, node: ExpressionNode, scope: Scope): Value {
   }
 }
 
+/** Real globals that are not simulated. Other names get the real error. */
+const ABSENT_GLOBALS =
+  /^(AbortController|ArrayBuffer|BigInt|Buffer|Infinity|Intl|Map|NaN|Promise|Proxy|Reflect|RegExp|Set|Symbol|Text(De|En)coder|URL(SearchParams)?|Weak(Map|Set)|(Range|Syntax|Type)?Error|(Uint|Int|Float)\d+Array|__(dir|file)name|atob|btoa|crypto|(de|en)codeURI(Component)?|eval|fetch|global(This)?|isFinite|performance|queueMicrotask|structuredClone)$/;
+
 function lookUp(run: Evaluation, name: string, scope: Scope): Value {
   for (let at: Scope | undefined = scope; at !== undefined; at = at.above)
     if (at.variables.has(name)) return at.variables.get(name);
   if (name === 'undefined') return undefined;
   if (Object.hasOwn(run.globals, name)) return run.globals[name];
+  if (ABSENT_GLOBALS.test(name)) throw new NotSimulated(run.line);
   throw new Thrown(errorOf(`${name} is not defined`, 'ReferenceError'), run.line);
 }
 

@@ -3,7 +3,7 @@
 import type { ClientTls, Timeouts } from '../../../kernel/io.ts';
 import { joinHostPort } from '../../../lib/address.ts';
 import { type DnsAnswer, type DnsType, isDnsAnswer } from '../../../lib/network/dns.ts';
-import type { AppRequest, AppResponse } from '../../../lib/network/http.ts';
+import { type AppRequest, type AppResponse, NOT_HTTPS } from '../../../lib/network/http.ts';
 import { ECHO_REPLY } from '../../../lib/network/icmp.ts';
 import { isRawText, type RawText } from '../../../lib/network/raw-text.ts';
 import { hostsEntry, isAddress, isIpv4, readResolver, searchNames } from '../../../lib/network/resolver.ts';
@@ -251,7 +251,14 @@ function send(fetch: Fetch, io: Host, [ip = '', ...others]: readonly string[], n
 function outcomeOfEvent(fetch: Fetch, io: Host, event: Exclude<FetchEvent, { type: 'STREAM' }>): FetchOutcome {
   const { error, certificate, tripUs, body } = event;
   if (error === ECHO_REPLY) return { k: 'echoed', tripUs: tripUs ?? io.now - fetch.sentAt };
-  if (!event.ok) return { k: 'failed', ...failureOf(String(error)) };
+  if (!event.ok) {
+    const failure = failureOf(String(error));
+    // The kernel tries a handshake with every TLS port. A Go server answers a client that offers none.
+    const isPlain = failure.kind === 'tls' && !fetch.secure && isWeb(fetch);
+    return isPlain
+      ? { k: 'answered', answer: { status: 400, headers: {}, body: NOT_HTTPS } }
+      : { k: 'failed', ...failure };
+  }
   if (event.type === 'CONNECTED') return { k: 'connected', certificate };
   if (!isWeb(fetch)) return { k: 'heard', reply: isRawText(body) ? body : (body as AppResponse) };
   const answer = io.web === undefined ? answerOf(body, io.inFieldOrder) : (body as HttpAnswer);
