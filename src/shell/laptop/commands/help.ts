@@ -71,6 +71,7 @@ const ELSEWHERE = [
   'tc',
   'cilium',
   'calicoctl',
+  'amtool',
   'file',
   'rg',
   'python3',

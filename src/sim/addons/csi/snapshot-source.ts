@@ -12,6 +12,8 @@ export function* snapshotSource(claim: PersistentVolumeClaim, storageClass: Stor
     | { readonly kind: string; readonly name: string }
     | undefined;
   if (source === undefined) return { ok: true, body: undefined };
+  if (source.kind !== 'VolumeSnapshot' && source.kind !== 'PersistentVolumeClaim')
+    return { ok: false, error: `not simulated: volume populators, as for the kind ${source.kind}` };
   const found = yield* source.kind === 'VolumeSnapshot'
     ? fromSnapshot(claim, source.name, storageClass)
     : fromClaim(claim, source.name, storageClass);

@@ -368,15 +368,20 @@ function compute(run: Evaluation, node: ExpressionNode, scope: Scope): Value {
 }
 
 /** Real globals that are not simulated. Other names get the real error. */
-const ABSENT_GLOBALS =
-  /^(AbortController|ArrayBuffer|BigInt|Buffer|Infinity|Intl|Map|NaN|Promise|Proxy|Reflect|RegExp|Set|Symbol|Text(De|En)coder|URL(SearchParams)?|Weak(Map|Set)|(Range|Syntax|Type)?Error|(Uint|Int|Float)\d+Array|__(dir|file)name|atob|btoa|crypto|(de|en)codeURI(Component)?|eval|fetch|global(This)?|isFinite|performance|queueMicrotask|structuredClone)$/;
+const ABSENT_GLOBALS: ReadonlySet<string> = new Set(
+  [
+    'AbortController ArrayBuffer BigInt Buffer Error Infinity Intl Map NaN Promise Proxy RangeError Reflect RegExp Set Symbol SyntaxError',
+    'TextDecoder TextEncoder TypeError URL URLSearchParams Uint8Array WeakMap WeakSet __dirname __filename atob btoa crypto decodeURI',
+    'decodeURIComponent encodeURI encodeURIComponent eval fetch global globalThis isFinite performance queueMicrotask structuredClone',
+  ].flatMap((names) => names.split(' ')),
+);
 
 function lookUp(run: Evaluation, name: string, scope: Scope): Value {
   for (let at: Scope | undefined = scope; at !== undefined; at = at.above)
     if (at.variables.has(name)) return at.variables.get(name);
   if (name === 'undefined') return undefined;
   if (Object.hasOwn(run.globals, name)) return run.globals[name];
-  if (ABSENT_GLOBALS.test(name)) throw new NotSimulated(run.line);
+  if (ABSENT_GLOBALS.has(name)) throw new NotSimulated(run.line);
   throw new Thrown(errorOf(`${name} is not defined`, 'ReferenceError'), run.line);
 }
 
