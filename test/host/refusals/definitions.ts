@@ -1,5 +1,5 @@
 /** CustomResourceDefinitions that the API server refuses. */
-import { create, differs, type Step, says, type Table, update, vary } from '../admission/requests.ts';
+import { create, differs, reworded, type Step, says, type Table, update, vary } from '../admission/requests.ts';
 
 const ROOT = 'spec.versions.0.schema.openAPIV3Schema';
 const [OBJECT, TEXT, INTEGER] = [{ type: 'object' }, { type: 'string' }, { type: 'integer' }];
