@@ -8,8 +8,10 @@ import { parseCidr, parseIp, splitHostPort } from '../../lib/address.ts';
 import { flagBool, flagInt, flagList, flagMs, flagText, type ParsedFlags } from '../../lib/flags/flag-table.ts';
 import { checkFields, unsimulatedFlags } from '../../lib/flags/settings.ts';
 import { isRecord } from '../../lib/is-record.ts';
-import { durationMs } from '../../lib/time/time.ts';
+import { durationMs, formatGoDuration } from '../../lib/time/time.ts';
+import { MILLISECOND } from '../../lib/units.ts';
 import { loadYaml } from '../../lib/yaml/load.ts';
+import { aggregateText, type FieldError, fieldErrorText, invalid, notSupported } from '../api/field-error.ts';
 import { checkGates, gatesOfFile } from '../client/settings/feature-gates.ts';
 import { PROXY_FIELDS, PROXY_FLAGS } from './flags.ts';
 
@@ -72,8 +74,8 @@ export function readConfiguration(
     configuration = { ...configuration, nodePortAddresses: ['primary'] };
   const errors = validate(configuration);
   if (errors.length === 0) return { ...read, configuration, unsimulated: [...read.unsimulated, ...gates] };
-  const [first = ''] = errors;
-  return { ok: false, error: `failed validate: ${errors.length === 1 ? first : `[${errors.join(', ')}]`}` };
+  const texts = errors.map((error) => `KubeProxyConfiguration.${fieldErrorText(error)}`);
+  return { ok: false, error: `failed validate: ${aggregateText(texts)}` };
 }
 
 function fromFlags(flags: ParsedFlags): ConfigurationResult {
@@ -162,62 +164,79 @@ function fromFile(path: string, text: string | undefined): ConfigurationResult {
 }
 
 const MODES = ['iptables', 'ipvs', 'nftables'];
-const LOCAL_MODES = ['BridgeInterface', 'ClusterCIDR', 'InterfaceNamePrefix', 'NodeCIDR'];
+const LOCAL_MODES = ['ClusterCIDR', 'NodeCIDR', 'BridgeInterface', 'InterfaceNamePrefix', ''];
+const NOT_NEGATIVE = 'must be greater than or equal to 0';
 
-function validate(configuration: ProxyConfiguration): string[] {
-  const errors: string[] = [];
-  const invalid = (field: string, value: string, why: string) =>
-    errors.push(`KubeProxyConfiguration.${field}: Invalid value: ${value}: ${why}`);
-  const { mode, masqueradeBit, clusterCIDR, detectLocalMode, nodePortAddresses } = configuration;
-  if (masqueradeBit < 0 || masqueradeBit > 31)
-    invalid('KubeProxyIPTablesConfiguration.MasqueradeBit', String(masqueradeBit), 'must be within the range [0, 31]');
-  if (mode !== '' && !MODES.includes(mode))
-    invalid(
-      'Mode.ProxyMode',
-      `"${mode}"`,
-      `must be ${MODES.join(', ')} or blank (blank means the best-available proxy [currently iptables])`,
-    );
-  if (configuration.syncPeriodMs <= 0) invalid('SyncPeriod', `"0s"`, 'must be greater than 0');
-  if (configuration.minSyncPeriodMs < 0)
-    invalid('MinSyncPeriod', `"${configuration.minSyncPeriodMs}ms"`, 'must be greater than or equal to 0');
-  if (configuration.minSyncPeriodMs > configuration.syncPeriodMs)
-    invalid(
-      'SyncPeriod',
-      `"${configuration.minSyncPeriodMs / 1_000}s"`,
-      'must be greater than or equal to KubeProxyConfiguration.MinSyncPeriod',
-    );
-  for (const address of [configuration.healthzBindAddress, configuration.metricsBindAddress]) {
-    const { host, port } = splitHostPort(address);
-    if (address !== '' && (port === undefined || parseIp(host) === undefined))
-      invalid(
-        address === configuration.healthzBindAddress ? 'HealthzBindAddress' : 'MetricsBindAddress',
-        `"${address}"`,
-        'must be IP:port',
-      );
+/** Field paths are relative to KubeProxyConfiguration. */
+function validate(configuration: ProxyConfiguration): FieldError[] {
+  const errors: FieldError[] = [];
+  const check = (isValid: boolean, field: string, value: unknown, why: string) => {
+    if (!isValid) errors.push(invalid(field, value, why));
+  };
+  const duration = (ms: number) => formatGoDuration(ms * MILLISECOND);
+  const { mode, masqueradeBit: bit, burst, syncPeriodMs, minSyncPeriodMs, healthzBindAddress } = configuration;
+  const { conntrackMaxPerCore, conntrackMin, conntrackTCPEstablishedSeconds: established } = configuration;
+  const tables = `KubeProxy${mode === 'nftables' ? 'NF' : 'IP'}TablesConfiguration`;
+  check(bit >= 0 && bit <= 31, `${tables}.MasqueradeBit`, bit, 'must be within the range [0, 31]');
+  const conntrack = 'KubeProxyLinuxConfiguration.KubeProxyConntrackConfiguration';
+  check(conntrackMaxPerCore >= 0, `${conntrack}.MaxPerCore`, conntrackMaxPerCore, NOT_NEGATIVE);
+  check(conntrackMin >= 0, `${conntrack}.Min`, conntrackMin, NOT_NEGATIVE);
+  check(established >= 0, `${conntrack}.TCPEstablishedTimeout`, duration(established * 1_000), NOT_NEGATIVE);
+  const modes = `must be ${MODES.join(', ')} or blank (blank means the best-available proxy [currently iptables])`;
+  check(mode === '' || MODES.includes(mode), 'Mode.ProxyMode', mode, modes);
+  check(burst >= 0, 'ClientConnection.Burst', burst, NOT_NEGATIVE);
+  check(syncPeriodMs > 0, 'SyncPeriod', duration(syncPeriodMs), 'must be greater than 0');
+  check(minSyncPeriodMs >= 0, 'MinSyncPeriod', duration(minSyncPeriodMs), NOT_NEGATIVE);
+  const notShorter = 'must be greater than or equal to KubeProxyConfiguration.MinSyncPeriod';
+  check(minSyncPeriodMs <= syncPeriodMs, 'SyncPeriod', duration(minSyncPeriodMs), notShorter);
+  return [
+    ...errors,
+    ...(healthzBindAddress === '' ? [] : addressErrors('HealthzBindAddress', healthzBindAddress)),
+    ...addressErrors('MetricsBindAddress', configuration.metricsBindAddress),
+    ...nodePortErrors(configuration.nodePortAddresses),
+    ...detectorErrors(configuration),
+  ];
+}
+
+function addressErrors(field: string, address: string): FieldError[] {
+  const { host, port } = splitHostPort(address);
+  if (port === undefined) return [invalid(field, address, 'must be IP:port')];
+  const written = address.slice(address.lastIndexOf(':') + 1);
+  return [
+    ...(parseIp(host) === undefined ? [invalid(field, host, 'must be a valid IP')] : []),
+    ...(port >= 1 && port <= 65_535 ? [] : [invalid(field, written, 'must be a valid port')]),
+  ];
+}
+
+function nodePortErrors(addresses: readonly string[]): FieldError[] {
+  const errors: FieldError[] = [];
+  for (const [i, address] of addresses.entries()) {
+    const field = `NodePortAddresses[${i}]`;
+    if (address === 'primary')
+      return addresses.length === 1 ? [] : [...errors, invalid(field, address, "can't use both 'primary' and CIDRs")];
+    if (parseCidr(address) === undefined) errors.push(invalid(field, address, 'must be a valid CIDR'));
   }
-  if (detectLocalMode !== '' && !LOCAL_MODES.includes(detectLocalMode))
-    errors.push(
-      `KubeProxyConfiguration.DetectLocalMode: Unsupported value: "${detectLocalMode}": supported values: ${LOCAL_MODES.map((known) => `"${known}"`).join(', ')}, ""`,
-    );
-  if (detectLocalMode === 'BridgeInterface' && configuration.bridgeInterface === '')
-    invalid('DetectLocal.InterfaceName', '""', 'must not be empty');
-  if (detectLocalMode === 'InterfaceNamePrefix' && configuration.interfaceNamePrefix === '')
-    invalid('DetectLocal.InterfacePrefix', '""', 'must not be empty');
-  for (const cidr of clusterCIDR === '' ? [] : clusterCIDR.split(','))
-    if (parseCidr(cidr) === undefined)
-      invalid(
-        'DetectLocal.ClusterCIDRs[0]',
-        `"${cidr}"`,
-        'must be a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)',
-      );
-  nodePortAddresses.forEach((address, i) => {
-    if (address === 'primary') {
-      if (nodePortAddresses.length > 1)
-        invalid(`NodePortAddresses[${i}]`, `"${address}"`, "can't use both 'primary' and CIDRs");
-    } else if (parseCidr(address) === undefined)
-      invalid(`NodePortAddresses[${i}]`, `"${address}"`, 'must be a valid CIDR');
-  });
   return errors;
+}
+
+function detectorErrors(configuration: ProxyConfiguration): FieldError[] {
+  const { detectLocalMode: mode, bridgeInterface, interfaceNamePrefix, clusterCIDR } = configuration;
+  const isEmpty = (field: string) => [invalid(`DetectLocalConfiguration.${field}`, '', 'must not be empty')];
+  if (!LOCAL_MODES.includes(mode)) return [notSupported('DetectLocalMode', mode, LOCAL_MODES)];
+  if (mode === 'BridgeInterface' && bridgeInterface === '') return isEmpty('InterfaceName');
+  if (mode === 'InterfaceNamePrefix' && interfaceNamePrefix === '') return isEmpty('InterfacePrefix');
+  return mode === 'ClusterCIDR' && clusterCIDR !== '' ? rangeErrors(clusterCIDR.split(',')) : [];
+}
+
+function rangeErrors(ranges: readonly string[]): FieldError[] {
+  const field = 'DetectLocalConfiguration.ClusterCIDRs';
+  const families = ranges.map((range) => parseCidr(range)?.family);
+  if (ranges.length > 2 || (families[0] !== undefined && families[0] === families[1])) {
+    const why = 'must be a either a single CIDR or dual-stack pair of CIDRs (e.g. [10.100.0.0/16, fde4:8dba:82e1::/48]';
+    return [invalid(field, ranges, why)];
+  }
+  const why = 'must be a valid CIDR block (e.g. 10.100.0.0/16 or fde4:8dba:82e1::/48)';
+  return ranges.flatMap((range, i) => (families[i] === undefined ? invalid(`${field}[${i}]`, range, why) : []));
 }
 
 function withPort(address: string, host: string, port: number): string {

@@ -24,6 +24,35 @@ function webWorld(): ProxyWorld {
 }
 
 describe('kube-proxy', () => {
+  it("tells a load balancer which nodes have a Local service's endpoints", () => {
+    const world = webWorld();
+    const spec = { ...WEB.spec, type: 'LoadBalancer', externalTrafficPolicy: 'Local', healthCheckNodePort: 31000 };
+    const endpoints = [{ addresses: ['10.244.1.2'], conditions: { ready: true }, nodeName: 'node-1' }];
+    world.put(service('web', '10.96.0.50', spec), slice('web', [], { endpoints }));
+    world.advance(3);
+    const check = (address: string) => world.call('laptop/caller', address);
+    expect(check('192.168.56.21:31000')).toMatchObject({
+      status: 200,
+      body: expect.stringContaining('"localEndpoints": 1'),
+    });
+    expect(check('192.168.56.22:31000')).toMatchObject({ status: 503 });
+    expect(check('192.168.56.21:10256')).toMatchObject({ status: 404 });
+    world.remove(WEB);
+    world.advance(3);
+    expect(check('192.168.56.21:31000')).toMatch(/connection refused/);
+  });
+
+  it.each([
+    ['BridgeInterface --pod-bridge-interface=cni0', '! -i cni0'],
+    ['InterfaceNamePrefix --pod-interface-name-prefix=veth', '! -i veth+'],
+  ])('recognizes the traffic of pods by %s', (flags, match) => {
+    const world = new ProxyWorld();
+    world.put(WEB, slice('web', ['10.244.1.2']));
+    world.proxy('node-1', `--kubeconfig=/var/lib/kube-proxy/kubeconfig.conf --detect-local-mode=${flags}`.split(' '));
+    world.advance(5);
+    expect(world.save('node-1')).toContain(match);
+  });
+
   it('makes services reachable from pods, nodes and outside the cluster', () => {
     const world = webWorld();
     for (const [process, address] of [
