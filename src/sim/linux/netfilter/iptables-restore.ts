@@ -135,7 +135,7 @@ function restoreTables(netfilter: Netfilter, flags: GivenFlags, input: string, f
       if (!noFlush && !test && !isSkipped(table)) emptyTable(netfilter, table);
       continue;
     }
-    if (table === undefined) return wrong(`iptables-restore: line ${number} failed: no table`, number);
+    if (table === undefined) return { stdout: '', stderr: `iptables-restore: line ${number} failed\n`, exitCode: 1 };
     if (text === 'COMMIT') {
       table = undefined;
       continue;
