@@ -203,7 +203,7 @@ function sizeOf({ status }: Node): Pick<CopiedMachine, 'capacity' | 'kubeletFlag
   const kubeletFlags = {
     'max-pods': String(capacity.pods),
     'kube-reserved': `cpu=${keptMillis}m,memory=${keptMemory - memoryThreshold},ephemeral-storage=${keptDisk - diskThreshold}`,
-    'eviction-hard': `memory.available<${memoryThreshold},nodefs.available<${diskThreshold}`,
+    'eviction-hard': `memory.available<${memoryThreshold || '0%'},nodefs.available<${diskThreshold || '0%'}`,
   };
   return { capacity, kubeletFlags };
 }

@@ -79,6 +79,9 @@ describe('persistent volumes', () => {
       { hostPath: { path: '/mnt' }, mountOptions: ['hard'] },
       'mount options are not supported for this volume type',
     ],
+    ['file', { ...onNode('node-1'), local: { path: '/etc/hosts' } }, 'only directory and block device are supported'],
+    ['disk', { ...onNode('node-1'), local: { path: '/dev/vda' } }, 'not simulated: block devices as local volumes'],
+    ['fibre', { fc: { wwids: ['a'] } }, 'not simulated: persistent volumes other than'],
     ['noexec', { ...onNode('node-1'), mountOptions: ['noexec'] }, 'not simulated: the mount option noexec'],
   ])('does not mount the volume %s', (name, source, message) => {
     start(name, { ...IDLE, volumeMounts }, { volumes: bound(name, source) }, 2);

@@ -167,9 +167,9 @@ function parseFile(path: string, content: string | undefined): File {
   const loaded = loadYaml(content, { maxDepth: 30 });
   if (!loaded.ok) return `${failed} decode: yaml: ${loaded.error}`;
   const fields = record(loaded.value);
-  if (fields['kind'] === undefined)
-    return `${failed} decode: Object 'Kind' is missing in '${content.slice(0, 60).trim()}'`;
-  if (fields['kind'] !== 'KubeletConfiguration')
+  if (fields['kind'] === undefined) return `${failed} decode: Object 'Kind' is missing in '${content}'`;
+  if (fields['apiVersion'] === undefined) return `${failed} decode: Object 'apiVersion' is missing in '${content}'`;
+  if (fields['kind'] !== 'KubeletConfiguration' || fields['apiVersion'] !== 'kubelet.config.k8s.io/v1beta1')
     return `${failed} decode: no kind "${String(fields['kind'])}" is registered for version "${String(fields['apiVersion'])}" in scheme "pkg/kubelet/apis/config/scheme/scheme.go:33"`;
   const { unknown, mistyped } = checkFields(KUBELET_SETTINGS, fields);
   return mistyped[0] === undefined ? { fields, unknown } : `${failed} decode: ${mistyped[0]}`;

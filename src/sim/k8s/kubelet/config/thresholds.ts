@@ -2,6 +2,7 @@
 import { record } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { badGoDuration, durationMs } from '../../../lib/time/time.ts';
+import { canonicalQuantity } from '../../api/quantity.ts';
 import { defaultFields } from './config-layers.ts';
 
 export interface Threshold {
@@ -32,8 +33,15 @@ export function readThresholds(fields: JsonObject): { thresholds: Threshold[]; u
     for (const [signal, written] of Object.entries(record(fields, field))) {
       const [resource, value] = [RESOURCES[signal], String(written)];
       const minimumReclaim = String(record(fields, 'evictionMinimumReclaim')[signal] ?? 0);
-      if (resource === undefined && !OTHER_SIGNALS.test(signal)) return `unsupported eviction signal ${signal}`;
-      if (!QUANTITY.test(value) || !QUANTITY.test(minimumReclaim)) return NO_QUANTITY;
+      // The real kubelet refuses it, but saved copies of clusters have it.
+      if (value === '0') {
+        unsimulated.push(`the error for the eviction threshold ${signal}<0, which must be positive`);
+        continue;
+      }
+      // Hard thresholds are parsed before the kubelet is created.
+      const problem = thresholdProblem(signal, value);
+      if (problem !== undefined) return field === 'evictionHard' ? problem : `failed to create kubelet: ${problem}`;
+      if (!QUANTITY.test(minimumReclaim)) return `failed to create kubelet: ${NO_QUANTITY}`;
       if (value === '0%' || value === '100%') continue;
       const graceMs = field === 'evictionSoft' ? graceOf(fields, signal) : undefined;
       if (typeof graceMs === 'string') return graceMs;
@@ -43,6 +51,16 @@ export function readThresholds(fields: JsonObject): { thresholds: Threshold[]; u
       else thresholds.push({ resource, value, minimumReclaim, graceMs });
     }
   return { thresholds, unsimulated };
+}
+
+function thresholdProblem(signal: string, value: string): string | undefined {
+  if (RESOURCES[signal] === undefined && !OTHER_SIGNALS.test(signal)) return `unsupported eviction signal ${signal}`;
+  if (!QUANTITY.test(value.replace(/^-/, ''))) return NO_QUANTITY;
+  const amount = Number.parseFloat(value);
+  if (!value.endsWith('%'))
+    return amount > 0 ? undefined : `eviction threshold ${signal} must be positive: ${canonicalQuantity(value)}`;
+  if (amount >= 0 && amount <= 100) return undefined;
+  return `eviction percentage threshold ${signal} must be ${amount < 0 ? '>= 0' : '<= 100'}%: ${value}`;
 }
 
 function graceOf(fields: JsonObject, signal: string): number | string {

@@ -20,7 +20,8 @@ export function httpGetRequest(
   const headers: Record<string, string> = { Host: address, 'User-Agent': userAgent, Accept: '*/*' };
   for (const { name, value } of httpHeaders) {
     const known = Object.keys(headers).find((key) => key.toLowerCase() === name.toLowerCase()) ?? name;
-    if (value === '') delete headers[known];
+    // Only these two have a default that an empty value turns off.
+    if (value === '' && (known === 'Accept' || known === 'User-Agent')) delete headers[known];
     else headers[known] = value;
   }
   return { method: 'GET', path: absolutePath(path).replace(/\?$/, ''), headers, userAgent };

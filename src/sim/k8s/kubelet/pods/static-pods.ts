@@ -3,45 +3,34 @@
  * @source pkg/kubelet/config/file.go, common.go
  */
 
+import { record } from '../../../lib/fields.ts';
 import { memoByText } from '../../../lib/memo.ts';
 import { loadYaml } from '../../../lib/yaml/load.ts';
 import { decodeObject } from '../../api/encoding/decode.ts';
-import { aggregateText, fieldErrorText } from '../../api/field-error.ts';
+import { fieldErrorText } from '../../api/field-error.ts';
 import { deepHash } from '../../api/hash.ts';
 import { pods as podKind } from '../../api/kinds/workloads/pods.ts';
 import { kindOf } from '../../api/kinds.ts';
+import { hasDeviceClaims } from '../../api/pods/devices.ts';
 import type { Pod } from '../../api/types.ts';
 import { environmentObjects } from '../containers/environment.ts';
-import { volumeObjects } from '../volumes/volumes.ts';
+import { pullSecrets, volumeObjects } from '../volumes/volumes.ts';
 
 export type ManifestResult =
   | { readonly ok: true; readonly pod: Pod }
   /** Logged after `Could not process manifest file`. */
   | { readonly ok: false; readonly error: string };
 
-const read = new Map<string, ManifestResult>();
-
 /** Parses a manifest. The pod's UID is derived from path and text, so it stays the same. */
 export function readManifest(path: string, text: string, nodeName: string): ManifestResult {
-  const key = `${nodeName}\n${path}\n${text}`;
-  let result = read.get(key);
-  if (result === undefined) {
-    result = parseManifest(path, text, nodeName);
-    if (read.size > 2_000) read.clear();
-    read.set(key, result);
-  }
-  return result;
+  return parsed(`${path}\n${nodeName}\n${text}`);
 }
 
 /** Cached, because each manifest is read every 20 seconds. */
-const parsed = memoByText(256, (key): ManifestResult => {
+const parsed = memoByText(2_000, (key): ManifestResult => {
   const [path = '', nodeName = ''] = key.split('\n', 2);
   return parseUncached(path, key.slice(path.length + nodeName.length + 2), nodeName);
 });
-
-function parseManifest(path: string, text: string, nodeName: string): ManifestResult {
-  return parsed(`${path}\n${nodeName}\n${text}`);
-}
 
 function parseUncached(path: string, text: string, nodeName: string): ManifestResult {
   const failed = (why: string) =>
@@ -50,11 +39,12 @@ function parseUncached(path: string, text: string, nodeName: string): ManifestRe
   if (!loaded.ok) return failed(`yaml: ${loaded.error}`);
   const { value } = loaded;
   const json = JSON.stringify(value ?? null);
-  if (typeof value !== 'object' || value === null || Array.isArray(value))
+  const type = Array.isArray(value) ? 'array' : typeof value === 'boolean' ? 'bool' : typeof value;
+  if (value != null && type !== 'object')
     return failed(
-      `couldn't get version/kind; json parse error: json: cannot unmarshal ${typeof value} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
+      `couldn't get version/kind; json parse error: json: cannot unmarshal ${type} into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" }`,
     );
-  const { apiVersion, kind } = value as { apiVersion?: unknown; kind?: unknown };
+  const { apiVersion, kind } = record(value);
   if (typeof kind !== 'string' || kind === '') return failed(`Object 'Kind' is missing in '${json}'`);
   if (typeof apiVersion !== 'string' || apiVersion === '') return failed(`Object 'apiVersion' is missing in '${json}'`);
   const known = kindOf(apiVersion, kind);
@@ -64,12 +54,12 @@ function parseUncached(path: string, text: string, nodeName: string): ManifestRe
     );
   if (known !== podKind) return failed(`invalid pod: &${known.group.split('.')[0] || 'core'}.${kind}{}`);
   const decoded = decodeObject('core.Pod', value);
-  if (!decoded.ok) return failed(decoded.error.replace(/^json: /, 'json: '));
+  if (!decoded.ok) return failed(decoded.error);
   const named = decoded.value as Pod;
   if ((named.metadata.name ?? '') === '') return { ok: false, error: 'invalid pod: name is needed for the pod' };
   const pod = completed(podKind.defaults(named), path, nodeName);
   const errors = podKind.validate(pod);
-  if (errors.length > 0) return { ok: false, error: `invalid pod: ${aggregateText(errors.map(fieldErrorText))}` };
+  if (errors.length > 0) return { ok: false, error: `invalid pod: [${errors.map(fieldErrorText).join(' ')}]` };
   const reference = apiReference(pod);
   if (reference !== undefined) return { ok: false, error: `static pods may not reference ${reference}` };
   return { ok: true, pod: Object.freeze(pod) };
@@ -99,12 +89,26 @@ function completed(pod: Pod, path: string, nodeName: string): Pod {
   };
 }
 
+/** Sources of volumes that need the API server, with the words of the error. */
+const API_SOURCES: Readonly<Record<string, string>> = {
+  csi: 'csidrivers (via CSI volumes)',
+  glusterfs: 'endpoints (via glusterFS volumes)',
+  persistentVolumeClaim: 'persistentvolumeclaims',
+  ephemeral: 'persistentvolumeclaims (via ephemeral volumes)',
+  serviceAccountToken: 'serviceaccounts (via projected volumes)',
+  clusterTrustBundle: 'clustertrustbundles',
+  podCertificate: 'podcertificates',
+};
+
+/** @source pkg/api/pod/util.go HasAPIObjectReference */
 function apiReference(pod: Pod): string | undefined {
-  const names = [...volumeObjects(pod), ...pod.spec.containers.flatMap(environmentObjects)];
-  if (pod.spec.serviceAccountName !== undefined && pod.spec.serviceAccountName !== '') return 'serviceaccounts';
-  if (names.some((name) => name.startsWith('configmap/'))) return 'configmaps';
+  const { serviceAccountName, initContainers = [], containers, volumes = [] } = pod.spec;
+  if (serviceAccountName) return 'serviceaccounts';
+  const variables = [...initContainers, ...containers].flatMap(environmentObjects);
+  const names = [...pullSecrets(pod), ...variables, ...volumeObjects(pod)];
   if (names.some((name) => name.startsWith('secret/'))) return 'secrets';
-  if ((pod.spec.volumes ?? []).some((volume) => volume.persistentVolumeClaim !== undefined))
-    return 'persistentvolumeclaims';
-  return undefined;
+  if (names.some((name) => name.startsWith('configmap/'))) return 'configmaps';
+  if (hasDeviceClaims(pod.spec)) return 'resourceclaims';
+  const sources = volumes.flatMap((volume) => volume.projected?.sources ?? [volume]).flatMap(Object.keys);
+  return sources.map((source) => API_SOURCES[source]).find((words) => words !== undefined);
 }

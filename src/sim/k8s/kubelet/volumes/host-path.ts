@@ -51,9 +51,7 @@ export function setUpHostPath(io: Io, { path, type = '' }: NonNullable<Volume['h
   }
   const wanted = WANTED[type];
   if (type === '' || kind === wanted) return undefined;
-  return wanted === undefined
-    ? `${type} is an invalid volume type`
-    : `hostPath type check failed: ${path} is not a ${wanted}`;
+  return `hostPath type check failed: ${path} is not a ${wanted}`;
 }
 
 export function makeDirectory(io: Io, path: string, mode: number): string | undefined {
