@@ -27,7 +27,10 @@ export function changed(whole: unknown, changes: Changes): unknown {
 
 function withValue(whole: unknown, [step, ...rest]: readonly string[], value: unknown): unknown {
   if (step === undefined) return value;
-  if (!/^\d+$/.test(step)) return { ...record(whole), [step]: withValue(at(whole, step), rest, value) };
+  if (!/^\d+$/.test(step)) {
+    const fields = { ...record(whole), [step]: withValue(at(whole, step), rest, value) };
+    return Object.fromEntries(Object.entries(fields).filter(([, field]) => field !== undefined));
+  }
   const items: readonly unknown[] = Array.isArray(whole) ? whole : [];
   return items.toSpliced(Number(step), 1, withValue(items[Number(step)], rest, value));
 }

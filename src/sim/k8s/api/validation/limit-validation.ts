@@ -140,9 +140,7 @@ function validateItem(errors: FieldError[], item: LimitRangeItem, field: string)
     const amounts = item[list];
     if (amounts === undefined) continue;
     if (item.type === 'Pod' && (list === 'default' || list === 'defaultRequest')) {
-      if (Object.keys(amounts).length > 0) {
-        errors.push(forbiddenField(`${field}.${list}`, "may not be specified when `type` is 'Pod'"));
-      }
+      errors.push(forbiddenField(`${field}.${list}`, "may not be specified when `type` is 'Pod'"));
       continue;
     }
     for (const name in amounts) {

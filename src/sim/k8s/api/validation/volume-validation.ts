@@ -23,6 +23,12 @@ const SOURCES =
   'hostPath gcePersistentDisk awsElasticBlockStore glusterfs flocker nfs rbd quobyte cephfs iscsi cinder fc flexVolume azureFile vsphereVolume photonPersistentDisk portworxVolume azureDisk scaleIO local storageos csi'.split(
     ' ',
   );
+export const BETA_MOUNT_OPTIONS = 'volume.beta.kubernetes.io/mount-options';
+/** The sources that accept this annotation. */
+const WITH_MOUNT_OPTIONS =
+  'gcePersistentDisk awsElasticBlockStore glusterfs nfs rbd quobyte iscsi cinder cephfs azureFile vsphereVolume azureDisk photonPersistentDisk'.split(
+    ' ',
+  );
 export const VOLUME_MODES = ['Block', 'Filesystem'];
 
 export function validatePersistentVolume({ metadata, spec }: PersistentVolume): readonly FieldError[] {
@@ -49,10 +55,10 @@ export function validatePersistentVolume({ metadata, spec }: PersistentVolume): 
   } else if (affinity !== undefined) {
     validateNodeSelector(errors, affinity.nodeSelectorTerms, 'spec.nodeAffinity.required');
   }
-  validateSources(errors, spec, 'spec');
   const { initiatorName, targetPortal } = fieldsIn(spec['iscsi']);
   if (initiatorName !== undefined && `${metadata.name}:${targetPortal}`.length > 64)
     errors.push(invalid('spec.iscsi.targetportal', targetPortal, LONG_ISCSI_NAME));
+  validateSources(errors, spec, 'spec');
   if (policy === 'Recycle' && /^\/[/.]*$/.test(textIn(fieldsIn(spec['hostPath'])['path']))) {
     const detail = "may not be 'recycle' for a hostPath mount of '/'";
     errors.push(forbiddenField('spec.persistentVolumeReclaimPolicy', detail));
@@ -63,13 +69,22 @@ export function validatePersistentVolume({ metadata, spec }: PersistentVolume): 
   if (spec.volumeMode !== undefined && !VOLUME_MODES.includes(spec.volumeMode)) {
     errors.push(notSupported('spec.volumeMode', spec.volumeMode, VOLUME_MODES));
   }
-  const attributes = spec['volumeAttributesClassName'];
-  if (typeof attributes !== 'string') return errors;
-  if (attributes === '') errors.push(required(ATTRIBUTES_CLASS, 'an empty string is disallowed'));
-  else pushComplaints(errors, ATTRIBUTES_CLASS, attributes, isDnsSubdomain(attributes));
-  if (spec['csi'] === undefined)
-    errors.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
+  validateAttributesClass(errors, spec);
+  if (metadata.annotations?.[BETA_MOUNT_OPTIONS] !== undefined && !WITH_MOUNT_OPTIONS.some((source) => spec[source]))
+    errors.push(
+      forbiddenField(
+        `metadata.annotations.${BETA_MOUNT_OPTIONS}`,
+        'may not specify mount options for this volume type',
+      ),
+    );
   return errors;
+}
+
+function validateAttributesClass(errors: FieldError[], { volumeAttributesClassName: name, csi }: Fields): void {
+  if (typeof name !== 'string') return;
+  if (name === '') errors.push(required(ATTRIBUTES_CLASS, 'an empty string is disallowed'));
+  else pushComplaints(errors, ATTRIBUTES_CLASS, name, isDnsSubdomain(name));
+  if (csi === undefined) errors.push(required('spec.csi', 'has to be specified when using volumeAttributesClassName'));
 }
 
 /** Validates the volume that a VolumeAttachment describes itself. */

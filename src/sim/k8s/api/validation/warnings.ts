@@ -2,6 +2,7 @@
  * Warnings for objects other than pods and workloads.
  * @source pkg/api/{service,persistentvolume,persistentvolumeclaim,storage}, pkg/registry/…/strategy.go WarningsOnCreate
  */
+
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { canonicalQuantity, mustParseQuantity } from '../quantity.ts';
@@ -18,6 +19,7 @@ import type {
 } from '../types.ts';
 import { attributesClassOf, BETA_CLASS } from '../volume-match.ts';
 import { DEPRECATED_VOLUMES, OUTDATED_LABELS, termWarnings } from './pods/pod-warnings.ts';
+import { BETA_MOUNT_OPTIONS } from './volume-validation.ts';
 
 export function serviceWarnings({ metadata, spec }: Service): readonly string[] {
   const warnings: string[] = [];
@@ -52,9 +54,10 @@ function betaClassWarnings({ annotations }: ObjectMeta): string[] {
 
 export function volumeWarnings({ metadata, spec }: PersistentVolume): readonly string[] {
   const warnings = betaClassWarnings(metadata);
-  const options = 'volume.beta.kubernetes.io/mount-options';
-  if (metadata.annotations?.[options] !== undefined) {
-    warnings.push(`metadata.annotations[${options}]: deprecated since v1.31; use "mountOptions" attribute instead`);
+  if (metadata.annotations?.[BETA_MOUNT_OPTIONS] !== undefined) {
+    warnings.push(
+      `metadata.annotations[${BETA_MOUNT_OPTIONS}]: deprecated since v1.31; use "mountOptions" attribute instead`,
+    );
   }
   if (spec.persistentVolumeReclaimPolicy === 'Recycle') {
     const instead = 'Instead, the recommended approach is to use dynamic provisioning.';

@@ -144,8 +144,7 @@ export function validateStatefulSet(set: StatefulSet, isNew = true): readonly Fi
   const errors: FieldError[] = [];
   const { spec } = set;
   const { podManagementPolicy = '', updateStrategy } = spec;
-  if (podManagementPolicy === '') errors.push(required('spec.podManagementPolicy'));
-  else if (podManagementPolicy !== 'OrderedReady' && podManagementPolicy !== 'Parallel') {
+  if (podManagementPolicy !== 'OrderedReady' && podManagementPolicy !== 'Parallel') {
     errors.push(invalid('spec.podManagementPolicy', podManagementPolicy, "must be 'OrderedReady' or 'Parallel'"));
   }
   validateStatefulStrategy(errors, updateStrategy ?? {});
@@ -192,8 +191,7 @@ function validateStatefulStrategy(
 ): void {
   const { type = '', rollingUpdate } = strategy;
   const field = 'spec.updateStrategy';
-  if (type === '') errors.push(required(field));
-  else if (type === 'OnDelete') {
+  if (type === 'OnDelete') {
     if (rollingUpdate === undefined) return;
     const shown = { Partition: rollingUpdate.partition ?? 0, MaxUnavailable: null };
     errors.push(invalid(`${field}.rollingUpdate`, shown, "only allowed for updateStrategy 'RollingUpdate'"));

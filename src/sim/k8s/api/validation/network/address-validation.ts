@@ -32,21 +32,24 @@ export function validateIp(errors: FieldError[], address: string, field: string)
 
 /** Like `validateIp`, for a CIDR. */
 export function validateCidr(errors: FieldError[], text: string, field: string): Cidr | undefined {
-  const cidr = parseCidr(text);
-  const ip = parseIp(text.split('/')[0] ?? '');
-  const why =
-    cidr === undefined || ip === undefined
-      ? CIDR_WRONG
-      : LEADING_ZERO.test(ip.family === 4 ? text : text.slice(text.indexOf('/')))
-        ? 'must not have leading 0s in IP or prefix length'
-        : isMapped(text, ip)
-          ? 'must not have an IPv4-mapped IPv6 address'
-          : cidr.words.some((word, i) => word !== ip.words[i])
-            ? 'must not have bits set beyond the prefix length'
-            : undefined;
-  if (why === undefined) return cidr;
-  errors.push(invalid(field, text, why));
+  const problem = cidrProblem(text);
+  if (problem === undefined) return parseCidr(text);
+  errors.push(invalid(field, text, problem));
   return undefined;
+}
+
+function cidrProblem(text: string): string | undefined {
+  const [address = '', bits] = text.split('/');
+  const [ip, cidr] = [parseIp(address), parseCidr(text)];
+  if (ip === undefined) return CIDR_WRONG;
+  // The prefix length of a mapped address counts the bits of IPv6.
+  if (isMapped(address, ip) && parseCidr(`::/${bits}`) !== undefined)
+    return 'must not have an IPv4-mapped IPv6 address';
+  if (cidr === undefined) return CIDR_WRONG;
+  if (LEADING_ZERO.test(ip.family === 4 ? text : `/${bits}`)) return 'must not have leading 0s in IP or prefix length';
+  return cidr.words.some((word, i) => word !== ip.words[i])
+    ? 'must not have bits set beyond the prefix length'
+    : undefined;
 }
 
 const isMapped = (text: string, ip: Ip): boolean => ip.family === 4 && text.includes(':');

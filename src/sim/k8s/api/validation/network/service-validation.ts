@@ -109,17 +109,10 @@ function validateServicePort(
 }
 
 function validateAffinityConfig(errors: FieldError[], spec: ServiceSpec): void {
-  const field = 'spec.sessionAffinityConfig';
-  if (spec.sessionAffinity === 'None' && spec.sessionAffinityConfig !== undefined) {
-    errors.push(forbiddenField(field, 'must not be set when session affinity is None'));
-  }
-  if (spec.sessionAffinity !== 'ClientIP') return;
-  const seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds;
-  if (seconds === undefined) errors.push(required(field, 'when session affinity type is ClientIP'));
-  else if (seconds <= 0 || seconds > MAX_AFFINITY_SECONDS) {
-    const detail = `must be greater than 0 and less than ${MAX_AFFINITY_SECONDS}`;
-    errors.push(invalid(`${field}.clientIP.timeoutSeconds`, seconds, detail));
-  }
+  const seconds = spec.sessionAffinityConfig?.clientIP?.timeoutSeconds ?? 0;
+  if (spec.sessionAffinity !== 'ClientIP' || (seconds > 0 && seconds <= MAX_AFFINITY_SECONDS)) return;
+  const detail = `must be greater than 0 and less than ${MAX_AFFINITY_SECONDS}`;
+  errors.push(invalid('spec.sessionAffinityConfig.clientIP.timeoutSeconds', seconds, detail));
 }
 
 /** Checks of cluster IPs and IP families that must pass before addresses are allocated. */
@@ -127,8 +120,7 @@ export function validateClusterIps(spec: ServiceSpec): readonly FieldError[] {
   const errors: FieldError[] = [];
   if (spec.type === 'ExternalName') return errors;
   const { clusterIP = '', clusterIPs = [], ipFamilies = [], ipFamilyPolicy } = spec;
-  if (clusterIP !== '' && clusterIPs.length === 0) errors.push(required('spec.clusterIPs'));
-  else if (clusterIP !== '' && clusterIPs[0] !== clusterIP) {
+  if (clusterIP !== '' && clusterIPs[0] !== clusterIP) {
     errors.push(invalid('spec.clusterIPs', clusterIPs, 'first value must match `clusterIP`'));
   } else if (clusterIP === '' && clusterIPs.length > 0) {
     errors.push(invalid('spec.clusterIPs', clusterIPs, 'must be empty when `clusterIP` is not specified'));
@@ -217,16 +209,11 @@ function validateTraffic(errors: FieldError[], spec: ServiceSpec): void {
       const detail = 'may only be set for externally-accessible services';
       errors.push(invalid('spec.externalTrafficPolicy', externalTrafficPolicy, detail));
     }
-  } else if (!externalTrafficPolicy) {
-    errors.push(required('spec.externalTrafficPolicy'));
-  } else if (!TRAFFIC_POLICIES.includes(externalTrafficPolicy)) {
-    errors.push(notSupported('spec.externalTrafficPolicy', externalTrafficPolicy, TRAFFIC_POLICIES));
-  }
+  } else validateChoice(errors, externalTrafficPolicy, TRAFFIC_POLICIES, 'spec.externalTrafficPolicy');
   if (!needsHealthCheckPort(spec) && healthCheckNodePort) {
     const detail = "may only be set when `type` is 'LoadBalancer' and `externalTrafficPolicy` is 'Local'";
     errors.push(invalid('spec.healthCheckNodePort', healthCheckNodePort, detail));
-  } else if (needsHealthCheckPort(spec) && !healthCheckNodePort) errors.push(required('spec.healthCheckNodePort'));
-  else if (healthCheckNodePort) {
+  } else if (healthCheckNodePort) {
     pushComplaints(errors, 'spec.healthCheckNodePort', healthCheckNodePort, isPortNumber(healthCheckNodePort));
   }
   if (internalTrafficPolicy !== undefined && !TRAFFIC_POLICIES.includes(internalTrafficPolicy)) {
@@ -261,9 +248,6 @@ function validateSamePrimary(errors: FieldError[], spec: ServiceSpec, before: Se
   if (isHeadless(spec) && isHeadless(before)) return;
   const once = 'may not change once set';
   const [addresses, had] = [spec.clusterIPs ?? [], before.clusterIPs ?? []];
-  if (addresses.length === 0 && had.length > 0) {
-    errors.push(invalid('spec.clusterIPs[0]', null, 'primary clusterIP can not be unset'));
-  }
   const checked = addresses.length === had.length ? had.length : Math.min(1, addresses.length, had.length);
   for (let i = 0; i < checked; i++) {
     if (addresses[i] !== had[i]) errors.push(invalid(`spec.clusterIPs[${i}]`, addresses, once));

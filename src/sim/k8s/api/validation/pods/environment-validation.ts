@@ -138,29 +138,21 @@ export function validateFieldRef(
   field: string,
 ): void {
   const { apiVersion, fieldPath } = reference;
-  if (!apiVersion) {
-    errors.push(required(`${field}.apiVersion`));
-    return;
-  }
   if (!fieldPath) {
     errors.push(required(`${field}.fieldPath`));
     return;
   }
   const [, name = fieldPath, subscript] = /^([^[]+)\['(.*)'\]$/.exec(fieldPath) ?? [];
-  if (apiVersion !== 'v1' || !DOWNWARD_FIELDS.has(name)) {
-    const reason =
-      apiVersion !== 'v1' ? `unsupported pod version: ${apiVersion}` : `field label not supported: ${name}`;
+  const refuse = (reason: string) =>
     errors.push(invalid(`${field}.fieldPath`, fieldPath, `error converting fieldPath: ${reason}`));
-  } else if (subscript !== undefined) {
-    if (name === 'metadata.annotations' || name === 'metadata.labels') {
-      const key = name === 'metadata.labels' ? subscript : subscript.toLowerCase();
-      pushComplaints(errors, field, key, isQualifiedName(key));
-    } else {
-      errors.push(invalid(field, name, 'does not support subscript'));
-    }
-  } else if (!offered.includes(name)) {
-    errors.push(notSupported(`${field}.fieldPath`, name, offered));
-  }
+  if (apiVersion !== 'v1') refuse(`unsupported pod version: ${apiVersion}`);
+  else if (subscript === undefined) {
+    if (!DOWNWARD_FIELDS.has(name)) refuse(`field label not supported: ${name}`);
+    else if (!offered.includes(name)) errors.push(notSupported(`${field}.fieldPath`, name, offered));
+  } else if (name === 'metadata.annotations' || name === 'metadata.labels') {
+    const key = name === 'metadata.labels' ? subscript : subscript.toLowerCase();
+    pushComplaints(errors, field, key, isQualifiedName(key));
+  } else refuse(`field label does not support subscript: ${fieldPath}`);
 }
 
 /** Validates a reference to a container's request or limit, with its divisor. */

@@ -38,7 +38,6 @@ const RESTART_POLICIES = ['Always', 'OnFailure', 'Never'];
 const DNS_POLICIES = ['ClusterFirstWithHostNet', 'ClusterFirst', 'Default', 'None'];
 
 export function validatePodSpec(errors: FieldError[], spec: PodSpec, field: string, context: PodContext): void {
-  if (spec.terminationGracePeriodSeconds === undefined) errors.push(required(`${field}.terminationGracePeriodSeconds`));
   const volumes = validateVolumes(errors, spec.volumes, `${field}.volumes`, context.isPod);
   if (context.name) validateEphemeralClaims(errors, spec.volumes ?? [], context.name, `${field}.volumes`);
   if (context.isMirror && spec.resourceClaims?.length)

@@ -84,20 +84,15 @@ export function validateVolumes(
 }
 
 function validateVolumeSource(errors: FieldError[], volume: Volume, path: string, isPod: boolean): void {
-  const given: string[] = [];
-  for (const key in volume) if (key !== 'name' && volume[key] !== undefined) given.push(key);
-  if (given.length === 0) {
-    errors.push(required(path, 'must specify a volume type'));
-    return;
-  }
-  const sources = given.length === 1 ? given : SOURCES.filter((source) => given.includes(source));
+  // The defaults make a volume without a source an emptyDir.
+  const sources = SOURCES.filter((source) => volume[source] !== undefined);
   const { initiatorName, targetPortal } = fieldsIn(volume['iscsi']);
   if (initiatorName !== undefined && `${volume.name}:${targetPortal}`.length > 64)
     errors.push(invalid(`${path}.name`, volume.name, LONG_ISCSI_NAME));
   sources.forEach((source, i) => {
     const called = MISSPELT[source] ?? source;
     if (i > 0) errors.push(forbiddenField(`${path}.${called}`, 'may not specify more than 1 volume type'));
-    else validateSource(errors, source, volume[source] as Fields, path, isPod);
+    else validateSource(errors, source, fieldsIn(volume[source]), path, isPod);
   });
 }
 

@@ -85,7 +85,6 @@ function validateHandlerType(
 }
 
 function validateHttpGet(errors: FieldError[], get: NonNullable<Handler['httpGet']>, field: string): void {
-  if (!get.path) errors.push(required(`${field}.path`));
   validatePort(errors, get.port, `${field}.port`);
   if (get.scheme !== 'HTTP' && get.scheme !== 'HTTPS') {
     errors.push(notSupported(`${field}.scheme`, get.scheme ?? '', ['HTTP', 'HTTPS']));
