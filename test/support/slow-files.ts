@@ -21,6 +21,7 @@ const SLOW_FOLDERS = [
   'host/admission',
   'host/refusals',
   'host/serve',
+  'host/control-plane',
   'host/dev',
   'shell/why',
 ];

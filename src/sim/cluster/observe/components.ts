@@ -7,7 +7,7 @@ import type { Attributes } from '../../k8s/apiserver/memory.ts';
 import { hasUnsyncedInformer } from '../../k8s/apiserver/store/unreadable.ts';
 import { UNSIMULATED, type UnsimulatedSetting } from '../../k8s/client/settings/unsimulated.ts';
 import { controllers } from '../../k8s/controllers/controllers.ts';
-import { enabledControllers } from '../../k8s/controllers/manager/startup.ts';
+import { enabledControllers } from '../../k8s/controllers/manager/controller-names.ts';
 import type { KernelState, Process } from '../../kernel/state.ts';
 import { memoryOf, runs } from './processes.ts';
 

@@ -5,7 +5,7 @@
  */
 
 import type { Io } from '../../kernel/io.ts';
-import { chartOf, dispatch, start } from '../../kernel/run-machine.ts';
+import { chartOf, dispatch, NO_TIMERS, start } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { SECOND } from '../../lib/units.ts';
 import type { KubeObject, PersistentVolume, PersistentVolumeClaim, Pod } from '../api/types.ts';
@@ -25,7 +25,7 @@ import type { PodVolumes } from './plugins/volume-binder.ts';
 import { VOLUME_BINDING, type VolumeBindingArgs, type VolumePlan } from './plugins/volume-binding.ts';
 import { forgetAssumed } from './queue/event-handlers.ts';
 import type { QueuedPod } from './queue/scheduling-queue.ts';
-import { type Decision, NO_TIMERS } from './scheduling-cycle.machine.ts';
+import type { Decision } from './scheduling-cycle.machine.ts';
 import { failScheduling, patchPodStatus } from './scheduling-failure.ts';
 
 interface BindingContext {

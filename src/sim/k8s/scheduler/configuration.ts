@@ -3,8 +3,10 @@
  * arguments. Resolved once into plain data.
  * @source pkg/scheduler/apis/config/v1/{defaults,default_plugins}.go, pkg/scheduler/framework/runtime/framework.go
  */
+
 import type { FeatureGates } from './framework.ts';
 import { EXTENSION_POINTS, type ExtensionPoint, PLUGINS, type PluginArgs } from './registry.ts';
+import { configurationError, fitArgumentsError } from './validation.ts';
 
 export interface PluginRef {
   readonly name: string;
@@ -82,21 +84,14 @@ export const DEFAULT_GATES: FeatureGates = {
 
 /** Applies the defaults; returns kube-scheduler's error message if the configuration is invalid. */
 export function resolveConfiguration(given: KubeSchedulerConfiguration, gates = DEFAULT_GATES): ConfigurationResult {
+  const error = configurationError(given, gates);
+  if (error !== undefined) return { ok: false, error };
   const configured = given.profiles?.length ? given.profiles : [{}];
   const profiles: Profile[] = [];
-  for (const [i, profile] of configured.entries()) {
-    const schedulerName = profile.schedulerName ?? (configured.length === 1 ? DEFAULT_SCHEDULER_NAME : '');
-    if (schedulerName === '') return { ok: false, error: `profiles[${i}].schedulerName: Required value` };
-    if (profiles.some((other) => other.schedulerName === schedulerName)) {
-      return { ok: false, error: `profiles[${i}].schedulerName: Duplicate value: "${schedulerName}"` };
-    }
+  for (const profile of configured) {
+    const schedulerName = profile.schedulerName ?? DEFAULT_SCHEDULER_NAME;
     const resolved = resolveProfile(schedulerName, profile, gates);
-    if (typeof resolved === 'string') {
-      return {
-        ok: false,
-        error: `initializing profiles: creating profile for scheduler name ${schedulerName}: ${resolved}`,
-      };
-    }
+    if (typeof resolved === 'string') return { ok: false, error: creationError(schedulerName, resolved) };
     profiles.push(resolved);
   }
   return {
@@ -122,11 +117,16 @@ export function defaultConfiguration(gates = DEFAULT_GATES): SchedulerConfigurat
 export function profileError(profile: Profile): string | undefined {
   const name = profile.schedulerName;
   if (profile.points.queueSort.length !== 1) {
-    return `only one queue sort plugin required for profile with scheduler name "${name}", but got ${profile.points.queueSort.length}`;
+    const error = `only one queue sort plugin required for profile with scheduler name "${name}", but got ${profile.points.queueSort.length}`;
+    return creationError(name, error);
   }
   if (profile.points.bind.length === 0)
-    return `at least one bind plugin is needed for profile with scheduler name "${name}"`;
+    return creationError(name, `at least one bind plugin is needed for profile with scheduler name "${name}"`);
   return undefined;
+}
+
+function creationError(schedulerName: string, error: string): string {
+  return `initializing profiles: creating profile for scheduler name ${schedulerName}: ${error}`;
 }
 
 function defaultPlugins(gates: FeatureGates): PluginRef[] {
@@ -139,21 +139,25 @@ function resolveProfile(schedulerName: string, profile: ProfileConfiguration, ga
   const multiPoint = mergeSets({ enabled: defaultPlugins(gates) }, profile.plugins?.multiPoint ?? {});
   const points: Record<string, readonly string[]> = {};
   const weights: Record<string, number> = {};
+  const args = Object.fromEntries((profile.pluginConfig ?? []).map(({ name, args }) => [name, args ?? {}]));
+  const fitError = fitArgumentsError(args['NodeResourcesFit']);
+  if (fitError !== undefined) return `initializing plugin "NodeResourcesFit": ${fitError}`;
   for (const { name } of multiPoint) if (!PLUGINS.has(name)) return `PreFilterPlugin "${name}" does not exist`;
   for (const { name, weight } of multiPoint) weights[name] = weight || 1;
   for (const point of EXTENSION_POINTS) {
     const specific = profile.plugins?.[point] ?? {};
+    const seen = new Set<string>();
     for (const { name, weight } of specific.enabled ?? []) {
       const entry = PLUGINS.get(name);
       const type = `${point[0]?.toUpperCase()}${point.slice(1)}Plugin`;
       if (entry === undefined) return `${type} "${name}" does not exist`;
       if (!entry.points.includes(point)) return `plugin "${name}" does not extend ${type} plugin`;
+      if (seen.has(name)) return `plugin "${name}" already registered as "${type}"`;
+      seen.add(name);
       if (point === 'score') weights[name] = weight || 1;
     }
     points[point] = expandPoint(point, multiPoint, specific);
   }
-  const args: Record<string, PluginArgs> = {};
-  for (const config of profile.pluginConfig ?? []) args[config.name] = config.args ?? {};
   return {
     schedulerName,
     percentageOfNodesToScore: profile.percentageOfNodesToScore,

@@ -6,7 +6,7 @@
 import { addPodToNode, cloneNodeInfo, type NodeInfo, type PodInfo, removePodFromNode } from './cache/node-info.ts';
 import type { Cycle, DryRun, FailedCycle, Plugin } from './framework.ts';
 import type { ProfilePlugins } from './profile-plugins.ts';
-import { type Status, unresolvable, withPlugin } from './status.ts';
+import { type Status, withPlugin } from './status.ts';
 
 /** Result of the PreFilter plugins for one pod. */
 export interface PreFilterOutcome {
@@ -57,10 +57,6 @@ export function runPreFilter(plugins: ProfilePlugins, cycle: Cycle, pod: PodInfo
       const own = result.nodeNames;
       narrowedBy.push(plugin.name);
       nodeNames = nodeNames === undefined ? own : new Set([...nodeNames].filter((name) => own.has(name)));
-      if (nodeNames.size > 0) continue;
-      const names = [...narrowedBy].sort();
-      const text = names.length === 1 ? `plugin ${names[0]}` : `plugin(s) [${names.join(' ')}] simultaneously`;
-      return done(unresolvable(`node(s) didn't satisfy ${text}`));
     }
   }
   return done(rejection);

@@ -3,7 +3,7 @@
  * It only reads the cache, and runs from its first state to its last in one step, so the cache cannot change meanwhile.
  * @source pkg/scheduler/schedule_one.go
  */
-import { chartOf, start, type Timers } from '../../kernel/run-machine.ts';
+import { chartOf, NO_TIMERS, start } from '../../kernel/run-machine.ts';
 import { givenByKernel, setup } from '../../kernel/statechart.ts';
 import { listNodes } from './cache/cluster-cache.ts';
 import type { NodeInfo, PodInfo } from './cache/node-info.ts';
@@ -128,8 +128,6 @@ export const schedulingCycleMachine = setup({
   },
 });
 
-/** For charts without `after`. */
-export const NO_TIMERS: Timers = { arm: () => undefined, disarm: () => undefined };
 const UNPREPARED: PreFilterOutcome = {
   states: new Map(),
   skipped: new Set(),

@@ -12,12 +12,13 @@ import { isRecord, type JsonObject } from '../../lib/is-record.ts';
 import { durationMs } from '../../lib/time/time.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { readSettings } from '../../lib/yaml/settings.ts';
+import { fieldErrorText, invalid } from '../api/field-error.ts';
 import { uuidOf } from '../api/hash.ts';
 import { createApiClient, inClusterConfig, loadKubeconfig } from '../client/api-client.ts';
 import { klog } from '../client/klog.ts';
 import { createElection } from '../client/leader-election.ts';
 import { createSeriesRecorder } from '../client/series-recorder.ts';
-import { delegationProblem, lockProblem } from '../client/settings/common-checks.ts';
+import { delegationProblem } from '../client/settings/common-checks.ts';
 import { checkGates } from '../client/settings/feature-gates.ts';
 import { reportUnsimulated } from '../client/settings/unsimulated.ts';
 import { DEFAULT_GATES, type KubeSchedulerConfiguration, profileError, resolveConfiguration } from './configuration.ts';
@@ -103,8 +104,9 @@ function elect(me: Scheduler, io: Io, flags: ParsedFlags, given: KubeSchedulerCo
     isSet(name) || fromFile === undefined ? flagMs(flags, name) : (durationMs(fromFile) ?? flagMs(flags, name));
   const text = (name: string, fromFile: string | undefined) =>
     isSet(name) || !fromFile ? flagText(flags, name) : fromFile;
-  const problem = lockProblem(text('leader-elect-resource-lock', file?.resourceLock));
-  if (problem !== undefined) return `couldn't create resource lock: ${problem}`;
+  const lock = text('leader-elect-resource-lock', file?.resourceLock);
+  if (lock !== 'leases')
+    return fieldErrorText(invalid('leaderElection.resourceLock', lock, 'resourceLock value must be "leases"'));
   const election = createElection(
     text('leader-elect-resource-name', file?.resourceName),
     `${io.hostname}_${uuidOf(`${io.random()}`)}`,
@@ -154,15 +156,14 @@ function readConfiguration(io: Io, path: string): Read<KubeSchedulerConfiguratio
 /** Parses a KubeSchedulerConfiguration file; rejects removed kinds and versions (Policy, v1beta3). */
 export function parseConfiguration(text: string): Read<KubeSchedulerConfiguration> {
   const read = readSettings(text, CORE_SCHEMA.withTags(boolYaml11Tag));
-  if (!read.ok)
-    return { ok: false, error: `couldn't get version/kind; json parse error: line ${read.line}: ${read.problem}` };
+  if (!read.ok) return { ok: false, error: `yaml: line ${read.line}: ${read.problem}` };
   const parsed = read.value;
   if (!isRecord(parsed)) {
     return { ok: false, error: "couldn't get version/kind; json parse error: cannot unmarshal into Go value" };
   }
   const { apiVersion, kind } = parsed;
-  if (kind === undefined) return { ok: false, error: "Object 'Kind' is missing" };
-  if (apiVersion === undefined) return { ok: false, error: "Object 'apiVersion' is missing" };
+  if (kind === undefined) return { ok: false, error: `Object 'Kind' is missing in '${text}'` };
+  if (apiVersion === undefined) return { ok: false, error: `Object 'apiVersion' is missing in '${text}'` };
   if (apiVersion !== API_VERSION || kind !== 'KubeSchedulerConfiguration') {
     return {
       ok: false,

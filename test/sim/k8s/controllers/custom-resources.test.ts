@@ -4,7 +4,7 @@ import { createCluster, type TestCluster } from './cluster.ts';
 
 const WIDGETS = '/apis/ex.com/v1/namespaces/default/widgets';
 
-function defined(): TestCluster {
+function defined(version: object = {}): TestCluster {
   const c = createCluster();
   c.create({
     apiVersion: 'apiextensions.k8s.io/v1',
@@ -14,7 +14,9 @@ function defined(): TestCluster {
       group: 'ex.com',
       scope: 'Namespaced',
       names: { kind: 'Widget', plural: 'widgets' },
-      versions: [{ name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } } }],
+      versions: [
+        { name: 'v1', served: true, storage: true, schema: { openAPIV3Schema: { type: 'object' } }, ...version },
+      ],
     },
   });
   c.run(2);
@@ -34,6 +36,20 @@ const ownedBy = ({ apiVersion, kind, metadata }: KubeObject) => ({
 const widgets = (c: TestCluster) => (c.ask('GET', WIDGETS).body as KubeList).items;
 
 describe('custom resources', () => {
+  it('are scaled by an autoscaler, which needs their selector for metrics', () => {
+    const c = defined({
+      schema: { openAPIV3Schema: { type: 'object', 'x-kubernetes-preserve-unknown-fields': true } },
+      subresources: { scale: { specReplicasPath: '.spec.size', statusReplicasPath: '.status.size' } },
+    });
+    const type = { apiVersion: 'ex.com/v1', kind: 'Widget' };
+    c.ask('POST', WIDGETS, { ...type, metadata: { name: 'a' }, spec: { size: 5 } });
+    const spec = { scaleTargetRef: { ...type, name: 'a' }, maxReplicas: 2 };
+    c.create({ apiVersion: 'autoscaling/v2', kind: 'HorizontalPodAutoscaler', metadata: { name: 'a' }, spec });
+    c.run(35);
+    expect(widgets(c)).toMatchObject([{ spec: { size: 2 } }]);
+    expect(c.events('horizontalpodautoscaler/a').join()).toContain('Warning SelectorRequired selector is required');
+  });
+
   it('are garbage-collected with their owner, and their dependents with them', () => {
     const c = defined();
     const parent = widget(c, 'parent');

@@ -102,3 +102,17 @@ describe('a ReplicaSet', () => {
     c.until(() => status(c)?.readyReplicas === 249, 5);
   });
 });
+
+it('an event quotes an error with dollar signs as it is', () => {
+  const c = createCluster();
+  const [apiVersion, metadata] = ['admissionregistration.k8s.io/v1', { name: 'price' }];
+  const resourceRules = [{ apiGroups: [''], apiVersions: ['v1'], operations: ['CREATE'], resources: ['pods'] }];
+  const policy = { matchConstraints: { resourceRules }, validations: [{ expression: 'false', message: 'costs $$' }] };
+  c.create({ apiVersion, kind: 'ValidatingAdmissionPolicy', metadata, spec: policy });
+  const binding = { policyName: 'price', validationActions: ['Deny'] };
+  c.create({ apiVersion, kind: 'ValidatingAdmissionPolicyBinding', metadata, spec: binding });
+  c.run(2);
+  const { name } = c.create(replicaSet(1)).metadata;
+  c.run(1);
+  expect(c.events(`replicaset/${name}`).join()).toContain('costs $$');
+});

@@ -208,3 +208,36 @@ describe('the binder', () => {
     expect(volumed(c, 'second')?.status?.phase).toBe('Released');
   });
 });
+
+describe('a CSI volume', () => {
+  const podWith = (source: object) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: 'web' },
+    spec: { nodeName: 'node-1', containers: [{ name: 'c', image: 'nginx' }], volumes: [{ name: 'v', ...source }] },
+  });
+  const withClaim = () => {
+    const c = createCluster();
+    c.create(volume('one', '1Gi', { hostPath: undefined, csi: CSI }));
+    c.create(claim('web-v', '1Gi', { storageClassName: '' }));
+    c.until(() => claimed(c, 'web-v')?.status?.phase === 'Bound');
+    return c;
+  };
+
+  it('is reported after two minutes without an attacher', () => {
+    const c = withClaim();
+    c.create(podWith({ persistentVolumeClaim: { claimName: 'web-v' } }));
+    c.run(125);
+    expect(c.events('pod/web')).toContain(
+      'Warning FailedAttachVolume AttachVolume.Attach failed for volume "one" : timed out waiting for external-attacher of disk.example.com CSI driver to attach volume one',
+    );
+  });
+
+  it('is not attached for an ephemeral volume whose pod does not own the claim', () => {
+    const c = withClaim();
+    c.create(podWith({ ephemeral: { volumeClaimTemplate: { spec: claimed(c, 'web-v')?.spec } } }));
+    c.run(5);
+    expect(c.events('pod/web').join()).toContain('(pod is not owner)');
+    expect(c.ask('GET', '/apis/storage.k8s.io/v1/volumeattachments').body).toMatchObject({ items: [] });
+  });
+});

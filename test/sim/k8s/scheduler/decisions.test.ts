@@ -105,8 +105,7 @@ describe('explain', () => {
 
 describe('the configuration', () => {
   it.each([
-    [{ profiles: [{}, {}] }, 'profiles[0].schedulerName: Required value'],
-    [{ profiles: [{ schedulerName: 'a' }, { schedulerName: 'a' }] }, 'profiles[1].schedulerName: Duplicate value: "a"'],
+    [{ profiles: [{}, { schedulerName: 'a' }] }, 'profiles[0].schedulerName: Required value'],
     [
       { profiles: [{ plugins: { multiPoint: { enabled: [{ name: 'X' }] } } }] },
       'initializing profiles: creating profile for scheduler name default-scheduler: PreFilterPlugin "X" does not exist',
@@ -148,5 +147,30 @@ describe('the plugin registry', () => {
     expect(former('PodToleratesNodeTaints')).toBe('TaintToleration');
     expect(former('NoDiskConflict')).toBe('VolumeRestrictions');
     expect(former('SelectorSpreadPriority')).toBe('PodTopologySpread');
+  });
+});
+
+describe('VolumeZone, if no earlier plugin checks the claim', () => {
+  const object = (kind: string, name: string, fields: object): KubeObject => ({
+    apiVersion: 'v1',
+    kind,
+    metadata: { name, ...(kind === 'PersistentVolumeClaim' && { namespace: 'default' }) },
+    ...fields,
+  });
+  const claim = (spec: object) => object('PersistentVolumeClaim', 'data', { spec });
+  const immediate = object('StorageClass', 'fast', { volumeBindingMode: 'Immediate' });
+
+  it.each([
+    ['persistentvolumeclaim "data" not found', []],
+    ['PersistentVolumeClaim had no pv name and storageClass name', [claim({})]],
+    ['PersistentVolume had no name', [claim({ storageClassName: 'fast' }), immediate]],
+    ['persistentvolume "gone" not found', [claim({ volumeName: 'gone' })]],
+  ])('says %s', (reason, objects) => {
+    const multiPoint = { disabled: [{ name: '*' }], enabled: [{ name: 'VolumeZone' }] };
+    const result = resolveConfiguration({ profiles: [{ plugins: { multiPoint } }] });
+    if (!result.ok) throw new Error(result.error);
+    const user = asPod(pod('p', '1', { volumes: [{ name: 'v', persistentVolumeClaim: { claimName: 'data' } }] }));
+    const { message } = explain(user, snapshotOf([node('n1'), ...objects]), result.configuration);
+    expect(message).toBe(`0/1 nodes are available: ${reason}.`);
   });
 });

@@ -226,7 +226,10 @@ export interface MetricSpec {
     readonly container: string;
     readonly target: MetricTarget;
   }>;
-  readonly external?: Opt<{ readonly target: MetricTarget; readonly [field: string]: unknown }>;
+  readonly external?: Opt<{
+    readonly target: MetricTarget;
+    readonly metric?: { readonly name: string; readonly selector?: Opt<LabelSelector> };
+  }>;
 }
 
 export interface MetricStatus {

@@ -19,10 +19,3 @@ export function delegationProblem(io: Pick<Io, 'readFile'>, flags: ParsedFlags):
   }
   return undefined;
 }
-
-/** @source staging/src/k8s.io/client-go/tools/leaderelection/{leaderelection.go,resourcelock/interface.go} */
-export function lockProblem(lock: string): string | undefined {
-  if (lock === 'leases') return undefined;
-  const isRemoved = /^(endpoints|configmaps)(leases)?$/.test(lock);
-  return isRemoved ? `${lock} lock is removed, migrate to leases` : `Invalid lock-type ${lock}`;
-}

@@ -11,16 +11,17 @@ import {
   parseFlags,
 } from '../../../lib/flags/flag-table.ts';
 import { unsimulatedFlags } from '../../../lib/flags/settings.ts';
+import { aggregateText } from '../../api/field-error.ts';
 import { uuidOf } from '../../api/hash.ts';
 import { createApiClient, loadKubeconfig } from '../../client/api-client.ts';
 import { klog } from '../../client/klog.ts';
 import { createElection } from '../../client/leader-election.ts';
-import { delegationProblem, lockProblem } from '../../client/settings/common-checks.ts';
+import { delegationProblem } from '../../client/settings/common-checks.ts';
 import { checkGates } from '../../client/settings/feature-gates.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
-import type { Controller } from '../controller.ts';
 import { controllers } from '../controllers.ts';
 import { addController } from './controller.machine.ts';
+import { enabledControllers, unknownControllers } from './controller-names.ts';
 import { CONTROLLER_MANAGER_FLAGS, controllerManagerFlags } from './flags.ts';
 import type { ControllerManager } from './memory.ts';
 
@@ -52,13 +53,18 @@ export function readFlags(me: ControllerManager, io: Io): void {
       return;
     }
   }
+  const errors = optionErrors(flags);
+  if (errors.length > 0) {
+    commandFailed(io, aggregateText(errors));
+    return;
+  }
   const path = flagText(flags, 'kubeconfig');
   const config = loadKubeconfig(io, path, 'kube-controller-manager');
   if (!config.ok) {
     exitWithError(io, config.error);
     return;
   }
-  const problem = delegationProblem(io, flags) ?? lockProblem(flagText(flags, 'leader-elect-resource-lock'));
+  const problem = delegationProblem(io, flags);
   if (problem !== undefined) {
     commandFailed(io, problem);
     return;
@@ -83,6 +89,15 @@ export function readFlags(me: ControllerManager, io: Io): void {
     );
     me.election = { ...election, namespace: flagText(flags, 'leader-elect-resource-namespace') };
   }
+}
+
+/** @source staging/src/k8s.io/controller-manager/options/generic.go Validate */
+function optionErrors(flags: ParsedFlags): string[] {
+  const hasOldLock = flagBool(flags, 'leader-elect') && flagText(flags, 'leader-elect-resource-lock') !== 'leases';
+  return [
+    ...(hasOldLock ? ['resourceLock value must be "leases"'] : []),
+    ...unknownControllers(flags).map((name) => `"${name}" is not in the list of known controllers`),
+  ];
 }
 
 /** Ends the process if a controller refuses the flags. */
@@ -113,51 +128,3 @@ function exitWithError(io: Io, error: string): void {
   io.log(`Error: ${error}`);
   io.exit(1);
 }
-
-/** Controllers enabled by --controllers: `*` = all that are on by default, `foo` = also foo, `-foo` = not foo. */
-export function enabledControllers(flags: ParsedFlags): Controller[] {
-  const list = flagList(flags, 'controllers');
-  return controllers.filter(({ name, onlyWhenNamed }) => {
-    const names = [name, ...(ALIASES[name] ?? [])];
-    if (names.some((known) => list.includes(`-${known}`))) return false;
-    if (names.some((known) => list.includes(known))) return true;
-    return onlyWhenNamed !== true && (list.includes('*') || list.length === 0);
-  });
-}
-
-/** Controller names before v1.28, still accepted. */
-const ALIASES: Readonly<Record<string, readonly string[]>> = {
-  'serviceaccount-controller': ['serviceaccount'],
-  'replicaset-controller': ['replicaset'],
-  'replicationcontroller-controller': ['replicationcontroller'],
-  'deployment-controller': ['deployment'],
-  'daemonset-controller': ['daemonset'],
-  'statefulset-controller': ['statefulset'],
-  'job-controller': ['job'],
-  'cronjob-controller': ['cronjob'],
-  'disruption-controller': ['disruption'],
-  'endpoints-controller': ['endpoint'],
-  'endpointslice-controller': ['endpointslice'],
-  'endpointslice-mirroring-controller': ['endpointslicemirroring'],
-  'garbage-collector-controller': ['garbagecollector'],
-  'horizontal-pod-autoscaler-controller': ['horizontalpodautoscaling'],
-  'namespace-controller': ['namespace'],
-  'node-ipam-controller': ['nodeipam'],
-  'node-lifecycle-controller': ['nodelifecycle'],
-  'persistentvolume-binder-controller': ['persistentvolume-binder'],
-  'persistentvolume-attach-detach-controller': ['attachdetach'],
-  'persistentvolume-expander-controller': ['persistentvolume-expander'],
-  'pod-garbage-collector-controller': ['podgc'],
-  'resourcequota-controller': ['resourcequota'],
-  'root-ca-certificate-publisher-controller': ['root-ca-cert-publisher'],
-  'certificatesigningrequest-approving-controller': ['csrapproving'],
-  'certificatesigningrequest-signing-controller': ['csrsigning'],
-  'certificatesigningrequest-cleaner-controller': ['csrcleaner'],
-  'clusterrole-aggregation-controller': ['clusterrole-aggregation'],
-  'bootstrap-signer-controller': ['bootstrapsigner'],
-  'token-cleaner-controller': ['tokencleaner'],
-  'ttl-controller': ['ttl'],
-  'ttl-after-finished-controller': ['ttl-after-finished'],
-  'persistentvolume-protection-controller': ['pv-protection'],
-  'persistentvolumeclaim-protection-controller': ['pvc-protection'],
-};

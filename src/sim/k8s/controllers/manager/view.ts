@@ -51,9 +51,6 @@ class CacheView implements View {
     const cache = this.#me.caches[resource];
     return cache === undefined ? [] : indexed(cache, index, value);
   }
-  random(): number {
-    return this.#io.random();
-  }
   flag(name: string): string {
     return this.#me.flags === undefined ? '' : flagText(this.#me.flags, name);
   }

@@ -36,13 +36,24 @@ function flagProblem(flags: ParsedFlags): string | undefined {
   const [first, second] = parsed;
   if (second !== undefined && parsed.every((cidr) => cidr?.family === first?.family))
     return `len of ClusterCIDRs==${parsed.length} and they are not configured as dual stack (at least one from each IPFamily`;
-  if (parsed.length > 1 && flagText(flags, 'node-cidr-mask-size') !== '24')
-    return 'usage of --node-cidr-mask-size is not allowed with dual-stack clusters';
+  if (parsed.length > 2) return `length of clusterCIDRs is:${parsed.length} more than max allowed of 2`;
+  const misused = maskFlagProblem(flags, ranges);
+  if (misused !== undefined) return misused;
   const isTooSmall = (range: string) =>
     (parseCidr(range)?.prefix ?? 0) > maskSizeOf((name) => flagText(flags, name), range);
   if (ranges.some(isTooSmall))
     return 'Controller: Invalid --cluster-cidr, mask size of cluster CIDR must be less than or equal to --node-cidr-mask-size configured for CIDR family';
   return undefined;
+}
+
+function maskFlagProblem({ set }: ParsedFlags, [range = '', second]: readonly string[]): string | undefined {
+  const isGeneral = set.has('node-cidr-mask-size');
+  if (second !== undefined)
+    return isGeneral ? 'usage of --node-cidr-mask-size is not allowed with dual-stack clusters' : undefined;
+  if (isGeneral && (set.has('node-cidr-mask-size-ipv4') || set.has('node-cidr-mask-size-ipv6')))
+    return 'usage of --node-cidr-mask-size-ipv4 and --node-cidr-mask-size-ipv6 is not allowed if --node-cidr-mask-size is set. For dual-stack clusters please unset it and use IPFamily specific flags';
+  const [family, wrong] = isIpv6(range) ? ['IPv6', 'node-cidr-mask-size-ipv4'] : ['IPv4', 'node-cidr-mask-size-ipv6'];
+  return set.has(wrong) ? `usage of --${wrong} is not allowed for a single-stack ${family} cluster` : undefined;
 }
 
 /** Size of a node's range: the flag for its family, or for a single IPv4 range the general one. */

@@ -1,14 +1,6 @@
-/**
- * Expected pods of a PodDisruptionBudget: the replicas of the controllers that own its pods. Models pkg/controller/disruption
- * (getExpectedPodCount, finders).
- */
-import { kindsOfDefinition } from '../../api/custom/custom-kind.ts';
-import type { Kind } from '../../api/kind.ts';
-import { kindOf } from '../../api/kinds.ts';
-import type { KubeObject, OwnerReference, Pod, PodDisruptionBudget, StringMap } from '../../api/types.ts';
+import type { KubeObject, OwnerReference, Pod, PodDisruptionBudget } from '../../api/types.ts';
 import type { View } from '../controller.ts';
-import { cacheOf } from '../custom-resources.ts';
-import { type ResourceName, resourceOfKind } from '../resources.ts';
+import { kindWithCache } from '../custom-resources.ts';
 import { share } from './deployment-status.ts';
 import { controllerOf } from './pods.ts';
 
@@ -53,7 +45,7 @@ interface Scale {
 function scaleOf(owner: OwnerReference, pod: Pod, view: View): Scale | string {
   const { namespace, name } = pod.metadata;
   const { apiVersion, kind: kindName } = owner;
-  const found = kindWithCache(owner, view);
+  const found = kindWithCache(apiVersion, kindName, view);
   if (found === undefined) return `no matches for kind "${kindName}" in version "${apiVersion}"`;
   const { kind, cache } = found;
   if (kind.scale === undefined || cache === undefined)
@@ -65,21 +57,6 @@ function scaleOf(owner: OwnerReference, pod: Pod, view: View): Scale | string {
   return above ?? { uid: owner.uid, replicas: kind.scale.replicas(object) };
 }
 
-/** The built-in or custom kind of an owner. Custom resources are cached in their storage version. */
-function kindWithCache(
-  { apiVersion, kind: name }: OwnerReference,
-  view: View,
-): { kind: Kind; cache: ResourceName | undefined } | undefined {
-  const builtIn = kindOf(apiVersion, name);
-  if (builtIn !== undefined) return { kind: builtIn, cache: resourceOfKind(name) };
-  for (const definition of view.list('customresourcedefinitions')) {
-    const versions = kindsOfDefinition(definition);
-    const kind = versions.find((version) => version.apiVersion === apiVersion && version.kind === name);
-    if (kind !== undefined) return { kind, cache: cacheOf(versions[0] ?? kind) };
-  }
-  return undefined;
-}
-
 function deploymentScale(set: KubeObject, view: View): Scale | undefined {
   const owner = controllerOf(set);
   if (owner?.kind !== 'Deployment') return undefined;
@@ -87,20 +64,4 @@ function deploymentScale(set: KubeObject, view: View): Scale | undefined {
   return deployment?.metadata.uid === owner.uid
     ? { uid: owner.uid, replicas: deployment.spec.replicas ?? 1 }
     : undefined;
-}
-
-/** Formats a selector as Go prints it. */
-export function selectorText({ spec }: PodDisruptionBudget): string {
-  const labels: StringMap = spec.selector?.matchLabels ?? {};
-  const entries = Object.keys(labels)
-    .sort()
-    .map((key) => `${key}: ${labels[key]},`)
-    .join('');
-  const expressions = (spec.selector?.matchExpressions ?? [])
-    .map(
-      ({ key, operator, values }) =>
-        `LabelSelectorRequirement{Key:${key},Operator:${operator},Values:[${(values ?? []).join(' ')}],},`,
-    )
-    .join('');
-  return `&LabelSelector{MatchLabels:map[string]string{${entries}},MatchExpressions:[]LabelSelectorRequirement{${expressions}},}`;
 }

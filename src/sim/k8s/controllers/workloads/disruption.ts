@@ -9,8 +9,9 @@ import { type Delta, keyOf } from '../../client/informer.ts';
 import { defineController, type EventSpec, NOTHING_TO_DO, type ReconcileResult, type View } from '../controller.ts';
 import { objectPath } from '../resources.ts';
 import { budgetsOf, covers, pendingDisruption, reconcilePod } from './disruption-pods.ts';
-import { expectedOf, selectorText } from './disruption-scale.ts';
+import { expectedOf } from './disruption-scale.ts';
 import { isReady } from './pods.ts';
+import { selectorText } from './selector-text.ts';
 
 /** An evicted pod that is not deleted within this time counts as available again. */
 const DELETION_TIMEOUT_MS = 120_000;
@@ -80,7 +81,7 @@ function reconcileBudget(key: string, view: View): ReconcileResult {
   }
   if (expected.unmanaged) {
     const message =
-      `Pods selected by this PodDisruptionBudget (selector: ${selectorText(budget)}) were found to be unmanaged. ` +
+      `Pods selected by this PodDisruptionBudget (selector: ${selectorText(budget.spec.selector)}) were found to be unmanaged. ` +
       'As a result, the status of the PDB cannot be calculated correctly, which may result in undefined behavior. ' +
       'To account for these pods please set ".spec.minAvailable" field of the PDB to an integer value.';
     events.push({ about, type: 'Warning', reason: 'UnmanagedPods', message });

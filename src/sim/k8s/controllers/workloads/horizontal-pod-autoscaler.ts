@@ -6,7 +6,7 @@
 import { unmarshal, unmarshalValue } from '../../../lib/go-unmarshal.ts';
 import { durationMs, formatTime } from '../../../lib/time/time.ts';
 import { semanticEqual } from '../../api/equal.ts';
-import { kindOf } from '../../api/kinds.ts';
+import { parseApiVersion } from '../../api/path.ts';
 import { formatSelector, matchesSelector, parseSelector, type Selector } from '../../api/selector.ts';
 import type { Condition, HorizontalPodAutoscaler, KubeObject, MetricSpec, MetricStatus, Pod } from '../../api/types.ts';
 import type { ApiReply } from '../../client/api-client.ts';
@@ -20,11 +20,11 @@ import {
   type View,
   type Write,
 } from '../controller.ts';
-import { objectPath, type ResourceName, resourceOfKind } from '../resources.ts';
+import { kindWithCache } from '../custom-resources.ts';
+import { objectPath, type ResourceName } from '../resources.ts';
 import { type AutoscalerHistory, limitReplicas, type NewCondition, rememberChange } from './autoscaler-limits.ts';
+import { missingApiProblem, NOT_FOUND, type Problem } from './autoscaler-other-metrics.ts';
 import { POD_METRICS_LIST, type PodMetrics, proposeReplicas } from './autoscaler-replicas.ts';
-
-const NOT_FOUND = 'the server could not find the requested resource';
 
 type Own = Map<string, AutoscalerHistory>;
 
@@ -67,7 +67,7 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     const failed: NewCondition = { type: 'AbleToScale', status: 'False', reason: 'FailedGetScale', message };
     return { writes: updateStatus(hpa, {}, [failed], view), events: [event] };
   }
-  const current = (target.object['spec'] as { readonly replicas?: number } | undefined)?.replicas ?? 1;
+  const current = target.replicas;
   const { minReplicas = 1, maxReplicas } = hpa.spec;
   if (current === 0 && minReplicas !== 0) {
     const message = 'scaling is disabled since the replica count of the target is zero';
@@ -78,13 +78,35 @@ function reconcile(key: string, view: View<Own>): ReconcileResult {
     return rescale(hpa, target, current, maxReplicas, `${NUMBER} above Spec.MaxReplicas`, {}, [], view);
   if (current < (minReplicas ?? 1))
     return rescale(hpa, target, current, minReplicas ?? 1, `${NUMBER} below Spec.MinReplicas`, {}, [], view);
-  const selector = selectorOfTarget(target);
+  const parsed = parseSelector(target.selector);
+  if (target.selector === '' || !parsed.ok)
+    return withoutSelector(hpa, current, parsed.ok ? undefined : parsed.error, view);
+  const { selector } = parsed;
   const asks = hpa.spec.metrics?.some(({ type }) => type === 'Resource' || type === 'ContainerResource') === true;
   if (view.readReply === undefined && asks) return { writes: [], read: metricsRequest(hpa, selector) };
   return byMetrics(hpa, target, current, selector, view);
 }
 
 const NUMBER = 'Current number of replicas';
+
+/** The scale of a custom resource may have no selector, or one that does not parse. */
+function withoutSelector(
+  hpa: HorizontalPodAutoscaler,
+  current: number,
+  error: string | undefined,
+  view: View,
+): ReconcileResult {
+  const unparsed = `couldn't convert selector into a corresponding internal selector object: ${error}`;
+  const [reason, problem, message] =
+    error === undefined
+      ? ['SelectorRequired', 'selector is required', "the HPA target's scale is missing a selector"]
+      : ['InvalidSelector', unparsed, unparsed];
+  const inactive: NewCondition = { type: 'ScalingActive', status: 'False', reason: 'InvalidSelector', message };
+  const events = [reason, 'FailedComputeMetricsReplicas'].map(
+    (reason): EventSpec => ({ about: referenceTo(hpa), type: 'Warning', reason, message: problem }),
+  );
+  return { writes: updateStatus(hpa, { currentReplicas: current }, [ABLE, inactive], view), events };
+}
 
 /** The highest proposal of all metrics wins. While a metric fails, the others may not scale down. */
 function byMetrics(
@@ -99,7 +121,12 @@ function byMetrics(
     .byIndex('pods', 'byNamespace', hpa.metadata.namespace ?? '')
     .filter(({ metadata }) => matchesSelector(selector, metadata.labels));
   const metrics = hpa.spec.metrics ?? [];
-  const results = metrics.map((metric) => evaluateMetric(metric, pods, current, view));
+  const results = metrics.map((metric) => {
+    const source = metric.resource ?? metric.containerResource;
+    return source
+      ? evaluateMetric(source, pods, current, view)
+      : missingApiProblem(metric, hpa.metadata.namespace ?? '');
+  });
   const problems = results.flatMap((result) => ('problem' in result ? [result] : []));
   const proposals = results.flatMap((result) => ('problem' in result ? [] : [result]));
   const best = proposals.reduce<MetricsResult | undefined>(
@@ -149,12 +176,6 @@ function msOf(view: View, flag: string): number {
   return durationMs(view.flag(flag)) ?? 0;
 }
 
-function selectorOfTarget({ object }: Target): Selector {
-  const known = kindOf(object.apiVersion, object.kind);
-  const parsed = parseSelector(known?.scale?.selector(object) ?? '');
-  return parsed.ok ? parsed.selector : { requirements: [], nothing: true };
-}
-
 function metricsRequest({ metadata }: HorizontalPodAutoscaler, selector: Selector) {
   const path = `/apis/metrics.k8s.io/v1beta1/namespaces/${metadata.namespace}/pods`;
   return { method: 'GET', path, query: { labelSelector: formatSelector(selector) } } as const;
@@ -167,23 +188,12 @@ interface MetricsResult {
   readonly status: MetricStatus;
 }
 
-interface Problem {
-  readonly reason: string;
-  readonly problem: string;
-  /** The same error as the summary event quotes it. */
-  readonly first: string;
-}
-
 function evaluateMetric(
-  metric: MetricSpec,
+  { name, target, container = '' }: NonNullable<MetricSpec['resource']> & { readonly container?: string },
   pods: readonly Pod[],
   currentReplicas: number,
   view: View,
 ): MetricsResult | Problem {
-  const source = metric.resource ?? metric.containerResource;
-  if (source == null) return missingApiProblem(metric);
-  const { name, target } = source;
-  const container = metric.containerResource?.container ?? '';
   const result = podMetricsIn(view.readReply);
   const isAmount = target.averageValue != null;
   const proposal =
@@ -237,19 +247,23 @@ function podMetricsIn(answer: ApiReply | undefined): readonly PodMetrics[] | str
 interface Target {
   readonly resource: ResourceName;
   readonly object: KubeObject;
+  readonly replicas: number;
+  readonly selector: string;
 }
 
 /** The scale target, or the error message. */
 function targetOf(hpa: HorizontalPodAutoscaler, view: View): Target | string {
-  const { kind, name, apiVersion = 'v1' } = hpa.spec.scaleTargetRef;
-  const known = kindOf(apiVersion, kind);
-  const resource = known === undefined ? undefined : resourceOfKind(kind);
-  if (known === undefined || resource === undefined)
-    return `no matches for kind "${kind}" in group "${apiVersion.split('/')[0]}"`;
-  const plural = known.group === '' ? known.plural : `${known.plural}.${known.group}`;
-  if (!known.subresources.includes('scale')) return NOT_FOUND;
+  const { kind, name, apiVersion = '' } = hpa.spec.scaleTargetRef;
+  const found = kindWithCache(apiVersion || 'v1', kind, view);
+  if (found === undefined) return `no matches for kind "${kind}" in group "${parseApiVersion(apiVersion).group}"`;
+  const {
+    cache: resource,
+    kind: { scale, plural, group },
+  } = found;
+  if (scale === undefined || resource === undefined) return NOT_FOUND;
   const object = view.get(resource, `${hpa.metadata.namespace}/${name}`);
-  return object === undefined ? `${plural} "${name}" not found` : { resource, object };
+  if (object === undefined) return `${group === '' ? plural : `${plural}.${group}`} "${name}" not found`;
+  return { resource, object, replicas: scale.replicas(object), selector: scale.selector(object) };
 }
 
 function rescale(
@@ -285,28 +299,6 @@ function rescale(
     lastScaleTime: formatTime(view.nowMs),
   };
   return { writes: [write, ...updateStatus(hpa, status, [...newConditions, able], view)] };
-}
-
-/** The cluster has no API server for custom and external metrics. */
-function missingApiProblem(metric: MetricSpec): Problem {
-  const nameOf = (source: unknown) =>
-    (source as { readonly metric?: { readonly name?: string } } | undefined)?.metric?.name ?? '';
-  if (metric.type === 'External') {
-    const name = nameOf(metric.external);
-    const problem = `unable to get external metric ${name}: unable to fetch metrics from external metrics API: ${NOT_FOUND} (get ${name}.external.metrics.k8s.io)`;
-    return {
-      reason: 'FailedGetExternalMetric',
-      problem,
-      first: `failed to get ${name} external metric value: ${problem}`,
-    };
-  }
-  const name = nameOf(metric.type === 'Pods' ? metric.pods : metric.object);
-  const problem = `unable to get metric ${name}: unable to fetch metrics from custom metrics API: no custom metrics API (custom.metrics.k8s.io) registered`;
-  return {
-    reason: `FailedGet${metric.type}Metric`,
-    problem,
-    first: `failed to get ${metric.type.toLowerCase()} metric value: ${problem}`,
-  };
 }
 
 function updateStatus(

@@ -121,7 +121,6 @@ function collect(
       if (inline && isMigrationOn(csiNode, inline.plugin)) into.set(`${inline.driver}/${inline.handle}`, inline.driver);
       continue;
     }
-    if (claimed.claimName === '') return failure('PersistentVolumeClaim had no name');
     const claim = cluster.objects.PersistentVolumeClaim.get(`${namespace}/${claimed.claimName}`);
     if (claim === undefined) {
       if (!isNew) continue;

@@ -36,8 +36,7 @@ export interface PodVolumes {
 
 export type VolumeSearchResult =
   | { readonly kind: 'found'; readonly volumes: PodVolumes }
-  | { readonly kind: 'rejected'; readonly reasons: readonly string[] }
-  | { readonly kind: 'error'; readonly message: string };
+  | { readonly kind: 'rejected'; readonly reasons: readonly string[] };
 
 const NODE_CONFLICT = "node(s) didn't match PersistentVolume's node affinity";
 const BIND_CONFLICT = "node(s) didn't find available persistent volumes to bind";
@@ -58,7 +57,6 @@ export function findPodVolumes(cluster: ClusterCache, claims: PodClaims, node: N
     break;
   }
   const delayed = placeDelayed(cluster, claims.delayed, node);
-  if (delayed.kind === 'error') return delayed;
   if (delayed.kind === 'rejected') reasons.push(...delayed.reasons);
   if (volumeIsMissing) reasons.push(NO_SUCH_VOLUME);
   return reasons.length > 0 ? { kind: 'rejected', reasons } : delayed;
@@ -87,16 +85,9 @@ function placeDelayed(cluster: ClusterCache, claims: readonly PersistentVolumeCl
   }
   const provisions: { claim: PersistentVolumeClaim; capacity: CsiStorageCapacity | undefined }[] = [];
   for (const claim of toProvision) {
-    const className = classOfClaim(claim);
-    if (className === '') {
-      return {
-        kind: 'error',
-        message: `no class for claim "${claim.metadata.namespace ?? ''}/${claim.metadata.name}"`,
-      };
-    }
-    const storageClass = cluster.objects.StorageClass.get(className);
-    if (storageClass === undefined) return { kind: 'error', message: `failed to find storage class "${className}"` };
-    if (!canProvision(storageClass, node)) return { kind: 'rejected', reasons: [BIND_CONFLICT] };
+    const storageClass = cluster.objects.StorageClass.get(classOfClaim(claim));
+    if (storageClass === undefined || !canProvision(storageClass, node))
+      return { kind: 'rejected', reasons: [BIND_CONFLICT] };
     const room = findCapacity(cluster, claim, storageClass, node);
     if (room === 'none') return { kind: 'rejected', reasons: [NOT_ENOUGH_SPACE] };
     provisions.push({ claim, capacity: room === 'not tracked' ? undefined : room });

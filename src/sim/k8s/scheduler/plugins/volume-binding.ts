@@ -56,7 +56,6 @@ export function volumeBinding(args: VolumeBindingArgs): Plugin<VolumePlan, Volum
     },
     filter(cycle, _pod, node, plan) {
       const found = findPodVolumes(cycle.cluster, plan.claims, node.node);
-      if (found.kind === 'error') return failure(found.message);
       if (found.kind === 'rejected') return unresolvable(...found.reasons);
       plan.byNode.set(node.name, found.volumes);
       return undefined;

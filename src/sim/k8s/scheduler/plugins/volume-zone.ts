@@ -35,7 +35,6 @@ export const volumeZone: Plugin<readonly VolumeTopology[]> = {
     for (const volume of pod.pod.spec.volumes ?? []) {
       if (!volume.persistentVolumeClaim) continue;
       const name = volume.persistentVolumeClaim.claimName;
-      if (!name) return rejected('PersistentVolumeClaim had no name');
       const claim = objects.PersistentVolumeClaim.get(`${pod.namespace}/${name}`);
       if (claim === undefined) return rejected(`persistentvolumeclaim "${name}" not found`);
       const volumeName = claim.spec.volumeName;
@@ -44,7 +43,6 @@ export const volumeZone: Plugin<readonly VolumeTopology[]> = {
         if (className === '') return rejected('PersistentVolumeClaim had no pv name and storageClass name');
         const found = objects.StorageClass.get(className);
         if (found === undefined) return rejected(`storageclass.storage.k8s.io "${className}" not found`);
-        if (!found.volumeBindingMode) return rejected(`VolumeBindingMode not set for StorageClass "${className}"`);
         if (found.volumeBindingMode === 'WaitForFirstConsumer') continue;
         return rejected('PersistentVolume had no name');
       }
