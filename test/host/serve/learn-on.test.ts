@@ -152,7 +152,7 @@ describe.skipIf(!hasRealControlPlane)('with the real control plane in PATH', () 
   const kubeconfig = join(directory, 'real');
   const kubectl = async (line: string, stdin = '') =>
     (await runReal('kubectl', wordsOf(line), kubeconfig, { stdin })).stdout;
-  beforeAll(() => startRealControlPlane(kubeconfig));
+  beforeAll(async () => (await startRealControlPlane(kubeconfig)).end);
 
   it('learn --on runs a lesson and cleans up', async () => {
     const { output, status } = await learn(kubeconfig, `rbac-forbidden --on ${CONTEXT}`, [

@@ -1,6 +1,6 @@
 /** The real kube-apiserver, controller manager and scheduler from PATH, on loopback. There is no kubelet, so no pod runs. */
 import { spawn } from 'node:child_process';
-import { findProgram, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
+import { findProgram, type RealServer, startRealApiServer } from '../../../src/host/dev/bench/real-servers.ts';
 import { writeKubeconfig } from '../../../src/host/serve/kubeconfig.ts';
 
 const CONTROLLERS = ['kube-controller-manager', 'kube-scheduler'];
@@ -9,16 +9,24 @@ export const hasRealControlPlane = ['etcd', 'kube-apiserver', ...CONTROLLERS].ev
   (name) => findProgram(name) !== undefined,
 );
 
-/** Writes a kubeconfig with the context `k8s-descompuesto`. @returns the function that stops all processes */
-export async function startRealControlPlane(kubeconfig: string): Promise<() => void> {
-  const server = await startRealApiServer();
+/** Writes a kubeconfig with the context `k8s-descompuesto`. */
+export async function startRealControlPlane(
+  kubeconfig: string,
+  managerFlags: readonly string[] = [],
+): Promise<RealServer> {
+  const server = await startRealApiServer({ 'feature-gates': 'ClearingNominatedNodeNameAfterBinding=true' });
   if (typeof server === 'string') throw new Error(server);
   const { ca, cert: certificate, key } = server.tls;
   writeKubeconfig(kubeconfig, { server: server.url, ca, certificate, key });
   const flags = [`--kubeconfig=${kubeconfig}`, '--secure-port=0', '--leader-elect=false'];
-  const children = CONTROLLERS.map((name) => spawn(name, flags, { stdio: 'ignore' }));
-  return () => {
-    for (const child of children) child.kill('SIGKILL');
-    server.end();
+  const children = CONTROLLERS.map((name) =>
+    spawn(name, name === 'kube-scheduler' ? flags : [...flags, ...managerFlags], { stdio: 'ignore' }),
+  );
+  return {
+    ...server,
+    end() {
+      for (const child of children) child.kill('SIGKILL');
+      server.end();
+    },
   };
 }
