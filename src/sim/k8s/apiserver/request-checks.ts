@@ -1,10 +1,9 @@
 /** Refusals that depend only on the method and the query of a request. */
 
-import { goQuote } from '../../lib/go-quote.ts';
 import { badGoDuration, parseGoDuration } from '../../lib/time/time.ts';
 import type { Us } from '../../lib/units.ts';
 import { allKinds, builtInKind } from '../api/kinds.ts';
-import { badRequest, methodNotAllowed } from '../api/status.ts';
+import { badNameParameter, badRequest, methodNotAllowed } from '../api/status.ts';
 import type { Status } from '../api/types.ts';
 import type { ApiRequest } from './memory.ts';
 import { isProxied } from './request.ts';
@@ -30,8 +29,7 @@ export function deadlineUs({ http, attributes }: ApiRequest): Us | undefined {
 
 /** Names become parts of keys in etcd. @source staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go NoNamespaceKeyFunc */
 export function wrongName({ attributes: { name, verb } }: ApiRequest): Status | undefined {
-  if (!name.includes('%') || (verb !== 'get' && verb !== 'delete')) return undefined;
-  return badRequest(`Name parameter invalid: ${goQuote(name)}: may not contain '%'`);
+  return name.includes('%') && (verb === 'get' || verb === 'delete') ? badNameParameter(name) : undefined;
 }
 
 /** Built-in APIs have no route for HEAD. Custom resources, proxies, health checks and the like serve it as GET. */

@@ -189,9 +189,9 @@ export function answer(request: ApiRequest, status: number, body: unknown): unde
   request.answer = { status, body, ...(request.warnings.length > 0 && { warnings: request.warnings }) };
 }
 
-/** Adds the `Warning:` header for a deprecated API. */
-export function warnOfDeprecation({ warnings }: ApiRequest, { deprecation }: Kind): undefined {
-  if (deprecation !== undefined && !warnings.includes(deprecation)) warnings.push(deprecation);
+/** Adds a `Warning:` header, only once although a request may run again. */
+export function warn({ warnings }: Pick<ApiRequest, 'warnings'>, text: string | undefined): undefined {
+  if (text !== undefined && !warnings.includes(text)) warnings.push(text);
 }
 
 export function refuse(request: ApiRequest, status: Status): undefined {

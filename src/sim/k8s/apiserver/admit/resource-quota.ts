@@ -151,13 +151,8 @@ function mustSpecify(kind: Kind, object: KubeObject, constrained: readonly strin
     const without = [...spec.containers, ...(spec.initContainers ?? [])].filter(
       ({ resources }) => resources?.[list]?.[match[2]!] === undefined,
     );
-    if (without.length > 0)
-      missing.push(
-        `${name} for: ${without
-          .map((container) => container.name)
-          .sort()
-          .join(',')}`,
-      );
+    const names = without.map((container) => container.name).sort();
+    if (names.length > 0) missing.push(`${name} for: ${names.join(',')}`);
   }
   return missing.join('; ');
 }

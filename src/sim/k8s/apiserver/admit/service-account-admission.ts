@@ -2,6 +2,7 @@
  * ServiceAccount: sets the pod's service account and mounts a projected volume with its token, the cluster CA and the namespace.
  * @source plugin/pkg/admission/serviceaccount/admission.go
  */
+import { parseGoBool } from '../../../lib/flags/go-values.ts';
 import { isPathSegmentName, randomLetters } from '../../api/names.ts';
 import { unknownError } from '../../api/status.ts';
 import type { Container, KubeObject, Pod, PodSpec, Status, Volume } from '../../api/types.ts';
@@ -64,7 +65,7 @@ export function mountableSecrets(admission: Admission, object: KubeObject | unde
   const account: ServiceAccount | undefined = cached(server.me, '/registry/serviceaccounts', `${namespace}/${name}`);
   if (isDebugged && account === undefined) return missingAccount(admission, name);
   const enforced = account?.metadata.annotations?.['kubernetes.io/enforce-mountable-secrets'] ?? '';
-  if (!/^(1|t|T|true|True|TRUE)$/.test(enforced)) return undefined;
+  if (parseGoBool(enforced) !== true) return undefined;
   const uses = isDebugged
     ? secretVariables('ephemeral container', spec.ephemeralContainers)
     : [

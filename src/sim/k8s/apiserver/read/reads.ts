@@ -23,7 +23,7 @@ import type { KubeObject, ListMeta } from '../../api/types.ts';
 import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { answer, kindOf, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
+import { answer, kindOf, noSubresource, refuse, storageKey, warn } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { cacheFailure, listFailure } from '../store/unreadable.ts';
 import { cached, decodeStored } from '../watch/watch-cache.ts';
@@ -52,7 +52,7 @@ export function read(server: Server, request: ApiRequest): undefined {
     refuse(request, resourceNotFound());
     return;
   }
-  warnOfDeprecation(request, kind);
+  warn(request, kind.deprecation);
   if (kind.plural === 'componentstatuses' && attributes.verb !== 'watch') probeComponents(server, request);
   else if (!kind.stored || !kind.verbs.includes(attributes.verb)) refuse(request, methodNotAllowed());
   else if (attributes.verb === 'get') get(server, request, kind);

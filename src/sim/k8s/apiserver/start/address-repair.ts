@@ -3,7 +3,7 @@
  * @source pkg/registry/core/service/ipallocator/controller/repairip.go
  */
 import { contains, parseCidr, parseIp } from '../../../lib/address.ts';
-import { isRecord } from '../../../lib/is-record.ts';
+import { text, texts } from '../../../lib/fields.ts';
 import { parseTime } from '../../../lib/time/time.ts';
 import type { KubeObject } from '../../api/types.ts';
 import type { Server } from '../memory.ts';
@@ -23,7 +23,7 @@ export function repairAddresses(server: Server): undefined {
   if (me.terminating || me.etcd.error !== '') return;
   const used = new Set<string>();
   for (const service of cachedIn(me, '/registry/services/specs', ''))
-    for (const ip of clusterIpsOf(service)) {
+    for (const ip of texts(service, 'spec', 'clusterIPs')) {
       used.add(ip);
       if (cached(me, ADDRESSES, ip) === undefined) restore(server, service, ip);
     }
@@ -31,32 +31,23 @@ export function repairAddresses(server: Server): undefined {
     const { name, labels, creationTimestamp = '' } = address.metadata;
     if (used.has(name) || labels?.['ipaddress.kubernetes.io/managed-by'] !== 'ipallocator.k8s.io') continue;
     if (io.wallMs() - (parseTime(creationTimestamp) ?? 0) <= GRACE_MS) continue;
-    const message = `IPAddress: ${name} for Service ${parentOf(address)} appears to have leaked: cleaning up`;
+    const parent = ['namespace', 'name'].map((field) => text(address, 'spec', 'parentRef', field)).join('/');
+    const message = `IPAddress: ${name} for Service ${parent} appears to have leaked: cleaning up`;
     recordWarning(server, CONTROLLER, address, 'IPAddressNotAllocated', message);
     requestSelf(server, { method: 'DELETE', path: `${PATH}/${name}` }, SELF);
   }
 }
 
-function restore(server: Server, service: KubeObject, text: string): undefined {
-  const ip = parseIp(text);
+function restore(server: Server, service: KubeObject, address: string): undefined {
+  const ip = parseIp(address);
   if (ip === undefined) return;
   const ranges = serviceRanges(server.me).flatMap(({ spec }) =>
     (spec?.cidrs ?? []).flatMap((cidr) => parseCidr(cidr) ?? []),
   );
   const warn = (reason: string, what: string) =>
-    recordWarning(server, CONTROLLER, service, reason, `Cluster IP [IPv${ip.family}]: ${text} ${what}`);
+    recordWarning(server, CONTROLLER, service, reason, `Cluster IP [IPv${ip.family}]: ${address} ${what}`);
   if (!ranges.some((range) => contains(range, ip)))
     return warn('ClusterIPOutOfRange', 'is not within any configured Service CIDR; please recreate service');
   warn('ClusterIPNotAllocated', 'is not allocated; repairing');
-  requestSelf(server, { method: 'POST', path: PATH, body: ipAddress(server, service.metadata, text) }, SELF);
-}
-
-function clusterIpsOf({ spec }: KubeObject): readonly string[] {
-  const ips = isRecord(spec) ? spec['clusterIPs'] : undefined;
-  return Array.isArray(ips) ? ips.map(String) : [];
-}
-
-function parentOf({ spec }: KubeObject): string {
-  const parent = isRecord(spec) ? spec['parentRef'] : undefined;
-  return isRecord(parent) ? `${parent['namespace'] ?? ''}/${parent['name']}` : '';
+  requestSelf(server, { method: 'POST', path: PATH, body: ipAddress(server, service.metadata, address) }, SELF);
 }

@@ -24,7 +24,7 @@ import { convertTo } from '../convert/conversion.ts';
 import { selectConverted, splitFields } from '../convert/custom-fields.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { listOptions } from '../read/list-options.ts';
-import { answer, kindOf, refuse, storageKey } from '../request.ts';
+import { answer, kindOf, refuse, storageKey, warn } from '../request.ts';
 import { listFailure } from '../store/unreadable.ts';
 import { selectObjects } from '../watch/watchers.ts';
 import { existingOf } from './proposal.ts';
@@ -81,8 +81,7 @@ export function proposeDelete(server: Server, request: ApiRequest, kind: Kind): 
   const policy = policyIn(options);
   if ((policy === 'Orphan' || policy === 'Foreground') && isUncollected(kind))
     return refuse(request, notSimulated(`propagationPolicy ${policy} for ${kind.plural}`));
-  const isKeepingPods = kind.kind === 'Job' && kind.custom === undefined && policy === undefined;
-  if (isKeepingPods && !request.warnings.includes(PODS_ARE_KEPT)) request.warnings.push(PODS_ARE_KEPT);
+  if (kind.storagePrefix === '/registry/jobs' && policy === undefined) warn(request, PODS_ARE_KEPT);
   const change = deletionOf(kind, key, old, options, server.io.wallMs());
   // Only the deprecated option gets 202 Accepted for an object that stays.
   const status = change?.remove !== true && options.orphanDependents === false ? 202 : 200;
@@ -246,9 +245,9 @@ function graceOf(kind: Kind, old: KubeObject, options: DeleteOptions): number {
 /** Orphan and foreground deletion add a finalizer, which the garbage collector removes when it is done. */
 function finalizersAfter(kind: Kind, metadata: ObjectMeta, options: DeleteOptions): readonly string[] {
   const finalizers = metadata.finalizers ?? [];
-  const kept = finalizers.filter((name) => name !== 'orphan' && name !== 'foregroundDeletion');
   // The garbage collector does not watch Events.
   if (kind.storagePrefix === '/registry/events') return finalizers;
+  const kept = finalizers.filter((name) => name !== 'orphan' && name !== 'foregroundDeletion');
   const isNew = kept.length === finalizers.length && metadata.deletionTimestamp === undefined;
   const policy = policyIn(options) ?? (isNew && ORPHANING.has(kind.storagePrefix) ? 'Orphan' : undefined);
   if (policy === undefined) return finalizers;

@@ -19,7 +19,7 @@ import { badRequest, conflict, invalidObject, notFound, unknownError, unsupporte
 import type { KubeObject, ObjectMeta, Status } from '../../api/types.ts';
 import { shown } from '../convert/served-version.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { isDryRun, newUid, refuse, storageKey } from '../request.ts';
+import { isDryRun, newUid, refuse, storageKey, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { asWarnings, fieldComplaints } from './field-complaints.ts';
 import { type Application, applied, ledgerAfterWrite } from './managed-fields.ts';
@@ -181,7 +181,7 @@ function accepted(
   if (mode !== 'Ignore' && (unknownFields.length > 0 || request.http.complaints !== undefined)) {
     const complaints = fieldComplaints(request.http, unknownFields);
     if (mode === 'Strict') return { ok: false, status: refused(strictDecodingError(complaints)) };
-    request.warnings.push(...asWarnings(complaints).filter((text) => !request.warnings.includes(text)));
+    for (const text of asWarnings(complaints)) warn(request, text);
   }
   const isNamed = value.kind === kind.kind && value.apiVersion === kind.apiVersion;
   const object = isNamed ? value : named(kind, value);

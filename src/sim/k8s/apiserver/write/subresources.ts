@@ -44,7 +44,6 @@ import { validateSigningStatus } from '../../api/validation/certificate-validati
 import { fieldsIn, textsIn } from '../../api/validation/fields.ts';
 import { prepareResize } from '../../api/validation/pods/pod-resize.ts';
 import { validateEphemeralUpdate } from '../../api/validation/pods/pod-update.ts';
-
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { scaleOf } from '../read/reads.ts';
 import { refuse, storageKey } from '../request.ts';
@@ -69,32 +68,25 @@ import { isApply } from './write-options.ts';
 
 const PODS = '/registry/pods';
 
+type Handler = (server: Server, request: ApiRequest, kind: Kind) => undefined;
+
+const CHANGING = ['update', 'patch'];
+const HANDLERS: Readonly<Record<string, readonly [verbs: readonly string[], handle: Handler]>> = {
+  scale: [CHANGING, scale],
+  binding: [['create'], bind],
+  eviction: [['create'], evict],
+  token: [['create'], answerTokenRequest],
+  finalize: [['update'], finalize],
+  approval: [CHANGING, approve],
+  ephemeralcontainers: [CHANGING, ephemeral],
+  resize: [CHANGING, resize],
+};
+
 export function proposeSubresource(server: Server, request: ApiRequest, kind: Kind): undefined {
-  const { verb, subresource, name } = request.attributes;
-  const changing = verb === 'update' || verb === 'patch';
-  if (kind.plural === 'bindings')
-    return verb === 'create' ? bind(server, request) : refuse(request, methodNotAllowed());
-  if (name === '') return refuse(request, methodNotAllowed());
-  switch (subresource) {
-    case 'scale':
-      return changing ? scale(server, request, kind) : refuse(request, methodNotAllowed());
-    case 'binding':
-      return verb === 'create' ? bind(server, request) : refuse(request, methodNotAllowed());
-    case 'eviction':
-      return verb === 'create' ? evict(server, request) : refuse(request, methodNotAllowed());
-    case 'token':
-      return verb === 'create' ? answerTokenRequest(server, request) : refuse(request, methodNotAllowed());
-    case 'finalize':
-      return verb === 'update' ? finalize(server, request, kind) : refuse(request, methodNotAllowed());
-    case 'approval':
-      return changing ? approve(server, request, kind) : refuse(request, methodNotAllowed());
-    case 'ephemeralcontainers':
-      return changing ? ephemeral(server, request, kind) : refuse(request, methodNotAllowed());
-    case 'resize':
-      return changing ? resize(server, request, kind) : refuse(request, methodNotAllowed());
-    default:
-      return refuse(request, methodNotAllowed());
-  }
+  const { verb, subresource } = request.attributes;
+  const [verbs, handle] = HANDLERS[kind.plural === 'bindings' ? 'binding' : subresource] ?? [];
+  if (handle === undefined || !verbs?.includes(verb)) return refuse(request, methodNotAllowed());
+  handle(server, request, kind);
 }
 
 function scale(server: Server, request: ApiRequest, kind: Kind): undefined {

@@ -7,27 +7,25 @@ import { signingKeyOf } from '../../../lib/certificates/certificate.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { signToken, type TokenClaims } from '../../api/certificates/service-account-token.ts';
 import { invalid } from '../../api/field-error.ts';
-import { badNameParameter, badRequest, conflict, invalidObject, notFound } from '../../api/status.ts';
-import type { Pod } from '../../api/types.ts';
+import { badNameParameter, badRequest, conflict, invalidObject, isFailure, notFound } from '../../api/status.ts';
+import type { KubeObject, ObjectMeta, Pod, Status } from '../../api/types.ts';
 import { refuseNodeToken } from '../admit/nodes/node-tokens.ts';
 import { serviceAccountUser } from '../authenticate/authentication.ts';
-import type { ApiRequest, Server } from '../memory.ts';
-import { answer, newUid, refuse } from '../request.ts';
+import type { ApiRequest, ApiServer, Attributes, Server } from '../memory.ts';
+import { answer, newUid, refuse, warn } from '../request.ts';
 import { cached } from '../watch/watch-cache.ts';
 import { clientMetadata, decodeInNamespace } from './proposal.ts';
 
 interface TokenRequestSpec {
   readonly audiences?: readonly string[] | null;
   readonly expirationSeconds?: number | null;
-  readonly boundObjectRef?: {
-    readonly kind?: string;
-    readonly apiVersion?: string;
-    readonly name?: string;
-    readonly uid?: string;
-  } | null;
+  readonly boundObjectRef?: BoundReference | null;
 }
 
-const RESOURCES: Readonly<Record<string, string>> = { Pod: 'pods', Secret: 'secrets', Node: 'nodes' };
+type BoundReference = Readonly<Partial<Record<'kind' | 'apiVersion' | 'name' | 'uid', string>>>;
+
+const GROUP = 'authentication.k8s.io';
+const RESOURCES = new Map(Object.entries({ Pod: 'pods', Secret: 'secrets', Node: 'nodes' }));
 
 const TOKEN_REQUEST = {
   kind: 'TokenRequest',
@@ -44,71 +42,29 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   const { namespace, name } = request.attributes;
   const decoded = decodeInNamespace(request, TOKEN_REQUEST);
   if (!decoded.ok) return refuse(request, decoded.status);
-  const restricted = refuseNodeToken(me, request.attributes, decoded.object);
-  if (restricted !== undefined) return refuse(request, restricted);
-  const spec = (decoded.object['spec'] ?? {}) as TokenRequestSpec;
-  const asked = decoded.object.metadata.name;
-  if (asked && asked !== name) {
-    const error = invalid('metadata.name', asked, 'must match the service account name if specified');
-    return refuse(request, invalidObject({ group: 'authentication.k8s.io', kind: 'TokenRequest' }, name, [error]));
-  }
   const account = cached(me, '/registry/serviceaccounts', `${namespace}/${name}`);
-  if (account === undefined) return refuse(request, notFound({ group: '', resource: 'serviceaccounts' }, name));
-  const { uid: expected } = decoded.object.metadata;
-  if (expected && expected !== account.metadata.uid) {
-    const detail = `the UID in the token request (${expected}) does not match the UID of the service account (${account.metadata.uid})`;
-    return refuse(request, conflict({ group: 'authentication.k8s.io', resource: 'TokenRequest' }, name, detail));
-  }
+  const spec = (decoded.object['spec'] ?? {}) as TokenRequestSpec;
   const wantedSeconds = spec.expirationSeconds ?? 3_600;
-  if (wantedSeconds < 600 || wantedSeconds > 2 ** 32) {
-    const bound = wantedSeconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
-    const error = invalid('spec.expirationSeconds', wantedSeconds, `may not specify a duration ${bound}`);
-    return refuse(request, invalidObject({ group: 'authentication.k8s.io', kind: 'TokenRequest' }, '', [error]));
-  }
+  const wrong =
+    refuseNodeToken(me, request.attributes, decoded.object) ??
+    wrongAccount(name, decoded.object.metadata, account) ??
+    wrongExpiration(wantedSeconds);
+  if (wrong !== undefined) return refuse(request, wrong);
   const bound = spec.boundObjectRef;
-  const [version = '', group = '', ...more] = (bound?.apiVersion ?? '').split('/').reverse();
-  const resource = group === '' || more.length > 0 ? RESOURCES[bound?.kind ?? ''] : undefined;
-  const { name: boundName = '' } = bound ?? {};
-  const stored = resource === 'nodes' ? ['minions', boundName] : [resource, `${namespace}/${boundName}`];
-  const object = resource && cached(me, `/registry/${stored[0]}`, stored[1] ?? '');
-  const pod = resource === 'pods' ? (object as Pod | undefined) : undefined;
-  if (resource !== undefined) {
-    const unusable = badNameParameter(boundName);
-    if (unusable !== undefined) return refuse(request, unusable);
-    if (!object) return refuse(request, notFound({ group: '', resource }, boundName));
-    if (pod !== undefined && pod.spec.serviceAccountName !== name) {
-      return refuse(
-        request,
-        badRequest(`cannot bind token for serviceaccount "${name}" to pod running with different serviceaccount name.`),
-      );
-    }
-    if (bound?.uid && bound.uid !== object.metadata.uid) {
-      const detail = `the UID in the bound object reference (${bound.uid}) does not match the UID in record. The object might have been deleted and then recreated`;
-      return refuse(request, conflict({ group: '', resource: bound.kind ?? '' }, boundName, detail));
-    }
-  } else if (bound) {
-    return refuse(
-      request,
-      badRequest(
-        `cannot bind token to object of type ${more.length > 0 ? '/' : `${group}/${version}`}, Kind=${bound.kind ?? ''}`,
-      ),
-    );
-  }
-  const uid = object ? object.metadata.uid : undefined;
-  const audiences =
-    spec.audiences !== undefined && spec.audiences !== null && spec.audiences.length > 0
-      ? spec.audiences
-      : me.options.apiAudiences;
+  const object = bound ? boundObject(me, request.attributes, bound) : undefined;
+  if (isFailure(object)) return refuse(request, object);
+  const pod = bound?.kind === 'Pod' ? (object as Pod) : undefined;
+  const audiences = spec.audiences?.length ? spec.audiences : me.options.apiAudiences;
   const expirationSeconds = Math.min(wantedSeconds, me.options.maxTokenSeconds || wantedSeconds);
   if (expirationSeconds < wantedSeconds)
-    request.warnings.push(`requested expiration of ${wantedSeconds} seconds shortened to ${expirationSeconds} seconds`);
+    warn(request, `requested expiration of ${wantedSeconds} seconds shortened to ${expirationSeconds} seconds`);
   const now = Math.floor(io.wallMs() / 1_000);
   const extended =
     me.options.extendTokenExpiration &&
     pod !== undefined &&
     expirationSeconds === WARN_ONLY_BOUND_SECONDS &&
-    isDefault(audiences, me.options.apiAudiences);
-  const nodeName = resource === 'nodes' ? boundName : pod?.spec.nodeName;
+    audiences.every((audience) => me.options.apiAudiences.includes(audience));
+  const nodeName = bound?.kind === 'Node' ? bound.name : pod?.spec.nodeName;
   const node = nodeName === undefined ? undefined : cached(me, '/registry/minions', nodeName);
   const claims: TokenClaims = {
     aud: audiences,
@@ -119,9 +75,9 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
     'kubernetes.io': {
       namespace,
       ...(nodeName && { node: { name: nodeName, uid: node?.metadata.uid ?? '' } }),
-      ...(pod !== undefined && { pod: { name: pod.metadata.name, uid: pod.metadata.uid ?? '' } }),
-      ...(bound?.kind === 'Secret' && { secret: { name: boundName, uid: uid ?? '' } }),
-      serviceaccount: { name, uid: account.metadata.uid ?? '' },
+      ...(pod !== undefined && { pod: nameAndUid(pod) }),
+      ...(bound?.kind === 'Secret' && { secret: nameAndUid(object) }),
+      serviceaccount: nameAndUid(account),
       ...(extended && { warnafter: now + WARN_ONLY_BOUND_SECONDS }),
     },
     nbf: now,
@@ -134,7 +90,7 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
       ...clientMetadata(decoded.object.metadata),
       name,
       namespace,
-      uid: account.metadata.uid,
+      uid: account?.metadata.uid,
       creationTimestamp: formatTime(io.wallMs()),
     },
     spec: { audiences, expirationSeconds, boundObjectRef: bound ?? null },
@@ -146,6 +102,46 @@ export function answerTokenRequest(server: Server, request: ApiRequest): undefin
   });
 }
 
-function isDefault(left: readonly string[], right: readonly string[]): boolean {
-  return left.length === right.length && left.every((item, i) => item === right[i]);
+function nameAndUid(object: KubeObject | undefined) {
+  return { name: object?.metadata.name ?? '', uid: object?.metadata.uid ?? '' };
+}
+
+function wrongAccount(name: string, asked: ObjectMeta, account: KubeObject | undefined): Status | undefined {
+  if (asked.name && asked.name !== name) {
+    const error = invalid('metadata.name', asked.name, 'must match the service account name if specified');
+    return invalidObject({ group: GROUP, kind: 'TokenRequest' }, name, [error]);
+  }
+  if (account === undefined) return notFound({ group: '', resource: 'serviceaccounts' }, name);
+  if (!asked.uid || asked.uid === account.metadata.uid) return undefined;
+  const detail = `the UID in the token request (${asked.uid}) does not match the UID of the service account (${account.metadata.uid})`;
+  return conflict({ group: GROUP, resource: 'TokenRequest' }, name, detail);
+}
+
+function wrongExpiration(seconds: number): Status | undefined {
+  if (seconds >= 600 && seconds <= 2 ** 32) return undefined;
+  const bound = seconds < 600 ? 'less than 10 minutes' : 'larger than 2^32 seconds';
+  const error = invalid('spec.expirationSeconds', seconds, `may not specify a duration ${bound}`);
+  return invalidObject({ group: GROUP, kind: 'TokenRequest' }, '', [error]);
+}
+
+/** The object that the token is to be bound to, or the refusal. */
+function boundObject(me: ApiServer, account: Attributes, reference: BoundReference): KubeObject | Status {
+  const { apiVersion = '', kind = '', name = '', uid } = reference;
+  // Go ignores an apiVersion that it cannot parse.
+  const parts = apiVersion.split('/').reverse();
+  const [version = '', group = ''] = parts.length > 2 ? [] : parts;
+  const resource = group === '' ? RESOURCES.get(kind) : undefined;
+  if (resource === undefined) return badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`);
+  const object =
+    kind === 'Node'
+      ? cached(me, '/registry/minions', name)
+      : cached(me, `/registry/${resource}`, `${account.namespace}/${name}`);
+  if (object === undefined) return badNameParameter(name) ?? notFound({ group: '', resource }, name);
+  if (kind === 'Pod' && (object as Pod).spec.serviceAccountName !== account.name)
+    return badRequest(
+      `cannot bind token for serviceaccount "${account.name}" to pod running with different serviceaccount name.`,
+    );
+  if (!uid || uid === object.metadata.uid) return object;
+  const detail = `the UID in the bound object reference (${uid}) does not match the UID in record. The object might have been deleted and then recreated`;
+  return conflict({ group: '', resource: kind }, name, detail);
 }

@@ -3,30 +3,26 @@
  * @source staging/src/k8s.io/apiserver/pkg/registry/generic/registry/store.go
  */
 
-import { formatTime } from '../../../lib/time/time.ts';
 import { MILLISECOND } from '../../../lib/units.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
-import { invalidObject, methodNotAllowed, resourceNotFound } from '../../api/status.ts';
-import type { KubeObject, Pod } from '../../api/types.ts';
-import { prepareResize, validateResize } from '../../api/validation/pods/pod-resize.ts';
+import { methodNotAllowed, resourceNotFound } from '../../api/status.ts';
+import type { KubeObject } from '../../api/types.ts';
 import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/admission.ts';
 import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
-import { privilegedContainers } from '../admit/privileged-containers.ts';
 import { chargeQuotas } from '../admit/resource-quota.ts';
 import { callWebhooks } from '../admit/webhooks.ts';
 import { refuseEscalation } from '../authorize/rbac-escalation.ts';
 import { answerReview, isReview } from '../authorize/reviews.ts';
 import { convertTo } from '../convert/conversion.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
-import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warnOfDeprecation } from '../request.ts';
+import { isDryRun, kindOf, kindOfChange, noSubresource, refuse, storageKey, warn } from '../request.ts';
 import { askEtcd, type EtcdAnswer, etcdFailure } from '../store/etcd-connection.ts';
 import { decodeStored } from '../watch/watch-cache.ts';
-import { validateAdminAccess } from './admin-access.ts';
 import { proposeDelete, proposeDeleteCollection } from './deletion.ts';
 import { deviceWarnings } from './device-warnings.ts';
 import { existingOf, proposeCreate, proposeUpdate } from './proposal.ts';
-import { allocateService } from './service-allocation.ts';
+import { prepare } from './strategy.ts';
 import { proposeSubresource } from './subresources.ts';
 import { ownersWarning } from './uncollected.ts';
 import { wrongWriteOptions } from './write-options.ts';
@@ -124,78 +120,25 @@ export function reread(request: ApiRequest, reply: EtcdAnswer): undefined {
   request.existing = { object: kvs[0] === undefined ? undefined : decodeStored(kvs[0]), fresh: true };
 }
 
-/** The server sets the requesting user in a CertificateSigningRequest, so that nobody can request in another's name. */
-function requestedBy(request: ApiRequest, { plural }: { readonly plural: string }, object: KubeObject): KubeObject {
-  if (plural !== 'certificatesigningrequests') return object;
-  const { name, uid, groups, extra } = request.attributes.user;
-  const asked = object['spec'] as object | undefined;
-  const spec = { ...asked, username: name, uid: uid === '' ? undefined : uid, groups, extra };
-  return { ...object, spec };
-}
-
 /** Entry of `validating`: strategy, validation, validating plugins, quotas. */
 export function validate(server: Server, request: ApiRequest): undefined {
   request.wait = undefined;
   const { change } = request;
   if (change === undefined) return;
   const kind = kindOfChange(server, request, change);
-  // Another version of a built-in kind may validate the stored form more strictly.
-  const asked = kindOf(server, request);
-  const rules = asked?.conversion === undefined ? kind : asked;
   const { subresource, old } = change;
-  const warn = (text: string) => {
-    if (!request.warnings.includes(text)) request.warnings.push(text);
-  };
-  let { object } = change;
-  if (change.operation === 'CREATE') {
-    object = kind.prepareCreate(requestedBy(request, kind, object));
-    const allocated = allocateService(server, kind, object, undefined, isDryRun(request));
-    if (allocated.refused !== undefined) return refuse(request, allocated.refused);
-    object = allocated.object;
-    request.change = { ...change, object, also: allocated.also };
-    const errors = [
-      ...validateAdminAccess(server.me, object),
-      ...rules.validate(object),
-      ...(server.me.options.allowPrivileged ? [] : privilegedContainers(object)),
-    ];
-    if (errors.length > 0) return refuse(request, invalidObject(kind, object.metadata.name, errors));
-  } else if (change.operation === 'UPDATE' && old !== undefined && !change.remove) {
-    const status = subresource === 'status';
-    const prepared =
-      subresource === '' || subresource === 'scale'
-        ? kind.prepareUpdate(object, old)
-        : status
-          ? kind.prepareStatusUpdate(object, old, formatTime(server.io.wallMs()))
-          : object;
-    object = subresource === 'resize' ? prepareResize(prepared as Pod, old as Pod) : prepared;
-    if (subresource === '') {
-      const allocated = allocateService(server, kind, object, old, isDryRun(request));
-      if (allocated.refused !== undefined) {
-        refuse(request, allocated.refused);
-        retryFresh(server, request);
-        return;
-      }
-      object = allocated.object;
-      request.change = { ...change, object, also: allocated.also };
-    } else request.change = { ...change, object };
-    const errors = status
-      ? [...validateAdminAccess(server.me, object, old), ...kind.validateStatusUpdate(object, old, warn)]
-      : subresource === '' || subresource === 'scale'
-        ? rules.validateUpdate(object, old, warn)
-        : subresource === 'resize'
-          ? validateResize(object as Pod, old as Pod)
-          : [];
-    if (errors.length > 0) {
-      refuse(request, invalidObject(kind, old.metadata.name, errors));
-      retryFresh(server, request);
-      return;
-    }
+  const { refused: wrong, ...stored } = prepare(server, request, kind, change);
+  if (wrong !== undefined) {
+    refuse(request, wrong);
+    if (change.operation === 'UPDATE') retryFresh(server, request);
+    return;
   }
+  request.change = { ...change, ...stored };
+  const { object } = stored;
   if (change.operation !== 'DELETE' && (subresource === '' || subresource === 'scale')) {
-    for (const warning of kind.warnings(object, old, change.object)) warn(warning);
-    if (old === undefined) for (const warning of deviceWarnings(server.me, object)) warn(warning);
-    const unowned = request.http.trimmed === true || isDryRun(request) ? undefined : ownersWarning(kind, object);
-    if (unowned !== undefined) warn(unowned);
+    for (const warning of kind.warnings(object, old, change.object)) warn(request, warning);
+    if (old === undefined) for (const warning of deviceWarnings(server.me, object)) warn(request, warning);
+    if (request.http.trimmed !== true && !isDryRun(request)) warn(request, ownersWarning(kind, object));
   }
   const escalated =
     change.remove || change.operation === 'DELETE'
@@ -238,7 +181,7 @@ function propose(server: Server, request: ApiRequest): undefined {
   if (kind === undefined || (!kind.namespaced && request.attributes.namespace !== '' && kind.plural !== 'namespaces')) {
     return refuse(request, resourceNotFound());
   }
-  warnOfDeprecation(request, kind);
+  warn(request, kind.deprecation);
   const wrong = wrongWriteOptions(request);
   if (wrong !== undefined) return refuse(request, wrong);
   if (isReview(kind))

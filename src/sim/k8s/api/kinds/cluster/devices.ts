@@ -7,7 +7,7 @@ import { validateTemplateMetadata } from '../../validation/common-validation.ts'
 import {
   type DeviceClass,
   defaultAllocation,
-  defaultClaim,
+  defaultDeviceRequests,
   type ResourceClaim,
   type ResourceClaimTemplate,
   validateConfigurations,
@@ -50,7 +50,7 @@ export const resourceclaims = defineKind<ResourceClaim>({
   schema: 'resource.ResourceClaim',
   initialStatus: {},
   defaults: (claim) =>
-    defaultAllocation(claim.spec === undefined ? claim : withFields(claim, { spec: defaultClaim(claim.spec) })),
+    defaultAllocation(claim.spec === undefined ? claim : withFields(claim, { spec: defaultDeviceRequests(claim.spec) })),
   validate: ({ spec }) => validateDeviceClaim(spec, 'spec'),
   validateUpdate: immutableSpec('resource.ResourceClaimSpec'),
   revalidateOnUpdate: false,
@@ -70,7 +70,7 @@ export const resourceclaimtemplates = defineKind<ResourceClaimTemplate>({
   defaults(template) {
     const { spec } = template;
     if (spec?.spec === undefined) return template;
-    return withFields(template, { spec: withFields(spec, { spec: defaultClaim(spec.spec) }) });
+    return withFields(template, { spec: withFields(spec, { spec: defaultDeviceRequests(spec.spec) }) });
   },
   validate({ spec }) {
     const errors: FieldError[] = [];

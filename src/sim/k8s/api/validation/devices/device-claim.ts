@@ -94,7 +94,7 @@ const MAX_ALTERNATIVES = 8;
 const MAX_USERS = 256;
 
 /** The default of a request is one device. */
-export function defaultClaim(spec: ResourceClaimSpec): ResourceClaimSpec {
+export function defaultDeviceRequests(spec: ResourceClaimSpec): ResourceClaimSpec {
   const { devices } = spec;
   // Go writes an empty list as null.
   if (!devices?.requests) return spec;

@@ -1,0 +1,69 @@
+/**
+ * Runs the strategy of a kind on an admitted object: sets the fields that belong to the server, allocates addresses and ports, and validates.
+ * @source staging/src/k8s.io/apiserver/pkg/registry/rest/{create,update}.go
+ */
+import { formatTime } from '../../../lib/time/time.ts';
+import type { FieldError } from '../../api/field-error.ts';
+import type { Kind } from '../../api/kind.ts';
+import { invalidObject } from '../../api/status.ts';
+import type { KubeObject, Pod, Status } from '../../api/types.ts';
+import { prepareResize, validateResize } from '../../api/validation/pods/pod-resize.ts';
+import { privilegedContainers } from '../admit/privileged-containers.ts';
+import type { ApiRequest, Change, Server } from '../memory.ts';
+import { isDryRun, kindOf, warn } from '../request.ts';
+import { validateAdminAccess } from './admin-access.ts';
+import { allocateService } from './service-allocation.ts';
+
+type Prepared = Pick<Change, 'object' | 'also'> & { readonly refused?: Status | undefined };
+
+export function prepare(server: Server, request: ApiRequest, kind: Kind, change: Change): Prepared {
+  const { operation, subresource, object, old } = change;
+  const { me, io } = server;
+  // Another version of a built-in kind may validate the stored form more strictly.
+  const asked = kindOf(server, request);
+  const rules = asked?.conversion === undefined ? kind : asked;
+  const addWarning = (text: string) => warn(request, text);
+  const allocated = (wanted: KubeObject): Prepared => ({
+    object: wanted,
+    ...allocateService(server, kind, wanted, old, isDryRun(request)),
+  });
+  const validated = (prepared: Prepared, errorsOf: (object: KubeObject) => readonly FieldError[]): Prepared => {
+    const errors = prepared.refused === undefined ? errorsOf(prepared.object) : [];
+    if (errors.length === 0) return prepared;
+    return { object, refused: invalidObject(kind, (old ?? prepared.object).metadata.name, errors) };
+  };
+  if (operation === 'CREATE')
+    return validated(allocated(kind.prepareCreate(requestedBy(request, kind, object))), (created) => [
+      ...validateAdminAccess(me, created),
+      ...rules.validate(created),
+      ...(me.options.allowPrivileged ? [] : privilegedContainers(created)),
+    ]);
+  if (operation === 'DELETE' || old === undefined || change.remove) return { object };
+  switch (subresource) {
+    case '':
+    case 'scale':
+      return validated(allocated(kind.prepareUpdate(object, old)), (updated) =>
+        rules.validateUpdate(updated, old, addWarning),
+      );
+    case 'status':
+      return validated({ object: kind.prepareStatusUpdate(object, old, formatTime(io.wallMs())) }, (updated) => [
+        ...validateAdminAccess(me, updated, old),
+        ...kind.validateStatusUpdate(updated, old, addWarning),
+      ]);
+    case 'resize':
+      return validated({ object: prepareResize(object as Pod, old as Pod) }, (pod) =>
+        validateResize(pod as Pod, old as Pod),
+      );
+    default:
+      return { object };
+  }
+}
+
+/** The server sets the requesting user in a CertificateSigningRequest, so that nobody can request in another's name. */
+function requestedBy(request: ApiRequest, { plural }: { readonly plural: string }, object: KubeObject): KubeObject {
+  if (plural !== 'certificatesigningrequests') return object;
+  const { name, uid, groups, extra } = request.attributes.user;
+  const asked = object['spec'] as object | undefined;
+  const spec = { ...asked, username: name, uid: uid === '' ? undefined : uid, groups, extra };
+  return { ...object, spec };
+}
