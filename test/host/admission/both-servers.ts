@@ -60,9 +60,10 @@ const contentTypeOf = ({ method, contentType }: Step) =>
 
 async function askOurs(world: World, step: Step): Promise<Answer> {
   const { method, path, query, user } = step;
-  const body = await bodyOf(step, (read) => askOurs(world, read));
+  const body = withToken(world, await bodyOf(step, (read) => askOurs(world, read)));
   const answer = world.ask({ method, path, query, body, contentType: contentTypeOf(step) }, user);
   world.run(0.1);
+  keepToken(world, step, answer.body);
   return answer;
 }
 
@@ -73,7 +74,7 @@ async function askReal(server: RealServer, step: Step): Promise<Answer> {
     ...(user && { 'impersonate-user': user }),
     ...(group && { 'impersonate-group': group }),
   };
-  const body = JSON.stringify(await bodyOf(step, (read) => askReal(server, read)));
+  const body = JSON.stringify(withToken(server, await bodyOf(step, (read) => askReal(server, read))));
   const length = body === undefined ? {} : { 'content-length': String(Buffer.byteLength(body)) };
   const query = new URLSearchParams(step.query).toString();
   const answer = await ask(server.url, query === '' ? step.path : `${step.path}?${query}`, {
@@ -85,7 +86,20 @@ async function askReal(server: RealServer, step: Step): Promise<Answer> {
   const warnings = [...(answer.headers.warning ?? '').matchAll(/299 - ("(?:[^"\\]|\\.)*")/g)].map(([, quoted = '']) =>
     String(JSON.parse(quoted)),
   );
-  return { status: answer.status, body: answer.text.startsWith('{') ? JSON.parse(answer.text) : answer.text, warnings };
+  const parsed: unknown = answer.text.startsWith('{') ? JSON.parse(answer.text) : answer.text;
+  keepToken(server, step, parsed);
+  return { status: answer.status, body: parsed, warnings };
+}
+
+const tokens = new Map<World | RealServer, Readonly<Record<string, string>>>();
+
+function keepToken(server: World | RealServer, { keepsTokenAs: name }: Step, body: unknown): void {
+  if (name !== undefined) tokens.set(server, { ...tokens.get(server), [name]: text(body, 'status', 'token') });
+}
+
+function withToken(server: World | RealServer, body: unknown): unknown {
+  const [, name] = /^TOKEN\((.*)\)$/.exec(text(body, 'spec', 'token')) ?? [];
+  return name === undefined ? body : changed(body, { 'spec.token': tokens.get(server)?.[name] });
 }
 
 /** The body for one server: with its UIDs, or made from its stored object. */
@@ -98,8 +112,9 @@ async function bodyOf({ body, changes, path: own }: Step, send: (step: Step) => 
 }
 
 /** The answer without what differs between two servers. Of a step that only prepares others, just the status counts. */
-function shown({ says }: Step, { status, body, warnings = [] }: Answer): string {
+function shown({ says, shows }: Step, { status, body, warnings = [] }: Answer): string {
   if (status < 300 && says === undefined) return 'succeeded';
+  if (typeof body === 'string') return `${status}\n${body}`;
   const metadata = ['labels', 'annotations', 'finalizers', 'generation'].map((field) => [
     field,
     at(body, 'metadata', field),
@@ -108,7 +123,7 @@ function shown({ says }: Step, { status, body, warnings = [] }: Answer): string 
     status < 300
       ? { ...Object.fromEntries(metadata), spec: at(body, 'spec'), used: at(body, 'status', 'used') }
       : at(body, 'details');
-  const json = JSON.stringify(fields, (_key, value: unknown) =>
+  const json = JSON.stringify(status < 300 && shows !== undefined ? at(body, shows) : fields, (_key, value: unknown) =>
     isRecord(value) ? Object.fromEntries(sortedEntries(value)) : value,
   );
   return [status, text(body, 'message'), ...warnings.filter((warning) => !warning.startsWith(NEWER_WARNING)), json]
@@ -124,7 +139,7 @@ async function realAnswer(server: RealServer, step: Step, ours: string): Promise
     return step.reword === undefined ? answer : answer.replaceAll(...step.reword);
   };
   const isInvalid = (answer: string) => answer.startsWith('422');
-  for (let tries = 0; tries < 30; tries++) {
+  for (let tries = 0; tries < 30 && !step.hasNoDryRun; tries++) {
     const answer = await answerTo({ ...step, query: { dryRun: 'All', ...step.query } });
     if (answer === ours || (isInvalid(answer) && isInvalid(ours))) break;
     await wait(100);

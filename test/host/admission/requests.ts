@@ -12,6 +12,12 @@ export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'query' | 'b
   readonly differs?: string;
   /** Words of the real answer, and what 1.36 says instead. */
   readonly reword?: readonly [real: string, ours: string];
+  /** The field of a successful answer that is compared, instead of its metadata and spec. */
+  readonly shows?: string;
+  /** A dry run would be answered otherwise, so the real server gets none first. */
+  readonly hasNoDryRun?: true;
+  /** Later bodies can name the token in the answer as `TOKEN(name)`. */
+  readonly keepsTokenAs?: string;
   /** The body is the stored object with these changes. */
   readonly changes?: Changes;
 }

@@ -163,7 +163,7 @@ function statusOf(url: string, tls: RealServer['tls']): Promise<number | undefin
   });
 }
 
-function freePort(): Promise<number> {
+export function freePort(): Promise<number> {
   return new Promise((resolve) => {
     const server = createServer().listen(0, '127.0.0.1', () => {
       const address = server.address();

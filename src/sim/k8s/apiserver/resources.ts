@@ -5,7 +5,8 @@ import type { Kind } from '../api/kind.ts';
 import type { CustomResourceDefinition } from '../api/kinds/cluster/customresourcedefinitions.ts';
 import { allKinds, builtInKind, otherVersions, previewVersions } from '../api/kinds.ts';
 import type { ApiServer } from './memory.ts';
-import { type ServerOptions, VERSION_SWITCHES } from './start/options.ts';
+import { VERSION_SWITCHES } from './start/flag-values.ts';
+import type { ServerOptions } from './start/options.ts';
 
 export const DEFINITIONS = '/registry/apiextensions.k8s.io/customresourcedefinitions';
 

@@ -7,7 +7,7 @@ import { goQuote } from '../go-quote.ts';
 import { goUrlProblem } from '../go-url.ts';
 import { LimitError } from '../limit.ts';
 import { goRegexProblem } from '../regex/go-regex.ts';
-import { daysInMonth } from '../time/time.ts';
+import { goTimeProblem } from '../time/go-time-errors.ts';
 
 /** @returns why the text is invalid */
 type Check = (text: string) => string | undefined;
@@ -106,26 +106,8 @@ function email(text: string): string | undefined {
   return problem ?? (version6 ? within('ipv6 address', ipv6(address)) : within('ipv4 address', ipv4(address)));
 }
 
-const DATE_LAYOUT = [
-  ['2006', /^\d{4}/],
-  ['-', /^-/],
-  ['01', /^\d\d/],
-  ['-', /^-/],
-  ['02', /^\d\d/],
-] as const;
-
-/** With the errors of Go's `time.Parse`. */
 function date(text: string): string | undefined {
-  const start = `parsing time ${goQuote(text)}`;
-  const [year = 0, month = 0, day = 0] = [text.slice(0, 4), text.slice(5, 7), text.slice(8, 10)].map(Number);
-  let rest = text;
-  for (const [element, pattern] of DATE_LAYOUT) {
-    if (!pattern.test(rest)) return `${start} as "2006-01-02": cannot parse ${goQuote(rest)} as "${element}"`;
-    if (element === '01' && (month < 1 || month > 12)) return `${start}: month out of range`;
-    rest = rest.slice(element.length);
-  }
-  if (rest !== '') return `${start}: extra text: ${goQuote(rest)}`;
-  return when(day < 1 || day > daysInMonth(year, month), `${start}: day out of range`);
+  return goTimeProblem(text, 'date');
 }
 
 function time(text: string): string | undefined {

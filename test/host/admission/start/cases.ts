@@ -7,6 +7,8 @@ export interface Case {
   readonly flags: string;
   /** The content of `/pki/file`. */
   readonly file?: string;
+  /** Words of 1.34, and what 1.36 says instead. */
+  readonly reword?: readonly [real: string, ours: string];
 }
 
 const flags = (says: string, words: string): Case => ({ says, flags: words });
@@ -45,19 +47,25 @@ export const CASES: readonly Case[] = [
   flags('[1] is not an ip net', '--service-cluster-ip-range=10.0.0.0/24,x'),
   flags('at least 8 IP addresses', '--service-cluster-ip-range=10.0.0.0/30'),
   flags('between 1 hour', '--service-account-max-token-expiration=1m'),
-  flags(
-    'can not be negative value',
-    `--etcd-servers --storage-backend=etcd2 --encryption-provider-config-automatic-reload=true --secure-port=0 --apiserver-count=-1
+  {
+    reword: ['invalid key with', 'invalid runtime-config with'],
+    ...flags(
+      'can not be negative value',
+      `--etcd-servers --storage-backend=etcd2 --encryption-provider-config-automatic-reload=true --secure-port=0 --apiserver-count=-1
     --max-requests-inflight=-1 --max-mutating-requests-inflight=-1 --request-timeout=-1s --min-request-timeout=-1 --shutdown-delay-duration=-1s
     --service-account-issuer --service-account-signing-key-file --service-account-key-file --runtime-config=api/all=false
     --service-cluster-ip-range=10.0.0.0/8,11.0.0.0/24,12.0.0.0/24 --kubernetes-service-node-port=70000 --authorization-mode=`,
-  ),
-  flags(
-    'overlapped',
-    `--admission-control=A --enable-admission-plugins=B,Priority,LimitRanger --disable-admission-plugins=C,Priority,LimitRanger
+    ),
+  },
+  {
+    reword: ['groups example.com', 'groups example.com/v1'],
+    ...flags(
+      'overlapped',
+      `--admission-control=A --enable-admission-plugins=B,Priority,LimitRanger --disable-admission-plugins=C,Priority,LimitRanger
     --authorization-mode=ABAC,Webhook,rbac,Node,Node --audit-log-path=- --audit-log-mode=x --audit-log-format=x --audit-log-maxage=-1
     --audit-log-maxbackup=-1 --audit-log-maxsize=-1 --runtime-config=example.com/v1=true,api/v1=true,api/legacy=true --service-account-signing-key-file`,
-  ),
+    ),
+  },
   flags(
     'without mode ABAC',
     `--authorization-policy-file=/pki/none --authorization-webhook-config-file=/pki/none --runtime-config=apps=false
@@ -79,7 +87,8 @@ export const CASES: readonly Case[] = [
   missing('admission-control-config-file'),
   missing('audit-policy-file'),
   missing('encryption-provider-config'),
-  flags('does not match public key', '--tls-private-key-file=/pki/client.key'),
+  flags('does not match public key', '--tls-private-key-file=/pki/etcd.key'),
+  withContent('requestheader-client-ca-file', 'valid RSA or ECDSA certificates', 'x'),
   withContent('client-ca-file', 'valid RSA or ECDSA certificates', 'x'),
   withContent('service-account-key-file', 'valid RSA or ECDSA public keys', 'x'),
   withContent('service-account-signing-key-file', 'valid RSA or ECDSA private key', 'x'),
@@ -88,12 +97,15 @@ export const CASES: readonly Case[] = [
 
   withContent('authentication-config', 'empty config data', ''),
   withContent('authentication-config', "'Kind' is missing", 'a: b\n'),
-  withContent('authentication-config', 'no kind "A"', header('A')),
+  withContent('authentication-config', 'no kind', header('A')),
   withContent('authentication-config', 'mapping values', BAD_YAML),
   authentication('unknown field', 'anonymus: {}'),
   authentication('cannot unmarshal', 'anonymous: {enabled: x}'),
   authentication('should be set to true', 'anonymous: {conditions: [{path: /livez}]}'),
-  { ...authentication('cannot be set', 'anonymous: {}'), flags: '--authentication-config=/pki/file --anonymous-auth=true' },
+  {
+    ...authentication('cannot be set', 'anonymous: {}'),
+    flags: '--authentication-config=/pki/file --anonymous-auth=true',
+  },
 
   fileOf(AUTHORIZATION)("'apiVersion' is missing", 'kind: AuthorizationConfiguration\n'),
   authorization('unknown field', 'authorizers: [{typ: RBAC}]'),
@@ -104,18 +116,16 @@ export const CASES: readonly Case[] = [
   ),
   authorization('expected name', 'authorizers: [{type: RBAC, name: a}, {type: Node, name: b}]'),
 
-  withContent('admission-control-config-file', 'no kind "A"', header('A')),
+  withContent('admission-control-config-file', 'no kind', header('A')),
   admission('unknown field', 'plugin: []'),
   admission('/pki/none', 'plugins: [{name: PodSecurity, path: none}]'),
   admission("'Kind' is missing", 'plugins: [{name: PodSecurity, configuration: {defaults: {}}}]'),
   podSecurity('unknown field', 'default: {}'),
-  podSecurity(
-    'must be one of',
-    `defaults: {enforce: a, warn-version: b}, exemptions: {namespaces: [A, a, a], runtimeClasses: [A], usernames: ['']}`,
-  ),
+  podSecurity('must be one of', 'defaults: {enforce: a, warn: b, audit-version: c}'),
+  podSecurity('Duplicate value', `exemptions: {namespaces: [A, a, a], runtimeClasses: [A], usernames: ['']}`),
 
-  withContent('audit-policy-file', "'Kind' is missing", 'a: b\n'),
-  withContent('audit-policy-file', 'no kind "A"', header('A', 'audit.k8s.io')),
+  withContent('audit-policy-file', 'unknown group version', 'a: b\n'),
+  withContent('audit-policy-file', 'no kind', header('A', 'audit.k8s.io')),
   withContent('audit-policy-file', 'mapping values', BAD_YAML),
   audit('cannot unmarshal', 'rules: a'),
   audit('0 rules', 'rules: []'),
@@ -126,7 +136,7 @@ export const CASES: readonly Case[] = [
 
   withContent('encryption-provider-config', 'is empty', ''),
   withContent('encryption-provider-config', "'Kind' is missing", 'a: b\n'),
-  withContent('encryption-provider-config', 'no kind "A"', header('A')),
+  withContent('encryption-provider-config', 'no kind', header('A')),
   withContent('encryption-provider-config', 'mapping values', BAD_YAML),
   encryption('unknown field', 'resources: [{provider: []}]'),
   encryption('cannot unmarshal', 'resources: [{providers: {}}]'),

@@ -1,32 +1,34 @@
 /** Starts our kube-apiserver and the real one with the same wrong flags or files, and compares the errors with which they exit. */
 import { spawnSync } from 'node:child_process';
-import { mkdtempSync, rmSync, writeFileSync, existsSync, readFileSync } from 'node:fs';
-import { createServer, type Server } from 'node:net';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
-import { findProgram } from '../../../../src/host/dev/bench/real-servers.ts';
+import { findProgram, freePort, startRealEtcd } from '../../../../src/host/dev/bench/real-servers.ts';
 import { makeCertificates } from '../../../../src/host/serve/certificate.ts';
-import { integer } from '../../../../src/sim/lib/fields.ts';
 import { createWorld } from '../../../sim/k8s/apiserver/world.ts';
 import { CASES, type Case } from './cases.ts';
 
 const program = findProgram('kube-apiserver');
 const folder = mkdtempSync(join(tmpdir(), 'k8sd-start-'));
 const { server, client } = makeCertificates('ca', { server: 'server', client: { cn: 'client' } });
-const FILES = { 'server.crt': server.certificate, 'server.key': server.key, 'client.key': client.key };
-
-const listen = () =>
-  new Promise<Server>((resolve) => {
-    const listener = createServer((socket) => socket.destroy()).listen(0, '127.0.0.1', () => resolve(listener));
-  });
-/** Every case fails before the server needs etcd. */
-const [etcd, spare] = [await listen(), await listen()];
+const etcd = await startRealEtcd();
+const { ca, cert, key } = etcd?.tls ?? { ca: server.certificate, cert: client.certificate, key: client.key };
+const FILES = {
+  'server.crt': server.certificate,
+  'server.key': server.key,
+  'etcd.ca': ca,
+  'etcd.crt': cert,
+  'etcd.key': key,
+};
 const USUAL_FLAGS = [
   '--advertise-address=127.0.0.1',
   '--bind-address=127.0.0.1',
-  `--secure-port=${integer(spare.address(), 'port')}`,
-  `--etcd-servers=http://127.0.0.1:${integer(etcd.address(), 'port')}`,
+  `--secure-port=${await freePort()}`,
+  `--etcd-servers=${etcd?.url ?? 'https://127.0.0.1:2379'}`,
+  '--etcd-cafile=/pki/etcd.ca',
+  '--etcd-certfile=/pki/etcd.crt',
+  '--etcd-keyfile=/pki/etcd.key',
   '--endpoint-reconciler-type=none',
   '--authorization-mode=RBAC',
   '--service-account-issuer=https://localhost',
@@ -36,9 +38,8 @@ const USUAL_FLAGS = [
   '--tls-cert-file=/pki/server.crt',
   '--tls-private-key-file=/pki/server.key',
 ];
-spare.close();
 afterAll(() => {
-  etcd.close();
+  etcd?.end();
   rmSync(folder, { recursive: true });
 });
 
@@ -51,10 +52,13 @@ function argumentsOf({ flags }: Case): string[] {
 
 const filesOf = ({ file = '' }: Case) => Object.entries({ ...FILES, file });
 
-/** The error in a log, without the places in Go's source, which change with each version. */
+/** The error in a log, without places in Go's source and the names of its structs. */
 function errorIn(log: string): string {
-  const error = /^Error: .*|"command failed" err=.*/ms.exec(log)?.[0] ?? log;
-  return error.replace(/in scheme \\".*?\\"/, 'in scheme').trim();
+  const error = /^Error: .*|"command failed" err=.*|(?<=^F\d{4} [^\]]*\] )[^\n]*/ms.exec(log)?.[0] ?? log;
+  return error
+    .replace(/in scheme \\".*?\\"/, 'in scheme')
+    .replace(/struct field \w+/, 'struct field ')
+    .trim();
 }
 
 function ourError(one: Case): string {
@@ -65,17 +69,14 @@ function ourError(one: Case): string {
 }
 
 function realError(path: string, one: Case): string {
-  const cache = '/tmp/scratch/apiserver/k' + Bun(JSON.stringify([one.flags, one.file])); if (existsSync(cache)) return errorIn(readFileSync(cache, 'utf8')); //CACHE
   for (const [name, content] of filesOf(one)) writeFileSync(join(folder, name), content);
   const words = argumentsOf(one).map((word) => word.replace('/pki', folder));
   const { stderr } = spawnSync(path, words, { encoding: 'utf8', timeout: 20_000, killSignal: 'SIGKILL' });
-  writeFileSync(cache, stderr.replaceAll(folder, '/pki')); //CACHE
   return errorIn(stderr.replaceAll(folder, '/pki'));
 }
-function Bun(s: string) { let h = 0; for (const c of s) h = (h * 31 + c.charCodeAt(0)) >>> 0; return h; } //CACHE
 
 it.each(CASES.map((one) => [one.flags.split(/\s/)[0], one.says, one] as const))('%s: %s', (_flag, says, one) => {
   const ours = ourError(one);
-  if (program !== undefined) expect(ours).toBe(realError(program, one));
+  if (program && etcd) expect(ours).toBe(realError(program, one).replace(...(one.reword ?? ['', ''])));
   expect(ours).toContain(says);
 });

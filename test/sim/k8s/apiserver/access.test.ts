@@ -289,7 +289,7 @@ describe('kube-apiserver flags', () => {
       `"command failed" err="--storage-backend invalid, allowed values: etcd3. If not specified, it will default to 'etcd3'"`,
     );
     expect(state([...FLAGS, '--client-ca-file=/nope.crt']).log.at(-1)).toContain(
-      '"command failed" err="unable to load client CA file: open /nope.crt: no such file or directory"',
+      '"command failed" err="open /nope.crt: no such file or directory"',
     );
     expect(state([...FLAGS, '--enable-admission-plugins=Nope']).log.at(-1)).toContain(
       'enable-admission-plugins plugin \\"Nope\\" is unknown',

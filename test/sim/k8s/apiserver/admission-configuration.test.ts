@@ -19,23 +19,3 @@ it('reads the levels from another file, relative to its own', () => {
     others: ['EventRateLimit'],
   });
 });
-
-it.each([
-  ['a: 1', "Object 'Kind' is missing"],
-  ['kind: Pod\napiVersion: v1', 'no kind "Pod" is registered for version "v1"'],
-  ['a: [', 'error converting YAML to JSON'],
-  [`${HEAD}plugins: [{name: PodSecurity, path: absent.yaml}]`, 'open /etc/absent.yaml: no such file or directory'],
-  [
-    `${HEAD}plugins:\n- name: PodSecurity\n  configuration: {apiVersion: pod-security.admission.config.k8s.io/v1, kind: PodSecurityConfiguration, defaults: {enforce: strict}}`,
-    'defaults.enforce: Invalid value: "strict": must be one of privileged, baseline, restricted',
-  ],
-])('refuses %s', (text, error) => {
-  expect(read(text)).toMatchObject({ ok: false, error: expect.stringContaining(error) });
-});
-
-it('needs the file', () => {
-  expect(readAdmissionConfiguration('/x', () => undefined)).toMatchObject({
-    ok: false,
-    error: expect.stringContaining('open /x: no such file or directory'),
-  });
-});

@@ -66,12 +66,16 @@ const READERS: Readonly<Record<string, Reader>> = {
       const required = [
         '--etcd-servers=http://a',
         '--service-account-issuer=a',
+        '--service-account-key-file=a',
         '--service-account-signing-key-file=a',
       ];
       const read = parseOptions([...required, ...flags], '192.168.0.1');
       return read.ok ? read.options : read.error;
     },
-    needs: { '--authorization-policy-file': '--authorization-mode=ABAC --authorization-policy-file=a' },
+    needs: {
+      '--authorization-policy-file': '--authorization-mode=ABAC --authorization-policy-file=a',
+      '--encryption-provider-config-automatic-reload': '--encryption-provider-config=a',
+    },
     others: '--feature-gates --storage-backend',
   },
   kubelet: {

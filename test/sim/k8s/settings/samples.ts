@@ -28,6 +28,7 @@ const VALID: Readonly<Record<string, string>> = {
   '--register-with-taints': 'a=b:NoSchedule',
   '--reserved-cpus': '0',
   '--runtime-config': 'api/all=true',
+  '--service-account-jwks-uri': 'https://example.com/keys',
   '--service-account-max-token-expiration': '2h',
   '--service-cluster-ip-range': '10.1.0.0/16',
   '--service-node-port-range': '20000-20100',

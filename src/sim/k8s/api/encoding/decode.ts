@@ -5,6 +5,7 @@
  */
 
 import { isRecord } from '../../../lib/is-record.ts';
+import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
 import { badGoDuration, parseGoDuration, parseMicroTime } from '../../../lib/time/time.ts';
 import { canonicalQuantity, parseQuantity } from '../quantity.ts';
 import {
@@ -294,8 +295,8 @@ function unparsable(given: unknown): string {
 
 function wrongTime(given: unknown, goName: string): string {
   if (typeof given !== 'string') return `json: cannot unmarshal ${jsonKind(given)} into Go value of type string`;
-  const layout = goName === 'v1.MicroTime' ? '2006-01-02T15:04:05.000000Z07:00' : '2006-01-02T15:04:05Z07:00';
-  return `parsing time ${JSON.stringify(given)} as "${layout}": cannot parse ${JSON.stringify(given)} as "2006"`;
+  const layout = goName === 'v1.MicroTime' ? 'microTime' : 'time';
+  return goTimeProblem(given, layout) ?? `not simulated: the time ${JSON.stringify(given)}`;
 }
 
 /** The value of an absent field: undefined, or the zero value if Go always writes the field. */

@@ -3,11 +3,13 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/config.go, staging/src/k8s.io/pod-security-admission/admission/api
  */
 
+import { at, objects, text, texts } from '../../../lib/fields.ts';
+import type { Support } from '../../../lib/flags/support.ts';
 import { normalPath, parentOf } from '../../../lib/paths.ts';
-import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
-import { loadYaml } from '../../../lib/yaml/load.ts';
-import { aggregateText, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
+import { aggregateText, duplicate, type FieldError, fieldErrorText, goJson, invalid } from '../../api/field-error.ts';
+import { isDnsLabel, isDnsSubdomain } from '../../api/names.ts';
 import { LEVELS, type Level, type Rule } from '../../api/pods/pod-security-checks.ts';
+import { decodeConfiguration } from '../start/configuration-file.ts';
 
 /** How PodSecurity treats namespaces without labels, and who is exempt. */
 export interface PodSecuritySettings {
@@ -36,79 +38,73 @@ export type AdmissionConfiguration =
       /** Other plugins that the file configures. */
       readonly others: readonly string[];
     }
-  | { readonly ok: false; readonly error: string };
+  /** `isFatal`: the server crashes instead of returning the error. */
+  | { readonly ok: false; readonly error: string; readonly isFatal?: true };
 
-type Fields = Readonly<Record<string, unknown>>;
-type Read = (path: string) => string | undefined;
+const FILE_FIELDS: Support = { works: 'plugins.name plugins.path plugins.configuration:any' };
+const POD_SECURITY_FIELDS: Support = {
+  works: `defaults.enforce defaults.enforce-version defaults.audit defaults.audit-version defaults.warn defaults.warn-version
+    exemptions.usernames:strings exemptions.runtimeClasses:strings exemptions.namespaces:strings`,
+};
 
-const failed = (error: string): AdmissionConfiguration => ({ ok: false, error });
-const fieldsOf = (value: unknown): Fields =>
-  typeof value === 'object' && value !== null && !Array.isArray(value) ? (value as Fields) : {};
-const listOf = (value: unknown): readonly unknown[] => (Array.isArray(value) ? value : []);
+const failed = (error: string): AdmissionConfiguration => ({ ok: false, error: `failed to apply admission: ${error}` });
 
-export function readAdmissionConfiguration(path: string, read: Read): AdmissionConfiguration {
-  const text = read(path);
+export function readAdmissionConfiguration(
+  path: string,
+  read: (path: string) => string | undefined,
+): AdmissionConfiguration {
+  const content = read(path);
   const unreadable = `failed to read plugin config: unable to read admission control configuration from "${path}"`;
-  if (text === undefined) return failed(`${unreadable} [open ${path}: no such file or directory]`);
-  const file = decode(text, 'apiserver.config.k8s.io', 'AdmissionConfiguration');
+  if (content === undefined) return failed(`${unreadable} [open ${path}: no such file or directory]`);
+  const file = decodeConfiguration(content, 'AdmissionConfiguration', FILE_FIELDS);
   if (typeof file === 'string') return failed(`failed to read plugin config: ${file}`);
-  const plugins = listOf(file['plugins']).map(fieldsOf);
+  const plugins = objects(file.fields, 'plugins');
   const own = plugins.find(({ name }) => name === 'PodSecurity');
   const others = plugins.flatMap(({ name }) => (name === 'PodSecurity' ? [] : [String(name)]));
-  if (own === undefined) return { ok: true, podSecurity: DEFAULT_SETTINGS, others };
-  const settings = settingsOf(own, path, read);
-  return typeof settings === 'string'
-    ? failed(`couldn't init admission plugin "PodSecurity": ${settings}`)
-    : { ok: true, podSecurity: settings, others };
-}
-
-/** Reads a configuration file. @returns the fields, or an error message */
-export function decode(text: string, group: string, wanted: string): Fields | string {
-  const loaded = loadYaml(text);
-  if (!loaded.ok)
-    return `couldn't get version/kind; json parse error: error converting YAML to JSON: yaml: ${loaded.summary}`;
-  const { value } = loaded;
-  const fields = fieldsOf(value);
-  const { kind = '', apiVersion = '' } = fields;
-  if (kind === '') return `Object 'Kind' is missing in '${goJson(value ?? null)}'`;
-  if (kind !== wanted || !steadyRegex(`^${group}/v1((alpha|beta)1)?$`).test(String(apiVersion)))
-    return `no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/runtime/scheme.go:110"`;
-  return fields;
-}
-
-/** The settings are in the file itself, or in one that it names. */
-function settingsOf({ configuration, path }: Fields, file: string, read: Read): PodSecuritySettings | string {
-  let text = configuration === undefined ? undefined : JSON.stringify(configuration);
-  if (text === undefined && typeof path === 'string') {
-    const place = path.startsWith('/') ? path : normalPath(`${parentOf(file)}/${path}`);
-    text = read(place);
-    if (text === undefined) return `open ${place}: no such file or directory`;
+  // The settings are in the file itself, or in one that it names.
+  const [inline, named] = [at(own, 'configuration'), text(own, 'path')];
+  if (!inline && named === '') return { ok: true, podSecurity: DEFAULT_SETTINGS, others };
+  const place = named.startsWith('/') ? named : normalPath(`${parentOf(path)}/${named}`);
+  const written = inline ? goJson(inline) : read(place);
+  if (written === undefined) {
+    const error = `Couldn't open admission plugin configuration ${place}: &fs.PathError{Op:"open", Path:"${place}", Err:0x2}`;
+    return { ok: false, error, isFatal: true };
   }
-  if (text === undefined) return DEFAULT_SETTINGS;
-  const fields = decode(text, 'pod-security.admission.config.k8s.io', 'PodSecurityConfiguration');
-  if (typeof fields === 'string') return fields;
-  const errors: FieldError[] = [];
-  const defaults = fieldsOf(fields['defaults']);
+  const podSecurity = settingsIn(written);
+  return typeof podSecurity === 'string' ? failed(podSecurity) : { ok: true, podSecurity, others };
+}
+
+function settingsIn(content: string): PodSecuritySettings | string {
+  const group = 'pod-security.admission.config.k8s.io';
+  const file = decodeConfiguration(content, 'PodSecurityConfiguration', POD_SECURITY_FIELDS, group);
+  if (typeof file === 'string') return `couldn't init admission plugin "PodSecurity": ${file}`;
+  const problems: string[] = [];
   const rule = (mode: string): Rule => {
-    const level = String(defaults[mode] || 'privileged');
-    const version = String(defaults[`${mode}-version`] || 'latest');
-    if (!isLevel(level)) errors.push(invalid(`defaults.${mode}`, level, `must be one of ${LEVELS.join(', ')}`));
-    if (!isVersion(version)) errors.push(invalid(`defaults.${mode}-version`, version, 'must be "latest" or "v1.x"'));
+    const level = text(file.fields, 'defaults', mode) || 'privileged';
+    const version = text(file.fields, 'defaults', `${mode}-version`) || 'latest';
+    if (!isLevel(level)) problems.push(`${mode}: must be one of ${LEVELS.join(', ')}`);
+    if (!isVersion(version)) problems.push(`${mode}-version: must be "latest" or "v1.x"`);
     return { level: isLevel(level) ? level : 'restricted', version };
   };
-  const exemptions = fieldsOf(fields['exemptions']);
-  const names = (key: string) => listOf(exemptions[key]).map(String);
-  const settings = {
-    enforce: rule('enforce'),
-    warn: rule('warn'),
-    audit: rule('audit'),
-    exempt: {
-      usernames: names('usernames'),
-      runtimeClasses: names('runtimeClasses'),
-      namespaces: names('namespaces'),
-    },
+  const rules = { enforce: rule('enforce'), audit: rule('audit'), warn: rule('warn') };
+  const refused = 'failed to initialize admission plugin "PodSecurity": PodSecurity';
+  if (problems.length > 0) return `${refused} configuration error: ${aggregateText(problems)}`;
+  const errors: FieldError[] = [];
+  const exempted = (key: string, complaintsOf: (name: string) => readonly string[]) => {
+    const names = texts(file.fields, 'exemptions', key);
+    for (const [i, name] of names.entries()) {
+      const complaints = complaintsOf(name).join(', ');
+      if (complaints !== '') errors.push(invalid(`exemptions.${key}[${i}]`, name, complaints));
+      else if (names.indexOf(name) < i) errors.push(duplicate(`exemptions.${key}[${i}]`, name));
+    }
+    return names;
   };
-  return errors.length > 0 ? aggregateText(errors.map(fieldErrorText)) : settings;
+  const exempt = {
+    namespaces: exempted('namespaces', isDnsLabel),
+    runtimeClasses: exempted('runtimeClasses', isDnsSubdomain),
+    usernames: exempted('usernames', (name) => (name === '' ? ['username must not be empty'] : [])),
+  };
+  return errors.length > 0 ? `${refused} invalid: ${aggregateText(errors.map(fieldErrorText))}` : { ...rules, exempt };
 }
 
 export const isLevel = (text: string): text is Level => LEVELS.some((level) => level === text);

@@ -4,6 +4,7 @@
  */
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Validation } from '../../api/validation/admission-policy.ts';
+import { warn } from '../request.ts';
 import { celVariables, conditionsHold, evaluated, type Variables, withOwnVariables } from './admission-conditions.ts';
 import { type Admission, annotate, forbid } from './admission-plugin.ts';
 import { type Invocation, ignoresFailures, invocationsFor, type PolicyProblem } from './policy-bindings.ts';
@@ -71,7 +72,7 @@ function enforce(admission: Admission, { policy, binding }: Invocation, failure:
   const { validationActions = [] } = binding.spec ?? {};
   const { message, reason, expressionIndex } = failure;
   const warning = `Validation failed for ${nameOf({ policy, binding })}: ${message}`;
-  if (validationActions.includes('Warn') && !admission.warnings.includes(warning)) admission.warnings.push(warning);
+  if (validationActions.includes('Warn')) warn(admission, warning);
   if (validationActions.includes('Audit')) {
     const names = { policy: policy.metadata.name, binding: binding.metadata.name };
     const text = JSON.stringify([{ message, ...names, expressionIndex, validationActions }]);

@@ -15,7 +15,7 @@ import type { KubeObject, Status } from '../../api/types.ts';
 import type { Webhook, WebhookConfiguration } from '../../api/validation/webhook-validation.ts';
 import { klog } from '../../client/klog.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { isDryRun, newUid } from '../request.ts';
+import { isDryRun, newUid, warn } from '../request.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
 import { celVariables, conditionsHold } from './admission-conditions.ts';
 import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
@@ -126,7 +126,7 @@ function judged(
   hook: Webhook,
   response: AdmissionResponse,
 ): undefined {
-  for (const warning of response.warnings) if (!request.warnings.includes(warning)) request.warnings.push(warning);
+  for (const warning of response.warnings) warn(request, warning);
   if (!response.allowed) {
     klog(server.io, 'W', 'dispatcher.go:240', `rejected by webhook ${goQuote(hook.name)}`);
     round.refused ??= denied(hook.name, response.status);

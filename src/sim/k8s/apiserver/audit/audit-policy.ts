@@ -2,19 +2,19 @@
  * The audit policy (--audit-policy-file): which requests are logged, and at which level. The first matching rule decides.
  * @source staging/src/k8s.io/apiserver/pkg/audit/policy/{reader,checker}.go, pkg/apis/audit/validation/validation.go
  */
-import { loadYaml } from '../../../lib/yaml/load.ts';
+
 import { decodeObject, strictDecodingError, unknownField } from '../../api/encoding/decode.ts';
 import {
   aggregateText,
   type FieldError,
   fieldErrorText,
-  goJson,
   invalid,
   notSupported,
   required,
 } from '../../api/field-error.ts';
 import { isDnsSubdomain } from '../../api/names.ts';
 import type { Attributes } from '../memory.ts';
+import { parseConfiguration } from '../start/configuration-file.ts';
 
 export type AuditLevel = 'None' | 'Metadata' | 'Request' | 'RequestResponse';
 export type AuditStage = 'RequestReceived' | 'ResponseStarted' | 'ResponseComplete' | 'Panic';
@@ -64,14 +64,11 @@ export function readAuditPolicy(path: string, content: string | undefined): Audi
   if (content === undefined) {
     return { ok: false, error: `failed to read file path "${path}": open ${path}: no such file or directory` };
   }
-  const loaded = loadYaml(content);
-  if (!loaded.ok)
-    return failed(
-      `failed decoding: couldn't get version/kind; json parse error: error converting YAML to JSON: yaml: ${loaded.summary}`,
-    );
-  const parsed = loaded.value;
-  const { apiVersion = '', kind = '' } = (parsed ?? {}) as { apiVersion?: string; kind?: string };
-  if (kind === '') return failed(`failed decoding: Object 'Kind' is missing in '${goJson(parsed ?? null)}'`);
+  const parsed = parseConfiguration(content);
+  if (typeof parsed === 'string') return failed(`failed decoding: ${parsed}`);
+  // Go takes a missing kind and version from its internal type.
+  const { apiVersion, kind = 'Policy' } = parsed;
+  if (!apiVersion) return failed(`unknown group version field audit.k8s.io/__internal, Kind=${kind} in policy`);
   if (apiVersion !== 'audit.k8s.io/v1' || kind !== 'Policy') {
     return failed(
       `failed decoding: no kind "${kind}" is registered for version "${apiVersion}" in scheme "pkg/audit/scheme.go:30"`,

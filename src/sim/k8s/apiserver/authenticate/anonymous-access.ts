@@ -2,10 +2,12 @@
  * Which requests without credentials are accepted: by --anonymous-auth, or by the file of --authentication-config.
  * @source pkg/kubeapiserver/options/authentication.go, staging/src/k8s.io/apiserver/pkg/authentication/request/anonymous
  */
-import { checkFields, strictError } from '../../../lib/flags/settings.ts';
+import { at, has, objects, text } from '../../../lib/fields.ts';
 import type { Support } from '../../../lib/flags/support.ts';
-import { decode } from '../admit/admission-configuration.ts';
+import { goQuote } from '../../../lib/go-quote.ts';
+import { fieldErrorText, invalid } from '../../api/field-error.ts';
 import type { ApiServer } from '../memory.ts';
+import { decodeConfiguration } from '../start/configuration-file.ts';
 
 export interface AnonymousAccess {
   readonly enabled: boolean;
@@ -35,23 +37,26 @@ export function isAnonymousAllowed({ anonymousAccess, options }: ApiServer, path
  */
 export function readAuthenticationConfiguration(
   path: string,
-  text: string | undefined,
+  content: string | undefined,
   isFlagSet: boolean,
 ): AuthenticationConfiguration | string {
-  if (text === undefined) return `open ${path}: no such file or directory`;
-  if (text === '') return 'empty config data';
-  const file = decode(text, 'apiserver.config.k8s.io', 'AuthenticationConfiguration');
-  if (typeof file === 'string') return file;
-  const { unknown, mistyped, unsimulated } = checkFields(AUTHENTICATION_FIELDS, file);
-  if (mistyped.length + unknown.length > 0) return mistyped[0] ?? strictError(unknown);
-  const { anonymous } = file as { anonymous?: { enabled?: boolean; conditions?: { path: string }[] } };
-  if (anonymous !== undefined && isFlagSet)
+  const failed = `failed to load authentication configuration from file ${goQuote(path)}`;
+  if (content === undefined) return `${failed}: open ${path}: no such file or directory`;
+  if (content === '') return `${failed}: empty config data`;
+  const file = decodeConfiguration(content, 'AuthenticationConfiguration', AUTHENTICATION_FIELDS);
+  if (typeof file === 'string') return `${failed}: ${file}`;
+  const unsimulated = file.unsimulated.map((name) => `${name} in --authentication-config`);
+  if (!has(file.fields, 'anonymous')) return { anonymous: undefined, unsimulated };
+  if (isFlagSet)
     return 'anonymous: Forbidden: --anonymous-auth flag cannot be set when anonymous field is configured in authentication configuration file';
-  return {
-    anonymous: anonymous && {
-      enabled: anonymous.enabled === true,
-      paths: (anonymous.conditions ?? []).map((condition) => condition.path),
-    },
-    unsimulated: unsimulated.map((name) => `${name} in --authentication-config`),
-  };
+  const enabled = at(file.fields, 'anonymous', 'enabled') === true;
+  const paths = objects(file.fields, 'anonymous', 'conditions').map((condition) => text(condition, 'path'));
+  if (enabled || paths.length === 0) return { anonymous: { enabled, paths }, unsimulated };
+  const conditions = paths.map((open) => ({ Path: open }));
+  const error = invalid(
+    'anonymous.conditions',
+    conditions,
+    'enabled should be set to true when conditions are defined',
+  );
+  return `invalid authentication configuration: ${fieldErrorText(error)}`;
 }

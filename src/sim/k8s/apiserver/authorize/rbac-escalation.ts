@@ -24,7 +24,8 @@ export function refuseEscalation(server: Server, user: User, kind: Kind, object:
     const plural = roleRef.kind === 'Role' ? 'roles' : 'clusterroles';
     if (may(server, user, 'bind', plural, namespace, roleRef.name)) return undefined;
     const found = rulesOfRole(server.me, roleRef, namespace);
-    if (found === undefined) return notFound({ group: kind.group, resource: plural }, roleRef.name);
+    // The real error names the resource of the request, not that of the role.
+    if (found === undefined) return notFound(resource, roleRef.name);
     rules = found;
   }
   const missing = missingPermissions(server, user, namespace, rules);

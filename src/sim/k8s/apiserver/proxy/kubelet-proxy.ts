@@ -8,7 +8,7 @@
  */
 
 import { goQuote } from '../../../lib/go-quote.ts';
-import { parseTime } from '../../../lib/time/time.ts';
+import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
 import { type FieldError, forbiddenField, invalid } from '../../api/field-error.ts';
 import { type HttpRequest, type HttpResponse, isOn, queryText } from '../../api/http.ts';
 import { parseApiPath } from '../../api/path.ts';
@@ -21,7 +21,7 @@ import {
   serviceUnavailable,
   unknownError,
 } from '../../api/status.ts';
-import type { Node, Pod } from '../../api/types.ts';
+import type { Node, Pod, Status } from '../../api/types.ts';
 import { forwardedAnswer } from '../aggregate/aggregation-proxy.ts';
 import type { ApiRequest, Server } from '../memory.ts';
 import { answer, refuse } from '../request.ts';
@@ -51,22 +51,8 @@ export function proxyRequest(server: Server, request: ApiRequest): undefined {
   const pod = cached(server.me, '/registry/pods', `${namespace}/${name}`) as Pod | undefined;
   if (pod === undefined) return refuse(request, notFound({ group: '', resource: 'pods' }, name));
   if (subresource === 'log' && request.http.method !== 'GET') return refuse(request, methodNotAllowed());
-  if (subresource === 'log') {
-    const { query = {} } = request.http;
-    const wrong = ['sinceSeconds', 'tailLines', 'limitBytes'].find((name) => !/^[+-]?\d+$/.test(query[name] ?? '0'));
-    if (wrong !== undefined)
-      return refuse(request, badRequest(`strconv.ParseInt: parsing ${goQuote(query[wrong] ?? '')}: invalid syntax`));
-    const { sinceTime = '' } = query;
-    if (sinceTime !== '' && parseTime(sinceTime) === undefined)
-      return refuse(
-        request,
-        badRequest(
-          `parsing time ${goQuote(sinceTime)} as "2006-01-02T15:04:05Z07:00": cannot parse ${goQuote(sinceTime)} as "2006"`,
-        ),
-      );
-    const errors = wrongLogOptions(query);
-    if (errors.length > 0) return refuse(request, invalidObject({ group: '', kind: 'PodLogOptions' }, name, errors));
-  }
+  const wrong = subresource === 'log' ? wrongLogOptions(name, request.http.query ?? {}) : undefined;
+  if (wrong !== undefined) return refuse(request, wrong);
   if (subresource === 'portforward') return toPod(server, request, pod, 'portForward', '');
   const container = containerOf(pod, request.http.query?.['container'] ?? bodyContainer(request.http.body));
   if ('error' in container) return refuse(request, badRequest(container.error));
@@ -78,8 +64,12 @@ export function proxyRequest(server: Server, request: ApiRequest): undefined {
   toPod(server, request, pod, subresource, container.name);
 }
 
-/** @param query  options whose numbers have been checked to be numbers */
-function wrongLogOptions(query: Readonly<Record<string, string>>): readonly FieldError[] {
+function wrongLogOptions(pod: string, query: Readonly<Record<string, string>>): Status | undefined {
+  const numbers = ['sinceSeconds', 'tailLines', 'limitBytes'].map((name) => query[name] ?? '0');
+  const wrong = numbers.find((given) => !/^[+-]?\d+$/.test(given));
+  if (wrong !== undefined) return badRequest(`strconv.ParseInt: parsing ${goQuote(wrong)}: invalid syntax`);
+  const wrongTime = query['sinceTime'] && goTimeProblem(query['sinceTime'], 'time');
+  if (wrongTime) return badRequest(wrongTime);
   const errors: FieldError[] = [];
   const below = (name: string, least: number, detail: string) => {
     const given = Number(query[name] ?? least);
@@ -90,7 +80,7 @@ function wrongLogOptions(query: Readonly<Record<string, string>>): readonly Fiel
   if (query['sinceSeconds'] !== undefined && query['sinceTime'] !== undefined)
     errors.push(forbiddenField('[]', 'at most one of `sinceTime` or `sinceSeconds` may be specified'));
   else below('sinceSeconds', 1, 'must be greater than 0');
-  return errors;
+  return errors.length > 0 ? invalidObject({ group: '', kind: 'PodLogOptions' }, pod, errors) : undefined;
 }
 
 /** Handles the kubelet's answer or failure. */
@@ -129,7 +119,9 @@ function toKubelet(
 ): undefined {
   const { me, io } = server;
   const node = cached(me, '/registry/minions', nodeName) as Node | undefined;
-  if (node === undefined) return refuse(request, notFound({ group: '', resource: 'nodes' }, nodeName));
+  // The real error names the resource of the request, which may be `pods`.
+  if (node === undefined)
+    return refuse(request, notFound({ group: '', resource: request.attributes.resource }, nodeName));
   const address = addressOf(node, me.options.kubeletAddressTypes);
   if (address === undefined) {
     return refuse(
@@ -175,19 +167,11 @@ function addressOf({ status }: Node, types: readonly string[]): string | undefin
 function containerOf(pod: Pod, wanted: string | undefined): { name: string } | { error: string } {
   const { containers, initContainers = [], ephemeralContainers = [] } = pod.spec;
   const { name } = pod.metadata;
-  if (wanted !== undefined && wanted !== '') {
-    const all = [...containers, ...initContainers, ...ephemeralContainers];
-    return all.some((container) => container.name === wanted)
-      ? { name: wanted }
-      : { error: `container ${wanted} is not valid for pod ${name}` };
-  }
+  const names = [...initContainers, ...containers, ...ephemeralContainers].map((container) => container.name);
+  if (wanted)
+    return names.includes(wanted) ? { name: wanted } : { error: `container ${wanted} is not valid for pod ${name}` };
   if (containers.length === 1) return { name: containers[0]!.name };
-  const list = containers.map((container) => container.name).join(' ');
-  const init =
-    initContainers.length === 0
-      ? ''
-      : ` or one of the init containers: [${initContainers.map((container) => container.name).join(' ')}]`;
-  return { error: `a container name must be specified for pod ${name}, choose one of: [${list}]${init}` };
+  return { error: `a container name must be specified for pod ${name}, choose one of: [${names.join(' ')}]` };
 }
 
 function bodyContainer(body: unknown): string | undefined {

@@ -22,7 +22,7 @@ export const APISERVER_FLAGS: Support = {
     --service-account-issuer:strings --service-account-signing-key-file --service-account-key-file:strings --service-account-lookup:bool=true
     --service-account-extend-token-expiration:bool=true --api-audiences:strings --authorization-mode:strings=AlwaysAllow
     --enable-admission-plugins:strings --disable-admission-plugins:strings --admission-control-config-file --allow-privileged:bool
-    --runtime-config:map --service-cluster-ip-range --service-node-port-range=30000-32767 --kubelet-certificate-authority
+    --runtime-config:strings --service-cluster-ip-range --service-node-port-range=30000-32767 --kubelet-certificate-authority
     --kubelet-client-certificate --kubelet-client-key
     --kubelet-preferred-address-types:strings=Hostname,InternalDNS,InternalIP,ExternalDNS,ExternalIP --proxy-client-cert-file
     --proxy-client-key-file --requestheader-client-ca-file --requestheader-allowed-names:strings --requestheader-username-headers:strings
@@ -30,7 +30,7 @@ export const APISERVER_FLAGS: Support = {
     --audit-log-path --audit-log-format=json --audit-log-mode=blocking --audit-log-maxsize:int=100 --audit-log-maxbackup:int=100
     --audit-log-maxage:int=366 --enable-priority-and-fairness:bool=true --max-requests-inflight:int=400 --max-mutating-requests-inflight:int=200
     --request-timeout:duration=1m0s --min-request-timeout:int=1800 --shutdown-delay-duration:duration --endpoint-reconciler-type=lease
-    --apiserver-count:int=1 --feature-gates:map --storage-backend --encryption-provider-config-automatic-reload:bool --admission-control:strings
+    --apiserver-count:int=1 --feature-gates:strings --storage-backend --encryption-provider-config-automatic-reload:bool --admission-control:strings
     --default-not-ready-toleration-seconds:int=300 --default-unreachable-toleration-seconds:int=300 --token-auth-file
     --service-account-max-token-expiration:duration --service-account-jwks-uri --authorization-config --authorization-policy-file
     --kubernetes-service-node-port:int`,

@@ -1,19 +1,8 @@
 /** Startup of kube-apiserver: flags, files, connection to etcd, loading the watch cache. */
 
 import type { Io } from '../../../kernel/io.ts';
-import { addressAt, parseCidr } from '../../../lib/address.ts';
-import {
-  checkKeyPair,
-  parseCertificates,
-  privateKeyIdOf,
-  publicKeyIdsOf,
-  signingKeyOf,
-} from '../../../lib/certificates/certificate.ts';
-import { publicKeyOf } from '../../../lib/certificates/real-keys.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { SECOND } from '../../../lib/units.ts';
-import { selfSigned } from '../../api/certificates/self-signed.ts';
-import { publishedKeys } from '../../api/certificates/service-account-token.ts';
 import { prefixRangeEnd, type RangeResponse, type WatchResponse } from '../../api/protocols/etcd.ts';
 import { klog } from '../../client/klog.ts';
 import { reportUnsimulated } from '../../client/settings/unsimulated.ts';
@@ -28,7 +17,7 @@ import { readTokenFile } from '../authenticate/token-file.ts';
 import { readAbacPolicies } from '../authorize/abac.ts';
 import type { EtcdReply } from '../events.ts';
 import { FLOW_SCHEMAS, PRIORITY_LEVELS } from '../fairness/flow-control.ts';
-import type { CacheEvent, Credentials, ResourceCache, Server } from '../memory.ts';
+import type { CacheEvent, ResourceCache, Server } from '../memory.ts';
 import { DEFINITIONS } from '../resources.ts';
 import { resumeWaitingRequests } from '../serving.ts';
 import { NO_KMS, readEncryptionConfiguration } from '../store/encryption-configuration.ts';
@@ -44,7 +33,14 @@ import { applyEvent, loadCache } from '../watch/watch-cache.ts';
 import { closeWatch, expireWatches, fanOut } from '../watch/watchers.ts';
 import { concernsRanges } from '../write/service-ranges.ts';
 import { readAuthorizationConfiguration } from './authorization-configuration.ts';
-import { parseOptions, type ServerOptions } from './options.ts';
+import {
+  authorityProblem,
+  ensureServingCertificate,
+  kubeletFileProblem,
+  readCredentials,
+  readEtcdTls,
+} from './credentials.ts';
+import { parseOptions } from './options.ts';
 
 const PROGRAM = 'kube-apiserver';
 const REGISTRY = '/registry/';
@@ -60,8 +56,8 @@ export function configure(server: Server): boolean {
   me.startedAt = io.now;
   const parsed = parseOptions(me.args, me.ip);
   if (!parsed.ok) {
-    if (parsed.kind === 'usage') io.log(`Error: ${parsed.error}`);
-    else commandFailed(io, parsed.error);
+    if (parsed.kind === 'validation') return commandFailed(io, parsed.error);
+    io.log(`Error: ${parsed.error}`);
     io.exit(1);
     return false;
   }
@@ -75,42 +71,19 @@ export function configure(server: Server): boolean {
   reportUnsimulated(io, PROGRAM, [...parsed.unsimulated, ...plugins.map((name) => `admission plugin ${name}`)]);
   ensureServingCertificate(io, parsed.options);
   const credentials = readCredentials(server, parsed.options);
-  if (typeof credentials === 'string') {
-    commandFailed(io, credentials);
-    io.exit(1);
-    return false;
-  }
-  const refusal = configureAuthentication(server, parsed.set.has('anonymous-auth')) ?? configureAuthorization(server);
-  if (refusal !== undefined) {
-    commandFailed(io, refusal);
-    io.exit(1);
-    return false;
-  }
-  const audit = openAudit(server, parsed.options);
-  if (typeof audit === 'string') {
-    commandFailed(io, audit);
-    io.exit(1);
-    return false;
-  }
-  me.audit = audit;
-  const problem = configureAdmission(server, parsed.options.admissionConfigFile);
-  if (problem !== undefined) {
-    commandFailed(io, problem);
-    io.exit(1);
-    return false;
-  }
-  const wrong = configureEncryption(server);
-  if (wrong !== undefined) {
-    commandFailed(io, wrong);
-    io.exit(1);
-    return false;
-  }
+  if (typeof credentials === 'string') return commandFailed(io, credentials);
+  const problem =
+    configureEncryption(server) ??
+    configureAuthentication(server, parsed.set.has('anonymous-auth')) ??
+    configureAuthorization(server) ??
+    configureAudit(server);
+  if (problem !== undefined) return commandFailed(io, problem);
+  if (!configureAdmission(server)) return false;
+  const unreadable = kubeletFileProblem(server);
+  if (unreadable !== undefined) return commandFailed(io, unreadable);
   const etcdTls = readEtcdTls(server, parsed.options);
-  if (typeof etcdTls === 'string') {
-    klog(io, 'F', 'instance.go:233', `Error creating leases: error creating storage factory: ${etcdTls}`);
-    io.exit(255);
-    return false;
-  }
+  if (typeof etcdTls === 'string')
+    return crash(io, 'instance.go:233', `Error creating leases: error creating storage factory: ${etcdTls}`);
   me.credentials = { ...credentials, etcdTls };
   me.etcd.endpoints = [...parsed.options.etcdServers];
   const { clientCaFile, tlsCertFile, tlsKeyFile, etcdCertFile, etcdKeyFile, proxyCertFile } = parsed.options;
@@ -119,21 +92,11 @@ export function configure(server: Server): boolean {
   return true;
 }
 
-/** @source staging/src/k8s.io/apiserver/pkg/server/options/serving.go (MaybeDefaultWithSelfSignedCerts) */
-function ensureServingCertificate(io: Io, options: ServerOptions): void {
-  const { signsItself, tlsCertFile, tlsKeyFile, advertiseAddress, serviceClusterIpRanges } = options;
-  if (!signsItself || io.readFile(tlsCertFile) !== undefined) return;
-  const serviceIp = serviceClusterIpRanges.flatMap((range) => parseCidr(range) ?? []).map((cidr) => addressAt(cidr, 1));
-  const names = ['kubernetes.default.svc', 'kubernetes.default', 'kubernetes', 'localhost', ...serviceIp.slice(0, 1)];
-  const made = selfSigned([advertiseAddress, ...names], io.wallMs(), () => io.random());
-  io.writeFile(tlsCertFile, made.certificate + made.authority);
-  io.writeFile(tlsKeyFile, made.key);
-  klog(io, 'I', 'serving.go:380', `Generated self-signed cert (${tlsCertFile}, ${tlsKeyFile})`);
-}
-
 /** @returns an error message if the file cannot be used */
 function configureAuthentication({ me, io }: Server, isFlagSet: boolean): string | undefined {
-  const { tokenFile, authenticationConfigFile: path } = me.options;
+  const { tokenFile, authenticationConfigFile: path, requestHeader } = me.options;
+  const wrong = authorityProblem(io, requestHeader.caFile, 'request-header');
+  if (wrong !== undefined) return wrong;
   if (tokenFile !== '') {
     const users = readTokenFile(tokenFile, io.readFile(tokenFile));
     if (typeof users === 'string') return users;
@@ -164,26 +127,29 @@ function configureAuthorization({ me, io }: Server): string | undefined {
 }
 
 /** @returns an error message if the file cannot be used */
-function configureAdmission({ me, io }: Server, path: string): string | undefined {
-  if (path === '') return undefined;
-  const read = readAdmissionConfiguration(path, (file) => io.readFile(file));
-  if (!read.ok) return read.error;
-  me.podSecurity = read.podSecurity;
-  reportUnsimulated(
-    io,
-    PROGRAM,
-    read.others.map((plugin) => `the configuration of admission plugin ${plugin}`),
-  );
+function configureAudit(server: Server): string | undefined {
+  const audit = openAudit(server, server.me.options);
+  if (typeof audit === 'string') return audit;
+  server.me.audit = audit;
   return undefined;
+}
+
+/** False: the file cannot be used, and the process has exited. */
+function configureAdmission({ me, io }: Server): boolean {
+  const path = me.options.admissionConfigFile;
+  if (path === '') return true;
+  const read = readAdmissionConfiguration(path, (file) => io.readFile(file));
+  if (!read.ok) return read.isFatal ? crash(io, 'config.go:145', read.error) : commandFailed(io, read.error);
+  me.podSecurity = read.podSecurity;
+  const others = read.others.map((plugin) => `the configuration of admission plugin ${plugin}`);
+  reportUnsimulated(io, PROGRAM, others);
+  return true;
 }
 
 /** @returns an error message if the file cannot be used */
 function configureEncryption({ me, io }: Server): string | undefined {
   const { encryptionFile: path, reloadsEncryption: reloads } = me.options;
-  if (path === '')
-    return reloads
-      ? '--encryption-provider-config-automatic-reload must be set with --encryption-provider-config'
-      : undefined;
+  if (path === '') return undefined;
   const text = io.readFile(path);
   const providers = readEncryptionConfiguration(path, text);
   if (providers === NO_KMS) reportUnsimulated(io, PROGRAM, ['the kms provider'], true);
@@ -211,8 +177,18 @@ export function reloadEncryption(server: Server): undefined {
   load(server);
 }
 
-function commandFailed(io: Io, error: string): undefined {
-  klog(io, 'E', 'run.go:72', `"command failed" err="${error.replaceAll('"', '\\"')}"`);
+/** Exits with an error. klog indents one that has several lines. */
+function commandFailed(io: Io, error: string): false {
+  const value = error.includes('\n') ? `<\n\t${error.replaceAll('\n', '\n\t')}\n >` : goQuote(error);
+  klog(io, 'E', 'run.go:72', `"command failed" err=${value}`);
+  io.exit(1);
+  return false;
+}
+
+function crash(io: Io, source: string, error: string): false {
+  klog(io, 'F', source, error);
+  io.exit(255);
+  return false;
 }
 
 /** Reloads certificates and keys after their files changed. False when the new ones are unusable. */
@@ -249,14 +225,8 @@ export function serve({ me, io }: Server): boolean {
   const ip = bindAddress === '0.0.0.0' || bindAddress === '::' ? undefined : bindAddress;
   if (io.listen(securePort, { tls, ...(ip !== undefined && { ip }) })) return true;
   const address = `${bindAddress}:${securePort}`;
-  klog(
-    io,
-    'E',
-    'run.go:72',
-    `"command failed" err="failed to create listener: failed to listen on ${address}: listen tcp ${address}: bind: address already in use"`,
-  );
-  io.exit(1);
-  return false;
+  const error = `failed to listen on ${address}: listen tcp ${address}: bind: address already in use`;
+  return commandFailed(io, `failed to create listener: ${error}`);
 }
 
 /** Reads everything below /registry/ from etcd. */
@@ -354,65 +324,4 @@ export function etcdWatchFailed(server: Server, error: string): undefined {
   markEtcdUnreachable(server, error);
   me.etcd.current = (me.etcd.current + 1) % me.etcd.endpoints.length;
   io.setTimer('etcd', RETRY_US, { type: 'REWATCH' });
-}
-
-function readCredentials({ io }: Server, options: ServerOptions): Omit<Credentials, 'etcdTls'> | string {
-  const missing = (path: string) => `open ${path}: no such file or directory`;
-  const clientCa = options.clientCaFile === '' ? '' : io.readFile(options.clientCaFile);
-  if (clientCa === undefined) return `unable to load client CA file: ${missing(options.clientCaFile)}`;
-  if (clientCa !== '' && parseCertificates(clientCa).length === 0) {
-    return `unable to load client CA file: error reading ${goQuote(options.clientCaFile)}: data does not contain any valid RSA or ECDSA certificates`;
-  }
-  const serviceAccountKeys: string[] = [];
-  const keyFiles =
-    options.serviceAccountKeyFiles.length > 0 ? options.serviceAccountKeyFiles : [options.serviceAccountSigningKeyFile];
-  for (const path of keyFiles) {
-    const pem = io.readFile(path);
-    if (pem === undefined) return `error reading public key file ${path}: ${missing(path)}`;
-    const ids = publicKeyIdsOf(pem);
-    if (publishedKeys(ids).length === 0)
-      return `error reading public key file ${path}: data does not contain any valid RSA or ECDSA public keys`;
-    serviceAccountKeys.push(...ids);
-  }
-  const signingKey = io.readFile(options.serviceAccountSigningKeyFile);
-  if (signingKey === undefined)
-    return `failed to parse service-account-issuer-key-file: ${missing(options.serviceAccountSigningKeyFile)}`;
-  if (signingKeyOf(signingKey) === undefined) {
-    if (publicKeyOf(privateKeyIdOf(signingKey) ?? '')?.type === 'Ed25519')
-      return 'failed to build token generator: unknown private key type ed25519.PrivateKey, must be *rsa.PrivateKey, *ecdsa.PrivateKey, or jose.OpaqueSigner';
-    return `failed to parse service-account-issuer-key-file: error parsing private key file ${options.serviceAccountSigningKeyFile}: data does not contain a valid RSA or ECDSA private key`;
-  }
-  const [servingCertificate, servingKey] = [io.readFile(options.tlsCertFile), io.readFile(options.tlsKeyFile)];
-  if (servingCertificate === undefined) return missing(options.tlsCertFile);
-  if (servingKey === undefined) return missing(options.tlsKeyFile);
-  const mismatch = checkKeyPair(servingCertificate, servingKey);
-  if (mismatch !== undefined) return mismatch;
-  const read = (path: string) => (path === '' ? undefined : io.readFile(path));
-  const ca = read(options.kubeletCaFile);
-  const kubeletTls = {
-    ca,
-    certificate: read(options.kubeletCertFile),
-    key: read(options.kubeletKeyFile),
-    insecureSkipVerify: options.kubeletCaFile === '',
-  };
-  const proxyClient = { certificate: read(options.proxyCertFile), key: read(options.proxyKeyFile) };
-  if (options.proxyCertFile !== '' && proxyClient.certificate === undefined) return missing(options.proxyCertFile);
-  const tokenKeys = { serviceAccountKeys, publicTokenKeys: publishedKeys(serviceAccountKeys), signingKey };
-  return { clientCa, servingCertificate, servingKey, ...tokenKeys, kubeletTls, proxyClient };
-}
-
-function readEtcdTls({ io }: Server, options: ServerOptions): Credentials['etcdTls'] | string {
-  const { etcdCaFile, etcdCertFile, etcdKeyFile } = options;
-  if (etcdCaFile === '' && etcdCertFile === '' && etcdKeyFile === '') return undefined;
-  for (const path of [etcdCertFile, etcdKeyFile, etcdCaFile]) {
-    if (path !== '' && io.readFile(path) === undefined) return `open ${path}: no such file or directory`;
-  }
-  const read = (path: string) => (path === '' ? undefined : io.readFile(path));
-  const certificate = read(etcdCertFile);
-  const key = read(etcdKeyFile);
-  if (certificate !== undefined && key !== undefined) {
-    const error = checkKeyPair(certificate, key);
-    if (error !== undefined) return error;
-  }
-  return { ca: read(etcdCaFile), certificate, key };
 }

@@ -6,8 +6,8 @@
 import { base64ToBytes } from '../../../lib/base64.ts';
 import { fnv128a } from '../../../lib/fnv.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
-import { loadYaml } from '../../../lib/yaml/load.ts';
 import { aggregateText, type FieldError, fieldErrorText, invalid, required } from '../../api/field-error.ts';
+import { parseConfiguration } from '../start/configuration-file.ts';
 
 export interface Provider {
   readonly type: 'aescbc' | 'aesgcm' | 'secretbox' | 'identity';
@@ -107,10 +107,9 @@ function decode(path: string, text: string | undefined): File | string {
   if (text === undefined)
     return `error while loading file: error reading ${name}: open ${path}: no such file or directory`;
   if (text === '') return `error while loading file: ${name} is empty`;
-  const loaded = loadYaml(text);
-  if (!loaded.ok) return `error decoding ${name}: yaml: ${loaded.error}`;
-  const { value } = loaded;
-  const { kind, apiVersion }: Readonly<Record<string, unknown>> = typeof value === 'object' ? { ...value } : {};
+  const value = parseConfiguration(text);
+  if (typeof value === 'string') return `error decoding ${name}: ${value}`;
+  const { kind, apiVersion } = value;
   if (!kind || !apiVersion)
     return `error decoding ${name}: Object '${kind ? 'apiVersion' : 'Kind'}' is missing in '${text}'`;
   if (!KINDS.includes(`${apiVersion} ${kind}`))
@@ -195,26 +194,29 @@ function nameProblem(resource: string): string | undefined {
 }
 
 function validateProvider(provider: WrittenProvider, path: string): FieldError[] {
-  const [type, second] = GO_FIELDS.map(([name]) => name).filter((name) => provider[name]);
-  if (type === undefined || second !== undefined) {
-    const problem =
-      type === undefined
-        ? 'provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity'
-        : 'more than one provider specified in a single element, should split into different list elements';
-    return [
-      invalid(path, Object.fromEntries(GO_FIELDS.map(([name, field]) => [field, inGo(provider[name])])), problem),
-    ];
-  }
-  if (type === 'identity' || type === 'kms') return [];
-  const keys = provider[type]?.keys ?? [];
-  if (keys.length === 0) return [atLeastOne(`${path}.${type}.keys`, 'keys')];
-  const sizes = type === 'secretbox' ? [32] : [16, 24, 32];
-  return keys.flatMap((key, at) => validateKey(key?.name, key?.secret, `${path}.${type}.keys[${at}]`, sizes));
+  const types = GO_FIELDS.map(([name]) => name).filter((name) => provider[name]);
+  const errors = types.slice(0, 1).flatMap((type) => validateKeys(provider[type]?.keys ?? [], type, path));
+  if (types.length === 1) return errors;
+  const problem =
+    types.length === 0
+      ? 'provider does not contain any of the expected providers: KMS, AESGCM, AESCBC, Secretbox, Identity'
+      : 'more than one provider specified in a single element, should split into different list elements';
+  const value = Object.fromEntries(GO_FIELDS.map(([name, field]) => [field, inGo(name, provider[name])]));
+  return [invalid(path, value, problem), ...errors];
 }
 
-function inGo(settings: Keys | null | undefined): object | null {
+function inGo(type: keyof WrittenProvider, settings: Keys | null | undefined): object | null {
   if (!settings) return null;
-  return settings.keys ? { Keys: settings.keys.map((key) => ({ Name: key?.name, Secret: key?.secret })) } : {};
+  if (type === 'identity' || type === 'kms') return {};
+  return { Keys: settings.keys?.map((key) => ({ Name: key?.name, Secret: key?.secret })) ?? null };
+}
+
+function validateKeys(keys: NonNullable<Keys['keys']>, type: keyof WrittenProvider, provider: string): FieldError[] {
+  if (type === 'identity' || type === 'kms') return [];
+  const path = `${provider}.${type}.keys`;
+  if (keys.length === 0) return [atLeastOne(path, 'keys')];
+  const sizes = type === 'secretbox' ? [32] : [16, 24, 32];
+  return keys.flatMap((key, at) => validateKey(key?.name, key?.secret, `${path}[${at}]`, sizes));
 }
 
 function validateKey(

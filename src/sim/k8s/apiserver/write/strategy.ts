@@ -23,10 +23,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   const asked = kindOf(server, request);
   const rules = asked?.conversion === undefined ? kind : asked;
   const addWarning = (text: string) => warn(request, text);
-  const allocated = (wanted: KubeObject): Prepared => ({
-    object: wanted,
-    ...allocateService(server, kind, wanted, old, isDryRun(request)),
-  });
+  const allocated = (wanted: KubeObject) => allocateService(server, kind, wanted, old, isDryRun(request));
   const validated = (prepared: Prepared, errorsOf: (object: KubeObject) => readonly FieldError[]): Prepared => {
     const errors = prepared.refused === undefined ? errorsOf(prepared.object) : [];
     if (errors.length === 0) return prepared;

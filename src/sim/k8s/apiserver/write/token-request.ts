@@ -131,7 +131,8 @@ function boundObject(me: ApiServer, account: Attributes, reference: BoundReferen
   const parts = apiVersion.split('/').reverse();
   const [version = '', group = ''] = parts.length > 2 ? [] : parts;
   const resource = group === '' ? RESOURCES.get(kind) : undefined;
-  if (resource === undefined) return badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`);
+  if (resource === undefined)
+    return badRequest(`cannot bind token to object of type ${group}/${version}, Kind=${kind}`);
   const object =
     kind === 'Node'
       ? cached(me, '/registry/minions', name)

@@ -181,17 +181,16 @@ function propose(server: Server, request: ApiRequest): undefined {
   if (kind === undefined || (!kind.namespaced && request.attributes.namespace !== '' && kind.plural !== 'namespaces')) {
     return refuse(request, resourceNotFound());
   }
+  if (subresource === '' && !kind.verbs.includes(verb)) return refuse(request, methodNotAllowed());
   warn(request, kind.deprecation);
   const wrong = wrongWriteOptions(request);
   if (wrong !== undefined) return refuse(request, wrong);
-  if (isReview(kind))
-    return verb === 'create' ? answerReview(server, request, kind) : refuse(request, methodNotAllowed());
+  if (isReview(kind) && subresource === '') return answerReview(server, request, kind);
   if (subresource !== '' && !kind.subresources.includes(subresource))
     return refuse(request, noSubresource(request, kind));
   if (kind.plural === 'bindings' || (subresource !== '' && subresource !== 'status')) {
     return proposeSubresource(server, request, kind);
   }
-  if (subresource === '' && !kind.verbs.includes(verb)) return refuse(request, methodNotAllowed());
   switch (verb) {
     case 'create':
       return request.attributes.name === '' && kind.namespaced === (request.attributes.namespace !== '')

@@ -5,7 +5,7 @@
 
 import { nameOf, namespaceOf } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
-import { parseMicroTime } from '../../../lib/time/time.ts';
+import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
 import { isFailure } from '../client.ts';
 import { pathOf } from '../discovery.ts';
 import { KubectlError, StatusError, throwAll, UnreachableError, usageError } from '../errors.ts';
@@ -55,10 +55,8 @@ function checkFlags(session: Session): void {
     throw new KubectlError('at most one of `sinceTime` or `sinceSeconds` may be specified');
   }
   const since = flags.text('since-time');
-  if (since !== '' && parseMicroTime(since) === undefined)
-    throw new KubectlError(
-      `parsing time ${JSON.stringify(since)} as "2006-01-02T15:04:05Z07:00": cannot parse ${JSON.stringify(since)} as "2006"`,
-    );
+  const wrongTime = since === '' ? undefined : goTimeProblem(since, 'time');
+  if (wrongTime !== undefined) throw new KubectlError(wrongTime);
   if (flags.is('all-containers') && flags.text('container') !== '') {
     throw new KubectlError(
       `--all-containers=true should not be specified with container name ${flags.text('container')}`,

@@ -50,7 +50,9 @@ export const resourceclaims = defineKind<ResourceClaim>({
   schema: 'resource.ResourceClaim',
   initialStatus: {},
   defaults: (claim) =>
-    defaultAllocation(claim.spec === undefined ? claim : withFields(claim, { spec: defaultDeviceRequests(claim.spec) })),
+    defaultAllocation(
+      claim.spec === undefined ? claim : withFields(claim, { spec: defaultDeviceRequests(claim.spec) }),
+    ),
   validate: ({ spec }) => validateDeviceClaim(spec, 'spec'),
   validateUpdate: immutableSpec('resource.ResourceClaimSpec'),
   revalidateOnUpdate: false,
