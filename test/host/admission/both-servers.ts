@@ -123,8 +123,9 @@ function shown({ says, shows }: Step, { status, body, warnings = [] }: Answer): 
     status < 300
       ? { ...Object.fromEntries(metadata), spec: at(body, 'spec'), used: at(body, 'status', 'used') }
       : at(body, 'details');
-  const json = JSON.stringify(status < 300 && shows !== undefined ? at(body, shows) : fields, (_key, value: unknown) =>
-    isRecord(value) ? Object.fromEntries(sortedEntries(value)) : value,
+  const json = JSON.stringify(
+    status < 300 && shows !== undefined ? at(body, ...shows.split('.')) : fields,
+    (_key, value: unknown) => (isRecord(value) ? Object.fromEntries(sortedEntries(value)) : value),
   );
   return [status, text(body, 'message'), ...warnings.filter((warning) => !warning.startsWith(NEWER_WARNING)), json]
     .join('\n')

@@ -12,7 +12,7 @@ export interface Step extends Pick<HttpRequest, 'method' | 'path' | 'query' | 'b
   readonly differs?: string;
   /** Words of the real answer, and what 1.36 says instead. */
   readonly reword?: readonly [real: string, ours: string];
-  /** The field of a successful answer that is compared, instead of its metadata and spec. */
+  /** The path of the field in a successful answer that is compared, instead of its metadata and spec. */
   readonly shows?: string;
   /** A dry run would be answered otherwise, so the real server gets none first. */
   readonly hasNoDryRun?: true;

@@ -49,6 +49,31 @@ const allow = (name: string, kind: string, rule: object) => [
   create('clusterroles', name, { rules: [rule] }),
   create('clusterrolebindings', name, { roleRef: { kind: 'ClusterRole', name }, subjects: [{ kind, name }] }),
 ];
+const CREATED_MAPS = [{ operations: ['CREATE'], apiGroups: [''], apiVersions: ['v1'], resources: ['configmaps'] }];
+const labelled = (name: string) => create('hooks:configmaps', 'x', {}, { labels: { name } });
+const failingHook = (name: string, error: string, matchConditions: object[] = []) => [
+  create('validatingwebhookconfigurations', name, {
+    webhooks: [
+      {
+        name: 'a.example.com',
+        admissionReviewVersions: ['v1'],
+        sideEffects: 'None',
+        clientConfig: { service: { namespace: 'hooks', name } },
+        rules: CREATED_MAPS,
+        objectSelector: { matchLabels: { name } },
+        matchConditions,
+      },
+    ],
+  }),
+  says(error, labelled(name)),
+];
+const failingPolicy = (name: string, spec: object) => [
+  create('validatingadmissionpolicies', name, {
+    spec: { matchConstraints: { resourceRules: CREATED_MAPS, objectSelector: { matchLabels: { name } } }, ...spec },
+  }),
+  create('validatingadmissionpolicybindings', name, { spec: { policyName: name, validationActions: ['Deny'] } }),
+  says('no such key', labelled(name)),
+];
 const KUBELET = 'system:node:n/system:nodes';
 const NEWER_RESIZE = 'since 1.36, init containers and the resources of the pod itself can be resized';
 const NEWER_PLUGIN = 'the plugin is newer than 1.34';
@@ -182,6 +207,9 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     says('"limits":{"cpu":"500m"}', resize('limits:pods/older', { containers: [sized({ cpu: '400m' })] })),
     says('minimum storage', claim('limits', 'x', '1Mi')),
     says('maximum storage', claim('limits', 'x', '3Gi')),
+    ...namespace('claims'),
+    limitRange('claims', { type: 'PersistentVolumeClaim', min: { storage: '1', cpu: '1' }, max: { memory: '1' } }),
+    says('No request is specified', claim('claims', 'x', '1Gi')),
     ...namespace('sums'),
     limitRange('sums', {
       type: 'Pod',
@@ -208,6 +236,10 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     says(
       'must be one of',
       create('namespaces', 'x', {}, { labels: { 'pod-security.kubernetes.io/enforce': 'strict' } }),
+    ),
+    says(
+      'must be \\"latest\\"',
+      create('namespaces', 'x', {}, { labels: { 'pod-security.kubernetes.io/warn-version': '1' } }),
     ),
     ...namespace('secure', { 'pod-security.kubernetes.io/enforce': 'baseline' }),
     says('violates PodSecurity', pod('secure', 'x', { hostPID: true })),
@@ -503,7 +535,21 @@ export const STEPS: Readonly<Record<string, readonly Step[]>> = {
     pod('plain', 'lost', { ...cpu('1'), nodeName: 'lost' }),
     differs(NEWER_PLUGIN, says('enough allocatable', resize('plain:pods/n', cpu('3')))),
     differs(NEWER_PLUGIN, says('only supported on linux', resize('plain:pods/windows', cpu('3')))),
+    pod('plain', 'whole', { ...own('200m'), nodeName: 'lost' }),
+    differs(NEWER_PLUGIN, says('node "lost" not found', resize('plain:pods/whole', own('400m')))),
     differs(NEWER_PLUGIN, says('node "lost" not found', resize('plain:pods/lost', cpu('3')))),
+  ],
+  'webhooks that cannot be called': [
+    ...namespace('hooks'),
+    service('hooks', 'headless', { clusterIP: 'None' }),
+    service('hooks', 'other-port'),
+    ...failingHook('headless', 'ClusterIP "None"'),
+    ...failingHook('other-port', 'no service port 443'),
+    ...failingHook('missing', 'no such key', [{ name: 'a', expression: 'object.a == 1' }]),
+  ],
+  ValidatingAdmissionPolicy: [
+    ...failingPolicy('validation', { validations: [{ expression: 'object.a == 1' }] }),
+    ...failingPolicy('annotation', { auditAnnotations: [{ key: 'a', valueExpression: 'string(object.a)' }] }),
   ],
   Priority: [
     says('no PriorityClass', pod('plain', 'x', { priorityClassName: 'missing' })),

@@ -17,6 +17,8 @@ const CSI_NODES = 'csinodes.storage.k8s.io';
 const SLICES = 'resourceslices.resource.k8s.io';
 const onNode = { key: 'spec.nodeName', operator: 'In', values: ['access'] };
 
+const grant = (rule: object) => create('clusterroles', 'granted', { rules: [rule] });
+
 const account = (name: string) => create('tokens:serviceaccounts', name);
 const token = (name: string, owner: string, spec: object = {}): Step => ({
   ...create(`tokens:serviceaccounts/${owner}/token`, owner, { spec }),
@@ -81,6 +83,27 @@ export const AUTHORIZATION: Table = {
         says('"none" not found', create('access:rolebindings', 'x', { roleRef: { kind, name: 'none' } })),
       ),
     ),
+    create('clusterroles', 'granter', {
+      rules: [{ apiGroups: ['*'], resources: ['clusterroles'], verbs: ['create'] }],
+    }),
+    create('clusterrolebindings', 'granter', {
+      roleRef: { kind: 'ClusterRole', name: 'granter' },
+      subjects: [{ kind: 'User', name: 'granter' }],
+    }),
+    ...by('granter', [
+      says('NonResourceURLs', grant({ nonResourceURLs: ['/a'], verbs: ['get', 'post'] })),
+      says(
+        'ResourceNames',
+        grant({ apiGroups: [''], resources: ['pods'], resourceNames: ['a', 'b'], verbs: ['get', 'patch'] }),
+      ),
+      grant({ nonResourceURLs: ['/healthz'], verbs: ['get'] }),
+    ]),
+    ...by('system:node:access/system:nodes', [
+      says('does not support', {
+        ...review('selfsubjectrulesreviews', { namespace: 'access' }),
+        shows: 'status.evaluationError',
+      }),
+    ]),
   ],
   tokens: [
     ...namespace('tokens'),
@@ -98,6 +121,8 @@ export const AUTHORIZATION: Table = {
     says('does not match the UID in record', token('x', 'default', toSecret('replaced', 'old'))),
     says('Name parameter required', token('x', 'default', toSecret(''))),
     says('of type /, Kind=Job', token('x', 'default', { boundObjectRef: { apiVersion: 'a/b/c', kind: 'Job' } })),
+    says('must match the service account', create('tokens:serviceaccounts/default/token', 'other')),
+    says('larger than 2^32', token('x', 'default', { expirationSeconds: 2 ** 33 })),
     pod('tokens', 'a'),
     says('different serviceaccount', token('x', 'replaced', { boundObjectRef: { kind: 'Pod', name: 'a' } })),
     // These come last, because the real server would cache a success while its informers lag behind the deletions.

@@ -13,7 +13,10 @@ import { SERVING } from './serving.ts';
 import { VOLUMES } from './volumes.ts';
 import { WORKLOADS } from './workloads.ts';
 
-await compareServers([ACCESS, AUTHORIZATION, SERVING, DEFINITIONS, OBJECTS, PODS, WORKLOADS, NETWORK, VOLUMES, DEVICES], {
-  plugins: 'NodeRestriction',
-  gates: LATER_GATES,
-});
+await compareServers(
+  [ACCESS, AUTHORIZATION, SERVING, DEFINITIONS, OBJECTS, PODS, WORKLOADS, NETWORK, VOLUMES, DEVICES],
+  {
+    plugins: 'NodeRestriction',
+    gates: LATER_GATES,
+  },
+);

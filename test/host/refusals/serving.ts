@@ -1,7 +1,6 @@
 /** Refusals that depend on the verb, the path or the options of a request, and those of subresources. */
 import { encodeBase64Url } from '../../../src/sim/lib/base64.ts';
 import {
-  claim,
   container,
   create,
   differs,
@@ -33,6 +32,7 @@ const apply = (path: string, body: object): Step => ({
 });
 const service = (name: string, spec: object) =>
   once(create('serving:services', name, { spec: { ports: [{ port: 80 }], ...spec } }));
+const JSON_PATCH = 'application/json-patch+json';
 const APP = { app: 'a' };
 const budget = (status: object) =>
   patch('serving:poddisruptionbudgets/a/status', { status: { observedGeneration: 1, ...status } });
@@ -82,6 +82,7 @@ export const SERVING: Table = {
     says('unless sendInitialEvents', list({ watch: 'true', resourceVersionMatch: 'Exact', continue: 'a' })),
     says('when continue is provided', list({ resourceVersionMatch: 'Exact', resourceVersion: '0', continue: 'a' })),
     says('forbidden for list', list({ sendInitialEvents: 'true' })),
+    says('not found', ask(get('serving:configmaps/none'), { resourceVersion: '0' })),
     says('illegal base64', list({ continue: 'a' })),
     says('illegal base64', list({ continue: 'ab!c' })),
     says('does not recognize', page({ v: 'v2' })),
@@ -100,6 +101,23 @@ export const SERVING: Table = {
     says('does not match the name', update('serving:replicationcontrollers/a/scale', { 'metadata.name': 'b' })),
     says('does not match the name', update('serving:pods/a/resize', { 'metadata.name': 'b' })),
     says('invalid syntax', update('serving:pods/a/resize', { 'metadata.resourceVersion': 'x' })),
+    says('has been modified', update('serving:replicationcontrollers/a/scale', { 'metadata.resourceVersion': '1' })),
+    says('has been modified', update('serving:pods/a/resize', { 'metadata.resourceVersion': '1' })),
+    says('not found', patch('serving:pods/none/resize', {})),
+    says('201', send('PUT', 'serving:leases/x', { metadata: { name: 'x', resourceVersion: '1' } })),
+    says('rejected our request', {
+      ...patch('serving:pods/a/resize', [{ op: 'remove', path: '/a' }]),
+      contentType: JSON_PATCH,
+    }),
+    says('cannot unmarshal array', apply('serving:configmaps/a', [])),
+    differs('the message has the time of creation', says('no kind', patch('serving:configmaps/a', { kind: 'A' }))),
+    says(
+      'expected API version',
+      create('/apis/autoscaling/v2/namespaces/serving/horizontalpodautoscalers', 'x', { apiVersion: 'autoscaling/v1' }),
+    ),
+    pod('serving', 'held', {}, { finalizers: ['example.com/a'] }),
+    remove('serving:pods/held'),
+    says('is being deleted', create('serving:pods/held/binding', 'held', { target: { name: 'a' } })),
     says('as "T"', create('serving:leases', 'x', { spec: { renewTime: '2026-01-01' } })),
     create('serving:secrets', 'held', {}, { finalizers: ['example.com/a'] }),
     says('202', once(ask(remove('serving:secrets/held'), { orphanDependents: 'false' }))),
@@ -114,6 +132,8 @@ export const SERVING: Table = {
     says('not found', get('serving:pods/none/log')),
     pod('serving', 'lost', { nodeName: 'lost' }),
     says('"lost" not found', get('serving:pods/lost/log')),
+    create('nodes', 'lost'),
+    says('no preferred addresses', get('serving:pods/lost/log')),
     pod('serving', 'two', {
       containers: [container(), container({ name: 'd' })],
       initContainers: [container({ name: 'i' })],
@@ -128,6 +148,7 @@ export const SERVING: Table = {
     says('no service port 81', proxy('services/a:81')),
   ],
   'allocations of a Service': [
+    says('not in the valid range', ask(service('x', { clusterIP: '10.0.0.1' }), { dryRun: 'All' })),
     says('not configured', service('x', { clusterIPs: ['fd00::1'], clusterIP: 'fd00::1' })),
     says('multiple', service('x', { clusterIP: '10.96.0.9', clusterIPs: ['10.96.0.9', 'fd00::1'] })),
     says('multiple', service('x', { ipFamilies: ['IPv4', 'IPv6'] })),
@@ -152,10 +173,8 @@ export const SERVING: Table = {
       disruptedPods: Object.fromEntries(Array.from({ length: 2_001 }, (_, i) => [`p${i}`, '2026-01-01T00:00:00Z'])),
     }),
     says('map too big', EVICT),
+    patch('serving:pods/running/status', { status: { conditions: null } }),
+    ask(EVICT, { dryRun: 'All' }),
     says('Non-matching', ask(vary(EVICT, { 'deleteOptions.dryRun': ['x'] }), { dryRun: 'All' })),
-  ],
-  'claims that may not grow': [
-    claim('serving', 'a', '1Gi'),
-    says('422', patch('serving:persistentvolumeclaims/a', { spec: { resources: { requests: { storage: '2Gi' } } } })),
   ],
 };

@@ -127,6 +127,7 @@ export const CASES: readonly Case[] = [
   withContent('audit-policy-file', 'unknown group version', 'a: b\n'),
   withContent('audit-policy-file', 'no kind', header('A', 'audit.k8s.io')),
   withContent('audit-policy-file', 'mapping values', BAD_YAML),
+  withContent('audit-policy-file', 'json parse error', '{kind: Policy}'),
   audit('cannot unmarshal', 'rules: a'),
   audit('0 rules', 'rules: []'),
   audit(

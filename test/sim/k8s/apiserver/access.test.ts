@@ -174,6 +174,9 @@ describe('authorization', () => {
       expect(message(ask(world, { user: 'bob', groups: ['system:masters'] }))).toContain(
         'impersonating the system:masters group is not allowed',
       );
+      expect(message(ask(world, { user: 'bob', groups: [''] }))).toContain('the empty string group');
+      expect(message(ask(world, { user: 'bob', extra: { '': ['a'] } }))).toContain('the empty string key');
+      expect(message(ask(world, { user: 'bob', extra: { 'a.io/b': [''] } }))).toContain('the empty string value');
       expect(message(ask(world, { user: 'bob', extra: { scope: ['view'] } }))).toContain(
         'impersonating an invalid key in extra is not allowed: extra.key: Invalid value: "scope": must be a domain-prefixed path (such as "acme.io/foo")',
       );

@@ -18,8 +18,9 @@ test.each([
   ['null', 'received invalid webhook response: webhook response was absent', 'null'],
   ['nothing', '0-length response with status code: 200', ''],
   ['a list', 'json parse error: json: cannot unmarshal array into Go value of type struct { APIVersion', '[]'],
-  ['HTML', "json parse error: invalid character '<' looking for beginning of value", '<html>'],
-  ['endless nesting', "invalid character '[' exceeded max depth", '['.repeat(100_000)],
+  ['HTML', 'json parse error: json: cannot unmarshal string into Go value', '<html>'],
+  ['endless nesting', "invalid character '[' exceeded max depth", `{"a":${'['.repeat(100_000)}`],
+  ['endless nesting in YAML', 'yaml: ', '['.repeat(100_000)],
   ['a number as apiVersion', 'number into Go struct field .apiVersion of type string', '{"apiVersion":1}'],
   ['a text as response', 'AdmissionReview.response of type v1.AdmissionResponse', '{"response":"x"}'],
   [
@@ -57,7 +58,7 @@ const conversion = (convertedObjects: unknown, result: unknown = { status: 'Succ
 });
 
 test.each([
-  [null, 'failed: expected webhook response of apiextensions.k8s.io/v1, Kind=ConversionReview, got , Kind='],
+  [null, 'failed: expected webhook response of apiextensions.k8s.io/v1, Kind=ConversionReview, got /, Kind='],
   [conversion([OBJECT], null), "failed: response.result.status was '', not 'Success'"],
   [conversion(null), 'returned 0 objects, expected 1'],
   [conversion('x'), 'ConversionResponse.response.convertedObjects of type []runtime.RawExtension'],

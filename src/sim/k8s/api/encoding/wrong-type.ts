@@ -62,3 +62,11 @@ function packageOf(apiVersion: string): string {
   const [first = ''] = groupOf(apiVersion).split('.');
   return first === '' || first === 'events' ? 'core' : first;
 }
+
+/** As Go prints a GroupVersionKind: `/v1, Kind=Pod`. */
+export function groupVersionKindText({
+  apiVersion = '',
+  kind = '',
+}: Partial<Record<'apiVersion' | 'kind', string>>): string {
+  return `${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`;
+}

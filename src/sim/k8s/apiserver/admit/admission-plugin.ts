@@ -30,7 +30,7 @@ export type AdmissionResult = KubeObject | Refusal;
 
 export type MutatingPlugin = (admission: Admission, object: KubeObject) => AdmissionResult;
 
-export type ValidatingPlugin = (admission: Admission, object: KubeObject | undefined) => Status | Refusal | undefined;
+export type ValidatingPlugin = (admission: Admission, object: KubeObject | undefined) => Status | undefined;
 
 export function isRefusal(result: AdmissionResult): result is Refusal {
   return 'refused' in result;

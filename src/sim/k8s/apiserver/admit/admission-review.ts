@@ -2,6 +2,7 @@
  * AdmissionReview: the request sent to an admission webhook, and validation of its response.
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/request/admissionreview.go
  */
+
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import {
@@ -19,6 +20,7 @@ import {
 } from '../../../lib/go-unmarshal.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
 import { base64Problem } from '../../api/encoding/decode.ts';
+import { groupVersionKindText } from '../../api/encoding/wrong-type.ts';
 import type { Kind } from '../../api/kind.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';
 import { isDryRun } from '../request.ts';
@@ -112,7 +114,9 @@ export function readReview(answer: AppResponse, uid: string, phase: 'mutating' |
   if (response === undefined) return invalid('webhook response was absent');
   if (response.uid !== uid) return invalid(`expected response.uid=${goQuote(uid)}, got ${goQuote(response.uid)}`);
   if (apiVersion !== V1 || kind !== 'AdmissionReview')
-    return invalid(`expected webhook response of ${V1}, Kind=AdmissionReview, got ${apiVersion}, Kind=${kind}`);
+    return invalid(
+      `expected webhook response of ${V1}, Kind=AdmissionReview, got ${groupVersionKindText(review.value)}`,
+    );
   const { patch, patchType } = response;
   const problem = patchProblem(patch !== '', patchType, phase);
   if (problem !== undefined) return invalid(problem);

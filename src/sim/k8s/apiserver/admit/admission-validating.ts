@@ -70,14 +70,13 @@ function oneDefaultPriority(admission: Admission, object: KubeObject | undefined
   return undefined;
 }
 
-/** A PersistentVolumeClaim can only be expanded once it is bound, and only if its StorageClass sets `allowVolumeExpansion`. */
+/** A PersistentVolumeClaim can only be expanded if its StorageClass sets `allowVolumeExpansion`. Validation has already refused an unbound one. */
 function validateExpansion(admission: Admission, object: KubeObject | undefined): Status | undefined {
   const { kind, subresource, old } = admission;
   if (kind.plural !== 'persistentvolumeclaims' || subresource !== '' || !old || !object) return undefined;
   const [claim, before] = [object as PersistentVolumeClaim, old as PersistentVolumeClaim];
   const sizeOf = ({ spec }: PersistentVolumeClaim) => spec.resources?.requests?.['storage'] ?? 0;
   if (compareQuantities(sizeOf(claim), sizeOf(before)) <= 0) return undefined;
-  if (before.status?.phase !== 'Bound') return forbid(admission, 'Only bound persistent volume claims can be expanded');
   const storageClass = cached(admission.server.me, '/registry/storageclasses', classOfClaim(claim));
   if (storageClass?.['allowVolumeExpansion'] === true) return undefined;
   const why = 'the storageclass that provisions the pvc must support resize';

@@ -6,11 +6,11 @@
 
 import { text } from '../../../lib/fields.ts';
 import { isRecord } from '../../../lib/is-record.ts';
-import type { KubeObject } from '../../api/types.ts';
+import type { KubeObject, Status } from '../../api/types.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { kindOfChange } from '../request.ts';
 import { mutatingPlugins } from './admission-mutating.ts';
-import { type Admission, type AdmissionResult, isRefusal, type Refusal } from './admission-plugin.ts';
+import { type Admission, type AdmissionResult, isRefusal } from './admission-plugin.ts';
 import { validatingPlugins } from './admission-validating.ts';
 
 /** The other plugins know built-in kinds by their plural, which a custom resource may have too: `nodes.longhorn.io`. */
@@ -43,10 +43,10 @@ export function runMutatingPlugins(admission: Admission, object: KubeObject): Ad
   return admitted;
 }
 
-export function runValidatingPlugins(admission: Admission, object: KubeObject | undefined): Refusal | undefined {
+export function runValidatingPlugins(admission: Admission, object: KubeObject | undefined): Status | undefined {
   for (const name of enabledPlugins(admission)) {
     const refused = validatingPlugins.get(name)?.(admission, object);
-    if (refused !== undefined) return 'refused' in refused ? refused : { refused };
+    if (refused !== undefined) return refused;
   }
   return undefined;
 }

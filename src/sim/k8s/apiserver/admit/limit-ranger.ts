@@ -2,6 +2,7 @@
  * LimitRanger: applies the defaults of the namespace's LimitRanges to containers, and enforces their bounds.
  * @source plugin/pkg/admission/limitranger/admission.go
  */
+import { compareText } from '../../../lib/fields.ts';
 import { aggregateText } from '../../api/field-error.ts';
 import { podQuantities } from '../../api/pods/pod-resources.ts';
 import { compareQuantities, quantityMilliValue } from '../../api/quantity.ts';
@@ -107,16 +108,14 @@ function checkPod(errors: string[], item: LimitItem, pod: Pod): undefined {
 }
 
 function check(errors: string[], item: LimitItem, requests: ResourceList, limits: ResourceList): undefined {
-  for (const name of sorted(item.min)) {
-    const min = item.min?.[name] ?? '0';
+  for (const [name, min] of sorted(item.min)) {
     const head = `minimum ${name} usage per ${item.type} is ${min}`;
     const [request, limit] = [requests[name], limits[name]];
     if (request === undefined) errors.push(`${head}.  No request is specified`);
     else if (compareQuantities(request, min) < 0) errors.push(`${head}, but request is ${request}`);
     else if (limit !== undefined && compareQuantities(limit, min) < 0) errors.push(`${head}, but limit is ${limit}`);
   }
-  for (const name of sorted(item.max)) {
-    const max = item.max?.[name] ?? '0';
+  for (const [name, max] of sorted(item.max)) {
     const head = `maximum ${name} usage per ${item.type} is ${max}`;
     const [request, limit] = [requests[name], limits[name]];
     if (limit === undefined) errors.push(`${head}.  No limit is specified`);
@@ -124,8 +123,7 @@ function check(errors: string[], item: LimitItem, requests: ResourceList, limits
     else if (request !== undefined && compareQuantities(request, max) > 0)
       errors.push(`${head}, but request is ${request}`);
   }
-  for (const name of sorted(item.maxLimitRequestRatio)) {
-    const max = item.maxLimitRequestRatio?.[name] ?? '0';
+  for (const [name, max] of sorted(item.maxLimitRequestRatio)) {
     const head = `${name} max limit to request ratio per ${item.type} is ${max}`;
     const request = quantityMilliValue(requests[name] ?? '0');
     const limit = quantityMilliValue(limits[name] ?? '0');
@@ -138,8 +136,7 @@ function check(errors: string[], item: LimitItem, requests: ResourceList, limits
 
 function checkClaim(errors: string[], item: LimitItem, claim: PersistentVolumeClaim): undefined {
   const requests = claim.spec.resources?.requests ?? NONE;
-  for (const name of sorted(item.min)) {
-    const min = item.min?.[name] ?? '0';
+  for (const [name, min] of sorted(item.min)) {
     const request = requests[name];
     if (request === undefined)
       errors.push(`minimum ${name} usage per ${item.type} is ${min}.  No request is specified`);
@@ -147,8 +144,7 @@ function checkClaim(errors: string[], item: LimitItem, claim: PersistentVolumeCl
       errors.push(`minimum ${name} usage per ${item.type} is ${min}, but request is ${request}`);
     }
   }
-  for (const name of sorted(item.max)) {
-    const max = item.max?.[name] ?? '0';
+  for (const [name, max] of sorted(item.max)) {
     const request = requests[name];
     const head = `maximum ${name} usage per ${item.type} is ${max}`;
     if (request === undefined) errors.push(`${head}.  No request is specified`);
@@ -156,6 +152,6 @@ function checkClaim(errors: string[], item: LimitItem, claim: PersistentVolumeCl
   }
 }
 
-function sorted(list: ResourceList | undefined): string[] {
-  return Object.keys(list ?? NONE).sort();
+function sorted(list: ResourceList | undefined) {
+  return Object.entries(list ?? NONE).sort(([a], [b]) => compareText(a, b));
 }

@@ -15,6 +15,7 @@ import {
   unmarshal,
 } from '../../../lib/go-unmarshal.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
+import { loadYaml } from '../../../lib/yaml/load.ts';
 
 const TYPE_META = struct(
   String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`,
@@ -50,8 +51,12 @@ export function decodeAnswer<T>({ status, headers, body }: AppResponse, type: Go
     return failure(
       `0-length response with status code: ${status} and content type: ${headers?.['Content-Type'] ?? ''}`,
     );
-  const meta = unmarshal(body, TYPE_META);
-  return meta.ok ? unmarshal(body, type) : failure(`couldn't get version/kind; json parse error: ${meta.error}`);
+  // What does not begin like a JSON object is read as YAML, so a page of HTML is a string.
+  const yaml = body.trimStart().startsWith('{') ? undefined : loadYaml(body);
+  if (yaml?.ok === false) return failure(`yaml: ${yaml.error}`);
+  const json = yaml === undefined ? body : JSON.stringify(yaml.value ?? null);
+  const meta = unmarshal(json, TYPE_META);
+  return meta.ok ? unmarshal(json, type) : failure(`couldn't get version/kind; json parse error: ${meta.error}`);
 }
 
 /** @source staging/src/k8s.io/apimachinery/pkg/api/errors/errors.go NewGenericServerResponse */

@@ -10,12 +10,12 @@ import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { Kind } from '../../api/kind.ts';
 import { applyJsonPatch } from '../../api/patch/patch.ts';
-import { badRequest, internalError } from '../../api/status.ts';
+import { internalError } from '../../api/status.ts';
 import type { KubeObject, Status } from '../../api/types.ts';
 import type { Webhook, WebhookConfiguration } from '../../api/validation/webhook-validation.ts';
 import { klog } from '../../client/klog.ts';
 import type { ApiRequest, Server } from '../memory.ts';
-import { isDryRun, newUid, warn } from '../request.ts';
+import { newUid, warn } from '../request.ts';
 import { cachedIn } from '../watch/watch-cache.ts';
 import { celVariables, conditionsHold } from './admission-conditions.ts';
 import { isExempt, matchesSelectors, matchingVersion } from './admission-match.ts';
@@ -102,10 +102,6 @@ function askNext(server: Server, request: ApiRequest, round: HookRound, admissio
 
 function ask(server: Server, request: ApiRequest, round: HookRound, admission: Admission, index: number): undefined {
   const hook = round.hooks[index]!;
-  if (isDryRun(request) && hook.sideEffects !== 'None' && hook.sideEffects !== 'NoneOnDryRun') {
-    round.refused ??= badRequest(`admission webhook ${goQuote(hook.name)} does not support dry run`);
-    return;
-  }
   const uid = newUid(server);
   const tag: HookTag = { kind: 'webhook', request: request.call, hook: index, uid };
   const review = reviewOf(admission, versionFor(hook, admission), round.object);

@@ -44,55 +44,42 @@ function may(server: Server, user: User, verb: string, resource: string, namespa
 /** The rules that the user does not hold, one line per resource. */
 function missingPermissions(server: Server, user: User, namespace: string, rules: readonly PolicyRule[]): string[] {
   const own = rulesFor(server.me, user, namespace);
-  const verbs = new Map<string, string[]>();
-  const note = (key: string, verb: string) => {
-    const known = verbs.get(key) ?? [];
-    if (!known.includes(verb)) verbs.set(key, [...known, verb]);
+  const plain = {
+    user,
+    group: '',
+    version: '',
+    resource: '',
+    subresource: '',
+    namespace,
+    name: '',
+    path: '',
+    fields: [],
   };
+  const lacks = (wanted: Partial<Attributes> & Pick<Attributes, 'verb'>) =>
+    !own.some((held) => ruleAllows(held, { ...plain, ...wanted }));
+  const verbs = new Map<string, Set<string>>();
+  const lines = new Set<string>();
   for (const rule of rules) {
     for (const verb of rule.verbs) {
-      for (const group of rule.apiGroups ?? []) {
-        for (const full of rule.resources ?? []) {
-          for (const name of names(rule)) {
-            const [resource = '', subresource = ''] = full.split('/');
-            const wanted: Attributes = {
-              user,
-              verb,
-              group,
-              version: '',
-              resource,
-              subresource,
-              namespace,
-              name,
-              path: '',
-              fields: [],
-            };
-            if (own.some((held) => ruleAllows(held, wanted))) continue;
-            const only = name === '' ? '' : `, ResourceNames:["${name}"]`;
-            note(`APIGroups:["${group}"], Resources:["${full}"]${only}`, verb);
-          }
-        }
-      }
-      for (const path of rule.nonResourceURLs ?? []) {
-        const wanted: Attributes = {
-          user,
-          verb,
-          group: '',
-          version: '',
-          resource: '',
-          subresource: '',
-          namespace: '',
-          name: '',
-          path,
-          fields: [],
-        };
-        if (!own.some((held) => ruleAllows(held, wanted))) note(`NonResourceURLs:["${path}"]`, verb);
-      }
+      for (const { text, ...target } of targetsOf(rule))
+        if (lacks({ verb, ...target })) verbs.set(text, new Set(verbs.get(text)).add(verb));
+      for (const path of rule.nonResourceURLs ?? [])
+        if (lacks({ verb, path })) lines.add(`{NonResourceURLs:["${path}"], Verbs:["${verb}"]}`);
     }
   }
-  return [...verbs].map(([key, list]) => `{${key}, Verbs:[${list.map((verb) => `"${verb}"`).join(' ')}]}`).sort();
+  for (const [text, list] of verbs) lines.add(`{${text}, Verbs:[${[...list].map((verb) => `"${verb}"`).join(' ')}]}`);
+  return [...lines].sort();
 }
 
-function names(rule: PolicyRule): readonly string[] {
-  return rule.resourceNames === undefined || rule.resourceNames.length === 0 ? [''] : rule.resourceNames;
+/** Each group, resource and name of a rule. */
+function targetsOf({ apiGroups, resources, resourceNames }: PolicyRule) {
+  return (apiGroups ?? []).flatMap((group) =>
+    (resources ?? []).flatMap((full) =>
+      (resourceNames?.length ? resourceNames : ['']).map((name) => {
+        const [resource = '', subresource = ''] = full.split('/');
+        const only = name === '' ? '' : `, ResourceNames:["${name}"]`;
+        return { group, resource, subresource, name, text: `APIGroups:["${group}"], Resources:["${full}"]${only}` };
+      }),
+    ),
+  );
 }

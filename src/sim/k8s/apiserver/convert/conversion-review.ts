@@ -9,6 +9,7 @@ import { goType } from '../../../lib/go-template/format.ts';
 import { ANY, map, pointer, STRING, slice, struct, unmarshalValue } from '../../../lib/go-unmarshal.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
+import { groupVersionKindText } from '../../api/encoding/wrong-type.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
 import type { KubeObject, ObjectMeta } from '../../api/types.ts';
@@ -53,7 +54,7 @@ export function readConversion(
   const { response } = review;
   // Like the real server, accept a v1beta1 response without checking its kind and uid.
   if (review.apiVersion !== `${GROUP}/v1beta1`) {
-    const [got, wanted] = [`${review.apiVersion}, Kind=${review.kind}`, `${GROUP}/v1, Kind=ConversionReview`];
+    const [got, wanted] = [groupVersionKindText(review), `${GROUP}/v1, Kind=ConversionReview`];
     if (got !== wanted) return `failed: expected webhook response of ${wanted}, got ${got}`;
     if (response && response.uid !== uid)
       return `failed: expected response.uid=${goQuote(uid)}, got ${goQuote(response.uid)}`;

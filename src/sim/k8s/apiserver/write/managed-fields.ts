@@ -5,6 +5,7 @@
 
 import { formatTime } from '../../../lib/time/time.ts';
 import { emptyObject } from '../../api/encoding/decode.ts';
+import { groupVersionKindText } from '../../api/encoding/wrong-type.ts';
 import { deepEqual } from '../../api/equal.ts';
 import { isOn } from '../../api/http.ts';
 import type { Kind } from '../../api/kind.ts';
@@ -143,14 +144,14 @@ export function applyTo(
     return { ok: false, status: badRequest(`error decoding YAML: ${text}`) };
   }
   if (config.apiVersion !== kind.apiVersion || config.kind !== kind.kind)
-    return { ok: false, status: badRequest(`invalid object type: ${typeText(config)}`) };
+    return { ok: false, status: badRequest(`invalid object type: ${groupVersionKindText(config)}`) };
   if (Array.isArray(config.metadata?.managedFields))
     return { ok: false, status: badRequest('metadata.managedFields must be nil') };
   const writing = writingOf(kind, attributes.subresource);
   const wrong = schemaErrors(writing.shape, config);
   if (wrong !== undefined) {
     const { namespace = '', name = '' } = config.metadata ?? {};
-    const text = `failed to create typed patch object (${namespace}/${name}; ${typeText(config)}): ${wrong}`;
+    const text = `failed to create typed patch object (${namespace}/${name}; ${groupVersionKindText(config)}): ${wrong}`;
     return { ok: false, status: unknownError(text) };
   }
   const { apiVersion } = kind;
@@ -169,9 +170,4 @@ export function managersBefore({ io }: Server, { attributes }: ApiRequest, kind:
   const writer: Writer = { manager: 'before-first-apply', operation: 'Update', apiVersion, subresource };
   const time = formatTime(io.wallMs());
   return managersAfterUpdate(writingOf(kind, subresource), managers, emptyObject(kind.schema), live, writer, time);
-}
-
-/** Group, version and kind as Go prints them: `/v1, Kind=Pod`. */
-function typeText({ apiVersion = '', kind = '' }: Partial<KubeObject>): string {
-  return `${apiVersion.includes('/') ? apiVersion : `/${apiVersion}`}, Kind=${kind}`;
 }

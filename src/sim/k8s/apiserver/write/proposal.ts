@@ -212,9 +212,6 @@ function createByUpdate(server: Server, request: ApiRequest, kind: Kind, key: st
     const detail = `uid mismatch: the provided object specified uid ${given.uid}, and no existing object was found`;
     return refuse(request, conflict({ group: kind.group, resource: kind.plural }, attributes.name, detail));
   }
-  if (application === undefined && (given.resourceVersion || '0') !== '0') {
-    return refuse(request, notFound({ group: kind.group, resource: kind.plural }, attributes.name));
-  }
   const metadata = newMetadata(server, kind, attributes.namespace, given);
   const object = kind.defaults({ ...decoded.object, metadata });
   request.change = {

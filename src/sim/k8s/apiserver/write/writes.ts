@@ -7,7 +7,7 @@ import { MILLISECOND } from '../../../lib/units.ts';
 import { deepEqual } from '../../api/equal.ts';
 import type { EtcdKeyValue } from '../../api/protocols/etcd.ts';
 import { methodNotAllowed, resourceNotFound } from '../../api/status.ts';
-import type { KubeObject } from '../../api/types.ts';
+import type { KubeObject, Status } from '../../api/types.ts';
 import { admissionOf, runMutatingPlugins, runValidatingPlugins } from '../admit/admission.ts';
 import { forbid, isRefusal, type Refusal } from '../admit/admission-plugin.ts';
 import { chargeQuotas } from '../admit/resource-quota.ts';
@@ -46,7 +46,7 @@ export function admit(server: Server, request: ApiRequest): undefined {
   const admitted = runMutatingPlugins(admission, change.object);
   if (isRefusal(admitted)) {
     if (waitAndRetry(server, request, admitted)) return;
-    noteRefusal(server, admitted);
+    noteRefusal(server, admitted.refused);
     refuse(request, admitted.refused);
   } else {
     if (admitted !== change.object) request.change = { ...change, object: admitted };
@@ -84,7 +84,7 @@ export function webhooksAnswered(server: Server, request: ApiRequest): undefined
   request.wait = undefined;
   request.hooks = undefined;
   if (round.refused !== undefined) {
-    noteRefusal(server, { refused: round.refused });
+    noteRefusal(server, round.refused);
     return refuse(request, round.refused);
   }
   if (round.phase === 'validating') return chargeQuotas(server, request);
@@ -149,9 +149,8 @@ export function validate(server: Server, request: ApiRequest): undefined {
   const judged = change.operation === 'DELETE' ? undefined : object;
   const refused = runValidatingPlugins(admission, judged);
   if (refused !== undefined) {
-    if (waitAndRetry(server, request, refused)) return;
     noteRefusal(server, refused);
-    refuse(request, refused.refused);
+    refuse(request, refused);
     retryFresh(server, request);
     return;
   }
@@ -171,7 +170,7 @@ export function noteAdmission(server: Server, request: ApiRequest): undefined {
   server.io.note(`admitted: ${verb} ${plural} ${change.key} for ${request.attributes.user.name}`);
 }
 
-function noteRefusal({ io }: Server, { refused }: Refusal): undefined {
+function noteRefusal({ io }: Server, refused: Status): undefined {
   io.note(`denied by admission: ${refused.message}`);
 }
 
@@ -191,25 +190,15 @@ function propose(server: Server, request: ApiRequest): undefined {
   if (kind.plural === 'bindings' || (subresource !== '' && subresource !== 'status')) {
     return proposeSubresource(server, request, kind);
   }
-  switch (verb) {
-    case 'create':
-      return request.attributes.name === '' && kind.namespaced === (request.attributes.namespace !== '')
-        ? proposeCreate(server, request, kind)
-        : refuse(request, methodNotAllowed());
-    case 'update':
-    case 'patch':
-      return request.attributes.name === ''
-        ? refuse(request, methodNotAllowed())
-        : proposeUpdate(server, request, kind);
-    case 'delete':
-      return subresource === '' ? proposeDelete(server, request, kind) : refuse(request, methodNotAllowed());
-    case 'deletecollection':
-      return kind.namespaced === (request.attributes.namespace !== '')
-        ? proposeDeleteCollection(server, request, kind)
-        : refuse(request, methodNotAllowed());
-    default:
-      return refuse(request, methodNotAllowed());
+  const { name, namespace } = request.attributes;
+  if (name !== '') {
+    if (verb === 'update' || verb === 'patch') return proposeUpdate(server, request, kind);
+    if (verb === 'delete' && subresource === '') return proposeDelete(server, request, kind);
+  } else if (kind.namespaced === (namespace !== '')) {
+    if (verb === 'create') return proposeCreate(server, request, kind);
+    if (verb === 'deletecollection') return proposeDeleteCollection(server, request, kind);
   }
+  refuse(request, methodNotAllowed());
 }
 
 /** Retries after 100 to 200 ms, because a missing object may be created shortly: a new namespace or its default service account. */
