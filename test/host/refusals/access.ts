@@ -1,4 +1,5 @@
 /** Admission policies, webhooks, signing requests and the objects of priority and fairness that the API server refuses. */
+import { at } from '../../../src/sim/lib/fields.ts';
 import {
   type Changes,
   create,
@@ -42,6 +43,10 @@ const webhook = (text: string, path: string, value: unknown) =>
   says(text, vary(WEBHOOK, { [`webhooks.0.${path}`]: value }));
 const many = <T>(length: number, make: (name: string) => T) => Array.from({ length }, (_item, i) => make(`a${i}`));
 const REQUEST = signingRequest('refused', 'developers');
+const STORED = 'certificatesigningrequests/refused';
+/** Self-signed, `/CN=a`. */
+const CERTIFICATE =
+  'LS0tLS1CRUdJTiBDRVJUSUZJQ0FURS0tLS0tCk1JRytNSElDQVFFd0JRWURLMlZ3TUF3eENqQUlCZ05WQkFNTUFXRXdIaGNOTWpZeE1qSTVNVGd6TVRNeFdoY04KTWpjd01USTRNVGd6TVRNeFdqQU1NUW93Q0FZRFZRUUREQUZoTUNvd0JRWURLMlZ3QXlFQU5TRHlGVThKVHFYZQpZTE1IeURaM3NET1pZWmI4bTQ2cjBHQ2JhekNONjRFd0JRWURLMlZ3QTBFQVVNRVIwL1RaQURIVU8vWmdRK2hCCkZRQkoxUThDdmlPdEEreHBCbDR3dHJpOHZQMFhBb0VPYytYd1RzWm0rS1I0Z3pVbHIwWVM1Qm1Ha3FkU3A1bHoKQ3c9PQotLS0tLUVORCBDRVJUSUZJQ0FURS0tLS0tCg==';
 const LEVEL = create('prioritylevelconfigurations', 'refused', {
   spec: { type: 'Limited', limited: { limitResponse: { type: 'Queue' } } },
 });
@@ -60,6 +65,22 @@ export const ACCESS: Table = {
     policy('at most 64', { 'spec.matchConditions': many(65, (name) => ({ name, expression: 'true' })) }),
     policy('more than 20', { 'spec.auditAnnotations': many(21, (key) => ({ key, valueExpression: 'null' })) }),
     policy('5120 bytes', { 'spec.auditAnnotations.0': { key: 'a', valueExpression: `'${'a'.repeat(5_120)}'` } }),
+    policy('Duplicate value', { 'spec.auditAnnotations': many(2, () => ({ key: 'a', valueExpression: 'null' })) }),
+    policy('unexpected GroupVersion', { 'spec.paramKind': { apiVersion: 'a/b/c', kind: 'A' } }),
+    policy("if 'a/*' is present", { 'spec.matchConstraints.resourceRules.0.resources': ['a/*', 'a/b', '*', 'c'] }),
+    says(
+      'both Deny and Warn',
+      create('validatingadmissionpolicybindings', 'refused', {
+        spec: { policyName: 'a', validationActions: ['Deny', 'Warn'] },
+      }),
+    ),
+    POLICY,
+    says(
+      'warning: Required',
+      update('validatingadmissionpolicies/refused/status', {
+        'status.typeChecking.expressionWarnings.0.fieldRef': 'a[',
+      }),
+    ),
     mutating('"*", "CONNECT", "CREATE", "UPDATE"', { 'spec.matchConstraints.resourceRules.0.operations': ['DELETE'] }),
     mutating('"IfNeeded", "Never"', { 'spec.reinvocationPolicy': 'Always' }),
     mutating('must evaluate to Object but got map(string, int)', {
@@ -75,8 +96,43 @@ export const ACCESS: Table = {
   ],
   'signing requests': [
     says('571 bytes', vary(REQUEST, { 'spec.signerName': `${'a.'.repeat(130)}a/${'a.'.repeat(160)}a` })),
+    says('legacy signerName', vary(REQUEST, { 'spec.signerName': 'kubernetes.io/legacy-unknown' })),
+    says('at least two segments', vary(REQUEST, { 'spec.signerName': 'A/B' })),
+    REQUEST,
+    says(
+      'only CERTIFICATE PEM blocks',
+      update(`${STORED}/status`, { 'status.certificate': at(REQUEST.body, 'spec', 'request') }),
+    ),
+    says(
+      'Duplicate value',
+      update(`${STORED}/status`, { 'status.conditions': many(2, () => ({ type: 'A', status: 'True' })) }),
+    ),
+    update(`${STORED}/status`, { 'status.certificate': CERTIFICATE }),
+    says('may not modify existing', update(`${STORED}/status`, { 'status.certificate': undefined })),
   ],
   'priority and fairness': [
+    queuing('must not be greater than 10000000', { queues: 10_000_001, handSize: -1 }),
+    says(
+      'must be nil',
+      vary(LEVEL, { 'spec.limited': { borrowingLimitPercent: -1, limitResponse: { type: 'Reject', queuing: {} } } }),
+    ),
+    says('must not be empty', LEVEL),
+    says('must not be empty', vary(LEVEL, { 'spec.limited': undefined })),
+    says('if and only if', vary(LEVEL, { 'spec.type': 'Exempt' })),
+    says(
+      'wildcard can only do suffix matching',
+      create('flowschemas', 'refused', {
+        spec: {
+          priorityLevelConfiguration: { name: 'a' },
+          rules: [
+            {
+              subjects: [{ kind: 'User' }, { kind: 'ServiceAccount', serviceAccount: { name: 'a' } }],
+              nonResourceRules: [{ verbs: ['get'], nonResourceURLs: ['/', '/a b', '/a//b', '/a*'] }],
+            },
+          ],
+        },
+      }),
+    ),
     queuing('required entropy bits', { queues: 20, handSize: 14 }),
     says('must equal the fixed value', update('flowschemas/catch-all', { 'spec.matchingPrecedence': 9_000 })),
     says(

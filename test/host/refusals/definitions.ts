@@ -1,5 +1,5 @@
 /** CustomResourceDefinitions that the API server refuses. */
-import { create, differs, reworded, type Step, says, type Table, update, vary } from '../admission/requests.ts';
+import { create, differs, type Step, says, type Table, update, vary } from '../admission/requests.ts';
 
 const ROOT = 'spec.versions.0.schema.openAPIV3Schema';
 const [OBJECT, TEXT, INTEGER] = [{ type: 'object' }, { type: 'string' }, { type: 'integer' }];
@@ -92,6 +92,11 @@ export const DEFINITIONS: Table = {
         'schema.openAPIV3Schema.minProperties': 1,
       }),
     ),
+    field('failed to construct type information', { ...PRESERVED, 'x-kubernetes-validations': [{ rule: 'true' }] }),
+    field('contributed to estimated rule cost total', {
+      ...listOf(undefined, TEXT),
+      'x-kubernetes-validations': [{ rule: "self.all(a, a.contains('b'))" }],
+    }),
     rule('rule is not specified', { rule: ' ' }),
     rule('must be non-empty', { message: ' ', messageExpression: ' ' }),
     rule('must not contain line breaks', { message: 'a\nb', reason: 'Other' }),
@@ -101,11 +106,7 @@ export const DEFINITIONS: Table = {
   'defaults of a schema': [
     field('must not have unknown fields', { ...keyed(TEXT), default: { k: 'a', b: 1 } }),
     field('default.k: Required', { ...keyed(TEXT), default: {} }),
-    reworded(
-      '"integer"',
-      '0',
-      field('failed rule', { ...INTEGER, default: 0, 'x-kubernetes-validations': [{ rule: 'self > 0' }] }),
-    ),
+    field('division by zero', { ...INTEGER, default: 0, 'x-kubernetes-validations': [{ rule: '1 / self > 0' }] }),
     root('must not be set in top-level kind', { properties: { kind: { ...TEXT, default: 'A' } } }),
     field('applying to object metadata', {
       ...EMBEDDED,
@@ -119,6 +120,12 @@ export const DEFINITIONS: Table = {
     selecting('Duplicate value', '.spec.a', '.spec.a', ''),
     selecting('is an invalid path', 'spec', '.', '..', '.[', '.spec[0]', '.spec]', '.other'),
     selecting('at most 8 items', ...[...'abcdefghi'].map((name) => `.spec.${name}`)),
+    version('under .spec', { 'subresources.scale': { specReplicasPath: '.a', statusReplicasPath: '.status.a' } }),
+    says('at least one dot', definition('things', 'a')),
+    says(
+      'either a URL',
+      vary(definition('things', 'refused.k8s.io'), { 'metadata.annotations': { 'api-approved.kubernetes.io': 'yes' } }),
+    ),
     says('may not be the same', vary(BASE, { 'spec.names.listKind': 'Kthings' })),
     says('must have approval annotation', definition('things', 'refused.k8s.io')),
     vary(definition('things', 'refused.k8s.io'), APPROVED),

@@ -4,17 +4,32 @@ import { compareServers } from '../admission/both-servers.ts';
 import { LATER_GATES } from '../serve/api-parity/version-differences.ts';
 import { ACCESS } from './access.ts';
 import { AUTHORIZATION } from './authorization.ts';
+import { CUSTOM_RESOURCES } from './custom-resources.ts';
 import { DEFINITIONS } from './definitions.ts';
 import { DEVICES } from './devices.ts';
 import { NETWORK } from './network.ts';
 import { OBJECTS } from './objects.ts';
+import { PATCHES } from './patches.ts';
 import { PODS } from './pods.ts';
 import { SERVING } from './serving.ts';
 import { VOLUMES } from './volumes.ts';
 import { WORKLOADS } from './workloads.ts';
 
 await compareServers(
-  [ACCESS, AUTHORIZATION, SERVING, DEFINITIONS, OBJECTS, PODS, WORKLOADS, NETWORK, VOLUMES, DEVICES],
+  [
+    ACCESS,
+    AUTHORIZATION,
+    SERVING,
+    DEFINITIONS,
+    CUSTOM_RESOURCES,
+    OBJECTS,
+    PATCHES,
+    PODS,
+    WORKLOADS,
+    NETWORK,
+    VOLUMES,
+    DEVICES,
+  ],
   {
     plugins: 'NodeRestriction',
     gates: LATER_GATES,

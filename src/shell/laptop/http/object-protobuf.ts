@@ -6,7 +6,7 @@ import { BinaryWriter, WireType } from '@bufbuild/protobuf/wire';
 import { protobufTypeOf } from '../../../sim/k8s/api/encoding/protobuf.ts';
 import { mustTypeSchema, numberedFields, type TypeRef, type TypeSchema } from '../../../sim/k8s/api/schema.ts';
 import { isRecord, type JsonObject } from '../../../sim/lib/is-record.ts';
-import { parseGoDuration, parseMicroTime, parseTime } from '../../../sim/lib/time/time.ts';
+import { parseMicroTime, parseTime } from '../../../sim/lib/time/time.ts';
 
 const MAGIC = Buffer.from('k8s\0');
 const JSON_SCHEMA = 'apiextensions.JSONSchemaProps';
@@ -91,8 +91,6 @@ function fieldBytes(number: number, type: TypeRef, value: unknown): Buffer {
       return delimited(number, timestamp((parseTime(String(value)) ?? 0) * 1_000));
     case 'MicroTime':
       return delimited(number, timestamp(parseMicroTime(String(value)) ?? 0));
-    case 'Duration':
-      return delimited(number, varint(1, (parseGoDuration(String(value)) ?? 0) * 1_000));
     case 'any':
       return delimited(number, jsonOrUnion(type.goName, value));
   }

@@ -113,6 +113,11 @@ export function validatePriorityLevel(level: PriorityLevelConfiguration): readon
     else {
       validateShares(errors, limited, 'spec.limited');
       validateLimitResponse(errors, limited.limitResponse?.type ?? '', limited.limitResponse?.queuing);
+      const { borrowingLimitPercent = 0 } = limited;
+      if (borrowingLimitPercent < 0) {
+        const detail = 'if specified, must be a non-negative integer';
+        errors.push(invalid('spec.limited.borrowingLimitPercent', borrowingLimitPercent, detail));
+      }
     }
   }
   return errors;
@@ -255,11 +260,10 @@ function validateShares(
   shares: {
     readonly nominalConcurrencyShares?: number;
     readonly lendablePercent?: number;
-    readonly borrowingLimitPercent?: number;
   },
   field: string,
 ): void {
-  const { nominalConcurrencyShares = 0, lendablePercent = 0, borrowingLimitPercent = 0 } = shares;
+  const { nominalConcurrencyShares = 0, lendablePercent = 0 } = shares;
   if (nominalConcurrencyShares < 0) {
     errors.push(
       invalid(`${field}.nominalConcurrencyShares`, nominalConcurrencyShares, 'must be a non-negative integer'),
@@ -267,10 +271,6 @@ function validateShares(
   }
   if (lendablePercent < 0 || lendablePercent > 100) {
     errors.push(invalid(`${field}.lendablePercent`, lendablePercent, 'must be between 0 and 100, inclusive'));
-  }
-  if (borrowingLimitPercent < 0) {
-    const detail = 'if specified, must be a non-negative integer';
-    errors.push(invalid(`${field}.borrowingLimitPercent`, borrowingLimitPercent, detail));
   }
 }
 

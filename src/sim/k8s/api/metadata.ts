@@ -54,9 +54,6 @@ export function validateMetadataUpdate(metadata: ObjectMeta, old: ObjectMeta): r
   if (metadata.resourceVersion === undefined || metadata.resourceVersion === '') {
     errors.push(invalid('metadata.resourceVersion', '', 'must be specified for an update'));
   }
-  if ((metadata.generation ?? 0) < (old.generation ?? 0)) {
-    errors.push(invalid('metadata.generation', metadata.generation ?? 0, 'must not be decremented'));
-  }
   for (const field of IMMUTABLE_METADATA) {
     if (metadata[field] !== old[field]) errors.push(invalid(`metadata.${field}`, metadata[field], FIELD_IMMUTABLE));
   }

@@ -58,7 +58,6 @@ export type ScalarType =
   | 'IntOrString'
   | 'Time'
   | 'MicroTime'
-  | 'Duration'
   | 'any';
 
 export type TypeRef =
@@ -158,7 +157,6 @@ const SCALARS = new Set<string>([
   'IntOrString',
   'Time',
   'MicroTime',
-  'Duration',
 ]);
 
 /** Parsed lazily: tables are split into lines, and types parsed, when first used. */

@@ -99,16 +99,6 @@ export function formatLabelSelector(labelSelector: LabelSelector | null | undefi
   return text === '' ? '<none>' : text;
 }
 
-/** The value that the selector requires for a label, if there is exactly one; allows a lookup in an index instead of a scan. */
-export function exactValue(selector: Selector, key: string): string | undefined {
-  for (const requirement of selector.requirements) {
-    if (requirement.key !== key) continue;
-    const exact = requirement.operator === '=' || requirement.operator === '==' || requirement.operator === 'in';
-    return exact && requirement.values.length === 1 ? requirement.values[0] : undefined;
-  }
-  return undefined;
-}
-
 const EXPRESSION_OPERATORS: Readonly<Record<string, SelectorOperator>> = {
   In: 'in',
   NotIn: 'notin',

@@ -8,11 +8,7 @@ import {
   createMergePatch,
   type PatchType,
 } from '../../../../src/sim/k8s/api/patch/patch.ts';
-import {
-  createThreeWayPatch,
-  createTwoWayPatch,
-  isNoChange,
-} from '../../../../src/sim/k8s/api/patch/strategic-diff.ts';
+import { createThreeWayPatch, createTwoWayPatch } from '../../../../src/sim/k8s/api/patch/strategic-diff.ts';
 import { applyStrategicPatch } from '../../../../src/sim/k8s/api/patch/strategic-patch.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
@@ -225,7 +221,7 @@ describe('a strategic merge patch', () => {
         const patch = createTwoWayPatch('apps.Deployment', from, to);
         const result = applyStrategicPatch('apps.Deployment', from, patch);
         expect(result.ok && sortedSets(result.value)).toEqual(sortedSets(to));
-        expect(isNoChange('apps.Deployment', to, createTwoWayPatch('apps.Deployment', to, to))).toBe(true);
+        expect(createTwoWayPatch('apps.Deployment', to, to)).toEqual({});
       }),
     );
   });

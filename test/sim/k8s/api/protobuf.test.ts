@@ -138,6 +138,16 @@ describe('damaged protobuf bodies', () => {
       'Pod in version "v1" cannot be handled as a Pod: proto: Pod: illegal tag 0 (wire type 2)',
     ],
     [
+      'no version',
+      body('', 'Pod', new Uint8Array()),
+      `Object 'apiVersion' is missing in 'runtime.TypeMeta{APIVersion:"", Kind:"Pod"}'`,
+    ],
+    [
+      'the end of a group',
+      body('v1', 'Pod', new Uint8Array([0x0c])),
+      'Pod in version "v1" cannot be handled as a Pod: proto: Pod: wiretype end group for non-group',
+    ],
+    [
       'a number without end',
       body('v1', 'Pod', new Uint8Array(20).fill(0xff)),
       'Pod in version "v1" cannot be handled as a Pod: proto: integer overflow',

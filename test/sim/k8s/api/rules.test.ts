@@ -47,6 +47,15 @@ describe('a validation rule', () => {
     expect(answerTo(rule)).toMatch(/^true,/);
   });
 
+  it.each([
+    ['[1].slice(-1, 0)', 'cannot slice(-1, 0), negative indexes not supported'],
+    ['[1].slice(1, 0)', 'cannot slice(1, 0), start index must be less than or equal to end index'],
+    ['[1].slice(0, 2)', 'cannot slice(0, 2), list is length 1'],
+    ['[[1]].flatten(-1)', 'level must be non-negative'],
+  ])('fails in those functions as their source says: %s', (expression, error) => {
+    expect(evaluateCel(expression, {})).toEqual({ ok: false, error });
+  });
+
   it('gets the old value as an optional if it asks for that', () => {
     const rules = [{ rule: 'self >= oldSelf.orValue(3)', optionalOldSelf: true }];
     const passes = (value: number, old?: number) =>

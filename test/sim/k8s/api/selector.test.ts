@@ -2,7 +2,6 @@ import fc from 'fast-check';
 import { describe, expect, test } from 'vitest';
 import { formatFieldSelector, matchesFields, parseFieldSelector } from '../../../../src/sim/k8s/api/field-selector.ts';
 import {
-  exactValue,
   formatLabelSelector,
   formatSelector,
   matchesSelector,
@@ -60,7 +59,6 @@ describe('a label selector', () => {
     expect(matchesSelector(selectorOf(some), labels)).toBe(true);
     expect(formatLabelSelector(some)).toBe('app=web,tier in (a,front)');
     expect(formatLabelSelector({})).toBe('<none>');
-    expect(exactValue(selectorOf(some), 'app')).toBe('web');
   });
 
   const name = fc

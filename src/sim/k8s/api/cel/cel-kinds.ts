@@ -33,7 +33,6 @@ const SCALARS: Readonly<Record<ScalarType, Schema>> = {
   IntOrString: { 'x-kubernetes-int-or-string': true },
   Time: TIME,
   MicroTime: TIME,
-  Duration: { type: 'string' },
   any: { type: 'object' },
 };
 

@@ -208,7 +208,10 @@ function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
 /** A single variable takes the items of a list, but the keys of a map. */
 function turnsOf(range: unknown, variables: number): readonly Iteration[] {
   if (Array.isArray(range)) return range.map((item: unknown, i) => ({ key: BigInt(i), item }));
-  if (!isMap(range)) return fail(`got '${typeNameOf(range)}', expected iterable type`);
+  if (!isMap(range))
+    return fail(
+      `got 'types.${typeNameOf(range).replace(/^./, (first) => first.toUpperCase())}', expected iterable type`,
+    );
   return entriesOf(range).map(([key, value]) => ({ key, item: variables === 1 ? key : value }));
 }
 

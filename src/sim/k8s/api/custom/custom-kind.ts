@@ -7,6 +7,7 @@ import { goText } from '../../../lib/go-template/format.ts';
 import { ageOf, parseTime } from '../../../lib/time/time.ts';
 import { type DecodeResult, decodeObject } from '../encoding/decode.ts';
 import { deepEqual } from '../equal.ts';
+import { fieldErrorText } from '../field-error.ts';
 import { parseJsonPath } from '../json-path/json-path.ts';
 import { findResults, printResult } from '../json-path/json-path-eval.ts';
 import { defineKind, type Kind } from '../kind.ts';
@@ -16,6 +17,7 @@ import { type Cell, type Column, columns, isConditionTrue } from '../table.ts';
 import type { Condition, KubeObject } from '../types.ts';
 import { scaleBy } from './custom-scale.ts';
 import { finalizerWarnings, withCustomValidation } from './custom-validation.ts';
+import { undecodableEmbedded } from './extension-validation.ts';
 import { complete, type Fields, isFields, prune, type Schema } from './structural-schema.ts';
 
 type Version = CustomResourceDefinition['spec']['versions'][number];
@@ -130,6 +132,8 @@ function decodeCustom(schema: Schema, value: Fields, keepsNulls: boolean): Decod
   if (!metadata.ok) return metadata;
   const unknownFields = metadata.unknownFields.map((field) => `metadata.${field}`);
   const pruned = prune(schema, value, true, '', unknownFields);
+  const wrong = undecodableEmbedded(schema, value);
+  if (wrong !== undefined) return { ok: false, error: fieldErrorText(wrong) };
   const completed = complete(schema, pruned, keepsNulls);
   return { ok: true, value: { ...(completed as KubeObject), metadata: metadata.value as never }, unknownFields };
 }

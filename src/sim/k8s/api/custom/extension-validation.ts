@@ -23,6 +23,17 @@ export function validateEmbeddedObjects(schema: Schema, object: Fields): readonl
   );
 }
 
+/** An embedded object whose `apiVersion`, `kind` or `metadata` has the wrong type cannot even be decoded. */
+export function undecodableEmbedded(schema: Schema, object: Fields): FieldError | undefined {
+  return everywhere(schema, object, '', (inner, value, path) => {
+    if (path === '' || !isEmbedded(inner) || !isFields(value)) return [];
+    const wrong = ['apiVersion', 'kind'].find((name) => name in value && typeof value[name] !== 'string');
+    if (wrong !== undefined) return [invalid(`${path}.${wrong}`, value[wrong], 'must be a string')];
+    const decoded = decodeObject('meta.ObjectMeta', value['metadata'] ?? {});
+    return decoded.ok ? [] : [invalid(`${path}.metadata`, value['metadata'], decoded.error)];
+  })[0];
+}
+
 /** Runs the check on the value and on all its parts that have a schema. */
 function everywhere(schema: Schema, value: unknown, path: string, check: Check): readonly FieldError[] {
   const { items } = schema;
@@ -57,7 +68,7 @@ function validateEmbedded(object: Fields, path: string): readonly FieldError[] {
   const errors = (['apiVersion', 'kind'] as const).flatMap((name) => {
     const value = object[name];
     if (value === undefined) return [required(name)];
-    const problem = typeProblem(name, value);
+    const problem = typeProblem(name, String(value));
     return problem === undefined ? [] : [invalid(name, value, problem)];
   });
   return [...errors, ...validateEmbeddedMetadata(object['metadata'] ?? {})].map((error) => ({
@@ -66,8 +77,7 @@ function validateEmbedded(object: Fields, path: string): readonly FieldError[] {
   }));
 }
 
-function typeProblem(name: 'apiVersion' | 'kind', value: unknown): string | undefined {
-  if (typeof value !== 'string') return 'must be a string';
+function typeProblem(name: 'apiVersion' | 'kind', value: string): string | undefined {
   if (value === '') return 'must not be empty';
   if (name === 'apiVersion')
     return value.split('/').length > 2 ? `unexpected GroupVersion string: ${value}` : undefined;
@@ -79,8 +89,6 @@ function typeProblem(name: 'apiVersion' | 'kind', value: unknown): string | unde
 
 /** An embedded object needs neither a name nor a namespace. */
 function validateEmbeddedMetadata(value: unknown): readonly FieldError[] {
-  const decoded = decodeObject('meta.ObjectMeta', value);
-  if (!decoded.ok) return [invalid('metadata', value, decoded.error)];
   const metadata = value as ObjectMeta;
   return validateMetadata(
     { ...metadata, name: metadata.name || 'unnamed' },

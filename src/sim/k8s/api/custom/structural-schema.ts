@@ -98,7 +98,7 @@ export function prune(schema: Schema, value: unknown, isObject: boolean, path: s
   return kept;
 }
 
-/** Of an embedded object. Metadata that cannot be decoded stays, and validation reports it. */
+/** Of an embedded object. Metadata that cannot be decoded stays, for `undecodableEmbedded`. */
 function pruneMetadata(metadata: unknown, path: string, unknown: string[]): unknown {
   const decoded = decodeObject('meta.ObjectMeta', metadata ?? {});
   if (!decoded.ok) return metadata;

@@ -6,7 +6,7 @@
 
 import { isRecord } from '../../../lib/is-record.ts';
 import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
-import { badGoDuration, parseGoDuration, parseMicroTime } from '../../../lib/time/time.ts';
+import { parseMicroTime } from '../../../lib/time/time.ts';
 import { canonicalQuantity, parseQuantity } from '../quantity.ts';
 import {
   type FieldSchema,
@@ -219,21 +219,21 @@ function decodeScalar(decoding: Decoding, scalar: ScalarType, goName: string, gi
     case 'float64':
       return typeof given === 'number' ? given : mismatch(decoding, given, goName);
     case 'Quantity': {
-      if (typeof given !== 'string' && typeof given !== 'number') return fail(decoding, unparsable(given));
-      const parsed = parseQuantity(given);
-      return parsed.ok ? canonicalQuantity(given) : fail(decoding, parsed.error);
+      const written = typeof given === 'string' || typeof given === 'number' ? given : JSON.stringify(given);
+      const parsed = parseQuantity(written);
+      return parsed.ok ? canonicalQuantity(written) : fail(decoding, parsed.error);
     }
     case 'IntOrString':
       return typeof given === 'string' ? given : decodeScalar(decoding, 'int32', 'int32', given);
     case 'Time':
     case 'MicroTime':
-      return typeof given === 'string' && parseMicroTime(given) !== undefined
-        ? given
-        : fail(decoding, wrongTime(given, goName));
-    case 'Duration':
-      return typeof given === 'string' && parseGoDuration(given) !== undefined
-        ? given
-        : fail(decoding, badGoDuration(String(given)));
+      if (typeof given !== 'string') return mismatch(decoding, given, 'string');
+      if (parseMicroTime(given) !== undefined) return given;
+      return fail(
+        decoding,
+        goTimeProblem(given, scalar === 'MicroTime' ? 'microTime' : 'time') ??
+          `not simulated: the time ${JSON.stringify(given)}`,
+      );
     case 'bytes':
       return decodeBytes(decoding, given, goName);
     case 'any':
@@ -288,17 +288,6 @@ function fail(decoding: Decoding, error: string): undefined {
   return undefined;
 }
 
-function unparsable(given: unknown): string {
-  const parsed = parseQuantity(JSON.stringify(given));
-  return parsed.ok ? '' : parsed.error;
-}
-
-function wrongTime(given: unknown, goName: string): string {
-  if (typeof given !== 'string') return `json: cannot unmarshal ${jsonKind(given)} into Go value of type string`;
-  const layout = goName === 'v1.MicroTime' ? 'microTime' : 'time';
-  return goTimeProblem(given, layout) ?? `not simulated: the time ${JSON.stringify(given)}`;
-}
-
 /** The value of an absent field: undefined, or the zero value if Go always writes the field. */
 function emptyOf(field: FieldSchema): unknown {
   if (field.pointer || field.omitZero) return isNull(field) ? null : undefined;
@@ -344,8 +333,6 @@ function zeroOf(type: TypeRef): unknown {
       return 0;
     case 'Quantity':
       return '0';
-    case 'Duration':
-      return '0s';
     default:
       return null;
   }

@@ -3,6 +3,7 @@
  * kind and apiVersion.
  * @source encoding/json, staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json
  */
+import { isRecord } from '../../../lib/is-record.ts';
 import { kindOf } from '../kinds.ts';
 import { mustTypeSchema, type TypeRef, typeSchema } from '../schema.ts';
 
@@ -21,11 +22,11 @@ export function escaped(json: string): string {
 
 /** A response body with its fields in Go's order; other values are returned unchanged. */
 export function inGoOrder(body: unknown): unknown {
-  if (!isFields(body) || typeof body['kind'] !== 'string') return body;
+  if (!isRecord(body) || typeof body['kind'] !== 'string') return body;
   const { kind, apiVersion } = body;
   const type = typeOf(String(apiVersion), kind);
   if (type !== undefined) return struct(type, body);
-  if (kind === 'PartialObjectMetadata' && isFields(body['metadata']))
+  if (kind === 'PartialObjectMetadata' && isRecord(body['metadata']))
     return { kind, apiVersion, metadata: struct('meta.ObjectMeta', body['metadata']) };
   const itemType = listedType(body);
   if (itemType !== undefined) return list(body, itemType, body['items'] as readonly unknown[]);
@@ -61,7 +62,7 @@ function list(body: Fields, itemType: string, items: readonly unknown[]): Fields
 
 /** One item of a list of a built-in kind. */
 export function itemInGoOrder(item: unknown, type: string): unknown {
-  if (!isFields(item)) return item;
+  if (!isRecord(item)) return item;
   const { kind: _kind, apiVersion: _version, ...rest } = item;
   return struct(type, rest);
 }
@@ -85,7 +86,7 @@ function inOrder(type: TypeRef, value: unknown): unknown {
   if (typeof value !== 'object' || value === null) return value;
   switch (type.kind) {
     case 'object':
-      return isFields(value) ? struct(type.typeName, value) : value;
+      return isRecord(value) ? struct(type.typeName, value) : value;
     case 'list':
       return Array.isArray(value) && type.of.kind !== 'scalar' ? value.map((item) => inOrder(type.of, item)) : value;
     case 'map':
@@ -99,14 +100,10 @@ function inOrder(type: TypeRef, value: unknown): unknown {
 /** Custom resources have no Go struct, so all their keys are sorted. */
 function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
-  return isFields(value) ? keysSorted(value, sorted) : value;
+  return isRecord(value) ? keysSorted(value, sorted) : value;
 }
 
 function keysSorted(map: Fields, each: (value: unknown) => unknown): Fields {
   const keys = Object.keys(map).sort();
   return Object.fromEntries(keys.map((key) => [key, each(map[key])]));
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -3,9 +3,11 @@
  * kind, and the fields by number. The result is the same object as from JSON.
  * @source staging/src/k8s.io/apimachinery/pkg/runtime/serializer/protobuf/protobuf.go, the types' generated.pb.go
  */
+
 import { BinaryReader, WireType } from '@bufbuild/protobuf/wire';
 import { bytesToBase64 } from '../../../lib/base64.ts';
-import { formatGoDuration, formatMicroTime, formatTime } from '../../../lib/time/time.ts';
+import { isRecord } from '../../../lib/is-record.ts';
+import { formatMicroTime, formatTime } from '../../../lib/time/time.ts';
 import { kindOf } from '../kinds.ts';
 import { parseApiVersion } from '../path.ts';
 import { type FieldSchema, mustTypeSchema, numberedFields, type TypeRef, type TypeSchema } from '../schema.ts';
@@ -137,7 +139,7 @@ function readField(fields: Fields, field: FieldSchema, reader: BinaryReader, wir
   } else if (type.kind === 'map') {
     const before = fields[name];
     const [key, value] = readEntry(type.of, delimited(reader, wireType, goName), depth);
-    const map = isFields(before) ? before : {};
+    const map = isRecord(before) ? before : {};
     setKey(map, key, value);
     fields[name] = map;
   } else fields[name] = readValue(type, reader, wireType, goName, depth);
@@ -187,7 +189,7 @@ function readValue(type: TypeRef, reader: BinaryReader, wireType: WireType, goNa
 
 /** Types that are messages in protobuf but scalars in JSON. */
 function readWrappedScalar(
-  scalar: 'Quantity' | 'IntOrString' | 'Time' | 'MicroTime' | 'Duration' | 'any',
+  scalar: 'Quantity' | 'IntOrString' | 'Time' | 'MicroTime' | 'any',
   goName: string,
   bytes: Uint8Array,
   depth: number,
@@ -209,8 +211,6 @@ function readWrappedScalar(
       return bytes.length === 0 ? null : formatTime(first * 1000);
     case 'MicroTime':
       return bytes.length === 0 ? null : formatMicroTime(first * 1_000_000 + Math.trunc(second / 1000));
-    case 'Duration':
-      return formatGoDuration(Math.trunc(first / 1000));
   }
 }
 
@@ -282,10 +282,6 @@ function integer(reader: BinaryReader, wireType: WireType, goName: string): numb
 
 function isInteger(type: TypeRef): boolean {
   return type.kind === 'scalar' && (type.scalar === 'int32' || type.scalar === 'int64');
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
 function goNameOf(jsonName: string): string {

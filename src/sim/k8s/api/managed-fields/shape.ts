@@ -119,7 +119,6 @@ function shapeOf(type: TypeRef): Shape {
       switch (type.scalar) {
         case 'string':
         case 'bytes':
-        case 'Duration':
           return { kind: 'scalar', scalar: 'string' };
         case 'bool':
           return { kind: 'scalar', scalar: 'boolean' };

@@ -1,5 +1,8 @@
 /** Error messages for patches whose result cannot be decoded. */
+
 import { goText } from '../../../lib/go-template/format.ts';
+import { isRecord } from '../../../lib/is-record.ts';
+import { goEscape } from '../../../lib/json-text.ts';
 import { inGoOrder } from '../encoding/encode.ts';
 import { mustTypeSchema, type TypeRef } from '../schema.ts';
 import type { PatchType } from './patch.ts';
@@ -18,8 +21,7 @@ export function patchedText(type: PatchType, object: unknown, patch: unknown, sc
   remember(before, untouched);
   if (type === 'json') remember(patch, untouched);
   const after = applyPatch(type, before, patch, schema);
-  const text = JSON.stringify(after.ok ? sorted(after.value, untouched) : null);
-  return text.replace(/[<>&]/g, (found) => `\\u00${found.charCodeAt(0).toString(16)}`);
+  return goEscape(JSON.stringify(after.ok ? sorted(after.value, untouched) : null));
 }
 
 function remember(value: unknown, known: Set<unknown>): void {
@@ -40,7 +42,7 @@ function sorted(value: unknown, untouched: ReadonlySet<unknown>): unknown {
  * @source staging/src/k8s.io/apimachinery/pkg/runtime/converter.go
  */
 export function unconvertible(typeName: string, value: unknown): string | undefined {
-  if (!isFields(value)) return `cannot restore struct from: ${goKind(value)}`;
+  if (!isRecord(value)) return `cannot restore struct from: ${goKind(value)}`;
   for (const { name, type } of mustTypeSchema(typeName).fields) {
     const problem = typeMismatch(type, value[name]);
     if (problem !== undefined) return problem;
@@ -52,7 +54,7 @@ function typeMismatch(type: TypeRef, value: unknown): string | undefined {
   if (value === undefined || value === null) return undefined;
   if (type.kind === 'object') return unconvertible(type.typeName, value);
   if (type.kind !== 'scalar') {
-    const fits = type.kind === 'list' ? Array.isArray(value) : isFields(value);
+    const fits = type.kind === 'list' ? Array.isArray(value) : isRecord(value);
     if (!fits) return `cannot restore ${type.kind === 'list' ? 'slice' : 'map'} from ${goKind(value)}`;
     for (const item of Object.values(value)) {
       const problem = typeMismatch(type.of, item);
@@ -73,8 +75,4 @@ function goKind(value: unknown): string {
   if (Array.isArray(value)) return 'slice';
   if (typeof value === 'number') return Number.isInteger(value) ? 'int64' : 'float64';
   return { boolean: 'bool', object: 'map' }[typeof value as string] ?? typeof value;
-}
-
-function isFields(value: unknown): value is Fields {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

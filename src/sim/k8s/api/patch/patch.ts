@@ -2,11 +2,13 @@
  * Patches of the API server: JSON patch (RFC 6902), merge patch (RFC 7386) and strategic merge patch.
  * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/patch.go, gopkg.in/evanphx/json-patch.v4
  */
+
 import { isRecord } from '../../../lib/is-record.ts';
+import { jsonKind } from '../encoding/decode.ts';
 import { deepEqual } from '../equal.ts';
 import { badRequest, requestEntityTooLarge, unknownError, unprocessable } from '../status.ts';
 import type { Status } from '../types.ts';
-import { applyStrategicPatch } from './strategic-patch.ts';
+import { applyStrategicPatch, BAD_RETAIN_KEYS } from './strategic-patch.ts';
 
 export type PatchType = 'json' | 'merge' | 'strategic';
 
@@ -39,7 +41,8 @@ export function applyPatch(type: PatchType, object: unknown, patch: unknown, sch
   }
   if (type === 'merge') return { ok: true, value: applyMergePatch(object, patch) };
   const merged = applyStrategicPatch(schemaType, object, patch);
-  return merged.ok ? merged : { ok: false, status: unknownError(merged.error) };
+  if (merged.ok) return merged;
+  return { ok: false, status: (merged.error === BAD_RETAIN_KEYS ? badRequest : unknownError)(merged.error) };
 }
 
 /** RFC 7386: null deletes a key, maps are merged, other values replaced. */
@@ -221,10 +224,4 @@ function indexOf(list: readonly unknown[], key: string): number | undefined {
 
 function isOperation(value: unknown): value is Operation {
   return isRecord(value) && typeof value['op'] === 'string' && typeof value['path'] === 'string';
-}
-
-function jsonKind(value: unknown): string {
-  if (value === null) return 'null';
-  if (Array.isArray(value)) return 'array';
-  return typeof value === 'boolean' ? 'bool' : typeof value;
 }

@@ -5,14 +5,7 @@
 import { isRecord } from '../../../lib/is-record.ts';
 import { deepEqual } from '../equal.ts';
 import { type FieldSchema, objectTypeOf } from '../schema.ts';
-import {
-  applyStrategicPatch,
-  DELETE_FROM_LIST,
-  mergeRuleOf,
-  PATCH_DIRECTIVE,
-  RETAIN_KEYS,
-  SET_ELEMENT_ORDER,
-} from './strategic-patch.ts';
+import { DELETE_FROM_LIST, mergeRuleOf, PATCH_DIRECTIVE, RETAIN_KEYS, SET_ELEMENT_ORDER } from './strategic-patch.ts';
 
 type Fields = Readonly<Record<string, unknown>>;
 
@@ -197,13 +190,6 @@ function diffItems(
   if (options.setElementOrder && changed && after.length > 0) {
     patch[SET_ELEMENT_ORDER + key] = after.map((item) => ({ [mergeKey]: item[mergeKey] }));
   }
-}
-
-/** Whether the patch changes nothing in the object. */
-export function isNoChange(typeName: string, live: Fields, patch: Fields): boolean {
-  if (Object.keys(patch).length === 0) return true;
-  const result = applyStrategicPatch(typeName, live, patch);
-  return result.ok && deepEqual(result.value, live);
 }
 
 function isScalar(value: unknown): boolean {

@@ -17,6 +17,7 @@ export const PATCH_DIRECTIVE = '$patch';
 export const RETAIN_KEYS = '$retainKeys';
 export const DELETE_FROM_LIST = '$deleteFromPrimitiveList/';
 export const SET_ELEMENT_ORDER = '$setElementOrder/';
+export const BAD_RETAIN_KEYS = 'invalid patch format of retainKeys';
 
 /** An error in the patch; `applyStrategicPatch` turns it into a result. */
 class BadPatch extends Error {}
@@ -94,11 +95,11 @@ function wholeMap(directive: unknown, patch: Fields): Fields {
 function applyRetainKeys(merged: Record<string, unknown>, patch: Fields): void {
   const retained = patch[RETAIN_KEYS];
   if (retained === undefined) return;
-  if (!Array.isArray(retained)) throw new BadPatch('invalid patch format of retainKeys');
+  if (!Array.isArray(retained)) throw new BadPatch(BAD_RETAIN_KEYS);
   for (const key of Object.keys(patch)) {
     const special = key === RETAIN_KEYS || key.startsWith(DELETE_FROM_LIST) || key.startsWith(SET_ELEMENT_ORDER);
     if (!special && patch[key] !== null && !retained.includes(key)) {
-      throw new BadPatch('invalid patch format of retainKeys');
+      throw new BadPatch(BAD_RETAIN_KEYS);
     }
   }
   for (const key of Object.keys(merged)) if (!retained.includes(key)) delete merged[key];

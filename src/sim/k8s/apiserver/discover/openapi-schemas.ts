@@ -69,7 +69,6 @@ const PLAIN: Readonly<Record<string, readonly [name: string, schema: OpenApiSche
     `${META}.MicroTime`,
     { description: 'A moment, to the microsecond.', format: 'date-time', type: 'string' },
   ],
-  Duration: [`${META}.Duration`, { description: 'A length of time such as 1h30m.', type: 'string' }],
   RawExtension: [
     'io.k8s.apimachinery.pkg.runtime.RawExtension',
     { description: 'An object of any kind.', type: 'object' },

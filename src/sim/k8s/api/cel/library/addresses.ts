@@ -70,10 +70,16 @@ function prefixOf(text: string): Prefix | undefined {
 }
 
 function mustPrefix(text: string): Prefix {
-  return (
-    prefixOf(text) ??
-    fail(`network address parse error during conversion from string: netip.ParsePrefix(${goQuote(text)})`)
-  );
+  // Kubernetes wraps the error twice.
+  const start = 'network address parse error during conversion from string: '.repeat(2);
+  return prefixOf(text) ?? fail(`${start}netip.ParsePrefix(${goQuote(text)}): ${prefixProblem(text)}`);
+}
+
+function prefixProblem(text: string): string {
+  const [, ip, bits = ''] = /^(.*)\/([^/]*)$/s.exec(text) ?? [];
+  if (ip === undefined) return "no '/'";
+  if (strictIp(ip) === undefined) return `ParseAddr(${goQuote(ip)}): unable to parse IP`;
+  return /^[1-9]\d*$/.test(bits) ? 'prefix length out of range' : `bad bits after slash: ${goQuote(bits)}`;
 }
 
 function holds({ ip, length }: Prefix, other: Ip): boolean {

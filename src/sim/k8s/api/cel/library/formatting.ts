@@ -8,6 +8,12 @@ import { entriesOf, fail, isMap, typeNameOf, unwrapped } from '../cel-values.ts'
 import { durationText, timestampText } from './times.ts';
 
 const RADIX: Readonly<Record<string, number>> = { b: 2, o: 8, d: 10, x: 16, X: 16 };
+const ONLY: Readonly<Record<number, string>> = {
+  2: 'only integers and bools can be formatted as binary',
+  8: 'octal clause can only be used on integers',
+  10: 'decimal clause can only be used on integers',
+  16: 'only integers, byte buffers, and strings can be formatted as hex',
+};
 
 export function formatted(template: string, args: readonly unknown[]): string {
   let next = 0;
@@ -36,7 +42,7 @@ function clause(verb: string, value: unknown, precision: number): string {
   const bytes = typeof value === 'string' ? utf8Bytes(value) : value;
   if (radix === 16 && bytes instanceof Uint8Array)
     return cased(Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join(''));
-  return refuse(verb === 'd' ? 'decimal clause can only be used on integers' : `%${verb} can only be used on integers`);
+  return refuse(ONLY[radix] ?? '');
 }
 
 function textOf(value: unknown): string {

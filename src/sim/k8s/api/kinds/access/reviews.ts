@@ -3,11 +3,7 @@ import { defineKind, type Kind } from '../../kind.ts';
 /** Reviews, such as TokenReview and SubjectAccessReview, are answered but not stored. */
 function review(group: string, kind: string, plural: string, schema: string, namespaced = false): Kind {
   const stored = false;
-  return defineKind({ group, kind, plural, schema, namespaced, stored, verbs: ['create'], validateName: anyName });
-}
-
-function anyName(): readonly string[] {
-  return [];
+  return defineKind({ group, kind, plural, schema, namespaced, stored, verbs: ['create'] });
 }
 
 export const tokenreviews = review(

@@ -13,7 +13,6 @@ export const secrets = defineKind<Secret>({
   namespaced: true,
   schema: 'core.Secret',
   defaults: (secret) => mergeStringData(withFields(secret, { type: secret.type ?? 'Opaque' })),
-  prepareUpdate: (secret, old) => (secret.type ? secret : withFields(secret, { type: old.type })),
   validate: validateSecret,
   revalidateOnUpdate: false,
   validateUpdate: validateSecretUpdate,
