@@ -77,7 +77,8 @@ export const pgDump: ContainerTool<State> = {
         rows: rowsOf(answers[index * 2 + 1]),
       }));
       if (state.hasTables) for (const { table, shape } of parts) write(run, createText(table, shape));
-      if (state.hasRows) for (const { table, rows } of parts) write(run, insertText(table, rows));
+      if (state.hasRows) for (const { table, shape, rows } of parts) write(run, insertText(table, shape, rows));
+      if (state.hasRows) for (const { table, shape, rows } of parts) write(run, sequenceText(table, shape, rows));
       // Constraints come last, so that tables can be restored in any order.
       if (state.hasTables) for (const { table, shape } of parts) write(run, keyText(table, shape, false));
       if (state.hasTables) for (const { table, shape } of parts) write(run, keyText(table, shape, true));
@@ -87,7 +88,9 @@ export const pgDump: ContainerTool<State> = {
   },
 };
 
-function rowsOf(answer: StatementAnswer | undefined): readonly (readonly (string | null)[])[] {
+type Rows = readonly (readonly (string | null)[])[];
+
+function rowsOf(answer: StatementAnswer | undefined): Rows {
   return answer?.k === 'result' && answer.result.k === 'rows' ? answer.result.rows : [];
 }
 
@@ -106,11 +109,22 @@ function createText(table: string, shape: StatementAnswer | undefined): string {
   return `--\n-- Name: ${table}; Type: TABLE; Schema: public\n--\n\nCREATE TABLE public.${table} (\n${lines.join(',\n')}\n);\n\n\n`;
 }
 
-function insertText(table: string, rows: readonly (readonly (string | null)[])[]): string {
-  const quoted = (cell: string | null) =>
-    cell === null ? 'NULL' : /^-?\d+(\.\d+)?$/.test(cell) ? cell : `'${cell.replaceAll("'", "''")}'`;
+function insertText(table: string, shape: StatementAnswer | undefined, rows: Rows): string {
+  const isNumber = rowsOf(shape).map(([, type]) => /^((small|big)?int|numeric|real|double)/.test(type ?? ''));
+  const quoted = (cell: string | null, index: number) =>
+    cell === null || isNumber[index] ? (cell ?? 'NULL') : `'${cell.replaceAll("'", "''")}'`;
   const lines = rows.map((row) => `INSERT INTO public.${table} VALUES (${row.map(quoted).join(', ')});\n`);
   return `--\n-- Data for Name: ${table}; Type: TABLE DATA; Schema: public\n--\n\n${lines.join('')}\n\n`;
+}
+
+/** Without these statements, a restored table would give its next row an id that is in use. */
+function sequenceText(table: string, shape: StatementAnswer | undefined, rows: Rows): string {
+  const lines = rowsOf(shape).map(([name, , , , fallback], index) => {
+    const last = rows.reduce((most, row) => Math.max(most, Number(row[index])), 0);
+    if (!/^(nextval\(|generated)/.test(fallback ?? '')) return '';
+    return `SELECT pg_catalog.setval('public.${table}_${name}_seq', ${Math.max(1, last)}, ${last > 0});\n\n\n`;
+  });
+  return lines.join('');
 }
 
 /** Builds ALTER TABLE statements from the lists of indexes and constraints that `\d` prints below the columns. */

@@ -15,7 +15,7 @@ export interface Item {
   readonly at: number;
   /** Prefix of errors in a file: `psql:init.sql:3: `. */
   readonly place: string;
-  /** Index of its `-c` argument. An error skips the rest of the same argument. */
+  /** The same for all items of one `-c` argument, whose rest an error skips. */
   readonly group: number;
 }
 
@@ -29,31 +29,32 @@ export interface Input {
 /** Reads all statements and commands. @returns null while more input is expected, or an exit status */
 export function gather(run: ContainerRun, input: Input): Item[] | number | null {
   const { options, variables } = input;
-  const commands = allOf(options, 'command');
   if (hasOption(options, 'list')) return [{ text: '\\l', whole: '', at: 0, place: '', group: 0 }];
-  if (commands.length > 0)
-    return commands.flatMap((text, group) => {
-      if (text.startsWith('\\')) return [{ text: text.trim(), whole: text, at: 0, place: '', group }];
-      return splitStatements(text, 'postgres').map((part) => ({
-        text: part.text,
-        whole: text,
-        at: part.at,
-        place: '',
-        group,
-      }));
-    });
-  const [file] = allOf(options, 'file');
-  if (file !== undefined && file !== '-') {
-    const text = readText(run, file);
-    return text === undefined
-      ? fail(run, `psql: error: ${file}: No such file or directory`)
-      : itemsOf(text, variables, file);
+  const given = options.given.filter(([name]) => name === 'command' || name === 'file');
+  if (given.length === 0 || allOf(options, 'file').includes('-'))
+    for (let text = read(run); text !== undefined; text = read(run)) {
+      if (text === null) return null;
+      input.text += text;
+    }
+  if (given.length === 0) return itemsOf(input.text, variables, '');
+  const items: Item[] = [];
+  for (const [name, value = ''] of given) {
+    const first = items.length;
+    if (name === 'command') {
+      items.push(...commandItems(value, first));
+      continue;
+    }
+    const text = value === '-' ? input.text : readText(run, value);
+    if (text === undefined) return fail(run, `psql: error: ${value}: No such file or directory`);
+    for (const item of itemsOf(text, variables, value === '-' ? '' : value))
+      items.push({ ...item, group: first + item.group });
   }
-  for (let text = read(run); text !== undefined; text = read(run)) {
-    if (text === null) return null;
-    input.text += text;
-  }
-  return itemsOf(input.text, variables, '');
+  return items;
+}
+
+function commandItems(whole: string, group: number): Item[] {
+  const parts = whole.startsWith('\\') ? [{ text: whole.trim(), at: 0 }] : splitStatements(whole, 'postgres');
+  return parts.map(({ text, at }) => ({ text, whole, at, place: '', group }));
 }
 
 /** Splits input into items: statements end with `;`, commands of psql at the end of the line. */

@@ -4,7 +4,7 @@ import type { ContainerRun, ContainerTool } from '../../linux/container/containe
 import { hasTerminal, write } from '../../sh/streams.ts';
 import type { Wait } from '../../sh/task.ts';
 import { INPUT } from '../../sh/tool.ts';
-import { fail, notSimulated } from '../../sh/tools/options.ts';
+import { fail, notSimulated, reportIgnored } from '../../sh/tools/options.ts';
 import { allOf, hasOption, optionOf } from '../shared/databases/client-options.ts';
 import type { StatementAnswer } from '../shared/databases/protocol.ts';
 import type { Question } from '../shared/databases/question.ts';
@@ -17,10 +17,11 @@ import {postgresProblem, postgresVersion, readPostgresOptions,
 } from './connection.ts'; // biome-ignore format: a list of names reads best as running text
 import { gather, type Input, type Item, itemsOf } from './psql-input.ts';
 
+/** Options whose names begin with a dash have no effect. */
 const NAMES = {
   c: 'command', command: 'command', f: 'file', file: 'file', t: 'bare', 'tuples-only': 'bare', A: 'unaligned', 'no-align': 'unaligned',
   x: 'expanded', expanded: 'expanded', csv: 'csv', F: 'separator', 'field-separator': 'separator', v: 'set', set: 'set', variable: 'set', l: 'list', list: 'list',
-  X: 'ignored', 'no-psqlrc': 'ignored', a: 'ignored', b: 'ignored', e: 'ignored', E: 'ignored', n: 'ignored', '1': 'ignored', 'single-transaction': 'ignored', P: 'pset', pset: 'pset',
+  X: 'ignored', 'no-psqlrc': 'ignored', a: '-a', b: '-b', e: '-e', E: '-E', n: 'ignored', '1': '--single-transaction', 'single-transaction': '--single-transaction', P: 'pset', pset: 'pset',
 }; // biome-ignore format: a table
 
 interface State extends Input {
@@ -56,6 +57,8 @@ export const psql: ContainerTool<State> = {
       return 0;
     }
     if (hasOption(options, 'pset')) return notSimulated(run, 'psql --pset');
+    const ignored = options.given.map(([name]) => name).filter((name) => name.startsWith('-'));
+    reportIgnored(run, 'psql', ignored);
     const variables = new Map(
       allOf(options, 'set').map((pair) => [pair.replace(/=[\s\S]*/, ''), pair.slice(pair.indexOf('=') + 1)]),
     );

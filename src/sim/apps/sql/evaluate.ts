@@ -140,7 +140,9 @@ function shifted(
   scope: Scope,
 ): Value {
   const count = evaluate(amount, scope);
-  return date === null || count === null ? null : shiftTime(date, toNumber(count) * sign, unit);
+  return date === null || count === null
+    ? null
+    : shiftTime(date, toNumber(count) * sign, unit, scope.session.facts.dialect);
 }
 
 function binary(expression: Binary, scope: Scope): Value {

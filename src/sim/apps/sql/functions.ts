@@ -93,6 +93,17 @@ function uuid(session: Session): string {
   return `${digits.slice(0, 8)}-${digits.slice(8, 12)}-4${digits.slice(13, 16)}-a${digits.slice(17, 20)}-${digits.slice(20)}`;
 }
 
+/** Sets the counter of a serial column. As in PostgreSQL, a rollback does not undo it. */
+function setSequence([name = '', value = 1, isUsed = true]: readonly Value[], { store, database }: Session): Value {
+  const sequence = String(name).replace(/^public\./, '');
+  const table = [...(store.databases.get(database)?.tables.values() ?? [])].find((each) =>
+    each.columns.some((column) => column.isCounted && `${each.name}_${column.name}_seq` === sequence),
+  );
+  if (table === undefined) throw notSimulated(`the sequence ${sequence}, which belongs to no column`);
+  table.counter.next = toNumber(value) + (isUsed === false ? 0 : 1);
+  return value;
+}
+
 const COMMON: Readonly<Record<string, SqlFunction>> = {
   ABS: strict(([value = 0]) => {
     const decimal = toDecimal(value);
@@ -125,9 +136,6 @@ const COMMON: Readonly<Record<string, SqlFunction>> = {
     text.slice(0, Number(length)).padStart(checkedLength(Number(length)), filler),
   ),
   LTRIM: onText((text) => text.trimStart()),
-  MD5: () => {
-    throw notSimulated('MD5');
-  },
   MOD: strict(([a = 0, b = 0]) => {
     const rest = calculate(toDecimal(a), '%', toDecimal(b), 0) ?? null;
     return rest === null || isDecimal(a) || isDecimal(b) ? rest : toNumber(rest);
@@ -177,7 +185,7 @@ const MYSQL: Readonly<Record<string, SqlFunction>> = {
   IF: ([condition = null, yes = null, no = null]) =>
     condition !== null && toDecimal(condition).units !== 0n ? yes : no,
   IFNULL: ([value = null, other = null]) => value ?? other,
-  INSTR: onText((text, datePart = '') => text.toLowerCase().indexOf(datePart.toLowerCase()) + 1),
+  INSTR: onText((text, part = '') => text.toLowerCase().indexOf(part.toLowerCase()) + 1),
   LAST_INSERT_ID: (_args, { lastId }) => lastId,
   LCASE: onText((text) => text.toLowerCase()),
   LENGTH: onText((text) => utf8Bytes(text).length),
@@ -219,19 +227,28 @@ const POSTGRES: Readonly<Record<string, SqlFunction>> = {
   PG_SLEEP: (args, session) => sleep(args, session, ''),
   RANDOM: (_args, session) => nextRandom(session),
   SESSION_USER: (_args, { user }) => user,
+  SETVAL: strict(setSequence),
   SPLIT_PART: onText((text, separator = '', index = '1') => text.split(separator)[Number(index) - 1] ?? ''),
-  STRPOS: onText((text, datePart = '') => text.indexOf(datePart) + 1),
-  TO_CHAR: () => {
-    throw notSimulated('to_char');
-  },
+  STRPOS: onText((text, part = '') => text.indexOf(part) + 1),
   USER: (_args, { user }) => user,
   VERSION: (_args, { facts }) =>
     `PostgreSQL ${facts.version} (Debian ${facts.version}-1.pgdg13+1) on x86_64-pc-linux-gnu, compiled by gcc (Debian 14.2.0-19) 14.2.0, 64-bit`,
 };
 
+/** Common functions of the real servers that are not simulated. */
+const ABSENT: Readonly<Record<Dialect, RegExp>> = {
+  mysql:
+    /^(JSON_\w+|REGEXP_\w+|ASCII|BENCHMARK|DATEDIFF|DAYNAME|EXP|FIND_IN_SET|FORMAT|FROM_BASE64|FROM_UNIXTIME|HEX|LN|LOCATE|LOG|MD5|PI|POW|SHA1|SIGN|STR_TO_DATE|SUBSTRING_INDEX|TIMEDIFF|TO_BASE64|TRUNCATE)$/,
+  postgres:
+    /^(JSONB?_\w+|REGEXP_\w+|PG_\w+|TO_\w+|AGE|ASCII|CHR|CURRENT_SETTING|CURRVAL|DATE_PART|DATE_TRUNC|DECODE|ENCODE|EXP|FORMAT|GENERATE_SERIES|LASTVAL|LN|LOG|MD5|NEXTVAL|PI|POW|SET_CONFIG|SIGN|TRUNC|UNNEST)$/,
+};
+
+/** @returns undefined for an unknown function */
 export function functionOf(name: string, dialect: Dialect): SqlFunction | undefined {
   const own = dialect === 'mysql' ? MYSQL : POSTGRES;
-  return Object.hasOwn(own, name) ? own[name] : Object.hasOwn(COMMON, name) ? COMMON[name] : undefined;
+  if (Object.hasOwn(own, name)) return own[name];
+  if (ABSENT[dialect].test(name)) throw notSimulated(`the function ${name.toLowerCase()}`);
+  return Object.hasOwn(COMMON, name) ? COMMON[name] : undefined;
 }
 
 /** Functions that return numbers. They tell that a column is numeric even if the result has no rows. */
@@ -239,10 +256,11 @@ export const NUMERIC_FUNCTIONS =
   /^(ABS|CEIL|CEILING|CHAR_LENGTH|CONNECTION_ID|COUNT|DAY|FLOOR|HOUR|INSTR|LAST_INSERT_ID|LENGTH|MINUTE|MOD|MONTH|POWER|RAND|RANDOM|ROUND|SECOND|SQRT|STRPOS|SUM|AVG|UNIX_TIMESTAMP|YEAR)$/;
 
 /** Adds an interval to a timestamp. */
-export function shiftTime(value: Value, amount: number, unit: string): Value {
+export function shiftTime(value: Value, amount: number, unit: string, dialect: Dialect): Value {
   const text = String(value);
   const seconds = { second: 1, minute: 60, hour: 3_600, day: 86_400, week: 604_800 }[unit];
   if (seconds === undefined) throw notSimulated(`intervals in ${unit}s`);
   const shifted = formatDate(epochMs(value) + amount * seconds * 1_000, '%F %T');
-  return text.length === 10 && seconds >= 86_400 ? shifted.slice(0, 10) : shifted + (text.endsWith('+00') ? '+00' : '');
+  const isDate = dialect === 'mysql' && text.length === 10 && seconds >= 86_400;
+  return isDate ? shifted.slice(0, 10) : shifted + (text.endsWith('+00') ? '+00' : '');
 }

@@ -177,6 +177,8 @@ function parseCreate(reader: Reader): Statement {
     case 'UNLOGGED TABLE': {
       const ifExists = acceptIfExists(reader);
       const table = parseTableName(reader);
+      if (reader.sees('LIKE') || (reader.sees('(') && /^like$/i.test(reader.ahead(1).text)))
+        throw notSimulated('CREATE TABLE … LIKE');
       const parts = reader.sees('(') ? parseColumns(reader) : { columns: [], keys: [], references: [], checks: [] };
       // Skips table options such as ENGINE=InnoDB and TABLESPACE.
       while (!reader.isAtEnd() && !reader.sees('AS') && !reader.sees('SELECT')) reader.next();
