@@ -66,7 +66,7 @@ function startBird(env: Readonly<Record<string, string>>, io: Io): void {
 }
 
 function felixProblem(io: Io): string | undefined {
-  const main = io.self.replace(/\/exec-\d+$/, '');
+  const main = io.self.replace(/\/exec-\d+(\/.*)?$/, '');
   const isServing = io.processes().some(({ id, ports }) => id === main && ports.size > 0);
   const url = 'http://localhost:9099/readiness';
   return isServing

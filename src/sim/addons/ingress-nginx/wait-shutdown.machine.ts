@@ -14,7 +14,7 @@ type Ctx = Context<object, Io>;
 type Args = ContextArgs<object>;
 
 function controller({ context: { io } }: Args) {
-  const main = io.self.replace(/\/exec-\d+$/, '');
+  const main = io.self.replace(/\/exec-\d+(\/.*)?$/, '');
   return io.processes().find(({ id }) => id === main);
 }
 

@@ -276,7 +276,8 @@ function fromFiles(
     const index = indexes.map((name) => path + name).find((each) => files.read(each) !== undefined);
     if (index !== undefined) return readable(incoming, index, scopes, files);
     if (wanted !== '/' && !isDirectory(path)) return missing(incoming, path + (indexes[0] ?? ''), scopes);
-    if (inherited(scopes, 'autoindex')?.args[0] === 'on') return answers(incoming, listing(uri, path, files), scopes);
+    if (inherited(scopes, 'autoindex')?.args[0] === 'on')
+      return answers(incoming, listing(uri, files.match(`${path}*`), isDirectory), scopes);
     return answers(incoming, nginxError(version, 403), scopes, `directory index of "${path}" is forbidden`);
   }
   if (files.read(path) !== undefined) return readable(incoming, path, scopes, files);
@@ -308,8 +309,8 @@ function missing(incoming: NginxRequest, path: string, scopes: NginxServer['scop
   );
 }
 
-function listing(uri: string, path: string, files: ConfigFiles): AppResponse {
-  const links = files.match(`${path}*`).map((each) => each.slice(each.lastIndexOf('/') + 1));
+function listing(uri: string, paths: readonly string[], isDirectory: (path: string) => boolean): AppResponse {
+  const links = paths.map((path) => path.slice(path.lastIndexOf('/') + 1) + (isDirectory(path) ? '/' : ''));
   const lines = links.map((name) => `<a href="${name}">${name}</a>\n`).join('');
   const title = `Index of ${uri}`;
   const head = `<html>\n<head><title>${title}</title></head>\n<body>\n<h1>${title}</h1><hr><pre><a href="../">../</a>\n`;
