@@ -5,9 +5,11 @@
  * @source brancz/kube-rbac-proxy:cmd/kube-rbac-proxy/app/kube-rbac-proxy.go, pkg/filters/auth.go
  */
 
+import { tokenOf } from '../../k8s/api/http.ts';
 import { type ApiClient, createApiClient, handleApiClientEvent, inClusterConfig } from '../../k8s/client/api-client.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import { askAccess, reviewEvent } from '../../k8s/client/metrics-access.ts';
+import { reportUnsimulated } from '../../k8s/client/settings/unsimulated.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import type { Program } from '../../kernel/kernel.ts';
@@ -44,6 +46,10 @@ const FLAGS = flagTable({
   int: 'proxy-endpoints-port=0 v=0 http2-max-concurrent-streams http2-max-size',
 });
 
+/** Flags that would change who gets in, or where. */
+const NOT_SIMULATED =
+  /^(allow-paths|auth-header-fields-enabled|auth-token-audiences|client-ca-file|config-file|insecure-listen-address|kubeconfig|oidc-issuer|tls-cert-file)$/;
+
 const machine = plainServer<RbacProxy, ProxyEvent>({
   id: 'kube-rbac-proxy',
   description: 'Forwards the requests that the API server authorizes.',
@@ -75,6 +81,8 @@ function start({ context: { me, io } }: Args): void {
     io.exit(1);
     return;
   }
+  const ignored = [...read.flags.set].filter((name) => NOT_SIMULATED.test(name)).map((name) => `--${name}`);
+  reportUnsimulated(io, 'kube-rbac-proxy', ignored);
   me.upstream = flagText(read.flags, 'upstream').replace(/^https?:\/\/|\/.*$/g, '');
   me.ignoredPaths = flagList(read.flags, 'ignore-paths');
   me.client = createApiClient(found.config);
@@ -103,14 +111,24 @@ function work({ context: { me, io }, event }: ActionArgs<RbacProxy, ProxyEvent>)
   if (event.type === 'REQUEST') {
     const { call, body: request } = event;
     if (typeof request.path !== 'string') io.cancel(call, 'malformed HTTP request');
+    else if (me.ignoredPaths.includes(request.path)) {
+      me.pending.set(call, request);
+      forward(me, io, call);
+    } else if (tokenOf(request) === undefined) deny(io, call, undefined);
+    else if (request.method !== 'GET')
+      io.reply(call, { status: 501, body: `not simulated: ${request.method} through kube-rbac-proxy\n` });
     else {
       me.pending.set(call, request);
-      if (me.ignoredPaths.includes(request.path)) forward(me, io, call);
-      else askAccess(client, io, call, request);
+      askAccess(client, io, call, request);
     }
-  } else if (reviewEvent(client, io, event, (call) => forward(me, io, call))) {
+  } else if (reviewEvent(client, io, event, (call) => forward(me, io, call), deny)) {
     for (const call of me.pending.keys()) if (!io.isOpen(call)) me.pending.delete(call);
   } else if (event.type === 'REPLY') onUpstreamReply(io, event);
+}
+
+function deny(io: Io, call: CallId, user: string | undefined): void {
+  if (user === undefined) io.reply(call, { status: 401, body: 'Unauthorized\n' });
+  else io.reply(call, { status: 403, body: `Forbidden (user=${user}, verb=get, resource=, subresource=)\n` });
 }
 
 function forward({ upstream, pending }: RbacProxy, io: Io, call: CallId): void {

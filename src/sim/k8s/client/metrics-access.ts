@@ -59,8 +59,17 @@ export function accessEvent(client: ApiClient, io: Io, event: KernelEvent, metri
   return reviewEvent(client, io, event, (call) => io.reply(call, { status: 200, body: metrics() }));
 }
 
-/** As `accessEvent`, for servers that answer allowed requests later. */
-export function reviewEvent(client: ApiClient, io: Io, event: KernelEvent, allow: (call: CallId) => void): boolean {
+/**
+ * As `accessEvent`, for servers that answer allowed requests later.
+ * @param deny  for a server with its own error pages; there is no user if the token is invalid
+ */
+export function reviewEvent(
+  client: ApiClient,
+  io: Io,
+  event: KernelEvent,
+  allow: (call: CallId) => void,
+  deny: typeof refuse = refuse,
+): boolean {
   if (event.type !== 'REPLY' || !hasTag<Tag>(event, 'metricsFor')) return false;
   const { tag } = event;
   const { metricsFor: call, path } = tag;
@@ -69,9 +78,9 @@ export function reviewEvent(client: ApiClient, io: Io, event: KernelEvent, allow
   if (!reply.ok) io.reply(call, { status: 500, body: `Internal Server Error: "${path}": ${reply.error}\n` });
   else if (tag.user !== undefined) {
     if (status?.allowed === true) allow(call);
-    else refuse(io, call, tag.user, path);
+    else deny(io, call, tag.user, path);
   } else if (status?.authenticated === true) review(client, io, call, status.user ?? {}, path);
-  else io.reply(call, { status: 401, body: JSON.stringify(unauthorized()) });
+  else deny(io, call, undefined, path);
   return true;
 }
 
@@ -89,7 +98,8 @@ function review(
   apiRequest(client, io, { method: 'POST', path, body }, tag, TIMEOUT_MS);
 }
 
-function refuse(io: Io, call: CallId, user: string, path: string): void {
+function refuse(io: Io, call: CallId, user: string | undefined, path: string): void {
   const status = forbidden({ group: '', resource: '' }, '', `User "${user}" cannot get path "${path}"`);
-  io.reply(call, { status: 403, body: JSON.stringify(status) });
+  if (user === undefined) io.reply(call, { status: 401, body: JSON.stringify(unauthorized()) });
+  else io.reply(call, { status: 403, body: JSON.stringify(status) });
 }
