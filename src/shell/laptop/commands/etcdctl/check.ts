@@ -189,10 +189,12 @@ export async function checkDatascale(client: EtcdClient, options: EtcdctlOptions
 }
 
 /** Memory usage that the first endpoint reports at /metrics; 0 if unavailable. */
-async function memoryBytes({ endpoints }: EtcdClient, io: CommandIo): Promise<number> {
+async function memoryBytes({ endpoints: [endpoint = ''], tlsFor }: EtcdClient, io: CommandIo): Promise<number> {
   const request = { method: 'GET', path: '/metrics' };
   const { host, signal } = io;
-  const answer = await io.gateway.call(addressOf(endpoints[0] ?? ''), request, { host, signal });
+  // Here, unlike elsewhere, certificates alone do not turn TLS on.
+  const tls = endpoint.startsWith('https://') ? tlsFor(endpoint) : undefined;
+  const answer = await io.gateway.call(addressOf(endpoint), request, { host, tls, signal });
   const text = answer.ok ? String((answer.body as HttpResponse).body) : '';
   return Number(/^process_resident_memory_bytes (\S+)/m.exec(text)?.[1] ?? 0);
 }

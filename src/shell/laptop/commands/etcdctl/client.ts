@@ -27,6 +27,7 @@ const STALE: readonly string[] = [etcdErrors.invalidAuthToken.message, etcdError
 
 export interface EtcdClient {
   readonly endpoints: readonly string[];
+  tlsFor(endpoint: string): ClientTls | undefined;
   /** Tries the endpoints in order until one responds. */
   call<M extends EtcdMethod>(method: M, request: EtcdRequests[M]): Promise<CallResult<M>>;
   callAt<M extends EtcdMethod>(endpoint: string, method: M, request: EtcdRequests[M]): Promise<CallResult<M>>;
@@ -142,6 +143,7 @@ export async function openClient(
 
   const client: EtcdClient = {
     endpoints,
+    tlsFor,
     callAt,
     async call(method, request) {
       const [first = '127.0.0.1:2379', ...others] = endpoints;
