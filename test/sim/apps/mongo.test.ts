@@ -41,6 +41,7 @@ describe('mongosh', () => {
     shell("db.users.insertMany([{ _id: 1, name: 'Bob', age: 17 }, { _id: 2, name: 'Eva', age: 25, tags: ['a'] }])");
     const answers: readonly (readonly [string, string])[] = [
       ['db.users.countDocuments()', '3'],
+      ["db.users.countDocuments({ tags: { $elemMatch: { $lt: 'b' } } })", '1'],
       ['db.users.find({ age: { $gte: 25 } }, { _id: 0, name: 1 }).sort({ age: 1 })', "[ { name: 'Eva' }, { name: 'Ana' } ]"],
       ["db.users.findOne({ name: 'Nobody' })", 'null'],
       ["db.users.updateOne({ _id: 1 }, { $inc: { age: 1 }, $push: { tags: 'new' } })", "{\n  acknowledged: true,\n  insertedId: null,\n  matchedCount: 1,\n  modifiedCount: 1,\n  upsertedCount: 0\n}"],
@@ -57,6 +58,8 @@ describe('mongosh', () => {
   it("shows the server's errors", () => {
     const { shell } = server(booted(), 'db');
     shell('db.t.insertOne({ _id: 1 })');
+    expect(shell('db.t.find({ _id: { $big: 1 } })').stderr).toContain('unknown operator: $big');
+    expect(shell('db.t.find({ _id: { $mod: [2, 1] } })').stderr).toBe('not simulated: $mod\n');
     expect(shell('db.t.insertOne({ _id: 1 })')).toMatchObject({
       stdout: '',
       stderr: 'MongoServerError: E11000 duplicate key error collection: test.t index: _id_ dup key: { _id: 1 }\n',

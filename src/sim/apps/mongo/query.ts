@@ -60,9 +60,7 @@ function matchesOperator(operator: string, value: Value, operand: Value, all: Fi
     case '$size':
       return Array.isArray(value) && value.length === operand;
     case '$elemMatch':
-      return (
-        Array.isArray(value) && isFields(operand) && value.some((item) => isFields(item) && matches(item, operand))
-      );
+      return Array.isArray(value) && isFields(operand) && value.some((item) => matchesItem(item, operand));
     case '$regex': {
       const pattern = regexOf(String(operand), String(all['$options'] ?? ''));
       return someItem((item) => typeof item === 'string' && pattern.test(item));
@@ -70,8 +68,16 @@ function matchesOperator(operator: string, value: Value, operand: Value, all: Fi
     case '$options':
       return true;
     default:
+      if (/^\$(mod|type|bits(All|Any)(Set|Clear)|geoIntersects|geoWithin|near|nearSphere)$/.test(operator))
+        throw new UnknownPart(operator);
       throw new MongoError(`unknown operator: ${operator}`, 'BadValue');
   }
+}
+
+/** The condition is about the item itself, as in `{ $gt: 1 }`, or about its fields. */
+function matchesItem(item: Value, condition: Fields): boolean {
+  const isAboutItem = /^\$(?!and|or|nor)/.test(Object.keys(condition)[0] ?? '');
+  return isAboutItem ? matchesValue(item, condition) : isFields(item) && matches(item, condition);
 }
 
 function regexOf(source: string, flags: string): RegExp {

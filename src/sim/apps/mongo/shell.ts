@@ -120,12 +120,14 @@ export type ShellOutcome =
 export function runMongoShell(shell: ShellEnvironment, session: MongoSession, script: string): ShellOutcome {
   const run = evaluationFor(shell, session);
   try {
-    const command = runCommandWord(shell, session, script.trim().replace(/;$/, ''));
+    const command = attempt(run, () => runCommandWord(shell, session, script.trim().replace(/;$/, '')));
     if (command !== undefined) return { k: 'value', text: command };
     const parsed = parseJavaScript(script);
     if (!parsed.ok) return { k: 'error', text: `SyntaxError: ${parsed.message}. (${parsed.line}:${parsed.column})\n` };
     runProgram(run, parsed.program, session.scope);
-    return { k: 'value', text: showResult(shell, session, run.last, methodContextOf(shell, session, run)) };
+    // A cursor runs its query only now.
+    const text = attempt(run, () => showResult(shell, session, run.last, methodContextOf(shell, session, run)));
+    return { k: 'value', text };
   } catch (problem) {
     return outcomeOf(problem);
   }
@@ -168,7 +170,7 @@ function evaluationFor(shell: ShellEnvironment, session: MongoSession): Evaluati
 }
 
 /** Turns errors of the server into exceptions that scripts can catch. */
-function attempt(run: Evaluation, work: () => Value): Value {
+function attempt<T>(run: Evaluation, work: () => T): T {
   try {
     return work();
   } catch (problem) {
