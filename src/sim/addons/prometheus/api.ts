@@ -27,7 +27,7 @@ export function answerWeb(me: Prometheus, io: Io, request: AppRequest | undefine
   if (typeof request?.path !== 'string') return { status: 400, body: '400 Bad Request' };
   const [path = '', text = ''] = request.path.split('?');
   const prefix = me.options?.prefix ?? '';
-  if (!path.startsWith(prefix)) return notFound();
+  if (!path.startsWith(prefix)) return NOT_FOUND;
   const route = path.slice(prefix.length);
   const sent = request.method === 'POST' && typeof request.body === 'string' ? readQuery(request.body) : {};
   if (route.startsWith('/api/v1/'))
@@ -59,12 +59,8 @@ export function answerWeb(me: Prometheus, io: Io, request: AppRequest | undefine
         return { status: 405, body: 'Only POST or PUT requests allowed' };
       return reload() ? { status: 200, body: '' } : { status: 500, body: 'failed to reload config: see the log\n' };
     default:
-      return notFound();
+      return NOT_FOUND;
   }
-}
-
-function notFound(): AppResponse {
-  return NOT_FOUND;
 }
 
 function success(data: unknown, warnings: ReadonlySet<string> = new Set()): AppResponse {
@@ -74,6 +70,10 @@ function success(data: unknown, warnings: ReadonlySet<string> = new Set()): AppR
 function failure(status: number, errorType: string, error: string): AppResponse {
   return jsonResponse(status, { status: 'error', errorType, error });
 }
+
+/** Routes of the real API that are not simulated. */
+const OTHER_ROUTES =
+  /^(admin\/.+|format_query|metadata|notifications|parse_query|query_exemplars|read|scrape_pools|status\/(flags|tsdb|walreplay)|targets\/metadata|write)$/;
 
 function answerApi(me: Prometheus, io: Io, route: string, query: Query): AppResponse {
   const label = /^label\/([^/]+)\/values$/.exec(route)?.[1];
@@ -129,7 +129,7 @@ function answerApi(me: Prometheus, io: Io, route: string, query: Query): AppResp
         storageRetention: '15d',
       });
     default:
-      return notFound();
+      return OTHER_ROUTES.test(route) ? failure(501, 'unavailable', `not simulated: /api/v1/${route}`) : NOT_FOUND;
   }
 }
 

@@ -15,6 +15,7 @@ export const httpdImages = (): Images => ({
     workingDir: '/usr/local/apache2',
     env: ['HTTPD_PREFIX=/usr/local/apache2', 'HTTPD_VERSION={version}'],
     programs: { httpd: 'httpd', 'httpd-foreground': 'httpd' },
+    standIn: { tools: 'ab apachectl htpasswd' },
     files: APACHE_FILES,
   },
   'registry.k8s.io/e2e-test-images/httpd': {

@@ -185,6 +185,9 @@ const config: RedisCommand = (store, [action = '', name = '', value = '']) => {
       return OK;
     case 'resetstat':
       return OK;
+    case 'rewrite':
+    case 'help':
+      return error(`ERR not simulated: the command config ${action.toLowerCase()}`);
     default:
       return error(`ERR unknown subcommand '${action}'. Try CONFIG HELP.`);
   }

@@ -454,7 +454,8 @@ function unary(run: Evaluation, { operator, argument }: tree.UnaryExpression, sc
   if (operator === 'typeof' && argument.type === 'Identifier') {
     try {
       return typeOf(lookUp(run, argument.name, scope));
-    } catch {
+    } catch (problem) {
+      if (!(problem instanceof Thrown)) throw problem;
       return 'undefined';
     }
   }
@@ -561,9 +562,13 @@ function callExpression(run: Evaluation, node: tree.CallExpression, scope: Scope
   }
   if (name === 'toString' && !isFields(self)) return textOf(self);
   const called = member(run, self, name);
-  if (called === undefined && (typeof self === 'string' || Array.isArray(self))) throw new NotSimulated(run.line);
+  const isStandard = typeof self === 'string' || Array.isArray(self) || STANDARD_OBJECT.test(sourceOf(callee));
+  if (called === undefined && isStandard) throw new NotSimulated(run.line);
   return call(run, called, self, args, sourceOf(callee));
 }
+
+/** A method of an object of which only some are simulated. */
+const STANDARD_OBJECT = /^(Array|Date|Math|Number|Object|String|console|fs|http|os|process)\.\w+$/;
 
 function sourceOf(node: tree.Expression): string {
   if (node.type === 'Identifier') return node.name;
