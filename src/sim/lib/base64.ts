@@ -58,6 +58,22 @@ export function base64ToBytes(encoded: string): Uint8Array | undefined {
   return bytes.subarray(0, at);
 }
 
+/** The error of Go's base64.StdEncoding, which needs the padding and skips line breaks; undefined if the text is valid. */
+export function base64Problem(text: string): string | undefined {
+  const illegal = (at: number) => `illegal base64 data at input byte ${at}`;
+  const end = text.search(/[^A-Za-z0-9+/\r\n]|$/);
+  const digits = text.slice(0, end).replace(/[\r\n]/g, '').length % 4;
+  if (end === text.length) return digits === 0 ? undefined : illegal(end - digits);
+  if (text[end] !== '=' || digits < 2) return illegal(end);
+  const skipBreaks = (at: number) => at + text.slice(at).search(/[^\r\n]|$/);
+  let at = skipBreaks(end + 1);
+  if (digits === 2) {
+    if (text[at] !== '=') return illegal(at === text.length ? at : at - 1);
+    at = skipBreaks(at + 1);
+  }
+  return at < text.length ? illegal(at) : undefined;
+}
+
 /** UTF-8 bytes of a text; lone surrogates become U+FFFD. */
 export function utf8Bytes(text: string): Uint8Array {
   const plain = new Uint8Array(text.length);

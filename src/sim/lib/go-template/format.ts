@@ -33,14 +33,14 @@ interface Verb {
 
 const PLAIN: Verb = { letter: 'v', flags: '', width: 0, precision: undefined };
 
-const isNil = (value: unknown): boolean => kindOf(value) === 'invalid';
+const isInvalid = (value: unknown): boolean => kindOf(value) === 'invalid';
 
 /** Text of a value that an action prints. */
 export function printed(value: unknown): string {
   // An action also finds a String method that needs a pointer; fmt does not.
   const method = value instanceof GoStruct ? value.members['String'] : undefined;
   if (method instanceof GoFunction) return String(method.run());
-  return isNil(value) ? '<no value>' : operand(value, PLAIN);
+  return isInvalid(value) ? '<no value>' : operand(value, PLAIN);
 }
 
 /** `%v` of JSON data: `map[a:1 b:[x <nil>]]`. */
@@ -113,14 +113,16 @@ export function sprintf(pattern: string, values: readonly unknown[]): string {
     },
   );
   if (isReordered || next >= values.length) return text;
-  const extra = values.slice(next).map((value) => `${typeOf(value)}${isNil(value) ? '' : `=${operand(value, PLAIN)}`}`);
+  const extra = values
+    .slice(next)
+    .map((value) => `${typeOf(value)}${isInvalid(value) ? '' : `=${operand(value, PLAIN)}`}`);
   return `${text}%!(EXTRA ${extra.join(', ')})`;
 }
 
 /** Formats a whole argument. */
 function operand(value: unknown, verb: Verb): string {
   const { letter } = verb;
-  if (isNil(value)) return 'vT'.includes(letter) ? padded('<nil>', verb) : `%!${letter}(<nil>)`;
+  if (isInvalid(value)) return 'vT'.includes(letter) ? padded('<nil>', verb) : `%!${letter}(<nil>)`;
   if (letter === 'T') return padded(typeOf(value).slice(0, verb.precision), verb);
   if (letter === 'p' && typeof plain(value) === 'object') throw new Unsupported('the format %p of printf');
   const isPointer = value instanceof GoStruct && value.text === undefined && value.type.startsWith('*');
@@ -130,7 +132,7 @@ function operand(value: unknown, verb: Verb): string {
 /** Formats an argument or one of its parts. */
 function formatted(given: unknown, verb: Verb): string {
   const value = plain(given);
-  if (isNil(value)) return verb.style === '#' ? 'interface {}(nil)' : '<nil>';
+  if (isInvalid(value)) return verb.style === '#' ? 'interface {}(nil)' : '<nil>';
   if (value instanceof GoStruct) return structText(value, verb);
   if (value instanceof GoBytes && 'sqxX'.includes(verb.letter)) return formatted(value.text, verb);
   if (typeof value === 'object') return collectionText(value, verb);

@@ -1,5 +1,5 @@
 /** Functions of Go's standard library for strings, where JavaScript's differ. */
-import { base64ToBytes } from '../base64.ts';
+import { base64Problem, base64ToBytes } from '../base64.ts';
 import { bytesOf, textOf } from '../bytes.ts';
 
 /** Go maps each letter to one letter, so `ß` has no capital. */
@@ -22,22 +22,9 @@ export function queryEscaped(text: string): string {
   );
 }
 
-/** base64.StdEncoding, which needs the padding and skips line breaks. @throws Error with the position of the mistake */
+/** @throws Error with Go's message */
 export function base64Decoded(text: string): string {
-  const illegal = (at: number) => new Error(`illegal base64 data at input byte ${at}`);
-  const end = text.search(/[^A-Za-z0-9+/\r\n]|$/);
-  const digits = text.slice(0, end).replace(/[\r\n]/g, '').length % 4;
-  if (end === text.length) {
-    if (digits > 0) throw illegal(end - digits);
-  } else {
-    if (text[end] !== '=' || digits < 2) throw illegal(end);
-    const skipBreaks = (at: number) => at + text.slice(at).search(/[^\r\n]|$/);
-    let at = skipBreaks(end + 1);
-    if (digits === 2) {
-      if (text[at] !== '=') throw illegal(at === text.length ? at : at - 1);
-      at = skipBreaks(at + 1);
-    }
-    if (at < text.length) throw illegal(at);
-  }
+  const problem = base64Problem(text);
+  if (problem !== undefined) throw new Error(problem);
   return textOf(base64ToBytes(text) ?? new Uint8Array());
 }

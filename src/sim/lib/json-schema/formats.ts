@@ -35,7 +35,7 @@ const FORMATS: Readonly<Record<string, Check | 'not simulated'>> = {
   semver: 'not simulated',
 };
 
-/** Every text has an unknown format. @throws LimitError */
+/** An unknown format accepts every text. @throws LimitError */
 export function formatProblem(format: string, text: string): string | undefined {
   const check = Object.hasOwn(FORMATS, format) ? FORMATS[format] : undefined;
   if (check === 'not simulated') throw new LimitError(`the format ${format} in a schema`);

@@ -14,10 +14,3 @@ function decimal(value: number): [digits: bigint, exponent: number] {
   const [whole = '', fraction = ''] = mantissa.split('.');
   return [BigInt(whole + fraction), Number(exponent) - fraction.length];
 }
-
-/** Go's `%v` of a float64: `0.5`, `1e+06`. */
-export function floatText(value: number): string {
-  const size = Math.abs(value);
-  if (size === 0 || (size >= 1e-4 && size < 1e6)) return String(value);
-  return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
-}

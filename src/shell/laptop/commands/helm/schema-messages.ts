@@ -2,11 +2,12 @@
  * Helm's words for the failures of a JSON Schema.
  * @source github.com/santhosh-tekuri/jsonschema/v6 kind/kind.go, output.go
  */
+
+import { goFloat } from '../../../../sim/lib/go-float.ts';
 import { goQuote } from '../../../../sim/lib/go-quote.ts';
 import type { SchemaDocument } from '../../../../sim/lib/json-schema/document.ts';
 import type { Failure, Part } from '../../../../sim/lib/json-schema/failure.ts';
 import { pointerStep } from '../../../../sim/lib/json-schema/keywords.ts';
-import { floatText } from '../../../../sim/lib/json-schema/numbers.ts';
 import { typeOf } from '../../../../sim/lib/json-schema/validate.ts';
 import { checkLimit } from '../../../../sim/lib/limit.ts';
 
@@ -141,7 +142,7 @@ const shown = (value: unknown) => (typeof value === 'string' ? quote(value) : St
 /** As golang.org/x/text prints numbers in English: `65,535`, and `1.5×10⁰⁶` unless the number is a count. */
 function localNumber(value: number, keyword: string): string {
   const isCount = /Length|Items|Properties/.test(keyword);
-  const [digits = '', exponent] = (isCount ? String(value) : floatText(value)).split(/e\+?/);
+  const [digits = '', exponent] = (isCount ? String(value) : goFloat(value)).split(/e\+?/);
   if (exponent === undefined) return digits.replace(/\d+/, (whole) => whole.replace(/\B(?=(\d{3})+$)/g, ','));
   return `${digits}×10${exponent.replace(/./g, (digit) => '⁰¹²³⁴⁵⁶⁷⁸⁹'[Number(digit)] ?? '⁻')}`;
 }

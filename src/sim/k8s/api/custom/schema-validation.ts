@@ -3,9 +3,9 @@
  * @source k8s.io/kube-openapi/pkg/validation/{validate,errors}, apiextensions-apiserver/pkg/apiserver/validation/validation.go
  */
 
+import { goFloat } from '../../../lib/go-float.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import type { Failure, Part } from '../../../lib/json-schema/failure.ts';
-import { floatText } from '../../../lib/json-schema/numbers.ts';
 import { validate } from '../../../lib/json-schema/validate.ts';
 import { LimitError } from '../../../lib/limit.ts';
 import { type FieldError, goJson, invalid, notSupported, required, tooLong, tooMany } from '../field-error.ts';
@@ -151,7 +151,7 @@ function beyondBound(
     case 'minProperties':
       return should(actual, `have at least ${limit} ${keyword.slice(3).toLowerCase()}`);
     default: {
-      const printed = (number: number) => (isInteger(actual) && isInteger(number) ? String(number) : floatText(number));
+      const printed = (number: number) => (isInteger(actual) && isInteger(number) ? String(number) : goFloat(number));
       const isBadFactor = keyword === 'multipleOf' && limit <= 0;
       const detail = isBadFactor
         ? `factor MultipleOf declared for ${path} must be positive: ${printed(limit)}`

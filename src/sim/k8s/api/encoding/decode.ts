@@ -4,6 +4,7 @@
  * @source staging/src/k8s.io/apimachinery/pkg/runtime/serializer/json/json.go, encoding/json
  */
 
+import { base64Problem } from '../../../lib/base64.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 import { goTimeProblem } from '../../../lib/time/go-time-errors.ts';
 import { parseMicroTime } from '../../../lib/time/time.ts';
@@ -258,24 +259,6 @@ function decodeBytes(decoding: Decoding, given: unknown, goName: string): unknow
   if (typeof given !== 'string') return mismatch(decoding, given, goName);
   const problem = base64Problem(given);
   return problem === undefined ? given : fail(decoding, problem);
-}
-
-/** Go's error for a `[]byte` field. */
-export function base64Problem(text: string): string | undefined {
-  const wrong = corruptByte(text.replace(/[\r\n]/g, ''));
-  return wrong === undefined ? undefined : `illegal base64 data at input byte ${wrong}`;
-}
-
-/** The offset that Go's base64 decoder reports as corrupt: the start of an incomplete group of four digits. */
-function corruptByte(text: string): number | undefined {
-  const found = text.search(/[^A-Za-z0-9+/]/);
-  const end = found < 0 ? text.length : found;
-  const digits = end % 4;
-  if (found < 0) return digits === 0 ? undefined : end - digits;
-  if (text[end] !== '=' || digits < 2) return end;
-  if (digits === 2 && text[end + 1] !== '=') return end + 1 === text.length ? end + 1 : end;
-  const after = end + 4 - digits;
-  return after < text.length ? after : undefined;
 }
 
 function mismatch(decoding: Decoding, given: unknown, goName: string, what = jsonKind(given)): unknown {

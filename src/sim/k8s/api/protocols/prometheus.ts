@@ -1,4 +1,5 @@
 /** Writes and parses metrics in the Prometheus text format. */
+import { goFloat } from '../../../lib/go-float.ts';
 
 /** The configuration in the image of Prometheus. The program sees only files that are mounted, so it knows this one. */
 export const IMAGE_CONFIG = {
@@ -97,13 +98,6 @@ export function histogramSamples(
     return { labels: { ...labels, le }, value: total, suffix: '_bucket' };
   });
   return [...buckets, { labels, value: sum, suffix: '_sum' }, { labels, value: total, suffix: '_count' }];
-}
-
-/** Formats a number like Go's shortest float64 form: with an exponent from a million on. */
-export function goFloat(value: number): string {
-  if (!Number.isFinite(value)) return Number.isNaN(value) ? 'NaN' : value > 0 ? '+Inf' : '-Inf';
-  if (Math.abs(value) < 1_000_000 && (value === 0 || Math.abs(value) >= 0.0001)) return String(value);
-  return value.toExponential().replace(/e([+-])(\d)$/, 'e$10$2');
 }
 
 /** Samples by metric name; other lines are ignored. */

@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/apiserver/pkg/admission/plugin/webhook/request/admissionreview.go
  */
 
-import { decodeBase64 } from '../../../lib/base64.ts';
+import { base64Problem, decodeBase64 } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import {
   ANY,
@@ -19,7 +19,6 @@ import {
   type ValueOf,
 } from '../../../lib/go-unmarshal.ts';
 import type { AppResponse } from '../../../lib/network/http.ts';
-import { base64Problem } from '../../api/encoding/decode.ts';
 import { groupVersionKindText } from '../../api/encoding/wrong-type.ts';
 import type { Kind } from '../../api/kind.ts';
 import { subresourceInfo } from '../discover/discovery-resources.ts';

@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/client-go/tools/clientcmd/api/v1/types.go
  */
 
-import { base64ToBytes } from '../../../lib/base64.ts';
+import { base64Problem } from '../../../lib/base64.ts';
 import { compareText } from '../../../lib/fields.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 
@@ -80,12 +80,7 @@ function typeMismatch(value: unknown, shape: Shape, struct: Struct, path: string
     `json: cannot unmarshal ${typeName(value)} into Go struct field ${struct.name}.${path} of type ${type}`;
   if (shape === 'string') return typeof value === 'string' ? undefined : mismatch('string');
   if (shape === 'bool') return typeof value === 'boolean' ? undefined : mismatch('bool');
-  if (shape === 'bytes') {
-    if (typeof value !== 'string') return mismatch('[]uint8');
-    const bad = value.replace(/[\r\n]/g, '').search(/[^A-Za-z0-9+/=]/);
-    if (bad !== -1) return `illegal base64 data at input byte ${bad}`;
-    return base64ToBytes(value) === undefined ? `illegal base64 data at input byte ${value.length}` : undefined;
-  }
+  if (shape === 'bytes') return typeof value === 'string' ? base64Problem(value) : mismatch('[]uint8');
   if ('list' in shape) {
     if (!Array.isArray(value)) return mismatch(`[]v1.${shape.list.name}`);
     for (const item of value) {

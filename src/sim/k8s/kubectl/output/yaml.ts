@@ -5,7 +5,7 @@
  */
 
 import { byteLength } from '../../../lib/bytes.ts';
-import { sprint } from '../../../lib/go-template/format.ts';
+import { goFloat } from '../../../lib/go-float.ts';
 import { isRecord } from '../../../lib/is-record.ts';
 
 const foldColumn = 80;
@@ -158,7 +158,7 @@ function literalOf(value: unknown): string {
   if (value === null || value === undefined) return 'null';
   if (Array.isArray(value)) return '[]';
   if (typeof value === 'object') return '{}';
-  if (typeof value === 'number' && !Number.isInteger(value)) return sprint([value]);
+  if (typeof value === 'number' && !Number.isInteger(value)) return goFloat(value);
   return String(value);
 }
 
