@@ -132,7 +132,7 @@ export function authenticate(server: Server, io: Io, call: CallId, { name, passw
   if (!auth.enabled) refuse(io, call, etcdErrors.authNotEnabled);
   else if (!isGood) {
     zap(io, 'warn', 'etcdserver/v3_server.go:559', 'invalid authentication was requested', { user: name });
-    refuse(io, call, etcdErrors.authFailed);
+    refuse(io, call, user?.noPassword ? etcdErrors.noPasswordUser : etcdErrors.authFailed);
   } else proposeAuth(server, io, call, { method: 'Authenticate', name, simpleToken: randomText(io, 16) });
 }
 

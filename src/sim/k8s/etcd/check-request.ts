@@ -37,11 +37,7 @@ function checkOperations(request: TxnRequest, maxOps: number): EtcdError | undef
   const count = Math.max(request.compare.length, request.success.length, request.failure.length);
   if (count > maxOps) return etcdErrors.tooManyOps;
   for (const compare of request.compare) if (compare.key === '') return etcdErrors.emptyKey;
-  for (const op of request.success) {
-    const error = checkOp(op, maxOps - count);
-    if (error !== undefined) return error;
-  }
-  for (const op of request.failure) {
+  for (const op of [...request.success, ...request.failure]) {
     const error = checkOp(op, maxOps - count);
     if (error !== undefined) return error;
   }
@@ -131,15 +127,12 @@ export function quotaCost(request: TxnOp): number {
   }
 }
 
-/** Whether a transaction writes nothing in either branch. Then it is a read and needs no log entry. */
-export function isReadOnly(request: TxnRequest): boolean {
-  const reads = (op: TxnOp): boolean => op.method === 'Range' || (op.method === 'Txn' && isReadOnly(op));
-  return request.success.every(reads) && request.failure.every(reads);
+/** Whether both branches only read. Then the transaction needs no log entry; a nested one always does. */
+export function isReadOnly({ success, failure }: TxnRequest): boolean {
+  return [...success, ...failure].every((op) => op.method === 'Range');
 }
 
-/** Whether a read-only transaction can be answered without asking the leader: all its ranges must be serializable. */
-export function isSerializable(request: TxnRequest): boolean {
-  const serializable = (op: TxnOp): boolean =>
-    (op.method === 'Range' && op.serializable === true) || (op.method === 'Txn' && isSerializable(op));
-  return request.success.every(serializable) && request.failure.every(serializable);
+/** Whether a read-only transaction can be answered without asking the leader. */
+export function isSerializable({ success, failure }: TxnRequest): boolean {
+  return [...success, ...failure].every((op) => op.method === 'Range' && op.serializable === true);
 }

@@ -87,6 +87,7 @@ export const etcdErrors = {
     code: 'InvalidArgument',
     message: 'etcdserver: authentication failed, invalid user ID or password',
   },
+  noPasswordUser: { code: 'Unknown', message: 'auth: authentication failed, password was given for no password user' },
   roleNotGranted: { code: 'FailedPrecondition', message: 'etcdserver: role is not granted to the user' },
   permissionNotGranted: {
     code: 'FailedPrecondition',

@@ -21,6 +21,7 @@ import { createWatchHub } from '../store/watch.ts';
 import { isCompatible, isTooOld, shortVersion } from '../versions.ts';
 import { checkCluster, type DiscoveryResult, handleDiscoveryResponse, startDiscovery } from './discovery.ts';
 import { handleDnsResponse, startSrvDiscovery } from './discovery-srv.ts';
+import { urlError } from './flag-values.ts';
 import {
   addressOfUrl,
   type EtcdConfig,
@@ -81,6 +82,11 @@ function isJoining(io: Io, { initialClusterState, dataDir }: EtcdConfig): boolea
 
 /** Asks the other members in --initial-cluster whether the cluster already exists. */
 function findCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
+  const wrongUrl = config.initialCluster.map(({ url }) => urlError(url)).find((error) => error !== undefined);
+  if (wrongUrl !== undefined) {
+    die(io, `error setting up initial cluster: ${wrongUrl}`);
+    return;
+  }
   if (!config.initialCluster.some(({ name }) => name === config.name)) {
     die(io, `couldn't find local name "${config.name}" in the initial cluster configuration`);
     return;
@@ -205,10 +211,8 @@ function startNewCluster(me: EtcdMemory, io: Io, config: EtcdConfig): void {
 function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: ClusterView): void {
   const names = new Set(config.initialCluster.map(({ name }) => name));
   const own = view.members.find((member) => sameUrls(member.peerUrls, urlsOf(config, config.name)));
-  let problem: string | undefined;
-  if (names.size !== view.members.length) problem = 'member count is unequal';
-  else if (own === undefined) problem = `unmatched member while checking PeerURLs`;
-  if (problem !== undefined || own === undefined) {
+  if (names.size !== view.members.length || own === undefined) {
+    const problem = names.size === view.members.length ? mismatchOf(config, view) : 'member count is unequal';
     const ids = view.members.map(({ id, name }) => `&{ID:${id} Attributes:{Name:${name}}}`).join(' ');
     die(io, `error validating peerURLs {ClusterID:${view.clusterId} Members:[${ids}] RemovedMemberIDs:[]}: ${problem}`);
     return;
@@ -222,6 +226,19 @@ function joinExistingCluster(me: EtcdMemory, io: Io, config: EtcdConfig, view: C
   disk.memberId = own.id;
   disk.initialized = true;
   startServer(me, io, config, disk, view.members);
+}
+
+/** Describes the first member of the cluster whose peer URLs are not in --initial-cluster. @source etcd:server/etcdserver/api/membership/cluster.go */
+function mismatchOf(config: EtcdConfig, { members }: ClusterView): string {
+  const idOf = (urls: readonly string[]) => memberId(urls, config.initialClusterToken);
+  const listed = config.initialCluster.map(({ name }) => urlsOf(config, name));
+  const [last] = listed.sort((a, b) => compareIds(idOf(b), idOf(a)));
+  const [missing] = members
+    .filter(({ peerUrls }) => !listed.some((urls) => sameUrls(urls, peerUrls)))
+    .sort((a, b) => compareIds(a.id, b.id));
+  const member = `${missing?.id}, [${missing?.peerUrls.join(' ')}]`;
+  const difference = `resolved urls: "${missing?.peerUrls[0]}" != "${last?.[0]}"`;
+  return `PeerURLs: no match found for existing member (${member}), last resolver error (${difference})`;
 }
 
 function urlsOf(config: EtcdConfig, name: string): string[] {

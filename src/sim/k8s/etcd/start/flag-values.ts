@@ -1,6 +1,7 @@
 /** Validates flag values as Go parses them. @source etcd:server/embed/config.go, etcd:server/features */
 
 import { findEntry } from '../../../lib/flags/support.ts';
+import { goUrlProblem } from '../../../lib/go-url.ts';
 import { durationMs } from '../../../lib/time/time.ts';
 import { ETCD_GATES } from './flag-table.ts';
 
@@ -16,7 +17,7 @@ export function complaintAbout(kind: string | undefined, value: string): string 
     case 'duration':
       return durationMs(value) === undefined ? 'parse error' : undefined;
     case 'state':
-      return value === 'new' || value === 'existing' ? undefined : `invalid value "${value}"`;
+      return value === 'new' || value === 'existing' ? undefined : 'invalid value';
     case 'urls':
       for (const url of value.split(',')) {
         const error = value === '' ? undefined : urlError(url.trim());
@@ -28,14 +29,15 @@ export function complaintAbout(kind: string | undefined, value: string): string 
   }
 }
 
-function urlError(url: string): string | undefined {
-  const match = /^([a-z]+):\/\/([^/]*)(\/.*)?$/.exec(url);
-  if (match === null) return `URL scheme must be http, https, unix, or unixs: ${url}`;
-  const [, scheme, host, path] = match;
-  if (scheme !== 'http' && scheme !== 'https') return `URL scheme must be http, https, unix, or unixs: ${url}`;
-  if (!/^(\[[^\]]+\]|[^:]+):\d+$/.test(host ?? '')) {
+/** @source etcd:client/pkg/types/urls.go */
+export function urlError(url: string): string | undefined {
+  if (/^unixs?:/.test(url)) return 'not simulated: Unix sockets in etcd';
+  const problem = goUrlProblem(url);
+  if (problem !== undefined) return problem;
+  const [, host, path] = /^https?:(?:\/\/)?([^/]*)(\/.*)?$/.exec(url) ?? [];
+  if (host === undefined) return `URL scheme must be http, https, unix, or unixs: ${url}`;
+  if (!/^(\[[^\]]+\]|[^:]+):\d+$/.test(host) || !url.includes('://'))
     return `URL address does not have the form "host:port": ${url}`;
-  }
   return path === undefined ? undefined : `URL must not contain a path: ${url}`;
 }
 

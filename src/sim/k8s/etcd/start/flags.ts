@@ -239,8 +239,6 @@ function build(values: ReadonlyMap<string, string>, version: string): FlagOutcom
   if (typeof gates === 'string')
     return unreadable(`invalid value "${text('feature-gates')}" for flag -feature-gates: ${gates}`);
   const initial = text('initial-cluster') || `${name}=${text('initial-advertise-peer-urls')}`;
-  const initialCluster = parseInitialCluster(initial);
-  if (typeof initialCluster === 'string') return invalid(`error setting up initial cluster: ${initialCluster}`);
   const config: EtcdConfig = {
     version,
     name,
@@ -250,7 +248,7 @@ function build(values: ReadonlyMap<string, string>, version: string): FlagOutcom
     listenMetricsUrls: list('listen-metrics-urls'),
     advertisePeerUrls: list('initial-advertise-peer-urls'),
     advertiseClientUrls: list('advertise-client-urls'),
-    initialCluster,
+    initialCluster: parseInitialCluster(initial),
     initialClusterState: text('initial-cluster-state') === 'existing' ? 'existing' : 'new',
     initialClusterToken: token,
     discovery,
@@ -281,15 +279,12 @@ function build(values: ReadonlyMap<string, string>, version: string): FlagOutcom
   };
 }
 
-/** Parses `infra1=http://10.0.1.11:2380,infra2=…`; returns an error text when it is malformed. */
-export function parseInitialCluster(text: string): EtcdConfig['initialCluster'] | string {
-  const members: { name: string; url: string }[] = [];
-  for (const pair of text.split(',')) {
-    const equals = pair.indexOf('=');
-    if (equals < 0) return `empty URL given for "${pair}"`;
-    members.push({ name: pair.slice(0, equals).trim(), url: pair.slice(equals + 1).trim() });
-  }
-  return members;
+/** Parses `infra1=http://10.0.1.11:2380,infra2=…`. The URLs are checked only when a member has no data yet. */
+export function parseInitialCluster(text: string): EtcdConfig['initialCluster'] {
+  return text.split(',').flatMap((pair) => {
+    const [name = '', url = ''] = pair.split(/=(.*)/s);
+    return pair === '' ? [] : { name: name.trim(), url: url.trim() };
+  });
 }
 
 /** The discovery method of a new cluster and the cluster token; or an error text. */
