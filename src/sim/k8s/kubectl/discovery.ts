@@ -4,8 +4,8 @@
  * @source staging/src/k8s.io/client-go/discovery, restmapper
  */
 
-import { has, objects, text, texts } from '../../lib/fields.ts';
-import { isRecord, type JsonObject } from '../../lib/is-record.ts';
+import { objects, text, texts } from '../../lib/fields.ts';
+import type { JsonObject } from '../../lib/is-record.ts';
 
 export interface Resource {
   readonly group: string;
@@ -105,33 +105,6 @@ export function fromAggregated(list: unknown): Resource[] {
   );
 }
 
-/** Resources of an APIResourceList. */
-export function fromResourceList(list: unknown): Resource[] {
-  const { group, version } = splitApiVersion(text(list, 'groupVersion'));
-  const entries = objects(list, 'resources');
-  return entries
-    .filter((entry) => !text(entry, 'name').includes('/'))
-    .map((entry) => ({
-      group: has(entry, 'group') ? text(entry, 'group') : group,
-      version: has(entry, 'version') ? text(entry, 'version') : version,
-      kind: text(entry, 'kind'),
-      name: text(entry, 'name'),
-      singular: text(entry, 'singularName') || text(entry, 'kind').toLowerCase(),
-      shortNames: texts(entry, 'shortNames'),
-      namespaced: entry['namespaced'] === true,
-      verbs: texts(entry, 'verbs'),
-      categories: texts(entry, 'categories'),
-      subresources: subresourcesOf(entries, text(entry, 'name')),
-    }));
-}
-
-function subresourcesOf(entries: readonly JsonObject[], name: string): string[] {
-  return entries
-    .map((entry) => text(entry, 'name'))
-    .filter((each) => each.startsWith(`${name}/`))
-    .map((each) => each.slice(name.length + 1));
-}
-
 /** The group versions of an APIGroupList (`apps/v1`, `batch/v1`, …), with each group's preferred version first. */
 export function groupVersionsOf(groups: unknown): string[] {
   return objects(groups, 'groups').flatMap((group) => {
@@ -139,10 +112,6 @@ export function groupVersionsOf(groups: unknown): string[] {
     const all = objects(group, 'versions').map((each) => text(each, 'groupVersion'));
     return [preferred, ...all.filter((each) => each !== preferred)].filter((each) => each !== '');
   });
-}
-
-export function isDiscovery(value: unknown): value is JsonObject {
-  return isRecord(value) && text(value, 'kind').endsWith('List');
 }
 
 /** The resource of a built-in kind, known without asking the server. */

@@ -11,16 +11,7 @@ import { type Kubeconfig, loadKubeconfig } from './access/kubeconfig.ts';
 import { choose, type KubeconfigChoice } from './access/kubeconfig-choice.ts';
 import type { ApiConnection, CommandContext, HttpRequest, HttpResponse } from './client.ts';
 import { isFailure } from './client.ts';
-import {
-  builtinResource,
-  Discovery,
-  fromAggregated,
-  fromResourceList,
-  groupVersionsOf,
-  isDiscovery,
-  pathOf,
-  type Resource,
-} from './discovery.ts';
+import { builtinResource, Discovery, fromAggregated, pathOf, type Resource } from './discovery.ts';
 import { Interrupted, KubectlError, StatusError, UnreachableError } from './errors.ts';
 import type { Flags } from './flags.ts';
 import { resolvePath } from './paths.ts';
@@ -202,20 +193,9 @@ export class Session {
   }
 
   private *discover(): Task<Discovery> {
-    const legacy = yield* this.firstContact();
-    if (text(legacy, 'kind') === 'APIGroupDiscoveryList') {
-      const groups = yield* this.request({ method: 'GET', path: '/apis', headers: { Accept: aggregatedAccept } });
-      return new Discovery([...fromAggregated(legacy), ...fromAggregated(groups)]);
-    }
-    const resources = fromResourceList(yield* this.request({ method: 'GET', path: '/api/v1' }));
-    const groups = yield* this.request({ method: 'GET', path: '/apis' });
-    if (text(groups, 'kind') === 'APIGroupDiscoveryList')
-      return new Discovery([...resources, ...fromAggregated(groups)]);
-    for (const groupVersion of groupVersionsOf(groups)) {
-      const answer = yield* this.raw({ method: 'GET', path: `/apis/${groupVersion}` });
-      if (isDiscovery(answer.body)) resources.push(...fromResourceList(answer.body));
-    }
-    return new Discovery(resources);
+    const core = yield* this.firstContact();
+    const groups = yield* this.request({ method: 'GET', path: '/apis', headers: { Accept: aggregatedAccept } });
+    return new Discovery([...fromAggregated(core), ...fromAggregated(groups)]);
   }
 
   /** If the server cannot be reached, the real client logs five failed discovery attempts before it gives up. */

@@ -5,6 +5,7 @@
 
 import { errorMessage } from '../../../lib/engine/error-message.ts';
 import { at, objects, record, text, texts } from '../../../lib/fields.ts';
+import { jsonSyntaxError } from '../../../lib/go-json.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { parseYaml } from '../../../lib/yaml/values.ts';
 import type { CommandContext, ConnectionTarget } from '../client.ts';
@@ -92,16 +93,24 @@ function failure(why: string): RawExit {
   return new RawExit(`Unable to connect to the server: getting credentials: ${why}`);
 }
 
+const TYPE_META = String.raw`struct { APIVersion string "json:\"apiVersion,omitempty\""; Kind string "json:\"kind,omitempty\"" }`;
+
 /** Reads an ExecCredential. */
 function credentialsIn(output: string, apiVersion: string): Partial<ConnectionTarget> {
+  const undecodable = (why: string) => failure(`decoding stdout: couldn't get version/kind; json parse error: ${why}`);
+  const wrongJson = output.trimStart().startsWith('{') ? jsonSyntaxError(output) : undefined;
+  if (wrongJson !== undefined) throw undecodable(wrongJson.message);
   let printed: unknown;
   try {
     printed = parseYaml(output);
   } catch (error) {
     throw failure(`decoding stdout: yaml: ${errorMessage(error)}`);
   }
-  if (!isRecord(printed)) throw failure("decoding stdout: couldn't get version/kind; json parse error");
-  const version = text(printed, 'apiVersion') || apiVersion;
+  if (!isRecord(printed) && printed !== null && printed !== undefined) {
+    const kind = Array.isArray(printed) ? 'array' : typeof printed === 'boolean' ? 'bool' : typeof printed;
+    throw undecodable(`json: cannot unmarshal ${kind} into Go value of type ${TYPE_META}`);
+  }
+  const version = text(printed, 'apiVersion') || 'client.authentication.k8s.io/__internal';
   if (version !== apiVersion)
     throw failure(`exec plugin is configured to use API version ${apiVersion}, plugin returned version ${version}`);
   if (at(printed, 'status') === undefined) throw failure("exec plugin didn't return a status field");

@@ -248,12 +248,6 @@ export function originalOf(live: JsonObject): JsonObject {
 /** `kubectl apply view-last-applied`. */
 function* viewLastApplied(session: Session): Task<undefined> {
   const output = session.flags.text('output') || 'yaml';
-  if (output !== 'yaml' && output !== 'json') {
-    throw usageError(
-      session.command,
-      `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
-    );
-  }
   const { infos, errors } = yield* select(session, {
     ...queryOf(session, session.flags.args),
     bareTypes: true,
@@ -263,7 +257,12 @@ function* viewLastApplied(session: Session): Task<undefined> {
   for (const info of infos) {
     const original = originalOf(info.object);
     // As in the real kubectl, an object that was never applied causes no error message.
-    if (Object.keys(original).length === 0) return undefined;
+    if (Object.keys(original).length === 0) continue;
+    if (output !== 'yaml' && output !== 'json')
+      throw usageError(
+        session.command,
+        `Unexpected -o output mode: ${output}, the flag 'output' must be one of yaml|json`,
+      );
     session.out(output === 'json' ? toJson(original) : toYaml(original));
   }
   return undefined;

@@ -62,11 +62,13 @@ function parseEdit(session: Session, word: 'label' | 'annotation'): { edit: Edit
     }
     set.set(key, value);
   }
-  for (const key of remove) {
-    if (set.has(key))
-      throw new KubectlError(
-        `can not both modify and remove a${word === 'label' ? '' : 'n'} ${word} in the same command`,
-      );
+  const conflicts = remove.filter((key) => set.has(key)).join(', ');
+  if (conflicts !== '') {
+    throw new KubectlError(
+      word === 'label'
+        ? 'can not both modify and remove a label in the same command'
+        : `can not both modify and remove the following annotation(s) in the same command: ${conflicts}`,
+    );
   }
   if (resources.length === 0 && session.flags.list('filename').length === 0) {
     throw new KubectlError('one or more resources must be specified as <resource> <name> or <resource>/<name>');

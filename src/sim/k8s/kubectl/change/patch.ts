@@ -103,7 +103,7 @@ function badPatch(kind: PatchKind, written: string): StatusError {
   });
 }
 
-function badLocalPatch(kind: PatchKind, written: string): KubectlError {
+export function badLocalPatch(kind: PatchKind, written: string): KubectlError {
   if (kind === 'json') return new KubectlError(jsonSyntaxError(written)?.message ?? '');
   return new KubectlError(kind === 'merge' ? 'Invalid JSON Patch' : 'invalid JSON document');
 }

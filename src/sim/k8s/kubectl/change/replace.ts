@@ -46,8 +46,9 @@ function* replace(session: Session): Task<undefined> {
     });
   }
   throwAll(failures.length === 0 ? errors : [...failures, ...asOne(errors)]);
-  if (infos.length === 0) throw new KubectlError('no objects passed to replace');
-  return undefined;
+  if (infos.length > 0 || !flags.is('force')) return undefined;
+  session.out('No resources found\n');
+  throw new KubectlError('no objects passed to replace');
 }
 
 function* put(session: Session, info: ResourceInfo, object: JsonObject): Task<JsonObject> {

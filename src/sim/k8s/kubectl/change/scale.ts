@@ -3,7 +3,7 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/scale, pkg/scale, pkg/cmd/autoscale
  */
 
-import { integer, text } from '../../../lib/fields.ts';
+import { integer, text, withField } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { parseQuantity } from '../../api/quantity.ts';
 import { apiVersionOf, builtinResource, pathOf } from '../discovery.ts';
@@ -41,7 +41,9 @@ function* scale(session: Session): Task<undefined> {
     yield* collect(failures, function* () {
       if (dryRunOf(session) !== 'client') yield* scaleOne(session, info, replicas, current);
       yield* recordCause(session, info.resource, info);
-      print(info.object, 'scaled', info.resource);
+      // In other groups, the number of replicas may be in any field.
+      const isKnown = info.resource.group === 'apps' || info.resource.group === '';
+      print(isKnown ? withField(info.object, ['spec', 'replicas'], replicas) : info.object, 'scaled', info.resource);
     });
   }
   throwAll(failures);
@@ -144,7 +146,10 @@ function metricsOf({ flags }: Session): JsonObject[] {
     const written = flags.text(name);
     if (written === '') continue;
     if (written.endsWith('%')) {
-      metrics.push(metric(name, { type: 'Utilization', averageUtilization: Number(written.slice(0, -1)) }));
+      const digits = written.slice(0, -1);
+      if (!/^\+?\d+$/.test(digits) || Number(digits) >= 2 ** 31)
+        throw new KubectlError(`invalid percentage value: ${digits}`);
+      metrics.push(metric(name, { type: 'Utilization', averageUtilization: Number(digits) }));
       continue;
     }
     const quantity = /^[\d.]+$/.test(written) ? `${Number(written)}${name === 'cpu' ? 'm' : 'Mi'}` : written;

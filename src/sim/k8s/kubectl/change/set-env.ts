@@ -24,7 +24,7 @@ function* setEnv(session: Session): Task<undefined> {
   const resources: string[] = [];
   const pairs: string[] = [];
   for (const arg of flags.args) {
-    if (arg.includes('=') || arg.endsWith('-')) pairs.push(arg);
+    if (arg.includes('=', 1) || arg.endsWith('-')) pairs.push(arg);
     else if (pairs.length > 0) {
       throw new KubectlError(`all resources must be specified before environment changes: ${flags.args.join(' ')}`);
     } else resources.push(arg);

@@ -8,6 +8,7 @@ import { compareText, nameOf } from '../../../lib/fields.ts';
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { baseName } from '../../../lib/paths.ts';
 import { goJson } from '../../api/field-error.ts';
+import { isConfigMapKey } from '../../api/names.ts';
 import { keyPairProblem } from '../../api/validation/warnings.ts';
 import type { CommandContext } from '../client.ts';
 import { KubectlError } from '../errors.ts';
@@ -23,8 +24,9 @@ export function* configMapOf(session: Source, name: string): Task<JsonObject> {
   const data = yield* collect(
     session,
     (key) => {
-      if (!validKey(key))
-        throw new KubectlError(`${JSON.stringify(key)} is not a valid key name for a ConfigMap: ${keyRule}`);
+      const complaints = isConfigMapKey(key).join(',');
+      if (complaints !== '')
+        throw new KubectlError(`${JSON.stringify(key)} is not a valid key name for a ConfigMap: ${complaints}`);
     },
     (key) =>
       `cannot add key ${JSON.stringify(key)}, another key by that name already exists in Data for ConfigMap ${JSON.stringify(name)}`,
@@ -44,13 +46,6 @@ function inBase64(entries: readonly (readonly [key: string, content: string])[])
   return new Map(entries.map(([key, content]) => [key, bytesToBase64(bytesOf(content))]));
 }
 
-const keyRule =
-  "a valid config key must consist of alphanumeric characters, '-', '_' or '.' (e.g. 'key.name',  or 'KEY_NAME',  or 'key-name', regex used for validation is '[-._a-zA-Z0-9]+')";
-
-function validKey(key: string): boolean {
-  return /^[-._a-zA-Z0-9]+$/.test(key) && key.length <= 253;
-}
-
 export function* secretOf(session: Source, name: string): Task<JsonObject> {
   const { flags } = session;
   const flavour = session.command.split(' ').at(-1);
@@ -59,8 +54,9 @@ export function* secretOf(session: Source, name: string): Task<JsonObject> {
   const data = yield* collect(
     session,
     (key) => {
-      if (!validKey(key))
-        throw new KubectlError(`${JSON.stringify(key)} is not valid key name for a Secret ${keyRule}`);
+      const complaints = isConfigMapKey(key).join(';');
+      if (complaints !== '')
+        throw new KubectlError(`${JSON.stringify(key)} is not valid key name for a Secret ${complaints}`);
     },
     (key) => `cannot add key ${key}, another key by that name already exists`,
   );
@@ -184,7 +180,7 @@ function* addFile(session: Source, source: string, put: (key: string, value: str
   if (equals !== -1) throw new KubectlError('cannot give a key name for a directory path');
   for (const name of yield* fs.list(path)) {
     const child = `${path}/${name}`;
-    if (validKey(name) && !(yield* fs.isDirectory(child))) put(name, yield* fs.readFile(child));
+    if (!(yield* fs.isDirectory(child))) put(name, yield* fs.readFile(child));
   }
 }
 

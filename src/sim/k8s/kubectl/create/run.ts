@@ -3,7 +3,6 @@
  * @source staging/src/k8s.io/kubectl/pkg/cmd/run/run.go, pkg/generate/versioned/run.go
  */
 
-import { errorMessage } from '../../../lib/engine/error-message.ts';
 import { nameOf, objects, record, text, withField } from '../../../lib/fields.ts';
 import { isRecord, type JsonObject } from '../../../lib/is-record.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
@@ -18,6 +17,7 @@ import {
   writeQuery,
 } from '../change/changes.ts';
 import { requestDeletion } from '../change/delete.ts';
+import { badLocalPatch } from '../change/patch.ts';
 import { applyLocally } from '../change/strategic.ts';
 import { builtinResource, pathOf } from '../discovery.ts';
 import { KubectlError, RawExit, usageError } from '../errors.ts';
@@ -127,19 +127,19 @@ export function overridden(session: Session, object: JsonObject): JsonObject {
   const written = session.flags.text('overrides');
   if (written === '') return object;
   const type = session.flags.text('override-type');
+  if (type !== 'merge' && type !== 'strategic' && type !== 'json')
+    throw new KubectlError(`invalid override type: ${type}`);
   let patch: unknown;
   try {
     patch = parseYaml(written);
-  } catch (error) {
-    if (type === 'merge') throw new KubectlError('Invalid JSON Patch');
-    throw new KubectlError(`unable to parse ${JSON.stringify(written)}: ${errorMessage(error)}`);
+  } catch {
+    throw badLocalPatch(type, written);
   }
   if (type === 'merge') {
     const merged = applyMergePatch(object, patch);
     return isRecord(merged) ? merged : object;
   }
-  if (type === 'strategic' || type === 'json') return applyLocally(builtinResource(object), object, type, patch);
-  throw new KubectlError(`invalid override type: ${type}, expected one of: merge, strategic, json`);
+  return applyLocally(builtinResource(object), object, type, patch);
 }
 
 function withNamespace(session: Session, object: JsonObject): JsonObject {

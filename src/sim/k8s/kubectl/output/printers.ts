@@ -221,7 +221,12 @@ export function withPathErrors<T>(action: () => T): T {
 }
 
 function columnsOfFile(content: string): [string, string][] {
-  const [headers = [], specs = []] = content.split('\n').map((line) => line.trim().split(/\s+/));
+  const [headers, specs] = (content.match(/[^\n]*\n|[^\n]+/g) ?? []).map((line): string[] => line.match(/\S+/g) ?? []);
+  if (headers === undefined || specs === undefined) {
+    throw new KubectlError(
+      `invalid template, missing ${headers === undefined ? 'header' : 'spec'} line. Expected format is one line of space separated headers, one line of space separated column specs.`,
+    );
+  }
   if (headers.length !== specs.length) {
     throw new KubectlError(
       `number of headers (${headers.length}) and field specifications (${specs.length}) don't match`,

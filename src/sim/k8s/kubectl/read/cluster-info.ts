@@ -11,7 +11,6 @@ import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
 import type { Task } from '../task.ts';
 import { clusterInfoDumpCommand } from './cluster-dump.ts';
-import { sortByPath } from './sort-by.ts';
 
 const newestClient = {
   major: '1',
@@ -160,12 +159,7 @@ function* apiResources(session: Session): Task<undefined> {
 }
 
 function sortResources(resources: readonly Resource[], sortBy: string): readonly Resource[] {
-  if (sortBy === 'name' || sortBy === 'kind') {
-    return sortByPath(resources, sortBy === 'name' ? '.name' : '.kind', (each) => ({
-      name: each.name,
-      kind: each.kind,
-    }));
-  }
+  if (sortBy === 'name' || sortBy === 'kind') return [...resources].sort((a, b) => compareText(a[sortBy], b[sortBy]));
   if (sortBy !== '') throw new KubectlError(`--sort-by accepts only name or kind`);
   return [...resources].sort((a, b) => compareText(a.group, b.group) || compareText(a.name, b.name));
 }

@@ -65,9 +65,9 @@ function* resolve(session: Session, target: string): Task<{ resource: Resource; 
     const found = discovery.find(word);
     if (found === undefined) continue;
     if (version === '') return { resource: found, path: words.slice(length) };
-    const kind = discovery.byKind(version, found.kind);
-    if (kind !== undefined) return { resource: kind, path: words.slice(length) };
-    throw new KubectlError(`couldn't find resource for "${version}, Resource=${found.name}"`);
+    const slash = version.lastIndexOf('/');
+    const elsewhere = { ...found, group: version.slice(0, Math.max(slash, 0)), version: version.slice(slash + 1) };
+    return { resource: discovery.byKind(version, found.kind) ?? elsewhere, path: words.slice(length) };
   }
   const resource = yield* catching(session.mapping(words[0] ?? ''), (error: unknown) => {
     // The real `explain` prints this error without the prefix `error: `.
@@ -86,17 +86,18 @@ function* schemaOf(session: Session, resource: Resource): Task<ExplainedField> {
   const index = yield* session.object({ method: 'GET', path: '/openapi/v3' });
   const root = pathOf({ ...resource, name: '' }, '').replace(/^\/|\/$/g, '');
   const url = text(index, 'paths', root, 'serverRelativeURL');
-  if (url === '') throw new KubectlError(`couldn't find resource for "${root}, Resource=${resource.name}"`);
+  const { group, version, kind } = resource;
+  const wanted = `${group}/${version}, Resource=${resource.name}`;
+  if (url === '') throw new KubectlError(`couldn't find resource for "${wanted}"`);
   const [path = '', hash = ''] = url.split('?hash=');
   const document = yield* session.object({ method: 'GET', path, query: { hash } });
-  const { group, version, kind } = resource;
   for (const [, schema] of entries(at(document, 'components', 'schemas'))) {
     const mine = objects(schema, 'x-kubernetes-group-version-kind').some(
       (gvk) => text(gvk, 'group') === group && text(gvk, 'version') === version && text(gvk, 'kind') === kind,
     );
     if (mine) return { document, schema };
   }
-  throw new KubectlError(`GVR (${group}/${version}, Resource=${resource.name}) not found in OpenAPI schema`);
+  throw new KubectlError(`GVR (${wanted}) not found in OpenAPI schema`);
 }
 
 interface Context {

@@ -107,7 +107,7 @@ function* tables(session: Session, query: ResourceQuery): Task<number> {
       last = info.resource;
     }
     const table = asTable(info, session.connection.now());
-    printer.add(single ? table : sorted(table, sortBy, infos.length));
+    printer.add(single ? table : sorted(session, table, sortBy, infos.length));
   }
   flush();
   if (written === '' && !flags.is('ignore-not-found') && failures.length === 0) {
@@ -151,13 +151,13 @@ function asTable(info: ResourceInfo, nowMs: number): JsonObject {
  * Sorts the rows of a table; if a row cannot be sorted, the table is empty. With several tables, the real kubectl looks for the field in the tables themselves
  * and fails.
  */
-function sorted(table: JsonObject, sortBy: string, tables: number): JsonObject {
+function sorted(session: Session, table: JsonObject, sortBy: string, tables: number): JsonObject {
   if (sortBy === '') return table;
-  if (tables > 1) sortByPath([table], sortBy, (each) => each);
+  if (tables > 1) sortByPath(session, [table], sortBy, (each) => each);
   const rows = list(table, 'rows').filter(isRecord);
   if (rows.length < 2) return table;
   try {
-    return { ...table, rows: sortByPath(rows, sortBy, (row) => row['object'], '[][][]reflect.Value') };
+    return { ...table, rows: sortByPath(session, rows, sortBy, (row) => row['object'], 'rows') };
   } catch (error) {
     if (!(error instanceof KubectlError) || error instanceof RawExit) throw error;
     return { ...table, rows: [] };
@@ -180,7 +180,7 @@ function* generic(session: Session, query: ResourceQuery): Task<number> {
   else {
     const sortBy = flags.text('sort-by');
     const items = infos.map((info) => info.object);
-    const ordered = sortBy === '' ? items : sortByPath(items, sortBy, (item) => item);
+    const ordered = sortBy === '' ? items : sortByPath(session, items, sortBy, (item) => item);
     session.out(printer({ apiVersion: 'v1', items: ordered, kind: 'List', metadata: { resourceVersion: '' } }));
   }
   throwAll(failures);
@@ -211,11 +211,6 @@ function* watch(session: Session, asTables: boolean): Task<number> {
   throwAll(failures);
   const resource = lists[0]?.resource ?? infos[0]?.resource;
   if (resource === undefined) return 0;
-  if (lists.length === 0 && infos.length !== 1) {
-    throw new KubectlError(
-      `watch is only supported on individual resources and resource collections - ${infos.length} resources were found`,
-    );
-  }
   const printer = yield* outputPrinter(session, { columns: true });
   const table = new TablePrinter(tableOptions(session, resource, false));
   const events = flags.is('output-watch-events');
@@ -229,6 +224,13 @@ function* watch(session: Session, asTables: boolean): Task<number> {
   if (!flags.is('watch-only'))
     for (const info of infos)
       if (!isTable(info.object) || list(info.object, 'rows').length > 0) show(info.object, 'ADDED');
+  if (lists.length === 0 && infos.length > 1) {
+    throw new KubectlError(
+      flags.list('filename').length === 1
+        ? `watch is only supported on individual resources and resource collections - ${infos.length} resources were found`
+        : 'you may only watch a single resource or type of resource at a time',
+    );
+  }
   const [single] = infos;
   const source = lists[0]?.list ?? single?.object;
   yield* followChanges(session, query, resource, {

@@ -22,8 +22,10 @@ interface Source {
 
 export function* logs(session: Session): Task<undefined> {
   const { flags } = session;
+  checkArguments(session);
+  const pods = yield* selectedPods(session);
   checkFlags(session);
-  const sources = yield* sourcesOf(session);
+  const sources = sourcesOf(session, pods);
   const follow = flags.is('follow');
   if (follow) session.context.follow?.();
   if (follow && sources.length > flags.number('max-log-requests')) {
@@ -39,7 +41,7 @@ export function* logs(session: Session): Task<undefined> {
   return undefined;
 }
 
-function checkFlags(session: Session): void {
+function checkArguments(session: Session): void {
   const { flags } = session;
   const { args } = flags;
   const selector = flags.text('selector');
@@ -49,34 +51,35 @@ function checkFlags(session: Session): void {
   if (args.length === 1 && selector !== '')
     throw usageError(session.command, 'only a selector (-l) or a POD name is allowed');
   if (args.length > 2) throw usageError(session.command, usage);
-  if (args.length === 2 && flags.changed('container'))
-    throw new KubectlError('only one of -c or an inline [CONTAINER] arg is allowed');
-  if (flags.text('since-time') !== '' && flags.durationMs('since') !== 0) {
+  const wrongTime = flags.text('since-time') && goTimeProblem(flags.text('since-time'), 'time');
+  if (wrongTime) throw new KubectlError(wrongTime);
+}
+
+/** kubectl checks these only after it has found the pods. */
+function checkFlags({ flags }: Session): void {
+  if (flags.text('since-time') !== '' && flags.durationMs('since') !== 0)
     throw new KubectlError('at most one of `sinceTime` or `sinceSeconds` may be specified');
-  }
-  const since = flags.text('since-time');
-  const wrongTime = since === '' ? undefined : goTimeProblem(since, 'time');
-  if (wrongTime !== undefined) throw new KubectlError(wrongTime);
-  if (flags.is('all-containers') && flags.text('container') !== '') {
-    throw new KubectlError(
-      `--all-containers=true should not be specified with container name ${flags.text('container')}`,
-    );
-  }
-  if (flags.durationMs('since') < 0) throw new KubectlError('--since must be greater than 0');
+  const container = flags.args[1] ?? flags.text('container');
+  if (flags.is('all-containers') && container !== '')
+    throw new KubectlError(`--all-containers=true should not be specified with container name ${container}`);
+  if (flags.args.length === 2 && flags.changed('container'))
+    throw new KubectlError('only one of -c or an inline [CONTAINER] arg is allowed');
   if (flags.number('limit-bytes') < 0) throw new KubectlError('--limit-bytes must be greater than 0');
+  if (flags.durationMs('since') < 0) throw new KubectlError('--since must be greater than 0');
   if (flags.number('tail') < -1) throw new KubectlError('--tail must be greater than or equal to -1');
 }
 
-function* sourcesOf(session: Session): Task<Source[]> {
+function* selectedPods(session: Session): Task<JsonObject[]> {
+  const selector = session.flags.text('selector');
+  if (selector === '') return yield* podsOfTarget(session, session.flags.args[0] ?? '');
+  const pods = yield* podsOf(session, session.namespace, selector);
+  if (pods.length === 0) session.err(`No resources found in ${session.namespace} namespace.\n`);
+  return pods;
+}
+
+function sourcesOf(session: Session, pods: readonly JsonObject[]): Source[] {
   const { flags } = session;
-  const selector = flags.text('selector');
-  const [target = '', inline = ''] = flags.args;
-  const wanted = flags.text('container') || inline;
-  let pods: JsonObject[];
-  if (selector !== '') {
-    pods = yield* podsOf(session, session.namespace, selector);
-    if (pods.length === 0) session.err(`No resources found in ${session.namespace} namespace.\n`);
-  } else pods = yield* podsOfTarget(session, target);
+  const wanted = flags.args[1] ?? flags.text('container');
   const all = flags.is('all-pods');
   return pods.flatMap((pod) => {
     const places = containersOf(pod);

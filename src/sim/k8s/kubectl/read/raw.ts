@@ -8,6 +8,7 @@ import { escaped, inGoOrder } from '../../api/encoding/encode.ts';
 import { type HttpRequest, readQuery } from '../../api/http.ts';
 import { KubectlError } from '../errors.ts';
 import { readManifests } from '../manifest.ts';
+import { resolvePath } from '../paths.ts';
 import type { Session } from '../session.ts';
 import type { Task } from '../task.ts';
 
@@ -24,6 +25,9 @@ export function* sendRaw(session: Session, method: 'POST' | 'PUT'): Task<undefin
   const { flags, context } = session;
   const files = flags.list('filename');
   if (files.length !== 1) throw new KubectlError('--raw can only use a single local file or stdin');
+  const [file = ''] = files;
+  if (file !== '-' && !(yield* context.fs.exists(resolvePath(context, file))))
+    throw new KubectlError(`open ${file}: no such file or directory`);
   const [manifest] = yield* readManifests(context, files, { recursive: false, validate: false });
   if (manifest instanceof KubectlError) throw manifest;
   printRaw(session, yield* session.request({ ...rawTarget(session), method, body: manifest?.object }));

@@ -11,16 +11,21 @@ import { findResults } from '../../api/json-path/json-path-eval.ts';
 import { compareQuantities, parseQuantity } from '../../api/quantity.ts';
 import { KubectlError, RawExit } from '../errors.ts';
 import { withPathErrors } from '../output/printers.ts';
+import { logPrefix } from '../request-log.ts';
+import type { Session } from '../session.ts';
 
 /** Go sorts up to this many items by insertion, which decides the order of equal ones. */
 const FEW = 12;
 
-/** @param holder  Go's type of what is sorted, which the error for an unsortable field names */
+/** What kubectl's log says about each of its two sorters: its line, and Go's type of what it sorts. */
+const SORTERS = { objects: [329, '*unstructured.Unstructured'], rows: [375, '[][][]reflect.Value'] };
+
 export function sortByPath<T>(
+  session: Session,
   items: readonly T[],
   sortBy: string,
   objectOf: (item: T) => unknown,
-  holder = '*unstructured.Unstructured',
+  sorter: keyof typeof SORTERS = 'objects',
 ): T[] {
   if (items.length === 0) return [];
   const path = withPathErrors(() => relaxedPath(sortBy));
@@ -31,7 +36,9 @@ export function sortByPath<T>(
   const isBefore = (a: unknown, b: unknown): boolean => {
     const verdict = isLess(a, b);
     if (typeof verdict === 'boolean') return verdict;
-    throw new RawExit(`Field ${path} in ${holder} is an unsortable type: interface, err: ${verdict}`, 1);
+    const [line, holder] = SORTERS[sorter];
+    const prefix = `${logPrefix('F', session.connection.now())} sorter.go:${line}]`;
+    throw new RawExit(`${prefix} Field ${path} in ${holder} is an unsortable type: interface, err: ${verdict}`, 1);
   };
   if (keyed.length > FEW)
     return keyed.sort((a, b) => (isBefore(a.key, b.key) ? -1 : Number(isBefore(b.key, a.key)))).map(({ item }) => item);

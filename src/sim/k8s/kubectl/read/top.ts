@@ -7,6 +7,7 @@ import { compareText, nameOf, namespaceOf, objects, record, text } from '../../.
 import type { JsonObject } from '../../../lib/is-record.ts';
 import { alignTabs } from '../../../lib/tabwriter.ts';
 import { parseQuantity, quantityMilliValue, quantityValue } from '../../api/quantity.ts';
+import { parseSelector } from '../../api/selector.ts';
 import { KubectlError } from '../errors.ts';
 import type { Session } from '../session.ts';
 import type { Subcommand } from '../subcommand.ts';
@@ -32,12 +33,14 @@ function quantityIn(holder: JsonObject, resource: string): string {
 const NOT_YET = 'metrics not available yet';
 
 function* metrics(session: Session, resource: string, namespace: string, name: string): Task<JsonObject[]> {
+  const selector = session.flags.text('selector');
+  const parsed = parseSelector(selector);
+  if (!parsed.ok) throw new KubectlError(parsed.error);
   const discovery = yield* session.discovery(true);
   if (!discovery.resources.some((each) => each.group === 'metrics.k8s.io'))
     throw new KubectlError('Metrics API not available');
   const scope = namespace === '' ? '' : `/namespaces/${namespace}`;
   const path = `/apis/metrics.k8s.io/v1beta1${scope}/${resource}${name === '' ? '' : `/${name}`}`;
-  const selector = session.flags.text('selector');
   const found = yield* session.object({
     method: 'GET',
     path,
