@@ -38,6 +38,8 @@ export interface Program {
   readonly help?: () => string;
   /** The processes of which it consists, its main process first, if there are several. */
   parts?(memory: unknown): readonly ProcessPart[];
+  /** Its ports have no TLS where the real program may have it, so they answer a client that asks for TLS all the same. */
+  readonly omitsTls?: true;
   /** Set if its processes continue where they were when a saved cluster is opened. Other programs start again. */
   readonly saving?: Saving;
 }

@@ -90,6 +90,7 @@ const cloudControllerManagerMachine = setup({
 
 export const cloudControllerManagerProgram: Program = {
   name: 'cloud-controller-manager',
+  omitsTls: true,
   cpu: { idleMillis: 1, eventUs: 300 },
   machine: cloudControllerManagerMachine,
   init: ({ args, env }): CloudControllerManager => ({

@@ -1,6 +1,6 @@
 /** Serves requests on the controller's ports: forwards them to pods, or validates an Ingress for the API server. */
 
-import { nginxPage } from '../../k8s/api/protocols/nginx-page.ts';
+import { nginxPage, upstreamProblem } from '../../k8s/api/protocols/nginx-page.ts';
 import type { Ingress, StringMap } from '../../k8s/api/types.ts';
 import { klog } from '../../k8s/client/klog.ts';
 import type { ReplyEvent, RequestEvent } from '../../kernel/events.ts';
@@ -151,7 +151,7 @@ function cookieOf({ rules: { affinity }, path }: Location, isSecure: boolean): S
 }
 
 function forward(io: Io, tag: Forwarded): void {
-  const tls = tag.isSecureBackend ? { insecureSkipVerify: true } : undefined;
+  const tls = tag.isSecureBackend ? { insecureSkipVerify: true, isStrict: true } : undefined;
   const { connectTimeoutMs = CONNECT_TIMEOUT_MS, timeoutMs: readTimeoutMs } = tag;
   io.request(tag.address, tag.request, { tag, tls, timeoutMs: 0, connectTimeoutMs, readTimeoutMs });
 }
@@ -164,12 +164,9 @@ export function forwardAnswered(me: HttpProxy, io: Io, tag: Forwarded, event: Re
     return;
   }
   const isTimeout = !event.ok && /timeout|deadline/.test(event.error);
-  const failure = isTimeout
-    ? 'upstream timed out (110: Operation timed out)'
-    : 'connect() failed (111: Connection refused)';
   const why = event.ok
     ? 'upstream sent too big header while reading response header from upstream'
-    : `${failure} while ${event.error.includes('deadline') ? 'reading response header from' : 'connecting to'} upstream`;
+    : upstreamProblem(event.error);
   const host = request.headers?.['Host'] ?? '';
   const line = `"${request.method} ${request.path} HTTP/1.1"`;
   io.log(

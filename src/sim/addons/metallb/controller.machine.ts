@@ -84,6 +84,7 @@ const metallbControllerMachine = setup({
 
 export const metallbControllerProgram: Program = {
   name: 'metallb-controller',
+  omitsTls: true,
   cpu: { idleMillis: 1, eventUs: 300 },
   machine: metallbControllerMachine,
   init: ({ env }): MetallbController => ({

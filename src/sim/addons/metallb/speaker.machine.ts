@@ -94,6 +94,7 @@ const metallbSpeakerMachine = setup({
 
 export const metallbSpeakerProgram: Program = {
   name: 'metallb-speaker',
+  omitsTls: true,
   cpu: { idleMillis: 1, eventUs: 200 },
   machine: metallbSpeakerMachine,
   saving: { version: 1, holdsData: false },

@@ -1,5 +1,6 @@
 /** Passes a request to the server of `proxy_pass`, and sends and logs the response. */
 
+import { upstreamProblem } from '../../k8s/api/protocols/nginx-page.ts';
 import type { ReplyEvent } from '../../kernel/events.ts';
 import type { CallId, Io } from '../../kernel/io.ts';
 import { splitHostPort } from '../../lib/address.ts';
@@ -58,7 +59,7 @@ function send(me: NginxMemory, io: Io, client: Client, passing: Passing, ips: re
   const ip = ips[me.connections % ips.length];
   const address = ip === undefined ? passing.address : `${ip}:${splitHostPort(passing.address).port}`;
   const tag: ProxiedRequest = { ...client, upstream: `http${isSecure ? 's' : ''}://${address}${path}` };
-  const tls = isSecure ? { insecureSkipVerify: true } : undefined;
+  const tls = isSecure ? { insecureSkipVerify: true, isStrict: true } : undefined;
   const options = { tag, tls, timeoutMs: 0, connectTimeoutMs, readTimeoutMs };
   io.request(address, { ...request, path, headers: { ...request.headers, ...headers } }, options);
 }
@@ -67,14 +68,7 @@ export function onProxied(me: NginxMemory, io: Io, event: ReplyEvent<ProxiedRequ
   const { tag } = event;
   const upstream = `, upstream: "${tag.upstream}"`;
   if (event.ok) reply(me, io, tag, event.body);
-  else fail(me, io, tag, /timeout|deadline/.test(event.error) ? 504 : 502, problemOf(event.error), upstream);
-}
-
-function problemOf(error: string): string {
-  const timedOut = 'upstream timed out (110: Operation timed out)';
-  if (error.includes('deadline')) return `${timedOut} while reading response header from upstream`;
-  if (error.includes('timeout')) return `${timedOut} while connecting to upstream`;
-  return `connect() failed (${error.includes('no route') ? '113: No route to host' : '111: Connection refused'}) while connecting to upstream`;
+  else fail(me, io, tag, /timeout|deadline/.test(event.error) ? 504 : 502, upstreamProblem(event.error), upstream);
 }
 
 function fail(me: NginxMemory, io: Io, client: Client, status: number, problem: string, upstream = ''): void {

@@ -55,6 +55,7 @@ export function serverPrograms(servers: ReadonlyMap<string, Server>): Program[] 
       name,
       machine,
       saving: { version: 1, holdsData: server.holdsData === true },
+      ...(server.omitsTls && { omitsTls: true }),
       ...(server.parts && { parts: server.parts }),
       init: (start) => {
         const args = server.withoutRootFlags?.(start.args) ?? start.args;

@@ -45,6 +45,8 @@ export interface IncomingRequest {
 export interface Server<State extends object = object, Tag = unknown, Response = unknown> {
   /** Its memory has data of its users, or the progress of its work, which a new start would lose. */
   readonly holdsData?: true;
+  /** See `Program`. */
+  readonly omitsTls?: true;
   /** Removes the flags that may stand before or after any of its subcommands. */
   withoutRootFlags?(args: readonly string[]): readonly string[];
   /** The processes that `ps` shows for it, if they are not just its command line. */

@@ -4,6 +4,7 @@ import { end, httpRequestOf, print, type Server } from '../shared/server.ts';
 const NOT_SIMULATED = 'not simulated: the program of this container.';
 
 export const copyStandIn: Server = {
+  omitsTls: true,
   init: () => ({}),
   start(run) {
     const [verb, ...numbers] = run.me.args;

@@ -90,6 +90,7 @@ function serveError({ context, event }: Args<'REQUEST'>): void {
 
 export const ownProgram: Program = {
   name: 'own-program',
+  omitsTls: true,
   machine: ownProgramMachine,
   saving: { version: 1, holdsData: true },
   init: ({ args: [image = '', ...command], env, config }: ProcessStart): OwnMemory => ({

@@ -85,6 +85,7 @@ const standInMachine = setup({
 
 export const standInProgram: Program = {
   name: 'stand-in',
+  omitsTls: true,
   machine: standInMachine,
   saving: { version: 1, holdsData: false },
   init: ({ args: [image = '', ...command], env, config }: ProcessStart): StandInMemory => ({

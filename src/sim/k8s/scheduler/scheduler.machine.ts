@@ -178,6 +178,7 @@ export const schedulerMachine = setup({
 
 export const schedulerProgram: Program = {
   name: 'kube-scheduler',
+  omitsTls: true,
   help: schedulerHelp,
   cpu: { idleMillis: 2, eventUs: 700 },
   machine: schedulerMachine,

@@ -17,6 +17,6 @@ export interface ClientTls {
   readonly insecureSkipVerify?: boolean | undefined;
   /** Match the common name of a certificate without SANs, as OpenSSL does. */
   readonly trustsCommonName?: boolean | undefined;
-  /** Fail when the server does not speak TLS. Off by default: simulated components may talk plain text to each other. */
+  /** Fail when the server does not speak TLS, unless its program `omitsTls`. Off by default: simulated components may talk plain text to each other. */
   readonly isStrict?: boolean | undefined;
 }

@@ -2,6 +2,7 @@
 
 import { ECHO_REPLY } from '../../lib/network/icmp.ts';
 import { isAddress, isIpv4 } from '../../lib/network/resolver.ts';
+import { NO_TLS_SERVER } from '../../lib/network/tls-errors.ts';
 import { MILLISECOND, SECOND } from '../../lib/units.ts';
 import { EXTERNAL, hostOf, wallMs } from '../hosts.ts';
 import type { Address, ClientTls, Protocol, ServerTls } from '../io.ts';
@@ -232,9 +233,8 @@ export function createDialer(kernel: Kernel): Dialer {
     address: Address,
     clientTls: ClientTls | undefined,
   ): string | undefined {
-    if (serverTls === undefined && clientTls?.isStrict === true) {
-      return 'tls: first record does not look like a TLS handshake';
-    }
+    if (serverTls === undefined && clientTls?.isStrict === true && !kernel.programs.get(server.program)?.omitsTls)
+      return NO_TLS_SERVER;
     if (serverTls === undefined || kernel.hooks.handshake === undefined) return undefined;
     if (clientTls === undefined && serverTls.acceptsPlain === true) return undefined;
     const open = from.connections.get(address);

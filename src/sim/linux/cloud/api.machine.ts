@@ -43,6 +43,7 @@ export const cloudApiMachine = plainServer<CloudApi, CloudApiEvent>({
 
 export const cloudApiProgram: Program = {
   name: 'cloud-api',
+  omitsTls: true,
   machine: cloudApiMachine,
   init: (): CloudApi => ({ data: undefined, addresses: [] }),
 };

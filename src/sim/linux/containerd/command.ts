@@ -68,11 +68,6 @@ export function isSimulatedProgram(program: string): boolean {
   return !isStandIn(program) && program !== 'copy-stand-in';
 }
 
-/** The secure ports of the scheduler and the controller manager have no TLS here. */
-export function hasRealTls(program: string): boolean {
-  return isSimulatedProgram(program) && !/^kube-(scheduler|controller-manager)$/.test(program);
-}
-
 /** `/app/sync` is the user's program, although busybox has a command of that name. */
 function isOutsidePath(path: string): boolean {
   return path.includes('/') && !/^(\/usr(\/local)?)?\/s?bin\/[^/]+$/.test(path);

@@ -58,7 +58,6 @@ export interface StoredContainer {
   tmpfsBytes?: number;
   readonly user?: ContainerUser;
   notSimulated?: string;
-  hasRealTls?: true;
   /** Set when a program of its image is deleted. Until then, its shells need not look for the files of their commands. */
   hasLostProgram?: true;
 }

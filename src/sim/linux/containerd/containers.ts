@@ -6,7 +6,6 @@ import type { CallId, Io } from '../../kernel/io.ts';
 import { SECOND } from '../../lib/units.ts';
 import { appArmorProblem } from '../container/confinement.ts';
 import { profileProblem, readFilter, verdictOn } from '../container/seccomp.ts';
-import { hasRealTls } from './command.ts';
 import type { ContainerdEvent, ContainerdMemory, ShimTask } from './containerd.machine.ts';
 import { containerdDisk, findImage, newId, rootfs, type StoredContainer } from './containerd-state.ts';
 import { failed, notify, ok } from './cri-responses.ts';
@@ -110,7 +109,6 @@ export function startContainer(me: ContainerdMemory, io: Io, call: CallId, id: s
     return;
   }
   container.memoryBytes = spec.memoryBytes;
-  if (image.ok && image.image.own === undefined && hasRealTls(spec.program)) container.hasRealTls = true;
   const { seccompProfile } = container.config;
   // runc applies the profile before it starts the container's program.
   if (seccompProfile !== undefined && verdictOn(readFilter(io, seccompProfile), 'execve') === 'refuses') {

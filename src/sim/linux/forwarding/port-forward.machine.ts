@@ -168,6 +168,7 @@ export const portForwardMachine = setup({
 
 export const portForwardProgram: Program = {
   name: 'kubectl port-forward',
+  omitsTls: true,
   machine: portForwardMachine,
   init: ({ config }): PortForward => ({
     config: config as ForwardConfig,

@@ -1,13 +1,16 @@
 /** Error messages of common clients for rejected certificates, derived from the errors of Go's crypto/tls. */
 
+import { NO_TLS_SERVER } from '../../lib/network/tls-errors.ts';
+
 export interface TlsProblem {
   readonly status: number;
   readonly text: string;
 }
 
-type Reason = 'issuer' | 'expired' | 'early' | 'name' | 'client' | 'other';
+type Reason = 'issuer' | 'expired' | 'early' | 'name' | 'client' | 'plain' | 'other';
 
 function reasonOf(error: string, hasRoots: boolean): Reason {
+  if (error === NO_TLS_SERVER) return 'plain';
   if (error.startsWith('remote error')) return error.endsWith('internal error') ? 'other' : 'client';
   // OpenSSL checks the issuer first.
   if (error.includes('unknown authority') || (!hasRoots && error.includes('x509:'))) return 'issuer';
@@ -33,6 +36,8 @@ export function curlProblem(error: string, host: string, hasRoots: boolean): Tls
         status: 56,
         text: 'OpenSSL SSL_read: OpenSSL/3.5.1: error:0A00045C:SSL routines::tlsv13 alert certificate required, errno 0',
       };
+    case 'plain':
+      return { status: 35, text: 'TLS connect error: error:0A00010B:SSL routines::wrong version number' };
     case 'other':
       return { status: 35, text: `TLS connect error: ${error}` };
   }
@@ -63,12 +68,21 @@ export function gnuWgetProblem(error: string, host: string, hasRoots: boolean): 
       return { status: 5, text: `ERROR: ${certificate} is not trusted.\nERROR: ${certificate} is not yet activated.` };
     case 'name':
       return { status: 5, text: `The certificate's owner does not match hostname ‘${host}’` };
+    case 'plain':
+      return {
+        status: 4,
+        text: 'GnuTLS: An unexpected TLS packet was received.\nUnable to establish SSL connection.',
+      };
     default:
       return { status: 4, text: 'Unable to establish SSL connection.' };
   }
 }
 
 /** Alpine's busybox has a TLS helper, which checks certificates; busybox's own TLS code checks none. */
-export const ALPINE_WGET_PROBLEM = `error:0A000086:SSL routines:tls_post_process_server_certificate:certificate verify failed
-ssl_client: SSL_connect
-wget: error getting response: Connection reset by peer`;
+export function alpineWgetProblem(error: string): string {
+  const why =
+    error === NO_TLS_SERVER
+      ? '0A00010B:SSL routines:tls_validate_record_header:wrong version number'
+      : '0A000086:SSL routines:tls_post_process_server_certificate:certificate verify failed';
+  return `error:${why}\nssl_client: SSL_connect\nwget: error getting response: Connection reset by peer`;
+}

@@ -7,6 +7,7 @@ import type { ClientTls, Io } from '../../../kernel/io.ts';
 import type { KernelEvent } from '../../../kernel/queue.ts';
 import type { AppRequest } from '../../../lib/network/http.ts';
 import { statusText } from '../../../lib/network/http.ts';
+import { goClientError } from '../../../lib/network/tls-errors.ts';
 import { MILLISECOND, SECOND } from '../../../lib/units.ts';
 import type { TargetConfig } from '../config.ts';
 import type { Prometheus } from '../memory.ts';
@@ -105,6 +106,7 @@ export function accessOf(io: Io, { tls, authorization, tokenFile }: TargetConfig
       key: tls.keyFile === '' ? undefined : io.readFile(tls.keyFile),
       serverName: tls.serverName || undefined,
       insecureSkipVerify: tls.insecureSkipVerify,
+      isStrict: true,
     },
   };
 }
@@ -118,7 +120,10 @@ export function scrapeEvent(me: Prometheus, io: Io, event: KernelEvent): boolean
   const seconds = (io.now - tag.since) / SECOND;
   if (!event.ok) {
     // Go's HTTP client reports the end of the scrape, whatever it was waiting for.
-    const error = event.error.replace(/^.*(i\/o timeout|deadline exceeded).*$/, 'context deadline exceeded');
+    const error = goClientError(event.error).replace(
+      /^.*(i\/o timeout|deadline exceeded).*$/,
+      'context deadline exceeded',
+    );
     failed(io, target, `Get "${urlOf(target)}": ${error}`, seconds);
     return true;
   }

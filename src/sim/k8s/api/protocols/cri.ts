@@ -174,8 +174,6 @@ export interface CriContainer {
   readonly user?: ContainerUser;
   /** The part of its program that is not simulated; something else runs in its place. */
   readonly notSimulated?: string;
-  /** Its program speaks TLS wherever the real one does. Stand-ins and some components of Kubernetes answer HTTPS without TLS. */
-  readonly hasRealTls?: true;
 }
 
 export interface CriImage {

@@ -1,5 +1,7 @@
-/** HTML pages that nginx creates itself: errors and redirects. */
+/** What nginx writes itself: the HTML pages of errors and redirects, and why a server behind it has failed. */
+
 import type { AppResponse } from '../../../lib/network/http.ts';
+import { NO_TLS_SERVER } from '../../../lib/network/tls-errors.ts';
 
 const TITLES: Readonly<Record<number, string>> = {
   301: 'Moved Permanently',
@@ -27,4 +29,14 @@ export function nginxPage(status: number, server: string, detail?: string): AppR
   const [title, line] = detail === undefined ? [heading, ''] : [`${status} ${detail}`, `<center>${detail}</center>\n`];
   const body = `<html>\n<head><title>${title}</title></head>\n<body>\n<center><h1>${heading}</h1></center>\n${line}<hr><center>${server}</center>\n</body>\n</html>\n`;
   return { status, headers: { 'Content-Type': 'text/html' }, body };
+}
+
+/** For the error log. @param error  of the call to the server */
+export function upstreamProblem(error: string): string {
+  const timedOut = 'upstream timed out (110: Operation timed out)';
+  if (error === NO_TLS_SERVER)
+    return 'SSL_do_handshake() failed (SSL: error:0A00010B:SSL routines::wrong version number) while SSL handshaking to upstream';
+  if (error.includes('deadline')) return `${timedOut} while reading response header from upstream`;
+  if (error.includes('timeout')) return `${timedOut} while connecting to upstream`;
+  return `connect() failed (${error.includes('no route') ? '113: No route to host' : '111: Connection refused'}) while connecting to upstream`;
 }

@@ -122,6 +122,7 @@ export const controllerManagerMachine = setup({
 
 export const controllerManagerProgram: Program = {
   name: 'kube-controller-manager',
+  omitsTls: true,
   help: controllerManagerHelp,
   cpu: { idleMillis: 8, eventUs: 1_500 },
   machine: controllerManagerMachine,

@@ -1,6 +1,7 @@
 /** Handles the result of a lifecycle hook: the container continues, is stopped, or is killed because the hook failed. */
 import type { ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
+import { goClientError, PLAIN_RESPONSE } from '../../../lib/network/tls-errors.ts';
 import type { KubeletMemory } from '../memory.ts';
 import { sendToContainer } from '../pods/run-pod-chart.ts';
 import { POST_START_ERROR, specifiedGrace, specOf } from '../pods/worker.ts';
@@ -8,14 +9,7 @@ import { recordContainerEvent, recordPodEvent } from '../record.ts';
 import { logSyncError } from './container-actions.ts';
 import type { ContainerContext } from './container-context.ts';
 import { type HookId, type HookTag, requestHook } from './hooks.ts';
-import {
-  absolutePath,
-  clientErrorText,
-  localRedirect,
-  MAX_REQUESTS,
-  PLAIN_RESPONSE,
-  type PodResponse,
-} from './http-get.ts';
+import { absolutePath, localRedirect, MAX_REQUESTS, type PodResponse } from './http-get.ts';
 import { withRefusal } from './refusals.ts';
 import { stopInTurn } from './termination.ts';
 
@@ -32,7 +26,7 @@ export function handleHookReply(
   if (pod === undefined || container === undefined) return;
   const context = { me, io, pod, container };
   const { scheme = 'HTTP', host = '', port, path } = request;
-  const error = event.error && clientErrorText(event.error);
+  const error = event.error && goClientError(event.error);
   if (error === PLAIN_RESPONSE) {
     const httpHeaders = request.httpHeaders?.filter(({ name }) => name.toLowerCase() !== 'authorization');
     requestHook(context, { ...tag, request: { ...request, scheme: 'HTTP', httpHeaders }, isFallback: true });

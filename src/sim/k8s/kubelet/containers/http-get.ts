@@ -56,7 +56,7 @@ export function localRedirect(
 /** The certificates of containers are not verified. */
 export function httpGetTls({ scheme }: HttpGetAction, { current }: ContainerWorker): ClientTls | undefined {
   if (scheme !== 'HTTPS') return undefined;
-  return current?.hasRealTls === true && current.notSimulated === undefined ? STRICT : UNVERIFIED;
+  return current?.notSimulated === undefined ? STRICT : UNVERIFIED;
 }
 
 const UNVERIFIED = Object.freeze({ insecureSkipVerify: true });
@@ -64,13 +64,6 @@ const STRICT = Object.freeze({ ...UNVERIFIED, isStrict: true });
 
 /** With redirects, a probe or hook sends at most this many requests. */
 export const MAX_REQUESTS = 10;
-
-export const PLAIN_RESPONSE = 'http: server gave HTTP response to HTTPS client';
-
-/** The error as Go's HTTP client words it. */
-export function clientErrorText(error: string): string {
-  return error.includes('does not look like a TLS handshake') ? PLAIN_RESPONSE : error;
-}
 
 /** @returns the port number, resolving a named port; or an error message */
 export function containerPort(spec: Container, port: number | string): number | string {

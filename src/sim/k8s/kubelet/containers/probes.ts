@@ -6,6 +6,7 @@
 
 import type { ConnectedEvent, ReplyEvent } from '../../../kernel/events.ts';
 import type { Io } from '../../../kernel/io.ts';
+import { goClientError } from '../../../lib/network/tls-errors.ts';
 import type { CriResult } from '../../api/protocols/cri.ts';
 import { healthProblem, healthRequest } from '../../api/protocols/grpc-health.ts';
 import type { Container, Probe } from '../../api/types.ts';
@@ -25,7 +26,6 @@ import { criRequest } from '../runtime.ts';
 import { expandReferences } from './environment.ts';
 import {
   absolutePath,
-  clientErrorText,
   containerPort,
   type HttpGetAction,
   httpGetRequest,
@@ -294,5 +294,7 @@ function statusProblem(status: number, body: unknown): Problem {
 function requestError(error: string | undefined): string {
   if (error === undefined) return 'malformed HTTP response';
   const isTimeout = error.includes('deadline') || error.includes('timeout');
-  return isTimeout ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)' : clientErrorText(error);
+  return isTimeout
+    ? 'context deadline exceeded (Client.Timeout exceeded while awaiting headers)'
+    : goClientError(error);
 }

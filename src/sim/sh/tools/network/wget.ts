@@ -7,7 +7,7 @@ import { write, writeText } from '../../streams.ts';
 import type { ShellRun } from '../../task.ts';
 import type { Tool } from '../../tool.ts';
 import { fail, readOptions, usage } from '../options.ts';
-import { ALPINE_WGET_PROBLEM } from '../tls-problems.ts';
+import { alpineWgetProblem } from '../tls-problems.ts';
 import { beginFetch, millisecondsOf, noteInternet, outcomeOf, rootsOf, withHeaders } from './fetching.ts';
 import type { Fetch } from './http-client.ts';
 import { type FetchFailure, fileNameOf, type HttpAnswer, headOf, parseUrl, redirectOf } from './http-messages.ts';
@@ -86,11 +86,11 @@ function connecting({ wget, secure, tls, quiet, written, ip, port }: Download): 
   return `${quiet ? '' : `Connecting to ${written} (${ip}:${port})\n`}${note}`;
 }
 
-function problemOf(download: Download, { kind, text }: FetchFailure): string {
+function problemOf(download: Download, { kind, text, error }: FetchFailure): string {
   const isTimeout = kind === 'timeout' || kind === 'unconnected';
   if (isTimeout && download.timeoutMs > 0 && download.timeoutMs < TCP_CONNECT_TIMEOUT_MS)
     return 'wget: download timed out';
-  if (kind === 'tls') return connecting(download) + ALPINE_WGET_PROBLEM;
+  if (kind === 'tls') return connecting(download) + alpineWgetProblem(error);
   if (kind === 'closed' || kind === 'malformed' || kind === 'reset')
     return `${connecting(download)}wget: error getting response${kind === 'reset' ? `: ${text}` : ''}`;
   const why = isTimeout ? 'Operation timed out' : text;
