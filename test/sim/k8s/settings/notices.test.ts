@@ -26,7 +26,7 @@ async function noticed(script: string): Promise<string[]> {
 }
 
 const APISERVER =
-  'kube-apiserver --etcd-servers=http://127.0.0.1:1 --service-account-issuer=a --service-account-signing-key-file=a --authorization-mode=Webhook';
+  'kube-apiserver --etcd-servers=http://127.0.0.1:1 --service-account-issuer=a --service-account-key-file=a --service-account-signing-key-file=a --authorization-mode=Webhook';
 
 test.each([
   [APISERVER, table('kube-apiserver')],

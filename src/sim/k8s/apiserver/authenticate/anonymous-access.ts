@@ -6,7 +6,6 @@ import { at, has, objects, text } from '../../../lib/fields.ts';
 import type { Support } from '../../../lib/flags/support.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { fieldErrorText, invalid } from '../../api/field-error.ts';
-import type { ApiServer } from '../memory.ts';
 import { decodeConfiguration } from '../start/configuration-file.ts';
 
 export interface AnonymousAccess {
@@ -25,7 +24,12 @@ export const AUTHENTICATION_FIELDS: Support = {
   notSimulated: 'jwt:any',
 };
 
-export function isAnonymousAllowed({ anonymousAccess, options }: ApiServer, path: string): boolean {
+interface Settings {
+  readonly anonymousAccess?: AnonymousAccess | undefined;
+  readonly options: { readonly anonymousAuth: boolean };
+}
+
+export function isAnonymousAllowed({ anonymousAccess, options }: Settings, path: string): boolean {
   if (anonymousAccess === undefined) return options.anonymousAuth;
   const { enabled, paths } = anonymousAccess;
   return enabled && (paths.length === 0 || paths.includes(path));
