@@ -7,11 +7,12 @@ import type { FieldError } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { invalidObject } from '../../api/status.ts';
 import type { KubeObject, Pod, Status } from '../../api/types.ts';
+import { validateAdminAccess } from '../../api/validation/devices/admin-access.ts';
 import { prepareResize, validateResize } from '../../api/validation/pods/pod-resize.ts';
 import { privilegedContainers } from '../admit/privileged-containers.ts';
 import type { ApiRequest, Change, Server } from '../memory.ts';
 import { isDryRun, kindOf, warn } from '../request.ts';
-import { validateAdminAccess } from './admin-access.ts';
+import { cached } from '../watch/watch-cache.ts';
 import { allocateService } from './service-allocation.ts';
 
 type Prepared = Pick<Change, 'object' | 'also'> & { readonly refused?: Status | undefined };
@@ -22,6 +23,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   // Another version of a built-in kind may validate the stored form more strictly.
   const asked = kindOf(server, request);
   const rules = asked?.conversion === undefined ? kind : asked;
+  const namespace = cached(me, '/registry/namespaces', object.metadata.namespace ?? '');
   const addWarning = (text: string) => warn(request, text);
   const allocated = (wanted: KubeObject) => allocateService(server, kind, wanted, old, isDryRun(request));
   const validated = (prepared: Prepared, errorsOf: (object: KubeObject) => readonly FieldError[]): Prepared => {
@@ -31,7 +33,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
   };
   if (operation === 'CREATE')
     return validated(allocated(kind.prepareCreate(requestedBy(request, kind, object))), (created) => [
-      ...validateAdminAccess(me, created),
+      ...validateAdminAccess(namespace, created),
       ...rules.validate(created),
       ...(me.options.allowPrivileged ? [] : privilegedContainers(created)),
     ]);
@@ -44,7 +46,7 @@ export function prepare(server: Server, request: ApiRequest, kind: Kind, change:
       );
     case 'status':
       return validated({ object: kind.prepareStatusUpdate(object, old, formatTime(io.wallMs())) }, (updated) => [
-        ...validateAdminAccess(me, updated, old),
+        ...validateAdminAccess(namespace, updated, old),
         ...kind.validateStatusUpdate(updated, old, addWarning),
       ]);
     case 'resize':

@@ -2,21 +2,22 @@
  * Allows admin access to devices only in a namespace that has the label for it.
  * @source pkg/registry/resource/utils.go
  */
-import { at, objects } from '../../../lib/fields.ts';
-import { type FieldError, forbiddenField } from '../../api/field-error.ts';
-import type { KubeObject } from '../../api/types.ts';
-import type { ApiServer } from '../memory.ts';
-import { cached } from '../watch/watch-cache.ts';
+import { at, objects } from '../../../../lib/fields.ts';
+import { type FieldError, forbiddenField } from '../../field-error.ts';
+import type { KubeObject } from '../../types.ts';
 
 const LABEL = 'resource.kubernetes.io/admin-access';
 
 /** @param old  the claim before an update of its status; absent for a new object */
-export function validateAdminAccess(me: ApiServer, object: KubeObject, old?: KubeObject): readonly FieldError[] {
+export function validateAdminAccess(
+  namespace: KubeObject | undefined,
+  object: KubeObject,
+  old?: KubeObject,
+): readonly FieldError[] {
   if (!object.apiVersion.startsWith('resource.k8s.io/')) return [];
   const index = old === undefined ? firstRequest(object) : firstResult(old) < 0 ? firstResult(object) : -1;
   if (index < 0) return [];
-  if (cached(me, '/registry/namespaces', object.metadata.namespace ?? '')?.metadata.labels?.[LABEL] === 'true')
-    return [];
+  if (namespace?.metadata.labels?.[LABEL] === 'true') return [];
   const list = old === undefined ? 'spec.devices.requests' : 'status.allocation.devices.results';
   const detail = `admin access to devices requires the \`${LABEL}: true\` label on the containing namespace`;
   return [forbiddenField(`${list}[${index}].adminAccess`, detail)];
