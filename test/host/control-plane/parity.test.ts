@@ -28,7 +28,7 @@ const MANAGER_FLAGS = [
   '--horizontal-pod-autoscaler-sync-period=1s',
 ];
 const OUR_KUBECONFIG = '/etc/kubernetes/scheduler.conf';
-const PATIENCE_MS = 40_000;
+const PATIENCE_MS = 50_000;
 
 /** UIDs, and the hashes of templates, which change with the version. */
 const RANDOM_NAMES = /\b[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}\b|(?<="web-)\w+/g;

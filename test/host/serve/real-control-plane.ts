@@ -4,6 +4,8 @@ import { findProgram, type RealServer, startRealApiServer } from '../../../src/h
 import { writeKubeconfig } from '../../../src/host/serve/kubeconfig.ts';
 
 const CONTROLLERS = ['kube-controller-manager', 'kube-scheduler'];
+/** On a busy machine the scheduler may retry a pod before its cache has the change. It then tries again within 30 s, instead of after 5 minutes. */
+const SCHEDULER_FLAGS = ['--pod-max-in-unschedulable-pods-duration=1s'];
 
 export const hasRealControlPlane = ['etcd', 'kube-apiserver', ...CONTROLLERS].every(
   (name) => findProgram(name) !== undefined,
@@ -20,7 +22,7 @@ export async function startRealControlPlane(
   writeKubeconfig(kubeconfig, { server: server.url, ca, certificate, key });
   const flags = [`--kubeconfig=${kubeconfig}`, '--secure-port=0', '--leader-elect=false'];
   const children = CONTROLLERS.map((name) =>
-    spawn(name, name === 'kube-scheduler' ? flags : [...flags, ...managerFlags], { stdio: 'ignore' }),
+    spawn(name, [...flags, ...(name === 'kube-scheduler' ? SCHEDULER_FLAGS : managerFlags)], { stdio: 'ignore' }),
   );
   return {
     ...server,
