@@ -139,6 +139,10 @@ export const ACCESS: Table = {
       'must equal the fixed value',
       update('prioritylevelconfigurations/catch-all', { 'spec.limited.lendablePercent': 1 }),
     ),
+    says(
+      "except the 'spec.exempt' field",
+      update('prioritylevelconfigurations/exempt', { spec: at(LEVEL.body, 'spec') }),
+    ),
     update('prioritylevelconfigurations/exempt', { 'spec.exempt.lendablePercent': 1 }),
     update('flowschemas/exempt', { 'metadata.labels.a': 'b' }),
   ],

@@ -97,6 +97,11 @@ export const DEFINITIONS: Table = {
       ...listOf(undefined, TEXT),
       'x-kubernetes-validations': [{ rule: "self.all(a, a.contains('b'))" }],
     }),
+    field('by factor of 1.', {
+      ...listOf(undefined, INTEGER),
+      maxItems: 2_500_000,
+      'x-kubernetes-validations': [{ rule: 'self.all(a, a > 0)' }],
+    }),
     rule('rule is not specified', { rule: ' ' }),
     rule('must be non-empty', { message: ' ', messageExpression: ' ' }),
     rule('must not contain line breaks', { message: 'a\nb', reason: 'Other' }),
@@ -116,6 +121,8 @@ export const DEFINITIONS: Table = {
   'versions of a definition': [
     version('must not be an empty string', { deprecated: true, deprecationWarning: '' }),
     version('found at index 258', { deprecated: true, deprecationWarning: `${'ñ'.repeat(129)}\t` }),
+    version('<= 256 characters', { deprecated: true, deprecationWarning: 'a'.repeat(257) }),
+    says('is not included', vary(BASE, { 'spec.versions.1': { name: 'v2', selectableFields: [{ jsonPath: '.a' }] } })),
     selecting('must not point to fields in metadata', '.metadata'),
     selecting('Duplicate value', '.spec.a', '.spec.a', ''),
     selecting('is an invalid path', 'spec', '.', '..', '.[', '.spec[0]', '.spec]', '.other'),
@@ -140,6 +147,7 @@ export const DEFINITIONS: Table = {
     says('query parameters', vary(BASE, webhook({ url: 'http://a@example.com/?b#c' }))),
     says('url must be a valid URL', vary(BASE, webhook({ url: 'https://example.com:a' }))),
     says('port is not valid', vary(BASE, webhook({ service: { name: 'a', port: 0, path: 'a//B' } }))),
+    says('service.namespace: Required', vary(BASE, webhook({ service: { namespace: 'a' } }))),
     says('duplicate version', vary(BASE, webhook(URL, ['V2', 'V2']))),
     definition('bundles'),
     says(

@@ -74,6 +74,7 @@ export const NETWORK: Table = {
     says('Too many: 9', slice({ endpoints: [{ ...ADDRESS, hints: { forZones: many(9, () => ({ name: 'a' })) } }] })),
   ],
   'an Ingress or NetworkPolicy': [
+    says('no more than 253', create('network:ingresses', 'a', { spec: { rules: [{ host: `*.${'a'.repeat(252)}` }] } })),
     says('wildcard', create('network:ingresses', 'a', { spec: { rules: [{}], tls: [{ hosts: ['a.*'] }] } })),
     says(
       "cannot end with '/..'",
@@ -107,7 +108,9 @@ export const NETWORK: Table = {
     says(
       'bits set beyond',
       create('network:networkpolicies', 'a', {
-        spec: { ingress: [{ from: ['010.0.0.0/8', '::ffff:10.0.0.0/104', '10.0.0.1/8'].map(block) }] },
+        spec: {
+          ingress: [{ from: ['010.0.0.0/8', '::ffff:10.0.0.0/104', '10.0.0.1/8', '2001:db8::/032'].map(block) }],
+        },
       }),
     ),
   ],

@@ -1,7 +1,9 @@
 /** Refusals that all kinds share, and those of the kinds with few rules. */
 import {
   type Changes,
+  container,
   create,
+  differs,
   get,
   namespace,
   pod,
@@ -77,6 +79,11 @@ export const OBJECTS: Table = {
     inPod('parsing time', { 'metadata.creationTimestamp': '2020-01-01T00:00:00' }),
     inPod('month out of range', { 'metadata.creationTimestamp': '2020-13-01T00:00:00Z' }),
     inPod('day out of range', { 'metadata.creationTimestamp': '2020-02-30T00:00:00Z' }),
+    differs(
+      'we do not read a comma before a fraction',
+      inPod('not simulated: the time', { 'metadata.creationTimestamp': '2020-01-01T00:00:00,5Z' }),
+    ),
+    says('cannot unmarshal array', { ...POD, body: [POD.body] }),
     inPod('extra text', { 'metadata.creationTimestamp': '2020-01-01T00:00:00Zx' }),
     inPod('name: Required', { 'spec.containers': [null], 'spec.nodeSelector.a': null }),
     secret('cannot unmarshal number', { data: { a: 1 } }),
@@ -103,6 +110,8 @@ export const OBJECTS: Table = {
     listed('values[0][a]', { labelSelector: 'a>b_' }),
     listed('expected: identifier', { labelSelector: 'a=(' }),
     listed('found', { labelSelector: 'a in (b c)' }),
+    listed('found', { labelSelector: 'a in (b=)' }),
+    listed('found', { labelSelector: 'a in (=)' }),
   ],
   'kinds with few rules': [
     secret('service-account.name]: Required', { type: 'kubernetes.io/service-account-token' }),
@@ -161,6 +170,25 @@ export const OBJECTS: Table = {
         spec: { attacher: 'a', nodeName: 'a', source: { persistentVolumeName: '' } },
       }),
     ),
+    says(
+      'may only be Retain',
+      create('volumeattachments', 'objects', {
+        spec: {
+          attacher: 'a',
+          nodeName: 'a',
+          source: {
+            inlineVolumeSpec: {
+              accessModes: ['ReadWriteOnce'],
+              csi: { driver: 'a', volumeHandle: 'a' },
+              persistentVolumeReclaimPolicy: 'Delete',
+            },
+          },
+        },
+      }),
+    ),
+    says('valid JSON object', create('objects:controllerrevisions', 'a', { data: [] })),
+    create('objects:controllerrevisions', 'empty', { data: {} }),
+    says("may not be '..'", create('clusterroles', '..')),
     says('data is mandatory', create('objects:controllerrevisions', 'a')),
     says('greater than 100%', create('objects:poddisruptionbudgets', 'a', { spec: { minAvailable: '101%' } })),
     says(
@@ -180,6 +208,11 @@ export const OBJECTS: Table = {
       'metadata.annotations': { 'container.apparmor.security.beta.kubernetes.io/c': 'unconfined' },
     }),
     restricted('role may not be set', { 'spec.securityContext.seLinuxOptions': { user: 'a', role: 'a' } }),
+    restricted('use probe or lifecycle host', {
+      'spec.containers': ['a', 'b'].map((name) =>
+        container({ name, livenessProbe: { tcpSocket: { host: 'a', port: 1 } } }),
+      ),
+    }),
   ],
   'Secrets for registries': [
     docker('after object key', '{"a"}'),
@@ -196,6 +229,16 @@ export const OBJECTS: Table = {
       ),
     ),
     says('"selectPolicy":"Min"', get('objects:horizontalpodautoscalers/a')),
+    autoscaler(
+      'd',
+      'metrics',
+      JSON.stringify([
+        { type: 'External', external: { metricName: 'a', targetValue: '1' } },
+        { type: 'Pods', pods: { metricName: 'a', targetAverageValue: '1' } },
+      ]),
+    ),
+    says('"type":"Value"', get('objects:horizontalpodautoscalers/d')),
+    says('targetAverageValue', get(`${FIRST}/d`)),
     says('201', autoscaler('b', 'behavior', '{"ScaleUp":1}')),
     says('201', autoscaler('c', 'metrics', '[{"type":1}]')),
   ],

@@ -1,5 +1,5 @@
 /** Patches that the API server refuses. */
-import { namespace, patch, pod, says, type Table } from '../admission/requests.ts';
+import { differs, namespace, patch, pod, says, type Table } from '../admission/requests.ts';
 
 const sender = (contentType: string) => (text: string, body: object) =>
   says(text, { ...patch('patches:pods/a', body), contentType, query: { fieldManager: 'test', dryRun: 'All' } });
@@ -27,6 +27,10 @@ export const PATCHES: Table = {
     json(REJECTED, { op: 'remove', path: '/metadata/finalizers/a' }),
     json(REJECTED, { op: 'remove', path: '/metadata/finalizers/-3' }),
     json(REJECTED, { op: 'replace', path: '/metadata/finalizers/2', value: 'a' }),
+    differs(
+      'the message quotes the times of the object',
+      json('cannot unmarshal object', { op: 'add', path: '/spec/hostPID', value: {} }),
+    ),
     json('["example.com/a"]', { op: 'remove', path: '/metadata/finalizers/-1' }),
     json('"c":""', { op: 'copy', from: '/metadata/labels/absent', path: '/metadata/labels/c' }),
   ],
@@ -41,6 +45,7 @@ export const PATCHES: Table = {
     strategic('cannot yet be specified', { spec: { containers: [{ $patch: 'merge' }] } }),
     strategic('cannot restore struct', { spec: { affinity: [] } }),
     strategic('cannot restore map', { spec: { nodeSelector: 1.5 } }),
+    strategic('cannot restore', { spec: { nodeSelector: 1 } }),
     strategic('200', { metadata: { labels: { $patch: 'delete' } } }),
   ],
   'server-side apply': [

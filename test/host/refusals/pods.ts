@@ -44,6 +44,10 @@ const FILE = { name: 'a', items: [{ key: 'k', path: 'p' }] };
 const ISCSI = { targetPortal: 'a', iqn: 'iqn.2020-01.com.example:a' };
 const GATED = { schedulingGates: [{ name: 'a' }], nodeSelector: { a: 'b' }, ...onNodes({}) };
 const RESTARTS = { resizePolicy: [{ resourceName: 'cpu', restartPolicy: 'RestartContainer' }] };
+const MAPPING = { containerName: 'c', resourceName: 'example.com/gpu', requestName: 'a' };
+const extended = (status: object) => edit('devices/status', { 'status.extendedResourceClaimStatus': status });
+const health = (allocatedResourcesStatus: object[], list = 'containerStatuses') =>
+  edit('devices/status', { [`status.${list}`]: [{ name: 'c', allocatedResourcesStatus }] });
 const NEWER_RESIZE = 'since 1.36, init containers and the resources of the pod itself can be resized';
 
 export const PODS: Table = {
@@ -56,6 +60,7 @@ export const PODS: Table = {
       '201',
       pod('pods', 'cheap', { nodeSelector: { constructor: 'a' } }, { annotations: { [COST]: '-2147483648' } }),
     ),
+    says('shareProcessNamespace: Forbidden', spec({ os: { name: 'windows' }, shareProcessNamespace: false })),
     says('at least one DNS', spec({ dnsPolicy: 'None', dnsConfig: {} })),
     says(
       '2048 characters',
@@ -104,6 +109,7 @@ export const PODS: Table = {
     ),
   ],
   'a container': [
+    says('env[0].name: Required', inContainer({ env: [{ name: '' }] })),
     differs('1.34 calls the list too long', says('Too many: 21', restarting(many(21, () => onExit([1]))))),
     differs('1.34 calls the list too long', says('Too many: 256', restarting([onExit(many(256, Number))]))),
     says('does not support subscript', variable({ fieldRef: { fieldPath: "metadata.name['a']" } })),
@@ -252,5 +258,31 @@ export const PODS: Table = {
       'non-terminated state',
       edit('timed/status', { 'status.ephemeralContainerStatuses.0.state': { running: {} } }),
     ),
+    pod('pods', 'devices', {
+      resourceClaims: [DEVICE],
+      containers: [container({ resources: { limits: { 'example.com/gpu': '1' }, claims: [{ name: 'gpu' }] } })],
+    }),
+    says('at least one request mapping', extended({})),
+    says(
+      'must match the name',
+      extended({ resourceClaimName: 'A', requestMappings: [{}, { ...MAPPING, resourceName: 'a' }, MAPPING] }),
+    ),
+    differs(
+      '1.34 does not compare the requests',
+      says('[1].requestName: Duplicate', extended({ requestMappings: [MAPPING, MAPPING] })),
+    ),
+    says(
+      "container's resource claims",
+      health(['a', 'example.com/gpu', 'claim:a', 'claim:gpu'].map((name) => ({ name }))),
+    ),
+    says(
+      'resourceID: Duplicate',
+      health([{ name: 'claim:gpu', resources: many(2, () => ({ resourceID: 'a', health: 'a' })) }]),
+    ),
+    says('must not be specified in container status', health([{ name: 'a' }], 'ephemeralContainerStatuses')),
+    ...[
+      says('message: Required value: must be non-empty', health([{ name: 'claim:gpu', resources: [{ message: '' }] }])),
+      says('message: Too long', health([{ name: 'claim:gpu', resources: [{ message: 'a'.repeat(1_025) }] }])),
+    ].map((step) => differs('the message is newer than 1.34', step)),
   ],
 };

@@ -55,6 +55,18 @@ export const WORKLOADS: Table = {
       }),
     ),
     says('empty selector', create('workloads:daemonsets', 'a', { spec: { ...REPLICATED, selector: {} } })),
+    differs(
+      'we cannot hold the number',
+      says(
+        'not simulated: integers above',
+        create(
+          'workloads:daemonsets',
+          'a',
+          { spec: REPLICATED },
+          { annotations: { 'deprecated.daemonset.template.generation': '9'.repeat(17) } },
+        ),
+      ),
+    ),
     says('explicit time zone', inZone('Local')),
     says('non-empty string', inZone('')),
   ],
@@ -143,6 +155,7 @@ export const WORKLOADS: Table = {
     says("when `type` is 'Pod'", limit({ type: 'Pod', default: { cpu: '1' }, defaultRequest: {} })),
   ],
   'a node': [
+    says('nodeSwapStatus', create('nodes', 'swapless', { status: { nodeInfo: { swap: { capacity: 0 } } } })),
     differs(
       'the field is newer than 1.34',
       says(

@@ -130,7 +130,6 @@ export function isPortName(value: string): Complaints {
 
 /** The name of an environment variable: printable ASCII except `=`. */
 export function isEnvironmentName(value: string): Complaints {
-  if (value === '') return ['environment variable name must be non-empty'];
   if (/^[ -<>-~]+$/.test(value)) return FINE;
   return ["a valid environment variable name must consist only of printable ASCII characters other than '='"];
 }

@@ -29,4 +29,11 @@ describe('a claim that names a volume', () => {
   ])('does not get it with %j', (spec, reason) => {
     expect(mismatch(volume, { ...common, kind: 'PersistentVolumeClaim', spec })).toBe(reason);
   });
+
+  it('does not get it while it is being deleted', () => {
+    const deleted = { ...volume, metadata: { name: 'a', deletionTimestamp: '2020-01-01T00:00:00Z' } };
+    expect(mismatch(deleted, { ...common, kind: 'PersistentVolumeClaim', spec: {} })).toBe(
+      'the volume is marked for deletion "a"',
+    );
+  });
 });

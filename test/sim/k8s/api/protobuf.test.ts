@@ -143,6 +143,16 @@ describe('damaged protobuf bodies', () => {
       `Object 'apiVersion' is missing in 'runtime.TypeMeta{APIVersion:"", Kind:"Pod"}'`,
     ],
     [
+      'an unknown wire type',
+      body('v1', 'Pod', new Uint8Array([0x7e])),
+      'Pod in version "v1" cannot be handled as a Pod: proto: illegal wireType 6',
+    ],
+    [
+      'a wrong quantity',
+      body('v1', 'Pod', message(2, message(32, Buffer.concat([message(1, 'cpu'), message(2, message(1, 'a'))])))),
+      `Pod in version "v1" cannot be handled as a Pod: quantities must match the regular expression '^([+-]?[0-9.]+)([eEinumkKMGTP]*[-+]?[0-9]*)$'`,
+    ],
+    [
       'the end of a group',
       body('v1', 'Pod', new Uint8Array([0x0c])),
       'Pod in version "v1" cannot be handled as a Pod: proto: Pod: wiretype end group for non-group',

@@ -175,7 +175,7 @@ function loop(node: ExpressionOf<'loop'>, scope: Scope): unknown {
   const body = (turn: Iteration) => inTurn(node.body, turn);
   const range = evaluate(node.range, scope);
   if (macro === 'optMap' || macro === 'optFlatMap') {
-    if (!isOptional(range)) return fail(NO_OVERLOAD);
+    if (!isOptional(range)) return fail(`${NO_OVERLOAD}: hasValue(${typeNameOf(range)})`);
     if (range.value === undefined) return range;
     const value = body({ key: undefined, item: range.value });
     return macro === 'optMap' ? optional(value) : value;
@@ -217,7 +217,9 @@ function turnsOf(range: unknown, variables: number): readonly Iteration[] {
 
 function mergedMaps(maps: readonly unknown[]): unknown {
   const merged = new Map<unknown, unknown>();
-  for (const [key, value] of maps.flatMap((map) => (isMap(map) ? entriesOf(map) : fail(NO_OVERLOAD)))) {
+  const entriesIn = (map: unknown) =>
+    isMap(map) ? entriesOf(map) : fail(`${NO_OVERLOAD}: cel.@mapInsert(map, ${typeNameOf(map)})`);
+  for (const [key, value] of maps.flatMap(entriesIn)) {
     if (merged.has(key)) fail(`insert failed: key ${key} already exists`);
     merged.set(key, value);
   }

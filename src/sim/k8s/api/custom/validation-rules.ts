@@ -133,7 +133,7 @@ function violation(rule: ValidationRule, { schema, value, path }: Part, detail: 
 }
 
 function failureText(error: string): string {
-  if (error === NO_OVERLOAD)
+  if (error.startsWith(NO_OVERLOAD))
     return `'${error}': call arguments did not match a supported operator, function or macro signature for rule`;
   if (error === COST_EXCEEDED)
     return `'${error}': no further validation rules will be run due to call cost exceeds limit for rule`;

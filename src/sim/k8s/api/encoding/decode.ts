@@ -142,6 +142,8 @@ function decodeField(decoding: Decoding, schema: TypeSchema, field: FieldSchema,
   decoding.holder = holder;
   if (field.off) return undefined;
   if (field.pointer || field.always || type.kind === 'object') return value;
+  // Raw JSON is a struct in Go, so it stays even when it is empty.
+  if (type.kind === 'scalar' && type.scalar === 'any') return value;
   return isZero(value) ? undefined : value;
 }
 

@@ -1,4 +1,5 @@
 /** Errors for objects whose apiVersion or kind is not the expected one. */
+import { utf8Bytes } from '../../../lib/base64.ts';
 import { invalid } from '../field-error.ts';
 import type { Kind } from '../kind.ts';
 import { kindOf } from '../kinds.ts';
@@ -26,6 +27,18 @@ export function wrongType(
   if (name === kind.kind && groupOf(apiVersion) === groupOf(kind.apiVersion)) return undefined;
   const version = apiVersion.slice(apiVersion.indexOf('/') + 1);
   return `converting (${version}.${name}) to (${packageOf(kind.apiVersion)}.${kind.kind}): unknown conversion`;
+}
+
+/**
+ * The refusal of a body that is a list. It quotes the start of the body in hexadecimal.
+ * @source staging/src/k8s.io/apiserver/pkg/endpoints/handlers/rest.go summarizeData
+ */
+export function listInsteadOf(kind: string, body: readonly unknown[]): Status {
+  const bytes = utf8Bytes(JSON.stringify(body));
+  const start = Array.from(bytes.slice(0, 30), (byte) => byte.toString(16).padStart(2, '0')).join('');
+  return badRequest(
+    `the object provided is unrecognized (must be of type ${kind}): couldn't get version/kind; json parse error: json: cannot unmarshal array into Go value of type struct { APIVersion string "json:\\"apiVersion,omitempty\\""; Kind string "json:\\"kind,omitempty\\"" } (${start}${bytes.length > 30 ? ' ...' : ''})`,
+  );
 }
 
 /**

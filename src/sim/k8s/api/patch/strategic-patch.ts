@@ -152,7 +152,8 @@ function mergeList(
   if (before.length === 0 && change.length === 0) return before;
   const sample = before[0] ?? change[0];
   if (!isRecord(sample)) return normalizeOrder([...new Set([...before, ...change])], change, before, '');
-  if (mergeKey === '') throw new BadPatch(`cannot merge lists without merge key for ${typeName ?? ''}`);
+  // Only lists of strings are merged without a key.
+  if (mergeKey === '') throw new BadPatch('cannot merge lists without merge key for string');
   let original = [...before];
   let additions: unknown[] = [];
   let replacing = false;

@@ -6,7 +6,6 @@
 import { decodeBase64 } from '../../../lib/base64.ts';
 import { goQuote } from '../../../lib/go-quote.ts';
 import { steadyRegex } from '../../../lib/regex/steady-regex.ts';
-import { deepEqual } from '../equal.ts';
 import {
   duplicate,
   type FieldError,
@@ -128,8 +127,8 @@ export function validateSigningStatus(
     const [now = [], before = []] = [conditions, old?.conditions ?? []].map((all) =>
       all.filter((each) => each.type === type),
     );
-    const isFixed = !mayDecide && DECISIONS.includes(type) && !deepEqual(now, before);
-    const verb = now.length < before.length ? 'remove' : isFixed && (now.length > before.length ? 'add' : 'modify');
+    const isFixed = !mayDecide && DECISIONS.includes(type);
+    const verb = now.length < before.length ? 'remove' : isFixed && now.length > before.length && 'add';
     if (verb) errors.push(forbiddenField(CONDITIONS, `updates may not ${verb} a condition of type "${type}"`));
   }
   if (isNew && old?.certificate)

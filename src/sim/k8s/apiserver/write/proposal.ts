@@ -8,7 +8,7 @@ import { goQuote } from '../../../lib/go-quote.ts';
 import { formatTime } from '../../../lib/time/time.ts';
 import { decodeAs } from '../../api/custom/custom-kind.ts';
 import { cannotBeHandled, type DecodeResult, strictDecodingError } from '../../api/encoding/decode.ts';
-import { wrongCustomType, wrongType } from '../../api/encoding/wrong-type.ts';
+import { listInsteadOf, wrongCustomType, wrongType } from '../../api/encoding/wrong-type.ts';
 import { invalid } from '../../api/field-error.ts';
 import type { Kind } from '../../api/kind.ts';
 import { withManagedFields } from '../../api/managed-fields/ledger.ts';
@@ -145,6 +145,7 @@ export function decodeBody(
     const text = `the object provided is unrecognized (must be of type ${kind.kind}): couldn't get version/kind; json parse error: unexpected end of JSON input (<empty>)`;
     return { ok: false, status: badRequest(text) };
   }
+  if (Array.isArray(body)) return { ok: false, status: listInsteadOf(kind.kind, body) };
   const given = body as Readonly<Record<string, unknown>>;
   const other = wrongCustomType(kind, given);
   if (other !== undefined) return { ok: false, status: other };
